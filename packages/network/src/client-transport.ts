@@ -1,17 +1,18 @@
 /** `ClientTransport` over libp2p: a link to every replica, each dialled by its key. Loads in browsers, where it dials /ws addresses. */
 import "./polyfill.ts";
 import type { Libp2p } from "@libp2p/interface";
-import { checkCluster, type ClientTransport, type ClusterConfig, type Digest, type Logger, type ReplicaId } from "@narses/core";
+import { checkCluster, REPLICAS_MAX, type ClientTransport, type ClusterConfig, type Digest, type Logger, type ReplicaId } from "@narses/core";
 import { ignore, shielded } from "./describe.ts";
 import { decodeHeartbeat } from "./heartbeat.ts";
 import { CLIENT_PROTOCOL, type Hello } from "./hello.ts";
 import { resolveLimits, type NetworkLimits } from "./limits.ts";
 import { Link } from "./link.ts";
-import { addressesMax, membersOf, type Member } from "./members.ts";
+import { addressesMax, isSameMember, membersOf, type Member } from "./members.ts";
 import { identityFromSeed, SEED_BYTES } from "./identity.ts";
 import { createNode, startNode, stopNode } from "./node.ts";
 import { Places } from "./places.ts";
-import { helloOf, silentUnless, type PeerState } from "./transport.ts";
+import { helloOf, silentUnless } from "./transport.ts";
+import type { PeerState } from "./transport-types.ts";
 import { Clock, Turn } from "./turn.ts";
 import { newCounters, type Counters, type WireContext } from "./wire.ts";
 
@@ -23,6 +24,8 @@ export interface ClientTransportOptions {
   readonly networkSeed?: Uint8Array;
   /** Of the first epoch, when `cluster` is a later one. */
   readonly clientEpoch?: number;
+  /** Only these replicas are dialled; all by default. */
+  readonly only?: readonly number[];
   readonly logger?: Logger;
   readonly limits?: Partial<NetworkLimits>;
 }
@@ -41,8 +44,6 @@ interface Peer {
 }
 
 const peerOf = (member: Member): Peer => ({ member, counters: newCounters(), link: undefined });
-
-const isSame = (a: Member, b: Member): boolean => a.peerId.equals(b.peerId) && a.addresses.map(String).join(" ") === b.addresses.map(String).join(" ");
 
 /**
  * A client's connections; `start` resolves at once and dials in the background. Use it once: `stop` is final.
@@ -89,15 +90,11 @@ class Libp2pClientTransport implements NetworkClientTransport {
     this.#places = new Places(members, cluster.f);
     this.#peers = members.map((member) => {
       const held = before[member.replica];
-      return held !== undefined && isSame(held.member, member) ? held : peerOf(member);
+      return held !== undefined && isSameMember(held.member, member) ? held : peerOf(member);
     });
     for (const peer of before) if (!this.#peers.includes(peer)) void peer.link?.stop();
     if (this.#node === undefined || this.#stopped !== undefined) return;
-    for (const peer of this.#peers) {
-      if (peer.link !== undefined) continue;
-      peer.link = this.#createLink(this.#node, peer);
-      peer.link.start();
-    }
+    this.#dial(this.#node);
   }
 
   send(to: ReplicaId, frame: Uint8Array): boolean {
@@ -132,7 +129,7 @@ class Libp2pClientTransport implements NetworkClientTransport {
       listen: [],
       limits,
       addressesMax: addressesMax(this.#peers.map(({ member }) => member)),
-      connectionsMax: 4 * this.#peers.length,
+      connectionsMax: 4 * REPLICAS_MAX,
       onMisbehaviour: (reason) => this.#logger.warn({ reason }, `dropped a replica's connection that ${reason}`),
     });
     if (this.#stopped !== undefined) return;
@@ -142,7 +139,12 @@ class Libp2pClientTransport implements NetworkClientTransport {
     clock.start(() => {
       for (const wire of this.#context.wires) wire.tick();
     });
+    this.#dial(node);
+  }
+
+  #dial(node: Libp2p): void {
     for (const peer of this.#peers) {
+      if (peer.link !== undefined || this.#options.only?.includes(peer.member.replica) === false) continue;
       peer.link = this.#createLink(node, peer);
       peer.link.start();
     }
@@ -163,7 +165,7 @@ class Libp2pClientTransport implements NetworkClientTransport {
       context: this.#context,
       member,
       protocol: CLIENT_PROTOCOL,
-      own: this.#own,
+      own: () => this.#own,
       counters,
       queueBytesMax: limits.clientQueueBytesMax,
       sendBytesMax: limits.clientFrameBytesMax,

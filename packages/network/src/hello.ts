@@ -82,6 +82,23 @@ export function decodeHello(bytes: Uint8Array): DecodedHello {
   };
 }
 
+const EPOCH_MARK_BYTES = 8;
+
+/** On a connection that outlives an epoch: all that follows is of this one. Magic 4 · epoch u32; no message begins so. */
+export function encodeEpochMark(epoch: number): Uint8Array {
+  const view = new DataView(new ArrayBuffer(EPOCH_MARK_BYTES));
+  view.setUint32(0, MAGIC);
+  view.setUint32(4, epoch);
+  return new Uint8Array(view.buffer);
+}
+
+/** Undefined for any other frame. */
+export function decodeEpochMark(frame: Uint8Array): number | undefined {
+  if (frame.length !== EPOCH_MARK_BYTES) return undefined;
+  const view = new DataView(frame.buffer, frame.byteOffset, frame.length);
+  return view.getUint32(0) === MAGIC ? view.getUint32(4) : undefined;
+}
+
 /** A replica of this cluster that has gone on to a later epoch. */
 export const isAhead = (own: Hello, theirs: Hello): boolean => theirs.role === "replica" && theirs.clusterId === own.clusterId && theirs.epoch > own.epoch;
 

@@ -21,8 +21,8 @@ const REFUSALS_LOGGED_MAX = 10;
 
 interface InboundOptions {
   readonly context: WireContext;
-  readonly members: ReadonlyMap<string, Member>;
-  readonly own: Hello;
+  readonly members: readonly Member[];
+  readonly own: () => Hello;
   /** What clients are told. */
   readonly toClients: Hello;
   /** A replica that is in a later epoch. */
@@ -62,6 +62,8 @@ export class Inbound {
   readonly #clientCounters: Counters = newCounters();
   readonly #queueBudget: Budget;
   readonly #partialBudget: Budget;
+  /** By peer id. */
+  #members: ReadonlyMap<string, Member> = new Map();
   #node: Libp2p | undefined;
   #refused = 0;
   #logged = 0;
@@ -72,6 +74,16 @@ export class Inbound {
     this.#options = options;
     this.#queueBudget = new Budget(options.context.limits.clientQueueBytesTotalMax);
     this.#partialBudget = new Budget(options.context.limits.clientPartialBytesTotalMax);
+    this.admit(options.members);
+  }
+
+  /** These are the replicas from now on. Only who was one of them before stays connected: a key that has left must not speak for the one in its place. */
+  admit(members: readonly Member[]): void {
+    for (const wire of this.#options.context.wires) {
+      const was = this.#members.get(wire.connection.remotePeer.toString());
+      if (was === undefined || !members.includes(was) || this.#clients.has(wire)) void wire.finish("another epoch has begun");
+    }
+    this.#members = new Map(members.map((member) => [member.peerId.toString(), member]));
   }
 
   get totals(): ClientTotals {
@@ -94,7 +106,7 @@ export class Inbound {
 
   /** For libp2p's gater: the key is proved, nothing else of the connection exists yet. */
   denies(peer: PeerId): boolean {
-    if (this.#options.members.has(peer.toString())) return false;
+    if (this.#members.has(peer.toString())) return false;
     const max = this.#options.context.limits.clientConnectionsMax;
     if (this.#strangers() < max) return false;
     this.refuse(`client ${shortId(peer)}: all ${max} client connections are taken`);
@@ -130,7 +142,7 @@ export class Inbound {
 
   #opened(connection: Connection): void {
     if (connection.direction !== "inbound") return;
-    const member = this.#options.members.get(connection.remotePeer.toString());
+    const member = this.#members.get(connection.remotePeer.toString());
     const { clock, limits } = this.#options.context;
     this.#entries.set(connection.id, { connection, stranger: member === undefined, openedMs: clock.ms, hasStream: false });
     if (member === undefined) {
@@ -170,7 +182,7 @@ export class Inbound {
     if (entry === undefined || entry.hasStream) return this.#drop(connection, "opened a second stream, or one on a connection of ours");
     entry.hasStream = true;
     if (role === "client") return this.#greetClient(stream, connection);
-    const member = this.#options.members.get(connection.remotePeer.toString());
+    const member = this.#members.get(connection.remotePeer.toString());
     if (member === undefined) return this.#drop(connection, "its key is not in the cluster file, so it cannot be a replica");
     this.#greetReplica(member, stream, connection);
   }
@@ -241,7 +253,7 @@ export class Inbound {
 
   /** Answers a handshake with our own, also when it is refused: so the other side can name the field in its log as well. */
   #check(wire: Wire, frame: Uint8Array, role: Role, member: Member | undefined): Hello | undefined {
-    const own = role === "client" ? this.#options.toClients : this.#options.own;
+    const own = role === "client" ? this.#options.toClients : this.#options.own();
     const decoded = decodeHello(frame);
     const expected = { role, replica: member?.replica };
     const refusal: Rejection | undefined = decoded.ok ? helloMismatch(own, decoded.hello, expected) : decoded.rejection;

@@ -2,7 +2,8 @@
 import "./polyfill.ts";
 
 export type { KnownPlaces } from "./places.ts";
-export { createTransport, type NetworkTransport, type PeerState, type TransportOptions } from "./transport.ts";
+export { createTransport } from "./transport.ts";
+export type { LastingTransport, NetworkTransport, PeerState, TransportOptions } from "./transport-types.ts";
 export { createClientTransport, type ClientTransportOptions, type NetworkClientTransport } from "./client-transport.ts";
 export { createMemoryNetwork, type MemoryNetwork, type MemoryNetworkOptions } from "./memory.ts";
 export { DEFAULT_LIMITS, type NetworkLimits } from "./limits.ts";

@@ -21,7 +21,7 @@ interface LinkOptions {
   readonly context: WireContext;
   readonly member: Member;
   readonly protocol: string;
-  readonly own: Hello;
+  readonly own: () => Hello;
   readonly counters: Counters;
   readonly queueBytesMax: number;
   readonly sendBytesMax: number;
@@ -178,12 +178,13 @@ export class Link {
     this.#state = "greeting";
     this.#wire = wire;
     wire.onFrame = (frame) => this.#greeted(wire, frame);
-    wire.send(encodeHello(this.#options.own));
+    wire.send(encodeHello(this.#options.own()));
     wire.run();
   }
 
   #greeted(wire: Wire, frame: Uint8Array): void {
-    const { own, member, logger, context } = this.#options;
+    const { member, logger, context } = this.#options;
+    const own = this.#options.own();
     const decoded = decodeHello(frame);
     const refusal = decoded.ok ? helloMismatch(own, decoded.hello, { role: "replica", replica: member.replica }) : decoded.rejection;
     if (decoded.ok && own.role === "replica" && isAhead(own, decoded.hello)) this.#options.onAhead?.();

@@ -31,6 +31,9 @@ export function membersOf(cluster: ClusterConfig): readonly Member[] {
   });
 }
 
+/** The same key at the same addresses. */
+export const isSameMember = (a: Member, b: Member): boolean => a.peerId.equals(b.peerId) && a.addresses.map(String).join(" ") === b.addresses.map(String).join(" ");
+
 /** Addresses of the member that has most. */
 export const addressesMax = (members: readonly Member[]): number => Math.max(1, ...members.map(({ addresses }) => addresses.length));
 

@@ -7,7 +7,7 @@ import { replicaId, type ClientConnection, type ClientTransport, type ReplicaId,
 import { resolveLimits, type NetworkLimits } from "./limits.ts";
 import { Connection, type End } from "./memory-connection.ts";
 import type { NetworkClientTransport } from "./client-transport.ts";
-import type { NetworkTransport, PeerState } from "./transport.ts";
+import type { NetworkTransport, PeerState } from "./transport-types.ts";
 import { Turn } from "./turn.ts";
 import { newCounters, type Counters } from "./wire.ts";
 

@@ -2,72 +2,24 @@
 import "./polyfill.ts";
 import type { Libp2p } from "@libp2p/interface";
 import {
-  checkCluster, digest, NarsesError, toHex,
-  type ClusterConfig, type Digest, type Logger, type ReplicaId, type Transport, type TransportHandlers,
+  checkCluster, digest, NarsesError, REPLICAS_MAX, toHex,
+  type ClusterConfig, type Digest, type Logger, type ReplicaId, type TransportHandlers,
 } from "@narses/core";
 import { ignore, shielded } from "./describe.ts";
 import { decodeHeartbeat, encodeHeartbeat, HEARTBEAT_BYTES_MAX, newInstance, takesHeartbeats } from "./heartbeat.ts";
-import { PROTOCOL_VERSION, REPLICA_PROTOCOL, type Hello, type Role } from "./hello.ts";
+import { decodeEpochMark, encodeEpochMark, PROTOCOL_VERSION, REPLICA_PROTOCOL, type Hello, type Role } from "./hello.ts";
 import { Inbound, type ClientTotals } from "./inbound.ts";
 import { Instances } from "./instances.ts";
-import { resolveLimits, type NetworkLimits } from "./limits.ts";
+import { resolveLimits } from "./limits.ts";
 import { Link } from "./link.ts";
-import { addressesMax, membersOf, parseAddress, type Member } from "./members.ts";
+import { addressesMax, isSameMember, membersOf, parseAddress, type Member } from "./members.ts";
 import { identityFromSeed } from "./identity.ts";
 import { createNode, startNode, stopNode } from "./node.ts";
 import { PeerWord } from "./peer-word.ts";
-import { Places, readPlaces, withoutKey, writePlaces, type KnownPlaces, type Told } from "./places.ts";
+import { Places, readPlaces, withoutKey, writePlaces, type Told } from "./places.ts";
+import type { LastingTransport, PeerState, TransportOptions } from "./transport-types.ts";
 import { Clock, Turn } from "./turn.ts";
 import { newCounters, PING, type Counters, type Wire, type WireContext } from "./wire.ts";
-
-export interface TransportOptions {
-  readonly cluster: ClusterConfig;
-  /** Hash of the cluster file: peers and clients that hold another one are refused. */
-  readonly clusterId: Digest;
-  readonly self: ReplicaId;
-  /** Ed25519 seed of the libp2p identity, 32 bytes: its public key must be `replicas[self].networkKey`. */
-  readonly networkSeed: Uint8Array;
-  /** Multiaddrs to listen on: /ip4/…/tcp/… for replicas and clients, /ip4/…/tcp/…/ws for browsers. */
-  readonly listen: readonly string[];
-  readonly logger?: Logger;
-  readonly limits?: Partial<NetworkLimits>;
-  /** Replicas are dialled at the addresses of the cluster file only, for who leads all links through tunnels or proxies; otherwise also where a moved one was seen. */
-  readonly fixedPlaces?: boolean;
-  /** Keeps where replicas that moved were found, for the next start. */
-  readonly places?: KnownPlaces;
-  /** Unix milliseconds, told to the others and compared with theirs; this machine's clock by default. */
-  readonly wallMs?: () => number;
-  /** Of the first epoch, which clients hold; that of `cluster` by default. */
-  readonly clientEpoch?: number;
-  /** Another replica is in a later epoch than this one. May be called often. */
-  readonly onAhead?: () => void;
-}
-
-/** One peer, for metrics and `why`. */
-export interface PeerState extends Readonly<Counters> {
-  readonly replica: ReplicaId;
-  /** Usable in both directions: exactly then `send` takes frames. */
-  readonly connected: boolean;
-  readonly queuedBytes: number;
-  /** Why our own connection to it is down; undefined while it is up. */
-  readonly problem: string | undefined;
-  /** Where it is reached, if at no address of the cluster file: it has moved. */
-  readonly place?: string | undefined;
-  /** How far its clock is ahead of the one here, by its own word; undefined until it has told the time twice. */
-  readonly clockAheadMs?: number | undefined;
-  /** Two live processes use its key: a home directory that was copied or restored. */
-  readonly copied?: boolean;
-  /** It says that another live process uses the key of this replica. */
-  readonly saysCopied?: boolean;
-}
-
-export interface NetworkTransport extends Transport {
-  /** Where it listens, with the real ports; empty before `start`. */
-  addresses(): readonly string[];
-  /** The other replicas, in order of id. */
-  peers(): readonly PeerState[];
-  clients(): ClientTotals;
-}
 
 interface Peer {
   readonly member: Member;
@@ -76,10 +28,22 @@ interface Peer {
   /** The connection it sends on. */
   inbound: Wire | undefined;
   inboundInstance: string | undefined;
+  /** Of what arrives on that connection: by its handshake, or by the last mark on it. */
+  inboundEpoch: number;
+  /** When it was last seen in the epoch of this replica. */
+  abreastMs: number;
   connected: boolean;
   readonly instances: Instances;
   readonly word: PeerWord;
 }
+
+const peerOf = (member: Member): Peer => ({
+  member, counters: newCounters(), link: undefined, inbound: undefined, inboundInstance: undefined, inboundEpoch: 0, abreastMs: 0, connected: false,
+  instances: new Instances(), word: new PeerWord(),
+});
+
+/** Connections to a peer in another epoch are kept so long; then each new handshake tells the one that is behind. */
+const APART_MS = 3_000;
 
 const COPY_CURE = "Stop one of them; if the home directory was copied or restored, the copy must never run with this key";
 
@@ -107,18 +71,18 @@ export function helloOf(role: Role, replica: ReplicaId | undefined, cluster: Clu
  * @throws NarsesError CONFIG_INVALID for a cluster file, address or limit that cannot be used; RangeError for `self`.
  * `start` rejects with KEY_INVALID when the seed is not of `replicas[self]`, PORT_IN_USE when a listen address is taken.
  */
-export function createTransport(options: TransportOptions): NetworkTransport {
+export function createTransport(options: TransportOptions): LastingTransport {
   return new Libp2pTransport(options);
 }
 
-class Libp2pTransport implements NetworkTransport {
-  readonly #options: TransportOptions;
+class Libp2pTransport implements LastingTransport {
+  #options: TransportOptions;
   readonly #logger: Logger;
   readonly #context: WireContext;
-  readonly #own: Hello;
+  #own: Hello;
   readonly #peers = new Map<ReplicaId, Peer>();
   readonly #inbound: Inbound;
-  readonly #places: Places;
+  #places: Places;
   /** Where replicas are, or were last, that are not where the cluster file says. */
   readonly #known: Map<number, readonly string[]>;
   #handlers: TransportHandlers | undefined;
@@ -131,20 +95,14 @@ class Libp2pTransport implements NetworkTransport {
     checkCluster(cluster);
     options.listen.forEach((address, i) => parseAddress(address, `listen[${i}]`));
     const members = membersOf(cluster);
-    const own = members[self];
-    if (own === undefined) throw new RangeError(`self must be a replica of the cluster, 0 to ${members.length - 1}, got ${self}`);
+    if (members[self] === undefined && options.standby !== true) throw new RangeError(`self must be a replica of the cluster, 0 to ${members.length - 1}, got ${self}`);
     this.#options = options;
     this.#logger = silentUnless(options.logger);
     this.#context = { limits: resolveLimits(options.limits), clock: new Clock(), turn: new Turn(), wires: new Set() };
     this.#own = helloOf("replica", self, cluster, options.clusterId);
-    for (const member of members) {
-      if (member === own) continue;
-      this.#peers.set(member.replica, {
-        member, counters: newCounters(), link: undefined, inbound: undefined, inboundInstance: undefined, connected: false,
-        instances: new Instances(), word: new PeerWord(),
-      });
-    }
-    this.#inbound = this.#createInbound(members.filter((member) => member !== own));
+    const others = options.standby === true ? [] : members.filter(({ replica }) => replica !== self);
+    for (const member of others) this.#peers.set(member.replica, peerOf(member));
+    this.#inbound = this.#createInbound(others);
     this.#known = new Map(readPlaces(options.places?.read() ?? new Uint8Array(0)));
     this.#places = new Places(members, cluster.f, new Map(this.#known));
   }
@@ -154,6 +112,38 @@ class Libp2pTransport implements NetworkTransport {
     this.#handlers = handlers;
     this.#started = this.#start();
     return this.#started;
+  }
+
+  leave(): void {
+    this.#handlers = undefined;
+  }
+
+  enter({ cluster, listen }: Pick<TransportOptions, "cluster" | "listen">, handlers: TransportHandlers): boolean {
+    const node = this.#node;
+    const members = membersOf(cluster);
+    const fits = listen.join() === this.#options.listen.join() && addressesMax(members) === addressesMax(membersOf(this.#options.cluster));
+    if (node === undefined || this.#stopped !== undefined || !fits) return false;
+    const before = new Map(this.#peers);
+    const peers = members.filter(({ replica }) => replica !== this.#options.self).map((member) => {
+      const held = before.get(member.replica);
+      return held !== undefined && isSameMember(held.member, member) ? held : peerOf(member);
+    });
+    for (const peer of before.values()) if (!peers.includes(peer)) void peer.link?.stop();
+    this.#inbound.admit(peers.map(({ member }) => member));
+    this.#options = { ...this.#options, cluster };
+    this.#own = { ...this.#own, epoch: cluster.epoch };
+    this.#places = new Places(members, cluster.f, new Map(this.#known));
+    this.#peers.clear();
+    for (const peer of peers) {
+      this.#peers.set(peer.member.replica, peer);
+      peer.connected = false;
+      // Before any frame of the new epoch. A handshake under way has named the old one.
+      if (peer.link?.send(encodeEpochMark(cluster.epoch)) === false) peer.link.drop("another epoch has begun");
+      (peer.link ??= this.#createLink(node, peer)).start();
+    }
+    this.#handlers = handlers;
+    for (const peer of peers) this.#update(peer);
+    return true;
   }
 
   send(to: ReplicaId, frame: Uint8Array): boolean {
@@ -208,7 +198,7 @@ class Libp2pTransport implements NetworkTransport {
     const privateKey = await identityFromSeed(this.#options.networkSeed);
     const key = toHex(privateKey.publicKey.raw);
     const expected = cluster.replicas[self]?.networkKey;
-    if (key !== expected) {
+    if (key !== expected && this.#options.standby !== true) {
       const owner = cluster.replicas.find((replica) => replica.networkKey === key);
       throw new NarsesError(
         "KEY_INVALID",
@@ -222,8 +212,8 @@ class Libp2pTransport implements NetworkTransport {
       listen,
       limits,
       addressesMax: addressesMax([...this.#peers.values()].map(({ member }) => member)),
-      // Enough for both directions with every replica, and every client; the real limits are ours.
-      connectionsMax: 8 * (this.#peers.size + 1) + 2 * limits.clientConnectionsMax + limits.pendingConnectionsMax,
+      // Enough for both directions with every replica of any epoch, and every client; the real limits are ours.
+      connectionsMax: 8 * REPLICAS_MAX + 2 * limits.clientConnectionsMax + limits.pendingConnectionsMax,
       gater: { denyInboundEncryptedConnection: (peer) => this.#inbound.denies(peer) },
       onMisbehaviour: (reason) => this.#inbound.refuse(`a connection that ${reason}`),
     });
@@ -252,6 +242,11 @@ class Libp2pTransport implements NetworkTransport {
   #tick(): void {
     for (const wire of this.#context.wires) wire.tick();
     this.#inbound.tick();
+    const { ms } = this.#context.clock;
+    for (const peer of this.#peers.values()) {
+      if (peer.inbound === undefined || peer.inboundEpoch === this.#own.epoch) peer.abreastMs = ms;
+      else if (ms - peer.abreastMs > APART_MS) peer.inbound.close(`it is in epoch ${peer.inboundEpoch}, this replica in ${this.#own.epoch}`);
+    }
   }
 
   #createLink(node: Libp2p, peer: Peer): Link {
@@ -262,7 +257,7 @@ class Libp2pTransport implements NetworkTransport {
       context: this.#context,
       member,
       protocol: REPLICA_PROTOCOL,
-      own: this.#own,
+      own: () => this.#own,
       counters: peer.counters,
       queueBytesMax: limits.replicaQueueBytesMax,
       sendBytesMax: limits.replicaFrameBytesMax,
@@ -297,8 +292,8 @@ class Libp2pTransport implements NetworkTransport {
   #createInbound(others: readonly Member[]): Inbound {
     return new Inbound({
       context: this.#context,
-      members: new Map(others.map((member) => [member.peerId.toString(), member])),
-      own: this.#own,
+      members: others,
+      own: () => this.#own,
       toClients: { ...this.#own, epoch: this.#options.clientEpoch ?? this.#own.epoch },
       onAhead: () => this.#options.onAhead?.(),
       logger: this.#logger,
@@ -309,6 +304,7 @@ class Libp2pTransport implements NetworkTransport {
         const previous = peer.inbound;
         peer.inbound = wire;
         peer.inboundInstance = instance;
+        peer.inboundEpoch = this.#own.epoch;
         previous?.close("replaced by a newer connection");
         const outgoing = peer.link?.instance;
         if (outgoing !== undefined && outgoing !== instance) peer.link?.drop("the peer restarted");
@@ -321,7 +317,7 @@ class Libp2pTransport implements NetworkTransport {
         return this.#heartbeat(member === undefined ? undefined : this.#peer(member), new Map(moved));
       },
       onHeartbeat: (member, frame, from) => this.#places.came(member.replica, from, decodeHeartbeat(frame)?.places.get(member.replica) ?? []),
-      onReplicaFrame: (member, frame) => this.#handlers?.onPeerFrame(member.replica, frame),
+      onReplicaFrame: (member, frame) => this.#onFrame(this.#peer(member), frame),
       onReplicaGone: (member, wire, reason) => {
         const peer = this.#peer(member);
         this.#logger.debug({ replica: member.replica, reason }, `replica ${member.replica} closed its connection: ${reason}`);
@@ -333,6 +329,16 @@ class Libp2pTransport implements NetworkTransport {
       onClientFrame: (client, frame) => this.#handlers?.onClientFrame(client, frame),
       onClientGone: (client) => shielded(() => this.#handlers?.onClientGone(client)),
     });
+  }
+
+  #onFrame(peer: Peer, frame: Uint8Array): void {
+    const epoch = decodeEpochMark(frame);
+    if (epoch === undefined) return peer.inboundEpoch === this.#own.epoch ? this.#handlers?.onPeerFrame(peer.member.replica, frame) : undefined;
+    // Only upwards: else a liar could come and go at the price of a frame.
+    if (epoch <= peer.inboundEpoch) return peer.inbound?.close(`it went from epoch ${peer.inboundEpoch} to ${epoch}`);
+    peer.inboundEpoch = epoch;
+    this.#update(peer);
+    if (epoch > this.#own.epoch && this.#handlers !== undefined) this.#options.onAhead?.();
   }
 
   #keepPlace(replica: ReplicaId, address: string | undefined): void {
@@ -379,11 +385,12 @@ class Libp2pTransport implements NetworkTransport {
 
   /** Reports a transition, and nothing else, to the handlers. */
   #update(peer: Peer, reason: string | undefined = peer.link?.problem): void {
-    const connected = peer.link?.up === true && peer.inbound !== undefined;
+    const connected = peer.link?.up === true && peer.inbound !== undefined && peer.inboundEpoch === this.#own.epoch;
     if (connected === peer.connected) return;
     peer.connected = connected;
     const { replica } = peer.member;
     if (connected) this.#logger.info({ replica }, `connected to replica ${replica}`);
+    else if (peer.inboundEpoch > this.#own.epoch) this.#logger.info({ replica }, `replica ${replica} has gone on to epoch ${peer.inboundEpoch}`);
     else if (this.#handlers !== undefined) this.#logger.warn({ replica, reason }, `lost replica ${replica}: ${reason ?? "unknown"}`);
     shielded(() => this.#handlers?.onPeer(replica, connected));
   }

@@ -6,7 +6,7 @@ import { digest, type ClusterConfig } from "@narses/core";
 import { afterEach } from "vitest";
 import {
   createClientTransport, createTransport,
-  type ClientTransportOptions, type NetworkClientTransport, type NetworkTransport, type TransportOptions,
+  type ClientTransportOptions, type NetworkClientTransport, type LastingTransport, type TransportOptions,
 } from "../src/index.ts";
 import { encodeHello, type Hello } from "../src/hello.ts";
 import { DEFAULT_LIMITS } from "../src/limits.ts";
@@ -28,7 +28,7 @@ export interface RawPeer {
 }
 
 export interface Fixture {
-  replica(cluster: ClusterConfig, i: number, options?: Partial<TransportOptions>): Promise<Running<NetworkTransport>>;
+  replica(cluster: ClusterConfig, i: number, options?: Partial<TransportOptions>): Promise<Running<LastingTransport>>;
   client(cluster: ClusterConfig, options?: Partial<ClientTransportOptions>): Promise<Running<NetworkClientTransport>>;
   /** A libp2p node of its own that dials replica `to` and opens a stream. */
   raw(cluster: ClusterConfig, to: number, seed: Uint8Array, protocol: string): Promise<RawPeer>;
