@@ -1,5 +1,5 @@
 /**
- * A cluster becomes another one while payments go on: a timeout and fast reads, a dead machine, 4 → 7 → 4 replicas, and at last none of the first
+ * A cluster becomes another one while payments go on: a timeout and fast reads, an address, a dead machine, 4 → 7 → 4 replicas, and at last none of the first
  * members is left. Everything is done by the commands that an operator has.
  */
 import { copyFileSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -49,9 +49,8 @@ async function newcomer(place: number): Promise<{ readonly seat: number; readonl
   return { seat, file: join(home, "member.json") };
 }
 
-/** Planned, signed by Q of today's replicas and whoever joins, and applied; resolves when all replicas of the next epoch vote. */
+/** Planned, signed by Q of today's replicas and whoever joins, and applied; resolves when all replicas of the next epoch vote. The pause is the longest since the last change. */
 async function change(what: string, flags: readonly string[], next: readonly number[], signers = seats): Promise<void> {
-  payments.longestPauseMs();
   const startedMs = performance.now();
   const plan = join(cluster.dir, `change-${changes++}.json`);
   await run("cluster", "plan", plan, ...flags);
@@ -90,6 +89,17 @@ test("a timeout and fast reads change; snapshots are saved as before, and verify
   const snapshot = join(cluster.dir, "later.snapshot");
   await run("snapshot", "save", snapshot);
   await run("snapshot", "verify", snapshot, "--cluster", `${snapshot}.cluster.json`);
+}, TIMEOUT_MS);
+
+test("a replica moves to another address", async () => {
+  const address = `/ip4/127.0.0.1/tcp/${(await reservePorts(1))[0]}`;
+  const file = join(cluster.home(2), "replica.json");
+  writeFileSync(file, JSON.stringify({ ...(JSON.parse(readFileSync(file, "utf8")) as object), listen: [address] }));
+  await cluster.stop(2);
+  await cluster.start(2);
+  await allVote();
+  await change("an address", ["--address", `2=${address}`], seats);
+  expect(JSON.stringify(await cluster.json(["cluster", "show"]))).toContain(address);
 }, TIMEOUT_MS);
 
 test("a machine is dead, and its key with it: another one takes its place", async () => {

@@ -46,6 +46,8 @@ async function loadClientKey(flags: Pick<ClientFlags, "dir" | "key" | "passphras
 }
 
 export interface Opening {
+  /** In place of the file that the flags name: one with the way to a later epoch. */
+  readonly cluster?: ClusterConfig;
   /** Uses a throw-away key: enough for control calls, which nobody signs. */
   readonly anonymous?: boolean;
   readonly replicasNeeded?: number;
@@ -85,7 +87,7 @@ function waitingText(transport: NetworkClientTransport, connectMs: number): stri
 
 /** Connects, and gives up after --timeout seconds. Close it, or the process stays. */
 export async function openConnection(flags: ClientFlags, opening: Opening = {}): Promise<Connection> {
-  const cluster = await readCluster(flags);
+  const cluster = opening.cluster ?? (await readCluster(flags));
   const key = await (opening.anonymous === true ? anonymousKey(cluster, flags) : loadClientKey(flags));
   const [{ connect, Epochs: Book }, { createClientTransport }] = await Promise.all([import("@narses/client"), import("@narses/network")]);
   // Of the first replicas there may be none left.

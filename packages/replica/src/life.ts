@@ -1,10 +1,12 @@
-/** One replica in one epoch, from its opened stores to the running core. The next epoch finds everything closed, as after a restart, and durable. */
+/** One replica in one epoch, from its opened stores to the running core. The next epoch finds them closed, as after a restart, and durable. */
 import { join } from "node:path";
 import { quorums, view, type BlockStore, type ClusterConfig, type Logger, type ReplicaId, type StateMachine, type View, type VoteLog } from "@narses/core";
 import type { Epochs } from "@narses/client";
 import { hasher, verifyingKey } from "@narses/crypto";
-import { createTransport } from "@narses/network";
 import { lockDataDirectory, openBlockStore, openStateStore, openVoteLog, type AuthenticatedState, type DataDirectory, type VoteLogOptions } from "@narses/storage";
+import type { Network } from "./change/network.ts";
+import { createReadiness } from "./change/readiness.ts";
+import { createRehearsals } from "./change/rehearsal.ts";
 import { codecOf, engineOf } from "./engine.ts";
 import type { Codec } from "./port.ts";
 import { replicaKeysOf } from "./home/cluster-file.ts";
@@ -32,8 +34,11 @@ export interface Surroundings {
   readonly clock: Clock;
   readonly logger: Logger;
   readonly incidents: Incidents;
-  /** The epoch is over: the link to the next one. */
-  readonly onEpochEnd: (link: Uint8Array) => void;
+  readonly network: Network;
+  /** The replica stops. */
+  readonly signal: AbortSignal;
+  /** This epoch is over: the link to the next one. */
+  readonly onEpochEnd: (link: Uint8Array, epoch: number) => void;
   /** Others are in a later epoch. */
   readonly onAhead: () => void;
 }
@@ -46,7 +51,7 @@ export interface Life {
 }
 
 /** In the last epoch that is known. @throws as `startReplica`; nothing is left running or locked then. */
-export async function beginLife(options: ReplicaOptions, { home, epochs, clock, logger, incidents, onEpochEnd, onAhead }: Surroundings): Promise<Life> {
+export async function beginLife(options: ReplicaOptions, { home, epochs, clock, logger, incidents, network, signal, onEpochEnd, onAhead }: Surroundings): Promise<Life> {
   const { self, signingKey, networkSeed, dataDirectory, markerDirectory, localQueries } = home;
   const { cluster, clusterId, start } = epochs.current;
   const clientEpoch = epochs.first.cluster.epoch;
@@ -69,16 +74,20 @@ export async function beginLife(options: ReplicaOptions, { home, epochs, clock, 
     });
     const lastView = view(Math.max(mark?.view ?? directory.view ?? 0, start.firstView));
     const markView = viewMarker(voter, mark?.view ?? lastView);
-    const transport = (options.transport ?? createTransport)({
+    const transport = (options.transport ?? network.transport.bind(network))({
       self, cluster, clusterId, networkSeed, listen, logger, wallMs: () => clock.wallMs(), places: placesFile(dataDirectory, logger), clientEpoch, onAhead,
       limits: { clientConnectionsMax: files.clients, pendingConnectionsMax: files.pending },
     });
     // Not the replica's clock: whole milliseconds are too coarse to tell what came first.
     const trace = options.trace === true ? new Trace({ self, codec, nowMs: () => performance.timeOrigin + performance.now() }) : undefined;
+    const app = guarded(options.app as StateMachine, options.guard);
+    const rehearsals = createRehearsals({ epochs, app, hasher, state: stores.state, ordered: cluster.parameters.orderedKeys === true, nowMs: () => clock.monotonicMs() });
+    const ready = createReadiness({ self, epochs, app, clock, signal, state: stores.state });
     const core = await runReplica({
-      self, cluster, clusterId, epochs, onEpochEnd, onAhead, codec, hasher, signingKey, verifyingKey, transport: trace?.tap(transport) ?? transport, trace, localQueries,
+      calls: { ready, rehearse: (params) => rehearsals.answer(params) }, onExecuted: (block) => rehearsals.executed(block), onEpochEnd: (link) => onEpochEnd(link, cluster.epoch),
+      self, cluster, clusterId, epochs, onAhead, codec, hasher, signingKey, verifyingKey, transport: trace?.tap(transport) ?? transport, trace, localQueries,
       keepBlocks: home.keepBlocks, logger, incidents, clock, ...stores, ...(options.tracer && { probe: new OperationSpans(self, options.tracer, logger) }),
-      app: guarded(options.app as StateMachine, options.guard), engine: options.engine ?? engineOf(cluster), replicaKeys: replicaKeysOf(cluster),
+      app, engine: options.engine ?? engineOf(cluster), replicaKeys: replicaKeysOf(cluster),
       disk: { directory: dataDirectory, reserveBytes: home.diskReserveBytes, freeBytes: () => freeBytesOf(dataDirectory) },
       evidence: evidenceDirectory(join(dataDirectory, "evidence")), mustExist: directory.initialized && !rejoin,
       noteView: (last) => (directory.noteView(last), markView(last)), onOpened: async () => {
@@ -147,7 +156,7 @@ function adminSources(core: RunningCore, logger: Logger): AdminSources {
 }
 
 /** What to close at the end, last opened first. A failure to close one keeps none of the others open. */
-class Closing {
+export class Closing {
   readonly #logger: Logger;
   readonly #steps: (() => Promise<void>)[] = [];
 

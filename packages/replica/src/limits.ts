@@ -258,7 +258,7 @@ export const LOG_INSPECTION_BYTES_MAX: number = 1 << 30;
 /** Steps of the dry start on a vote log; a log that leads further contradicts itself. */
 export const REHEARSAL_STEPS_MAX = 1_000_000;
 
-/** When others are in a later epoch: so long a replica has to get there by itself, which needs no state from them; also between two questions of a newcomer. */
+/** When others are in a later epoch: so long a replica has to get there by itself, which needs no state from them. */
 export const EPOCH_GRACE_MS = 300;
 /** In a crash cluster, at the end of an epoch: a replica says so often that it has the last state, and so often asks whether others have gone on. */
 export const EPOCH_END_REPEAT_TICKS = 10;
@@ -269,6 +269,17 @@ export const EPOCH_END_PATIENCE_TICKS = 3_000;
 export const EPOCH_ALONE_TICKS = 500;
 /** One question to the others about later epochs. */
 export const EPOCH_ASK_MS = 3_000;
+/** Between two such questions of a newcomer. */
+export const NEWCOMER_POLL_MS = 100;
+/** A newcomer to whom no replica gave its state asks again after so long. */
+export const LEARN_REST_MS = 1_000;
+/** In the trial of a change, who is not connected after so long is not reached. */
+export const TRIAL_DIAL_MS = 8_000;
+/** Rehearsals of an upgrade that are awaited or remembered; one more takes the place of the oldest. */
+export const REHEARSALS_MAX = 4;
+/** Their share of a replica's time, and what they may take at once beyond it; further ones are refused with OVERLOADED. */
+export const REHEARSAL_SHARE = 0.1;
+export const REHEARSAL_BURST_MS = 2_000;
 
 /** A restarted replica answers `session` only when it has executed again what it had before, or after this time: less than a client waits for an answer. */
 export const RECOVERY_WAIT_MS = 3_000;

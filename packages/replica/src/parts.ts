@@ -1,6 +1,6 @@
 /** What a replica is put together from: its ports, and who it is. */
 import type {
-  BlockStore, ClusterConfig, Digest, EngineConfig, EngineTools, Hasher, Logger, Memory, OrderingEngine as EngineOf, Recovered as RecoveredOf, ReplicaId, SigningKey,
+  Block, BlockStore, ClusterConfig, Digest, EngineConfig, EngineTools, Hasher, Logger, Memory, OrderingEngine as EngineOf, Recovered as RecoveredOf, ReplicaId, SigningKey,
   StateMachine, Transport, VerifyingKey, View, VoteLog,
 } from "@narses/core";
 import type { Epochs } from "@narses/client";
@@ -34,6 +34,10 @@ export interface ReplicaParts {
   readonly onEpochEnd?: (link: Uint8Array) => void;
   /** Others may have gone on to the next epoch: whoever knows is to be asked. */
   readonly onAhead?: () => void;
+  /** Control calls beside its own, by name. */
+  readonly calls?: Readonly<Record<string, (params: unknown) => unknown>>;
+  /** While the state is exactly that after this block. */
+  readonly onExecuted?: (block: Block) => void;
   readonly app: StateMachine;
   /** Whose messages and records the codec has. (A method, so that the factory of any one protocol will do.) */
   engine(config: EngineConfig, tools: EngineTools, recovered?: Recovered): OrderingEngine;

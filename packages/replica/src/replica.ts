@@ -119,7 +119,7 @@ function assemble(given: ReplicaParts, heads: Heads, records: readonly LogRecord
   const tell = (input: Input): void => (vouch?.(input), loop.input(input));
   const execution = createExecution({
     executor, state, blocks, hasher, pending, admission, replies, counters, measures, logger, probe: parts.probe, replaced: () => events.reset(),
-    input: tell, wake: () => loop.wake(), fatal: (error) => loop.fatal(error), lastSlot: () => epochEnd.lastSlot(),
+    input: tell, wake: () => loop.wake(), fatal: (error) => loop.fatal(error), lastSlot: () => epochEnd.lastSlot(), onExecuted: parts.onExecuted,
     nextDue: () => (epochEnd.isOpen(executor.head.header.seq) ? 0 : nextTimer(state, executor.head.header.timestampMs)),
   });
   const send: Outbox["send"] = (to, message) => !loop.stopped && !diskSpace.frozen && outbox.send(to, message);
@@ -138,7 +138,7 @@ function assemble(given: ReplicaParts, heads: Heads, records: readonly LogRecord
   const reads = createReads(parts, { config, stable: lastStable(records, config), execution, executor, writes, horizon, input: (input) => loop.input(input) });
   const control = createControl({
     ...reads, events, codec, state, blocks, executor, admission, connections, counters, logger, app: parts.app, localQueries: parts.localQueries,
-    ordered: parameters.orderedKeys === true, scheduler, nowMs, epochs: parts.epochs, trace: parts.trace, evidence: parts.evidence,
+    ordered: parameters.orderedKeys === true, scheduler, nowMs, epochs: parts.epochs, trace: parts.trace, evidence: parts.evidence, calls: parts.calls,
     halted: () => execution.halted, status: () => observer.status(), why: () => observer.why(), recovered: () => untilRecovered(horizon, () => executor.head.header.seq, scheduler),
   });
   const { promise: ended, resolve: end } = deferred<Error | undefined>();

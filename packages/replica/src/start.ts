@@ -76,6 +76,8 @@ export interface ReplicaOptions<Op = unknown, Result = unknown, Question = unkno
   readonly tracer?: OperationTracer;
   /** HOST:PORT, or a port of 127.0.0.1, for health, metrics, status and `why` over HTTP; in place of "admin" in replica.json. */
   readonly admin?: string;
+  /** Ends the wait of a newcomer that the cluster has not admitted yet: its reason is thrown. Of no effect once the replica runs. */
+  readonly signal?: AbortSignal;
 }
 
 export interface RunningReplica<Op = unknown, Result = unknown, Question = unknown, Answer = unknown> extends AsyncDisposable, Omit<Observer, "metrics"> {

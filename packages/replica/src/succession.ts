@@ -1,9 +1,12 @@
 /** One replica through the epochs of its cluster, a life in each. Where an epoch ends for it, or ended while it was away, the next one begins. */
-import { toHex } from "@narses/core";
 import { followByAsking } from "@narses/client";
 import { createClientTransport } from "@narses/network";
-import { othersHaveGoneOn } from "./hand-over.ts";
+import { othersHaveGoneOn } from "./change/hand-over.ts";
+import { Network } from "./change/network.ts";
+import { untilAdmitted } from "./change/newcomer.ts";
+import { pause } from "./change/pause.ts";
 import { keepLink } from "./home/epochs-file.ts";
+import { isMember } from "./home/home.ts";
 import { beginLife, type Life, type Surroundings } from "./life.ts";
 import { EPOCH_ASK_MS, EPOCH_GRACE_MS } from "./limits.ts";
 import type { ReplicaOptions } from "./start.ts";
@@ -18,19 +21,22 @@ export class Succession {
   #end: (error: Error | undefined) => void = () => undefined;
   /** A later epoch is known: the life under way gives way. */
   #yield: () => void = () => undefined;
+  /** Of the life under way, or of the one that is being opened. */
+  #epoch = 0;
   #asking = false;
 
-  constructor(options: ReplicaOptions, surroundings: Omit<Surroundings, "onEpochEnd" | "onAhead">) {
+  constructor(options: ReplicaOptions, surroundings: Omit<Surroundings, "network" | "signal" | "onEpochEnd" | "onAhead">) {
     this.#options = options;
     const { epochs } = surroundings;
     this.#surroundings = {
-      ...surroundings,
-      onEpochEnd: (link) => void this.#learn(async () => void epochs.add(link)),
+      ...surroundings, network: new Network(), signal: this.#stopping.signal,
+      // The others may have told of it a moment before.
+      onEpochEnd: (link, epoch) => void this.#learn(async () => void epochs.follow([link], epoch)),
       onAhead: () => void this.#catchUp(),
     };
-    this.ended = new Promise((resolve) => {
+    this.ended = new Promise<Error | undefined>((resolve) => {
       this.#end = resolve;
-    });
+    }).finally(() => this.#surroundings.network.close());
   }
 
   /** The last one, also when it has ended. */
@@ -41,8 +47,14 @@ export class Succession {
 
   /** Resolves when it runs. @throws what keeps it from starting. */
   async begin(): Promise<void> {
-    await this.#admitted();
-    void this.#goOn(await this.#enter());
+    const { home, network, signal } = this.#surroundings;
+    if (!isMember(home)) await untilAdmitted(this.#options, this.#surroundings, this.#options.signal ?? signal);
+    try {
+      void this.#goOn(await this.#enter());
+    } catch (error) {
+      await network.close();
+      throw error;
+    }
   }
 
   async stop(): Promise<void> {
@@ -57,13 +69,15 @@ export class Succession {
     const over = new Promise<undefined>((resolve) => {
       this.#yield = () => resolve(undefined);
     });
+    this.#epoch = this.#surroundings.epochs.current.cluster.epoch;
     this.#life = await beginLife(this.#options, this.#surroundings);
+    if (this.#stopping.signal.aborted) this.#yield(); // `stop` came meanwhile, and met the life before
     return { over };
   }
 
   /** Never rejects. */
   async #goOn(first: { readonly over: Promise<undefined> }): Promise<void> {
-    const { epochs, logger } = this.#surroundings;
+    const { epochs, home, logger } = this.#surroundings;
     for (let { over } = first; ; ) {
       const { core, close } = this.current;
       const end = await Promise.race([core.ended.then((error) => ({ error })), over]);
@@ -71,7 +85,7 @@ export class Succession {
       await close();
       if (end !== undefined || this.#stopping.signal.aborted) return this.#end(end?.error);
       const { epoch, replicas } = epochs.current.cluster;
-      if (!this.#isMember()) {
+      if (!isMember(home)) {
         logger.info({ epoch }, "the cluster goes on without this replica, which has no part in it any more: it stops, and its data can be removed");
         return this.#end(undefined);
       }
@@ -84,20 +98,15 @@ export class Succession {
     }
   }
 
-  #isMember(): boolean {
-    const { home, epochs } = this.#surroundings;
-    return epochs.current.cluster.replicas[home.self]?.publicKey === toHex(home.signingKey.publicKey);
-  }
-
   /** What `look` adds to the epochs is kept, and the life under way gives way to the next one. A failure ends the replica. */
   async #learn(look: () => Promise<void>): Promise<void> {
     const { epochs, home } = this.#surroundings;
-    const before = epochs.current.cluster.epoch;
     try {
       await look();
+      const before = this.#epoch;
       epochs.linksAfter(before).forEach((link, i) => keepLink(home.dataDirectory, before + 1 + i, link));
       if (epochs.current.cluster.epoch === before) return;
-      if (this.#life !== undefined && !this.#isMember()) await this.#handOver(before);
+      if (!isMember(home)) await this.#handOver(before);
       this.#yield();
     } catch (error) {
       await this.#life?.core.stop();
@@ -119,7 +128,7 @@ export class Succession {
     if (this.#asking) return;
     this.#asking = true;
     const { epochs } = this.#surroundings;
-    const { epoch } = epochs.current.cluster;
+    const epoch = this.#epoch;
     await pause(EPOCH_GRACE_MS, this.#stopping.signal);
     if (epochs.current.cluster.epoch === epoch) await this.#ask();
     this.#asking = false;
@@ -131,26 +140,4 @@ export class Succession {
     const signal = AbortSignal.any([this.#stopping.signal, AbortSignal.timeout(EPOCH_ASK_MS)]);
     return this.#learn(async () => void (await followByAsking(epochs, createClientTransport({ cluster, clusterId, clientEpoch: epochs.first.cluster.epoch, logger }), signal)));
   }
-
-  /** A newcomer waits until the cluster has it. */
-  async #admitted(): Promise<void> {
-    const { home, logger } = this.#surroundings;
-    for (let first = true; home.joins && !this.#isMember() && !this.#stopping.signal.aborted; first = false) {
-      const key = toHex(home.signingKey.publicKey);
-      if (first) logger.info({ key }, `waits until the cluster admits it as replica ${home.self}: the change that does so has its key ${key}`);
-      await this.#ask();
-      if (!this.#isMember()) await pause(EPOCH_GRACE_MS, this.#stopping.signal);
-    }
-  }
 }
-
-const pause = (ms: number, signal: AbortSignal): Promise<void> =>
-  new Promise((resolve) => {
-    const done = (): void => {
-      clearTimeout(timer);
-      signal.removeEventListener("abort", done); // a newcomer may wait for days
-      resolve();
-    };
-    const timer = setTimeout(done, ms);
-    signal.addEventListener("abort", done, { once: true });
-  });

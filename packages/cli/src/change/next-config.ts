@@ -42,11 +42,16 @@ function adminsOf(text: string): ClusterConfig["admins"] {
 }
 
 /** Of the epoch after `current`. @throws CommandError for what cannot be meant. */
-export function nextConfig({ moved: _, ...current }: ClusterConfig, flags: PlanFlags): ClusterConfig {
-  const members = withMembers(current.replicas, flags.member ?? []).slice(0, flags.replicas);
+export function nextConfig({ moved, ...current }: ClusterConfig, flags: PlanFlags): ClusterConfig {
+  const today = current.replicas.map((replica) => ({ ...replica, addresses: moved?.[replica.id] ?? replica.addresses }));
+  const members = withMembers(today, flags.member ?? []).slice(0, flags.replicas);
   if (flags.replicas !== undefined && members.length !== flags.replicas)
     throw usage(`--replicas ${flags.replicas}: there are ${members.length}; \`--member\` adds one`, "replicas");
   const moves = new Map((flags.address ?? []).map((text) => pair("address", text)));
+  const stranger = [...moves.keys()].find((id) => !members.some((replica) => String(replica.id) === id));
+  if (stranger !== undefined) throw usage(`--address ${stranger}=…: the replicas are 0 to ${members.length - 1}`, "address");
+  const unlisted = flags.expel?.find((key) => !current.clientKeys.includes(key));
+  if (unlisted !== undefined) throw usage(`--expel ${unlisted}: no admitted client has this key`, "expel");
   const replicas = members.map((replica) => {
     const address = moves.get(String(replica.id));
     return address === undefined ? replica : { ...replica, addresses: address.split(",") };

@@ -5,22 +5,26 @@ import { changeTo, type ClusterChange } from "@narses/client";
 import * as z from "zod";
 import { CommandError, EXIT } from "../failure.ts";
 
+const signatureList = z.array(z.strictObject({ key: z.string().regex(/^[0-9a-f]{64}$/), signature: z.string().regex(/^[0-9a-f]{128}$/) }));
 const schema = z.strictObject({
   clusterId: z.string().regex(/^[0-9a-f]{64}$/),
   next: z.record(z.string(), z.unknown()),
-  signatures: z.array(z.strictObject({ key: z.string().regex(/^[0-9a-f]{64}$/), signature: z.string().regex(/^[0-9a-f]{128}$/) })),
+  signatures: signatureList,
+  trial: signatureList.default([]),
 });
 
 export interface Plan {
   readonly clusterId: Digest;
   readonly next: ClusterConfig;
   readonly change: ClusterChange;
+  /** Signed by the same keys: see `trialOf`. */
+  readonly trial: ClusterChange;
 }
 
-export function writePlan(file: string, { clusterId, next, change }: Plan): void {
+export function writePlan(file: string, { clusterId, next, change, trial }: Plan): void {
   const { genesis: _genesis, moved: _moved, ...config } = next;
-  const signatures = change.signatures.map(({ key, signature }) => ({ key, signature: toHex(signature) }));
-  writeFileSync(file, `${JSON.stringify({ clusterId, next: config, signatures }, undefined, 2)}\n`);
+  const written = ({ signatures }: ClusterChange): unknown => signatures.map(({ key, signature }) => ({ key, signature: toHex(signature) }));
+  writeFileSync(file, `${JSON.stringify({ clusterId, next: config, signatures: written(change), trial: written(trial) }, undefined, 2)}\n`);
 }
 
 /** @throws CommandError PLAN_INVALID that says what is wrong with the file. */
@@ -34,8 +38,8 @@ export async function readPlan(file: string): Promise<Plan> {
   }
   const parsed = schema.safeParse(json);
   if (!parsed.success) throw invalid(z.prettifyError(parsed.error));
-  const { parseCluster } = await import("@narses/replica");
+  const { parseCluster, trialOf } = await import("@narses/replica");
   const next = parseCluster(parsed.data.next, file);
-  const signatures = parsed.data.signatures.map(({ key, signature }) => ({ key, signature: fromHex(signature) }));
-  return { clusterId: parsed.data.clusterId as Digest, next, change: changeTo(next, signatures) };
+  const read = (list: z.infer<typeof signatureList>): ClusterChange["signatures"] => list.map(({ key, signature }) => ({ key, signature: fromHex(signature) }));
+  return { clusterId: parsed.data.clusterId as Digest, next, change: changeTo(next, read(parsed.data.signatures)), trial: trialOf(next, read(parsed.data.trial)) };
 }

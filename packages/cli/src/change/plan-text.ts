@@ -41,6 +41,8 @@ export interface Agreement {
   readonly needed: number;
   /** Replicas whose new key has to sign too. */
   readonly newcomers: readonly number[];
+  /** Signatures that are missing of new administrators: by them they show that they can make the change after this one. */
+  readonly successors: number;
 }
 
 /** Whose signatures are there, and whose are missing. */
@@ -49,12 +51,16 @@ export function agreementOf(current: ClusterConfig, { clusterId, next, change }:
   const { keys, needed } = approversOf(current);
   const old = new Set(current.replicas.map(({ publicKey }) => publicKey));
   const newcomers = next.replicas.filter(({ publicKey }) => !old.has(publicKey) && !signers.includes(publicKey)).map(({ id }) => Number(id));
-  return { have: keys.filter((key) => signers.includes(key)), needed, newcomers };
+  const admins = JSON.stringify(current.admins) === JSON.stringify(next.admins) ? undefined : next.admins;
+  const successors = admins === undefined ? 0 : Math.max(0, admins.threshold - admins.keys.filter((key) => signers.includes(key)).length);
+  return { have: keys.filter((key) => signers.includes(key)), needed, newcomers, successors };
 }
+
+export const successorsText = (missing: number): string => `${missing} more of the new administrators must sign (--key FILE), to show that somebody holds their keys`;
 
 export function planText(current: ClusterConfig, plan: Plan): string {
   const { next } = plan;
-  const { have, needed, newcomers } = agreementOf(current, plan);
+  const { have, needed, newcomers, successors } = agreementOf(current, plan);
   const lines = [...replicaLines(current, next), ...otherLines(current, next)];
   return [
     `epoch ${current.epoch} → ${next.epoch}`,
@@ -62,5 +68,6 @@ export function planText(current: ClusterConfig, plan: Plan): string {
     `  before  ${survives(current)}`,
     `  after   ${survives(next)}`,
     `signed by ${have.length} of the ${needed} that are needed${newcomers.length === 0 ? "" : `; the new key of replica ${newcomers.join(", ")} has to sign too`}`,
+    ...(successors === 0 ? [] : [successorsText(successors)]),
   ].join("\n");
 }

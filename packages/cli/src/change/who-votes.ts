@@ -13,10 +13,11 @@ export interface Carriers {
   readonly needed: number;
 }
 
-export function carriersOf(reports: readonly ReplicaReport[], current: ClusterConfig, next: ClusterConfig): Carriers {
+/** `without`: who counts as down, whatever it says. */
+export function carriersOf(reports: readonly ReplicaReport[], current: ClusterConfig, next: ClusterConfig, without: readonly number[] = []): Carriers {
   const named = new Set(reports.flatMap(({ status }) => status?.voters ?? []));
   const votes = ({ replica, status }: ReplicaReport): boolean => (status === undefined ? named.has(replica) : status.silence === undefined && status.halted === undefined);
-  const voting = reports.filter(votes).map(({ replica }) => replica);
+  const voting = reports.filter(votes).map(({ replica }) => replica).filter((replica) => !without.includes(replica));
   return {
     voting, missing: reports.map(({ replica }) => replica).filter((replica) => !voting.includes(replica)),
     staying: voting.filter((id) => next.replicas[id]?.publicKey === current.replicas[id]?.publicKey),
@@ -40,8 +41,8 @@ export function refuseStopping(carriers: Carriers): void {
 }
 
 export function carriersText(carriers: Carriers): string {
-  const { voting, missing } = carriers;
+  const { voting, missing, staying, needed } = carriers;
   const reason = stopsBecause(carriers);
   const now = `  now     ${voting.length === 0 ? "nobody votes" : `${list(voting)} vote`}${missing.length === 0 ? "" : `; not ${missing.join(", ")}`}`;
-  return reason === undefined ? now : `${now}\n  as it is now, ${reason}`;
+  return reason === undefined ? `${now}; of those who stay, ${staying.length - needed} more may fail while it changes` : `${now}\n  as it is now, ${reason}`;
 }

@@ -1,44 +1,26 @@
 /** `cluster`: what the cluster is, and how it becomes another one while it runs. */
-import { existsSync, renameSync, writeFileSync } from "node:fs";
+import { existsSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { setTimeout as delay } from "node:timers/promises";
 import { Option, type Command } from "commander";
-import { ENGINE_TITLES, quorums, REPLICAS_MAX, type ClusterConfig, type SigningKey } from "@narses/core";
-import type { AppClient, Epochs } from "@narses/client";
+import { ENGINE_TITLES, quorums, REPLICAS_MAX, type SigningKey } from "@narses/core";
+import type { Epochs } from "@narses/client";
+import type { ApplyFlags } from "../change/apply.ts";
+import { epochsNow, judgedNow } from "../change/epochs-now.ts";
+import { refuseLockOut } from "../change/lock-out.ts";
 import { nextConfig, type PlanFlags } from "../change/next-config.ts";
 import { readPlan, writePlan, type Plan } from "../change/plan-file.ts";
 import { agreementOf, planText } from "../change/plan-text.ts";
 import { checkPrograms } from "../change/who-has-version.ts";
-import { carriersOf, carriersText, refuseStopping } from "../change/who-votes.ts";
-import { refuseOldPrograms } from "../cluster/old-programs.ts";
+import { carriersOf, carriersText } from "../change/who-votes.ts";
 import { collectReports } from "../cluster/replica-report.ts";
 import { withConnection } from "../connection.ts";
-import { CommandError, EXIT, refusalOf } from "../failure.ts";
-import { addClusterOptions, clusterPath, examples, integerOption, list, readPassphrase, type ClientFlags } from "../options.ts";
+import { CommandError, EXIT } from "../failure.ts";
+import { addClusterOptions, examples, integerOption, list, readPassphrase, type ClientFlags } from "../options.ts";
 import { readCluster } from "../places.ts";
 import type { Product } from "../product.ts";
 import { argument, type Runner, type Shell } from "../shell.ts";
 
 type Args = readonly (string | undefined)[];
-
-/** From the cluster file to what the cluster is today. */
-async function epochsNow(flags: ClientFlags, signal: AbortSignal): Promise<Epochs> {
-  const { Epochs: Book } = await import("@narses/client");
-  return followed(new Book(await readCluster(flags)), flags, signal);
-}
-
-/** From the last epoch that is known, whose replicas are asked. @throws CommandError NOT_CONNECTED when too few answer. */
-async function followed(epochs: Epochs, flags: ClientFlags, signal: AbortSignal): Promise<Epochs> {
-  const [{ followByAsking }, { createClientTransport }] = await Promise.all([import("@narses/client"), import("@narses/network")]);
-  const late = AbortSignal.any([signal, AbortSignal.timeout(flags.timeout * 1_000)]);
-  for (let further = true; further; ) {
-    const { cluster, clusterId } = epochs.current;
-    further = await followByAsking(epochs, createClientTransport({ cluster, clusterId, clientEpoch: epochs.first.cluster.epoch }), late);
-  }
-  if (!late.aborted) return epochs;
-  signal.throwIfAborted();
-  throw new CommandError("NOT_CONNECTED", EXIT.unreachable, `too few replicas said within ${flags.timeout} s which epoch they are in; start those that are down`, {});
-}
 
 async function show({ output, signal }: Shell, _args: Args, flags: ClientFlags & { readonly save?: string }): Promise<undefined> {
   const { current, clusterId, first, file } = await epochsNow(flags, signal);
@@ -80,12 +62,13 @@ async function member({ output }: Shell, args: Args, flags: MemberFlags, { name 
 async function plan({ output, signal }: Shell, args: Args, flags: PlanFlags & ClientFlags, { name }: Product): Promise<undefined> {
   const file = argument(args, 0);
   if (existsSync(file)) throw new CommandError("FILE_EXISTS", EXIT.setup, `${file} is there already, perhaps with signatures; give another name`, { file });
-  const { clusterId, current: { cluster } } = await epochsNow(flags, signal);
-  const { changeTo } = await import("@narses/client");
+  const epochs = await epochsNow(flags, signal);
+  const { clusterId, current: { cluster } } = epochs;
+  const [{ changeTo }, { trialOf }] = await Promise.all([import("@narses/client"), import("@narses/replica")]);
   const next = nextConfig(cluster, flags);
-  const made: Plan = { clusterId, next, change: changeTo(next) };
-  await refuseHopeless(cluster, made);
-  const reports = await withConnection(flags, { anonymous: true, replicasNeeded: 1, signal }, (connection) => collectReports(connection));
+  const made: Plan = { clusterId, next, change: changeTo(next), trial: trialOf(next) };
+  await refuseHopeless(epochs, made);
+  const reports = await withConnection(flags, { cluster: epochs.file, anonymous: true, replicasNeeded: 1, signal }, (connection) => collectReports(connection));
   if (flags.appVersion !== undefined) output.note(checkPrograms(reports, next, flags.appVersion) ?? `all replicas have version ${flags.appVersion} of the state machine`);
   const carriers = carriersOf(reports, cluster, next);
   writePlan(file, made);
@@ -95,12 +78,12 @@ async function plan({ output, signal }: Shell, args: Args, flags: PlanFlags & Cl
 }
 
 /** What no signature would help. */
-async function refuseHopeless(cluster: ClusterConfig, { clusterId, change }: Plan): Promise<void> {
-  const { judgeChange } = await import("@narses/client");
+async function refuseHopeless(epochs: Epochs, { next, change }: Plan): Promise<void> {
   const { parseCluster } = await import("@narses/replica");
   parseCluster(JSON.parse(change.config), "the next configuration"); // says which field is wrong
-  const judged = judgeChange({ clusterId, current: cluster, isRetired: () => false }, change);
+  const judged = judgedNow(epochs, change);
   if (!judged.ok && judged.code !== "CHANGE_UNSIGNED") throw new CommandError(judged.code, EXIT.setup, judged.message, {});
+  refuseLockOut(epochs.current.cluster, next);
 }
 
 interface SignFlags extends ClientFlags {
@@ -121,58 +104,13 @@ async function sign({ output, signal }: Shell, args: Args, flags: SignFlags, { n
   const held = await readPlan(file);
   const key = await keyOf(flags);
   const { signChange } = await import("@narses/client");
-  const signed: Plan = { ...held, change: signChange(held.clusterId, held.change, key) };
+  const signed: Plan = { ...held, change: signChange(held.clusterId, held.change, key), trial: signChange(held.clusterId, held.trial, key) };
   writePlan(file, signed);
   const founded = flags.cluster ?? (flags.home === undefined ? undefined : join(flags.home, "cluster.json"));
   const { current: { cluster } } = await epochsNow({ ...flags, ...(founded !== undefined && { cluster: founded }) }, signal);
-  const { have, needed, newcomers } = agreementOf(cluster, signed);
-  const next = have.length >= needed && newcomers.length === 0 ? `complete: ${name} cluster apply ${file}` : `${file}: hand it on`;
-  output.result({ file, signed: have, needed, newcomers }, `${planText(cluster, signed)}\n${next}`);
-  return undefined;
-}
-
-const BEGUN_POLL_MS = 500;
-
-/** Whoever starts from the old file looks for replicas that may be gone by now, and would not find the others. Its id stays: what came later is no part of that. */
-function keepWay(path: string, { file, current }: Epochs, output: Shell["output"]): void {
-  const written = `${path}.new`;
-  try {
-    writeFileSync(written, `${JSON.stringify(file, undefined, 2)}\n`);
-    renameSync(written, path);
-  } catch (error) {
-    const why = error instanceof Error ? error.message : String(error);
-    return output.note(`${path} still begins with epoch ${file.epoch}, as it cannot be written (${why}): cluster show --save FILE makes a newer one`);
-  }
-  output.note(`${path} leads to epoch ${current.cluster.epoch} now: give it to clients that are started anew`);
-}
-
-interface ApplyFlags extends ClientFlags {
-  readonly wait: boolean;
-}
-
-async function apply({ output, signal }: Shell, args: Args, flags: ApplyFlags): Promise<undefined> {
-  const file = argument(args, 0);
-  const { change, next } = await readPlan(file);
-  const { result, seq, epochs } = await withConnection(flags, { note: (text) => output.note(text) }, async (connection) => {
-    const { epochs: known, client } = connection;
-    const reports = await collectReports(connection);
-    refuseOldPrograms(reports);
-    refuseStopping(carriersOf(reports, known.current.cluster, next));
-    try {
-      return { ...(await (client as AppClient).change(change)), epochs: known };
-    } catch (error) {
-      const refusal = refusalOf(error);
-      throw refusal === undefined ? error : new CommandError(refusal.code, EXIT.refused, `${file}: ${refusal.message}`, {});
-    }
-  });
-  const { lastSlot } = result as { readonly lastSlot: number };
-  const decided = `decided in block ${seq}: epoch ${next.epoch} begins after block ${lastSlot}`;
-  if (flags.wait) {
-    output.note(decided);
-    while ((await followed(epochs, flags, signal)).current.cluster.epoch < next.epoch) await delay(BEGUN_POLL_MS, undefined, { signal });
-    keepWay(clusterPath(flags), epochs, output);
-  }
-  output.result({ block: seq, lastSlot, epoch: next.epoch }, flags.wait ? `epoch ${next.epoch} has begun` : decided);
+  const { have, needed, newcomers, successors } = agreementOf(cluster, signed);
+  const next = have.length >= needed && newcomers.length + successors === 0 ? `complete: ${name} cluster apply ${file}` : `${file}: hand it on`;
+  output.result({ file, signed: have, needed, newcomers, successors }, `${planText(cluster, signed)}\n${next}`);
   return undefined;
 }
 
@@ -204,7 +142,13 @@ export function addClusterCommands(cluster: Command, runner: Runner, product: Pr
   const signing = addClusterOptions(cluster.command("sign <FILE>").description("agree to a change, after a look at what it does"), { signs: true })
     .option("--home <DIR>", "home of the replica in whose name you agree");
   runner.run(examples(signing, [`${name} cluster sign change.json --home replica-0`]), (shell, args, flags: SignFlags) => sign(shell, args, flags, product));
-  const applying = cluster.command("apply <FILE>").description("have a change ordered that enough have signed, and wait until it holds")
+  const applying = cluster.command("apply <FILE>").description("try a change that enough have signed, have it ordered, and wait until it holds")
+    .option("--dry-run", "only try it: addresses, clocks and programs of its replicas, the state of newcomers, `upgrade` of the state machine")
+    .option("--without <N>", "replica N, which stays, need not be ready and counts as down; may be repeated", list)
     .option("--no-wait", "end as soon as it is decided");
-  runner.run(examples(addClusterOptions(applying, { signs: true }), [`${name} cluster apply change.json ${dir}`]), apply);
+  runner.run(examples(addClusterOptions(applying, { signs: true }), ["--dry-run ", ""].map((flag) => `${name} cluster apply change.json ${flag}${dir}`)),
+    async (shell, args, flags: ApplyFlags) => (await import("../change/apply.ts")).apply(shell, args, flags));
+  const asking = cluster.command("status").description("how far a change or an upgrade is: epoch, rules and program of each replica");
+  runner.run(examples(addClusterOptions(asking, { signs: false }), [`${name} cluster status ${dir}`]),
+    async (shell, _args, flags: ClientFlags) => (await import("../change/progress.ts")).progress(shell, flags));
 }

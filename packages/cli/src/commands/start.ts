@@ -1,7 +1,7 @@
 /** `start`: runs one replica until SIGTERM. */
 import { Option, type Command } from "commander";
 import { assert } from "@narses/core";
-import type { ReplicaStatus } from "@narses/replica";
+import type { ReplicaStatus, RunningReplica } from "@narses/replica";
 import { EXIT, type Exit } from "../failure.ts";
 import { examples, readPassphrase } from "../options.ts";
 import { requireHome } from "../places.ts";
@@ -47,6 +47,7 @@ async function start(shell: Shell, flags: StartFlags, product: Product): Promise
     home: flags.home,
     app,
     logger,
+    signal: shell.signal,
     ...(passphrase === undefined ? {} : { passphrase }),
     ...(flags.guard === true ? { guard: product.loadApp === undefined ? true : { fresh: await product.loadApp() } } : {}),
     ...(flags.rejoin === true ? { rejoin: true } : {}),
@@ -54,7 +55,18 @@ async function start(shell: Shell, flags: StartFlags, product: Product): Promise
     ...(flags.admin === undefined ? {} : { admin: flags.admin }),
     ...(flags.trace === true ? { trace: true } : {}),
     ...(tracer === undefined ? {} : { tracer }),
+  }).catch((error: unknown) => {
+    if (error !== shell.signal.reason) throw error; // else a newcomer was stopped while it waited
   });
+  const failure = replica && (await serve(shell, replica, flags, product));
+  await tracer?.close();
+  destination.end();
+  if (failure instanceof Error) throw failure;
+  return EXIT.ok;
+}
+
+/** Until it is stopped; returns what stopped it, if that was no signal. */
+async function serve(shell: Shell, replica: RunningReplica, flags: StartFlags, product: Product): Promise<unknown> {
   const status = replica.status();
   shell.output.result(
     { ready: true, replica: status.replica, pid: process.pid },
@@ -68,10 +80,7 @@ async function start(shell: Shell, flags: StartFlags, product: Product): Promise
   });
   const failure = await Promise.race([replica.stopped, stopped]);
   await replica.stop();
-  await tracer?.close();
-  destination.end();
-  if (failure instanceof Error) throw failure;
-  return EXIT.ok;
+  return failure;
 }
 
 export function registerStart(program: Command, runner: Runner, product: Product): void {

@@ -60,6 +60,8 @@ export interface ControlOptions extends WitnessOptions {
   /** Absent: there is one for ever. */
   readonly epochs?: Pick<Epochs, "linksAfter" | "current"> | undefined;
   readonly snapshots: Snapshots;
+  /** Further methods, by name, which may read the state. */
+  readonly calls?: Readonly<Record<string, (params: unknown) => unknown>> | undefined;
   /** Plain data. */
   readonly status: () => unknown;
   /** Plain data. */
@@ -92,9 +94,11 @@ const eventParams = z.strictObject({ after: z.int().min(0).optional(), full: z.b
 const epochParams = z.strictObject({ after: z.int().min(0) });
 const queryParams = z.strictObject({ question: z.unknown() });
 
-export function createControl(options: ControlOptions): Control {
+export const createControl = (options: ControlOptions): Control => serveCalls(methodsOf(options), options);
+
+/** Answers calls of these methods, within the bounds. */
+export function serveCalls(methods: ReadonlyMap<string, Method>, options: Pick<ControlOptions, "codec" | "counters" | "logger" | "scheduler" | "nowMs">): Control {
   const { codec, counters, logger } = options;
-  const methods = methodsOf(options);
   const open = new Map<ClientConnection, number>();
   let total = 0;
   const time = createTimeShare(CALL_BUSY_SHARE, CALL_DEBT_MS_MAX, options.nowMs);
@@ -219,6 +223,7 @@ function methodsOf(options: ControlOptions): ReadonlyMap<string, Method> {
       throw new CallError("NOT_ALLOWED", `this replica gives its state to nobody ("localQueries" in replica.json); save the snapshot on its machine while it is stopped (--home)`);
     }],
     ...witnessMethods(options),
+    ...Object.entries(options.calls ?? {}).map(([name, method]): [string, Method] => [name, (params) => (requireState(options), method(params))]),
   ]);
 }
 

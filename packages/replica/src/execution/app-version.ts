@@ -3,7 +3,7 @@
  * would name blocks that no longer exist: so whoever lacks these rules executes nothing, and all replicas go over to new ones at the same slot.
  */
 import {
-  atOnce, NarsesError, oldestVersionOf, versionOf, type Application, type ClusterConfig, type Logger, type StateMachine, type StateReader, type StateStore,
+  atOnce, NarsesError, oldestVersionOf, toHex, versionOf, type Application, type ClusterConfig, type Hasher, type Logger, type StateMachine, type StateReader, type StateStore,
 } from "@narses/core";
 import { decodeOwnPayload, encodePayload } from "@narses/wire";
 import { DeterminismViolation } from "../guard/violation.ts";
@@ -19,7 +19,7 @@ export function appVersionIn(state: StateReader): number {
   return decoded?.ok === true ? Number(decoded.value) : 1;
 }
 
-/** Part of genesis. */
+/** Part of genesis, so by the configuration that the cluster was founded with. */
 export function noteAppVersion(state: Pick<StateStore, "put">, app: Application, { appVersion = oldestVersionOf(app) }: Pick<ClusterConfig, "appVersion">): void {
   if (appVersion !== 1) state.put(APP_VERSION_KEY, encodePayload(appVersion));
 }
@@ -63,7 +63,35 @@ export function upgradeApp(parts: Upgrading, wanted: number): void {
   }
 }
 
-function upgraded({ app, ordered }: Upgrading, writes: Overlay, to: number): string | undefined {
+export interface Rehearsing extends Pick<Upgrading, "app" | "ordered"> {
+  readonly state: StateReader;
+  readonly hasher: Hasher;
+}
+
+/** The hash of all that an upgrade writes, and how many keys that are; or why it fails. */
+export type Rehearsed = { readonly digest: string; readonly writes: number } | { readonly failure: string };
+
+/** What `upgradeApp` would do to this state, which is only read. @throws a failure of the state. */
+export function rehearseUpgrade(parts: Rehearsing, wanted: number): Rehearsed {
+  const { state, hasher } = parts;
+  const writes = new Overlay(state);
+  try {
+    for (let to = appVersionIn(state) + 1; to <= wanted; to++) {
+      const failure = upgraded(parts, writes, to);
+      if (failure !== undefined) return { failure };
+    }
+  } catch (error) {
+    if (error instanceof DeterminismViolation) return { failure: error.message };
+    throw error;
+  }
+  const lines: string[] = [];
+  const note = (key: string, value?: Uint8Array): void => void lines.push(JSON.stringify([key, value && toHex(hasher.sha256(value))]));
+  const nothing = (): void => undefined;
+  writes.flush({ begin: nothing, commit: nothing, rollback: nothing, put: note, delete: note });
+  return { digest: toHex(hasher.sha256(Buffer.from(lines.sort().join()))), writes: lines.length };
+}
+
+function upgraded({ app, ordered }: Pick<Upgrading, "app" | "ordered">, writes: Overlay, to: number): string | undefined {
   const store = leaseStore(writes, ordered);
   let failure: string | undefined;
   try {

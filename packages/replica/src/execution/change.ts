@@ -20,7 +20,7 @@ const retiredKey = (key: string): string => `c/retired/${key}`;
 const HELD = Uint8Array.of(1);
 
 const signature = z.strictObject({ key: z.string().length(64), signature: z.instanceof(Uint8Array) });
-const schema = z.strictObject({ config: z.string().max(1 << 20), signatures: z.array(signature).max(512) });
+export const changeSchema: z.ZodType<ClusterChange> = z.strictObject({ config: z.string().max(1 << 20), signatures: z.array(signature).max(512) });
 
 const rejected = (code: string, message: string): Uint8Array => encodeResult({ status: "rejected", code, message, data: {} });
 
@@ -40,12 +40,12 @@ function firstViewAfter({ cluster, start }: EpochRules, { replicas }: ClusterCon
 
 /** Executes one change, and returns the encoded result. */
 export function runChange(state: Pick<StateStore, "get" | "put">, seq: SeqNum, value: unknown, rules: EpochRules | undefined): Uint8Array {
-  const change = schema.safeParse(value);
+  const change = changeSchema.safeParse(value);
   if (rules === undefined || !change.success) return rejected("CHANGE_INVALID", "this is no change of a cluster");
   const { cluster, clusterId } = rules;
   const planned = nextEpochOf(state, rules);
   if (planned !== undefined) return rejected("CHANGE_PENDING", `another change is decided, and holds after slot ${planned.from}`);
-  const judged = judgeChange({ clusterId, current: cluster, isRetired: (key) => state.get(retiredKey(key)) !== undefined }, change.data as ClusterChange);
+  const judged = judgeChange({ clusterId, current: cluster, isRetired: (key) => state.get(retiredKey(key)) !== undefined }, change.data);
   if (!judged.ok) return rejected(judged.code, judged.message);
   const { next } = judged;
   const from = lastSlotFor(seq, cluster.parameters, next.parameters) ?? seqNum(0); // judged to exist

@@ -1,8 +1,9 @@
 /** Genesis: the first state and the first block. Run once per data directory; every replica must come to the same block 0. */
 import {
-  fromHex, InvariantViolation, NarsesError, NULL_DIGEST, originOf, seqNum, toHex,
+  fromHex, InvariantViolation, NarsesError, NULL_DIGEST, oldestVersionOf, originOf, seqNum, toHex,
   type BlockHeader, type BlockStore, type ClusterConfig, type Digest, type Hasher, type Logger, type Origin, type SeqNum, type StateMachine, type StateStore,
 } from "@narses/core";
+import type { Epochs } from "@narses/client";
 import { merkleRoot } from "@narses/crypto";
 import type { AuthenticatedState } from "@narses/storage";
 import { blockHash } from "@narses/wire";
@@ -15,6 +16,8 @@ import { reconcileBlocks } from "../transfer/transfer.ts";
 export interface GenesisOptions {
   readonly cluster: ClusterConfig;
   readonly clusterId: Digest;
+  /** Absent: `cluster` is the first one. */
+  readonly epochs?: Pick<Epochs, "first">;
   readonly app: StateMachine;
   readonly state: StateStore & Pick<AuthenticatedState, "anchor">;
   readonly blocks: BlockStore;
@@ -62,14 +65,16 @@ export async function openHeads(options: GenesisOptions): Promise<Heads> {
   return { genesis, durable };
 }
 
-async function runGenesis({ app, cluster, clusterId, state, logger }: GenesisOptions): Promise<void> {
+async function runGenesis({ app, cluster, clusterId, epochs, state, logger }: GenesisOptions): Promise<void> {
   if (state.durableSeq !== 0) {
     throw corrupt(`the state on disk is at slot ${state.durableSeq} but lacks ${CONFIG_KEY}`);
   }
   const origin = originOf(cluster);
   if (origin !== undefined) throw needsSnapshot(origin);
   state.put(CONFIG_KEY, fromHex(clusterId));
-  noteAppVersion(state, app, cluster);
+  // Who comes late makes the block 0 that the others made, as long as its program has the rules of then.
+  const founded = epochs?.first.cluster ?? cluster;
+  noteAppVersion(state, app, (founded.appVersion ?? Infinity) < oldestVersionOf(app) ? cluster : founded);
   const store = leaseStore(state, cluster.parameters.orderedKeys === true);
   let made: unknown;
   try {

@@ -1,6 +1,6 @@
 /** A replica's home directory: replica.json, and what it points to. */
 import { join, resolve } from "node:path";
-import { NarsesError, replicaId, type ClusterConfig, type ReplicaId, type SigningKey } from "@narses/core";
+import { NarsesError, replicaId, toHex, type ClusterConfig, type ReplicaId, type SigningKey } from "@narses/core";
 import type { Epochs } from "@narses/client";
 import { deriveReplicaSeeds, loadKeyFile, signingKeyFromSeed } from "@narses/crypto";
 import * as z from "zod";
@@ -88,6 +88,7 @@ export async function loadHomeFiles(home: string): Promise<HomeFiles> {
   const { cluster } = epochs.current;
   const info = cluster.replicas[file.replica];
   if (info === undefined && !file.joins) {
+    if (file.replica < epochs.first.cluster.replicas.length) throw retired("CONFIG_INVALID", home, file.replica);
     const listed = `${clusterPath} lists replicas 0 to ${cluster.replicas.length - 1}`;
     throw new NarsesError("CONFIG_INVALID", `${path}: replica: is ${file.replica}, ${listed}`, { source: path, field: "replica" });
   }
@@ -107,19 +108,31 @@ export function adminOf(text: string, where: string): AdminAddress {
   throw new NarsesError("CONFIG_INVALID", `${where}: must be HOST:PORT or a port, for example "127.0.0.1:9100", got ${JSON.stringify(text)}`, { field: "admin" });
 }
 
-interface KeyRequest {
-  readonly path: string;
-  readonly passphrase: string | undefined;
-  readonly self: ReplicaId;
-  readonly cluster: ClusterConfig;
-  readonly joins: boolean;
+/** Whether the last epoch that is known has its key. */
+export const isMember = ({ epochs, self, signingKey }: ReplicaHome): boolean => epochs.current.cluster.replicas[self]?.publicKey === toHex(signingKey.publicKey);
+
+function retired(code: "CONFIG_INVALID" | "KEY_INVALID", home: string, replica: number): NarsesError {
+  const advice = "its key is never taken again: remove the home; `cluster member` makes one with which this machine can join anew";
+  return new NarsesError(code, `${home} was the home of replica ${replica}, and the cluster has gone on without it; ${advice}`, { home, replica });
 }
 
-function loadReplicaKey({ path, passphrase, self, cluster, joins }: KeyRequest): Pick<ReplicaHome, "signingKey" | "networkSeed"> {
+/** @throws NarsesError KEY_INVALID for a key that had this place in an earlier epoch, and has left it. */
+export function refuseRetired({ home, epochs, self }: Pick<HomeFiles, "home" | "epochs" | "self">, publicKey: string): void {
+  const had = Array.from({ length: epochs.count }, (_, i) => epochs.of(epochs.first.cluster.epoch + i)?.cluster.replicas[self]?.publicKey === publicKey);
+  if (had.includes(true) && had.at(-1) === false) throw retired("KEY_INVALID", home, self);
+}
+
+interface KeyRequest extends HomeFiles {
+  readonly path: string;
+  readonly passphrase: string | undefined;
+}
+
+function loadReplicaKey({ path, passphrase, home, epochs, self, cluster, joins }: KeyRequest): Pick<ReplicaHome, "signingKey" | "networkSeed"> {
   const key = loadKeyFile(path, passphrase === undefined ? {} : { passphrase });
   if (key.kind !== "replica") {
     throw new NarsesError("KEY_INVALID", `key file ${path} holds a ${key.kind}'s key, a replica's is needed: check "key" in replica.json`, { path });
   }
+  refuseRetired({ home, epochs, self }, key.publicKey);
   const expected = cluster.replicas[self];
   if (!joins && (key.publicKey !== expected?.publicKey || key.networkKey !== expected.networkKey)) {
     const owner = cluster.replicas.find(({ publicKey }) => publicKey === key.publicKey);

@@ -3,7 +3,7 @@
  * makes the state durable. A bounded share per turn. Waits for the disk, when too much waits for it and at replays, and for everybody else in this
  * process when it has much to do.
  */
-import { InvariantViolation, type BlockStore, type Digest, type Hasher, type Logger, type SeqNum, type StateStore } from "@narses/core";
+import { InvariantViolation, type Block, type BlockStore, type Digest, type Hasher, type Logger, type SeqNum, type StateStore } from "@narses/core";
 import { blockHash } from "@narses/wire";
 import type { Effect, Input } from "../port.ts";
 import type { AdmissionControl } from "../intake/admission.ts";
@@ -30,6 +30,7 @@ export interface ExecutionOptions {
   readonly measures: Measures;
   readonly logger: Logger;
   readonly probe: Probe | undefined;
+  readonly onExecuted?: ((block: Block) => void) | undefined;
   /** Tells the engine, in the next turn. */
   readonly input: (input: Input) => void;
   /** When the application has something to do next, as of the state here; undefined: never. */
@@ -211,6 +212,7 @@ class ExecutionQueue implements Execution {
     const obsolete = pending.executed(slot.bundles.map(({ bundle }) => bundle), admission.doneNow(), slot.evictions);
     replies.executed(slot);
     probe?.answered?.(slot.block);
+    this.#options.onExecuted?.(slot.block);
     this.tellLastSlot();
     this.tellDue(); // first: what the engine judges is the state after this slot
     input({ type: "executed", seq, obsolete });

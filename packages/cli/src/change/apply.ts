@@ -1,0 +1,100 @@
+/** `cluster apply`: a change that enough have signed is tried, ordered, and waited for. */
+import { renameSync, writeFileSync } from "node:fs";
+import { setTimeout as delay } from "node:timers/promises";
+import type { AppClient, Epochs } from "@narses/client";
+import { refuseOldPrograms } from "../cluster/old-programs.ts";
+import { collectReports } from "../cluster/replica-report.ts";
+import { withConnection, type Connection } from "../connection.ts";
+import { CommandError, EXIT, refusalOf, usage } from "../failure.ts";
+import { clusterPath, type ClientFlags } from "../options.ts";
+import { argument, type Shell } from "../shell.ts";
+import { judgedNow } from "./epochs-now.ts";
+import { refuseLockOut } from "./lock-out.ts";
+import { readPlan, type Plan } from "./plan-file.ts";
+import { agreementOf, planText, successorsText } from "./plan-text.ts";
+import { tryChange } from "./try-change.ts";
+import { carriersOf, carriersText, refuseStopping } from "./who-votes.ts";
+
+const BEGUN_POLL_MS = 50;
+
+/** Whoever starts from the old file looks for replicas that may be gone by now, and would not find the others. Its id stays: what came later is no part of that. */
+function keepWay(path: string, { file, current }: Epochs, output: Shell["output"]): void {
+  const written = `${path}.new`;
+  try {
+    writeFileSync(written, `${JSON.stringify(file, undefined, 2)}\n`);
+    renameSync(written, path);
+  } catch (error) {
+    const why = error instanceof Error ? error.message : String(error);
+    return output.note(`${path} still begins with epoch ${file.epoch}, as it cannot be written (${why}): cluster show --save FILE makes a newer one`);
+  }
+  output.note(`${path} leads to epoch ${current.cluster.epoch} now: give it to clients that are started anew`);
+}
+
+export interface ApplyFlags extends ClientFlags {
+  readonly wait: boolean;
+  readonly dryRun?: boolean;
+  readonly without?: readonly string[];
+}
+
+/** What can be seen without asking anybody. */
+function refuseByFile(file: string, plan: Plan, { epochs, publicKey }: Connection): void {
+  const { cluster } = epochs.current;
+  const judged = judgedNow(epochs, plan.change);
+  if (!judged.ok) throw new CommandError(judged.code, EXIT.refused, `${file}: ${judged.message}`, {});
+  const { successors } = agreementOf(cluster, plan);
+  if (successors > 0) throw new CommandError("CHANGE_UNSIGNED", EXIT.refused, `${file}: ${successorsText(successors)}`, {});
+  refuseLockOut(cluster, plan.next, publicKey);
+}
+
+/** Returns what was found, for people. */
+async function check({ output, signal }: Shell, plan: Plan, connection: Connection, flags: ApplyFlags): Promise<readonly string[]> {
+  const { cluster } = connection.epochs.current;
+  const without = (flags.without ?? []).flatMap((text) => text.split(",")).map((text) => {
+    const stays = plan.next.replicas.find(({ id, publicKey }) => String(id) === text && publicKey === cluster.replicas[id]?.publicKey);
+    if (stays === undefined) throw usage(`--without ${text}: name a replica that stays; a newcomer has to be ready`, "without");
+    return Number(stays.id);
+  });
+  const reports = await collectReports(connection);
+  refuseOldPrograms(reports);
+  const carriers = carriersOf(reports, cluster, plan.next, without);
+  refuseStopping(carriers);
+  const shown = await tryChange(plan, { output, signal, connection, members: carriers.staying, without, patienceMs: flags.timeout * 1_000 });
+  return [carriersText(carriers), ...shown.map((line) => `  tried   ${line}`)];
+}
+
+export async function apply(shell: Shell, args: readonly (string | undefined)[], flags: ApplyFlags): Promise<undefined> {
+  const { output, signal } = shell;
+  const file = argument(args, 0);
+  const plan = await readPlan(file);
+  const { change, next } = plan;
+  await withConnection(flags, { signal, note: (text) => output.note(text) }, async (connection) => {
+    const { epochs, client } = connection;
+    refuseByFile(file, plan, connection);
+    const text = [planText(epochs.current.cluster, plan), ...(await check(shell, plan, connection, flags))].join("\n");
+    if (flags.dryRun === true) return output.result({ ready: true, epoch: next.epoch }, `${text}\nready; nothing was changed`);
+    output.note(text);
+    const { result, seq } = await (client as AppClient).change(change).catch((error: unknown) => {
+      const refusal = refusalOf(error);
+      throw refusal === undefined ? error : new CommandError(refusal.code, EXIT.refused, `${file}: ${refusal.message}`, {});
+    });
+    const { lastSlot } = result as { readonly lastSlot: number };
+    const decided = `decided in block ${seq}: epoch ${next.epoch} begins after block ${lastSlot}`;
+    if (flags.wait) {
+      output.note(decided);
+      await untilEpoch(connection, next.epoch, flags.timeout, signal);
+      keepWay(clusterPath(flags), epochs, output);
+    }
+    output.result({ block: seq, lastSlot, epoch: next.epoch }, flags.wait ? `epoch ${next.epoch} has begun` : decided);
+  });
+  return undefined;
+}
+
+/** The client follows by itself. @throws CommandError NOT_CONNECTED when it reaches too few for `timeout` seconds. */
+async function untilEpoch({ client, epochs }: Connection, epoch: number, timeout: number, signal: AbortSignal): Promise<void> {
+  for (let reachedMs = Date.now(); epochs.current.cluster.epoch < epoch; await delay(BEGUN_POLL_MS)) {
+    signal.throwIfAborted();
+    if (client.status().connected.length >= epochs.current.quorums.weak) reachedMs = Date.now();
+    if (Date.now() - reachedMs <= timeout * 1_000) continue;
+    throw new CommandError("NOT_CONNECTED", EXIT.unreachable, `the change is decided, and for ${timeout} s too few replicas answer; start those that are down`, {});
+  }
+}

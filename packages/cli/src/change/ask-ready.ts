@@ -1,0 +1,64 @@
+/** Asks `ready` of the replicas of any configuration, at its addresses: also of newcomers, whom no client of the cluster knows yet. */
+import { setTimeout as delay } from "node:timers/promises";
+import { replicaId, type ClusterConfig } from "@narses/core";
+import type { ClusterChange, Epochs } from "@narses/client";
+import { createClientTransport } from "@narses/network";
+import type { Readiness } from "@narses/replica";
+import { decodePayload, encodePayload } from "@narses/wire";
+import * as z from "zod";
+
+/** What one replica said, or why it said nothing. */
+export type Said = { readonly replica: number } & (
+  | { readonly ready: Readiness; /** Of the clock here, at least and at most: the answer took a while. */ readonly aheadMs: readonly [number, number] }
+  | { readonly ready?: undefined; readonly problem: string }
+);
+
+export interface Asker {
+  /** Waits `connectMs` for a connection, and `answerMs` in all. */
+  ask(replica: number, patience: { readonly connectMs: number; readonly answerMs: number }, trial?: ClusterChange): Promise<Said>;
+  close(): Promise<void>;
+}
+
+const POLL_MS = 20;
+/** What a replica says is shown to people: one line of it. */
+export const words: z.ZodType<string> = z.string().transform((text) => text.slice(0, 300).replace(/\p{Cc}.*/su, ""));
+const refusal = z.object({ message: words });
+const readiness: z.ZodType<Readiness> = z.object({
+  epoch: z.int(), wallMs: z.number(), versions: z.object({ oldest: z.int(), latest: z.int() }),
+  state: z.object({ version: z.int(), lastSlot: z.int().nullable() }).optional(),
+  learning: z.object({ phase: z.enum(["fetching", "done", "refused"]), detail: words }).optional(),
+  unreached: z.array(z.object({ replica: z.int(), problem: words })),
+});
+
+export async function openAsker({ clusterId, first, current: { codec } }: Epochs, cluster: ClusterConfig, signal: AbortSignal): Promise<Asker> {
+  const transport = createClientTransport({ cluster, clusterId, clientEpoch: first.cluster.epoch });
+  /** By replica, its last one. */
+  const answers = new Map<number, { readonly id: number; readonly value: unknown; readonly atMs: number }>();
+  let calls = 0;
+  await transport.start({
+    onReplica: () => undefined,
+    onFrame(from, frame) {
+      const decoded = codec.decodeToClient(frame);
+      if (!decoded.ok || decoded.value.type !== "call-result") return;
+      const payload = decodePayload(decoded.value.value);
+      answers.set(from, { id: decoded.value.id, value: payload.ok ? payload.value : undefined, atMs: Date.now() });
+    },
+  });
+  return {
+    close: () => transport.stop(),
+    async ask(replica, { connectMs, answerMs }, trial) {
+      const id = ++calls;
+      const question = codec.encodeClient({ type: "call", id, method: "ready", params: encodePayload({ ...(trial && { trial }) }) });
+      let sentMs: number | undefined;
+      for (const startedMs = Date.now(); answers.get(replica)?.id !== id; await delay(POLL_MS)) {
+        signal.throwIfAborted();
+        if (sentMs === undefined && transport.send(replicaId(replica), question)) sentMs = Date.now();
+        if (Date.now() - startedMs > (sentMs === undefined ? connectMs : answerMs)) return { replica, problem: transport.peers()[replica]?.problem ?? "no answer" };
+      }
+      const { value, atMs = 0 } = answers.get(replica) ?? {};
+      const { data: ready } = readiness.safeParse(value);
+      if (ready === undefined) return { replica, problem: refusal.safeParse(value).data?.message ?? "its answer cannot be read" };
+      return { replica, ready, aheadMs: [ready.wallMs - atMs, ready.wallMs - (sentMs ?? atMs)] };
+    },
+  };
+}

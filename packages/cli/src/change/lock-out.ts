@@ -1,0 +1,37 @@
+/**
+ * Valid changes after which no other one could be ordered. Judged here and not by the replicas: what they refuse is part of agreed results, and has to stay
+ * as it is for blocks that exist.
+ */
+import { TICK_MS, type ClusterConfig } from "@narses/core";
+import { changeTo } from "@narses/client";
+import { CommandError, EXIT } from "../failure.ts";
+
+/** What a decision may take at the least, and what clocks may differ by: a slow disk, or a process that stalls, must not end every attempt. */
+const PATIENCE_MS_MIN = 200;
+/** One signature in a change, and one more replica with the bundle around it all; with room to spare. */
+const SIGNATURE_BYTES = 160;
+const SPARE_BYTES = 1_024;
+
+/** The longest that a decision or an election may take. Only PBFT doubles its timeouts. */
+const patienceMs = ({ engine, parameters: p }: ClusterConfig): number =>
+  Math.min(p.requestTimeoutTicks, p.viewChangeTimeoutTicks) * TICK_MS * (engine === undefined ? 2 ** p.backoffExponentMax : 1);
+
+function locksOut(current: ClusterConfig, next: ClusterConfig, courier: string | undefined): string | undefined {
+  const { bundleBytesMax, timestampPrecisionMs } = next.parameters;
+  if (patienceMs(next) < Math.min(PATIENCE_MS_MIN, patienceMs(current)))
+    return `replicas would give up on each other after ${patienceMs(next)} ms at the latest: leave requestTimeoutTicks and viewChangeTimeoutTicks ${PATIENCE_MS_MIN} ms at least`;
+  if (timestampPrecisionMs < Math.min(PATIENCE_MS_MIN, current.parameters.timestampPrecisionMs))
+    return `replicas would refuse each other's proposals when one stalls for ${timestampPrecisionMs} ms: leave timestampPrecisionMs ${PATIENCE_MS_MIN} at least`;
+  const bytes = Buffer.byteLength(changeTo(next).config) + SIGNATURE_BYTES * (next.admins?.keys ?? next.replicas).length + SPARE_BYTES;
+  if (bundleBytesMax < bytes) return `a change travels in one bundle, and may need ${bytes} bytes: leave bundleBytesMax so many at least`;
+  if (next.clients === "open") return undefined;
+  if (next.clientKeys.length === 0) return "no client would be admitted: --admit the key with which you apply changes";
+  if (courier === undefined || next.clientKeys.includes(courier)) return undefined;
+  return `the key that applies this one would not be admitted: plan with --admit ${courier}, or apply with the --key of a client that stays`;
+}
+
+/** `courier`: public key of the client that submits it, where that is known. @throws CommandError CHANGE_UNSAFE. */
+export function refuseLockOut(current: ClusterConfig, next: ClusterConfig, courier?: string): void {
+  const reason = locksOut(current, next, courier);
+  if (reason !== undefined) throw new CommandError("CHANGE_UNSAFE", EXIT.setup, `this could be the last change of the cluster, for ${reason}`, {});
+}

@@ -1,0 +1,27 @@
+/** `cluster status`: how far a change or an upgrade is, by the word of each replica. */
+import type { ClientFlags } from "../options.ts";
+import type { Shell } from "../shell.ts";
+import { table } from "../table.ts";
+import { openAsker, type Said } from "./ask-ready.ts";
+import { epochsNow } from "./epochs-now.ts";
+
+/** Enough have answered a moment ago: this is for the others. */
+const STRAGGLERS_MS = 5_000;
+const COLUMNS = ["replica", "epoch", "rules", "its program has", "change"].map((title) => ({ title }));
+
+function rowOf(said: Said): readonly string[] {
+  if (said.ready === undefined) return [String(said.replica), "?", "?", "?", said.problem];
+  const { epoch, versions: { oldest, latest }, state } = said.ready;
+  const change = state === undefined ? "is about to join" : state.lastSlot === null ? "none" : `decided: epoch ${epoch + 1} begins after block ${state.lastSlot}`;
+  return [String(said.replica), String(epoch), String(state?.version ?? "?"), oldest === latest ? String(latest) : `${oldest} to ${latest}`, change];
+}
+
+export async function progress({ output, signal }: Shell, flags: ClientFlags): Promise<undefined> {
+  const epochs = await epochsNow(flags, signal);
+  const { cluster } = epochs.current;
+  const asker = await openAsker(epochs, cluster, signal);
+  const patience = { connectMs: STRAGGLERS_MS, answerMs: flags.timeout * 1_000 };
+  const replicas = await Promise.all(cluster.replicas.map(({ id }) => asker.ask(id, patience))).finally(() => asker.close());
+  output.result({ epoch: cluster.epoch, replicas }, table(COLUMNS, replicas.map(rowOf)));
+  return undefined;
+}

@@ -1,0 +1,93 @@
+/** Before a change is ordered, those whom it needs show that they can serve it: addresses, clocks, programs, the state, and `upgrade` of the state machine. */
+import { randomUUID } from "node:crypto";
+import { setTimeout as delay } from "node:timers/promises";
+import type { AppClient, ClusterChange } from "@narses/client";
+import { untried, type Rehearsal } from "@narses/replica";
+import * as z from "zod";
+import type { Connection } from "../connection.ts";
+import { CommandError, EXIT, refusalOf } from "../failure.ts";
+import type { Shell } from "../shell.ts";
+import { plural, seconds } from "../table.ts";
+import { openAsker, words, type Asker, type Said } from "./ask-ready.ts";
+import { heldVersion, objections, rehearsalObjections } from "./objections.ts";
+import type { Plan } from "./plan-file.ts";
+
+export interface Trying extends Pick<Shell, "output" | "signal"> {
+  readonly connection: Connection;
+  /** Replicas that stay and count. */
+  readonly members: readonly number[];
+  /** Replicas that do not count, although their address changes. */
+  readonly without: readonly number[];
+  /** For one that does not answer, or does not get on. */
+  readonly patienceMs: number;
+}
+
+const POLL_MS = 200;
+/** For an answer, beyond that: replicas dial before they give it. */
+const DIALLING_MS = 10_000;
+
+const timed = z.object({ seq: z.int(), ms: z.number() });
+const rehearsal: z.ZodType<Rehearsal | null> = z.union([z.null(), timed.extend({ digest: words, writes: z.int() }), timed.extend({ failure: words })]);
+
+function refuse(found: readonly string[]): void {
+  if (found.length === 0) return;
+  const advice = "Nothing was changed. Apply the same file again when this is mended; --without N goes on without a replica that stays, which then counts as down";
+  throw new CommandError("NOT_READY", EXIT.setup, ["the cluster is not ready for this change:", ...found.map((line) => `  ${line}`), advice].join("\n"), { objections: found });
+}
+
+/** Returns what was shown, for people. @throws CommandError NOT_READY that names every replica that is not, and why. */
+export async function tryChange({ next, trial }: Plan, trying: Trying): Promise<readonly string[]> {
+  const { connection: { epochs }, members, without, patienceMs, signal } = trying;
+  const fresh = untried(epochs.current.cluster, next).filter((id) => !without.includes(id));
+  const asker = await openAsker(epochs, next, signal);
+  let said: readonly Said[];
+  try {
+    const all = [...new Set([...members, ...fresh])].sort((a, b) => a - b);
+    said = await Promise.all(all.map((replica) => afterLearning(asker, replica, trying)));
+    refuse(objections(next, said));
+    const patience = { connectMs: patienceMs, answerMs: patienceMs + DIALLING_MS };
+    if (fresh.length > 0) refuse(objections(next, await Promise.all(all.map((replica) => asker.ask(replica, patience, trial)))));
+  } finally {
+    await asker.close();
+  }
+  return [
+    `clocks and programs of replicas ${said.map(({ replica }) => replica).join(", ")} fit`,
+    ...said.filter(({ replica }) => fresh.includes(replica))
+      .map(({ replica, ready }) => `replica ${replica} is reached by the others${ready?.learning === undefined ? "" : `, and reaches them; ${ready.learning.detail}`}`),
+    ...((next.appVersion ?? 1) > heldVersion(said) ? [await rehearse(trial, trying)] : []),
+  ];
+}
+
+/** A newcomer is waited for as long as it gets on. */
+async function afterLearning(asker: Asker, replica: number, { output, patienceMs, members }: Trying): Promise<Said> {
+  if (!members.includes(replica)) output.note(`waiting up to ${patienceMs / 1_000} s for replica ${replica} to answer, and then until it has the state`);
+  const told = new Set<string>();
+  for (let movedMs = Date.now(); ; await delay(POLL_MS)) {
+    const said = await asker.ask(replica, { connectMs: patienceMs, answerMs: patienceMs });
+    const learning = said.ready?.learning;
+    if (learning?.phase !== "fetching" || members.includes(replica) || Date.now() - movedMs > patienceMs) return said;
+    if (told.size < told.add(learning.detail).size) movedMs = Date.now();
+    output.progress(`replica ${replica}: ${learning.detail}`, false);
+  }
+}
+
+async function rehearse(trial: ClusterChange, { connection: { client }, members, patienceMs, signal }: Trying): Promise<string> {
+  const cue = `rehearsal ${randomUUID()}`;
+  const outcomes = new Map<number, Rehearsal | string>();
+  const askAll = (): Promise<unknown> => Promise.all(members.filter((replica) => !outcomes.has(replica)).map(async (replica) => {
+    const outcome = await client.call(replica, "rehearse", { trial, cue }, { timeoutMs: patienceMs, signal })
+      .then((answer) => rehearsal.parse(answer)).catch((error: unknown) => words.parse(error instanceof Error ? error.message : String(error)));
+    signal.throwIfAborted();
+    if (outcome !== null) outcomes.set(replica, outcome);
+  }));
+  await askAll();
+  refuse(rehearsalObjections(outcomes));
+  await (client as AppClient).change({ config: cue, signatures: [] }, { signal }).catch((error: unknown) => {
+    if (refusalOf(error) === undefined) throw error; // refused means ordered, which is all that a cue is for
+  });
+  for (const untilMs = Date.now() + patienceMs; outcomes.size < members.length && Date.now() < untilMs; await delay(POLL_MS)) await askAll();
+  refuse(rehearsalObjections(new Map(members.map((replica) => [replica, outcomes.get(replica) ?? "it is behind, or was restarted"]))));
+  const done = [...outcomes.values()].filter((outcome) => typeof outcome !== "string" && "digest" in outcome);
+  const took = `${plural(done[0]?.writes ?? 0, "key")} written in ${seconds(Math.max(...done.map(({ ms }) => ms)))}, for which the cluster will pause`;
+  return `replicas ${members.join(", ")} rehearsed the upgrade after block ${done[0]?.seq}, all alike: ${took}`;
+}

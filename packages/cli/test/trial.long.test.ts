@@ -1,0 +1,148 @@
+/** What an operator gets wrong in a change is named before anything is ordered, and the same file goes through once it is mended. Real replicas, real commands. */
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import type { AppClient } from "@narses/client";
+import { defineStateMachine, type Application, type EngineName } from "@narses/core";
+import { createKeyFile, loadKeyFile, signingKeyFromSeed } from "@narses/crypto";
+import { createCluster, silentLogger, startReplica, systemClock, type CreatedCluster, type ReplicaOptions, type RunningReplica } from "@narses/replica";
+import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
+import { reservePorts } from "../../../test/ports.ts";
+import { readPlan } from "../src/change/plan-file.ts";
+import { runCommandLine } from "../src/command-line.ts";
+
+const KEYS = 300;
+const VALUE = "x".repeat(1_000);
+const first: Application = defineStateMachine({ apply: (key, { store }) => store.put(String(key), VALUE), query: (_, { store, version }) => [version, store.get("note") ?? null] });
+const second = (note: () => string): Application => ({ ...first, version: 2, oldestVersion: 1, upgrade: (store) => store.put("note", note()) });
+const good = second(() => "alike");
+const until = (holds: () => boolean): Promise<unknown> => vi.waitUntil(holds, { timeout: 120_000 });
+
+describe.each<[string, EngineName | undefined, number]>([["pbft", undefined, 4], ["raft", "raft", 3]])("a cluster with %s", (_, engine, n) => {
+  const root = mkdtempSync(join(tmpdir(), "narses-trial-"));
+  const dir = join(root, "cluster");
+  const replicas: RunningReplica[] = [];
+  const homes: string[] = [];
+  const last = n - 1;
+  let made: CreatedCluster;
+  let port = 0;
+  let plans = 0;
+
+  async function run(...args: readonly string[]): Promise<{ readonly exit: number; readonly said: string }> {
+    let said = "";
+    const stream = { write: (text: string) => void (said += text) };
+    const exit = await runCommandLine([...args, "--dir", dir], { stdout: stream, stderr: stream, env: {}, signal: new AbortController().signal });
+    return { exit, said };
+  }
+  const gives = async (exit: number, words: RegExp, ...args: readonly string[]): Promise<void> =>
+    expect(await run(...args)).toEqual({ exit, said: expect.stringMatching(words) as string });
+  const start = (home: string, more: Partial<ReplicaOptions> = {}): Promise<RunningReplica> => startReplica({ home, app: first, logger: silentLogger, ...more });
+  const allVote = (): Promise<unknown> => until(() => replicas.every((replica) => replica.status().voters.length === n && replica.status().halted === null));
+  const client = (): Promise<AppClient> => (replicas[0] as RunningReplica).client(signingKeyFromSeed(loadKeyFile(made.adminKeyPath).seed));
+
+  async function restart(id: number, app: Application): Promise<void> {
+    await replicas[id]?.stop();
+    replicas[id] = await start(homes[id] as string, { app });
+    await allVote();
+  }
+
+  async function signed(flags: readonly string[], ...newcomers: readonly string[]): Promise<string> {
+    await allVote();
+    const file = join(root, `plan-${plans++}.json`);
+    await gives(0, /send it/, "cluster", "plan", file, ...flags);
+    for (const home of [...homes, ...newcomers]) await gives(0, /signed by/, "cluster", "sign", file, "--home", home);
+    return file;
+  }
+
+  beforeAll(async () => {
+    [port = 0] = await reservePorts(8);
+    made = await createCluster(dir, { port, replicas: n, ...(engine && { engine }), parameters: { checkpointInterval: 8, logWindow: 16, pipelineDepth: 4 } });
+    homes.push(...made.homes);
+    replicas.push(...(await Promise.all(homes.map((home) => start(home)))));
+    const writer = await client();
+    await writer.submitMany(Array.from({ length: KEYS }, (_key, i) => i));
+    for (let i = 0; i < 20; i++) await writer.submit(0);
+  });
+
+  afterAll(async () => {
+    await Promise.all(replicas.map((replica) => replica.stop()));
+    rmSync(root, { recursive: true, force: true });
+  });
+
+  test("nobody locks everybody out", async () => {
+    const plan = ["cluster", "plan", join(root, "never.json")];
+    await gives(3, /no client would be admitted/, ...plan, "--clients", "listed");
+    await gives(3, /leave bundleBytesMax/, ...plan, "--set", "bundleBytesMax=512");
+    await gives(3, /leave timestampPrecisionMs/, ...plan, "--set", "timestampPrecisionMs=1");
+    await gives(3, /give up on each other after 20 ms/, ...plan, "--set", "viewChangeTimeoutTicks=2", "--set", "backoffExponentMax=0");
+    const key = join(root, "other.key");
+    const { publicKey } = createKeyFile(key, { kind: "client" });
+    await gives(3, /the key that applies this one would not be admitted/, "cluster", "apply", await signed(["--clients", "listed", "--admit", publicKey]));
+    const admins = await signed(["--admins", `1:${publicKey}`]);
+    await gives(4, /1 more of the new administrators must sign/, "cluster", "apply", admins);
+    await gives(0, /complete/, "cluster", "sign", admins, "--key", key);
+    await gives(0, /ready; nothing was changed/, "cluster", "apply", admins, "--dry-run");
+  });
+
+  test("an address counts when the replica is there", async () => {
+    const address = `/ip4/127.0.0.1/tcp/${port + 4}`;
+    const plan = await signed(["--address", `1=${address}`]);
+    await gives(3, new RegExp(`replica 1 at ${address}.*ECONNREFUSED.*NOT_READY`, "s"), "cluster", "apply", plan, "--timeout", "10");
+    const file = join(homes[1] as string, "replica.json");
+    writeFileSync(file, JSON.stringify({ ...(JSON.parse(readFileSync(file, "utf8")) as object), listen: [address] }));
+    await restart(1, first);
+    await gives(0, /replica 1 is reached by the others.*epoch 1 has begun/s, "cluster", "apply", plan);
+  });
+
+  test("new rules hold when every replica has rehearsed the upgrade alike; what allows the rehearsal orders nothing", async () => {
+    for (let id = 0; id < last; id++) await restart(id, good);
+    const plan = await signed(["--app-version", "2"]);
+    await gives(3, new RegExp(`program of replica ${last} lacks version 2`), "cluster", "apply", plan);
+    await restart(last, second(() => JSON.parse("{") as string));
+    await gives(3, new RegExp(`fails on replica ${last} \\(SyntaxError`), "cluster", "apply", plan);
+    await restart(last, second(() => "another"));
+    await gives(3, new RegExp(`different states.* on ${last}\\)`), "cluster", "apply", plan);
+    await gives(0, /all alike/, "cluster", "apply", plan, "--dry-run", "--without", String(last));
+    await gives(3, /would stop/, "cluster", "apply", plan, "--without", `0,${last}`);
+
+    const [{ change, trial }, other] = [await readPlan(plan), await client()];
+    await expect(other.change(trial)).rejects.toMatchObject({ data: { code: "CHANGE_INVALID" } });
+    await expect(other.change({ ...change, signatures: trial.signatures })).rejects.toMatchObject({ data: { code: "CHANGE_UNSIGNED" } });
+    await until(() => other.status().missing.length === 0);
+    const alone = { ...trial, signatures: trial.signatures.map(() => trial.signatures[0]) };
+    await expect(other.call(0, "ready", { trial: alone })).rejects.toThrow("NOT_ALLOWED");
+    await expect(other.call(0, "rehearse", { trial: alone, cue: "a cue of somebody else" })).rejects.toThrow("NOT_ALLOWED");
+    expect((await other.query(null)).result).toEqual([1, null]);
+
+    await restart(last, good);
+    await gives(0, /all alike.*epoch 2 has begun/s, "cluster", "apply", plan);
+    expect((await other.query(null)).result).toEqual([2, "alike"]);
+    await gives(0, /\d +2 +2 +1 to 2 +none/, "cluster", "status");
+    for (let i = 0; i < 20; i++) await other.submit(0);
+  });
+
+  test("a newcomer joins when it runs, has the time and the rules, and has learnt the state; who has left is told so", async () => {
+    const home = join(root, "newcomer");
+    await gives(0, /waits/, "cluster", "member", home, "--as", String(last), "--host", `127.0.0.1:${port + 5}`);
+    const plan = await signed(["--member", join(home, "member.json")], home);
+    await gives(3, new RegExp(`replica ${last} at .* does not answer`), "cluster", "apply", plan, "--timeout", "10");
+    await expect(start(home)).rejects.toMatchObject({ code: "APP_VERSION" });
+    const stop = new AbortController();
+    const early = start(home, { app: good, signal: stop.signal, clock: { ...systemClock, wallMs: () => Date.now() + 3_600_000 } });
+    await gives(3, new RegExp(`clock of replica ${last} is 3\\d{3}.\\d s ahead`), "cluster", "apply", plan);
+    stop.abort(new RangeError("enough"));
+    await expect(early).rejects.toThrow("enough");
+
+    const joining = start(home, { app: good });
+    await gives(0, /it has (\d+) of \1 pages.*epoch 3 has begun/s, "cluster", "apply", plan);
+    expect(await replicas[last]?.stopped).toBeUndefined();
+    const newcomer = (replicas[last] = await joining);
+    const other = await client();
+    await other.submit(0);
+    await until(() => newcomer.status().lastTransfer !== null && other.status().missing.length === 0);
+    expect(newcomer.status().lastTransfer?.bytes).toBeLessThan((KEYS * VALUE.length) / 4);
+    // It came after the upgrade, and its chain begins as that of the others does.
+    expect(await other.call(last, "block", { seq: 0 })).toEqual(await other.call(0, "block", { seq: 0 }));
+    await expect(start(homes[last] as string, { app: good })).rejects.toThrow("the cluster has gone on without it");
+  });
+});
