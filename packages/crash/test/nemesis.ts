@@ -57,6 +57,18 @@ function strike(world: World, rates: { readonly crash: number; readonly pause: n
   mourn(world, node);
 }
 
+/** Disks are copied now and then, and some time later the copy is put back. */
+function backUp(world: World): void {
+  const { random, nodes, epochs } = world;
+  const node = random.pick(nodes);
+  const restore = world.backUp(node);
+  world.at(random.int(1, 100), () => {
+    if (world.weather === CALM || node.engine === undefined || !epochs.bears(node)) return;
+    restore();
+    mourn(world, node);
+  });
+}
+
 /** The others notice, and it comes back. */
 function mourn(world: World, node: Node): void {
   const { random, nodes } = world;
@@ -96,6 +108,8 @@ function askForChange(world: World): void {
 export interface Fate {
   /** Of disks; few by default. */
   readonly losses?: Losses;
+  /** Old copies of disks are put back. */
+  readonly backups?: boolean;
   /** How often a change of the cluster is asked for, in each tick; never by default. */
   readonly changes?: number;
   /** Leaders answer reads by leases, clocks run fast or slow, and whoever stood still is told of few ticks. */
@@ -103,7 +117,7 @@ export interface Fate {
 }
 
 /** @throws Violation, or what an engine throws. */
-export function live(species: Species, seed: number, { losses = "few", changes = 0, leases = false }: Fate = {}): World {
+export function live(species: Species, seed: number, { losses = "few", backups = false, changes = 0, leases = false }: Fate = {}): World {
   // A window of more than two checkpoints: who is behind could vote for slots of the next epoch.
   const world = new World(species, seed, seed % 3 === 0 ? 5 : 3, { ...(changes > 0 && { logWindow: 16 }), ...(leases && LEASES) });
   const { random, nodes } = world;
@@ -128,6 +142,7 @@ export function live(species: Species, seed: number, { losses = "few", changes =
   for (let i = 0; i < CHAOS_TICKS; i++) {
     ask(world, load);
     if (changes > 0 && random.chance(changes)) askForChange(world);
+    if (backups && random.chance(0.02)) backUp(world);
     temptation?.pass();
     if (random.chance(strikes)) strike(world, rates);
     world.pass();

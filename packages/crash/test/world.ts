@@ -51,7 +51,7 @@ export interface Subject<S> {
   readonly durable: S;
   /** Slots in the durable state. */
   readonly durableSeq: number;
-  /** Its disk was replaced by an empty one. */
+  /** Its disk was replaced by an empty one, or by an old copy. */
   readonly wiped: boolean;
   /** The view that it leads. */
   leads: number | undefined;
@@ -198,7 +198,8 @@ export class World {
 
   start(node: Node): void {
     const { id, durableSeq, wiped } = node;
-    const empty = node.disk.length === 0 && (wiped ? { lost: { view: undefined } } : { blank: !node.isNewcomer });
+    const isNoted = node.disk.findLast(({ type }) => type === "lost" || type === "whole")?.type === "lost";
+    const empty = wiped ? !isNoted && { lost: { view: undefined } } : node.disk.length === 0 && { blank: !node.isNewcomer };
     const memory = { nonce: digestOf(`start ${node.life} of ${id}`), ...empty };
     node.engine = this.species.create(this.epochs.configOf(node), this.tools, { records: this.recordsOf(node), executedSeq: seqNum(durableSeq), memory });
     node.life++;
@@ -233,6 +234,17 @@ export class World {
     this.crash(node);
     const durableSeq = all ? 0 : node.durableSeq;
     Object.assign(node, { wiped: true, disk: [], durable: this.species.shadow(durableSeq), emitted: this.species.shadow(durableSeq), durableSeq });
+  }
+
+  /** Copies its disk. What is returned puts the copy back, which the shell tells the engine as a loss; votes of an earlier epoch are none. */
+  backUp(node: Node): () => void {
+    const { epoch, durableSeq } = node;
+    const [disk, durable] = [[...node.disk], node.durable.copy()];
+    return () => {
+      this.wipe(node, true);
+      const shadow = node.epoch === epoch ? durable : this.species.shadow(durableSeq);
+      Object.assign(node, { disk: node.epoch === epoch ? [...disk] : [], durable: shadow.copy(), emitted: shadow.copy(), durableSeq });
+    };
   }
 
   // ── inputs and effects ──
@@ -356,10 +368,10 @@ export class World {
     this.later(node, this.weather.disk(), tell);
   }
 
-  /** The log keeps the latest record of each kind that has no slot, and moves them to its new beginning. */
+  /** The log keeps the latest record of each kind that has no slot, and moves them to its new beginning, in their order. */
   private truncate(node: Node, seq: SeqNum): void {
-    const pinned = new Map(node.disk.filter((record) => recordSeq(record) === undefined).map((record) => [record.type, record]));
-    node.disk = [...pinned.values(), ...node.disk.filter((record) => (recordSeq(record) ?? 0) > seq)];
+    const pinned = node.disk.filter((record, at) => recordSeq(record) === undefined && node.disk.findLastIndex(({ type }) => type === record.type) === at);
+    node.disk = [...pinned, ...node.disk.filter((record) => (recordSeq(record) ?? 0) > seq)];
   }
 
   // ── clients ──

@@ -69,7 +69,7 @@ export async function beginLife(options: ReplicaOptions, { home, epochs, clock, 
     // Nobody has heard anything from this key: the first view is the last one it can have been in.
     const firstView = rejoin || mark !== undefined ? undefined : start.firstView;
     const stores = await openStores(directory, {
-      codec, closing, openLog: options.voteLog ?? openVoteLog, replicas: cluster.replicas.length, firstView: start.firstView,
+      codec, closing, openLog: options.voteLog ?? openVoteLog, replicas: cluster.replicas.length, firstView: start.firstView, countsStarts: cluster.engine !== undefined,
       newcomer: isNewcomer(epochs, self), rejoin, trustSurvivors: options.trustSurvivors === true, mark, logger, openFilesMax: files.tables,
     });
     const lastView = view(Math.max(mark?.view ?? directory.view ?? 0, start.firstView));
@@ -134,6 +134,8 @@ interface Opening {
   readonly openLog: (options: VoteLogOptions) => Promise<VoteLog>;
   readonly replicas: number;
   readonly firstView: View;
+  /** As clusters for crash faults do: see `markVoted`. */
+  readonly countsStarts: boolean;
   readonly newcomer: boolean;
   readonly rejoin: boolean;
   readonly trustSurvivors: boolean;
@@ -143,9 +145,14 @@ interface Opening {
   readonly openFilesMax: number;
 }
 
-async function openStores(directory: DataDirectory, { closing, codec, openFilesMax, ...opening }: Opening): Promise<Stores> {
+async function openStores(directory: DataDirectory, { closing, codec, openFilesMax, countsStarts, ...opening }: Opening): Promise<Stores> {
   const { log, memory } = await openVoteMemory({ directory, decode: (bytes) => codec.decodeRecord(bytes), ...opening });
   closing.add(log, (store) => store.close());
+  if (countsStarts && memory.lost !== undefined) {
+    // Not left to the engine: this start has been counted, so if it fails, the next one would not know an old copy any more.
+    log.append(codec.encodeRecord({ type: "lost" }), undefined);
+    log.sync();
+  }
   const state = closing.add(await openStateStore({ directory: directory.state, hasher, openFilesMax }), (store) => store.close());
   const blocks = closing.add(await openBlockStore({ directory: directory.blocks, codec, openFilesMax }), (store) => store.close());
   return { log, memory, state, blocks };
