@@ -1,5 +1,6 @@
 /** What is answered without ordering: fast reads and stale ones with proof. */
 import { leaseMs, type EngineConfig, type ReadAt, type StableCheckpoint } from "@narses/core";
+import { fromEpochStart } from "../snapshot/epoch-start.ts";
 import { createSnapshots, type Snapshots } from "../snapshot/give.ts";
 import type { Executor } from "../execution/executor.ts";
 import type { ReplicaParts } from "../parts.ts";
@@ -46,6 +47,6 @@ export function createReads(parts: ReplicaParts, { config, stable, execution, ex
     fastRead: cluster.engine === undefined ? fastRead : async (question, full) => (await readIndex.confirm(), fastRead(question, full)),
     onRead: (answer) => readIndex.answered(answer),
     provenReads,
-    snapshots: createSnapshots({ codec, provenReads, scheduler: parts.scheduler ?? systemScheduler, nowMs, wallMs: () => clock.wallMs() }),
+    snapshots: createSnapshots({ ...fromEpochStart(parts, provenReads), scheduler: parts.scheduler ?? systemScheduler, nowMs, wallMs: () => clock.wallMs() }),
   };
 }

@@ -9,6 +9,7 @@ import { codecOf } from "../engine.ts";
 import { readEpochs } from "../home/epochs-file.ts";
 import { loadHomeFiles } from "../home/home.ts";
 import { inspectVoteLog } from "../operations/log-inspection.ts";
+import { epochStart } from "./epoch-start.ts";
 
 export interface StateSource {
   /** For people: "replica 2". */
@@ -97,7 +98,7 @@ export async function certifiedBlock(
 ): Promise<VerifiedSnapshotHead | undefined> {
   const epochs = readEpochs(cluster, dataDirectory);
   const stable = await stableOf(dataDirectory, epochs);
-  const of = stable === undefined || stable.seq === 0 ? undefined : await header(stable.seq);
+  const of = stable === undefined || stable.proof.length === 0 ? undefined : await header(stable.seq);
   if (stable === undefined || of === undefined) return undefined;
   return verifySnapshotHead(codecOf(epochs).encodeSnapshotHead({ header: of, checkpoints: sorted(stable), bits: 0 }), epochs.file);
 }
@@ -106,7 +107,7 @@ const uncertified = (home: string, seq: number, stable: number): NarsesError =>
   new NarsesError(
     "UNAVAILABLE",
     `the state in ${home} is that of block ${seq}, and its vote log holds the certificate of block ${stable}: it was stopped in between. ` +
-      "Start the replica and save the snapshot from it while it runs, or from another replica",
+      "Start the replica and save the snapshot from it while it runs, or from another replica. If the cluster is lost, `recover plan` needs no snapshot",
     { home, seq, stable },
   );
 
@@ -121,16 +122,16 @@ export async function stoppedSource(home: string): Promise<StateSource & { reado
     const message = `${home} is of a cluster for crash faults, whose replicas sign their state only while they run: start it, and save the snapshot then`;
     throw new NarsesError("UNAVAILABLE", message, { home });
   }
-  const codec = codecOf(epochs);
   const stable = await stableOf(dataDirectory, epochs);
   const state = await openStateStore({ directory: join(dataDirectory, "state"), hasher, mustExist: true });
   try {
     const [checkpoint] = state.checkpoints;
-    if (checkpoint === undefined || stable === undefined || stable.seq === 0 || checkpoint.seq !== stable.seq) throw uncertified(home, state.durableSeq, stable?.seq ?? 0);
-    const header = await headerOf(state, join(dataDirectory, "blocks"), codec);
-    if (header === undefined) throw uncertified(home, state.durableSeq, stable.seq);
+    const isStable = stable !== undefined && stable.proof.length > 0 && checkpoint?.seq === stable.seq;
+    const own = isStable ? { header: await headerOf(state, join(dataDirectory, "blocks"), codecOf(epochs)), checkpoints: sorted(stable) } : undefined;
+    const { header, checkpoints = [] } = own ?? epochStart(epochs, state) ?? {};
+    if (checkpoint === undefined || header === undefined) throw uncertified(home, state.durableSeq, stable?.seq ?? 0);
     return {
-      cluster, name: home, head: codec.encodeSnapshotHead({ header, checkpoints: sorted(stable), bits: checkpoint.nodes.bits }),
+      cluster, name: home, head: epochs.at(header.seq).codec.encodeSnapshotHead({ header, checkpoints, bits: checkpoint.nodes.bits }),
       table: () => Promise.resolve(tableEntries(checkpoint.nodes).entries),
       async *pages(tree) {
         for (let bucket = 0; bucket < 2 ** tree.bits; bucket++) if (tree.hasPage(bucket)) yield await checkpoint.page(bucket);
