@@ -40,7 +40,7 @@ export interface ParentBlock {
   readonly header?: BlockHeader;
 }
 
-const name = (header: BlockHeader): string => `block ${header.seq}`;
+const name = (header: Pick<BlockHeader, "seq">): string => `block ${header.seq}`;
 
 /** Verifies bytes of one block. Everything is read from the bytes again: decoded fields beside signed bytes are not believed. */
 export function checkBlockBytes(bytes: Uint8Array, parent: ParentBlock | undefined, membership: Membership): VerifiedBlock {
@@ -116,7 +116,8 @@ function checkTime(header: BlockHeader, batch: Batch | undefined, before: BlockH
   throw invalid(name(header), "timestamp", `its time is ${header.timestampMs}, its batch says ${proposed}${known}`);
 }
 
-function checkCertificate(header: BlockHeader, certificate: CommitCertificate, membership: Membership): readonly ReplicaId[] {
+/** That this batch was decided for this slot. @throws NarsesError RECEIPT_INVALID */
+export function checkCertificate(header: Pick<BlockHeader, "seq" | "batchDigest">, certificate: CommitCertificate, membership: Membership): readonly ReplicaId[] {
   const { strong } = membership.quorums;
   const { view, seq, digest: decided } = certificate;
   if (seq !== header.seq || decided !== header.batchDigest) {

@@ -12,6 +12,7 @@ export { DEFAULT_TIMEOUTS, type ConnectOptions, type Limits, type Timeouts } fro
 export { systemTimers, type Timers } from "./timers.ts";
 export { encodeReceipt, verifyReceipt, verifyReceiptBundle, verifyReceiptBytes, type VerifiedReceipt } from "./receipt.ts";
 export { verifyBlock, verifyBlockBytes, verifyBlockChain, type ParentBlock, type VerifiedBlock, type VerifiedChain } from "./block.ts";
+export { checkBlockBytes, checkCertificate } from "./block.ts";
 export type { ReadOptions, StaleAnswer, StaleRange } from "./stale-read.ts";
 export { verifyRangeReceipt, type VerifiedRange } from "./range-receipt.ts";
 export { verifyStateReceipt, type VerifiedState } from "./state-receipt.ts";

@@ -25,6 +25,9 @@ export function verifySnapshotHead(bytes: Uint8Array, cluster: ClusterConfig): V
   const { header, checkpoints, bits } = decoded.value;
   const { strong, weak } = membership.quorums;
   const needed = cluster.engine === undefined ? strong : weak;
+  if (checkpoints.length === 0) {
+    throw invalidHead("no replica vouches for the snapshot; if `recover plan` made it, it is the first state of the new cluster: `snapshot restore --home` checks it", { needed });
+  }
   if (checkpoints.length < needed) {
     throw invalidHead(`${checkpoints.length} replicas vouch for the snapshot, ${needed} are needed; take another snapshot`, { needed });
   }

@@ -30,6 +30,10 @@ export { certifiedBlock, runningSource, stoppedSource, type StateSource } from "
 export { saveSnapshot, type SnapshotInfo, type SnapshotOptions, type SnapshotProgress } from "./snapshot/save.ts";
 export { verifySnapshot } from "./snapshot/verify.ts";
 export { restoreCluster, restoreHome, type NewClusterOptions, type RestoredHome } from "./snapshot/new-cluster.ts";
+export { followFile } from "./home/epochs-file.ts";
+export { signRecovery, recoveryApproval, type RecoveryApproval } from "./recover/approval.ts";
+export type { BlockArchive } from "./recover/remains.ts";
+export { recoverCluster, type RecoveredCluster, type RecoverOptions } from "./recover/recover.ts";
 export { findHolder, holderOf, type Holder } from "./operations/holder.ts";
 export { inspectHome, whyStopped, type StoppedReplica } from "./operations/offline-why.ts";
 export type { InspectedRecord, LogDamage, LogInspection } from "./operations/log-inspection.ts";

@@ -14,6 +14,7 @@ export const DOMAIN: {
   readonly batch: Uint8Array;
   readonly block: Uint8Array;
   readonly clusterChange: Uint8Array;
+  readonly recovery: Uint8Array;
 } = {
   /** ‖ canonical JSON of the cluster configuration: the cluster id. */
   cluster: domain("cluster"),
@@ -27,4 +28,6 @@ export const DOMAIN: {
   block: domain("block"),
   /** ‖ cluster id ‖ canonical JSON of the next configuration: what those sign who change the cluster. */
   clusterChange: domain("cluster-change"),
+  /** ‖ id of a new cluster, which names the lost one: what those sign who agree that it takes its place. */
+  recovery: domain("recovery"),
 };

@@ -29,6 +29,10 @@ export interface CreateClusterOptions {
   readonly clients?: "open" | "listed";
   /** Public keys, 64 hex digits each. */
   readonly clientKeys?: readonly string[];
+  /** Who approves changes; by default a quorum of the replicas. */
+  readonly admins?: ClusterConfig["admins"];
+  /** Number of its first epoch; 0, unless it goes on from another cluster. */
+  readonly epoch?: number;
   /** Version of the state machine's rules to begin with; by default the earliest that the program has. */
   readonly appVersion?: number;
   /** What differs from the defaults. `orderedKeys` is true here: it can only be chosen now. */
@@ -163,7 +167,7 @@ function differences(found: ClusterConfig, wanted: ClusterConfig): readonly stri
     ["replicas", found.replicas.length, wanted.replicas.length],
     [`address of replica ${moved}`, addressOf(found, moved), addressOf(wanted, moved)],
     ["engine", found.engine ?? "pbft", wanted.engine ?? "pbft"],
-    ...(["name", "f", "clients", "clientKeys", "appVersion", "genesis"] as const).map((field) => [field, found[field], wanted[field]] as const),
+    ...(["name", "f", "clients", "clientKeys", "admins", "appVersion", "genesis"] as const).map((field) => [field, found[field], wanted[field]] as const),
     ...(Object.keys({ ...found.parameters, ...wanted.parameters }) as (keyof Parameters)[]).map((name) =>
       [`parameters.${name}`, found.parameters[name] ?? PARAMETER_DEFAULTS[name], wanted.parameters[name] ?? PARAMETER_DEFAULTS[name]] as const),
   ];
@@ -174,7 +178,8 @@ function configOf(directory: string, options: CreateClusterOptions, admin: strin
   const { genesis = null, clients = "open", clientKeys = [], name = basename(resolve(directory)) || "cluster", engine } = options;
   const { f = isEngineName(engine) ? 0 : faultsTolerated(replicas.length) } = options;
   const file = {
-    version: 1, name, ...(engine !== undefined && { engine }), f, replicas, clients,
+    version: 1, name, ...(engine !== undefined && { engine }), epoch: options.epoch, f, replicas, clients,
+    ...(options.admins !== undefined && { admins: options.admins }),
     clientKeys: clients === "listed" ? [...new Set([admin, ...clientKeys])] : clientKeys,
     ...(options.appVersion !== undefined && { appVersion: options.appVersion }),
     parameters: { ...NEW_CLUSTERS, ...options.parameters },

@@ -24,6 +24,24 @@ export function readEpochs(cluster: ClusterConfig, dataDirectory: string): Epoch
   }
 }
 
+/**
+ * Takes over the epochs that another file of the cluster knows; `source` names it.
+ * @throws NarsesError CONFIG_INVALID when it is of another cluster; RECEIPT_INVALID when its links do not hold, or tell another history.
+ */
+export function followFile(epochs: Epochs, file: ClusterConfig, source: string): void {
+  const other = new Epochs(file);
+  if (other.clusterId !== epochs.clusterId) {
+    const whose = `${source} is of cluster ${other.clusterId} (${file.name}), the cluster file is that of ${epochs.clusterId}`;
+    throw new NarsesError("CONFIG_INVALID", `${whose}; correct the path, or give the file of its own cluster (--cluster)`, { source, field: "cluster" });
+  }
+  const epoch = Math.min(epochs.current.cluster.epoch, other.current.cluster.epoch);
+  if (epochs.of(epoch)?.start.root !== other.of(epoch)?.start.root) {
+    const message = `in ${source}, epoch ${epoch} begins with another block than in what was given before it: a quorum has signed two histories. Choose one, and keep both`;
+    throw new NarsesError("RECEIPT_INVALID", message, { check: "contradiction", source, epoch });
+  }
+  epochs.follow(other.linksAfter(epoch), epoch);
+}
+
 function read(path: string): Uint8Array | undefined {
   try {
     return readFileSync(path);

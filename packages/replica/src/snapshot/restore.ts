@@ -49,7 +49,7 @@ export function refuseUsed({ dataDirectory, self }: HomeFiles, { initialized }: 
 }
 
 /** What became of the cluster since this home was made: the file that was saved beside the snapshot says, and the links in it prove it. */
-async function learnFrom(path: string, epochs: Epochs): Promise<void> {
+export async function learnFrom(path: string, epochs: Epochs): Promise<void> {
   if (!existsSync(path)) return;
   const beside = new Epochs(await loadCluster(path));
   const { epoch } = epochs.current.cluster;

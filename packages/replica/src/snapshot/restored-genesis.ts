@@ -27,7 +27,9 @@ function refuseOther(file: string, found: Digest, { cluster, name, seq }: Origin
  * Makes the snapshot that the cluster file names the first state of a data directory, which is empty. Interrupted, it can be repeated.
  * @throws NarsesError SNAPSHOT_INVALID for another snapshot or a damaged one, DISK_FAILED.
  */
-export async function restoreGenesis(directory: DataDirectory, file: string, origin: Origin, { onProgress, signal }: SnapshotOptions): Promise<RestoredGenesis> {
+export async function restoreGenesis(
+  directory: Pick<DataDirectory, "state" | "clusterId">, file: string, origin: Origin, { onProgress, signal }: SnapshotOptions,
+): Promise<RestoredGenesis> {
   const snapshot = await openSnapshotFile(file);
   const state = await openStateStore({ directory: directory.state, hasher, bucketBits: origin.bits });
   try {

@@ -1,0 +1,91 @@
+/**
+ * `recovery.json`, beside the file of a cluster that takes the place of a lost one: who agrees to that. They sign the new id, which covers the new members and
+ * rules, the old cluster, its block and the reason; and by the number of the first epoch, which of the old cluster's was the last.
+ */
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { approversOf, clusterIdOf, Epochs } from "@narses/client";
+import { fromHex, NarsesError, originOf, toHex, type ClusterConfig, type Digest, type Origin, type SigningKey } from "@narses/core";
+import { verifyingKey } from "@narses/crypto";
+import { DOMAIN } from "@narses/wire";
+import * as z from "zod";
+import { CLUSTER_FILE_BYTES_MAX, loadCluster, readJson, shapeError } from "../home/cluster-file.ts";
+import { json, write } from "../home/create-cluster.ts";
+import { followFile } from "../home/epochs-file.ts";
+
+const hex32 = z.string().regex(/^[0-9a-f]{64}$/);
+const schema = z.strictObject({
+  version: z.literal(1),
+  clusterId: hex32,
+  /** Of the old cluster, to its last epoch. */
+  links: z.array(z.base64()),
+  /** By public key. */
+  signatures: z.record(hex32, z.string().regex(/^[0-9a-f]{128}$/)),
+});
+type ApprovalFile = z.infer<typeof schema>;
+
+export interface RecoveryApproval {
+  /** The new one. */
+  readonly cluster: ClusterConfig;
+  readonly clusterId: Digest;
+  readonly origin: Origin;
+  /** The old one in its last epoch. */
+  readonly old: ClusterConfig;
+  /** Keys of those who could change the old one: whose signatures hold, and the others. */
+  readonly signed: readonly string[];
+  readonly missing: readonly string[];
+  readonly needed: number;
+}
+
+const pathIn = (directory: string): string => join(directory, "recovery.json");
+const signingInput = (clusterId: Digest): Uint8Array => Buffer.concat([DOMAIN.recovery, fromHex(clusterId)]);
+const readApproval = async (directory: string): Promise<ApprovalFile> => {
+  const parsed = schema.safeParse(await readJson(pathIn(directory), CLUSTER_FILE_BYTES_MAX));
+  if (!parsed.success) throw shapeError(pathIn(directory), parsed.error);
+  return parsed.data;
+};
+
+/** Signed by nobody yet; one that is there stays. */
+export function beginApproval(directory: string, cluster: ClusterConfig, old: Epochs): void {
+  const file: ApprovalFile = { version: 1, clusterId: clusterIdOf(cluster), links: [...(old.file.links ?? [])], signatures: {} };
+  if (!existsSync(pathIn(directory))) write(pathIn(directory), json(file));
+}
+
+/**
+ * Who has signed for the cluster in `directory`, by `lost`, a file of the old one that the caller trusts. Whether they are enough is for the caller to see.
+ * @throws NarsesError RECEIPT_INVALID when it does not go on from the last epoch of that cluster; CONFIG_INVALID for files that cannot be read.
+ */
+export async function recoveryApproval(directory: string, lost: ClusterConfig): Promise<RecoveryApproval> {
+  const invalid = (check: string, problem: string): NarsesError => new NarsesError("RECEIPT_INVALID", `the cluster in ${directory} ${problem}`, { check, directory });
+  const file = await readApproval(directory);
+  const cluster = await loadCluster(join(directory, "cluster.json"));
+  const clusterId = clusterIdOf(cluster);
+  const origin = originOf(cluster);
+  const epochs = new Epochs(lost);
+  if (origin?.cluster !== epochs.clusterId) throw invalid("origin", `does not go on from cluster ${epochs.clusterId}; give the file of the lost one (--cluster)`);
+  if (file.clusterId !== clusterId) throw invalid("identity", `has id ${clusterId}, its recovery.json is for ${file.clusterId}: one was changed; get both files again`);
+  followFile(epochs, { ...lost, links: file.links }, pathIn(directory));
+  const old = epochs.current.cluster;
+  if (cluster.epoch !== old.epoch + 1) {
+    throw invalid("epoch", `goes on from epoch ${cluster.epoch - 1}, and the last one known is ${old.epoch}; do not rely on it, and recover with the newest cluster file`);
+  }
+  const { keys, needed } = approversOf(old);
+  const signed = keys.filter((key) => {
+    const signature = file.signatures[key];
+    return signature !== undefined && verifyingKey(fromHex(key)).verify(signingInput(clusterId), fromHex(signature));
+  });
+  return { cluster, clusterId, origin, old, signed, missing: keys.filter((key) => !signed.includes(key)), needed };
+}
+
+/** Adds the signature of `key`. @throws NarsesError KEY_INVALID when it would not count; as {@link recoveryApproval}. */
+export async function signRecovery(directory: string, lost: ClusterConfig, key: SigningKey): Promise<RecoveryApproval> {
+  const { clusterId, old, missing, signed } = await recoveryApproval(directory, lost);
+  const signer = toHex(key.publicKey);
+  if (![...missing, ...signed].includes(signer)) {
+    const who = `${old.admins === undefined ? "a replica" : "an administrator"} in epoch ${old.epoch} of the old cluster`;
+    throw new NarsesError("KEY_INVALID", `key ${signer} is not that of ${who}, and would not count; \`recover verify\` lists those that do`, { key: signer });
+  }
+  const file = await readApproval(directory);
+  write(pathIn(directory), json({ ...file, signatures: { ...file.signatures, [signer]: toHex(key.sign(signingInput(clusterId))) } }));
+  return recoveryApproval(directory, lost);
+}

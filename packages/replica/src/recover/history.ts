@@ -1,0 +1,79 @@
+/** The one history that the remains of a cluster tell: every decision is verified, executed again, and compared with what each of them holds. */
+import { checkCertificate, type Epochs } from "@narses/client";
+import { NarsesError, NULL_DIGEST, seqNum, type StateMachine, type StateStore } from "@narses/core";
+import { hasher } from "@narses/crypto";
+import { checkAppVersion } from "../execution/app-version.ts";
+import { createExecutor, type Executor, type Head } from "../execution/executor.ts";
+import { silentLogger } from "../telemetry/log.ts";
+import type { Claim, Remains, Salvage } from "./remains.ts";
+
+export interface History {
+  readonly epochs: Epochs;
+  readonly remains: readonly Remains[];
+  readonly app: StateMachine;
+  /** No later block is looked at. */
+  readonly until: number;
+  readonly salvage: Salvage;
+  readonly onBlock: (seq: number) => void;
+}
+
+type Named = Claim & { readonly name: string };
+
+/** @throws NarsesError RECEIPT_INVALID that says who holds what. */
+function requireAlike(seq: number, what: string, claims: readonly Named[], valueOf: (claim: Claim) => string | undefined): void {
+  const sides: Record<string, string[]> = {};
+  for (const claim of claims) {
+    const value = valueOf(claim);
+    if (value !== undefined) (sides[value] ??= []).push(claim.name);
+  }
+  if (Object.keys(sides).length < 2) return;
+  const who = Object.entries(sides).map(([value, names]) => `\n  ${what} ${value}: ${names.join(", ")}`).join("");
+  const remedy = "Nothing was made. Check that the application is the one that the cluster ran; else leave out what you do not believe, or end before they differ (--until)";
+  throw new NarsesError("RECEIPT_INVALID", `there are different histories at block ${seq}:${who}\n${remedy}`, { check: "contradiction", seq, sides });
+}
+
+/** Without those whose commit certificate does not hold. @throws when two that hold decide differently. */
+async function claimsAt({ epochs, remains, salvage }: History, seq: number): Promise<readonly Named[]> {
+  const epoch = epochs.at(seq);
+  const claims: Named[] = [];
+  for (const one of remains) {
+    await salvage(one.name, async () => {
+      const claim = await one.at(seq);
+      const decided = { seq: seqNum(seq), batchDigest: claim?.batch?.digest ?? NULL_DIGEST };
+      if (claim?.certificate !== undefined && epoch.cluster.engine === undefined) checkCertificate(decided, claim.certificate, epoch);
+      claims.push({ ...claim, name: one.name });
+    });
+  }
+  requireAlike(seq, "batch", claims, ({ certificate }) => certificate?.digest);
+  return claims;
+}
+
+/** Executes on `state`, which is that after `base`, as far as decisions follow each other. The state of the last block is durable then. */
+export async function executeOn(state: StateStore, base: Head, history: History): Promise<Head> {
+  const { epochs, remains, app, until, onBlock } = history;
+  const compare = (claims: readonly Named[], { header, hash }: Head): void =>
+    requireAlike(header.seq, "hash", [...claims, { name: "as computed here", hash }], (claim) => claim.hash);
+  // A hash covers all blocks before it: who was behind is compared where it ended.
+  for (const { last } of remains) if (last < base.header.seq) requireAlike(last, "hash", await claimsAt(history, last), ({ hash }) => hash);
+  compare(await claimsAt(history, base.header.seq), base);
+  let head = base;
+  let executor: Executor | undefined;
+  for (let seq = seqNum(base.header.seq + 1); seq <= until; seq = seqNum(seq + 1)) {
+    const claims = await claimsAt(history, seq);
+    const { batch, certificate } = claims.find((claim) => claim.certificate !== undefined) ?? {};
+    if (certificate === undefined) break;
+    const epoch = epochs.at(seq);
+    const { parameters } = epoch.cluster;
+    if (executor === undefined || seq === epoch.start.seq + 1) {
+      checkAppVersion(state, app, epoch.cluster);
+      executor = createExecutor({ state, app, hasher, parameters, logger: silentLogger, head, epoch });
+    }
+    executor.execute(seq, batch, certificate);
+    head = executor.head;
+    compare(claims, head);
+    if (seq % parameters.checkpointInterval === 0) await state.checkpoint(seq); // changed pages leave the memory
+    onBlock(seq);
+  }
+  if (state.durableSeq < head.header.seq) await state.checkpoint(head.header.seq);
+  return head;
+}
