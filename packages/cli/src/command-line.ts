@@ -1,12 +1,14 @@
 /** The command line `narses`: every command that needs no application of its own. */
 import type { Exit } from "./failure.ts";
 import { registerCluster } from "./change/register.ts";
+import { registerArchive } from "./commands/archive.ts";
 import { registerDev } from "./commands/dev.ts";
 import { registerDrill } from "./commands/drill.ts";
 import { registerInit } from "./commands/init.ts";
 import { registerKey } from "./commands/key.ts";
 import { registerNew } from "./commands/new.ts";
 import { registerOperations } from "./commands/operations.ts";
+import { registerRecover } from "./commands/recover.ts";
 import { registerScenario } from "./commands/scenario.ts";
 import { registerSnapshot } from "./commands/snapshot.ts";
 import { registerStart } from "./commands/start.ts";
@@ -45,7 +47,7 @@ export interface CommandLineOptions {
 export function runCommandLine(argv: readonly string[], surroundings: Surroundings, { commands = [] }: CommandLineOptions = {}): Promise<Exit> {
   const own = [
     registerNew, registerDev, registerInit, registerStart, registerStop, registerOperations, registerStatus, registerWhy, registerVerify, registerCluster,
-    registerSnapshot, registerDrill, registerKey, registerWal, registerScenario,
+    registerSnapshot, registerArchive, registerRecover, registerDrill, registerKey, registerWal, registerScenario,
   ];
   return runProgram(argv, surroundings, {
     name: PRODUCT.name,

@@ -20,6 +20,8 @@ export { requireNewFile } from "./receipts/new-file.ts";
 export { keepReceipt, openReceiptFile, readReceiptFile, saveReceipt, type ReceiptWriter, type StoredReceipt } from "./receipts/receipt-file.ts";
 export { readStateReceipt, saveStateReceipt } from "./receipts/state-file.ts";
 export { registerCluster } from "./change/register.ts";
+export { registerArchive } from "./commands/archive.ts";
+export { registerRecover } from "./commands/recover.ts";
 export { registerDrill } from "./commands/drill.ts";
 export { registerSnapshot } from "./commands/snapshot.ts";
 export { registerStart } from "./commands/start.ts";

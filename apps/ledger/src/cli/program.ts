@@ -1,7 +1,7 @@
 /** The command line of the ledger. */
 import {
   lazily, registerCluster, registerDrill, registerSnapshot, registerStart, registerStatus, registerStop, registerWal, registerWhy, runProgram, VERIFY_DESCRIPTION,
-  VERSION,
+  registerArchive, registerRecover, VERSION,
   type Exit, type Register, type Surroundings,
 } from "@narses/cli";
 import { PRODUCT } from "./product.ts";
@@ -50,6 +50,8 @@ const COMMANDS: readonly Register[] = [
   (program, runner) => registerWhy(program, runner, PRODUCT),
   (program, runner) => registerCluster(program, runner, PRODUCT),
   (program, runner) => registerSnapshot(program, runner, PRODUCT),
+  (program, runner) => registerArchive(program, runner, PRODUCT),
+  (program, runner) => registerRecover(program, runner, PRODUCT),
   (program, runner) => registerDrill(program, runner, PRODUCT),
   (program, runner) => registerWal(program, runner, PRODUCT),
 ];

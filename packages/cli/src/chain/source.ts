@@ -1,9 +1,11 @@
 /** Where a chain is read from: a running replica, or the disk of a stopped one. One that has removed old blocks gives the rest, and who vouches for it. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
+import { setImmediate as turn } from "node:timers/promises";
 import { verifyStateReceipt, type Client } from "@narses/client";
 import { NarsesError, NULL_DIGEST, seqNum, type ClusterConfig, type Digest } from "@narses/core";
 import { openBlockStore } from "@narses/storage";
+import type { BlockArchive } from "@narses/replica";
 import { fetchBlock, fetchBlocks, fetchHead } from "../cluster/fetch-blocks.ts";
 import { replicaState } from "../cluster/replica-report.ts";
 import { CommandError, EXIT } from "../failure.ts";
@@ -44,6 +46,14 @@ export async function runningChain(client: Client, replica: number, cluster: Clu
   const first = pruned + 1;
   const { header } = codecOf(cluster).decodeBlock((await fetchBlock(client, replica, first, codecOf(cluster))).bytes);
   return { name, pruned, parent: header.parent, certified, blocks: fetchBlocks(client, { replica, first, last }) };
+}
+
+export function archivedChain({ name, cluster, first, last, get }: BlockArchive): ChainSource {
+  async function* blocks(): AsyncGenerator<Uint8Array> {
+    for (let seq = first; seq <= last; seq++) yield await turn(get(seq)); // signals are heard in between
+  }
+  const parent = first === 0 ? NULL_DIGEST : codecOf(cluster).decodeBlock(get(first)).header.parent;
+  return { name, pruned: first === 0 ? undefined : first - 1, parent, certified: undefined, blocks: blocks() };
 }
 
 /** The chain in the data directory of a stopped replica. Read `blocks` to the end, or close it with `return`. */

@@ -107,7 +107,7 @@ interface SignFlags extends ClientFlags {
   readonly home?: string;
 }
 
-async function keyOf({ home, key, passphraseFile }: SignFlags): Promise<SigningKey> {
+export async function keyOf({ home, key, passphraseFile }: SignFlags): Promise<SigningKey> {
   const { deriveReplicaSeeds, loadKeyFile, signingKeyFromSeed } = await import("@narses/crypto");
   const path = key ?? (home === undefined ? undefined : join(home, "replica.key"));
   if (path === undefined) throw new CommandError("USAGE", EXIT.usage, "name who signs: --home HOME of a replica, or --key FILE of an administrator", {});

@@ -13,6 +13,13 @@ const WHAT_FOR = `
 A snapshot is a backup that can be checked and cannot lie. It holds no keys and no votes: unlike a copied disk, which has forgotten what its
 replica said since, it can make nobody contradict itself. It does hold the state: keep it as secret as that.`;
 
+export const addNewClusterOptions = (command: Command): Command =>
+  command
+    .option("--reason <TEXT>", "why; stays in the new cluster's file for good")
+    .option("--replicas <N>", "number of replicas of the new cluster (default: as many as before)", integerOption(1, REPLICAS_MAX))
+    .option("--host <HOST,…>", "where they are reached, as for `init` (default: 127.0.0.1)", hostList)
+    .option("--port <PORT>", "port of each host, as for `init` (default: 7100)", integerOption(1, 65_535));
+
 export function registerSnapshot(program: Command, runner: Runner, product: Product): void {
   const { name, directory } = product;
   const group = program.command("snapshot").description("the whole state in one file: save it, check it, bring it back").addHelpText("after", WHAT_FOR);
@@ -41,13 +48,9 @@ export function registerSnapshot(program: Command, runner: Runner, product: Prod
     .command("restore <FILE>")
     .description("bring the state back: into a replica that lost its disk, or as the beginning of a new cluster")
     .option("--home <DIR>", "home of a stopped replica with an empty data directory: of the same cluster, where it shortens the way, or of the new one")
-    .option("--new-cluster <DIR>", "the old cluster is lost: make a new one there, with new keys, that begins with this state")
-    .option("--reason <TEXT>", "why; stays in the new cluster's file for good")
-    .option("--replicas <N>", "number of replicas of the new cluster (default: as many as before)", integerOption(1, REPLICAS_MAX))
-    .option("--host <HOST,…>", "where they are reached, as for `init` (default: 127.0.0.1)", hostList)
-    .option("--port <PORT>", "port of each host, as for `init` (default: 7100)", integerOption(1, 65_535));
+    .option("--new-cluster <DIR>", "the old cluster is lost: make a new one there, with new keys, that begins with this state");
   runner.run(
-    examples(addClusterOptions(restore, { signs: false, reaches: false }), [
+    examples(addClusterOptions(addNewClusterOptions(restore), { signs: false, reaches: false }), [
       `${name} snapshot restore monday.snapshot --home ${directory}/replica-2`,
       `${name} snapshot restore monday.snapshot --cluster cluster.json --new-cluster ./again --reason "fire in both sites"`,
     ]),

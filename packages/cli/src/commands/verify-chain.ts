@@ -1,7 +1,8 @@
-/** `verify chain`: every block from genesis, from a running replica or from the disk of a stopped one. */
+/** `verify chain`: every block from genesis, from a running replica, the disk of a stopped one, or an archive. */
 import { verifyReceiptBytes, type VerifiedReceipt } from "@narses/client";
 import { NarsesError, originOf, type ClusterConfig } from "@narses/core";
-import { runningChain, storedChain, type CertifiedBlock, type ChainSource } from "../chain/source.ts";
+import { readArchive } from "../archive/files.ts";
+import { archivedChain, runningChain, storedChain, type CertifiedBlock, type ChainSource } from "../chain/source.ts";
 import { verifyChain, type ChainReport } from "../chain/verify-chain.ts";
 import { replicaToAsk } from "../cluster/choice.ts";
 import { LACKING } from "../cluster/fetch-blocks.ts";
@@ -17,6 +18,7 @@ import { count, fields, plural, seconds } from "../table.ts";
 export interface ChainFlags extends ClientFlags, AppFlags {
   readonly fromReplica?: number;
   readonly data?: string;
+  readonly archive?: string;
   readonly receipt?: string;
 }
 
@@ -127,11 +129,15 @@ function removedText(pruned: number, certified: CertifiedBlock | undefined): str
 export async function chain(shell: Shell, flags: ChainFlags, product: Product): Promise<Exit> {
   if (flags.data !== undefined && flags.fromReplica !== undefined)
     throw usage("--data and --from-replica exclude each other: give one", "data");
-  const cluster = await readCluster(flags);
+  if (flags.archive !== undefined && (flags.data ?? flags.fromReplica) !== undefined) throw usage("--archive excludes --data and --from-replica: give one", "archive");
+  const given = await readCluster(flags);
+  const archive = flags.archive === undefined ? undefined : await readArchive(flags.archive, given);
+  const cluster = archive?.cluster ?? given;
   const [stored] = flags.receipt === undefined ? [] : readReceiptFile(flags.receipt);
   const anchor = stored === undefined ? undefined : verifyReceiptBytes(stored.bytes, cluster);
   const started = performance.now();
-  const { report, source, executed } = await verifyFrom(shell, cluster, { keep: anchor === undefined ? [] : [anchor.seq], flags, product });
+  const wanted = { keep: anchor === undefined ? [] : [anchor.seq], flags, product };
+  const { report, source, executed } = await (archive === undefined ? verifyFrom(shell, cluster, wanted) : verifySource(shell, archivedChain(archive), cluster, wanted));
   if (anchor !== undefined) requireReceiptInChain(anchor, report, source);
   const { head } = report;
   const { pruned, certified } = source;
@@ -140,7 +146,7 @@ export async function chain(shell: Shell, flags: ChainFlags, product: Product): 
   const text = fields([
     ["chain", `${shell.output.style("green", "valid")}, from ${source.name} (${seconds(performance.now() - started)})`],
     ["blocks", `${count(report.blocks)}, ${pruned === undefined ? "genesis" : pruned + 1} to ${head.seq}: parent hashes, transaction, result and state roots hold`],
-    ...(pruned === undefined ? [] : [["removed", removedText(pruned, certified)] as const]),
+    ...(pruned === undefined ? [] : [["removed", archive === undefined ? removedText(pruned, certified) : `blocks 1 to ${pruned}: the archive began after them`] as const]),
     [
       "certificates",
       `${count(report.commits)} COMMIT votes, Q for each block${report.views.length > 1 ? `, in views ${report.views.map((view) => view.view).join(", ")}` : ""}`,

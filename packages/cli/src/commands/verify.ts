@@ -31,12 +31,14 @@ export function addVerifyCommands(verify: Command, runner: Runner, options: Veri
     .description("verify every block from genesis and execute it again")
     .option("--from-replica <N>", "replica to fetch blocks from (default: any)", integerOption(0, 255))
     .option("--data <DIR>", "read the blocks of a stopped replica from its data directory; needs no network")
+    .option("--archive <DIR>", "read the blocks that `archive` has kept; needs no network")
     .option("--receipt <FILE>", "also check that this receipt belongs to the chain");
   runner.run(
     examples(addClusterOptions(addAppOption(chainCommand, options, false), { signs: true }), [
       `${name} verify chain${appExample(options)}`,
       `${name} verify chain --from-replica 2 --receipt inv-7.receipt`,
       `${name} verify chain --data ${directory}/replica-0/data --cluster ${directory}/cluster.json`,
+      `${name} verify chain --archive ./history --cluster cluster.json${appExample(options)}`,
     ]),
     async (shell, _args, flags: ChainFlags) => (await import("./verify-chain.ts")).chain(shell, flags, options),
   );

@@ -1,6 +1,8 @@
 /** What `snapshot restore` does and says: a new cluster is no repair, and is not taken for one. */
-import { restoreCluster, restoreHome, type RestoredHome } from "@narses/replica";
+import { basename } from "node:path";
+import { restoreCluster, restoreHome, type NewClusterOptions, type RestoredHome } from "@narses/replica";
 import { CommandError, EXIT, usage } from "../failure.ts";
+import { clusterPath as oldPath } from "../options.ts";
 import { readCluster, requireHome } from "../places.ts";
 import type { Product } from "../product.ts";
 import { argument, type Shell } from "../shell.ts";
@@ -48,14 +50,24 @@ interface Wanted {
   readonly product: Product;
 }
 
-async function intoNewCluster({ output, signal }: Shell, file: string, directory: string, { flags, product }: Wanted): Promise<void> {
-  const { reason, replicas, host, port } = flags;
+/** What the flags say of a new cluster. */
+export function newClusterOf({ reason, replicas, host, port }: SnapshotFlags): Omit<NewClusterOptions, "cluster"> {
   if (reason === undefined) throw usage("say why with --reason: it stays in the new cluster's file, for everybody who will ask", "reason");
-  const cluster = await readCluster(flags);
-  const made = await restoreCluster(directory, file, {
-    cluster, reason, ...(replicas !== undefined && { replicas }), ...(host !== undefined && { hosts: host }), ...(port !== undefined && { port }),
-  });
-  const { origin, homes, clusterPath } = made;
+  return { reason, ...(replicas !== undefined && { replicas }), ...(host !== undefined && { hosts: host }), ...(port !== undefined && { port }) };
+}
+
+async function intoNewCluster(shell: Shell, file: string, directory: string, wanted: Wanted): Promise<void> {
+  const made = await restoreCluster(directory, file, { ...newClusterOf(wanted.flags), cluster: await readCluster(wanted.flags) });
+  const { value, text } = await fillHomes(shell, { ...made, file, directory }, wanted);
+  shell.output.result(value, text);
+}
+
+type NewCluster = Awaited<ReturnType<typeof restoreCluster>> & { readonly file: string; readonly directory: string };
+
+/** Puts the first state into the homes that stay on this machine; returns what is to be said of the new cluster. */
+export async function fillHomes({ output, signal }: Shell, made: NewCluster, { flags, product }: Wanted): Promise<{ readonly value: object; readonly text: string }> {
+  const { host } = flags;
+  const { file, directory, origin, homes, clusterPath } = made;
   const isHere = host === undefined || host.length < 2;
   const roots = new Set<string>();
   for (const home of isHere ? homes : []) {
@@ -71,9 +83,9 @@ async function intoNewCluster({ output, signal }: Shell, file: string, directory
     ? homes.map((home) => `  ${startLine(product, home)} &`)
     : homes.flatMap((home, i) => [
         `  scp -r ${home} ${file} ${(host[i] ?? "").replace(/:\d+$/, "")}:`,
-        `  # there: ${product.name} snapshot restore ${file} --home replica-${i}, then ${startLine(product, `replica-${i}`)}`,
+        `  # there: ${product.name} snapshot restore ${basename(file)} --home replica-${i}, then ${startLine(product, `replica-${i}`)}`,
       ]);
-  output.result({ file, directory, cluster: clusterPath, replicas: homes, created: made.created, origin, stateRoot }, [
+  const text = [
     output.style("yellow", `A NEW CLUSTER, NOT A REPAIR: ${clusterPath}`),
     `It ${originText(origin)}.`,
     `- What the old cluster executed after block ${origin.seq} is not in it: receipts for later blocks are void here. Ask those who hold some.`,
@@ -82,6 +94,8 @@ async function intoNewCluster({ output, signal }: Shell, file: string, directory
     "- Blocks count from 1 again. Old receipts verify with the old cluster.json: keep it.",
     `- Keep ${file}: a replica that loses its disk needs it once more.`,
     "Next:",
+    `  ${product.name} recover sign ${directory} --cluster ${oldPath(flags)} --key FILE    # each ${made.cluster.admins === undefined ? "old replica.key" : "administrator"}`,
     ...next,
-  ].join("\n"));
+  ].join("\n");
+  return { value: { file, directory, cluster: clusterPath, replicas: homes, created: made.created, origin, stateRoot }, text };
 }

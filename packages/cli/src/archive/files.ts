@@ -1,0 +1,174 @@
+/**
+ * An archive: consecutive blocks in segment files, each named after its first block, and a `cluster.json` with the epochs that they are of. A file is written
+ * whole under another name first. The last segment is replaced by a longer one until it is full; all others are closed, and never change.
+ *
+ *     "NARSES ARCHIVE\n", u8 format, u48 first block of the archive, CRC-32 of all that
+ *     per block: u32 size, CRC-32 of its number in decimal and its bytes, the bytes (wire: `encodeBlock`)
+ */
+import { existsSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { crc32 } from "node:zlib";
+import { checkBlockBytes, Epochs, type VerifiedBlock } from "@narses/client";
+import { NarsesError, type ClusterConfig } from "@narses/core";
+import { followFile, loadCluster, type BlockArchive } from "@narses/replica";
+import { nodeFileSystem } from "@narses/storage";
+import { CALL_RESULT_BYTES_MAX } from "@narses/wire";
+import { CommandError, EXIT } from "../failure.ts";
+
+const MAGIC = "NARSES ARCHIVE\n";
+const FORMAT = 1;
+const PRELUDE_BYTES = 26;
+const FRAME_BYTES = 8;
+/** A segment is full with the block that takes it to this size. */
+const SEGMENT_BYTES = 4 << 20;
+const SEGMENT_BYTES_MAX = SEGMENT_BYTES + FRAME_BYTES + CALL_RESULT_BYTES_MAX;
+
+export const clusterFileIn = (directory: string): string => join(directory, "cluster.json");
+const pathOf = (directory: string, first: number): string => join(directory, `${String(first).padStart(15, "0")}.blocks`);
+const segmentsIn = (directory: string): readonly number[] => readdirSync(directory).filter((name) => /^\d{15}\.blocks$/.test(name)).sort().map((name) => parseInt(name, 10));
+const checksum = (seq: number, block: Uint8Array): number => crc32(block, crc32(String(seq)));
+
+function invalid(file: string, seq: number, what: string): CommandError {
+  const remedy = "take it from a copy; or set the files from there on aside, and `archive` fetches what replicas still have";
+  return new CommandError("ARCHIVE_INVALID", EXIT.unverified, `${file}: ${what}; ${remedy}`, { file, seq });
+}
+
+interface Segment {
+  /** First block of the archive, and of this file. */
+  readonly from: number;
+  readonly first: number;
+  readonly blocks: Uint8Array[];
+  size: number;
+}
+
+function encodeSegment({ from, first, blocks, size }: Segment): Uint8Array {
+  const bytes = Buffer.alloc(size);
+  let at = bytes.writeUIntBE(from, bytes.writeUInt8(FORMAT, bytes.write(MAGIC)), 6);
+  at = bytes.writeUInt32BE(crc32(bytes.subarray(0, at)), at);
+  blocks.forEach((block, i) => {
+    at = bytes.writeUInt32BE(checksum(first + i, block), bytes.writeUInt32BE(block.length, at));
+    bytes.set(block, at);
+    at += block.length;
+  });
+  return bytes;
+}
+
+function readSegment(directory: string, first: number): Segment {
+  const file = pathOf(directory, first);
+  const { size } = statSync(file);
+  if (size <= PRELUDE_BYTES || size > SEGMENT_BYTES_MAX) throw invalid(file, first, `no segment has ${size} bytes`);
+  const bytes = readFileSync(file);
+  if (bytes.readUInt32BE(PRELUDE_BYTES - 4) !== crc32(bytes.subarray(0, PRELUDE_BYTES - 4))) throw invalid(file, first, `its first ${PRELUDE_BYTES} bytes are damaged`);
+  const format = bytes.readUInt8(MAGIC.length);
+  if (format !== FORMAT) throw new NarsesError("DATA_VERSION", `${file} has format ${format}, this program reads ${FORMAT}; use the one that wrote it`, { file });
+  const blocks: Uint8Array[] = [];
+  for (let at = PRELUDE_BYTES; at < bytes.length; ) {
+    const seq = first + blocks.length;
+    const end = at + FRAME_BYTES + (at + FRAME_BYTES > bytes.length ? 0 : bytes.readUInt32BE(at));
+    const block = new Uint8Array(bytes.subarray(at + FRAME_BYTES, end));
+    if (end > bytes.length || bytes.readUInt32BE(at + 4) !== checksum(seq, block)) throw invalid(file, seq, `block ${seq}, from byte ${at} on, is damaged or cut short`);
+    blocks.push(block);
+    at = end;
+  }
+  return { from: bytes.readUIntBE(MAGIC.length + 1, 6), first, blocks, size: bytes.length };
+}
+
+/** Those of the cluster file, and the later ones that the archive proves. */
+export async function epochsOf(directory: string, cluster: ClusterConfig): Promise<Epochs> {
+  const epochs = new Epochs(cluster);
+  if (existsSync(clusterFileIn(directory))) followFile(epochs, await loadCluster(clusterFileIn(directory)), directory);
+  return epochs;
+}
+
+/** Holds one segment in memory; the archive may grow meanwhile. @throws CommandError DATA_MISSING; ARCHIVE_INVALID, also from `get`. */
+export async function readArchive(directory: string, cluster: ClusterConfig): Promise<BlockArchive> {
+  const firsts = segmentsIn(directory);
+  const newest = firsts.at(-1);
+  if (newest === undefined) throw new CommandError("DATA_MISSING", EXIT.setup, `there are no blocks in ${directory}; give the directory that \`archive\` fills`, { directory });
+  let held = readSegment(directory, newest);
+  const get = (seq: number): Uint8Array => {
+    if (held.blocks[seq - held.first] === undefined) held = readSegment(directory, firsts.findLast((first) => first <= seq) ?? newest);
+    const block = held.blocks[seq - held.first];
+    if (block !== undefined) return block;
+    throw invalid(pathOf(directory, seq), seq, `blocks ${seq} to ${(firsts.find((first) => first > seq) ?? seq + 1) - 1} are missing`);
+  };
+  return { name: directory, cluster: (await epochsOf(directory, cluster)).file, first: held.from, last: newest + held.blocks.length - 1, get };
+}
+
+/** Goes on where the archive ends, or begins it at `from`. What was added and not committed is dropped by the next writer. One at a time. */
+export class ArchiveWriter {
+  readonly #directory: string;
+  readonly #epochs: Epochs;
+  /** Written under their other names, in order. */
+  readonly #written: string[] = [];
+  #segment: Segment;
+  #head: VerifiedBlock | undefined;
+
+  constructor(directory: string, epochs: Epochs, from = 0) {
+    this.#directory = directory;
+    this.#epochs = epochs;
+    for (const name of readdirSync(directory)) if (name.endsWith(".blocks.part")) rmSync(join(directory, name));
+    const newest = segmentsIn(directory).at(-1);
+    this.#segment = newest === undefined ? { from, first: from, blocks: [], size: PRELUDE_BYTES } : readSegment(directory, newest);
+    const last = this.#segment.blocks.at(-1);
+    this.#head = last && this.#verify(this.next - 1, last);
+  }
+
+  get first(): number {
+    return this.#segment.from;
+  }
+
+  get next(): number {
+    return this.#segment.first + this.#segment.blocks.length;
+  }
+
+  get isFull(): boolean {
+    return this.#segment.size >= SEGMENT_BYTES;
+  }
+
+  /** @throws NarsesError unless it is the next block, and verifies. */
+  add(block: Uint8Array): VerifiedBlock {
+    this.#head = this.#verify(this.next, block);
+    if (this.isFull) this.#segment = { from: this.first, first: this.next, blocks: [], size: PRELUDE_BYTES };
+    this.#segment.blocks.push(block);
+    this.#segment.size += FRAME_BYTES + block.length;
+    if (this.isFull) this.#writeSegment();
+    return this.#head;
+  }
+
+  /** What was added is in the archive, and on disk. One file after the other, so that no crash leaves a gap. */
+  commit(): void {
+    if (!this.isFull) this.#writeSegment();
+    for (const file of this.#written.splice(0)) publish(this.#directory, file);
+  }
+
+  #verify(seq: number, block: Uint8Array): VerifiedBlock {
+    const epoch = this.#epochs.at(seq);
+    const verified = checkBlockBytes(block, this.#head ?? (seq === 0 ? undefined : { hash: epoch.codec.decodeBlock(block).header.parent }), epoch);
+    if (verified.header.seq === seq) return verified;
+    throw new NarsesError("RECEIPT_INVALID", `block ${verified.header.seq} stands in the place of block ${seq}; do not rely on it`, { check: "sequence", seq });
+  }
+
+  #writeSegment(): void {
+    const file = pathOf(this.#directory, this.#segment.first);
+    prepare(file, encodeSegment(this.#segment));
+    this.#written.push(file);
+  }
+}
+
+/** Before any block of the last one. */
+export function keepEpochs(directory: string, { file }: Epochs): void {
+  prepare(clusterFileIn(directory), `${JSON.stringify(file, undefined, 2)}\n`);
+  publish(directory, clusterFileIn(directory));
+}
+
+const prepare = (file: string, content: string | Uint8Array): void => onDisk(file, () => writeFileSync(`${file}.part`, content, { mode: 0o600, flush: true }));
+const publish = (directory: string, file: string): void => onDisk(file, () => (renameSync(`${file}.part`, file), nodeFileSystem.syncDirectory(directory)));
+
+function onDisk(path: string, work: () => void): void {
+  try {
+    work();
+  } catch (cause) {
+    throw new NarsesError("DISK_FAILED", `cannot write ${path} (${String(cause)}): make room or mend the disk, and run it again; what is archived stays`, { path }, { cause });
+  }
+}

@@ -1,0 +1,97 @@
+/** What `archive` does and says. */
+import { existsSync, readdirSync } from "node:fs";
+import { join } from "node:path";
+import { setTimeout as pause } from "node:timers/promises";
+import type { Epochs } from "@narses/client";
+import { NarsesError, replicaId } from "@narses/core";
+import { followFile } from "@narses/replica";
+import { lockDataDirectory, type DataDirectory } from "@narses/storage";
+import { replicaToAsk } from "../cluster/choice.ts";
+import { withConnection } from "../connection.ts";
+import { CommandError, EXIT, failureOf, usage } from "../failure.ts";
+import type { ClientFlags } from "../options.ts";
+import { readCluster } from "../places.ts";
+import type { Shell } from "../shell.ts";
+import { count } from "../table.ts";
+import { fetchNew } from "./fetch.ts";
+import { ArchiveWriter, clusterFileIn, epochsOf, keepEpochs } from "./files.ts";
+
+export interface ArchiveFlags extends ClientFlags {
+  readonly follow?: boolean;
+  readonly every: number;
+  readonly from?: number;
+}
+
+/** How long the other replicas are waited for, when W are connected. */
+const STRAGGLERS_MS = 3_000;
+const LOCK = ".lock";
+
+/** The lock of a data directory: it ends with the process, however that ends. */
+async function lock(directory: string, { clusterId }: Epochs): Promise<DataDirectory> {
+  const names = existsSync(directory) ? readdirSync(directory) : [];
+  const foreign = names.find((name) => name !== "cluster.json" && name !== "lost+found");
+  if (foreign !== undefined && !names.some((name) => name === LOCK || name.endsWith(".blocks"))) {
+    throw new CommandError("CONFIG_INVALID", EXIT.setup, `${directory} holds something else (${foreign}) and no archive; give a new or an empty directory`, { directory });
+  }
+  return lockDataDirectory(join(directory, LOCK), { clusterId, replica: replicaId(0) }).catch((error: unknown) => {
+    if (!(error instanceof NarsesError && error.code === "DATA_DIR_LOCKED")) throw error;
+    throw new CommandError(error.code, EXIT.setup, `another \`archive\` writes to ${directory} (process ${String(error.data["pid"])}); one is enough`, error.data);
+  });
+}
+
+/** Connects by the archive's own cluster file: of the replicas in the one that was given there may be none left. */
+function look({ output, signal }: Shell, directory: string, flags: ArchiveFlags, epochs: Epochs): Promise<void> {
+  return withConnection({ ...flags, cluster: clusterFileIn(directory) }, { anonymous: true, replicasNeeded: 1, signal }, async ({ client, epochs: live }) => {
+    const replicas: number[] = [];
+    const quorums = (): Epochs["current"]["quorums"] => live.current.quorums;
+    while (replicas.length < quorums().n && !signal.aborted) {
+      const untilMs = Date.now() + (replicas.length < quorums().weak ? flags.timeout * 1_000 : STRAGGLERS_MS);
+      const replica = await replicaToAsk(client, { wanted: undefined, asked: replicas, untilMs }).catch(() => undefined);
+      if (replica === undefined) break;
+      replicas.push(replica);
+    }
+    if (live.count > epochs.count) {
+      followFile(epochs, live.file, "the cluster");
+      keepEpochs(directory, epochs);
+    }
+    await fetchNew({ output, signal, client, epochs, replicas, open: () => new ArchiveWriter(directory, epochs, flags.from) });
+  });
+}
+
+/** Until the signal, or a failure that does not pass by itself. Each one that may is told once. */
+async function follow(shell: Shell, directory: string, flags: ArchiveFlags, epochs: Epochs): Promise<void> {
+  const { output, signal } = shell;
+  let told: string | undefined;
+  output.note(`archiving into ${directory} every ${flags.every} s, until stopped`);
+  while (!signal.aborted) {
+    try {
+      await look(shell, directory, flags, epochs);
+      if (told !== undefined) output.note("the archive is up to date again");
+      told = undefined;
+    } catch (error) {
+      if (signal.aborted) return;
+      const { code, exit } = failureOf(error);
+      if (exit !== EXIT.unreachable) throw error;
+      if (code !== told) output.fail(error);
+      told = code;
+    }
+    await pause(flags.every * 1_000, undefined, { signal }).catch(() => undefined); // stopped
+  }
+}
+
+export async function archive(shell: Shell, directory: string, flags: ArchiveFlags): Promise<undefined> {
+  const epochs = await epochsOf(directory, await readCluster(flags));
+  const held = await lock(directory, epochs);
+  try {
+    const { first, next: before } = new ArchiveWriter(directory, epochs, flags.from);
+    if (first !== (flags.from ?? first)) throw usage(`${directory} begins at block ${first}, and an archive has no gaps: give another directory with --from`, "from");
+    keepEpochs(directory, epochs);
+    await (flags.follow === true ? follow : look)(shell, directory, flags, epochs);
+    const { next } = new ArchiveWriter(directory, epochs, flags.from);
+    const holds = next === first ? "no block yet" : `blocks ${first} to ${next - 1}, ${count(next - before)} of them new`;
+    shell.output.result({ directory, first, last: next === first ? null : next - 1, added: next - before }, `${directory} holds ${holds}`);
+  } finally {
+    await held.release();
+  }
+  return undefined;
+}

@@ -1,0 +1,98 @@
+/** What `recover plan`, `sign` and `verify` do and say. */
+import { rm } from "node:fs/promises";
+import { isDeepStrictEqual } from "node:util";
+import { assert } from "@narses/core";
+import { recoverCluster, recoveryApproval, signRecovery, type RecoveredCluster, type RecoveryApproval } from "@narses/replica";
+import { readArchive } from "../archive/files.ts";
+import { keyOf } from "../commands/cluster.ts";
+import { EXIT, usage, type Exit } from "../failure.ts";
+import { readCluster } from "../places.ts";
+import { appOf, type AppFlags, type Product } from "../product.ts";
+import type { Shell } from "../shell.ts";
+import { count, fields, plural } from "../table.ts";
+import { fillHomes, newClusterOf } from "./restore.ts";
+import type { SnapshotFlags } from "./run.ts";
+import { originText } from "./words.ts";
+
+export interface RecoverFlags extends SnapshotFlags, AppFlags {
+  readonly survivor?: readonly string[];
+  readonly snapshot?: string;
+  readonly archive?: string;
+  readonly until?: number;
+  readonly trustState?: boolean;
+  readonly accept?: number;
+}
+
+function findingsText({ origin: { seq, block, stateRoot }, findings: { base, lastSeen, changeDropped, damage } }: RecoveredCluster): string {
+  const seen = lastSeen > seq ? `slots ${seq + 1} to ${lastSeen} were under way or decided, and are LEFT OUT` : "there is no trace of one here";
+  return fields([
+    ["began with", `the state after block ${base.seq}, from ${base.source}${base.proven ? "" : ", ON ITS WORD: no quorum has signed for it"}`],
+    ["executed again", `${plural(seq - base.seq, "block")}, up to block ${seq} ${block}`],
+    ["old state root", stateRoot],
+    ["may be void", `receipts for blocks after ${seq}: ${seen}; replicas that are gone may have known more`],
+    ...(changeDropped ? [["left out", "a change of the cluster that was decided and had not begun: make it again in the new one"] as const] : []),
+    ...Object.entries(damage).map(([name, problem]) => ["damaged", `${name}: ${problem}`] as const),
+  ]);
+}
+
+export async function plan(shell: Shell, directory: string, flags: RecoverFlags, product: Product): Promise<undefined> {
+  const { survivor: survivors, snapshot, until, trustState } = flags;
+  if ((survivors ?? snapshot ?? flags.archive) === undefined) throw usage("name all that is left: --survivor HOME, --snapshot FILE, --archive DIR", "survivor");
+  const wanted = newClusterOf(flags);
+  const cluster = await readCluster(flags);
+  const app = await appOf(product, flags);
+  assert(app !== undefined, "a program has a state machine or takes --app");
+  const archive = flags.archive === undefined ? undefined : await readArchive(flags.archive, cluster);
+  const onBlock = (seq: number): void => {
+    shell.signal.throwIfAborted();
+    if (seq % 20 === 0) shell.output.progress(`executed block ${count(seq)} again`, seq % 1_000 === 0);
+  };
+  const made = await recoverCluster(directory, { ...wanted, cluster, app, survivors, snapshot, archive, until, trustState, onBlock });
+  const { value, text } = await fillHomes(shell, { ...made, directory }, { flags, product }).catch(async (error: unknown) => {
+    await rm(directory, { recursive: true, force: true }); // made a moment ago: the same command can be given again
+    throw error;
+  });
+  shell.output.result({ ...value, ...made.findings }, `${findingsText(made)}\n\n${text}`);
+  return undefined;
+}
+
+/** What fewer signatures than a change would need are worth. */
+function shortText({ old, signed }: RecoveryApproval): string {
+  const worth = old.admins === undefined && signed.length > old.f
+    ? `More than f = ${old.f} replicas have signed, so an honest one has; but the others could sign for another successor.`
+    : "So few prove nothing by the rules of the old cluster.";
+  const accept = signed.length > 0 ? `, and verify with --accept ${signed.length}` : "";
+  return `${worth}\nHand it on to be signed. If the other keys are lost, the cluster runs all the same: confirm its id with people whom you trust${accept}.`;
+}
+
+/** Returns whether the signatures are enough. */
+function tell({ output }: Shell, approval: RecoveryApproval, accept: number = approval.needed): boolean {
+  const { cluster, clusterId, origin, old, signed, missing, needed } = approval;
+  const approved = signed.length >= needed;
+  const valid = signed.length >= accept;
+  const rules = ["engine", "f", "admins", "clients", "clientKeys", "appVersion", "parameters"] as const;
+  const changed = rules.filter((field) => !isDeepStrictEqual(cluster[field], old[field]));
+  const verdict = approved ? output.style("green", "approved") : output.style("yellow", valid ? "NOT APPROVED, accepted as you asked" : "NOT APPROVED");
+  const text = fields([
+    ["recovery", `${verdict}: signed by ${plural(signed.length, old.admins === undefined ? "replica" : "administrator")} of epoch ${old.epoch}; it takes ${needed}`],
+    ["new cluster", clusterId],
+    ["it", originText(origin)],
+    ["old state root", origin.stateRoot],
+    ["void", `receipts of the old cluster for blocks after ${origin.seq}`],
+    ...cluster.replicas.map(({ id, publicKey, addresses }) => [`replica ${id}`, `${publicKey} ${addresses.join(" ")}`] as const),
+    ...changed.map((field) => ["changed", `${field}: ${JSON.stringify(old[field] ?? null)} → ${JSON.stringify(cluster[field] ?? null)}`] as const),
+    ...signed.map((key) => ["signed", key] as const),
+    ...missing.map((key) => ["not signed", key] as const),
+  ]);
+  output.result({ valid, approved, clusterId, origin, epoch: old.epoch, changed, signed, missing, needed }, approved ? text : `${text}\n${shortText(approval)}`);
+  return valid;
+}
+
+export async function sign(shell: Shell, directory: string, flags: RecoverFlags): Promise<undefined> {
+  tell(shell, await signRecovery(directory, await readCluster(flags), await keyOf(flags)));
+  return undefined;
+}
+
+export async function verify(shell: Shell, directory: string, flags: RecoverFlags): Promise<Exit> {
+  return tell(shell, await recoveryApproval(directory, await readCluster(flags)), flags.accept) ? EXIT.ok : EXIT.unverified;
+}
