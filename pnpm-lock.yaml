@@ -498,6 +498,9 @@ importers:
 
   test:
     dependencies:
+      '@narses/cli':
+        specifier: workspace:*
+        version: link:../packages/cli
       '@narses/client':
         specifier: workspace:*
         version: link:../packages/client

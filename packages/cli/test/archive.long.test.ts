@@ -1,0 +1,84 @@
+/** An archive has the whole history while every replica removes it, and believes no single one. */
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
+import { fileURLToPath } from "node:url";
+import type { Client } from "@narses/client";
+import { loadCluster } from "@narses/replica";
+import { afterEach, beforeEach, expect, onTestFinished, test } from "vitest";
+import { fetchNew } from "../src/archive/fetch.ts";
+import { ArchiveWriter, readArchive } from "../src/archive/files.ts";
+import { withConnection } from "../src/connection.ts";
+import { createOutput } from "../src/output.ts";
+import { flipByte, Site, until } from "./site.ts";
+
+let site: Site;
+beforeEach(() => void (site = new Site()));
+afterEach(() => site.close());
+
+const archive = "archive @history --cluster @first.json";
+const verify = "verify chain --archive @history --cluster @first.json --app @app.mjs";
+const FIRST = "history/000000000000000.blocks";
+
+test("follows through an epoch and an outage, goes on after kill -9, names a gap, and verifies offline", async () => {
+  await site.found({ parameters: { checkpointInterval: 2, logWindow: 4 } }, { keepBlocks: { blocks: 60 } });
+  const main = fileURLToPath(new URL("../src/main.ts", import.meta.url));
+  const child = spawn(process.execPath, ["--import", "tsx", "--conditions=@narses/source", main, ...site.words(`${archive} --follow --every 1 --timeout 3`)]);
+  onTestFinished(() => void child.kill("SIGKILL"));
+  let said = "";
+  child.stderr.on("data", (text) => (said += String(text)));
+  const cluster = await loadCluster(site.path("first.json"));
+  const has = ({ seq }: { readonly seq: number }): Promise<unknown> => until(() => readArchive(site.path("history"), cluster).then(({ last }) => last >= seq, () => false));
+  await has(await site.submit("old", 24, "x".repeat(200_000)));
+  const closed = readFileSync(site.path(FIRST));
+  await site.says(archive, 3, new RegExp(`another .archive. writes .*process ${String(child.pid)}`));
+  await site.stop();
+  await until(() => said.includes("NOT_CONNECTED"));
+  await site.start("old");
+  await site.change("old", "--set requestTimeoutTicks=7000");
+  await site.ok("submit 0 --dir @old --receipt @receipt");
+  await has(await site.submit("old", 50));
+  child.kill("SIGKILL");
+  await once(child, "exit");
+  writeFileSync(site.path(`${FIRST}.part`), "half a file");
+  const { seq } = await site.submit("old", 50);
+  await until(() => site.replicas.every((replica) => replica.status().prunedSeq));
+  expect(await site.ok(archive)).toMatchObject({ first: 0, last: seq, added: 50 });
+  expect(await site.ok(archive)).toMatchObject({ added: 0 });
+  expect(readdirSync(site.path("history")).filter((name) => name.includes(".blocks"))).toHaveLength(2);
+  expect(readFileSync(site.path(FIRST)).equals(closed)).toBe(true);
+
+  await site.says("archive @late --dir @old --follow", 3, /blocks 1 to \d+ are not in the archive, and all replicas have removed them.*--from \d+/);
+  await site.ok("archive @late --dir @old --from 100");
+  await site.says(`${archive} --from 100`, 2, /begins at block 0/);
+  await site.says("archive @old --dir @old", 3, /holds something else/);
+  await site.stop();
+  expect(await site.ok(`${verify} --receipt @receipt`)).toMatchObject({ blocks: seq + 1, executed: true });
+  await site.says("verify chain --archive @late --dir @old", 0, /blocks 1 to 99: the archive began after them/);
+  flipByte(site.path(FIRST), 500_000);
+  await site.says(verify, 6, /0\.blocks: block 3, from byte \d+ on, is damaged/);
+  renameSync(site.path(FIRST), site.path("aside"));
+  await site.says(verify, 6, /blocks 0 to 21 are missing/);
+}, 600_000);
+
+test("a state root that one replica makes up does not enter it, though the certificate holds", async () => {
+  await site.found();
+  const { seq } = await site.submit("old", 3);
+  mkdirSync(site.path("history"));
+  let said = "";
+  const stream = { write: (text: string) => (said += text) };
+  await withConnection({ dir: site.path("old"), timeout: 60 }, { anonymous: true, replicasNeeded: 4 }, async ({ client, epochs }) => {
+    const { codec } = epochs.current;
+    const call: Client["call"] = async (replica, method, params) => {
+      const answer = await client.call(replica, method, params);
+      const block = replica === 0 && answer instanceof Uint8Array ? codec.decodeBlock(answer) : undefined;
+      return block?.header.seq === seq ? codec.encodeBlock({ ...block, header: { ...block.header, stateRoot: block.header.parent } }) : answer;
+    };
+    const output = createOutput({ json: false, stdout: stream, stderr: stream, env: {} });
+    const round = { client: { call } as Client, epochs, output, signal: new AbortController().signal, open: () => new ArchiveWriter(site.path("history"), epochs) };
+    await expect(fetchNew({ ...round, replicas: [0, 1] })).rejects.toThrow(/no 2 replicas give the same/);
+    await fetchNew({ ...round, replicas: [0, 1, 2] });
+  });
+  expect(said).toMatch(/replica 0: its block 3 has hash/);
+  expect(await site.ok(verify)).toMatchObject({ blocks: 4, executed: true });
+});

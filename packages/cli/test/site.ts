@@ -1,0 +1,112 @@
+/** Real clusters in a directory of their own, and the command line to work on them. */
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import type { StateMachine } from "@narses/core";
+import { createCluster, silentLogger, startReplica, type CreateClusterOptions, type RunningReplica } from "@narses/replica";
+import { expect, vi } from "vitest";
+import { reservePorts } from "../../../test/ports.ts";
+import { runCommandLine } from "../src/command-line.ts";
+import { withConnection } from "../src/connection.ts";
+import { homesIn } from "../src/places.ts";
+
+/** Counts operations; one that is a number also stores so many records of 16 KiB, which do not compress. */
+const APP = `import { createHash } from "node:crypto";
+export const app = { apply(op, { store }) {
+  const count = (store.get("count") ?? 0) + 1;
+  store.put("count", count);
+  for (let i = 0; i < op; i++) store.put(count + "/" + i, new Uint8Array(createHash("shake128", { outputLength: 16384 }).update(count + "/" + i).digest()));
+  return count;
+} };`;
+
+export const until = (holds: () => unknown): Promise<unknown> => vi.waitUntil(holds, { timeout: 120_000 });
+
+export function flipByte(file: string, at: number): void {
+  const bytes = readFileSync(file);
+  bytes[at < 0 ? bytes.length + at : at] = (bytes.at(at) ?? 0) ^ 1;
+  writeFileSync(file, bytes);
+}
+
+export class Site {
+  readonly root: string = mkdtempSync(join(tmpdir(), "narses-site-"));
+  readonly replicas: RunningReplica[] = [];
+
+  constructor() {
+    writeFileSync(this.path("app.mjs"), APP);
+  }
+
+  path(name: string): string {
+    return join(this.root, name);
+  }
+
+  /** `@name` is a path in the site. */
+  words(line: string): readonly string[] {
+    return line.split(" ").map((word) => (word.startsWith("@") ? this.path(word.slice(1)) : word));
+  }
+
+  async run(line: string): Promise<{ readonly exit: number; readonly text: string }> {
+    let text = "";
+    const stream = { write: (more: string) => void (text += more) };
+    const exit = await runCommandLine(this.words(line), { stdout: stream, stderr: stream, env: {}, signal: new AbortController().signal });
+    return { exit, text };
+  }
+
+  async ok(line: string): Promise<Readonly<Record<string, unknown>>> {
+    const { exit, text } = await this.run(`${line} --json`);
+    expect(exit, text).toBe(0);
+    return JSON.parse(text) as Record<string, unknown>;
+  }
+
+  async says(line: string, exit: number, text: RegExp): Promise<void> {
+    expect(await this.run(line)).toEqual({ exit, text: expect.stringMatching(text) as string });
+  }
+
+  async port(): Promise<number> {
+    return (await reservePorts(4))[0] ?? 0;
+  }
+
+  /** Starts the cluster `old`, whose first file stays as `first.json`. A busy machine changes no view. */
+  async found(options: CreateClusterOptions = {}, settings: object = {}): Promise<void> {
+    const patience = options.engine === undefined && { requestTimeoutTicks: 6_000, disconnectTimeoutTicks: 6_000 };
+    const parameters = { checkpointInterval: 8, logWindow: 16, pipelineDepth: 2, ...patience, ...options.parameters };
+    const { homes, clusterPath } = await createCluster(this.path("old"), { port: await this.port(), ...options, parameters });
+    cpSync(clusterPath, this.path("first.json"));
+    for (const file of homes.map((home) => join(home, "replica.json"))) writeFileSync(file, JSON.stringify({ ...(JSON.parse(readFileSync(file, "utf8")) as object), ...settings }));
+    await this.start("old");
+  }
+
+  async start(name: string): Promise<void> {
+    const { app } = (await import(this.path("app.mjs"))) as { readonly app: StateMachine };
+    this.replicas.push(...(await Promise.all(homesIn(this.path(name)).map((home) => startReplica({ home, app, logger: silentLogger })))));
+  }
+
+  /** A block each; resolves with the last answer when all replicas have executed it. */
+  submit(name: string, times: number, operation: unknown = 0): Promise<{ readonly seq: number; readonly result: unknown }> {
+    return withConnection({ dir: this.path(name), timeout: 120 }, {}, async ({ client }) => {
+      for (let i = 1; i < times; i++) await client.submit(operation);
+      const { seq, result } = await client.submit(operation);
+      await until(() => this.replicas.every((replica) => replica.status().head.seq >= seq));
+      return { seq, result };
+    });
+  }
+
+  stable(seq: number): Promise<unknown> {
+    return until(() => this.replicas.every((replica) => replica.status().engine.stableSeq >= seq));
+  }
+
+  async change(name: string, flags: string, signers: readonly string[] = [0, 1, 2].map((id) => `${name}/replica-${id}/replica.key`)): Promise<void> {
+    await this.ok(`cluster plan @${name}.plan --dir @${name} ${flags}`);
+    for (const key of signers) await this.ok(`cluster sign @${name}.plan --dir @${name} --key @${key}`);
+    const { epoch } = await this.ok(`cluster apply @${name}.plan --dir @${name}`);
+    await until(() => this.replicas.every(({ cluster }) => cluster.epoch === epoch));
+  }
+
+  async stop(): Promise<void> {
+    await Promise.all(this.replicas.splice(0).map((replica) => replica.stop()));
+  }
+
+  async close(): Promise<void> {
+    await this.stop();
+    rmSync(this.root, { recursive: true, force: true });
+  }
+}
