@@ -12,9 +12,11 @@ const ALONE = [
 /** `--mode long` runs the tests that take long for good reason, and no others. */
 export default defineConfig(({ mode }) => {
   const long = FOLDERS.map((folder) => `${folder}/**/*.long.test.ts`);
+  // Only a failure takes so long, also on a machine that does everything at once. Said in each project, which does not inherit the mode.
+  const timeout = mode === "long" ? 600_000 : 120_000;
   // Loading the sources for each file anew takes as long as the tests.
   const project = (name: string, isolate: boolean, include: readonly string[], exclude: readonly string[]): TestProjectInlineConfiguration => ({
-    extends: true, test: { name, isolate, include: [...include], exclude: [...configDefaults.exclude, ...exclude] },
+    extends: true, test: { name, isolate, testTimeout: timeout, hookTimeout: timeout, include: [...include], exclude: [...configDefaults.exclude, ...exclude] },
   });
   return {
     resolve: { conditions },
@@ -27,9 +29,6 @@ export default defineConfig(({ mode }) => {
       pool: "forks",
       // Many tests wait for real time or for other processes. The default leaves one core to the reporter.
       maxWorkers: availableParallelism() + 1,
-      // Only a failure takes so long, also on a machine that does everything at once.
-      testTimeout: mode === "long" ? 600_000 : 120_000,
-      hookTimeout: mode === "long" ? 600_000 : 120_000,
     },
   };
 });

@@ -59,7 +59,7 @@ test("follows through an epoch and an outage, goes on after kill -9, names a gap
   await site.says(verify, 6, /0\.blocks: block 3, from byte \d+ on, is damaged/);
   renameSync(site.path(FIRST), site.path("aside"));
   await site.says(verify, 6, /blocks 0 to 21 are missing/);
-}, 600_000);
+});
 
 test("a state root that one replica makes up does not enter it, though the certificate holds", async () => {
   await site.found();

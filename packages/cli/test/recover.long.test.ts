@@ -54,7 +54,7 @@ test("the new cluster has the rules of the last epoch, whose administrators sign
   await site.submit("old", 9);
   await site.stable(8);
   await site.ok("snapshot save @early --dir @old");
-  await site.change("old", `--admins 2:${alice},${bob} --expel ${eve} --set requestTimeoutTicks=7000`);
+  await site.change("old", `--admins 2:${alice},${bob} --expel ${eve} --set requestTimeoutTicks=7000`, [...[0, 1, 2].map((id) => `old/replica-${id}/replica.key`), "alice", "bob"]);
   const { seq } = await site.submit("old", 3);
   expect(await site.ok("snapshot save @running --dir @old")).toMatchObject({ seq: 32 }); // the epoch has no checkpoint yet
   await site.ok("archive @history --dir @old");

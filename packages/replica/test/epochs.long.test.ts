@@ -1,5 +1,5 @@
 /** A cluster becomes another one while it runs and a client submits without a pause: nothing is lost, nothing counts twice, and who was away finds its way. */
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { changeTo, connect, signChange, type AppClient, type ClusterChange } from "@narses/client";
@@ -32,7 +32,7 @@ class Load {
   answered = 0;
   #stopped = false;
   readonly #client: AppClient<number, number>;
-  readonly #work: Promise<void>;
+  #work: Promise<void>;
 
   constructor(client: AppClient<number, number>) {
     this.#client = client;
@@ -50,6 +50,12 @@ class Load {
   async more(count: number): Promise<void> {
     const goal = this.answered + count;
     await until(`${count} more answers`, () => this.answered >= goal);
+  }
+
+  /** What waits will get no answer. */
+  async abandon(): Promise<void> {
+    this.#work = this.#work.catch(() => undefined);
+    await this.#client.close();
   }
 
   async stop(): Promise<void> {
@@ -129,7 +135,10 @@ describe("a running cluster", () => {
     await load.stop();
   }, 3 * PATIENCE_MS);
 
-  test("is left by a replica when the others have gone on, though nobody hears its CHECKPOINTs, and one more is down", async () => {
+  test.each([
+    ["is left by a replica when the others have gone on, though nobody hears its CHECKPOINTs, and one more is down", true],
+    ["control: stands still then, if that replica goes as soon as it knows the next epoch", false],
+  ])("%s", async (_, goesLast) => {
     const { change, founded, homes, ports, replicas, load, root, start } = await bank();
     const [, , third, fourth] = replicas as [RunningReplica, RunningReplica, RunningReplica, RunningReplica];
     await fourth.stop();
@@ -145,10 +154,33 @@ describe("a running cluster", () => {
     await third.stop();
     const home = join(root, "new-3");
     const member = createMember(home, { cluster: founded, replica: 3, host: `127.0.0.1:${ports + 4}` });
-    const waiting = start(home);
     await change(({ replicas: now }) => ({ replicas: [...now.slice(0, 3), member] }), [...homes.slice(0, 3), home]);
-    await inEpoch([...replicas.slice(0, 2), await waiting], 1);
+    await inEpoch([leaver], 1);
+    if (!goesLast) {
+      await leaver.stop();
+      await until("the two that are left to be too few", () => replicas.slice(0, 2).every((replica) => replica.status().voters.length <= 2));
+      expect(replicas.slice(0, 2).map(({ cluster }) => cluster.epoch)).toEqual([0, 0]);
+      return load.abandon();
+    }
+    await inEpoch([...replicas.slice(0, 2), await start(home)], 1);
     expect(await leaver.stopped).toBeUndefined();
+    await load.more(20);
+    await load.stop();
+  }, 3 * PATIENCE_MS);
+
+  test("loses a voter before the newcomer knows that it is one, and goes on with the newcomer; control: not with one that believes its old file", async () => {
+    const { change, founded, homes, ports, replicas, load, root, start } = await bank();
+    const home = join(root, "new-3");
+    const member = createMember(home, { cluster: founded, replica: 3, host: `127.0.0.1:${ports + 4}` });
+    await change(({ replicas: now }) => ({ replicas: [...now.slice(0, 3), member] }), [...homes.slice(0, 3), home]);
+    await inEpoch(replicas.slice(0, 3), 1);
+    await replicas[2]?.stop();
+    const file = join(home, "replica.json");
+    const asMade = readFileSync(file, "utf8");
+    writeFileSync(file, JSON.stringify({ ...(JSON.parse(asMade) as object), joins: false }));
+    await expect(start(home)).rejects.toMatchObject({ code: "KEY_INVALID" });
+    writeFileSync(file, asMade);
+    await start(home);
     await load.more(20);
     await load.stop();
   }, 3 * PATIENCE_MS);
