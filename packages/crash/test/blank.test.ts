@@ -1,9 +1,11 @@
 /** A home that comes back without anything, not even the word that its key has voted: a container without a volume, with the key from elsewhere. */
+import { seqNum } from "@narses/core";
 import { describe, expect, test } from "vitest";
 import { createEngine as createPaxos } from "../../paxos/src/index.ts";
 import { paxos } from "../../paxos/test/engine/species.ts";
 import { createEngine as createRaft } from "../../raft/src/index.ts";
 import { raft } from "../../raft/test/species.ts";
+import { configOf, digestOf, toolsOf, WALL_MS } from "./makers.ts";
 import { CALM, type Node, type Species, World } from "./world.ts";
 
 class Scene {
@@ -72,6 +74,13 @@ describe.each([["Raft", raft(createRaft)], ["Multi-Paxos", paxos(createPaxos)]])
     scene.pass(200);
     scene.write(3);
     expect(world.missing).toEqual([]);
+  });
+
+  test("in a later epoch it writes nothing before the others have answered, not even which state it lacks: started again, it would think that it remembers", () => {
+    const recovered = { records: [], executedSeq: seqNum(0), memory: { nonce: digestOf("nonce"), blank: true } };
+    const engine = species.create({ ...configOf(0, 3), baseSeq: seqNum(8) }, toolsOf(), recovered);
+    const effects = (["start", "tick"] as const).flatMap((type) => engine.step({ type, wallMs: WALL_MS }));
+    expect(effects.filter(({ type }) => type === "persist" || type === "transfer")).toEqual([]);
   });
 
   test("a new cluster begins without one of its members, which votes when it comes later", () => {

@@ -6,7 +6,8 @@ import { createEngine as createPaxos } from "../../paxos/src/index.ts";
 import { raft } from "../../raft/test/species.ts";
 import { createEngine as createRaft } from "../../raft/src/index.ts";
 import { bundle, configOf, digestOf, toolsOf, WALL_MS } from "./makers.ts";
-import type { Crash, Species } from "./world.ts";
+import type { Crash } from "./watch.ts";
+import type { Species } from "./world.ts";
 
 const ROOT = digestOf("the state after slot 8");
 const FIRST_VIEW = view(2 ** 20);

@@ -5,7 +5,8 @@
 import type { Batch, Digest, EngineConfig, Parameters } from "@narses/core";
 import { seqNum } from "@narses/core";
 import { configOf, digestOf } from "./makers.ts";
-import { type Node, type Oracles, type Species, Violation, type World } from "./world.ts";
+import { type Oracles, Violation } from "./watch.ts";
+import type { Node, Species, World } from "./world.ts";
 
 /** What becomes of the members, by place. */
 export type Change = "the same" | "one replaced" | "one more" | "two more" | "two fewer";

@@ -2,7 +2,8 @@
 import { replicaId } from "@narses/core";
 import type { Change } from "./epochs.ts";
 import { LEASES, Temptation } from "./temptation.ts";
-import { CALM, type Node, type Species, Violation, World } from "./world.ts";
+import { Violation } from "./watch.ts";
+import { CALM, type Node, type Species, World } from "./world.ts";
 
 const CHAOS_TICKS = 300;
 /** Elections in turn, a state to fetch, and every client trying again: far more than was ever needed. */

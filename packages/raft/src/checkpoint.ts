@@ -59,7 +59,8 @@ export function settleBase(r: Replica): void {
     emit(r, { type: "truncate", seq: base.seq });
   }
   const { transfer } = r;
-  if (transfer === undefined || r.targets.has(transfer.seq)) return;
+  // Who is blank writes nothing yet: after a restart, any record would pass for a memory.
+  if (transfer === undefined || r.blank || r.targets.has(transfer.seq)) return;
   r.targets.set(transfer.seq, transfer);
   emit(r, { type: "persist", record: { type: "target", target: transfer }, lazy: false });
   emit(r, { type: "transfer", target: { seq: transfer.seq, root: transfer.root, proof: [] }, reason: "behind" });

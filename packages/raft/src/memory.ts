@@ -51,6 +51,8 @@ export function settleMemory(r: Replica): void {
   const end = r.reminders.get(r.leader);
   // What the leader said in an earlier term, it may have said before it led.
   if (end?.term !== r.term || r.matched.term !== r.term || r.matched.seq < end.last) return;
+  // An append may be late: its sender may have lost its disk since, and with it the end of its log.
+  if (!end.voter) return;
   r.lost = false;
   r.vote = r.leader; // as good as given: there is no other leader of this term
   emit(r, { type: "persist", record: { type: "term", term: r.term, vote: r.vote }, lazy: false });

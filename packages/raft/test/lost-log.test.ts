@@ -23,3 +23,14 @@ test.each([{ prev: point(1, 4), terms: [1] }, { prev: point(1, 2), terms: [1, 1,
   const answer = again.step({ type: "message", from: replicaId(1), message: mintVerified({ type: "append", term: 1, prev: point(1, 5), entries: [], commit: seqNum(4), round: 2 }) });
   expect(answer).toContainEqual(expect.objectContaining({ type: "send", message: expect.objectContaining({ type: "appended", voter: true, match: 5 }) as unknown }));
 });
+
+test.each([true, false])("it votes again by the log of a leader only if that one has its memory (%s): its append may be from before it lost it", (voter) => {
+  const nonce = digestOf("nonce");
+  const engine = createEngine(configOf(0, 5), toolsOf(), { records: [], executedSeq: seqNum(0), memory: { nonce, lost: { view: undefined } } });
+  const hear = (from: number, message: RaftMessage): unknown => engine.step({ type: "message", from: replicaId(from), message: mintVerified(message) });
+  engine.step({ type: "start", wallMs: WALL_MS });
+  hear(4, { type: "append", term: 1, prev: point(0, 0), entries: entriesOf([1], 0), commit: seqNum(0), round: 1 });
+  for (const from of [1, 2, 3]) hear(from, { type: "reminder", nonce, term: 1, voter: true, last: seqNum(voter ? 1 : from) });
+  hear(4, { type: "reminder", nonce, term: 1, voter, last: seqNum(1) });
+  expect(engine.status().silence === undefined).toBe(voter);
+});

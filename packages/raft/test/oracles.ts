@@ -4,7 +4,7 @@
  */
 import type { Effect, SeqNum } from "@narses/core";
 import type { Raft, RaftMessage, RaftRecord } from "../src/index.ts";
-import { check, type Oracles as OraclesOf, type Subject as SubjectOf } from "../../crash/test/world.ts";
+import { check, type Oracles as OraclesOf, type Subject as SubjectOf } from "../../crash/test/watch.ts";
 import type { Shadow, Written } from "./shadow.ts";
 
 type Subject = SubjectOf<Shadow>;
@@ -52,6 +52,8 @@ export class Oracles implements OraclesOf {
       check(known === undefined || known === content, "log matching", () => `slot ${key} is ${content} at replica ${id}, ${known ?? ""} elsewhere`);
       this.written.set(key, content);
     }
+    // Its vote for itself was counted by nobody else, and goes with its memory. Had it won, `elected` would object to a second leader.
+    if (record.type === "lost") for (const [key, candidate] of this.votes) if (candidate === id && key.startsWith(`${id} in `)) this.votes.delete(key);
     emitted.note(record);
   }
 

@@ -1,6 +1,6 @@
 /** A vote log as an outsider reads it: what the records say, without the engine's own code. */
 import { type Digest, NULL_DIGEST } from "@narses/core";
-import type { Shadow as ShadowOf } from "../../crash/test/world.ts";
+import type { Shadow as ShadowOf } from "../../crash/test/watch.ts";
 import type { RaftRecord, Target } from "../src/index.ts";
 
 export interface Written {

@@ -1,6 +1,6 @@
 /** What must hold whatever happens, judged from effects, from what is on the disks, and from what the application did. */
 import { type Digest, type Effect, NULL_DIGEST, type Paxos, type PaxosMessage, type PaxosRecord, type SeqNum } from "@narses/core";
-import { check, type Oracles as OraclesOf, type Subject as SubjectOf } from "../../../crash/test/world.ts";
+import { check, type Oracles as OraclesOf, type Subject as SubjectOf } from "../../../crash/test/watch.ts";
 import type { Shadow } from "./shadow.ts";
 
 type Subject = SubjectOf<Shadow>;

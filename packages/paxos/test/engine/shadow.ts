@@ -1,6 +1,6 @@
 /** The vote log of an acceptor as an outsider reads it: what the records say, without the engine's own code. */
 import { type Digest, NULL_DIGEST, type PaxosRecord } from "@narses/core";
-import type { Shadow as ShadowOf } from "../../../crash/test/world.ts";
+import type { Shadow as ShadowOf } from "../../../crash/test/watch.ts";
 
 export interface Written {
   readonly ballot: number;
