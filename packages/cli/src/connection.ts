@@ -88,10 +88,10 @@ function waitingText(transport: NetworkClientTransport, connectMs: number): stri
 /** Connects, and gives up after --timeout seconds. Close it, or the process stays. */
 export async function openConnection(flags: ClientFlags, opening: Opening = {}): Promise<Connection> {
   const cluster = opening.cluster ?? (await readCluster(flags));
-  const key = await (opening.anonymous === true ? anonymousKey(cluster, flags) : loadClientKey(flags));
   const [{ connect, Epochs: Book }, { createClientTransport }] = await Promise.all([import("@narses/client"), import("@narses/network")]);
   // Of the first replicas there may be none left.
   const { clusterId, first, current } = new Book(cluster);
+  const key = await (opening.anonymous === true ? anonymousKey(current.cluster, flags) : loadClientKey(flags));
   const transport = createClientTransport({ cluster: current.cluster, clusterId, clientEpoch: first.cluster.epoch });
   // Without a key of its own it submits nothing.
   const tracer = opening.anonymous === true ? undefined : await tracerFromEnvironment(process.env, (problem) => opening.note?.(problem));

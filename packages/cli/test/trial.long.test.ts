@@ -1,5 +1,5 @@
 /** What an operator gets wrong in a change is named before anything is ordered, and the same file goes through once it is mended. Real replicas, real commands. */
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { AppClient } from "@narses/client";
@@ -56,7 +56,7 @@ describe.each<[string, EngineName | undefined, number]>([["pbft", undefined, 4],
 
   beforeAll(async () => {
     [port = 0] = await reservePorts(8);
-    made = await createCluster(dir, { port, replicas: n, ...(engine && { engine }), parameters: { checkpointInterval: 8, logWindow: 16, pipelineDepth: 4 } });
+    made = await createCluster(dir, { port, replicas: n, clients: "listed", ...(engine && { engine }), parameters: { checkpointInterval: 8, logWindow: 16, pipelineDepth: 4 } });
     homes.push(...made.homes);
     replicas.push(...(await Promise.all(homes.map((home) => start(home)))));
     const writer = await client();
@@ -71,27 +71,31 @@ describe.each<[string, EngineName | undefined, number]>([["pbft", undefined, 4],
 
   test("nobody locks everybody out", async () => {
     const plan = ["cluster", "plan", join(root, "never.json")];
-    await gives(3, /no client would be admitted/, ...plan, "--clients", "listed");
+    const [own = ""] = made.cluster.clientKeys;
+    await gives(3, /no client would be admitted/, ...plan, "--expel", own);
     await gives(3, /leave bundleBytesMax/, ...plan, "--set", "bundleBytesMax=512");
     await gives(3, /leave timestampPrecisionMs/, ...plan, "--set", "timestampPrecisionMs=1");
     await gives(3, /give up on each other after 20 ms/, ...plan, "--set", "viewChangeTimeoutTicks=2", "--set", "backoffExponentMax=0");
     const key = join(root, "other.key");
     const { publicKey } = createKeyFile(key, { kind: "client" });
-    await gives(3, /the key that applies this one would not be admitted/, "cluster", "apply", await signed(["--clients", "listed", "--admit", publicKey]));
+    await gives(3, /the key that applies this one would not be admitted/, "cluster", "apply", await signed(["--expel", own, "--admit", publicKey]));
     const admins = await signed(["--admins", `1:${publicKey}`]);
     await gives(4, /1 more of the new administrators must sign/, "cluster", "apply", admins);
+    await gives(0, new RegExp(`${publicKey}.*nothing was signed`, "s"), "cluster", "sign", admins, "--dry-run");
     await gives(0, /complete/, "cluster", "sign", admins, "--key", key);
     await gives(0, /ready; nothing was changed/, "cluster", "apply", admins, "--dry-run");
   });
 
-  test("an address counts when the replica is there", async () => {
+  test("an address counts when the replica is there, and a client that is admitted submits", async () => {
     const address = `/ip4/127.0.0.1/tcp/${port + 4}`;
-    const plan = await signed(["--address", `1=${address}`]);
+    const key = join(root, "admitted.key");
+    const plan = await signed(["--address", `1=${address}`, "--admit", createKeyFile(key, { kind: "client" }).publicKey]);
     await gives(3, new RegExp(`replica 1 at ${address}.*ECONNREFUSED.*NOT_READY`, "s"), "cluster", "apply", plan, "--timeout", "10");
     const file = join(homes[1] as string, "replica.json");
     writeFileSync(file, JSON.stringify({ ...(JSON.parse(readFileSync(file, "utf8")) as object), listen: [address] }));
     await restart(1, first);
     await gives(0, /replica 1 is reached by the others.*epoch 1 has begun/s, "cluster", "apply", plan);
+    await gives(0, /block/, "submit", "0", "--key", key);
   });
 
   test("new rules hold when every replica has rehearsed the upgrade alike; what allows the rehearsal orders nothing", async () => {
@@ -124,9 +128,11 @@ describe.each<[string, EngineName | undefined, number]>([["pbft", undefined, 4],
   test("a newcomer joins when it runs, has the time and the rules, and has learnt the state; who has left is told so", async () => {
     const home = join(root, "newcomer");
     await gives(0, /waits/, "cluster", "member", home, "--as", String(last), "--host", `127.0.0.1:${port + 5}`);
+    cpSync(home, join(root, "image"), { recursive: true });
     const plan = await signed(["--member", join(home, "member.json")], home);
     await gives(3, new RegExp(`replica ${last} at .* does not answer`), "cluster", "apply", plan, "--timeout", "10");
     await expect(start(home)).rejects.toMatchObject({ code: "APP_VERSION" });
+    await expect(start(home, { app: good, admin: String(port) })).rejects.toMatchObject({ code: "PORT_IN_USE" });
     const stop = new AbortController();
     const early = start(home, { app: good, signal: stop.signal, clock: { ...systemClock, wallMs: () => Date.now() + 3_600_000 } });
     await gives(3, new RegExp(`clock of replica ${last} is 3\\d{3}.\\d s ahead`), "cluster", "apply", plan);
@@ -144,5 +150,15 @@ describe.each<[string, EngineName | undefined, number]>([["pbft", undefined, 4],
     // It came after the upgrade, and its chain begins as that of the others does.
     expect(await other.call(last, "block", { seq: 0 })).toEqual(await other.call(0, "block", { seq: 0 }));
     await expect(start(homes[last] as string, { app: good })).rejects.toThrow("the cluster has gone on without it");
+  });
+
+  if (engine !== undefined) test("started once more from the image of its new home it does not vote; and it gives no genesis that its program made up", async () => {
+    await Promise.all([1, last].map((id) => replicas[id]?.stop()));
+    const again = (replicas[last] = await start(join(root, "image"), { app: { ...good, oldestVersion: 2 } }));
+    await until(() => again.status().lastTransfer !== null || again.status().transfer !== null);
+    expect(again.status().engine.silence).toMatchObject({ cause: "amnesia" });
+    await restart(1, good);
+    await until(() => again.status().lastTransfer !== null && again.status().blockGaps.length === 0);
+    await gives(5, /makes another genesis/, "verify", "chain", "--from-replica", String(last));
   });
 });

@@ -19,7 +19,7 @@ export async function connect<Op = unknown, Result = unknown, Question = unknown
   for (const link of options.links ?? []) epochs.add(link);
   const { current } = epochs;
   for (const replica of current.replicas) current.keyOf(replica);
-  const client = new ConnectedClient(epochs, resolveOptions(options, current.quorums));
+  const client = new ConnectedClient(epochs, resolveOptions({ ...options, cluster: current.cluster }, current.quorums));
   await client.open(options.signal);
   return client as AppClient as AppClient<Op, Result, Question, Answer>;
 }

@@ -63,6 +63,8 @@ export interface ConnectOptions {
   /** Links to later epochs that are known already, in order; the client learns of others by itself. */
   readonly links?: readonly Uint8Array[];
   readonly key: SigningKey;
+  /** For `call` alone, which nobody signs: the cluster need not admit the key. */
+  readonly callsOnly?: boolean;
   readonly transport: ClientTransport;
   /**
    * Number of the first session, never used with this key before. Without it the replicas are asked (see session-choice.ts).
@@ -171,7 +173,7 @@ function checkKey(cluster: ClusterConfig, key: SigningKey): void {
   if (cluster.clients === "listed" && !cluster.clientKeys.some((listed) => bytesEqual(fromHex(listed), key.publicKey))) {
     throw new NarsesError(
       "CONFIG_INVALID",
-      `cluster "${cluster.name}" admits listed clients only, and this key (${toHex(key.publicKey)}) is not in its clientKeys; use a listed key`,
+      `cluster "${cluster.name}" admits listed clients only, and this key (${toHex(key.publicKey)}) is not in its clientKeys; use a listed key, or a newer cluster file`,
       { field: "clientKeys", publicKey: toHex(key.publicKey) },
     );
   }
@@ -181,7 +183,7 @@ function checkKey(cluster: ClusterConfig, key: SigningKey): void {
 export function resolveOptions(options: ConnectOptions, quorums: Quorums): ResolvedOptions {
   const { cluster, key, transport, tracer } = options;
   const logger = options.logger ?? silent;
-  checkKey(cluster, key);
+  if (options.callsOnly !== true) checkKey(cluster, key);
   const seedOfKey = new DataView(key.publicKey.buffer, key.publicKey.byteOffset, 4).getUint32(0);
   return {
     cluster,

@@ -7,6 +7,7 @@ export { DeterminismViolation, type Hazard } from "./guard/violation.ts";
 export { loadCluster, parseCluster, CLUSTER_FILE_BYTES_MAX } from "./home/cluster-file.ts";
 export { createCluster, type CreateClusterOptions, type CreatedCluster } from "./home/create-cluster.ts";
 export { createMember, type CreateMemberOptions } from "./home/create-member.ts";
+export { within } from "./change/pause.ts";
 export { trialOf, untried } from "./change/trial.ts";
 export type { Readiness } from "./change/readiness.ts";
 export type { Rehearsal } from "./change/rehearsal.ts";

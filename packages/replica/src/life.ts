@@ -1,6 +1,6 @@
 /** One replica in one epoch, from its opened stores to the running core. The next epoch finds them closed, as after a restart, and durable. */
 import { join } from "node:path";
-import { quorums, view, type BlockStore, type ClusterConfig, type Logger, type ReplicaId, type StateMachine, type View, type VoteLog } from "@narses/core";
+import { quorums, view, type BlockStore, type ClusterConfig, type Logger, type StateMachine, type View, type VoteLog } from "@narses/core";
 import type { Epochs } from "@narses/client";
 import { hasher, verifyingKey } from "@narses/crypto";
 import { lockDataDirectory, openBlockStore, openStateStore, openVoteLog, type AuthenticatedState, type DataDirectory, type VoteLogOptions } from "@narses/storage";
@@ -50,8 +50,9 @@ export interface Life {
   close(): Promise<void>;
 }
 
-/** In the last epoch that is known. @throws as `startReplica`; nothing is left running or locked then. */
-export async function beginLife(options: ReplicaOptions, { home, epochs, clock, logger, incidents, network, signal, onEpochEnd, onAhead }: Surroundings): Promise<Life> {
+/** In the last epoch that is known; `awaited`: see `untilAdmitted`. @throws as `startReplica`; nothing is left running or locked then. */
+export async function beginLife(options: ReplicaOptions, around: Surroundings, awaited?: number): Promise<Life> {
+  const { home, epochs, clock, logger, incidents, network, signal, onEpochEnd, onAhead } = around;
   const { self, signingKey, networkSeed, dataDirectory, markerDirectory, localQueries } = home;
   const { cluster, clusterId, start } = epochs.current;
   const clientEpoch = epochs.first.cluster.epoch;
@@ -70,7 +71,7 @@ export async function beginLife(options: ReplicaOptions, { home, epochs, clock, 
     const firstView = rejoin || mark !== undefined ? undefined : start.firstView;
     const stores = await openStores(directory, {
       codec, closing, openLog: options.voteLog ?? openVoteLog, replicas: cluster.replicas.length, firstView: start.firstView, countsStarts: cluster.engine !== undefined,
-      newcomer: isNewcomer(epochs, self), rejoin, trustSurvivors: options.trustSurvivors === true, mark, logger, openFilesMax: files.tables,
+      newcomer: awaited === cluster.epoch, rejoin, trustSurvivors: options.trustSurvivors === true, mark, logger, openFilesMax: files.tables,
     });
     const lastView = view(Math.max(mark?.view ?? directory.view ?? 0, start.firstView));
     const markView = viewMarker(voter, mark?.view ?? lastView);
@@ -104,13 +105,6 @@ export async function beginLife(options: ReplicaOptions, { home, epochs, clock, 
     await closing.close();
     throw error;
   }
-}
-
-/** Whether the epoch before knew another key in its place, or none. */
-function isNewcomer(epochs: Epochs, self: ReplicaId): boolean {
-  const { epoch, replicas } = epochs.current.cluster;
-  const before = epochs.of(epoch - 1)?.cluster.replicas;
-  return before !== undefined && before[self]?.publicKey !== replicas[self]?.publicKey;
 }
 
 /** In a crash cluster no replica may lie; how many may stop follows from the quorum. */

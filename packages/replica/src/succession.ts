@@ -4,7 +4,7 @@ import { createClientTransport } from "@narses/network";
 import { othersHaveGoneOn } from "./change/hand-over.ts";
 import { Network } from "./change/network.ts";
 import { untilAdmitted } from "./change/newcomer.ts";
-import { pause } from "./change/pause.ts";
+import { pause, within } from "./change/pause.ts";
 import { keepLink } from "./home/epochs-file.ts";
 import { isMember } from "./home/home.ts";
 import { beginLife, type Life, type Surroundings } from "./life.ts";
@@ -48,9 +48,9 @@ export class Succession {
   /** Resolves when it runs. @throws what keeps it from starting. */
   async begin(): Promise<void> {
     const { home, network, signal } = this.#surroundings;
-    if (!isMember(home)) await untilAdmitted(this.#options, this.#surroundings, this.#options.signal ?? signal);
+    const awaited = isMember(home) ? undefined : await untilAdmitted(this.#options, this.#surroundings, this.#options.signal ?? signal);
     try {
-      void this.#goOn(await this.#enter());
+      void this.#goOn(await this.#enter(awaited));
     } catch (error) {
       await network.close();
       throw error;
@@ -65,12 +65,12 @@ export class Succession {
   }
 
   /** Resolves when it runs, with what resolves when it shall end. */
-  async #enter(): Promise<{ readonly over: Promise<undefined> }> {
+  async #enter(awaited?: number): Promise<{ readonly over: Promise<undefined> }> {
     const over = new Promise<undefined>((resolve) => {
       this.#yield = () => resolve(undefined);
     });
     this.#epoch = this.#surroundings.epochs.current.cluster.epoch;
-    this.#life = await beginLife(this.#options, this.#surroundings);
+    this.#life = await beginLife(this.#options, this.#surroundings, awaited);
     if (this.#stopping.signal.aborted) this.#yield(); // `stop` came meanwhile, and met the life before
     return { over };
   }
@@ -120,7 +120,7 @@ export class Succession {
     const { cluster, clusterId } = epochs.current;
     logger.info({ epoch: cluster.epoch }, "the cluster goes on without this replica: it stops when enough of the others have");
     const transport = createClientTransport({ cluster, clusterId, clientEpoch: epochs.first.cluster.epoch, logger });
-    await othersHaveGoneOn(epochs, before, transport, AbortSignal.any([this.#stopping.signal]));
+    await othersHaveGoneOn(epochs, before, transport, this.#stopping.signal);
   }
 
   /** Others have gone on. This replica mostly does so by itself a moment later, with a state that it has; who was away asks. */
@@ -137,7 +137,7 @@ export class Succession {
   #ask(): Promise<void> {
     const { epochs, logger } = this.#surroundings;
     const { cluster, clusterId } = epochs.current;
-    const signal = AbortSignal.any([this.#stopping.signal, AbortSignal.timeout(EPOCH_ASK_MS)]);
-    return this.#learn(async () => void (await followByAsking(epochs, createClientTransport({ cluster, clusterId, clientEpoch: epochs.first.cluster.epoch, logger }), signal)));
+    const transport = createClientTransport({ cluster, clusterId, clientEpoch: epochs.first.cluster.epoch, logger });
+    return this.#learn(() => within(EPOCH_ASK_MS, this.#stopping.signal, async (signal) => void (await followByAsking(epochs, transport, signal))));
   }
 }

@@ -272,7 +272,7 @@ describe.each<EngineName>(["raft", "paxos"])("a running cluster of three with en
     replicas.push(...(await Promise.all(both)));
     await inEpoch(replicas, 2);
     await load.more(20);
-    await until("all have the state", () => replicas.every((replica) => replica.status().transfer === null && replica.status().engine.executedSeq > 48));
+    await until("all have the state", () => replicas.every((replica) => replica.status().transfer === null && replica.status().engine.silence === undefined && replica.status().engine.executedSeq > 48));
 
     expect(await (await start(dead as string)).stopped).toBeUndefined(); // the old machine finds that it has no part in the cluster any more
     await Promise.all(replicas.splice(0, 2).map((replica) => replica.stop()));

@@ -47,8 +47,9 @@ const NAMES: Readonly<Record<(typeof COMPARED)[number], string>> = {
 function requireSame(expected: BlockHeader, computed: BlockHeader | undefined): void {
   for (const field of COMPARED) {
     if (expected[field] === computed?.[field]) continue;
+    const advice = expected.seq === 0 ? "give the application that the cluster began with, whose first rules it must still have; else do not rely on it" : "do not rely on it";
     const difference = `executing it again gives ${NAMES[field]} ${String(computed?.[field])}, its header says ${expected[field]}`;
-    throw new NarsesError("RECEIPT_INVALID", `block ${expected.seq} does not verify: ${difference} [execution]; do not rely on it`, {
+    throw new NarsesError("RECEIPT_INVALID", `block ${expected.seq} does not verify: ${difference} [execution]; ${advice}`, {
       check: "execution",
       seq: expected.seq,
       field,

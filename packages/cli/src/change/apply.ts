@@ -2,6 +2,7 @@
 import { renameSync, writeFileSync } from "node:fs";
 import { setTimeout as delay } from "node:timers/promises";
 import type { AppClient, Epochs } from "@narses/client";
+import type { ReplicaStatus } from "@narses/replica";
 import { refuseOldPrograms } from "../cluster/old-programs.ts";
 import { collectReports } from "../cluster/replica-report.ts";
 import { withConnection, type Connection } from "../connection.ts";
@@ -46,20 +47,25 @@ function refuseByFile(file: string, plan: Plan, { epochs, publicKey }: Connectio
   refuseLockOut(cluster, plan.next, publicKey);
 }
 
-/** Returns what was found, for people. */
-async function check({ output, signal }: Shell, plan: Plan, connection: Connection, flags: ApplyFlags): Promise<readonly string[]> {
+interface Checked {
+  /** Replicas that stay and vote. */
+  readonly members: readonly number[];
+  /** For people. */
+  readonly lines: readonly string[];
+}
+
+async function check({ output, signal }: Shell, plan: Plan, connection: Connection, flags: ApplyFlags): Promise<Checked> {
   const { cluster } = connection.epochs.current;
   const without = (flags.without ?? []).flatMap((text) => text.split(",")).map((text) => {
-    const stays = plan.next.replicas.find(({ id, publicKey }) => String(id) === text && publicKey === cluster.replicas[id]?.publicKey);
-    if (stays === undefined) throw usage(`--without ${text}: name a replica that stays; a newcomer has to be ready`, "without");
-    return Number(stays.id);
+    if (!cluster.replicas.some(({ id }) => String(id) === text)) throw usage(`--without ${text}: the replicas are 0 to ${cluster.replicas.length - 1}`, "without");
+    return Number(text);
   });
   const reports = await collectReports(connection);
-  refuseOldPrograms(reports);
+  refuseOldPrograms(reports.filter(({ replica }) => !without.includes(replica)));
   const carriers = carriersOf(reports, cluster, plan.next, without);
   refuseStopping(carriers);
   const shown = await tryChange(plan, { output, signal, connection, members: carriers.staying, without, patienceMs: flags.timeout * 1_000 });
-  return [carriersText(carriers), ...shown.map((line) => `  tried   ${line}`)];
+  return { members: carriers.staying, lines: [carriersText(carriers), ...shown.map((line) => `  tried   ${line}`)] };
 }
 
 export async function apply(shell: Shell, args: readonly (string | undefined)[], flags: ApplyFlags): Promise<undefined> {
@@ -70,7 +76,8 @@ export async function apply(shell: Shell, args: readonly (string | undefined)[],
   await withConnection(flags, { signal, note: (text) => output.note(text) }, async (connection) => {
     const { epochs, client } = connection;
     refuseByFile(file, plan, connection);
-    const text = [planText(epochs.current.cluster, plan), ...(await check(shell, plan, connection, flags))].join("\n");
+    const { members, lines } = await check(shell, plan, connection, flags);
+    const text = [planText(epochs.current.cluster, plan), ...lines].join("\n");
     if (flags.dryRun === true) return output.result({ ready: true, epoch: next.epoch }, `${text}\nready; nothing was changed`);
     output.note(text);
     const { result, seq } = await (client as AppClient).change(change).catch((error: unknown) => {
@@ -83,6 +90,8 @@ export async function apply(shell: Shell, args: readonly (string | undefined)[],
       output.note(decided);
       await untilEpoch(connection, next.epoch, flags.timeout, signal);
       keepWay(clusterPath(flags), epochs, output);
+      const late = await stillBehind(connection, members, flags.timeout, signal);
+      if (late.length > 0) output.note(`not yet in epoch ${next.epoch}: replica ${late.join(", ")}; \`why\` says what it waits for`);
     }
     output.result({ block: seq, lastSlot, epoch: next.epoch }, flags.wait ? `epoch ${next.epoch} has begun` : decided);
   });
@@ -97,4 +106,17 @@ async function untilEpoch({ client, epochs }: Connection, epoch: number, timeout
     if (Date.now() - reachedMs <= timeout * 1_000) continue;
     throw new CommandError("NOT_CONNECTED", EXIT.unreachable, `the change is decided, and for ${timeout} s too few replicas answer; start those that are down`, {});
   }
+}
+
+/** Waits for these to go on too, so that the next command meets the new rules wherever it asks. Returns who has not after `timeout` seconds. */
+async function stillBehind({ client, epochs }: Connection, members: readonly number[], timeout: number, signal: AbortSignal): Promise<readonly number[]> {
+  const { epoch } = epochs.current.cluster;
+  const behind = new Set(members);
+  for (const untilMs = Date.now() + timeout * 1_000; behind.size > 0 && Date.now() < untilMs; await delay(BEGUN_POLL_MS)) {
+    signal.throwIfAborted();
+    await Promise.allSettled([...behind].map(async (replica) => {
+      if (((await client.call(replica, "status")) as ReplicaStatus).epoch >= epoch) behind.delete(replica);
+    }));
+  }
+  return [...behind];
 }

@@ -4,14 +4,15 @@ import { approversOf, signersOf } from "@narses/client";
 import type { Plan } from "./plan-file.ts";
 
 const place = ({ addresses }: ReplicaInfo): string => addresses.join(", ");
+/** Only for a key that goes: one that comes is shown whole, as its first digits are easily matched. */
 const short = (key: string): string => `${key.slice(0, 8)}…`;
 
 function replicaLines(current: ClusterConfig, next: ClusterConfig): readonly string[] {
   const lines = next.replicas.flatMap((replica, id) => {
     const before = current.replicas[id];
-    if (before === undefined) return [`replica ${id} joins, at ${place(replica)}, key ${short(replica.publicKey)}`];
+    if (before === undefined) return [`replica ${id} joins, at ${place(replica)}, key ${replica.publicKey}`];
     if (before.publicKey !== replica.publicKey)
-      return [`replica ${id} is replaced by another machine, at ${place(replica)}, key ${short(before.publicKey)} → ${short(replica.publicKey)}`];
+      return [`replica ${id} is replaced by another machine, at ${place(replica)}, key ${short(before.publicKey)} → ${replica.publicKey}`];
     return place(before) === place(replica) ? [] : [`replica ${id} is reached at ${place(replica)}, not ${place(before)}`];
   });
   return [...lines, ...current.replicas.slice(next.replicas.length).map(({ id }) => `replica ${id} leaves`)];
@@ -21,12 +22,13 @@ function otherLines(current: ClusterConfig, next: ClusterConfig): readonly strin
   const names = Object.keys({ ...current.parameters, ...next.parameters }) as (keyof Parameters)[];
   const valueOf = ({ parameters }: ClusterConfig, name: keyof Parameters): string => String(parameters[name] ?? PARAMETER_DEFAULTS[name]);
   const changed = names.filter((name) => valueOf(current, name) !== valueOf(next, name)).map((name) => `parameters.${name}: ${valueOf(current, name)} → ${valueOf(next, name)}`);
-  const admitted = next.clientKeys.filter((key) => !current.clientKeys.includes(key)).map((key) => `client ${short(key)} is admitted`);
-  const expelled = current.clientKeys.filter((key) => !next.clientKeys.includes(key)).map((key) => `client ${short(key)} is no longer admitted`);
+  const admitted = next.clientKeys.filter((key) => !current.clientKeys.includes(key)).map((key) => `client ${key} is admitted`);
+  const expelled = current.clientKeys.filter((key) => !next.clientKeys.includes(key)).map((key) => `client ${key} is no longer admitted`);
   const who = current.clients === next.clients ? [] : [`clients: ${current.clients} → ${next.clients}`];
   const { keys, needed } = approversOf(next);
   const rules = current.appVersion === next.appVersion ? [] : [`the rules of the state machine: version ${current.appVersion ?? "as it began"} → ${next.appVersion}`];
-  const admins = `later changes need ${needed} signatures of ${keys.length} ${next.admins === undefined ? "replicas" : "administrators"}`;
+  const whose = next.admins === undefined ? "replicas" : ["administrators:", ...keys].join("\n    ");
+  const admins = `later changes need ${needed} signatures of ${keys.length} ${whose}`;
   return [...rules, ...changed, ...who, ...admitted, ...expelled, ...(JSON.stringify(current.admins) === JSON.stringify(next.admins) ? [] : [admins])];
 }
 

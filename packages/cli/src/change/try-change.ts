@@ -16,7 +16,7 @@ export interface Trying extends Pick<Shell, "output" | "signal"> {
   readonly connection: Connection;
   /** Replicas that stay and count. */
   readonly members: readonly number[];
-  /** Replicas that do not count, although their address changes. */
+  /** Replicas that do not count, although their address changes. A newcomer in the place of one does. */
   readonly without: readonly number[];
   /** For one that does not answer, or does not get on. */
   readonly patienceMs: number;
@@ -38,7 +38,8 @@ function refuse(found: readonly string[]): void {
 /** Returns what was shown, for people. @throws CommandError NOT_READY that names every replica that is not, and why. */
 export async function tryChange({ next, trial }: Plan, trying: Trying): Promise<readonly string[]> {
   const { connection: { epochs }, members, without, patienceMs, signal } = trying;
-  const fresh = untried(epochs.current.cluster, next).filter((id) => !without.includes(id));
+  const { cluster } = epochs.current;
+  const fresh = untried(cluster, next).filter((id) => !without.includes(id) || next.replicas[id]?.publicKey !== cluster.replicas[id]?.publicKey);
   const asker = await openAsker(epochs, next, signal);
   let said: readonly Said[];
   try {
@@ -51,7 +52,7 @@ export async function tryChange({ next, trial }: Plan, trying: Trying): Promise<
     await asker.close();
   }
   return [
-    `clocks and programs of replicas ${said.map(({ replica }) => replica).join(", ")} fit`,
+    `clocks and versions of replicas ${said.map(({ replica }) => replica).join(", ")} fit`,
     ...said.filter(({ replica }) => fresh.includes(replica))
       .map(({ replica, ready }) => `replica ${replica} is reached by the others${ready?.learning === undefined ? "" : `, and reaches them; ${ready.learning.detail}`}`),
     ...((next.appVersion ?? 1) > heldVersion(said) ? [await rehearse(trial, trying)] : []),

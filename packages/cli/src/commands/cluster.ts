@@ -88,6 +88,7 @@ async function refuseHopeless(epochs: Epochs, { next, change }: Plan): Promise<v
 
 interface SignFlags extends ClientFlags {
   readonly home?: string;
+  readonly dryRun?: boolean;
 }
 
 export async function keyOf({ home, key, passphraseFile }: SignFlags): Promise<SigningKey> {
@@ -102,12 +103,19 @@ export async function keyOf({ home, key, passphraseFile }: SignFlags): Promise<S
 async function sign({ output, signal }: Shell, args: Args, flags: SignFlags, { name }: Product): Promise<undefined> {
   const file = argument(args, 0);
   const held = await readPlan(file);
+  const [{ Epochs: Book, signChange }, { loadHomeFiles }] = await Promise.all([import("@narses/client"), import("@narses/replica")]);
+  const epochs = flags.home === undefined || flags.cluster !== undefined ? new Book(await readCluster(flags)) : (await loadHomeFiles(flags.home)).epochs;
+  if (epochs.clusterId !== held.clusterId) {
+    throw new CommandError("PLAN_INVALID", EXIT.setup, `${file} is a change of cluster ${held.clusterId}, and yours is ${epochs.clusterId}; nothing was signed`, { file });
+  }
+  // Who knows the epoch that it changes needs no network: keys of administrators may be kept off it.
+  if (epochs.current.cluster.epoch + 1 < held.next.epoch) await epochsNow(flags, signal, epochs);
+  await refuseHopeless(epochs, held);
+  const { cluster } = epochs.current;
+  if (flags.dryRun === true) return void output.result({ file, ...agreementOf(cluster, held), next: held.next }, `${planText(cluster, held)}\nnothing was signed`);
   const key = await keyOf(flags);
-  const { signChange } = await import("@narses/client");
   const signed: Plan = { ...held, change: signChange(held.clusterId, held.change, key), trial: signChange(held.clusterId, held.trial, key) };
   writePlan(file, signed);
-  const founded = flags.cluster ?? (flags.home === undefined ? undefined : join(flags.home, "cluster.json"));
-  const { current: { cluster } } = await epochsNow({ ...flags, ...(founded !== undefined && { cluster: founded }) }, signal);
   const { have, needed, newcomers, successors } = agreementOf(cluster, signed);
   const next = have.length >= needed && newcomers.length + successors === 0 ? `complete: ${name} cluster apply ${file}` : `${file}: hand it on`;
   output.result({ file, signed: have, needed, newcomers, successors }, `${planText(cluster, signed)}\n${next}`);
@@ -140,11 +148,12 @@ export function addClusterCommands(cluster: Command, runner: Runner, product: Pr
   runner.run(examples(planning, [`--member new-3/member.json`, "--set requestTimeoutTicks=200", "--replicas 4"].map((flags) => `${name} cluster plan change.json ${flags} ${dir}`)),
     (shell, args, flags: PlanFlags & ClientFlags) => plan(shell, args, flags, product));
   const signing = addClusterOptions(cluster.command("sign <FILE>").description("agree to a change, after a look at what it does"), { signs: true })
+    .option("--dry-run", "only show what it does")
     .option("--home <DIR>", "home of the replica in whose name you agree");
   runner.run(examples(signing, [`${name} cluster sign change.json --home replica-0`]), (shell, args, flags: SignFlags) => sign(shell, args, flags, product));
   const applying = cluster.command("apply <FILE>").description("try a change that enough have signed, have it ordered, and wait until it holds")
     .option("--dry-run", "only try it: addresses, clocks and programs of its replicas, the state of newcomers, `upgrade` of the state machine")
-    .option("--without <N>", "replica N, which stays, need not be ready and counts as down; may be repeated", list)
+    .option("--without <N>", "the replica that has place N today need not be ready and counts as down; may be repeated", list)
     .option("--no-wait", "end as soon as it is decided");
   runner.run(examples(addClusterOptions(applying, { signs: true }), ["--dry-run ", ""].map((flag) => `${name} cluster apply change.json ${flag}${dir}`)),
     async (shell, args, flags: ApplyFlags) => (await import("../change/apply.ts")).apply(shell, args, flags));

@@ -6,7 +6,8 @@ import {
   atOnce, NarsesError, seqNum,
   type BlockStore, type ClientConnection, type ClientId, type KeyRange, type Logger, type QueryContext, type StateMachine, type StateStore,
 } from "@narses/core";
-import { decodePayload, encodePayload, PAYLOAD_LIMITS } from "@narses/wire";
+import { hasher } from "@narses/crypto";
+import { blockHash, decodePayload, encodePayload, PAYLOAD_LIMITS } from "@narses/wire";
 import * as z from "zod";
 import type { Epochs } from "@narses/client";
 import type { Codec } from "../port.ts";
@@ -202,6 +203,11 @@ function methodsOf(options: ControlOptions): ReadonlyMap<string, Method> {
       }
       const block = await blocks.get(seqNum(seq));
       if (block === undefined) throw notHere(seq, blocks);
+      // Block 0 is made here and never fetched: who came late, with a program that lacks the first rules, has made another one.
+      const parent = seq === 0 ? (await blocks.get(seqNum(1)))?.header.parent : undefined;
+      if (parent !== undefined && parent !== blockHash(hasher, block.header)) {
+        throw new CallError("BLOCKS_MISSING", "it joined with a program that makes another genesis than the cluster began with. Ask an older replica, or an archive");
+      }
       return codec.encodeBlock(block);
     }],
     ["read", (params) => {

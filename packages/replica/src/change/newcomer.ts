@@ -11,9 +11,10 @@ import { serveCalls } from "../answers/control.ts";
 import { codecOf } from "../engine.ts";
 import { keepLink } from "../home/epochs-file.ts";
 import { openHeads } from "../home/genesis.ts";
-import { isMember, refuseRetired } from "../home/home.ts";
+import { adminOf, isMember, refuseRetired } from "../home/home.ts";
 import { Closing, type Surroundings } from "../life.ts";
 import { EPOCH_ASK_MS, NEWCOMER_POLL_MS } from "../limits.ts";
+import { checkAdminAddress } from "../operations/admin.ts";
 import { systemScheduler } from "../scheduler.ts";
 import type { ReplicaOptions } from "../start.ts";
 import { newCounters } from "../telemetry/counters.ts";
@@ -21,8 +22,11 @@ import { Learner } from "./learner.ts";
 import { pause } from "./pause.ts";
 import { createReadiness } from "./readiness.ts";
 
-/** Resolves when the last epoch that is known has its key, with everything closed. @throws as `startReplica`; the reason of the signal. */
-export async function untilAdmitted(options: ReplicaOptions, around: Surroundings, signal: AbortSignal): Promise<void> {
+/**
+ * Resolves when the last epoch that is known has its key, with everything closed: with the epoch whose trial it took part in, if any.
+ * @throws as `startReplica`; the reason of the signal.
+ */
+export async function untilAdmitted(options: ReplicaOptions, around: Surroundings, signal: AbortSignal): Promise<number | undefined> {
   const { home, epochs, clock, logger } = around;
   const { self, networkSeed, listen } = home;
   const { cluster, clusterId } = epochs.current;
@@ -30,19 +34,24 @@ export async function untilAdmitted(options: ReplicaOptions, around: Surrounding
   const closing = new Closing(logger);
   try {
     const directory = closing.add(await lockDataDirectory(home.dataDirectory, { clusterId, replica: self }), (held) => held.release());
+    const admin = options.admin === undefined ? home.admin : adminOf(options.admin, "admin");
+    if (admin !== undefined) await checkAdminAddress(admin);
     const state = closing.add(await openStateStore({ directory: directory.state, hasher }), (store) => store.close());
     const blocks = closing.add(await openBlockStore({ directory: directory.blocks, codec: codecOf(epochs) }), (store) => store.close());
     // One that has run before has only lost the links to its epoch.
     if (!directory.initialized) await openHeads({ cluster, clusterId, epochs, app, state, blocks, hasher, logger, mustExist: false });
     const learner = new Learner(await state.stage(), epochs, logger);
     const listener = createTransport({ self, cluster, clusterId, networkSeed, listen, clientEpoch: epochs.first.cluster.epoch, standby: true });
-    await closing.add(listener, (open) => open.stop()).start(answering(around, createReadiness({ self, epochs, app, clock, signal, learning: () => learner.learning })));
+    let awaited: number | undefined;
+    const ready = createReadiness({ self, epochs, app, clock, signal, learning: () => learner.learning, onTrial: (epoch) => void (awaited = epoch) });
+    await closing.add(listener, (open) => open.stop()).start(answering(around, ready));
     const key = toHex(home.signingKey.publicKey);
     logger.info({ key }, `waits until the cluster admits it as replica ${self}: the change that does so has its key ${key}`);
     while (!isMember(home)) {
       await throughEpoch(around, learner, signal);
       refuseRetired(home, key);
     }
+    return awaited;
   } finally {
     await closing.close();
   }
@@ -66,10 +75,10 @@ async function throughEpoch(around: Surroundings, learner: Learner, signal: Abor
   const { home, epochs, logger } = around;
   const { cluster, clusterId } = epochs.current;
   const transport = createClientTransport({ cluster, clusterId, clientEpoch: epochs.first.cluster.epoch, logger });
-  const client = await connect({ cluster: epochs.file, key: home.signingKey, transport, session: 0, replicasNeeded: 1, signal }).catch((error: unknown) => {
+  const client = await connect({ cluster: epochs.file, key: home.signingKey, transport, callsOnly: true, session: 0, replicasNeeded: 1, signal }).catch((error: unknown) => {
     if (!(error instanceof NarsesError && error.code === "NOT_CONNECTED")) throw error;
   });
-  if (client === undefined) return;
+  if (client === undefined) return logger.warn({}, "no replica of its cluster.json answers; if they were replaced since, `cluster show --save FILE` writes a newer one");
   const over = new AbortController();
   const learning = learner.learn(client, over.signal).catch((error: unknown) => over.abort(error));
   try {

@@ -7,6 +7,7 @@ import { appVersionIn } from "../execution/app-version.ts";
 import { changeSchema, nextEpochOf } from "../execution/change.ts";
 import { TRIAL_DIAL_MS } from "../limits.ts";
 import type { Clock } from "../ticker.ts";
+import { within } from "./pause.ts";
 import { allowedTrial, untried } from "./trial.ts";
 
 /** How far a newcomer is with the state. `refused`: nobody gives one, so it is fetched when the epoch begins. */
@@ -37,6 +38,8 @@ export interface ReadinessOptions {
   readonly clock: Pick<Clock, "wallMs">;
   readonly state?: StateReader;
   readonly learning?: () => Learning;
+  /** A change to this epoch is tried, so it is not decided yet. */
+  readonly onTrial?: (epoch: number) => void;
   /** The replica stops. */
   readonly signal: AbortSignal;
 }
@@ -51,7 +54,9 @@ export function createReadiness(options: ReadinessOptions): (params: unknown) =>
   return async (params) => {
     const { trial } = question.parse(params ?? {});
     if (trial !== undefined && !dialling.has(trial.config)) {
-      dialling.set(trial.config, dial(options, allowedTrial(epochs.current, trial)).finally(() => dialling.delete(trial.config)));
+      const next = allowedTrial(epochs.current, trial);
+      options.onTrial?.(next.epoch);
+      dialling.set(trial.config, dial(options, next).finally(() => dialling.delete(trial.config)));
     }
     // Before the wait: by its end the state may be closed.
     const held = state && { version: appVersionIn(state), lastSlot: nextEpochOf(state, epochs.current)?.from ?? null };
@@ -73,17 +78,13 @@ async function dial({ self, epochs, learning, signal }: ReadinessOptions, next: 
     if (!only.includes(replica) || (connected && (place === undefined || !fresh.includes(replica)))) return [];
     return [{ replica, problem: connected ? `it is at ${place}` : problem }];
   });
-  let end = (): void => undefined;
-  const ended = new Promise<void>((resolve) => void (end = resolve));
-  const timer = setTimeout(end, TRIAL_DIAL_MS);
-  signal.addEventListener("abort", end);
   try {
-    await transport.start({ onReplica: () => void (unreached().length === 0 && end()), onFrame: () => undefined });
-    await ended;
+    await within(TRIAL_DIAL_MS, signal, (late) => new Promise<void>((resolve, reject) => {
+      late.addEventListener("abort", () => resolve());
+      transport.start({ onReplica: () => void (unreached().length === 0 && resolve()), onFrame: () => undefined }).catch(reject);
+    }));
     return unreached();
   } finally {
-    clearTimeout(timer);
-    signal.removeEventListener("abort", end);
     await transport.stop();
   }
 }

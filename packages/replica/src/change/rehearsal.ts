@@ -50,7 +50,7 @@ export function createRehearsals(options: RehearsalOptions): Rehearsals {
     },
     executed(block) {
       for (const [cue, wanted] of byCue) {
-        if (wanted.outcome !== null || !orders(block, cue)) continue;
+        if (wanted.outcome !== null || !orders(block, cue) || time.waitMs > 0) continue;
         const startedMs = nowMs();
         wanted.outcome = { ...time.run(() => rehearseUpgrade(options, wanted.version)), seq: block.header.seq, ms: Math.round(nowMs() - startedMs) };
       }

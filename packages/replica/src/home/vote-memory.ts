@@ -20,7 +20,7 @@ export interface VoteMemoryOptions {
   readonly firstView?: View;
   /** Of the cluster: alone a replica has nobody to ask. */
   readonly replicas: number;
-  /** Its key is in the cluster since this epoch: it cannot have voted before. */
+  /** This process was waiting before the epoch was decided, so its key has not voted. A new key alone proves nothing: the home may be an image, started once more. */
   readonly newcomer?: boolean;
   /** The operator says that the data directory is lost. */
   readonly rejoin: boolean;

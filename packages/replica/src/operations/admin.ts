@@ -177,3 +177,10 @@ function urlOf(server: Server): string {
   const { address, port, family } = server.address() as AddressInfo;
   return `http://${family === "IPv6" ? `[${address}]` : address}:${port}`;
 }
+
+/** @throws what `startAdmin` would, for an address at which nobody can listen now. */
+export async function checkAdminAddress(address: AdminAddress): Promise<void> {
+  const server = createServer();
+  await listen(server, address);
+  await new Promise((resolve) => server.close(resolve).closeAllConnections());
+}

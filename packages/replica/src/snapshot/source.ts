@@ -1,6 +1,6 @@
 /** Where a snapshot is saved from: a running replica, or the data directory of a stopped one. Neither is believed: what it gives is checked. */
 import { join } from "node:path";
-import { NarsesError, seqNum, type BlockHeader, type ClusterConfig, type SeqNum, type StableCheckpoint } from "@narses/core";
+import { NarsesError, seqNum, STATE_BITS_MAX, type BlockHeader, type ClusterConfig, type SeqNum, type StableCheckpoint } from "@narses/core";
 import { verifySnapshotHead, type Client, type Epochs, type VerifiedSnapshotHead } from "@narses/client";
 import { hasher } from "@narses/crypto";
 import { openBlockStore, openStateStore, tableEntries, type AuthenticatedState, type HashTree } from "@narses/storage";
@@ -28,9 +28,12 @@ export interface StateSource {
 const TRIES = 3;
 
 const headAnswer = z.object({ seq: z.int().min(0), head: z.instanceof(Uint8Array) });
-const next = z.int().min(1).nullable();
-const tableAnswer = z.object({ entries: z.instanceof(Uint8Array), next });
-const pagesAnswer = z.object({ pages: z.array(z.instanceof(Uint8Array)), next });
+const next = z.int().min(1).max(2 ** STATE_BITS_MAX).nullable();
+/** Bucket and hash of every page that a state can have. */
+const TABLE_BYTES_MAX = 36 * 2 ** STATE_BITS_MAX;
+// Only a last part may be empty: else there would be no end to them.
+const tableAnswer = z.object({ entries: z.instanceof(Uint8Array), next }).refine((part) => part.next === null || part.entries.length > 0);
+const pagesAnswer = z.object({ pages: z.array(z.instanceof(Uint8Array)), next }).refine((part) => part.next === null || part.pages.length > 0);
 
 const inCircles = (replica: number): NarsesError =>
   new NarsesError("FRAME_INVALID", `replica ${replica} gives its state in circles; ask another replica`, { replica });
@@ -54,9 +57,11 @@ export async function runningSource(client: Client, replica: number, signal?: Ab
     name: `replica ${replica}`, head,
     async table() {
       const parts: Uint8Array[] = [];
+      let bytes = 0;
       for (let from: number | null = 0; from !== null; ) {
         const answer: z.infer<typeof tableAnswer> = await ask(tableAnswer, { part: "table", seq, from });
-        if (answer.next !== null && answer.next <= from) throw inCircles(replica);
+        bytes += answer.entries.length;
+        if (bytes > TABLE_BYTES_MAX || (answer.next !== null && answer.next <= from)) throw inCircles(replica);
         parts.push(answer.entries);
         from = answer.next;
       }
