@@ -43,7 +43,7 @@ const TARGETS: Benchmark = { name: "targets", title: "Targets", seconds: targets
 const LEDGER: Benchmark = { name: "ledger", title: "Payments of the ledger", seconds: ledgerSeconds, run: (flags, progress) => ledger({ ...flags, progress }) };
 
 export const BENCHMARKS: readonly Benchmark[] = [COMPLEXITY, THROUGHPUT, LATENCY, TARGETS, LEDGER];
-/** What a whole run is made of; `targets` is measured by these as well. */
+/** What a whole run is made of. */
 export const WHOLE: readonly Benchmark[] = [COMPLEXITY, THROUGHPUT, LATENCY];
 
 let prepared: Promise<Program> | undefined;

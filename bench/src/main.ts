@@ -4,7 +4,7 @@
  *   pnpm bench complexity [--quick]     messages, bytes, signatures per decision against theory; fails on a mismatch
  *   pnpm bench throughput [--quick]     operations a second, CPU per operation, memory, saturation
  *   pnpm bench latency [--quick]        percentiles under fixed load, failures, start-up
- *   pnpm bench targets                  the target table of the README in one run, under ten minutes
+ *   pnpm bench targets [--readme]       the target table in one run, beside etcd and CometBFT, about ten minutes
  *   pnpm bench ledger [--quick]         a bank's standing orders, imported into the ledger
  *   pnpm bench all [--quick]            the first three, one after the other
  *   pnpm bench reference                the first three into results/reference, and the tables of the README from them
@@ -15,7 +15,7 @@ import { join, relative } from "node:path";
 import { Command } from "commander";
 import { BENCHMARKS, RESULTS, runAll, runBenchmark, WHOLE, type Flags, type RunOptions } from "./benchmarks.ts";
 import { compare } from "./compare.ts";
-import { REFERENCE, writeReadme } from "./reference.ts";
+import { REFERENCE, writeReadme, writeTargets } from "./reference.ts";
 
 const program = new Command("bench").description("Benchmarks of Narses: counted against theory, measured against a baseline.").showHelpAfterError();
 const lengths = (command: Command): Command => command
@@ -23,11 +23,13 @@ const lengths = (command: Command): Command => command
   .option("--tiny", "seconds: shows that it runs, its figures mean nothing", false);
 
 for (const benchmark of BENCHMARKS) {
-  lengths(program.command(benchmark.name).description(benchmark.title))
+  const command = lengths(program.command(benchmark.name).description(benchmark.title))
     .option("--out <directory>", "where the report goes (default: bench/results/<time>-<name>)")
-    .action(async (options: RunOptions) => {
-      await runBenchmark(benchmark, options);
+    .action(async ({ readme, ...options }: RunOptions & { readonly readme?: true }) => {
+      const result = await runBenchmark(benchmark, options);
+      if (readme === true) process.stdout.write(`written: ${relative(process.cwd(), writeTargets(result))}\n`);
     });
+  if (benchmark.name === "targets") command.option("--readme", "writes its tables into bench/README.md");
 }
 lengths(program.command("all").description(`${WHOLE.map(({ name }) => name).join(", ")}, one after the other`))
   .option("--out <directory>", "where the reports go, a directory each (default: bench/results/<time>-all)")

@@ -4,13 +4,11 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { WHOLE, RESULTS } from "./benchmarks.ts";
 import { describeEnvironment } from "./environment.ts";
-import { sortTargets } from "./load/goals.ts";
 import { markdownTable, targetTable } from "./report/render.ts";
 import type { StoredResult } from "./result.ts";
 
 export const REFERENCE: string = join(RESULTS, "reference");
 const README = fileURLToPath(new URL("../README.md", import.meta.url));
-const BEGIN = "<!-- figures: written by `pnpm bench reference`, do not edit -->";
 const END = "<!-- end of figures -->";
 
 /** @throws RangeError when a benchmark has no result there. */
@@ -31,8 +29,6 @@ export function figuresOf(results: readonly StoredResult[]): string {
     `Commit ${first?.environment.commit ?? "unknown"}; ${environment.get("Machine") ?? ""}; Node ${environment.get("Node") ?? ""}; ${first?.environment.startedAt.slice(0, 10) ?? ""}, ${total} minutes. Load average before each part: ${load}. ` +
       `Reports: ${results.map(({ benchmark }) => `[${benchmark}](results/reference/${benchmark}/report.md)`).join(", ")}.`,
   ];
-  const targets = targetTable(sortTargets(results.flatMap((result) => result.targets)));
-  if (targets !== undefined) parts.push(markdownTable(targets));
   for (const { checks, summary } of results) {
     if (checks.total > 0) parts.push(`${(checks.total - checks.failed.length).toLocaleString("en-US")} of ${checks.total.toLocaleString("en-US")} closed forms are met.`);
     parts.push(...summary.map(markdownTable));
@@ -40,11 +36,20 @@ export function figuresOf(results: readonly StoredResult[]): string {
   return parts.join("\n\n");
 }
 
-/** Replaces what is between the markers. Returns the file written. */
-export function writeReadme(directory: string = REFERENCE, file: string = README): string {
+/** Replaces what is between the markers of `command`. Returns the file written. */
+function writeFigures(file: string, command: string, figures: string): string {
   const text = readFileSync(file, "utf8");
-  const [begin, end] = [text.indexOf(BEGIN), text.indexOf(END)];
-  if (begin < 0 || end < begin) throw new RangeError(`${file} lacks the lines "${BEGIN}" and "${END}", between which the tables go`);
-  writeFileSync(file, `${text.slice(0, begin + BEGIN.length)}\n\n${figuresOf(stored(directory))}\n\n${text.slice(end)}`);
+  const marker = `<!-- figures: written by \`pnpm bench ${command}\`, do not edit -->`;
+  const begin = text.indexOf(marker);
+  const end = text.indexOf(END, begin);
+  if (begin < 0 || end < 0) throw new RangeError(`${file} lacks the lines "${marker}" and "${END}", between which the tables go`);
+  writeFileSync(file, `${text.slice(0, begin + marker.length)}\n\n${figures}\n\n${text.slice(end)}`);
   return file;
+}
+
+export const writeReadme = (directory: string = REFERENCE, file: string = README): string => writeFigures(file, "reference", figuresOf(stored(directory)));
+
+export function writeTargets({ environment, targets, summary }: Omit<StoredResult, "checks">, file: string = README): string {
+  const run = describeEnvironment(environment).map(([what, text]) => `${what}: ${text}.`).join(" ");
+  return writeFigures(file, "targets --readme", [run, ...[targetTable(targets) ?? [], summary].flat().map(markdownTable)].join("\n\n"));
 }

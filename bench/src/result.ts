@@ -89,6 +89,8 @@ export class Checks {
   }
 }
 
+export const median = (values: readonly number[]): number => [...values].sort((a, b) => a - b)[Math.floor((values.length - 1) / 2)] ?? Number.NaN;
+
 /** Three significant digits, thousands separated. */
 export function figure(value: number): string {
   if (!Number.isFinite(value)) return "–";

@@ -1,12 +1,13 @@
 /** Each benchmark runs, meets its closed forms, and writes a report. No time is asserted: that is what the benchmarks are for. */
-import { execFile } from "node:child_process";
+import { execFile, spawnSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { compare } from "../src/compare.ts";
-import { writeReadme } from "../src/reference.ts";
+import { GOALS } from "../src/load/goals.ts";
+import { writeReadme, writeTargets } from "../src/reference.ts";
 import type { StoredResult } from "../src/result.ts";
 
 const MAIN = fileURLToPath(new URL("../src/main.ts", import.meta.url));
@@ -25,7 +26,6 @@ beforeAll(async () => {
   directory = mkdtempSync(join(tmpdir(), "narses-bench-smoke-"));
   await bench("all", "--tiny", "--out", directory);
   await bench("targets", "--tiny", "--out", join(directory, "targets"));
-  await bench("ledger", "--tiny", "--out", join(directory, "ledger"));
 }, 600_000);
 afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
@@ -57,21 +57,28 @@ describe("benchmarks", () => {
   });
 
   test("targets fills every row it can, and says what it cannot", () => {
-    expect(stored("targets").targets.map(({ name, met }) => [name, met === undefined])).toEqual([
-      ["every operation signed alone, many clients", false],
-      ["bundles of 100", false],
-      ["bundles of 100", false],
-      ["one client, one operation at a time, p50", false],
-      ["one client, one operation at a time, p99", false],
-      ["kill -9 of the primary under load, longest pause of all runs", true],
-      ["memory of the largest replica after 1,000,000 operations", false],
-      ["four processes to the first committed operation, median", false],
-    ]);
+    const { targets, metrics } = stored("targets");
+    const has = (program: string): boolean => spawnSync(program, ["--help"]).error === undefined;
+    expect(targets.map(({ name }) => name)).toEqual(Object.values(GOALS).map(({ name }) => name));
+    expect(targets.flatMap(({ name, met }) => (met === undefined ? [name] : []))).toEqual([...(has("etcd") ? [] : [GOALS.p50ToEtcd.name]), GOALS.pause.name]);
+    expect(Object.entries(metrics).filter(([, { value }]) => !(value > 0))).toEqual([]);
+    expect(report("targets")).not.toContain("failed");
+    expect(report("targets")).toContain(has("cometbft") ? "CometBFT, gossip tuned" : "`cometbft` is not on PATH");
   });
 
-  test("ledger makes every payment", () => {
-    const { metrics } = stored("ledger");
-    expect(Object.values(metrics).map(({ value }) => value > 0)).toEqual([true, true, true]);
+  test("no message gets past the relay", () => {
+    const { metrics } = stored("targets");
+    expect(metrics["n = 4, 50 ms apart, p50"]?.value).toBeGreaterThan(5 * 50);
+    expect(metrics["n = 3, Raft, 50 ms apart, p50"]?.value).toBeGreaterThan(4 * 50);
+  });
+
+  test("the tables of targets go into the README, and those of the reference stay", () => {
+    const file = join(directory, "targets.md");
+    const before = readFileSync(join(ROOT, "bench/README.md"), "utf8");
+    writeFileSync(file, before);
+    const [targets, reference] = readFileSync(writeTargets(stored("targets"), file), "utf8").split(MARKERS[0]);
+    expect(targets).toMatch(/targets --tiny[^]*payments by import[^]*Raft, n = 3/);
+    expect(reference).toBe(before.split(MARKERS[0])[1]);
   });
 
   test("compare finds nothing between a run and itself, and refuses different benchmarks", () => {

@@ -1,7 +1,8 @@
 /** What the cluster is measured against in the same run: the application unreplicated in one process, and etcd where there is one. */
 import { figure, type Metric, type Table } from "../result.ts";
-import { EtcdCluster, etcdVersion, type EtcdMeasurement } from "./etcd.ts";
+import { ETCD } from "./etcd.ts";
 import type { BaselineReport, BaselineRequest } from "./load-spec.ts";
+import { PeerCluster, versionOf, type PeerMeasurement } from "./peer.ts";
 import type { Program } from "./program.ts";
 import { loadChild, type Measurement } from "./stage.ts";
 
@@ -20,7 +21,7 @@ export interface Rate extends Pick<Measurement, "operationsPerSecond"> {
 }
 
 export interface EtcdRow extends EtcdShape {
-  readonly measured: EtcdMeasurement;
+  readonly measured: PeerMeasurement;
   /** Clusters under the same load, where they were measured: PBFT with four replicas, Raft with three. */
   readonly pbft?: Rate | undefined;
   readonly raft?: Rate | undefined;
@@ -58,7 +59,7 @@ export async function measureUnreplicated(program: Program, durationMs: number):
 export async function measureEtcd(
   program: Program, { shapes, warmUpMs, measureMs }: BaselinePlan, clustersUnder: (shape: EtcdShape) => Pick<EtcdRow, "pbft" | "raft">, progress: (text: string) => void,
 ): Promise<Baselines["etcd"]> {
-  const found = etcdVersion();
+  const found = versionOf(ETCD);
   if ("absent" in found || shapes.length === 0) return "absent" in found ? found : { absent: "not in this run" };
   const rows: EtcdRow[] = [];
   const load = loadChild(program);
@@ -66,7 +67,7 @@ export async function measureEtcd(
     await load.ready;
     for (const shape of shapes) {
       progress(`etcd ${found.version}, 3 nodes, ${shape.unit === 1 ? "single puts" : `transactions of ${shape.unit}`}, ${shape.clients * shape.inFlight} in flight`);
-      const etcd = await EtcdCluster.open(load, shape.clients);
+      const etcd = await PeerCluster.open(ETCD, load, shape.clients);
       try {
         const request = { arrival: { type: "closed", inFlight: shape.inFlight }, unit: shape.unit, payloadBytes: shape.payload } as const;
         await etcd.run({ ...request, durationMs: warmUpMs });

@@ -1,5 +1,5 @@
 /** The target table: what the project promises itself on two cores with four replicas, durable, everything signed. */
-import { figure, type Metric, type Target } from "../result.ts";
+import { figure, type BenchResult, type Metric, type Target } from "../result.ts";
 
 export interface Goal {
   readonly name: string;
@@ -11,16 +11,23 @@ export interface Goal {
 
 const goal = (name: string, limit: number, unit: string, kind: Metric["kind"], better: Metric["better"] = "lower"): Goal => ({ name, limit, unit, kind, better });
 
+type GoalName = "alone" | "bundledCpu" | "bundledRate" | "p50" | "p50ToEtcd" | "p99" | "singleCpu" | "pause" | "memory" | "start" | "ledgerRate" | "ledgerCpu" | "ledgerMemory";
+
 /** In the order of the table. */
-export const GOALS: Readonly<Record<"alone" | "bundledCpu" | "bundledRate" | "p50" | "p99" | "pause" | "memory" | "start", Goal>> = {
-  alone: goal("every operation signed alone, many clients", 30, "CPU-s / 100k op", "cpu"),
-  bundledCpu: goal("bundles of 100", 3, "CPU-s / 100k op", "cpu"),
-  bundledRate: goal("bundles of 100", 50_000, "op/s", "time", "higher"),
+export const GOALS: Readonly<Record<GoalName, Goal>> = {
+  alone: goal("every operation signed alone, many clients", 40, "CPU-s / 100k op", "cpu"),
+  bundledCpu: goal("bundles of 100", 2.2, "CPU-s / 100k op", "cpu"),
+  bundledRate: goal("bundles of 100", 90_000, "op/s", "time", "higher"),
   p50: goal("one client, one operation at a time, p50", 2.5, "ms", "time"),
+  p50ToEtcd: goal("one client, one operation at a time, p50", 2.5, "times etcd's", "time"),
   p99: goal("one client, one operation at a time, p99", 8, "ms", "time"),
+  singleCpu: goal("one client, one operation at a time, all processes", 5, "CPU-ms / op", "cpu"),
   pause: goal("kill -9 of the primary under load, longest pause of all runs", 700, "ms", "time"),
   memory: goal("memory of the largest replica after 1,000,000 operations", 200, "MB RSS", "memory"),
   start: goal("four processes to the first committed operation, median", 1_000, "ms", "time"),
+  ledgerRate: goal("the ledger: payments by import", 15_000, "payments/s", "time", "higher"),
+  ledgerCpu: goal("the ledger: CPU of the four replicas", 12, "CPU-s / 100k payments", "cpu"),
+  ledgerMemory: goal("the ledger: memory of the largest replica", 250, "MB RSS", "memory"),
 };
 
 const wanted = ({ limit, unit, better }: Goal): string => `${better === "lower" ? "≤" : "≥"} ${figure(limit)} ${unit}`;
@@ -43,4 +50,7 @@ export function sortTargets(targets: readonly Target[]): readonly Target[] {
   return [...targets].sort((a, b) => rank(a) - rank(b));
 }
 
-export const metricOf = (g: Goal, value: number): Readonly<Record<string, Metric>> => ({ [`${g.name}, ${g.unit}`]: { value, unit: g.unit, kind: g.kind, better: g.better } });
+export const measuredGoals = (values: readonly (readonly [Goal, number])[]): Pick<BenchResult, "targets" | "metrics"> => ({
+  targets: values.map(([g, value]) => reached(g, value)),
+  metrics: Object.fromEntries(values.map(([{ name, unit, kind, better }, value]) => [`${name}, ${unit}`, { value, unit, kind, better }])),
+});

@@ -6,6 +6,7 @@ import { join } from "node:path";
 import { faultsTolerated, type ClusterConfig, type EngineName, type Parameters } from "@narses/core";
 import { createKeyFile } from "@narses/crypto";
 import { loadCluster } from "@narses/replica";
+import { RELAYED_HOST, type Relay } from "./relay.ts";
 
 export interface Homes {
   /** To remove in the end. */
@@ -31,9 +32,10 @@ export async function freePorts(count: number): Promise<number> {
 }
 
 /** `engine`: PBFT unless given. With Raft no replica may lie, so `f` is 0. */
-export async function createHomes(n: number, parameters: Partial<Parameters>, engine?: EngineName): Promise<Homes> {
+export async function createHomes(n: number, parameters: Partial<Parameters>, engine?: EngineName, relay?: Relay): Promise<Homes> {
   const directory = mkdtempSync(join(tmpdir(), "narses-bench-"));
   const port = await freePorts(n);
+  for (let id = 0; id < n; id++) await relay?.listen(port + id);
   const homes = Array.from({ length: n }, (_, id) => join(directory, `replica-${id}`));
   const replicas = homes.map((home, id) => {
     mkdirSync(home, { mode: 0o700 });
@@ -43,7 +45,7 @@ export async function createHomes(n: number, parameters: Partial<Parameters>, en
   const json = JSON.stringify({ version: 1, name: "bench", ...(engine !== undefined && { engine }), f: engine === undefined ? faultsTolerated(n) : 0, replicas, parameters });
   homes.forEach((home, id) => {
     writeFileSync(join(home, "cluster.json"), json);
-    writeFileSync(join(home, "replica.json"), JSON.stringify({ replica: id }));
+    writeFileSync(join(home, "replica.json"), JSON.stringify({ replica: id, ...(relay && { listen: [`/ip4/${RELAYED_HOST}/tcp/${port + id}`] }) }));
   });
   return { directory, cluster: await loadCluster(join(homes[0] ?? directory, "cluster.json")), homes };
 }

@@ -1,6 +1,6 @@
 /** Tables, plots, targets and figures of `bench latency`. */
 import type { EngineName } from "@narses/core";
-import { figure, type Metric, type Section, type Table, type Target } from "../result.ts";
+import { figure, median, type Metric, type Section, type Table, type Target } from "../result.ts";
 import { GOALS, reachedOr } from "./goals.ts";
 import { FAILOVER_RATE, type Latency } from "./latency.ts";
 import { failoverPlot, ratesPlot, runOf } from "./plots.ts";
@@ -10,7 +10,6 @@ import { clusterName, type Measured } from "./shapes.ts";
 const PROGRAMS: Readonly<Record<Program, string>> = { bundled: "one file each", compiled: "compiled packages", sources: "sources through tsx" };
 
 const ms = (value: number): string => figure(Math.round(value * 100) / 100);
-const median = (values: readonly number[]): number => [...values].sort((a, b) => a - b)[Math.floor((values.length - 1) / 2)] ?? 0;
 
 const singleTable = ({ single, etcd }: Latency): Table => ({
   title: "One client, one operation at a time",

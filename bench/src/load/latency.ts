@@ -99,7 +99,7 @@ export async function latency(options: BenchOptions): Promise<Measured> {
   return reportLatency({ single, rates, kills, starts, etcd });
 }
 
-export async function oneAtATime(program: Program, one: Shape, plan: Pick<Plan, "warmUpMs" | "measureMs">): Promise<SingleRow> {
+async function oneAtATime(program: Program, one: Shape, plan: Pick<Plan, "warmUpMs" | "measureMs">): Promise<SingleRow> {
   return withStage(openStage(program, one, 1), async (stage) => {
     const load = { unit: 1, payloadBytes: one.payload } as const;
     // One at a time, the compiler would need minutes to see enough operations: it is warmed up with several in flight.

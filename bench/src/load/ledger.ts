@@ -1,9 +1,9 @@
 /** `bench ledger`: payments as a bank has them, a file of standing orders that `narses-ledger import` reads, signs and submits to four replicas. */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { figure, type Metric } from "../result.ts";
+import { figure, median } from "../result.ts";
 import { Bank } from "./bank.ts";
-import { metricOf, reached, type Goal } from "./goals.ts";
+import { GOALS, measuredGoals } from "./goals.ts";
 import type { BenchOptions, Measured } from "./shapes.ts";
 import { ORDERS, standingOrders } from "./standing-orders.ts";
 
@@ -17,11 +17,6 @@ interface Plan {
 const planOf = ({ quick, tiny }: Pick<BenchOptions, "quick" | "tiny">): Plan => (tiny ? { months: 1, runs: 1 } : { months: 10, runs: quick ? 1 : 3 });
 
 export const ledgerSeconds = (options: Pick<BenchOptions, "quick" | "tiny">): number => planOf(options).runs * (planOf(options).months * 1.5 + 12);
-
-const goal = (name: string, limit: number, unit: string, kind: Metric["kind"], better: Metric["better"] = "lower"): Goal => ({ name: `the ledger: ${name}`, limit, unit, kind, better });
-const RATE = goal("payments by import", 15_000, "payments/s", "time", "higher");
-const CPU = goal("CPU of the four replicas", 12, "CPU-s / 100k payments", "cpu");
-const MEMORY = goal("memory of the largest replica", 250, "MB RSS", "memory");
 
 interface Imported {
   readonly applied: number;
@@ -58,8 +53,6 @@ async function importOrders({ months }: Plan): Promise<Run> {
   }
 }
 
-const median = (values: readonly number[]): number => [...values].sort((a, b) => a - b)[Math.floor((values.length - 1) / 2)] ?? Number.NaN;
-
 export async function ledger(options: Pick<BenchOptions, "quick" | "tiny" | "progress">): Promise<Measured> {
   const plan = planOf(options);
   const runs: Run[] = [];
@@ -67,11 +60,11 @@ export async function ledger(options: Pick<BenchOptions, "quick" | "tiny" | "pro
     options.progress(`a file of ${figure(plan.months * ORDERS)} standing orders, ${i} of ${plan.runs}`);
     runs.push(await importOrders(plan));
   }
-  const values = [[RATE, median(runs.map(({ rate }) => rate))], [CPU, median(runs.map(({ cpuPer100k }) => cpuPer100k))], [MEMORY, median(runs.map(({ rssMb }) => rssMb))]] as const;
+  const of = (what: keyof Run): number => median(runs.map((run) => run[what]));
   const table = {
     title: "Standing orders of a bank, imported into the ledger", columns: ["run", "payments", "payments/s", "CPU-s / 100k, four replicas", "RSS MB"],
     rows: runs.map(({ payments, rate, cpuPer100k, rssMb }, i) => [i + 1, payments, Math.round(rate), cpuPer100k, Math.round(rssMb)]),
     note: `${figure(ORDERS)} orders a month of a real bank's shape. The accounts exist; reading and signing the file is part of the rate, and not of the replicas' CPU.`,
   };
-  return { summary: [table], sections: [], targets: values.map(([g, value]) => reached(g, value)), metrics: Object.assign({}, ...values.map(([g, value]) => metricOf(g, value))) as Measured["metrics"] };
+  return { summary: [table], sections: [], ...measuredGoals([[GOALS.ledgerRate, of("rate")], [GOALS.ledgerCpu, of("cpuPer100k")], [GOALS.ledgerMemory, of("rssMb")]]) };
 }

@@ -4,10 +4,11 @@ import { hasher, signingKeyFromSeed, generateSeed } from "@narses/crypto";
 import { createClientTransport } from "@narses/network";
 import { clusterId } from "@narses/wire";
 import { baseline } from "./baseline.ts";
+import { cometClient } from "./cometbft-client.ts";
 import { etcdClient } from "./etcd-client.ts";
 import { generate, type LoadClient } from "./generator.ts";
 import { serve } from "./ipc.ts";
-import type { BaselineRequest, EtcdRequest, LoadRequest, OpenRequest } from "./load-spec.ts";
+import type { BaselineRequest, LoadRequest, OpenRequest, PeerRequest } from "./load-spec.ts";
 import { sampleProcess } from "./sample.ts";
 
 const CONNECT_MS = 60_000;
@@ -35,8 +36,10 @@ async function open({ cluster, clients: count, bundlesInFlight }: OpenRequest): 
 
 serve({
   open: (request: OpenRequest) => open(request),
-  openEtcd: ({ address, clients: count }: EtcdRequest) => {
-    clients = Array.from({ length: count }, (_, i) => etcdClient(address, `client ${i}`));
+  openPeer: ({ program, address, clients: count }: PeerRequest) => {
+    // One reads the blocks for all.
+    const shared = program === "cometbft" ? cometClient(address, count === 1) : undefined;
+    clients = Array.from({ length: count }, (_, i) => shared ?? etcdClient(address, `client ${i}`));
   },
   run: (request: LoadRequest) => generate(clients, request),
   baseline: (request: BaselineRequest) => baseline(request),

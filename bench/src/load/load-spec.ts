@@ -9,7 +9,8 @@ export interface OpenRequest {
   readonly bundlesInFlight: number;
 }
 
-export interface EtcdRequest {
+export interface PeerRequest {
+  readonly program: "etcd" | "cometbft";
   /** host:port of the server to load. */
   readonly address: string;
   /** Each with a connection of its own. */

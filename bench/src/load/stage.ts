@@ -6,6 +6,7 @@ import { Child } from "./ipc.ts";
 import type { LoadReport, LoadRequest, OpenRequest } from "./load-spec.ts";
 import { NOT_DURABLE } from "./not-durable.ts";
 import { argumentsOf, type Program } from "./program.ts";
+import type { Relay } from "./relay.ts";
 import { protocolMessages, type ReplicaSample, type Sample } from "./sample.ts";
 
 export interface StageOptions {
@@ -18,6 +19,8 @@ export interface StageOptions {
   readonly bundlesInFlight: number;
   /** Default. False: replicas wait for no disk. */
   readonly durable?: boolean;
+  /** All connections go through it. */
+  readonly relay?: Relay;
 }
 
 /** Per batch and operation, over all processes. */
@@ -65,7 +68,7 @@ export class Stage {
 
   static async open(options: StageOptions): Promise<Stage> {
     const { n, parameters, engine, clients, bundlesInFlight } = options;
-    const stage = new Stage(options, await createHomes(n, parameters ?? {}, engine));
+    const stage = new Stage(options, await createHomes(n, parameters ?? {}, engine, options.relay));
     try {
       await Promise.all([stage.load, ...stage.replicas].map((child) => child.ready));
       await stage.load.call("open", { cluster: stage.homes.cluster, clients, bundlesInFlight } satisfies OpenRequest);
