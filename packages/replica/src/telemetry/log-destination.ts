@@ -42,7 +42,9 @@ function flushAtExit(lines: Lines): void {
 /** Whether a write to a descriptor returns at once, whoever reads. Node makes its own two streams so when it opens them, unless they are terminals. */
 function returnsAtOnce(fd: number): boolean {
   try {
-    const kind = fstatSync(fd);
+    // Without `bigint` Node notes the answer where its `realpathSync` looks next. After that of a pipe it follows no link, so `require` misses what
+    // pnpm has installed, and signatures do without libsodium.
+    const kind = fstatSync(fd, { bigint: true });
     if (kind.isFile()) return true;
     if (!isMainThread || process.platform === "win32" || !(kind.isFIFO() || kind.isSocket())) return false;
     return (fd === 1 && process.stdout.writable) || (fd === 2 && process.stderr.writable);
