@@ -52,3 +52,4 @@ export type {
 export { traceIdOf, untilItFails, type OperationSpan, type OperationStep, type OperationTracer } from "./tracer.ts";
 export type { Evidence } from "./evidence.ts";
 export type { RangeReceipt, Receipt, SnapshotHead, StateProof, StateReceipt } from "./receipt.ts";
+export { piece, pieceOf } from "./slab.ts";

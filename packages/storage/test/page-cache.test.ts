@@ -1,11 +1,10 @@
 import { describe, expect, test } from "vitest";
 import { PageCache } from "../src/state/page-cache.ts";
-import { emptyPage, growth, setValue, type Page } from "../src/state/page.ts";
+import { Page } from "../src/state/page.ts";
 
 function page(bucket: number): Page {
-  const made = emptyPage(bucket);
-  const value = new Uint8Array(1_000);
-  setValue(made, { key: "key", at: -1, value, growth: growth(made, "key", undefined, value.length) });
+  const made = new Page(bucket);
+  made.set("key", new Uint8Array(1_000));
   return made;
 }
 

@@ -4,7 +4,7 @@
  * is left to the general encoder, which also says what is wrong with it.
  */
 
-import { pieceOf } from "./slab.ts";
+import { pieceOf } from "@narses/core";
 
 /** Larger ones are left to the general encoder. */
 const SCRATCH_BYTES = 4 << 10;

@@ -5,7 +5,7 @@
  */
 
 import { plain } from "./host.ts";
-import { piece } from "./slab.ts";
+import { piece } from "@narses/core";
 
 const NIL = 0xc0;
 const FALSE = 0xc2;

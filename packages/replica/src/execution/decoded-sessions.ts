@@ -1,8 +1,8 @@
 /**
- * Sessions decoded lately. One is good as long as the state holds the very bytes it was decoded from, or encoded to: every write puts
- * other bytes there, so nothing has to be told when a session changes, is evicted, or the whole state is replaced.
+ * Sessions decoded lately. One is good as long as the state holds the bytes it was decoded from, or encoded to,
+ * so nothing has to be told when a session changes, is evicted, or the whole state is replaced.
  */
-import type { StateReader } from "@narses/core";
+import { bytesEqual, type StateReader } from "@narses/core";
 import { SESSIONS_DECODED_MAX } from "../limits.ts";
 import { decodeSession, type Session } from "./session.ts";
 import { sessionKey, type SessionName } from "./state-keys.ts";
@@ -21,7 +21,7 @@ export class DecodedSessions {
     const bytes = state.get(key);
     if (bytes === undefined) return undefined;
     const held = this.#held.get(key);
-    if (held?.bytes === bytes) return held.session;
+    if (held !== undefined && bytesEqual(held.bytes, bytes)) return held.session;
     const session = decodeSession(bytes, window);
     this.#hold(key, { bytes, session });
     return session;
@@ -41,8 +41,8 @@ export class DecodedSessions {
     if (bytes !== undefined) this.#hold(key, { bytes, session });
   }
 
-  #hold(key: string, decoded: Decoded): void {
-    this.#held.set(key, decoded);
+  #hold(key: string, { bytes, session }: Decoded): void {
+    this.#held.set(key, { bytes: bytes.slice(), session });
     if (this.#held.size <= SESSIONS_DECODED_MAX) return;
     for (const oldest of this.#held.keys()) {
       this.#held.delete(oldest);

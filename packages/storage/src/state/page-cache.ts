@@ -4,9 +4,8 @@
  */
 import type { Page } from "./page.ts";
 
-/** What a page costs besides its encoded bytes: objects, strings, typed arrays; a rough figure. */
-const PAGE_OVERHEAD_BYTES = 256;
-const ENTRY_OVERHEAD_BYTES = 160;
+/** What a page costs besides its encoded bytes: objects, typed arrays; a rough figure. */
+const PAGE_OVERHEAD_BYTES = 512;
 
 interface Slot {
   readonly page: Page;
@@ -46,7 +45,7 @@ export class PageCache {
     this.#keepClean(slot);
   }
 
-  /** The page, which is held, is about to change. */
+  /** The page, which is held, has changed. */
   markDirty(bucket: number): void {
     const slot = this.#slots[bucket];
     if (slot === undefined || slot.dirty) return;
@@ -70,7 +69,7 @@ export class PageCache {
 
   #keepClean(slot: Slot): void {
     const { page } = slot;
-    slot.cost = PAGE_OVERHEAD_BYTES + page.bytes + page.keys.length * ENTRY_OVERHEAD_BYTES;
+    slot.cost = PAGE_OVERHEAD_BYTES + page.bytesHeld;
     this.#clean.set(page.bucket, slot);
     this.#cleanBytes += slot.cost;
   }

@@ -6,7 +6,7 @@
  *
  * An empty page has no bytes. The bucket is inside, so that a page read from the wrong place does not hash right.
  */
-import { compareUtf8, STATE_BITS_MAX, STATE_PAGE_BYTES_MAX, type Hasher } from "@narses/core";
+import { compareUtf8, pieceOf, STATE_BITS_MAX, STATE_PAGE_BYTES_MAX, type Hasher } from "@narses/core";
 import { getU32, getUtf8, putU32, putUtf8, utf8Length } from "../bytes.ts";
 
 export { STATE_PAGE_BYTES_MAX };
@@ -23,13 +23,10 @@ export const HASH_BYTES = 32;
 const PAGE_HEADER_BYTES = 8;
 const ENTRY_HEADER_BYTES = 6;
 
-/** Entries of a bucket, ascending; mutable, and decoded values are views of the bytes they came in. */
-export interface Page {
-  readonly bucket: number;
+/** Entries of a bucket, ascending; values are views of the bytes they came in. */
+interface Entries {
   readonly keys: string[];
   readonly values: Uint8Array[];
-  /** Length of its encoding. */
-  bytes: number;
 }
 
 /** @throws RangeError unless `key` is a non-empty, well-formed string of at most 512 UTF-8 bytes. */
@@ -48,6 +45,8 @@ export function checkWellFormed(text: string): void {
 }
 
 const keyScratch = new Uint8Array(STATE_KEY_BYTES_MAX);
+/** Into `keyScratch`; returns its bytes. */
+const putKey = (key: string): number => putUtf8(keyScratch, 0, key);
 
 /** Namespaces with a quarter of the buckets each, told by the first two characters of a key; every other key shares the first half. */
 const QUARTERS: Readonly<Record<string, number>> = { "s/": 2, "r/": 3 };
@@ -58,7 +57,7 @@ const QUARTERS: Readonly<Record<string, number>> = { "s/": 2, "r/": 3 };
  * The key has passed {@link checkKey}.
  */
 export function bucketOf(hasher: Hasher, key: string, bits: number): number {
-  const hash = getU32(hasher.sha256(keyScratch.subarray(0, putUtf8(keyScratch, 0, key))), 0);
+  const hash = getU32(hasher.sha256(keyScratch.subarray(0, putKey(key))), 0);
   const quarter = QUARTERS[key.slice(0, 2)];
   return quarter === undefined ? hash >>> (33 - bits) : (quarter << (bits - 2)) | (hash >>> (34 - bits));
 }
@@ -69,93 +68,131 @@ export function bucketsOf(namespace: "s/" | "r/", bits: number): { readonly from
   return { from: quarter << (bits - 2), to: (quarter + 1) << (bits - 2) };
 }
 
-export const emptyPage = (bucket: number): Page => ({ bucket, keys: [], values: [], bytes: 0 });
+const NO_BYTES = new Uint8Array(0);
 
-/** Index of `key`, or −(index where it belongs) − 1. */
-export function findKey(page: Page, key: string): number {
-  let from = 0;
-  let to = page.keys.length;
-  while (from < to) {
-    const middle = (from + to) >>> 1;
-    const order = compareUtf8(page.keys[middle] ?? "", key);
-    if (order === 0) return middle;
-    if (order < 0) from = middle + 1;
-    else to = middle;
+const keyBytesAt = (bytes: Uint8Array, entry: number): number => ((bytes[entry] ?? 0) << 8) | (bytes[entry + 1] ?? 0);
+const valueStart = (bytes: Uint8Array, entry: number): number => entry + ENTRY_HEADER_BYTES + keyBytesAt(bytes, entry);
+
+/** A page in use: its encoding, changed in place. It is hashed as it lies there, and its entries are no objects that the collector has to visit. */
+export class Page {
+  readonly bucket: number;
+  /** The first #length are the encoding. */
+  #room: Uint8Array;
+  #length: number;
+  /** Where each entry begins. */
+  readonly #starts: number[] = [];
+
+  /** `bytes`: an encoding of a page of `bucket`, which is copied. */
+  constructor(bucket: number, bytes: Uint8Array = NO_BYTES) {
+    this.bucket = bucket;
+    this.#room = bytes.length === 0 ? NO_BYTES : new Uint8Array(bytes);
+    this.#length = bytes.length;
+    for (let at = PAGE_HEADER_BYTES; at < bytes.length; at = valueStart(bytes, at) + getU32(bytes, at + 2)) this.#starts.push(at);
   }
-  return -from - 1;
-}
 
-export function getValue(page: Page, key: string): Uint8Array | undefined {
-  const at = findKey(page, key);
-  return at < 0 ? undefined : page.values[at];
-}
-
-/** Bytes that setting `key` from a value of `before` bytes (undefined: absent) to `after` (undefined: absent) adds. */
-export function growth(page: Page, key: string, before: number | undefined, after: number | undefined): number {
-  if (before !== undefined && after !== undefined) return after - before;
-  const entry = ENTRY_HEADER_BYTES + utf8Length(key);
-  // The first entry brings the page's header, the last one takes it away.
-  const was = before === undefined ? 0 : entry + before + (after === undefined && page.keys.length === 1 ? PAGE_HEADER_BYTES : 0);
-  const is = after === undefined ? 0 : entry + after + (before === undefined && page.keys.length === 0 ? PAGE_HEADER_BYTES : 0);
-  return is - was;
-}
-
-interface Change {
-  readonly key: string;
-  /** What {@link findKey} said. */
-  readonly at: number;
-  /** Undefined: removed. */
-  readonly value: Uint8Array | undefined;
-  /** What {@link growth} said. */
-  readonly growth: number;
-}
-
-/** Sets or removes an entry. */
-export function setValue(page: Page, { key, at, value, growth: bytes }: Change): void {
-  if (at < 0 && value === undefined) return;
-  page.bytes += bytes;
-  if (value === undefined) {
-    page.keys.splice(at, 1);
-    page.values.splice(at, 1);
-  } else if (at >= 0) {
-    page.values[at] = value;
-  } else {
-    page.keys.splice(-at - 1, 0, key);
-    page.values.splice(-at - 1, 0, value);
+  /** A view, good until the next change. */
+  get encoding(): Uint8Array {
+    return this.#room.subarray(0, this.#length);
   }
-}
 
-/** `room`, which has at least the page's bytes, is written to instead of memory of its own, and the result is a view of it. */
-export function encodePage(page: Page, room?: Uint8Array): Uint8Array {
-  const bytes = room?.subarray(0, page.bytes) ?? new Uint8Array(page.bytes);
-  if (page.bytes === 0) return bytes;
-  putU32(bytes, 0, page.bucket);
-  putU32(bytes, 4, page.keys.length);
-  let at = PAGE_HEADER_BYTES;
-  page.keys.forEach((key, i) => {
-    const value = page.values[i] ?? bytes.subarray(0, 0);
-    const keyBytes = putUtf8(bytes, at + ENTRY_HEADER_BYTES, key);
-    bytes[at] = keyBytes >>> 8;
-    bytes[at + 1] = keyBytes;
-    putU32(bytes, at + 2, value.length);
-    bytes.set(value, at + ENTRY_HEADER_BYTES + keyBytes);
-    at += ENTRY_HEADER_BYTES + keyBytes + value.length;
-  });
-  return bytes;
+  /** Of memory, without what every page has. */
+  get bytesHeld(): number {
+    return this.#room.length + 8 * this.#starts.length;
+  }
+
+  /** A copy. Here and below the key has passed {@link checkKey}. */
+  get(key: string): Uint8Array | undefined {
+    return this.#value(this.#find(putKey(key)));
+  }
+
+  /** Sets an entry, or removes it (undefined); returns the value before. @throws RangeError when the page is full; nothing has changed then. */
+  set(key: string, value: Uint8Array | undefined): Uint8Array | undefined {
+    const keyBytes = putKey(key);
+    const found = this.#find(keyBytes);
+    const before = this.#value(found);
+    if (before === undefined && value === undefined) return undefined;
+    const index = found < 0 ? -found - 1 : found;
+    const start = this.#start(index);
+    const end = found < 0 ? start : this.#start(index + 1);
+    const growth = (value === undefined ? 0 : ENTRY_HEADER_BYTES + keyBytes + value.length) - (end - start);
+    if (this.#length + growth > STATE_PAGE_BYTES_MAX) {
+      throw new RangeError(`page ${this.bucket} of the state would exceed ${STATE_PAGE_BYTES_MAX} bytes with key ${JSON.stringify(key)}`);
+    }
+    if (growth !== 0) this.#move(found < 0 ? index : index + 1, growth);
+    const room = this.#room;
+    if (value === undefined) this.#starts.splice(index, 1);
+    else {
+      if (found < 0) {
+        this.#starts.splice(index, 0, start);
+        room[start] = keyBytes >>> 8;
+        room[start + 1] = keyBytes;
+        room.set(keyScratch.subarray(0, keyBytes), start + ENTRY_HEADER_BYTES);
+      }
+      putU32(room, start + 2, value.length);
+      room.set(value, start + ENTRY_HEADER_BYTES + keyBytes);
+    }
+    putU32(room, 0, this.bucket);
+    putU32(room, 4, this.#starts.length);
+    if (this.#starts.length === 0) [this.#room, this.#length] = [NO_BYTES, 0];
+    return before;
+  }
+
+  /** Of an entry, or of one behind the last. */
+  #start(index: number): number {
+    return this.#starts[index] ?? Math.max(PAGE_HEADER_BYTES, this.#length);
+  }
+
+  #value(index: number): Uint8Array | undefined {
+    if (index < 0) return undefined;
+    const from = valueStart(this.#room, this.#start(index));
+    return pieceOf(this.#room, this.#start(index + 1) - from, from);
+  }
+
+  /** Index of the key in `keyScratch`, or −(index where it belongs) − 1. */
+  #find(keyBytes: number): number {
+    const room = this.#room;
+    let from = 0;
+    for (let to = this.#starts.length; from < to; ) {
+      const middle = (from + to) >>> 1;
+      const start = this.#start(middle);
+      const length = keyBytesAt(room, start);
+      let order = 0;
+      for (let i = 0, common = Math.min(length, keyBytes); order === 0 && i < common; i++) order = (room[start + ENTRY_HEADER_BYTES + i] ?? 0) - (keyScratch[i] ?? 0);
+      order ||= length - keyBytes;
+      if (order === 0) return middle;
+      if (order < 0) from = middle + 1;
+      else to = middle;
+    }
+    return -from - 1;
+  }
+
+  /** Moves the entries from `index` on by so many bytes. The room follows, with an eighth to spare, when it is too small or half empty. */
+  #move(index: number, by: number): void {
+    const old = this.#room;
+    const from = this.#start(index);
+    const end = this.#start(this.#starts.length);
+    const length = end + by;
+    if (length > old.length || 2 * length < old.length) {
+      this.#room = new Uint8Array(length + (length >>> 3));
+      this.#room.set(old.subarray(0, Math.min(from, from + by)));
+      this.#room.set(old.subarray(from, end), from + by);
+    } else old.copyWithin(from + by, from, end);
+    for (let i = index; i < this.#starts.length; i++) this.#starts[i] = this.#start(i) + by;
+    this.#length = length;
+  }
 }
 
 /** The page with another value for a key that it has. @throws RangeError when it does not have the key, or is no page of `bucket`. */
 export function withValue(bucket: number, bytes: Uint8Array, key: string, value: Uint8Array): Uint8Array {
-  const page = decodePage(bucket, bytes);
-  const at = page === undefined ? -1 : findKey(page, key);
-  if (page === undefined || at < 0) throw new RangeError(`page ${bucket} has no key ${JSON.stringify(key)}`);
-  setValue(page, { key, at, value, growth: growth(page, key, page.values[at]?.length, value.length) });
-  return encodePage(page);
+  if (decodePage(bucket, bytes)?.keys.includes(key) !== true) throw new RangeError(`page ${bucket} has no key ${JSON.stringify(key)}`);
+  const page = new Page(bucket, bytes);
+  page.set(key, value);
+  return page.encoding;
 }
 
 /** Undefined unless `bytes` is the canonical encoding of a page of `bucket`. Values are views of `bytes`. */
-export function decodePage(bucket: number, bytes: Uint8Array): Page | undefined {
-  const page: Page = { bucket, keys: [], values: [], bytes: bytes.length };
+export function decodePage(bucket: number, bytes: Uint8Array): Entries | undefined {
+  const page: Entries = { keys: [], values: [] };
   if (bytes.length === 0) return page;
   if (bytes.length < PAGE_HEADER_BYTES || getU32(bytes, 0) !== bucket) return undefined;
   const count = getU32(bytes, 4);
@@ -163,7 +200,7 @@ export function decodePage(bucket: number, bytes: Uint8Array): Page | undefined 
   for (let i = 0; i < count; i++) {
     const keyAt = at + ENTRY_HEADER_BYTES;
     if (keyAt > bytes.length) return undefined;
-    const keyBytes = ((bytes[at] ?? 0) << 8) | (bytes[at + 1] ?? 0);
+    const keyBytes = keyBytesAt(bytes, at);
     const valueAt = keyAt + keyBytes;
     const end = valueAt + getU32(bytes, at + 2);
     if (keyBytes === 0 || keyBytes > STATE_KEY_BYTES_MAX || end > bytes.length) return undefined;

@@ -10,10 +10,7 @@ import { CheckpointWriter, pageCorrupt, type StateCheckpoint } from "./checkpoin
 import { dropStaged } from "./install.ts";
 import { MemoryBackend } from "./memory-backend.ts";
 import { encodeMeta } from "./meta.ts";
-import {
-  STATE_PAGE_BYTES_MAX, STATE_VALUE_BYTES_MAX,
-  bucketOf, checkKey, checkWellFormed, decodePage, emptyPage, encodePage, findKey, getValue, growth, setValue, type Page,
-} from "./page.ts";
+import { bucketOf, checkKey, checkWellFormed, Page, STATE_VALUE_BYTES_MAX } from "./page.ts";
 import { PageCache } from "./page-cache.ts";
 import { makeProof, type StateProof } from "./proof.ts";
 import { readState, type Opened } from "./read-state.ts";
@@ -50,9 +47,6 @@ export interface StateOptions {
   /** Unchanged pages kept in memory, roughly. */
   readonly cacheBytes?: number;
 }
-
-/** Where pages are written to be hashed. */
-const scratch = new Uint8Array(16 << 10);
 
 interface Undo {
   readonly key: string;
@@ -123,17 +117,16 @@ class State implements AuthenticatedState {
     return this.#writer.kept;
   }
 
-  /** The value itself, not a copy: it must not be changed. */
+  /** A copy, which may be cut from a larger buffer: whoever keeps it for long makes another. */
   get(key: string): Uint8Array | undefined {
-    return getValue(this.#page(key), key);
+    return this.#page(key).get(key);
   }
 
   put(key: string, value: Uint8Array): void {
     if (value.length > STATE_VALUE_BYTES_MAX) {
       throw new RangeError(`a state value has at most ${STATE_VALUE_BYTES_MAX} bytes, got ${value.length}`);
     }
-    // A copy that shares nothing: encoders hand out views of buffers they use again.
-    this.#set(key, new Uint8Array(value));
+    this.#set(key, value);
   }
 
   delete(key: string): void {
@@ -158,10 +151,8 @@ class State implements AuthenticatedState {
     this.#checkNoTransaction("root");
     if (this.#unhashed.size === 0) return this.#root;
     for (const page of this.#unhashed) {
-      // Most pages change again before anybody wants their bytes.
-      const bytes = encodePage(page, page.bytes <= scratch.length ? scratch : undefined);
       this.#hashed.add(page.bucket);
-      this.#tree.setLeaf(page.bucket, leafHash(this.#hasher, bytes));
+      this.#tree.setLeaf(page.bucket, leafHash(this.#hasher, page.encoding));
     }
     this.#unhashed.clear();
     this.#root = this.#tree.root();
@@ -212,7 +203,7 @@ class State implements AuthenticatedState {
   prove(key: string): StateProof {
     this.root();
     const page = this.#page(key);
-    return makeProof(this.#tree, page.bucket, encodePage(page));
+    return makeProof(this.#tree, page.bucket, page.encoding.slice());
   }
 
   async stage(): Promise<StateStaging> {
@@ -286,27 +277,19 @@ class State implements AuthenticatedState {
 
   /** A page that is not in memory has not changed since it was hashed, so its leaf says what it must be. */
   #load(bucket: number): Page {
-    if (!this.#tree.hasPage(bucket)) return emptyPage(bucket);
+    if (!this.#tree.hasPage(bucket)) return new Page(bucket);
     const bytes = this.#writer.page(bucket) ?? this.#backend.page(bucket);
-    const intact = bytes !== undefined && bytesEqual(leafHash(this.#hasher, bytes), this.#tree.node(0, bucket));
-    const page = intact ? decodePage(bucket, bytes) : undefined;
-    if (page === undefined) throw pageCorrupt(this.#backend.name, bucket);
-    return page;
+    if (bytes === undefined || !bytesEqual(leafHash(this.#hasher, bytes), this.#tree.node(0, bucket))) throw pageCorrupt(this.#backend.name, bucket);
+    return new Page(bucket, bytes);
   }
 
   #set(key: string, value: Uint8Array | undefined): void {
     const page = this.#page(key);
-    const at = findKey(page, key);
-    const before = at < 0 ? undefined : page.values[at];
+    const before = page.set(key, value);
     if (before === value || (before !== undefined && value !== undefined && bytesEqual(before, value))) return;
-    const bytes = growth(page, key, before?.length, value?.length);
-    if (page.bytes + bytes > STATE_PAGE_BYTES_MAX) {
-      throw new RangeError(`page ${page.bucket} of the state would exceed ${STATE_PAGE_BYTES_MAX} bytes with key ${JSON.stringify(key)}`);
-    }
     this.#undo?.push({ key, value: before });
     this.#cache.markDirty(page.bucket);
     this.#unhashed.add(page);
-    setValue(page, { key, at, value, growth: bytes });
     if ((before === undefined) === (value === undefined)) return;
     // What came and went (or went and came back) since the last freeze is no change.
     if (!this.#keyChanges.delete(key)) this.#keyChanges.set(key, value !== undefined);
@@ -318,7 +301,7 @@ class State implements AuthenticatedState {
     for (const bucket of this.#hashed) {
       if (bytesEqual(tree.node(0, bucket), this.#frozenTree.node(0, bucket))) continue;
       // Changed pages stay in memory until they are frozen.
-      changed.set(bucket, encodePage(this.#cache.get(bucket) ?? emptyPage(bucket)));
+      changed.set(bucket, (this.#cache.get(bucket) ?? new Page(bucket)).encoding.slice());
     }
     return changed;
   }

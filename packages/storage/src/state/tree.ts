@@ -14,7 +14,7 @@ const ROOT_TAG = new TextEncoder().encode("narses/state-root/1");
 
 /** Nodes at level 0 (leaves) … depth (the top node, alone). */
 export const treeDepth = (bits: number): number => Math.ceil(bits / FAN_OUT_BITS);
-export const nodesAt = (bits: number, level: number): number => 2 ** Math.max(0, bits - FAN_OUT_BITS * level);
+export const nodesAt = (bits: number, level: number): number => 1 << Math.max(0, bits - FAN_OUT_BITS * level);
 
 export const leafHash = (hasher: Hasher, page: Uint8Array): Uint8Array =>
   page.length === 0 ? new Uint8Array(HASH_BYTES) : hasher.sha256(page);

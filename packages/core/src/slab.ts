@@ -23,10 +23,10 @@ export function piece(length: number): Uint8Array {
 /** Up to here a loop is faster than a view and a call. */
 const LOOP_BYTES_MAX = 48;
 
-/** A copy of the first `length` bytes. */
-export function pieceOf(bytes: Uint8Array, length: number): Uint8Array {
+/** A copy of `length` bytes. */
+export function pieceOf(bytes: Uint8Array, length: number, from = 0): Uint8Array {
   const copy = piece(length);
-  if (length > LOOP_BYTES_MAX) copy.set(bytes.subarray(0, length));
-  else for (let i = 0; i < length; i++) copy[i] = bytes[i] ?? 0;
+  if (length > LOOP_BYTES_MAX) copy.set(bytes.subarray(from, from + length));
+  else for (let i = 0; i < length; i++) copy[i] = bytes[from + i] ?? 0;
   return copy;
 }

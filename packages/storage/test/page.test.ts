@@ -1,0 +1,42 @@
+/** A page is changed in place: whatever its history, its bytes are the canonical encoding, and nobody else has a part of them. */
+import fc from "fast-check";
+import { seqNum } from "@narses/core";
+import { expect, test } from "vitest";
+import { memoryStateStore } from "../src/index.ts";
+import { bucketOf, decodePage, Page } from "../src/state/page.ts";
+import { hasher, hex, utf8 } from "./helpers.ts";
+
+const KEYS = ["a", "ab", "b", "é", "\uffff", "\u{1f600}", "k".repeat(300), "k".repeat(512)];
+const change = fc.tuple(fc.constantFrom(...KEYS), fc.option(fc.uint8Array({ maxLength: 1_500, size: "max" }), { nil: undefined, freq: 2 }), fc.boolean());
+const shown = (value: Uint8Array | undefined): string | undefined => value && hex(value);
+
+test("entries that come, grow, shrink and go leave what a map has, in at most twice its bytes", () => {
+  fc.assert(fc.property(fc.array(change, { maxLength: 40, size: "max" }), (changes) => {
+    const model = new Map<string, string>();
+    let page = new Page(7);
+    for (const [key, value, reread] of changes) {
+      expect(shown(page.set(key, value))).toBe(model.get(key));
+      if (value === undefined) model.delete(key);
+      else model.set(key, hex(value));
+      const decoded = decodePage(7, page.encoding);
+      expect(decoded && new Map(decoded.keys.map((found, i) => [found, shown(decoded.values[i])]))).toEqual(model);
+      expect(page.encoding.buffer.byteLength).toBeLessThanOrEqual(2 * page.encoding.length);
+      if (reread) page = new Page(7, page.encoding);
+      expect(KEYS.map((each) => shown(page.get(each)))).toEqual(KEYS.map((each) => model.get(each)));
+    }
+  }), { numRuns: 50 });
+});
+
+test("values, proofs and checkpoints stay what they were; who changes a value changes no state", async () => {
+  const state = await memoryStateStore({ hasher, bucketBits: 4 });
+  state.put("key", utf8("old"));
+  state.get("key")?.fill(0);
+  const [value, proof, written] = [state.get("key"), state.prove("key"), state.checkpoint(seqNum(1))];
+  const proven = structuredClone(proof);
+  state.put("key", utf8("new"));
+  await written;
+  const reopened = await state.reopen();
+  reopened.put("key", utf8("new"));
+  expect([value, proof]).toEqual([utf8("old"), proven]);
+  expect(await reopened.checkpoints[0]?.page(bucketOf(hasher, "key", 4))).toEqual(proven.page);
+});
