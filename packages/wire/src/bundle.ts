@@ -66,6 +66,16 @@ function operationsOf(bytes: Uint8Array, count: number): readonly Operation[] {
   return operations;
 }
 
+/** One getter for all. One in a literal is made anew each time, among V8's old objects, and keeps what it closes over until the next full collection. */
+const OPERATIONS: PropertyDescriptor = {
+  enumerable: true,
+  get(this: Bundle) {
+    return operationsOf(this.bytes, this.operationCount);
+  },
+};
+
+const withOperations = (bundle: Omit<Bundle, "operations">): Bundle => Object.defineProperty(bundle, "operations", OPERATIONS) as Bundle;
+
 /** So that the last of `operations` ids is 2^53 − 1 at most; the sum itself would round. */
 const ridFirstMax = (operations: number): number => Number.MAX_SAFE_INTEGER - (operations - 1);
 
@@ -85,7 +95,7 @@ export function readBundle(r: Reader, c: Context): Bundle {
   r.skip("bundle signature", SIGNATURE_BYTES);
   r.finish("bundle");
   const { bytes } = r;
-  return {
+  return withOperations({
     digest: hexDigest(c.hasher.sha256(bytes)),
     client: c.clientIds.of(publicKey),
     publicKey,
@@ -94,11 +104,8 @@ export function readBundle(r: Reader, c: Context): Bundle {
     ackLow,
     fifo,
     operationCount: count,
-    get operations() {
-      return operationsOf(bytes, count);
-    },
     bytes,
-  };
+  });
 }
 
 /**
@@ -106,13 +113,9 @@ export function readBundle(r: Reader, c: Context): Bundle {
  * would otherwise be held twice, there and in the frames it came in.
  */
 export function moveBundle({ digest, client, publicKey, session, ridFirst, ackLow, fifo, operationCount }: Bundle, bytes: Uint8Array): Bundle {
-  return {
-    digest, client, publicKey: bytes.subarray(HEADER_BYTES, HEADER_BYTES + publicKey.length), session, ridFirst, ackLow, fifo, operationCount,
-    get operations() {
-      return operationsOf(bytes, operationCount);
-    },
-    bytes,
-  };
+  return withOperations({
+    digest, client, publicKey: bytes.subarray(HEADER_BYTES, HEADER_BYTES + publicKey.length), session, ridFirst, ackLow, fifo, operationCount, bytes,
+  });
 }
 
 export interface BundleParts {

@@ -94,6 +94,9 @@ function writeReply(w: Writer, c: Context, reply: Reply): void {
   writeResults(w, reply.results);
 }
 
+/** Up to here the views of results cost less than a getter that makes them when they are wanted. */
+const FEW_RESULT_BYTES = 256;
+
 function readReply(r: Reader, c: Context): Reply {
   const client = r.digest("reply client") as string as ClientId;
   const bundleDigest = r.digest("reply bundle digest");
@@ -102,6 +105,7 @@ function readReply(r: Reader, c: Context): Reply {
   const outcome = readOutcome(r, c);
   const { leafIndex, leafCount, path } = readLeafProof(r, resultLeavesMax(c.parameters));
   const resultsBytes = skipResults(r, c.parameters.bundleOperationsMax);
+  if (resultsBytes.length <= FEW_RESULT_BYTES) return { client, bundleDigest, view, header, outcome, leafIndex, leafCount, path, resultsBytes, results: resultsOf(resultsBytes) };
   let results: readonly Uint8Array[] | undefined;
   return {
     client, bundleDigest, view, header, outcome, leafIndex, leafCount, path, resultsBytes,
