@@ -3,6 +3,7 @@
  * one timer and one listener serve them all.
  */
 import { assert, type Operation, type Receipt, type Digest, type SeqNum } from "@narses/core";
+import { onAbort } from "./abort.ts";
 import type { Timers } from "./timers.ts";
 
 /** What an executed operation gave. */
@@ -75,7 +76,7 @@ export class Unit {
   readonly submitting: Submitting | undefined;
   readonly #options: UnitOptions;
   readonly #resolve: (outcomes: readonly PromiseSettledResult<Submitted>[]) => void;
-  readonly #onAbort: (() => void) | undefined;
+  readonly #ignoreAbort: (() => void) | undefined;
   #timer: unknown;
   #open: number;
 
@@ -91,9 +92,7 @@ export class Unit {
     this.settled = new Promise((done) => (resolve = done));
     this.#resolve = (outcomes) => resolve?.(outcomes);
     if (timeoutMs !== Number.POSITIVE_INFINITY) this.#timer = timers.set(timeoutMs, () => this.#giveUp(timeoutError));
-    if (signal === undefined) return;
-    this.#onAbort = () => this.#giveUp(() => signal.reason);
-    signal.addEventListener("abort", this.#onAbort, { once: true });
+    this.#ignoreAbort = signal && onAbort(signal, () => this.#giveUp(() => signal.reason));
   }
 
   /** The first outcome of each counts. */
@@ -101,9 +100,8 @@ export class Unit {
     if (this.outcomes[index] !== undefined) return;
     this.outcomes[index] = outcome;
     if (--this.#open > 0) return;
-    const { timers, signal } = this.#options;
-    if (this.#timer !== undefined) timers.clear(this.#timer);
-    if (this.#onAbort !== undefined) signal?.removeEventListener("abort", this.#onAbort);
+    if (this.#timer !== undefined) this.#options.timers.clear(this.#timer);
+    this.#ignoreAbort?.();
     this.#resolve(this.outcomes as readonly PromiseSettledResult<Submitted>[]);
   }
 

@@ -1,3 +1,4 @@
+import { getEventListeners } from "node:events";
 import { assert, sessionAnchor, toHex, type NarsesError } from "@narses/core";
 import { describe, expect, it } from "vitest";
 import { connect } from "../src/connect.ts";
@@ -194,6 +195,20 @@ describe("abort", () => {
     expect(cluster.executed).toEqual([1, 2]);
     expect(client.status().ackLow).toBe(2);
     expect(timers.pending).toBe(0);
+  });
+
+  it("has one listener for all that wait with a signal, which stays when one of them ends", async () => {
+    const { cluster, timers, client } = await open();
+    cluster.holding = true;
+    const controller = new AbortController();
+    const { signal } = controller;
+    const first = rejectionOf(client.submit(0, { timeoutMs: 10, signal }));
+    const others = [1, 2].map((operation) => rejectionOf(client.submit(operation, { ...NEVER, signal })));
+    await timers.advance(10);
+    await first;
+    expect(getEventListeners(signal, "abort")).toHaveLength(1);
+    controller.abort("enough");
+    expect(await Promise.all(others)).toEqual(["enough", "enough"]);
   });
 
   it("leaves no listener behind", async () => {

@@ -83,7 +83,7 @@ export async function bundleForNode(outdir, entries, names = {}) {
     conditions: ["@narses/source"],
     define: { NARSES_MODULES: JSON.stringify({ ...NAMES, ...names }) },
     external,
-    keepNames: true,
+    // No `keepNames`: it defines the name of a closure each time one is made.
     legalComments: "none",
     metafile: true,
     banner: { js: REQUIRE },

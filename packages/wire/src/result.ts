@@ -9,6 +9,7 @@ import { RESULT_BYTES_MAX } from "./limits.ts";
 import { decoding, type Decoded } from "./malformed.ts";
 import { encodePayload, readPayload } from "./payload.ts";
 import { encodePlain } from "./payload-plain.ts";
+import { decodePlain } from "./payload-read.ts";
 import { decodeScalar, encodeScalar } from "./payload-scalar.ts";
 import { PAYLOAD_LIMITS, type PayloadLimits } from "./payload-rules.ts";
 import { Reader } from "./reader.ts";
@@ -113,7 +114,7 @@ function readResult(bytes: Uint8Array): OperationResult {
 
 /** Never throws. */
 export function decodeResult(bytes: Uint8Array): Decoded<OperationResult> {
-  const scalar = bytes[0] === STATUS_OK && bytes.length <= RESULT_BYTES_MAX ? decodeScalar(bytes, 1) : undefined;
-  if (scalar !== undefined) return { ok: true, value: { status: "ok", value: scalar.value } };
+  const small = bytes[0] === STATUS_OK && bytes.length <= RESULT_BYTES_MAX ? (decodeScalar(bytes, 1) ?? decodePlain(bytes, 1)) : undefined;
+  if (small !== undefined) return { ok: true, value: { status: "ok", value: small.value } };
   return decoding(() => readResult(bytes));
 }

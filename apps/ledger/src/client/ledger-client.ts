@@ -70,7 +70,7 @@ const REPEATABLE: ReadonlySet<string> = new Set(["NOT_EXECUTED", "IN_DOUBT"]);
 
 /** Fields left out are absent on the wire, not null. */
 const compact = <T extends object>(value: T): T =>
-  Object.fromEntries(Object.entries(value).filter(([, field]) => field !== undefined)) as T;
+  Object.values(value).includes(undefined) ? (Object.fromEntries(Object.entries(value).filter(([, field]) => field !== undefined)) as T) : { ...value };
 
 /** The sum of the balances of one asset over all accounts. */
 export interface AssetSum {

@@ -15,9 +15,13 @@ function monthOf(text: string): string | undefined {
   return Number(month) >= 1 && Number(month) <= 12 ? `${year}-${String(month).padStart(2, "0")}` : undefined;
 }
 
+/** Most ids, and many references: nothing below changes them. */
+const PLAIN = /^(?:[1-9]\d*|[A-Za-z]*)$/;
+
 /** Equal for two texts that say the same. */
-export function textOf(text: string | undefined): string {
-  const tidy = (text ?? "").normalize("NFD").replace(/[\u0300-\u036f]/g, "").replace(/\s+/g, " ").trim();
+export function textOf(text = ""): string {
+  if (PLAIN.test(text)) return text;
+  const tidy = text.normalize("NFD").replace(/[\u0300-\u036f]/g, "").replace(/\s+/g, " ").trim();
   return monthOf(tidy) ?? plainNumbers(tidy);
 }
 

@@ -5,7 +5,7 @@
  * what the payment says: then the same payment has the same key in whatever file it comes, and the ledger applies it once.
  * The amount is not in that digest, so a changed amount meets the key of what was paid, and the ledger refuses it.
  */
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import { parseAmount } from "../amount.ts";
 import type { Payment } from "../csv/formats.ts";
 import type { PaymentFile } from "../csv/payment-table.ts";
@@ -45,7 +45,7 @@ export const BATCH_ID_PATTERN: RegExp = /^[A-Za-z0-9._-]{1,48}$/;
 /** The batch id that stands for none. */
 export const BY_CONTENT = "content";
 
-const shortDigest = (content: Uint8Array | string): string => createHash("sha256").update(content).digest("hex").slice(0, 24);
+const shortDigest = (content: Uint8Array | string): string => hash("sha256", content).slice(0, 24);
 
 /** How release 0.1 named the batch of a file that was given no name: after its bytes. */
 export const batchIdOf = (bytes: Uint8Array): string => shortDigest(bytes);
