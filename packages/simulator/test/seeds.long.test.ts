@@ -103,3 +103,7 @@ describe("negative control: with more than f liars the oracles must be able to f
     }
   });
 });
+
+test("the last slot of an epoch is known to the oracles when its only replica dies right after writing it", () => {
+  expect(simulateEngine({ seed: 9004397 }).outcome).toBe("ok");
+});

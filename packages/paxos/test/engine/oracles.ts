@@ -51,7 +51,7 @@ export class Oracles implements OraclesOf {
   }
 
   /** A message leaves: everything that it says is on the disk. */
-  sent({ id, durable }: Subject, _to: number, message: PaxosMessage): void {
+  sent({ id, durable, durableSeq }: Subject, _to: number, message: PaxosMessage): void {
     const says = (holds: boolean, what: string): void => check(holds, "durability", () => `replica ${id} ${what}, and its disk does not know`);
     if (message.type === "prepare" && message.kind !== "ask") says(durable.promised >= message.ballot, `stands in ballot ${message.ballot}`);
     if (message.type === "promised" && message.objection === undefined && message.to.kind !== "ask") says(durable.promised >= message.to.ballot, `promises ballot ${message.to.ballot}`);
@@ -59,7 +59,7 @@ export class Oracles implements OraclesOf {
     says(durable.promised >= message.ballot, `takes part in ballot ${message.ballot}`);
     for (const seq of [...Array.from({ length: message.match - durable.base }, (_, i) => durable.base + i + 1), ...message.beyond]) {
       const vote = durable.votes.get(seq);
-      says(vote !== undefined, `voted in slot ${seq}`);
+      says(vote !== undefined || seq <= durableSeq, `voted in slot ${seq}`); // a new leader executes what it was told is decided before its own vote is durable
       if (vote !== undefined) this.voted(id, seq, vote);
     }
   }

@@ -29,6 +29,10 @@ export function epochsOracle(book: EpochBook): Oracle {
   };
   return {
     name: "epochs",
+    // A record may be durable although its replica died before the effect was shown.
+    onStart: (replica, { records }) => {
+      for (const record of records) if (record.type === "last-slot") ends(replica, record.seq);
+    },
     onEffect: (replica: Watched, effect: Effect) => {
       if (effect.type === "vote") says(replica, `casts ${effect.vote.phase} for`, effect.vote.view, effect.vote.seq);
       else if (effect.type === "pre-prepare") says(replica, "proposes", effect.view, effect.seq);
