@@ -153,7 +153,7 @@ describe.each<[string, EngineName | undefined, number]>([["pbft", undefined, 4],
   });
 
   if (engine !== undefined) test("started once more from the image of its new home it does not vote; and it gives no genesis that its program made up", async () => {
-    await Promise.all([1, last].map((id) => replicas[id]?.stop()));
+    for (const id of [1, last]) await replicas[id]?.stop();
     const again = (replicas[last] = await start(join(root, "image"), { app: { ...good, oldestVersion: 2 } }));
     await until(() => again.status().lastTransfer !== null || again.status().transfer !== null);
     expect(again.status().engine.silence).toMatchObject({ cause: "amnesia" });

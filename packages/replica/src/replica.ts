@@ -112,7 +112,7 @@ function assemble(given: ReplicaParts, heads: Heads, records: readonly LogRecord
     state, sessions, parameters, verifier, pending, connections, counters, probe: parts.probe, executedSeq: () => executor.head.header.seq, halted: () => execution.halted,
   });
   const { replies, events } = createAnswers(parts, { signer, connections, counters, executor, scheduler, view: () => known.view, stopped: () => loop.stopped });
-  const epochEnd = createEpochEnd(parts, (error) => loop.fatal(error));
+  const epochEnd = createEpochEnd(parts, lastStable(records, config), (error) => loop.fatal(error));
   const closing = closingOf(parts, config, epochEnd, (to, message) => send(to, message));
   const certified = (stable: StableCheckpoint): void => (stateTransfer.settled.certified(stable), reads.provenReads.certified(stable), (closing ?? epochEnd).certified(stable));
   const vouch = cluster.engine === undefined ? undefined : createVouching({ config, signer, certified });
@@ -150,11 +150,11 @@ function assemble(given: ReplicaParts, heads: Heads, records: readonly LogRecord
       state: stateTransfer, closing,
     }),
     sendsEarly: cluster.engine !== undefined, schedule: (turn) => scheduler.soon(turn), frozen: () => diskSpace.frozen, probe: parts.probe,
-    onView: (view) => void (known.view = view), onCertified: certified, onRead: reads.onRead,
-    onFatal: (error) => end(asError(error)),
+    onView: (view) => void (known.view = view), onCertified: certified, onRead: reads.onRead, onFatal: (error) => end(asError(error)),
   });
   return lifecycle({
-    parts, heads, control, counters, diskSpace, observer, execution, decisions, ...stateTransfer, loop, outbox, assembly, evidence, inbox, connections, ended, end, tell, closing,
+    parts, heads, control, counters, diskSpace, observer, execution, decisions, ...stateTransfer, loop, outbox, assembly, evidence, inbox, connections, ended, end, tell,
+    closing, epochEnd,
   });
 }
 
@@ -195,6 +195,7 @@ interface Assembled {
   readonly end: (error: Error | undefined) => void;
   readonly tell: (input: Input) => void;
   readonly closing: Closing | undefined;
+  readonly epochEnd: EpochEnd;
 }
 
 interface Pace {
@@ -286,6 +287,7 @@ function lifecycle(assembled: Assembled): Shell {
           connections.forget(connection);
         },
       });
+      assembled.epochEnd.resume(heads.durable.hash);
       if (!loop.stopped) ticker = startTicker(clock, parts.scheduler ?? systemScheduler, (ticks) => (frozenCalls.tick(), pace.ticks(ticks)));
     },
     stop() {

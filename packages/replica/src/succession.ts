@@ -23,6 +23,8 @@ export class Succession {
   #yield: () => void = () => undefined;
   /** Of the life under way, or of the one that is being opened. */
   #epoch = 0;
+  /** Why it cannot go on to the next epoch. */
+  #failure: Error | undefined;
   #asking = false;
 
   constructor(options: ReplicaOptions, surroundings: Omit<Surroundings, "network" | "signal" | "onEpochEnd" | "onAhead">) {
@@ -52,6 +54,7 @@ export class Succession {
     try {
       void this.#goOn(await this.#enter(awaited));
     } catch (error) {
+      this.#stopping.abort();
       await network.close();
       throw error;
     }
@@ -83,7 +86,7 @@ export class Succession {
       const end = await Promise.race([core.ended.then((error) => ({ error })), over]);
       await core.stop().catch(() => undefined); // logged where it failed
       await close();
-      if (end !== undefined || this.#stopping.signal.aborted) return this.#end(end?.error);
+      if (end !== undefined || this.#stopping.signal.aborted) return this.#end(this.#failure ?? end?.error);
       const { epoch, replicas } = epochs.current.cluster;
       if (!isMember(home)) {
         logger.info({ epoch }, "the cluster goes on without this replica, which has no part in it any more: it stops, and its data can be removed");
@@ -109,8 +112,9 @@ export class Succession {
       if (!isMember(home)) await this.#handOver(before);
       this.#yield();
     } catch (error) {
-      await this.#life?.core.stop();
-      this.#end(error instanceof Error ? error : new Error(String(error)));
+      this.#failure = error instanceof Error ? error : new Error(String(error));
+      this.#stopping.abort();
+      this.#yield();
     }
   }
 

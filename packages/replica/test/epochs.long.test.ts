@@ -168,6 +168,19 @@ describe("a running cluster", () => {
     await load.stop();
   }, 3 * PATIENCE_MS);
 
+  test("goes on when all replicas have died between the last certificate of an epoch and the link to the next one", async () => {
+    const { change, homes, replicas, load, start } = await bank();
+    await (replicas.pop() as RunningReplica).stop(); // so the others end alike: none can have the certificate before all have signed it
+    const obstacles = homes.map((home) => join(home, "data", "epochs"));
+    for (const path of obstacles) writeFileSync(path, "");
+    await change(() => ({}), homes.slice(0, 3));
+    for (const failure of await Promise.all(replicas.map(({ stopped }) => stopped))) expect(failure).toMatchObject({ code: "DISK_FAILED" });
+    for (const path of obstacles) rmSync(path);
+    await inEpoch(await Promise.all(homes.slice(0, 3).map((home) => start(home))), 1);
+    await load.more(10);
+    await load.stop();
+  }, 3 * PATIENCE_MS);
+
   test("loses a voter before the newcomer knows that it is one, and goes on with the newcomer; control: not with one that believes its old file", async () => {
     const { change, founded, homes, ports, replicas, load, root, start } = await bank();
     const home = join(root, "new-3");

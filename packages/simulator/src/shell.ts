@@ -84,6 +84,8 @@ export class Shell {
     this.tellEnding();
     // The durable checkpoint is known again, so that the engine can vouch for it again.
     if (seq > 0) this.own.push({ type: "checkpointed", seq, root: head });
+    // It may have died between the last certificate of its epoch and going on.
+    if (seq === this.lastSlot && this.engine.status().stableSeq === seq) options.host.ended?.();
   }
 
   get busy(): boolean {

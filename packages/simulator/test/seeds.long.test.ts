@@ -104,6 +104,6 @@ describe("negative control: with more than f liars the oracles must be able to f
   });
 });
 
-test("the last slot of an epoch is known to the oracles when its only replica dies right after writing it", () => {
-  expect(simulateEngine({ seed: 9004397 }).outcome).toBe("ok");
+test.each([["which slot is the last of its epoch", 9004397], ["the certificate of that slot", 9008731]])("the only replica dies right after writing %s, and goes on", (_, seed) => {
+  expect(simulateEngine({ seed }).outcome).toBe("ok");
 });

@@ -2,7 +2,7 @@
  * The end of an epoch: the state names its last slot. When that is certified, the proof of it and of what comes next is all that this replica, or anybody who was
  * away, needs to go on.
  */
-import { assert, type SeqNum, type StableCheckpoint } from "@narses/core";
+import { assert, type Digest, type SeqNum, type StableCheckpoint } from "@narses/core";
 import type { NextEpoch } from "@narses/client";
 import { blockHash, epochKey } from "@narses/wire";
 import type { ReplicaParts } from "../parts.ts";
@@ -18,9 +18,12 @@ export interface EpochEnd {
   isOpen(executed: SeqNum): boolean;
   /** The state as of this checkpoint is durable here, and certified. */
   certified(stable: StableCheckpoint): void;
+  /** After a start, with the hash of the block whose state is durable: the last life may have ended between the last certificate and the link, and so may all others. */
+  resume(root: Digest): void;
 }
 
-export function createEpochEnd(parts: EpochEndParts, fatal: (error: unknown) => void): EpochEnd {
+/** `logged`: the last checkpoint that the vote log knows to be certified. */
+export function createEpochEnd(parts: EpochEndParts, logged: StableCheckpoint | undefined, fatal: (error: unknown) => void): EpochEnd {
   const { epochs, cluster, state } = parts;
   let known: NextEpoch | undefined;
   let ended = false;
@@ -30,6 +33,9 @@ export function createEpochEnd(parts: EpochEndParts, fatal: (error: unknown) => 
     next,
     lastSlot,
     isOpen: (executed) => executed < (lastSlot() ?? 0),
+    resume(root) {
+      if (logged?.root === root) this.certified(logged);
+    },
     certified(stable) {
       if (ended || stable.seq !== lastSlot()) return;
       ended = true;
