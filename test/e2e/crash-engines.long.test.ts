@@ -56,6 +56,7 @@ test.each<EngineName>(["raft", "paxos"])("%s: kill -9, a pause longer than any t
   try {
     await Promise.all(Array.from({ length: N }, (_, id) => seats.spawn(id).ready));
     const client = await seats.connect();
+    await until("all to vote", async () => (await Promise.all([0, 1, 2].map((id) => seats.told(id)))).every((status) => status?.voters.length === N));
     const timed = async (kind: Seen["kind"], operate: () => Promise<number>): Promise<void> => {
       const startMs = performance.now();
       const total = await operate();

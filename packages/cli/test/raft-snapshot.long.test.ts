@@ -5,7 +5,7 @@ import { join } from "node:path";
 import type { StateMachine } from "@narses/core";
 import { loadKeyFile, signingKeyFromSeed } from "@narses/crypto";
 import { createCluster, silentLogger, startReplica, type RunningReplica } from "@narses/replica";
-import { afterAll, expect, test } from "vitest";
+import { afterAll, expect, test, vi } from "vitest";
 import { reservePorts } from "../../../test/ports.ts";
 import { runCommandLine } from "../src/command-line.ts";
 
@@ -33,6 +33,7 @@ test("a snapshot is saved, verifies, is drilled, and shortens the way of a repli
   const { homes, adminKeyPath } = await createCluster(directory, { engine: "raft", port, parameters: { checkpointInterval: 4, logWindow: 8, pipelineDepth: 4 } });
   const startAll = (lost?: number): Promise<readonly RunningReplica[]> => Promise.all(homes.map((home, id) => startReplica({ home, app, logger: silentLogger, rejoin: id === lost })));
   const replicas = await startAll();
+  await vi.waitUntil(() => replicas.every((replica) => replica.status().voters.length === 3), { timeout: 120_000 });
   const client = await (replicas[0] as RunningReplica).client(signingKeyFromSeed(loadKeyFile(adminKeyPath).seed));
   for (let i = 0; i < 10; i++) await client.submit(i);
   await client.close();

@@ -54,6 +54,12 @@ class Cluster {
     return replica;
   }
 
+  /** Until all vote: one that first hears the others after they have decided counts as a fault for a moment, and a test brings its own. */
+  async startAll(): Promise<void> {
+    await Promise.all([0, 1, 2].map((id) => this.start(id)));
+    await until("all vote", () => this.running.every((replica) => replica.status().voters.length === 3));
+  }
+
   async stop(id: number): Promise<void> {
     await this.replicas[id]?.stop();
     this.replicas[id] = undefined;
@@ -88,7 +94,7 @@ class Cluster {
 describe.each<EngineName>(["raft", "paxos"])("a cluster that runs %s", (engine) => {
   test("goes on when its leader is lost, takes it back, and comes back whole from its disks", async () => {
     const c = await Cluster.of(engine);
-    await Promise.all([0, 1, 2].map((id) => c.start(id)));
+    await c.startAll();
     const client = await c.client();
     await c.add(client, 10);
     const lost = c.leader;
@@ -104,14 +110,14 @@ describe.each<EngineName>(["raft", "paxos"])("a cluster that runs %s", (engine) 
     for (let at = 0; at <= seq; at++) parent = verifyBlockBytes((await client.call(other, "block", { seq: at })) as Uint8Array, parent, c.made.cluster).hash;
     expect(parent).toBe(block);
     await Promise.all([0, 1, 2].map((id) => c.stop(id)));
-    await Promise.all([0, 1, 2].map((id) => c.start(id)));
+    await c.startAll();
     await c.add(client, 3);
   });
 
   test("a leader that is stopped hands over first: nobody waits until it is missed", async () => {
     const minutes = { requestTimeoutTicks: 30_000, disconnectTimeoutTicks: 30_000 };
     const c = await Cluster.of(engine, { ...QUICK, ...minutes });
-    await Promise.all([0, 1, 2].map((id) => c.start(id)));
+    await c.startAll();
     const client = await c.client();
     await c.add(client, 3);
     await c.stop(c.leader);
@@ -120,7 +126,7 @@ describe.each<EngineName>(["raft", "paxos"])("a cluster that runs %s", (engine) 
 
   test("a receipt is the word of one replica, and says so", async () => {
     const c = await Cluster.of(engine);
-    await Promise.all([0, 1, 2].map((id) => c.start(id)));
+    await c.startAll();
     const { receipt } = await (await c.client()).submit({ add: 1 });
     const verified = verifyReceipt(receipt as Receipt, c.made.cluster);
     expect(verified).toMatchObject({ faults: "crash", signers: [c.leader], result: { status: "ok", value: 1 } });
@@ -128,7 +134,7 @@ describe.each<EngineName>(["raft", "paxos"])("a cluster that runs %s", (engine) 
 
   test.each([0, 40])("a fast query is answered by the leader alone, without a slot, with everything that was acknowledged before; leases of %i ticks", async (leaseTicks) => {
     const c = await Cluster.of(engine, { ...QUICK, leaseTicks });
-    await Promise.all([0, 1, 2].map((id) => c.start(id)));
+    await c.startAll();
     const client = await c.client();
     for (let i = 1; i <= 5; i++) {
       await c.add(client, 1);
@@ -143,7 +149,7 @@ describe.each<EngineName>(["raft", "paxos"])("a cluster that runs %s", (engine) 
   // A container without a volume loses the marker too.
   test.each(["its data", "everything"])("a replica that lost %s follows, and votes again by itself: then the cluster can lose another one", async (lost) => {
     const c = await Cluster.of(engine);
-    await Promise.all([0, 1, 2].map((id) => c.start(id)));
+    await c.startAll();
     const client = await c.client();
     await c.add(client, 10);
     const renewed = (c.leader + 1) % 3;
@@ -162,7 +168,7 @@ describe.each<EngineName>(["raft", "paxos"])("a cluster that runs %s", (engine) 
 
   test("a replica whose vote log is damaged goes on from its state", async () => {
     const c = await Cluster.of(engine, { ...QUICK, logWindow: 64 }); // the leader's log reaches back to that state
-    await Promise.all([0, 1, 2].map((id) => c.start(id)));
+    await c.startAll();
     const client = await c.client();
     await c.add(client, 10);
     const hurt = (c.leader + 1) % 3;

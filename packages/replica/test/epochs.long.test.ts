@@ -98,6 +98,7 @@ async function bank(engine?: EngineName): Promise<Bank> {
     return replica as RunningReplica;
   };
   const replicas = await Promise.all(made.homes.map((home) => start(home)));
+  await until("all vote", () => replicas.every((replica) => replica.status().voters.length === replicas.length));
   const { clusterId } = replicas[0] as RunningReplica;
   const key = signingKeyFromSeed(loadKeyFile(made.adminKeyPath).seed);
   const client = await connect({ cluster: made.cluster, key, app: counter, transport: createClientTransport({ cluster: made.cluster, clusterId }) });

@@ -33,7 +33,7 @@ const checked = <T>(parse: (text: string) => T) => (text: string): T => {
 };
 
 interface RunCommand {
-  readonly engine?: EngineName;
+  readonly engine?: EngineName | "pbft";
   readonly seeds: number;
   readonly trace: number;
   readonly faults?: FaultKind;
@@ -140,7 +140,7 @@ function addScenarios(program: Command, done: (code: ExitCode) => void): void {
 }
 
 const simOptions = (o: Partial<RunCommand>): Omit<SimOptions, "seed"> => ({
-  ...(o.engine !== undefined && { engine: o.engine }),
+  ...(o.engine !== undefined && o.engine !== "pbft" && { engine: o.engine }),
   ...(o.faults !== undefined && { faults: o.faults }), ...(o.n !== undefined && { n: o.n }), ...(o.byzantine !== undefined && { byzantine: o.byzantine }),
   ...(o.policies !== undefined && { policies: o.policies }), ...(o.chaos !== undefined && { chaosMs: o.chaos }),
   ...(o.oracles !== undefined && { oracles: o.oracles }), ...(o.changes !== undefined && { changes: o.changes }),

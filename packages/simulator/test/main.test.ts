@@ -10,11 +10,11 @@ const sim = (...args: readonly string[]): { readonly status: number | null; read
 
 describe("narses-sim", () => {
   test("a good seed: what it ran, what happened, how to repeat it; exit code 0", () => {
-    const { status, lines } = sim("5", "--faults", "crash", "--n", "4", "--chaos", "300");
+    const { status, lines } = sim("5", "--engine", "pbft", "--faults", "crash", "--n", "4", "--chaos", "300");
     expect(status).toBe(0);
     expect(lines[0]).toMatch(/^seed 5: n = 4, f = 1, faults crash/);
     expect(lines.some((line) => line.startsWith("ok "))).toBe(true);
-    expect(lines.at(-1)).toBe("repeat: npx narses-sim 5 --faults crash --n 4 --chaos 300 --trace 60");
+    expect(lines.at(-1)).toBe("repeat: npx narses-sim 5 --engine pbft --faults crash --n 4 --chaos 300 --trace 60");
   });
 
   test("a bad seed: the failure, its trace with a legend, and an exit code that says safety", () => {

@@ -18,10 +18,9 @@ export function faultKind(text: string): FaultKind {
   return found;
 }
 
-/** Undefined: PBFT, which needs no name. */
-export function engine(text: string): EngineName | undefined {
+export function engine(text: string): EngineName | "pbft" {
   if (text !== "pbft" && !isEngineName(text)) throw new RangeError(`--engine must be pbft, raft or paxos, got ${text}`);
-  return text === "pbft" ? undefined : text;
+  return text;
 }
 
 export function depth(text: string): Depth {
