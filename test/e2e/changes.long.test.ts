@@ -34,7 +34,7 @@ const retired = (seat: number): Promise<void> => until(`replica at ${cluster.hom
 
 async function run(...args: readonly string[]): Promise<void> {
   const { status, stderr } = await cluster.run(args);
-  expect([status, stderr.slice(-1_000)]).toEqual([0, expect.any(String)]);
+  expect(status, stderr.slice(-1_000)).toBe(0);
 }
 
 /** Starts a replica with a new key, which waits until the cluster has it. */

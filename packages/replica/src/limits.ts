@@ -204,6 +204,9 @@ export const SNAPSHOT_BYTES_PER_SECOND_MAX: number = 32 << 20;
 /** Bytes of pages in one answer, but for the page that exceeds them; and entries of the table of pages. */
 export const SNAPSHOT_CHUNK_BYTES_MAX: number = 1 << 20;
 export const SNAPSHOT_TABLE_ENTRIES_MAX = 16_384;
+/** Pages for it that are read at once, and how long an answer gathers them: each read waits for a turn of a busy replica, and thousands of small pages fit an answer. */
+export const SNAPSHOT_READS_MAX = 16;
+export const SNAPSHOT_CHUNK_MS_MAX = 1_000;
 /** Without a question for so long, or after so long in all, the state that is held for a snapshot is let go: the disk keeps what has changed since. */
 export const SNAPSHOT_IDLE_MS_MAX = 60_000;
 export const SNAPSHOT_MS_MAX = 7_200_000;

@@ -4,14 +4,14 @@ import { hasher } from "@narses/crypto";
 import { memoryStateStore, treeOf } from "@narses/storage";
 import { describe, expect, test } from "vitest";
 import { genesisHeader } from "../src/home/genesis.ts";
-import { SNAPSHOT_BYTES_PER_SECOND_MAX, SNAPSHOT_IDLE_MS_MAX, SNAPSHOT_MS_MAX } from "../src/limits.ts";
+import { SNAPSHOT_BYTES_PER_SECOND_MAX, SNAPSHOT_CHUNK_MS_MAX, SNAPSHOT_IDLE_MS_MAX, SNAPSHOT_MS_MAX } from "../src/limits.ts";
 import { createSnapshots, type Snapshots } from "../src/snapshot/give.ts";
 import { testCluster } from "./support/cluster.ts";
 
 const tools = testCluster(4);
 
 /** A state with pages of 100 kB, and a clock that only the test moves. */
-async function setUp(): Promise<{ readonly snapshots: Snapshots; readonly header: BlockHeader; pass(ms: number): void; moveOn(): Promise<void> }> {
+async function setUp(readMs = 0): Promise<{ readonly snapshots: Snapshots; readonly header: BlockHeader; pass(ms: number): void; moveOn(): Promise<void> }> {
   const state = await memoryStateStore({ hasher, bucketBits: 8 });
   for (let i = 0; i < 30; i++) state.put(`a/${i}`, new Uint8Array(100_000).fill(i));
   await state.checkpoint(seqNum(1));
@@ -19,6 +19,8 @@ async function setUp(): Promise<{ readonly snapshots: Snapshots; readonly header
   const [checkpoint] = state.checkpoints;
   if (checkpoint === undefined) throw new TypeError("no checkpoint");
   let nowMs = 0;
+  const read = checkpoint.page.bind(checkpoint);
+  checkpoint.page = (bucket) => ((nowMs += readMs), read(bucket));
   let waiting: { readonly atMs: number; readonly run: () => void }[] = [];
   const snapshots = createSnapshots({
     codec: tools.codec, nowMs: () => nowMs, wallMs: () => 1_000_000 + nowMs,
@@ -55,6 +57,13 @@ interface Pages {
 }
 
 describe("the state given for a snapshot", () => {
+  test("comes in smaller parts from a replica that is slow to read it, so that no question times out", async () => {
+    const { snapshots } = await setUp(SNAPSHOT_CHUNK_MS_MAX);
+    await snapshots.answer({ part: "head" });
+    const { pages, next } = (await snapshots.answer({ part: "pages", seq: 1, from: 0 })) as Pages;
+    expect([pages.length, next]).toEqual([1, expect.any(Number)]);
+  });
+
   test("is that of one block, however many checkpoints follow, and leads to its root", async () => {
     const { snapshots, header, pass, moveOn } = await setUp();
     await snapshots.answer({ part: "head" });

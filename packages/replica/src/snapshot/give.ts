@@ -5,7 +5,9 @@
 import type { SeqNum, SnapshotHead } from "@narses/core";
 import { tableEntries, type StateCheckpoint } from "@narses/storage/portable";
 import * as z from "zod";
-import { SNAPSHOT_BYTES_PER_SECOND_MAX, SNAPSHOT_CHUNK_BYTES_MAX, SNAPSHOT_IDLE_MS_MAX, SNAPSHOT_MS_MAX, SNAPSHOT_TABLE_ENTRIES_MAX } from "../limits.ts";
+import {
+  SNAPSHOT_BYTES_PER_SECOND_MAX, SNAPSHOT_CHUNK_BYTES_MAX, SNAPSHOT_CHUNK_MS_MAX, SNAPSHOT_IDLE_MS_MAX, SNAPSHOT_MS_MAX, SNAPSHOT_READS_MAX, SNAPSHOT_TABLE_ENTRIES_MAX,
+} from "../limits.ts";
 import type { Codec } from "../port.ts";
 import type { ProvenReads } from "../reads/proven-read.ts";
 import type { Scheduler } from "../scheduler.ts";
@@ -89,11 +91,22 @@ export function createSnapshots({ codec, provenReads, scheduler, nowMs, wallMs }
     const found: Uint8Array[] = [];
     let bytes = 0;
     let bucket = from;
-    for (; bucket < 2 ** open.checkpoint.nodes.bits && bytes < SNAPSHOT_CHUNK_BYTES_MAX; bucket++) {
-      if (open.checkpoint.nodes.node(0, bucket).every((byte) => byte === 0)) continue;
-      const page = await open.checkpoint.page(bucket);
-      found.push(page);
-      bytes += page.length;
+    const { checkpoint, checkpoint: { nodes } } = open;
+    const untilMs = nowMs() + SNAPSHOT_CHUNK_MS_MAX;
+    while (bucket < 2 ** nodes.bits && bytes < SNAPSHOT_CHUNK_BYTES_MAX && (found.length === 0 || nowMs() < untilMs)) {
+      const wanted: number[] = [];
+      // One more than there are: large pages fill the answer before many are read in vain.
+      for (; bucket < 2 ** nodes.bits && wanted.length < Math.min(SNAPSHOT_READS_MAX, found.length + 1); bucket++) {
+        if (nodes.node(0, bucket).some((byte) => byte !== 0)) wanted.push(bucket);
+      }
+      for (const { at, page } of await Promise.all(wanted.map(async (one) => ({ at: one, page: await checkpoint.page(one) })))) {
+        if (bytes >= SNAPSHOT_CHUNK_BYTES_MAX) {
+          bucket = at;
+          break;
+        }
+        found.push(page);
+        bytes += page.length;
+      }
     }
     open.paidMs = Math.max(open.paidMs, nowMs()) + (bytes / SNAPSHOT_BYTES_PER_SECOND_MAX) * 1_000;
     return { pages: found, next: bucket < 2 ** open.checkpoint.nodes.bits ? bucket : null };
