@@ -19,13 +19,14 @@ export function freshReplica(config: EngineConfig, tools: EngineTools, recovered
   const base = (stateLost ? undefined : baseOf(records, executed)) ?? (lacksState || stateLost ? { ...start, seq: executed } : start);
   const log = stateLost ? { base, entries: [] } : logOf(records, base);
   assert(lastOf(log).seq >= executed, `the state is that of slot ${executed}, and the vote log ends at ${lastOf(log).seq}: one of them is an old copy`);
-  const { term, vote } = votesOf(records, firstTerm(config));
+  const lostSaved = records.findLast(({ type }) => type === "lost" || type === "whole")?.type === "lost";
+  // After a loss the term may have come from a block, and stand in no record but those of the entries.
+  const { term, vote } = votesOf(records, Math.max(firstTerm(config), lostSaved ? lastOf(log).term : 0));
   const peers = new Map<ReplicaId, Peer>();
   for (let id = 0; id < config.quorums.n; id++) {
     if (id !== config.self) peers.set(replicaId(id), { connected: true, ...unheard(seqNum(1), 0) });
   }
   const blank = config.quorums.n > 1 && isBlank({ records, executed, memory: recovered?.memory });
-  const lostSaved = records.findLast(({ type }) => type === "lost" || type === "whole")?.type === "lost";
   return {
     config, tools, self: config.self, started: false, tick: 0, wallMs: 0,
     term, vote, saved: { term, vote }, lost: blank || lostSaved || stateLost || recovered?.memory?.lost !== undefined, lostSaved, blank,

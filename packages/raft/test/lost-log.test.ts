@@ -34,3 +34,10 @@ test.each([true, false])("it votes again by the log of a leader only if that one
   hear(4, { type: "reminder", nonce, term: 1, voter, last: seqNum(1) });
   expect(engine.status().silence === undefined).toBe(voter);
 });
+
+test("started again before it votes, with a fetched state, it is in the term of its entries, which no other record names", () => {
+  const records: RaftRecord[] = [{ type: "lost" }, { type: "base", target: { ...point(2, 4), root: digestOf("root 4") } }, { type: "entry", seq: seqNum(5), term: 2, prevTerm: 2 }];
+  const engine = createEngine(configOf(0, 3), toolsOf(), { records, executedSeq: seqNum(4), memory: { nonce: digestOf("nonce") } });
+  engine.step({ type: "start", wallMs: WALL_MS });
+  expect(engine.status()).toMatchObject({ view: 2 * 3, silence: { cause: "amnesia" } });
+});

@@ -11,13 +11,15 @@ export const SMALL_APPENDS: readonly Edit[] = [
   { file: "limits.ts", find: "APPENDS_IN_FLIGHT_MAX = 64", replace: "APPENDS_IN_FLIGHT_MAX = 2" },
 ];
 
+/** What shows it hardly ever meets by chance: it has a scene of its own. */
+export const COUNTS_WITHOUT_MEMORY: Edit = { file: "append.ts", find: "const answer = { term, round, voter: isVoter(r) };", replace: "const answer = { term, round, voter: true };" };
+
 export const MUTATIONS: readonly Mutation[] = [
   // ── what is durable ──
   one("a vote is not written", "elect.ts", `record: { type: "term", term, vote }`, `record: { type: "term", term, vote: undefined }`),
   one("a new term is not written", "elect.ts", "if (saved.term === term && saved.vote === vote) return;", "if (saved.vote === vote) return;"),
   one("answers leave before what they say is durable", "state.ts", "=> void r.mail.push({ to, message });", `=> void r.out.unshift({ type: "send", to, message });`),
   one("a replica that lost its disk votes", "elect.ts", `  if (r.lost) return "lost its memory";\n  if (!isVoter(r))`, "  if (!r.lost && !isVoter(r))"),
-  { ...one("what a replica acknowledges that lost its disk counts", "append.ts", "const answer = { term, round, voter: isVoter(r) };", "const answer = { term, round, voter: true };"), from: 9_001 },
   one("the log is truncated before its new base is written", "checkpoint.ts", `    emit(r, { type: "persist", record: { type: "base", target: base }, lazy: false });\n`, ""),
   one("a state is fetched whose term is not written", "checkpoint.ts", `  emit(r, { type: "persist", record: { type: "target", target: transfer }, lazy: false });\n`, ""),
   one("on replay, an entry does not void what was written above it", "recover.ts", ">= record.seq) written.pop();", "=== record.seq) written.pop();"),
@@ -31,7 +33,7 @@ export const MUTATIONS: readonly Mutation[] = [
   one("all wait equally long before an election", "timer.ts", "const turn = (r.self + r.term) % r.config.quorums.n;", "const turn = 0;"),
   one("every request for a vote restarts the timer", "elect.ts", "  const { kind, term } = asked;\n", "  const { kind, term } = asked;\n  r.timerTick = r.tick;\n"),
   // ── a lost disk ──
-  one("it votes again before it has what it helped to decide", "memory.ts", " || r.matched.seq < end.last) return;", ") return;"),
+  { ...one("it votes again before it has what it helped to decide", "memory.ts", " || r.matched.seq < end.last) return;", ") return;"), losses: "many", backups: true },
   // ── the log ──
   one("an append cuts everything after it, equal or not", "append.ts", "if (termAt(r.log, entry.seq) !== entry.term) {", "if (entry.seq > r.commit) {"),
   one("an entry is replaced, and what follows it stays", "log.ts", "  log.entries.length = index;\n  log.entries.push(entry);", "  log.entries[index] = entry;"),

@@ -1,8 +1,9 @@
 /** Many more worlds than in `world.test.ts`, and proof that they would notice: engines with one rule broken each, all of which must fail. */
 import { describe, expect, test } from "vitest";
 import { type Fate, live } from "../../crash/test/nemesis.ts";
+import { CALM, type Node, World } from "../../crash/test/world.ts";
 import { createEngine } from "../src/index.ts";
-import { engineWith, MUTATIONS, SMALL_APPENDS } from "./mutations.ts";
+import { COUNTS_WITHOUT_MEMORY, engineWith, MUTATIONS, SMALL_APPENDS } from "./mutations.ts";
 import { raft } from "./species.ts";
 
 const SEEDS_MAX = 3_000;
@@ -35,4 +36,30 @@ describe(`seeds 1 to ${SEEDS_MAX}`, () => {
     // Code that is merely broken proves nothing.
     expect(failure).not.toMatch(/TypeError|ReferenceError/);
   }, TIMEOUT_MS);
+});
+
+/** The leader stands still while the two others go on. One of these loses its disk, and then hears the old leader alone. */
+function oldLeaderMeetsEmptyDisk(create: typeof createEngine): void {
+  const world = new World(raft(create), 1, 3);
+  const pass = (ticks: number): void => {
+    for (let i = 0; i < ticks; i++) world.pass();
+  };
+  const cutOff = ({ id }: Node): void => void (world.weather = { ...CALM, delays: (from, to) => (from === id || to === id ? [] : [1]) });
+  pass(200);
+  const old = world.nodes.find(({ leads }) => leads !== undefined) as Node;
+  cutOff(old);
+  old.pausedUntil = world.tick + 200;
+  pass(200);
+  const [loser, keeper] = world.nodes.filter((node) => node !== old) as [Node, Node];
+  cutOff(keeper);
+  pass(1);
+  world.wipe(loser, true);
+  world.start(loser);
+  world.submit(old, "for a slot that is decided");
+  pass(100);
+}
+
+test("found: what a replica acknowledges that lost its disk counts", () => {
+  oldLeaderMeetsEmptyDisk(createEngine);
+  expect(() => oldLeaderMeetsEmptyDisk(engineWith([COUNTS_WITHOUT_MEMORY]))).toThrow("state machine safety");
 });

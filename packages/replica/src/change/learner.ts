@@ -51,6 +51,7 @@ export class Learner {
   }
 
   async #fetch(source: StateSource): Promise<void> {
+    this.learning = { phase: "fetching", detail: `it waits for pages of ${source.name}` };
     try {
       await stagePages(this.#staging, this.#checkedPages(source));
       this.learning = { ...this.learning, phase: "done" };
