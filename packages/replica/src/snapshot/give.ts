@@ -53,6 +53,31 @@ interface Held {
   paidMs: number;
 }
 
+/** The pages that are not empty, from the bucket `from` on, until the bytes or the time of one answer are used up. `next` is null after the last. */
+async function gather(checkpoint: StateCheckpoint, from: number, nowMs: () => number): Promise<{ found: Uint8Array[]; bytes: number; next: number | null }> {
+  const found: Uint8Array[] = [];
+  let bytes = 0;
+  let bucket = from;
+  const { nodes } = checkpoint;
+  const untilMs = nowMs() + SNAPSHOT_CHUNK_MS_MAX;
+  while (bucket < 2 ** nodes.bits && bytes < SNAPSHOT_CHUNK_BYTES_MAX && (found.length === 0 || nowMs() < untilMs)) {
+    const wanted: number[] = [];
+    // One more than there are: large pages fill the answer before many are read in vain.
+    for (; bucket < 2 ** nodes.bits && wanted.length < Math.min(SNAPSHOT_READS_MAX, found.length + 1); bucket++) {
+      if (nodes.node(0, bucket).some((byte) => byte !== 0)) wanted.push(bucket);
+    }
+    for (const { at, page } of await Promise.all(wanted.map(async (one) => ({ at: one, page: await checkpoint.page(one) })))) {
+      if (bytes >= SNAPSHOT_CHUNK_BYTES_MAX) {
+        bucket = at;
+        break;
+      }
+      found.push(page);
+      bytes += page.length;
+    }
+  }
+  return { found, bytes, next: bucket < 2 ** nodes.bits ? bucket : null };
+}
+
 export function createSnapshots({ codec, provenReads, scheduler, nowMs, wallMs }: SnapshotsOptions): Snapshots {
   let held: Held | undefined;
   let last: SavedSnapshot | undefined;
@@ -88,28 +113,9 @@ export function createSnapshots({ codec, provenReads, scheduler, nowMs, wallMs }
   async function pages(open: Held, from: number): Promise<unknown> {
     const waitMs = open.paidMs - nowMs();
     if (waitMs > 0) await new Promise<void>((resolve) => void scheduler.after(Math.ceil(waitMs), resolve));
-    const found: Uint8Array[] = [];
-    let bytes = 0;
-    let bucket = from;
-    const { checkpoint, checkpoint: { nodes } } = open;
-    const untilMs = nowMs() + SNAPSHOT_CHUNK_MS_MAX;
-    while (bucket < 2 ** nodes.bits && bytes < SNAPSHOT_CHUNK_BYTES_MAX && (found.length === 0 || nowMs() < untilMs)) {
-      const wanted: number[] = [];
-      // One more than there are: large pages fill the answer before many are read in vain.
-      for (; bucket < 2 ** nodes.bits && wanted.length < Math.min(SNAPSHOT_READS_MAX, found.length + 1); bucket++) {
-        if (nodes.node(0, bucket).some((byte) => byte !== 0)) wanted.push(bucket);
-      }
-      for (const { at, page } of await Promise.all(wanted.map(async (one) => ({ at: one, page: await checkpoint.page(one) })))) {
-        if (bytes >= SNAPSHOT_CHUNK_BYTES_MAX) {
-          bucket = at;
-          break;
-        }
-        found.push(page);
-        bytes += page.length;
-      }
-    }
+    const { found, bytes, next } = await gather(open.checkpoint, from, nowMs);
     open.paidMs = Math.max(open.paidMs, nowMs()) + (bytes / SNAPSHOT_BYTES_PER_SECOND_MAX) * 1_000;
-    return { pages: found, next: bucket < 2 ** open.checkpoint.nodes.bits ? bucket : null };
+    return { pages: found, next };
   }
 
   return {
