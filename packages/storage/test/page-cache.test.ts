@@ -28,7 +28,7 @@ describe("page cache", () => {
     const cache = new PageCache(100, 5_000);
     for (let bucket = 0; bucket < 50; bucket++) {
       cache.add(page(bucket));
-      cache.markDirty(bucket);
+      cache.changed(page(bucket));
     }
     for (let bucket = 50; bucket < 100; bucket++) cache.add(page(bucket));
     expect(held(cache, 50)).toHaveLength(50);
@@ -40,7 +40,7 @@ describe("page cache", () => {
     const cache = new PageCache(100, 30_000);
     for (let bucket = 0; bucket < 10; bucket++) cache.add(page(bucket));
     for (let round = 0; round < 50; round++) {
-      cache.markDirty(round % 10);
+      cache.changed(page(round % 10));
       cache.freeze();
     }
     cache.add(page(99));

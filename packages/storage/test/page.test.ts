@@ -7,11 +7,14 @@ import { bucketOf, decodePage, Page } from "../src/state/page.ts";
 import { hasher, hex, utf8 } from "./helpers.ts";
 
 const KEYS = ["a", "ab", "b", "é", "\uffff", "\u{1f600}", "k".repeat(300), "k".repeat(512)];
-const change = fc.tuple(fc.constantFrom(...KEYS), fc.option(fc.uint8Array({ maxLength: 1_500, size: "max" }), { nil: undefined, freq: 2 }), fc.boolean());
+/** About half of them are there at a time: now more than are searched one after the other, now fewer. */
+const MANY = Array.from({ length: 26 }, (_, i) => String(i));
+const change = (keys: readonly string[], maxLength: number) =>
+  fc.tuple(fc.constantFrom(...keys), fc.option(fc.uint8Array({ maxLength, size: "max" }), { nil: undefined, freq: 2 }), fc.nat(keys.length).map((n) => n === 1));
 const shown = (value: Uint8Array | undefined): string | undefined => value && hex(value);
 
-test("entries that come, grow, shrink and go leave what a map has, in at most twice its bytes", () => {
-  fc.assert(fc.property(fc.array(change, { maxLength: 40, size: "max" }), (changes) => {
+test.each([[KEYS, 1_500], [MANY, 4]])("entries that come, grow, shrink and go leave what a map has, in at most twice its bytes (%#)", (keys, bytes) => {
+  fc.assert(fc.property(fc.array(change(keys, bytes), { maxLength: 5 * keys.length, size: "max" }), (changes) => {
     const model = new Map<string, string>();
     let page = new Page(7);
     for (const [key, value, reread] of changes) {
@@ -22,7 +25,7 @@ test("entries that come, grow, shrink and go leave what a map has, in at most tw
       expect(decoded && new Map(decoded.keys.map((found, i) => [found, shown(decoded.values[i])]))).toEqual(model);
       expect(page.encoding.buffer.byteLength).toBeLessThanOrEqual(2 * page.encoding.length);
       if (reread) page = new Page(7, page.encoding);
-      expect(KEYS.map((each) => shown(page.get(each)))).toEqual(KEYS.map((each) => model.get(each)));
+      expect(keys.map((each) => shown(page.get(each)))).toEqual(keys.map((each) => model.get(each)));
     }
   }), { numRuns: 50 });
 });

@@ -72,6 +72,18 @@ const NO_BYTES = new Uint8Array(0);
 
 const keyBytesAt = (bytes: Uint8Array, entry: number): number => ((bytes[entry] ?? 0) << 8) | (bytes[entry + 1] ?? 0);
 const valueStart = (bytes: Uint8Array, entry: number): number => entry + ENTRY_HEADER_BYTES + keyBytesAt(bytes, entry);
+const entryEnd = (bytes: Uint8Array, entry: number): number => valueStart(bytes, entry) + getU32(bytes, entry + 2);
+
+/** Below zero when the key of the entry comes before the one in `keyScratch`. */
+function compareKey(bytes: Uint8Array, entry: number, keyBytes: number): number {
+  const length = keyBytesAt(bytes, entry);
+  let order = 0;
+  for (let i = 0, common = Math.min(length, keyBytes); order === 0 && i < common; i++) order = (bytes[entry + ENTRY_HEADER_BYTES + i] ?? 0) - (keyScratch[i] ?? 0);
+  return order || length - keyBytes;
+}
+
+/** Up to so many entries are searched one after the other: a list of where they begin would take more memory than most such pages, and one more look into it. */
+const ENTRIES_UNLISTED = 12;
 
 /** A page in use: its encoding, changed in place. It is hashed as it lies there, and its entries are no objects that the collector has to visit. */
 export class Page {
@@ -79,15 +91,16 @@ export class Page {
   /** The first #length are the encoding. */
   #room: Uint8Array;
   #length: number;
-  /** Where each entry begins. */
-  readonly #starts: number[] = [];
+  #count: number;
+  /** Where each entry begins, from when there were many. */
+  #starts: number[] | undefined;
 
   /** `bytes`: an encoding of a page of `bucket`, which is copied. */
   constructor(bucket: number, bytes: Uint8Array = NO_BYTES) {
     this.bucket = bucket;
     this.#room = bytes.length === 0 ? NO_BYTES : new Uint8Array(bytes);
     this.#length = bytes.length;
-    for (let at = PAGE_HEADER_BYTES; at < bytes.length; at = valueStart(bytes, at) + getU32(bytes, at + 2)) this.#starts.push(at);
+    this.#count = bytes.length === 0 ? 0 : getU32(bytes, 4);
   }
 
   /** A view, good until the next change. */
@@ -97,7 +110,7 @@ export class Page {
 
   /** Of memory, without what every page has. */
   get bytesHeld(): number {
-    return this.#room.length + 8 * this.#starts.length;
+    return this.#room.length + 8 * this.#count;
   }
 
   /** A copy. Here and below the key has passed {@link checkKey}. */
@@ -111,19 +124,21 @@ export class Page {
     const found = this.#find(keyBytes);
     const before = this.#value(found);
     if (before === undefined && value === undefined) return undefined;
-    const index = found < 0 ? -found - 1 : found;
-    const start = this.#start(index);
-    const end = found < 0 ? start : this.#start(index + 1);
+    const start = Math.abs(found);
+    const end = found < 0 ? start : entryEnd(this.#room, start);
     const growth = (value === undefined ? 0 : ENTRY_HEADER_BYTES + keyBytes + value.length) - (end - start);
     if (this.#length + growth > STATE_PAGE_BYTES_MAX) {
       throw new RangeError(`page ${this.bucket} of the state would exceed ${STATE_PAGE_BYTES_MAX} bytes with key ${JSON.stringify(key)}`);
     }
-    if (growth !== 0) this.#move(found < 0 ? index : index + 1, growth);
+    const next = growth === 0 ? 0 : this.#move(end, growth);
     const room = this.#room;
-    if (value === undefined) this.#starts.splice(index, 1);
-    else {
+    if (value === undefined) {
+      this.#starts?.splice(next - 1, 1);
+      this.#count--;
+    } else {
       if (found < 0) {
-        this.#starts.splice(index, 0, start);
+        this.#starts?.splice(next, 0, start);
+        this.#count++;
         room[start] = keyBytes >>> 8;
         room[start + 1] = keyBytes;
         room.set(keyScratch.subarray(0, keyBytes), start + ENTRY_HEADER_BYTES);
@@ -132,53 +147,60 @@ export class Page {
       room.set(value, start + ENTRY_HEADER_BYTES + keyBytes);
     }
     putU32(room, 0, this.bucket);
-    putU32(room, 4, this.#starts.length);
-    if (this.#starts.length === 0) [this.#room, this.#length] = [NO_BYTES, 0];
+    putU32(room, 4, this.#count);
+    if (this.#count === 0) [this.#room, this.#length] = [NO_BYTES, 0];
     return before;
   }
 
-  /** Of an entry, or of one behind the last. */
-  #start(index: number): number {
-    return this.#starts[index] ?? Math.max(PAGE_HEADER_BYTES, this.#length);
+  #value(entry: number): Uint8Array | undefined {
+    return entry < 0 ? undefined : pieceOf(this.#room, getU32(this.#room, entry + 2), valueStart(this.#room, entry));
   }
 
-  #value(index: number): Uint8Array | undefined {
-    if (index < 0) return undefined;
-    const from = valueStart(this.#room, this.#start(index));
-    return pieceOf(this.#room, this.#start(index + 1) - from, from);
-  }
-
-  /** Index of the key in `keyScratch`, or −(index where it belongs) − 1. */
+  /** Where the entry of the key in `keyScratch` begins, or minus where it belongs. */
   #find(keyBytes: number): number {
     const room = this.#room;
-    let from = 0;
-    for (let to = this.#starts.length; from < to; ) {
-      const middle = (from + to) >>> 1;
-      const start = this.#start(middle);
-      const length = keyBytesAt(room, start);
-      let order = 0;
-      for (let i = 0, common = Math.min(length, keyBytes); order === 0 && i < common; i++) order = (room[start + ENTRY_HEADER_BYTES + i] ?? 0) - (keyScratch[i] ?? 0);
-      order ||= length - keyBytes;
-      if (order === 0) return middle;
-      if (order < 0) from = middle + 1;
-      else to = middle;
+    let at = this.#count > ENTRIES_UNLISTED ? this.#bisect(keyBytes) : PAGE_HEADER_BYTES;
+    for (; at < this.#length; at = entryEnd(room, at)) {
+      const order = compareKey(room, at, keyBytes);
+      if (order === 0) return at;
+      if (order > 0) break;
     }
-    return -from - 1;
+    return -at;
   }
 
-  /** Moves the entries from `index` on by so many bytes. The room follows, with an eighth to spare, when it is too small or half empty. */
-  #move(index: number, by: number): void {
+  /** Where the first entry begins whose key is not below the one in `keyScratch`. */
+  #bisect(keyBytes: number): number {
+    if (this.#starts === undefined) {
+      this.#starts = [];
+      for (let at = PAGE_HEADER_BYTES; at < this.#length; at = entryEnd(this.#room, at)) this.#starts.push(at);
+    }
+    let from = 0;
+    for (let to = this.#count; from < to; ) {
+      const middle = (from + to) >>> 1;
+      if (compareKey(this.#room, this.#starts[middle] ?? 0, keyBytes) < 0) from = middle + 1;
+      else to = middle;
+    }
+    return this.#starts[from] ?? this.#length;
+  }
+
+  /**
+   * Moves the entries from the byte `from` on by so many bytes, and returns the place of the first of them in #starts. The room follows, with an
+   * eighth to spare, when it is too small or half empty.
+   */
+  #move(from: number, by: number): number {
     const old = this.#room;
-    const from = this.#start(index);
-    const end = this.#start(this.#starts.length);
+    const end = Math.max(PAGE_HEADER_BYTES, this.#length);
     const length = end + by;
     if (length > old.length || 2 * length < old.length) {
       this.#room = new Uint8Array(length + (length >>> 3));
       this.#room.set(old.subarray(0, Math.min(from, from + by)));
       this.#room.set(old.subarray(from, end), from + by);
     } else old.copyWithin(from + by, from, end);
-    for (let i = index; i < this.#starts.length; i++) this.#starts[i] = this.#start(i) + by;
     this.#length = length;
+    const starts = this.#starts ?? [];
+    let first = starts.length;
+    for (; first > 0 && (starts[first - 1] ?? 0) >= from; first--) starts[first - 1] = (starts[first - 1] ?? 0) + by;
+    return first;
   }
 }
 

@@ -63,10 +63,7 @@ class State implements AuthenticatedState {
   readonly #writer: CheckpointWriter;
   #buckets: Map<string, number> = new Map();
   #olderBuckets: Map<string, number> = new Map();
-  /** Pages changed since the last `root()`. */
-  #unhashed: Set<Page> = new Set();
-  /** Since the last freeze: buckets whose pages were hashed, and keys that came or went. */
-  #hashed: Set<number> = new Set();
+  /** Keys that came or went since the last freeze. */
   #keyChanges: Map<string, boolean> = new Map();
   #undo: Undo[] | undefined;
   #root: Digest;
@@ -149,12 +146,9 @@ class State implements AuthenticatedState {
 
   root(): Digest {
     this.#checkNoTransaction("root");
-    if (this.#unhashed.size === 0) return this.#root;
-    for (const page of this.#unhashed) {
-      this.#hashed.add(page.bucket);
-      this.#tree.setLeaf(page.bucket, leafHash(this.#hasher, page.encoding));
-    }
-    this.#unhashed.clear();
+    const changed = this.#cache.takeUnhashed();
+    if (changed.length === 0) return this.#root;
+    for (const page of changed) this.#tree.setLeaf(page.bucket, leafHash(this.#hasher, page.encoding));
     this.#root = this.#tree.root();
     return this.#root;
   }
@@ -164,16 +158,14 @@ class State implements AuthenticatedState {
     this.#writer.check();
     const root = this.root();
     const tree = this.#tree.copy();
-    const pages = this.#changedPages(tree);
+    const pages = this.#changedPages(this.#cache.freeze(), tree);
     const leaves = new Map<number, Uint8Array>();
     for (const bucket of pages.keys()) {
       const parent = bucket >>> FAN_OUT_BITS;
       if (!leaves.has(parent)) leaves.set(parent, tree.children(1, parent));
     }
     const write = { records: new Map([["meta" as const, encodeMeta({ bits: this.bucketBits, seq, root })]]), pages, leaves, keys: this.#keyChanges };
-    this.#hashed = new Set();
     this.#keyChanges = new Map();
-    this.#cache.freeze();
     this.#frozenSeq = seq;
     this.#frozenTree = tree;
     await this.#writer.write({ seq, root, tree, write }, after);
@@ -228,8 +220,6 @@ class State implements AuthenticatedState {
     this.#durableTree = tree.copy();
     this.#frozenTree = this.#durableTree;
     this.#cache = new PageCache(2 ** this.bucketBits, this.#cacheBytes);
-    this.#unhashed = new Set();
-    this.#hashed = new Set();
     this.#keyChanges = new Map();
     this.#undo = undefined;
     this.#root = stateRoot;
@@ -288,20 +278,17 @@ class State implements AuthenticatedState {
     const before = page.set(key, value);
     if (before === value || (before !== undefined && value !== undefined && bytesEqual(before, value))) return;
     this.#undo?.push({ key, value: before });
-    this.#cache.markDirty(page.bucket);
-    this.#unhashed.add(page);
+    this.#cache.changed(page);
     if ((before === undefined) === (value === undefined)) return;
     // What came and went (or went and came back) since the last freeze is no change.
     if (!this.#keyChanges.delete(key)) this.#keyChanges.set(key, value !== undefined);
   }
 
   /** Encoded pages that are not as they were at the last freeze: most kept replies are acknowledged before they are ever written. */
-  #changedPages(tree: HashTree): Map<number, Uint8Array> {
+  #changedPages(dirty: readonly Page[], tree: HashTree): Map<number, Uint8Array> {
     const changed = new Map<number, Uint8Array>();
-    for (const bucket of this.#hashed) {
-      if (bytesEqual(tree.node(0, bucket), this.#frozenTree.node(0, bucket))) continue;
-      // Changed pages stay in memory until they are frozen.
-      changed.set(bucket, (this.#cache.get(bucket) ?? new Page(bucket)).encoding.slice());
+    for (const { bucket, encoding } of dirty) {
+      if (!bytesEqual(tree.node(0, bucket), this.#frozenTree.node(0, bucket))) changed.set(bucket, encoding.slice());
     }
     return changed;
   }
