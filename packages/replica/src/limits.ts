@@ -304,3 +304,8 @@ export const TRACED_BUNDLES_MAX = 1_000;
  * that ends waits as long for its last ones.
  */
 export const SPANS_TIMEOUT_MS = 2_000;
+
+/** Values that stay decoded while a bundle is executed; others are decoded each time that they are read. */
+export const DECODED_VALUES_MAX = 32;
+/** Encoded bytes of such a value; a larger one is decoded each time. */
+export const DECODED_VALUE_BYTES_MAX: number = 64 << 10;

@@ -5,13 +5,14 @@ import {
 } from "@narses/core";
 import { hasher, merkleRoot } from "@narses/crypto";
 import { blockHash, decodeResult, resultLeaves, type OperationResult } from "@narses/wire";
-import { describe, expect, test } from "vitest";
+import fc from "fast-check";
+import { describe, expect, test, vi } from "vitest";
 import { createExecutor, digestOf, type ExecutedSlot } from "../src/execution/executor.ts";
 import { nextTimer } from "../src/execution/timers.ts";
 import { guardDeterminism } from "../src/index.ts";
 import { genesisHeader } from "../src/home/genesis.ts";
 import { checkAppVersion, noteAppVersion } from "../src/execution/app-version.ts";
-import { TIMERS_PER_SLOT_MAX } from "../src/limits.ts";
+import { DECODED_VALUES_MAX, TIMERS_PER_SLOT_MAX } from "../src/limits.ts";
 import { apply, clientKey, query, testCluster } from "./support/cluster.ts";
 import { FakeState, recordingLogger } from "./support/fakes.ts";
 
@@ -60,6 +61,43 @@ type Do = (context: OperationContext<string>) => unknown;
 /** Does what the test says: operations are names of these. */
 const doing = (acts: Readonly<Record<string, Do>>): Application =>
   defineStateMachine<string, unknown>({ apply: (name, context) => acts[name]?.(context) ?? null }) as Application;
+
+describe("what a bundle reads again and again", () => {
+  const record = (n: number) => ({ n, list: [{ n }], bytes: Uint8Array.of(n), constructor: null });
+  const read = ({ store }: OperationContext<string>) => store.get("k") as ReturnType<typeof record> | undefined;
+  const acts: Readonly<Record<string, Do>> = {
+    read,
+    put: ({ store, rid }) => store.put("k", record(rid)),
+    delete: ({ store }) => store.delete("k"),
+    spoil(context) {
+      const value = read(context);
+      value?.bytes.fill(0);
+      value?.list.forEach((item) => item.n++);
+      value?.list.push({ n: value.n++ });
+    },
+    undone(context) {
+      context.store.put("k", record(0));
+      throw new AppRejection(`SAW_${String(read(context)?.n)}`, "no");
+    },
+    others: ({ store }) => Array.from({ length: DECODED_VALUES_MAX }, (_, i) => store.put(`other/${i}`, i)).length,
+  };
+
+  test("is what operations that come alone see, whatever is written, undone, or changed in a value", () => {
+    fc.assert(fc.property(fc.array(fc.constantFrom(...Object.keys(acts), "read"), { minLength: 2, maxLength: 8 }), (names) => {
+      const [together, alone] = [rigOf(doing(acts)), rigOf(doing(acts))];
+      for (const { run } of [together, alone]) run(1, "put");
+      expect(together.run(2, ...names)).toEqual(names.flatMap((name) => alone.run(2, name)));
+    }));
+  });
+
+  test("is fetched from the state once", () => {
+    const { run, state } = rigOf(doing(acts));
+    run(1, "put");
+    const get = vi.spyOn(state, "get");
+    expect(run(2, "spoil", "spoil", "read").at(-1)).toEqual(record(1));
+    expect(get.mock.calls.filter(([key]) => key.endsWith("/k"))).toHaveLength(1);
+  });
+});
 
 describe("ranges", () => {
   test("are in byte order, see what their own operation wrote, and nothing of one that failed", () => {

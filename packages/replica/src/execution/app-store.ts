@@ -5,9 +5,12 @@
 import { keyBounds, NarsesError, notCut, type AppEntry, type KeyRange, type OrderedReader, type OrderedStore, type StateReader, type StateStore } from "@narses/core";
 import { STATE_VALUE_BYTES_MAX } from "@narses/storage/portable";
 import { addKey, APP_INDEX, decodeOwnPayload, encodePayload, indexedKeys, removeKey } from "@narses/wire";
+import type { DecodedValues } from "./decoded-values.ts";
 import { appKey } from "./state-keys.ts";
 
-function read(state: StateReader, key: string): unknown {
+function read(state: StateReader, key: string, known?: DecodedValues): unknown {
+  const kept = known?.get(key);
+  if (kept !== undefined) return kept;
   const bytes = state.get(key);
   if (bytes === undefined) return undefined;
   const decoded = decodeOwnPayload(bytes);
@@ -15,6 +18,7 @@ function read(state: StateReader, key: string): unknown {
     const where = JSON.stringify(key);
     throw new NarsesError("DATA_CORRUPT", `the state holds a value that cannot be decoded under ${where}: ${decoded.rejection.detail}`, { key });
   }
+  known?.keep(key, decoded.value, bytes.length);
   return decoded.value;
 }
 
@@ -23,6 +27,7 @@ let inUse: <State extends StateReader>(lease: LeasedReader<State>) => State;
 /** A call of the state failed, which is not the application's doing. */
 let failed: (lease: Lease, error: unknown) => unknown;
 let isOrdered: (lease: Lease) => boolean;
+let written: (lease: Lease, key: string) => void;
 /** Ends the lifetime: from now on every use throws TypeError. @throws the failure of the underlying state, if it had one. */
 let endLease: (lease: Lease) => void;
 
@@ -31,19 +36,21 @@ class LeasedReader<State extends StateReader> implements OrderedReader {
   readonly #state: State;
   /** The cluster keeps an index of the application's keys. */
   readonly #ordered: boolean;
+  readonly #known: DecodedValues | undefined;
   #ended = false;
   #failure: { readonly error: unknown } | undefined;
 
-  constructor(state: State, ordered: boolean) {
+  constructor(state: State, ordered: boolean, known?: DecodedValues) {
     this.#state = state;
     this.#ordered = ordered;
+    this.#known = known;
   }
 
   get(key: string): unknown {
     const full = appKey(key);
     const state = inUse(this);
     try {
-      return read(state, full);
+      return read(state, full, this.#known);
     } catch (error) {
       throw failed(this, error);
     }
@@ -64,6 +71,7 @@ class LeasedReader<State extends StateReader> implements OrderedReader {
       return lease.#state as never;
     };
     isOrdered = (lease) => lease.#ordered;
+    written = (lease, key) => lease.#known?.written(key);
     failed = (lease, error) => {
       lease.#failure ??= { error };
       return error;
@@ -93,6 +101,7 @@ class LeasedStore extends LeasedReader<Writable> implements OrderedStore {
     const state = inUse(this);
     try {
       if (isOrdered(this) && state.get(full) === undefined) addKey(state, APP_INDEX, key);
+      written(this, full);
       state.put(full, bytes);
     } catch (error) {
       throw failed(this, error);
@@ -104,6 +113,7 @@ class LeasedStore extends LeasedReader<Writable> implements OrderedStore {
     const state = inUse(this);
     try {
       if (isOrdered(this) && state.get(full) !== undefined) removeKey(state, APP_INDEX, key);
+      written(this, full);
       state.delete(full);
     } catch (error) {
       throw failed(this, error);
@@ -126,6 +136,7 @@ export function useLease<State extends StateReader, T>(lease: LeasedReader<State
 }
 
 export const leaseReader = (state: StateReader, ordered: boolean): Lease => new LeasedReader(state, ordered);
-export const leaseStore = (state: Writable, ordered: boolean): StoreLease => new LeasedStore(state, ordered);
+/** `known` is shared by the stores of one bundle; while it is in use, nothing else writes keys of the application. */
+export const leaseStore = (state: Writable, ordered: boolean, known?: DecodedValues): StoreLease => new LeasedStore(state, ordered, known);
 
 export { endLease };

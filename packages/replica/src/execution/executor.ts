@@ -12,6 +12,7 @@ import { blockHash, resultLeaves } from "@narses/wire";
 import { appVersionIn, upgradeApp } from "./app-version.ts";
 import type { EpochRules } from "./change.ts";
 import { DecodedSessions } from "./decoded-sessions.ts";
+import { DecodedValues } from "./decoded-values.ts";
 import { BUNDLE_RESULT_BYTES_MAX, KEPT_RESULT_BYTES_MAX, RESULT_BYTES_MAX, SLOT_RESULT_BYTES_MAX } from "../limits.ts";
 import { runDue } from "./due.ts";
 import { NOT_EXECUTED, ownPayloads, runOperation, type BundleContext } from "./operation.ts";
@@ -288,6 +289,7 @@ function executeOperations({ app, logger, hasher, parameters, epoch }: ExecutorO
   const payloads = ownPayloads(operations);
   const common: BundleContext = {
     state: writes, ordered: parameters.orderedKeys === true, app, logger, time, previousTime, version: appVersionIn(writes), seq, bundle, epoch,
+    known: operations.length > 1 ? new DecodedValues() : undefined,
     random: (operation) => randomNumbers(hasher, seed, leafIndex, operation),
   };
   const results: Uint8Array[] = [];

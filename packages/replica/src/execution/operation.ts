@@ -11,6 +11,7 @@ import { decodePart, decodePayload, encodePayload, encodeResult, withEvents, typ
 import { runChange, type EpochRules } from "./change.ts";
 import { endLease, leaseReader, leaseStore, useLease, type StoreLease } from "./app-store.ts";
 import { appVersionIn } from "./app-version.ts";
+import type { DecodedValues } from "./decoded-values.ts";
 import { DeterminismViolation } from "../guard/violation.ts";
 import { REJECTION_CODE_LENGTH_MAX, REJECTION_MESSAGE_LENGTH_MAX, RESULT_BYTES_MAX } from "../limits.ts";
 import { describeError } from "../telemetry/log.ts";
@@ -20,6 +21,8 @@ import { checkTimerId, checkTimerTime, removeTimer, setTimer } from "./timers.ts
 /** What the operations of a bundle have in common. */
 export interface BundleContext {
   readonly state: Overlay;
+  /** Undefined for an operation that is alone. */
+  readonly known?: DecodedValues | undefined;
   /** The cluster keeps an index of the application's keys. */
   readonly ordered: boolean;
   readonly app: StateMachine;
@@ -127,7 +130,7 @@ export function runOperation(common: BundleContext, { kind, payloads, from, to, 
     state.commit();
     return decided;
   }
-  const store = leaseStore(state, common.ordered);
+  const store = leaseStore(state, common.ordered, common.known);
   const events: Uint8Array[] = [];
   let bytes: Uint8Array;
   let ok = true;
