@@ -1,5 +1,5 @@
 /** The benchmarks by name, and how one is run and reported. */
-import { join, relative } from "node:path";
+import { basename, join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import { complexity, complexitySeconds } from "./complexity/run.ts";
 import { observeEnvironment } from "./environment.ts";
@@ -16,6 +16,7 @@ export const RESULTS: string = fileURLToPath(new URL("../results", import.meta.u
 export interface Flags {
   readonly quick: boolean;
   readonly tiny: boolean;
+  readonly orders?: string;
 }
 
 type Outcome = Pick<BenchResult, "sections" | "metrics"> & Partial<Pick<BenchResult, "checks" | "targets" | "summary">>;
@@ -54,7 +55,7 @@ const programOf = (progress: (text: string) => void): Promise<Program> => (prepa
 const minutes = (seconds: number): string => (seconds < 90 ? `${Math.ceil(seconds)} seconds` : `${Math.ceil(seconds / 60)} minutes`);
 export const estimate = (benchmarks: readonly Benchmark[], flags: Flags): string => `about ${minutes(benchmarks.reduce((sum, { seconds }) => sum + seconds(flags), 0))} on two quiet cores`;
 
-const flagsOf = ({ quick, tiny }: Flags): string => `${quick ? " --quick" : ""}${tiny ? " --tiny" : ""}`;
+const flagsOf = ({ quick, tiny, orders }: Flags): string => `${quick ? " --quick" : ""}${tiny ? " --tiny" : ""}${orders === undefined ? "" : ` --orders ${basename(orders)}`}`;
 
 export interface RunOptions extends Flags {
   /** Where it goes. Default: a directory of its own below `results`. */

@@ -12,15 +12,26 @@
  */
 import { cpSync, rmSync } from "node:fs";
 import { join, relative } from "node:path";
-import { Command } from "commander";
+import { Command, InvalidArgumentError } from "commander";
 import { BENCHMARKS, RESULTS, runAll, runBenchmark, WHOLE, type Flags, type RunOptions } from "./benchmarks.ts";
 import { compare } from "./compare.ts";
+import { readOrders } from "./load/standing-orders.ts";
 import { REFERENCE, writeReadme, writeTargets } from "./reference.ts";
 
 const program = new Command("bench").description("Benchmarks of Narses: counted against theory, measured against a baseline.").showHelpAfterError();
 const lengths = (command: Command): Command => command
   .option("--quick", "fewer points, shorter runs: one to two minutes each", false)
   .option("--tiny", "seconds: shows that it runs, its figures mean nothing", false);
+
+/** Refused now, and not when its turn comes after minutes. */
+function ordersFile(file: string): string {
+  try {
+    readOrders(file);
+    return file;
+  } catch (error) {
+    throw new InvalidArgumentError(error instanceof Error ? error.message : String(error));
+  }
+}
 
 for (const benchmark of BENCHMARKS) {
   const command = lengths(program.command(benchmark.name).description(benchmark.title))
@@ -29,6 +40,7 @@ for (const benchmark of BENCHMARKS) {
       const result = await runBenchmark(benchmark, options);
       if (readme === true) process.stdout.write(`written: ${relative(process.cwd(), writeTargets(result))}\n`);
     });
+  if (["targets", "ledger"].includes(benchmark.name)) command.option("--orders <file>", "standing orders of one month as CSV (default: made up)", ordersFile);
   if (benchmark.name === "targets") command.option("--readme", "writes its tables into bench/README.md");
 }
 lengths(program.command("all").description(`${WHOLE.map(({ name }) => name).join(", ")}, one after the other`))

@@ -1,11 +1,11 @@
 /** `bench ledger`: payments as a bank has them, a file of standing orders that `narses-ledger import` reads, signs and submits to four replicas. */
 import { writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { figure, median } from "../result.ts";
 import { Bank } from "./bank.ts";
 import { GOALS, measuredGoals } from "./goals.ts";
 import type { BenchOptions, Measured } from "./shapes.ts";
-import { ORDERS, standingOrders } from "./standing-orders.ts";
+import { madeUpOrders, readOrders, standingOrders } from "./standing-orders.ts";
 
 interface Plan {
   /** Passes over the orders in one file. */
@@ -31,19 +31,19 @@ interface Run {
 }
 
 /** Accounts are opened by a first month, which does not count. */
-async function importOrders({ months }: Plan): Promise<Run> {
+async function importOrders(orders: readonly string[], { months }: Plan): Promise<Run> {
   const bank = await Bank.open();
   try {
     const imported = async (first: number, count: number): Promise<Imported> => {
       const file = join(bank.directory, `from-${first}.csv`);
-      writeFileSync(file, standingOrders(first, count));
+      writeFileSync(file, standingOrders(orders, first, count));
       return (await bank.run("import", file, "--opening-balance", "10000000.00", "--new-accounts", "any")) as Imported;
     };
     await imported(0, 1);
     const before = await bank.sample();
     const { applied, paymentsMs } = await imported(1, months);
     const after = await bank.sample();
-    if (applied !== months * ORDERS) throw new RangeError(`of ${months * ORDERS} payments ${applied} were made`);
+    if (applied !== months * orders.length) throw new RangeError(`of ${months * orders.length} payments ${applied} were made`);
     return {
       payments: applied, rate: (applied * 1_000) / paymentsMs, rssMb: after.rssBytes / 1e6,
       cpuPer100k: ((after.cpuSeconds - before.cpuSeconds) * 100_000) / applied,
@@ -53,18 +53,20 @@ async function importOrders({ months }: Plan): Promise<Run> {
   }
 }
 
-export async function ledger(options: Pick<BenchOptions, "quick" | "tiny" | "progress">): Promise<Measured> {
+export async function ledger(options: Pick<BenchOptions, "quick" | "tiny" | "progress" | "orders">): Promise<Measured> {
   const plan = planOf(options);
+  const orders = options.orders === undefined ? madeUpOrders() : readOrders(options.orders);
+  const source = options.orders === undefined ? "made up in a real bank's shape" : `from ${basename(options.orders)}`;
   const runs: Run[] = [];
   for (let i = 1; i <= plan.runs; i++) {
-    options.progress(`a file of ${figure(plan.months * ORDERS)} standing orders, ${i} of ${plan.runs}`);
-    runs.push(await importOrders(plan));
+    options.progress(`a file of ${figure(plan.months * orders.length)} standing orders, ${i} of ${plan.runs}`);
+    runs.push(await importOrders(orders, plan));
   }
   const of = (what: keyof Run): number => median(runs.map((run) => run[what]));
   const table = {
     title: "Standing orders of a bank, imported into the ledger", columns: ["run", "payments", "payments/s", "CPU-s / 100k, four replicas", "RSS MB"],
     rows: runs.map(({ payments, rate, cpuPer100k, rssMb }, i) => [i + 1, payments, Math.round(rate), cpuPer100k, Math.round(rssMb)]),
-    note: `${figure(ORDERS)} orders a month of a real bank's shape. The accounts exist; reading and signing the file is part of the rate, and not of the replicas' CPU.`,
+    note: `${figure(orders.length)} orders a month, ${source}. The accounts exist; reading and signing the file is part of the rate, and not of the replicas' CPU.`,
   };
   return { summary: [table], sections: [], ...measuredGoals([[GOALS.ledgerRate, of("rate")], [GOALS.ledgerCpu, of("cpuPer100k")], [GOALS.ledgerMemory, of("rssMb")]]) };
 }

@@ -9,6 +9,8 @@ export interface BenchOptions {
   readonly quick: boolean;
   /** Seconds-long: for the smoke test. */
   readonly tiny: boolean;
+  /** A file of standing orders for the ledger; absent: they are made up. */
+  readonly orders?: string;
   readonly program: Program;
   readonly progress: (text: string) => void;
 }
