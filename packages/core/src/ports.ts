@@ -256,6 +256,8 @@ export interface Transport {
   start(handlers: TransportHandlers): Promise<void>;
   /** Queues for the end of the turn; false when dropped (not connected, or queue full). */
   send(to: ReplicaId, frame: Uint8Array): boolean;
+  /** Lets what is queued leave now, before the caller keeps the thread for long. Absent: it leaves at the end of the turn. */
+  flush?(): void;
   stop(): Promise<void>;
 }
 

@@ -9,38 +9,16 @@ import { ignore, shielded } from "./describe.ts";
 import { decodeHeartbeat, encodeHeartbeat, HEARTBEAT_BYTES_MAX, newInstance, takesHeartbeats } from "./heartbeat.ts";
 import { decodeEpochMark, encodeEpochMark, PROTOCOL_VERSION, REPLICA_PROTOCOL, type Hello, type Role } from "./hello.ts";
 import { Inbound, type ClientTotals } from "./inbound.ts";
-import { Instances } from "./instances.ts";
 import { resolveLimits } from "./limits.ts";
 import { Link } from "./link.ts";
 import { addressesMax, isSameMember, membersOf, parseAddress, type Member } from "./members.ts";
 import { identityFromSeed } from "./identity.ts";
 import { createNode, startNode, stopNode } from "./node.ts";
-import { PeerWord } from "./peer-word.ts";
+import { peerOf, type Peer } from "./peer.ts";
 import { Places, readPlaces, withoutKey, writePlaces, type Told } from "./places.ts";
 import type { LastingTransport, PeerState, TransportOptions } from "./transport-types.ts";
 import { Clock, Turn } from "./turn.ts";
-import { newCounters, PING, type Counters, type Wire, type WireContext } from "./wire.ts";
-
-interface Peer {
-  readonly member: Member;
-  readonly counters: Counters;
-  link: Link | undefined;
-  /** The connection it sends on. */
-  inbound: Wire | undefined;
-  inboundInstance: string | undefined;
-  /** Of what arrives on that connection: by its handshake, or by the last mark on it. */
-  inboundEpoch: number;
-  /** When it was last seen in the epoch of this replica. */
-  abreastMs: number;
-  connected: boolean;
-  readonly instances: Instances;
-  readonly word: PeerWord;
-}
-
-const peerOf = (member: Member): Peer => ({
-  member, counters: newCounters(), link: undefined, inbound: undefined, inboundInstance: undefined, inboundEpoch: 0, abreastMs: 0, connected: false,
-  instances: new Instances(), word: new PeerWord(),
-});
+import { PING, type WireContext } from "./wire.ts";
 
 /** Connections to a peer in another epoch are kept so long; then each new handshake tells the one that is behind. */
 const APART_MS = 3_000;
@@ -156,6 +134,10 @@ class Libp2pTransport implements LastingTransport {
     }
     // Half a connection is none: what `send` says agrees with the last `onPeer`.
     return peer.connected && peer.link?.send(frame) === true;
+  }
+
+  flush(): void {
+    this.#context.turn.flush();
   }
 
   addresses(): readonly string[] {

@@ -28,11 +28,11 @@ class Batch {
   }
 
   add(task: Task): void {
-    if (this.#tasks.size === 0) this.#schedule(() => this.#run());
+    if (this.#tasks.size === 0) this.#schedule(() => this.run());
     this.#tasks.add(task);
   }
 
-  #run(): void {
+  run(): void {
     const tasks = this.#tasks;
     this.#tasks = new Set();
     for (const task of tasks) task.run();
@@ -46,6 +46,11 @@ export class Turn {
   /** Runs `task` once, after the callback that runs now. Never from within a task: it would keep the event loop from turning. */
   soon(task: Task): void {
     this.#soon.add(task);
+  }
+
+  /** Runs now what would run {@link soon}. */
+  flush(): void {
+    this.#soon.run();
   }
 
   /** Runs `task` once, at the end of this turn; added from within a running task, at the end of the next. */

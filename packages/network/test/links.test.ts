@@ -254,6 +254,19 @@ describe("a mesh", () => {
   });
 });
 
+it("flush writes what is queued at once, and what is sent after it follows", async () => {
+  const cluster = await clusterOf(await reservePorts(4));
+  const [a, b] = await Promise.all([net.replica(cluster, 0), net.replica(cluster, 1)]);
+  await Promise.all([a.probe.untilConnected(id(1)), b.probe.untilConnected(id(0))]);
+  a.transport.send(id(1), Uint8Array.of(1));
+  expect(a.transport.peers()[0]?.queuedBytes).toBeGreaterThan(0);
+  a.transport.flush?.();
+  expect(a.transport.peers()[0]?.queuedBytes).toBe(0);
+  a.transport.send(id(1), Uint8Array.of(2));
+  await b.probe.until("both frames", () => b.probe.frames.length === 2);
+  expect(b.probe.frames.map(({ frame }) => frame[0])).toEqual([1, 2]);
+});
+
 it("a silent address does not use up the time of the ones behind it", async () => {
   const silent = createServer();
   await new Promise<void>((resolve) => silent.listen(0, "127.0.0.1", resolve));

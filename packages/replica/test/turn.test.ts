@@ -52,7 +52,7 @@ interface Rig {
 }
 
 /** A replica's loop around an engine that answers each input as told. */
-function rig(answer: (input: Input) => readonly Effect[], n = 4, recovered: readonly LogRecord[] = []): Rig {
+function rig(answer: (input: Input) => readonly Effect[], n = 4, recovered: readonly LogRecord[] = [], { sendsEarly = false, ready = false } = {}): Rig {
   const trace: string[] = [];
   const counters = newCounters();
   const logger = recordingLogger();
@@ -77,14 +77,14 @@ function rig(answer: (input: Input) => readonly Effect[], n = 4, recovered: read
   const signer = createSigner({ codec, key: signingKeys[0] as (typeof signingKeys)[number], counters, verifier: { remember: () => undefined } });
   const config = { self, epoch: cluster.epoch, quorums: quorums(n), parameters: cluster.parameters };
   const loop = createLoop({
-    engine, sendsEarly: false, inbox, counters, incidents: new Incidents(() => 0), evidence: { keep: () => undefined }, logger, journal: createJournal({ log, codec, counters, measures: newMeasures(() => 0), recovered }), limiter: createLogLimiter(() => 0),
+    engine, sendsEarly, inbox, counters, incidents: new Incidents(() => 0), evidence: { keep: () => undefined }, logger, journal: createJournal({ log, codec, counters, measures: newMeasures(() => 0), recovered }), limiter: createLogLimiter(() => 0),
     outbox: createOutbox({ config, signer, codec, transport, counters, logger }),
     read: (item) => {
       if (item.type !== "input") throw new TypeError("only facts here");
       return [item.input];
     },
     execution: {
-      ready: false, halted: undefined, tellDue: () => undefined, tellLastSlot: () => undefined, idle: async () => undefined,
+      ready, halted: undefined, tellDue: () => undefined, tellLastSlot: () => undefined, idle: async () => undefined,
       push: (effect) => void executed.push(effect),
       run: () => void trace.push("execute"),
       halt: ({ reason }) => void (made.halted = reason), resume: () => undefined,
@@ -142,6 +142,18 @@ describe("a turn", () => {
     expect(r.inputs.map(({ type }) => type)).toEqual(["tick", "tick"]);
     r.turn();
     expect(r.inputs.map(({ type }) => type)).toEqual(["tick", "tick", "own"]);
+  });
+
+  test("lets what is said leave before disk or application keep the thread, and nothing before its record", () => {
+    const send = (to: number): Effect => ({ type: "send", to: replicaId(to), message: { type: "fetch-bundles", seq: seqNum(1), digest: D, bundles: [D] } });
+    const [crash, pbft] = [true, false].map((sendsEarly) => {
+      const r = rig(onTick([send(1), persist(1), send(2)]), 4, [], { sendsEarly, ready: true });
+      r.loop.input(tick);
+      r.turn();
+      return r.trace;
+    });
+    expect(crash).toEqual(["send 1", "leave", "append", "sync", "send 2", "leave", "execute"]);
+    expect(pbft).toEqual(["append", "sync", "send 1", "send 2", "leave", "execute"]);
   });
 
   test("merges the votes of a turn into one frame, the same bytes to all", () => {

@@ -18,6 +18,7 @@ export class Network {
         await own?.start(handlers);
       },
       send: (to, frame) => own?.send(to, frame) ?? false,
+      flush: () => own?.flush?.(),
       addresses: () => own?.addresses() ?? [],
       peers: () => own?.peers() ?? [],
       stop: async () => {

@@ -77,6 +77,7 @@ export class Trace {
         if (taken) this.#note(self, to, frame);
         return taken;
       },
+      flush: () => transport.flush?.(),
       stop: () => transport.stop(),
     };
   }

@@ -27,7 +27,7 @@ export interface TurnOptions {
   readonly journal: Journal;
   /** The disks of leader and followers work at the same time, as engines for crash faults allow: their proposals stand before their own records. */
   readonly sendsEarly: boolean;
-  readonly outbox: Pick<Outbox, "say">;
+  readonly outbox: Pick<Outbox, "say" | "flush">;
   readonly execution: Execution;
   readonly decisions: Pick<Decisions, "send">;
   readonly transfer: Pick<Transfer, "start">;
@@ -112,9 +112,12 @@ export function createLoop(options: TurnOptions): Loop {
       options.probe?.stepped?.();
       const { early, rest } = options.sendsEarly ? split(effects) : { early: [], rest: effects };
       outbox.say(early);
+      // Disk and application keep the thread: the others can work meanwhile only on what has left.
+      if (early.length > 0) outbox.flush();
       journal.persist(rest);
       options.probe?.effects(effects);
       for (const own of outbox.say(perform(options, rest))) inbox.input(own);
+      if (execution.ready) outbox.flush();
       execution.run();
     } catch (error) {
       loop.fatal(error);

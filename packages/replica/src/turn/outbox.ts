@@ -33,6 +33,8 @@ export interface Outbox {
   say(utterances: readonly Utterance[]): readonly Input[];
   /** Sends one message that needs no signature; false when the transport does not take it, or the receiver had its share. */
   send(to: ReplicaId, message: ReplicaMessage): boolean;
+  /** What was said leaves now, and not when the turn is over. */
+  flush(): void;
   tick(): void;
 }
 
@@ -44,7 +46,7 @@ export interface OutboxOptions {
   readonly config: Pick<EngineConfig, "self" | "epoch" | "quorums" | "parameters">;
   readonly signer: Signer;
   readonly codec: Pick<Codec, "encodePeer">;
-  readonly transport: Pick<Transport, "send">;
+  readonly transport: Pick<Transport, "send" | "flush">;
   readonly counters: Counters;
   readonly logger: Logger;
 }
@@ -77,6 +79,7 @@ export function createOutbox(options: OutboxOptions): Outbox {
       return own;
     },
     send: (to, message) => speaker.answer(to, message),
+    flush: () => options.transport.flush?.(),
     tick: () => speaker.tick(),
   };
 }

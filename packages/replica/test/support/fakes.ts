@@ -210,6 +210,10 @@ export class FakeTransport implements Transport {
     return true;
   }
 
+  flush(): void {
+    this.trace.push("leave");
+  }
+
   async stop(): Promise<void> {
     this.stopped = true;
   }
