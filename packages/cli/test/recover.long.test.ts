@@ -1,5 +1,5 @@
 /** More replicas are gone than the cluster tolerates: nothing that is proven to be decided is lost, nothing else is believed, and who agrees can be checked. */
-import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, readdirSync, readFileSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { seqNum, type Block } from "@narses/core";
 import { createKeyFile, generateSeed } from "@narses/crypto";
 import { loadCluster } from "@narses/replica";
@@ -54,17 +54,24 @@ test("the new cluster has the rules of the last epoch, whose administrators sign
   await site.submit("old", 9);
   await site.stable(8);
   await site.ok("snapshot save @early --dir @old");
+  copy("old/replica-2", "behind");
   await site.change("old", `--admins 2:${alice},${bob} --expel ${eve} --set requestTimeoutTicks=7000`, [...[0, 1, 2].map((id) => `old/replica-${id}/replica.key`), "alice", "bob"]);
   const { seq } = await site.submit("old", 3);
   expect(await site.ok("snapshot save @running --dir @old")).toMatchObject({ seq: 32 }); // the epoch has no checkpoint yet
   await site.ok("archive @history --dir @old");
+  copy("old/replica-1", "killed");
   await site.stop();
   expect(await site.ok("snapshot save @stopped --home @old/replica-2")).toMatchObject({ seq: 32 });
 
-  const made = await site.ok(plan("new", `--survivor @old/replica-0 --survivor @old/replica-3 --port ${await site.port()}`));
+  const made = await site.ok(plan("new", `--survivor @behind --survivor @old/replica-0 --survivor @old/replica-3 --port ${await site.port()}`));
   expect(made).toMatchObject({ origin: { seq }, base: { seq: 32, proven: true }, lastSeen: seq, changeDropped: false });
   expect(made["damage"]).toEqual({});
   expect(await site.ok(plan("same", "--snapshot @early --archive @history"))).toMatchObject({ origin: made["origin"], base: { seq: 8 } });
+  expect(await site.ok(plan("both", "--snapshot @running --snapshot @early"))).toMatchObject({ origin: { seq: 32 } });
+  await site.ok("snapshot verify @running --cluster @first.json");
+  rmSync(site.path("killed/data/epochs"), { recursive: true });
+  copy("first.json", "killed/cluster.json");
+  expect(await site.ok(plan("linkless", "--survivor @killed --snapshot @running"))).toMatchObject({ origin: { seq } });
   await site.ok("snapshot restore @running --cluster @first.json --new-cluster @restored --reason fire");
   for (const name of ["new", "restored"]) {
     const cluster = await loadCluster(site.path(`${name}/cluster.json`));
@@ -113,6 +120,32 @@ test("contradictions stop it and are named: two decisions, a root that execution
   expect(leftOf("new")).toEqual([]);
 });
 
+test("what was compared with nothing, is missing or is damaged is said; a receipt finds out another application", async () => {
+  await site.found({ replicas: 1 });
+  await site.submit("old", 2);
+  await site.ok("archive @short --dir @old");
+  await site.submit("old", 2);
+  await site.ok("submit 0 --dir @old --receipt @receipt");
+  copy("old/replica-0", "killed");
+  await site.ok("archive @long --dir @old");
+  await site.stop();
+  writeFileSync(site.path("wrong.mjs"), "export default { apply: () => 7 };");
+  await site.says(plan("blind", "--survivor @killed --app @wrong.mjs"), 0, /NOT COMPARED +results of blocks 1 to 5/);
+  expect(readFileSync(site.path("blind/findings.txt"), "utf8")).toContain("NOT COMPARED");
+  await site.says(plan("new", "--survivor @killed --app @wrong.mjs --receipt @receipt"), 6, /at block 5:\n.*a receipt/);
+  expect(await site.ok(plan("seen", "--survivor @killed --receipt @receipt"))).toMatchObject({ compared: 5 });
+  await site.says(plan("new", "--archive @short --receipt @receipt"), 3, /block 3 is nowhere/);
+
+  writeFileSync(site.path("secret"), "a long passphrase");
+  expect(await site.ok(plan("both", "--archive @long --archive @short --passphrase-file @secret"))).toMatchObject({ origin: { seq: 5 } });
+  await site.says("start --home @both/replica-0 --app @app.mjs", 3, /KEY_PASSPHRASE/);
+  flipByte(site.path("long/000000000000000.blocks"), -1);
+  await site.says(plan("cut", "--archive @long"), 0, /after 4: SOME MAY BE IN WHAT IS DAMAGED[^]*block 5/);
+  rmSync(site.path("killed/data/votes"), { recursive: true });
+  mkdirSync(site.path("killed/data/votes"));
+  await site.says(plan("emptied", "--survivor @killed"), 0, /SOME MAY BE IN WHAT IS DAMAGED[^]*are missing/);
+});
+
 test("a state that nobody has signed for, and to which no blocks lead, is taken only when asked", async () => {
   await site.found({ replicas: 1, parameters: { checkpointInterval: 2, logWindow: 4 } }, { keepBlocks: { blocks: 10 } });
   const { seq } = await site.submit("old", 110);
@@ -127,8 +160,10 @@ test.each(["raft", "paxos"] as const)("a cluster of %s is recovered from one sur
   await site.found({ engine });
   await site.submit("old", 11);
   await site.ok("archive @history --dir @old");
+  await site.stable(8);
+  copy("old/replica-1", "killed");
   await site.stop();
-  for (const [name, flags] of [["one", "--survivor @old/replica-1"], ["other", "--archive @history"]] as const) {
+  for (const [name, flags] of [["one", "--survivor @old/replica-1"], ["logged", "--survivor @killed --trust-log"], ["other", "--archive @history"]] as const) {
     await site.ok(plan(name, `${flags} --port ${await site.port()}`));
     await site.start(name);
     expect(await site.submit(name, 1)).toMatchObject({ result: 12 });

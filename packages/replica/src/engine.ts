@@ -14,14 +14,13 @@ const CODECS = { pbft: createCodec, raft: createRaftCodec, paxos: createPaxosCod
 
 export const engineOf = ({ engine }: ClusterConfig): ReplicaParts["engine"] => ENGINES[engine ?? "pbft"];
 
-/** Of the last epoch. Blocks keep the layout of the epoch that ordered them: its certificates are in them. */
-export function codecOf(epochs: Epochs): Codec {
-  const { cluster: { engine, epoch, replicas, parameters }, clusterId, start } = epochs.current;
+/** Of one epoch, the last by default. Blocks keep the layout of the epoch that ordered them: its certificates are in them. */
+export function codecOf(epochs: Epochs, current: Membership = epochs.current): Codec {
+  const { cluster: { engine, epoch, replicas, parameters }, clusterId, start } = current;
   const codec: Codec = CODECS[engine ?? "pbft"]({
     hasher, clusterId, epoch, replicas: replicas.length, parameters, clientEpoch: epochs.first.cluster.epoch, baseSeq: start.seq,
   });
   if (epochs.current === epochs.first) return codec;
-  const { current } = epochs;
   const other = (membership: Membership | undefined): Pick<Codec, "encodeBlock" | "decodeBlock"> =>
     membership === undefined || membership === current ? codec : membership.codec;
   return {

@@ -53,7 +53,8 @@ function encodeSegment({ from, first, blocks, size }: Segment): Uint8Array {
   return bytes;
 }
 
-function readSegment(directory: string, first: number): Segment {
+/** With `onDamage`, a damaged block ends the segment. */
+function readSegment(directory: string, first: number, onDamage?: (problem: string) => void): Segment {
   const file = pathOf(directory, first);
   const { size } = statSync(file);
   if (size <= PRELUDE_BYTES || size > SEGMENT_BYTES_MAX) throw invalid(file, first, `no segment has ${size} bytes`);
@@ -66,7 +67,12 @@ function readSegment(directory: string, first: number): Segment {
     const seq = first + blocks.length;
     const end = at + FRAME_BYTES + (at + FRAME_BYTES > bytes.length ? 0 : bytes.readUInt32BE(at));
     const block = new Uint8Array(bytes.subarray(at + FRAME_BYTES, end));
-    if (end > bytes.length || bytes.readUInt32BE(at + 4) !== checksum(seq, block)) throw invalid(file, seq, `block ${seq}, from byte ${at} on, is damaged or cut short`);
+    if (end > bytes.length || bytes.readUInt32BE(at + 4) !== checksum(seq, block)) {
+      const what = `block ${seq}, from byte ${at} on, is damaged or cut short`;
+      if (onDamage === undefined) throw invalid(file, seq, what);
+      onDamage(`${file}: ${what}`);
+      break;
+    }
     blocks.push(block);
     at = end;
   }
@@ -80,19 +86,24 @@ export async function epochsOf(directory: string, cluster: ClusterConfig): Promi
   return epochs;
 }
 
-/** Holds one segment in memory; the archive may grow meanwhile. @throws CommandError DATA_MISSING; ARCHIVE_INVALID, also from `get`. */
-export async function readArchive(directory: string, cluster: ClusterConfig): Promise<BlockArchive> {
+/**
+ * Holds one segment in memory; the archive may grow meanwhile. `salvage`: the blocks of a segment before a damaged one count.
+ * @throws CommandError DATA_MISSING; ARCHIVE_INVALID, also from `get`.
+ */
+export async function readArchive(directory: string, cluster: ClusterConfig, { salvage = false }: { readonly salvage?: boolean } = {}): Promise<BlockArchive> {
   const firsts = segmentsIn(directory);
   const newest = firsts.at(-1);
   if (newest === undefined) throw new CommandError("DATA_MISSING", EXIT.setup, `there are no blocks in ${directory}; give the directory that \`archive\` fills`, { directory });
-  let held = readSegment(directory, newest);
+  let damage: string | undefined;
+  const onDamage = salvage ? (problem: string): void => void (damage = problem) : undefined;
+  let held = readSegment(directory, newest, onDamage);
   const get = (seq: number): Uint8Array => {
-    if (held.blocks[seq - held.first] === undefined) held = readSegment(directory, firsts.findLast((first) => first <= seq) ?? newest);
+    if (held.blocks[seq - held.first] === undefined) held = readSegment(directory, firsts.findLast((first) => first <= seq) ?? newest, onDamage);
     const block = held.blocks[seq - held.first];
     if (block !== undefined) return block;
     throw invalid(pathOf(directory, seq), seq, `blocks ${seq} to ${(firsts.find((first) => first > seq) ?? seq + 1) - 1} are missing`);
   };
-  return { name: directory, cluster: (await epochsOf(directory, cluster)).file, first: held.from, last: newest + held.blocks.length - 1, get };
+  return { name: directory, cluster: (await epochsOf(directory, cluster)).file, first: held.from, last: newest + held.blocks.length - 1, damage, get };
 }
 
 /** Goes on where the archive ends, or begins it at `from`. What was added and not committed is dropped by the next writer. One at a time. */

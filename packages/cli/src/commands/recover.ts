@@ -23,8 +23,10 @@ export function registerRecover(program: Command, runner: Runner, product: Produ
     ` --snapshot monday.snapshot --archive ./history --reason "fire"${appExample(product)}`,
   ])
     .option("--survivor <HOME>", "home of a stopped replica, or a copy of it; give all there are", list)
-    .option("--snapshot <FILE>", "a snapshot of the old cluster")
-    .option("--archive <DIR>", "an archive of the old cluster")
+    .option("--snapshot <FILE>", "a snapshot of the old cluster; give all there are", list)
+    .option("--archive <DIR>", "an archive of the old cluster; give all there are", list)
+    .option("--receipt <FILE>", "receipts of the old cluster, the later the better: they confirm what execution gives", list)
+    .option("--trust-log", "Raft, Multi-Paxos: execute the ends of the survivors' logs too, decided or not")
     .option("--until <BLOCK>", "give up what comes after this block", integerOption(0, Number.MAX_SAFE_INTEGER))
     .option("--trust-state", "begin with the newest state of a survivor, also when no quorum has signed for it");
   addAppOption(addNewClusterOptions(plan), product, true);

@@ -16,6 +16,7 @@ replica said since, it can make nobody contradict itself. It does hold the state
 export const addNewClusterOptions = (command: Command): Command =>
   command
     .option("--reason <TEXT>", "why; stays in the new cluster's file for good")
+    .option("--passphrase-file <FILE>", "encrypt the keys of the new cluster with the passphrase on the first line of FILE")
     .option("--replicas <N>", "number of replicas of the new cluster (default: as many as before)", integerOption(1, REPLICAS_MAX))
     .option("--host <HOST,…>", "where they are reached, as for `init` (default: 127.0.0.1)", hostList)
     .option("--port <PORT>", "port of each host, as for `init` (default: 7100)", integerOption(1, 65_535));

@@ -143,14 +143,12 @@ export async function chain(shell: Shell, flags: ChainFlags, product: Product): 
   const { pruned, certified } = source;
   const begins = originOf(cluster) === undefined ? "that takes all blocks from genesis" : "the cluster begins with the state of a snapshot";
   const whyNot = pruned === undefined && originOf(cluster) === undefined ? "--app FILE executes them" : begins;
+  const views = report.views.length > 1 ? `, in views ${report.views.map((view) => view.view).join(", ")}` : "";
   const text = fields([
     ["chain", `${shell.output.style("green", "valid")}, from ${source.name} (${seconds(performance.now() - started)})`],
     ["blocks", `${count(report.blocks)}, ${pruned === undefined ? "genesis" : pruned + 1} to ${head.seq}: parent hashes, transaction, result and state roots hold`],
     ...(pruned === undefined ? [] : [["removed", archive === undefined ? removedText(pruned, certified) : `blocks 1 to ${pruned}: the archive began after them`] as const]),
-    [
-      "certificates",
-      `${count(report.commits)} COMMIT votes, Q for each block${report.views.length > 1 ? `, in views ${report.views.map((view) => view.view).join(", ")}` : ""}`,
-    ],
+    ["certificates", cluster.engine === undefined ? `${count(report.commits)} COMMIT votes, Q for each block${views}` : "none: where replicas only crash, they are believed"],
     [
       "executed again",
       executed

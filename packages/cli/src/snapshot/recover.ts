@@ -1,5 +1,6 @@
 /** What `recover plan`, `sign` and `verify` do and say. */
-import { rm } from "node:fs/promises";
+import { rm, writeFile } from "node:fs/promises";
+import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { assert } from "@narses/core";
 import { recoverCluster, recoveryApproval, signRecovery, type RecoveredCluster, type RecoveryApproval } from "@narses/replica";
@@ -8,6 +9,7 @@ import { keyOf } from "../commands/cluster.ts";
 import { EXIT, usage, type Exit } from "../failure.ts";
 import { readCluster } from "../places.ts";
 import { appOf, type AppFlags, type Product } from "../product.ts";
+import { readReceiptFile } from "../receipts/receipt-file.ts";
 import type { Shell } from "../shell.ts";
 import { count, fields, plural } from "../table.ts";
 import { fillHomes, newClusterOf } from "./restore.ts";
@@ -16,18 +18,24 @@ import { originText } from "./words.ts";
 
 export interface RecoverFlags extends SnapshotFlags, AppFlags {
   readonly survivor?: readonly string[];
-  readonly snapshot?: string;
-  readonly archive?: string;
+  readonly snapshot?: readonly string[];
+  readonly archive?: readonly string[];
+  readonly receipt?: readonly string[];
+  readonly trustLog?: boolean;
   readonly until?: number;
   readonly trustState?: boolean;
   readonly accept?: number;
 }
 
-function findingsText({ origin: { seq, block, stateRoot }, findings: { base, lastSeen, changeDropped, damage } }: RecoveredCluster): string {
-  const seen = lastSeen > seq ? `slots ${seq + 1} to ${lastSeen} were under way or decided, and are LEFT OUT` : "there is no trace of one here";
+function findingsText({ origin: { seq, block, stateRoot }, findings: { base, compared, trustedFrom, lastSeen, changeDropped, damage } }: RecoveredCluster, logs: string): string {
+  const none = Object.keys(damage).length > 0 ? "SOME MAY BE IN WHAT IS DAMAGED, below" : "there is no trace of one here";
+  const unchecked = `results of blocks ${compared + 1} to ${seq}: they are the old ones only if this is the application that ran; a late receipt tells (--receipt FILE)`;
+  const seen = lastSeen > seq ? `slots ${seq + 1} to ${lastSeen} were under way or decided, and are LEFT OUT${logs}` : none;
   return fields([
     ["began with", `the state after block ${base.seq}, from ${base.source}${base.proven ? "" : ", ON ITS WORD: no quorum has signed for it"}`],
     ["executed again", `${plural(seq - base.seq, "block")}, up to block ${seq} ${block}`],
+    ...(compared < seq ? [["NOT COMPARED", unchecked] as const] : []),
+    ...(trustedFrom === null ? [] : [["ON TRUST", `blocks from ${trustedFrom} on are from logs: with less than a quorum of survivors, others may have been decided`] as const]),
     ["old state root", stateRoot],
     ["may be void", `receipts for blocks after ${seq}: ${seen}; replicas that are gone may have known more`],
     ...(changeDropped ? [["left out", "a change of the cluster that was decided and had not begun: make it again in the new one"] as const] : []),
@@ -36,23 +44,27 @@ function findingsText({ origin: { seq, block, stateRoot }, findings: { base, las
 }
 
 export async function plan(shell: Shell, directory: string, flags: RecoverFlags, product: Product): Promise<undefined> {
-  const { survivor: survivors, snapshot, until, trustState } = flags;
-  if ((survivors ?? snapshot ?? flags.archive) === undefined) throw usage("name all that is left: --survivor HOME, --snapshot FILE, --archive DIR", "survivor");
+  const { survivor: survivors, snapshot: snapshots, until, trustState, trustLog } = flags;
+  if ((survivors ?? snapshots ?? flags.archive) === undefined) throw usage("name all that is left: --survivor HOME, --snapshot FILE, --archive DIR", "survivor");
   const wanted = newClusterOf(flags);
   const cluster = await readCluster(flags);
   const app = await appOf(product, flags);
   assert(app !== undefined, "a program has a state machine or takes --app");
-  const archive = flags.archive === undefined ? undefined : await readArchive(flags.archive, cluster);
+  if (trustLog === true && cluster.engine === undefined) throw usage("--trust-log is for Raft and Multi-Paxos; here certificates say what was decided", "trust-log");
+  const archives = await Promise.all((flags.archive ?? []).map((archive) => readArchive(archive, cluster, { salvage: true })));
+  const receipts = (flags.receipt ?? []).flatMap((file) => readReceiptFile(file).map(({ bytes }) => bytes));
   const onBlock = (seq: number): void => {
     shell.signal.throwIfAborted();
     if (seq % 20 === 0) shell.output.progress(`executed block ${count(seq)} again`, seq % 1_000 === 0);
   };
-  const made = await recoverCluster(directory, { ...wanted, cluster, app, survivors, snapshot, archive, until, trustState, onBlock });
+  const made = await recoverCluster(directory, { ...wanted, cluster, app, survivors, snapshots, archives, receipts, until, trustState, trustLog, onBlock });
+  const findings = findingsText(made, cluster.engine === undefined || trustLog === true ? "" : " (--trust-log takes them)");
+  await writeFile(join(directory, "findings.txt"), `${findings}\n`);
   const { value, text } = await fillHomes(shell, { ...made, directory }, { flags, product }).catch(async (error: unknown) => {
     await rm(directory, { recursive: true, force: true }); // made a moment ago: the same command can be given again
     throw error;
   });
-  shell.output.result({ ...value, ...made.findings }, `${findingsText(made)}\n\n${text}`);
+  shell.output.result({ ...value, ...made.findings }, `${findings}\n\n${text}`);
   return undefined;
 }
 

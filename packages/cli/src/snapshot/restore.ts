@@ -2,7 +2,7 @@
 import { basename } from "node:path";
 import { restoreCluster, restoreHome, type NewClusterOptions, type RestoredHome } from "@narses/replica";
 import { CommandError, EXIT, usage } from "../failure.ts";
-import { clusterPath as oldPath } from "../options.ts";
+import { clusterPath as oldPath, readPassphrase } from "../options.ts";
 import { readCluster, requireHome } from "../places.ts";
 import type { Product } from "../product.ts";
 import { argument, type Shell } from "../shell.ts";
@@ -36,7 +36,7 @@ function homeText(home: string, restored: RestoredHome, product: Product): strin
     ["state root", stateRoot],
     ["size", `${megabytes(bytes)}, ${pages} pages kept`],
   ] as const;
-  return `${fields(rows)}\nEvery replica must show this state root. Start it with: ${startLine(product, home)}`;
+  return `${fields(rows)}\nEvery replica must show this state root. Start it with: ${startLine(product, home)} (once with --rejoin, if it has run before)`;
 }
 
 async function intoHome({ output, signal }: Shell, file: string, home: string, product: Product): Promise<void> {
@@ -51,9 +51,11 @@ interface Wanted {
 }
 
 /** What the flags say of a new cluster. */
-export function newClusterOf({ reason, replicas, host, port }: SnapshotFlags): Omit<NewClusterOptions, "cluster"> {
+export function newClusterOf({ reason, replicas, host, port, passphraseFile }: SnapshotFlags): Omit<NewClusterOptions, "cluster"> {
   if (reason === undefined) throw usage("say why with --reason: it stays in the new cluster's file, for everybody who will ask", "reason");
-  return { reason, ...(replicas !== undefined && { replicas }), ...(host !== undefined && { hosts: host }), ...(port !== undefined && { port }) };
+  const passphrase = readPassphrase(passphraseFile);
+  const places = { ...(replicas !== undefined && { replicas }), ...(host !== undefined && { hosts: host }), ...(port !== undefined && { port }) };
+  return { reason, ...places, ...(passphrase !== undefined && { passphrase }) };
 }
 
 async function intoNewCluster(shell: Shell, file: string, directory: string, wanted: Wanted): Promise<void> {
@@ -66,7 +68,8 @@ type NewCluster = Awaited<ReturnType<typeof restoreCluster>> & { readonly file: 
 
 /** Puts the first state into the homes that stay on this machine; returns what is to be said of the new cluster. */
 export async function fillHomes({ output, signal }: Shell, made: NewCluster, { flags, product }: Wanted): Promise<{ readonly value: object; readonly text: string }> {
-  const { host } = flags;
+  const { host, passphraseFile } = flags;
+  const unlock = passphraseFile === undefined ? "" : ` --passphrase-file ${passphraseFile}`;
   const { file, directory, origin, homes, clusterPath } = made;
   const isHere = host === undefined || host.length < 2;
   const roots = new Set<string>();
@@ -80,10 +83,10 @@ export async function fillHomes({ output, signal }: Shell, made: NewCluster, { f
     throw new CommandError("DATA_CORRUPT", EXIT.internal, message);
   }
   const next = isHere
-    ? homes.map((home) => `  ${startLine(product, home)} &`)
+    ? homes.map((home) => `  ${startLine(product, home, unlock)} &`)
     : homes.flatMap((home, i) => [
         `  scp -r ${home} ${file} ${(host[i] ?? "").replace(/:\d+$/, "")}:`,
-        `  # there: ${product.name} snapshot restore ${basename(file)} --home replica-${i}, then ${startLine(product, `replica-${i}`)}`,
+        `  # there: ${product.name} snapshot restore ${basename(file)} --home replica-${i}, then ${startLine(product, `replica-${i}`, unlock)}`,
       ]);
   const text = [
     output.style("yellow", `A NEW CLUSTER, NOT A REPAIR: ${clusterPath}`),
@@ -92,7 +95,9 @@ export async function fillHomes({ output, signal }: Shell, made: NewCluster, { f
     "- The old cluster must not go on: stop its replicas and keep their disks, or there are two truths.",
     "- Clients need the new cluster.json, and begin anew. Whoever had no answer looks first, and then submits again.",
     "- Blocks count from 1 again. Old receipts verify with the old cluster.json: keep it.",
-    `- Keep ${file}: a replica that loses its disk needs it once more.`,
+    `- Keep ${file} for good: a replica that loses its disk, and every new member, begins with it.`,
+    "- Rights within the application stay with the old keys: keep the old admin.key, and give it with --key.",
+    ...(passphraseFile === undefined ? ["- The new keys are not encrypted, whatever the old ones were: that takes --passphrase-file."] : []),
     "Next:",
     `  ${product.name} recover sign ${directory} --cluster ${oldPath(flags)} --key FILE    # each ${made.cluster.admins === undefined ? "old replica.key" : "administrator"}`,
     ...next,

@@ -93,7 +93,8 @@ async function runGenesis({ app, cluster, clusterId, epochs, state, logger }: Ge
 
 function needsSnapshot({ name, cluster, seq }: Origin): NarsesError {
   const what = `this cluster begins with the state after block ${seq} of cluster ${name} (${cluster}), and the data directory does not have it`;
-  return new NarsesError("CONFIG_INVALID", `${what}: put it there first, with \`snapshot restore FILE --home DIR\``, { field: "genesis" });
+  const which = "FILE is the one that the cluster was made from (first.snapshot, after `recover plan`), and no later one";
+  return new NarsesError("CONFIG_INVALID", `${what}: put it there first, with \`snapshot restore FILE --home DIR\`; ${which}`, { field: "genesis" });
 }
 
 function refused(error: unknown): NarsesError {

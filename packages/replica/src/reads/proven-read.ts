@@ -70,7 +70,7 @@ export function createProvenReads(options: ProvenReadsOptions): ProvenReads {
       if (header === undefined) throw new CallError("UNAVAILABLE", `block ${checkpoint.seq} is not held here; ask another replica`);
       return { checkpoint, header, checkpoints: [...stable.proof].sort((a, b) => a.body.sender - b.body.sender) };
     }
-    const next = "submit an ordered query, or ask again after the next checkpoint (one comes every parameters.checkpointInterval slots)";
+    const next = "ask again after the next checkpoint (one comes every parameters.checkpointInterval slots); ordered queries and archives need none";
     throw new CallError("UNAVAILABLE", `no stable checkpoint is here yet whose state is held; ${next}`);
   }
 

@@ -1,6 +1,6 @@
 /** The one history that the remains of a cluster tell: every decision is verified, executed again, and compared with what each of them holds. */
 import { checkCertificate, type Epochs } from "@narses/client";
-import { NarsesError, NULL_DIGEST, seqNum, type StateMachine, type StateStore } from "@narses/core";
+import { NarsesError, NULL_DIGEST, seqNum, view, type SeqNum, type StateMachine, type StateStore } from "@narses/core";
 import { hasher } from "@narses/crypto";
 import { checkAppVersion } from "../execution/app-version.ts";
 import { createExecutor, type Executor, type Head } from "../execution/executor.ts";
@@ -13,6 +13,8 @@ export interface History {
   readonly app: StateMachine;
   /** No later block is looked at. */
   readonly until: number;
+  /** Where nobody holds a decision, what a log holds is taken for one. */
+  readonly trustLog: boolean;
   readonly salvage: Salvage;
   readonly onBlock: (seq: number) => void;
 }
@@ -48,8 +50,21 @@ async function claimsAt({ epochs, remains, salvage }: History, seq: number): Pro
   return claims;
 }
 
+function loggedAt({ remains, trustLog }: History, seq: SeqNum): Claim | undefined {
+  const [best] = remains.flatMap(({ log }) => log?.get(seq) ?? []).sort((a, b) => b.rank - a.rank);
+  if (!trustLog || best === undefined) return undefined;
+  return { batch: best.batch, certificate: { view: view(0), seq, digest: best.batch?.digest ?? NULL_DIGEST, commits: [] } };
+}
+
+export interface Reached extends Head {
+  /** The last block whose hash somebody holds, and with it its results and state. Of later ones only the order was left. */
+  readonly compared: number;
+  /** The first block that was taken from a log on trust; null: none. */
+  readonly trustedFrom: number | null;
+}
+
 /** Executes on `state`, which is that after `base`, as far as decisions follow each other. The state of the last block is durable then. */
-export async function executeOn(state: StateStore, base: Head, history: History): Promise<Head> {
+export async function executeOn(state: StateStore, base: Head, history: History): Promise<Reached> {
   const { epochs, remains, app, until, onBlock } = history;
   const compare = (claims: readonly Named[], { header, hash }: Head): void =>
     requireAlike(header.seq, "hash", [...claims, { name: "as computed here", hash }], (claim) => claim.hash);
@@ -57,11 +72,15 @@ export async function executeOn(state: StateStore, base: Head, history: History)
   for (const { last } of remains) if (last < base.header.seq) requireAlike(last, "hash", await claimsAt(history, last), ({ hash }) => hash);
   compare(await claimsAt(history, base.header.seq), base);
   let head = base;
+  let compared = base.header.seq;
+  let trustedFrom: number | null = null;
   let executor: Executor | undefined;
   for (let seq = seqNum(base.header.seq + 1); seq <= until; seq = seqNum(seq + 1)) {
     const claims = await claimsAt(history, seq);
-    const { batch, certificate } = claims.find((claim) => claim.certificate !== undefined) ?? {};
+    const decided = claims.find((claim) => claim.certificate !== undefined);
+    const { batch, certificate } = decided ?? loggedAt(history, seq) ?? {};
     if (certificate === undefined) break;
+    if (decided === undefined) trustedFrom ??= seq;
     const epoch = epochs.at(seq);
     const { parameters } = epoch.cluster;
     if (executor === undefined || seq === epoch.start.seq + 1) {
@@ -71,9 +90,10 @@ export async function executeOn(state: StateStore, base: Head, history: History)
     executor.execute(seq, batch, certificate);
     head = executor.head;
     compare(claims, head);
+    if (claims.some(({ hash }) => hash !== undefined)) compared = seq;
     if (seq % parameters.checkpointInterval === 0) await state.checkpoint(seq); // changed pages leave the memory
     onBlock(seq);
   }
   if (state.durableSeq < head.header.seq) await state.checkpoint(head.header.seq);
-  return head;
+  return { ...head, compared, trustedFrom };
 }

@@ -5,7 +5,7 @@
 import { existsSync } from "node:fs";
 import { mkdir, mkdtemp, rename, rm } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
-import { Epochs } from "@narses/client";
+import { Epochs, verifyReceiptBytes } from "@narses/client";
 import { assert, NarsesError, originOf, seqNum, type Origin, type StateMachine } from "@narses/core";
 import { hasher } from "@narses/crypto";
 import { createSnapshotFile, memoryBlockStore, openSnapshotFile, openStateStore, type AuthenticatedState } from "@narses/storage";
@@ -18,23 +18,27 @@ import { openHeads } from "../home/genesis.ts";
 import { loadHomeFiles } from "../home/home.ts";
 import { assertStopped } from "../operations/holder.ts";
 import { checkReason, createSuccessor, type NewClusterOptions } from "../snapshot/new-cluster.ts";
-import { learnFrom, stagePages } from "../snapshot/restore.ts";
+import { stagePages } from "../snapshot/restore.ts";
 import { restoreGenesis } from "../snapshot/restored-genesis.ts";
-import { openSnapshot } from "../snapshot/verify.ts";
+import { learnFrom, openSnapshot } from "../snapshot/verify.ts";
 import { silentLogger } from "../telemetry/log.ts";
-import { executeOn, type History } from "./history.ts";
-import { heldState, ofArchive, ofEpochs, ofSnapshot, ofSurvivor, type BlockArchive, type HeldState, type Remains, type Salvage } from "./remains.ts";
+import { executeOn, type History, type Reached } from "./history.ts";
+import { heldState, ofArchive, ofEpochs, ofReceipt, ofSnapshot, ofSurvivor, type BlockArchive, type HeldState, type Remains, type Salvage } from "./remains.ts";
 
 export interface RecoverOptions extends NewClusterOptions {
   readonly app: StateMachine;
   /** Homes of stopped replicas. */
   readonly survivors?: readonly string[] | undefined;
-  readonly snapshot?: string | undefined;
-  readonly archive?: BlockArchive | undefined;
+  readonly snapshots?: readonly string[] | undefined;
+  readonly archives?: readonly BlockArchive[] | undefined;
+  /** Encoded. Their blocks must be reached, and come out as they say. */
+  readonly receipts?: readonly Uint8Array[] | undefined;
   /** Gives up what comes after this block. */
   readonly until?: number | undefined;
   /** Begins with the newest state of a survivor, also when no quorum has signed for it. */
   readonly trustState?: boolean | undefined;
+  /** Raft and Multi-Paxos: executes the ends of the survivors' logs too, in which may be what was never decided. */
+  readonly trustLog?: boolean | undefined;
   /** After each one that was executed; what it throws ends the recovery. */
   readonly onBlock?: (seq: number) => void;
 }
@@ -43,7 +47,7 @@ export interface RecoveredCluster extends CreatedCluster {
   readonly origin: Origin;
   /** The first state, for `restoreHome`: a snapshot that no replica has signed. The new cluster's id binds its root. */
   readonly file: string;
-  readonly findings: {
+  readonly findings: Pick<Reached, "compared" | "trustedFrom"> & {
     /** The state that execution began with; `proven` by a quorum, or made from the cluster file. */
     readonly base: { readonly source: string; readonly seq: number; readonly proven: boolean };
     /** The last slot of which there is any trace, ≥ origin.seq. Those who are gone may have known later ones. */
@@ -107,11 +111,19 @@ async function isFirstState(file: string, { first }: Epochs): Promise<boolean> {
   return snapshot.clusterId === originOf(first.cluster)?.cluster;
 }
 
+/** A hash covers all blocks before it: the last receipt is enough, and the last one that is not given up. */
+function witnesses(receipts: readonly Uint8Array[], { file }: Epochs, until: number): readonly Remains[] {
+  const verified = receipts.map((bytes) => verifyReceiptBytes(bytes, file)).sort((a, b) => b.seq - a.seq);
+  return [...new Set([verified[0], verified.find(({ seq }) => seq <= until)])].flatMap((receipt) => (receipt === undefined ? [] : [ofReceipt(receipt)]));
+}
+
 /** Nothing that somebody holds is given up unasked. */
-function requireWhole({ remains, until }: History, reached: number, damage: ReadonlyMap<string, string>): void {
+function requireWhole({ epochs, remains, until }: History, reached: number, damage: ReadonlyMap<string, string>): void {
   const ahead = remains.find(({ last }) => Math.min(last, until) > reached);
   if (ahead === undefined) return;
-  const what = `${ahead.name} goes up to block ${ahead.last}, but block ${reached + 1} is nowhere: ${MORE}; or give up what comes after (--until ${reached})`;
+  const logs = epochs.first.cluster.engine === undefined ? "" : ", or its log (--trust-log)";
+  const more = (ahead.state?.header.seq ?? 0) > until ? `its state is later than block ${until}, so give an archive, or a snapshot that is not` : MORE + logs;
+  const what = `${ahead.name} goes up to block ${ahead.last}, but block ${reached + 1} is nowhere: ${more}; or give up what comes after (--until ${reached})`;
   throw new NarsesError("DATA_CORRUPT", [what, ...damage.values()].join("\n  "), { missing: reached + 1, last: ahead.last });
 }
 
@@ -143,7 +155,8 @@ const salvaging = (damage: Map<string, string>): Salvage => async (name, read) =
  * @throws NarsesError RECEIPT_INVALID for contradictions, DATA_CORRUPT for a gap, DATA_DIR_LOCKED while a survivor runs, APP_VERSION; as `restoreCluster`.
  */
 export async function recoverCluster(directory: string, options: RecoverOptions): Promise<RecoveredCluster> {
-  const { cluster, app, survivors = [], snapshot, archive, until = Infinity, trustState = false, onBlock = () => undefined, ...wanted } = options;
+  const { cluster, app, survivors = [], snapshots = [], archives = [], receipts = [], ...rest } = options;
+  const { until = Infinity, trustState = false, trustLog = false, onBlock = () => undefined, ...wanted } = rest;
   checkReason(wanted.reason);
   if (existsSync(directory)) throw new NarsesError("CONFIG_INVALID", `${directory} exists, and nothing in it is replaced; give a new directory`, { directory });
   const epochs = new Epochs(cluster);
@@ -152,24 +165,26 @@ export async function recoverCluster(directory: string, options: RecoverOptions)
     assertStopped(dataDirectory);
     followFile(epochs, own.file, home);
   }
-  if (archive !== undefined) followFile(epochs, archive.cluster, archive.name);
-  if (snapshot !== undefined) await learnFrom(`${snapshot}.cluster.json`, epochs);
-  const firstState = snapshot !== undefined && (await isFirstState(snapshot, epochs)) ? snapshot : undefined;
-  const damage = new Map<string, string>();
+  for (const archive of archives) followFile(epochs, archive.cluster, archive.name);
+  const firstStates: string[] = [];
+  for (const snapshot of snapshots) {
+    await learnFrom(`${snapshot}.cluster.json`, epochs);
+    if (await isFirstState(snapshot, epochs)) firstStates.push(snapshot);
+  }
+  const damage = new Map(archives.flatMap((archive) => (archive.damage === undefined ? [] : [[archive.name, archive.damage] as const])));
   const remains: Remains[] = [];
-  const history: History = { epochs, remains, app, until, onBlock, salvage: salvaging(damage) };
+  const history: History = { epochs, remains, app, until, trustLog, onBlock, salvage: salvaging(damage) };
   await mkdir(dirname(resolve(directory)), { recursive: true });
   const scratch = await mkdtemp(`${resolve(directory)}.part-`);
   let base: Base | undefined;
   try {
     for (const home of homes) remains.push(await ofSurvivor(home, epochs, history.salvage));
-    if (snapshot !== undefined && firstState === undefined) remains.push(ofSnapshot(await openSnapshot(snapshot, epochs.file)));
-    if (archive !== undefined) remains.push(ofArchive(archive, epochs));
-    remains.push(ofEpochs(epochs));
+    for (const snapshot of snapshots) if (!firstStates.includes(snapshot)) remains.push(ofSnapshot(await openSnapshot(snapshot, epochs.file)));
+    remains.push(...archives.map((archive) => ofArchive(archive, epochs)), ...witnesses(receipts, epochs, until), ofEpochs(epochs));
     // Where replicas only crash, none lies.
-    base = await openBase(join(scratch, "state"), history, trustState || cluster.engine !== undefined, firstState);
+    base = await openBase(join(scratch, "state"), history, trustState || cluster.engine !== undefined, firstStates[0]);
     const { source, proven, state, head } = base;
-    const { header } = await executeOn(state, head, history);
+    const { header, compared, trustedFrom } = await executeOn(state, head, history);
     requireWhole(history, header.seq, damage);
     const checkpoint = state.checkpoints.at(-1);
     assert(checkpoint !== undefined, "the state of the last block is durable");
@@ -179,7 +194,7 @@ export async function recoverCluster(directory: string, options: RecoverOptions)
     await rename(join(scratch, "snapshot"), file);
     const lastSeen = Math.max(header.seq, ...remains.flatMap(({ last, horizon = 0 }) => [last, horizon]));
     const changeDropped = nextEpochOf(state, epochs.current) !== undefined;
-    return { ...made, file, findings: { base: { source, seq: head.header.seq, proven }, lastSeen, changeDropped, damage: Object.fromEntries(damage) } };
+    return { ...made, file, findings: { base: { source, seq: head.header.seq, proven }, compared, trustedFrom, lastSeen, changeDropped, damage: Object.fromEntries(damage) } };
   } finally {
     await Promise.allSettled([base?.state, ...remains].map(async (one) => one?.close?.()));
     await rm(scratch, { recursive: true, force: true });

@@ -10,10 +10,10 @@ import { blockHash } from "@narses/wire";
 import { createCluster, type CreateClusterOptions, type CreatedCluster } from "../home/create-cluster.ts";
 import { loadHomeFiles } from "../home/home.ts";
 import { beginApproval } from "../recover/approval.ts";
-import { learnFrom, refuseUsed, restoreMember } from "./restore.ts";
+import { refuseUsed, restoreMember } from "./restore.ts";
 import { restoreGenesis, type RestoredGenesis } from "./restored-genesis.ts";
 import type { SnapshotInfo, SnapshotOptions } from "./save.ts";
-import { openSnapshot } from "./verify.ts";
+import { learnFrom, openSnapshot } from "./verify.ts";
 
 export interface NewClusterOptions extends Pick<CreateClusterOptions, "replicas" | "f" | "hosts" | "port" | "name" | "passphrase"> {
   /** The old cluster. */

@@ -3,15 +3,12 @@
  * interrupted transfer are, and the replica takes up what is still of use. The directory is marked first as one that has lost its votes, so the
  * replica does not vote as if it remembered, whether or not it had voted before.
  */
-import { existsSync } from "node:fs";
-import { Epochs } from "@narses/client";
 import { NarsesError } from "@narses/core";
 import { hasher } from "@narses/crypto";
 import { lockDataDirectory, openStateStore, type DataDirectory, type StateStaging } from "@narses/storage";
-import { loadCluster } from "../home/cluster-file.ts";
 import { loadHomeFiles, type HomeFiles } from "../home/home.ts";
 import type { SnapshotInfo, SnapshotOptions } from "./save.ts";
-import { infoOf, openSnapshot } from "./verify.ts";
+import { infoOf, learnFrom, openSnapshot } from "./verify.ts";
 
 /** One synced write, roughly. */
 const BATCH_BYTES = 4 << 20;
@@ -46,14 +43,6 @@ export function refuseUsed({ dataDirectory, self }: HomeFiles, { initialized }: 
       "If that data is lost for good, set the directory aside first",
     { path: dataDirectory },
   );
-}
-
-/** What became of the cluster since this home was made: the file that was saved beside the snapshot says, and the links in it prove it. */
-export async function learnFrom(path: string, epochs: Epochs): Promise<void> {
-  if (!existsSync(path)) return;
-  const beside = new Epochs(await loadCluster(path));
-  const { epoch } = epochs.current.cluster;
-  if (beside.clusterId === epochs.clusterId && beside.current.cluster.epoch > epoch) epochs.follow(beside.linksAfter(epoch), epoch);
 }
 
 /**

@@ -1,9 +1,11 @@
 /** Checking a snapshot file: needs nothing but the cluster file. In constant memory, whatever the size of the state. */
+import { existsSync } from "node:fs";
 import { NarsesError, type ClusterConfig, type Digest } from "@narses/core";
-import { verifySnapshotHead, type VerifiedSnapshotHead } from "@narses/client";
+import { Epochs, verifySnapshotHead, type VerifiedSnapshotHead } from "@narses/client";
 import { hasher } from "@narses/crypto";
 import { openSnapshotFile, type HashTree, type SnapshotPage } from "@narses/storage";
 import { clusterId as clusterIdOf } from "@narses/wire";
+import { loadCluster } from "../home/cluster-file.ts";
 import type { SnapshotInfo, SnapshotOptions } from "./save.ts";
 
 /** A snapshot whose certificate and table of pages have been checked. */
@@ -55,9 +57,19 @@ export async function openSnapshot(file: string, cluster: ClusterConfig): Promis
 export const infoOf = ({ seq, block, timestampMs, signers, clusterId, header, bytes, pagesTotal }: OpenSnapshot): SnapshotInfo =>
   ({ seq, block, timestampMs, signers, clusterId, stateRoot: header.stateRoot, pages: pagesTotal, bytes });
 
+/** What became of the cluster since: the file that was saved beside the snapshot says, and the links in it prove it. */
+export async function learnFrom(path: string, epochs: Epochs): Promise<void> {
+  if (!existsSync(path)) return;
+  const beside = new Epochs(await loadCluster(path));
+  const { epoch } = epochs.current.cluster;
+  if (beside.clusterId === epochs.clusterId && beside.current.cluster.epoch > epoch) epochs.follow(beside.linksAfter(epoch), epoch);
+}
+
 /** Checks every byte of the file. @throws as {@link openSnapshot}. */
 export async function verifySnapshot(file: string, cluster: ClusterConfig, options: SnapshotOptions = {}): Promise<SnapshotInfo> {
-  const snapshot = await openSnapshot(file, cluster);
+  const epochs = new Epochs(cluster);
+  await learnFrom(`${file}.cluster.json`, epochs);
+  const snapshot = await openSnapshot(file, epochs.file);
   try {
     for await (const _page of snapshot.pages(options)) continue;
     return infoOf(snapshot);
