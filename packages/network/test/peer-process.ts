@@ -1,4 +1,7 @@
-/** A replica in a process of its own, to be killed: `peer-process.ts <cluster JSON> <id>`. Echoes frames; says "ready" when it listens. */
+/**
+ * A replica in a process of its own, to be killed: `peer-process.ts <cluster JSON> <id>`. Echoes frames, and says "ready" when it can: its peer may
+ * know before it that they are connected, and until it does, what it sends is refused.
+ */
 import type { ClusterConfig } from "@narses/core";
 import { createTransport } from "../src/index.ts";
 import { CLUSTER_ID, seedOf } from "./cluster.ts";
@@ -10,9 +13,8 @@ const listen = cluster.replicas[self]?.addresses ?? [];
 const transport = createTransport({ cluster, clusterId: CLUSTER_ID, self: id(self), networkSeed: seedOf(self), listen });
 await transport.start({
   onPeerFrame: (from, frame) => void transport.send(from, frame),
-  onPeer: () => undefined,
+  onPeer: (_replica, connected) => void (connected && process.send?.("ready")),
   onClientFrame: (client, frame) => void client.send(frame),
   onClientGone: () => undefined,
 });
-process.send?.("ready");
 process.on("disconnect", () => process.exit(0)); // the test is gone
