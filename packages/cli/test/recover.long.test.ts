@@ -32,7 +32,7 @@ test("one survivor that was killed before any checkpoint has all that was acknow
   await site.says(plan("new", "--survivor @old/replica-1"), 3, /DATA_DIR_LOCKED/);
   copy("old/replica-1", "killed");
   await site.stop();
-  expect(await site.ok("verify chain --dir @old --data @killed/data")).toMatchObject({ head: { seq: 0 } }); // the vote log alone has them
+  expect(await site.ok("verify chain --dir @old --data @killed/data")).toMatchObject({ head: { seq: 0 }, absent: { first: 1, last: 5 } }); // the vote log alone has them
   await site.says(plan("new", `--survivor @killed --port ${await site.port()}`), 0, /from genesis[^]*may be void +receipts for blocks after 5:[^]*NOT A REPAIR/);
   await site.says(plan("new", "--survivor @killed"), 3, /exists/);
   await site.says(verify, 6, /NOT APPROVED[^]*prove nothing/);

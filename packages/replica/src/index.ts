@@ -30,7 +30,7 @@ export type { Health } from "./operations/health.ts";
 export type { ProblemIncident, RejectionIncident } from "./telemetry/incidents.ts";
 export type { MissingVote, OpenSlot, ReportedPeer, WaitingClient, WhyReport } from "./operations/why.ts";
 export { parseWhyReport, renderWhy } from "./operations/why-page.ts";
-export { certifiedBlock, runningSource, stoppedSource, type StateSource } from "./snapshot/source.ts";
+export { certifiedBlock, lastLogged, runningSource, stoppedSource, type StateSource } from "./snapshot/source.ts";
 export { saveSnapshot, type SnapshotInfo, type SnapshotOptions, type SnapshotProgress } from "./snapshot/save.ts";
 export { verifySnapshot } from "./snapshot/verify.ts";
 export { restoreCluster, restoreHome, type NewClusterOptions, type RestoredHome } from "./snapshot/new-cluster.ts";

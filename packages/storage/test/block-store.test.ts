@@ -1,5 +1,5 @@
 import { randomBytes } from "node:crypto";
-import { existsSync, readdirSync, statSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { ClassicLevel } from "classic-level";
 import { seqNum, type BlockStore } from "@narses/core";
@@ -109,6 +109,27 @@ describe("LevelDB", () => {
     expect(copy.head).toBe(1);
     await copy.close();
     await blocks.close();
+  });
+
+  test("scrubbed: a changed bit anywhere in a table is named, and a table that a killed process began is none", async () => {
+    const options = { directory: join(temporaryDirectory(), "blocks"), codec: jsonCodec, scrub: true };
+    const blocks = await openBlockStore(options);
+    for (let seq = 0; seq < 20; seq++) blocks.put(block(seq));
+    await blocks.close();
+    await (await openBlockStore(options)).close(); // makes a table of its log
+    const file = join(options.directory, readdirSync(options.directory).find((name) => name.endsWith(".ldb")) ?? "");
+    const whole = readFileSync(file);
+    const padding = whole.subarray(0, -8).findLastIndex((byte) => byte !== 0) + 1;
+    for (let at = 0; at < padding; at++) {
+      writeFileSync(file, whole.with(at, (whole[at] ?? 0) ^ (1 << (at % 8))), { flag: "r+" });
+      const { data } = await expectCode("DATA_CORRUPT", () => openBlockStore(options));
+      expect([data["file"], Number(data["offset"]) <= at], `byte ${at}`).toEqual([file, true]);
+    }
+    writeFileSync(file, whole);
+    writeFileSync(join(options.directory, "000099.ldb"), whole.subarray(0, 500));
+    const again = await openBlockStore(options);
+    expect(await again.get(seqNum(19))).toEqual(block(19));
+    await again.close();
   });
 
   test("one that must exist is not made", async () => {

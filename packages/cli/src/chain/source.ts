@@ -27,6 +27,8 @@ export interface ChainSource {
   readonly parent: Digest;
   /** Undefined where nothing was removed, and where replicas sign no checkpoints: then the blocks' own certificates are all there is. */
   readonly certified: CertifiedBlock | undefined;
+  /** The last slot in the vote log beside stored blocks. A chain that has lost its end is a valid shorter one, and LevelDB may not notice: this tells. */
+  readonly logged?: number | undefined;
   readonly blocks: AsyncIterable<Uint8Array>;
 }
 
@@ -64,14 +66,14 @@ export async function storedChain(directory: string, cluster: ClusterConfig): Pr
     throw new CommandError("DATA_MISSING", EXIT.setup, `--data ${directory}: ${advice}`, { field: "data", directory });
   }
   const codec = codecOf(cluster);
-  const store = await openBlockStore({ directory: path, codec });
+  const store = await openBlockStore({ directory: path, codec, scrub: true });
   try {
     const { pruned } = store;
     const first = pruned === undefined ? 0 : pruned + 1;
     const parent = (await store.get(seqNum(first)))?.header.parent ?? NULL_DIGEST;
-    const { certifiedBlock } = await import("@narses/replica");
+    const { certifiedBlock, lastLogged } = await import("@narses/replica");
     const certified = pruned === undefined ? undefined : await certifiedBlock(directory, cluster, async (seq) => (await store.get(seq))?.header);
-    return { name: directory, pruned, parent, certified, blocks: storedBlocks(store, first, path, codec) };
+    return { name: directory, pruned, parent, certified, logged: await lastLogged(directory, cluster), blocks: storedBlocks(store, first, path, codec) };
   } catch (error) {
     await store.close();
     throw error;

@@ -8,6 +8,7 @@ import * as z from "zod";
 import { codecOf } from "../engine.ts";
 import { readEpochs } from "../home/epochs-file.ts";
 import { loadHomeFiles } from "../home/home.ts";
+import { recoveryHorizon } from "../home/recovery.ts";
 import { inspectVoteLog } from "../operations/log-inspection.ts";
 import { epochStart } from "./epoch-start.ts";
 
@@ -92,6 +93,18 @@ const sorted = ({ proof }: StableCheckpoint): StableCheckpoint["proof"] => [...p
 async function stableOf(dataDirectory: string, epochs: Epochs): Promise<StableCheckpoint | undefined> {
   const { records } = await inspectVoteLog({ dataDirectory, codec: codecOf(epochs), epoch: epochs.count - 1 });
   return records.reduce<StableCheckpoint | undefined>((last, { record }) => (record.type === "stable" ? record.stable : last), undefined);
+}
+
+/** The last slot that may be decided, by the vote log of a stopped replica; undefined when that cannot be read. */
+export async function lastLogged(dataDirectory: string, cluster: ClusterConfig): Promise<number | undefined> {
+  try {
+    const epochs = readEpochs(cluster, dataDirectory);
+    const records = (await inspectVoteLog({ dataDirectory, codec: codecOf(epochs), epoch: epochs.count - 1 })).records.map(({ record }) => record);
+    return recoveryHorizon(records, { head: records.findLast((record) => record.type === "stable")?.stable.seq });
+  } catch (error) {
+    if (error instanceof NarsesError) return undefined;
+    throw error;
+  }
 }
 
 /**
