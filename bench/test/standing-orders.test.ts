@@ -13,4 +13,6 @@ test("a file of orders is repeated month by month under new ids; one of another 
   expect(standingOrders(readOrders(file), 1, 2)).toBe(`${header}\n3,1,AB,9,2.50,HH\n4,2,CD,8,1.00,\n5,1,AB,9,2.50,HH\n6,2,CD,8,1.00,\n`);
   writeFileSync(file, "from,to,amount\na,b,1\n");
   expect(() => readOrders(file)).toThrow(`${file} must have the line "${header}"`);
+  writeFileSync(file, `${header}\n,,,,,\n7,1,AB,9,abc,HH\n`);
+  expect(() => readOrders(file)).toThrow('"7,1,AB,9,abc,HH" is no order');
 });

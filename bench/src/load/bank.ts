@@ -43,7 +43,7 @@ export class Bank {
     return new Promise((resolve, reject) => {
       execFile(process.execPath, [LEDGER, ...args, "--json"], { env, maxBuffer: OUTPUT_BYTES_MAX }, (error, stdout, stderr) => {
         if (error === null) resolve(JSON.parse(stdout));
-        else reject(new RangeError(`narses-ledger ${args[0] ?? ""}: ${stderr.slice(-500)}`));
+        else reject(new RangeError(`narses-ledger ${args[0] ?? ""}: ${stderr === "" ? stdout.slice(0, 500) : stderr.slice(-500)}`));
       });
     });
   }
