@@ -33,6 +33,9 @@ test("one survivor that was killed before any checkpoint has all that was acknow
   copy("old/replica-1", "killed");
   await site.stop();
   expect(await site.ok("verify chain --dir @old --data @killed/data")).toMatchObject({ head: { seq: 0 }, absent: { first: 1, last: 5 } }); // the vote log alone has them
+  copy("killed", "voteless");
+  rmSync(site.path("voteless/data/votes"), { recursive: true });
+  await site.says("verify chain --dir @old --data @voteless/data", 0, /NOT COMPARED +with its vote log/);
   await site.says(plan("new", `--survivor @killed --port ${await site.port()}`), 0, /from genesis[^]*may be void +receipts for blocks after 5:[^]*NOT A REPAIR/);
   await site.says(plan("new", "--survivor @killed"), 3, /exists/);
   await site.says(verify, 6, /NOT APPROVED[^]*prove nothing/);
@@ -98,6 +101,14 @@ test("the new cluster has the rules of the last epoch, whose administrators sign
   await site.change("new", "--set requestTimeoutTicks=8000", ["alice", "bob"]);
   expect(await site.submit("new", 1)).toMatchObject({ result: 53 });
   await site.ok("verify chain --dir @new");
+});
+
+test("a copy from before a change is compared with its own vote log, also under the newer cluster file", async () => {
+  await site.found();
+  await site.submit("old", 5);
+  copy("old/replica-1", "before");
+  await site.change("old", "--set requestTimeoutTicks=7000");
+  expect(await site.ok("verify chain --dir @old --data @before/data")).toMatchObject({ absent: { first: 1 } });
 });
 
 test("contradictions stop it and are named: two decisions, a root that execution does not give; a block without certificate is not executed", async () => {

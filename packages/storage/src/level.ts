@@ -65,7 +65,9 @@ export async function loadDatabase(): Promise<Database> {
  * @throws NarsesError as {@link levelFailed} says; DATA_CORRUPT when it must exist and does not.
  */
 export async function openLevel(directory: string, options: OpenOptions, mustExist = false): Promise<Level> {
-  if (mustExist && !nodeFileSystem.exists(joinPath(directory, "CURRENT"))) {
+  // Without CURRENT LevelDB begins anew, and removes the tables that it finds.
+  const hasTables = (): boolean => nodeFileSystem.exists(directory) && attempt("listing", directory, () => nodeFileSystem.list(directory)).some((name) => name.endsWith(".ldb"));
+  if (!nodeFileSystem.exists(joinPath(directory, "CURRENT")) && (mustExist || hasTables())) {
     throw dataCorrupt(`there is no database in ${directory}, but there was one`, `is it mounted? If it is lost, ${FETCH_STATE}`, { path: directory });
   }
   attempt("creation", directory, () => {

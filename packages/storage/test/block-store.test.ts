@@ -1,5 +1,5 @@
 import { randomBytes } from "node:crypto";
-import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { ClassicLevel } from "classic-level";
 import { seqNum, type BlockStore } from "@narses/core";
@@ -130,6 +130,33 @@ describe("LevelDB", () => {
     const again = await openBlockStore(options);
     expect(await again.get(seqNum(19))).toEqual(block(19));
     await again.close();
+  });
+
+  test("scrubbed: a damaged log is named and stays, a torn one opens; tables stay when CURRENT is lost", async () => {
+    const options = { directory: join(temporaryDirectory(), "blocks"), codec: jsonCodec, scrub: true };
+    const blocks = await openBlockStore(options);
+    for (let seq = 0; seq < 300; seq++) {
+      blocks.put(block(seq));
+      if (seq % 100 === 99) await blocks.sync();
+    }
+    await blocks.close();
+    const named = (end: string): string => join(options.directory, readdirSync(options.directory).find((name) => name.endsWith(end)) ?? "none");
+    const file = named(".log");
+    const whole = readFileSync(file);
+    for (const at of [0, 5, 6, 100, 32_768, 40_000, whole.length - 2]) {
+      writeFileSync(file, whole.with(at, (whole[at] ?? 0) ^ 128));
+      expect((await expectCode("DATA_CORRUPT", () => openBlockStore(options))).data["file"], `byte ${at}`).toBe(named(".log"));
+    }
+    for (const torn of [whole.subarray(0, -100), Buffer.from(whole).fill(0, whole.length - 100)]) {
+      writeFileSync(file, torn);
+      const copy = await openBlockStore({ ...options, directory: copyOfFiles(options.directory) });
+      expect(copy.head).toBe(199);
+      await copy.close();
+    }
+    await (await openBlockStore(options)).close();
+    rmSync(named("CURRENT"));
+    await expectCode("DATA_CORRUPT", () => openBlockStore({ ...options, scrub: false }));
+    expect(existsSync(named(".ldb"))).toBe(true);
   });
 
   test("one that must exist is not made", async () => {

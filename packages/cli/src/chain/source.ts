@@ -28,7 +28,7 @@ export interface ChainSource {
   /** Undefined where nothing was removed, and where replicas sign no checkpoints: then the blocks' own certificates are all there is. */
   readonly certified: CertifiedBlock | undefined;
   /** The last slot in the vote log beside stored blocks. A chain that has lost its end is a valid shorter one, and LevelDB may not notice: this tells. */
-  readonly logged?: number | undefined;
+  readonly logged?: { readonly seq: number; readonly unread: string | undefined };
   readonly blocks: AsyncIterable<Uint8Array>;
 }
 
@@ -66,8 +66,9 @@ export async function storedChain(directory: string, cluster: ClusterConfig): Pr
     throw new CommandError("DATA_MISSING", EXIT.setup, `--data ${directory}: ${advice}`, { field: "data", directory });
   }
   const codec = codecOf(cluster);
-  const store = await openBlockStore({ directory: path, codec, scrub: true });
+  const store = await openBlockStore({ directory: path, codec, mustExist: true, scrub: true });
   try {
+    if (store.head === undefined) throw new CommandError("BLOCKS_MISSING", EXIT.setup, `${path} holds no block: verify the chain of another replica`, { directory });
     const { pruned } = store;
     const first = pruned === undefined ? 0 : pruned + 1;
     const parent = (await store.get(seqNum(first)))?.header.parent ?? NULL_DIGEST;

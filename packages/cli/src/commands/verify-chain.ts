@@ -140,9 +140,10 @@ export async function chain(shell: Shell, flags: ChainFlags, product: Product): 
   const { report, source, executed } = await (archive === undefined ? verifyFrom(shell, cluster, wanted) : verifySource(shell, archivedChain(archive), cluster, wanted));
   if (anchor !== undefined) requireReceiptInChain(anchor, report, source);
   const { head } = report;
-  const { pruned, certified, logged = 0 } = source;
+  const { pruned, certified } = source;
+  const { seq: logged = 0, unread } = source.logged ?? {};
   const absent = logged > head.seq && { absent: { first: head.seq + 1, last: logged } };
-  const why = "it ended before it wrote them, or the end of its blocks is damaged; verify a running replica for these";
+  const why = "they were undecided or unwritten when it ended, or its last blocks are lost; a running replica has those that were decided";
   const begins = originOf(cluster) === undefined ? "that takes all blocks from genesis" : "the cluster begins with the state of a snapshot";
   const whyNot = pruned === undefined && originOf(cluster) === undefined ? "--app FILE executes them" : begins;
   const views = report.views.length > 1 ? `, in views ${report.views.map((view) => view.view).join(", ")}` : "";
@@ -158,12 +159,14 @@ export async function chain(shell: Shell, flags: ChainFlags, product: Product): 
         : `no: results and state roots are what the headers say; ${whyNot}`,
     ],
     ...(absent === false ? [] : [["NOT HERE", `slots ${head.seq + 1} to ${logged}, which its vote log knows: ${why}`] as const]),
+    ...(unread === undefined ? [] : [["NOT COMPARED", `with its vote log, so later blocks may be missing: ${unread}`] as const]),
     ["head", head.hash],
     ["state root", head.stateRoot],
     ...(anchor === undefined ? [] : [["receipt", `block ${anchor.seq} of this chain is the one of the receipt`] as const]),
   ]);
   const { kept: _kept, ...numbers } = report;
   const rest = pruned !== undefined && { pruned, certified: certified === undefined ? null : { seq: certified.seq, signers: certified.signers } };
-  shell.output.result({ valid: true, source: source.name, ...numbers, ...((product.loadApp === undefined || !executed) && { executed }), ...rest, ...absent }, text);
+  const caveats = { ...((product.loadApp === undefined || !executed) && { executed }), ...rest, ...absent, ...(unread !== undefined && { notCompared: unread }) };
+  shell.output.result({ valid: true, source: source.name, ...numbers, ...caveats }, text);
   return EXIT.ok;
 }

@@ -126,7 +126,7 @@ async function readLog({ home, dataDirectory, epochs: own }: HomeFiles, epochs: 
   return log?.records.map(({ record }) => record);
 }
 
-/** Of a stopped replica; needs no key. Its databases are opened, and nothing in them is changed. @throws NarsesError CONFIG_INVALID when none can be read. */
+/** Of a stopped replica; needs no key. Opening its databases drops what is damaged in their logs. @throws NarsesError CONFIG_INVALID when none can be read. */
 export async function ofSurvivor(home: HomeFiles, epochs: Epochs, salvage: Salvage): Promise<Remains> {
   const { home: name, dataDirectory, epochs: own } = home;
   const log = await readLog(home, epochs, salvage);

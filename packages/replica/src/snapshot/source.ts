@@ -1,9 +1,10 @@
 /** Where a snapshot is saved from: a running replica, or the data directory of a stopped one. Neither is believed: what it gives is checked. */
+import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { NarsesError, seqNum, STATE_BITS_MAX, type BlockHeader, type ClusterConfig, type SeqNum, type StableCheckpoint } from "@narses/core";
 import { verifySnapshotHead, type Client, type Epochs, type VerifiedSnapshotHead } from "@narses/client";
 import { hasher } from "@narses/crypto";
-import { openBlockStore, openStateStore, tableEntries, type AuthenticatedState, type HashTree } from "@narses/storage";
+import { openBlockStore, openStateStore, tableEntries, voteLogName, type AuthenticatedState, type HashTree } from "@narses/storage";
 import * as z from "zod";
 import { codecOf } from "../engine.ts";
 import { readEpochs } from "../home/epochs-file.ts";
@@ -89,20 +90,27 @@ type Codec = ReturnType<typeof codecOf>;
 
 const sorted = ({ proof }: StableCheckpoint): StableCheckpoint["proof"] => [...proof].sort((a, b) => a.body.sender - b.body.sender);
 
+/** The cluster file may know epochs that this directory never saw. */
+function newestLog(dataDirectory: string, epochs: Epochs): ReturnType<typeof inspectVoteLog> {
+  let epoch = epochs.count - 1;
+  while (epoch > 0 && !existsSync(join(dataDirectory, voteLogName(epoch)))) epoch--;
+  return inspectVoteLog({ dataDirectory, codec: codecOf(epochs, epochs.of(epochs.first.cluster.epoch + epoch)), epoch });
+}
+
 /** The last one that the vote log of a stopped replica tells. */
 async function stableOf(dataDirectory: string, epochs: Epochs): Promise<StableCheckpoint | undefined> {
-  const { records } = await inspectVoteLog({ dataDirectory, codec: codecOf(epochs), epoch: epochs.count - 1 });
+  const { records } = await newestLog(dataDirectory, epochs);
   return records.reduce<StableCheckpoint | undefined>((last, { record }) => (record.type === "stable" ? record.stable : last), undefined);
 }
 
-/** The last slot that may be decided, by the vote log of a stopped replica; undefined when that cannot be read. */
-export async function lastLogged(dataDirectory: string, cluster: ClusterConfig): Promise<number | undefined> {
+/** The last slot that may be decided, by the vote log of a stopped replica. With `unread`, which says why, the log may know of later ones. */
+export async function lastLogged(dataDirectory: string, cluster: ClusterConfig): Promise<{ readonly seq: number; readonly unread: string | undefined }> {
   try {
-    const epochs = readEpochs(cluster, dataDirectory);
-    const records = (await inspectVoteLog({ dataDirectory, codec: codecOf(epochs), epoch: epochs.count - 1 })).records.map(({ record }) => record);
-    return recoveryHorizon(records, { head: records.findLast((record) => record.type === "stable")?.stable.seq });
+    const log = await newestLog(dataDirectory, readEpochs(cluster, dataDirectory));
+    const records = log.records.map(({ record }) => record);
+    return { seq: recoveryHorizon(records, { head: records.findLast((record) => record.type === "stable")?.stable.seq }), unread: log.damage?.message };
   } catch (error) {
-    if (error instanceof NarsesError) return undefined;
+    if (error instanceof NarsesError) return { seq: 0, unread: error.message };
     throw error;
   }
 }
@@ -118,7 +126,7 @@ export async function certifiedBlock(
   const stable = await stableOf(dataDirectory, epochs);
   const of = stable === undefined || stable.proof.length === 0 ? undefined : await header(stable.seq);
   if (stable === undefined || of === undefined) return undefined;
-  return verifySnapshotHead(codecOf(epochs).encodeSnapshotHead({ header: of, checkpoints: sorted(stable), bits: 0 }), epochs.file);
+  return verifySnapshotHead(epochs.at(of.seq).codec.encodeSnapshotHead({ header: of, checkpoints: sorted(stable), bits: 0 }), epochs.file);
 }
 
 const uncertified = (home: string, seq: number, stable: number): NarsesError =>

@@ -7,7 +7,7 @@
 import { NarsesError, seqNum, type Block, type BlockGap, type BlockStore, type SeqNum } from "@narses/core";
 import { getU64, putU64 } from "../bytes.ts";
 import { levelFailed, openLevel, plain, type Level } from "../level.ts";
-import { checkTables } from "../level-tables.ts";
+import { scrubLevel } from "../level-checksums.ts";
 import { blockCorrupt, checkNext, packBlock, unpackBlock, type BlockCodec } from "./block-value.ts";
 import { checkPrunable, decodeGaps, encodeGaps, gapsAbove, inGap, withGap, withoutLast } from "./gaps.ts";
 
@@ -30,7 +30,7 @@ export interface BlockStoreOptions {
   readonly codec: BlockCodec;
   /** The replica has run before: a directory without blocks is DATA_CORRUPT. For tools too, which must not make one. */
   readonly mustExist?: boolean;
-  /** Every stored byte is read and compared with its checksum first. For tools that look for damage. */
+  /** Tables and logs are compared with their checksums first, and a damaged database is left untouched. For tools that look for damage. */
   readonly scrub?: boolean;
   /** Files that the database keeps open, roughly. Default 1,000. */
   readonly openFilesMax?: number;
@@ -260,7 +260,7 @@ class LevelBlocks implements BlockStore {
  */
 export async function openBlockStore(options: BlockStoreOptions): Promise<BlockStore> {
   const { directory, mustExist = false, openFilesMax: maxOpenFiles = 1_000 } = options;
-  if (options.scrub === true) await checkTables(directory);
+  if (options.scrub === true) await scrubLevel(directory);
   const db = await openLevel(directory, { writeBufferSize: WRITE_BUFFER_BYTES, cacheSize: CACHE_BYTES, maxOpenFiles }, mustExist);
   try {
     const [last] = await db.keys({ reverse: true, limit: 1 }).all();
