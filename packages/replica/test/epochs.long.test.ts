@@ -143,10 +143,13 @@ describe("a running cluster", () => {
     const { change, founded, homes, ports, replicas, load, root, start } = await bank();
     const [, , third, fourth] = replicas as [RunningReplica, RunningReplica, RunningReplica, RunningReplica];
     await fourth.stop();
+    // Stopping takes a while, in which it would pass the last certificate on: in the control it is cut off from the moment when it has it.
+    let isGone = (): boolean => false;
     const unheard: ReplicaOptions["transport"] = (context) => {
       const inner = createTransport(context);
       return {
-        start: (handlers) => inner.start(handlers), stop: () => inner.stop(), send: (to, frame) => frame[1] !== TAG.CHECKPOINT && inner.send(to, frame),
+        start: (handlers) => inner.start({ ...handlers, onClientFrame: (connection, frame) => (isGone() ? undefined : handlers.onClientFrame(connection, frame)) }),
+        stop: () => inner.stop(), send: (to, frame) => frame[1] !== TAG.CHECKPOINT && !isGone() && inner.send(to, frame),
         addresses: () => inner.addresses(), peers: () => inner.peers(),
       };
     };
@@ -155,7 +158,8 @@ describe("a running cluster", () => {
     await third.stop();
     const home = join(root, "new-3");
     const member = createMember(home, { cluster: founded, replica: 3, host: `127.0.0.1:${ports + 4}` });
-    await change(({ replicas: now }) => ({ replicas: [...now.slice(0, 3), member] }), [...homes.slice(0, 3), home]);
+    const { lastSlot } = (await change(({ replicas: now }) => ({ replicas: [...now.slice(0, 3), member] }), [...homes.slice(0, 3), home])) as { readonly lastSlot: number };
+    isGone = () => !goesLast && leaver.status().engine.stableSeq >= lastSlot;
     await inEpoch([leaver], 1);
     if (!goesLast) {
       await leaver.stop();
