@@ -27,7 +27,7 @@ export function madeUpOrders(): readonly string[] {
 export function readOrders(file: string): readonly string[] {
   const [header, ...lines] = readFileSync(file, "utf8").trim().split(/[\r\n]+/).filter((line) => /[^,\s]/.test(line));
   if (header !== HEADER || lines.length === 0) throw new RangeError(`${file} must have the line "${HEADER}" and orders below it, in UTF-8`);
-  const wrong = lines.find((line) => !/^([^,]+,){4}\d+(\.\d\d?)?,/.test(line));
+  const wrong = lines.find((line) => !/^([^,]+,){4}(\d+|\d*\.\d\d?),/.test(line));
   if (wrong !== undefined) throw new RangeError(`${file}: "${wrong}" is no order: it takes six columns, and an amount like 12.50`);
   return lines.map((line) => line.slice(line.indexOf(",") + 1));
 }
