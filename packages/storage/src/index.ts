@@ -18,9 +18,8 @@ export {
 } from "./state/state-store.ts";
 export { openStateStore, type StateStoreOptions } from "./state/level-state-store.ts";
 export { CHECKPOINTS_IN_FLIGHT_MAX, CHECKPOINTS_KEPT, type StateCheckpoint } from "./state/checkpoint.ts";
-export {
-  BUCKET_BITS_DEFAULT, BUCKET_BITS_MAX, BUCKET_BITS_MIN, bucketOf, STATE_KEY_BYTES_MAX, STATE_PAGE_BYTES_MAX, STATE_VALUE_BYTES_MAX, withValue,
-} from "./state/page.ts";
+export { BUCKET_BITS_DEFAULT, BUCKET_BITS_MAX, BUCKET_BITS_MIN, STATE_PAGE_BYTES_MAX, STATE_VALUE_BYTES_MAX, withValue } from "./state/page.ts";
+export { bucketOf, STATE_KEY_BYTES_MAX } from "./state/state-key.ts";
 export { differingBuckets, firstDifferingKey, verifyProof, type ProofVerdict, type StateProof } from "./state/proof.ts";
 export type { StateAnchor } from "./state/anchor.ts";
 export { FetchPlan, isTop, type FetchPiece, type FetchPlanOptions } from "./state/fetch-plan.ts";

@@ -13,7 +13,7 @@ export { tableEntries } from "./snapshot/layout.ts";
 export { firstDifferingKey } from "./state/proof.ts";
 export type { StateStaging } from "./state/staging.ts";
 export { STATE_VALUE_BYTES_MAX } from "./state/page.ts";
-export type { BackendSnapshot, StateBackend, StateWrite } from "./state/backend.ts";
+export type { BackendSnapshot, PageBackend, StateBackend, StateWrite } from "./state/backend.ts";
 export { MemoryBackend } from "./state/memory-backend.ts";
 export { memoryBlockStore, type MemoryBlockStore } from "./blocks/memory-block-store.ts";
 export { createSuperblock, readSuperblock, superblockExists, updateSuperblock, type Superblock } from "./superblock.ts";

@@ -1,22 +1,17 @@
 import { describe, expect, test } from "vitest";
 import { PageCache } from "../src/state/page-cache.ts";
-import { Page } from "../src/state/page.ts";
 
-function page(bucket: number): Page {
-  const made = new Page(bucket);
-  made.set("key", new Uint8Array(1_000));
-  return made;
-}
+const PAGE = new Uint8Array(1_200);
 
 const held = (cache: PageCache, count: number): number[] =>
-  Array.from({ length: count }, (_, i) => i).filter((bucket) => cache.get(bucket) !== undefined);
+  Array.from({ length: count }, (_, i) => i).filter((bucket) => cache.use(bucket));
 
 describe("page cache", () => {
   test("drops unchanged pages above its bytes, those in use last", () => {
     const cache = new PageCache(100, 30_000);
     for (let bucket = 0; bucket < 100; bucket++) {
-      cache.add(page(bucket));
-      cache.get(7);
+      cache.add(bucket, PAGE);
+      cache.use(7);
     }
     const kept = held(cache, 100);
     expect(kept.length).toBeGreaterThan(15);
@@ -27,10 +22,10 @@ describe("page cache", () => {
   test("never drops a changed page before it is frozen, and drops it like any other after", () => {
     const cache = new PageCache(100, 5_000);
     for (let bucket = 0; bucket < 50; bucket++) {
-      cache.add(page(bucket));
-      cache.changed(page(bucket));
+      cache.add(bucket, PAGE);
+      cache.changed(bucket);
     }
-    for (let bucket = 50; bucket < 100; bucket++) cache.add(page(bucket));
+    for (let bucket = 50; bucket < 100; bucket++) cache.add(bucket, PAGE);
     expect(held(cache, 50)).toHaveLength(50);
     cache.freeze();
     expect(held(cache, 100).length).toBeLessThan(6);
@@ -38,12 +33,12 @@ describe("page cache", () => {
 
   test("counts a page once, however often it is frozen", () => {
     const cache = new PageCache(100, 30_000);
-    for (let bucket = 0; bucket < 10; bucket++) cache.add(page(bucket));
+    for (let bucket = 0; bucket < 10; bucket++) cache.add(bucket, PAGE);
     for (let round = 0; round < 50; round++) {
-      cache.changed(page(round % 10));
+      cache.changed(round % 10);
       cache.freeze();
     }
-    cache.add(page(99));
+    cache.add(99, PAGE);
     expect(held(cache, 10)).toHaveLength(10);
   });
 });

@@ -3,7 +3,9 @@ import fc from "fast-check";
 import { seqNum } from "@narses/core";
 import { expect, test } from "vitest";
 import { memoryStateStore } from "../src/index.ts";
-import { bucketOf, decodePage, Page } from "../src/state/page.ts";
+import { decodePage, withValue } from "../src/state/page.ts";
+import { Pages } from "../src/state/pages.ts";
+import { bucketOf, StateKey } from "../src/state/state-key.ts";
 import { hasher, hex, utf8 } from "./helpers.ts";
 
 const KEYS = ["a", "ab", "b", "é", "\uffff", "\u{1f600}", "k".repeat(300), "k".repeat(512)];
@@ -13,21 +15,32 @@ const change = (keys: readonly string[], maxLength: number) =>
   fc.tuple(fc.constantFrom(...keys), fc.option(fc.uint8Array({ maxLength, size: "max" }), { nil: undefined, freq: 2 }), fc.nat(keys.length).map((n) => n === 1));
 const shown = (value: Uint8Array | undefined): string | undefined => value && hex(value);
 
-test.each([[KEYS, 1_500], [MANY, 4]])("entries that come, grow, shrink and go leave what a map has, in at most twice its bytes (%#)", (keys, bytes) => {
+test.each([[KEYS, 1_500], [MANY, 4]])("entries that come, grow, shrink and go leave what a map has (%#)", (keys, bytes) => {
   fc.assert(fc.property(fc.array(change(keys, bytes), { maxLength: 5 * keys.length, size: "max" }), (changes) => {
     const model = new Map<string, string>();
-    let page = new Page(7);
+    const pages = new Pages(16);
+    const sought = new StateKey();
+    const valueOf = (key: string): string | undefined => shown(pages.value(7, pages.find(7, sought.set(key))));
     for (const [key, value, reread] of changes) {
-      expect(shown(page.set(key, value))).toBe(model.get(key));
+      if (value !== undefined || model.has(key)) pages.set(7, pages.find(7, sought.set(key)), sought, value);
       if (value === undefined) model.delete(key);
       else model.set(key, hex(value));
-      const decoded = decodePage(7, page.encoding);
+      const decoded = decodePage(7, pages.encoding(7));
       expect(decoded && new Map(decoded.keys.map((found, i) => [found, shown(decoded.values[i])]))).toEqual(model);
-      expect(page.encoding.buffer.byteLength).toBeLessThanOrEqual(2 * page.encoding.length);
-      if (reread) page = new Page(7, page.encoding);
-      expect(keys.map((each) => shown(page.get(each)))).toEqual(keys.map((each) => model.get(each)));
+      if (value !== undefined) expect(hex(withValue(7, withValue(7, pages.encoding(7), key, utf8("other")), key, value))).toBe(hex(pages.encoding(7)));
+      if (reread) pages.load(7, pages.encoding(7).slice());
+      expect(keys.map(valueOf)).toEqual(keys.map((each) => model.get(each)));
     }
   }), { numRuns: 50 });
+});
+
+test("keys whose mix is the same are told apart", async () => {
+  const state = await memoryStateStore({ hasher, bucketBits: 4 });
+  // 1 · 257 + 257 = 2 · 257 + 0
+  const twins = ["\u0001\u0101", "\u0002\u0000"];
+  expect(new Set(twins.map((key) => new StateKey().set(key).mix)).size).toBe(1);
+  for (const key of twins) state.put(key, utf8(key));
+  for (const key of [...twins, ...twins]) expect(state.get(key)).toEqual(utf8(key));
 });
 
 test("values, proofs and checkpoints stay what they were; who changes a value changes no state", async () => {

@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import { bucketOf } from "../src/state/page.ts";
+import { bucketOf } from "../src/state/state-key.ts";
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { ClassicLevel } from "classic-level";

@@ -10,7 +10,7 @@ export interface StateWrite {
   readonly pages?: ReadonlyMap<number, Uint8Array>;
   /** Leaf hashes by level-1 node, 16 together. */
   readonly leaves?: ReadonlyMap<number, Uint8Array>;
-  /** Keys that came (true) or went (false), for the ordered index. */
+  /** @deprecated Never given: keys are listed from the pages. */
   readonly keys?: ReadonlyMap<string, boolean>;
   /** Pages fetched for another state, beside the live ones. An empty one says that the bucket becomes empty. */
   readonly staged?: ReadonlyMap<number, Uint8Array | undefined>;
@@ -23,7 +23,7 @@ export interface BackendSnapshot {
 }
 
 /** Every method throws, or rejects with, NarsesError: DISK_FAILED or DATA_CORRUPT. */
-export interface StateBackend {
+export interface PageBackend {
   /** For error messages. */
   readonly name: string;
   record(kind: RecordKind): Promise<Uint8Array | undefined>;
@@ -35,7 +35,11 @@ export interface StateBackend {
   write(write: StateWrite): Promise<void>;
   /** As of the last `write` that resolved; none may be under way. */
   snapshot(): BackendSnapshot;
+  close(): Promise<void>;
+}
+
+/** As release 0.1 has it; the store needs no more than a {@link PageBackend}. */
+export interface StateBackend extends PageBackend {
   /** Keys that begin with `prefix` in ascending byte order, as of the call. */
   keys(prefix: string, limit: number): Promise<readonly string[]>;
-  close(): Promise<void>;
 }

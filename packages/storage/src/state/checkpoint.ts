@@ -4,9 +4,9 @@
  */
 import { NarsesError, bytesEqual, type Digest, type Hasher, type SeqNum } from "@narses/core";
 import { FETCH_STATE, dataCorrupt } from "../errors.ts";
-import type { BackendSnapshot, StateBackend, StateWrite } from "./backend.ts";
-import { bucketOf, checkKey } from "./page.ts";
+import type { BackendSnapshot, PageBackend, StateWrite } from "./backend.ts";
 import { makeProof, type StateProof } from "./proof.ts";
+import { bucketOf } from "./state-key.ts";
 import { leafHash, type HashTree, type TreeNodes } from "./tree.ts";
 
 export const CHECKPOINTS_KEPT = 2;
@@ -35,7 +35,7 @@ export interface FrozenState {
   readonly seq: SeqNum;
   readonly root: Digest;
   readonly tree: HashTree;
-  readonly write: Required<Pick<StateWrite, "records" | "pages" | "leaves" | "keys">>;
+  readonly write: Required<Pick<StateWrite, "records" | "pages" | "leaves">>;
 }
 
 export function pageCorrupt(store: string, bucket: number): NarsesError {
@@ -52,7 +52,7 @@ class KeptCheckpoint implements StateCheckpoint {
   #holders = 0;
   #dropped = false;
 
-  constructor(frozen: Omit<FrozenState, "write">, hasher: Hasher, backend: StateBackend) {
+  constructor(frozen: Omit<FrozenState, "write">, hasher: Hasher, backend: PageBackend) {
     this.seq = frozen.seq;
     this.root = frozen.root;
     this.nodes = frozen.tree;
@@ -69,7 +69,6 @@ class KeptCheckpoint implements StateCheckpoint {
   }
 
   async prove(key: string): Promise<StateProof> {
-    checkKey(key);
     const bucket = bucketOf(this.#hasher, key, this.nodes.bits);
     return makeProof(this.nodes, bucket, await this.page(bucket));
   }
@@ -104,14 +103,14 @@ class KeptCheckpoint implements StateCheckpoint {
 /** Writes frozen states in order and keeps the last ones readable. */
 export class CheckpointWriter {
   readonly #hasher: Hasher;
-  readonly #backend: StateBackend;
+  readonly #backend: PageBackend;
   /** Frozen and not yet durable, oldest first. */
   #queue: FrozenState[] = [];
   #kept: KeptCheckpoint[] = [];
   #last: Promise<void> = Promise.resolve();
   #failed: unknown;
 
-  constructor(hasher: Hasher, backend: StateBackend) {
+  constructor(hasher: Hasher, backend: PageBackend) {
     this.#hasher = hasher;
     this.#backend = backend;
   }
@@ -136,9 +135,9 @@ export class CheckpointWriter {
     return this.#queue.findLast(({ write }) => write.pages.has(bucket))?.write.pages.get(bucket);
   }
 
-  /** Changes of the ordered index that are perhaps not yet in the backend, oldest first. */
-  keyChanges(): readonly ReadonlyMap<string, boolean>[] {
-    return this.#queue.map(({ write }) => write.keys);
+  /** The buckets of such pages. */
+  buckets(): readonly number[] {
+    return this.#queue.flatMap(({ write }) => [...write.pages.keys()]);
   }
 
   /** Makes a state that was read from the backend available to donors. */

@@ -1,6 +1,7 @@
 /** Entries of a durable state, namespace by namespace, in no particular order. For what is rare, and may take its time. */
 import type { StateCheckpoint } from "./checkpoint.ts";
-import { bucketsOf, decodePage } from "./page.ts";
+import { decodePage } from "./page.ts";
+import { bucketsOf } from "./state-key.ts";
 
 /** Those whose key begins with `namespace`. @throws NarsesError CLOSED when the checkpoint is no longer kept (`hold` it), DATA_CORRUPT. */
 export async function* entriesOf(checkpoint: StateCheckpoint, namespace: "s/" | "r/"): AsyncGenerator<readonly [key: string, value: Uint8Array]> {

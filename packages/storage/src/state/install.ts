@@ -6,7 +6,7 @@
 import { bytesEqual, type Hasher } from "@narses/core";
 import { FETCH_STATE, dataCorrupt } from "../errors.ts";
 import { decodeAnchor } from "./anchor.ts";
-import type { StateBackend } from "./backend.ts";
+import type { PageBackend } from "./backend.ts";
 import { encodeMeta } from "./meta.ts";
 import { decodePage } from "./page.ts";
 import { FAN_OUT_BITS, HashTree, leafHash } from "./tree.ts";
@@ -14,20 +14,10 @@ import { FAN_OUT_BITS, HashTree, leafHash } from "./tree.ts";
 /** One batch of the move, roughly. */
 const BATCH_BYTES = 4 << 20;
 const BATCH_PAGES = 1_024;
-const NOTHING = new Uint8Array(0);
-
-/** Keys that came and went between two encodings of a page. */
-function keyChanges(bucket: number, before: Uint8Array, after: Uint8Array, changes: Map<string, boolean>): void {
-  // A damaged old page has no keys that could be known: they are looked up in vain from now on.
-  const old = new Set(decodePage(bucket, before)?.keys);
-  for (const key of decodePage(bucket, after)?.keys ?? []) if (!old.delete(key)) changes.set(key, true);
-  for (const key of old) changes.set(key, false);
-}
 
 class Batch {
   readonly pages: Map<number, Uint8Array> = new Map();
   readonly staged: Map<number, undefined> = new Map();
-  readonly keys: Map<string, boolean> = new Map();
   bytes = 0;
 
   get full(): boolean {
@@ -39,7 +29,7 @@ class Batch {
  * Finishes the move that the record "install" orders; can be repeated from any point. Returns the tree of the new state.
  * @throws NarsesError DATA_CORRUPT when what was staged is not what was verified; DISK_FAILED.
  */
-export async function finishInstall(hasher: Hasher, backend: StateBackend, record: Uint8Array): Promise<HashTree> {
+export async function finishInstall(hasher: Hasher, backend: PageBackend, record: Uint8Array): Promise<HashTree> {
   const { bits, anchor } = decodeAnchor(record, backend.name);
   const { header } = anchor;
   const tree = new HashTree(hasher, bits);
@@ -55,7 +45,6 @@ export async function finishInstall(hasher: Hasher, backend: StateBackend, recor
     if (page.length > 0 && decodePage(bucket, page) === undefined) {
       throw dataCorrupt(`staged page ${bucket} of state ${backend.name} is damaged`, FETCH_STATE, { path: backend.name, bucket });
     }
-    keyChanges(bucket, (tree.hasPage(bucket) ? backend.page(bucket) : undefined) ?? NOTHING, page, batch.keys);
     tree.setLeaf(bucket, leafHash(hasher, page));
     batch.pages.set(bucket, page);
     batch.staged.set(bucket, undefined);
@@ -74,7 +63,7 @@ export async function finishInstall(hasher: Hasher, backend: StateBackend, recor
 }
 
 /** Removes staged pages, in batches. */
-export async function dropStaged(backend: StateBackend, buckets: readonly number[]): Promise<void> {
+export async function dropStaged(backend: PageBackend, buckets: readonly number[]): Promise<void> {
   for (let i = 0; i < buckets.length; i += BATCH_PAGES) {
     await backend.write({ staged: new Map(buckets.slice(i, i + BATCH_PAGES).map((bucket) => [bucket, undefined])) });
   }

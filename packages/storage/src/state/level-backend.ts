@@ -1,17 +1,16 @@
 /**
  * The state in LevelDB. Keys: "m", "i" and "a" the small records, "h" ‖ u32 sixteen leaf hashes, "p" ‖ u32 a page, "q" ‖ u32 a
- * staged page, "k/" ‖ key the ordered index (no value). Every write is one batch, synced.
+ * staged page. Every write is one batch, synced. Keys that begin with "k/" are an index that release 0.1 kept: they are neither read nor written.
  */
 import { setImmediate as turn } from "node:timers/promises";
-import { getUtf8, putU32, putUtf8, utf8Length } from "../bytes.ts";
+import { putU32 } from "../bytes.ts";
 import { levelFailed, openLevel, plain, type Level } from "../level.ts";
-import type { BackendSnapshot, RecordKind, StateBackend, StateWrite } from "./backend.ts";
+import type { BackendSnapshot, PageBackend, RecordKind, StateWrite } from "./backend.ts";
 
 const RECORDS: Readonly<Record<RecordKind, Uint8Array>> = { meta: Uint8Array.of(0x6d), install: Uint8Array.of(0x69), anchor: Uint8Array.of(0x61) };
 const LEAVES = 0x68;
 const PAGE = 0x70;
 const STAGED = 0x71;
-const INDEX = "k/";
 const NOTHING = new Uint8Array(0);
 /** The loop goes on after so many entries of a checkpoint were handed over. */
 const ENTRIES_PER_TURN = 256;
@@ -24,13 +23,7 @@ function numbered(kind: number, index: number): Uint8Array {
   return key;
 }
 
-function indexed(key: string): Uint8Array {
-  const bytes = new Uint8Array(INDEX.length + utf8Length(key));
-  putUtf8(bytes, putUtf8(bytes, 0, INDEX), key);
-  return bytes;
-}
-
-class LevelBackend implements StateBackend {
+class LevelBackend implements PageBackend {
   readonly name: string;
   readonly #db: Level;
 
@@ -91,15 +84,6 @@ class LevelBackend implements StateBackend {
     };
   }
 
-  async keys(prefix: string, limit: number): Promise<readonly string[]> {
-    const from = indexed(prefix);
-    // No UTF-8 byte is 0xff, so this is above every key with the prefix.
-    const below = new Uint8Array(from.length + 1).fill(0xff);
-    below.set(from);
-    const keys = await this.#rethrow("reading", () => this.#db.keys({ gte: from, lt: below, limit }).all());
-    return keys.map((key) => getUtf8(key, INDEX.length, key.length) ?? "");
-  }
-
   async close(): Promise<void> {
     await this.#db.close();
   }
@@ -119,14 +103,13 @@ interface Operation {
   readonly value: Uint8Array | undefined;
 }
 
-function* operations({ records, pages, leaves, keys, staged }: StateWrite): Generator<Operation> {
+function* operations({ records, pages, leaves, staged }: StateWrite): Generator<Operation> {
   for (const [bucket, page] of pages ?? []) yield { key: numbered(PAGE, bucket), value: page.length === 0 ? undefined : page };
   for (const [parent, hashes] of leaves ?? []) yield { key: numbered(LEAVES, parent), value: hashes };
-  for (const [key, present] of keys ?? []) yield { key: indexed(key), value: present ? NOTHING : undefined };
   for (const [bucket, page] of staged ?? []) yield { key: numbered(STAGED, bucket), value: page };
   for (const [kind, value] of records ?? []) yield { key: RECORDS[kind], value };
 }
 
-export async function openLevelBackend(directory: string, mustExist: boolean, maxOpenFiles: number): Promise<StateBackend> {
+export async function openLevelBackend(directory: string, mustExist: boolean, maxOpenFiles: number): Promise<PageBackend> {
   return new LevelBackend(directory, await openLevel(directory, { writeBufferSize: WRITE_BUFFER_BYTES, maxOpenFiles }, mustExist));
 }

@@ -1,6 +1,6 @@
 /** The state in maps: what was written stays, as if on a disk, for the next store opened over it. */
-import { compareUtf8 } from "@narses/core";
 import type { BackendSnapshot, RecordKind, StateBackend, StateWrite } from "./backend.ts";
+import { KeyList } from "./list-keys.ts";
 
 const ascending = (map: ReadonlyMap<number, Uint8Array>): readonly (readonly [number, Uint8Array])[] => [...map].sort(([a], [b]) => a - b);
 
@@ -10,7 +10,6 @@ export class MemoryBackend implements StateBackend {
   #pages: ReadonlyMap<number, Uint8Array> = new Map();
   #leaves: Map<number, Uint8Array> = new Map();
   #staged: Map<number, Uint8Array> = new Map();
-  #keys: Set<string> = new Set();
 
   /** What is durable now, out of reach of writes that the old store has still under way. */
   fork(): MemoryBackend {
@@ -19,7 +18,6 @@ export class MemoryBackend implements StateBackend {
     fork.#pages = this.#pages;
     fork.#leaves = new Map(this.#leaves);
     fork.#staged = new Map(this.#staged);
-    fork.#keys = new Set(this.#keys);
     return fork;
   }
 
@@ -39,17 +37,13 @@ export class MemoryBackend implements StateBackend {
     return this.#pages.get(bucket);
   }
 
-  write({ records = new Map(), pages = new Map(), leaves = new Map(), keys = new Map(), staged = new Map() }: StateWrite): Promise<void> {
+  write({ records = new Map(), pages = new Map(), leaves = new Map(), staged = new Map() }: StateWrite): Promise<void> {
     if (pages.size > 0) {
       const merged = new Map([...this.#pages, ...pages]);
       for (const [bucket, page] of pages) if (page.length === 0) merged.delete(bucket);
       this.#pages = merged; // snapshots keep the map they were made with
     }
     for (const [parent, hashes] of leaves) this.#leaves.set(parent, hashes);
-    for (const [key, present] of keys) {
-      if (present) this.#keys.add(key);
-      else this.#keys.delete(key);
-    }
     for (const [bucket, page] of staged) {
       if (page === undefined) this.#staged.delete(bucket);
       else this.#staged.set(bucket, page);
@@ -67,8 +61,9 @@ export class MemoryBackend implements StateBackend {
   }
 
   keys(prefix: string, limit: number): Promise<readonly string[]> {
-    const found = [...this.#keys].filter((key) => key.startsWith(prefix)).sort(compareUtf8);
-    return Promise.resolve(found.slice(0, limit));
+    const list = new KeyList(prefix, limit);
+    for (const [bucket, page] of this.#pages) list.add(bucket, page);
+    return Promise.resolve(list.sorted());
   }
 
   close(): Promise<void> {

@@ -1,80 +1,86 @@
 /**
- * Pages in memory. Changed pages stay until the next checkpoint freezes them; unchanged ones are kept up to a number of
+ * Which pages are in memory. Changed pages stay until the next checkpoint freezes them; unchanged ones are kept up to a number of
  * bytes and dropped by second chance. What is known of a page lies in arrays by bucket: no object beside each, and nothing to look up.
  */
-import type { Page } from "./page.ts";
+import { Pages } from "./pages.ts";
 
-/** What a page costs besides its encoded bytes: objects, typed arrays; a rough figure. */
-const PAGE_OVERHEAD_BYTES = 512;
-
+const HELD = 1;
 /** Since the hand last passed. */
-const USED = 1;
+const USED = 2;
 /** Changed since the last checkpoint. */
-const DIRTY = 2;
+const DIRTY = 4;
 /** Changed since it was hashed. */
-const UNHASHED = 4;
+const UNHASHED = 8;
+
+const NO_BYTES = new Uint8Array(0);
 
 export class PageCache {
+  /** Whoever changes one says so: {@link changed}. */
+  readonly pages: Pages;
   readonly #bytesMax: number;
-  readonly #pages: (Page | undefined)[];
   readonly #marks: Uint8Array;
   /** What each counts for while it is clean. */
   readonly #costs: Uint32Array;
-  #dirty: Page[] = [];
-  #unhashed: Page[] = [];
+  #dirty: number[] = [];
+  #unhashed: number[] = [];
   #cleanBytes = 0;
   /** The bucket that was last looked at for a page to drop. */
   #hand = 0;
 
   constructor(buckets: number, bytesMax: number) {
     this.#bytesMax = bytesMax;
-    this.#pages = new Array<Page | undefined>(buckets);
+    this.pages = new Pages(buckets);
     this.#marks = new Uint8Array(buckets);
     this.#costs = new Uint32Array(buckets);
   }
 
-  get(bucket: number): Page | undefined {
-    this.#marks[bucket] = (this.#marks[bucket] ?? 0) | USED;
-    return this.#pages[bucket];
+  /** Buckets whose pages have changed since the last freeze. */
+  get dirty(): readonly number[] {
+    return this.#dirty;
+  }
+
+  /** Whether the page is held; then it counts as used. */
+  use(bucket: number): boolean {
+    const marks = this.#marks[bucket] ?? 0;
+    if (marks !== 0) this.#marks[bucket] = marks | USED;
+    return marks !== 0;
   }
 
   /** Adds a page that was just read; it stays at least until the next one is added. */
-  add(page: Page): void {
+  add(bucket: number, bytes: Uint8Array = NO_BYTES): void {
     this.#evict();
-    this.#pages[page.bucket] = page;
-    this.#keepClean(page);
+    if (bytes.length > 0) this.pages.load(bucket, bytes);
+    this.#keepClean(bucket);
   }
 
   /** The page, which is held, has changed. */
-  changed(page: Page): void {
-    const marks = this.#marks[page.bucket] ?? 0;
-    this.#marks[page.bucket] = marks | DIRTY | UNHASHED;
-    if ((marks & UNHASHED) === 0) this.#unhashed.push(page);
+  changed(bucket: number): void {
+    const marks = this.#marks[bucket] ?? 0;
+    this.#marks[bucket] = marks | DIRTY | UNHASHED;
+    if ((marks & UNHASHED) === 0) this.#unhashed.push(bucket);
     if ((marks & DIRTY) !== 0) return;
-    this.#dirty.push(page);
-    this.#cleanBytes -= this.#costs[page.bucket] ?? 0;
+    this.#dirty.push(bucket);
+    this.#cleanBytes -= this.#costs[bucket] ?? 0;
   }
 
-  /** The pages that have changed since this was last asked. */
-  takeUnhashed(): readonly Page[] {
-    const pages = this.#unhashed;
+  /** The buckets that have changed since this was last asked. */
+  takeUnhashed(): readonly number[] {
+    const buckets = this.#unhashed;
     this.#unhashed = [];
-    for (const { bucket } of pages) this.#marks[bucket] = USED | DIRTY;
-    return pages;
+    for (const bucket of buckets) this.#marks[bucket] = HELD | USED | DIRTY;
+    return buckets;
   }
 
-  /** Returns the changed pages, all of them hashed, for a checkpoint: from now on they count as clean. */
-  freeze(): readonly Page[] {
-    const pages = this.#dirty;
+  /** A checkpoint has copies of the changed pages, all of them hashed: from now on they count as clean, and may be dropped at once. */
+  freeze(): void {
+    for (const bucket of this.#dirty) this.#keepClean(bucket);
     this.#dirty = [];
-    for (const page of pages) this.#keepClean(page);
     this.#evict();
-    return pages;
   }
 
-  #keepClean({ bucket, bytesHeld }: Page): void {
-    const cost = PAGE_OVERHEAD_BYTES + bytesHeld;
-    this.#marks[bucket] = USED;
+  #keepClean(bucket: number): void {
+    const cost = this.pages.bytesHeld(bucket);
+    this.#marks[bucket] = HELD | USED;
     this.#costs[bucket] = cost;
     this.#cleanBytes += cost;
   }
@@ -82,12 +88,13 @@ export class PageCache {
   /** Ends within two rounds of the hand: by then no clean page is left. */
   #evict(): void {
     while (this.#cleanBytes > 0 && this.#cleanBytes > this.#bytesMax) {
-      const bucket = (this.#hand = (this.#hand + 1) % this.#pages.length);
+      const bucket = (this.#hand = (this.#hand + 1) % this.#marks.length);
       const marks = this.#marks[bucket];
-      if (marks === USED) this.#marks[bucket] = 0;
-      if (marks !== 0 || this.#pages[bucket] === undefined) continue;
+      if (marks === (HELD | USED)) this.#marks[bucket] = HELD;
+      if (marks !== HELD) continue;
       this.#cleanBytes -= this.#costs[bucket] ?? 0;
-      this.#pages[bucket] = undefined;
+      this.#marks[bucket] = 0;
+      this.pages.load(bucket, NO_BYTES);
     }
   }
 }

@@ -2,7 +2,7 @@
 import { NarsesError, seqNum, type Digest, type SeqNum } from "@narses/core";
 import { FETCH_STATE, dataCorrupt } from "../errors.ts";
 import { decodeAnchor, type StateAnchor } from "./anchor.ts";
-import type { StateBackend } from "./backend.ts";
+import type { PageBackend } from "./backend.ts";
 import { finishInstall } from "./install.ts";
 import { decodeMeta } from "./meta.ts";
 import { BUCKET_BITS_DEFAULT, BUCKET_BITS_MAX, BUCKET_BITS_MIN } from "./page.ts";
@@ -17,7 +17,7 @@ export interface Opened {
   readonly anchor: StateAnchor | undefined;
 }
 
-export async function readState(options: StateOptions, backend: StateBackend): Promise<Opened> {
+export async function readState(options: StateOptions, backend: PageBackend): Promise<Opened> {
   const { hasher, bucketBits } = options;
   if (bucketBits !== undefined && (!Number.isSafeInteger(bucketBits) || bucketBits < BUCKET_BITS_MIN || bucketBits > BUCKET_BITS_MAX)) {
     throw new RangeError(`bucketBits must be an integer from ${BUCKET_BITS_MIN} to ${BUCKET_BITS_MAX}, got ${bucketBits}`);

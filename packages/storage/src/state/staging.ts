@@ -4,7 +4,7 @@
  */
 import { bytesEqual, type BlockHeader, type Hasher, type SeqNum } from "@narses/core";
 import { encodeAnchor } from "./anchor.ts";
-import type { StateBackend } from "./backend.ts";
+import type { PageBackend } from "./backend.ts";
 import { dropStaged, finishInstall, firstMissing } from "./install.ts";
 import { leafHash, type HashTree, type TreeNodes } from "./tree.ts";
 
@@ -25,7 +25,7 @@ export interface StateStaging {
 
 export interface StagingOptions {
   readonly hasher: Hasher;
-  readonly backend: StateBackend;
+  readonly backend: PageBackend;
   /** Of the durable state. */
   readonly live: HashTree;
   /** The live state is about to change under its readers. */

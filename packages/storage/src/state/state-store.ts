@@ -3,26 +3,30 @@
  * root. Everything since the last checkpoint lives in memory, a checkpoint writes it in one batch: after a crash the state
  * is exactly that of the last durable checkpoint.
  */
-import { NarsesError, bytesEqual, compareUtf8, type BlockHeader, type Digest, type Hasher, type SeqNum, type StateStore } from "@narses/core";
+import { NarsesError, bytesEqual, type BlockHeader, type Digest, type Hasher, type SeqNum, type StateStore } from "@narses/core";
+import { isZero } from "../bytes.ts";
 import type { StateAnchor } from "./anchor.ts";
-import type { StateBackend } from "./backend.ts";
+import type { PageBackend } from "./backend.ts";
 import { CheckpointWriter, pageCorrupt, type StateCheckpoint } from "./checkpoint.ts";
 import { dropStaged } from "./install.ts";
+import { KeyList } from "./list-keys.ts";
 import { MemoryBackend } from "./memory-backend.ts";
 import { encodeMeta } from "./meta.ts";
-import { bucketOf, checkKey, checkWellFormed, Page, STATE_VALUE_BYTES_MAX } from "./page.ts";
+import { STATE_VALUE_BYTES_MAX } from "./page.ts";
 import { PageCache } from "./page-cache.ts";
+import type { Place } from "./pages.ts";
 import { makeProof, type StateProof } from "./proof.ts";
 import { readState, type Opened } from "./read-state.ts";
 import { openStaging, type StateStaging } from "./staging.ts";
+import { checkWellFormed, StateKey } from "./state-key.ts";
 import { FAN_OUT_BITS, leafHash, type HashTree } from "./tree.ts";
 
 /** Unchanged pages kept in memory, roughly; beyond it the least recently used is forgotten, and read again when needed. */
 export const CACHE_BYTES_DEFAULT: number = 64 << 20;
 /** Keys that one call of `keys` gives, at most. */
 export const KEYS_LIMIT_MAX = 65_536;
-/** Keys whose bucket is remembered, at most twice as many: when there are so many new ones, those not asked for since the last time are forgotten. */
-const BUCKETS_REMEMBERED_MAX = 16_384;
+/** The copies that a checkpoint makes of pages share buffers of this size. */
+const COPIES_BYTES = 1 << 20;
 
 export interface AuthenticatedState extends StateStore {
   readonly bucketBits: number;
@@ -56,15 +60,19 @@ interface Undo {
 class State implements AuthenticatedState {
   readonly bucketBits: number;
   readonly #hasher: Hasher;
-  readonly #backend: StateBackend;
+  readonly #backend: PageBackend;
   readonly #cacheBytes: number;
   #tree: HashTree;
   #cache: PageCache;
   readonly #writer: CheckpointWriter;
-  #buckets: Map<string, number> = new Map();
-  #olderBuckets: Map<string, number> = new Map();
-  /** Keys that came or went since the last freeze. */
-  #keyChanges: Map<string, boolean> = new Map();
+  /** The key of the last {@link #find}, and its bucket. */
+  readonly #key = new StateKey();
+  #bucket = 0;
+  /**
+   * Where keys were found, by their mix; it saves their SHA-256. A hint may be wrong: it counts only if the key is in that page, and no key is in
+   * a page other than its own.
+   */
+  readonly #hints: Int32Array;
   #undo: Undo[] | undefined;
   #root: Digest;
   #durableSeq: SeqNum;
@@ -80,13 +88,14 @@ class State implements AuthenticatedState {
   #switching = false;
   #closed = false;
 
-  constructor(options: StateOptions, backend: StateBackend, opened: Opened) {
+  constructor(options: StateOptions, backend: PageBackend, opened: Opened) {
     this.#hasher = options.hasher;
     this.#backend = backend;
     this.#tree = opened.tree;
     this.bucketBits = opened.tree.bits;
     this.#cacheBytes = options.cacheBytes ?? CACHE_BYTES_DEFAULT;
     this.#cache = new PageCache(2 ** this.bucketBits, this.#cacheBytes);
+    this.#hints = new Int32Array(2 ** this.bucketBits);
     this.#writer = new CheckpointWriter(options.hasher, backend);
     this.#root = opened.root;
     this.#durableSeq = opened.durableSeq;
@@ -116,7 +125,8 @@ class State implements AuthenticatedState {
 
   /** A copy, which may be cut from a larger buffer: whoever keeps it for long makes another. */
   get(key: string): Uint8Array | undefined {
-    return this.#page(key).get(key);
+    const place = this.#find(key);
+    return this.#cache.pages.value(this.#bucket, place);
   }
 
   put(key: string, value: Uint8Array): void {
@@ -148,7 +158,7 @@ class State implements AuthenticatedState {
     this.#checkNoTransaction("root");
     const changed = this.#cache.takeUnhashed();
     if (changed.length === 0) return this.#root;
-    for (const page of changed) this.#tree.setLeaf(page.bucket, leafHash(this.#hasher, page.encoding));
+    for (const bucket of changed) this.#tree.setLeaf(bucket, leafHash(this.#hasher, this.#cache.pages.encoding(bucket)));
     this.#root = this.#tree.root();
     return this.#root;
   }
@@ -158,14 +168,14 @@ class State implements AuthenticatedState {
     this.#writer.check();
     const root = this.root();
     const tree = this.#tree.copy();
-    const pages = this.#changedPages(this.#cache.freeze(), tree);
+    const pages = this.#changedPages(tree);
+    this.#cache.freeze();
     const leaves = new Map<number, Uint8Array>();
     for (const bucket of pages.keys()) {
       const parent = bucket >>> FAN_OUT_BITS;
       if (!leaves.has(parent)) leaves.set(parent, tree.children(1, parent));
     }
-    const write = { records: new Map([["meta" as const, encodeMeta({ bits: this.bucketBits, seq, root })]]), pages, leaves, keys: this.#keyChanges };
-    this.#keyChanges = new Map();
+    const write = { records: new Map([["meta" as const, encodeMeta({ bits: this.bucketBits, seq, root })]]), pages, leaves };
     this.#frozenSeq = seq;
     this.#frozenTree = tree;
     await this.#writer.write({ seq, root, tree, write }, after);
@@ -181,21 +191,31 @@ class State implements AuthenticatedState {
       throw new RangeError(`limit must be an integer from 1 to ${KEYS_LIMIT_MAX}, got ${limit}`);
     }
     checkWellFormed(prefix);
-    const changes = new Map<string, boolean>();
-    for (const layer of [...this.#writer.keyChanges(), this.#keyChanges]) {
-      for (const [key, present] of layer) if (key.startsWith(prefix)) changes.set(key, present);
+    this.#checkInPlace();
+    const list = new KeyList(prefix, limit);
+    // What the last durable checkpoint lacks is read now, and the rest from there: together the state as of this call.
+    const newer = new Set([...this.#cache.dirty, ...this.#writer.buckets()]);
+    for (const bucket of newer) {
+      this.#hold(bucket);
+      list.add(bucket, this.#cache.pages.encoding(bucket));
     }
-    // Of the durable keys at most `changes.size` are gone, so this many are enough.
-    const durable = await this.#backend.keys(prefix, limit + changes.size);
-    const found = durable.filter((key) => !changes.has(key));
-    for (const [key, present] of changes) if (present) found.push(key);
-    return found.sort(compareUtf8).slice(0, limit);
+    const durable = this.#writer.kept.at(-1);
+    if (durable === undefined) return list.sorted();
+    const release = durable.hold();
+    try {
+      for (let bucket = 0; bucket < 2 ** this.bucketBits; bucket++) {
+        if (!newer.has(bucket) && !isZero(durable.nodes.node(0, bucket))) list.add(bucket, await durable.page(bucket));
+      }
+    } finally {
+      await release();
+    }
+    return list.sorted();
   }
 
   prove(key: string): StateProof {
     this.root();
-    const page = this.#page(key);
-    return makeProof(this.#tree, page.bucket, page.encoding.slice());
+    this.#find(key);
+    return makeProof(this.#tree, this.#bucket, this.#cache.pages.encoding(this.#bucket).slice());
   }
 
   async stage(): Promise<StateStaging> {
@@ -220,7 +240,6 @@ class State implements AuthenticatedState {
     this.#durableTree = tree.copy();
     this.#frozenTree = this.#durableTree;
     this.#cache = new PageCache(2 ** this.bucketBits, this.#cacheBytes);
-    this.#keyChanges = new Map();
     this.#undo = undefined;
     this.#root = stateRoot;
     this.#durableSeq = seq;
@@ -238,59 +257,61 @@ class State implements AuthenticatedState {
     await this.#backend.close();
   }
 
-  #bucket(key: string): number {
-    const known = this.#buckets.get(key);
-    if (known !== undefined) return known;
-    const bucket = this.#olderBuckets.get(key) ?? this.#newBucket(key);
-    if (this.#buckets.size >= BUCKETS_REMEMBERED_MAX) {
-      this.#olderBuckets = this.#buckets;
-      this.#buckets = new Map();
-    }
-    this.#buckets.set(key, bucket);
-    return bucket;
-  }
-
-  #newBucket(key: string): number {
-    checkKey(key);
-    return bucketOf(this.#hasher, key, this.bucketBits);
-  }
-
-  #page(key: string): Page {
-    if (this.#switching) throw new NarsesError("UNAVAILABLE", "another state is being put in place: ask again later");
-    const bucket = this.#bucket(key);
-    const held = this.#cache.get(bucket);
-    if (held !== undefined) return held;
-    const page = this.#load(bucket);
-    this.#cache.add(page);
-    return page;
+  /** Where the key is, or belongs, in the page of #bucket, which is held then. */
+  #find(text: string): Place {
+    this.#checkInPlace();
+    const key = this.#key.set(text);
+    const { pages } = this.#cache;
+    const hint = key.mix >>> (32 - this.bucketBits);
+    this.#bucket = this.#hints[hint] ?? 0;
+    const hinted = pages.find(this.#bucket, key);
+    if (hinted > 0 && this.#cache.use(this.#bucket)) return hinted;
+    this.#bucket = key.bucket(this.#hasher, this.bucketBits);
+    this.#hold(this.#bucket);
+    const place = pages.find(this.#bucket, key);
+    if (place > 0) this.#hints[hint] = this.#bucket;
+    return place;
   }
 
   /** A page that is not in memory has not changed since it was hashed, so its leaf says what it must be. */
-  #load(bucket: number): Page {
-    if (!this.#tree.hasPage(bucket)) return new Page(bucket);
+  #hold(bucket: number): void {
+    if (this.#cache.use(bucket)) return;
+    if (!this.#tree.hasPage(bucket)) return this.#cache.add(bucket);
     const bytes = this.#writer.page(bucket) ?? this.#backend.page(bucket);
     if (bytes === undefined || !bytesEqual(leafHash(this.#hasher, bytes), this.#tree.node(0, bucket))) throw pageCorrupt(this.#backend.name, bucket);
-    return new Page(bucket, bytes);
+    this.#cache.add(bucket, bytes);
   }
 
   #set(key: string, value: Uint8Array | undefined): void {
-    const page = this.#page(key);
-    const before = page.set(key, value);
+    const place = this.#find(key);
+    const { pages } = this.#cache;
+    const before = pages.value(this.#bucket, place);
     if (before === value || (before !== undefined && value !== undefined && bytesEqual(before, value))) return;
+    pages.set(this.#bucket, place, this.#key, value);
     this.#undo?.push({ key, value: before });
-    this.#cache.changed(page);
-    if ((before === undefined) === (value === undefined)) return;
-    // What came and went (or went and came back) since the last freeze is no change.
-    if (!this.#keyChanges.delete(key)) this.#keyChanges.set(key, value !== undefined);
+    this.#cache.changed(this.#bucket);
   }
 
-  /** Encoded pages that are not as they were at the last freeze: most kept replies are acknowledged before they are ever written. */
-  #changedPages(dirty: readonly Page[], tree: HashTree): Map<number, Uint8Array> {
+  /** Copies of the pages that are not as they were at the last freeze: most kept replies are acknowledged before they are ever written. */
+  #changedPages(tree: HashTree): Map<number, Uint8Array> {
+    const { pages, dirty } = this.#cache;
+    const buckets = dirty.filter((bucket) => !bytesEqual(tree.node(0, bucket), this.#frozenTree.node(0, bucket)));
+    let left = buckets.reduce((sum, bucket) => sum + pages.encoding(bucket).length, 0);
+    let room = new Uint8Array(0);
     const changed = new Map<number, Uint8Array>();
-    for (const { bucket, encoding } of dirty) {
-      if (!bytesEqual(tree.node(0, bucket), this.#frozenTree.node(0, bucket))) changed.set(bucket, encoding.slice());
+    for (const bucket of buckets) {
+      const page = pages.encoding(bucket);
+      if (page.length > room.length) room = new Uint8Array(Math.max(page.length, Math.min(left, COPIES_BYTES)));
+      room.set(page);
+      changed.set(bucket, room.subarray(0, page.length));
+      room = room.subarray(page.length);
+      left -= page.length;
     }
     return changed;
+  }
+
+  #checkInPlace(): void {
+    if (this.#switching) throw new NarsesError("UNAVAILABLE", "another state is being put in place: ask again later");
   }
 
   #checkNoTransaction(what: string): void {
@@ -306,7 +327,7 @@ class State implements AuthenticatedState {
 }
 
 /** Opens or makes the state over any place that keeps pages. @throws NarsesError DATA_CORRUPT, DATA_VERSION, CONFIG_INVALID (other bucket bits). */
-export async function openStateOver(options: StateOptions, backend: StateBackend): Promise<AuthenticatedState> {
+export async function openStateOver(options: StateOptions, backend: PageBackend): Promise<AuthenticatedState> {
   try {
     return new State(options, backend, await readState(options, backend));
   } catch (error) {

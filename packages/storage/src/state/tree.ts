@@ -4,7 +4,6 @@
  * SHA-256("narses/state-root/1" ‖ bits ‖ top node). Depth is fixed by the bits, so no node can pass for a leaf.
  */
 import { digest, toHex, type Digest, type Hasher } from "@narses/core";
-import { isZero } from "../bytes.ts";
 import { HASH_BYTES } from "./page.ts";
 
 export const FAN_OUT = 16;
@@ -47,15 +46,18 @@ export class HashTree implements TreeNodes {
   }
 
   node(level: number, index: number): Uint8Array {
+    return this.#level(level, index).subarray(index * HASH_BYTES, (index + 1) * HASH_BYTES);
+  }
+
+  /** All nodes of a level that has this one. */
+  #level(level: number, index: number): Uint8Array {
     const nodes = this.#levels[level];
-    if (nodes === undefined || !Number.isSafeInteger(index) || index < 0 || index >= nodesAt(this.bits, level)) {
-      throw new RangeError(`the state tree of ${this.bits} bits has no node ${index} at level ${level}`);
-    }
-    return nodes.subarray(index * HASH_BYTES, (index + 1) * HASH_BYTES);
+    if (nodes !== undefined && Number.isSafeInteger(index) && index >= 0 && index * HASH_BYTES < nodes.length) return nodes;
+    throw new RangeError(`the state tree of ${this.bits} bits has no node ${index} at level ${level}`);
   }
 
   children(level: number, index: number): Uint8Array {
-    this.node(level, index);
+    this.#level(level, index);
     const below = this.#levels[level - 1];
     if (below === undefined) throw new RangeError("leaves of the state tree have no children");
     return below.subarray(index * FAN_OUT * HASH_BYTES, (index + 1) * FAN_OUT * HASH_BYTES);
@@ -63,11 +65,13 @@ export class HashTree implements TreeNodes {
 
   /** The leaf is not empty: there is a page to read. */
   hasPage(bucket: number): boolean {
-    return !isZero(this.node(0, bucket));
+    const leaves = this.#levels[0];
+    for (let at = bucket * HASH_BYTES; at < (bucket + 1) * HASH_BYTES; at++) if (leaves?.[at] !== 0) return true;
+    return false;
   }
 
   setLeaf(bucket: number, hash: Uint8Array): void {
-    this.node(0, bucket).set(hash);
+    this.#level(0, bucket).set(hash, bucket * HASH_BYTES);
     this.#dirty.add(bucket >>> FAN_OUT_BITS);
   }
 
@@ -86,7 +90,7 @@ export class HashTree implements TreeNodes {
     for (let level = 1; level <= treeDepth(this.bits); level++) {
       const above = new Set<number>();
       for (const index of dirty) {
-        this.node(level, index).set(this.#hasher.sha256(this.children(level, index)));
+        this.#level(level, index).set(this.#hasher.sha256(this.children(level, index)), index * HASH_BYTES);
         above.add(index >>> FAN_OUT_BITS);
       }
       dirty = above;

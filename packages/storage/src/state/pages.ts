@@ -1,0 +1,136 @@
+/** Pages in use: their encodings (`page.ts`), searched and changed in place. A page is hashed as it lies there, and neither it nor its entries are objects. */
+import { pieceOf, STATE_PAGE_BYTES_MAX } from "@narses/core";
+import { ENTRY_HEADER_BYTES, PAGE_HEADER_BYTES } from "./page.ts";
+import { PageArena } from "./page-arena.ts";
+import type { StateKey } from "./state-key.ts";
+
+/** Up to so many entries are searched one after the other: a list of where they begin would take more memory than most such pages, and one more look into it. */
+const ENTRIES_UNLISTED = 12;
+
+const entryBytes = (words: DataView, entry: number): number => ENTRY_HEADER_BYTES + words.getUint16(entry) + words.getInt32(entry + 2);
+const orderOf = (words: DataView, entry: number, key: StateKey): number => key.orderOf(words, entry + ENTRY_HEADER_BYTES, words.getUint16(entry));
+
+/** Where in its page the entry of a key begins, or minus where it belongs; good until that page changes. */
+export type Place = number;
+
+/** A bucket that was not loaded has an empty page. */
+export class Pages {
+  readonly #arena: PageArena;
+  /** Where each entry begins, of pages that have many. */
+  readonly #starts = new Map<number, number[]>();
+
+  constructor(buckets: number) {
+    this.#arena = new PageArena(buckets);
+  }
+
+  /** `bytes`: an encoding of a page of `bucket`, which is copied; none forget the page. */
+  load(bucket: number, bytes: Uint8Array): void {
+    this.#starts.delete(bucket);
+    this.#arena.resize(bucket, bytes.length);
+    this.#arena.slab(bucket).bytes.set(bytes, this.#arena.start(bucket));
+  }
+
+  /** A view, good until any page is changed or loaded. */
+  encoding(bucket: number): Uint8Array {
+    return this.#arena.view(bucket);
+  }
+
+  /** Of memory, roughly. */
+  bytesHeld(bucket: number): number {
+    const count = this.#count(bucket);
+    return this.#arena.room(bucket) + (count > ENTRIES_UNLISTED ? 8 * count : 0);
+  }
+
+  find(bucket: number, key: StateKey): Place {
+    const { words } = this.#arena.slab(bucket);
+    const start = this.#arena.start(bucket);
+    const length = this.#arena.length(bucket);
+    let at = this.#count(bucket) > ENTRIES_UNLISTED ? this.#bisect(bucket, key) : PAGE_HEADER_BYTES;
+    for (; at < length; at += entryBytes(words, start + at)) {
+      const order = orderOf(words, start + at, key);
+      if (order === 0) return at;
+      if (order > 0) break;
+    }
+    return -at;
+  }
+
+  /** A copy. */
+  value(bucket: number, place: Place): Uint8Array | undefined {
+    if (place < 0) return undefined;
+    const { bytes, words } = this.#arena.slab(bucket);
+    const entry = this.#arena.start(bucket) + place;
+    return pieceOf(bytes, words.getInt32(entry + 2), entry + ENTRY_HEADER_BYTES + words.getUint16(entry));
+  }
+
+  /** Sets the entry of a key, or removes one that is there (undefined). @throws RangeError when the page is full; nothing has changed then. */
+  set(bucket: number, place: Place, key: StateKey, value: Uint8Array | undefined): void {
+    const arena = this.#arena;
+    const from = Math.abs(place);
+    const count = this.#count(bucket) + (value === undefined ? -1 : place < 0 ? 1 : 0);
+    const end = place < 0 ? from : from + entryBytes(arena.slab(bucket).words, arena.start(bucket) + from);
+    const growth = (value === undefined ? 0 : ENTRY_HEADER_BYTES + key.length + value.length) - (end - from);
+    if (arena.length(bucket) + growth > STATE_PAGE_BYTES_MAX) {
+      throw new RangeError(`page ${bucket} of the state would exceed ${STATE_PAGE_BYTES_MAX} bytes with key ${JSON.stringify(key.text)}`);
+    }
+    if (count === 0) return arena.resize(bucket, 0);
+    if (growth !== 0) {
+      this.#shift(bucket, end, growth);
+      if (count >= ENTRIES_UNLISTED) this.#relist(bucket, { from, end, growth, count });
+    }
+    const { bytes, words } = arena.slab(bucket);
+    const start = arena.start(bucket);
+    words.setInt32(start, bucket);
+    words.setInt32(start + 4, count);
+    if (value === undefined) return;
+    if (place < 0) {
+      words.setUint16(start + from, key.length);
+      bytes.set(key.bytes, start + from + ENTRY_HEADER_BYTES);
+    }
+    words.setInt32(start + from + 2, value.length);
+    bytes.set(value, start + from + ENTRY_HEADER_BYTES + key.length);
+  }
+
+  #count(bucket: number): number {
+    return this.#arena.length(bucket) === 0 ? 0 : this.#arena.slab(bucket).words.getInt32(this.#arena.start(bucket) + 4);
+  }
+
+  /** Where the first entry begins whose key is not below this one. */
+  #bisect(bucket: number, key: StateKey): number {
+    const { words } = this.#arena.slab(bucket);
+    const start = this.#arena.start(bucket);
+    const length = this.#arena.length(bucket);
+    let starts = this.#starts.get(bucket);
+    if (starts === undefined) {
+      this.#starts.set(bucket, (starts = []));
+      for (let at = PAGE_HEADER_BYTES; at < length; at += entryBytes(words, start + at)) starts.push(at);
+    }
+    let from = 0;
+    for (let to = starts.length; from < to; ) {
+      const middle = (from + to) >>> 1;
+      if (orderOf(words, start + (starts[middle] ?? 0), key) < 0) from = middle + 1;
+      else to = middle;
+    }
+    return starts[from] ?? length;
+  }
+
+  /** Moves the entries from the byte `from` on by so many bytes. */
+  #shift(bucket: number, from: number, by: number): void {
+    const arena = this.#arena;
+    const length = Math.max(PAGE_HEADER_BYTES, arena.length(bucket));
+    if (by > 0) arena.resize(bucket, length + by);
+    const start = arena.start(bucket);
+    if (from < length) arena.slab(bucket).bytes.copyWithin(start + from + by, start + from, start + length);
+    if (by < 0) arena.resize(bucket, length + by);
+  }
+
+  /** The bytes `from` … `end` have grown by so many, and the page has `count` entries now. */
+  #relist(bucket: number, { from, end, growth, count }: Readonly<Record<"from" | "end" | "growth" | "count", number>>): void {
+    if (count === ENTRIES_UNLISTED) this.#starts.delete(bucket);
+    const starts = this.#starts.get(bucket);
+    if (starts === undefined) return;
+    let next = starts.length;
+    for (; next > 0 && (starts[next - 1] ?? 0) >= end; next--) starts[next - 1] = (starts[next - 1] ?? 0) + growth;
+    if (count > starts.length) starts.splice(next, 0, from);
+    else if (count < starts.length) starts.splice(next - 1, 1);
+  }
+}
