@@ -1,10 +1,26 @@
 /** Hex and byte helpers that need neither Node nor a browser. */
 const DIGITS: readonly string[] = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, "0"));
 
+/** Bytes of a digest or a key, which is what mostly becomes hex. */
+const DIGEST_BYTES = 32;
+const CODES: Uint8Array = Uint8Array.from("0123456789abcdef", (digit) => digit.charCodeAt(0));
+const units: number[] = new Array<number>(2 * DIGEST_BYTES).fill(0);
+
 export function toHex(bytes: Uint8Array): string {
+  if (bytes.length === DIGEST_BYTES) return digestHex(bytes);
   let text = "";
   for (const byte of bytes) text += DIGITS[byte];
   return text;
+}
+
+/** In one piece: a text that was added up is a tree of its parts, until somebody pays for joining them. */
+function digestHex(bytes: Uint8Array): string {
+  for (let i = 0; i < DIGEST_BYTES; i++) {
+    const byte = bytes[i] ?? 0;
+    units[2 * i] = CODES[byte >>> 4] ?? 0;
+    units[2 * i + 1] = CODES[byte & 15] ?? 0;
+  }
+  return String.fromCharCode.apply(undefined, units);
 }
 
 /** Value of a hex digit by its character code; 255 for every other character. */

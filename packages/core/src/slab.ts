@@ -6,18 +6,19 @@ const SLAB_BYTES = 16 << 10;
 /** Longer ones get a buffer of their own. */
 const PIECE_BYTES_MAX = 1 << 10;
 
-let slab = new Uint8Array(0);
-let used = 0;
+let slab = new ArrayBuffer(SLAB_BYTES);
+let left = SLAB_BYTES;
 
 /** Zeros, and nobody else's. */
 export function piece(length: number): Uint8Array {
   if (length > PIECE_BYTES_MAX) return new Uint8Array(length);
-  if (used + length > slab.length) {
-    slab = new Uint8Array(SLAB_BYTES);
-    used = 0;
+  if (length > left) {
+    slab = new ArrayBuffer(SLAB_BYTES);
+    left = SLAB_BYTES;
   }
-  used += length;
-  return slab.subarray(used - length, used);
+  const at = SLAB_BYTES - left;
+  left -= length;
+  return new Uint8Array(slab, at, length);
 }
 
 /** Up to here a loop is faster than a view and a call. */

@@ -1,4 +1,4 @@
-import type { Digest } from "@narses/core";
-import { hexOf } from "./host.ts";
+import { toHex, type Digest } from "@narses/core";
 
-export const hexDigest = (hash: Uint8Array): Digest => hexOf(hash)(0, hash.length) as Digest;
+/** Not by a Buffer over it: a hash lies inside V8's heap, and would be moved out for that. */
+export const hexDigest = (hash: Uint8Array): Digest => toHex(hash) as Digest;

@@ -85,13 +85,13 @@ function putText(text: string): boolean {
   if (length > STRING_LENGTH_MAX) return false;
   if (length < 0x20) putByte(0xa0 | length);
   else putInteger(0xd9, length, 1);
-  for (let i = 0; i < length; i++) {
-    const unit = text.charCodeAt(i);
-    if (unit >= 0x80) return false;
-    scratch[at + i] = unit;
-  }
+  // Variables of the module would be fetched anew for each character.
+  const bytes = scratch;
+  const start = at;
+  let all = 0;
+  for (let i = 0; i < length; i++) all |= bytes[start + i] = text.charCodeAt(i);
   at += length;
-  return true;
+  return all < 0x80;
 }
 
 function putBytes(bytes: Uint8Array): boolean {

@@ -3,15 +3,14 @@
  * costs more than they do. Whatever is not so plain (or wrong) is left to those two, which also say what is wrong with it; so everything that is
  * decoded here has to be something that both accept, and to mean the same.
  */
-import { asciiText, fieldName } from "./ascii.ts";
+import { ASCII_LENGTH_MAX, asciiText, isText } from "./ascii.ts";
 import { fromUtf8, plain } from "./host.ts";
 import { FORBIDDEN_KEY } from "./payload-rules.ts";
+import { follower, noteFollower, startOf, type Field } from "./shapes.ts";
 
 /** Larger ones are left to the others. */
 const BYTES_MAX = 4 << 10;
 const DEPTH_MAX = 8;
-/** Longer texts are faster by a text decoder. */
-const LOOP_LENGTH_MAX = 40;
 
 /** What is left to the others: no payload has this value. */
 const OTHER = Symbol("not plain");
@@ -28,7 +27,7 @@ export function decodePlain(bytes: Uint8Array, from = 0, to: number = bytes.leng
   source = plain(bytes);
   at = from;
   end = to;
-  const value = read(0);
+  const value = read(0, undefined);
   source = NOTHING; // or it would keep what it was part of
   return value === OTHER || at !== end ? undefined : { value };
 }
@@ -41,14 +40,15 @@ function unsigned(width: number): number {
   return value;
 }
 
-function read(depth: number): unknown {
+/** `field`: whose value it is. */
+function read(depth: number, field: Field | undefined): unknown {
   if (at >= end) return OTHER;
   const token = source[at++] ?? 0;
   if (token < 0x80) return token;
   if (token >= 0xe0) return token - 0x100;
   if (token < 0x90) return readMap(token - 0x80, depth);
   if (token < 0xa0) return readArray(token - 0x90, depth);
-  if (token < 0xc0) return readText(token - 0xa0);
+  if (token < 0xc0) return readText(token - 0xa0, field);
   switch (token) {
     case 0xc0:
       return null;
@@ -67,7 +67,7 @@ function read(depth: number): unknown {
     case 0xce:
       return unsigned(4);
     case 0xd9:
-      return readText(unsigned(1));
+      return readText(unsigned(1), field);
     default:
       return OTHER;
   }
@@ -85,20 +85,26 @@ function readBytes(length: number): unknown {
   return at > end ? OTHER : source.slice(at - length, at);
 }
 
-function readText(length: number): unknown {
+function readText(length: number, field: Field | undefined): unknown {
   const start = at;
   at += length;
   if (at > end) return OTHER;
-  if (length <= LOOP_LENGTH_MAX) return asciiText(source, start, at) ?? OTHER;
-  for (let i = start; i < at; i++) if ((source[i] ?? 0) >= 0x80) return OTHER;
-  return fromUtf8(source.subarray(start, at));
+  if (field !== undefined && isText(field.text, source, start, at)) return field.text;
+  const text = length <= ASCII_LENGTH_MAX ? asciiText(source, start, at) : longText(source.subarray(start, at));
+  if (field !== undefined && text !== undefined) field.text = text;
+  return text ?? OTHER;
+}
+
+function longText(bytes: Uint8Array): string | undefined {
+  for (let i = 0; i < bytes.length; i++) if ((bytes[i] ?? 0) >= 0x80) return undefined;
+  return fromUtf8(bytes);
 }
 
 function readArray(length: number, depth: number): unknown {
   if (depth >= DEPTH_MAX) return OTHER;
   const values: unknown[] = [];
   for (let i = 0; i < length; i++) {
-    const value = read(depth + 1);
+    const value = read(depth + 1, undefined);
     if (value === OTHER) return OTHER;
     values.push(value);
   }
@@ -108,21 +114,26 @@ function readArray(length: number, depth: number): unknown {
 function readMap(length: number, depth: number): unknown {
   if (depth >= DEPTH_MAX) return OTHER;
   const values: Record<string, unknown> = {};
+  let field: Field | undefined = startOf(length);
   for (let i = 0; i < length; i++) {
-    const key = readKey();
-    // Also those that every object has: whether one is there twice is then for the others to say.
-    if (key === undefined || key === FORBIDDEN_KEY || values[key] !== undefined) return OTHER;
-    const value = read(depth + 1);
-    if (value === OTHER) return OTHER;
-    values[key] = value;
+    field = readField(field, values);
+    const value = field === undefined ? OTHER : read(depth + 1, field);
+    if (field === undefined || value === OTHER) return OTHER;
+    values[field.name] = value;
   }
   return values;
 }
 
-function readKey(): string | undefined {
+/** `values` has the fields up to `before`. */
+function readField(before: Field, values: Readonly<Record<string, unknown>>): Field | undefined {
   const token = at < end ? (source[at++] ?? 0) : 0;
   if (token < 0xa0 || token >= 0xc0) return undefined;
   const start = at;
   at += token - 0xa0;
-  return at > end ? undefined : fieldName(source, start, at);
+  if (at > end) return undefined;
+  const known = follower(before, source, start, at);
+  if (known !== undefined) return known;
+  const name = asciiText(source, start, at);
+  // Also those that every object has: whether one is there twice is then for the others to say.
+  return name === undefined || name === FORBIDDEN_KEY || values[name] !== undefined ? undefined : noteFollower(before, name);
 }

@@ -71,8 +71,9 @@ export function applyPosting(op: Transfer | Issue | Redeem, caller: Caller, cont
   const entry = entryOf(op, asset, caller, store);
   const debited = post(store, { debit: entry.debit, credit: entry.credit, asset, minor });
   const reported = entry.report === "debit" ? balanceOf(debited, asset.code) : balanceOf(entry.credit, asset.code) + minor;
-  const result = { seq: context.seq as number, time: context.time, balance: formatMinor(reported, asset.decimals) };
-  putUsedKey(store, caller.client, op.idempotencyKey, { payload, ...result });
+  const { seq, time } = context;
+  const balance = formatMinor(reported, asset.decimals);
+  putUsedKey(store, caller.client, op.idempotencyKey, { payload, seq, time, balance });
   countPayment(store);
-  return { replayed: false, ...result };
+  return { replayed: false, seq, time, balance };
 }

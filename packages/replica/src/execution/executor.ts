@@ -3,7 +3,7 @@
  * chains to its parent and covers the state after it.
  */
 import {
-  assert, fromHex, NULL_DIGEST,
+  assert, fromHex, NULL_DIGEST, toHex,
   type Batch, type Block, type BlockHeader, type Bundle, type ClientId, type CommitCertificate, type Digest, type Hasher, type Logger,
   type Operation, type Parameters, type SeqNum, type StateMachine, type StateStore,
 } from "@narses/core";
@@ -87,7 +87,7 @@ export function readReply(state: Pick<StateStore, "get">, session: Session, bund
 /** @throws RangeError unless 32 bytes. */
 export function digestOf(bytes: Uint8Array): Digest {
   if (bytes.length !== DIGEST_BYTES) throw new RangeError(`a digest has ${DIGEST_BYTES} bytes, got ${bytes.length}`);
-  return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString("hex") as Digest;
+  return toHex(bytes) as Digest;
 }
 
 const DIGEST_BYTES = 32;
@@ -126,7 +126,7 @@ export function createExecutor(options: ExecutorOptions): Executor {
         seq,
         parent: parent.hash,
         timestampMs: time,
-        batchDigest: batch?.digest ?? NULL_DIGEST,
+        batchDigest: batch?.digest ?? NULL_DIGEST, toHex,
         bundleRoot: digestOf(merkleRoot(bundles.map(({ bundle }) => fromHex(bundle.digest)))),
         resultRoot: digestOf(resultTree.root),
         stateRoot: state.root(),
