@@ -140,7 +140,9 @@ async function execute(shell: Shell, connection: Connection, { file, inOrder, pr
       onProgress: showProgress(shell.output),
       ...(inOrder && { chunksInFlight: 1 }),
       // Under the id in its key, which the receipt shows: a payment made before may have been written otherwise.
-      onPayment: (payment, { receipt }) => receipts.add(partsOfKey(transferOf(plan, payment).idempotencyKey)?.id ?? payment.id, receipt),
+      onPayment: flags.receipts === undefined
+        ? undefined
+        : (payment, { receipt }) => receipts.add(partsOfKey(transferOf(plan, payment).idempotencyKey)?.id ?? payment.id, receipt),
     });
   } finally {
     receipts.close();
