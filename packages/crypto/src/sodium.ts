@@ -17,6 +17,8 @@ export function loadSodium(): RawBackend | undefined {
   } catch {
     return undefined;
   }
+  // A new array this small lies inside V8's heap, and would be moved out for native code to write it.
+  const signature = new Uint8Array(64);
   return {
     name: "sodium-native",
     signer(seed) {
@@ -26,13 +28,12 @@ export function loadSodium(): RawBackend | undefined {
       return {
         publicKey,
         sign: (message) => {
-          const signature = new Uint8Array(64);
           sodium.crypto_sign_detached(signature, message, secretKey);
-          return signature;
+          return signature.slice();
         },
       };
     },
-    verifier: ({ bytes }) => (message, signature) => sodium.crypto_sign_verify_detached(signature, message, bytes),
+    verifier: ({ bytes }) => (message, claimed) => sodium.crypto_sign_verify_detached(claimed, message, bytes),
     isPrimeOrderPoint: (bytes) => sodium.crypto_core_ed25519_is_valid_point(bytes),
   };
 }

@@ -40,7 +40,7 @@ export function makeBatch(c: Context, epoch: Epoch, timestampMs: number, bundles
   w.u64(timestampMs);
   w.u16(bundles.length);
   for (const bundle of bundles) w.u32(bundle.bytes.length);
-  const bytes = concat([w.finish(), ...bundles.map((bundle) => bundle.bytes)]);
+  const bytes = concat([w.finishBrief(), ...bundles.map((bundle) => bundle.bytes)]);
   let at = bytes.length - bundles.reduce((sum, bundle) => sum + bundle.bytes.length, 0);
   const moved = bundles.map((bundle) => moveBundle(bundle, bytes.subarray(at, (at += bundle.bytes.length))));
   return { digest: batchDigest(c, epoch, timestampMs, digestsOf(bundles)), epoch, timestampMs, bundles: moved, bytes };

@@ -28,6 +28,9 @@ export function readBlockHeader(r: Reader): BlockHeader {
   };
 }
 
+/** Used by one call at a time. */
+const headerWriter = new Writer(BLOCK_HEADER_BYTES);
+
 /** The header written or read last: every reply to the bundles of a block carries the same one. */
 export class HeaderCache {
   #header: BlockHeader | undefined;
@@ -35,10 +38,9 @@ export class HeaderCache {
 
   write(w: Writer, header: BlockHeader): void {
     if (this.#header !== header) {
-      const own = new Writer(BLOCK_HEADER_BYTES);
-      writeBlockHeader(own, header);
+      writeBlockHeader(headerWriter.begin(), header);
       this.#header = header;
-      this.#bytes = own.finish();
+      this.#bytes = headerWriter.finishBrief();
     }
     w.raw(this.#bytes);
   }
@@ -60,7 +62,6 @@ export class HeaderCache {
 
 /** SHA-256(domain ‖ header): what outcomes sign, checkpoints name and the next header's `parent` is. */
 export function blockHash(hasher: Hasher, header: BlockHeader): Digest {
-  const w = new Writer(BLOCK_HEADER_BYTES);
-  writeBlockHeader(w, header);
-  return hexDigest(hasher.sha256(DOMAIN.block, w.finish()));
+  writeBlockHeader(headerWriter.begin(), header);
+  return hexDigest(hasher.sha256(DOMAIN.block, headerWriter.written()));
 }

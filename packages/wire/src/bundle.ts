@@ -15,7 +15,7 @@ import {
   type RequestId,
   type SigningKey,
 } from "@narses/core";
-import { checkSize, concat, readHeader, writeHeader, type Context } from "./context.ts";
+import { checkSize, concat, concatBrief, readHeader, writeHeader, type Context } from "./context.ts";
 import { clientSigningInput } from "./envelope.ts";
 import { hexDigest } from "./hex-digest.ts";
 import { BUNDLE_BYTES_MIN, HEADER_BYTES, OPERATION_ENTRY_BYTES, PUBLIC_KEY_BYTES, SIGNATURE_BYTES } from "./limits.ts";
@@ -164,7 +164,7 @@ export function makeBundle(c: Context, parts: BundleParts): Bundle {
     w.u8(KINDS.indexOf(kind) + 1 + (parts.fifo === true ? FIFO : 0));
     w.u32(payload.length);
   }
-  const unsigned = concat([w.finish(), ...operations.map((operation) => operation.payload)]);
+  const unsigned = concatBrief([w.finishBrief(), ...operations.map((operation) => operation.payload)]);
   const signature = key.sign(clientSigningInput(c, unsigned));
   return readBundle(new Reader(concat([unsigned, signature])), c);
 }

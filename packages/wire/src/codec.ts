@@ -124,7 +124,7 @@ function writeBody(w: Writer, body: SignedBody): void {
 function unsigned(c: Context, body: SignedBody): Uint8Array {
   const w = c.writer.begin();
   writeBody(w, body);
-  const bytes = w.finish();
+  const bytes = w.finishBrief();
   const total = bytes.length + SIGNATURE_BYTES;
   if (total <= FRAME_BYTES_MAX) return bytes;
   const problem = `own ${body.type} has ${total} bytes, peers accept at most ${FRAME_BYTES_MAX} (FRAME_BYTES_MAX)`;

@@ -24,7 +24,7 @@ export function encodeCompact(c: Context, { signed, timestampMs, bundles }: Comp
   w.u64(timestampMs);
   w.u16(bundles.length);
   for (const bundle of bundles) w.u32(typeof bundle === "string" ? 0 : bundle.bytes.length);
-  const parts: Uint8Array[] = [w.finish()];
+  const parts: Uint8Array[] = [w.finishBrief()];
   for (const bundle of bundles) {
     if (typeof bundle === "string") {
       const digest = c.writer.begin();

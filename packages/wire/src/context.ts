@@ -4,6 +4,7 @@ import {
   digest,
   epoch as epochOf,
   fromHex,
+  piece,
   REPLICAS_MAX,
   seqNum,
   type Digest,
@@ -55,8 +56,7 @@ export interface Context {
   readonly headers: HeaderCache;
 }
 
-export function concat(parts: readonly Uint8Array[]): Uint8Array {
-  const bytes = new Uint8Array(parts.reduce((sum, part) => sum + part.length, 0));
+function joined(bytes: Uint8Array, parts: readonly Uint8Array[]): Uint8Array {
   let at = 0;
   for (const part of parts) {
     bytes.set(part, at);
@@ -64,6 +64,12 @@ export function concat(parts: readonly Uint8Array[]): Uint8Array {
   }
   return bytes;
 }
+
+const lengthOf = (parts: readonly Uint8Array[]): number => parts.reduce((sum, part) => sum + part.length, 0);
+
+export const concat = (parts: readonly Uint8Array[]): Uint8Array => joined(new Uint8Array(lengthOf(parts)), parts);
+/** For who lets go of it within the turn; see `Writer.finishBrief`. */
+export const concatBrief = (parts: readonly Uint8Array[]): Uint8Array => joined(piece(lengthOf(parts)), parts);
 
 /** @throws RangeError for an id, epoch or count out of range; NarsesError CONFIG_INVALID for a parameter. */
 export function createContext(options: CodecOptions): Context {

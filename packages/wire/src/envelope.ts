@@ -4,7 +4,7 @@
  * long it is, and no length is written twice.
  */
 import type { ReplicaId, Signed, SignedBody } from "@narses/core";
-import { concat, readHeader, writeHeader, type Context } from "./context.ts";
+import { concat, concatBrief, readHeader, writeHeader, type Context } from "./context.ts";
 import { BUNDLE_BYTES_MIN, REPLICA_HEADER_BYTES, SIGNATURE_BYTES } from "./limits.ts";
 import type { Reader } from "./reader.ts";
 import { TAG } from "./tags.ts";
@@ -35,9 +35,9 @@ export function readEnvelope<B extends SignedBody>(
 }
 
 /** What the signature of a replica's envelope covers. */
-export const replicaSigningInput = (c: Context, unsigned: Uint8Array): Uint8Array => concat([c.replicaDomain, unsigned]);
+export const replicaSigningInput = (c: Context, unsigned: Uint8Array): Uint8Array => concatBrief([c.replicaDomain, unsigned]);
 
-export const clientSigningInput = (c: Context, unsigned: Uint8Array): Uint8Array => concat([c.clientDomain, unsigned]);
+export const clientSigningInput = (c: Context, unsigned: Uint8Array): Uint8Array => concatBrief([c.clientDomain, unsigned]);
 
 /** @throws RangeError unless the signature has 64 bytes. */
 export function seal<B extends SignedBody>(body: B, unsigned: Uint8Array, signature: Uint8Array): Signed<B> {

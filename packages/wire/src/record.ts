@@ -125,7 +125,7 @@ export function encodeRecord(c: Context, record: LogRecord): Uint8Array {
     default:
       assertNever(record);
   }
-  return w.finish();
+  return w.finishBrief();
 }
 
 // ── decoding ─────────────────────────────────────────────────────────────────────────────────────────────────────

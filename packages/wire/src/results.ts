@@ -17,8 +17,7 @@ export function writeResults(w: Writer, results: readonly Uint8Array[]): void {
     throw new NarsesError("REQUEST_TOO_LARGE", `results of one bundle have ${bytes} bytes, the largest ${largest}; ${limits}`, { bytes, largest });
   }
   w.u16(results.length);
-  for (const result of results) w.u32(result.length);
-  for (const result of results) w.raw(result);
+  w.table(results, bytes);
 }
 
 /** Checks the table and passes the results, whose views are made when they are wanted: {@link resultsOf}. Returns their encoding. */

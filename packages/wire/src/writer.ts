@@ -2,7 +2,7 @@
  * Writes big-endian fields into one growing buffer that is used again and again. A value its field cannot hold is a bug
  * of the caller: the message must not leave, so the writer throws {@link InvariantViolation}.
  */
-import { InvariantViolation } from "@narses/core";
+import { InvariantViolation, pieceOf } from "@narses/core";
 
 /** A buffer that grew beyond this is let go after use. */
 const KEEP_BYTES_MAX = 1 << 20;
@@ -30,6 +30,13 @@ export class Writer {
   /** A copy of what was written. */
   finish(): Uint8Array {
     const bytes = this.buffer.slice(0, this.position);
+    this.release();
+    return bytes;
+  }
+
+  /** The same for who lets go of it within the turn: a small one is cut from a slab, which it would keep. */
+  finishBrief(): Uint8Array {
+    const bytes = pieceOf(this.buffer, this.position);
     this.release();
     return bytes;
   }
@@ -103,6 +110,18 @@ export class Writer {
   raw(bytes: Uint8Array): void {
     const at = this.advance(bytes.length);
     this.buffer.set(bytes, at);
+  }
+
+  /** The length of each part as a u32, then the parts, which have `bytes` together. */
+  table(parts: readonly Uint8Array[], bytes: number): void {
+    let entry = this.advance(4 * parts.length + bytes);
+    let at = entry + 4 * parts.length;
+    for (const part of parts) {
+      this.word(entry, part.length);
+      this.buffer.set(part, at);
+      entry += 4;
+      at += part.length;
+    }
   }
 
   /** Exactly `length` bytes. */

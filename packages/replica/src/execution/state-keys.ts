@@ -18,8 +18,12 @@ export const APP_KEY_BYTES_MAX: number = 512 - APP_PREFIX.length;
 
 const utf8 = new TextEncoder();
 
+/** The last key asked for, and its answer: what is read is mostly written next, and a string made anew is hashed anew by every map it meets. */
+let last = { key: "", full: "" };
+
 /** @throws TypeError for keys the state cannot hold: deterministic, a function of the key alone. */
 export function appKey(key: unknown): string {
+  if (key === last.key && last.full !== "") return last.full;
   if (typeof key !== "string" || key.length === 0) throw new TypeError(`a state key must be a non-empty string, got ${typeof key}`);
   // A UTF-16 unit takes at most three bytes: short keys need no encoding.
   if (3 * key.length > APP_KEY_BYTES_MAX && utf8.encode(key).length > APP_KEY_BYTES_MAX) {
@@ -28,6 +32,7 @@ export function appKey(key: unknown): string {
   // Looking at a text that was added up joins its parts: that is done once, for the one that goes on.
   const full = APP_PREFIX + key;
   if (LONE_SURROGATE.test(full)) throw new TypeError("a state key must be well-formed Unicode, it has a lone surrogate");
+  last = { key, full };
   return full;
 }
 
@@ -40,7 +45,12 @@ export const SESSION_TABLE_KEY = "s/table";
 export const sessionPlaceKey = (position: number): string => `s/table/${position}`;
 /** Which sessions a client has. */
 export const clientKey = (client: ClientId): string => `s/${client}`;
-export const sessionKey = ({ client, session }: SessionName): string => `s/${client}/${session}`;
+/** Asked for several times for each bundle; see {@link last}. */
+let lastSession = { client: "", session: -1, key: "" };
+export function sessionKey({ client, session }: SessionName): string {
+  if (session !== lastSession.session || client !== lastSession.client) lastSession = { client, session, key: `s/${client}/${session}` };
+  return lastSession.key;
+}
 /** What the keys of all kept results of a session begin with. */
 export const sessionReplies = ({ client, session }: SessionName): string => `r/${client}/${session}/`;
 export const replyKey = (name: SessionName, ridFirst: number): string => `${sessionReplies(name)}${ridFirst}`;

@@ -205,6 +205,9 @@ function first<T>(items: readonly T[], check: (item: T) => Problem): Problem {
   return undefined;
 }
 
+/** A Buffer over each hash would move it out of V8's heap. */
+const hashBytes = Buffer.alloc(32);
+
 /** Envelopes of replicas, each verified once as long as it is remembered by the hash of all of its bytes. */
 class EnvelopeVerifier {
   readonly #options: VerifierOptions;
@@ -235,8 +238,8 @@ class EnvelopeVerifier {
   }
 
   #hash(bytes: Uint8Array): string {
-    const hash = this.#options.hasher.sha256(bytes);
-    return Buffer.from(hash.buffer, hash.byteOffset, hash.length).toString("latin1");
+    hashBytes.set(this.#options.hasher.sha256(bytes));
+    return hashBytes.toString("latin1");
   }
 }
 
