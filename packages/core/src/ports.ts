@@ -186,7 +186,7 @@ export interface StateStore extends StateReader {
   readonly durableSeq: SeqNum;
   /** Freezes the state as of slot `seq`, at once; writes it once `after` has resolved; resolves when it is durable. Rejects when `after` does. */
   checkpoint(seq: SeqNum, after?: Promise<void>): Promise<Digest>;
-  /** Keys with this prefix in ascending byte order, as of the last durable checkpoint and everything since. */
+  /** Keys with this prefix in ascending byte order, as of the last durable checkpoint and everything since. Reads the whole state: for tools, not for every operation. */
   keys(prefix: string, limit: number): Promise<readonly string[]>;
   close(): Promise<void>;
 }

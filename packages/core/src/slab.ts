@@ -6,19 +6,21 @@ const SLAB_BYTES = 16 << 10;
 /** Longer ones get a buffer of their own. */
 const PIECE_BYTES_MAX = 1 << 10;
 
-let slab = new ArrayBuffer(SLAB_BYTES);
-let left = SLAB_BYTES;
+let buffer = new ArrayBuffer(SLAB_BYTES);
+/** Of the buffer; it has no length once somebody has transferred that. */
+let slab = new Uint8Array(buffer);
+let used = 0;
 
 /** Zeros, and nobody else's. */
 export function piece(length: number): Uint8Array {
   if (length > PIECE_BYTES_MAX) return new Uint8Array(length);
-  if (length > left) {
-    slab = new ArrayBuffer(SLAB_BYTES);
-    left = SLAB_BYTES;
+  if (used + length >= slab.length) {
+    buffer = new ArrayBuffer(SLAB_BYTES);
+    slab = new Uint8Array(buffer);
+    used = 0;
   }
-  const at = SLAB_BYTES - left;
-  left -= length;
-  return new Uint8Array(slab, at, length);
+  used += length;
+  return new Uint8Array(buffer, used - length, length);
 }
 
 /** Up to here a loop is faster than a view and a call. */

@@ -250,6 +250,7 @@ export function stateCompliance(name: string, make: () => Harness<AuthenticatedS
       expect(await state.keys("p/", 1)).toEqual(["p/\u{10000}"]);
       await expect(state.keys("p", 0)).rejects.toThrow(RangeError);
       await state.close();
+      await expectCode("CLOSED", () => state.keys("p", 1));
     });
   });
 }

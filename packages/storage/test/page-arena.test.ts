@@ -22,7 +22,7 @@ test("pages that grow, shrink and go keep their bytes, whatever their neighbours
   }), { numRuns: 30 });
 });
 
-test("pages that all grow, some of them no more, take less than twice their bytes", () => {
+test("pages that all grow, some of them no more, take less than twice their bytes, and give them back when they go", () => {
   const buckets = 4_096;
   const arena = new PageArena(buckets);
   for (let round = 1; round <= 30; round++) {
@@ -31,4 +31,7 @@ test("pages that all grow, some of them no more, take less than twice their byte
   }
   const bytes = Array.from({ length: buckets }, (_, bucket) => arena.length(bucket)).reduce((sum, length) => sum + length);
   expect(arena.bytesHeld).toBeLessThan(2 * bytes);
+  for (let bucket = 0; bucket < buckets; bucket++) if (bucket % 20 !== 0) arena.resize(bucket, 0);
+  arena.shrink();
+  expect(arena.bytesHeld).toBeLessThan(bytes / 7);
 });

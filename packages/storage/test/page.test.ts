@@ -3,6 +3,7 @@ import fc from "fast-check";
 import { seqNum } from "@narses/core";
 import { expect, test } from "vitest";
 import { memoryStateStore } from "../src/index.ts";
+import { MemoryBackend } from "../src/state/memory-backend.ts";
 import { decodePage, withValue } from "../src/state/page.ts";
 import { Pages } from "../src/state/pages.ts";
 import { bucketOf, StateKey } from "../src/state/state-key.ts";
@@ -41,6 +42,12 @@ test("keys whose mix is the same are told apart", async () => {
   expect(new Set(twins.map((key) => new StateKey().set(key).mix)).size).toBe(1);
   for (const key of twins) state.put(key, utf8(key));
   for (const key of [...twins, ...twins]) expect(state.get(key)).toEqual(utf8(key));
+});
+
+test("a state in memory keeps a page, and not what was written with it", async () => {
+  const backend = new MemoryBackend();
+  await backend.write({ pages: new Map([[3, new Uint8Array(1_000).subarray(10, 20)]]) });
+  expect(backend.page(3)?.buffer.byteLength).toBe(10);
 });
 
 test("values, proofs and checkpoints stay what they were; who changes a value changes no state", async () => {

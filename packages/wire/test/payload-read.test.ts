@@ -40,6 +40,15 @@ describe("the decoder of plain payloads", () => {
     expect(decoded).toBeGreaterThan(1_000);
   });
 
+  test("whatever shapes and texts it has met before, more of them than it keeps too", () => {
+    const random = new Random(13);
+    const text = (): number[] => [0xa1, random.pick([..."abcdefghi"]).charCodeAt(0)];
+    let decoded = 0;
+    // Nine names in five places: most have one twice, behind fields that are known.
+    for (let i = 0; i < 20_000; i++) if (agrees(Uint8Array.from([0x85, ...Array.from({ length: 10 }, text).flat()]))) decoded++;
+    expect(decoded).toBeGreaterThan(3_000);
+  });
+
   test("reads a part of other bytes, and nothing behind it", () => {
     fc.assert(fc.property(fc.uint8Array({ maxLength: 8 }), fc.uint8Array({ maxLength: 8 }), fc.array(fc.integer({ min: 0, max: 300 }), { maxLength: 4 }), (before, after, value) => {
       const own = encodePayload(value);

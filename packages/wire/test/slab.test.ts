@@ -20,6 +20,15 @@ test("what is encoded later, or written into another piece, changes none of thos
   }
 });
 
+test("who transfers the buffer of one does not stop those that come later", () => {
+  // A slab of this test alone: other files of this process keep pieces of earlier ones.
+  const earlier = encodePayload(1).buffer;
+  let buffer = earlier;
+  while (buffer === earlier) ({ buffer } = encodePayload(1));
+  structuredClone(buffer, { transfer: [buffer as ArrayBuffer] });
+  expect(encodePayload([1])).toEqual(Uint8Array.of(0x91, 1));
+});
+
 test("a value is decoded as its own bytes say, whatever was decoded before, and however that ended", () => {
   const value = { list: [1, "two", Uint8Array.of(3)] };
   const bytes = encodePayload(value);

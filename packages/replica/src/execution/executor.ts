@@ -126,7 +126,7 @@ export function createExecutor(options: ExecutorOptions): Executor {
         seq,
         parent: parent.hash,
         timestampMs: time,
-        batchDigest: batch?.digest ?? NULL_DIGEST, toHex,
+        batchDigest: batch?.digest ?? NULL_DIGEST,
         bundleRoot: digestOf(merkleRoot(bundles.map(({ bundle }) => fromHex(bundle.digest)))),
         resultRoot: digestOf(resultTree.root),
         stateRoot: state.root(),

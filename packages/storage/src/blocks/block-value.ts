@@ -20,17 +20,14 @@ function checksum(seq: SeqNum, bytes: Uint8Array): number {
   return crc32(bytes, crc32(slot));
 }
 
-/** `bytes`: what the codec made of the block. The value is the beginning of `room`, if that is given and long enough. */
-export function packEncoded(seq: SeqNum, bytes: Uint8Array, room?: Uint8Array): Uint8Array {
-  const length = HEADER_BYTES + bytes.length;
-  const value = room !== undefined && room.length >= length ? room.subarray(0, length) : new Uint8Array(length);
+export function packBlock(codec: BlockCodec, block: Block): Uint8Array {
+  const bytes = codec.encodeBlock(block);
+  const value = new Uint8Array(HEADER_BYTES + bytes.length);
   value[0] = FORMAT;
-  putU32(value, 1, checksum(seq, bytes));
+  putU32(value, 1, checksum(block.header.seq, bytes));
   value.set(bytes, HEADER_BYTES);
   return value;
 }
-
-export const packBlock = (codec: BlockCodec, block: Block): Uint8Array => packEncoded(block.header.seq, codec.encodeBlock(block));
 
 /** @throws NarsesError DATA_CORRUPT with `seq`, DATA_VERSION. */
 export function unpackBlock(codec: BlockCodec, seq: SeqNum, value: Uint8Array, store: string): Block {

@@ -8,7 +8,7 @@ import { NarsesError, seqNum, type Block, type BlockGap, type BlockStore, type S
 import { getU64, putU64 } from "../bytes.ts";
 import { levelFailed, openLevel, plain, type Level } from "../level.ts";
 import { scrubLevel } from "../level-checksums.ts";
-import { blockCorrupt, checkNext, packBlock, packEncoded, unpackBlock, type BlockCodec } from "./block-value.ts";
+import { blockCorrupt, checkNext, packBlock, unpackBlock, type BlockCodec } from "./block-value.ts";
 import { checkPrunable, decodeGaps, encodeGaps, gapsAbove, inGap, withGap, withoutLast } from "./gaps.ts";
 
 /** A batch is begun when this much waits. */
@@ -55,10 +55,9 @@ class LevelBlocks implements BlockStore {
   #head: SeqNum | undefined;
   #gaps: readonly BlockGap[];
   #pruned: SeqNum | undefined;
-  /** Put and not yet in a batch; and the batch under way. Both are readable, and as the codec made them. */
+  /** Put and not yet in a batch; and the batch under way. Both are readable. */
   #waiting: Map<SeqNum, Uint8Array> = new Map();
   #writing: ReadonlyMap<SeqNum, Uint8Array> = new Map();
-  readonly #room = new Uint8Array(BATCH_BYTES);
   #waitingBytes = 0;
   #writingBytes = 0;
   /** The batch under way; there is at most one. */
@@ -93,7 +92,7 @@ class LevelBlocks implements BlockStore {
     this.#check();
     const { seq } = block.header;
     checkNext(seq, this.#head);
-    const value = this.#codec.encodeBlock(block);
+    const value = packBlock(this.#codec, block);
     const bytes = this.#waitingBytes + this.#writingBytes + value.length;
     if (bytes > BLOCKS_WAITING_BYTES_MAX) {
       const message = `${bytes} bytes of blocks wait for the disk of ${this.#directory}: execute no further until they are durable`;
@@ -108,8 +107,7 @@ class LevelBlocks implements BlockStore {
 
   async get(seq: SeqNum): Promise<Block | undefined> {
     if (this.#head === undefined || seq > this.#head || inGap(this.#gaps, seq)) return undefined;
-    const held = this.#waiting.get(seq) ?? this.#writing.get(seq);
-    const value = held === undefined ? await this.#read(seq) : packEncoded(seq, held);
+    const value = this.#waiting.get(seq) ?? this.#writing.get(seq) ?? (await this.#read(seq));
     if (value === undefined && seq > 0 && seq <= (this.#pruned ?? 0)) return undefined;
     if (value === undefined) throw blockCorrupt(this.#directory, seq, `is missing although the head is ${this.#head}`);
     return unpackBlock(this.#codec, seq, value, this.#directory);
@@ -232,10 +230,7 @@ class LevelBlocks implements BlockStore {
     this.#waiting = new Map();
     this.#waitingBytes = 0;
     try {
-      // LevelDB copies a value when it is put.
-      const batch = this.#db.batch();
-      for (const [seq, bytes] of this.#writing) batch.put(keyOf(seq), packEncoded(seq, bytes, this.#room));
-      await batch.write({ sync: true });
+      await this.#db.batch([...this.#writing].map(([seq, value]) => ({ type: "put" as const, key: keyOf(seq), value })), { sync: true });
     } catch (error) {
       this.#failed = levelFailed("writing blocks", this.#directory, error);
       throw this.#failed;

@@ -6,7 +6,7 @@ export type RecordKind = "meta" | "install" | "anchor";
 /** Entries without bytes (undefined) are removed. */
 export interface StateWrite {
   readonly records?: ReadonlyMap<RecordKind, Uint8Array | undefined>;
-  /** Encoded pages by bucket; no bytes: the page is gone. */
+  /** Encoded pages by bucket; no bytes: the page is gone. They may share their buffers. */
   readonly pages?: ReadonlyMap<number, Uint8Array>;
   /** Leaf hashes by level-1 node, 16 together. */
   readonly leaves?: ReadonlyMap<number, Uint8Array>;

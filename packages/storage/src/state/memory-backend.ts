@@ -39,8 +39,11 @@ export class MemoryBackend implements StateBackend {
 
   write({ records = new Map(), pages = new Map(), leaves = new Map(), staged = new Map() }: StateWrite): Promise<void> {
     if (pages.size > 0) {
-      const merged = new Map([...this.#pages, ...pages]);
-      for (const [bucket, page] of pages) if (page.length === 0) merged.delete(bucket);
+      const merged = new Map(this.#pages);
+      for (const [bucket, page] of pages) {
+        if (page.length === 0) merged.delete(bucket);
+        else merged.set(bucket, new Uint8Array(page)); // a view would keep all that was written with it
+      }
       this.#pages = merged; // snapshots keep the map they were made with
     }
     for (const [parent, hashes] of leaves) this.#leaves.set(parent, hashes);

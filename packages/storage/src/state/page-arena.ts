@@ -58,7 +58,7 @@ export class PageArena {
     return [...this.#slabs, ...this.#spares].reduce((sum, { bytes }) => sum + bytes.length, 0);
   }
 
-  /** Slab and start of a page are good until any page is resized. */
+  /** Slab and start of a page are good until any page moves. */
   slab(bucket: number): Slab {
     return this.#slabs[this.#places[FIELDS * bucket + SLAB] ?? 0] ?? this.#nowhere;
   }
@@ -76,7 +76,7 @@ export class PageArena {
     return this.#places[FIELDS * bucket + ROOM] ?? 0;
   }
 
-  /** Good until any page is resized. */
+  /** Good until any page moves. */
   view(bucket: number): Uint8Array {
     return new Uint8Array(this.slab(bucket).buffer, this.start(bucket), this.length(bucket));
   }
@@ -91,6 +91,12 @@ export class PageArena {
       this.#move(bucket, wanted);
     }
     this.#places[FIELDS * bucket + LENGTH] = length;
+  }
+
+  /** After many pages have gone: gives back what they left, without waiting for others to come. Pages move. */
+  shrink(): void {
+    // Each round empties sparse slabs and fills others to seven eighths at least.
+    while (this.#compact());
   }
 
   #isShared(room: number): boolean {
@@ -145,15 +151,16 @@ export class PageArena {
     if (slab.bytes.length === this.#slabBytes && this.#spares.length < EMPTIED_MAX) this.#spares.push(slab);
   }
 
-  /** Once for each slab that is begun; then it wins back more than that slab, unless few are sparse. */
-  #compact(): void {
+  /** Once for each slab that is begun; then it wins back more than that slab. False when there is too little to win. */
+  #compact(): boolean {
     const shared = this.#slabs.flatMap(({ bytes, filled }, id) => (bytes.length === this.#slabBytes && id !== this.#newest ? [{ id, filled }] : []));
     const enough = FILLED_MIN * this.#slabBytes;
-    if (shared.reduce((sum, { filled }) => sum + filled, 0) >= enough * shared.length) return;
+    if (shared.reduce((sum, { filled }) => sum + filled, 0) >= enough * shared.length) return false;
     const sparsest = shared.filter(({ filled }) => filled < enough).sort((a, b) => a.filled - b.filled).slice(0, EMPTIED_MAX).map(({ id }) => id);
     // All are found before one moves: the id of an emptied slab goes to the next that is begun.
     const leaving: number[] = [];
     for (let at = 0; at < this.#places.length; at += FIELDS) if (sparsest.includes(this.#places[at + SLAB] ?? 0)) leaving.push(at / FIELDS);
     for (const bucket of leaving) this.#move(bucket, this.room(bucket));
+    return true;
   }
 }

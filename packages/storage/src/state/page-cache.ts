@@ -76,6 +76,7 @@ export class PageCache {
     for (const bucket of this.#dirty) this.#keepClean(bucket);
     this.#dirty = [];
     this.#evict();
+    this.pages.shrink();
   }
 
   #keepClean(bucket: number): void {

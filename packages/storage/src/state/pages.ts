@@ -30,7 +30,12 @@ export class Pages {
     this.#arena.slab(bucket).bytes.set(bytes, this.#arena.start(bucket));
   }
 
-  /** A view, good until any page is changed or loaded. */
+  /** Gives back the memory of pages that were forgotten. */
+  shrink(): void {
+    this.#arena.shrink();
+  }
+
+  /** A view, good until any page is changed, loaded or forgotten. */
   encoding(bucket: number): Uint8Array {
     return this.#arena.view(bucket);
   }

@@ -191,6 +191,7 @@ class State implements AuthenticatedState {
       throw new RangeError(`limit must be an integer from 1 to ${KEYS_LIMIT_MAX}, got ${limit}`);
     }
     checkWellFormed(prefix);
+    if (this.#closed) throw new NarsesError("CLOSED", `state ${this.#backend.name} was closed`, { path: this.#backend.name });
     this.#checkInPlace();
     const list = new KeyList(prefix, limit);
     // What the last durable checkpoint lacks is read now, and the rest from there: together the state as of this call.
