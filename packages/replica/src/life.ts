@@ -14,6 +14,7 @@ import { guardDeterminism, type GuardOptions } from "./guard/guard.ts";
 import { freeBytesOf } from "./home/free-bytes.ts";
 import { adminOf, type ReplicaHome } from "./home/home.ts";
 import { placesFile } from "./home/places-file.ts";
+import { openRecentBlocks } from "./home/recent-blocks.ts";
 import { openFilesLimit, shareOpenFiles } from "./home/open-files.ts";
 import { evidenceDirectory } from "./telemetry/evidence-directory.ts";
 import { describeError } from "./telemetry/log.ts";
@@ -73,6 +74,7 @@ export async function beginLife(options: ReplicaOptions, around: Surroundings, a
       codec, closing, openLog: options.voteLog ?? openVoteLog, replicas: cluster.replicas.length, firstView: start.firstView, countsStarts: cluster.engine !== undefined,
       newcomer: awaited === cluster.epoch, rejoin, trustSurvivors: options.trustSurvivors === true, mark, logger, openFilesMax: files.tables,
     });
+    const recent = closing.add(openRecentBlocks(dataDirectory, 2 * cluster.parameters.logWindow, logger), async (file) => file.close());
     const lastView = view(Math.max(mark?.view ?? directory.view ?? 0, start.firstView));
     const markView = viewMarker(voter, mark?.view ?? lastView);
     const transport = (options.transport ?? network.transport.bind(network))({
@@ -87,7 +89,7 @@ export async function beginLife(options: ReplicaOptions, around: Surroundings, a
     const core = await runReplica({
       calls: { ready, rehearse: (params) => rehearsals.answer(params) }, onExecuted: (block) => rehearsals.executed(block), onEpochEnd: (link) => onEpochEnd(link, cluster.epoch),
       self, cluster, clusterId, epochs, onAhead, codec, hasher, signingKey, verifyingKey, transport: trace?.tap(transport) ?? transport, trace, localQueries,
-      keepBlocks: home.keepBlocks, logger, incidents, clock, ...stores, ...(options.tracer && { probe: new OperationSpans(self, options.tracer, logger) }),
+      keepBlocks: home.keepBlocks, logger, incidents, clock, recent, ...stores, ...(options.tracer && { probe: new OperationSpans(self, options.tracer, logger) }),
       app, engine: options.engine ?? engineOf(cluster), replicaKeys: replicaKeysOf(cluster),
       disk: { directory: dataDirectory, reserveBytes: home.diskReserveBytes, freeBytes: () => freeBytesOf(dataDirectory) },
       evidence: evidenceDirectory(join(dataDirectory, "evidence")), mustExist: directory.initialized && !rejoin,

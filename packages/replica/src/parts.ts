@@ -14,6 +14,7 @@ import type { EvidenceStore } from "./telemetry/evidence.ts";
 import type { Incidents } from "./telemetry/incidents.ts";
 import type { Probe } from "./telemetry/probe.ts";
 import type { Trace } from "./telemetry/trace.ts";
+import type { RecentBlocks } from "./turn/execution-queue.ts";
 import type { Clock } from "./ticker.ts";
 
 /** Of an engine that says what PBFT says. */
@@ -50,6 +51,8 @@ export interface ReplicaParts {
   readonly log: VoteLog & { usage?(): { readonly bytes: number } };
   readonly state: AuthenticatedState;
   readonly blocks: BlockStore;
+  /** Without it, slots that are executed again are compared with stored blocks only. */
+  readonly recent?: RecentBlocks;
   readonly transport: ReplicaTransport;
   readonly clock: Clock;
   /** Real timers by default. */

@@ -120,7 +120,7 @@ function assemble(given: ReplicaParts, heads: Heads, records: readonly LogRecord
   const execution = createExecution({
     executor, state, blocks, hasher, pending, admission, replies, counters, measures, logger, probe: parts.probe, replaced: () => events.reset(),
     input: tell, wake: () => loop.wake(), fatal: (error) => loop.fatal(error), lastSlot: () => epochEnd.lastSlot(), onExecuted: parts.onExecuted,
-    nextDue: () => (epochEnd.isOpen(executor.head.header.seq) ? 0 : nextTimer(state, executor.head.header.timestampMs)),
+    recent: parts.recent, nextDue: () => (epochEnd.isOpen(executor.head.header.seq) ? 0 : nextTimer(state, executor.head.header.timestampMs)),
   });
   const send: Outbox["send"] = (to, message) => !loop.stopped && !diskSpace.frozen && outbox.send(to, message);
   const assembly = createAssembly({ config, codec, counters, send, find: (digest) => pending.get(digest), screen: (message) => engine.screen(message) });

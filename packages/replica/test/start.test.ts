@@ -1,4 +1,4 @@
-import { readFile, rm, writeFile } from "node:fs/promises";
+import { cp, readFile, rename, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { Effect, StateMachine } from "@narses/core";
 import { createClientTransport, createMemoryNetwork, type MemoryNetwork } from "@narses/network";
@@ -53,6 +53,37 @@ describe("startReplica", () => {
       expect(await Promise.all(replicas.map(({ stopped }) => stopped))).toEqual([undefined, undefined, undefined, undefined]);
     }
     expect(new Set(heads).size).toBe(2);
+  });
+
+  test("rules that were changed without a new version stop a replica that was killed before it had stored its blocks, and the old ones go on", async () => {
+    const tools = testCluster(1);
+    const [home = ""] = await homesOf(tools);
+    await (await start({ home }, createMemoryNetwork({ replicas: 1 }))).stop();
+    // What a kill leaves of these stores: all that came since was in memory.
+    const stores = ["blocks", "state"].map((name) => [join(home, "data", name), join(home, name)] as const);
+    for (const [store, copy] of stores) await cp(store, copy, { recursive: true });
+    const network = createMemoryNetwork({ replicas: 1 });
+    const first = await start({ home }, network);
+    const client = await clientOf(tools, network, 1);
+    for (const rid of [1, 2]) await client.order(client.bundle([apply({ add: 5 })], rid));
+    const { head } = first.status();
+    await first.stop();
+    for (const [store, copy] of stores) await rm(store, { recursive: true }).then(() => cp(copy, store, { recursive: true }));
+
+    const rules = counter as StateMachine<Counter, number>;
+    const doubled = defineStateMachine<Counter, number>({ ...rules, apply: (op, context) => 2 * rules.apply(op, context) });
+    const changed = await start({ home, app: doubled }, createMemoryNetwork({ replicas: 1 }));
+    expect((await changed.stopped)?.message).toMatch(/slot 1 executed again gives block .*recent-blocks says .*start the rules that it ran before/);
+    const again = await start({ home }, createMemoryNetwork({ replicas: 1 }));
+    await until("it has executed them again", () => again.status().head.seq === head.seq);
+    expect(again.status().head).toEqual(head);
+  });
+
+  test("the folder of a cluster is no home, and says which is", async () => {
+    const [made = ""] = await homesOf(testCluster(1));
+    const home = join(made, "../replica-0");
+    await rename(made, home);
+    await expect(start({ home: join(home, "..") })).rejects.toMatchObject({ code: "CONFIG_INVALID", message: expect.stringContaining(`such as ${home}`) as string });
   });
 
   test.each<[object | string, RegExp]>([

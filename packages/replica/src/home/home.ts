@@ -1,4 +1,5 @@
 /** A replica's home directory: replica.json, and what it points to. */
+import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { NarsesError, replicaId, toHex, type ClusterConfig, type ReplicaId, type SigningKey } from "@narses/core";
 import type { Epochs } from "@narses/client";
@@ -76,9 +77,18 @@ export async function loadHome(home: string, passphrase?: string): Promise<Repli
   return { ...files, ...loadReplicaKey({ path: files.keyPath, passphrase, ...files }) };
 }
 
+function noHome(home: string, path: string): NarsesError {
+  const first = join(home, "replica-0");
+  const advice = existsSync(join(first, "replica.json"))
+    ? `${home} holds the homes of a cluster; give one of them, such as ${first}`
+    : "`createCluster` and `narses init` make a home for each replica; give one of those";
+  return new NarsesError("CONFIG_INVALID", `${path}: there is no such file: ${advice}`, { source: path });
+}
+
 /** The same without opening the key. @throws NarsesError CONFIG_INVALID naming file and field. */
 export async function loadHomeFiles(home: string): Promise<HomeFiles> {
   const path = join(home, "replica.json");
+  if (!existsSync(path)) throw noHome(home, path);
   const parsed = schema.safeParse(await readJson(path, REPLICA_FILE_BYTES_MAX));
   if (!parsed.success) throw shapeError(path, parsed.error);
   const file = parsed.data;

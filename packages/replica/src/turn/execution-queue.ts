@@ -3,7 +3,7 @@
  * makes the state durable. A bounded share per turn. Waits for the disk, when too much waits for it and at replays, and for everybody else in this
  * process when it has much to do.
  */
-import { InvariantViolation, type Block, type BlockStore, type Digest, type Hasher, type Logger, type SeqNum, type StateStore } from "@narses/core";
+import { InvariantViolation, type Block, type BlockHeader, type BlockStore, type Digest, type Hasher, type Logger, type SeqNum, type StateStore } from "@narses/core";
 import { blockHash } from "@narses/wire";
 import type { Effect, Input } from "../port.ts";
 import type { AdmissionControl } from "../intake/admission.ts";
@@ -18,10 +18,21 @@ import { breathe } from "./breath.ts";
 
 export type ExecuteEffect = Extract<Effect, { type: "execute" }>;
 
+/** What the latest slots gave in earlier processes, whose blocks may never have reached the disk. */
+export interface RecentBlocks {
+  /** For messages. */
+  readonly path: string;
+  /** Notes a block before anybody is told of it. If the slot gave another one before, it notes nothing and returns how that one's hash begins. */
+  note(header: BlockHeader, hash: Digest): string | undefined;
+  /** What earlier processes noted may have been wrong: the state is replaced. */
+  forget(): void;
+}
+
 export interface ExecutionOptions {
   readonly executor: Executor;
   readonly state: StateStore;
   readonly blocks: BlockStore;
+  readonly recent?: RecentBlocks | undefined;
   readonly hasher: Hasher;
   readonly pending: PendingBundles;
   readonly admission: Pick<AdmissionControl, "doneNow">;
@@ -117,6 +128,7 @@ class ExecutionQueue implements Execution {
     this.#halted = undefined;
     this.#storedSeq = seq;
     this.#unsyncedBytes = 0;
+    this.#options.recent?.forget();
     this.#options.replaced();
     this.tellLastSlot();
     this.tellDue();
@@ -165,8 +177,10 @@ class ExecutionQueue implements Execution {
   }
 
   #execute({ seq, batch, certificate, checkpoint }: ExecuteEffect): ExecutedSlot {
-    const { blocks } = this.#options;
+    const { blocks, recent } = this.#options;
     const slot = this.#apply({ seq, batch, certificate });
+    const earlier = recent?.note(slot.block.header, slot.hash);
+    if (earlier !== undefined) throw anotherBlock(slot, `${recent?.path ?? ""} says ${earlier}…`);
     blocks.put(slot.block);
     this.#unsyncedBytes += blockBytes(slot);
     this.#finish(slot, checkpoint);
@@ -193,11 +207,7 @@ class ExecutionQueue implements Execution {
     else if (blockHash(hasher, stored.header) !== slot.hash) {
       const headers = { stored: JSON.stringify(stored.header), executed: JSON.stringify(slot.block.header) };
       logger.error({ seq, ...headers }, "executing a slot again gave another block");
-      throw new InvariantViolation(
-        `slot ${seq} executed again gives block ${slot.hash}, the block store holds ${blockHash(hasher, stored.header)}: ` +
-          "the application is not deterministic or was changed, or the data directory is damaged. Start the rules that it ran before; changed ones need another " +
-          "`version` and a cluster of their own",
-      );
+      throw anotherBlock(slot, `the block store holds ${blockHash(hasher, stored.header)}`);
     }
     this.#finish(slot, checkpoint);
     this.#pause();
@@ -261,6 +271,12 @@ class ExecutionQueue implements Execution {
     this.#blocked = blocked;
   }
 }
+
+const anotherBlock = ({ block, hash }: ExecutedSlot, before: string): InvariantViolation => new InvariantViolation(
+  `slot ${block.header.seq} executed again gives block ${hash}, ${before}: the application was changed or is not deterministic, or the data directory is damaged. ` +
+    "Nothing of it was stored: start the rules that it ran before. Changed rules need a higher `version` (see `narses cluster plan --help`), or empty data directories " +
+    "where nothing is to be kept. If only this replica ran wrong rules, move its data directory away and start it with --rejoin",
+);
 
 const blockBytes = ({ block, bundles }: ExecutedSlot): number =>
   bundles.reduce((sum, { results }) => sum + results.reduce((own, result) => own + result.length, 0), block.batch?.bytes.length ?? 0);
