@@ -1,5 +1,5 @@
 /** `narses dev` as a developer uses it: a real process, a file that is saved, a prompt, HTTP. */
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, renameSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { request } from "node:http";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -117,6 +117,17 @@ test("an operation that found too few replicas is executed when they are back, a
 test("a second one on the same data is refused, and harms nothing", async () => {
   expect(await start().exited).toBe(3);
   expect(await ask("POST", "/query", { body: '"total"' })).toMatchObject({ status: 200, body: { result: 70 } });
+});
+
+test("a file that is imported before it is there, or with a mistake in it, is looked at too", async () => {
+  const later = join(root, "later.ts");
+  writeFileSync(file, `import "./later";\n${GOOD}`);
+  expect(String((await dev.next("problem"))["message"])).toContain('Could not resolve "./later"');
+  const save = (text: string): void => (writeFileSync(`${later}.new`, text), renameSync(`${later}.new`, later));
+  save("export const = 1;\n");
+  expect(String((await dev.next("problem"))["message"])).toMatch(/later\.ts:1:14: /);
+  save("export const unused = 1;\n");
+  await dev.next("ready");
 });
 
 test("a mistake is named by file, line and column, while the old rules go on", async () => {

@@ -152,8 +152,8 @@ export class DevSession {
       const state = stateOf(files);
       const sources = await readSources(this.#options.app);
       const known = files;
-      // With a mistake in it, a file does not tell which others it needs: those it needed before are looked at.
-      if ("files" in sources) files = sources.files;
+      // With a mistake in it, a file does not tell which others it needs: those it needed before are looked at, and where the mistake is.
+      files = "files" in sources ? sources.files : [...new Set([...files, ...sources.suspects])];
       if (files.join() !== known.join()) continue; // read again, now that it is known what to look at
       await this.#take(sources);
       onFirst();
@@ -275,7 +275,7 @@ export class DevSession {
     if (now.length === 0) return { text: "", data: { executedAgain: 0, refusedNow: [] } };
     const lines = refused.slice(0, REFUSED_SHOWN_MAX).map(({ operation, refused: code }) => `\n  refused: ${JSON.stringify(operation).slice(0, 200)} [${code ?? ""}]`);
     const more = refused.length > REFUSED_SHOWN_MAX ? `\n  … and ${refused.length - REFUSED_SHOWN_MAX} more` : "";
-    const changed = refused.length === 0 ? "with the same outcome" : `${count(refused.length)} of them refused now`;
+    const changed = refused.length === 0 ? "none of them refused anew" : `${count(refused.length)} of them refused now`;
     const text = `; ${plural(now.length, "operation")} executed again on a new ledger, ${changed}`;
     return { text: text + lines.join("") + more, data: { executedAgain: now.length, refusedNow: refused } };
   }

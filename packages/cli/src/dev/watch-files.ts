@@ -7,8 +7,12 @@ const INTERVAL_MS = 150;
 /** Changes when one of the files does. Taken before the files are read, so that no change is missed. */
 export function stateOf(files: readonly string[]): string {
   return files.map((file) => {
-    const stats = statSync(file, { throwIfNoEntry: false });
-    return stats === undefined ? "none" : `${stats.ino}:${stats.mtimeMs}:${stats.size}`;
+    try {
+      const { ino, mtimeMs, size } = statSync(file);
+      return `${ino}:${mtimeMs}:${size}`;
+    } catch {
+      return "none"; // also when a part of its path is a file
+    }
   }).join();
 }
 
