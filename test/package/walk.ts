@@ -45,9 +45,9 @@ export async function walk(installed: Project): Promise<void> {
     replicas[3]?.kill();
     await replicas[3]?.exited;
     const current = readFileSync(project.path("app.ts"), "utf8");
-    project.write("next.ts", current.replace("apply(", "version: 2,\n  apply("));
+    project.write("next.ts", current.replace("version: 1", "version: 2"));
     const refused = project.run("npx", "narses", "start", "--home", "cluster/replica-3", "--app", "next.ts", "--log-level", "silent");
-    expect(refused).toMatchObject({ status: 3, said: expect.stringMatching(/made by version 1 of the state machine, and this program has version 2: nothing was executed.*start the program that has version 1 again/s) as string });
+    expect(refused).toMatchObject({ status: 3, said: expect.stringMatching(/made by version 1 of the state machine, and this program has version 2: nothing was executed.*start the program that has version 1 again.*--app-version 2/s) as string });
     await replica(3).until(ready);
     expect(project.run("npx", "narses", "query", '"total"', "--dir", "cluster")).toMatchObject({ status: 0, said: expect.stringContaining("7") as string });
   } finally {

@@ -50,6 +50,8 @@ export interface Opening {
   readonly cluster?: ClusterConfig;
   /** Uses a throw-away key: enough for control calls, which nobody signs. */
   readonly anonymous?: boolean;
+  /** Its schemas say why they refuse something, before it is sent. */
+  readonly app?: ConnectOptions["app"];
   readonly replicasNeeded?: number;
   readonly timeouts?: Partial<Timeouts>;
   readonly signal?: AbortSignal;
@@ -108,6 +110,7 @@ export async function openConnection(flags: ClientFlags, opening: Opening = {}):
     },
     ...(opening.anonymous === true ? { session: 0 } : {}),
     ...(opening.replicasNeeded === undefined ? {} : { replicasNeeded: opening.replicasNeeded }),
+    ...(opening.app === undefined ? {} : { app: opening.app }),
     ...(opening.signal === undefined ? {} : { signal: opening.signal }),
     ...(tracer === undefined ? {} : { tracer }),
   };

@@ -38,6 +38,13 @@ export interface Program {
   readonly commands: readonly Register[];
 }
 
+/** Who leaves out the second of four arguments is told that the last is missing: the whole line shows which it was. */
+function withUsage(command: Command): void {
+  const path = (of: Command): string => (of.parent === null ? of.name() : `${path(of.parent)} ${of.name()}`);
+  command.showHelpAfterError(`usage: ${path(command)} ${command.usage()}; --help has examples`);
+  command.hook("preSubcommand", (_command, called) => withUsage(called));
+}
+
 /** Runs the command line `argv` (without node and script) and returns the exit status; never throws. */
 export async function runProgram(argv: readonly string[], { stdout, stderr, env, signal }: Surroundings, parts: Program): Promise<Exit> {
   setMaxListeners(0, signal); // every operation under way listens
@@ -53,6 +60,8 @@ export async function runProgram(argv: readonly string[], { stdout, stderr, env,
     .addHelpText("after", parts.epilogue);
   const runner = createRunner((json) => ({ output: createOutput({ json, stdout, stderr, env }), env, signal }));
   for (const register of parts.commands) register(program, runner);
+  // After the hooks that load commands.
+  program.hook("preSubcommand", (_program, called) => withUsage(called));
   try {
     // `help transfer` itself would not wait for options that are loaded.
     const [first, ...words] = argv;

@@ -36,6 +36,10 @@ beforeAll(async () => {
 });
 afterAll(() => rmSync(root, { recursive: true, force: true }));
 
+test("a missing argument is shown in the line that lacks it", async () => {
+  expect(await run("key", "new")).toMatchObject({ exit: 2, err: expect.stringContaining("usage: narses key new [options] <FILE>") as string });
+});
+
 describe("init", () => {
   it("run twice, as scripts are, changes nothing; with other options, says what differs", async () => {
     const file = readFileSync(join(cluster, "cluster.json"), "utf8");

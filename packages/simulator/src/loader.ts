@@ -1,7 +1,9 @@
 /** @narses/simulator/loader: applications in files, for every command that takes `--app`. Loads nothing of the simulator. */
 import { resolve } from "node:path";
+import process from "node:process";
 import type { StateMachine } from "@narses/core";
 import { importModule, standing, stateMachineOf } from "./cli/app-module.ts";
+import { misspeltMembers } from "./cli/misspelt.ts";
 
 export { readSources, type Sources, type SourceProblem } from "./cli/sources.ts";
 
@@ -19,5 +21,7 @@ export const appPath = (path: string): string => resolve(standing(), path);
 export async function loadAppModule(path: string): Promise<AppModule> {
   const full = appPath(path);
   const exports = await importModule(full);
-  return { app: stateMachineOf(exports, full), genesis: exports["genesis"] ?? null };
+  const app = stateMachineOf(exports, full);
+  for (const text of misspeltMembers(app)) process.emitWarning(`${path}: ${text}`);
+  return { app, genesis: exports["genesis"] ?? null };
 }

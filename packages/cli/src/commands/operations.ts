@@ -4,21 +4,28 @@ import { withConnection } from "../connection.ts";
 import { inShell, parseJson } from "../json-argument.ts";
 import { addClusterOptions, clusterPath, examples, type ClientFlags } from "../options.ts";
 import { toJson } from "../output.ts";
-import type { Product } from "../product.ts";
+import { addAppOption, appOf, type AppFlags, type Product } from "../product.ts";
 import { argument, type Runner, type Shell } from "../shell.ts";
 
 type Args = readonly (string | undefined)[];
 
-interface SubmitFlags extends ClientFlags {
+interface SubmitFlags extends ClientFlags, AppFlags {
   readonly receipt?: string;
 }
+
+interface QueryFlags extends ClientFlags, AppFlags {
+  readonly consistency: "ordered" | "fast";
+}
+
+/** Replicas name only the field that a schema refuses; with the application the client says the reason too. */
+const namedApp = async (product: Product, flags: AppFlags): ReturnType<typeof appOf> => (flags.app === undefined ? undefined : appOf(product, flags));
 
 async function submit({ signal, output }: Shell, args: Args, flags: SubmitFlags, product: Product): Promise<undefined> {
   const operation = parseJson(argument(args, 0), "OPERATION", inShell);
   const [{ requireNewFile }, { keepReceipt }] = await Promise.all([import("../receipts/new-file.ts"), import("../receipts/receipt-file.ts")]);
   const file = flags.receipt;
   if (file !== undefined) requireNewFile(file);
-  await withConnection(flags, { signal, note: output.note }, async ({ client, cluster }) => {
+  await withConnection(flags, { signal, note: output.note, app: await namedApp(product, flags) }, async ({ client, cluster }) => {
     const { result, seq, block, receipt } = await client.submit(operation, { signal });
     const lost = file === undefined ? undefined : keepReceipt(file, receipt, cluster);
     const isKept = file !== undefined && lost === undefined;
@@ -30,9 +37,9 @@ async function submit({ signal, output }: Shell, args: Args, flags: SubmitFlags,
   return undefined;
 }
 
-async function query({ signal, output }: Shell, args: Args, flags: ClientFlags & { readonly consistency: "ordered" | "fast" }): Promise<undefined> {
+async function query({ signal, output }: Shell, args: Args, flags: QueryFlags, product: Product): Promise<undefined> {
   const question = parseJson(argument(args, 0), "QUESTION", inShell);
-  await withConnection(flags, { signal, note: output.note }, async ({ client }) => {
+  await withConnection(flags, { signal, note: output.note, app: await namedApp(product, flags) }, async ({ client }) => {
     const answer = await client.query(question, { signal, consistency: flags.consistency });
     const { result, seq, consistency } = answer;
     const fallback = "fallback" in answer ? answer.fallback : undefined;
@@ -70,11 +77,16 @@ export function registerOperations(program: Command, runner: Runner, product: Pr
     examples(addClusterOptions(submitCommand, { signs: true }), [`${name} submit '{"add": 5}'`, `${name} submit '{"add": 5}' --dir ${directory} --receipt first.receipt`]),
     (shell, args, flags: SubmitFlags) => submit(shell, args, flags, product),
   );
+  addAppOption(submitCommand, product, false);
   const queryCommand = program
     .command("query <QUESTION>")
     .description("ask the state machine, as JSON; changes nothing")
     .addOption(new Option("--consistency <WHICH>", "both are linearizable; fast needs a cluster with fastReads").choices(["ordered", "fast"]).default("ordered"));
-  runner.run(examples(addClusterOptions(queryCommand, { signs: true }), [`${name} query '"total"'`, `${name} query '"total"' --consistency fast --json`]), query);
+  runner.run(
+    examples(addClusterOptions(queryCommand, { signs: true }), [`${name} query '"total"'`, `${name} query '"total"' --consistency fast --json`]),
+    (shell, args, flags: QueryFlags) => query(shell, args, flags, product),
+  );
+  addAppOption(queryCommand, product, false);
   const readCommand = program
     .command("read <KEY>")
     .description("value of a key of the replicated state as of the last checkpoint, with a proof")

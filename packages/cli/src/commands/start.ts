@@ -34,6 +34,7 @@ function memoryNote({ replica, engine: { silence } }: ReplicaStatus, { rejoin, t
 
 async function start(shell: Shell, flags: StartFlags, product: Product): Promise<Exit> {
   requireHome(flags.home);
+  if (product.loadApp === undefined) process.setSourceMapsEnabled(true); // stacks in the log name the lines of the application's own files
   const passphrase = readPassphrase(flags.passphraseFile);
   const [{ createPinoLogger, openLogDestination, startReplica, tuneProcess }, app] = await Promise.all([import("@narses/replica"), appOf(product, flags)]);
   assert(app !== undefined, "a program has a state machine or takes --app");

@@ -8,6 +8,7 @@ export interface Add {
 }
 
 export const app = defineStateMachine<Add, number, "total", number>({
+  version: 1, // raise it when the rules change after a cluster has run them
   apply({ add }, { store }) {
     if (!Number.isSafeInteger(add)) throw new AppRejection("NO_INTEGER", "add must be an integer");
     const total = ((store.get("total") as number | undefined) ?? 0) + add;

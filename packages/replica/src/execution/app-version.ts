@@ -35,7 +35,8 @@ export function checkAppVersion(state: StateReader, app: Application, { appVersi
   if (held <= version && held >= oldestVersionOf(app)) return;
   const what = `the state was made by version ${held} of the state machine, and this program has version ${version}: nothing was executed`;
   const remedy = `start the program that has version ${held} again, or give version ${version} a cluster of its own (a new cluster file and empty data directories)`;
-  throw new NarsesError("APP_VERSION", `${what}. Either ${remedy}`, { held, version });
+  const inPlace = `. To keep the data, let the program have both rules (\`oldestVersion: ${held}\`), start it everywhere, then \`narses cluster plan --app-version ${version}\``;
+  throw new NarsesError("APP_VERSION", `${what}. Either ${remedy}${held < version ? inPlace : ""}`, { held, version });
 }
 
 export interface Upgrading {
