@@ -1,7 +1,7 @@
 import { AppRejection, requestId, seqNum, type AppStore, type ApplyContext, type Batch, type ClientId, type CommitCertificate, type StateMachine } from "@narses/core";
 import { hasher } from "@narses/crypto";
 import { blockHash, decodePayload, decodeResult, encodePayload } from "@narses/wire";
-import { describe, expect, test } from "vitest";
+import { describe, expect, onTestFinished, test } from "vitest";
 import { createExecutor, type ExecutedSlot } from "../src/execution/executor.ts";
 import { genesisHeader } from "../src/home/genesis.ts";
 import { guardDeterminism, type GuardOptions } from "../src/guard/guard.ts";
@@ -39,6 +39,14 @@ function judge(body: (op: unknown, context: ApplyContext) => unknown, options?: 
   }
   return "deterministic";
 }
+
+test("a function that is made from text, as validators make them, is no use of the environment, also with source maps on", () => {
+  const were = process.sourceMapsEnabled;
+  process.setSourceMapsEnabled(true);
+  onTestFinished(() => process.setSourceMapsEnabled(were));
+  expect(judge(() => (new Function("return 1") as () => number)())).toBe("deterministic");
+  expect(judge(() => Object.keys(process.env).length)).toContain("process.env");
+});
 
 describe("the guard traps, and names, every API whose answer differs", () => {
   const hazards: Readonly<Record<string, (op: unknown) => unknown>> = {

@@ -122,13 +122,21 @@ function setTrap(trap: Trap, { owner, key, api, why }: Target, undo: (() => void
       : {
           configurable: true, enumerable: descriptor.enumerable === true,
           get(this: unknown) {
-            if (trap.armed) return trap.trip(api, why);
+            if (trap.armed) return api === "process.env" ? environment(real as object, () => trap.trip(api, why)) : trap.trip(api, why);
             return descriptor.get === undefined ? real : (Reflect.apply(descriptor.get, this, []) as unknown);
           },
         };
   Object.defineProperty(holder, key, replaced);
   undo.push(() => void Object.defineProperty(holder, key, descriptor));
 }
+
+/** With source maps on, Node itself asks for this variable whenever a function is made from text, as validators do at their first use. */
+const ASKED_BY_NODE = "NODE_V8_COVERAGE";
+
+const environment = (real: object, trip: () => never): object => new Proxy({}, {
+  get: (_target, name) => (name === ASKED_BY_NODE ? (Reflect.get(real, name) as unknown) : trip()),
+  has: trip, set: trip, ownKeys: trip, getOwnPropertyDescriptor: trip, defineProperty: trip, deleteProperty: trip,
+});
 
 function tripping(trap: Trap, api: string, why: string): ProxyHandler<object> {
   return {
