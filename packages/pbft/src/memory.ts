@@ -313,7 +313,8 @@ export function describeSilence(r: Replica): EngineSilence | undefined {
   if (survivors !== undefined) {
     const missing = [...r.peers.keys()].filter((id) => !survivors.includes(id)).sort((a, b) => a - b);
     const few = `those that remember (${survivors.join(", ") || "none"}) are too few to decide anything, for which ${strong(r)} are needed`;
-    const reason = `it does not vote, because ${why}; ${missing.length === 1 ? "replica" : "replicas"} ${missing.join(", ")} forgot too, and ${few}`;
+    const others = missing.length === 0 ? "" : `${missing.length === 1 ? "replica" : "replicas"} ${missing.join(", ")} forgot too, and `;
+    const reason = `it does not vote, because ${why}; ${others}${few}`;
     return { cause: "amnesia", reason, survivors: { have: survivors, missing, needed: strong(r) }, ...(floor !== undefined && { floor }) };
   }
   const until = floor === undefined

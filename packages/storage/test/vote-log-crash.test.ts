@@ -143,6 +143,25 @@ class Run {
 }
 
 describe("vote log under crashes", () => {
+  test.each([1, 2, 3, 4, 5, 6, 7, 8, 9, 10])("killed before operation %i of a rotation: what the next process syncs survives a power cut", async (fatal) => {
+    let left = Infinity;
+    const files = new MemoryFileSystem({ fault: () => (--left === 0 ? "EIO" : undefined) });
+    const open = (disk: MemoryFileSystem): Promise<SegmentedVoteLog> => openVoteLog({ directory: DIRECTORY, segmentBytes: SEGMENT_BYTES_MIN, files: disk });
+    const killed = await open(files);
+    left = fatal;
+    killed.append(payload(1, 40_000), seqNum(1));
+    try {
+      killed.sync();
+    } catch {
+      // The operation has not happened, and none follows: as after a kill.
+    }
+    left = Infinity;
+    const next = await open(files);
+    next.append(payload(2, 100), seqNum(2));
+    next.sync();
+    expect((await open(files.crash(() => false))).recovered.map(hex)).toContain(hex(payload(2, 100)));
+  });
+
   test("keeps every promise, and never mistakes a crash for damage", async () => {
     await fc.assert(
       fc.asyncProperty(fc.array(step, { minLength: 5, maxLength: 60 }), async (steps) => {

@@ -253,6 +253,8 @@ export async function openVoteLog(options: VoteLogOptions): Promise<SegmentedVot
   return attempt("opening", directory, () => {
     files.makeDirectory(directory);
     syncParent(files, directory);
+    // A process that was killed may have named a segment without making the name durable: a power cut would take it, with every vote synced into it since.
+    files.syncDirectory(directory);
     const recovered = recoverLog(files, directory);
     const last = recovered.segments.at(-1);
     if (last === undefined && mustExist) {
