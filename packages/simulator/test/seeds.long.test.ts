@@ -107,3 +107,9 @@ describe("negative control: with more than f liars the oracles must be able to f
 test.each([["which slot is the last of its epoch", 9004397], ["the certificate of that slot", 9008731]])("the only replica dies right after writing %s, and goes on", (_, seed) => {
   expect(simulateEngine({ seed }).outcome).toBe("ok");
 });
+
+test.each([
+  ["a replica is killed while its vote log begins a segment, and later the power fails", 9100086], ["a narrow link is mended twice while bytes are on their way", 9100196],
+])("%s", async (_, seed) => {
+  expect((await simulate({ seed })).outcome).toBe("ok");
+});

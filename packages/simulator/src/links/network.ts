@@ -109,7 +109,9 @@ export class Network {
     link.bandwidth = undefined;
     if (link.crossing.size === 0) return;
     let at = Math.max(link.beforeUs, scheduler.now + CALM.delayMinUs);
-    for (const arrive of [...link.crossing]) scheduler.after(++at - scheduler.now, arrive);
+    for (const arrive of link.crossing) scheduler.after(++at - scheduler.now, arrive);
+    // They wait for room no more: widened again, the link must not forget what is sent behind them.
+    link.crossing.clear();
     link.freeAtUs = scheduler.now;
     link.lastArrivalUs = at;
     link.latestUs = at;
@@ -219,8 +221,12 @@ export class Network {
 
   /** It may come sooner than it is scheduled: see {@link widen}. */
   private onceAcross(link: Link, deliver: () => void): () => void {
+    let arrived = false;
     const cross = (): void => {
-      if (link.crossing.delete(cross)) deliver();
+      if (arrived) return;
+      arrived = true;
+      link.crossing.delete(cross);
+      deliver();
     };
     link.crossing.add(cross);
     return cross;
