@@ -118,6 +118,7 @@ describe("the lane", () => {
     }
     expect([...ways].sort()).toEqual(["long", "short"]);
     for (let i = 0; i < 20; i++) expect(bytesEqual(there.received.subarray(1 + i * payload.length, 1 + (i + 1) * payload.length), payload)).toBe(true);
+    await muxerOf(here).ping(); // that all has arrived there does not mean that the room for more has arrived here: it comes before this answer
     expect(here.send(payload), "a free stream takes the short way again").toBe("short");
   });
 
