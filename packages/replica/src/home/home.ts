@@ -88,8 +88,11 @@ function noHome(home: string, path: string): NarsesError {
 /** The same without opening the key. @throws NarsesError CONFIG_INVALID naming file and field. */
 export async function loadHomeFiles(home: string): Promise<HomeFiles> {
   const path = join(home, "replica.json");
-  if (!existsSync(path)) throw noHome(home, path);
-  const parsed = schema.safeParse(await readJson(path, REPLICA_FILE_BYTES_MAX));
+  const json = await readJson(path, REPLICA_FILE_BYTES_MAX).catch((error: unknown) => {
+    // One that may not be read is there.
+    throw error instanceof Error && (error.cause as NodeJS.ErrnoException | undefined)?.code === "ENOENT" ? noHome(home, path) : error;
+  });
+  const parsed = schema.safeParse(json);
   if (!parsed.success) throw shapeError(path, parsed.error);
   const file = parsed.data;
   const clusterPath = resolve(home, file.cluster);
