@@ -52,6 +52,8 @@ const ours = (sources, outdir, modules) => ({
   setup({ onLoad, onResolve }) {
     // Optional, and loaded by who wants spans. What others of these packages need (prom-client does) is inside.
     onResolve({ filter: /^@opentelemetry\// }, ({ path, kind }) => (kind === "dynamic-import" ? { path, external: true } : undefined));
+    // The gateway's library takes zod as a whole, and what one program keeps of a module every program loads: its translations, which nothing selects, are half of it.
+    onLoad({ filter: /[\\/]zod[\\/]v4[\\/]locales[\\/]index\.js$/ }, () => ({ contents: 'export { default as en } from "./en.js";' }));
     const imports = new DirectImports(root);
     onLoad({ filter: /[\\/]src[\\/].*\.ts$/ }, ({ path }) => {
       const text = sources.get(path);

@@ -76,6 +76,8 @@ async function newBundle() {
   const startedMs = Date.now();
   const fresh = join(cache, `new-${process.pid}`);
   mkdirSync(fresh, { recursive: true });
+  // Under node_modules the root's manifest does not count, and Node would try each file as CommonJS first.
+  writeFileSync(join(fresh, "package.json"), '{ "type": "module" }\n');
   const packages = packageEntries();
   const entries = { ...ENTRIES, ...PROGRAMS, ...Object.fromEntries(packages.map(([, file, source]) => [file, source])) };
   const metafile = await bundleForNode(fresh, entries, Object.fromEntries(packages.map(([name, file]) => [name, `./${file}.js`])));

@@ -43,6 +43,8 @@ test("programs started at once share the sources' bundle, a saved file makes ano
   expect(first[0].stdout).toBe(`${version}\n`);
   const again = await sim();
   expect(again.stdout).toBe(first[2].stdout);
+  const texts = bundles().flatMap((name) => readdirSync(join(cache, name)).map((file) => readFileSync(join(cache, name, file), "utf8")));
+  expect([...new Set(texts.flatMap((text) => text.match(/zod\/v4\/locales\/(?!index)[\w-]+/g) ?? []))], "every command would load them").toEqual(["zod/v4/locales/en"]);
 
   const original = readFileSync(edited, "utf8");
   const before = bundles();
