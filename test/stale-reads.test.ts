@@ -26,7 +26,8 @@ afterAll(async () => {
 describe("client.read", () => {
   it("before the first stable checkpoint nobody can prove anything", async () => {
     await client.submit({ add: 1 });
-    expect(await codeOf(client.read("total"))).toBe("UNAVAILABLE");
+    const saidOnce = /: replicas (?:\d, )+\d: refused "prove": UNAVAILABLE: no stable checkpoint(?!.*refused)/;
+    await expect(client.read("total")).rejects.toMatchObject({ code: "UNAVAILABLE", message: expect.stringMatching(saidOnce) as string });
   });
 
   it("then it gives the value at the checkpoint, with a proof that anyone can verify, and says at which slot", async () => {

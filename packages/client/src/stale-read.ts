@@ -102,6 +102,17 @@ function firstProof<State extends VerifiedBlockState>(options: StaleReadOptions<
   }).finally(() => timers.clear(timer));
 }
 
+/** What several replicas said alike, said once. */
+function together(problems: readonly string[]): string {
+  const byReason = new Map<string, string[]>();
+  for (const problem of problems) {
+    const [prefix = "", replica = ""] = /^replica (\d+): (?:replica \1 )?/.exec(problem) ?? [];
+    const reason = problem.slice(prefix.length);
+    byReason.set(reason, [...(byReason.get(reason) ?? []), replica]);
+  }
+  return [...byReason].map(([reason, replicas]) => `${replicas.length === 1 ? "replica" : "replicas"} ${replicas.join(", ")}: ${reason}`).join("; ");
+}
+
 /** @throws NarsesError UNAVAILABLE when nobody proves a state that is new enough, CLOSED; `signal.reason` when aborted. */
 export async function staleRead<State extends VerifiedBlockState>(options: StaleReadOptions<State>): Promise<State & Stale> {
   const { what, wanted: { signal } } = options;
@@ -113,7 +124,7 @@ export async function staleRead<State extends VerifiedBlockState>(options: Stale
     const proof = await firstProof(options, over.signal);
     if ("receipt" in proof) return proof;
     signal?.throwIfAborted();
-    const asked = proof.length === 0 ? "no replica is connected" : proof.join("; ");
+    const asked = proof.length === 0 ? "no replica is connected" : together(proof);
     const text = `no replica proves a state of ${what} that is new enough: ${asked}. Submit an ordered query, or ask for less`;
     throw new NarsesError("UNAVAILABLE", text, { what, problems: proof });
   } finally {
