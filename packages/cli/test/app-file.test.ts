@@ -1,0 +1,59 @@
+/** `--app FILE` of `start`, `submit` and `query`. In real processes: an unhandled rejection ends one by default, and they find `narses` for the file. */
+import { execFile } from "node:child_process";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { createCluster } from "@narses/replica";
+import { JsonProgram } from "../../../test/json-program.ts";
+import { freePorts } from "../src/ports.ts";
+
+const APP = `import { defineStateMachine } from "narses";
+interface Issues {
+  issues: { message: string }[];
+}
+const validate = (value: unknown): Issues | { value: number } => (typeof value === "number" ? { value } : { issues: [{ message: "only numbers are booked" }] });
+const number = { "~standard": { version: 1, vendor: "test", validate } };
+
+async function book(op: number): Promise<void> {
+  if (op === 0) throw new RangeError("nothing to book");
+}
+export const app = defineStateMachine({ operation: number, question: number, apply: (op: number) => (book(op), op), query: (question: number) => question });
+`;
+
+const at = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
+const bin = at("../../narses/bin/narses.js");
+const root = mkdtempSync(join(tmpdir(), "narses-app-file-"));
+const app = join(root, "app.ts");
+const log = join(root, "replica.log");
+let replica: JsonProgram | undefined;
+
+beforeAll(async () => {
+  writeFileSync(app, APP);
+  const { homes } = await createCluster(join(root, "cluster"), { replicas: 1, port: await freePorts(1) });
+  const start = ["start", "--home", homes[0] as string, "--app", app, "--log-file", log, "--json"];
+  replica = new JsonProgram(process.execPath, [bin, ...start], { cwd: at("..") });
+  await replica.until(({ ready }) => ready === true);
+});
+afterAll(() => {
+  replica?.kill();
+  rmSync(root, { recursive: true, force: true });
+});
+
+function run(...args: readonly string[]): Promise<{ readonly exit: unknown; readonly out: string }> {
+  return new Promise((resolve) => {
+    execFile(process.execPath, [bin, ...args, "--dir", join(root, "cluster")], (error, stdout, stderr) => resolve({ exit: error === null ? 0 : error.code, out: stdout + stderr }));
+  });
+}
+
+test("a promise that the state machine forgets fails in the log, by its own file and line, and the replica goes on", async () => {
+  expect([(await run("submit", "0")).out, (await run("submit", "1")).out]).toEqual([expect.stringMatching(/^0 /m), expect.stringMatching(/^1 /m)]);
+  expect(readFileSync(log, "utf8")).toMatch(/nothing to book[^]*app\.ts:9:[^]*a promise failed for which nobody waits/);
+});
+
+test.each(["submit", "query"])("%s says the reason of a schema's refusal where it has the application", async (command) => {
+  expect(await run(command, '"two"')).toEqual({ exit: 4, out: expect.not.stringContaining("only numbers") as string });
+  expect(await run(command, '"two"', "--app", app)).toEqual({ exit: 4, out: expect.stringContaining("only numbers are booked") as string });
+  expect(await run(command, "2", "--app", app)).toEqual({ exit: 0, out: expect.stringMatching(/^2 /m) as string });
+});
