@@ -3,7 +3,8 @@ import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promis
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { digest, replicaId, view } from "@narses/core";
-import { afterEach, beforeEach, expect, test } from "vitest";
+import { nodeFileSystem } from "@narses/storage";
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import { markVoted, readMark, refuseLostData, viewMarker, type Voter } from "../src/home/voted-marker.ts";
 
 let home = "";
@@ -63,4 +64,16 @@ test("a marker of an earlier version is replaced whole, or stays as it was", asy
   await writeFile(join(home, "replica.voted.tmp"), "of an attempt that was interrupted");
   await markVoted(voter(), view(4));
   expect(await readMark(voter())).toEqual({ path: path(), view: 4 });
+});
+
+test("a marker that a start named and did not make durable is made so by the next start", async () => {
+  const sync = vi.spyOn(nodeFileSystem, "syncDirectory").mockImplementationOnce(() => {
+    throw new RangeError("the process ends here");
+  });
+  onTestFinished(() => sync.mockRestore());
+  await expect(markVoted(voter(), view(2))).rejects.toMatchObject({ code: "DISK_FAILED" });
+  expect(await readMark(voter())).toEqual({ path: path(), view: 2 });
+  await markVoted(voter(), view(2));
+  expect(sync.mock.results.map(({ type }) => type)).toEqual(["throw", "return"]);
+  expect(sync).toHaveBeenLastCalledWith(home);
 });

@@ -77,13 +77,15 @@ export async function markVoted(voter: Voter, view: View, starts?: number): Prom
 
 async function markView(voter: Voter, view: View): Promise<void> {
   const held = await readMark(voter);
-  if (held?.view !== undefined) return;
   const path = pathOf(voter);
   const temporary = `${path}.tmp`;
   written(path, () => {
-    if (files.exists(temporary)) files.unlink(temporary);
-    writeDurably(files.open(temporary, "create"), votedLine(voter) + viewLine(view), 0);
-    files.rename(temporary, path);
+    if (held?.view === undefined) {
+      if (files.exists(temporary)) files.unlink(temporary);
+      writeDurably(files.open(temporary, "create"), votedLine(voter) + viewLine(view), 0);
+      files.rename(temporary, path);
+    }
+    // Also for one that is there: the process that named it may have been killed before this line.
     files.syncDirectory(voter.home);
   });
 }
