@@ -151,6 +151,9 @@ importers:
 
   bench:
     dependencies:
+      '@narses/cli':
+        specifier: workspace:*
+        version: link:../packages/cli
       '@narses/client':
         specifier: workspace:*
         version: link:../packages/client

@@ -5,7 +5,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { freePorts } from "./homes.ts";
+import { freePorts } from "@narses/cli";
 
 const LEDGER = fileURLToPath(new URL("../../../apps/ledger/bin/narses-ledger.js", import.meta.url));
 const N = 4;

@@ -1,8 +1,8 @@
 /** A throw-away cluster on this machine: keys, cluster file, a home directory per replica. */
 import { mkdirSync, mkdtempSync, writeFileSync } from "node:fs";
-import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { freePorts } from "@narses/cli";
 import { faultsTolerated, type ClusterConfig, type EngineName, type Parameters } from "@narses/core";
 import { createKeyFile } from "@narses/crypto";
 import { loadCluster } from "@narses/replica";
@@ -14,21 +14,6 @@ export interface Homes {
   readonly cluster: ClusterConfig;
   /** By replica id. */
   readonly homes: readonly string[];
-}
-
-const isFree = (port: number): Promise<boolean> =>
-  new Promise((resolve) => {
-    const server = createServer();
-    server.once("error", () => resolve(false));
-    server.listen({ port, host: "127.0.0.1", exclusive: true }, () => server.close(() => resolve(true)));
-  });
-
-/** First of `count` consecutive ports that are free now, below those that systems hand out for outgoing connections. */
-export async function freePorts(count: number): Promise<number> {
-  for (let base = 22_000 + (process.pid % 400) * 20; base + count < 32_000; base += 20) {
-    if ((await Promise.all(Array.from({ length: count }, (_, i) => isFree(base + i)))).every(Boolean)) return base;
-  }
-  throw new RangeError(`no ${count} consecutive ports are free on the loopback interface from 22000 to 32000`);
 }
 
 /** `engine`: PBFT unless given. With Raft no replica may lie, so `f` is 0. */
