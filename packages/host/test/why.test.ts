@@ -105,12 +105,14 @@ describe("why: the first sentence", () => {
 
   test("points out a connected but silent peer, whose process may hang", () => {
     expect(explain(status({ peers: [up(0), up(1), up(3, { silentMs: 8_000 })] })).headline).toContain(
-      "all 3 peers are connected; replica 3 has been silent for 8.0 s, so it may be hung.",
+      "all 3 peers are connected; replica 3 has been silent for 8.0 s, so it may be hung or frozen.",
     );
     // With Raft, followers send each other nothing, so only a silent leader is reported.
     const silent = [up(0, { silentMs: 9_000 }), up(1), up(3, { silentMs: 8_000 })];
     const { headline } = explain(status({ engine: { name: "raft" } as Partial<EngineStatus>, peers: silent }));
-    expect(headline).toContain("peers are connected; replica 0 has been silent for 9.0 s, so it may be hung.");
+    expect(headline).toContain(
+      "peers are connected; replica 0 has been silent for 9.0 s, so it may be hung or frozen.",
+    );
   });
 
   test("counts duplicate and late messages without listing them, and omits them if nothing else was rejected", () => {

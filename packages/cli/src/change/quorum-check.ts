@@ -38,7 +38,9 @@ export function checkQuorum(
 ): QuorumCheck {
   const named = new Set(reports.flatMap(({ status }) => status?.voters ?? []));
   const votes = ({ replica, status }: ReplicaReport): boolean =>
-    status === undefined ? named.has(replica) : status.silence === undefined && status.halted === undefined;
+    status === undefined
+      ? named.has(replica)
+      : status.silence === undefined && status.halted === undefined && status.frozen !== true;
   const voting = reports
     .filter(votes)
     .map(({ replica }) => replica)

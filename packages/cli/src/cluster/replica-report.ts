@@ -35,6 +35,10 @@ export interface ReplicaState {
   readonly features?: readonly string[] | undefined;
   /** The replicas that vote, as far as this replica knows. */
   readonly voters: readonly number[] | undefined;
+  /** True while the replica neither votes nor executes, because its disk is full. */
+  readonly frozen?: boolean | undefined;
+  /** How long the oldest request has been waiting, if any is. */
+  readonly pendingOldestMs?: number | undefined;
 }
 
 export interface ReplicaTransfer {
@@ -89,6 +93,8 @@ const SCHEMA = z.object({
   appVersions: z.object({ latest: number }).optional(),
   voters: z.array(number).optional(),
   features: z.array(z.string()).optional(),
+  disk: z.object({ frozenMs: z.number().nullable() }).nullish(),
+  pendingOldestMs: z.number().nullish(),
 });
 
 /**
@@ -96,8 +102,8 @@ const SCHEMA = z.object({
  * @throws when the replica does not answer, or its answer is not a status.
  */
 export async function replicaState(client: Client, replica: number): Promise<ReplicaState> {
-  const { engine, head, halted, uptimeMs, transfer, lastTransfer, prunedSeq, appVersions, voters, features } =
-    SCHEMA.parse(await client.call(replica, "status"));
+  const status = SCHEMA.parse(await client.call(replica, "status"));
+  const { engine, head, halted, uptimeMs, transfer, lastTransfer, prunedSeq, appVersions, voters, features } = status;
   return {
     ...engine,
     silence: engine.silence,
@@ -110,6 +116,8 @@ export async function replicaState(client: Client, replica: number): Promise<Rep
     appVersion: appVersions?.latest,
     voters,
     features,
+    frozen: typeof status.disk?.frozenMs === "number",
+    pendingOldestMs: status.pendingOldestMs ?? undefined,
   };
 }
 

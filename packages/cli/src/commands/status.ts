@@ -1,14 +1,17 @@
 /** `status` shows each replica's report and a verdict on the cluster's health. */
 import type { Command } from "commander";
 import type { ReplicaReport, ReplicaState } from "../cluster/replica-report.ts";
-import { leaseMs, originOf, quorums, traitsOf, type ClusterConfig, type Quorums } from "@narses/core";
+import { leaseMs, originOf, quorums, traitsOf, type ClusterConfig } from "@narses/core";
+import { maySettle, obstacleOf, SETTLE_MS, verdictOf } from "../cluster/verdict.ts";
 import { withConnection } from "../connection.ts";
 import { failureOf, EXIT, type Exit } from "../failure.ts";
-import { addClusterOptions, examples, type ClientFlags } from "../options.ts";
+import { addClusterOptions, clusterPath, examples, type ClientFlags } from "../options.ts";
 import type { Output } from "../output.ts";
 import { readCluster } from "../locations.ts";
 import type { Product } from "../product.ts";
 import type { Runner, CommandContext } from "../context.ts";
+import { approvalBeside, approvalText } from "../snapshot/approval.ts";
+import { originText } from "../snapshot/format.ts";
 import { shortHash, table } from "../table.ts";
 
 interface Reports {
@@ -45,110 +48,7 @@ async function reportsOf(flags: ClientFlags, note: (text: string) => void): Prom
   }
 }
 
-/** The advice for the case in which starting more replicas would restore a quorum. */
-const START_ADVICE =
-  "; start the replicas that do not answer. If their addresses have changed, " +
-  "list the new ones under `moved` in your cluster.json";
-
-interface Verdict {
-  readonly healthy: boolean;
-  readonly text: string;
-}
-
-type Tolerated = Quorums & { readonly crashes: boolean };
-
-/** Returns advice on how to restore a quorum when enough replicas answer but too few vote. */
-async function quorumAdvice(
-  reports: readonly ReplicaReport[],
-  { f, strong, crashes }: Tolerated,
-  name: string,
-): Promise<string> {
-  const { wayOut } = await import("@narses/replica");
-  const members = reports.map(({ replica, status }) => ({
-    replica,
-    forgot: status?.silence?.cause === "amnesia",
-    answers: status !== undefined,
-  }));
-  const way = wayOut(members, { f, quorum: strong, crashes });
-  if (way !== undefined) return `. They wait for ${way}`;
-  return members.every(({ answers }) => answers)
-    ? `; to see what they are waiting for, run: ${name} why`
-    : START_ADVICE;
-}
-
-/** Long enough for most elections and view changes. */
-const SETTLE_MS = 2_000;
-
-/** Returns whether a quorum is able to vote but is waiting for a leader. */
-function isLeaderless(reports: readonly ReplicaReport[], { strong }: Quorums): boolean {
-  const able = reports.filter(({ status }) => status !== undefined && status.silence === undefined);
-  return able.length >= strong && able.filter(({ status }) => status?.active === true).length < strong;
-}
-
-async function verdict(
-  reports: readonly ReplicaReport[],
-  quorums: Tolerated,
-  { name, operation }: Product,
-): Promise<Verdict> {
-  const needed = quorums.strong;
-  const up = reports.filter((report) => report.status !== undefined);
-  const roots = new Map<number, Set<string>>();
-  for (const { status } of up)
-    if (status !== undefined) roots.set(status.seq, (roots.get(status.seq) ?? new Set()).add(status.stateRoot));
-  const split = [...roots].find(([, values]) => values.size > 1);
-  if (split !== undefined)
-    return {
-      healthy: false,
-      text:
-        `replicas differ in the state after block ${split[0]}: one of them is faulty; run: ` +
-        `${name} verify chain --from-replica N`,
-    };
-  if (up.length < needed)
-    return {
-      healthy: false,
-      text:
-        `${up.length} of ${reports.length} replicas answer, ` +
-        `${needed} are needed to order ${operation}s${START_ADVICE}`,
-    };
-  const able = up.filter(({ status }) => status?.silence === undefined);
-  const active = able.filter(({ status }) => status?.active === true).length;
-  if (isLeaderless(reports, quorums)) {
-    const text =
-      `replicas answer, but have had no leader for ${SETTLE_MS / 1_000} s, so no ${operation} is ordered; ` +
-      `to see what they are waiting for, run: ${name} why`;
-    return { healthy: false, text };
-  }
-  // A replica that is alone in a view change does not matter while a quorum of others is active.
-  if (active < needed) {
-    const text =
-      `${able.length} of ${reports.length} replicas vote, ` +
-      `${needed} are needed to order ${operation}s${await quorumAdvice(reports, quorums, name)}`;
-    return { healthy: false, text };
-  }
-  if (up.length < reports.length)
-    return {
-      healthy: true,
-      text:
-        `${up.length} of ${reports.length} replicas answer: ${operation}s are still ordered, ` +
-        "but the cluster tolerates fewer further faults",
-    };
-  if (active < up.length)
-    return {
-      healthy: true,
-      text:
-        `all replicas answer, ${active} of ${reports.length} vote: ${operation}s are still ordered, ` +
-        "but the cluster tolerates fewer further faults",
-    };
-  return {
-    healthy: true,
-    text:
-      roots.size === 1
-        ? "all replicas answer and have the same state root"
-        : "all replicas answer; some are a few blocks behind",
-  };
-}
-
-function row(report: ReplicaReport, head: number, output: Output): readonly string[] {
+function row(report: ReplicaReport, head: number, cluster: ClusterConfig, output: Output): readonly string[] {
   const { status } = report;
   if (status === undefined)
     return [
@@ -163,31 +63,22 @@ function row(report: ReplicaReport, head: number, output: Output): readonly stri
       report.problem ?? "does not answer",
     ];
   const lag = head - status.seq;
-  const { transfer } = status;
-  const voting = status.active ? "up" : "view change";
-  const running = status.silence?.cause === "amnesia" ? "does not vote" : voting;
-  const fetching = transfer?.reason === "diverged" ? "repairing" : "fetching state";
-  const halted = transfer === undefined ? "halted" : fetching;
-  const state = status.halted === undefined ? running : halted;
+  const obstacle = obstacleOf(report.replica, status, cluster);
   return [
     String(report.replica),
-    state,
+    obstacle?.state ?? "up",
     String(status.view),
     String(status.primary),
     String(status.seq),
     String(status.stableSeq),
     lag === 0 ? "–" : String(lag),
     shortHash(status.stateRoot),
-    remark(status),
+    obstacle?.detail ?? remark(status),
   ];
 }
 
-/** Returns a remark on a replica: its state transfer, why it is halted or silent, its last repair, or its pruning. */
-function remark({ halted, silence, transfer, lastTransfer, prunedSeq }: ReplicaState): string {
-  if (transfer !== undefined)
-    return `state of block ${transfer.seq}: ${transfer.pagesHere} of ${transfer.pagesTotal} pages (${transfer.phase})`;
-  if (halted !== undefined) return halted;
-  if (silence?.cause === "amnesia") return silence.reason;
+/** Returns a remark on a replica that works: its last repair, or its pruning. */
+function remark({ lastTransfer, prunedSeq }: ReplicaState): string {
   if (lastTransfer?.reason !== "diverged")
     return prunedSeq === undefined ? "" : `keeps blocks from ${prunedSeq + 1} on`;
   const { seq, difference } = lastTransfer;
@@ -205,14 +96,14 @@ function accessWarning({ clients, reads }: ClusterConfig, { name }: Product): st
 
 async function status(context: CommandContext, flags: ClientFlags, product: Product): Promise<Exit> {
   let { reports, cluster } = await reportsOf(flags, context.output.note);
-  if (isLeaderless(reports, quorums(cluster.replicas.length, cluster.f))) {
+  if (maySettle(reports, cluster)) {
     await new Promise((resolve) => setTimeout(resolve, SETTLE_MS));
     ({ reports, cluster } = await reportsOf(flags, context.output.note));
   }
   const tolerated = { ...quorums(cluster.replicas.length, cluster.f), crashes: traitsOf(cluster).faults === "crash" };
   const { n, f } = tolerated;
   const head = Math.max(0, ...reports.map((report) => report.status?.seq ?? 0));
-  const { healthy, text } = await verdict(reports, tolerated, product);
+  const { healthy, text } = await verdictOf(reports, cluster, product);
   const columns = [
     { title: "replica" },
     { title: "state" },
@@ -225,7 +116,7 @@ async function status(context: CommandContext, flags: ClientFlags, product: Prod
     { title: "" },
   ];
   const origin = originOf(cluster);
-  const history = origin === undefined ? "" : `\n${(await import("../snapshot/format.ts")).originText(origin)}`;
+  const history = origin === undefined ? "" : `\n${originText(origin)}\n${approvalText(clusterPath(flags), product)}`;
   const tolerance = !tolerated.crashes
     ? `tolerates f = ${f}`
     : `${traitsOf(cluster).title}, available while ${tolerated.strong} are running`;
@@ -239,7 +130,7 @@ async function status(context: CommandContext, flags: ClientFlags, product: Prod
   const warned = warning === undefined ? "" : `\n${context.output.style("yellow", "warning")}: ${warning}`;
   const human = `cluster ${cluster.name}: n = ${n}, ${tolerance}${reads}${history}\n\n${table(
     columns,
-    reports.map((report) => row(report, head, context.output)),
+    reports.map((report) => row(report, head, cluster, context.output)),
   )}\n\n${text}${warned}`;
   context.output.result(
     {
@@ -251,7 +142,7 @@ async function status(context: CommandContext, flags: ClientFlags, product: Prod
       summary: text,
       reads: cluster.reads ?? "open",
       ...(warning !== undefined && { warning }),
-      ...(origin !== undefined && { restoredFrom: origin }),
+      ...(origin !== undefined && { restoredFrom: origin, approval: approvalBeside(clusterPath(flags)) }),
       replicas: reports.map(({ replica, status: state, problem }) => ({
         replica,
         reachable: state !== undefined,

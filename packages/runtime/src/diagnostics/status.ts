@@ -31,6 +31,7 @@ import type { PendingBundles } from "../intake/pending.ts";
 import type { Backfill, BackfillStatus } from "../transfer/backfill.ts";
 import type { SavedSnapshot } from "../reads/snapshots.ts";
 import type { Transfer, TransferReport, TransferStatus } from "../transfer/transfer.ts";
+import { isSilent, type Listener } from "./voters.ts";
 
 export interface PeerStatus {
   readonly replica: ReplicaId;
@@ -104,6 +105,11 @@ export interface ReplicaStatus {
    * after its last checkpoint.
    */
   readonly lastBlock?: SeqNum;
+  /**
+   * The slot that this replica's own files show the cluster to have reached, if it is ahead of `head`. It comes from
+   * the blocks, the vote log and the start of the epoch. A slot from the vote log may still be undecided.
+   */
+  readonly knownSeq?: number;
   /** The slot of the state on disk. */
   readonly durableSeq: SeqNum;
   /** How many slots this replica is behind a slot that f + 1 peers claim to have executed. */
@@ -159,6 +165,8 @@ export interface StatusSources {
   readonly pending: PendingBundles;
   readonly assembly: Pick<Assembly, "waiting" | "bytes">;
   readonly counters: Counters;
+  /** The highest slot that the replica's files mentioned when it started. */
+  readonly knownSeq: number;
   readonly lastSnapshot: () => SavedSnapshot | undefined;
   readonly peerStates: () => readonly PeerState[];
   readonly connected: ReadonlySet<ReplicaId>;
@@ -199,6 +207,8 @@ export function statusOf(sources: StatusSources): ReplicaStatus {
     cluster.parameters.timestampPrecisionMs,
   );
   const refusing = new Set(traitsOf(cluster).checksProposalTime ? refusingFor(clocks, cluster.parameters) : []);
+  const uptimeMs = Math.round(nowMs() - startedMs);
+  const listener = { replica: self, engine: { name: engine.name, ...engineStatus }, uptimeMs };
   const lease = leaseMs(cluster.parameters);
   const stopped = execution.halted !== undefined || typeof diskSpace.status?.frozenMs === "number";
   return {
@@ -212,12 +222,13 @@ export function statusOf(sources: StatusSources): ReplicaStatus {
     f,
     quorum: strong,
     ...(origin !== undefined && { restoredFrom: origin }),
-    voters: votersOf(self, engineStatus, stopped, peers).filter((id) => !refusing.has(id)),
+    voters: votersOf(listener, stopped, peers).filter((id) => !refusing.has(id)),
     ...(lease > 0 && { leaseMs: lease }),
-    uptimeMs: Math.round(nowMs() - startedMs),
-    engine: { name: engine.name, ...engineStatus },
+    uptimeMs,
+    engine: listener.engine,
     head: { seq: header.seq, block: hash, stateRoot: header.stateRoot, timestampMs: header.timestampMs },
     ...(blocks.head !== undefined && blocks.head > header.seq && { lastBlock: blocks.head }),
+    ...(sources.knownSeq > header.seq && { knownSeq: sources.knownSeq }),
     durableSeq: state.durableSeq,
     behind: behindOf(peers, f, header.seq),
     halted: execution.halted?.reason ?? null,
@@ -243,15 +254,12 @@ export function statusOf(sources: StatusSources): ReplicaStatus {
 const clockOf = ({ replica, clockAheadMs }: PeerStatus): readonly ClockAhead[] =>
   clockAheadMs === undefined ? [] : [{ replica, aheadMs: clockAheadMs }];
 
-/** Lists the voters. A connected peer is assumed to vote unless it reports that it does not. */
-function votersOf(
-  self: ReplicaId,
-  { active, silence }: EngineStatus,
-  stopped: boolean,
-  peers: readonly PeerStatus[],
-): readonly ReplicaId[] {
-  const others = peers.filter(({ connected, mute }) => connected && mute === undefined).map(({ replica }) => replica);
-  return [...(active && silence === undefined && !stopped ? [self] : []), ...others].sort((a, b) => a - b);
+/** Lists the voters. A connected peer is assumed to vote unless it is silent or reports that it does not. */
+function votersOf(listener: Listener, stopped: boolean, peers: readonly PeerStatus[]): readonly ReplicaId[] {
+  const { active, silence } = listener.engine;
+  const voting = peers.filter((peer) => peer.connected && peer.mute === undefined && !isSilent(listener, peer));
+  const own = active && silence === undefined && !stopped ? [listener.replica] : [];
+  return [...own, ...voting.map(({ replica }) => replica)].sort((a, b) => a - b);
 }
 
 function peersOf(

@@ -8,11 +8,10 @@ import { TICK_MS, type ReplicaId, type SlotStatus, type VoteStatus } from "@nars
 import { clockFindings } from "./clocks.ts";
 import { copyFindings } from "./copies.ts";
 import { spaceNeededText } from "./disk-space.ts";
-import { PEER_SILENT_MS } from "../limits.ts";
 import type { ProblemIncident, RejectionIncident } from "../telemetry/incidents.ts";
 import type { TransferStatus } from "../transfer/transfer.ts";
 import type { PeerStatus, ReplicaStatus } from "./status.ts";
-import { muteText, shortageOf, wayOutOf } from "./voters.ts";
+import { isSilent, muteText, shortageOf, silenceText, wayOutOf } from "./voters.ts";
 import { counted, listed, seconds } from "./words.ts";
 
 /** A replica whose vote is missing, and why, as far as this replica can tell. */
@@ -166,7 +165,7 @@ function headlineOf({ status, source }: WhySources, [first]: readonly string[]):
     lost.length === 0 ? all : `connected to ${peers.length - lost.length} of ${peers.length} peers, not to ${absent}`;
   const silent = peers
     .filter((peer) => isSilent(status, peer))
-    .map((peer) => `; replica ${peer.replica} has been silent for ${seconds(peer.silentMs ?? 0)}, so it may be hung`);
+    .map((peer) => `; replica ${peer.replica} ${silenceText(status, peer)}`);
   const mute = peers.flatMap((peer) =>
     peer.mute === undefined ? [] : [`; replica ${peer.replica} ${muteText(peer.mute)}`],
   );
@@ -345,19 +344,6 @@ function named(sources: WhySources, id: ReplicaId): string {
   const reason = reasonOf(sources, id);
   return reason === "" ? `replica ${id}` : `replica ${id} (${reason})`;
 }
-
-/**
- * Returns true if a connected peer has been silent for too long. Even an idle peer sends something every second. With
- * Raft and Multi-Paxos, followers do not talk to each other, so only links to and from the leader count.
- */
-const isSilent = (
-  { replica: self, engine: { name, primary } }: ReplicaStatus,
-  { replica, connected, silentMs }: ReportedPeer,
-): boolean =>
-  connected &&
-  silentMs !== null &&
-  silentMs > PEER_SILENT_MS &&
-  (name === "pbft" || primary === self || primary === replica);
 
 /** Explains why no valid vote came from a replica. Returns an empty string if no reason is known. */
 function reasonOf({ status, source, rejections }: WhySources, id: ReplicaId): string {

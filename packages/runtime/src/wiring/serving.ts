@@ -56,6 +56,7 @@ function observerOf(lower: Ordering & Executing, assembly: Assembly): Serving["o
     incidents,
     measures,
     nowMs,
+    knownSeq: Math.max(lower.horizon, lower.parts.epochs?.of(cluster.epoch)?.start.seq ?? 0),
     parameters: cluster.parameters,
     stopped: lower.loop.isStopped,
     peerStates: () => transport.peers?.() ?? [],

@@ -1,0 +1,70 @@
+/** Tests the verdict of `status` on replicas that all answer. `scrape.long.test.ts` does so with a real cluster. */
+import { DEFAULT_PARAMETERS, type ClusterConfig, type EngineName } from "@narses/core";
+import { expect, test } from "vitest";
+import { testCluster } from "../../execution/test/support/cluster.ts";
+import type { ReplicaState } from "../src/cluster/replica-report.ts";
+import { verdictOf, type Verdict } from "../src/cluster/verdict.ts";
+
+const WORKING: ReplicaState = {
+  view: 0,
+  active: true,
+  primary: 0,
+  seq: 1_000,
+  stableSeq: 0,
+  stateRoot: "",
+  block: "",
+  uptimeMs: 1,
+  halted: undefined,
+  silence: undefined,
+  transfer: undefined,
+  lastTransfer: undefined,
+  prunedSeq: undefined,
+  appVersion: 1,
+  voters: [0, 1, 2, 3],
+};
+
+function verdict(states: readonly Partial<ReplicaState>[], engine?: EngineName): Promise<Verdict> {
+  const cluster: ClusterConfig = {
+    ...testCluster(4).cluster,
+    ...(engine !== undefined && { engine, f: 0 }),
+    parameters: DEFAULT_PARAMETERS,
+  };
+  const reports = states.map((state, replica) => ({ replica, status: { ...WORKING, ...state }, problem: undefined }));
+  return verdictOf(reports, cluster, { name: "narses", operation: "operation", directory: "." });
+}
+
+const containing = (healthy: boolean, text: string): Verdict => ({
+  healthy,
+  text: expect.stringContaining(text) as string,
+});
+
+test.each([
+  ["frozen", { frozen: true }],
+  ["halted", { halted: "its state has diverged" }],
+  ["refusing proposals for its clock", { voters: [0, 1] }],
+])("a replica that is %s does not count as a voter", async (_, state) => {
+  expect(await verdict([{}, {}, {}, state])).toEqual(containing(true, "all replicas answer, 3 of 4 vote"));
+  expect(await verdict([{}, {}, state, state])).toEqual(containing(false, "2 of 4 replicas vote, 3 are needed"));
+});
+
+test("replicas that reach the operator but not each other order nothing", async () => {
+  const [left, right] = [{ voters: [0, 1] }, { voters: [2, 3] }];
+  expect(await verdict([left, left, right, right])).toEqual(containing(false, "too few of them hear each other"));
+});
+
+test("followers need to hear only their leader", async () => {
+  const followers = [1, 2, 3].map((id) => ({ voters: [0, id] }));
+  expect(await verdict([{}, ...followers], "raft")).toEqual(containing(true, "have the same state root"));
+});
+
+test("a cluster in which requests wait for long is not healthy", async () => {
+  const stalled = { pendingOldestMs: 60_000 };
+  expect(await verdict([stalled, stalled, stalled, {}])).toEqual(containing(false, "waiting for too long"));
+  expect(await verdict([stalled, {}, {}, {}], "raft")).toEqual(containing(false, "waiting for too long"));
+  expect(await verdict([stalled, {}, {}, {}])).toMatchObject({ healthy: true });
+});
+
+test("a long lag is not called a few blocks", async () => {
+  expect(await verdict([{}, {}, {}, { seq: 998 }])).toEqual(containing(true, "a few blocks behind"));
+  expect(await verdict([{}, {}, {}, { seq: 100 }])).toEqual(containing(true, "the slowest is 900 blocks behind"));
+});
