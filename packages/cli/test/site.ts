@@ -1,7 +1,7 @@
 /** Real clusters in a directory of their own, and the command line to work on them. */
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { join, resolve } from "node:path";
 import type { StateMachine } from "@narses/core";
 import {
   createCluster,
@@ -90,11 +90,17 @@ export class Site {
       parameters,
     });
     cpSync(clusterPath, this.path("first.json"));
-    for (const file of homes.map((home) => join(home, "replica.json")))
-      writeFileSync(file, JSON.stringify({ ...(JSON.parse(readFileSync(file, "utf8")) as object), ...settings }));
+    for (const home of homes) this.configure(home, settings);
     await this.start("old");
   }
 
+  /** Changes settings in the replica.json of a home. */
+  configure(home: string, settings: object): void {
+    const file = resolve(this.root, home, "replica.json");
+    writeFileSync(file, JSON.stringify({ ...(JSON.parse(readFileSync(file, "utf8")) as object), ...settings }));
+  }
+
+  /** Starts the replicas of a cluster, or the one replica whose home is named. */
   async start(name: string): Promise<void> {
     const { app } = (await import(this.path("app.mjs"))) as { readonly app: StateMachine };
     this.replicas.push(

@@ -14,10 +14,17 @@ groups:
           runbook: apps/docs/runbooks/nothing-is-ordered.md
 
       - alert: NarsesNoQuorum
-        # Replicas that are not scraped count as unhealthy, even if none is scraped.
+        # Replicas that are not scraped count as unhealthy. If none is scraped, the rule remembers the cluster for an
+        # hour, or for a week while Prometheus still tries to scrape it.
         expr: >-
-          (sum by (job) (narses_healthy) or 0 * max by (job) (last_over_time(narses_quorum[1h])))
-          < max by (job) (last_over_time(narses_quorum[1h]))
+          sum by (job) (narses_healthy) < max by (job) (narses_quorum)
+          or (
+            0 * max by (job) (
+              last_over_time(narses_quorum[1h])
+              or (last_over_time(narses_quorum[7d]) and on (job, instance) up == 0)
+            )
+            unless on (job) narses_quorum
+          )
         for: 15s
         labels: { severity: page }
         annotations:
@@ -37,7 +44,9 @@ groups:
           runbook: apps/docs/runbooks/replica-down.md
 
       - alert: NarsesReplicaGone
-        expr: last_over_time(narses_info[1h]) unless narses_info
+        expr: >-
+          (last_over_time(narses_info[1h]) or (last_over_time(narses_info[7d]) and on (job, instance) up == 0))
+          unless on (job, instance) narses_info
         for: 2m
         labels: { severity: ticket }
         annotations:
@@ -85,7 +94,8 @@ groups:
           runbook: apps/docs/runbooks/replica-behind.md
 
       - alert: NarsesStateRepaired
-        expr: increase(narses_state_repairs_total[1h]) > 1
+        # `increase` extrapolates, so one repair counts as slightly more than 1.
+        expr: increase(narses_state_repairs_total[1h]) > 1.5
         labels: { severity: page }
         annotations:
           summary: "{{ $labels.instance }}: its state differed from that of the others, more than once within an hour"
@@ -101,7 +111,7 @@ groups:
           runbook: apps/docs/runbooks/byzantine-replica.md
 
       - alert: NarsesViewChanges
-        expr: increase(narses_view_changes_total[10m]) > 3
+        expr: increase(narses_view_changes_total[10m]) > 3.5
         labels: { severity: ticket }
         annotations:
           summary: "{{ $labels.instance }}: the primary keeps changing"
@@ -119,7 +129,8 @@ groups:
 
       - alert: NarsesSnapshotOld
         # This fires only in clusters that save snapshots. A restart resets the metric, so the rule looks back a week.
-        expr: time() - max by (job) (max_over_time(narses_snapshot_saved_timestamp_seconds[7d])) > 26 * 3600
+        # Replicas of release 0.2 report 0 until the first snapshot.
+        expr: time() - max by (job) (max_over_time(narses_snapshot_saved_timestamp_seconds[7d]) > 0) > 26 * 3600
         for: 10m
         labels: { severity: ticket }
         annotations:

@@ -1,6 +1,6 @@
 # Checks which alerts fire in each scenario. Run it with: promtool test rules monitoring.test.yml
 rule_files: [../monitoring/alerts.yml]
-evaluation_interval: 15s
+evaluation_interval: 30s
 tests:
   - name: four replicas are healthy, and one of them is behind for a moment
     interval: 15s
@@ -68,11 +68,12 @@ tests:
   - name: the last snapshot was saved a day ago, and the replica that knows of it restarts
     interval: 1m
     input_series:
-      - { series: 'narses_snapshot_saved_timestamp_seconds{job="bank",instance="a"}', values: -180000x3 stale }
-      - { series: 'narses_snapshot_saved_timestamp_seconds{job="bank",instance="b"}', values: -93000x5 stale }
+      # A replica of release 0.2 reports 0 for a snapshot that was never saved.
+      - { series: 'narses_snapshot_saved_timestamp_seconds{job="new",instance="a"}', values: 0x1700 }
+      - { series: 'narses_snapshot_saved_timestamp_seconds{job="bank",instance="b"}', values: 600x5 stale }
     alert_rule_test:
-      - { eval_time: 9m, alertname: NarsesSnapshotOld }
-      - eval_time: 30m
+      - { eval_time: 26h19m, alertname: NarsesSnapshotOld }
+      - eval_time: 26h30m
         alertname: NarsesSnapshotOld
         exp_alerts:
           - exp_labels: { job: bank, severity: ticket }
@@ -97,3 +98,43 @@ tests:
               summary: "a: 6 slots are left until the next checkpoint must be agreed on"
               description: Too few replicas have the same state. `narses status` shows their state roots; do not restart them all.
               runbook: apps/docs/runbooks/diverged-state.md
+
+  - name: all replicas stay down for hours, and another cluster is taken out of the scrape configuration
+    interval: 1m
+    input_series:
+      - { series: 'up{job="bank",instance="a"}', values: 1x5 0x200 }
+      - { series: 'narses_info{job="bank",instance="a",replica="0"}', values: 1x5 stale }
+      - { series: 'narses_quorum{job="bank",instance="a"}', values: 3x5 stale }
+      - { series: 'narses_info{job="retired",instance="a",replica="0"}', values: 1x5 stale }
+      - { series: 'narses_quorum{job="retired",instance="a"}', values: 3x5 stale }
+    promql_expr_test:
+      - expr: &firing count by (job, alertname) (ALERTS{alertstate="firing"})
+        eval_time: 3h
+        exp_samples:
+          - { labels: '{job="bank",alertname="NarsesNoQuorum"}', value: 1 }
+          - { labels: '{job="bank",alertname="NarsesReplicaGone"}', value: 1 }
+
+  - name: the cluster shrinks from seven replicas to four
+    interval: 1m
+    input_series:
+      - { series: 'narses_quorum{job="bank",instance="g"}', values: 5x5 stale }
+      - { series: 'narses_quorum{job="bank",instance="a"}', values: 5x5 3x30 }
+      - { series: 'narses_healthy{job="bank",instance="a"}', values: 7x5 4x30 }
+    alert_rule_test:
+      - { eval_time: 20m, alertname: NarsesNoQuorum }
+
+  - name: one repair and three view changes are tolerated, and one more of each is not
+    interval: 1m
+    input_series:
+      - { series: 'narses_state_repairs_total{job="bank",instance="a"}', values: 0x70 1x9 2x9 }
+      - { series: 'narses_view_changes_total{job="bank",instance="a"}', values: 0x70 3x4 4x14 }
+    promql_expr_test:
+      - { expr: *firing, eval_time: 73m30s }
+      - expr: *firing
+        eval_time: 78m
+        exp_samples:
+          - { labels: '{job="bank",alertname="NarsesViewChanges"}', value: 1 }
+      - expr: *firing
+        eval_time: 89m
+        exp_samples:
+          - { labels: '{job="bank",alertname="NarsesStateRepaired"}', value: 1 }

@@ -67,6 +67,7 @@ export function createMetrics(sources: MetricsSources): Metrics {
       registers: [registry],
       collect() {
         this.reset();
+        this.remove({}); // A reset leaves a gauge without labels at 0, but an unknown value must be absent.
         for (const [of, value] of samples(read)) this.set({ ...of }, value);
       },
     });
