@@ -1,6 +1,6 @@
 /** Locates cluster files and replica homes, and suggests nearby ones when the user names the wrong directory. */
-import { existsSync, readdirSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { dirname, join, resolve } from "node:path";
 import type { ClusterConfig } from "@narses/core";
 import { CommandError, EXIT } from "./failure.ts";
 import { clusterPath, type ClientFlags } from "./options.ts";
@@ -25,6 +25,28 @@ function holding(directory: string, file: string): readonly string[] {
 /** Home directories of replicas in a directory, or that directory itself when it is one. */
 export const homesIn = (directory: string): readonly string[] =>
   existsSync(join(directory, "replica.json")) ? [directory] : holding(directory, "replica.json");
+
+export interface HomePaths {
+  readonly replica: number | null;
+  readonly data: string;
+  readonly key: string;
+}
+
+/** Reads where a home keeps its data and its key. It validates nothing, so it also works if files are damaged. */
+export function peekAtHome(home: string): HomePaths {
+  let file: Readonly<Record<string, unknown>>;
+  try {
+    file = (JSON.parse(readFileSync(join(home, "replica.json"), "utf8")) ?? {}) as typeof file;
+  } catch {
+    file = {};
+  }
+  const { replica, data, key } = file;
+  return {
+    replica: typeof replica === "number" ? replica : null,
+    data: resolve(home, typeof data === "string" ? data : "data"),
+    key: resolve(home, typeof key === "string" ? key : "replica.key"),
+  };
+}
 
 const listed = (paths: readonly string[]): string =>
   `${paths.slice(0, NAMED_MAX).join(", ")}${paths.length > NAMED_MAX ? ", …" : ""}`;

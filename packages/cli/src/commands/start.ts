@@ -1,7 +1,9 @@
 /** `start`: runs one replica until SIGTERM. */
+import { once } from "node:events";
 import { Option, type Command } from "commander";
 import { assert } from "@narses/core";
 import type { ReplicaStatus, RunningReplica } from "@narses/replica";
+import { untilCaughtUp } from "../cluster/catch-up.ts";
 import { EXIT, type Exit } from "../failure.ts";
 import { examples, readPassphrase } from "../options.ts";
 import { requireHome } from "../locations.ts";
@@ -28,14 +30,16 @@ const UNHANDLED_REJECTION =
 const LEVELS = ["debug", "info", "warn", "error", "silent"];
 
 /**
- * Returns a note if the replica does not vote because of amnesia, or if it got an amnesia option that it does not need.
- * Such an option may have been meant for another machine.
+ * Returns a note if the replica does not vote because of a full disk or amnesia, or if it got an amnesia option that it
+ * does not need. Such an option may have been meant for another machine.
  */
-function amnesiaNote(
-  { replica, engine: { silence } }: ReplicaStatus,
+function startNote(
+  { replica, disk, engine: { silence } }: ReplicaStatus,
   { rejoin, trustSurvivors }: StartFlags,
   name: string,
 ): string | undefined {
+  if (typeof disk?.frozenMs === "number")
+    return `replica ${replica} is frozen, because its disk is full; to see how much space it needs, run: ${name} why`;
   if (silence?.cause === "amnesia")
     return `replica ${replica} does not vote yet; to see why, and what it is waiting for, run: ${name} why`;
   if (silence === undefined || (rejoin !== true && trustSurvivors !== true)) return undefined;
@@ -98,18 +102,25 @@ async function serve(
   flags: StartFlags,
   product: Product,
 ): Promise<unknown> {
-  const status = replica.status();
-  context.output.result(
-    { ready: true, replica: status.replica, pid: process.pid },
-    `ready replica ${status.replica} pid ${process.pid} block ${status.lastBlock ?? status.head.seq}`,
-  );
-  const note = amnesiaNote(status, flags, product.name);
-  if (note !== undefined) context.output.note(note);
-  const stopped = new Promise<void>((resolve) => {
-    if (context.signal.aborted) resolve();
-    else context.signal.addEventListener("abort", () => resolve(), { once: true });
+  const ending = new AbortController();
+  const ended = AbortSignal.any([context.signal, ending.signal]);
+  let failure: Error | undefined;
+  void replica.stopped.then((error) => {
+    failure = error;
+    ending.abort();
   });
-  const failure = await Promise.race([replica.stopped, stopped]);
+  const lacks = await untilCaughtUp(replica, ended);
+  if (!ended.aborted) {
+    const status = replica.status();
+    const { seq } = status.head;
+    context.output.result(
+      { ready: true, replica: status.replica, pid: process.pid, block: seq, caughtUp: lacks === undefined },
+      `ready replica ${status.replica} pid ${process.pid} block ${seq}${lacks === undefined ? "" : ` (${lacks})`}`,
+    );
+    const note = startNote(status, flags, product.name);
+    if (note !== undefined) context.output.note(note);
+    await once(ended, "abort");
+  }
   await replica.stop();
   return failure;
 }

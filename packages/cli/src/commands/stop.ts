@@ -1,12 +1,11 @@
 /** `stop`: ends the replicas of this machine, however they were started. */
-import { readFileSync } from "node:fs";
-import { join, resolve } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { Option, type Command } from "commander";
 import type { Holder } from "@narses/replica";
+import { findStarting } from "../cluster/starting.ts";
 import { CommandError, EXIT } from "../failure.ts";
 import { examples, integerOption } from "../options.ts";
-import { homesIn, requireHome } from "../locations.ts";
+import { homesIn, peekAtHome, requireHome } from "../locations.ts";
 import type { Product } from "../product.ts";
 import type { Runner, CommandContext } from "../context.ts";
 
@@ -37,30 +36,33 @@ function homesOf({ home, dir = "." }: StopFlags): readonly string[] {
   throw new CommandError("CONFIG_INVALID", EXIT.setup, text, { field: "dir", dir });
 }
 
-/** Reads only the fields that are needed, so that a replica can be stopped even if its home has damaged files. */
-function readHome(home: string): { readonly replica: number | null; readonly data: string } {
-  let file: { readonly replica?: unknown; readonly data?: unknown };
-  try {
-    file = (JSON.parse(readFileSync(join(home, "replica.json"), "utf8")) ?? {}) as typeof file;
-  } catch {
-    file = {};
-  }
-  const { replica, data } = file;
-  return {
-    replica: typeof replica === "number" ? replica : null,
-    data: resolve(home, typeof data === "string" ? data : "data"),
-  };
+interface Waiting {
+  readonly timeout: number;
+  readonly deadline: number;
+  readonly signal: AbortSignal;
 }
 
-async function runningIn(homes: readonly string[]): Promise<readonly Running[]> {
+/**
+ * Returns the replica that runs in a home. It waits for a replica that is still starting.
+ * @throws CommandError TIMEOUT if that replica does not open its data directory in time.
+ */
+async function runningIn(home: string, { timeout, deadline, signal }: Waiting): Promise<Running | undefined> {
   const { findHolder } = await import("@narses/replica");
-  const running: Running[] = [];
-  for (const home of homes) {
-    const { replica, data } = readHome(home);
+  const { replica, data } = peekAtHome(home);
+  for (;;) {
+    const pid = findStarting(home);
     const holder = findHolder(data);
-    if (holder !== undefined) running.push({ home, replica, holder });
+    if (holder !== undefined) return { home, replica, holder };
+    if (pid === undefined) return undefined;
+    if (performance.now() > deadline) {
+      const text =
+        `process ${pid} runs \`start\` for ${home}, but has not been seen to open its data directory within ` +
+        `${timeout} s. It may hang while it loads, or run in a container; kill ${pid} ends it`;
+      throw new CommandError("TIMEOUT", EXIT.unreachable, text, { home, pid });
+    }
+    signal.throwIfAborted();
+    await delay(POLL_MS);
   }
-  return running;
 }
 
 const nameOf = ({ home, replica, holder }: Running): string =>
@@ -91,10 +93,7 @@ function terminate(running: Running): void {
   }
 }
 
-async function untilGone(
-  running: Running,
-  { timeout, deadline, signal }: { readonly timeout: number; readonly deadline: number; readonly signal: AbortSignal },
-): Promise<void> {
+async function untilGone(running: Running, { timeout, deadline, signal }: Waiting): Promise<void> {
   const { home, holder } = running;
   while (holder.runs()) {
     signal.throwIfAborted();
@@ -111,26 +110,24 @@ async function stop(
   _args: readonly (string | undefined)[],
   flags: StopFlags,
 ): Promise<undefined> {
-  const running = await runningIn(homesOf(flags));
-  const failures: unknown[] = [];
+  const waiting = { timeout: flags.timeout, deadline: performance.now() + flags.timeout * 1_000, signal };
   const signalled = new Set<number>();
-  for (const each of running) {
-    const { pid } = each.holder;
+  const stopIn = async (home: string): Promise<Running | undefined> => {
+    const running = await runningIn(home, waiting);
+    if (running === undefined) return undefined;
     // One process may run several replicas, and a second signal would cut its shutdown short.
-    if (signalled.has(pid)) continue;
-    try {
-      terminate(each);
-      signalled.add(pid);
-    } catch (error) {
-      failures.push(error);
-    }
-  }
-  const deadline = performance.now() + flags.timeout * 1_000;
-  const stopped = running.filter(({ holder }) => signalled.has(holder.pid));
-  for (const each of stopped) await untilGone(each, { timeout: flags.timeout, deadline, signal });
+    if (!signalled.has(running.holder.pid)) terminate(running);
+    signalled.add(running.holder.pid);
+    await untilGone(running, waiting);
+    return running;
+  };
+  const outcomes = await Promise.allSettled(homesOf(flags).map(stopIn));
+  const stopped = outcomes.flatMap((outcome) => (outcome.status === "fulfilled" ? (outcome.value ?? []) : []));
+  const failures = outcomes.flatMap((outcome): unknown[] => (outcome.status === "rejected" ? [outcome.reason] : []));
   const none = `no replica of ${flags.home ?? flags.dir ?? "this directory"} runs on this machine`;
   const value = { stopped: stopped.map(({ home, replica, holder }) => ({ home, replica, pid: holder.pid })) };
-  output.result(value, running.length === 0 ? none : stopped.map((each) => `stopped ${nameOf(each)}`).join("\n"));
+  const isIdle = stopped.length + failures.length === 0;
+  output.result(value, isIdle ? none : stopped.map((each) => `stopped ${nameOf(each)}`).join("\n"));
   if (failures.length > 0) throw failures[0];
   return undefined;
 }

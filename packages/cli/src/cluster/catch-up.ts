@@ -1,0 +1,44 @@
+/**
+ * Waits for a replica that has just started to catch up. It first executes its latest blocks again, and only that shows
+ * whether its program still has the rules that made them.
+ */
+import { setTimeout as delay } from "node:timers/promises";
+import type { ReplicaStatus, RunningReplica } from "@narses/replica";
+
+/** The wait ends after this long without progress, because the replica may need peers that are started after it. */
+const PATIENCE_MS = 2_000;
+/** The wait ends after this long in any case, because a replica may never catch up with a busy cluster. */
+const WAIT_MS_MAX = 20_000;
+const POLL_MS = 20;
+
+/** Returns the block that the replica has to reach. A replica that lost its data must first hear that from peers. */
+function goalOf({ head, knownSeq = 0, behind, transfer, engine, peers }: ReplicaStatus): number | undefined {
+  const goal = Math.max(knownSeq, head.seq + behind, transfer?.seq ?? 0);
+  const isEmpty = goal === 0 && engine.silence?.cause === "amnesia";
+  return isEmpty && !peers.every(({ executedSeq }) => executedSeq === 0) ? undefined : goal;
+}
+
+/**
+ * Resolves when the replica has caught up, makes no progress, or `signal` is aborted. The result describes what the
+ * replica still lacks, and is undefined if it has caught up.
+ */
+export async function untilCaughtUp(
+  replica: Pick<RunningReplica, "status">,
+  signal: AbortSignal,
+): Promise<string | undefined> {
+  const startedMs = performance.now();
+  let progressMs = startedMs;
+  let reached = 0;
+  let goal: number | undefined;
+  for (;;) {
+    const status = replica.status();
+    const nowMs = performance.now();
+    goal ??= goalOf(status);
+    if (goal !== undefined && status.head.seq >= goal) return undefined;
+    if (status.head.seq > reached) progressMs = nowMs;
+    reached = status.head.seq;
+    if (signal.aborted || nowMs - progressMs > PATIENCE_MS || nowMs - startedMs > WAIT_MS_MAX)
+      return goal === undefined ? "waiting for the state from its peers" : `catching up to block ${goal}`;
+    await delay(POLL_MS);
+  }
+}
