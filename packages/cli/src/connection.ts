@@ -92,6 +92,8 @@ async function keyFor(cluster: ClusterConfig, flags: ClientFlags, opening: Openi
 const problemsOf = (transport: NetworkClientTransport): readonly (string | undefined)[] =>
   transport.peers().map((peer) => (peer.connected ? undefined : peer.problem));
 
+const isRefused = (problem: string | undefined): boolean => problem?.includes("ECONNREFUSED") === true;
+
 /** Adds the transport's problem with each replica to a NOT_CONNECTED error. `data.problems` is indexed by replica. */
 function explain(error: unknown, transport: NetworkClientTransport): unknown {
   if (!(error instanceof NarsesError) || error.code !== "NOT_CONNECTED") return error;
@@ -100,24 +102,25 @@ function explain(error: unknown, transport: NetworkClientTransport): unknown {
   const lines = problems.flatMap((problem, replica) =>
     connected.includes(replica) ? [] : [`\n  replica ${replica}: ${problem ?? "no answer"}`],
   );
-  const text =
-    `${connected.length} of ${problems.length} replicas are reached, ${needed} are needed; ` +
-    "check that they run and that the cluster file has their addresses";
+  const advice = problems.every((problem) => problem === undefined)
+    ? "no connection has failed, so they may be slow, frozen or hung: run `status`, or raise --timeout"
+    : "check that they run and that the cluster file has their addresses";
+  const text = `${connected.length} of ${problems.length} replicas are reached, ${needed} are needed; ${advice}`;
   return new NarsesError(error.code, text + lines.join(""), { ...error.data, problems }, { cause: error });
 }
 
-/** Returns the note for a waiting user, which names a missing replica and suggests a fix. */
+/** Returns the note for a waiting user. It suggests a start only if nothing listens at any replica's address. */
 function waitingText(transport: NetworkClientTransport, connectMs: number): string {
-  const missing = problemsOf(transport).flatMap((problem, replica) =>
+  const problems = problemsOf(transport);
+  const waiting = `waiting up to ${connectMs / 1_000} s for replicas`;
+  const missing = problems.flatMap((problem, replica) =>
     problem === undefined ? [] : [`replica ${replica}: ${problem}`],
   );
   const [first, ...others] = missing;
-  if (first === undefined) return `waiting up to ${connectMs / 1_000} s for replicas to answer`;
+  if (first === undefined) return `${waiting} to answer`;
   const more = others.length === 0 ? "" : ` (and ${others.length} more)`;
-  return (
-    `waiting up to ${connectMs / 1_000} s for replicas: ${first}${more}. If none is running, ` +
-    "start each with: start --home DIR/replica-N"
-  );
+  const advice = problems.every(isRefused) ? ". None is listening; run `start` for each of them" : "";
+  return `${waiting}: ${first}${more}${advice}`;
 }
 
 /**

@@ -139,10 +139,16 @@ describe("a new cluster restored from a snapshot", () => {
       expect(await run(...args, "--dir", path("new"))).toMatchObject({
         exit: 0,
         out: expect.stringMatching(
-          new RegExp(`continues from block ${at} .* of cluster old .*: fire in both sites`),
+          new RegExp(`continues from block ${at} .* of cluster old .*: fire in both sites\\n.*NOT APPROVED: nobody`),
         ) as string,
       });
     }
+    // Only the old cluster's file shows whose signatures count, so no signature makes these commands report an approval.
+    const signer = join(path("old"), "replica-0");
+    expect(await run("recover", "sign", path("new"), "--dir", path("old"), "--home", signer)).toMatchObject({
+      exit: 0,
+    });
+    expect((await run("status", "--dir", path("new"))).out).toMatch(/approval NOT CHECKED.*recover verify/);
     expect(await run("verify", "chain", "--dir", path("new"))).toMatchObject({ exit: 0 });
   });
 

@@ -137,9 +137,17 @@ describe.each<[string, EngineName | undefined, number]>([
     await expectOutput(0, /ready; nothing was changed/, "cluster", "apply", admins, "--dry-run");
   });
 
-  test("signing with a key that cannot approve the plan gives a warning", async () => {
+  test("signing with a key that cannot approve the plan is refused", async () => {
     const plan = await signed([]);
-    await expectOutput(0, /its signature does not count/, "cluster", "sign", plan, "--key", made.adminKeyPath);
+    await expectOutput(
+      3,
+      /cannot approve changes.*nothing was signed/,
+      "cluster",
+      "sign",
+      plan,
+      "--key",
+      made.adminKeyPath,
+    );
     await expectOutput(0, /"counts": ?true/, "cluster", "sign", plan, "--home", homes[0] as string, "--json");
   });
 

@@ -11,7 +11,7 @@ export {
 } from "./client/client-transport.ts";
 export { createMemoryNetwork, type MemoryNetwork, type MemoryNetworkOptions } from "./in-memory/memory.ts";
 export { DEFAULT_LIMITS, type NetworkLimits } from "./limits.ts";
-export { peerIdOf, type Tunnels } from "./connections/members.ts";
+export { checkAddresses, peerIdOf, type Tunnels } from "./connections/members.ts";
 export { CLIENT_PROTOCOL, REPLICA_PROTOCOL } from "./framing/hello.ts";
 export type { ClientTotals } from "./replica/inbound.ts";
 export type { Counters } from "./connections/framed-stream.ts";

@@ -22,21 +22,23 @@ const BEGUN_POLL_MS = 50;
 
 /**
  * Adds the new epoch link to the cluster file. A client with the old file might dial only replicas that have left. The
- * cluster id stays the same, because it does not cover the epoch links.
+ * cluster id stays the same, because it does not cover the epoch links. Returns false if the write failed.
  */
-function updateClusterFile(path: string, { file, current }: Epochs, output: CommandContext["output"]): void {
+function updateClusterFile(path: string, { file, current }: Epochs, output: CommandContext["output"]): boolean {
   const written = `${path}.new`;
   try {
     writeFileSync(written, `${JSON.stringify(file, undefined, 2)}\n`);
     renameSync(written, path);
   } catch (error) {
     const why = error instanceof Error ? error.message : String(error);
-    return output.note(
+    output.note(
       `${path} could not be updated with the new epoch (${why}); to write an up-to-date cluster file, run: ` +
         "cluster show --save FILE",
     );
+    return false;
   }
   output.note(`${path} now includes epoch ${current.cluster.epoch}; give this file to clients that start from now on`);
+  return true;
 }
 
 export interface ApplyFlags extends ClientFlags {
@@ -114,17 +116,17 @@ export async function apply(
     });
     const { lastSlot } = result as { readonly lastSlot: number };
     const decided = `decided in block ${seq}: epoch ${next.epoch} begins after block ${lastSlot}`;
-    if (flags.wait) {
-      output.note(decided);
-      await untilEpoch(connection, next.epoch, flags.timeout, signal);
-      updateClusterFile(clusterPath(flags), epochs, output);
-      const late = await stillBehind(connection, members, flags.timeout, signal);
-      if (late.length > 0)
-        output.note(
-          `replica ${late.join(", ")} is not in epoch ${next.epoch} yet; run \`why\` to see what it is waiting for`,
-        );
-    }
-    output.result({ block: seq, lastSlot, epoch: next.epoch }, flags.wait ? `epoch ${next.epoch} has begun` : decided);
+    const value = { block: seq, lastSlot, epoch: next.epoch };
+    if (!flags.wait) return output.result(value, decided);
+    output.note(decided);
+    await untilEpoch(connection, next.epoch, flags.timeout, signal);
+    const clusterFileUpdated = updateClusterFile(clusterPath(flags), epochs, output);
+    const behind = await stillBehind(connection, members, flags.timeout, signal);
+    if (behind.length > 0)
+      output.note(
+        `replica ${behind.join(", ")} is not in epoch ${next.epoch} yet; run \`why\` to see what it is waiting for`,
+      );
+    output.result({ ...value, clusterFileUpdated, behind }, `epoch ${next.epoch} has begun`);
   });
   return undefined;
 }

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { Option, type Command } from "commander";
 import { quorums, READS_CHOICES, REPLICAS_MAX, toHex, traitsOf, type SigningKey } from "@narses/core";
 import { changeTo, termsOf, withExpiry, type Epochs } from "@narses/client";
+import { refuseBadAddresses } from "../change/addresses.ts";
 import type { ApplyFlags } from "../change/apply.ts";
 import { currentEpochs, epochsToDisplay, validateChange } from "../change/current-epochs.ts";
 import { defaultLifetime, expiryText, lifetimeOption, refuseExpired, type Lifetime } from "../change/expiry.ts";
@@ -20,8 +21,8 @@ import { collectReports } from "../cluster/replica-report.ts";
 import { withConnection } from "../connection.ts";
 import { CommandError, EXIT } from "../failure.ts";
 import { addClusterOptions, examples, integerOption, list, readPassphrase, type ClientFlags } from "../options.ts";
-import { readCluster } from "../locations.ts";
-import type { Product } from "../product.ts";
+import { peekAtHome, readCluster } from "../locations.ts";
+import { appExample, type Product } from "../product.ts";
 import { argument, type Runner, type CommandContext } from "../context.ts";
 
 type Args = readonly (string | undefined)[];
@@ -66,8 +67,9 @@ async function member(
   { output }: CommandContext,
   args: Args,
   flags: MemberFlags,
-  { name }: Product,
+  product: Product,
 ): Promise<undefined> {
+  const { name } = product;
   const home = argument(args, 0);
   const { createMember } = await import("@narses/replica");
   const passphrase = readPassphrase(flags.passphraseFile);
@@ -78,12 +80,13 @@ async function member(
     ...(passphrase !== undefined && { passphrase }),
   });
   const file = join(home, "member.json");
+  const unlock = flags.passphraseFile === undefined ? "" : ` --passphrase-file ${flags.passphraseFile}`;
   writeFileSync(file, `${JSON.stringify(info, undefined, 2)}\n`);
   output.result(
     { home, file, ...info },
     [
       `${home}/: home of replica ${flags.as}, which waits until a reconfiguration adds it to the cluster`,
-      `  start it:   ${name} start --home ${home}`,
+      `  start it:   ${name} start --home ${home}${appExample(product)}${unlock}`,
       `  plan it:    ${name} cluster plan change.json --member ${file}`,
     ].join("\n"),
   );
@@ -130,6 +133,8 @@ async function plan(
       checkPrograms(reports, next, flags.appVersion) ??
         `all replicas have version ${flags.appVersion} of the state machine`,
     );
+  if (flags.expel !== undefined && next.clients === "open")
+    output.note("warning: an expelled key can still submit, because the cluster takes any key; add --clients listed");
   const quorum = checkQuorum(reports, cluster, next);
   writePlan(file, made);
   const nextStep =
@@ -146,6 +151,7 @@ async function plan(
 async function refuseInvalidPlan(epochs: Epochs, { next, change }: Plan): Promise<void> {
   const { parseCluster } = await import("@narses/replica");
   parseCluster(JSON.parse(termsOf(change).config), "the next configuration"); // Its error names the wrong field.
+  await refuseBadAddresses(next);
   const judged = validateChange(epochs, change);
   if (!judged.ok && judged.code !== "CHANGE_UNSIGNED")
     throw new CommandError(judged.code, EXIT.setup, judged.message, {});
@@ -159,7 +165,7 @@ interface SignFlags extends ClientFlags {
 
 export async function keyOf({ home, key, passphraseFile }: SignFlags): Promise<SigningKey> {
   const { deriveReplicaSeeds, loadKeyFile, signingKeyFromSeed } = await import("@narses/crypto");
-  const path = key ?? (home === undefined ? undefined : join(home, "replica.key"));
+  const path = key ?? (home === undefined ? undefined : peekAtHome(home).key);
   if (path === undefined)
     throw new CommandError(
       "USAGE",
@@ -209,6 +215,12 @@ async function sign(
     return undefined;
   }
   const key = await keyOf(flags);
+  const signer = toHex(key.publicKey);
+  if (!countsFor(cluster, stored, signer)) {
+    const who = cluster.admins === undefined ? "a replica (--home HOME)" : "an administrator (--key FILE)";
+    const message = `key ${signer} cannot approve changes in epoch ${cluster.epoch}, so nothing was signed; sign as ${who}`;
+    throw new CommandError("KEY_INVALID", EXIT.setup, message, { field: "key", key: signer });
+  }
   const signed: Plan = {
     ...stored,
     change: signChange(stored.clusterId, stored.change, key),
@@ -220,10 +232,10 @@ async function sign(
     have.length >= needed && newcomers.length + successors === 0
       ? `complete: ${name} cluster apply ${file}`
       : `${file}: pass it on to the next signer`;
-  const counts = countsFor(cluster, signed, toHex(key.publicKey));
-  if (!counts)
-    output.note(`warning: this key cannot approve changes in epoch ${cluster.epoch}, so its signature does not count`);
-  output.result({ file, signed: have, needed, newcomers, successors, counts }, `${planText(cluster, signed)}\n${next}`);
+  output.result(
+    { file, signed: have, needed, newcomers, successors, counts: true },
+    `${planText(cluster, signed)}\n${next}`,
+  );
   return undefined;
 }
 

@@ -67,7 +67,7 @@ function requireCertified({ certified, name }: ChainSource, { kept }: ChainRepor
 }
 
 interface Wanted {
-  /** The number of the receipt's block, if a receipt was given. */
+  /** The blocks of the receipts that were given. */
   readonly keep: readonly number[];
   readonly flags: ChainFlags;
   readonly product: Product;
@@ -142,6 +142,11 @@ async function verifyFrom(context: CommandContext, clusterFile: ClusterConfig, w
   );
 }
 
+const matchText = (receipts: readonly VerifiedReceipt[]): string =>
+  receipts.length === 1
+    ? `block ${receipts[0]?.seq} of this chain matches the receipt`
+    : `this chain matches all ${count(receipts.length)} receipts of the file`;
+
 function removedText(pruned: number, certified: CertifiedBlock | undefined): string {
   const signed =
     `replicas ${certified?.signers.join(", ")} signed block ${certified?.seq}, ` +
@@ -158,14 +163,14 @@ export async function chain(context: CommandContext, flags: ChainFlags, product:
   const given = await readCluster(flags);
   const archive = flags.archive === undefined ? undefined : await readArchive(flags.archive, given);
   const cluster = archive?.cluster ?? given;
-  const [stored] = flags.receipt === undefined ? [] : readReceiptFile(flags.receipt);
-  const anchor = stored === undefined ? undefined : verifyReceiptBytes(stored.bytes, cluster);
+  const stored = flags.receipt === undefined ? [] : readReceiptFile(flags.receipt, context.output.note);
+  const anchors = stored.map(({ bytes }) => verifyReceiptBytes(bytes, cluster));
   const started = performance.now();
-  const wanted = { keep: anchor === undefined ? [] : [anchor.seq], flags, product };
+  const wanted = { keep: anchors.map(({ seq }) => seq), flags, product };
   const { report, source, executed } = await (archive === undefined
     ? verifyFrom(context, cluster, wanted)
     : verifySource(context, archivedChain(archive), cluster, wanted));
-  if (anchor !== undefined) requireReceiptInChain(anchor, report, source);
+  for (const anchor of anchors) requireReceiptInChain(anchor, report, source);
   const { head } = report;
   const { pruned, certified } = source;
   const { seq: logged = 0, unread } = source.logged ?? {};
@@ -221,7 +226,7 @@ export async function chain(context: CommandContext, flags: ChainFlags, product:
       : [["NOT COMPARED", `with the replica's vote log, so later blocks may be missing: ${unread}`] as const]),
     ["head", head.hash],
     ["state root", head.stateRoot],
-    ...(anchor === undefined ? [] : [["receipt", `block ${anchor.seq} of this chain matches the receipt`] as const]),
+    ...(anchors.length === 0 ? [] : [["receipt", matchText(anchors)] as const]),
   ]);
   const { kept: _kept, ...numbers } = report;
   const rest = pruned !== undefined && {

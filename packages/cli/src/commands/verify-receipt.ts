@@ -2,11 +2,13 @@
 import { verifyReceiptBundle, verifyReceiptBytes, type VerifiedReceipt } from "@narses/client";
 import { NarsesError, originOf, traitsOf, type ClusterConfig } from "@narses/core";
 import { EXIT, type Exit } from "../failure.ts";
-import type { ClientFlags } from "../options.ts";
+import { clusterPath, type ClientFlags } from "../options.ts";
 import type { Output } from "../output.ts";
 import { readCluster } from "../locations.ts";
+import type { Product } from "../product.ts";
 import { attestationText } from "../receipts/attestation.ts";
 import { readReceiptFile, type StoredReceipt } from "../receipts/receipt-file.ts";
+import { approvalBeside, approvalText } from "../snapshot/approval.ts";
 import { originText } from "../snapshot/format.ts";
 import { argument, type CommandContext } from "../context.ts";
 import { fields, plural } from "../table.ts";
@@ -59,23 +61,25 @@ function receiptText(
   receipt: VerifiedReceipt,
   cluster: ClusterConfig,
   output: Output,
-  { describe }: ReceiptVocabulary,
+  { describe, approval }: Pick<ReceiptVocabulary, "describe"> & { readonly approval: string },
 ): string {
   const { result, kind, operation } = receipt;
   const origin = originOf(cluster);
   const outcome =
     result.status === "ok"
-      ? `applied: ${JSON.stringify(result.value)}`
+      ? `${kind === "query" ? "answered" : "applied"}: ${JSON.stringify(result.value)}`
       : output.style("yellow", `${result.status}: ${result.code}: ${result.message}`);
   return fields([
     ["receipt", output.style("green", "valid")],
-    ...((kind === "query" ? undefined : describe?.(operation)) ?? [["operation", JSON.stringify(operation)] as const]),
+    ...(kind === "query"
+      ? [["query", `${JSON.stringify(operation)} (it changed nothing)`] as const]
+      : (describe?.(operation) ?? [["operation", JSON.stringify(operation)] as const])),
     ["result", outcome],
     ["signed by", `client key ${Buffer.from(receipt.publicKey).toString("hex")}`],
     ["block", `${receipt.seq} ${receipt.block}`],
     ["time", new Date(receipt.timestampMs).toISOString()],
     ["attested by", attestationText(receipt.signers, cluster)],
-    ...(origin === undefined ? [] : [["cluster", originText(origin)] as const]),
+    ...(origin === undefined ? [] : [["cluster", originText(origin)] as const, ["recovery", approval] as const]),
   ]);
 }
 
@@ -83,43 +87,59 @@ export async function receipt(
   { output }: CommandContext,
   args: readonly (string | undefined)[],
   flags: ClientFlags,
-  vocabulary: ReceiptVocabulary,
+  vocabulary: ReceiptVocabulary & Pick<Product, "name">,
 ): Promise<Exit> {
   const file = argument(args, 0);
   const cluster = await readCluster(flags);
   const problems: string[] = [];
   const stored = readReceiptFile(file, (problem) => void problems.push(problem));
   let operations = 0;
+  let refused = 0;
+  let queries = 0;
   const blocks = new Set<number>();
   let only: VerifiedReceipt | undefined;
   for (const entry of stored) {
-    const verified = verifyStored(entry, cluster, file, vocabulary);
-    for (const { seq } of verified) blocks.add(seq);
-    operations += verified.length;
-    only = verified[0];
+    for (const verified of verifyStored(entry, cluster, file, vocabulary)) {
+      blocks.add(verified.seq);
+      if (verified.kind === "query") queries++;
+      else operations++;
+      if (verified.kind !== "query" && verified.result.status !== "ok") refused++;
+      only = verified;
+    }
   }
+  const origin = originOf(cluster);
+  const approval = approvalText(clusterPath(flags), vocabulary);
+  const recovery = origin !== undefined && { restoredFrom: origin, approval: approvalBeside(clusterPath(flags)) };
   if (stored.length === 1 && stored[0]?.payments === undefined && only !== undefined) {
     const { result, ...rest } = only;
-    const origin = originOf(cluster);
-    const more = {
-      publicKey: Buffer.from(only.publicKey).toString("hex"),
-      ...(origin !== undefined && { restoredFrom: origin }),
-    };
-    output.result({ valid: true, ...rest, ...more, result }, receiptText(only, cluster, output, vocabulary));
+    const publicKey = Buffer.from(only.publicKey).toString("hex");
+    output.result(
+      { valid: true, ...rest, publicKey, ...recovery, result },
+      receiptText(only, cluster, output, { ...vocabulary, approval }),
+    );
   } else {
     const attesters = traitsOf(cluster).faults === "byzantine" ? "f+1 replicas" : "one replica";
-    const remarks = problems.map((problem) => `\n${output.style("yellow", problem)}`).join("");
+    const remarks = [
+      ...(refused === 0 ? [] : [`NOT APPLIED: ${plural(refused, vocabulary.operation)}, which the cluster refused`]),
+      ...(queries === 0 ? [] : [`not counted: ${plural(queries, "query", "queries")}`]),
+      ...(origin === undefined ? [] : [`the cluster ${originText(origin)}`, approval]),
+      ...problems,
+    ];
     output.result(
       {
         valid: true,
         bundles: stored.length,
         [`${vocabulary.operation}s`]: operations,
         blocks: blocks.size,
+        ...(refused > 0 && { refused }),
+        ...(queries > 0 && { queries }),
+        ...recovery,
         ...(problems.length > 0 && { problems }),
       },
       `${output.style("green", "valid")}: ` +
         `${plural(operations, vocabulary.operation)} in ${plural(stored.length, "bundle")} of ` +
-        `${plural(blocks.size, "block")}, each attested by ${attesters} of cluster ${cluster.name}${remarks}`,
+        `${plural(blocks.size, "block")}, each attested by ${attesters} of cluster ${cluster.name}` +
+        remarks.map((remark) => `\n${output.style("yellow", remark)}`).join(""),
     );
   }
   return EXIT.ok;

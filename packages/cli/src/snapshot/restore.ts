@@ -7,6 +7,7 @@ import { readCluster, requireHome } from "../locations.ts";
 import type { Product } from "../product.ts";
 import { argument, type CommandContext } from "../context.ts";
 import { fields } from "../table.ts";
+import { approvalBeside } from "./approval.ts";
 import { megabytes, originText, progressOf, snapshotFields } from "./format.ts";
 import type { SnapshotFlags } from "./flags.ts";
 
@@ -108,7 +109,8 @@ export async function fillHomes(
 ): Promise<{ readonly value: object; readonly text: string }> {
   const { host, passphraseFile } = flags;
   const unlock = passphraseFile === undefined ? "" : ` --passphrase-file ${passphraseFile}`;
-  const { file, directory, origin, homes, clusterPath } = made;
+  const { file, directory, origin, homes, clusterPath, created } = made;
+  const approval = approvalBeside(clusterPath);
   const isHere = host === undefined || host.length < 2;
   const roots = new Set<string>();
   for (const home of isHere ? homes : []) {
@@ -132,6 +134,9 @@ export async function fillHomes(
   const text = [
     output.style("yellow", `A NEW CLUSTER, NOT A REPAIR: ${clusterPath}`),
     `It ${originText(origin)}.`,
+    ...(approval === "unsigned"
+      ? ["- It is NOT APPROVED until those who could reconfigure the old cluster have signed for it."]
+      : []),
     `- It lacks whatever the old cluster executed after block ${origin.seq}, ` +
       "so receipts for later blocks are void. Contact the clients that hold such receipts.",
     "- The old cluster must not continue, or the two histories will diverge. Stop its replicas and keep their disks.",
@@ -149,7 +154,7 @@ export async function fillHomes(
     ...next,
   ].join("\n");
   return {
-    value: { file, directory, cluster: clusterPath, replicas: homes, created: made.created, origin, stateRoot },
+    value: { file, directory, cluster: clusterPath, replicas: homes, created, origin, stateRoot, approval },
     text,
   };
 }

@@ -125,7 +125,9 @@ export function readHost(text: string): Host {
   const [, bracketed, plain, port] = /^(?:\[([^\]]+)\]|([^:]+))(?::(\d{1,5}))?$/.exec(text) ?? [];
   const host = isIPv6(text) ? text : (bracketed ?? plain ?? "");
   const kind = isIPv4(host) ? "ip4" : isIPv6(host) ? "ip6" : "dns";
-  if (kind === "dns" && !/^[A-Za-z0-9.-]{1,253}$/.test(host))
+  // A name has no empty label and does not end in a number. "10.0.0.256" is a mistyped IP address.
+  const isName = /^[A-Za-z0-9.-]{1,253}$/.test(host) && !/^\.|\.\.|(^|\.)\d+\.?$/.test(host);
+  if (kind === "dns" && !isName)
     throw invalid(`host ${JSON.stringify(text)} is neither an IP address nor a host name; write HOST or HOST:PORT`, {
       field: "hosts",
     });

@@ -46,6 +46,11 @@ export function membersOf(cluster: ClusterConfig, tunnels: Tunnels = {}): readon
   });
 }
 
+/** @throws NarsesError CONFIG_INVALID naming the first address of the cluster that no transport could use. */
+export function checkAddresses(cluster: ClusterConfig): void {
+  membersOf(cluster);
+}
+
 /** Returns whether two members have the same key and the same addresses. */
 export const isSameMember = (a: Member, b: Member): boolean =>
   a.peerId.equals(b.peerId) && a.addresses.map(String).join(" ") === b.addresses.map(String).join(" ");

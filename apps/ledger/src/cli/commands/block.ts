@@ -115,6 +115,7 @@ async function show(
           "committed by",
           certificate === undefined ? "–" : `replicas ${signersOf(block).join(", ")} in view ${certificate.view}`,
         ],
+        ["source", `replica ${replica}, taken on trust; \`verify chain\` checks the signatures`],
       ];
       const shown = operations
         .slice(0, flags.limit)

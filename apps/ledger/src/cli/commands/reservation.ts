@@ -17,6 +17,7 @@ import {
 import { RESERVATION_SECONDS_MAX } from "../../state-machine/limits.ts";
 import type { ReservationAnswer } from "../../state-machine/questions.ts";
 import { withConnection } from "../connection.ts";
+import { explainTimeout } from "../in-doubt.ts";
 import { checkAmount, checkAsset } from "../values.ts";
 
 type Args = readonly (string | undefined)[];
@@ -63,18 +64,22 @@ async function create(context: CommandContext, args: Args, flags: CreateFlags): 
   const { settler, reference, memo, idempotencyKey = `cli.${randomBytes(12).toString("hex")}` } = flags;
   const expiresInSeconds = secondsOf(flags.expiresIn);
   await withConnection(flags, { signal: context.signal, note: context.output.note }, async ({ ledger }) => {
-    const { result, seq } = await ledger.submit({
-      type: "transfer.reserve",
-      from,
-      to,
-      amount,
-      asset,
-      expiresInSeconds,
-      settler,
-      reference,
-      memo,
-      idempotencyKey,
-    });
+    const { result, seq } = await ledger
+      .submit({
+        type: "transfer.reserve",
+        from,
+        to,
+        amount,
+        asset,
+        expiresInSeconds,
+        settler,
+        reference,
+        memo,
+        idempotencyKey,
+      })
+      .catch((error: unknown) => {
+        throw explainTimeout(error, idempotencyKey);
+      });
     const { reservation, expires, available, replayed } = result;
     if (replayed) {
       const { result: now } = await ledger.ask({ type: "reservation", reservation });

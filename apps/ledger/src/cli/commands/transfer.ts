@@ -1,6 +1,5 @@
 /** `transfer`, `issue` and `redeem` move money once per idempotency key, and can save the receipt. */
 import { randomBytes } from "node:crypto";
-import { NarsesError } from "narses";
 import {
   addClusterOptions,
   argument,
@@ -29,6 +28,7 @@ import {
 } from "../../state-machine/operations.ts";
 import type { Posted } from "../../state-machine/transfers.ts";
 import { withConnection, type Connection } from "../connection.ts";
+import { explainTimeout } from "../in-doubt.ts";
 import { checkAmount, checkAsset } from "../values.ts";
 
 interface PayFlags extends ClientFlags {
@@ -39,15 +39,6 @@ interface PayFlags extends ClientFlags {
 }
 
 type Payment = Transfer | Issue | Redeem | TransferLegs;
-
-/** Explains that the outcome of a timed-out payment is unknown, and that a retry with the same key is safe. */
-function explainTimeout(error: unknown, idempotencyKey: string): unknown {
-  if (!(error instanceof NarsesError) || (error.code !== "TIMEOUT" && error.code !== "NOT_CONNECTED")) return error;
-  const text =
-    `${error.message}; the payment may or may not have been applied. ` +
-    `To find out, run the same command with --idempotency-key ${idempotencyKey}, which cannot pay twice`;
-  return new NarsesError(error.code, text, { ...error.data, idempotencyKey }, { cause: error });
-}
 
 /** Adds the command that opens a missing account to the error message. */
 function explainUnknown(error: unknown): unknown {
