@@ -10,6 +10,7 @@ const FOLDERS = ["packages/*/test", "apps/*/test", "test", "bench"];
 const ALONE = [
   "packages/crypto/test/without-sodium.test.ts",
   "packages/host/test/log.test.ts",
+  "packages/host/test/synced-files.test.ts",
   "packages/host/test/without-leveldb.test.ts",
   "packages/wire/test/browser.test.ts",
   "packages/wire/test/fuzz.test.ts",

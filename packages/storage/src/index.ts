@@ -3,6 +3,7 @@
  * directory. Each store has an on-disk and an in-memory implementation.
  */
 export { lockDataDirectory, voteLogName, type DataDirectory, type Identity } from "./data-directory.ts";
+export { makeSyncedDirectory, replaceFile, writeSynced } from "./files/durable.ts";
 export type { File, FileSystem } from "./files/file-system.ts";
 export { MemoryFileSystem, type DiskOperation, type MemoryFileSystemOptions } from "./files/memory-file-system.ts";
 export { nodeFileSystem } from "./files/node-file-system.ts";

@@ -1,8 +1,8 @@
 /** `cluster apply` checks a fully signed reconfiguration, submits it, and waits for the new epoch. */
-import { renameSync, writeFileSync } from "node:fs";
 import { setTimeout as delay } from "node:timers/promises";
 import type { AppClient, Epochs } from "@narses/client";
 import type { ReplicaStatus } from "@narses/replica";
+import { replaceFile } from "@narses/storage";
 import { refuseMissingFeatures, refuseOldPrograms } from "../cluster/old-programs.ts";
 import { collectReports } from "../cluster/replica-report.ts";
 import { withConnection, type Connection } from "../connection.ts";
@@ -25,10 +25,8 @@ const BEGUN_POLL_MS = 50;
  * cluster id stays the same, because it does not cover the epoch links. Returns false if the write failed.
  */
 function updateClusterFile(path: string, { file, current }: Epochs, output: CommandContext["output"]): boolean {
-  const written = `${path}.new`;
   try {
-    writeFileSync(written, `${JSON.stringify(file, undefined, 2)}\n`);
-    renameSync(written, path);
+    replaceFile(path, `${JSON.stringify(file, undefined, 2)}\n`);
   } catch (error) {
     const why = error instanceof Error ? error.message : String(error);
     output.note(

@@ -2,9 +2,10 @@
  * Reads and writes a plan file, which holds the next configuration and the signatures collected so far. The file passes
  * from signer to signer, and may be reformatted on the way.
  */
-import { readFileSync, writeFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { fromHex, toHex, type ClusterConfig, type Digest } from "@narses/core";
 import { changeTo, termsOf, withExpiry, type ClusterChange } from "@narses/client";
+import { writeSynced } from "@narses/storage";
 import * as z from "zod";
 import { CommandError, EXIT } from "../failure.ts";
 
@@ -38,7 +39,7 @@ export function writePlan(file: string, { clusterId, next, change, preflight }: 
   const { expiresAtMs } = termsOf(change);
   const expires = expiresAtMs === undefined ? undefined : new Date(expiresAtMs).toISOString();
   const json = { clusterId, expires, next: config, signatures: written(change), trial: written(preflight) };
-  writeFileSync(file, `${JSON.stringify(json, undefined, 2)}\n`);
+  writeSynced(file, `${JSON.stringify(json, undefined, 2)}\n`);
 }
 
 /** @throws CommandError PLAN_INVALID that says what is wrong with the file. */

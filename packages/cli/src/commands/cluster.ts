@@ -1,9 +1,10 @@
 /** The `cluster` commands, which show the configuration and reconfigure a running cluster. */
-import { existsSync, writeFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { Option, type Command } from "commander";
 import { quorums, READS_CHOICES, REPLICAS_MAX, toHex, traitsOf, type SigningKey } from "@narses/core";
 import { changeTo, termsOf, withExpiry, type Epochs } from "@narses/client";
+import { writeSynced } from "@narses/storage";
 import { refuseBadAddresses } from "../change/addresses.ts";
 import type { ApplyFlags } from "../change/apply.ts";
 import { currentEpochs, epochsToDisplay, validateChange } from "../change/current-epochs.ts";
@@ -34,7 +35,7 @@ async function show(
 ): Promise<undefined> {
   const { epochs, confirmed } = await epochsToDisplay(context, flags);
   const { current, clusterId, first, file } = epochs;
-  if (flags.save !== undefined) writeFileSync(flags.save, `${JSON.stringify(file, undefined, 2)}\n`);
+  if (flags.save !== undefined) writeSynced(flags.save, `${JSON.stringify(file, undefined, 2)}\n`);
   const { cluster, start } = current;
   const { genesis: _, ...config } = cluster;
   const since = cluster.epoch === first.cluster.epoch ? "since it was founded" : `after block ${start.seq}`;
@@ -81,7 +82,7 @@ async function member(
   });
   const file = join(home, "member.json");
   const unlock = flags.passphraseFile === undefined ? "" : ` --passphrase-file ${flags.passphraseFile}`;
-  writeFileSync(file, `${JSON.stringify(info, undefined, 2)}\n`);
+  writeSynced(file, `${JSON.stringify(info, undefined, 2)}\n`);
   output.result(
     { home, file, ...info },
     [

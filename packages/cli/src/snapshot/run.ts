@@ -1,8 +1,8 @@
 /** Implements `snapshot save` and `snapshot verify`. */
-import { writeFileSync } from "node:fs";
 import { Epochs, EPOCHS_CALL, linksOf, type Client } from "@narses/client";
 import { NarsesError, type ClusterConfig } from "@narses/core";
 import { runningSource, saveSnapshot, stoppedSource, verifySnapshot, type SnapshotInfo } from "@narses/replica";
+import { writeSynced } from "@narses/storage";
 import { replicaToAsk } from "../cluster/choice.ts";
 import { withConnection } from "../connection.ts";
 import { usage, type Exit } from "../failure.ts";
@@ -99,7 +99,7 @@ async function saveFromHome({ output, signal }: CommandContext, file: string, ho
 function saveClusterFileBeside(file: string, cluster: ClusterConfig): string | undefined {
   if ((cluster.links ?? []).length === 0) return undefined;
   const path = `${file}.cluster.json`;
-  writeFileSync(path, `${JSON.stringify(cluster, undefined, 2)}\n`);
+  writeSynced(path, `${JSON.stringify(cluster, undefined, 2)}\n`);
   return path;
 }
 

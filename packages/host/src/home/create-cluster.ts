@@ -1,7 +1,7 @@
 /**
  * Creates the cluster file, the keys and the home directories of a new cluster. It never replaces an existing cluster.
  */
-import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { isIPv4, isIPv6 } from "node:net";
 import { basename, join, resolve } from "node:path";
 import { isDeepStrictEqual } from "node:util";
@@ -24,6 +24,7 @@ import {
   signingKeyFromSeed,
   type KeyKind,
 } from "@narses/crypto";
+import { makeSyncedDirectory, replaceFile } from "@narses/storage";
 import { loadCluster, parseCluster } from "./cluster-file.ts";
 
 /** The options of `createCluster`. */
@@ -218,11 +219,6 @@ export function keyAt(path: string, kind: KeyKind, passphrase: string | undefine
   };
 }
 
-/** Replaces a file atomically, so that a reader never sees half of it. */
-export function write(path: string, text: string): void {
-  writeFileSync(`${path}.new`, text);
-  renameSync(`${path}.new`, path);
-}
 export const json = (value: unknown): string => `${JSON.stringify(value, undefined, 2)}\n`;
 
 /** Refuses a directory that holds unrelated files, so that keys are not mixed in with them. */
@@ -380,17 +376,17 @@ export async function createCluster(directory: string, options: CreateClusterOpt
   }));
   const cluster = configOf(directory, options, admin.publicKey, replicas);
   // Nothing is written until every check has passed.
-  for (const home of homes) mkdirSync(home, { recursive: true });
-  write(join(directory, ".gitignore"), IGNORED);
+  for (const home of homes) makeSyncedDirectory(home);
+  replaceFile(join(directory, ".gitignore"), IGNORED);
   for (const key of [admin, ...keys]) key.save();
   homes.forEach((home, i) => {
-    write(join(home, "cluster.json"), json(cluster));
-    write(
+    replaceFile(join(home, "cluster.json"), json(cluster));
+    replaceFile(
       join(home, "replica.json"),
       json({ replica: i, cluster: "cluster.json", key: "replica.key", data: "data", listen: [endpoints[i]?.listen] }),
     );
   });
   // This file is written last, so its presence means that the cluster is complete.
-  write(paths.clusterPath, json(cluster));
+  replaceFile(paths.clusterPath, json(cluster));
   return { cluster, ...paths, adminPublicKey: admin.publicKey, created: true };
 }

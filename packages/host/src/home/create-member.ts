@@ -1,8 +1,9 @@
 /** Creates the key and the home directory of a replica that will join a cluster or replace one of its members. */
-import { existsSync, mkdirSync, readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { NarsesError, replicaId, type ClusterConfig, type ReplicaInfo } from "@narses/core";
-import { json, keyAt, endpointOf, PORT_DEFAULT, readHost, write } from "./create-cluster.ts";
+import { makeSyncedDirectory, replaceFile } from "@narses/storage";
+import { json, keyAt, endpointOf, PORT_DEFAULT, readHost } from "./create-cluster.ts";
 
 export interface CreateMemberOptions {
   /** The cluster as it was founded, from the cluster file that its replicas and clients hold. */
@@ -44,9 +45,9 @@ export function createMember(home: string, { cluster, replica, host, passphrase 
     });
   }
   const key = keyAt(join(home, "replica.key"), "replica", passphrase);
-  mkdirSync(home, { recursive: true });
+  makeSyncedDirectory(home);
   key.save();
-  write(join(home, "cluster.json"), json(cluster));
-  write(path, file);
+  replaceFile(join(home, "cluster.json"), json(cluster));
+  replaceFile(path, file);
   return { id, publicKey: key.publicKey, networkKey: key.networkKey, addresses: [address] };
 }

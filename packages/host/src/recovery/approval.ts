@@ -17,10 +17,11 @@ import {
   type SigningKey,
 } from "@narses/core";
 import { verifyingKey } from "@narses/crypto";
+import { replaceFile } from "@narses/storage";
 import { DOMAIN } from "@narses/wire";
 import * as z from "zod";
 import { CLUSTER_FILE_BYTES_MAX, loadCluster, readJson, shapeError } from "../home/cluster-file.ts";
-import { json, write } from "../home/create-cluster.ts";
+import { json } from "../home/create-cluster.ts";
 import { followFile } from "../home/epochs-file.ts";
 
 const hex32 = z.string().regex(/^[0-9a-f]{64}$/);
@@ -63,7 +64,7 @@ export function beginApproval(directory: string, cluster: ClusterConfig, old: Ep
     links: [...(old.file.links ?? [])],
     signatures: {},
   };
-  if (!existsSync(pathIn(directory))) write(pathIn(directory), json(file));
+  if (!existsSync(pathIn(directory))) replaceFile(pathIn(directory), json(file));
 }
 
 /**
@@ -126,7 +127,7 @@ export async function signRecovery(directory: string, lost: ClusterConfig, key: 
     );
   }
   const file = await readApproval(directory);
-  write(
+  replaceFile(
     pathIn(directory),
     json({ ...file, signatures: { ...file.signatures, [signer]: toHex(key.sign(signingInput(clusterId))) } }),
   );

@@ -3,14 +3,16 @@
  * executes the later decisions on the copy, and creates a new cluster that begins with the result.
  */
 import { existsSync } from "node:fs";
-import { mkdir, mkdtemp, rename, rm } from "node:fs/promises";
+import { mkdtemp, rename, rm } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
 import { Epochs, verifyReceiptBytes } from "@narses/client";
 import { assert, NarsesError, originOf, seqNum, traitsOf, type Origin, type StateMachine } from "@narses/core";
 import { hasher } from "@narses/crypto";
 import {
   createSnapshotFile,
+  makeSyncedDirectory,
   memoryBlockStore,
+  nodeFileSystem,
   openSnapshotFile,
   openStateStore,
   type AuthenticatedState,
@@ -250,7 +252,7 @@ export async function recoverCluster(directory: string, options: RecoverOptions)
   );
   const remains: Remains[] = [];
   const history: History = { epochs, remains, app, until, trustLog, onBlock, salvage: salvaging(damage) };
-  await mkdir(dirname(resolve(directory)), { recursive: true });
+  makeSyncedDirectory(dirname(resolve(directory)));
   const scratch = await mkdtemp(`${resolve(directory)}.part-`);
   let base: Base | undefined;
   try {
@@ -278,6 +280,7 @@ export async function recoverCluster(directory: string, options: RecoverOptions)
     const made = await createSuccessor(directory, epochs, { header, bits: state.bucketBits }, wanted);
     const file = join(directory, "first.snapshot");
     await rename(join(scratch, "snapshot"), file);
+    nodeFileSystem.syncDirectory(directory);
     const lastSeen = Math.max(header.seq, ...remains.flatMap(({ last, horizon = 0 }) => [last, horizon]));
     const changeDropped = nextEpochOf(state, epochs.current) !== undefined;
     return {
