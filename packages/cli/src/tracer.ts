@@ -11,10 +11,10 @@ export async function tracerFromEnvironment(
   env: Readonly<Record<string, string | undefined>>,
   onProblem: (problem: string) => void,
 ): Promise<OpenTelemetryTracer | undefined> {
-  const endpoint = env["OTEL_EXPORTER_OTLP_TRACES_ENDPOINT"] ?? env["OTEL_EXPORTER_OTLP_ENDPOINT"] ?? "";
-  if (endpoint === "" || env["OTEL_SDK_DISABLED"] === "true" || env["OTEL_TRACES_EXPORTER"] === "none")
-    return undefined;
-  const { openTelemetryTracer } = await import("@narses/replica");
+  const endpoints = [env["OTEL_EXPORTER_OTLP_TRACES_ENDPOINT"], env["OTEL_EXPORTER_OTLP_ENDPOINT"]];
+  if (endpoints.every((endpoint = "") => endpoint.trim() === "")) return undefined;
+  const { isTracingOff, openTelemetryTracer } = await import("@narses/replica");
+  if (isTracingOff(env)) return undefined;
   try {
     return await openTelemetryTracer({ onProblem });
   } catch (error) {

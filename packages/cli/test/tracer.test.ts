@@ -16,12 +16,19 @@ const at = (path: string): string => fileURLToPath(new URL(path, import.meta.url
 test.each([
   {},
   { OTEL_EXPORTER_OTLP_ENDPOINT: "" },
-  { OTEL_EXPORTER_OTLP_ENDPOINT: "http://127.0.0.1:4318", OTEL_SDK_DISABLED: "true" },
+  { OTEL_EXPORTER_OTLP_ENDPOINT: "http://127.0.0.1:4318", OTEL_SDK_DISABLED: "True" },
   { OTEL_EXPORTER_OTLP_TRACES_ENDPOINT: "http://127.0.0.1:4318/v1/traces", OTEL_TRACES_EXPORTER: "none" },
 ])("with %j there is no tracer", async (env) => {
   const problems: string[] = [];
   expect(await tracerFromEnvironment(env, (problem) => void problems.push(problem))).toBeUndefined();
   expect(problems).toEqual([]);
+});
+
+test("an empty endpoint for traces does not hide the general one", async () => {
+  const env = { OTEL_EXPORTER_OTLP_TRACES_ENDPOINT: "", OTEL_EXPORTER_OTLP_ENDPOINT: "http://127.0.0.1:4318" };
+  const tracer = await tracerFromEnvironment(env, expect.unreachable);
+  await tracer?.close(); // It has no span to send.
+  expect(tracer).toBeDefined();
 });
 
 test("start and submit share one trace, and flush their spans before they exit", async () => {

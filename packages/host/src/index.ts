@@ -27,5 +27,6 @@ export {
   type OpenTelemetryOptions,
   type OpenTelemetryTracer,
 } from "./telemetry/open-telemetry.ts";
+export { isTracingOff } from "./telemetry/otel-environment.ts";
 export { createFileLogger } from "./telemetry/file-logger.ts";
 export { createPinoLogger } from "./telemetry/pino-logger.ts";

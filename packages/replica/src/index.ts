@@ -12,6 +12,7 @@ export {
   followFile,
   holderOf,
   inspectHome,
+  isTracingOff,
   lastLogged,
   loadCluster,
   loadHome,

@@ -3,13 +3,16 @@
  * own OTEL_* environment variables control the destination, the service name and the sampling.
  */
 import type { Span } from "@opentelemetry/api";
-import type { Sampler } from "@opentelemetry/sdk-trace-base";
+import type { Sampler, SpanExporter } from "@opentelemetry/sdk-trace-base";
 import { NarsesError, type OperationSpan, type OperationTracer } from "@narses/core";
-import { SPANS_TIMEOUT_MS } from "../limits.ts";
+import { exportSettingsOf, type ExportSettings } from "./otel-environment.ts";
 
 /** The options of `openTelemetryTracer`. */
 export interface OpenTelemetryOptions {
-  /** Called with the reason when exports start to fail. It is not called again until an export has succeeded. */
+  /**
+   * Called for each OTEL_* variable that is ignored, and with the reason when exports start to fail. A failure is not
+   * reported again until an export has succeeded.
+   */
   readonly onProblem?: (problem: string) => void;
 }
 
@@ -25,6 +28,7 @@ const PACKAGES = [
   "@opentelemetry/resources@2",
   "@opentelemetry/exporter-trace-otlp-http@0.223",
 ];
+const PROTOBUF_PACKAGE = "@opentelemetry/exporter-trace-otlp-proto@0.223";
 
 async function loadSdk() {
   const missing = (cause?: unknown): NarsesError =>
@@ -51,26 +55,40 @@ async function loadSdk() {
 type Sdk = Awaited<ReturnType<typeof loadSdk>>;
 
 /** Returns the sampler, which decides by trace id alone. It is asked first, so unsampled traces are never recorded. */
-function samplerOf(
-  { base }: Sdk,
-  { OTEL_TRACES_SAMPLER: name = "", OTEL_TRACES_SAMPLER_ARG: argument }: NodeJS.ProcessEnv,
-): Sampler {
-  if (name.endsWith("always_off")) return new base.AlwaysOffSampler();
-  if (!name.endsWith("traceidratio")) return new base.AlwaysOnSampler();
-  const ratio = Number(argument || "1");
-  // The OpenTelemetry specification says to treat an invalid value as unset.
-  return new base.TraceIdRatioBasedSampler(ratio >= 0 && ratio <= 1 ? ratio : 1);
+function samplerOf({ base }: Sdk, ratio: number): Sampler {
+  if (ratio === 0) return new base.AlwaysOffSampler();
+  return ratio === 1 ? new base.AlwaysOnSampler() : new base.TraceIdRatioBasedSampler(ratio);
+}
+
+/** Creates the exporter for the chosen protocol. A collector that takes protobuf over HTTP usually takes JSON too. */
+async function exporterOf(
+  sdk: Sdk,
+  { protocol, compression, timeoutMillis }: ExportSettings,
+  onProblem: (problem: string) => void,
+): Promise<SpanExporter> {
+  const options = { compression, timeoutMillis } as ConstructorParameters<Sdk["OTLPTraceExporter"]>[0];
+  if (protocol === "http/json") return new sdk.OTLPTraceExporter(options);
+  try {
+    const { OTLPTraceExporter } = await import("@opentelemetry/exporter-trace-otlp-proto");
+    return new OTLPTraceExporter(options);
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== "ERR_MODULE_NOT_FOUND") throw error;
+    onProblem(`spans are sent as http/json, because http/protobuf needs: npm install ${PROTOBUF_PACKAGE}`);
+    return new sdk.OTLPTraceExporter(options);
+  }
 }
 
 /**
  * Creates the provider. Span ids are random, but the trace id is derived from the bundle. Every process can therefore
  * start its own root span in the same trace, without waiting for a span from another process.
  */
-function providerOf(sdk: Sdk, sampler: Sampler, traceId: () => string, onProblem: (problem: string) => void) {
-  const { base, resources, OTLPTraceExporter } = sdk;
+function providerOf(
+  { base, resources }: Sdk,
+  { sampler, otlp }: { readonly sampler: Sampler; readonly otlp: SpanExporter },
+  traceId: () => string,
+  onProblem: (problem: string) => void,
+) {
   const random = new base.RandomIdGenerator();
-  const { OTEL_EXPORTER_OTLP_TIMEOUT: timeout, OTEL_EXPORTER_OTLP_TRACES_TIMEOUT: ownTimeout = timeout } = process.env;
-  const otlp = new OTLPTraceExporter(ownTimeout === undefined ? { timeoutMillis: SPANS_TIMEOUT_MS } : {});
   let failing = false;
   return new base.BasicTracerProvider({
     sampler,
@@ -82,7 +100,7 @@ function providerOf(sdk: Sdk, sampler: Sampler, traceId: () => string, onProblem
     spanProcessors: [
       new base.BatchSpanProcessor({
         shutdown: () => otlp.shutdown(),
-        forceFlush: () => otlp.forceFlush(),
+        forceFlush: async () => otlp.forceFlush?.(),
         export: (spans, done) =>
           otlp.export(spans, (result) => {
             if (result.error !== undefined && !failing)
@@ -100,8 +118,8 @@ function providerOf(sdk: Sdk, sampler: Sampler, traceId: () => string, onProblem
  * variables configure it. Share one tracer among all `startReplica` and `connect` calls of a process, and close it at
  * the end.
  *
- * @throws NarsesError CONFIG_INVALID if the OpenTelemetry SDK is not installed. The message contains the install
- * command.
+ * @throws NarsesError CONFIG_INVALID if the OpenTelemetry SDK is not installed, or if the endpoint is not a URL. The
+ * message says what to do.
  *
  * @example
  * ```ts
@@ -116,9 +134,11 @@ export async function openTelemetryTracer({
 }: OpenTelemetryOptions = {}): Promise<OpenTelemetryTracer> {
   const sdk = await loadSdk();
   const { ROOT_CONTEXT, SpanStatusCode, trace } = sdk.api;
-  const sampler = samplerOf(sdk, process.env);
+  const settings = exportSettingsOf(process.env, onProblem);
+  const sampler = samplerOf(sdk, settings.ratio);
+  const otlp = await exporterOf(sdk, settings, onProblem);
   let traceId = "";
-  const provider = providerOf(sdk, sampler, () => traceId, onProblem);
+  const provider = providerOf(sdk, { sampler, otlp }, () => traceId, onProblem);
   const tracer = provider.getTracer("narses");
   // The exporter has already reported any failure.
   const close = async (): Promise<void> => provider.shutdown().catch(() => undefined);
