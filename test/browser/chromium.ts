@@ -17,6 +17,12 @@ export function findChromium(): string | undefined {
   );
 }
 
+/** A host name that leads to this machine. Unlike localhost, it is no secure context on plain HTTP. */
+export const HOST_NAME = "bank.test";
+
 /** Disables the sandbox, which needs kernel features that containers lack. The tests open only our own pages. */
 export const launchChromium = (executablePath: string): Promise<Browser> =>
-  chromium.launch({ executablePath, args: ["--no-sandbox", "--disable-gpu"] });
+  chromium.launch({
+    executablePath,
+    args: ["--no-sandbox", "--disable-gpu", "--no-proxy-server", `--host-resolver-rules=MAP ${HOST_NAME} 127.0.0.1`],
+  });

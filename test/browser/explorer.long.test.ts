@@ -6,11 +6,13 @@
 import { spawn, type ChildProcess } from "node:child_process";
 import { once } from "node:events";
 import { readFileSync } from "node:fs";
+import { createServer, request as forward } from "node:http";
+import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { Browser, Locator, Page } from "playwright-core";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { findChromium, launchChromium } from "./chromium.ts";
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
+import { findChromium, HOST_NAME, launchChromium } from "./chromium.ts";
 
 const chromium = findChromium();
 if (chromium === undefined)
@@ -20,6 +22,23 @@ const program = fileURLToPath(new URL("../../packages/narses/bin/narses.js", imp
 const pictures = process.env["EXPLORER_SCREENSHOTS"];
 /** The timeout is long enough that only a real failure reaches it, even on a heavily loaded machine. */
 const PATIENCE_MS = 60_000;
+
+/** Serves the gateway under /ledger/, and replaces `Host` as nginx does by default. Resolves with the page's address. */
+async function behindProxy(address: string): Promise<string> {
+  const { origin, host, hash } = new URL(address);
+  const proxy = createServer((request, response) => {
+    const { url = "", method, headers } = request;
+    if (!url.startsWith("/ledger/")) return void response.writeHead(404).end();
+    const onward = forward(origin + url.slice("/ledger".length), { method, headers: { ...headers, host } }, (answer) =>
+      answer.pipe(response.writeHead(answer.statusCode ?? 502, answer.headers)),
+    );
+    request.pipe(onward.on("error", () => response.destroy()));
+    response.on("close", () => onward.destroy());
+  });
+  await once(proxy.listen(0, "127.0.0.1"), "listening");
+  onTestFinished(() => proxy.close().closeAllConnections());
+  return `http://${HOST_NAME}:${(proxy.address() as AddressInfo).port}/ledger/${hash}`;
+}
 
 describe.runIf(chromium !== undefined)("the explorer page", () => {
   let demo: ChildProcess;
@@ -159,6 +178,24 @@ describe.runIf(chromium !== undefined)("the explorer page", () => {
     expect(await verdict("changed").locator("h2").innerText()).toContain("NOT VALID");
     expect(await verdict("changed").locator(".checks li", { hasText: "✗" }).count()).toBe(1);
     await picture("verify");
+  });
+
+  test("works on plain HTTP under a host name, behind a proxy", async () => {
+    const other = await browser.newPage();
+    other.setDefaultTimeout(PATIENCE_MS);
+    await other.goto(await behindProxy(address));
+    expect(await other.evaluate("isSecureContext")).toBe(false);
+    await other.getByRole("heading", { name: "All 4 replicas vote" }).waitFor();
+    await other.getByRole("navigation", { name: "Views" }).getByText("Pay", { exact: true }).click();
+    await other.getByRole("button", { name: "Make a key and open an account" }).click();
+    await other.getByText("1,000.00 EUR on you.").waitFor();
+    await other
+      .locator("input[name=to]")
+      .fill((await other.locator("#all option").first().getAttribute("value")) ?? "");
+    await other.locator("input[name=amount]").fill("3.00");
+    await other.getByRole("button", { name: "Sign and pay" }).click();
+    await other.getByText("Paid: 3.00 EUR").waitFor();
+    await other.close();
   });
 
   test("shows no data from a cluster other than the one that its address names", async () => {

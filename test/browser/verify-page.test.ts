@@ -36,6 +36,7 @@ let html: string;
 let cluster: ClusterConfig;
 let clusterText: string;
 let single: string;
+let asked: string;
 let payments: string;
 let forged: string;
 /** The proof of an account's record. */
@@ -79,6 +80,7 @@ async function pay(client: Client): Promise<void> {
   ]);
   const { receipt } = await client.submit({ ...transfer("rent", "12.50"), reference: "<b>rent</b> of May" });
   single = stored(receipt);
+  asked = stored((await client.query({ type: "account", id: "bob" }, { consistency: "ordered" })).receipt);
   const many = (await client.submitMany(["p1", "p2", "p3"].map((id, i) => transfer(id, `${i + 1}.00`)))).map(
     (settled) => {
       if (settled.status === "rejected") throw settled.reason;
@@ -143,6 +145,11 @@ describe("the page's verdicts", () => {
       expect.objectContaining({ valid: true, title: "transfer 12.50 EUR from alice to bob", from: "r:1" }),
     ]);
     expect(verdictsOf(single)[0]?.rows).toContainEqual({ name: "reference", value: "<b>rent</b> of May" });
+  });
+
+  it("the receipt of a query is not shown as an applied operation", () => {
+    expect(verdictsOf(asked)).toEqual([expect.objectContaining({ valid: true, title: "query: account" })]);
+    expect(verdictsOf(asked)[0]?.rows).toContainEqual({ name: "outcome", value: "answered; a query changes nothing" });
   });
 
   it("every payment of an import is verified against the id under which it is listed", () => {

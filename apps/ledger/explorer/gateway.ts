@@ -3,6 +3,7 @@
  */
 import { signal, type Signal } from "@preact/signals";
 import type { ApiError } from "../src/gateway/api.ts";
+import { PAGE_HEADER } from "../src/gateway/page-header.ts";
 
 /** An error response from the gateway. */
 export class Refused extends Error {
@@ -33,12 +34,14 @@ export function setToken(text: string): void {
 
 async function request(path: string, init: RequestInit): Promise<Response> {
   const headers = {
+    [PAGE_HEADER]: "1",
     ...(token.value !== "" && { authorization: `Bearer ${token.value}` }),
     ...(init.body !== undefined && { "content-type": "application/json" }),
   };
   let response: Response;
   try {
-    response = await fetch(`/api/v1/${path}`, { ...init, headers });
+    // The path is relative, because a proxy may serve the page under a prefix.
+    response = await fetch(`api/v1/${path}`, { ...init, headers });
   } catch (error) {
     if (init.signal?.aborted === true) throw error;
     throw new Refused(0, {

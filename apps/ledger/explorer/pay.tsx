@@ -4,6 +4,7 @@
  */
 import { useState } from "preact/hooks";
 import type { JSX } from "preact";
+import { toHex } from "narses/client";
 import { DECIMALS_MAX, parseAmount } from "../src/amount.ts";
 import type { AccountAnswer, AccountsAnswer } from "../src/state-machine/questions.ts";
 import { ACCOUNT_ID_PATTERN, ASSET_CODE_PATTERN, type Transfer } from "../src/state-machine/operations.ts";
@@ -24,7 +25,8 @@ const fieldsOf = (form: HTMLFormElement): Fields =>
   Object.fromEntries(
     [...new FormData(form)].map(([name, value]) => [name, typeof value === "string" ? value.trim() : ""]),
   );
-const newIdempotencyKey = (): string => `page.${crypto.randomUUID()}`;
+/** `crypto.randomUUID` is not used, because browsers withhold it from pages on plain HTTP. */
+const newIdempotencyKey = (): string => `page.${toHex(crypto.getRandomValues(new Uint8Array(16)))}`;
 
 /** Returns the form's validation errors by field. */
 function problemsOf({ from = "", to = "", amount = "", asset = "" }: Fields): Fields {

@@ -4,7 +4,7 @@
 import { defineConfig, type UserConfig } from "vite";
 
 const config: UserConfig = defineConfig({
-  base: "/",
+  base: "./",
   resolve: { conditions: ["@narses/source", "browser", "module", "import", "default"] },
   // These are Node globals, and the packages test whether they exist.
   define: { Buffer: "undefined", process: "undefined" },

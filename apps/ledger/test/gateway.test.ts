@@ -3,6 +3,8 @@
  * no harm.
  */
 import { connect as connectSocket } from "node:net";
+import { once } from "node:events";
+import { get as httpGet, type IncomingMessage } from "node:http";
 import { chmodSync, readFileSync } from "node:fs";
 import {
   codecOf,
@@ -16,9 +18,12 @@ import {
   type SigningKey,
 } from "narses";
 import { encodePayload, requestId, seqNum, sessionNumber } from "narses/protocol";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import SwaggerParser from "@apidevtools/swagger-parser";
+import * as z from "zod";
+import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
 import type { AccountAnswer } from "../src/state-machine/questions.ts";
 import type { ApiError, ClusterView, Movements, Outcome, Proven } from "../src/gateway/api.ts";
+import { LISTENERS_MAX } from "../src/gateway/feed.ts";
 import { BODY_BYTES_MAX } from "../src/gateway/routes.ts";
 import { RunningBank } from "./running-bank.ts";
 
@@ -86,6 +91,15 @@ const pay = (amount: string, idempotencyKey: string, more: object = {}): object 
   ...more,
 });
 
+type Schema = z.core.JSONSchema.JSONSchema;
+interface Described {
+  readonly parameters?: readonly { readonly schema: Schema }[];
+  readonly responses: Readonly<Record<string, { readonly content: Readonly<Record<string, { schema: Schema }>> }>>;
+}
+interface Description {
+  readonly paths: Readonly<Record<string, { readonly get?: Described }>>;
+}
+
 describe("answers come with proofs", () => {
   test("an account's receipt proves the question and the agreed answer", async () => {
     const { body } = await get<Proven<AccountAnswer>>("accounts/alice");
@@ -125,13 +139,24 @@ describe("answers come with proofs", () => {
     expect((await get<ApiError>("blocks/999999")).body.error).toMatchObject({ code: "BLOCK_UNKNOWN", field: "seq" });
   });
 
-  test("the OpenAPI description names every route", async () => {
-    const { paths } = (await (await fetch(`${url}/openapi.json`)).json()) as {
-      readonly paths: Readonly<Record<string, unknown>>;
-    };
+  test("the OpenAPI description is valid, fits the answers and names every route", async () => {
+    const document = (await (await fetch(`${url}/openapi.json`)).json()) as Parameters<
+      typeof SwaggerParser.validate
+    >[1];
+    const { paths } = (await SwaggerParser.validate(document)) as unknown as Description;
     expect(Object.keys(paths)).toEqual(
-      expect.arrayContaining(["/api/v1/cluster", "/api/v1/accounts/{id}/statement", "/api/v1/operations"]),
+      expect.arrayContaining(["/api/v1/feed", "/api/v1/cluster-file", "/api/v1/operations"]),
     );
+    // The parser checks neither a default against its own schema, nor the description against the gateway.
+    const examples: Readonly<Record<string, string>> = { "{id}": "alice", "{seq}": "1" };
+    for (const [path, { get: route }] of Object.entries(paths)) {
+      for (const { schema } of route?.parameters ?? [])
+        if (schema.default !== undefined) z.fromJSONSchema(schema).parse(schema.default);
+      const schema = route?.responses["200"]?.content["application/json"]?.schema;
+      if (schema === undefined || path.includes("evidence")) continue;
+      const response = await fetch(`${url}${path.replace(/\{\w+\}/, (name) => examples[name] ?? "")}?q=alice`);
+      z.fromJSONSchema(schema).parse(await response.json());
+    }
   });
 });
 
@@ -227,6 +252,15 @@ describe("invalid requests", () => {
     expect((await submit(Buffer.from(bytes).toString("base64"))).body.error.code).toBe("RECEIPT_INVALID");
   });
 
+  test.each(["application/x-www-form-urlencoded", "text/plain", undefined])(
+    "a body of type %s, as from `curl -d`, is refused with the header to send",
+    async (type) => {
+      const headers = type === undefined ? {} : { "content-type": type };
+      const { status, body } = await get<ApiError>("operations", { method: "POST", headers, body: Buffer.from("{}") });
+      expect([status, body.error.message]).toEqual([415, expect.stringContaining("content-type: application/json")]);
+    },
+  );
+
   test.each([
     ["blocks?limit=0", "limit"],
     ["blocks?before=x", "before"],
@@ -243,6 +277,10 @@ describe("invalid requests", () => {
     const foreign = await get<ApiError>("cluster", { headers: { origin: "http://evil.example" } });
     expect([foreign.status, foreign.body.error.code]).toEqual([403, "ORIGIN_REFUSED"]);
     expect((await get("cluster", { headers: { origin: url } })).status).toBe(200);
+    // The header of the explorer admits any origin, so no other page may get the permission to send it.
+    const asking = { origin: "http://evil.example", "access-control-request-headers": "x-narses-page" };
+    const preflight = await get("cluster", { method: "OPTIONS", headers: asking });
+    expect([preflight.status, preflight.headers.get("access-control-allow-origin")]).toEqual([403, null]);
     // `fetch` does not let a program choose its Host.
     const answer = await new Promise<string>((resolve, reject) => {
       const socket = connectSocket(Number(new URL(url).port), "127.0.0.1", () =>
@@ -270,6 +308,24 @@ test("the feed reports a new block", async () => {
   stop.abort();
   expect(text).toMatch(/^event: cluster\ndata: \{"name":"ledger"/);
   expect(text).toContain("event: blocks\n");
+  expect(response.headers.get("x-accel-buffering")).toBe("no");
+});
+
+test("HEAD requests and closed connections keep no place in the feed", async () => {
+  const own = await bank.serve();
+  const probe = async (): Promise<number> => (await fetch(`${own}/api/v1/feed`, { method: "HEAD" })).status;
+  for (let i = 0; i <= LISTENERS_MAX; i++) expect(await probe()).toBe(200);
+
+  const socket = connectSocket(Number(new URL(own).port), "127.0.0.1").resume();
+  socket.write("GET /api/v1/feed HTTP/1.1\r\nhost: localhost\r\n\r\n".repeat(LISTENERS_MAX));
+  await vi.waitUntil(async () => (await probe()) === 503, { timeout: 60_000 });
+  socket.destroy();
+  await vi.waitUntil(async () => (await probe()) === 200, { timeout: 60_000 });
+  const stop = new AbortController();
+  const listen = (): Promise<Response> => fetch(`${own}/api/v1/feed`, { signal: stop.signal });
+  const listeners = await Promise.all([listen(), listen(), listen()]);
+  stop.abort();
+  expect(listeners.map(({ status }) => status)).toEqual([200, 200, 200]);
 });
 
 test("tokens are enforced by role, and without tokens the gateway listens only on loopback", async () => {
@@ -306,6 +362,12 @@ test("tokens are enforced by role, and without tokens the gateway listens only o
     ]),
   ).toEqual([200, 401, 401, 200]);
   expect(await Promise.all([ask("/api/v1/operations", reader), ask("/api/v1/operations", payer)])).toEqual([403, 400]);
+  // A proxy may pass its own host name on. A rebound page gains nothing by that, because it has no token.
+  const proxied = httpGet(`${guarded}/api/v1/cluster`, {
+    headers: { host: "bank.example", authorization: `Bearer ${reader}` },
+  });
+  const [response] = (await once(proxied, "response")) as [IncomingMessage];
+  expect(response.resume().statusCode).toBe(200);
 });
 
 test("the gateway finds that all replicas have the same state", async () => {

@@ -46,10 +46,10 @@ function titleOf(operation: unknown): string {
     .join(" ");
 }
 
-function outcomeRows({ result }: VerifiedReceipt): readonly Row[] {
+function outcomeRows({ kind, result }: VerifiedReceipt): readonly Row[] {
   if (result.status === "ok")
     return [
-      { name: "outcome", value: "applied" },
+      { name: "outcome", value: kind === "query" ? "answered; a query changes nothing" : "applied" },
       ...rowsOf("result", result.value).map((row) => ({ ...row, name: `→ ${row.name}` })),
     ];
   return [
@@ -70,7 +70,8 @@ function valid(receipt: VerifiedReceipt, from: string): Verdict {
     { name: "time", value: new Date(receipt.timestampMs).toISOString() },
     { name: "attested by", value: `replicas ${receipt.signers.join(", ")}` },
   ];
-  return { valid: true, title: titleOf(receipt.operation), from, rows };
+  const title = titleOf(receipt.operation);
+  return { valid: true, title: receipt.kind === "query" ? `query: ${title}` : title, from, rows };
 }
 
 function invalid(error: unknown, title: string, from: string): Verdict {

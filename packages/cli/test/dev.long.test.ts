@@ -129,6 +129,9 @@ test("takes operations over HTTP from local programs, and refuses cross-origin r
   expect(await ask("POST", "/submit", { body: '{"add": 1}', headers: { "content-type": "text/plain" } })).toMatchObject(
     { status: 415 },
   );
+  expect([(await fetch(`${url}/status`, { method: "HEAD" })).status, (await fetch(`${url}//`)).status]).toEqual([
+    200, 404,
+  ]);
   expect(await ask("POST", "/submit", { body: "{" })).toMatchObject({ status: 400 });
   expect(await ask("POST", "/submit", { body: '{"add": 9007199254740993}' })).toMatchObject({
     status: 400,

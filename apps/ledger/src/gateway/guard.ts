@@ -1,10 +1,11 @@
 /**
  * Access control for the gateway. It admits programs and the gateway's own page. It refuses pages of other origins and,
- * on loopback, DNS rebinding. If tokens are configured, every API request needs one.
+ * if it has no tokens, DNS rebinding. If tokens are configured, every API request needs one.
  */
 import { getConnInfo } from "@hono/node-server/conninfo";
 import type { Context, MiddlewareHandler } from "hono";
 import { HttpError } from "./http-error.ts";
+import { PAGE_HEADER } from "./page-header.ts";
 import { createRateLimit, type Rate } from "./rate-limit.ts";
 import { mayAct, type TokenRole, type Tokens } from "./tokens.ts";
 
@@ -21,7 +22,7 @@ export const isLoopback = (host: string): boolean => /^(127\.\d+\.\d+\.\d+|local
 const hostNameOf = (host: string): string => host.replace(/:\d+$/, "");
 
 export interface GuardOptions {
-  /** The host to listen on. On loopback, the gateway answers only to loopback names. */
+  /** The host to listen on. */
   readonly host: string;
   readonly tokens: Tokens | undefined;
   readonly rate: Rate;
@@ -34,17 +35,23 @@ export interface Guard {
   allow(context: Context, needed: TokenRole, cost: number): void;
 }
 
-function checkSite(context: Context, listensOn: string): void {
+/** Without tokens, only the host name tells a local user from a page whose name was rebound to this machine. */
+function checkHost(context: Context, listensOn: string): void {
+  const host = context.req.header("host") ?? "";
+  if (isLoopback(hostNameOf(host))) return;
+  throw new HttpError(
+    403,
+    "HOST_REFUSED",
+    `the gateway does not accept the host name ${JSON.stringify(host.slice(0, 100))}; ` +
+      `use http://${listensOn} and its port, or start the gateway with --tokens`,
+  );
+}
+
+function checkOrigin(context: Context): void {
+  // The page's script and style are public, and a browser names an origin when it loads them.
+  if (context.req.path.startsWith("/assets/") || context.req.header(PAGE_HEADER) !== undefined) return;
   const host = context.req.header("host") ?? "";
   const origin = context.req.header("origin");
-  if (isLoopback(listensOn) && !isLoopback(hostNameOf(host))) {
-    throw new HttpError(
-      403,
-      "HOST_REFUSED",
-      `the gateway does not accept the host name ${JSON.stringify(host.slice(0, 100))}; ` +
-        `use http://${listensOn} and its port`,
-    );
-  }
   if (origin !== undefined && origin !== `http://${host}` && origin !== `https://${host}`) {
     throw new HttpError(
       403,
@@ -66,7 +73,8 @@ export function createGuard({ host, tokens, rate, nowMs }: GuardOptions): Guard 
     site: async (context, next) => {
       context.header("x-content-type-options", "nosniff");
       context.header("referrer-policy", "no-referrer");
-      checkSite(context, host);
+      if (tokens === undefined) checkHost(context, host);
+      checkOrigin(context);
       await next();
     },
     allow(context, needed, cost) {

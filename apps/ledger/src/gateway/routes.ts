@@ -3,7 +3,9 @@
  * generated from them.
  */
 import { createRoute, OpenAPIHono, z } from "@hono/zod-openapi";
+import type { HttpBindings } from "@hono/node-server";
 import { bodyLimit } from "hono/body-limit";
+import { HTTPException } from "hono/http-exception";
 import { streamSSE } from "hono/streaming";
 import type { Context } from "hono";
 import { LIST_MAX } from "../state-machine/limits.ts";
@@ -20,19 +22,24 @@ import type { Source } from "./source.ts";
 export const BODY_BYTES_MAX: number = 512 << 10;
 const QUERY_LENGTH_MAX = 100;
 
-const integer = (name: string, min: number, max: number): z.ZodType<number> => {
+/** An integer parameter. It arrives as text, but the OpenAPI description gives the type that the text stands for. */
+function integer(name: string, min: number, max: number, fallback?: number): z.ZodType<number> {
   const error = `${name} must be an integer from ${min} to ${max}`;
-  return z
+  const parsed = z
     .string({ error })
     .regex(/^\d{1,16}$/, { error })
     .transform(Number)
-    .pipe(z.number().min(min, { error }).max(max, { error })) as unknown as z.ZodType<number>;
-};
+    .pipe(z.number().min(min, { error }).max(max, { error }));
+  const described = { type: "integer", format: "int64", minimum: min, maximum: max } as const;
+  return fallback === undefined
+    ? parsed.openapi(described)
+    : parsed.default(fallback).openapi({ ...described, default: fallback });
+}
 const seq = integer("seq", 0, Number.MAX_SAFE_INTEGER);
-const limit = integer("limit", 1, LINES_MAX).default(50);
-const atLeast = integer("atLeast", 0, Number.MAX_SAFE_INTEGER)
-  .default(0)
-  .openapi({ description: "the answer must reflect this block or a later one" });
+const limit = integer("limit", 1, LINES_MAX, 50);
+const atLeast = integer("atLeast", 0, Number.MAX_SAFE_INTEGER, 0).openapi({
+  description: "the answer must reflect this block or a later one",
+});
 const accountId = z.string().regex(ACCOUNT_ID_PATTERN, {
   error: "id must be an account id: 1 to 64 characters from A-Z a-z 0-9 . _ : @ -, starting with a letter or digit",
 });
@@ -115,8 +122,8 @@ const ROUTES = {
     summary: "accounts in order of creation, proven",
     request: {
       query: z.object({
-        offset: integer("offset", 0, Number.MAX_SAFE_INTEGER).default(0),
-        limit: integer("limit", 1, LIST_MAX).default(50),
+        offset: integer("offset", 0, Number.MAX_SAFE_INTEGER, 0),
+        limit: integer("limit", 1, LIST_MAX, 50),
         atLeast,
       }),
     },
@@ -154,6 +161,26 @@ const ROUTES = {
       default: FAILURE,
     },
   }),
+  clusterFile: createRoute({
+    method: "get",
+    path: "/api/v1/cluster-file",
+    summary: "the cluster file, with the links to the current epoch",
+    responses: { 200: json(z.looseObject({}), "compare its id with one from a trusted source"), default: FAILURE },
+  }),
+  feed: createRoute({
+    method: "get",
+    path: "/api/v1/feed",
+    summary: "server-sent events",
+    responses: {
+      200: {
+        description:
+          'The event "cluster" has the format of /api/v1/cluster, "blocks" has that of /api/v1/blocks, and ' +
+          '"messages" lists the messages between replicas that run with --trace.',
+        content: { "text/event-stream": { schema: z.string() } },
+      },
+      default: FAILURE,
+    },
+  }),
   evidence: createRoute({
     method: "get",
     path: "/api/v1/evidence/{name}",
@@ -167,9 +194,32 @@ const ROUTES = {
 };
 
 const DESCRIPTION = `The gateway is an untrusted client of the cluster.
-Verify its blocks, receipts and evidence yourself, against a cluster file from a trusted source.
-GET /api/v1/feed sends events (text/event-stream): "cluster" has the format of /api/v1/cluster, "blocks" has the format
-of /api/v1/blocks, and "messages" lists the messages between replicas that run with --trace.`;
+Verify its blocks, receipts and evidence yourself, against a cluster file from a trusted source.`;
+
+/** Explains the errors that Hono itself throws for a request body. */
+function fromHono(error: Error): Error {
+  if (!(error instanceof HTTPException)) return error;
+  if (error.status === 400) return new HttpError(400, "JSON_INVALID", "the body is not JSON");
+  if (error.status !== 415) return error;
+  return new HttpError(
+    415,
+    "JSON_NEEDED",
+    "the body must be JSON, sent with the header content-type: application/json",
+  );
+}
+
+function serveFeed(context: Context, source: Source): Response {
+  source.feed.requireCapacity();
+  context.header("x-accel-buffering", "no"); // Otherwise nginx holds the events back.
+  // Hono answers HEAD with the handler of GET and drops the body, so a stream would never learn that nobody reads it.
+  if (context.req.method === "HEAD") return context.body(null, 200, { "content-type": "text/event-stream" });
+  return streamSSE(context, (stream) => {
+    // The response to a pipelined request is not closed with its connection, but the request is.
+    const { incoming } = context.env as HttpBindings;
+    incoming.once("close", () => incoming.socket.destroyed && stream.abort());
+    return source.feed.serve(stream, source.producers());
+  });
+}
 
 /** Creates the API without the explorer page. `report` receives unexpected errors. */
 export function createApi(source: Source, guard: Guard, report: (error: unknown) => void): OpenAPIHono {
@@ -186,11 +236,7 @@ export function createApi(source: Source, guard: Guard, report: (error: unknown)
     },
   });
   app.onError((error, context) => {
-    // Errors that Hono itself throws carry a status, such as 400 for a body that is not JSON.
-    const status = (error as { readonly status?: unknown }).status;
-    const known =
-      error instanceof HttpError || status !== 400 ? error : new HttpError(400, "JSON_INVALID", "the body is not JSON");
-    const { status: code, body } = answerTo(known, source.cluster);
+    const { status: code, body } = answerTo(fromHono(error), source.cluster);
     if (code === 500) report(error);
     return context.json(body, code);
   });
@@ -218,18 +264,22 @@ export function createApi(source: Source, guard: Guard, report: (error: unknown)
       200,
     );
   });
-  app.get("/api/v1/feed", (context) => {
+  app.openAPIRegistry.registerPath(ROUTES.feed);
+  app.get(ROUTES.feed.path, (context) => {
     guard.allow(context, "reader", 1);
-    source.feed.requireCapacity();
-    return streamSSE(context, (stream) => source.feed.serve(stream, source.producers()));
+    return serveFeed(context, source);
   });
-  app.get("/api/v1/cluster-file", (context) => {
+  app.openAPIRegistry.registerPath(ROUTES.clusterFile);
+  app.get(ROUTES.clusterFile.path, (context) => {
     guard.allow(context, "reader", 1);
     return context.json(source.cluster);
   });
+  app.openAPIRegistry.registerComponent("securitySchemes", "token", { type: "http", scheme: "bearer" });
   app.doc31("/openapi.json", {
     openapi: "3.1.0",
     info: { title: "Narses ledger", version: "1", description: DESCRIPTION },
+    servers: [{ url: "." }],
+    security: [{}, { token: [] }], // Only a gateway that was started with --tokens needs one.
   });
   return app;
 }

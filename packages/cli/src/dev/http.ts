@@ -70,7 +70,7 @@ async function readJson(request: IncomingMessage): Promise<unknown> {
 
 async function route(request: IncomingMessage, session: DevSession): Promise<unknown> {
   requireOwnOrigin(request);
-  const { pathname } = new URL(request.url ?? "/", `http://${HOST}`);
+  const [pathname = "/"] = (request.url ?? "/").split("?");
   const methods: Readonly<Record<string, string>> = {
     "/": "GET",
     "/status": "GET",
@@ -84,7 +84,8 @@ async function route(request: IncomingMessage, session: DevSession): Promise<unk
       "NOT_FOUND",
       `there is no ${pathname}; the routes are POST /submit, POST /query, GET /status`,
     );
-  if (request.method !== method) throw new HttpError(405, "METHOD_WRONG", `${pathname} accepts only ${method}`);
+  const asked = request.method === "HEAD" ? "GET" : request.method;
+  if (asked !== method) throw new HttpError(405, "METHOD_WRONG", `${pathname} accepts only ${method}`);
   if (pathname === "/submit") return session.submit(await readJson(request));
   if (pathname === "/query") return session.query(await readJson(request));
   return pathname === "/status" ? { replicas: await session.status() } : HELP;
