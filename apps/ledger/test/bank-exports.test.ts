@@ -98,6 +98,51 @@ const EXPORTS: Readonly<Record<string, Export>> = {
     toFillIn: ["account", "other", "dateFormat: DD/MM/YYYY or MM/DD/YYYY"],
     moves: ["OWN:1 OUTSIDE:1 60000 USD Rent"],
   },
+  "beneficiaries, who are paid": {
+    text: fileOf("beneficiary_name,beneficiary_iban,amount,currency,reference", "Paper Ltd,DE31,600.00,EUR,Invoice"),
+    given: { from: { value: "OWN:1" } },
+    toFillIn: ["from: who pays?"],
+    moves: ["OWN:1 DE31 60000 EUR Invoice"],
+  },
+  "amounts that do not say who pays": {
+    text: fileOf("Name,IBAN,Amount,Currency", "Orla,DE31,6.00,EUR", "Tobias,DE32,7.00,EUR"),
+    given: { from: { value: "OWN:1" }, to: "IBAN" },
+    toFillIn: ["from: who pays?", "to: who is paid?"],
+    moves: ["OWN:1 DE31 600 EUR ", "OWN:1 DE32 700 EUR "],
+  },
+  "the names of payees beside their account numbers": {
+    text: fileOf("Payee,Sort code,Account number,Amount,Currency", "Orla,220022,7000,6.00,GBP"),
+    given: { from: { value: "OWN:1" }, to: ["Sort code", "Account number"] },
+    toFillIn: [
+      "from",
+      'to: who is paid? The file does not say: give one account for all rows, or a column such as "Acc',
+    ],
+    moves: ["OWN:1 220022:7000 600 GBP "],
+  },
+  "the holder's IBAN in a column": {
+    text: fileOf("Buchungstext;Betrag;Währung;IBAN Kontoinhaber", "Papier;-41,20;EUR;DE33", "Reise;75,50;EUR;DE33"),
+    given: { other: { value: "OUTSIDE:1" } },
+    toFillIn: ["other"],
+    moves: ["DE33 OUTSIDE:1 4120 EUR Papier", "OUTSIDE:1 DE33 7550 EUR Reise"],
+  },
+  "the same IBAN in every row": {
+    text: fileOf("IBAN,Amount,Currency", "DE33,-4.00,EUR", "DE33,7.00,EUR"),
+    given: { account: "IBAN", other: { value: "OUTSIDE:1" } },
+    toFillIn: ["account", "other"],
+    moves: ["DE33 OUTSIDE:1 400 EUR ", "OUTSIDE:1 DE33 700 EUR "],
+  },
+  "unknown words for debit and credit": {
+    text: fileOf("Rekening,Tegenrekening,Debit/Credit,Bedrag (EUR)", "NL01,NL02,Uit,1.50", "NL01,NL03,In,7.00"),
+    given: { pays: { "Debit/Credit": ["Uit"] } },
+    toFillIn: ["pays"],
+    moves: ["NL01 NL02 150 EUR ", "NL03 NL01 700 EUR "],
+  },
+  "two amounts, an unknown status, and a currency only in a reference": {
+    text: fileOf("From,To,Amount sent,Amount,Memo,Status", "a,b,1.00,2.00,In EUR,Booked", "a,c,3.00,4.00,Tea,Returned"),
+    given: { amount: "Amount", asset: { value: "USD" }, skipRows: { Status: ["Returned"] } },
+    toFillIn: ["amount", "asset", 'skipRows: those of "Returned"'],
+    moves: ["a b 200 USD In EUR"],
+  },
   "our own format with one more column": {
     text: fileOf(
       "payment_id,time,debtor_bank,debtor_account,creditor_bank,creditor_account,amount,currency,reference,note",
@@ -206,6 +251,22 @@ it("an amount in another currency is refused, and the asset's own sign is accept
   for (const other of ["-12,50 $", "$-12.50", "-£12.50"])
     expect(read(other)).toEqual([expect.stringContaining("beside the digits, but the asset is EUR")]);
   expect(read("USD -12,50")).toEqual([expect.stringContaining("is not a decimal number")]);
+});
+
+it("a mark for debits in another letter case is refused, because it would reverse the payment", () => {
+  const mapping = { account: "a", other: "b", amount: "sum", pays: { way: ["Debit"] }, asset: { value: "EUR" } };
+  expect(readBy(Buffer.from("a,b,sum,way\nX1,Y1,5.00,DEBIT\n"), mapping).problems).toMatchObject([{ field: "way" }]);
+});
+
+it.each([
+  ["MT940", fileOf(":20:STARTUMS", ":25:12345678/1", ":28C:1", ":60F:C260301EUR5,00")],
+  ["MT940", fileOf("{1:F01NORDDEFFXXXX}{4:", ":20:1", ":21:NONREF", ":25:12345678/1")],
+  ["OFX", fileOf("OFXHEADER:100", "DATA:OFXSGML", "", "<OFX></OFX>")],
+  ["OFX", fileOf('<?xml version="1.0"?>', '<?OFX OFXHEADER="200"?>', "<OFX></OFX>")],
+])("a statement in %s is refused by its name, also by --guess", (name, text) => {
+  const reason = `the file is ${name}, a bank's statement; export it as CSV and read that with --guess`;
+  expect(readPaymentFile(Buffer.from(text), { asset: "EUR", decimals }).problems).toMatchObject([{ reason }]);
+  expect(guessMapping(Buffer.from(text))).toEqual({ line: 1, problem: reason });
 });
 
 it("a reversal, or a line with two amounts or none, is refused", () => {

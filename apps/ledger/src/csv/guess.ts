@@ -8,6 +8,7 @@ import { TO_FILL_IN, type Source } from "./mapping.ts";
 import { decimalMarkOf } from "./number.ts";
 import { parseCsv, type CsvRow } from "./parse.ts";
 import { quoted } from "./problem.ts";
+import { statementProblem } from "./statements.ts";
 import { columnKey, findTable, type Table } from "./table.ts";
 import { readText } from "./text.ts";
 
@@ -23,17 +24,24 @@ const NAMES = {
     /^(betrag|umsatz(?!art|typ)|amount|transaction_amount|importe|importo|montant|bedrag|bel[oø]pp?|bel[øo]b|kwota|[čc][áa]stka|summe)/,
   date: /^(buchungstag|buchungsdatum|buchung$|booking_date|transaction_date|posting_date|date|datum|fecha|data|dato|completed_date|boekdatum)/,
   asset: /^(w[äa]e?hrung|currency|ccy|devise|divisa|moneda|valuta$|waluta|m[ěe]na)/,
-  from: /^((debtor|payer|from|sender)(_account|_iban|$)|account_from$)/,
-  to: /^((creditor|payee|to|recipient)(_account|_iban|$)|account_to$)/,
-  fromBank: /^((debtor|payer|from|sender)_bank|bank_from)$/,
-  toBank: /^((creditor|payee|to|recipient)_bank|bank_to)$/,
+  from: /^((debtor|payer|from|sender)_(account|iban)|account_from$)/,
+  to: /^((creditor|payee|to|recipient|beneficiary)_(account|iban)|account_to$|empf[äa]e?nger_?iban|iban_(des_)?empf)/,
+  fromName: /^(debtor|payer|from|sender)$/,
+  toName: /^(creditor|payee|to|recipient|beneficiary)$/,
+  fromBank: /^((debtor|payer|from|sender)_(bank(_code)?|sort_code)|bank_from)$/,
+  toBank: /^((creditor|payee|to|recipient|beneficiary)_(bank(_code)?|sort_code)|bank_to)$/,
   account:
-    /^(auftragskonto|eigenes_konto|own_account|iban_auftragskonto|rekening$|account_number|account$|numer_rachunku)/,
+    /^(auftragskonto|eigene[sr]?_(konto|iban)|(own|my)_(account|iban)|iban_auftragskonto|rekening$|numer_rachunku)|(iban|kontonummer).*(inhaber|holder)|(inhaber|holder).*iban/,
   other:
-    /(iban|kontonummer|gegenkonto|tegenrekening|counterparty_account|counter_account|protistrany|contrapartida|other_account)/,
+    /(gegenkonto|tegenrekening|counterparty_(account|iban)|counter_account|protistrany|contrapartida|other_account)/,
+  // These names do not say whose account the column holds.
+  iban: /(iban|kontonummer)/,
+  number: /^(account_number|account$)/,
   bank: /^(blz|bankleitzahl|bank_code|k[óo]d_banky)/,
+  sortCode: /^(sort_code|routing_number|bsb)$/,
   reference:
     /^(verwendungszweck|reference|payment_reference|description|transaction_description|memo|details|narrative|purpose|concepto|causale|libell[ée]|mededelingen|zpr[áa]va)/,
+  text: /^(buchungstext|omschrijving|text)$/,
   id: /^(payment|transaction|transaktions?|order|umsatz)_?(id|nummer|number|code|nr)$/,
   status: /^(status|state|zustand)$/,
 } as const;
@@ -41,6 +49,8 @@ type Role = keyof typeof NAMES;
 type Roles = Partial<Readonly<Record<Role, string>>>;
 
 const PAYS = /^(s|soll|d|dr|debit|dbit|af|lastschrift|belastung)$/i;
+const RECEIVES = /^(h|haben|c|cr|credit|crdt|bij|gutschrift)$/i;
+const BOOKED = /^(gebucht|booked|completed?|abgeschlossen|cleared|posted|settled|executed|ausgeführt|paid|ok)$/i;
 const PENDING = /^(vorgemerkt|pending|offen|reserved|reverted|declined|failed|cancell?ed|storniert)$/i;
 
 function rolesOf(cells: readonly string[]): Roles | undefined {
@@ -52,8 +62,11 @@ function rolesOf(cells: readonly string[]): Roles | undefined {
     roles[role] = name;
     free.delete(name);
   }
+  // A column such as "Payee" holds the account only if no column is named more exactly.
+  if (roles.fromName !== undefined) roles.from ??= roles.fromName;
+  if (roles.toName !== undefined) roles.to ??= roles.toName;
   const hasAmount = roles.amount !== undefined || (roles.debit !== undefined && roles.credit !== undefined);
-  return hasAmount && Object.keys(roles).length > 2 ? roles : undefined;
+  return hasAmount && new Set(Object.values(roles)).size > 2 ? roles : undefined;
 }
 
 export interface Guess {
@@ -83,39 +96,116 @@ function unknown({ toFillIn }: Found, field: string, hint: string): { readonly v
 const areOrders = ({ from, to, fromBank, toBank }: Roles): boolean =>
   from !== undefined && to !== undefined && fromBank === undefined && toBank !== undefined;
 
-function partiesOf(found: Found): Readonly<Record<string, Source>> {
-  const { from, to, fromBank, toBank, account, other, bank, amount } = found.table.found;
-  const ofBank = (name: string | undefined, number: string): Source => (name === undefined ? number : [name, number]);
-  if (from !== undefined && to !== undefined && amount !== undefined) {
+const ofBank = (bank: string | undefined, number: string): Source => (bank === undefined ? number : [bank, number]);
+
+/** Returns whether the rows say who pays, by a sign, by separate columns or by a column for the direction. */
+function hasDirections({ table }: Found): boolean {
+  const { amount, direction } = table.found;
+  return amount === undefined || direction !== undefined || valuesIn(table, amount).some((cell) => /[-−–(]/.test(cell));
+}
+
+/** Proposes the parties of a list in which the same side pays in every row. */
+function listParties(found: Found): Readonly<Record<string, Source>> {
+  const { from, to, fromName, toName, fromBank, toBank, account, other, iban, number, bank, sortCode } =
+    found.table.found;
+  if (from !== undefined && to !== undefined) {
     return {
       from: areOrders(found.table.found) ? [{ value: HOME_BANK }, from] : ofBank(fromBank, from),
       to: ofBank(toBank, to),
     };
   }
+  const columns = [account, other, iban, number].filter((column) => column !== undefined);
+  const choice =
+    columns.length === 0 ? "" : `, or a column such as ${columns.map((name) => quoted(name)).join(" or ")}`;
+  const ask = (field: string, who: string): Source =>
+    unknown(found, field, `who ${who}? The file does not say: give one account for all rows${choice}`);
+  // Beside a column of account numbers, a column such as "Payee" holds names.
+  const isAccount = (column: string, name: string | undefined): boolean => column !== name || columns.length === 0;
   return {
-    account: account ?? unknown(found, "account", "the ledger's id of the account that this statement belongs to"),
-    other:
-      other === undefined
-        ? unknown(found, "other", "the other party: a column with account numbers, or one account for all rows")
-        : ofBank(bank, other),
+    from:
+      from !== undefined && isAccount(from, fromName)
+        ? ofBank(fromBank ?? bank ?? sortCode, from)
+        : ask("from", "pays"),
+    to: to !== undefined && isAccount(to, toName) ? ofBank(toBank ?? bank ?? sortCode, to) : ask("to", "is paid"),
   };
 }
 
-function amountsOf({ table }: Found): Readonly<Record<string, unknown>> {
+/**
+ * Proposes the parties of a statement. If a column's name does not say whose account it holds, its values must: the
+ * statement's own account is the same in every row, and the other party is not.
+ */
+function statementParties(found: Found): Readonly<Record<string, Source>> {
+  const { table } = found;
+  const { account, other, iban, number, bank, sortCode } = table.found;
+  const varies = (column: string | undefined): boolean => valuesIn(table, column).length > 1;
+  const isOwn = number !== undefined && table.rows.length > 1 && !varies(number);
+  const own = account ?? (isOwn ? number : undefined);
+  const party = other ?? (account !== undefined || varies(iban) ? iban : undefined);
+  const partyBank = bank ?? (varies(sortCode) ? sortCode : undefined);
+  return {
+    account:
+      own ??
+      unknown(
+        found,
+        "account",
+        "the ledger's id of the statement's own account, which pays the debits or negative amounts",
+      ),
+    other:
+      party === undefined
+        ? unknown(found, "other", "the other party: a column with account numbers, or one account for all rows")
+        : ofBank(partyBank, party),
+  };
+}
+
+function partiesOf(found: Found): Readonly<Record<string, Source>> {
+  const { from, to, amount, direction } = found.table.found;
+  const isList = from !== undefined && to !== undefined && amount !== undefined && direction === undefined;
+  return isList || !hasDirections(found) ? listParties(found) : statementParties(found);
+}
+
+function amountsOf({ table, toFillIn }: Found): Readonly<Record<string, unknown>> {
   const { amount, debit, credit, direction } = table.found;
   if (amount === undefined) return { debit, credit };
-  const pays = valuesIn(table, direction).filter((value) => PAYS.test(value));
-  return { amount, ...(direction !== undefined && pays.length > 0 && { pays: { [direction]: pays } }) };
+  const rivals = table.header.cells.filter(
+    (name) => NAMES.amount.test(columnKey(name)) && valuesIn(table, name).some((cell) => /\d/.test(cell)),
+  );
+  if (rivals.length > 1) toFillIn.push(`amount: the column to pay, ${rivals.map((name) => quoted(name)).join(" or ")}`);
+  const column = rivals.length > 1 ? TO_FILL_IN : (rivals[0] ?? amount);
+  if (direction === undefined) return { amount: column };
+  const values = valuesIn(table, direction);
+  const pays = values.filter((value) => PAYS.test(value));
+  const isClear = pays.length > 0 && values.every((value) => PAYS.test(value) || RECEIVES.test(value));
+  if (!isClear) toFillIn.push(`pays: the values of ${quoted(direction)} which mean that "account" pays`);
+  return { amount: column, pays: { [direction]: isClear ? pays : [...pays, TO_FILL_IN] } };
 }
 
 function assetOf(found: Found): Source {
   const { table, titles } = found;
-  const values = valuesIn(table, table.found.asset);
-  if (values.length > 0 && values.every((value) => /^([A-Za-z]{3}|€)$/.test(value))) return table.found.asset ?? "";
-  const euro = [table.header, ...titles, ...table.rows.slice(0, 20)].some(({ cells }) =>
-    cells.some((cell) => /€|\bEUR\b/.test(cell)),
-  );
-  return euro ? { value: "EUR" } : unknown(found, "asset", "the currency, for example EUR");
+  const { asset, amount, debit, credit } = table.found;
+  const values = valuesIn(table, asset);
+  if (values.length > 0 && values.every((value) => /^([A-Za-z]{3}|€)$/.test(value))) return asset ?? "";
+  // A currency in another column, such as a reference, says nothing about the amounts.
+  const texts = [amount, debit, credit].flatMap((name) => (name === undefined ? [] : [name, ...valuesIn(table, name)]));
+  const named = (cells: readonly string[]): readonly string[] =>
+    cells.flatMap((cell) => cell.match(/\p{Sc}|\b(?!BIC|BLZ)[A-Z]{3}\b/gu) ?? []);
+  const own = named(texts);
+  const currencies = own.length > 0 ? own : named(titles.flatMap(({ cells }) => cells));
+  const isEuro =
+    values.length === 0 && currencies.length > 0 && currencies.every((one) => one === "€" || one === "EUR");
+  return isEuro ? { value: "EUR" } : unknown(found, "asset", "the currency, for example EUR");
+}
+
+function skippedOf({ table, toFillIn }: Found): Readonly<Record<string, unknown>> {
+  const { status } = table.found;
+  const values = valuesIn(table, status);
+  const skipped = values.filter((value) => PENDING.test(value));
+  const unclear = values.filter((value) => !PENDING.test(value) && !BOOKED.test(value));
+  if (unclear.length > 0) {
+    const shown = unclear.slice(0, 5).map((value) => quoted(value));
+    toFillIn.push(`skipRows: those of ${shown.join(", ")} that mark a row which must not be paid, if any`);
+    skipped.push(TO_FILL_IN);
+  }
+  return status === undefined || skipped.length === 0 ? {} : { skipRows: { [status]: skipped } };
 }
 
 function datesOf({ table, toFillIn }: Found): Readonly<Record<string, unknown>> {
@@ -144,15 +234,18 @@ export function guessMapping(
   const decoded = readText(bytes, givenEncoding);
   if ("problem" in decoded) return decoded;
   const { text } = decoded;
+  const statement = statementProblem(text);
+  if (statement !== undefined) return { line: 1, problem: statement };
   const table = findTable(text, { accept: rolesOf });
   if (table === undefined) return undefined;
   if ("reason" in table) return { line: table.line, problem: table.reason };
   const titles = parseCsv(text, table.separator, 40).rows.filter(({ line }) => line < table.header.line);
   const found: Found = { table, titles, toFillIn: [] };
-  const { amount, debit, credit, reference, id, status } = table.found;
+  const { amount, debit, credit, id } = table.found;
+  const reference = table.found.reference ?? table.found.text;
   const amounts = [amount, debit, credit].flatMap((column) => valuesIn(table, column));
-  const decimal = decimalMarkOf(amounts) ?? decimalMarkOf(titles.flatMap(({ cells }) => cells));
-  const pending = valuesIn(table, status).filter((value) => PENDING.test(value));
+  const balances = titles.flatMap(({ cells }) => cells).filter((cell) => /^\D*[\d.,' ]*\d[.,]\d\d\D*$/.test(cell));
+  const decimal = decimalMarkOf(amounts) ?? decimalMarkOf(balances);
   const ids = valuesIn(table, id);
   const mapping = {
     ...partiesOf(found),
@@ -167,7 +260,7 @@ export function guessMapping(
     ...(decimal !== undefined && { decimal }),
     separator: table.separator,
     ...(givenEncoding !== undefined && { encoding: givenEncoding }),
-    ...(status !== undefined && pending.length > 0 && { skipRows: { [status]: pending } }),
+    ...skippedOf(found),
   };
   return { mapping, toFillIn: found.toFillIn };
 }

@@ -3,6 +3,7 @@
  * column.
  */
 import { createHash } from "node:crypto";
+import { REFERENCE_LENGTH_MAX } from "../state-machine/limits.ts";
 import { ACCOUNT_ID_PATTERN } from "../state-machine/operations.ts";
 import { readDate } from "./date.ts";
 import {
@@ -73,7 +74,16 @@ function fromOneColumn(row: Row, m: Mapping, column: string): Movement | Problem
   }
   if (m.pays === undefined) return { ...amount, pays: amount.negative };
   if (amount.negative) return { field: column, reason: `${quoted(row.cell(column))} ${REVERSAL}` };
-  return { ...amount, pays: Object.entries(m.pays).some(([name, values]) => values.includes(row.cell(name))) };
+  const marks = Object.entries(m.pays);
+  if (marks.some(([name, values]) => values.includes(row.cell(name)))) return { ...amount, pays: true };
+  // Any other value means that the account is paid, so a mark in another spelling would reverse the payment.
+  const [field] =
+    marks.find(([name, values]) => values.some((value) => value.toLowerCase() === row.cell(name).toLowerCase())) ?? [];
+  if (field === undefined) return { ...amount, pays: false };
+  return {
+    field,
+    reason: `is ${quoted(row.cell(field))}, which "pays" in the mapping spells differently; add it there`,
+  };
 }
 
 /** Reads separate debit and credit columns, of which exactly one must be filled. A debit may have a minus sign. */
@@ -126,13 +136,17 @@ function parties(row: Row, m: Mapping, pays: boolean): Sides | Problem {
 const digest = (...parts: readonly unknown[]): string =>
   createHash("sha256").update(JSON.stringify(parts)).digest("hex").slice(0, 16);
 
-/** Derives an id from a line's content, with a counter that distinguishes identical lines in one file. */
+/**
+ * Derives an id from a line's content, with a counter that distinguishes identical lines in one file. `facts` are
+ * further values, such as an invoice number, that make the line another payment and not another text for the same one.
+ */
 export function idFromContent(
   { from, to, asset, minor, reference }: Payment,
   date: string,
   counts: Map<string, number>,
+  facts: readonly string[] = [],
 ): string {
-  const moved = [from, to, asset, minor.toString()];
+  const moved = [from, to, asset, minor.toString(), ...facts];
   const contentId =
     date === "" ? digest(...moved, asciiOf(reference)) : `${date}.${digest(...moved)}.${digest(textOf(reference))}`;
   const nth = (counts.get(contentId) ?? 0) + 1;
@@ -149,8 +163,6 @@ export const movementOf = (id: string): string | undefined =>
 
 /** Returns whether the id was derived by `idFromContent`, with or without a date. */
 export const isDerivedId = (id: string): boolean => /^(?:\d{4}-\d\d-\d\d\.[0-9a-f]{16}\.)?[0-9a-f]{16}\.\d+$/.test(id);
-
-const REFERENCE_LENGTH_MAX = 140;
 
 function readMapped(
   row: Row,

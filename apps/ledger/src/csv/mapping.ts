@@ -90,6 +90,9 @@ function contradiction(m: Mapping): string | undefined {
     partsOf(source).some((part) => typeof part === "object" && part.value === TO_FILL_IN),
   );
   if (open !== undefined) return `"${open[0]}" is still to be filled in`;
+  const lists = { amount: [m.amount], pays: Object.values(m.pays ?? {}), skipRows: Object.values(m.skipRows ?? {}) };
+  const openList = Object.entries(lists).find(([, values]) => values.flat().includes(TO_FILL_IN));
+  if (openList !== undefined) return `"${openList[0]}" is still to be filled in`;
   const named = (...fields: readonly (keyof Mapping)[]): boolean => fields.every((field) => m[field] !== undefined);
   const statement = named("account", "other") && !named("from") && !named("to");
   const list = named("from", "to") && !named("account") && !named("other");

@@ -10,6 +10,7 @@ import {
 } from "../csv/payment-table.ts";
 import { CSV_BYTES_MAX } from "../csv/parse.ts";
 import { lineProblem } from "../csv/problem.ts";
+import { statementProblem } from "../csv/statements.ts";
 import { readText } from "../csv/text.ts";
 import { isJournal, readJournalFile } from "../hledger/payments.ts";
 import { declaredEncoding, isXml, readCreditTransfers } from "./credit-transfers.ts";
@@ -31,6 +32,8 @@ function jsonSource(text: string): TableSource {
 function read(text: string, options: PaymentFileOptions): PaymentFile {
   const { format, mapping } = options;
   const isTable = format !== undefined || mapping !== undefined;
+  const statement = statementProblem(text);
+  if (statement !== undefined) return failed(lineProblem(1, statement));
   if (isXml(text))
     return isTable
       ? failed(lineProblem(1, "the file is XML, which has no columns: leave out --format and --map"))

@@ -12,8 +12,13 @@ import { readPaymentFile } from "../../files/payment-file.ts";
 
 const ROWS_SHOWN = 5;
 /** Placeholders for the values that the user must fill in, so that rows can already be shown. */
-const SAMPLE_ACCOUNT = "YOUR-ACCOUNT";
-const SAMPLE_ASSET = "EUR";
+const SAMPLES: Readonly<Record<string, string>> = {
+  account: "YOUR-ACCOUNT",
+  other: "OTHER-PARTY",
+  from: "WHO-PAYS",
+  to: "WHO-IS-PAID",
+  asset: "EUR",
+};
 
 /** Accepts every asset with the maximum number of decimals, because only the ledger knows the real ones. */
 class AnyAsset extends Map<string, number> {
@@ -29,10 +34,7 @@ class AnyAsset extends Map<string, number> {
 function rowsOf(bytes: Uint8Array, mapping: Readonly<Record<string, unknown>>): PaymentFile | undefined {
   const filled = Object.entries(mapping).map(([field, value]) => {
     const open = typeof value === "object" && value !== null && "value" in value && value.value === TO_FILL_IN;
-    return [
-      field,
-      open ? { value: field === "asset" ? SAMPLE_ASSET : field === "other" ? "OTHER-PARTY" : SAMPLE_ACCOUNT } : value,
-    ];
+    return [field, open ? { value: SAMPLES[field] } : value];
   });
   const read = readMapping(JSON.stringify(Object.fromEntries(filled)));
   return "mapping" in read
