@@ -3,6 +3,7 @@
  * damaged.
  */
 import { describe, expect, it } from "vitest";
+import type { Payment } from "../src/csv/formats.ts";
 import type { PaymentFile } from "../src/csv/payment-table.ts";
 import { formatProblem } from "../src/csv/problem.ts";
 import { readPaymentFile } from "../src/files/payment-file.ts";
@@ -24,6 +25,7 @@ interface Transfer {
   readonly ccy?: string;
   readonly to?: string;
   readonly text?: string;
+  readonly bank?: string;
 }
 
 const transfer = ({
@@ -32,8 +34,15 @@ const transfer = ({
   ccy = "EUR",
   to = `<IBAN>${FIRST}</IBAN>`,
   text = "<Ustrd>Invoice 1</Ustrd>",
+  bank = "",
 }: Transfer): string =>
-  `<CdtTrfTxInf><PmtId>${id}</PmtId><Amt><InstdAmt Ccy="${ccy}">${amount}</InstdAmt></Amt><Cdtr><Nm>Müller &amp; Søn</Nm></Cdtr><CdtrAcct><Id>${to}</Id></CdtrAcct><RmtInf>${text}</RmtInf></CdtTrfTxInf>`;
+  `<CdtTrfTxInf><PmtId>${id}</PmtId><Amt><InstdAmt Ccy="${ccy}">${amount}</InstdAmt></Amt>${bank}<Cdtr><Nm>Müller &amp; Søn</Nm></Cdtr><CdtrAcct><Id>${to}</Id></CdtrAcct><RmtInf>${text}</RmtInf></CdtTrfTxInf>`;
+
+/** A payment to an account without an IBAN. */
+const at = (institution: string, branch = "", number = "4711"): Transfer => ({
+  to: `<Othr><Id>${number}</Id></Othr>`,
+  bank: `<CdtrAgt><FinInstnId>${institution}</FinInstnId>${branch}</CdtrAgt>`,
+});
 
 interface Message {
   readonly version?: string;
@@ -122,7 +131,7 @@ describe("credit transfers", () => {
     ["a byte order mark and lines that end as in Windows", `\uFEFF${message(TWO).replaceAll("\n", "\r\n")}`],
   ])("are read: %s", (_, file) => {
     const { format, payments, problems, remarks } = read(file);
-    expect({ format, payments, problems }).toEqual({ format: "pain.001", payments: PAID, problems: [] });
+    expect({ format, payments, problems }).toMatchObject({ format: "pain.001", payments: PAID, problems: [] });
     expect(remarks).toEqual(['it asks for execution on "2026-12-31"; the ledger pays at once']);
   });
 
@@ -147,6 +156,43 @@ describe("credit transfers", () => {
     expect(new Set(ids).size).toBe(3);
     expect(ids[0]).toMatch(/^2026-12-31\.[0-9a-f]{16}\.[0-9a-f]{16}\.1$/);
     expect(read(file.replaceAll("\n", "")).payments.map(({ id }) => id)).toEqual(ids);
+  });
+
+  it.each([
+    ["a clearing code", at("<BIC>NORDGB2L</BIC><ClrSysMmbId><MmbId>220022</MmbId></ClrSysMmbId>"), "220022:4711"],
+    ["a BIC", at("<BIC>NORDGB2LXXX</BIC>"), "NORDGB2L:4711"],
+    ["a BIC in a later version", at("<BICFI>NORDGB2L123</BICFI>"), "NORDGB2L123:4711"],
+    ["a branch", at("<Othr><Id>0005</Id></Othr>", "<BrnchId><Id>12</Id></BrnchId>"), "0005:12:4711"],
+    ["no bank", at("<Othr><Id>NOTPROVIDED</Id></Othr>"), "4711"],
+    ["an IBAN as its number", at("<BIC>NORDGB2L</BIC>", "", SECOND), SECOND],
+  ])("name the bank of an account that has %s", (_, payment, to) => {
+    expect(read(message([payment]))).toMatchObject({ problems: [], payments: [{ to }] });
+  });
+
+  it("keep invoice numbers and additional texts in the reference", () => {
+    const invoice = (number: string): string => `<Strd><RfrdDocInf><Nb>${number}</Nb></RfrdDocInf></Strd>`;
+    const text = `${invoice("INV-1")}${invoice("INV-2")}<Strd><AddtlRmtInf>less 2%</AddtlRmtInf></Strd>`;
+    expect(read(message([{ text }])).payments).toMatchObject([{ reference: "INV-1 INV-2 less 2%" }]);
+  });
+
+  it("that repeat an id get ids that do not depend on their order", () => {
+    const idsOf = (transfers: readonly Transfer[]): readonly string[] =>
+      read(message(transfers)).payments.map(({ id }) => id);
+    const transfers = [{}, { to: `<IBAN>${SECOND}</IBAN>` }, { amount: "11.00" }];
+    expect(new Set(idsOf([...transfers, {}])).size).toBe(4);
+    expect(idsOf([...transfers].reverse())).toEqual([...idsOf(transfers)].reverse());
+  });
+
+  it("keep a long text in the memo, and texts that are too long even for that stay different", () => {
+    const paymentOf = (text: string): Payment | undefined =>
+      read(message([{ text: `<Ustrd>${text}</Ustrd>` }])).payments[0];
+    expect(paymentOf("x".repeat(141))).toMatchObject({
+      reference: "x".repeat(140),
+      memo: `Requested for 2026-12-31. ${"x".repeat(141)}`,
+    });
+    const [one = "", other] = ["a", "b"].map((end) => paymentOf("x".repeat(600) + end)?.memo);
+    expect(one.length).toBeLessThanOrEqual(500);
+    expect(one).not.toBe(other);
   });
 
   it("have spaces and colons in their ids percent-encoded", () => {
@@ -184,11 +230,6 @@ describe("credit transfers", () => {
     ],
     ["a negative amount", message([{ amount: "-10.00" }]), /"-10.00" is negative/],
     [
-      "one id twice",
-      message([{}, { to: `<IBAN>${SECOND}</IBAN>` }]),
-      'f.xml:7: payment 2, PmtId: "INV-1" is the id of payment 1 already; every payment needs its own',
-    ],
-    [
       "an account that pays itself",
       message([{ to: `<IBAN>${DEBTOR}</IBAN>` }]),
       /payment 1, CdtrAcct: is DE89370400440532013000, the account that pays/,
@@ -215,9 +256,9 @@ describe("credit transfers", () => {
     ],
     ["a web page", "<!DOCTYPE html><html></html>", /declares a document type/],
     [
-      "a text that is too long",
-      message([{ text: `<Ustrd>${"x".repeat(141)}</Ustrd>` }]),
-      /RmtInf: has 141 characters; the limit is 140/,
+      "one account number at two banks that have only names",
+      message([at("<Nm>North</Nm>"), at("<Nm>South</Nm>")]),
+      /payment 2, CdtrAgt: the accounts at "North" and "South" would both become 4711/,
     ],
     ["no payments", message([]), "f.xml:4: the file has no payments"],
     [

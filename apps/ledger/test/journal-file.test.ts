@@ -87,7 +87,28 @@ describe("a journal", () => {
       ["a > c 4.00 EUR: x", "a > d 1.00 EUR: x", "b > d 7.00 EUR: x"],
     ],
     ["an account with a space", one("my bank  -5 EUR", "b"), ["my_bank > b 5.00 EUR: x"]],
-    ["a tab behind the account", one("a\t-5 EUR", "b"), ["a > b 5.00 EUR: x"]],
+    ["two tabs behind the account", one("a\t\t-5 EUR", "b"), ["a > b 5.00 EUR: x"]],
+    [
+      "a slash or accents",
+      one("equity:opening/closing balances  -5 EUR", "Frühstück"),
+      ["equity:opening_closing_balances > Fruhstuck 5.00 EUR: x"],
+    ],
+    [
+      "a default commodity that changes",
+      `D 1000.00 EUR\n${one("a  -4.20", "b")}D 1000.00 USD\n${one("a  -18.00", "b")}`,
+      ["a > b 4.20 EUR: x", "a > b 18.00 USD: x"],
+    ],
+    [
+      "a decimal mark that overrides that of the commodity",
+      `decimal-mark ,\ncommodity 1,000.00 EUR\n${one("a  -1,250 EUR", "b")}`,
+      ["a > b 1.25 EUR: x"],
+    ],
+    ["an assertion in a transaction of its own", one("a  -5 EUR", "b") + one("b  0 = 5 EUR"), ["a > b 5.00 EUR: x"]],
+    [
+      "a posting that counts only from its own date",
+      one("a  -5 EUR  ; date:2026-01-02", "b") + one("a  -1 EUR = -1 EUR", "b"),
+      ["a > b 5.00 EUR: x", "a > b 1.00 EUR: x"],
+    ],
     ["a default year", `Y2026\n1/31 x\n  a  -5 EUR\n  b\n`, ["a > b 5.00 EUR: x"]],
     ["money that is issued", one("issuance.EUR  -5 EUR", "b"), ["issuance.EUR > b 5.00 EUR: x"]],
   ])("may write amounts and accounts with %s", (_, text, expected) => {
@@ -110,7 +131,39 @@ describe("a journal", () => {
       `${one("a  -5.50 EUR", "b")}${one("a  -1,000 EUR", "b")}`,
       /^f\.journal:5: .*decimal-mark/,
     ],
-    ["has one posting", one("a  -5 EUR"), /^f\.journal:1: has fewer than two postings/],
+    ["has one posting", one("a  -5 EUR"), /^f\.journal:1: does not balance/],
+    [
+      "declares its decimal mark only below an amount",
+      `${one("a  -1,250 EUR", "b")}commodity 1,000.00 EUR\n`,
+      /^f\.journal:2: "1,250" can be 1250 or 1\.250/,
+    ],
+    [
+      "has both $ and USD",
+      one("a  $-80.00", "b") + one("a  -20.00 USD", "b"),
+      /^f\.journal:5: "USD" and "\$" are two commodities in hledger/,
+    ],
+    [
+      "gives USD a price in $",
+      `P 2026-01-01 USD $1.37\n${one("a  $-80.00", "b")}`,
+      /^f\.journal:3: "\$" and "USD" are two commodities in hledger/,
+    ],
+    [
+      "has a failing assertion about subaccounts",
+      one("a:x  5 EUR", "a  0 EUR =* 9 EUR", "b"),
+      /^f\.journal:3: asserts that "a" with its subaccounts has 9\.00 EUR, but .* add up to 5\.00 EUR/,
+    ],
+    [
+      "has a failing assertion about all commodities",
+      one("a  7 JPY", "a  5 EUR == 5 EUR", "b"),
+      /^f\.journal:3: asserts that "a" has only 5\.00 EUR, but .* add up to 7 JPY/,
+    ],
+    [
+      "has a posting below a blank line",
+      `${one("a  -5 EUR", "b")}\n  c  2 EUR\n`,
+      /^f\.journal:5: "c {2}2 EUR" is indented, but belongs to no transaction/,
+    ],
+    ["has one tab before the amount", one("a\t-5 EUR", "b"), /^f\.journal:2: .* put two spaces before it$/],
+    ["has one space before a comment", one("a  -5 EUR", "b ; tea"), /^f\.journal:3: "b ; tea" is read as an account/],
     ["exchanges money", one("a  -5 EUR @ 1.10 USD", "b"), /^f\.journal:2: "a" has a price, which exchanges/],
     ["has a virtual posting", one("(a)  -5 EUR", "b"), /^f\.journal:2: "\(a\)" is in brackets/],
     ["has a balance and no amount", one("a  = 5 EUR", "b"), /^f\.journal:2: "a" has a balance and no amount/],
@@ -133,9 +186,9 @@ describe("a journal", () => {
       /^f\.journal:2: "AAPL" is not an asset of this ledger \(it has EUR, USD, JPY\)/,
     ],
     [
-      "has an account with non-ASCII letters",
-      one("Ausgaben:Frühstück  -5 EUR", "b"),
-      /^f\.journal:2: "Ausgaben:Frühstück" is not a valid account id/,
+      "has an account with letters that are not Latin",
+      one("Расходы  -5 EUR", "b"),
+      /^f\.journal:2: "Расходы" is not a valid account id/,
     ],
     [
       "has two accounts that become one",
@@ -162,6 +215,13 @@ describe("a journal", () => {
   ])("that %s is refused with line and reason", (_, text, expected) => {
     expect(problemsOf(text)).toEqual([
       typeof expected === "string" ? expected : (expect.stringMatching(expected) as string),
+    ]);
+  });
+
+  it("keeps a long description in the memo", () => {
+    const text = "x".repeat(141);
+    expect(read(one("a  -5 EUR", "b").replace("x", text)).payments).toMatchObject([
+      { reference: text.slice(0, 140), memo: text },
     ]);
   });
 

@@ -1,6 +1,7 @@
 /** Runs a ledger of four replicas over loopback in this process, and runs commands against it. */
 import { interrupted } from "narses/cli";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { execFileSync } from "node:child_process";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { runCommandLine } from "../src/cli/program.ts";
@@ -35,6 +36,19 @@ export class RunningBank {
     );
     if (made.exit !== 0) throw new TypeError(made.err);
     await Promise.all([0, 1, 2, 3].map((i) => bank.#startReplica(i)));
+    return bank;
+  }
+
+  /** Starts a stored ledger of one replica. The archive holds the folder `bank`, and any files beside it. */
+  static async open(archive: string): Promise<RunningBank> {
+    const bank = new RunningBank();
+    execFileSync("tar", ["xzf", archive, "-C", bank.#root]);
+    const addresses = [`/ip4/127.0.0.1/tcp/${await freePorts(1)}`];
+    const extend = (name: string, fields: object): string =>
+      bank.file(name, JSON.stringify({ ...(JSON.parse(readFileSync(bank.path(name), "utf8")) as object), ...fields }));
+    extend("bank/cluster.json", { moved: { 0: addresses } });
+    extend("bank/replica-0/replica.json", { listen: addresses });
+    await bank.#startReplica(0);
     return bank;
   }
 

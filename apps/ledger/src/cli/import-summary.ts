@@ -101,10 +101,14 @@ export function refusalOfChanged({ payment, earlier, parts }: ChangedPayment): R
   const what = isUnchanged
     ? `the same payment was made before with another ${parts.join()}`
     : `was paid before with another ${parts.join(" and ")}`;
+  const advice =
+    payment.formerly === undefined
+      ? `nothing was paid for ${isUnchanged ? "this" : "the changed"} line. `
+      : "nothing was paid now, because release 0.2 read such lines differently and may have made that payment for it. " +
+        "If it did, correct the payment by hand where needed. ";
   const message =
     `${what}: ${before} (${new Date(timeMs).toISOString().slice(0, 10)}, block ${seq}); ` +
-    `nothing was paid for ${isUnchanged ? "this" : "the changed"} line. ` +
-    "If it is an additional payment, give it a new id";
+    `${advice}If it is an additional payment, give it a new id`;
   return { payment, code: "IDEMPOTENCY_CONFLICT", message, seq, data: { parts } };
 }
 

@@ -14,8 +14,10 @@
  * Any other layout needs a mapping (see `mapping.ts`).
  */
 import { parseAmount } from "../amount.ts";
+import { REFERENCE_LENGTH_MAX } from "../state-machine/limits.ts";
 import { ACCOUNT_ID_PATTERN, ASSET_CODE_PATTERN } from "../state-machine/operations.ts";
 import { isTimeOfDay } from "./date.ts";
+import { oneLine } from "./memo.ts";
 import type { PlainDecimal } from "./number.ts";
 import { quoted, visible } from "./problem.ts";
 
@@ -32,6 +34,12 @@ export interface Payment {
   readonly amount: string;
   readonly minor: bigint;
   readonly reference: string;
+  /** What the reference has no room for. See `memo.ts`. */
+  readonly memo?: string;
+  /** The payments that release 0.2 may have made for this line, if it read the line differently. */
+  readonly formerly?: readonly Payment[];
+  /** The id that the line would have if other lines of its file did, or did not, repeat its own id. */
+  readonly otherId?: string;
 }
 
 export interface FormatOptions {
@@ -93,7 +101,6 @@ export interface Fields {
   readonly reference: readonly [column: string, value: string];
 }
 
-const REFERENCE_LENGTH_MAX = 140;
 const wrong = ([field]: readonly string[], reason: string): { readonly field: string; readonly reason: string } => ({
   field: field ?? "",
   reason,
@@ -144,8 +151,7 @@ export function checkPayment(fields: Fields, row: Row, options: FormatOptions): 
   const amount =
     "problem" in plain ? { ok: false as const, problem: plain.problem } : parseAmount(plain.text, decimals);
   if (!amount.ok) return wrong(fields.amount, `${quoted(fields.amount[1], 48)} ${amount.problem}`);
-  // A cell can span several lines, which are joined here.
-  const reference = fields.reference[1].normalize("NFC").replace(/\s*[\t\r\n]\s*/g, " ");
+  const reference = oneLine(fields.reference[1]);
   const [control] = /\p{Cc}/u.exec(reference) ?? [];
   if (control !== undefined) return wrong(fields.reference, `has the control character ${visible(control)}; remove it`);
   if (reference.length > REFERENCE_LENGTH_MAX)

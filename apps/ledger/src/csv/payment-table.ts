@@ -15,6 +15,8 @@ export interface PaymentFile {
   readonly problems: readonly LineProblem[];
   /** Notable things that were inferred about the file, such as its encoding or a decimal comma. */
   readonly remarks?: readonly string[];
+  /** When the file says that it was created, in Unix milliseconds. */
+  readonly createdMs?: number;
 }
 
 export interface PaymentFileOptions extends FormatOptions {

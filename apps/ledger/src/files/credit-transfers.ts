@@ -4,10 +4,11 @@
  */
 import { checkPayment, type FormatOptions, type Payment } from "../csv/formats.ts";
 import { idFromContent } from "../csv/mapped-layout.ts";
+import { datedMemo, oneLine, splitText } from "../csv/memo.ts";
 import type { PaymentFile } from "../csv/payment-table.ts";
 import { quoted, type LineProblem } from "../csv/problem.ts";
 import { textOf } from "../csv/resaved.ts";
-import { ACCOUNT_ID_PATTERN } from "../state-machine/operations.ts";
+import { Accounts, NO_ID, type Problem } from "./pain001-account.ts";
 import { readPain001, type Group, type PaymentGroup } from "./pain001-document.ts";
 
 export const isXml = (text: string): boolean => /^\s*<(?:[?!]|[\w.:-]+[\s>/])/.test(text);
@@ -21,42 +22,9 @@ export function declaredEncoding(bytes: Uint8Array): string | undefined {
   return name === undefined || /^utf-?(8|16)/i.test(name) ? undefined : name;
 }
 
-/** The value that stands in for an id when the payer gave none. */
-const NO_ID = "NOTPROVIDED";
 const ID_LENGTH_MAX = 64;
-
-interface Problem {
-  readonly field: string;
-  readonly reason: string;
-}
-
-/** Returns whether the text is an IBAN with valid check digits. */
-function isIban(text: string): boolean {
-  if (!/^[A-Z]{2}\d{2}[A-Z0-9]{10,30}$/.test(text)) return false;
-  const digits = (text.slice(4) + text.slice(0, 4)).replace(/[A-Z]/g, (letter) => String(letter.charCodeAt(0) - 55));
-  return BigInt(digits) % 97n === 1n;
-}
-
-function accountOf({ leaves }: Group, element: "DbtrAcct" | "CdtrAcct"): string | Problem {
-  const iban = leaves.get(`${element}/Id/IBAN`)?.replace(/\s/g, "").toUpperCase();
-  if (iban !== undefined)
-    return isIban(iban)
-      ? iban
-      : {
-          field: `${element}/Id/IBAN`,
-          reason: `${quoted(iban)} is not a valid IBAN: a digit or letter is wrong, missing or extra`,
-        };
-  const field = `${element}/Id/Othr/Id`;
-  const other = leaves.get(field)?.replace(/\s/g, "");
-  if (other === undefined)
-    return { field: element, reason: "is missing: the account needs an IBAN, or another number in Othr" };
-  return ACCOUNT_ID_PATTERN.test(other)
-    ? other
-    : {
-        field,
-        reason: `${quoted(other)} is not a valid account id; use 1 to 64 characters from A-Z a-z 0-9 . _ : @ -`,
-      };
-}
+/** Replaces the date in an id that is derived from a repeated one. Like any given id, it is not tied to a day. */
+const NO_DATE = "0000-00-00";
 
 /**
  * Returns the end-to-end id, or else the instruction id, or else "". Characters that the ledger does not allow in an id
@@ -73,17 +41,53 @@ function idOf({ leaves }: Group): string {
 /** Turns 12.50000 into 12.50. The format allows five decimals. */
 const withoutZeros = (amount: string): string => amount.replace(/^(\d+\.\d{2,}?)0+$/, "$1");
 
+/** The elements that make up the reference, in order. */
+const TEXTS = ["Strd/CdtrRefInf/Ref", "Strd/RfrdDocInf/Nb", "Strd/AddtlRmtInf", "Ustrd"] as const;
+/** The elements that release 0.2 read. */
+const FORMER_TEXTS = ["Strd/CdtrRefInf/Ref", "Ustrd"] as const;
+
+const remittanceOf = ({ leaves }: Group, elements: readonly string[]): string =>
+  elements.flatMap((element) => leaves.get(`RmtInf/${element}`) ?? []).join(" ");
+
 interface Reading {
   readonly options: FormatOptions;
+  readonly accounts: Accounts;
+  /** The ids that several payments of the file have, normalised by `textOf`. */
+  readonly repeated: ReadonlySet<string>;
+  /** The counters of identical lines, now and as release 0.2 counted them. */
   readonly counts: Map<string, number>;
+  readonly formerCounts: Map<string, number>;
 }
 
-function readTransfer(transfer: Group, group: PaymentGroup, { options, counts }: Reading): Payment | Problem {
+function repeatedIds(transfers: readonly Group[]): ReadonlySet<string> {
+  const seen = new Set<string>();
+  const repeated = new Set<string>();
+  for (const id of transfers.map((transfer) => textOf(idOf(transfer)))) (seen.has(id) ? repeated : seen).add(id);
+  return repeated;
+}
+
+/** Gives a payment an id that is unique in its file, and the memo that tells it from the same id on another date. */
+function identified(payment: Payment, transfer: Group, date: string, { repeated, counts }: Reading): Payment {
+  if (payment.id === "") {
+    const invoices = remittanceOf(transfer, ["Strd/RfrdDocInf/Nb"]);
+    return { ...payment, id: idFromContent(payment, date, counts, invoices === "" ? [] : [textOf(invoices)]) };
+  }
+  const derived = idFromContent(payment, NO_DATE, counts, [textOf(payment.id), textOf(payment.reference)]);
+  const isRepeated = repeated.has(textOf(payment.id));
+  return {
+    ...payment,
+    id: isRepeated ? derived : payment.id,
+    otherId: isRepeated ? payment.id : derived,
+    ...(/^\d{4}-\d\d-\d\d$/.test(date) && { memo: datedMemo(date, payment.memo) }),
+  };
+}
+
+function readTransfer(transfer: Group, group: PaymentGroup, reading: Reading): Payment | Problem {
   const { leaves, line } = transfer;
-  const from = accountOf(group, "DbtrAcct");
-  const to = accountOf(transfer, "CdtrAcct");
-  if (typeof from === "object") return from;
-  if (typeof to === "object") return to;
+  const from = reading.accounts.read(group, "Dbtr");
+  const to = reading.accounts.read(transfer, "Cdtr");
+  if ("reason" in from) return from;
+  if ("reason" in to) return to;
   const amount = leaves.get("Amt/InstdAmt");
   if (amount === undefined) {
     const asksForExchange = leaves.has("Amt/EqvtAmt/Amt");
@@ -97,25 +101,32 @@ function readTransfer(transfer: Group, group: PaymentGroup, { options, counts }:
   const id = idOf(transfer);
   if (id.length > ID_LENGTH_MAX)
     return { field: "PmtId/EndToEndId", reason: `${quoted(id)} is longer than ${ID_LENGTH_MAX} characters` };
+  const text = splitText(remittanceOf(transfer, TEXTS));
   const read = checkPayment(
     {
       id: ["PmtId/EndToEndId", id],
-      from: ["DbtrAcct", from],
-      to: ["CdtrAcct", to],
+      from: ["DbtrAcct", from.id],
+      to: ["CdtrAcct", to.id],
       asset: ["Amt/InstdAmt@Ccy", leaves.get("Amt/InstdAmt@Ccy") ?? ""],
       amount: ["Amt/InstdAmt", withoutZeros(amount)],
-      reference: [
-        "RmtInf",
-        [leaves.get("RmtInf/Strd/CdtrRefInf/Ref"), leaves.get("RmtInf/Ustrd")]
-          .filter((text) => text !== undefined)
-          .join(" "),
-      ],
+      reference: ["RmtInf", text.reference],
     },
-    { line, cell: () => "", decimal: (text) => ({ text }) },
-    options,
+    { line, cell: () => "", decimal: (plain) => ({ text: plain }) },
+    reading.options,
   );
   if ("reason" in read) return read;
-  return id === "" ? { ...read.payment, id: idFromContent(read.payment, dateOf(group), counts) } : read.payment;
+  const payment = identified({ ...read.payment, ...text }, transfer, dateOf(group), reading);
+
+  // Release 0.2 left out the codes of banks, and some of the texts.
+  const reference = oneLine(remittanceOf(transfer, FORMER_TEXTS));
+  const former = { ...read.payment, from: from.number, to: to.number, reference };
+  const formerId = id === "" ? idFromContent(former, dateOf(group), reading.formerCounts) : id;
+  const isReadAlike =
+    from.id === from.number &&
+    to.id === to.number &&
+    reference === oneLine(remittanceOf(transfer, TEXTS)) &&
+    (id !== "" || formerId === payment.id);
+  return isReadAlike ? payment : { ...payment, formerly: [{ ...former, id: formerId }] };
 }
 
 const dateOf = ({ leaves }: Group): string =>
@@ -163,14 +174,15 @@ export function readCreditTransfers(text: string, options: FormatOptions): Payme
   if ("reason" in document) return { format: "pain.001", payments: [], problems: [document] };
   const { header, groups } = document;
   const payments: Payment[] = [];
-  const problems: LineProblem[] = [
-    ...controlProblems(
-      header,
-      groups.flatMap(({ transfers }) => transfers),
-    ),
-  ];
-  const reading: Reading = { options, counts: new Map() };
-  const nthOfId = new Map<string, number>();
+  const transfers = groups.flatMap((group) => group.transfers);
+  const problems: LineProblem[] = [...controlProblems(header, transfers)];
+  const reading: Reading = {
+    options,
+    accounts: new Accounts(),
+    repeated: repeatedIds(transfers),
+    counts: new Map(),
+    formerCounts: new Map(),
+  };
   let nth = 0;
   for (const group of groups) {
     problems.push(...controlProblems(group, group.transfers));
@@ -185,15 +197,8 @@ export function readCreditTransfers(text: string, options: FormatOptions): Payme
     for (const transfer of group.transfers) {
       nth++;
       const read = readTransfer(transfer, group, reading);
-      const earlier = "id" in read ? nthOfId.get(textOf(read.id)) : undefined;
-      if (!("id" in read)) problems.push(locatedProblem(transfer.line, nth, read));
-      else if (earlier !== undefined) {
-        const reason = `${quoted(read.id)} is the id of payment ${earlier} already; every payment needs its own`;
-        problems.push(locatedProblem(transfer.line, nth, { field: "PmtId", reason }));
-      } else {
-        nthOfId.set(textOf(read.id), nth);
-        payments.push(read);
-      }
+      if ("id" in read) payments.push(read);
+      else problems.push(locatedProblem(transfer.line, nth, read));
     }
   }
   if (nth === 0 && problems.length === 0)
@@ -208,5 +213,12 @@ export function readCreditTransfers(text: string, options: FormatOptions): Payme
             .map((date) => quoted(date))
             .join(", ")}; the ledger pays at once`,
         ];
-  return { format: "pain.001", payments, problems: problems.sort((a, b) => a.line - b.line), remarks };
+  const createdMs = Date.parse((header.leaves.get("CreDtTm") ?? "").replace(/(?<=T[\d:.]+)$/, "Z"));
+  return {
+    format: "pain.001",
+    payments,
+    problems: problems.sort((a, b) => a.line - b.line),
+    remarks,
+    ...(!Number.isNaN(createdMs) && { createdMs }),
+  };
 }

@@ -1,8 +1,8 @@
 /**
- * Parses the part of a posting that follows the account: an amount with its commodity on either side, an optional price
- * and an optional balance assertion.
+ * Parses the part of a posting that follows the account: an amount with its commodity on either side, and an optional
+ * balance assertion.
  */
-import { decimalMarkOf, plainDecimal, type DecimalMark } from "../csv/number.ts";
+import type { DecimalMark, PlainDecimal } from "../csv/number.ts";
 import { quoted } from "../csv/problem.ts";
 
 export interface WrittenAmount {
@@ -13,23 +13,43 @@ export interface WrittenAmount {
   readonly commodity: string;
 }
 
-export interface PostedAmount {
-  readonly amount: WrittenAmount | undefined;
-  /** The balance that the account should have after the posting, in this commodity and excluding subaccounts. */
-  readonly asserted: WrittenAmount | undefined;
+/** A written amount, with what the directives above it say about it. */
+export interface Amount extends WrittenAmount {
+  /** The commodity that the amount has if it names none. */
+  readonly defaultCommodity: string;
+  readonly mark: DecimalMark | undefined;
 }
 
-/** `10.00 EUR`, `-$10`, `$-10`, `€ 10`, `1 000,00 "E10"`. A sign may stand on either side of the commodity. */
-const AMOUNT =
-  /^(?<sign>[+-]?)\s*(?<left>"[^"]*"|[^\s\d.,"'+-]*)\s*(?<inner>[+-]?)\s*(?<digits>\.?\d[\d.,'’\s]*?)\s*(?<right>"[^"]*"|[^\s\d.,"'+-]*)$/u;
+/** The balance that an account should have after a posting. */
+export interface Assertion {
+  readonly amount: Amount;
+  /** Whether the account must hold no other commodity, which is written `==`. */
+  readonly isTotal: boolean;
+  /** Whether the balance includes the subaccounts, which is written `=*`. */
+  readonly isInclusive: boolean;
+}
+
+export interface PostedAmount {
+  readonly amount: Amount | undefined;
+  readonly assertion: Assertion | undefined;
+}
+
+const SYMBOL = String.raw`"[^";]+"|[^\s\d.,"'+@*;{}=-]+`;
+
+/** `10.00 EUR`, `-$10`, `$-10`, `€ 10`, `1 000,00 "E10"`. A sign may stand on either side of a leading commodity. */
+const AMOUNT = new RegExp(
+  String.raw`^(?:(?<sign>[+-])\s*)?(?:(?<left>${SYMBOL})\s*(?:(?<inner>[+-])\s*)?)?` +
+    String.raw`(?<digits>\.?\d(?:[\d.,]| (?=\d))*)(?:\s*(?<right>${SYMBOL}))?$`,
+  "u",
+);
 
 export function readAmount(text: string): WrittenAmount | undefined {
   const { sign = "", left = "", inner = "", digits, right = "" } = AMOUNT.exec(text.trim())?.groups ?? {};
   if (digits === undefined || (left !== "" && right !== "") || (sign !== "" && inner !== "")) return undefined;
-  return { digits: digits.trim(), negative: sign + inner === "-", commodity: (left + right).replaceAll('"', "") };
+  return { digits, negative: sign + inner === "-", commodity: (left + right).replaceAll('"', "") };
 }
 
-/** Returns an amount that ended up in an account's name, because a single space does not separate the two. */
+/** Returns an amount that ended up in an account's name, because a single space or tab does not separate the two. */
 export function amountIn(account: string): string | undefined {
   const ends = [...account.matchAll(/\s/g)].map(({ index }) => account.slice(index + 1));
   return ends.find((end) => {
@@ -38,55 +58,72 @@ export function amountIn(account: string): string | undefined {
   });
 }
 
-/** Parses the text of a posting after its account, without the comment. Returns the reason if it is invalid. */
-export function readPosted(text: string): PostedAmount | { readonly reason: string } {
-  const [, before = "", marks = "", after = ""] = /^([^=]*)(={0,2}\*?)(.*)$/.exec(text) ?? [];
-  const stated = before.trim();
-  if (/[{}]/.test(stated)) return { reason: "has a lot price in braces; the ledger supports only plain amounts" };
-  if (stated.includes("@"))
+const notAnAmount = (text: string): { readonly reason: string } => ({
+  reason:
+    `has ${quoted(text.trim())} where an amount belongs; ` +
+    "write it like 10.00 EUR, with two spaces after the account",
+});
+
+/**
+ * Parses the text of a posting after its account, without the comment. `complete` adds what the directives say about
+ * an amount. Returns the reason if the text is invalid.
+ */
+export function readPosted(
+  text: string,
+  complete: (written: WrittenAmount) => Amount,
+): PostedAmount | { readonly reason: string } {
+  if (text.trim() === "") return { amount: undefined, assertion: undefined };
+  if (/[{}]/.test(text)) return { reason: "has a lot price in braces; the ledger supports only plain amounts" };
+  if (text.includes("@"))
     return {
       reason:
         "has a price, which exchanges one commodity for another; write two postings to a conversion account instead",
     };
-  if (marks !== "" && stated === "")
-    return { reason: "has a balance and no amount; write the amount (hledger print -x does)" };
-  const amount = stated === "" ? undefined : readAmount(stated);
-  if (stated !== "" && amount === undefined)
-    return {
-      reason:
-        `has ${quoted(stated)} where the amount belongs; ` +
-        "write it like 10.00 EUR, with two spaces after the account",
-    };
-  // Assertions about subaccounts or other commodities are left for hledger to check.
-  const asserted = marks === "=" || marks === "==" ? readAmount(after.replace(/[@{].*$/, "")) : undefined;
-  return { amount, asserted };
+  const [, stated = "", marks, balance = ""] = /^([^=]*)(?:(==?\*?)(.*))?$/s.exec(text) ?? [];
+  if (stated.trim() === "") return { reason: "has a balance and no amount; write the amount (hledger print -x does)" };
+  const amount = readAmount(stated);
+  if (amount === undefined) return notAnAmount(stated);
+  if (marks === undefined) return { amount: complete(amount), assertion: undefined };
+  const asserted = readAmount(balance);
+  if (asserted === undefined) return notAnAmount(balance);
+  return {
+    amount: complete(amount),
+    assertion: { amount: complete(asserted), isTotal: marks.startsWith("=="), isInclusive: marks.endsWith("*") },
+  };
+}
+
+/** The numbers that have each decimal mark. Digits are grouped in threes, or in twos and a three as in India. */
+const NUMBERS: Readonly<Record<DecimalMark, RegExp>> = {
+  ".": /^(?:\d*|[1-9]\d{0,2}([, ])(?:\d{2,3}\1)*\d{3})(?:\.\d*)?$/,
+  ",": /^(?:\d*|[1-9]\d{0,2}([. ])(?:\d{2,3}\1)*\d{3})(?:,\d*)?$/,
+};
+
+/** Returns the decimal marks with which the digits form a number. */
+export const marksOf = (digits: string): readonly DecimalMark[] =>
+  ([".", ","] as const).filter((mark) => NUMBERS[mark].test(digits));
+
+/** Removes the group marks and the zeros after the last decimal, and writes the decimal mark as a point. */
+function plain(digits: string, mark: DecimalMark): string {
+  const [whole = "", fraction = ""] = digits.split(mark);
+  return `${whole.replace(/\D/g, "") || "0"}.${fraction}`.replace(/\.?0*$/, "");
 }
 
 /**
- * Tracks the decimal mark of each commodity. A commodity's directive takes precedence over the journal's. The mark is
- * not inferred from other amounts, because hledger does not do that.
+ * Returns an amount's value without its sign. The decimal mark is never inferred from other amounts, because hledger
+ * does not do that.
  */
-export class DecimalMarks {
-  readonly #declared = new Map<string, DecimalMark>();
-  /** The mark from a directive such as `decimal-mark ,`. */
-  all: DecimalMark | undefined;
-
-  /** Records a commodity's decimal mark from a sample amount. It is the last mark, as in `1,000.00` and `1.000,00`. */
-  declare({ commodity, digits }: WrittenAmount): void {
-    const mark = /([.,])\d*$/.exec(digits)?.[1];
-    if (mark !== undefined) this.#declared.set(commodity, mark as DecimalMark);
-  }
-
-  read(commodity: string, digits: string): ReturnType<typeof plainDecimal> {
-    const declared = this.#declared.get(commodity) ?? this.all;
-    const own = decimalMarkOf([digits]);
-    if (declared !== undefined && own !== undefined && own !== declared)
-      return { problem: `uses ${quoted(own)} as its decimal mark, but the journal declares ${quoted(declared)}` };
-    const read = plainDecimal(digits.replace(/[.,]$/, ""), { mark: declared, pointIsPlain: false });
-    if (!("problem" in read)) return read;
-    const [readings = ""] = read.problem.split(",");
-    return {
-      problem: `${readings}, as hledger reads it; begin the journal with a line \`decimal-mark .\` or \`decimal-mark ,\``,
-    };
-  }
+export function valueOf({ digits, mark }: Amount): PlainDecimal {
+  const possible = marksOf(digits);
+  const [first] = possible;
+  if (first === undefined) return { problem: "is not a number; write it like 1234.50 or 1,234.50" };
+  if (mark !== undefined)
+    return possible.includes(mark)
+      ? { text: plain(digits, mark) }
+      : { problem: `uses ${quoted(first)} as its decimal mark, but the journal declares ${quoted(mark)}` };
+  if (possible.length === 1 || !/[.,]/.test(digits)) return { text: plain(digits, first) };
+  return {
+    problem:
+      `can be ${digits.replace(/[.,]/, "")} or ${digits.replace(",", ".")}, as hledger reads it; ` +
+      "begin the journal with a line `decimal-mark .` or `decimal-mark ,`",
+  };
 }

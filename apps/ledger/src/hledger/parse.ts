@@ -3,15 +3,18 @@
  * Unsupported syntax that would change the meaning is reported with its line. Syntax that only affects reports is
  * ignored.
  */
-import { readDate } from "../csv/date.ts";
 import { CELL_LENGTH_MAX } from "../csv/parse.ts";
 import { lineProblem, quoted, type LineProblem } from "../csv/problem.ts";
-import { amountIn, DecimalMarks, readAmount, readPosted, type PostedAmount } from "./amount.ts";
+import { amountIn, readPosted, type PostedAmount } from "./amount.ts";
+import { datesIn, journalDate } from "./date.ts";
+import { Directives, symbolOf } from "./directives.ts";
 
 export interface Posting extends PostedAmount {
   readonly line: number;
-  /** As written, spaces included. */
+  /** The name with each kind of space written as a plain one. */
   readonly account: string;
+  /** The posting's own date as YYYY-MM-DD, if its comment gives one. */
+  date?: string;
 }
 
 export interface Transaction {
@@ -19,34 +22,21 @@ export interface Transaction {
   /** YYYY-MM-DD. */
   readonly date: string;
   readonly text: string;
-  readonly postings: readonly Posting[];
+  readonly postings: Posting[];
 }
 
 export interface ParsedJournal {
   readonly transactions: readonly Transaction[];
-  readonly marks: DecimalMarks;
-  /** The default commodity, for amounts that name none. */
-  readonly commodity: string | undefined;
+  readonly directives: Pick<Directives, "commodities" | "defaults" | "marks">;
   readonly problems: readonly LineProblem[];
   /** Notes about skipped content that the user may have wanted imported. */
   readonly remarks: readonly string[];
 }
 
-/** Directives that only affect hledger's reports, prices or checks. */
-const IGNORED = /^(?:account|payee|tag|P|N|end tag|apply tag|end apply tag|end apply year)\b/;
-const UNSUPPORTED: Readonly<Record<string, string>> = {
-  include:
-    "includes another file, but the import reads only one; combine them with: hledger -f FILE print -x > ALL.journal",
-  alias:
-    "renames accounts, which the import does not support; " +
-    "write out the final names with: hledger -f FILE print -x > NEW.journal",
-  "apply account":
-    "renames accounts, which the import does not support; " +
-    "write out the final names with: hledger -f FILE print -x > NEW.journal",
-};
-
 const HEADER =
-  /^(?<date>\d[\d./-]*\d)(?:=\S*)?(?=\s|;|$)\s*(?:[*!]\s*)?(?:\([^)]*\)\s*)?(?<text>[^;]*)(?:;(?<comment>.*))?$/u;
+  /^(?<date>\d[\d./-]*\d)(?:=[\d./-]+)?(?=\s|$)\s*(?:[*!]\s*)?(?:\([^)]*\)\s*)?(?<text>[^;]*)(?:;(?<comment>.*))?$/su;
+/** Only two spaces end an account's name. A single space, a single tab and a semicolon are all part of it. */
+const POSTING = /^(?:[*!]\s*)?(?<name>\S(?:\s?\S)*)(?<amounts>[^;]*)(?:;(?<comment>.*))?$/su;
 
 /**
  * Returns the `reference:"…"` tag of a comment. An export uses this tag for a reference that cannot be a description,
@@ -61,118 +51,142 @@ export function referenceIn(comment: string | undefined): string | undefined {
   }
 }
 
+const withoutComment = (text: string): string => text.replace(/;.*/s, "").trim();
+
+/** Returns why an account's name is probably not what its writer meant, if there is a reason. */
+function nameProblem(account: string, hasAmount: boolean): string | undefined {
+  if (/^[([]/.test(account))
+    return (
+      "is in brackets, which marks a virtual posting; " +
+      "the ledger supports only double entries (hledger print --real leaves it out)"
+    );
+  const hidden = hasAmount ? undefined : amountIn(withoutComment(account));
+  if (hidden !== undefined)
+    return `is read as an account with ${quoted(hidden)} in its name; if that is the amount, put two spaces before it`;
+  if (account.includes(";"))
+    return 'is read as an account with ";" in its name; if a comment begins there, put two spaces before it';
+  return undefined;
+}
+
+/** Reads an indented line, given without the spaces around it. */
+type IndentedReader = (text: string, line: number) => void;
+const skip: IndentedReader = () => undefined;
+
 class Reader {
   readonly transactions: Transaction[] = [];
   readonly problems: LineProblem[] = [];
-  readonly marks = new DecimalMarks();
-  commodity: string | undefined;
+  readonly directives = new Directives();
   /** The number of periodic and automatic posting rules. They are skipped, as hledger does by default. */
   rules = 0;
-  #year: string | undefined;
   #isComment = false;
-  /** The postings of the current transaction. While this is undefined, indented lines belong to a skipped entry. */
-  #postings: Posting[] | undefined;
+  /** Reads the indented lines of the current entry. A blank line and any line that is not indented end the entry. */
+  #indented: IndentedReader | undefined;
 
   line(text: string, line: number): void {
-    if (text.length > CELL_LENGTH_MAX) {
-      this.problems.push(lineProblem(line, `is longer than ${CELL_LENGTH_MAX} characters`));
-      return;
-    }
-    if (this.#isComment) this.#isComment = !/^end comment\b/.test(text);
-    else if (/^comment\b/.test(text)) this.#isComment = true;
-    else if (text.trim() === "") this.#postings = undefined;
-    else if (/^\s/.test(text)) this.#indented(text, line);
-    else if (!/^[;#*]/.test(text)) this.#begin(text, line);
+    if (text.length > CELL_LENGTH_MAX) this.#refuse(line, `is longer than ${CELL_LENGTH_MAX} characters`);
+    else if (this.#isComment) this.#commented(text, line);
+    else if (/^\s+\S/.test(text)) (this.#indented ?? this.#stray)(text.trim(), line);
+    else this.#indented = this.#begin(text.trimEnd(), line);
   }
 
-  #begin(text: string, line: number): void {
-    this.#postings = undefined;
-    if (/^\d/.test(text)) this.#transaction(text, line);
-    else if (/^[~=]/.test(text)) this.rules++;
-    else if (!IGNORED.test(text)) this.#directive(text, line);
+  #refuse(line: number, reason: string): void {
+    this.problems.push(lineProblem(line, reason));
   }
 
-  #transaction(text: string, line: number): void {
-    const { date = "", text: description = "", comment } = HEADER.exec(text)?.groups ?? {};
-    const full = /^\d{1,2}[./-]\d{1,2}$/.test(date) && this.#year !== undefined ? `${this.#year}-${date}` : date;
-    const day = readDate(full.replace(/[./]/g, "-"), "YYYY-MM-DD");
-    // The postings are read even if the date is invalid, so that their problems are reported too.
-    this.#postings = [];
-    if (day === undefined)
-      this.problems.push(
-        lineProblem(
-          line,
-          `${quoted(date === "" ? text : date)} is not a valid date; ` +
-            "a transaction must begin with a date such as 2026-01-31",
-        ),
-      );
-    else
-      this.transactions.push({
-        line,
-        date: day,
-        text: referenceIn(comment) ?? description.trim(),
-        postings: this.#postings,
-      });
+  #commented(text: string, line: number): void {
+    if (!text.startsWith("end comment")) return;
+    this.#isComment = false;
+    if (text.trimEnd() !== "end comment") this.#refuse(line, `${quoted(text)} must have nothing after "end comment"`);
   }
 
-  #directive(text: string, line: number): void {
-    const [, year] = /^(?:Y|(?:apply )?year )\s*(\d{4})\s*$/.exec(text) ?? [];
-    const [, mark] = /^decimal-mark\s+([.,])/.exec(text) ?? [];
-    const [, isDefault, sample = ""] = /^(?:(D)|commodity)\s+([^;]*)/.exec(text) ?? [];
-    if (year !== undefined) this.#year = year;
-    else if (mark !== undefined) this.marks.all = mark as "." | ",";
-    else if (sample !== "") {
-      const amount = readAmount(sample);
-      if (amount !== undefined) this.marks.declare(amount);
-      if (isDefault !== undefined) this.commodity = amount?.commodity;
-    } else {
-      const [, why] = Object.entries(UNSUPPORTED).find(([name]) => text.startsWith(name)) ?? [];
-      this.problems.push(
-        lineProblem(
-          line,
-          `${quoted(text)} ` +
-            (why ?? "is not a valid journal line: expected a comment, or a transaction that begins with a date"),
-        ),
-      );
-    }
+  readonly #stray: IndentedReader = (text, line) => {
+    if (/^[;#*]/.test(text)) return;
+    this.#refuse(
+      line,
+      `${quoted(text)} is indented, but belongs to no transaction; ` +
+        "a blank line, or a comment that is not indented, ends a transaction",
+    );
+  };
+
+  /** Reads a line that is not indented, and returns the reader for the indented lines below it. */
+  #begin(text: string, line: number): IndentedReader | undefined {
+    if (text === "comment") this.#isComment = true;
+    if (this.#isComment || /^(?:[;#*]|$)/.test(text)) return undefined;
+    if (/^\d/.test(text)) return this.#transaction(text, line);
+    if (!/^[~=]/.test(text)) return this.#directive(withoutComment(text), line);
+    this.rules++;
+    return skip;
   }
 
-  #indented(text: string, line: number): void {
-    if (this.#postings === undefined) {
-      // `  format EUR 1.000,00` below a line `commodity EUR`.
-      const sample = readAmount(/^\s+format\s+([^;]*)/.exec(text)?.[1] ?? "");
-      if (sample !== undefined) this.marks.declare(sample);
-      return;
-    }
-    // An account name may contain single spaces. Two spaces or a tab end it.
-    const [, account = "", rest = ""] =
-      /^\s+(?:[*!]\s+)?(\S(?:[^\S\t]?\S)*)(?:\s+(.*))?$/u.exec(text.replace(/;.*$/, "").trimEnd()) ?? [];
-    if (account === "") return; // a comment
-    const wrong = (reason: string): void => {
-      this.problems.push(lineProblem(line, `${quoted(account)} ${reason}`));
-      // The transaction is dropped, because it cannot be checked without this posting.
-      if (this.transactions.at(-1)?.postings === this.#postings) this.transactions.pop();
+  #directive(text: string, line: number): IndentedReader | undefined {
+    const reason = this.directives.apply(text);
+    if (reason !== undefined) this.#refuse(line, `${quoted(text)} ${reason}`);
+    if (reason !== undefined || /^(?:account|payee|tag)\s/.test(text)) return skip;
+    const commodity = symbolOf(/^commodity\s+(.*)/.exec(text)?.[1] ?? "");
+    if (commodity === undefined) return undefined;
+    return (below, at) => {
+      const [, sample] = /^format\s+(.*)/.exec(withoutComment(below)) ?? [];
+      const wrong = sample === undefined ? undefined : this.directives.format(commodity, sample);
+      if (wrong !== undefined) this.#refuse(at, `${quoted(below)} ${wrong}`);
     };
-    if (/^[([]/.test(account))
-      return wrong(
-        "is in brackets, which marks a virtual posting; " +
-          "the ledger supports only double entries (hledger print --real leaves it out)",
+  }
+
+  #transaction(text: string, line: number): IndentedReader {
+    const { date = "", text: description = "", comment } = HEADER.exec(text)?.groups ?? {};
+    const day = journalDate(date, this.directives.year);
+    const transaction = { line, date: day ?? "", text: referenceIn(comment) ?? description.trim(), postings: [] };
+    if (day === undefined)
+      this.#refuse(
+        line,
+        `${quoted(date === "" ? text : date)} is not a valid date; ` +
+          "a transaction must begin with a date such as 2026-01-31",
       );
-    const hidden = rest === "" ? amountIn(account) : undefined;
-    if (hidden !== undefined)
-      return wrong(
-        `is read as an account with ${quoted(hidden)} in its name; if that is the amount, put two spaces before it`,
-      );
-    const posted = readPosted(rest);
-    if ("reason" in posted) return wrong(posted.reason);
-    this.#postings.push({ line, account, ...posted });
+    else this.transactions.push(transaction);
+    // The postings are read even if the date is invalid, so that their problems are reported too.
+    return (below, at) => {
+      const reason = below.startsWith(";")
+        ? this.#comment(transaction, below.slice(1))
+        : this.#posting(transaction, below, at);
+      if (reason === undefined) return;
+      this.#refuse(at, reason);
+      // The transaction is dropped, because it cannot be checked without this posting.
+      if (this.transactions.at(-1) === transaction) this.transactions.pop();
+    };
+  }
+
+  /** Adds a posting to the transaction. Returns the reason if it is invalid. */
+  #posting(transaction: Transaction, text: string, line: number): string | undefined {
+    const { name = "", amounts = "", comment = "" } = POSTING.exec(text)?.groups ?? {};
+    const account = name.replace(/\s/g, " ");
+    const wrongName = nameProblem(account, amounts.trim() !== "");
+    if (wrongName !== undefined) return `${quoted(account)} ${wrongName}`;
+    const posted = readPosted(amounts, (written) => this.directives.complete(written));
+    if ("reason" in posted) return `${quoted(account)} ${posted.reason}`;
+    transaction.postings.push({ line, account, ...posted });
+    return this.#comment(transaction, comment);
+  }
+
+  /** Gives the date in a comment to the posting that the comment follows. Returns the reason if it is invalid. */
+  #comment({ date, postings }: Transaction, comment: string): string | undefined {
+    const posting = postings.at(-1);
+    if (posting === undefined || date === "") return undefined;
+    for (const written of datesIn(comment)) {
+      const day = journalDate(written, date.slice(0, 4));
+      if (day === undefined)
+        return `${quoted(written)} is not a valid date for a posting; write it like date:2026-01-31`;
+      if (posting.date !== undefined) return `${quoted(posting.account)} has two dates; remove one of them`;
+      posting.date = day;
+    }
+    return undefined;
   }
 }
 
 export function parseJournal(text: string): ParsedJournal {
   const reader = new Reader();
-  for (const [i, line] of text.split(/\r\n|\n|\r/).entries()) reader.line(line, i + 1);
-  const { transactions, marks, commodity, problems, rules } = reader;
+  // A carriage return alone ends a line only in files from old Macs, which have no line feeds.
+  const lines = text.split(text.includes("\n") ? /\r?\n/ : "\r");
+  for (const [i, line] of lines.entries()) reader.line(line, i + 1);
+  const { transactions, directives, problems, rules } = reader;
   const remark = `its ${rules} rules for periodic or automatic postings are skipped, as hledger does by default`;
-  return { transactions, marks, commodity, problems, remarks: rules === 0 ? [] : [remark] };
+  return { transactions, directives, problems, remarks: rules === 0 ? [] : [remark] };
 }

@@ -3,29 +3,21 @@
  * transaction can be split into payments between two accounts, in the order of its postings. As in the ledger,
  * `issuance.<CODE>` holds the money that is not in circulation.
  */
-import { formatMinor, parseAmount } from "../amount.ts";
-import { checkPayment, SIGNS, type FormatOptions, type Payment } from "../csv/formats.ts";
+import { formatMinor } from "../amount.ts";
+import { checkPayment, type FormatOptions, type Payment } from "../csv/formats.ts";
 import { idFromContent } from "../csv/mapped-layout.ts";
+import { splitText } from "../csv/memo.ts";
 import type { PaymentFile } from "../csv/payment-table.ts";
-import { lineProblem, quoted, type LineProblem } from "../csv/problem.ts";
+import { lineProblem, type LineProblem } from "../csv/problem.ts";
 import { ISSUANCE_PREFIX } from "../state-machine/accounts.ts";
-import { ACCOUNT_ID_PATTERN } from "../state-machine/operations.ts";
-import type { WrittenAmount } from "./amount.ts";
-import { parseJournal, type ParsedJournal, type Posting, type Transaction } from "./parse.ts";
+import { failedAssertions } from "./assertions.ts";
+import { misreadings } from "./misread.ts";
+import { parseJournal, type ParsedJournal } from "./parse.ts";
+import { problemsOf, Refused, Resolver, type Resolved } from "./resolve.ts";
 
 /** A transaction begins with its date, and its postings are indented. */
 export const isJournal = (text: string): boolean =>
   /^\d{1,4}[-/.]\d{1,2}(?:[-/.]\d{1,2})?(?:=\S+)?(?:[ \t].*)?[\r\n]+[ \t]+\S/m.test(text);
-
-interface Move {
-  readonly asset: string;
-  /** A negative amount means that the account pays. */
-  readonly minor: bigint;
-}
-
-interface Resolved extends Omit<Transaction, "postings"> {
-  readonly moved: readonly { readonly posting: Posting; readonly account: string; readonly moves: readonly Move[] }[];
-}
 
 /** An account's net amount in a transaction. It shrinks towards zero as the transaction is split into payments. */
 interface Leg {
@@ -34,214 +26,119 @@ interface Leg {
   minor: bigint;
 }
 
-class Refused extends Error {
-  readonly problem: LineProblem;
+type Pair = Pick<Payment, "from" | "to" | "asset" | "minor">;
 
-  constructor(line: number, reason: string) {
-    super(reason);
-    this.problem = lineProblem(line, reason);
+function pairsOf({ moved }: Resolved): readonly Pair[] {
+  const legs = new Map<string, Leg>();
+  for (const { account, moves } of moved) {
+    for (const { asset, minor } of moves) {
+      const leg = legs.get(`${account} ${asset}`) ?? { account, asset, minor: 0n };
+      leg.minor += minor;
+      legs.set(`${account} ${asset}`, leg);
+    }
   }
+  const pairs: Pair[] = [];
+  for (const payer of legs.values()) {
+    for (const payee of legs.values()) {
+      if (payer.minor >= 0n) break;
+      if (payee.asset !== payer.asset || payee.minor <= 0n) continue;
+      const minor = -payer.minor < payee.minor ? -payer.minor : payee.minor;
+      pairs.push({ from: payer.account, to: payee.account, asset: payer.asset, minor });
+      payer.minor += minor;
+      payee.minor -= minor;
+    }
+  }
+  return pairs;
 }
 
-const CODE_OF_SIGN: ReadonlyMap<string, string> = new Map(Object.entries(SIGNS).map(([code, sign]) => [sign, code]));
+/** Returns the payment for a pair of accounts, still without an id. */
+function paymentOf({ line, text }: Resolved, { from, to, asset, minor }: Pair, options: FormatOptions): Payment {
+  const foreign = [from, to].find((id) => id.startsWith(ISSUANCE_PREFIX) && id !== ISSUANCE_PREFIX + asset);
+  if (foreign !== undefined)
+    throw new Refused(line, `moves ${asset} through ${foreign}, which is the issuance account of another asset`);
+  const { reference, memo } = splitText(text);
+  const read = checkPayment(
+    {
+      id: ["", ""],
+      from: ["", from],
+      to: ["", to],
+      asset: ["", asset],
+      amount: ["its amount", formatMinor(minor, options.decimals.get(asset) ?? 0)],
+      reference: ["its text", reference],
+    },
+    { line, cell: () => "", decimal: (plain) => ({ text: plain }) },
+    options,
+  );
+  if ("reason" in read) throw new Refused(line, `${read.field} ${read.reason}`);
+  return { ...read.payment, ...(memo !== undefined && { memo }) };
+}
 
-class Reading {
-  readonly #journal: ParsedJournal;
-  readonly #options: FormatOptions;
-  /** The name in the journal for each account id of the ledger. */
-  readonly #names = new Map<string, string>();
-  readonly #counts = new Map<string, number>();
-  hasSpaces = false;
+interface Reading {
+  readonly resolver: Resolver;
+  readonly transactions: readonly Resolved[];
+  readonly payments: readonly Payment[];
+  readonly problems: readonly LineProblem[];
+}
 
-  constructor(journal: ParsedJournal, options: FormatOptions) {
-    this.#journal = journal;
-    this.#options = options;
+function read(journal: ParsedJournal, options: FormatOptions): Reading {
+  const resolver = new Resolver(journal, options.decimals);
+  const counts = new Map<string, number>();
+  const transactions: Resolved[] = [];
+  const payments: Payment[] = [];
+  const problems = journal.transactions.flatMap((transaction) =>
+    problemsOf(() => {
+      const resolved = resolver.resolve(transaction);
+      for (const pair of pairsOf(resolved)) {
+        const payment = paymentOf(resolved, pair, options);
+        payments.push({ ...payment, id: idFromContent(payment, resolved.date, counts) });
+      }
+      transactions.push(resolved);
+    }),
+  );
+  return { resolver, transactions, payments, problems: [...journal.problems, ...problems] };
+}
+
+function idsByLine(payments: readonly Payment[]): Map<number, Map<string, Payment>> {
+  const lines = new Map<number, Map<string, Payment>>();
+  for (const payment of payments) {
+    const ids = lines.get(payment.line) ?? new Map<string, Payment>();
+    lines.set(payment.line, ids.set(payment.id, payment));
   }
+  return lines;
+}
 
-  /** Returns the ledger's id for a posting's account. Spaces become underscores. */
-  account({ account, line }: Posting): string {
-    const id = account.replace(/\s/g, "_");
-    if (!ACCOUNT_ID_PATTERN.test(id))
-      throw new Refused(
-        line,
-        `${quoted(account)} is not a valid account id; use 1 to 64 characters from A-Z a-z 0-9 . _ : @ - ` +
-          "(hledger -f FILE print -x --alias 'OLD=NEW' renames it)",
-      );
-    const other = this.#names.get(id) ?? account;
-    if (other !== account)
-      throw new Refused(
-        line,
-        `${quoted(account)} and ${quoted(other)} would both become the account ${id}; rename one of them`,
-      );
-    this.#names.set(id, account);
-    this.hasSpaces ||= id !== account;
-    return id;
-  }
-
-  /** Converts a written amount to minor units of one of the ledger's assets. */
-  amount(written: WrittenAmount, line: number): Move {
-    const symbol = written.commodity === "" ? (this.#journal.commodity ?? "") : written.commodity;
-    if (symbol === "")
-      throw new Refused(
-        line,
-        `${quoted(written.digits)} has no commodity; ` +
-          "write it like 10.00 EUR, or begin the journal with the line: D 1000.00 EUR",
-      );
-    const { decimals } = this.#options;
-    const asset = decimals.has(symbol) ? symbol : (CODE_OF_SIGN.get(symbol) ?? symbol.toUpperCase());
-    const places = decimals.get(asset);
-    if (places === undefined) {
-      const known = [...decimals.keys()].join(", ") || "none";
-      throw new Refused(
-        line,
-        `${quoted(symbol)} is not an asset of this ledger (it has ${known}); ` +
-          "create it with: narses-ledger asset create CODE --decimals 2",
-      );
-    }
-    const plain = this.#journal.marks.read(symbol, written.digits);
-    const parsed =
-      "problem" in plain
-        ? { ok: false as const, problem: plain.problem }
-        : parseAmount(plain.text, places, { zeroAllowed: true });
-    if (!parsed.ok) throw new Refused(line, `${quoted(written.digits)} ${parsed.problem}`);
-    return { asset, minor: written.negative ? -parsed.minor : parsed.minor };
-  }
-
-  /**
-   * Computes the movements of each posting. A posting without an amount takes the remainder, so that each asset adds up
-   * to zero.
-   */
-  resolve({ line, postings, ...rest }: Transaction): Resolved {
-    if (postings.length < 2)
-      throw new Refused(line, "has fewer than two postings; a transaction needs a source and a destination");
-    const sums = new Map<string, bigint>();
-    const moved = postings.map((posting) => {
-      const moves = posting.amount === undefined ? [] : [this.amount(posting.amount, posting.line)];
-      for (const { asset, minor } of moves) sums.set(asset, (sums.get(asset) ?? 0n) + minor);
-      return { posting, account: this.account(posting), moves };
-    });
-    const [open, second] = moved.filter(({ posting }) => posting.amount === undefined);
-    if (second !== undefined)
-      throw new Refused(
-        second.posting.line,
-        `${quoted(second.posting.account)} is the second posting without an amount; ` +
-          "only one amount can be inferred from the others",
-      );
-    const left = [...sums].filter(([, minor]) => minor !== 0n);
-    if (open !== undefined) open.moves.push(...left.map(([asset, minor]) => ({ asset, minor: -minor })));
-    else if (left.length > 0)
-      throw new Refused(
-        line,
-        "does not balance: its postings add up to " +
-          left.map(([asset, minor]) => this.show(asset, minor)).join(" and "),
-      );
-    return { line, ...rest, moved };
-  }
-
-  show(asset: string, minor: bigint): string {
-    return `${formatMinor(minor, this.#options.decimals.get(asset) ?? 0)} ${asset}`;
-  }
-
-  payments({ moved, ...transaction }: Resolved): readonly Payment[] {
-    const legs = new Map<string, Leg>();
-    for (const { account, moves } of moved) {
-      for (const { asset, minor } of moves) {
-        const leg = legs.get(`${account} ${asset}`) ?? { account, asset, minor: 0n };
-        leg.minor += minor;
-        legs.set(`${account} ${asset}`, leg);
+/** Gives each payment the other payments that release 0.2 may have made in its place. */
+function withMisread(payments: readonly Payment[], journal: ParsedJournal, options: FormatOptions): readonly Payment[] {
+  const right = idsByLine(payments);
+  const misread = new Map<Payment, Payment[]>();
+  for (const misreading of misreadings(journal, options.decimals)) {
+    for (const [line, former] of idsByLine(read(misreading, options).payments)) {
+      const current = right.get(line) ?? new Map<string, Payment>();
+      const wrong = [...former.values()].filter(({ id }) => !current.has(id));
+      for (const payment of current.values()) {
+        if (wrong.length > 0 && !former.has(payment.id))
+          misread.set(payment, [...(misread.get(payment) ?? []), ...wrong]);
       }
     }
-    const payments: Payment[] = [];
-    for (const payer of legs.values()) {
-      for (const payee of legs.values()) {
-        if (payer.minor >= 0n) break;
-        if (payee.asset !== payer.asset || payee.minor <= 0n) continue;
-        const minor = -payer.minor < payee.minor ? -payer.minor : payee.minor;
-        payments.push(this.#payment(transaction, payer, payee, minor));
-        payer.minor += minor;
-        payee.minor -= minor;
-      }
-    }
-    return payments;
   }
-
-  #payment({ line, date, text }: Omit<Resolved, "moved">, payer: Leg, payee: Leg, minor: bigint): Payment {
-    const { asset } = payer;
-    const foreign = [payer, payee].find(
-      ({ account }) => account.startsWith(ISSUANCE_PREFIX) && account !== ISSUANCE_PREFIX + asset,
-    );
-    if (foreign !== undefined)
-      throw new Refused(
-        line,
-        `moves ${asset} through ${foreign.account}, which is the issuance account of another asset`,
-      );
-    const amount = formatMinor(minor, this.#options.decimals.get(asset) ?? 0);
-    const read = checkPayment(
-      {
-        id: ["", ""],
-        from: ["", payer.account],
-        to: ["", payee.account],
-        asset: ["", asset],
-        amount: ["", amount],
-        reference: ["", text],
-      },
-      { line, cell: () => "", decimal: (plain) => ({ text: plain }) },
-      this.#options,
-    );
-    if ("reason" in read) throw new Refused(line, `its text ${read.reason}`); // The other fields are already validated.
-    return { ...read.payment, id: idFromContent(read.payment, date, this.#counts) };
-  }
-
-  /** Checks the journal's balance assertions in date order. They reveal a file that was truncated or changed. */
-  failedAssertions(transactions: readonly Resolved[]): readonly LineProblem[] {
-    const balances = new Map<string, bigint>();
-    const problems: LineProblem[] = [];
-    for (const { posting, account, moves } of [...transactions]
-      .sort((a, b) => (a.date < b.date ? -1 : Number(a.date > b.date)))
-      .flatMap(({ moved }) => moved)) {
-      for (const { asset, minor } of moves)
-        balances.set(`${account} ${asset}`, (balances.get(`${account} ${asset}`) ?? 0n) + minor);
-      if (posting.asserted === undefined) continue;
-      const { asset, minor } = this.amount(posting.asserted, posting.line);
-      const balance = balances.get(`${account} ${asset}`) ?? 0n;
-      const what =
-        `asserts that ${quoted(posting.account)} has ${this.show(asset, minor)}, ` +
-        `but the journal's postings add up to ${this.show(asset, balance)}`;
-      if (balance !== minor) problems.push(lineProblem(posting.line, `${what}: something is missing, or was changed`));
-    }
-    return problems;
-  }
+  return payments.map((payment) => {
+    const formerly = misread.get(payment);
+    return formerly === undefined ? payment : { ...payment, formerly };
+  });
 }
 
 /** Reads a journal as a payment file. Invalid content is reported in `problems` and never thrown. */
 export function readJournalFile(text: string, options: FormatOptions): PaymentFile {
   const journal = parseJournal(text);
-  const reading = new Reading(journal, options);
-  const payments: Payment[] = [];
-  const problems: LineProblem[] = [...journal.problems];
-  const transactions: Resolved[] = [];
-  const attempt = (read: () => void): void => {
-    try {
-      read();
-    } catch (error) {
-      if (!(error instanceof Refused)) throw error;
-      problems.push(error.problem);
-    }
-  };
-  for (const transaction of journal.transactions) {
-    attempt(() => {
-      const resolved = reading.resolve(transaction);
-      payments.push(...reading.payments(resolved));
-      transactions.push(resolved);
-    });
-  }
+  const { resolver, transactions, payments, problems: unreadable } = read(journal, options);
   // Assertions can be checked only if every transaction was read.
-  if (problems.length === 0) attempt(() => void problems.push(...reading.failedAssertions(transactions)));
+  const problems = [...(unreadable.length > 0 ? unreadable : failedAssertions(transactions, resolver))];
   if (payments.length === 0 && problems.length === 0)
     problems.push(lineProblem(1, "no transaction of the journal moves anything"));
-  const remarks = [
-    ...journal.remarks,
-    ...(reading.hasSpaces ? ["spaces in names of accounts become underscores"] : []),
-  ];
-  return { format: "journal", payments, problems: problems.sort((a, b) => a.line - b.line), remarks };
+  return {
+    format: "journal",
+    payments: withMisread(payments, journal, options),
+    problems: problems.sort((a, b) => a.line - b.line),
+    remarks: [...journal.remarks, ...resolver.remarks],
+  };
 }

@@ -72,6 +72,18 @@ export interface Opening {
   readonly rule: NewAccounts;
 }
 
+/** Returns, by account id, the existing account that release 0.2 used for it when it left out the bank's code. */
+function withoutBank({ payments, existing }: Pick<Opening, "payments" | "existing">): ReadonlyMap<string, string> {
+  const numbers = new Map<string, string>();
+  for (const payment of payments) {
+    for (const side of ["from", "to"] as const) {
+      const number = payment.formerly?.[0]?.[side] ?? "";
+      if (existing.has(number) && payment[side].endsWith(`:${number}`)) numbers.set(payment[side], number);
+    }
+  }
+  return numbers;
+}
+
 /** Returns a problem for each account that must not be opened, at the line that first names it. Sorted by line. */
 export async function doubtfulAccounts(
   ledger: LedgerClient,
@@ -80,6 +92,7 @@ export async function doubtfulAccounts(
   if (accounts.length === 0 || rule === "any") return [];
   const payers = new Set(payments.map(({ from }) => from));
   const known = new SimilarIds([...(await idsToCompare(ledger)), ...existing]);
+  const numbers = withoutBank({ payments, existing });
   const inFile = new Map<string, string>();
   const problems: LineProblem[] = [];
   for (const { id } of accounts) {
@@ -87,14 +100,14 @@ export async function doubtfulAccounts(
     const twin = inFile.get(folded(id));
     inFile.set(folded(id), id);
     const forbidden = rule === "none" || (rule === "payees" && payers.has(id));
-    const changed = isReformatted(id) ? ", and its number looks changed by a spreadsheet." : undefined;
-    if (!forbidden && near === undefined && twin === undefined && changed === undefined) continue;
-    const suspicion =
-      near !== undefined
-        ? `, but there is ${near}, so this may be a typo.`
-        : twin !== undefined
-          ? `, and the file also names ${twin}, so this may be a typo.`
-          : (changed ?? ";");
+    const number = numbers.get(id);
+    const suspicion = [
+      number !== undefined && `, but there is ${number}, which lacks the bank's code and may be the same account.`,
+      near !== undefined && `, but there is ${near}, so this may be a typo.`,
+      twin !== undefined && `, and the file also names ${twin}, so this may be a typo.`,
+      isReformatted(id) && ", and its number looks changed by a spreadsheet.",
+    ].find((text) => text !== false);
+    if (!forbidden && suspicion === undefined) continue;
     const advice = forbidden
       ? `--new-accounts ${rule} does not allow opening it`
       : "Correct it, or open it on purpose with --new-accounts any";
@@ -102,7 +115,7 @@ export async function doubtfulAccounts(
     problems.push(
       lineProblem(
         line,
-        `there is no account ${id}, which ${payers.has(id) ? "pays" : "is paid"}${suspicion} ${advice}`,
+        `there is no account ${id}, which ${payers.has(id) ? "pays" : "is paid"}${suspicion ?? ";"} ${advice}`,
       ),
     );
   }

@@ -3,14 +3,10 @@
  * hash of the file's bytes. The file, or a re-saved form of it, therefore yields the idempotency keys, and a proven
  * read shows whether they were used.
  */
-import type { Client } from "narses";
 import type { Payment } from "../csv/formats.ts";
-import { usedKeyOf } from "../state-machine/records.ts";
 import type { PaidBefore } from "./journal.ts";
-import { batchIdOf, transferOf } from "./plan.ts";
-import { pipeline } from "./pipeline.ts";
-
-const READS = { chunk: 32, chunksInFlight: 1 } as const;
+import { batchIdOf, idempotencyKeyOf, transferOf } from "./plan.ts";
+import { usedKeys, type Reading } from "./used-keys.ts";
 
 /**
  * Returns the batch ids that the file could have had: for its own bytes first, then with either line ending, with and
@@ -22,36 +18,19 @@ export function formerBatchesOf(bytes: Uint8Array): readonly string[] {
   return [...new Set([bytes, ...forms.map((form) => new TextEncoder().encode(form))].map(batchIdOf))];
 }
 
-function stateKeyOf(client: string, key: string): string {
-  let found = "";
-  usedKeyOf({ get: (name) => void (found = name) }, client, key);
-  return found;
-}
-
-interface Reading {
-  readonly client: Client;
-  /** Reads must reflect the state after this block or a later one. */
-  readonly atLeastSeq: number;
-  readonly signal: AbortSignal;
-}
-
 async function paidUnder(
   batchId: string,
   payments: readonly Payment[],
-  { client, atLeastSeq, signal }: Reading,
+  reading: Reading,
 ): Promise<ReadonlyMap<Payment, PaidBefore>> {
+  const keys = payments.map((payment) => idempotencyKeyOf(batchId, payment));
+  const used = await usedKeys(keys, reading);
   const paid = new Map<Payment, PaidBefore>();
-  const look = async (payment: Payment): Promise<void> => {
+  for (const payment of payments) {
     const transfer = transferOf({ batchId, paid }, payment);
-    const { present, value } = await client.read(stateKeyOf(client.id, transfer.idempotencyKey), {
-      atLeastSeq,
-      signal,
-    });
-    if (!present) return;
-    const { seq, time } = value as { readonly seq: number; readonly time: number };
-    paid.set(payment, { transfer, seq, timeMs: time });
-  };
-  await pipeline(payments, look, { ...READS, signal });
+    const use = used.get(transfer.idempotencyKey);
+    if (use !== undefined) paid.set(payment, { transfer, seq: use.seq, timeMs: use.time });
+  }
   return paid;
 }
 

@@ -28,6 +28,8 @@ export interface ImportPlan {
   readonly paid: ReadonlyMap<Payment, Pick<PaidBefore, "transfer">>;
   /** The overdraft limits that must be set before the first payment. */
   readonly overdrafts: readonly Overdraft[];
+  /** False if the ledger follows the rules of release 0.1, which have no memos. */
+  readonly hasMemos?: boolean;
   /** Minor units per asset. */
   readonly totals: ReadonlyMap<string, bigint>;
 }
@@ -79,7 +81,10 @@ export function operationOf({ type, from, to, ...rest }: Transfer): Transfer | I
   return to === issuance ? { type: "redeem", from, ...rest } : { type, from, to, ...rest };
 }
 
-export const transferOf = ({ batchId, paid }: Pick<ImportPlan, "batchId" | "paid">, payment: Payment): Transfer =>
+export const transferOf = (
+  { batchId, paid, hasMemos = true }: Pick<ImportPlan, "batchId" | "paid" | "hasMemos">,
+  payment: Payment,
+): Transfer =>
   paid.get(payment)?.transfer ?? {
     type: "transfer",
     from: payment.from,
@@ -87,8 +92,15 @@ export const transferOf = ({ batchId, paid }: Pick<ImportPlan, "batchId" | "paid
     asset: payment.asset,
     amount: payment.amount,
     ...(payment.reference === "" ? {} : { reference: payment.reference }),
+    ...(payment.memo !== undefined && hasMemos && { memo: payment.memo }),
     idempotencyKey: idempotencyKeyOf(batchId, payment),
   };
+
+/** Returns a transfer's amount in minor units, or undefined if the ledger's asset does not allow it. */
+export function minorOf({ amount, asset }: Transfer, decimals: ReadonlyMap<string, number>): bigint | undefined {
+  const parsed = parseAmount(amount, decimals.get(asset) ?? 0);
+  return parsed.ok ? parsed.minor : undefined;
+}
 
 /** Returns the name of the run that a batch belongs to. All unnamed batches count as {@link BY_CONTENT}. */
 export const nameOf = (batch: string): string => (UNNAMED.test(batch) ? BY_CONTENT : batch);
@@ -106,10 +118,9 @@ export function earlierById(
   for (const { run, transfer, paid } of asked) {
     const { batch = "", id = "" } = partsOfKey(transfer.idempotencyKey) ?? {};
     if (batch !== batchId && nameOf(batch) !== batchId) continue;
-    const amount = parseAmount(transfer.amount, decimals.get(transfer.asset) ?? 0);
-    const minor = amount.ok ? amount.minor : undefined;
-    // A refused payment may have been requested again under the same key with another amount.
-    const key = `${transfer.idempotencyKey} ${String(minor)}`;
+    const minor = minorOf(transfer, decimals);
+    // A refused payment may have been requested again under the same key with another amount or date.
+    const key = `${transfer.idempotencyKey} ${String(minor)} ${transfer.memo ?? ""}`;
     const payment = payments.get(key) ?? { id: textOf(id), transfer, minor, paid, runs: new Set() };
     payments.set(key, payment);
     payment.runs.add(run);

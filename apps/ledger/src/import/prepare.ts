@@ -2,11 +2,16 @@
  * Inspects the ledger before anything is submitted, to find what was paid before, which accounts will be opened and how
  * much will be issued.
  */
+import { refusalOf } from "narses/cli";
+import { originOf } from "narses/protocol";
 import type { Connection } from "../cli/connection.ts";
+import type { LedgerClient } from "../client/ledger-client.ts";
 import type { Payment } from "../csv/formats.ts";
-import type { LineProblem } from "../csv/problem.ts";
+import { textInMemo } from "../csv/memo.ts";
+import { lineProblem, type LineProblem } from "../csv/problem.ts";
 import { doubtfulAccounts, existingOf, type NewAccounts } from "./accounts.ts";
 import { paidByFormerRelease } from "./former-batch.ts";
+import { formerFileOf, withOtherKeys } from "./other-keys.ts";
 import { fromBalances, overdraftsOf, uncoveredAccounts } from "./overdrafts.ts";
 import { readJournal, type PaidBefore } from "./journal.ts";
 import { BY_CONTENT, earlierById, planImport, type ImportPlan } from "./plan.ts";
@@ -37,6 +42,8 @@ export interface PrepareOptions {
   readonly overdrafts: boolean | undefined;
   /** Whether the dates of the payments are requested execution dates, which the sender may move. */
   readonly isRequestedDate: boolean;
+  /** When the file says that it was created. */
+  readonly createdMs: number | undefined;
   readonly signal: AbortSignal;
 }
 
@@ -49,41 +56,65 @@ async function recognised(
   existing: ReadonlySet<string>,
   options: PrepareOptions,
 ): Promise<Recognised> {
-  const { payments, bytes, batchId, decimals, signal } = options;
-  const possible = payments.filter(({ from }) => existing.has(from));
+  const { payments, bytes, batchId, decimals, isRequestedDate, createdMs, signal } = options;
+  const possible = payments.filter(
+    ({ from, formerly = [] }) => existing.has(from) || formerly.some((form) => existing.has(form.from)),
+  );
   if (possible.length === 0) return { paid: new Map(), changed: [], begun: false };
   const journal = await readJournal(connection, signal);
-  const found = recognise(possible, earlierById(journal, batchId, decimals), {
-    named: batchId !== BY_CONTENT,
-    sinceMs: journal.timeMs - LATELY_MS,
-    isRequestedDate: options.isRequestedDate,
+  const how = { named: batchId !== BY_CONTENT, sinceMs: journal.timeMs - LATELY_MS, isRequestedDate };
+  const recent = recognise(possible, earlierById(journal, batchId, decimals), how);
+  if (!recent.begun) {
+    for (const file of [payments, formerFileOf(payments)]) {
+      const unfinished = unfinishedBeside(batchId, file, { journal, decimals });
+      if (unfinished !== undefined) refuseAnotherName(unfinished);
+    }
+  }
+  const reading = { client: connection.client, atLeastSeq: journal.first - 1, signal };
+  // A cluster that was recovered from a snapshot has keys that were used in another chain.
+  const isComplete = journal.first === 1 && originOf(connection.cluster) === undefined;
+  const found = await withOtherKeys(possible, recent, {
+    ...how,
+    batchId,
+    decimals,
+    journal,
+    reading: isComplete ? undefined : reading,
+    createdMs,
   });
-  const unfinished = found.begun ? undefined : unfinishedBeside(batchId, payments, { journal, decimals });
-  if (unfinished !== undefined) refuseAnotherName(unfinished);
   if (journal.first === 1 || batchId !== BY_CONTENT) return found;
   const settled = new Set([...found.paid.keys(), ...found.changed.map(({ payment }) => payment)]);
   const rest = possible.filter((payment) => !settled.has(payment));
-  const former = await paidByFormerRelease(bytes, rest, {
-    client: connection.client,
-    atLeastSeq: journal.first - 1,
-    signal,
-  });
+  const former = await paidByFormerRelease(bytes, rest, reading);
   return { ...found, paid: new Map<Payment, PaidBefore>([...found.paid, ...former]) };
 }
 
+/** Returns whether the ledger's rules have memos. Rules 1 have neither memos nor the question that is asked here. */
+async function allowsMemos(ledger: LedgerClient, signal: AbortSignal): Promise<boolean> {
+  try {
+    await ledger.ask({ type: "approvals" }, { signal });
+    return true;
+  } catch (error) {
+    if (refusalOf(error)?.code !== "OPERATION_INVALID") throw error;
+    return false;
+  }
+}
+
+const NEEDS_MEMO =
+  "has a text that needs a memo, but this ledger still follows the rules of release 0.1; " +
+  "shorten the text, or ask an admin to run: narses-ledger upgrade";
+
 /**
  * @throws CommandError IMPORT_UNFINISHED when the file is partly paid under another batch id, and the errors of {@link
- * readJournal}.
+ * readJournal} and {@link withOtherKeys}.
  */
 export async function prepareImport(connection: Connection, options: PrepareOptions): Promise<Prepared> {
   const { payments, batchId, opening, newAccounts, signal } = options;
   const { ledger } = connection;
-  const existing = await existingOf(
-    ledger,
-    payments.flatMap(({ from, to }) => [from, to]),
-    signal,
-  );
-  const { paid, changed } = await recognised(connection, existing, options);
+  const named = new Set(payments.flatMap(({ from, to }) => [from, to]));
+  const formerIds = formerFileOf(payments).flatMap(({ from, to }) => [from, to]);
+  const present = await existingOf(ledger, [...named, ...formerIds], signal);
+  const existing = new Set([...present].filter((id) => named.has(id)));
+  const { paid, changed } = await recognised(connection, present, options);
   const refused = new Set(changed.map(({ payment }) => payment));
   const due = payments.filter((payment) => !refused.has(payment) && !paid.has(payment));
   const needed = options.overdrafts === undefined ? [] : overdraftsOf(due, options.decimals);
@@ -98,10 +129,13 @@ export async function prepareImport(connection: Connection, options: PrepareOpti
   const problems = await doubtfulAccounts(ledger, {
     payments: plan.payments,
     accounts: plan.accounts,
-    existing,
+    existing: present,
     rule: newAccounts,
   });
   const uncovered =
     options.overdrafts === false ? uncoveredAccounts(needed, new Set(plan.accounts.map(({ id }) => id))) : [];
-  return { plan, changed, existing, problems: [...problems, ...uncovered].sort((a, b) => a.line - b.line) };
+  const hasMemos = due.every(({ memo }) => memo === undefined) || (await allowsMemos(ledger, signal));
+  const tooLong = hasMemos ? [] : due.filter(({ memo }) => textInMemo(memo) !== "");
+  const all = [...problems, ...uncovered, ...tooLong.map(({ line }) => lineProblem(line, NEEDS_MEMO))];
+  return { plan: { ...plan, hasMemos }, changed, existing, problems: all.sort((a, b) => a.line - b.line) };
 }

@@ -22,6 +22,7 @@
  */
 import type { Payment } from "../csv/formats.ts";
 import { movementOf } from "../csv/mapped-layout.ts";
+import { textInMemo } from "../csv/memo.ts";
 import { asciiOf, dateOf, dayOf, textOf } from "../csv/resaved.ts";
 import type { PaidBefore, Run } from "./journal.ts";
 import { leftOut, type Difference } from "./left-out.ts";
@@ -70,13 +71,19 @@ export const foundAgain = (id: string): string =>
 const lostLetters = (a: string | undefined, b: string | undefined): boolean =>
   asciiOf(a) === textOf(b) || textOf(a) === asciiOf(b);
 
-function differences(payment: Payment, { transfer, minor }: Earlier): readonly Part[] {
+/** Returns the fields in which a line differs from an earlier payment. */
+export function differences(
+  payment: Payment,
+  { transfer, minor }: Pick<Earlier, "transfer" | "minor">,
+): readonly Part[] {
   const same: Readonly<Record<Part, boolean>> = {
     payer: payment.from === transfer.from,
     payee: payment.to === transfer.to,
     asset: payment.asset === transfer.asset,
     amount: payment.minor === minor,
-    reference: textOf(payment.reference) === textOf(transfer.reference),
+    reference:
+      textOf(payment.reference) === textOf(transfer.reference) &&
+      textOf(textInMemo(payment.memo)) === textOf(textInMemo(transfer.memo)),
   };
   return PARTS.filter((part) => !same[part]);
 }

@@ -8,6 +8,7 @@
  */
 import { CommandError, count, EXIT, plural } from "narses/cli";
 import type { Payment } from "../csv/formats.ts";
+import { dateInMemo } from "../csv/memo.ts";
 import type { Journal } from "./journal.ts";
 import { BY_CONTENT, earlierById, nameOf, partsOfKey } from "./plan.ts";
 import { LATELY_MS, recognise } from "./recognise.ts";
@@ -31,11 +32,14 @@ export function unfinishedBeside(
   { journal, decimals }: Ledger,
 ): Unfinished | undefined {
   const isLate = (timeMs: number): boolean => journal.timeMs - timeMs < LATELY_MS;
-  const late = journal.asked.filter(({ paid }) => paid !== undefined && isLate(paid.timeMs));
+  // Credit transfers that were requested for other dates belong to another run, such as last month's wages.
+  const dates = new Set([undefined, ...payments.map(({ memo }) => dateInMemo(memo))]);
+  const asked = journal.asked.filter(({ transfer }) => dates.size === 1 || dates.has(dateInMemo(transfer.memo)));
+  const late = asked.filter(({ paid }) => paid !== undefined && isLate(paid.timeMs));
   const names = new Set(late.map(({ transfer }) => nameOf(partsOfKey(transfer.idempotencyKey)?.batch ?? "")));
   names.delete(nameOf(batchId));
   for (const name of names) {
-    const { paid, begun } = recognise(payments, earlierById(journal, name, decimals), { named: name !== BY_CONTENT });
+    const { paid, begun } = recognise(payments, earlierById({ asked }, name, decimals), { named: name !== BY_CONTENT });
     const left = payments.length - paid.size;
     if (begun && left > 0 && [...paid.values()].some(({ timeMs }) => isLate(timeMs)))
       return { name, paid: paid.size, left };

@@ -307,6 +307,7 @@ async function importFile(
       newAccounts,
       overdrafts,
       isRequestedDate,
+      createdMs: parsed.createdMs,
       signal: context.signal,
     });
     requireNoProblems(file, prepared.problems);
