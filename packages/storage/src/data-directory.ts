@@ -11,7 +11,7 @@ import { NarsesError, type Digest, type ReplicaId, type View } from "@narses/cor
 import { dataCorrupt } from "./errors.ts";
 import { attempt, errnoOf, joinPath, syncParent } from "./files/file-system.ts";
 import { nodeFileSystem } from "./files/node-file-system.ts";
-import { loadDatabase, openLevel, type Level } from "./level.ts";
+import { loadDatabase, openLevel, type Level } from "./level/open.ts";
 import { createSuperblock, readSuperblock, superblockExists, updateSuperblock, type Superblock } from "./superblock.ts";
 
 export interface Identity {

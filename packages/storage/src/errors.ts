@@ -16,7 +16,6 @@ export const dataVersion = (file: string, found: number | undefined, ours: numbe
     { file, version: found },
   );
 
-/** The remedy for a damaged state or block store. The vote log must stay, so that the replica forgets no vote. */
-export const FETCH_STATE =
-  "remove state and blocks (not votes) from the data directory and start once with --rejoin: they are fetched from the others";
+/** The remedy for a damaged state or block store. */
+export const FETCH_STATE = "a running replica fetches what is damaged from its peers; see the runbook for damaged data";
 export const NO_VOTES = "votes may be lost, so this replica must not vote from this log";

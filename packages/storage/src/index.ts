@@ -51,3 +51,9 @@ export type { HashTree, TreeNodes } from "./state/tree.ts";
 export type { BlockCodec } from "./blocks/block-value.ts";
 export { BLOCKS_WAITING_BYTES_MAX, openBlockStore, type BlockStoreOptions } from "./blocks/level-block-store.ts";
 export { memoryBlockStore, type MemoryBlockStore } from "./blocks/memory-block-store.ts";
+
+export { salvageBlocks } from "./blocks/salvage-blocks.ts";
+export { scrubFiles } from "./level/guard.ts";
+export { salvageFiles } from "./level/salvage.ts";
+export { scrubBlocks, scrubPages } from "./scrub.ts";
+export { stageAllPages } from "./state/level-backend.ts";

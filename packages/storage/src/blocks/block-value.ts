@@ -4,7 +4,7 @@
 import { crc32 } from "node:zlib";
 import type { Block, NarsesError, SeqNum } from "@narses/core";
 import { getU32, putU32, putU64 } from "../bytes.ts";
-import { dataCorrupt, dataVersion } from "../errors.ts";
+import { dataCorrupt, dataVersion, FETCH_STATE } from "../errors.ts";
 
 export interface BlockCodec {
   encodeBlock(block: Block): Uint8Array;
@@ -48,7 +48,7 @@ export function unpackBlock(codec: BlockCodec, seq: SeqNum, value: Uint8Array, s
 }
 
 export function blockCorrupt(store: string, seq: SeqNum, why: string, cause?: unknown): NarsesError {
-  return dataCorrupt(`block ${seq} of ${store} ${why}`, "fetch it from another replica", { path: store, seq }, cause);
+  return dataCorrupt(`block ${seq} of ${store} ${why}`, FETCH_STATE, { path: store, seq }, cause);
 }
 
 /**

@@ -1,16 +1,16 @@
 /**
- * Stores blocks in LevelDB, keyed by slot (u64, big-endian). The key of one zero byte holds the gaps, and the key of
- * two zero bytes holds the last pruned slot (u64).
+ * Stores blocks in LevelDB. `keys.ts` has the keys.
  *
  * Every write is a synced batch, because LevelDB guarantees nothing about an unsynced write once it has switched its
  * log file. A batch starts by itself when enough data is waiting, so that `sync` has little left to do.
  */
 import { NarsesError, seqNum, type Block, type BlockGap, type BlockStore, type SeqNum } from "@narses/core";
-import { getU64, putU64 } from "../bytes.ts";
-import { levelFailed, openLevel, plain, type Level } from "../level.ts";
-import { scrubLevel } from "../level-checksums.ts";
+import { getU64 } from "../bytes.ts";
+import { LevelGuard, type DamageOptions } from "../level/guard.ts";
+import { levelFailed, openLevel, plain, type Level } from "../level/open.ts";
 import { blockCorrupt, checkNext, packBlock, unpackBlock, type BlockCodec } from "./block-value.ts";
 import { checkPrunable, decodeGaps, encodeGaps, gapsAbove, inGap, withGap, withoutLast } from "./gaps.ts";
+import { GAPS, keyOf, PRUNED } from "./keys.ts";
 
 /** A batch starts once this many bytes are waiting. */
 const BATCH_BYTES = 1 << 20;
@@ -22,13 +22,10 @@ export const BLOCKS_WAITING_BYTES_MAX: number = 512 << 20;
 const WRITE_BUFFER_BYTES = 4 << 20;
 /** The read cache is small, because a peer that catches up reads each block only once. */
 const CACHE_BYTES = 1 << 20;
+/** Few reads reach old blocks, so a table is verified again for almost each of them. */
+const CHECKED_BYTES_PER_SECOND = 1 << 30;
 
-/** The key of the gaps. It sorts before every block. */
-const GAPS = Uint8Array.of(0);
-/** The key of the last pruned slot. It sorts before every block. */
-const PRUNED = Uint8Array.of(0, 0);
-
-export interface BlockStoreOptions {
+export interface BlockStoreOptions extends DamageOptions {
   /** The store's directory, which is created if missing. It must contain nothing else. */
   readonly directory: string;
   readonly codec: BlockCodec;
@@ -37,19 +34,10 @@ export interface BlockStoreOptions {
    * create a database.
    */
   readonly mustExist?: boolean;
-  /**
-   * If true, all checksums are verified before opening, and a damaged database is left untouched. This is for tools
-   * that look for damage.
-   */
+  /** If true, all tables are verified before opening, and not only the newest. This is for tools that look for damage. */
   readonly scrub?: boolean;
   /** The approximate number of files that the database keeps open. The default is 1,000. */
   readonly openFilesMax?: number;
-}
-
-function keyOf(seq: SeqNum): Uint8Array {
-  const key = new Uint8Array(8);
-  putU64(key, 0, seq);
-  return key;
 }
 
 interface Found {
@@ -60,6 +48,7 @@ interface Found {
 
 class LevelBlocks implements BlockStore {
   readonly #db: Level;
+  readonly #guard: LevelGuard;
   readonly #directory: string;
   readonly #codec: BlockCodec;
   #head: SeqNum | undefined;
@@ -77,8 +66,9 @@ class LevelBlocks implements BlockStore {
   #failed: NarsesError | undefined;
   #closing: Promise<void> | undefined;
 
-  constructor(db: Level, options: BlockStoreOptions, found: Found) {
+  constructor(db: Level, guard: LevelGuard, options: BlockStoreOptions, found: Found) {
     this.#db = db;
+    this.#guard = guard;
     this.#directory = options.directory;
     this.#codec = options.codec;
     this.#head = found.head;
@@ -118,11 +108,24 @@ class LevelBlocks implements BlockStore {
   }
 
   async get(seq: SeqNum): Promise<Block | undefined> {
+    try {
+      return await this.#get(seq);
+    } catch (error) {
+      throw this.#guard.failed("reading blocks", error);
+    }
+  }
+
+  async #get(seq: SeqNum): Promise<Block | undefined> {
     if (this.#head === undefined || seq > this.#head || inGap(this.#gaps, seq)) return undefined;
+    const change = this.#gapChange;
+    const gaps = this.#gaps;
     const value = this.#waiting.get(seq) ?? this.#writing.get(seq) ?? (await this.#read(seq));
-    if (value === undefined && seq > 0 && seq <= (this.#pruned ?? 0)) return undefined;
-    if (value === undefined) throw blockCorrupt(this.#directory, seq, `is missing although the head is ${this.#head}`);
-    return unpackBlock(this.#codec, seq, value, this.#directory);
+    if (value !== undefined) return unpackBlock(this.#codec, seq, value, this.#directory);
+    if (seq > 0 && seq <= (this.#pruned ?? 0)) return undefined;
+    // A concurrent `skip` may have removed the block, which is not damage.
+    await change;
+    if (change !== this.#gapChange || gaps !== this.#gaps) return this.#get(seq);
+    throw blockCorrupt(this.#directory, seq, `is missing although the head is ${this.#head}`);
   }
 
   skip(kept: SeqNum, head: SeqNum): Promise<void> {
@@ -145,6 +148,7 @@ class LevelBlocks implements BlockStore {
     const pruned = seqNum(Math.max(before, last));
     const gaps = gapsAbove(this.#gaps, pruned);
     try {
+      this.#guard.beforeRead(GAPS, keyOf(pruned));
       const batch = this.#db.batch();
       for await (const key of this.#db.keys({ gt: keyOf(seqNum(0)), lte: keyOf(before) }))
         if (!needed.has(seqNum(getU64(key, 0)))) batch.del(key);
@@ -155,7 +159,7 @@ class LevelBlocks implements BlockStore {
       // LevelDB frees space only when it compacts a key range, and no future write would trigger that for this range.
       await this.#db.compactRange(keyOf(seqNum(1)), keyOf(pruned));
     } catch (error) {
-      this.#failed = levelFailed("removing blocks", this.#directory, error);
+      this.#failed = this.#guard.failed("removing blocks", error);
       throw this.#failed;
     }
   }
@@ -182,7 +186,7 @@ class LevelBlocks implements BlockStore {
       // these blocks exist.
       await batch.put(GAPS, encodeGaps(gaps)).write({ sync: true });
     } catch (error) {
-      this.#failed = levelFailed("writing blocks", this.#directory, error);
+      this.#failed = this.#guard.failed("writing blocks", error);
       throw this.#failed;
     }
     this.#gaps = gaps;
@@ -192,13 +196,18 @@ class LevelBlocks implements BlockStore {
     this.#check();
     await this.#drain();
     const gaps = gapsAbove(withGap(this.#gaps, kept, head), this.#pruned);
+    const last = keyOf(this.#head ?? kept);
     try {
+      this.#guard.beforeRead(keyOf(kept), last);
       const batch = this.#db.batch();
       for await (const key of this.#db.keys({ gt: keyOf(kept) })) batch.del(key);
+      const removed = batch.length;
       batch.put(GAPS, encodeGaps(gaps));
       await batch.write({ sync: true });
+      // The removed blocks may be wrong. If they stayed in a table, the loss of this write would bring them back.
+      if (removed > 0) await this.#db.compactRange(keyOf(kept), last);
     } catch (error) {
-      this.#failed = levelFailed("removing blocks", this.#directory, error);
+      this.#failed = this.#guard.failed("removing blocks", error);
       throw this.#failed;
     }
     this.#gaps = gaps;
@@ -221,6 +230,7 @@ class LevelBlocks implements BlockStore {
       if (this.#failed === undefined) await this.#drain();
     } finally {
       await this.#db.close();
+      this.#guard.afterClose();
     }
   }
 
@@ -249,7 +259,7 @@ class LevelBlocks implements BlockStore {
         { sync: true },
       );
     } catch (error) {
-      this.#failed = levelFailed("writing blocks", this.#directory, error);
+      this.#failed = this.#guard.failed("writing blocks", error);
       throw this.#failed;
     }
     this.#writing = new Map();
@@ -257,11 +267,9 @@ class LevelBlocks implements BlockStore {
   }
 
   async #read(seq: SeqNum): Promise<Uint8Array | undefined> {
-    try {
-      return plain(await this.#db.get(keyOf(seq)));
-    } catch (error) {
-      throw levelFailed("reading blocks", this.#directory, error);
-    }
+    const key = keyOf(seq);
+    this.#guard.beforeRead(key);
+    return plain(await this.#db.get(key));
   }
 
   #check(): void {
@@ -277,13 +285,15 @@ class LevelBlocks implements BlockStore {
  */
 export async function openBlockStore(options: BlockStoreOptions): Promise<BlockStore> {
   const { directory, mustExist = false, openFilesMax: maxOpenFiles = 1_000 } = options;
-  if (options.scrub === true) await scrubLevel(directory);
+  const guard = new LevelGuard(directory, { onDamage: options.onDamage, bytesPerSecond: CHECKED_BYTES_PER_SECOND });
+  guard.beforeOpen(options.scrub === true);
   const db = await openLevel(
     directory,
     { writeBufferSize: WRITE_BUFFER_BYTES, cacheSize: CACHE_BYTES, maxOpenFiles },
     mustExist,
   );
   try {
+    guard.beforeRead(GAPS, PRUNED);
     const [last] = await db.keys({ reverse: true, limit: 1 }).all();
     const record = await db.get(GAPS);
     const gaps = record === undefined ? [] : decodeGaps(record);
@@ -292,7 +302,7 @@ export async function openBlockStore(options: BlockStoreOptions): Promise<BlockS
     const end = gaps.at(-1)?.last;
     const top = last === undefined || last.length !== 8 ? undefined : seqNum(getU64(last, 0));
     const head = top === undefined || (end !== undefined && end > top) ? end : top;
-    return new LevelBlocks(db, options, { head, gaps, pruned });
+    return new LevelBlocks(db, guard, options, { head, gaps, pruned });
   } catch (error) {
     await db.close();
     throw levelFailed("reading blocks", directory, error);

@@ -2,6 +2,7 @@
  * The interface through which the state store keeps its pages. Production uses LevelDB, and tests and simulators use
  * in-memory maps.
  */
+import type { NarsesError } from "@narses/core";
 
 /**
  * The small records that are stored beside the pages:
@@ -46,6 +47,8 @@ export interface PageBackend {
   write(write: StateWrite): Promise<void>;
   /** Returns a snapshot as of the last completed `write`. No write may be in flight. */
   snapshot(): BackendSnapshot;
+  /** Takes note that a page which it returned does not match its hash. */
+  damaged?(error: NarsesError): void;
   close(): Promise<void>;
 }
 

@@ -42,8 +42,12 @@ export interface FrozenState {
   readonly write: Required<Pick<StateWrite, "records" | "pages" | "leaves">>;
 }
 
-export function pageCorrupt(store: string, bucket: number): NarsesError {
-  return dataCorrupt(`page ${bucket} of state ${store} does not match its hash`, FETCH_STATE, { path: store, bucket });
+/** Reports a damaged page to its backend, and returns the error for the caller to throw. */
+export function pageCorrupt(backend: PageBackend, bucket: number): NarsesError {
+  const { name: path } = backend;
+  const error = dataCorrupt(`page ${bucket} of state ${path} does not match its hash`, FETCH_STATE, { path, bucket });
+  backend.damaged?.(error);
+  return error;
 }
 
 class KeptCheckpoint implements StateCheckpoint {
@@ -51,7 +55,7 @@ class KeptCheckpoint implements StateCheckpoint {
   readonly root: Digest;
   readonly nodes: HashTree;
   readonly #hasher: Hasher;
-  readonly #store: string;
+  readonly #backend: PageBackend;
   #snapshot: BackendSnapshot | undefined;
   #holders = 0;
   #dropped = false;
@@ -61,14 +65,14 @@ class KeptCheckpoint implements StateCheckpoint {
     this.root = frozen.root;
     this.nodes = frozen.tree;
     this.#hasher = hasher;
-    this.#store = backend.name;
+    this.#backend = backend;
     this.#snapshot = backend.snapshot();
   }
 
   async page(bucket: number): Promise<Uint8Array> {
     const leaf = this.nodes.node(0, bucket);
     const page = (await this.#open().page(bucket)) ?? new Uint8Array(0);
-    if (!bytesEqual(leafHash(this.#hasher, page), leaf)) throw pageCorrupt(this.#store, bucket);
+    if (!bytesEqual(leafHash(this.#hasher, page), leaf)) throw pageCorrupt(this.#backend, bucket);
     return page;
   }
 

@@ -8,8 +8,10 @@
  * Keys that begin with "k/" are an index of release 0.1. They are neither read nor written.
  */
 import { setImmediate as turn } from "node:timers/promises";
+import type { NarsesError } from "@narses/core";
 import { putU32 } from "../bytes.ts";
-import { levelFailed, openLevel, plain, type Level } from "../level.ts";
+import { LevelGuard, type DamageOptions } from "../level/guard.ts";
+import { levelFailed, openLevel, plain, type Level } from "../level/open.ts";
 import type { BackendSnapshot, PageBackend, RecordKind, StateWrite } from "./backend.ts";
 
 const RECORDS: Readonly<Record<RecordKind, Uint8Array>> = {
@@ -24,6 +26,10 @@ const NOTHING = new Uint8Array(0);
 /** A write yields to the event loop each time it has added this many entries to its batch. */
 const ENTRIES_PER_TURN = 256;
 const WRITE_BUFFER_BYTES = 8 << 20;
+/** Execution reads from all tables of a large state all the time, and waits while one of them is verified. */
+const CHECKED_BYTES_PER_SECOND = 8 << 20;
+/** The approximate size of one batch of pages that {@link stageAllPages} moves. */
+const MOVED_BYTES = 4 << 20;
 
 function numbered(kind: number, index: number): Uint8Array {
   const key = new Uint8Array(5);
@@ -32,17 +38,34 @@ function numbered(kind: number, index: number): Uint8Array {
   return key;
 }
 
+const rangeOf = (kind: number): { readonly gte: Uint8Array; readonly lte: Uint8Array } => ({
+  gte: numbered(kind, 0),
+  lte: numbered(kind, 0xffff_ffff),
+});
+
 class LevelBackend implements PageBackend {
   readonly name: string;
   readonly #db: Level;
+  readonly #guard: LevelGuard;
 
-  constructor(directory: string, db: Level) {
+  constructor(directory: string, db: Level, guard: LevelGuard) {
     this.name = directory;
     this.#db = db;
+    this.#guard = guard;
+  }
+
+  damaged(error: NarsesError): void {
+    this.#guard.failed("reading", error);
+  }
+
+  /** Verifies the tables that a read of `key` may touch, and returns the key. */
+  #checked(key: Uint8Array): Uint8Array {
+    this.#guard.beforeRead(key);
+    return key;
   }
 
   record(kind: RecordKind): Promise<Uint8Array | undefined> {
-    return this.#rethrow("reading", async () => plain(await this.#db.get(RECORDS[kind])));
+    return this.#rethrow("reading", async () => plain(await this.#db.get(this.#checked(RECORDS[kind]))));
   }
 
   leaves(): AsyncGenerator<readonly [number, Uint8Array]> {
@@ -54,21 +77,22 @@ class LevelBackend implements PageBackend {
   }
 
   async *#numbered(kind: number): AsyncGenerator<readonly [number, Uint8Array]> {
-    const range = { gte: numbered(kind, 0), lte: numbered(kind, 0xffff_ffff) };
+    const range = rangeOf(kind);
     try {
+      this.#guard.beforeRead(range.gte, range.lte);
       for await (const [key, value] of this.#db.iterator(range)) {
         yield [new DataView(key.buffer, key.byteOffset).getUint32(1), plain(value) ?? NOTHING];
       }
     } catch (error) {
-      throw levelFailed("reading", this.name, error);
+      throw this.#guard.failed("reading", error);
     }
   }
 
   page(bucket: number): Uint8Array | undefined {
     try {
-      return plain(this.#db.getSync(numbered(PAGE, bucket)));
+      return plain(this.#db.getSync(this.#checked(numbered(PAGE, bucket))));
     } catch (error) {
-      throw levelFailed("reading", this.name, error);
+      throw this.#guard.failed("reading", error);
     }
   }
 
@@ -89,20 +113,21 @@ class LevelBackend implements PageBackend {
     const snapshot = this.#db.snapshot();
     return {
       page: (bucket) =>
-        this.#rethrow("reading", async () => plain(await this.#db.get(numbered(PAGE, bucket), { snapshot }))),
+        this.#rethrow("reading", async () => plain(await this.#db.get(this.#checked(numbered(PAGE, bucket)), { snapshot }))),
       close: () => snapshot.close(),
     };
   }
 
   async close(): Promise<void> {
     await this.#db.close();
+    this.#guard.afterClose();
   }
 
   async #rethrow<T>(operation: string, body: () => Promise<T>): Promise<T> {
     try {
       return await body();
     } catch (error) {
-      throw levelFailed(operation, this.name, error);
+      throw this.#guard.failed(operation, error);
     }
   }
 }
@@ -121,13 +146,48 @@ function* operations({ records, pages, leaves, staged }: StateWrite): Generator<
   for (const [kind, value] of records ?? []) yield { key: RECORDS[kind], value };
 }
 
-export async function openLevelBackend(
-  directory: string,
-  mustExist: boolean,
-  maxOpenFiles: number,
-): Promise<PageBackend> {
-  return new LevelBackend(
-    directory,
-    await openLevel(directory, { writeBufferSize: WRITE_BUFFER_BYTES, maxOpenFiles }, mustExist),
-  );
+export interface LevelBackendOptions extends DamageOptions {
+  /** The state's directory, which is created if missing. It must contain nothing else. */
+  readonly directory: string;
+  /** True if the replica has run before. A directory without a state is then DATA_CORRUPT. */
+  readonly mustExist?: boolean;
+  /** The approximate number of files that the database keeps open. The default is 1,000. */
+  readonly openFilesMax?: number;
+}
+
+export async function openLevelBackend(options: LevelBackendOptions): Promise<PageBackend> {
+  const { directory, mustExist, onDamage, openFilesMax: maxOpenFiles = 1_000 } = options;
+  const guard = new LevelGuard(directory, { onDamage, bytesPerSecond: CHECKED_BYTES_PER_SECOND });
+  guard.beforeOpen(false);
+  const db = await openLevel(directory, { writeBufferSize: WRITE_BUFFER_BYTES, maxOpenFiles }, mustExist);
+  return new LevelBackend(directory, db, guard);
+}
+
+/**
+ * Empties a closed state, and moves its pages to the staging area. The next state transfer takes those that match their
+ * hashes, and fetches only the others. If a crash interrupts this, the state opens as a damaged one.
+ * @throws NarsesError DISK_FAILED or DATA_CORRUPT.
+ */
+export async function stageAllPages(directory: string): Promise<void> {
+  new LevelGuard(directory, { bytesPerSecond: CHECKED_BYTES_PER_SECOND }).beforeOpen(true);
+  const db = await openLevel(directory, { writeBufferSize: WRITE_BUFFER_BYTES });
+  try {
+    let batch = db.batch();
+    for (const key of Object.values(RECORDS)) batch.del(key);
+    let bytes = 0;
+    for await (const [key, page] of db.iterator(rangeOf(PAGE))) {
+      batch.del(key).put(Uint8Array.of(STAGED, ...key.subarray(1)), page);
+      bytes += page.length;
+      if (bytes < MOVED_BYTES) continue;
+      await batch.write({ sync: true });
+      batch = db.batch();
+      bytes = 0;
+    }
+    for await (const key of db.keys(rangeOf(LEAVES))) batch.del(key);
+    await batch.write({ sync: true });
+  } catch (error) {
+    throw levelFailed("the repair", directory, error);
+  } finally {
+    await db.close();
+  }
 }

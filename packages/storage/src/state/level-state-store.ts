@@ -1,16 +1,9 @@
 /** Opens the authenticated state in a LevelDB directory. */
-import { openLevelBackend } from "./level-backend.ts";
+import { openLevelBackend, type LevelBackendOptions } from "./level-backend.ts";
 import { openStateOver, type AuthenticatedState } from "./state-store.ts";
 import type { StateOptions } from "./options.ts";
 
-export interface StateStoreOptions extends StateOptions {
-  /** The state's directory, which is created if missing. It must contain nothing else. */
-  readonly directory: string;
-  /** True if the replica has run before. A directory without a state is then DATA_CORRUPT. */
-  readonly mustExist?: boolean;
-  /** The approximate number of files that the database keeps open. The default is 1,000. */
-  readonly openFilesMax?: number;
-}
+export interface StateStoreOptions extends StateOptions, LevelBackendOptions {}
 
 /**
  * Opens or creates the state in a LevelDB directory.
@@ -18,8 +11,5 @@ export interface StateStoreOptions extends StateOptions {
  * differs from the stored state.
  */
 export async function openStateStore(options: StateStoreOptions): Promise<AuthenticatedState> {
-  return openStateOver(
-    options,
-    await openLevelBackend(options.directory, options.mustExist ?? false, options.openFilesMax ?? 1_000),
-  );
+  return openStateOver(options, await openLevelBackend(options));
 }

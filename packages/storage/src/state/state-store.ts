@@ -305,7 +305,7 @@ class State implements AuthenticatedState {
     if (!this.#tree.hasPage(bucket)) return this.#cache.add(bucket);
     const bytes = this.#writer.page(bucket) ?? this.#backend.page(bucket);
     if (bytes === undefined || !bytesEqual(leafHash(this.#hasher, bytes), this.#tree.node(0, bucket)))
-      throw pageCorrupt(this.#backend.name, bucket);
+      throw pageCorrupt(this.#backend, bucket);
     this.#cache.add(bucket, bytes);
   }
 

@@ -1,9 +1,9 @@
 /** Opens LevelDB databases, and translates their errors into `NarsesError`. */
 import { NarsesError } from "@narses/core";
 import type { ClassicLevel, OpenOptions } from "classic-level";
-import { dataCorrupt, FETCH_STATE } from "./errors.ts";
-import { attempt, diskFailed, errnoOf, joinPath, syncParent } from "./files/file-system.ts";
-import { nodeFileSystem } from "./files/node-file-system.ts";
+import { dataCorrupt, FETCH_STATE } from "../errors.ts";
+import { attempt, diskFailed, errnoOf, joinPath, syncParent } from "../files/file-system.ts";
+import { nodeFileSystem } from "../files/node-file-system.ts";
 
 export type Level = ClassicLevel<Uint8Array, Uint8Array>;
 
@@ -74,12 +74,12 @@ export async function loadDatabase(): Promise<Database> {
  * @throws NarsesError DATA_CORRUPT if the database is lost, and the errors of {@link levelFailed}.
  */
 export async function openLevel(directory: string, options: OpenOptions, mustExist = false): Promise<Level> {
-  // Without the file CURRENT, LevelDB would start a new database and delete the existing tables.
-  const hasTables = (): boolean =>
+  // Without the file CURRENT, LevelDB would start a new database and delete the existing data.
+  const hasData = (): boolean =>
     nodeFileSystem.exists(directory) &&
-    attempt("listing", directory, () => nodeFileSystem.list(directory)).some((name) => name.endsWith(".ldb"));
-  if (!nodeFileSystem.exists(joinPath(directory, "CURRENT")) && (mustExist || hasTables())) {
-    throw dataCorrupt(`the database in ${directory} is missing`, `is it mounted? If it is lost, ${FETCH_STATE}`, {
+    attempt("listing", directory, () => nodeFileSystem.list(directory)).some((name) => /\.(ldb|log)$/.test(name));
+  if (!nodeFileSystem.exists(joinPath(directory, "CURRENT")) && (mustExist || hasData())) {
+    throw dataCorrupt(`the database in ${directory} is missing`, `is it mounted? If so, ${FETCH_STATE}`, {
       path: directory,
     });
   }

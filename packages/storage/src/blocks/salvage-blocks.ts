@@ -1,0 +1,69 @@
+/** Salvages a damaged block store. The intact blocks stay, and the others become gaps, which the replica fetches. */
+import { NarsesError, seqNum, type BlockGap, type SeqNum } from "@narses/core";
+import { getU64 } from "../bytes.ts";
+import { levelFailed, openLevel, type Level } from "../level/open.ts";
+import { salvageFiles } from "../level/salvage.ts";
+import { unpackBlock, type BlockCodec } from "./block-value.ts";
+import { encodeGaps, gapsAbove } from "./gaps.ts";
+import { GAPS, PRUNED } from "./keys.ts";
+
+export interface SalvagedBlocks {
+  readonly gaps: readonly BlockGap[];
+  /** False if block 0 is lost. No replica serves that block, so the caller must compute and store it. */
+  readonly hasGenesis: boolean;
+}
+
+/**
+ * Salvages a closed block store. It reads every block. Blocks after the last intact one leave no gap.
+ * @throws NarsesError DISK_FAILED or DATA_VERSION.
+ */
+export async function salvageBlocks(directory: string, codec: BlockCodec): Promise<SalvagedBlocks> {
+  await salvageFiles(directory);
+  const db = await openLevel(directory, {});
+  try {
+    return await markGaps(db, (key, value) => intactSlot(codec, key, value, directory));
+  } catch (error) {
+    throw levelFailed("the repair", directory, error);
+  } finally {
+    await db.close();
+  }
+}
+
+function intactSlot(codec: BlockCodec, key: Uint8Array, value: Uint8Array, directory: string): SeqNum | undefined {
+  const seq = getU64(key, 0);
+  if (key.length !== 8 || Number.isNaN(seq)) return undefined;
+  try {
+    return unpackBlock(codec, seqNum(seq), value, directory).header.seq;
+  } catch (error) {
+    if (error instanceof NarsesError && error.code === "DATA_CORRUPT") return undefined;
+    throw error;
+  }
+}
+
+async function markGaps(
+  db: Level,
+  slotOf: (key: Uint8Array, value: Uint8Array) => SeqNum | undefined,
+): Promise<SalvagedBlocks> {
+  const batch = db.batch();
+  const missing: BlockGap[] = [];
+  let head = 0;
+  let hasGenesis = false;
+  for await (const [key, value] of db.iterator({ gt: PRUNED })) {
+    const seq = slotOf(key, value);
+    if (seq === undefined) {
+      batch.del(key);
+      continue;
+    }
+    if (seq > head + 1) missing.push({ first: seqNum(head + 1), last: seqNum(seq - 1) });
+    hasGenesis ||= seq === 0;
+    head = seq;
+  }
+  const record = await db.get(PRUNED);
+  const pruned = record === undefined ? 0 : getU64(record, 0);
+  // The last pruned slot must lie below the head.
+  const isPruned = pruned > 0 && pruned < head;
+  if (!isPruned) batch.del(PRUNED);
+  const gaps = gapsAbove(missing, isPruned ? seqNum(pruned) : undefined);
+  await batch.put(GAPS, encodeGaps(gaps)).write({ sync: true });
+  return { gaps, hasGenesis };
+}

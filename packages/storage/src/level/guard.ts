@@ -1,0 +1,106 @@
+/**
+ * Verifies a database's files before LevelDB reads them. The binding cannot make LevelDB verify its tables, so a flipped
+ * bit can hide keys or abort the process. LevelDB does verify its logs, but it silently drops the damaged records.
+ */
+import { rmSync, statSync, writeFileSync } from "node:fs";
+import type { NarsesError } from "@narses/core";
+import { attempt, joinPath } from "../files/file-system.ts";
+import { checkFile, isLog, keyText, liveTables, namesIn, type Table } from "./files.ts";
+import { levelFailed } from "./open.ts";
+import { refuseHalfRebuilt } from "./salvage.ts";
+
+/** Opening verifies this much of the newest tables. Older tables are verified when they are read. */
+export const CHECKED_AT_OPEN_BYTES: number = 64 << 20;
+/** A verified table is trusted for at least this long. LevelDB meanwhile reads it from the page cache. */
+export const TABLE_TRUSTED_MS = 1_000;
+/** If a process ended this soon after opening a database, a table may have aborted it, so all tables are verified. */
+const EARLY_END_MS = 600_000;
+/** This empty file exists while a database is open whose tables were not all verified. */
+const UNCHECKED = "UNCHECKED";
+
+export interface DamageOptions {
+  /** Called with each DATA_CORRUPT error of the open store, before that error is thrown. */
+  readonly onDamage?: ((error: NarsesError) => void) | undefined;
+}
+
+export interface GuardOptions extends DamageOptions {
+  /** Reads cause at most this many bytes to be verified per second. A large database trusts its tables for longer. */
+  readonly bytesPerSecond: number;
+}
+
+export class LevelGuard {
+  readonly #directory: string;
+  readonly #options: GuardOptions;
+  /** The tables that were not verified in the current period. */
+  #due: readonly Table[] = [];
+  #periodEndMs = 0;
+
+  constructor(directory: string, options: GuardOptions) {
+    this.#directory = directory;
+    this.#options = options;
+  }
+
+  /**
+   * Verifies the manifest, the logs and the newest tables, or all tables. It leaves a damaged database untouched.
+   * @throws NarsesError DATA_CORRUPT or DISK_FAILED.
+   */
+  beforeOpen(all: boolean): void {
+    const directory = this.#directory;
+    const names = namesIn(directory);
+    refuseHalfRebuilt(directory, names);
+    if (!names.includes("CURRENT")) return; // `openLevel` decides whether the database is new or lost.
+    for (const log of names.filter(isLog)) checkFile(directory, log);
+    const marker = joinPath(directory, UNCHECKED);
+    const endedEarly = names.includes(UNCHECKED) && Date.now() - statSync(marker).mtimeMs < EARLY_END_MS;
+    let left = all || endedEarly ? Infinity : CHECKED_AT_OPEN_BYTES;
+    this.#beginPeriod();
+    const older: Table[] = [];
+    for (const table of this.#due) {
+      if (left > 0) left -= checkFile(directory, table.name);
+      else older.push(table);
+    }
+    this.#due = older;
+    if (older.length > 0) attempt("writing", marker, () => writeFileSync(marker, ""));
+  }
+
+  afterClose(): void {
+    rmSync(joinPath(this.#directory, UNCHECKED), { force: true });
+  }
+
+  /**
+   * Verifies the tables that may hold the keys from `from` to `to`, unless they are still trusted.
+   * @throws NarsesError DATA_CORRUPT or DISK_FAILED. Pass it to {@link failed}.
+   */
+  beforeRead(from: Uint8Array, to: Uint8Array = from): void {
+    if (performance.now() >= this.#periodEndMs) this.#beginPeriod();
+    if (this.#due.length === 0) return;
+    const lowest = keyText(from);
+    const highest = keyText(to);
+    for (const table of this.#due.filter(({ first, last }) => first <= highest && lowest <= last)) {
+      checkFile(this.#directory, table.name);
+      this.#due = this.#due.filter((other) => other !== table);
+    }
+  }
+
+  /** Translates an error of the open database, and reports it if it means damage. */
+  failed(operation: string, error: unknown): NarsesError {
+    const failure = levelFailed(operation, this.#directory, error);
+    if (failure.code === "DATA_CORRUPT") this.#options.onDamage?.(failure);
+    return failure;
+  }
+
+  #beginPeriod(): void {
+    this.#due = liveTables(this.#directory);
+    const bytes = this.#due.reduce((sum, table) => sum + table.bytes, 0);
+    this.#periodEndMs = performance.now() + Math.max(TABLE_TRUSTED_MS, (1_000 * bytes) / this.#options.bytesPerSecond);
+  }
+}
+
+/**
+ * Verifies all files of a database, which may be open. It yields the size of each file, so the caller sets the pace.
+ * @throws NarsesError DATA_CORRUPT with `file` and `offset`, or DISK_FAILED.
+ */
+export function* scrubFiles(directory: string): Generator<number> {
+  const tables = liveTables(directory).map(({ name }) => name);
+  for (const name of [...namesIn(directory).filter(isLog), ...tables]) yield checkFile(directory, name);
+}

@@ -1,0 +1,79 @@
+/**
+ * Reads and writes LevelDB's log format (doc/log_format.md), which its logs and its manifest use. A file consists of
+ * blocks of 32 KiB. A record is cut into fragments, each with a checksum, a u16 length and a type.
+ */
+import { checkedPrefix, checksumOf } from "./encoding.ts";
+
+const BLOCK_BYTES = 32_768;
+const HEADER_BYTES = 7;
+const TYPE = { whole: 1, first: 2, middle: 3, last: 4 } as const;
+/** A power cut can leave zeros in place of a write. A record may itself end in a few zeros, so fewer prove nothing. */
+const TORN_ZEROS_MIN = 16;
+
+export interface LogContent {
+  /** The intact records, including those after any damage. */
+  readonly records: readonly Buffer[];
+  /** The offset of the first damaged fragment. A last fragment that a crash cut short is not damage. */
+  readonly damage: number | undefined;
+}
+
+export function readLog(log: Buffer): LogContent {
+  const written = log.findLastIndex((byte) => byte !== 0) + 1;
+  const records: Buffer[] = [];
+  let fragments: Buffer[] | undefined;
+  let damage: number | undefined;
+  let at = 0;
+  while (at < written && at + HEADER_BYTES <= log.length) {
+    const blockEnd = at - (at % BLOCK_BYTES) + BLOCK_BYTES;
+    if (at + HEADER_BYTES > blockEnd) {
+      at = blockEnd;
+      continue;
+    }
+    const end = at + HEADER_BYTES + log.readUInt16LE(at + 4);
+    const checksum = log.readUInt32LE(at);
+    if (end > Math.min(blockEnd, log.length) || checksumOf(log.subarray(at + 6, end)) !== checksum) {
+      const isCutShort = end <= blockEnd && (end > log.length || end >= written + TORN_ZEROS_MIN);
+      // A damaged length also points beyond the end, but then the checksum fits a shorter fragment.
+      const isTorn = isCutShort && checkedPrefix(log.subarray(at + 6, end), (sum) => sum === checksum) === undefined;
+      if (!isTorn) damage ??= at;
+      // The rest of the block is skipped, because a client's data in it could look like a fragment.
+      fragments = undefined;
+      at = blockEnd;
+      continue;
+    }
+    const type = log[at + 6];
+    if (type === TYPE.whole || type === TYPE.first) fragments = [];
+    fragments?.push(log.subarray(at + HEADER_BYTES, end));
+    if (fragments !== undefined && (type === TYPE.whole || type === TYPE.last)) records.push(Buffer.concat(fragments));
+    at = end;
+  }
+  return { records, damage };
+}
+
+export function encodeLog(records: readonly Buffer[]): Buffer {
+  const parts: Buffer[] = [];
+  let room = BLOCK_BYTES;
+  for (const record of records) {
+    let isFirst = true;
+    for (let from = 0; from < record.length; isFirst = false) {
+      if (room < HEADER_BYTES) {
+        parts.push(Buffer.alloc(room));
+        room = BLOCK_BYTES;
+      }
+      const to = Math.min(record.length, from + room - HEADER_BYTES);
+      const [ending, continuing] = isFirst ? [TYPE.whole, TYPE.first] : [TYPE.last, TYPE.middle];
+      parts.push(fragmentOf(to === record.length ? ending : continuing, record.subarray(from, to)));
+      room -= HEADER_BYTES + to - from;
+      from = to;
+    }
+  }
+  return Buffer.concat(parts);
+}
+
+function fragmentOf(type: number, content: Buffer): Buffer {
+  const fragment = Buffer.concat([Buffer.alloc(HEADER_BYTES), content]);
+  fragment.writeUInt16LE(content.length, 4);
+  fragment[6] = type;
+  fragment.writeUInt32LE(checksumOf(fragment.subarray(6)));
+  return fragment;
+}
