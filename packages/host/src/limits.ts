@@ -46,3 +46,16 @@ export const DRY_RUN_BURST_MS = 2_000;
  * spans are dropped. An exiting process waits this long for its last spans.
  */
 export const SPANS_TIMEOUT_MS = 2_000;
+
+/** The background scrub reads at most this many bytes of the state and the blocks per second. */
+export const SCRUB_BYTES_PER_SECOND: number = 4 << 20;
+/** The scrub counts each page, block and file as at least this large, which bounds the reads per second. */
+export const SCRUB_STEP_BYTES_MIN: number = 16 << 10;
+/** The delay between the start of a replica and its first scrub. */
+export const SCRUB_FIRST_MS = 10_000;
+/** The rest between two passes of the scrub. */
+export const SCRUB_REST_MS = 60_000;
+/** How often a replica checks whether it has fetched everything that damage had cost it. */
+export const REPAIR_POLL_MS = 100;
+/** A running replica repairs its stores at most this often in an hour. It then stops with DATA_CORRUPT. */
+export const REPAIRS_PER_HOUR_MAX = 10;

@@ -288,13 +288,6 @@ describe("a lost data directory", () => {
     const c = await cluster();
     await c.order(3 * L);
     await c.replica(3).stop();
-    // A damaged one is refused with the same way out.
-    await writeFile(join(c.homes[3] ?? "", "data", "state", "CURRENT"), "MANIFEST-999999\n");
-    const wayOut = "remove state and blocks (not votes) from the data directory and start once with --rejoin";
-    await expect(c.start(3)).rejects.toMatchObject({
-      code: "DATA_CORRUPT",
-      message: expect.stringContaining(wayOut) as string,
-    });
     for (const store of ["state", "blocks"]) await rm(join(c.homes[3] ?? "", "data", store), { recursive: true });
     await expect(c.start(3)).rejects.toMatchObject({
       code: "DATA_CORRUPT",

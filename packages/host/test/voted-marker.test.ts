@@ -31,7 +31,8 @@ test("the marker records that the key has voted and its last view, which never d
 test("the marker records the number of starts on request, next to the last view", async () => {
   await markVoted(voter(), view(2), 7);
   expect(await readMark(voter())).toEqual({ path: path(), view: 2, starts: 7 });
-  viewMarker(voter(), view(2))(view(9));
+  viewMarker(voter(), view(2), 7)(view(9));
+  expect(await readMark(voter())).toEqual({ path: path(), view: 9, starts: 7 });
   await markVoted(voter(), view(2), 1); // the directory was lost: another one begins
   expect(await readMark(voter())).toEqual({ path: path(), view: 9, starts: 1 });
 });
@@ -42,11 +43,28 @@ test("a truncated or damaged marker still means that the key may have voted, so 
   for (const damaged of ["", whole.slice(0, 30), whole.replace("cluster", "clu\0ter"), whole.slice(0, -3)]) {
     await writeFile(path(), damaged);
     const mark = await readMark(voter());
-    expect(mark).toEqual({ path: path(), view: undefined });
+    expect(mark).toMatchObject({ path: path(), view: undefined, damage: { code: "DATA_CORRUPT" } });
     expect(() => refuseLostData(voter(), mark, lost)).toThrow("--rejoin");
   }
   await markVoted(voter(), view(6));
   expect(await readMark(voter())).toEqual({ path: path(), view: 6 });
+});
+
+test("every flipped bit makes the marker damaged, and never gives another view or another owner", async () => {
+  await markVoted(voter(), view(2), 7);
+  const whole = await readFile(path());
+  for (let bit = 0; bit < 8 * whole.length; bit++) {
+    await writeFile(path(), whole.with(bit >>> 3, whole.readUInt8(bit >>> 3) ^ (1 << (bit & 7))));
+    expect(await readMark(voter()), `bit ${bit}`).toMatchObject({ view: undefined, damage: { code: "DATA_CORRUPT" } });
+  }
+});
+
+test("a marker of release 0.2 is read, and gets its checksum at the next start", async () => {
+  const earlier = `replica 3 of cluster ${"ab".repeat(32)} has voted\nlast view 0000000000000004\nstarts 0000000000000009\n`;
+  await writeFile(path(), earlier);
+  expect(await readMark(voter())).toEqual({ path: path(), view: 4, starts: 9 });
+  await markVoted(voter(), view(4), 9);
+  expect(await readFile(path(), "utf8")).toBe(`${earlier}check c7d5fc92\n`);
 });
 
 test("an unreadable marker keeps the replica from starting", async () => {

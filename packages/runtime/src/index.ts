@@ -9,6 +9,7 @@ export type { Disk, DiskStatus } from "./diagnostics/disk-space.ts";
 export type { Health } from "./diagnostics/health.ts";
 export type { Metrics } from "./diagnostics/metrics.ts";
 export type { Observer } from "./diagnostics/observer.ts";
+export { blockNobodyHas, type DamageStatus, type IntegrityStatus } from "./diagnostics/damage.ts";
 export type { PeerStatus, ReplicaStatus } from "./diagnostics/status.ts";
 export { wayOut, type Member } from "./diagnostics/voters.ts";
 export { parseWhyReport, renderWhy } from "./diagnostics/why-page.ts";

@@ -21,6 +21,7 @@ import type {
 import type { Epochs } from "@narses/client";
 import type { AuthenticatedState } from "@narses/storage";
 import type { Codec, OrderingEngine, Recovered, ReplicaTransport } from "./base/port.ts";
+import type { IntegrityStatus } from "./diagnostics/damage.ts";
 import type { Disk } from "./diagnostics/disk-space.ts";
 import type { KeepBlocks } from "./transfer/pruner.ts";
 import type { Scheduler } from "./base/scheduler.ts";
@@ -79,6 +80,8 @@ export interface ReplicaParts {
   readonly keepBlocks?: KeepBlocks | undefined;
   /** The disk whose free space the replica watches. Without it, the replica treats a full disk as a failed disk. */
   readonly disk?: Disk;
+  /** Returns what the host knows about damage on the disk. */
+  readonly integrity?: () => IntegrityStatus;
   /** Stores proofs of misbehaviour. Without it, the replica only reports them. */
   readonly evidence?: EvidenceStore;
   /** The source for the control call `trace`. Without it, that call does not exist. */

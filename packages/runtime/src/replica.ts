@@ -21,6 +21,8 @@ export interface RunningCore extends Observer {
   resign(): Promise<void>;
   /** Ends the loop at once. Resolves when the transport is down and no work on the stores is under way. */
   stop(): Promise<void>;
+  /** Ends the replica because of a failure that its host has found. */
+  fail(error: Error): void;
   /** Resolves when the replica has stopped sending: with the error that stopped it, or with undefined after `stop`. */
   readonly ended: Promise<Error | undefined>;
   /** The addresses at which clients and peers reach the replica, as far as the transport knows them. */
@@ -108,6 +110,7 @@ function createReplica(parts: ReplicaParts, stored: Stored): RunningCore & { sta
   return {
     start,
     stop,
+    fail: loop.fatal,
     ended,
     get addresses() {
       return transport.addresses?.() ?? [];

@@ -7,7 +7,7 @@ export const dataCorrupt = (
   remedy: string,
   data: Readonly<Record<string, unknown>>,
   cause?: unknown,
-): NarsesError => new NarsesError("DATA_CORRUPT", `${what}: ${remedy}`, data, { cause });
+): NarsesError => new NarsesError("DATA_CORRUPT", `${what}: ${remedy}`, { ...data, damage: what }, { cause });
 
 export const dataVersion = (file: string, found: number | undefined, ours: number): NarsesError =>
   new NarsesError(

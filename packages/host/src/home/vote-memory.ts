@@ -36,6 +36,8 @@ export interface VoteMemoryOptions {
   /** The contents of the vote marker, which is stored outside the data directory. */
   readonly mark: Mark | undefined;
   readonly logger: Logger;
+  /** Called if the log is damaged or missing, before it is replaced. */
+  readonly onDamage?: (error: NarsesError) => void;
 }
 
 export interface VoteMemory {
@@ -140,7 +142,7 @@ function viewOf(record: LogRecord): number {
 }
 
 async function openOrReplace(
-  { directory, openLog, replicas, logger }: VoteMemoryOptions,
+  { directory, openLog, replicas, logger, onDamage }: VoteMemoryOptions,
   fresh: boolean,
 ): Promise<VoteLog> {
   // The log may be missing if it was set aside and a crash came before the new log was created.
@@ -149,6 +151,7 @@ async function openOrReplace(
     return await openLog({ directory: directory.votes, mustExist });
   } catch (error) {
     if (!(error instanceof NarsesError) || error.code !== "DATA_CORRUPT" || replicas === 1) throw error;
+    onDamage?.(error);
     const aside = join(directory.path, `votes.damaged-${directory.instance}`);
     directory.markVotesLost();
     await rm(aside, { recursive: true, force: true });

@@ -8,6 +8,7 @@
  */
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
+import { crc32 } from "node:zlib";
 import { NarsesError, view as toView, type Digest, type ReplicaId, type View } from "@narses/core";
 import { nodeFileSystem as files, type File } from "@narses/storage";
 
@@ -29,19 +30,41 @@ export interface Mark {
   readonly view: View | undefined;
   /** The number of starts on the data directory. Only crash-fault clusters record it. */
   readonly starts?: number;
+  /** Present if the marker is damaged. `markVoted` then writes it anew. */
+  readonly damage?: NarsesError;
 }
 
 const pathOf = ({ home }: Voter): string => join(home, MARKER);
 const votedLine = ({ self, clusterId }: Voter): string => `replica ${self} of cluster ${clusterId} has voted\n`;
+const padded = (value: number): string => String(value).padStart(16, "0");
+const checkLine = (text: string): string => `check ${crc32(text).toString(16).padStart(8, "0")}\n`;
+/** Matches the lines of any marker before its checksum. Release 0.1 may have written only the first. */
+const LINES = /^(replica \d+ of cluster [0-9a-f]{64} has voted\n)(?:last view (\d{16})\n(?:starts (\d{16})\n)?)?/;
+
 /**
- * Formats the view with a fixed length, so that it can be overwritten in place. The write touches one sector, so a
- * crash leaves either the old line or the new one.
+ * Formats the marker. The numbers have a fixed length, so that the file can be overwritten in place. The write touches
+ * one sector, so a crash leaves either the old text or the new one.
  */
-const viewLine = (view: View): string => `last view ${String(view).padStart(16, "0")}\n`;
-const VIEW_LINE = /^last view (\d{16})\n(?:starts (\d{16})\n)?/;
-const startsLine = (starts: number): string => `starts ${String(starts).padStart(16, "0")}\n`;
-/** Matches the first line of any marker, whichever replica and cluster it names. */
-const VOTED_LINE = /^replica \d+ of cluster [0-9a-f]{64} has voted\n/;
+function textOf(voter: Voter, view: View, starts: number | undefined): string {
+  const startsLine = starts === undefined ? "" : `starts ${padded(starts)}\n`;
+  const lines = `${votedLine(voter)}last view ${padded(view)}\n${startsLine}`;
+  return lines + checkLine(lines);
+}
+
+/** Releases up to 0.2 wrote no checksum, so a marker may lack one. */
+function parseMark(voter: Voter, text: string): Mark | undefined {
+  const path = pathOf(voter);
+  const [lines, first, last, starts] = LINES.exec(text) ?? [];
+  if (lines === undefined || (text !== lines && text !== lines + checkLine(lines))) {
+    return { path, view: undefined, damage: new NarsesError("DATA_CORRUPT", `${path} is damaged`, { path }) };
+  }
+  if (first !== votedLine(voter)) return undefined;
+  return {
+    path,
+    view: last === undefined ? undefined : toView(Number(last)),
+    ...(starts !== undefined && { starts: Number(starts) }),
+  };
+}
 
 /**
  * Reads the marker. Returns undefined only if the marker is absent or names another replica or cluster. A damaged
@@ -59,14 +82,7 @@ export async function readMark(voter: Voter): Promise<Mark | undefined> {
       "this file may record that the key has voted, so the replica does not start without it: make it readable",
     );
   });
-  const first = votedLine(voter);
-  if (text === undefined || (!text.startsWith(first) && VOTED_LINE.test(text))) return undefined;
-  const [, last, starts] = (text.startsWith(first) ? VIEW_LINE.exec(text.slice(first.length)) : undefined) ?? [];
-  return {
-    path,
-    view: last === undefined ? undefined : toView(Number(last)),
-    ...(starts !== undefined && { starts: Number(starts) }),
-  };
+  return text === undefined ? undefined : parseMark(voter, text);
 }
 
 /** @throws NarsesError DATA_CORRUPT if the key has voted but the data directory is not initialized. */
@@ -98,47 +114,38 @@ export function refuseLostData(
  * @throws NarsesError DISK_FAILED if the marker's directory cannot be read or written.
  */
 export async function markVoted(voter: Voter, view: View, starts?: number): Promise<void> {
-  await markView(voter, view);
-  if (starts === undefined) return;
-  const path = pathOf(voter);
-  written(path, () =>
-    writeDurably(files.open(path, "existing"), startsLine(starts), votedLine(voter).length + viewLine(view).length),
-  );
-}
-
-async function markView(voter: Voter, view: View): Promise<void> {
   const held = await readMark(voter);
   const path = pathOf(voter);
   const temporary = `${path}.tmp`;
   written(path, () => {
     if (held?.view === undefined) {
       if (files.exists(temporary)) files.unlink(temporary);
-      writeDurably(files.open(temporary, "create"), votedLine(voter) + viewLine(view), 0);
+      writeDurably(files.open(temporary, "create"), textOf(voter, view, starts));
       files.rename(temporary, path);
-    }
+    } else writeDurably(files.open(path, "existing"), textOf(voter, held.view, starts));
     // Sync even if the marker already existed. The process that renamed it may have been killed before this line.
     files.syncDirectory(voter.home);
   });
 }
 
 /**
- * Returns a function that records a view in the existing marker, which currently holds the view `marked`. Call that
+ * Returns a function that records a view in the existing marker, which currently holds `marked` and `starts`. Call that
  * function before sending VIEW-CHANGE for a view, and before the first vote in a view. The view is durable on return,
  * and never decreases.
  */
-export function viewMarker(voter: Voter, marked: View): (view: View) => void {
+export function viewMarker(voter: Voter, marked: View, starts?: number): (view: View) => void {
   const path = pathOf(voter);
   let last = marked;
   return (view) => {
     if (view <= last) return;
-    written(path, () => writeDurably(files.open(path, "existing"), viewLine(view), votedLine(voter).length));
+    written(path, () => writeDurably(files.open(path, "existing"), textOf(voter, view, starts)));
     last = view;
   };
 }
 
-function writeDurably(file: File, text: string, position: number): void {
+function writeDurably(file: File, text: string): void {
   try {
-    file.write([Buffer.from(text)], position);
+    file.write([Buffer.from(text)], 0);
     file.sync();
   } finally {
     file.close();

@@ -5,14 +5,14 @@
  */
 import { NarsesError, toHex, type StateMachine, type TransportHandlers } from "@narses/core";
 import { connect } from "@narses/client";
-import { hasher } from "@narses/crypto";
 import { createClientTransport, createTransport } from "@narses/network";
-import { lockDataDirectory, openBlockStore, openStateStore } from "@narses/storage";
-import { codecOf, newCounters, openHeads, serveCalls, systemScheduler, type UntilNextEpoch } from "@narses/runtime";
+import { lockDataDirectory } from "@narses/storage";
+import { codecOf, newCounters, serveCalls, systemScheduler, type UntilNextEpoch } from "@narses/runtime";
 import { adminOf, isMember, refuseRetired } from "../home/home.ts";
 import { checkAdminAddress } from "../admin/admin.ts";
 import { Learner } from "./learner.ts";
 import { createReadiness } from "./readiness.ts";
+import { openRepairedStores } from "../repair/open-stores.ts";
 import type { ReplicaOptions } from "../start/replica-options.ts";
 import { ResourceStack } from "../start/resource-stack.ts";
 import type { Surroundings } from "../start/surroundings.ts";
@@ -39,14 +39,11 @@ export async function untilAdmitted(
     );
     const admin = options.admin === undefined ? home.admin : adminOf(options.admin, "admin");
     if (admin !== undefined) await checkAdminAddress(admin);
-    const state = resources.add(await openStateStore({ directory: directory.state, hasher }), (store) => store.close());
-    const blocks = resources.add(
-      await openBlockStore({ directory: directory.blocks, codec: codecOf(epochs) }),
-      (store) => store.close(),
-    );
     // An initialized directory needs no genesis. Its replica has run before, and has only lost the links to its epoch.
-    if (!directory.initialized)
-      await openHeads({ cluster, clusterId, epochs, app, state, blocks, hasher, logger, mustExist: false });
+    const { state } = resources.add(
+      await openRepairedStores({ ...around, directory, app, mustExist: false, mayBeAhead: directory.initialized }),
+      (stores) => stores.close(),
+    );
     const learner = new Learner(await state.stage(), epochs, logger);
     const listener = createTransport({
       self,

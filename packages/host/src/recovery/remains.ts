@@ -19,6 +19,7 @@ import { hasher } from "@narses/crypto";
 import {
   openBlockStore,
   openStateStore,
+  salvageFiles,
   tableEntries,
   treeOf,
   voteLogName,
@@ -206,18 +207,23 @@ async function readLog(
 }
 
 /**
- * Opens the remains of a stopped replica, without its key. Opening its databases drops any damaged part of their logs.
+ * Opens the remains of a stopped replica, without its key. A damaged database is noted, and then salvaged.
  * @throws NarsesError CONFIG_INVALID if neither the votes, the blocks nor the state can be read.
  */
 export async function ofSurvivor(home: HomeFiles, epochs: Epochs, salvage: Salvage): Promise<Remains> {
   const { home: name, dataDirectory, epochs: own } = home;
   const log = await readLog(home, epochs, salvage);
-  const blocks = await salvage(name, () =>
-    openBlockStore({ directory: join(dataDirectory, "blocks"), codec: codecOf(epochs), mustExist: true }),
-  );
-  const store = await salvage(name, () =>
-    openStateStore({ directory: join(dataDirectory, "state"), hasher, mustExist: true }),
-  );
+  const opened = async <Store>(
+    part: string,
+    open: (directory: string) => Promise<Store>,
+  ): Promise<Store | undefined> => {
+    const directory = join(dataDirectory, part);
+    const intact = await salvage(name, () => open(directory));
+    return intact ?? salvage(name, () => salvageFiles(directory).then(() => open(directory)));
+  };
+  const codec = codecOf(epochs);
+  const blocks = await opened("blocks", (directory) => openBlockStore({ directory, codec, mustExist: true }));
+  const store = await opened("state", (directory) => openStateStore({ directory, hasher, mustExist: true }));
   if ((log ?? blocks ?? store) === undefined) {
     throw new NarsesError(
       "CONFIG_INVALID",

@@ -23,7 +23,7 @@ export interface EpochHost {
  * @throws the error that prevents the start. Nothing is left running in that case.
  */
 export async function startEpochHost(options: ReplicaOptions, surroundings: Surroundings): Promise<EpochHost> {
-  const { home, epochs, logger } = surroundings;
+  const { home, epochs, logger, damage } = surroundings;
   const network = new Network();
   /** The epoch whose preflight check this replica took part in while it was joining. */
   let awaited: number | undefined;
@@ -35,7 +35,12 @@ export async function startEpochHost(options: ReplicaOptions, surroundings: Surr
     async join(untilNextEpoch, signal) {
       awaited = await untilAdmitted(options, surroundings, untilNextEpoch, options.signal ?? signal);
     },
-    open: (events) => startInstance(options, { ...surroundings, ...events, network }, awaited),
+    async open(events) {
+      // A repair may take long. Peers and clients must see it as a restart, and not as a replica that hangs.
+      if (damage.isPending) await network.close();
+      return startInstance(options, { ...surroundings, ...events, network }, awaited);
+    },
+    mayRepair: () => damage.isPending,
     storeLinks: () => keepLinks(home),
     dial() {
       const { cluster, clusterId } = epochs.current;

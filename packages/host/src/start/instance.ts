@@ -7,23 +7,15 @@ import {
   quorums,
   traitsOf,
   view,
-  type BlockStore,
   type ClusterConfig,
   type Logger,
+  type NarsesError,
   type StateMachine,
   type View,
   type VoteLog,
 } from "@narses/core";
 import { hasher, verifyingKey } from "@narses/crypto";
-import {
-  lockDataDirectory,
-  openBlockStore,
-  openStateStore,
-  openVoteLog,
-  type AuthenticatedState,
-  type DataDirectory,
-  type VoteLogOptions,
-} from "@narses/storage";
+import { lockDataDirectory, openVoteLog, type DataDirectory, type VoteLogOptions } from "@narses/storage";
 import {
   codecOf,
   engineOf,
@@ -50,6 +42,8 @@ import { evidenceDirectory } from "../telemetry/evidence-directory.ts";
 import { startAdmin, type AdminSources } from "../admin/admin.ts";
 import { openVoteMemory, type VoteMemory } from "../home/vote-memory.ts";
 import { markVoted, readMark, refuseLostData, viewMarker, type Mark, type Voter } from "../home/voted-marker.ts";
+import { openRepairedStores } from "../repair/open-stores.ts";
+import { startScrubber } from "../repair/scrubber.ts";
 import type { ReplicaOptions } from "./replica-options.ts";
 import { ResourceStack } from "./resource-stack.ts";
 import type { Surroundings } from "./surroundings.ts";
@@ -62,6 +56,7 @@ export interface InstanceContext extends Surroundings, InstanceEvents {
 export interface HostedInstance {
   readonly core: RunningCore;
   readonly adminUrl: string | undefined;
+  scrub(): Promise<void>;
   /** Stops the instance and closes everything that it opened. */
   close(): Promise<void>;
 }
@@ -75,7 +70,7 @@ export async function startInstance(
   around: InstanceContext,
   awaited?: number,
 ): Promise<HostedInstance> {
-  const { home, epochs, clock, logger, incidents, network, signal, onEpochEnd, onAhead } = around;
+  const { home, epochs, clock, logger, incidents, damage, network, signal, onEpochEnd, onAhead } = around;
   const { self, signingKey, networkSeed, dataDirectory, markerDirectory, localQueries } = home;
   const { cluster, clusterId, start } = epochs.current;
   const clientEpoch = epochs.first.cluster.epoch;
@@ -93,10 +88,11 @@ export async function startInstance(
     const rejoin = options.rejoin === true && cluster.replicas.length > 1; // A single replica has no peers to rejoin.
     const mark = await readMark(voter);
     if (!rejoin) refuseLostData(voter, mark, { directory: dataDirectory, initialized: directory.initialized });
+    if (mark?.damage !== undefined) damage.report(mark.damage);
     keepLinks(home);
     // Without a marker this key has never sent anything, so it cannot have been in a view after the first.
     const firstView = rejoin || mark !== undefined ? undefined : start.firstView;
-    const stores = await openStores(directory, {
+    const votes = await openVotes(directory, {
       codec,
       resources,
       openLog: options.voteLog ?? openVoteLog,
@@ -105,17 +101,31 @@ export async function startInstance(
       countsStarts: traitsOf(cluster).countsStarts,
       isNewMember: awaited === cluster.epoch,
       rejoin,
-      trustSurvivors: options.trustSurvivors === true,
+      // The operator has confirmed this for the loss that was known at the start, and not for a later one.
+      trustSurvivors: options.trustSurvivors === true && !damage.isPending,
       mark,
       logger,
-      openFilesMax: files.tables,
+      onDamage: (error) => damage.report(error),
     });
+    const app = guarded(options.app as StateMachine, options.guard);
+    const mustExist = directory.initialized && !rejoin;
+    let running: RunningCore | undefined;
+    // Until the replica runs, the error of the read that found the damage ends the start.
+    const onDamage = (error: NarsesError): void => {
+      const failure = running && damage.foundInUse(error);
+      if (failure !== undefined) running?.fail(failure);
+    };
+    const { state, blocks } = resources.add(
+      await openRepairedStores({ ...around, directory, app, mustExist, openFilesMax: files.tables, onDamage }),
+      (stores) => stores.close(),
+    );
     const recent = resources.add(
       openRecentBlocks(dataDirectory, 2 * cluster.parameters.logWindow, logger),
       async (file) => file.close(),
     );
     const lastView = view(Math.max(mark?.view ?? directory.view ?? 0, start.firstView));
-    const markView = viewMarker(voter, mark?.view ?? lastView);
+    const starts = traitsOf(cluster).countsStarts ? directory.instance : undefined;
+    const markView = viewMarker(voter, mark?.view ?? lastView, starts);
     const transport = (options.transport ?? network.transport.bind(network))({
       self,
       cluster,
@@ -135,12 +145,11 @@ export async function startInstance(
       options.trace === true
         ? new Trace({ self, codec, nowMs: () => performance.timeOrigin + performance.now() })
         : undefined;
-    const app = guarded(options.app as StateMachine, options.guard);
     const dryRuns = createUpgradeDryRuns({
       epochs,
       app,
       hasher,
-      state: stores.state,
+      state,
       ordered: cluster.parameters.orderedKeys === true,
       nowMs: () => clock.monotonicMs(),
     });
@@ -152,7 +161,7 @@ export async function startInstance(
       app,
       clock,
       signal,
-      state: stores.state,
+      state,
       tunnels: home.tunnels,
       onPreflight,
     });
@@ -178,7 +187,10 @@ export async function startInstance(
       incidents,
       clock,
       recent,
-      ...stores,
+      ...votes,
+      state,
+      blocks,
+      integrity: () => damage.status,
       ...(options.tracer && { probe: new OperationSpans(self, options.tracer, logger) }),
       app,
       engine: options.engine ?? engineOf(cluster),
@@ -189,18 +201,20 @@ export async function startInstance(
         freeBytes: () => freeBytesOf(dataDirectory),
       },
       evidence: evidenceDirectory(join(dataDirectory, "evidence")),
-      mustExist: directory.initialized && !rejoin,
+      mustExist,
       noteView: (last) => {
         directory.noteView(last);
         return markView(last);
       },
       onOpened: async () => {
         directory.markInitialized(directory.votesLost ? undefined : firstView);
-        await markVoted(voter, lastView, traitsOf(cluster).countsStarts ? directory.instance : undefined);
+        await markVoted(voter, lastView, starts);
         markView(lastView);
       },
     });
-    resources.add(core, (running) => running.stop());
+    running = resources.add(core, () => core.stop());
+    const scrubber = startScrubber({ directory, state, blocks, damage, onDamage, logger, status: () => core.status() });
+    resources.add(scrubber, () => scrubber.stop());
     logger.info(
       { cluster: cluster.name, clusterId, home: options.home, epoch: cluster.epoch },
       `replica ${self} of ${cluster.replicas.length} runs, ${survives(cluster)}`,
@@ -209,7 +223,7 @@ export async function startInstance(
       adminAddress === undefined
         ? undefined
         : resources.add(await startAdmin(adminAddress, adminSources(core, logger)), (open) => open.close());
-    return { core, adminUrl: admin?.url, close: () => resources.close() };
+    return { core, adminUrl: admin?.url, scrub: () => scrubber.scrub(), close: () => resources.close() };
   } catch (error) {
     await resources.close();
     throw error;
@@ -228,11 +242,6 @@ function guarded(app: StateMachine, guard: boolean | GuardOptions | undefined): 
   return guardDeterminism(app, guard === true ? {} : guard);
 }
 
-interface Stores extends VoteMemory {
-  readonly state: AuthenticatedState;
-  readonly blocks: BlockStore;
-}
-
 interface Opening {
   readonly codec: Codec;
   readonly resources: ResourceStack;
@@ -246,14 +255,13 @@ interface Opening {
   readonly trustSurvivors: boolean;
   readonly mark: Mark | undefined;
   readonly logger: Logger;
-  /** The most open files for each database. */
-  readonly openFilesMax: number;
+  readonly onDamage: (error: NarsesError) => void;
 }
 
-async function openStores(
+async function openVotes(
   directory: DataDirectory,
-  { resources, codec, openFilesMax, countsStarts, ...opening }: Opening,
-): Promise<Stores> {
+  { resources, codec, countsStarts, ...opening }: Opening,
+): Promise<VoteMemory> {
   const { log, memory } = await openVoteMemory({ directory, decode: (bytes) => codec.decodeRecord(bytes), ...opening });
   resources.add(log, (store) => store.close());
   if (countsStarts && memory.lost !== undefined) {
@@ -262,13 +270,7 @@ async function openStores(
     log.append(codec.encodeRecord({ type: "lost" }), undefined);
     log.sync();
   }
-  const state = resources.add(await openStateStore({ directory: directory.state, hasher, openFilesMax }), (store) =>
-    store.close(),
-  );
-  const blocks = resources.add(await openBlockStore({ directory: directory.blocks, codec, openFilesMax }), (store) =>
-    store.close(),
-  );
-  return { log, memory, state, blocks };
+  return { log, memory };
 }
 
 function adminSources(core: RunningCore, logger: Logger): AdminSources {

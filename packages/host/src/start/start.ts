@@ -4,6 +4,7 @@ import { connect, type AppClient, type ConnectOptions } from "@narses/client";
 import { createClientTransport } from "@narses/network";
 import { Incidents, pacedLogger, rememberProblems, systemClock, withFields, type Observer } from "@narses/runtime";
 import { loadHome, type ReplicaHome } from "../home/home.ts";
+import { DamageRecord } from "../repair/damage-record.ts";
 import { checkReplicaOptions, type ReplicaOptions } from "./replica-options.ts";
 import { startEpochHost, type EpochHost } from "./epoch-host.ts";
 import { createPinoLogger } from "../telemetry/pino-logger.ts";
@@ -33,6 +34,17 @@ export interface RunningReplica<Op = unknown, Result = unknown, Question = unkno
     key: SigningKey,
     options?: Omit<ConnectOptions, "cluster" | "key" | "transport" | "app">,
   ): Promise<AppClient<Op, Result, Question, Answer>>;
+  /**
+   * Reads all of the state and the blocks now, without the pauses of the background scrub. Resolves when it has read
+   * everything or has found damage. `status().damage` then describes that damage, and the replica repairs it.
+   *
+   * @example
+   * ```ts
+   * await replica.scrub();
+   * console.log(replica.status().damage ?? "no damage");
+   * ```
+   */
+  scrub(): Promise<void>;
   /** Stops the replica and closes everything. Resolves when the data directory is unlocked. It is idempotent. */
   stop(): Promise<void>;
   /**
@@ -73,7 +85,7 @@ export async function startReplica<Op, Result, Question, Answer>(
     clock.monotonicMs(),
   );
   const logger = rememberProblems(paced, incidents);
-  const surroundings = { home, epochs: home.epochs, clock, incidents, logger };
+  const surroundings = { home, epochs: home.epochs, clock, incidents, logger, damage: new DamageRecord(clock, logger) };
   const host = await startEpochHost(options as ReplicaOptions, surroundings);
   return running(home, host, options);
 }
@@ -126,6 +138,7 @@ function running<Op, Result, Question, Answer>(
     why: () => host.current.core.why(),
     health: () => host.current.core.health(),
     metrics: () => host.current.core.metrics().render(),
+    scrub: () => host.current.scrub(),
     async client(key, options = {}) {
       const { cluster, clusterId } = epochs.current;
       // The client dials this replica where it listens, because the public address may not be reachable from here.

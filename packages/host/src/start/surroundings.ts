@@ -3,6 +3,7 @@ import type { Logger } from "@narses/core";
 import type { Epochs } from "@narses/client";
 import type { Clock, Incidents } from "@narses/runtime";
 import type { ReplicaHome } from "../home/home.ts";
+import type { DamageRecord } from "../repair/damage-record.ts";
 
 /** The objects that outlive an epoch. */
 export interface Surroundings {
@@ -11,4 +12,5 @@ export interface Surroundings {
   readonly clock: Clock;
   readonly logger: Logger;
   readonly incidents: Incidents;
+  readonly damage: DamageRecord;
 }

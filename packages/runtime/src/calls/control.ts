@@ -234,7 +234,7 @@ export function notHere(seq: number, blocks: BlockStore): CallError {
   }
   const gap = blocks.gaps.find(({ first, last }) => first <= seq && seq <= last);
   if (gap === undefined) return new CallError("NOT_FOUND", `block ${seq} is not kept`);
-  const why = `it skipped them in a state transfer, and is fetching them in the background, from ${gap.last} down`;
+  const why = `it skipped them in a state transfer or lost them, and is fetching them in the background, from ${gap.last} down`;
   return new CallError(
     "BLOCKS_MISSING",
     `this replica lacks blocks ${gap.first} to ${gap.last}: ${why}. Ask another replica, or try again later`,

@@ -161,8 +161,23 @@ const gauges = ({ parameters, logBytes }: MetricsSources): readonly Family[] => 
   { name: "narses_durable_seq", help: "Last slot whose state is durable on disk.", read: (s) => s.durableSeq },
   {
     name: "narses_missing_blocks",
-    help: "Blocks that a state transfer skipped and that are not fetched yet.",
+    help: "Blocks that a state transfer skipped or that were damaged, and that are not fetched yet.",
     read: (s) => s.backfill?.blocksLeft ?? 0,
+  },
+  {
+    name: "narses_damaged",
+    help: "1 while damage that was found on the disk is not repaired.",
+    read: (s) => bit(s.damage?.repaired === false),
+  },
+  {
+    name: "narses_damage_found_timestamp_seconds",
+    help: "Time at which damage was last found on the disk; absent if none was since the replica started.",
+    read: (s) => (s.damage === undefined ? [] : s.damage.foundMs / 1_000),
+  },
+  {
+    name: "narses_scrubbed_timestamp_seconds",
+    help: "Time at which the scrub last finished reading the state and the blocks; absent before its first pass.",
+    read: (s) => (s.scrubbedMs === undefined ? [] : s.scrubbedMs / 1_000),
   },
   {
     name: "narses_pruned_seq",

@@ -25,6 +25,7 @@ import { clocksOff, refusingFor, type ClockAhead, type ClocksOff } from "./clock
 import type { Assembly } from "../intake/assembly.ts";
 import type { ClientConnections } from "../replies/client-connections.ts";
 import type { Counters } from "../telemetry/counters.ts";
+import type { IntegrityStatus } from "./damage.ts";
 import type { DiskSpace, DiskStatus } from "./disk-space.ts";
 import type { Execution } from "../loop/execution-queue.ts";
 import type { PendingBundles } from "../intake/pending.ts";
@@ -64,7 +65,7 @@ export interface PeerStatus {
  * One replica's view of itself and its peers: its progress, its connections, its pending requests and its counters.
  * It is plain data, which the control call `status` also returns.
  */
-export interface ReplicaStatus {
+export interface ReplicaStatus extends IntegrityStatus {
   readonly replica: ReplicaId;
   /** The name of the cluster. */
   readonly cluster: string;
@@ -167,6 +168,7 @@ export interface StatusSources {
   readonly counters: Counters;
   /** The highest slot that the replica's files mentioned when it started. */
   readonly knownSeq: number;
+  readonly integrity?: (() => IntegrityStatus) | undefined;
   readonly lastSnapshot: () => SavedSnapshot | undefined;
   readonly peerStates: () => readonly PeerState[];
   readonly connected: ReadonlySet<ReplicaId>;
@@ -237,6 +239,7 @@ export function statusOf(sources: StatusSources): ReplicaStatus {
     lastTransfer: transfer.last ?? null,
     blockGaps: blocks.gaps,
     backfill: backfill.status ?? null,
+    ...sources.integrity?.(),
     ...(blocks.pruned !== undefined && { prunedSeq: blocks.pruned }),
     ...(lastSnapshot !== undefined && { lastSnapshot }),
     peers,

@@ -7,6 +7,7 @@
 import { TICK_MS, type ReplicaId, type SlotStatus, type VoteStatus } from "@narses/core";
 import { clockFindings } from "./clocks.ts";
 import { copyFindings } from "./copies.ts";
+import { damageFindings } from "./damage.ts";
 import { spaceNeededText } from "./disk-space.ts";
 import type { ProblemIncident, RejectionIncident } from "../telemetry/incidents.ts";
 import type { TransferStatus } from "../transfer/transfer.ts";
@@ -106,7 +107,7 @@ const explains = ({ code, ageMs }: RejectionIncident): boolean =>
 export function whyOf(sources: WhySources): WhyReport {
   const { status, source, clients, rejections, problems } = sources;
   const { replica, cluster, engine, halted, head, behind, peers } = status;
-  const findings = findingsOf(sources);
+  const findings = [...findingsOf(sources), ...damageFindings(status)];
   const { timer } = engine;
   return {
     replica,
@@ -238,7 +239,7 @@ function lostBlocks({ backfill, blockGaps, peers }: ReplicaStatus): readonly str
     `Start a replica that keeps all blocks, or set "keepBlocks" in this replica's replica.json too. ` +
     "The missing blocks do not hold up ordering or execution";
   const who = `${counted(connected.length, "connected peer")} (${listed(connected)})`;
-  const blocks = `blocks ${last.first} to ${last.last}, which it skipped in a state transfer`;
+  const blocks = `blocks ${last.first} to ${last.last}, which it skipped in a state transfer or lost`;
   return [`${blocks}: ${who} no longer ${connected.length === 1 ? "has" : "have"} them. ${remedy}`];
 }
 

@@ -40,6 +40,8 @@ export interface EpochHost<Instance extends ReplicaInstance> {
   join(untilNextEpoch: UntilNextEpoch, signal: AbortSignal): Promise<void>;
   /** Starts an instance in the last known epoch. */
   open(events: InstanceEvents): Promise<Instance>;
+  /** Returns true if the instance that has just failed should be opened again, because that repairs its stores. */
+  mayRepair?(): boolean;
   /** Makes all known links durable. */
   storeLinks(): void;
   /** Returns a new client transport to the members of the last known epoch. */
@@ -125,6 +127,10 @@ export class EpochManager<Instance extends ReplicaInstance> {
     const { epochs, logger } = this.#host;
     for (let open = first; ; open = await this.#open()) {
       const ended = await this.#runEpoch(open);
+      if (ended?.error !== undefined && this.#host.mayRepair?.() === true) {
+        if (this.#stopping.signal.aborted) return undefined;
+        continue;
+      }
       if (ended !== undefined || this.#stopping.signal.aborted) return ended?.error;
       const { cluster, start } = epochs.current;
       const { epoch } = cluster;

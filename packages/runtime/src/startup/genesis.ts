@@ -177,5 +177,5 @@ async function readHead({ state, blocks, hasher }: GenesisOptions, seq: SeqNum):
 
 function corrupt(problem: string, data: Readonly<Record<string, unknown>> = {}): NarsesError {
   const advice = "keep the vote log, remove the state and the blocks, and start the replica with --rejoin";
-  return new NarsesError("DATA_CORRUPT", `${problem}; ${advice}`, data);
+  return new NarsesError("DATA_CORRUPT", `${problem}; ${advice}`, { ...data, damage: problem });
 }

@@ -16,6 +16,8 @@ export interface SettledOptions {
   readonly hasher: Hasher;
   /** The last stable checkpoint in the vote log at start-up. */
   readonly stable: StableCheckpoint | undefined;
+  /** The blocks up to this slot count as certified without a comparison. The default is 0. */
+  readonly floor?: number;
 }
 
 export interface Settled {
@@ -25,9 +27,9 @@ export interface Settled {
   seq(): Promise<SeqNum>;
 }
 
-export function createSettled({ state, blocks, hasher, stable }: SettledOptions): Settled {
+export function createSettled({ state, blocks, hasher, stable, floor = 0 }: SettledOptions): Settled {
   let known = stable;
-  let settled = seqNum(0);
+  let settled = seqNum(Math.max(0, floor));
   return {
     certified(later) {
       known = later;

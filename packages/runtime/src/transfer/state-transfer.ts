@@ -1,5 +1,5 @@
 /** Assembles both sides of state transfer, the backfill of skipped blocks, and the pruner. */
-import type { ReplicaId, SeqNum, StableCheckpoint, StateMessage } from "@narses/core";
+import { seqNum, type ReplicaId, type SeqNum, type StableCheckpoint, type StateMessage } from "@narses/core";
 import type { Membership } from "@narses/client";
 import { checkAppVersion } from "@narses/execution";
 import type { Verifier } from "../intake/verify.ts";
@@ -34,7 +34,11 @@ export interface StateTransfer {
 export function createStateTransfer(parts: ReplicaParts, own: TransferParts): StateTransfer {
   const { self, cluster, state, blocks, hasher, codec, clock, logger } = parts;
   const { execution, counters, send, stopped, stable, fatal, verifier } = own;
-  const settled = createSettled({ state, blocks, hasher, stable });
+  // Damage may have taken the block of the stable checkpoint, and a transfer would then discard the whole history.
+  // Blocks this far back were compared with earlier checkpoints.
+  const wasDamaged = parts.integrity?.().damage?.repaired === false;
+  const floor = wasDamaged ? Math.min(stable?.seq ?? 0, blocks.head ?? 0) - 2 * cluster.parameters.logWindow : 0;
+  const settled = createSettled({ state, blocks, hasher, stable, floor });
   const accept = (): void => checkAppVersion(state, parts.app, cluster);
   const transfer = createTransfer({
     ...own,
@@ -79,7 +83,8 @@ export function createStateTransfer(parts: ReplicaParts, own: TransferParts): St
     blocks,
     hasher,
     check,
-    settled,
+    // A damaged block is replaced by the one that the next block names, even if no checkpoint has certified that yet.
+    settled: wasDamaged ? { seq: () => Promise.resolve(blocks.head ?? seqNum(0)) } : settled,
     send,
     stopped,
     fatal,

@@ -404,5 +404,5 @@ export async function reconcileBlocks(
       `the state came from a state transfer, but the block store is empty: ${remedy}`,
     );
   }
-  await blocks.skip(anchor.blocksKept, anchor.header.seq);
+  await blocks.skip(seqNum(Math.min(anchor.blocksKept, blocks.head)), anchor.header.seq);
 }

@@ -61,6 +61,7 @@ function observerOf(lower: Ordering & Executing, assembly: Assembly): Serving["o
     stopped: lower.loop.isStopped,
     peerStates: () => transport.peers?.() ?? [],
     logBytes: () => log.usage?.().bytes,
+    integrity: lower.parts.integrity,
     lastSnapshot: () => lower.reads.snapshots.last,
   });
 }

@@ -1,0 +1,99 @@
+/** Reads all of a replica's state and blocks in the background, again and again, and follows the repair of damage. */
+import { setImmediate as yieldToEventLoop, setTimeout as delay } from "node:timers/promises";
+import { describeError, type Logger, type NarsesError } from "@narses/core";
+import type { ReplicaStatus } from "@narses/runtime";
+import { scrubBlocks, scrubFiles, scrubPages, type DataDirectory } from "@narses/storage";
+import {
+  REPAIR_POLL_MS,
+  SCRUB_BYTES_PER_SECOND,
+  SCRUB_FIRST_MS,
+  SCRUB_REST_MS,
+  SCRUB_STEP_BYTES_MIN,
+} from "../limits.ts";
+import { isDamage, type DamageRecord } from "./damage-record.ts";
+import type { OpenStores } from "./open-stores.ts";
+
+export interface ScrubberOptions extends Pick<OpenStores, "state" | "blocks"> {
+  readonly directory: Pick<DataDirectory, "state" | "blocks">;
+  readonly damage: DamageRecord;
+  readonly status: () => ReplicaStatus;
+  readonly onDamage: (error: NarsesError) => void;
+  readonly logger: Logger;
+}
+
+export interface Scrubber {
+  /** Makes one pass without pauses. Resolves when the pass is complete, or when the scrubber is stopped. */
+  scrub(): Promise<void>;
+  /** Resolves when nothing is being read. */
+  stop(): Promise<void>;
+}
+
+/** A paced pass pauses each time it has read this much. */
+const BYTES_PER_PAUSE = 256 << 10;
+
+export function startScrubber(options: ScrubberOptions): Scrubber {
+  const { directory, state, blocks, damage, logger } = options;
+  const stopping = new AbortController();
+  const { signal } = stopping;
+  const pause = (ms: number): Promise<void> => delay(ms, undefined, { signal, ref: false }).catch(() => undefined);
+
+  async function read(steps: Iterable<number> | AsyncIterable<number>, isPaced: boolean): Promise<void> {
+    let bytes = 0;
+    for await (const step of steps) {
+      bytes += Math.max(step, SCRUB_STEP_BYTES_MIN);
+      if (bytes >= BYTES_PER_PAUSE) {
+        await (isPaced ? pause((1_000 * bytes) / SCRUB_BYTES_PER_SECOND) : yieldToEventLoop());
+        bytes = 0;
+      }
+      if (signal.aborted) return;
+    }
+  }
+
+  /** The files come first, so that LevelDB reads only verified tables. */
+  async function pass(isPaced: boolean): Promise<void> {
+    let isComplete = true;
+    for (const steps of [
+      scrubFiles(directory.state),
+      scrubFiles(directory.blocks),
+      scrubPages(state),
+      scrubBlocks(blocks),
+    ]) {
+      if (signal.aborted || damage.isPending) return;
+      try {
+        await read(steps, isPaced);
+      } catch (error) {
+        isComplete = false;
+        if (isDamage(error)) options.onDamage(error);
+        else logger.error({ error: describeError(error) }, `the scrub could not read the disk: ${String(error)}`);
+      }
+    }
+    if (isComplete && !signal.aborted) damage.scrubbed();
+  }
+
+  async function scrubForEver(): Promise<void> {
+    await pause(SCRUB_FIRST_MS);
+    while (!signal.aborted) {
+      await pass(true);
+      await pause(SCRUB_REST_MS);
+    }
+  }
+
+  async function followRepair(): Promise<void> {
+    while (!signal.aborted && damage.status.damage !== undefined && damage.follow(options.status())) {
+      await pause(REPAIR_POLL_MS);
+    }
+  }
+
+  const work = Promise.all([scrubForEver(), followRepair()]);
+  let requested: Promise<void> = Promise.resolve();
+  return {
+    scrub() {
+      requested = requested.then(() => pass(false));
+      return requested;
+    },
+    async stop() {
+      stopping.abort();
+      await Promise.all([work, requested]);
+    },
+  };
+}
