@@ -12,8 +12,8 @@ export type Input<P extends Protocol = Pbft> =
   /**
    * One tick (`TICK_MS`) of the monotonic clock has passed. `wallMs` is the wall clock, which timestamps use.
    *
-   * `monotonicMs` is given when leases are on. An engine must not measure a lease in ticks, because most ticks are
-   * dropped after a stall. Both clock readings may be slightly old, but are never ahead.
+   * `monotonicMs` measures leases, and shows when the wall clock is set. Ticks serve for neither, because most ticks
+   * are dropped after a stall. Both clock readings may be slightly old, but are never ahead.
    */
   | { readonly type: "tick"; readonly wallMs: number; readonly monotonicMs?: number }
   /** A client's bundle that the runtime has admitted. Its signature is valid, and it is not fully executed yet. */

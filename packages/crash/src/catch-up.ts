@@ -1,18 +1,57 @@
 /**
  * Truncates the log at checkpoints, and fetches a state for a replica that is behind the leader's log.
  *
- * A replica truncates at its own checkpoints regardless of its peers, because one slow follower must not stop the
- * cluster. It keeps part of the log window below the latest checkpoint, so a follower that lags a little needs no state
- * transfer.
+ * A replica truncates at its own checkpoints, because one slow follower must not stop the cluster. It keeps part of the
+ * log window below the latest checkpoint, so a follower that lags a little needs no state transfer.
+ *
+ * A leader keeps more, up to a bound, for a follower that fetches a state. Otherwise a transfer that takes longer than
+ * one log window would always be followed by another.
  */
-import { assert, type Digest, type SeqNum, type Snapshot } from "@narses/core";
+import { assert, type Batch, type Digest, type SeqNum, type Snapshot } from "@narses/core";
+import { CATCH_UP_BYTES_MAX, CATCH_UP_SILENT_TICKS_MAX, CATCH_UP_SLOTS_MAX } from "./limits.ts";
 import { forget } from "./request.ts";
 import type { CrashProtocol, CrashReplica } from "./state.ts";
 
-/** Returns the index of the checkpoint at which the log may begin once `seq` is durable, or −1 if there is none. */
-export function oldestKept({ config }: CrashReplica, checkpoints: readonly Snapshot[], seq: SeqNum): number {
-  const { logWindow, checkpointInterval } = config.parameters;
-  return checkpoints.findLastIndex((checkpoint) => checkpoint.seq <= seq - (logWindow - checkpointInterval));
+/**
+ * Returns the index of the checkpoint at which the log may begin once `seq` is durable, or −1 if there is none. `log`
+ * holds the slots of the log.
+ */
+export function oldestKept(
+  r: CrashReplica,
+  checkpoints: readonly Snapshot[],
+  seq: SeqNum,
+  log: Iterable<Slot>,
+): number {
+  const { logWindow, checkpointInterval } = r.config.parameters;
+  const usual = seq - (logWindow - checkpointInterval);
+  const needed = neededByPeers(r, usual);
+  const base = needed < usual && isWithinBounds(log) ? needed : usual;
+  return checkpoints.findLastIndex((checkpoint) => checkpoint.seq <= base);
+}
+
+interface Slot {
+  readonly batch: Batch | undefined;
+}
+
+/** Returns the lowest slot that a follower that is catching up has reached, or `usual` if that is lower. */
+function neededByPeers(r: CrashReplica, usual: number): number {
+  if (r.role !== "leader") return usual;
+  let needed = usual;
+  for (const peer of r.peers.values()) {
+    if (peer.match >= usual || r.tick - peer.heardTick > CATCH_UP_SILENT_TICKS_MAX) peer.catchingUp = false;
+    if (peer.catchingUp && peer.connected) needed = Math.min(needed, peer.match);
+  }
+  return needed;
+}
+
+function isWithinBounds(log: Iterable<Slot>): boolean {
+  let slots = 0;
+  let bytes = 0;
+  for (const { batch } of log) {
+    slots++;
+    bytes += batch?.bytes.length ?? 0;
+  }
+  return slots <= CATCH_UP_SLOTS_MAX && bytes <= CATCH_UP_BYTES_MAX;
 }
 
 /** Persists the base of the log if it has advanced, and then truncates the vote log there. */

@@ -1,6 +1,7 @@
 /** The entry point of `crash`, the code that the Raft and Multi-Paxos engines share. */
 export { heartbeatTicks, hearsLeader, patience, waitTicks, type Timed } from "./timer.ts";
 export { baseSeqOf, onLastSlot, type Ending } from "./epoch.ts";
+export { clockJump, timely } from "./time.ts";
 export { hasLostState } from "./lost-state.ts";
 export { BLANK, isBlank, mayHaveVoted } from "./blank.ts";
 export { dropLease, noteTime, renewLease, timeBeat, type Leasing } from "./lease.ts";

@@ -6,6 +6,7 @@ import type { Digest, Effect, EngineConfig, EngineTools, Paxos, Raft, ReplicaId,
 import type { Leasing } from "./lease.ts";
 import type { Read } from "./read.ts";
 import type { Queue, Waiting } from "./request.ts";
+import type { OwnTime } from "./time.ts";
 
 /** Either of the two protocols. */
 export type CrashProtocol = Raft | Paxos;
@@ -21,13 +22,16 @@ export interface CrashPeer {
   round: number;
   /** Whether the peer is fetching a state. If so, it must be offered each later checkpoint. */
   fetching: boolean;
+  /** True from the offer of a state until the peer has caught up. The leader keeps its log for such a peer. */
+  catchingUp: boolean;
   /** False while the peer has amnesia or lacks the epoch's starting state. Its answers then do not count. */
   voter: boolean;
 }
 
 /** `Target` is how the engine identifies a checkpoint. */
 export interface CrashReplica<P extends CrashProtocol = CrashProtocol, Target extends Snapshot = Snapshot>
-  extends Leasing {
+  extends Leasing,
+    OwnTime {
   readonly config: EngineConfig;
   readonly tools: EngineTools;
   readonly self: ReplicaId;

@@ -3,6 +3,7 @@ import type { Batch, Digest, EngineStatus, PeerClaim, ReplicaId, SeqNum, SlotSta
 import { NULL_DIGEST, primaryOf, seqNum } from "@narses/core";
 import { SLOTS_SHOWN_MAX } from "./limits.ts";
 import type { CrashPeer, CrashReplica } from "./state.ts";
+import { refusedTimeText } from "./time.ts";
 
 /** The parts of a status that depend on the engine's log and election. */
 export interface EngineDetails {
@@ -90,5 +91,7 @@ function waitingFor(r: CrashReplica): readonly string[] {
       `the state as of checkpoint ${r.transfer.seq} from peers: it has executed up to slot ${r.executed}, ` +
         "and the leader's log no longer reaches back that far",
     );
+  const refused = refusedTimeText(r, r.commit);
+  if (refused !== undefined) items.push(refused);
   return items;
 }

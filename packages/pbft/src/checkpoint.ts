@@ -86,7 +86,9 @@ function adoptKnown(r: Replica): void {
   if (stableKnown.seq <= r.stable.seq) return;
   const own = r.ownRoots.get(stableKnown.seq);
   if (own !== undefined && own !== stableKnown.root) return onDiverged(r, own);
-  if (own !== undefined || isPassed(r, stableKnown.seq)) moveTo(r, stableKnown);
+  if (own === undefined && !isPassed(r, stableKnown.seq)) return;
+  r.replayAllowance = 0;
+  moveTo(r, stableKnown);
 }
 
 /**
@@ -140,7 +142,7 @@ export function considerTransfer(r: Replica): void {
   const { stableKnown, transfer } = r;
   if (transfer !== undefined) {
     if (stableKnown.seq > transfer.seq) fetchState(r, stableKnown);
-  } else if (stableKnown.seq > r.handed + r.config.parameters.logWindow) fetchState(r, stableKnown);
+  } else if (stableKnown.seq > r.handed + r.config.parameters.logWindow + r.replayAllowance) fetchState(r, stableKnown);
 }
 
 /**
@@ -156,6 +158,7 @@ function onDiverged(r: Replica, own: Digest): void {
 
 /** Asks the runtime to fetch the state of `target`. transfer.ts handles the result. */
 export function fetchState(r: Replica, target: StableCheckpoint): void {
+  if (r.transfer === undefined) r.transferGap = target.seq - r.handed;
   r.transfer = target;
   r.transferSince = r.tick;
   r.stuckSince = undefined;

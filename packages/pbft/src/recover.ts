@@ -80,6 +80,8 @@ export function freshReplica(config: EngineConfig, tools: EngineTools, recovered
     diverged: false,
     transfer: undefined,
     transferSince: 0,
+    transferGap: 0,
+    replayAllowance: 0,
     stuckSince: undefined,
     silence: undefined,
     recall: undefined,

@@ -117,6 +117,10 @@ export interface Replica extends Synchroniser {
   transfer: StableCheckpoint | undefined;
   /** The tick at which `transfer` got its current target. */
   transferSince: number;
+  /** By how many slots this replica was behind the first target of the latest transfer. */
+  transferGap: number;
+  /** How many slots beyond a log window this replica may be behind without starting a transfer. */
+  replayAllowance: number;
   /** When this replica was first seen to be behind a certified checkpoint with nothing to execute. */
   stuckSince: { readonly executed: SeqNum; readonly tick: number } | undefined;
 

@@ -79,8 +79,19 @@ export function onTransferred(r: Replica, stable: StableCheckpoint, obsolete: re
   if (r.config.parameters.fastReads) rememberDecided(r, stable.seq);
   if (stable.proof.length < strong(r)) onCheckpointed(r, stable.seq, stable.root);
   else if (stable.seq > r.stable.seq) moveTo(r, stable);
+  allowReplay(r);
   considerTransfer(r);
   dropUnreachable(r);
+}
+
+/**
+ * The cluster goes on during a transfer, so the replica is behind again afterwards. Another transfer is worth it only
+ * if this one halved the gap. Otherwise the replica executes the missing decisions, which its peers read from their
+ * blocks, for as long as the gap does not grow by more than a log window.
+ */
+function allowReplay(r: Replica): void {
+  const gap = Math.max(0, r.stableKnown.seq - r.handed);
+  r.replayAllowance = 2 * gap > r.transferGap ? gap : 0;
 }
 
 /**

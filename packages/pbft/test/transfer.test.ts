@@ -181,6 +181,24 @@ describe("a replica that is behind", () => {
     }
   });
 
+  test("executes decisions after a transfer that did not halve the gap, until the gap grows by a window", () => {
+    const { engine } = started();
+    engine.step(stableFrom(0, stable(12)));
+    engine.step(stableFrom(0, stable(40)));
+    expect(engine.step(transferred(stable(12)))).toEqual(adopted(stable(12)));
+    execute(engine, 13, 20);
+    expect(engine.status().executedSeq).toBe(20);
+    expect(engine.step(stableFrom(0, stable(56)))).toEqual([]);
+    expect(engine.step(stableFrom(0, stable(60)))).toEqual([transfer(stable(60))]);
+  });
+
+  test("fetches a state again after a transfer that halved the gap", () => {
+    const { engine } = started();
+    engine.step(stableFrom(0, stable(100)));
+    engine.step(stableFrom(0, stable(140)));
+    expect(engine.step(transferred(stable(100)))).toEqual([...adopted(stable(100)), transfer(stable(140))]);
+  });
+
   describe("when the peers have dropped the target, and a later checkpoint lacks this replica's signature", () => {
     const checkpointFrom = (sender: number, seq: number, mark = seq): Input =>
       message(sender, { type: "checkpoint", signed: checkpoint(sender, seq, mark) });

@@ -3,6 +3,7 @@
  * replaced.
  */
 import { assert, type ReplicaId } from "@narses/core";
+import { timely } from "@narses/crash";
 import { lastOf, lastWithin, put, termAt } from "./log.ts";
 import type { Append, Entry, Target } from "./messages.ts";
 import { isVoter } from "./quorum.ts";
@@ -33,7 +34,9 @@ export function isFromLeader(r: Replica, from: ReplicaId, term: number): boolean
 }
 
 export function onAppend(r: Replica, from: ReplicaId, append: Append): void {
-  if (isFromLeader(r, from, append.term)) r.received = append;
+  const { term, commit } = append;
+  const entries = term < r.term ? [] : timely(r, { term, decided: Math.max(commit, r.commit) }, append.entries);
+  if (entries !== undefined && isFromLeader(r, from, term)) r.received = { ...append, entries };
 }
 
 /**

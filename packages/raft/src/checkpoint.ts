@@ -14,7 +14,7 @@ export function onCheckpointed(r: Replica, seq: SeqNum, root: Digest): void {
   // log.
   if (r.transfer !== undefined || term === undefined || seq <= latest(r).seq) return;
   r.checkpoints.push({ seq, term, root });
-  const kept = oldestKept(r, r.checkpoints, seq);
+  const kept = oldestKept(r, r.checkpoints, seq, r.log.entries);
   if (kept > 0) beginAt(r, r.checkpoints.slice(kept));
 }
 

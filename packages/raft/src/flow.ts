@@ -89,6 +89,7 @@ export function replicate(r: Replica): void {
 
 function replicateTo(r: Replica, to: ReplicaId, peer: Peer): void {
   const isBehind = peer.next <= r.log.base.seq;
+  peer.catchingUp ||= isBehind || peer.fetching;
   if (r.beat && (isBehind || peer.fetching))
     emit(r, {
       type: "send",

@@ -38,6 +38,7 @@ export const initialProgress = (next: SeqNum, heardTick: number): Omit<Peer, "co
   heardTick,
   round: 0,
   fetching: false,
+  catchingUp: false,
   voter: true,
   nonVoterRound: 0,
 });

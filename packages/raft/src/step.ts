@@ -20,6 +20,7 @@ import {
   amnesiaTick,
   answerReads,
   beginStep,
+  clockJump,
   onExecuted,
   onRequest,
   onSharedInput,
@@ -40,6 +41,7 @@ import type { Raft, RaftMessage } from "./messages.ts";
 import { isDecided, votersWho } from "./quorum.ts";
 import { freshReplica } from "./recover.ts";
 import { routeRequests } from "./request.ts";
+import { stepDown } from "./role.ts";
 import { sendAndPersist } from "./send.ts";
 import type { Replica } from "./state.ts";
 
@@ -108,6 +110,8 @@ function dispatch(r: Replica, input: Input<Raft>): void {
 
 function onTick(r: Replica, tick: Extract<Input, { type: "tick" }>): void {
   advanceTime(r, tick);
+  const jump = clockJump(r, tick.monotonicMs);
+  if (jump !== undefined) stepDown(r, jump);
   leaderTick(r);
   handOverTick(r);
   electionTick(r);

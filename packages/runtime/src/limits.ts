@@ -178,10 +178,15 @@ export const DECISION_SLOTS_MAX = 1_024;
 /** Unanswered state requests to one donor. The donor is sent no more until it answers. */
 export const FETCH_WINDOW = 2;
 /**
- * Pages per request while their typical size is unknown. Later requests ask for enough pages to fill a chunk, up to
+ * Pages per request while their typical size is unknown. Later requests ask for enough pages to fill a request, up to
  * `PAGES_PER_FETCH_MAX`. A donor may answer with a prefix of the requested pages.
  */
 export const FETCH_PAGES_FIRST = 64;
+/**
+ * The bytes of pages that one request asks a donor for at first. The size doubles after each prompt answer, up to a
+ * chunk, and halves after each timeout. An answer that comes too late is dropped, so it must fit the link.
+ */
+export const FETCH_BYTES_MIN: number = 64 << 10;
 /**
  * A donor that does not answer within this many ticks is not asked for the same number of ticks. The period doubles
  * with each timeout, up to the maximum.
@@ -222,6 +227,13 @@ export const BACKFILL_REST_TICKS_MAX = 6_000;
  * another replica.
  */
 export const DONOR_REQUESTS_MAX = 24;
+/**
+ * A donor keeps the checkpoint that a peer is fetching, even after newer ones have displaced it. It lets go when the
+ * peer has asked for nothing for `DONOR_HOLD_IDLE_TICKS`, and after `DONOR_HOLD_TICKS_MAX` (an hour) in any case. The
+ * peer then moves on to a later checkpoint.
+ */
+export const DONOR_HOLD_IDLE_TICKS = 9_000;
+export const DONOR_HOLD_TICKS_MAX = 360_000;
 /** Bytes of state sent to one peer: the average per tick (50 MB/s) and the burst. Further requests wait. */
 export const DONOR_BYTES_PER_TICK: number = 512 << 10;
 export const DONOR_BURST_BYTES: number = 8 << 20;

@@ -15,7 +15,7 @@ import { memoryStateStore, type AuthenticatedState, type MemoryState } from "@na
 import { describe, expect, test } from "vitest";
 import { newCounters } from "../src/telemetry/counters.ts";
 import { genesisHeader } from "../src/startup/genesis.ts";
-import { DONOR_BURST_BYTES, DONOR_REQUESTS_MAX } from "../src/limits.ts";
+import { DONOR_BURST_BYTES, DONOR_HOLD_IDLE_TICKS, DONOR_HOLD_TICKS_MAX, DONOR_REQUESTS_MAX } from "../src/limits.ts";
 import { createDonor, type Donor } from "../src/transfer/donor.ts";
 import { FakeBlocks, recordingLogger } from "./support/fakes.ts";
 
@@ -55,7 +55,12 @@ async function setUp(change: Partial<Pick<AuthenticatedState, "checkpoints" | "a
   const sent: StateMessage[] = [];
   const counters = newCounters();
   const donor = createDonor({
-    state: { checkpoints: change.checkpoints ?? state.checkpoints, anchor: change.anchor },
+    state: {
+      get checkpoints() {
+        return change.checkpoints ?? state.checkpoints;
+      },
+      anchor: change.anchor,
+    },
     blocks,
     codec: { encodeBlock: () => encoded },
     counters,
@@ -114,6 +119,27 @@ describe("a donor", () => {
       await rig.state.checkpoints[1]?.page(bucket),
     );
   });
+
+  test.each([
+    ["stops asking", DONOR_HOLD_IDLE_TICKS + 1, 0],
+    ["never finishes", DONOR_HOLD_IDLE_TICKS, DONOR_HOLD_TICKS_MAX / DONOR_HOLD_IDLE_TICKS],
+  ])(
+    "keeps serving a displaced checkpoint to the peer that fetches it, until the peer %s",
+    async (_, pause, answers) => {
+      const rig = await setUp();
+      const part: StatePart = { kind: "pages", indexes: [bucketOf(rig, "key 1")], offset: 0 };
+      const before = await rig.ask(part);
+      rig.state.put("key 1", Uint8Array.of(9));
+      for (const seq of [2, 3, 4]) await rig.state.checkpoint(seqNum(seq));
+      expect(await rig.ask(part)).toEqual(before);
+      const types = [];
+      for (let i = 0; i <= answers; i++) {
+        for (let tick = 0; tick < pause; tick++) rig.donor.tick();
+        types.push((await rig.ask(part))?.type);
+      }
+      expect(types).toEqual([...Array.from({ length: answers }, () => "state-pages"), "state-gone"]);
+    },
+  );
 
   test("serves a large page in chunks, and ends a list of pages before a large one", async () => {
     const rig = await setUp();

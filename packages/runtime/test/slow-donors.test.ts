@@ -13,7 +13,7 @@ import { hasher } from "@narses/crypto";
 import { memoryStateStore, type StateCheckpoint, type StateStaging } from "@narses/storage";
 import { blockHash } from "@narses/wire";
 import { expect, test } from "vitest";
-import { FETCH_PAGE_TICKS_MAX, FETCH_TIMEOUT_TICKS, FETCH_WINDOW } from "../src/limits.ts";
+import { FETCH_BYTES_MIN, FETCH_PAGE_TICKS_MAX, FETCH_TIMEOUT_TICKS, FETCH_WINDOW } from "../src/limits.ts";
 import { DonorState } from "../src/transfer/donors.ts";
 import { Fetch } from "../src/transfer/fetch.ts";
 
@@ -259,6 +259,15 @@ test("a page that arrives chunk by chunk is bounded by its hash and by a deadlin
   }
   expect(s.tick - since).toBeLessThanOrEqual(FETCH_PAGE_TICKS_MAX);
   expect(byzantine.requests).toEqual([]);
+});
+
+test("the size of a request grows on a fast link, and stays small on a link that could not carry more in time", () => {
+  const sizeAt = (bytesPerTick: number): number => {
+    const donor = new DonorState(replicaId(1));
+    for (let i = 0; i < 10; i++) donor.deliveredAfter((FETCH_WINDOW * donor.requestBytes) / bytesPerTick);
+    return donor.requestBytes;
+  };
+  expect([sizeAt(1_500), sizeAt(10_000), sizeAt(1e6)]).toEqual([FETCH_BYTES_MIN, 256 << 10, STATE_CHUNK_BYTES_MAX]);
 });
 
 test("a donor that sent wrong data is asked later for each new target", () => {

@@ -162,7 +162,7 @@ test.each(["kill", "power-cut"] as const)(
   },
 );
 
-test("a disk that fills up freezes a transfer, which then continues with a later checkpoint once there is space", async () => {
+test("a disk that fills up freezes a transfer, which then finishes its checkpoint once there is space", async () => {
   const c = cluster();
   const disk = { directory: "/var/lib/replica", reserveBytes: 1_000, free: 1 << 20, freeBytes: () => disk.free };
   c.disks.set(3, disk);
@@ -177,7 +177,7 @@ test("a disk that fills up freezes a transfer, which then continues with a later
   await until("it is frozen", () => status(c, 3).disk?.frozenMs !== null);
   const { seq = 0, pagesHere } = status(c, 3).transfer ?? {};
   c.tamper = undefined; // From now on, no pages are dropped.
-  await order(client, "meanwhile", 16); // The others move on and drop the target checkpoint.
+  await order(client, "meanwhile", 16); // The others move on, but hold the target checkpoint.
   expect(status(c, 3)).toMatchObject({ transfer: { seq, pagesHere, phase: "fetching" }, lastTransfer: null });
   expect(c.member(3).core.why().findings).toEqual([
     expect.stringContaining(
@@ -189,7 +189,7 @@ test("a disk that fills up freezes a transfer, which then continues with a later
   ]);
   disk.free = 1 << 20;
   await until("replica 3 has taken over a state", () => status(c, 3).lastTransfer !== null);
-  expect(status(c, 3).lastTransfer?.seq).toBeGreaterThan(seq);
+  expect(status(c, 3).lastTransfer?.seq).toBe(seq);
   await until("all agree", () => agreed(c, 32));
   expect(status(c, 3).counters.diskFreezes).toBe(1);
 });
@@ -205,6 +205,8 @@ test("a transfer switches to a later checkpoint when the donors have dropped its
   await until("it asks for pages", () => status(c, 3).transfer?.phase === "fetching");
   const first = status(c, 3).transfer?.seq ?? 0;
   await order(client, "meanwhile", 16);
+  // A donor holds the target only until it restarts.
+  for (const id of [0, 1, 2]) await c.start(id, { stores: await c.crash(id, "kill"), mustExist: true });
   open = true;
   await until("replica 3 has taken over a state", () => status(c, 3).lastTransfer !== null);
   expect(status(c, 3).lastTransfer?.seq).toBeGreaterThan(first);

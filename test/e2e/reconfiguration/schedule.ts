@@ -29,11 +29,8 @@ export interface Step {
   readonly fault: Fault | undefined;
 }
 
-/**
- * A state transfer takes several round trips, and donors keep only their last two checkpoints. With much shorter
- * intervals, a distant replica cannot finish a transfer while clients write.
- */
-export const CHECKPOINT_INTERVAL_MIN = 16;
+/** With such short intervals, every state transfer of a distant replica outlasts several checkpoints. */
+export const CHECKPOINT_INTERVAL_MIN = 4;
 
 const KINDS: readonly Change["kind"][] = ["grow", "shrink", "replace", "parameters"];
 
@@ -61,7 +58,7 @@ function changeOf(kind: Change["kind"], engine: Engine, size: number, random: Ra
     case "replace":
       return { ...unchanged, joining: [random.int(0, size - 1)] };
     case "parameters": {
-      const checkpointInterval = CHECKPOINT_INTERVAL_MIN * random.int(1, 2);
+      const checkpointInterval = CHECKPOINT_INTERVAL_MIN * 2 ** random.int(0, 2);
       const parameters = {
         checkpointInterval,
         logWindow: 2 * checkpointInterval,

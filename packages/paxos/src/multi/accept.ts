@@ -1,5 +1,6 @@
 /** The acceptor of Multi-Paxos, which votes on the leader's proposals for all slots. */
 import { type Accept, assert, NULL_DIGEST, type PaxosVote, type ReplicaId, type SeqNum, type View } from "@narses/core";
+import { timely } from "@narses/crash";
 import { BEYOND_MAX } from "../limits.ts";
 import { next, put, votesAfter } from "./log.ts";
 import { isVoter } from "./quorum.ts";
@@ -32,8 +33,11 @@ export function isFromLeader(r: Replica, from: ReplicaId, ballot: View): boolean
 }
 
 export function onAccept(r: Replica, from: ReplicaId, accept: Accept): void {
-  if (!isFromLeader(r, from, accept.ballot)) return;
-  r.received = accept;
+  const { ballot: term } = accept;
+  const decided = Math.max(accept.decided, r.commit);
+  const proposals = term < r.promised ? [] : timely(r, { term, decided }, accept.proposals);
+  if (proposals === undefined || !isFromLeader(r, from, term)) return;
+  r.received = { ...accept, proposals };
   r.ackRound = accept.round;
 }
 

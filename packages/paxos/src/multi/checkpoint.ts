@@ -11,7 +11,7 @@ export function onCheckpointed(r: Replica, seq: SeqNum, root: Digest): void {
   // log.
   if (r.transfer !== undefined || seq <= (r.checkpoints.at(-1)?.seq ?? -1)) return;
   const all = [...r.checkpoints, { seq, root }];
-  const kept = Math.max(0, oldestKept(r, all, seq));
+  const kept = Math.max(0, oldestKept(r, all, seq, r.log.votes.values()));
   r.checkpoints = all.slice(kept);
   if (kept > 0) beginAfter(r.log, (r.checkpoints[0] as { readonly seq: SeqNum }).seq);
 }

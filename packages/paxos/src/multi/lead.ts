@@ -60,6 +60,7 @@ function replicateTo(r: Replica, to: ReplicaId, peer: Peer): void {
   const { log, beat, round, promised: ballot } = r;
   if (beat) peer.mark = { round, next: peer.next };
   const isBehind = peer.next <= log.base;
+  peer.catchingUp ||= isBehind || peer.fetching;
   const target = r.checkpoints.at(-1);
   if (beat && target !== undefined && (isBehind || peer.fetching))
     emit(r, { type: "send", to, message: { type: "offer", ballot, round, base: log.base, target } });

@@ -56,6 +56,7 @@ export const initialProgress = (next: SeqNum, heardTick: number): Omit<Peer, "co
   heardTick,
   round: 0,
   fetching: false,
+  catchingUp: false,
   voter: true,
 });
 

@@ -22,6 +22,7 @@ import {
   amnesiaTick,
   answerReads,
   beginStep,
+  clockJump,
   dropLease,
   onExecuted,
   onRequest,
@@ -40,6 +41,7 @@ import { leaderTick, onAccepted } from "./lead.ts";
 import { isDecided, sizesOf, votersWho } from "./quorum.ts";
 import { freshReplica } from "./recover.ts";
 import { routeRequests } from "./request.ts";
+import { stepDown } from "./role.ts";
 import { sendAndPersist } from "./send.ts";
 import { post, type Replica, type Sizes } from "./state.ts";
 
@@ -113,6 +115,8 @@ function dispatch(r: Replica, input: Input<Paxos>): void {
 
 function onTick(r: Replica, tick: Extract<Input, { type: "tick" }>): void {
   advanceTime(r, tick);
+  const jump = clockJump(r, tick.monotonicMs);
+  if (jump !== undefined) stepDown(r, jump);
   leaderTick(r);
   electionTick(r);
   amnesiaTick(r);

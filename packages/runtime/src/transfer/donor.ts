@@ -1,6 +1,6 @@
 /**
  * Serves state transfer to other replicas. A donor sends blocks, and the header, tree nodes and pages of its last two
- * durable checkpoints.
+ * durable checkpoints. It keeps an older one for as long as a peer is fetching it, so that a slow peer can finish.
  *
  * Each peer's requests are served one at a time, from a bounded queue and at a bounded rate. A peer that asks for
  * everything at once therefore costs no more than a peer that fetches a state normally.
@@ -22,6 +22,7 @@ import {
 import type { AuthenticatedState, StateCheckpoint } from "@narses/storage";
 import type { Codec } from "../base/port.ts";
 import { count, type Counters } from "../telemetry/counters.ts";
+import { HeldCheckpoint } from "./held-checkpoint.ts";
 import { DONOR_BURST_BYTES, DONOR_BYTES_PER_TICK, DONOR_REQUESTS_MAX } from "../limits.ts";
 
 export interface DonorOptions {
@@ -51,6 +52,7 @@ interface Receiver {
   /** The bytes that may be sent now. One chunk may take it below zero. */
   budget: number;
   serving: Promise<void> | undefined;
+  readonly held: HeldCheckpoint;
 }
 
 export function createDonor(options: DonorOptions): Donor {
@@ -61,7 +63,7 @@ export function createDonor(options: DonorOptions): Donor {
     if (receiver.serving !== undefined || receiver.budget <= 0 || stopped()) return;
     const request = receiver.waiting.shift();
     if (request === undefined) return;
-    receiver.serving = answer(options, request)
+    receiver.serving = answer(options, request, receiver.held)
       .catch((error: unknown): StateMessage => {
         logger.error(
           { replica: to, seq: request.seq, error: describeError(error) },
@@ -82,8 +84,15 @@ export function createDonor(options: DonorOptions): Donor {
   return {
     request(from, request) {
       let receiver = receivers.get(from);
-      if (receiver === undefined)
-        receivers.set(from, (receiver = { waiting: [], budget: DONOR_BURST_BYTES, serving: undefined }));
+      if (receiver === undefined) {
+        receiver = {
+          waiting: [],
+          budget: DONOR_BURST_BYTES,
+          serving: undefined,
+          held: new HeldCheckpoint(options.state),
+        };
+        receivers.set(from, receiver);
+      }
       if (receiver.waiting.length >= DONOR_REQUESTS_MAX) return count(counters.rejected, "RATE_LIMITED");
       receiver.waiting.push(request);
       serve(from, receiver);
@@ -91,6 +100,7 @@ export function createDonor(options: DonorOptions): Donor {
     tick() {
       for (const [to, receiver] of receivers) {
         receiver.budget = Math.min(DONOR_BURST_BYTES, receiver.budget + DONOR_BYTES_PER_TICK);
+        receiver.held.tick();
         serve(to, receiver);
       }
     },
@@ -114,10 +124,10 @@ const noBlock = (seq: SeqNum): StateMessage => ({
   bytes: new Uint8Array(0),
 });
 
-async function answer(options: DonorOptions, request: Request): Promise<StateMessage> {
+async function answer(options: DonorOptions, request: Request, held: HeldCheckpoint): Promise<StateMessage> {
   if (request.type === "fetch-block") return blockOf(options, request);
   const { seq, part } = request;
-  const checkpoint = options.state.checkpoints.find((kept) => kept.seq === seq);
+  const checkpoint = held.use(seq);
   if (checkpoint === undefined || options.quarantined()) return gone(options, seq);
   switch (part.kind) {
     case "header": {
@@ -192,7 +202,7 @@ async function pagesOf(
     try {
       page = await checkpoint.page(bucket);
     } catch (error) {
-      // Two newer checkpoints have displaced this one during the read.
+      // The checkpoint was released during the read.
       if ((error as { code?: unknown }).code === "CLOSED") return gone(options, seq);
       throw error;
     }

@@ -4,9 +4,15 @@
  * A slow donor is backed off for longer after each timeout. A donor that sent wrong bytes, or that has dropped the
  * checkpoint, is not asked again for the same target.
  */
-import type { ReplicaId, StatePart } from "@narses/core";
+import { STATE_CHUNK_BYTES_MAX, type ReplicaId, type StatePart } from "@narses/core";
 import type { FetchPiece } from "@narses/storage";
-import { FETCH_BACKOFF_TICKS_MAX, FETCH_PAGE_TICKS_MAX, FETCH_TIMEOUT_TICKS, FETCH_WINDOW } from "../limits.ts";
+import {
+  FETCH_BACKOFF_TICKS_MAX,
+  FETCH_BYTES_MIN,
+  FETCH_PAGE_TICKS_MAX,
+  FETCH_TIMEOUT_TICKS,
+  FETCH_WINDOW,
+} from "../limits.ts";
 
 export interface FetchRequest {
   readonly part: StatePart;
@@ -37,6 +43,8 @@ export class DonorState {
   chunks = 0;
   timeouts = 0;
   requests: FetchRequest[] = [];
+  /** The bytes of pages to ask for in one request. */
+  requestBytes: number = FETCH_BYTES_MIN;
   /** The request timeout. It doubles with each timeout, so that a slow link remains usable. */
   #patienceTicks = FETCH_TIMEOUT_TICKS;
   #untilTick = 0;
@@ -58,6 +66,11 @@ export class DonorState {
     this.chunks++;
   }
 
+  /** Records that a request for pages was answered after this many ticks. */
+  deliveredAfter(ticks: number): void {
+    if (3 * ticks < this.#patienceTicks) this.requestBytes = Math.min(STATE_CHUNK_BYTES_MAX, 2 * this.requestBytes);
+  }
+
   /** Returns true if a request has timed out. The donor is then not asked for the length of that timeout. */
   overdue(tick: number): boolean {
     const late = this.requests.some(
@@ -67,6 +80,7 @@ export class DonorState {
     if (!late) return false;
     this.stalled = true;
     this.timeouts++;
+    this.requestBytes = Math.max(FETCH_BYTES_MIN, this.requestBytes / 2);
     this.#backOff(tick);
     return true;
   }

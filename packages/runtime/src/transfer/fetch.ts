@@ -129,7 +129,7 @@ export class Fetch {
       );
     }
     if (this.#unstagedBytes > FETCH_UNSTAGED_BYTES_MAX) return false;
-    const piece = plan.next(NODES_PER_FETCH_MAX, this.#pagesPerChunk());
+    const piece = plan.next(NODES_PER_FETCH_MAX, this.#pagesPerRequest(source));
     if (piece === undefined) return false;
     const part = piece.kind === "nodes" ? piece : { ...piece, offset: 0 };
     if (this.#send(source, { part, piece, chunks: [], sinceTick: now, pageSinceTick: now })) return true;
@@ -137,12 +137,12 @@ export class Fetch {
     return false;
   }
 
-  /** Estimates how many pages fit in a chunk, from the average size of the pages received. */
-  #pagesPerChunk(): number {
+  /** Estimates how many pages fit in a request to this donor, from the average size of the pages received. */
+  #pagesPerRequest({ requestBytes }: DonorState): number {
     if (this.#pages === 0) return FETCH_PAGES_FIRST;
     return Math.min(
       PAGES_PER_FETCH_MAX,
-      Math.max(1, Math.floor((STATE_CHUNK_BYTES_MAX * this.#pages) / Math.max(1, this.bytes))),
+      Math.max(1, Math.floor((requestBytes * this.#pages) / Math.max(1, this.bytes))),
     );
   }
 
@@ -238,6 +238,7 @@ export class Fetch {
       good.set(bucket, page);
     }
     source.requests.splice(at, 1);
+    source.deliveredAfter(this.#options.now() - request.sinceTick);
     this.#giveBackRest(piece, good.size);
     this.#stage(good, plan);
     return undefined;

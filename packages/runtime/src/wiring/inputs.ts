@@ -1,5 +1,5 @@
 /** Routes what comes from the clock and from the network to the parts of a replica. */
-import { leaseMs, type ReplicaId, type TransportHandlers } from "@narses/core";
+import { type ReplicaId, type TransportHandlers } from "@narses/core";
 import type { Input } from "../base/port.ts";
 import { wholeMs } from "../base/ticker.ts";
 import { createFrozenCalls } from "../calls/frozen-calls.ts";
@@ -19,7 +19,10 @@ export function createInputs(wired: Wired): Inputs {
   const hints = createBehindHints({ quorums: wired.config.quorums, hasEnded, onAhead: () => onAhead?.() });
   const frozenCalls = createFrozenCalls({ codec, control, access });
   const ticked = [wired.outbox, wired.assembly, transfer, donor, backfill, pruner, wired.endSignatures, hints];
-  const hasLeases = leaseMs(cluster.parameters) > 0;
+  const timeAlarm = createTimeAlarm({
+    aheadMs: () => timeAheadMs(wired.executor.head.header, clock.wallMs(), cluster.parameters),
+    logger: parts.logger,
+  });
   const heldBack = new Map<ReplicaId, Input>();
 
   return {
@@ -34,7 +37,7 @@ export function createInputs(wired: Wired): Inputs {
       for (const input of heldBack.values()) loop.input(input);
       heldBack.clear();
       for (let i = 0; i < due; i++) {
-        loop.input({ type: "tick", wallMs: wholeMs(clock), ...(hasLeases && { monotonicMs: clock.monotonicMs() }) });
+        loop.input({ type: "tick", wallMs: wholeMs(clock), monotonicMs: clock.monotonicMs() });
         for (const part of ticked) part?.tick();
       }
     },
