@@ -84,6 +84,7 @@ export class ConnectedClient implements AppClient {
       max: options.limits.calls,
     });
     this.#reads = new Reads({
+      change: (change, signal) => this.change(change, signal === undefined ? {} : { signal }),
       membership,
       epochs,
       links: this.#links,

@@ -42,6 +42,7 @@ export {
 } from "./verify/block.ts";
 export { checkBlockBytes, checkCertificate } from "./verify/block.ts";
 export type { ReadOptions, StaleAnswer, StaleRange } from "./reads/stale-read.ts";
+export { requestCheckpoint, type CheckpointOutcome } from "./reads/checkpoint.ts";
 export { verifyRangeReceipt, type VerifiedRange } from "./verify/range-receipt.ts";
 export { verifyStateReceipt, type VerifiedState } from "./verify/state-receipt.ts";
 export {

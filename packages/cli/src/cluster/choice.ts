@@ -9,6 +9,16 @@ interface Choice {
 }
 
 const POLL_MS = 50;
+/** How long to wait for further replicas that would help but are not needed. */
+const STRAGGLERS_MS = 3_000;
+
+/** Waits a short while for this many replicas to connect, and returns even if they do not. */
+export async function untilConnected(client: Client, replicas: number): Promise<void> {
+  const untilMs = Date.now() + STRAGGLERS_MS;
+  while (client.status().connected.length < replicas && Date.now() < untilMs) {
+    await new Promise((resolve) => setTimeout(resolve, POLL_MS));
+  }
+}
 
 /**
  * Returns the wanted replica, or else any that was not asked yet, after waiting for its connection. The wanted replica

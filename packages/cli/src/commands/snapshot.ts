@@ -40,9 +40,7 @@ export function registerSnapshot(program: Command, runner: Runner, product: Prod
     (await import("../snapshot/run.ts"))[action](context, args, flags, product);
   const save = group
     .command("save <FILE>")
-    .description(
-      "verify and save the newest certified state, from a running replica or from the home directory of a stopped one",
-    )
+    .description("make a checkpoint, and verify and save its state; or save the last checkpoint of a stopped replica")
     .option("--from-replica <N>", "replica to save from (default: any)", integerOption(0, 255))
     .option("--home <DIR>", "read from the home directory of a stopped replica instead; needs no network");
   runner.run(

@@ -11,6 +11,7 @@ import type { Product } from "../product.ts";
 import { requireNewFile } from "../receipts/new-file.ts";
 import { argument, type CommandContext } from "../context.ts";
 import { fields, seconds } from "../table.ts";
+import { checkpointFor } from "./checkpoint.ts";
 import { progressOf, snapshotFields } from "./format.ts";
 import type { SnapshotFlags } from "./flags.ts";
 
@@ -31,6 +32,10 @@ interface Saved {
   /** The cluster file against which the snapshot verifies. */
   readonly cluster: ClusterConfig;
   readonly source: string;
+  /** The newest block that was known when the command began. */
+  readonly head: number;
+  /** Why the snapshot may end before that block. */
+  readonly cause: string;
 }
 
 /** Returns the cluster file with links up to this replica's epoch, which may be later than any in the file. */
@@ -45,14 +50,18 @@ async function saveFromCluster({ output, signal }: CommandContext, file: string,
   return withConnection(
     flags,
     { anonymous: true, replicasNeeded: 1, signal, note: output.note },
-    async ({ client, cluster, epochs }) => {
+    async (connection) => {
+      const { client, cluster, epochs } = connection;
+      const checkpoint = await checkpointFor(connection, flags, signal);
+      const cause = `no newer checkpoint could be made: ${checkpoint.problem ?? "it did not become stable in time"}`;
       const untilMs = Date.now() + flags.timeout * 1_000;
       const asked: number[] = [];
       let refusal: NarsesError | undefined;
       for (;;) {
         // If no further replica connects, the last refusal explains the failure better than the missing connection.
-        const replica = await replicaToAsk(client, { wanted: flags.fromReplica, asked, untilMs }).catch(
-          (error: unknown) => Promise.reject(refusal ?? error),
+        const wanted = flags.fromReplica ?? checkpoint.replicas.find((id) => !asked.includes(id));
+        const replica = await replicaToAsk(client, { wanted, asked, untilMs }).catch((error: unknown) =>
+          Promise.reject(refusal ?? error),
         );
         asked.push(replica);
         try {
@@ -62,7 +71,7 @@ async function saveFromCluster({ output, signal }: CommandContext, file: string,
             const latest = await fileOf(client, replica, cluster);
             const info = await saveSnapshot(file, source, latest, { onProgress: progressOf(output, "saving"), signal });
             saved = true;
-            return { info, cluster: latest, source: source.name };
+            return { info, cluster: latest, source: source.name, head: checkpoint.seq, cause };
           } finally {
             await source.close(saved);
           }
@@ -86,6 +95,8 @@ async function saveFromHome({ output, signal }: CommandContext, file: string, ho
       info: await saveSnapshot(file, source, cluster, { onProgress: progressOf(output, "saving"), signal }),
       cluster,
       source: home,
+      head: source.lastBlock,
+      cause: "a stopped replica has only its last checkpoint. Save from the running cluster to get everything",
     };
   } finally {
     await source.close(true);
@@ -114,7 +125,7 @@ export async function save(
     throw usage("--home and --from-replica cannot be combined: pass only one", "home");
   requireNewFile(file);
   const started = performance.now();
-  const { info, cluster, source } =
+  const { info, cluster, source, head, cause } =
     flags.home === undefined
       ? await saveFromCluster(context, file, flags)
       : await saveFromHome(context, file, flags.home);
@@ -128,8 +139,11 @@ export async function save(
   const check =
     "The snapshot was verified while it was written. To verify a copy, run: " +
     `${name} snapshot verify FILE --cluster ${by ?? "cluster.json"}`;
+  const lacking = Math.max(0, head - info.seq);
+  if (lacking > 0)
+    context.output.note(`warning: the snapshot lacks blocks ${info.seq + 1} to ${head}, because ${cause}`);
   context.output.result(
-    { file, source, ...info, ...(by !== undefined && { cluster: by }) },
+    { file, source, ...info, lacking, ...(by !== undefined && { cluster: by }) },
     `${fields([saved, ...snapshotFields(info)])}\n${check}${keep}`,
   );
   return undefined;

@@ -2,9 +2,11 @@
  * Runs the reads that are not ordered. A fast read returns what a quorum agrees on now. A stale read returns what one
  * replica proves about a slightly older state.
  */
-import { keyBounds, traitsOf, type KeyRange, type ReplicaId } from "@narses/core";
+import { keyBounds, NarsesError, replicaId, traitsOf, type KeyRange, type ReplicaId } from "@narses/core";
 import { encodeOperation } from "../submit/bundle-size.ts";
+import { requestCheckpoint } from "./checkpoint.ts";
 import type { Calls } from "../connection/calls.ts";
+import type { ClusterChange } from "../epochs/change-terms.ts";
 import type { Epochs } from "../epochs/epochs.ts";
 import { fastRead, type Agreed, type FastReadOptions } from "./fast-read.ts";
 import type { Links } from "../connection/links.ts";
@@ -23,6 +25,8 @@ export interface ReadsOptions {
   readonly options: ResolvedOptions;
   /** Returns the reason why the client was closed, or undefined while it is open. */
   readonly closed: () => Error | undefined;
+  /** Orders a reconfiguration, which is how a checkpoint is made. */
+  readonly change: (change: ClusterChange, signal: AbortSignal | undefined) => Promise<unknown>;
   /** Returns the replica that is probably the primary. */
   readonly primary: () => ReplicaId;
   /** A replica claims to be in a later epoch than the client. */
@@ -45,12 +49,14 @@ export class Reads {
 
   async read(key: string, options: ReadOptions): Promise<StaleAnswer> {
     this.#throwIfClosed();
-    return staleRead({
-      what: JSON.stringify(key),
-      check: (bytes) => checkLiveProof(this.#options.epochs, bytes, checkStateReceiptBytes),
-      answers: (state) => state.key === key,
-      ...this.#staleSource("prove", { key }, options),
-    });
+    return this.#withCheckpoint(options, () =>
+      staleRead({
+        what: JSON.stringify(key),
+        check: (bytes) => checkLiveProof(this.#options.epochs, bytes, checkStateReceiptBytes),
+        answers: (state) => state.key === key,
+        ...this.#staleSource("prove", { key }, options),
+      }),
+    );
   }
 
   async readRange(range: KeyRange, options: ReadOptions): Promise<StaleRange> {
@@ -58,13 +64,41 @@ export class Reads {
     keyBounds(range);
     return notCutShort(
       range,
-      await staleRead({
-        what: `the range ${JSON.stringify(range)}`,
-        check: (bytes) => checkLiveProof(this.#options.epochs, bytes, checkRangeReceiptBytes),
-        answers: (state) => isSameRange(state.range, range),
-        ...this.#staleSource("prove-range", { ...range }, options),
-      }),
+      await this.#withCheckpoint(options, () =>
+        staleRead({
+          what: `the range ${JSON.stringify(range)}`,
+          check: (bytes) => checkLiveProof(this.#options.epochs, bytes, checkRangeReceiptBytes),
+          answers: (state) => isSameRange(state.range, range),
+          ...this.#staleSource("prove-range", { ...range }, options),
+        }),
+      ),
     );
+  }
+
+  /** Reads once more after a new checkpoint, if the cluster had none yet or none that reaches `atLeastSeq`. */
+  async #withCheckpoint<T>({ atLeastSeq = 0, signal }: ReadOptions, read: () => Promise<T>): Promise<T> {
+    try {
+      return await read();
+    } catch (error) {
+      if (!(error instanceof NarsesError) || error.code !== "UNAVAILABLE") throw error;
+      const { membership, links, calls, options } = this.#options;
+      const { replicas } = await requestCheckpoint({
+        membership,
+        change: (change) => this.#options.change(change, signal),
+        connected: () => links.connected,
+        call: async (replica, method, params, limits) => {
+          this.#throwIfClosed();
+          return calls.call(replicaId(replica), method, params, limits);
+        },
+        seq: atLeastSeq,
+        timeoutMs: options.timeouts.callMs,
+        timers: options.timers,
+        signal,
+      });
+      this.#throwIfClosed();
+      if (replicas.length === 0) throw error;
+      return read();
+    }
   }
 
   /** Prepares a stale read. Each read starts with a different replica, to spread the cost of proofs. */

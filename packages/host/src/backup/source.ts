@@ -204,13 +204,20 @@ const uncertified = (home: string, seq: number, stable: number): NarsesError =>
     { home, seq, stable },
   );
 
+/** The state of a stopped replica. */
+export interface StoppedSource extends StateSource {
+  readonly cluster: ClusterConfig;
+  /** The last slot that the replica's vote log knows. The state may be older. */
+  readonly lastBlock: number;
+}
+
 /**
  * Opens the state of the stopped replica in `home`. It needs no key, and changes nothing in the databases that it
  * opens.
  * @throws NarsesError CONFIG_INVALID, DATA_DIR_LOCKED while the replica runs, DATA_CORRUPT, or UNAVAILABLE if the home
  * holds no certificate for its newest state.
  */
-export async function stoppedSource(home: string): Promise<StateSource & { readonly cluster: ClusterConfig }> {
+export async function stoppedSource(home: string): Promise<StoppedSource> {
   const { epochs, dataDirectory } = await loadHomeFiles(home);
   const cluster = epochs.file;
   if (!traitsOf(cluster).certifiesCheckpoints) {
@@ -231,6 +238,7 @@ export async function stoppedSource(home: string): Promise<StateSource & { reado
     if (checkpoint === undefined || header === undefined) throw uncertified(home, state.durableSeq, stable?.seq ?? 0);
     return {
       cluster,
+      lastBlock: (await lastLogged(dataDirectory, cluster)).seq,
       name: home,
       head: epochs.at(header.seq).codec.encodeSnapshotHead({ header, checkpoints, bits: checkpoint.nodes.bits }),
       table: () => Promise.resolve(tableEntries(checkpoint.nodes).entries),

@@ -99,8 +99,9 @@ export function createProvenReads(options: ProvenReadsOptions): ProvenReads {
     const start = options.epochStart?.();
     if (start !== undefined) return start;
     const next =
-      "ask again after the next checkpoint (one is made every parameters.checkpointInterval slots); " +
-      "ordered queries and archives do not need a checkpoint";
+      "a checkpoint is made every parameters.checkpointInterval slots; a client can fill the remaining slots only " +
+      "if its key may submit and a quorum runs; " +
+      "archives do not need a checkpoint";
     throw new CallError("UNAVAILABLE", `this replica does not hold the state of a stable checkpoint yet; ${next}`);
   }
 
