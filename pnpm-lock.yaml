@@ -359,6 +359,9 @@ importers:
       '@narses/crypto':
         specifier: workspace:*
         version: link:../crypto
+      '@narses/execution':
+        specifier: workspace:*
+        version: link:../execution
       '@narses/replica':
         specifier: workspace:*
         version: link:../replica

@@ -1,5 +1,5 @@
 /** Takes one cluster through every runbook, with the commands as the pages print them. Each step needs the last. */
-import { mkdirSync, readdirSync, writeFileSync } from "node:fs";
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { digest, replicaId, seqNum, view } from "@narses/core";
@@ -14,7 +14,8 @@ import { Follower } from "./follower.ts";
 const root = fileURLToPath(new URL("../../", import.meta.url));
 const RUNBOOKS = join(root, "apps/docs/runbooks");
 const COUNTER = `export const app = {
-  apply({ add }, { store }) {
+  apply({ add, spin }, { store }) {
+    while (spin);
     const total = (store.get("total") ?? 0) + add;
     store.put("total", total);
     return total;
@@ -89,6 +90,27 @@ test("the commands of every runbook do what the page says", { timeout: 1_800_000
   await writeEvidence(project.path("replica-0/data/evidence/FILE.evidence"));
   await operator.follow("ls replica-0/data/evidence").ends(/FILE\.evidence/);
   await operator.follow("verify evidence").ends(/accused +replica 3/);
+
+  // An operation does not end. The limit is low only for this step, so that a busy machine cannot trip it later.
+  const homes = ["replica-0", "replica-1", "replica-2", "replica-3"];
+  const setLimit = async (operationTimeoutMs: number): Promise<void> => {
+    await Promise.all(homes.map(stop));
+    for (const home of homes) {
+      const path = project.path(`${home}/replica.json`);
+      writeFileSync(path, JSON.stringify({ ...JSON.parse(readFileSync(path, "utf8")), operationTimeoutMs }));
+    }
+  };
+  await setLimit(1_000);
+  await Promise.all(homes.map((home) => start(home)));
+  const spinning = operator.shell(`npx narses submit '{"spin": true}' --dir cluster --timeout 300`);
+  await operator.eventually("npx narses status --dir cluster || true", /(?:halted[^]*){4}/);
+  await operator.follow("abandon plan").ends(/needs 3 signatures/);
+  for (const home of homes.slice(0, 3)) await operator.follow("abandon sign", ["replica-0", home]).ends(/signed: /);
+  await operator.follow("abandon apply").ends(/executes blocks again/);
+  await spinning.ends(/ABANDONED/, 4);
+  await setLimit(30_000);
+  await Promise.all([operator.follow("--retry-operation").prints(READY), ...homes.slice(1).map((home) => start(home))]);
+  await expectHealthy();
 
   // A replica loses its state and its blocks.
   await operator.follow("stop --home replica-3").ends();

@@ -82,6 +82,7 @@ export const SECTIONS: readonly Section[] = [
       "replace-a-replica",
       "lost-disk",
       "disk-full",
+      "endless-operation",
       "diverged-state",
       "byzantine-replica",
       "wrong-clock",

@@ -68,3 +68,9 @@ test("a long lag is not called a few blocks", async () => {
   expect(await verdict([{}, {}, {}, { seq: 998 }])).toEqual(containing(true, "a few blocks behind"));
   expect(await verdict([{}, {}, {}, { seq: 100 }])).toEqual(containing(true, "the slowest is 900 blocks behind"));
 });
+
+test("an agreed time that is ahead of most clocks is reported, but one slow clock is not mistaken for it", async () => {
+  const ahead = { timeAheadMs: 86_400_000 };
+  expect(await verdict([ahead, ahead, ahead, {}])).toEqual(containing(true, "ahead of the clocks of 3 replicas"));
+  expect(await verdict([ahead, {}, {}, {}])).toEqual(containing(true, "same state root"));
+});

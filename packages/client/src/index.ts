@@ -43,6 +43,7 @@ export {
 export { checkBlockBytes, checkCertificate } from "./verify/block.ts";
 export type { ReadOptions, StaleAnswer, StaleRange } from "./reads/stale-read.ts";
 export { requestCheckpoint, type CheckpointOutcome } from "./reads/checkpoint.ts";
+export { ARCHIVED_CALL, archiveSigningInput } from "./verify/archive-report.ts";
 export { verifyRangeReceipt, type VerifiedRange } from "./verify/range-receipt.ts";
 export { verifyStateReceipt, type VerifiedState } from "./verify/state-receipt.ts";
 export {
@@ -56,6 +57,16 @@ export {
   type ChangeProblem,
   type JudgedChange,
 } from "./epochs/change.ts";
+export {
+  ABANDON_CALL,
+  abandonmentOf,
+  abandons,
+  approvalsFor,
+  parseAbandonment,
+  placeText,
+  type Abandonment,
+  type OperationPlace,
+} from "./epochs/abandonment.ts";
 export type { ClusterChange } from "./epochs/change-terms.ts";
 export {
   changeIdOf,

@@ -16,6 +16,8 @@ export {
   type Executor,
   type Head,
 } from "./executor/executor.ts";
+export { AbandonedInChain } from "./executor/abandoned-in-chain.ts";
+export { ABANDONED, type Intercept, type RunningOperation } from "./executor/intercept.ts";
 export { logLater, RETURNED_PROMISE, runQuery } from "./executor/operation.ts";
 export { randomNumbers, slotSeed, TIMERS_PLACE } from "./executor/random.ts";
 export { guardDeterminism, type GuardOptions } from "./guard/guard.ts";

@@ -110,6 +110,15 @@ groups:
           description: The proof is in data/evidence on this machine, and names the faulty replica. Its key may be stolen, or a copy of it may be running.
           runbook: apps/docs/runbooks/byzantine-replica.md
 
+      - alert: NarsesTimeAhead
+        expr: narses_agreed_time_ahead_seconds > 0
+        for: 1m
+        labels: { severity: page }
+        annotations:
+          summary: "{{ $labels.instance }}: the agreed time is {{ $value | humanizeDuration }} ahead of this clock"
+          description: Either this clock is behind, or the agreed time stands still and no timer fires.
+          runbook: apps/docs/runbooks/wrong-clock.md
+
       - alert: NarsesViewChanges
         expr: increase(narses_view_changes_total[10m]) > 3.5
         labels: { severity: ticket }

@@ -123,6 +123,17 @@ tests:
     alert_rule_test:
       - { eval_time: 20m, alertname: NarsesNoQuorum }
 
+  - name: the agreed time runs ahead of the clocks
+    interval: 1m
+    input_series:
+      - { series: 'narses_agreed_time_ahead_seconds{job="bank",instance="a"}', values: 0x5 86400x5 }
+    promql_expr_test:
+      - { expr: *firing, eval_time: 5m }
+      - expr: *firing
+        eval_time: 9m
+        exp_samples:
+          - { labels: '{job="bank",alertname="NarsesTimeAhead"}', value: 1 }
+
   - name: one repair and three view changes are tolerated, and one more of each is not
     interval: 1m
     input_series:

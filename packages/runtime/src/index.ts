@@ -29,7 +29,7 @@ export {
   type ReplicaInstance,
   type UntilNextEpoch,
 } from "./epochs/epoch-manager.ts";
-export { DISK_RESERVE_BYTES_DEFAULT, EPOCH_GRACE_MS } from "./limits.ts";
+export { DISK_RESERVE_BYTES_DEFAULT, EPOCH_GRACE_MS, OPERATION_TIMEOUT_MS_DEFAULT } from "./limits.ts";
 export type { RecentBlocks } from "./loop/execution-queue.ts";
 export { viewNoted } from "./loop/noted-view.ts";
 export type { EngineFactory, ReplicaParts } from "./parts.ts";
@@ -38,6 +38,7 @@ export { epochStart } from "./reads/epoch-start.ts";
 export { runReplica, type RunningCore } from "./replica.ts";
 export { genesisHeader, openHeads } from "./startup/genesis.ts";
 export { recoveryHorizon } from "./startup/recovery.ts";
+export type { Attempt, Supervision } from "./supervision/ports.ts";
 export { newCounters, type Counters } from "./telemetry/counters.ts";
 export type { EvidenceStore } from "./telemetry/evidence.ts";
 export { Incidents, rememberProblems, type ProblemIncident, type RejectionIncident } from "./telemetry/incidents.ts";

@@ -239,8 +239,20 @@ export const DONOR_BYTES_PER_TICK: number = 512 << 10;
 export const DONOR_BURST_BYTES: number = 8 << 20;
 
 /**
- * Pruning waits until this many checkpoint intervals of blocks can be removed together. One step removes at most
- * `PRUNE_BLOCKS_MAX` blocks.
+ * The milliseconds after which a slot, an operation or a query is interrupted. `operationTimeoutMs` in replica.json
+ * overrides it.
+ */
+export const OPERATION_TIMEOUT_MS_DEFAULT = 30_000;
+/** A replica stops before an operation in which its process has died this many times while watching it. */
+export const OPERATION_DEATHS_MAX = 2;
+/** The decisions to abandon an operation that a replica keeps. Beyond the bound, it forgets the oldest. */
+export const ABANDONMENTS_KEPT_MAX = 64;
+
+/** A frozen replica prunes while this share of its reserve is free. Removing blocks takes some space at first. */
+export const PRUNE_RESERVE_SHARE = 0.25;
+/**
+ * Pruning waits until this many checkpoint intervals of blocks can be removed together, unless the disk is full. One
+ * step removes at most `PRUNE_BLOCKS_MAX` blocks.
  */
 export const PRUNE_INTERVALS = 32;
 export const PRUNE_BLOCKS_MAX = 16_384;

@@ -19,12 +19,14 @@ import type {
   VoteLog,
 } from "@narses/core";
 import type { Epochs } from "@narses/client";
+import type { Intercept } from "@narses/execution";
 import type { AuthenticatedState } from "@narses/storage";
 import type { Codec, OrderingEngine, Recovered, ReplicaTransport } from "./base/port.ts";
 import type { IntegrityStatus } from "./diagnostics/damage.ts";
 import type { Disk } from "./diagnostics/disk-space.ts";
 import type { KeepBlocks } from "./transfer/pruner.ts";
 import type { Scheduler } from "./base/scheduler.ts";
+import type { Supervision } from "./supervision/ports.ts";
 import type { EvidenceStore } from "./telemetry/evidence.ts";
 import type { Incidents } from "./telemetry/incidents.ts";
 import type { Probe } from "./telemetry/probe.ts";
@@ -54,6 +56,10 @@ export interface ReplicaParts {
   /** Called after each block is executed, while the state is exactly the state after that block. */
   readonly onExecuted?: (block: Block) => void;
   readonly app: StateMachine;
+  /** Without it, an operation that never ends hangs the replica. */
+  readonly supervision?: Supervision;
+  /** Skips the abandoned operations in a replay, which has no `supervision`. */
+  readonly intercept?: Intercept;
   /**
    * Creates the engine. It must match `codec`, which encodes its messages and records. This is declared as a method so
    * that the factory of any single protocol is assignable to it.
@@ -78,6 +84,8 @@ export interface ReplicaParts {
   readonly localQueries: boolean;
   /** The retention policy for blocks. By default the replica keeps every block. */
   readonly keepBlocks?: KeepBlocks | undefined;
+  /** Keeps the last report of the archive that `keepBlocks` names across restarts. */
+  readonly archiveReport?: { read(): Uint8Array; keep(bytes: Uint8Array): void };
   /** The disk whose free space the replica watches. Without it, the replica treats a full disk as a failed disk. */
   readonly disk?: Disk;
   /** Returns what the host knows about damage on the disk. */

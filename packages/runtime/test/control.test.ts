@@ -137,7 +137,7 @@ describe("control calls", () => {
       "nothing",
       {},
       "METHOD_UNKNOWN",
-      "status, why, session, head, block, read, prove, prove-range, events, epochs, app-query",
+      "status, why, session, head, block, read, archived, prove, prove-range, events, epochs, app-query",
     ],
     ["block", { seq: 2 }, "NOT_FOUND", "block 2"],
     ["block", { seq: -1 }, "REQUEST_INVALID", "seq"],

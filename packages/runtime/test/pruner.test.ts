@@ -25,13 +25,24 @@ interface Rig {
   run(): Promise<void>;
   stable: number;
   paused: boolean;
+  wallMs: number;
+  readonly archiveMark: { seq: number | undefined };
+  /** The free bytes of a frozen disk with a reserve of 1,000. */
+  frozenWith: number | undefined;
+  readonly logger: ReturnType<typeof recordingLogger>;
 }
 
 async function setUp(keep: KeepBlocks | undefined): Promise<Rig> {
   const blocks = memoryBlockStore();
   const state = await memoryStateStore({ hasher, bucketBits: 8 });
   const root = state.root();
+  const archiveMark = { seq: undefined };
+  const logger = recordingLogger();
   const rig: Rig = {
+    archiveMark,
+    logger,
+    wallMs: Date.now(),
+    frozenWith: undefined,
     blocks,
     state,
     stable: 0,
@@ -42,7 +53,23 @@ async function setUp(keep: KeepBlocks | undefined): Promise<Rig> {
       blocks,
       checkpointInterval: INTERVAL,
       counters: newCounters(),
-      logger: recordingLogger(),
+      logger,
+      archiveMark,
+      wallMs: () => rig.wallMs,
+      diskSpace: {
+        get frozen() {
+          return rig.frozenWith !== undefined;
+        },
+        get status() {
+          return {
+            directory: "",
+            freeBytes: rig.frozenWith ?? 1e9,
+            reserveBytes: 1_000,
+            resumeBytes: 2_000,
+            frozenMs: 0,
+          };
+        },
+      },
       settled: { seq: async () => seqNum(rig.stable) },
       paused: () => rig.paused,
       stopped: () => false,
@@ -127,6 +154,40 @@ describe("old blocks", () => {
     await rig.grow(600); // The head is 25 days after genesis, in 1970.
     await rig.run();
     expect(rig.blocks.pruned).toBe(359); // Block 360 is exactly 10 days old.
+  });
+
+  test("are not aged by an agreed time that is ahead of this machine's clock", async () => {
+    const rig = await setUp({ days: 10 });
+    rig.wallMs = 20 * DAY_MS;
+    await rig.grow(600);
+    await rig.run();
+    expect(rig.blocks.pruned).toBe(239);
+  });
+
+  test("are removed even in a small batch when the disk is full, if there is room to do so", async () => {
+    const rig = await setUp({ blocks: 10 });
+    await rig.grow(40);
+    await rig.run();
+    rig.frozenWith = 100;
+    await rig.run();
+    expect(rig.blocks.pruned).toBeUndefined();
+    rig.frozenWith = 900;
+    await rig.run();
+    expect(rig.blocks.pruned).toBe(30);
+  });
+
+  test("are kept until the archive has them, and the replica says once that it waits", async () => {
+    const rig = await setUp({ blocks: 10 });
+    rig.archiveMark.seq = 0;
+    for (const head of [2 * STEP, 3 * STEP]) {
+      await rig.grow(head);
+      await rig.run();
+    }
+    expect(rig.blocks.pruned).toBeUndefined();
+    expect(rig.logger.lines.map(({ message }) => message)).toEqual([expect.stringContaining("has not reported them")]);
+    rig.archiveMark.seq = STEP + 7;
+    await rig.run();
+    expect(rig.blocks.pruned).toBe(STEP + 7);
   });
 
   test("are kept while they hold an unacknowledged reply, although their neighbours are removed", async () => {

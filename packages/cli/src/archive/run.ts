@@ -3,7 +3,7 @@ import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import type { Epochs } from "@narses/client";
-import { NarsesError, replicaId } from "@narses/core";
+import { NarsesError, replicaId, toHex } from "@narses/core";
 import { followFile } from "@narses/replica";
 import { lockDataDirectory, type DataDirectory } from "@narses/storage";
 import { replicaToAsk } from "../cluster/choice.ts";
@@ -15,6 +15,7 @@ import type { CommandContext } from "../context.ts";
 import { count } from "../table.ts";
 import { fetchNew } from "./fetch.ts";
 import { ArchiveWriter, clusterFileIn, epochsOf, saveEpochs } from "./files.ts";
+import { archiveKey, reportArchived } from "./report.ts";
 
 export interface ArchiveFlags extends ClientFlags {
   readonly follow?: boolean;
@@ -77,14 +78,10 @@ function runRound(
         followFile(epochs, live.file, "the cluster");
         saveEpochs(directory, epochs);
       }
-      await fetchNew({
-        output,
-        signal,
-        client,
-        epochs,
-        replicas,
-        open: () => new ArchiveWriter(directory, epochs, flags.from),
-      });
+      const open = (): ArchiveWriter => new ArchiveWriter(directory, epochs, flags.from);
+      await fetchNew({ output, signal, client, epochs, replicas, open });
+      const seq = Math.max(0, open().next - 1);
+      await reportArchived(client, { clusterId: epochs.clusterId, key: archiveKey(directory), seq });
     },
   );
 }
@@ -121,13 +118,16 @@ export async function archive(context: CommandContext, directory: string, flags:
         "from",
       );
     saveEpochs(directory, epochs);
+    const key = toHex(archiveKey(directory).publicKey);
+    const advice = `To make a replica keep its blocks until this archive has them, add "archive": "${key}" to keepBlocks`;
+    if (flags.follow === true) context.output.note(advice);
     await (flags.follow === true ? follow : runRound)(context, directory, flags, epochs);
     const { next } = new ArchiveWriter(directory, epochs, flags.from);
     const holds =
       next === first ? "no block yet" : `blocks ${first} to ${next - 1}, ${count(next - before)} of them new`;
     context.output.result(
-      { directory, first, last: next === first ? null : next - 1, added: next - before },
-      `${directory} holds ${holds}`,
+      { directory, first, last: next === first ? null : next - 1, added: next - before, key },
+      `${directory} holds ${holds}\n${advice}`,
     );
   } finally {
     await held.release();

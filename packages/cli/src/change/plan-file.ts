@@ -9,7 +9,7 @@ import { writeSynced } from "@narses/storage";
 import * as z from "zod";
 import { CommandError, EXIT } from "../failure.ts";
 
-const signatureList = z.array(
+export const signatureList: z.ZodType<{ key: string; signature: string }[]> = z.array(
   z.strictObject({ key: z.string().regex(/^[0-9a-f]{64}$/), signature: z.string().regex(/^[0-9a-f]{128}$/) }),
 );
 const schema = z.strictObject({

@@ -20,7 +20,8 @@ export interface WithdrawFlags extends ClientFlags {
   readonly without?: readonly string[];
 }
 
-async function clusterOf(flags: WithdrawFlags): Promise<ClusterConfig> {
+/** Reads the cluster file that the flags name, or else the one in the signer's home. */
+export async function clusterOf(flags: WithdrawFlags): Promise<ClusterConfig> {
   if (flags.home === undefined || flags.cluster !== undefined) return readCluster(flags);
   return (await loadHomeFiles(flags.home)).epochs.file;
 }

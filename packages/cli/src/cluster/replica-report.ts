@@ -39,6 +39,8 @@ export interface ReplicaState {
   readonly frozen?: boolean | undefined;
   /** How long the oldest request has been waiting, if any is. */
   readonly pendingOldestMs?: number | undefined;
+  /** How far the agreed time is ahead of the replica's clock, if that is more than clocks may differ. */
+  readonly timeAheadMs?: number | undefined;
 }
 
 export interface ReplicaTransfer {
@@ -95,6 +97,7 @@ const SCHEMA = z.object({
   features: z.array(z.string()).optional(),
   disk: z.object({ frozenMs: z.number().nullable() }).nullish(),
   pendingOldestMs: z.number().nullish(),
+  timeAheadMs: z.number().optional(),
 });
 
 /**
@@ -118,6 +121,7 @@ export async function replicaState(client: Client, replica: number): Promise<Rep
     features,
     frozen: typeof status.disk?.frozenMs === "number",
     pendingOldestMs: status.pendingOldestMs ?? undefined,
+    timeAheadMs: status.timeAheadMs,
   };
 }
 

@@ -109,6 +109,9 @@ async function whyNothingIsOrdered(
   const needed = quorumOf(cluster);
   const shortfall = `${needed} are needed to order ${operation}s`;
   if (up.length < needed) return `${up.length} of ${reports.length} replicas answer, ${shortfall}${START_ADVICE}`;
+  if (up.every(({ obstacle }) => obstacle?.state === "halted")) {
+    return `the replicas have stopped executing, so no ${operation} is ordered; to see what to do, run: ${name} why`;
+  }
   const able = up.filter(({ obstacle }) => obstacle === undefined || obstacle.waitsForOthers === true);
   if (able.length < needed) {
     const advice = await quorumAdvice(reports, cluster, name);
@@ -151,6 +154,13 @@ export async function verdictOf(
   }
   if (!orders(up, cluster)) return { healthy: false, text: await whyNothingIsOrdered(reports, cluster, product) };
   const n = reports.length;
+  const ahead = up.filter(({ status }) => status.timeAheadMs !== undefined).length;
+  if (2 * ahead > n) {
+    const text =
+      `${product.operation}s are ordered, but the agreed time is ahead of the clocks of ${ahead} replicas ` +
+      `and stands still, so no timer fires; run: ${product.name} why`;
+    return { healthy: true, text };
+  }
   const working = up.filter(({ obstacle }) => obstacle === undefined).length;
   if (working === n) return { healthy: true, text: lagText(up, cluster) };
   const answer = up.length === n ? "all replicas answer" : `${up.length} of ${n} replicas answer`;

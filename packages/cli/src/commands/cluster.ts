@@ -6,6 +6,7 @@ import { quorums, READS_CHOICES, REPLICAS_MAX, toHex, traitsOf, type SigningKey 
 import { changeTo, termsOf, withExpiry, type Epochs } from "@narses/client";
 import { writeSynced } from "@narses/storage";
 import { refuseBadAddresses } from "../change/addresses.ts";
+import { addAbandonCommands } from "./abandon.ts";
 import type { ApplyFlags } from "../change/apply.ts";
 import { currentEpochs, epochsToDisplay, validateChange } from "../change/current-epochs.ts";
 import { defaultLifetime, expiryText, lifetimeOption, refuseExpired, type Lifetime } from "../change/expiry.ts";
@@ -363,4 +364,5 @@ export function addClusterCommands(cluster: Command, runner: Runner, product: Pr
     examples(addClusterOptions(asking, { signs: true }), [`${name} cluster status ${dir}`]),
     async (context, _args, flags: ClientFlags) => (await import("../change/progress.ts")).progress(context, flags),
   );
+  addAbandonCommands(cluster, runner, product, keyOf);
 }

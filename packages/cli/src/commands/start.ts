@@ -21,6 +21,7 @@ interface StartFlags extends AppFlags {
   readonly guard?: boolean;
   readonly rejoin?: boolean;
   readonly trustSurvivors?: boolean;
+  readonly retryOperation?: boolean;
 }
 
 const UNHANDLED_REJECTION =
@@ -82,6 +83,7 @@ async function start(context: CommandContext, flags: StartFlags, product: Produc
       : {}),
     ...(flags.rejoin === true ? { rejoin: true } : {}),
     ...(flags.trustSurvivors === true ? { trustSurvivors: true } : {}),
+    ...(flags.retryOperation === true ? { retryOperation: true } : {}),
     ...(flags.admin === undefined ? {} : { admin: flags.admin }),
     ...(flags.trace === true ? { trace: true } : {}),
     ...(tracer === undefined ? {} : { tracer }),
@@ -160,6 +162,11 @@ export function registerStart(program: Command, runner: Runner, product: Product
       "--trust-survivors",
       "use after more replicas lost their vote history than the cluster tolerates: " +
         "you assert that every other replica is honest and has its own intact data directory",
+    )
+    .option(
+      "--retry-operation",
+      "use after you fixed the state machine or raised operationTimeoutMs: " +
+        "run the operation at which this replica is stuck once more",
     )
     .option(
       "--admin <HOST:PORT>",

@@ -2,7 +2,7 @@
  * `verify chain` verifies every block from genesis, read from a running replica, a stopped replica's disk or an
  * archive.
  */
-import { verifyReceiptBytes, type VerifiedReceipt } from "@narses/client";
+import { placeText, verifyReceiptBytes, type VerifiedReceipt } from "@narses/client";
 import { NarsesError, originOf, traitsOf, type ClusterConfig } from "@narses/core";
 import { readArchive } from "../archive/files.ts";
 import { archivedChain, runningChain, storedChain, type CertifiedBlock, type ChainSource } from "../chain/source.ts";
@@ -218,6 +218,7 @@ export async function chain(context: CommandContext, flags: ChainFlags, product:
           "every result and state root is the same"
         : `no: the results and state roots in the headers are taken on trust; ${whyNot}`,
     ],
+    ...(report.abandoned ?? []).map((place) => ["abandoned", `${placeText(place)}, by a signed decision`] as const),
     ...(absent === false
       ? []
       : [["NOT HERE", `slots ${head.seq + 1} to ${logged}, which appear in the replica's vote log: ${why}`] as const]),

@@ -1,6 +1,7 @@
 /** Runs the timers that are due in a slot, before the slot's bundles. Each timer runs once, whatever its result. */
 import {
   assert,
+  type Digest,
   type Hasher,
   type Logger,
   type Parameters,
@@ -10,6 +11,7 @@ import {
 } from "@narses/core";
 import { BUNDLE_RESULT_BYTES_MAX, RESULT_BYTES_MAX, TIMERS_PER_SLOT_MAX } from "../limits.ts";
 import { appVersionIn } from "./app-version.ts";
+import type { Interceptor } from "./intercept.ts";
 import { NOT_EXECUTED, runOperation, type BundleContext } from "./operation.ts";
 import { Overlay } from "../state/overlay.ts";
 import { randomNumbers, TIMERS_PLACE } from "./random.ts";
@@ -25,6 +27,8 @@ export interface DueOptions {
 
 export interface SlotTime {
   readonly seq: SeqNum;
+  readonly batchDigest: Digest;
+  readonly interceptor: Interceptor | undefined;
   /** The times of this slot and of the previous slot, in Unix milliseconds. */
   readonly time: number;
   readonly previousTime: number;
@@ -51,7 +55,7 @@ export function runDue(options: DueOptions, slot: SlotTime): readonly Uint8Array
 
 function runTimer(
   { state, app, hasher, logger, parameters }: DueOptions,
-  { seq, time, previousTime, seed }: SlotTime,
+  { seq, batchDigest: batch, time, previousTime, seed, interceptor }: SlotTime,
   timer: Timer,
   index: number,
 ): Uint8Array {
@@ -72,14 +76,16 @@ function runTimer(
     timer: id,
     random: () => randomNumbers(hasher, seed, TIMERS_PLACE, index),
   };
-  const result = runOperation(common, {
-    kind: "apply",
-    payloads: payload,
-    from: 0,
-    to: payload.length,
-    index: 0,
-    bytesMax: RESULT_BYTES_MAX,
-  });
+  const run = (): Uint8Array =>
+    runOperation(common, {
+      kind: "apply",
+      payloads: payload,
+      from: 0,
+      to: payload.length,
+      index: 0,
+      bytesMax: RESULT_BYTES_MAX,
+    });
+  const result = interceptor?.({ seq, batch, bundle: null, index, client, rid, timer: id }, run) ?? run();
   if (writes.flush(state)) return result;
   const removal = new Overlay(state);
   assert(removeTimer(removal, id), `timer ${id} is there until it has run`);

@@ -30,6 +30,7 @@ import { DecodedSessions } from "../sessions/decoded-sessions.ts";
 import { DecodedValues } from "../state/decoded-values.ts";
 import { BUNDLE_RESULT_BYTES_MAX, KEPT_RESULT_BYTES_MAX, RESULT_BYTES_MAX, SLOT_RESULT_BYTES_MAX } from "../limits.ts";
 import { runDue } from "./due.ts";
+import type { Intercept, Interceptor } from "./intercept.ts";
 import { NOT_EXECUTED, ownPayloads, runOperation, type BundleContext } from "./operation.ts";
 import { Overlay } from "../state/overlay.ts";
 import { randomNumbers, slotSeed } from "./random.ts";
@@ -102,6 +103,7 @@ export interface ExecutorOptions {
   readonly head: Head;
   /** The rules that reconfigurations are checked against. If absent, every reconfiguration is rejected. */
   readonly epoch?: EpochRules | undefined;
+  readonly intercept?: Intercept | undefined;
 }
 
 /** Returns the results that the state keeps for exactly this bundle, if any. */
@@ -147,15 +149,28 @@ export function createExecutor(options: ExecutorOptions): Executor {
         share: Math.floor(SLOT_RESULT_BYTES_MAX / Math.max(1, batch?.bundles.length ?? 0)),
         used: 0,
       };
-      const seed = slotSeed(hasher, { batch: batch?.digest ?? NULL_DIGEST, seq, parent: parent.hash });
+      const batchDigest = batch?.digest ?? NULL_DIGEST;
+      const interceptor = options.intercept?.(seq, batchDigest);
+      const seed = slotSeed(hasher, { batch: batchDigest, seq, parent: parent.hash });
       const { epoch, parameters } = options;
       const wanted = seq === (epoch?.start.seq ?? 0) + 1 ? epoch?.cluster.appVersion : undefined;
       if (wanted !== undefined) upgradeApp({ ...options, ordered: parameters.orderedKeys === true }, wanted);
       const replies = new SlotReplies(state);
       const previousTime = parent.header.timestampMs;
-      const timers = runDue(tools, { seq, time, previousTime, seed });
+      const timers = runDue(tools, { seq, batchDigest, time, previousTime, seed, interceptor });
       const bundles = (batch?.bundles ?? []).map((bundle, leafIndex) =>
-        executeBundle(tools, { seq, time, previousTime, bundle, leafIndex, budget, seed, replies }),
+        executeBundle(tools, {
+          seq,
+          batchDigest,
+          time,
+          previousTime,
+          bundle,
+          leafIndex,
+          budget,
+          seed,
+          replies,
+          interceptor,
+        }),
       );
       replies.write(state);
       const results = bundles.map((executed) => executed.results);
@@ -165,7 +180,7 @@ export function createExecutor(options: ExecutorOptions): Executor {
         seq,
         parent: parent.hash,
         timestampMs: time,
-        batchDigest: batch?.digest ?? NULL_DIGEST,
+        batchDigest,
         bundleRoot: digestOf(merkleRoot(bundles.map(({ bundle }) => fromHex(bundle.digest)))),
         resultRoot: digestOf(resultTree.root),
         stateRoot: state.root(),
@@ -201,6 +216,8 @@ interface SlotBudget {
 
 interface OrderedBundle {
   readonly seq: SeqNum;
+  readonly batchDigest: Digest;
+  readonly interceptor: Interceptor | undefined;
   readonly time: number;
   readonly previousTime: number;
   readonly bundle: Bundle;
@@ -403,7 +420,7 @@ function executeOperations(
   { writes, orderedBundle, session, kept }: BundleRun,
 ): BundleResults {
   const { bundle, time, previousTime, seq, seed } = orderedBundle;
-  const { budget, leafIndex } = orderedBundle;
+  const { budget, leafIndex, batchDigest: batch, interceptor } = orderedBundle;
   let left = Math.min(BUNDLE_RESULT_BYTES_MAX, budget.share * (leafIndex + 1) - budget.used);
   let ran = false;
   const { operations } = bundle;
@@ -434,14 +451,13 @@ function executeOperations(
       results.push(status === "out-of-window" ? NOT_EXECUTED.window : (kept?.results[index] ?? NOT_EXECUTED.already));
       continue;
     }
-    const result = runOperation(common, {
-      kind,
-      payloads,
-      from,
-      to,
-      index,
-      bytesMax: Math.min(RESULT_BYTES_MAX, left),
-    });
+    const position = { kind, payloads, from, to, index, bytesMax: Math.min(RESULT_BYTES_MAX, left) };
+    const result =
+      interceptor === undefined
+        ? runOperation(common, position)
+        : interceptor({ seq, batch, bundle: leafIndex, index, client: bundle.client, rid }, () =>
+            runOperation(common, position),
+          );
     left -= result.length;
     budget.used += result.length;
     markExecuted(session, rid);

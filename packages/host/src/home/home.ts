@@ -6,13 +6,18 @@ import type { Epochs } from "@narses/client";
 import { deriveReplicaSeeds, loadKeyFile, signingKeyFromSeed } from "@narses/crypto";
 import type { Tunnels } from "@narses/network";
 import * as z from "zod";
-import { DISK_RESERVE_BYTES_DEFAULT, type KeepBlocks } from "@narses/runtime";
+import { DISK_RESERVE_BYTES_DEFAULT, OPERATION_TIMEOUT_MS_DEFAULT, type KeepBlocks } from "@narses/runtime";
 import { readEpochs } from "./epochs-file.ts";
 import { loadCluster, readJson, shapeError } from "./cluster-file.ts";
 import { parseAdminAddress, type AdminAddress } from "../admin/admin.ts";
 
 /** `replica.json` is read up to this size. */
 export const REPLICA_FILE_BYTES_MAX: number = 1 << 20;
+
+const archive = z
+  .string()
+  .regex(/^[0-9a-f]{64}$/, "must be the 64 hex digits that the `archive` command prints")
+  .optional();
 
 const schema = z.strictObject({
   /** The id of this replica in the cluster file. */
@@ -40,11 +45,16 @@ const schema = z.strictObject({
   /** The replica freezes when its data directory's file system has fewer free bytes than this. 0 disables the check. */
   diskReserveBytes: z.int().min(0).default(DISK_RESERVE_BYTES_DEFAULT),
   /**
+   * The replica interrupts an operation or a query after this many milliseconds, and stops before an operation that
+   * needs longer. 0 disables the limit.
+   */
+  operationTimeoutMs: z.int().min(0).max(0x7fff_ffff).default(OPERATION_TIMEOUT_MS_DEFAULT),
+  /**
    * Old blocks are removed: `{ "days": 90 }` keeps those of the last 90 days, `{ "blocks": 1000000 }` the last million.
-   * By default all are kept.
+   * With `"archive": "KEY"` beside it, a block is also kept until that archive has it. By default all are kept.
    */
   keepBlocks: z
-    .union([z.strictObject({ days: z.int().min(1) }), z.strictObject({ blocks: z.int().min(1) })])
+    .union([z.strictObject({ days: z.int().min(1), archive }), z.strictObject({ blocks: z.int().min(1), archive })])
     .optional(),
   /** Where health, metrics, status and `why` are served over HTTP; nowhere by default. A port alone means 127.0.0.1. */
   admin: z.string().optional(),
@@ -78,6 +88,8 @@ export interface HomeFiles {
   readonly localQueries: boolean;
   /** The replica freezes when its data directory's file system has fewer free bytes than this. */
   readonly diskReserveBytes: number;
+  /** The time limit of an operation, in milliseconds. Zero means none. */
+  readonly operationTimeoutMs: number;
   /** Which old blocks are kept. Undefined means all of them. */
   readonly keepBlocks: KeepBlocks | undefined;
   /** The address of the admin endpoint, or undefined if it is off. */
@@ -160,6 +172,7 @@ export async function loadHomeFiles(home: string): Promise<HomeFiles> {
     ownListen: file.listen,
     localQueries: file.localQueries,
     diskReserveBytes: file.diskReserveBytes,
+    operationTimeoutMs: file.operationTimeoutMs,
     keepBlocks: file.keepBlocks,
     tunnels: file.tunnels,
     admin: file.admin === undefined ? undefined : adminOf(file.admin, `${path}: admin`),

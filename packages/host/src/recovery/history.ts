@@ -14,7 +14,7 @@ import {
   type StateStore,
 } from "@narses/core";
 import { hasher } from "@narses/crypto";
-import { checkAppVersion, createExecutor, type Executor, type Head } from "@narses/execution";
+import { AbandonedInChain, checkAppVersion, createExecutor, type Executor, type Head } from "@narses/execution";
 import { silentLogger } from "@narses/runtime";
 import type { Claim, Remains, Salvage } from "./remains.ts";
 
@@ -112,6 +112,7 @@ export async function executeOn(state: StateStore, base: Head, history: History)
   for (const { last } of remains)
     if (last < base.header.seq) requireAlike(last, "hash", await claimsAt(history, last), ({ hash }) => hash);
   compare(await claimsAt(history, base.header.seq), base);
+  const abandoned = new AbandonedInChain(epochs);
   let head = base;
   let compared = base.header.seq;
   let trustedFrom: number | null = null;
@@ -126,8 +127,18 @@ export async function executeOn(state: StateStore, base: Head, history: History)
     const { parameters } = epoch.cluster;
     if (executor === undefined || seq === epoch.start.seq + 1) {
       checkAppVersion(state, app, epoch.cluster);
-      executor = createExecutor({ state, app, hasher, parameters, logger: silentLogger, head, epoch });
+      executor = createExecutor({
+        state,
+        app,
+        hasher,
+        parameters,
+        logger: silentLogger,
+        head,
+        epoch,
+        intercept: abandoned.intercept,
+      });
     }
+    abandoned.next({ batch, results: claims.find(({ results }) => results !== undefined)?.results ?? [] });
     executor.execute(seq, batch, certificate);
     head = executor.head;
     compare(claims, head);
@@ -136,6 +147,7 @@ export async function executeOn(state: StateStore, base: Head, history: History)
     if (seq % parameters.checkpointInterval === 0) await state.checkpoint(seq);
     onBlock(seq);
   }
+  abandoned.requireApproved();
   if (state.durableSeq < head.header.seq) await state.checkpoint(head.header.seq);
   return { ...head, compared, trustedFrom };
 }

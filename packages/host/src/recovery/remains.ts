@@ -51,7 +51,7 @@ export interface BlockArchive {
 }
 
 /** What one source holds for a slot: the decision, the hash of the resulting block, or both. */
-export type Claim = Partial<Pick<Block, "batch" | "certificate">> & { readonly hash?: Digest | undefined };
+export type Claim = Partial<Pick<Block, "batch" | "certificate" | "results">> & { readonly hash?: Digest | undefined };
 
 /**
  * A complete state. Its tree has the header's state root, and each page is checked against the tree when it is read.

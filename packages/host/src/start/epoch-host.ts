@@ -27,6 +27,8 @@ export async function startEpochHost(options: ReplicaOptions, surroundings: Surr
   const network = new Network();
   /** The epoch whose preflight check this replica took part in while it was joining. */
   let awaited: number | undefined;
+  /** The epoch of the previous instance. */
+  let previous: number | undefined;
   const manager = new EpochManager<HostedInstance>({
     epochs,
     logger,
@@ -36,9 +38,12 @@ export async function startEpochHost(options: ReplicaOptions, surroundings: Surr
       awaited = await untilAdmitted(options, surroundings, untilNextEpoch, options.signal ?? signal);
     },
     async open(events) {
-      // A repair may take long. Peers and clients must see it as a restart, and not as a replica that hangs.
-      if (damage.isPending) await network.close();
-      return startInstance(options, { ...surroundings, ...events, network }, awaited);
+      const { epoch } = epochs.current.cluster;
+      // Peers and clients must see a repair or an interruption as a restart, and not as a replica that hangs.
+      if (epoch === previous || damage.isPending) await network.close();
+      const own = previous === undefined ? options : { ...options, retryOperation: false };
+      previous = epoch;
+      return startInstance(own, { ...surroundings, ...events, network }, awaited);
     },
     mayRepair: () => damage.isPending,
     storeLinks: () => keepLinks(home),

@@ -35,8 +35,10 @@ import { replicaKeysOf } from "../home/cluster-file.ts";
 import { keepLinks } from "../home/epochs-file.ts";
 import { freeBytesOf } from "../home/free-bytes.ts";
 import { adminOf } from "../home/home.ts";
-import { movedAddressesFile } from "../home/moved-addresses-file.ts";
+import { archiveReportFile, movedAddressesFile } from "../home/hint-files.ts";
+import { removeOldVoteLogs } from "../home/old-vote-logs.ts";
 import { openRecentBlocks } from "../home/recent-blocks.ts";
+import { openSupervision } from "../home/supervision.ts";
 import { openFilesLimit, shareOpenFiles } from "../home/open-files.ts";
 import { evidenceDirectory } from "../telemetry/evidence-directory.ts";
 import { startAdmin, type AdminSources } from "../admin/admin.ts";
@@ -119,9 +121,16 @@ export async function startInstance(
       await openRepairedStores({ ...around, directory, app, mustExist, openFilesMax: files.tables, onDamage }),
       (stores) => stores.close(),
     );
+    await removeOldVoteLogs(dataDirectory, { epochs, durableSeq: state.durableSeq, logger });
     const recent = resources.add(
       openRecentBlocks(dataDirectory, 2 * cluster.parameters.logWindow, logger),
       async (file) => file.close(),
+    );
+    // An interruption would leave the traps of the determinism guard in place, so a guarded replica has no time limit.
+    const limitMs = (options.guard ?? false) === false ? home.operationTimeoutMs : 0;
+    const supervision = resources.add(
+      openSupervision(dataDirectory, { limitMs, retry: options.retryOperation === true }),
+      async (files) => files.close(),
     );
     const lastView = view(Math.max(mark?.view ?? directory.view ?? 0, start.firstView));
     const starts = traitsOf(cluster).countsStarts ? directory.instance : undefined;
@@ -183,6 +192,7 @@ export async function startInstance(
       trace,
       localQueries,
       keepBlocks: home.keepBlocks,
+      archiveReport: archiveReportFile(dataDirectory, logger),
       logger,
       incidents,
       clock,
@@ -191,6 +201,7 @@ export async function startInstance(
       state,
       blocks,
       integrity: () => damage.status,
+      supervision,
       ...(options.tracer && { probe: new OperationSpans(self, options.tracer, logger) }),
       app,
       engine: options.engine ?? engineOf(cluster),

@@ -20,7 +20,7 @@ export function checkReplicaOptions(options: Partial<Record<keyof ReplicaOptions
   if (typeof (app as { apply?: unknown } | null | undefined)?.apply !== "function")
     throw refuse("`app` must be a state machine, such as defineStateMachine returns", app);
   // Without this check, the string "false" would count as true.
-  for (const name of ["rejoin", "trustSurvivors", "trace"] as const) {
+  for (const name of ["rejoin", "trustSurvivors", "retryOperation", "trace"] as const) {
     if (options[name] !== undefined && typeof options[name] !== "boolean")
       throw refuse(`\`${name}\` must be true or false`, options[name]);
   }
@@ -94,6 +94,11 @@ export interface ReplicaOptions<Op = unknown, Result = unknown, Question = unkno
    * failure is tolerated until all replicas vote again. In any other situation the option has no effect.
    */
   readonly trustSurvivors?: boolean;
+  /**
+   * Runs the operation at which the replica is stuck once more. Set it after you have fixed the state machine, or have
+   * raised `operationTimeoutMs` in replica.json. It has no effect on a replica that is not stuck.
+   */
+  readonly retryOperation?: boolean;
   /**
    * Runs the state machine under {@link guardDeterminism}, for development. Every operation then runs twice, which is
    * slow. A nondeterministic state machine stops the replica with APP_NONDETERMINISTIC, and the error names the

@@ -13,8 +13,9 @@ import {
   type StateMachine,
   type TransportHandlers,
 } from "@narses/core";
-import { Epochs, type Membership } from "@narses/client";
+import { Epochs, type Membership, type OperationPlace } from "@narses/client";
 import { generateSeed, hasher, signingKeyFromSeed, verifyingKey } from "@narses/crypto";
+import { AbandonedInChain } from "@narses/execution";
 import { runReplica, silentLogger, systemClock, type ReplicaParts, type RunningCore } from "@narses/replica";
 import { memoryStateStore, memoryVoteLog } from "@narses/storage";
 import { ChainReader } from "./chain-reader.ts";
@@ -26,6 +27,11 @@ export interface Replay {
    * @throws NarsesError RECEIPT_INVALID when the outcome differs from the block's header.
    */
   execute(block: Block): Promise<void>;
+  /**
+   * Returns the operations that were skipped because the operators abandoned them.
+   * @throws NarsesError RECEIPT_INVALID if the blocks so far record no signed decision for one of them.
+   */
+  abandoned(): readonly OperationPlace[];
   /** Stops the replay and frees its state. */
   close(): Promise<void>;
 }
@@ -129,7 +135,14 @@ class NoNetwork {
 /** Opens a replay, whose first block must be genesis (block 0). The caller must close it. */
 export async function openReplay(cluster: ClusterConfig, app: StateMachine): Promise<Replay> {
   const epochs = new Epochs(cluster);
-  const parts = { app, epochs, blocks: new LastBlock(), state: await memoryStateStore({ hasher }) };
+  const inChain = new AbandonedInChain(epochs);
+  const parts = {
+    app,
+    epochs,
+    intercept: inChain.intercept,
+    blocks: new LastBlock(),
+    state: await memoryStateStore({ hasher }),
+  };
   let epoch = epochs.first;
   let instance = await startInstance(epoch, parts);
   return {
@@ -142,8 +155,13 @@ export async function openReplay(cluster: ClusterConfig, app: StateMachine): Pro
         epoch = epochs.at(seq);
         instance = await startInstance(epoch, parts);
       }
+      inChain.next(block);
       if (seq > 0) await instance.execute(block);
       requireSame(block.header, parts.blocks.last?.header);
+    },
+    abandoned() {
+      inChain.requireApproved();
+      return inChain.skipped;
     },
     close: () => instance.replica.stop(),
   };
@@ -154,7 +172,10 @@ interface ReplicaInstance {
   execute(block: Block): Promise<void>;
 }
 
-type SharedParts = Pick<ReplicaParts, "app" | "state"> & { readonly epochs: Epochs; readonly blocks: LastBlock };
+type SharedParts = Pick<ReplicaParts, "app" | "state" | "intercept"> & {
+  readonly epochs: Epochs;
+  readonly blocks: LastBlock;
+};
 
 async function startInstance(
   { cluster, clusterId, codec, start }: Membership,

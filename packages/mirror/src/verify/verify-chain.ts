@@ -2,7 +2,7 @@
  * Verifies a whole chain offline: hashes, roots, commit certificates, client signatures, and the execution of every
  * operation.
  */
-import { verifyBlockChain } from "@narses/client";
+import { verifyBlockChain, type OperationPlace } from "@narses/client";
 import { NULL_DIGEST, type ClusterConfig, type Digest, type SeqNum, type StateMachine } from "@narses/core";
 import { codecOf } from "../fetch/codec.ts";
 import { openReplay } from "../replay/replay.ts";
@@ -25,6 +25,8 @@ export interface ChainReport {
   };
   /** The first block that was committed in each view. */
   readonly views: readonly { readonly view: number; readonly firstBlock: number }[];
+  /** The operations that the replay skipped because the operators abandoned them. Absent if there are none. */
+  readonly abandoned?: readonly OperationPlace[];
   /** Hash of each block that was asked for with `keep`. */
   readonly kept: ReadonlyMap<number, Digest>;
 }
@@ -79,5 +81,13 @@ export async function verifyChain(
   const { blocks: count, head } = await verifyBlockChain(executed(), cluster, parent).finally(() => replay?.close());
   if (options.keep?.has(head.header.seq) === true) kept.set(head.header.seq, head.hash);
   const { seq, stateRoot, timestampMs } = head.header;
-  return { blocks: count, ...counts, head: { seq, hash: head.hash, stateRoot, timestampMs }, views, kept };
+  const abandoned = replay?.abandoned() ?? [];
+  return {
+    blocks: count,
+    ...counts,
+    head: { seq, hash: head.hash, stateRoot, timestampMs },
+    views,
+    kept,
+    ...(abandoned.length > 0 && { abandoned }),
+  };
 }

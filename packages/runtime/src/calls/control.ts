@@ -16,7 +16,7 @@ import {
 import { hasher } from "@narses/crypto";
 import { blockHash } from "@narses/wire";
 import * as z from "zod";
-import { AUTHENTICATE_CALL, type Epochs } from "@narses/client";
+import { ABANDON_CALL, ARCHIVED_CALL, AUTHENTICATE_CALL, type Epochs } from "@narses/client";
 import { appVersionIn, endLease, leaseReader, logLater, RETURNED_PROMISE, type Executor } from "@narses/execution";
 import type { Codec } from "../base/port.ts";
 import type { AdmissionControl } from "../intake/admission.ts";
@@ -26,10 +26,12 @@ import type { ClientConnections } from "../replies/client-connections.ts";
 import { witnessMethods, type WitnessOptions } from "./witness.ts";
 import type { Events } from "../replies/events.ts";
 import { EVENT_WAIT_MS_MAX } from "../limits.ts";
+import type { ArchiveMark } from "../transfer/archive-mark.ts";
 import type { ProvenReads } from "../reads/proven-read.ts";
 import type { Reads } from "../reads/reads.ts";
 import type { Snapshots } from "../reads/snapshots.ts";
 import { serveCalls, type Control, type Method, type ServingOptions } from "./serve-calls.ts";
+import type { Supervisor } from "../supervision/supervisor.ts";
 import type { Halt } from "../base/halt.ts";
 
 export interface ControlOptions extends WitnessOptions, ServingOptions {
@@ -47,8 +49,12 @@ export interface ControlOptions extends WitnessOptions, ServingOptions {
   readonly localQueries: boolean;
   /** Returns why this replica must not answer questions about its state, or undefined if it may. */
   readonly halted: () => Halt | undefined;
+  readonly supervisor?: Pick<Supervisor, "queries"> | undefined;
+  /** Answers the call `abandon`. It is absent if nothing supervises the state machine. */
+  readonly abandon?: Method | undefined;
   readonly fastRead: Reads["fastRead"];
   readonly provenReads: Pick<ProvenReads, "prove" | "proveRange">;
+  readonly archiveMark: Pick<ArchiveMark, "report">;
   readonly events: Pick<Events, "read">;
   /** The chain of epochs. It is absent if the cluster has a single epoch. */
   readonly epochs?: Pick<Epochs, "linksAfter" | "current"> | undefined;
@@ -172,6 +178,7 @@ function methodsOf(options: ControlOptions): ReadonlyMap<string, Method> {
         return options.fastRead(question, full);
       },
     ],
+    [ARCHIVED_CALL, (params) => options.archiveMark.report(params)],
     ["prove", (params) => options.provenReads.prove(proveParams.parse(params).key)],
     ["prove-range", (params) => options.provenReads.proveRange(withoutUndefined(rangeParams.parse(params)))],
     [
@@ -196,6 +203,7 @@ function methodsOf(options: ControlOptions): ReadonlyMap<string, Method> {
         );
       },
     ],
+    ...(options.abandon === undefined ? [] : [[ABANDON_CALL, options.abandon] as const]),
     ...witnessMethods(options),
     ...Object.entries(options.calls ?? {}).map(([name, method]): [string, Method] => [
       name,
@@ -243,6 +251,12 @@ export function notHere(seq: number, blocks: BlockStore): CallError {
 
 /** Answers a query with "local" consistency. It reads this replica's latest state, which no other replica confirms. */
 function appQuery(options: ControlOptions, question: unknown): unknown {
+  const run = (): unknown => runLocalQuery(options, question);
+  // Unlike a fast read it runs at once, so that its time counts against the budget of the calls.
+  return options.supervisor === undefined ? run() : options.supervisor.queries(run);
+}
+
+function runLocalQuery(options: ControlOptions, question: unknown): unknown {
   const { app, state, executor, localQueries, logger } = options;
   if (!localQueries)
     throw new CallError(

@@ -135,6 +135,11 @@ const gauges = ({ parameters, logBytes }: MetricsSources): readonly Family[] => 
     read: (s) => bit(s.engine.silence !== undefined),
   },
   {
+    name: "narses_agreed_time_ahead_seconds",
+    help: "How far the agreed time is ahead of this replica's clock; 0 unless that is more than clocks may differ.",
+    read: (s) => (s.timeAheadMs ?? 0) / 1_000,
+  },
+  {
     name: "narses_disk_frozen",
     help: "1 while the disk is full, so that the replica neither votes nor executes.",
     read: (s) => bit(s.disk !== null && s.disk.frozenMs !== null),

@@ -21,6 +21,8 @@ import type { PeerState } from "@narses/network";
 import type { Executor } from "@narses/execution";
 import { featuresOf } from "../features.ts";
 import type { OrderingEngine } from "../base/port.ts";
+import type { ArchiveMark } from "../transfer/archive-mark.ts";
+import { timeAheadMs } from "./agreed-time.ts";
 import { clocksOff, refusingFor, type ClockAhead, type ClocksOff } from "./clocks.ts";
 import type { Assembly } from "../intake/assembly.ts";
 import type { ClientConnections } from "../replies/client-connections.ts";
@@ -128,11 +130,15 @@ export interface ReplicaStatus extends IntegrityStatus {
   readonly backfill: BackfillStatus | null;
   /** Blocks 1 to `prunedSeq` were removed because of `keepBlocks`. Absent if no block was removed. */
   readonly prunedSeq?: SeqNum;
+  /** The last block that the archive named in `keepBlocks` has reported. Absent if `keepBlocks` names none. */
+  readonly archivedSeq?: number;
   /** The last snapshot that was saved from this replica since it started. Absent if there was none. */
   readonly lastSnapshot?: SavedSnapshot;
   readonly peers: readonly PeerStatus[];
   /** The replicas whose clocks are wrong. Absent if all known clocks agree within the tolerance for proposals. */
   readonly clocksOff?: ClocksOff;
+  /** How far the agreed time is ahead of this replica's clock. Absent unless that is more than clocks may differ. */
+  readonly timeAheadMs?: number;
   /** The number of client connections that have sent a request. */
   readonly clients: number;
   /** The number of client bundles that wait to be executed. `pendingBytes` is their size. */
@@ -176,6 +182,8 @@ export interface StatusSources {
   readonly heardMs: ReadonlyMap<ReplicaId, number>;
   readonly startedMs: number;
   readonly nowMs: () => number;
+  readonly wallMs: () => number;
+  readonly archiveMark: Pick<ArchiveMark, "seq">;
 }
 
 export function statusOf(sources: StatusSources): ReplicaStatus {
@@ -211,6 +219,8 @@ export function statusOf(sources: StatusSources): ReplicaStatus {
   const refusing = new Set(traitsOf(cluster).checksProposalTime ? refusingFor(clocks, cluster.parameters) : []);
   const uptimeMs = Math.round(nowMs() - startedMs);
   const listener = { replica: self, engine: { name: engine.name, ...engineStatus }, uptimeMs };
+  const aheadMs = timeAheadMs(header, sources.wallMs(), cluster.parameters);
+  const archivedSeq = sources.archiveMark.seq;
   const lease = leaseMs(cluster.parameters);
   const stopped = execution.halted !== undefined || typeof diskSpace.status?.frozenMs === "number";
   return {
@@ -241,9 +251,11 @@ export function statusOf(sources: StatusSources): ReplicaStatus {
     backfill: backfill.status ?? null,
     ...sources.integrity?.(),
     ...(blocks.pruned !== undefined && { prunedSeq: blocks.pruned }),
+    ...(archivedSeq !== undefined && { archivedSeq }),
     ...(lastSnapshot !== undefined && { lastSnapshot }),
     peers,
     ...(clocks !== undefined && { clocksOff: clocks }),
+    ...(aheadMs !== undefined && { timeAheadMs: aheadMs }),
     clients: connections.size,
     pendingBundles: pending.size,
     pendingBytes: pending.bytes,

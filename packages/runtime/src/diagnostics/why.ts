@@ -5,6 +5,7 @@
  * so that an operator who has just been paged can act on them.
  */
 import { TICK_MS, type ReplicaId, type SlotStatus, type VoteStatus } from "@narses/core";
+import { timeAheadText } from "./agreed-time.ts";
 import { clockFindings } from "./clocks.ts";
 import { copyFindings } from "./copies.ts";
 import { damageFindings } from "./damage.ts";
@@ -206,7 +207,8 @@ function findingsOf(sources: WhySources): readonly string[] {
         `but slot ${head.seq + behind} is reported by at least ${counted(f + 1, "peer")}`,
     );
   }
-  const slots = engine.slots ?? [];
+  // The engine hears of an executed slot one turn late.
+  const slots = (engine.slots ?? []).filter(({ seq, phase }) => phase !== "execute" || seq > status.head.seq);
   const decided = slots.filter(({ phase }) => phase === "execute");
   const awaited = new Map(status.proposalsAwaited.map((one) => [one.seq, one]));
   found.push(
@@ -216,11 +218,14 @@ function findingsOf(sources: WhySources): readonly string[] {
       return named === undefined ? openSlot(sources, slot) : payloadOf(status, named);
     }),
   );
-  if (engine.openSlots > slots.length) found.push(`${engine.openSlots - slots.length} more open slots`);
-  if (slots.length === 0 && engine.active && status.pendingBundles > 0) found.push(proposal(sources));
+  const shown = engine.slots?.length ?? 0;
+  if (engine.openSlots > shown) found.push(`${engine.openSlots - shown} more open slots`);
+  if (shown === 0 && engine.active && status.pendingBundles > 0) found.push(proposal(sources));
   found.push(...clocks.others, ...lostBlocks(status));
   // The findings above describe PBFT's phases. The other engines describe their own waits.
-  if (found.length === 0 && (engine.slots === undefined || engine.name !== "pbft")) return engine.waitingFor;
+  if (found.length === 0 && (engine.slots === undefined || engine.name !== "pbft")) found.push(...engine.waitingFor);
+  const { timeAheadMs } = status;
+  if (timeAheadMs !== undefined) found.push(`its clock to reach the agreed time: ${timeAheadText(timeAheadMs)}`);
   return found;
 }
 

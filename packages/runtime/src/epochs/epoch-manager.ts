@@ -6,6 +6,7 @@ import type { ClientTransport, Logger } from "@narses/core";
 import { followByAsking, type Epochs, type Timers } from "@narses/client";
 import type { RunningCore } from "../replica.ts";
 import type { Scheduler, Timer } from "../base/scheduler.ts";
+import { Interrupted } from "../supervision/ports.ts";
 import { untilHandedOver } from "./hand-over.ts";
 import { NextEpochWatch } from "./next-epoch-watch.ts";
 
@@ -127,7 +128,7 @@ export class EpochManager<Instance extends ReplicaInstance> {
     const { epochs, logger } = this.#host;
     for (let open = first; ; open = await this.#open()) {
       const ended = await this.#runEpoch(open);
-      if (ended?.error !== undefined && this.#host.mayRepair?.() === true) {
+      if (ended?.error instanceof Interrupted || (ended?.error !== undefined && this.#host.mayRepair?.() === true)) {
         if (this.#stopping.signal.aborted) return undefined;
         continue;
       }

@@ -26,6 +26,7 @@ import { BLOCKS_UNSYNCED_BYTES_MAX, EXECUTION_MS_MAX, TURN_OPERATIONS_MAX } from
 import type { PendingBundles } from "../intake/pending.ts";
 import type { Probe } from "../telemetry/probe.ts";
 import type { Replies } from "../replies/replies.ts";
+import type { Supervisor } from "../supervision/supervisor.ts";
 import { yieldToEventLoop } from "./yield.ts";
 import type { Halt, HaltCell } from "../base/halt.ts";
 
@@ -48,6 +49,7 @@ export interface ExecutionOptions {
   /** The cell in which the queue records why it has halted. It makes one of its own by default. */
   readonly halt?: HaltCell;
   readonly executor: Executor;
+  readonly supervisor?: Pick<Supervisor, "check" | "slot" | "stuck" | "forget"> | undefined;
   readonly state: StateStore;
   readonly blocks: BlockStore;
   readonly recent?: RecentBlocks | undefined;
@@ -87,6 +89,8 @@ export interface Execution {
   halt(why: Halt): void;
   /** Resumes execution after state transfer has installed the state of slot `seq`. */
   resume(seq: SeqNum): void;
+  /** Tries the slot again before which the supervisor has stopped execution. */
+  retry(): void;
   readonly halted: Halt | undefined;
   /** Notifies the engine of the next due time, if that time has changed. */
   tellDue(): void;
@@ -139,8 +143,17 @@ class ExecutionQueue implements Execution {
   }
 
   halt(why: Halt): void {
+    if (this.#options.supervisor?.stuck !== undefined) this.#halt.current = undefined;
+    this.#options.supervisor?.forget();
     this.#halt.current ??= why;
     this.#queue = [];
+  }
+
+  retry(): void {
+    if (this.#options.supervisor?.stuck === undefined) return;
+    this.#options.supervisor.forget();
+    this.#halt.current = undefined;
+    this.#options.wake();
   }
 
   resume(seq: SeqNum): void {
@@ -171,8 +184,14 @@ class ExecutionQueue implements Execution {
   run(): void {
     let operations = 0;
     while (this.ready && operations < TURN_OPERATIONS_MAX) {
-      const effect = this.#queue.shift();
+      const [effect] = this.#queue;
       if (effect === undefined) return;
+      const reason = this.#options.supervisor?.check(effect.seq, effect.batch);
+      if (reason !== undefined) {
+        this.#halt.current = { code: "UNAVAILABLE", reason };
+        return;
+      }
+      this.#queue.shift();
       if (effect.seq <= this.#storedSeq) {
         this.#waitFor(this.#replay(effect));
         return;
@@ -207,9 +226,10 @@ class ExecutionQueue implements Execution {
   }
 
   #apply({ seq, batch, certificate }: Pick<ExecuteEffect, "seq" | "batch" | "certificate">): ExecutedSlot {
-    const { executor, measures } = this.#options;
+    const { executor, supervisor, measures } = this.#options;
     const startedMs = measures.nowMs();
-    const slot = executor.execute(seq, batch, certificate);
+    const execute = (): ExecutedSlot => executor.execute(seq, batch, certificate);
+    const slot = supervisor === undefined ? execute() : supervisor.slot(seq, execute);
     const tookMs = measures.nowMs() - startedMs;
     this.#busyMs += tookMs;
     measures.executionSeconds.observe(tookMs / 1_000);

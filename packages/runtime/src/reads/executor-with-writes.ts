@@ -1,7 +1,7 @@
 /** Creates the replica's executor. With fast reads, it also remembers which keys the recent slots wrote. */
 import type { Epochs } from "@narses/client";
 import type { ClusterConfig, Digest, Hasher, Logger, StateMachine, StateStore } from "@narses/core";
-import { createExecutor, DecodedSessions, type Executor, type Head } from "@narses/execution";
+import { createExecutor, DecodedSessions, type Executor, type Head, type Intercept } from "@narses/execution";
 import { RecentWrites } from "./recent-writes.ts";
 
 export interface ExecutorWithWrites {
@@ -19,10 +19,11 @@ interface Parts {
   readonly hasher: Hasher;
   readonly logger: Logger;
   readonly app: StateMachine;
+  readonly intercept?: Intercept | undefined;
 }
 
 export function executorOf(
-  { cluster, clusterId, epochs, state, hasher, logger, app }: Parts,
+  { cluster, clusterId, epochs, state, hasher, logger, app, intercept }: Parts,
   head: Head,
 ): ExecutorWithWrites {
   const { parameters } = cluster;
@@ -30,7 +31,7 @@ export function executorOf(
   const start = epochs?.of(cluster.epoch)?.start;
   const epoch = start && { cluster, clusterId, start };
   const make = (over: StateStore): Executor =>
-    createExecutor({ state: over, sessions, hasher, logger, app, parameters, head, epoch });
+    createExecutor({ state: over, sessions, hasher, logger, app, parameters, head, epoch, intercept });
   if (!parameters.fastReads) return { executor: make(state), writes: undefined, sessions };
   const writes = new RecentWrites(head.header.seq);
   const executor: Executor = writes.follow(make(writes.watch(state, () => executor.head.header.seq + 1)));

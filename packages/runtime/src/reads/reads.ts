@@ -11,6 +11,7 @@ import { createFastReads, type FastAnswer, type FastRead } from "./fast-read.ts"
 import { createProvenReads, type ProvenReads } from "./proven-read.ts";
 import { createReadIndex } from "./read-index.ts";
 import type { RecentWrites } from "./recent-writes.ts";
+import type { BoundedQuery } from "../supervision/bounded-queries.ts";
 import type { Halt } from "../base/halt.ts";
 
 export interface ReadParts {
@@ -23,6 +24,7 @@ export interface ReadParts {
   readonly horizon: number;
   /** Whether this replica has executed the last slot of its epoch. */
   readonly hasEnded: () => boolean;
+  readonly boundedQuery: BoundedQuery;
   readonly input: (input: Input) => void;
 }
 
@@ -36,7 +38,7 @@ export interface Reads {
 
 export function createReads(
   parts: ReplicaParts,
-  { config, stable, execution, executor, writes, horizon, hasEnded, input }: ReadParts,
+  { config, stable, execution, executor, writes, horizon, hasEnded, boundedQuery, input }: ReadParts,
 ): Reads {
   const { epochs, state, blocks, hasher, logger, app, clock, cluster } = parts;
   const ordered = cluster.parameters.orderedKeys === true;
@@ -71,12 +73,13 @@ export function createReads(
     head: () => executor.head.header,
     epoch: { number: cluster.epoch, startSeq: config.baseSeq ?? 0, hasEnded },
   });
+  const boundedRead: Reads["fastRead"] = (question, full) => boundedQuery(() => fastRead(question, full));
   const confirmedRead: Reads["fastRead"] = async (question, full) => {
     await readIndex.confirm();
-    return fastRead(question, full);
+    return boundedRead(question, full);
   };
   return {
-    fastRead: leaderAnswers ? confirmedRead : fastRead,
+    fastRead: leaderAnswers ? confirmedRead : boundedRead,
     onRead: (answer) => readIndex.answered(answer),
     provenReads,
     snapshots: createSnapshots({

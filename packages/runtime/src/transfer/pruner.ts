@@ -4,23 +4,34 @@
  * Pruning keeps what the replica or a client may still need:
  * - the genesis block,
  * - the blocks from the second-last stable checkpoint onwards,
- * - blocks that hold a reply which its client has not acknowledged.
+ * - blocks that hold a reply which its client has not acknowledged,
+ * - blocks that the archive named in `keepBlocks` has not reported yet.
  *
  * The remaining chain is proven by its own certificates, without the pruned blocks.
  */
 import { seqNum, type BlockStore, type Logger, type SeqNum } from "@narses/core";
 import { entriesOf, type AuthenticatedState } from "@narses/storage/portable";
 import { blocksOfReplies } from "@narses/execution";
-import { PRUNE_BLOCKS_MAX, PRUNE_INTERVALS } from "../limits.ts";
+import type { DiskSpace } from "../diagnostics/disk-space.ts";
+import { PRUNE_BLOCKS_MAX, PRUNE_INTERVALS, PRUNE_RESERVE_SHARE } from "../limits.ts";
 import type { Counters } from "../telemetry/counters.ts";
+import type { ArchiveMark } from "./archive-mark.ts";
 import type { Settled } from "./settled.ts";
 
-/** The retention policy: keep the blocks of the last `days` days, or the last `blocks` blocks. */
-export type KeepBlocks = { readonly days: number } | { readonly blocks: number };
+/**
+ * The retention policy: keep the blocks of the last `days` days, or the last `blocks` blocks. With `archive`, the public
+ * key of an archive, older blocks are also kept until that archive has them.
+ */
+export type KeepBlocks = ({ readonly days: number } | { readonly blocks: number }) & {
+  readonly archive?: string | undefined;
+};
 
 export interface PrunerOptions {
   /** The retention policy. Undefined keeps every block. */
   readonly keep: KeepBlocks | undefined;
+  readonly archiveMark: Pick<ArchiveMark, "seq">;
+  readonly diskSpace: Pick<DiskSpace, "frozen" | "status">;
+  readonly wallMs: () => number;
   readonly state: Pick<AuthenticatedState, "checkpoints" | "durableSeq">;
   readonly blocks: Pick<BlockStore, "get" | "head" | "gaps" | "pruned" | "prune">;
   readonly settled: Pick<Settled, "seq">;
@@ -43,10 +54,18 @@ export interface Pruner {
 const DAY_MS = 86_400_000;
 
 export function createPruner(options: PrunerOptions): Pruner {
-  const { keep, state, blocks, checkpointInterval, counters, logger } = options;
+  const { keep, state, blocks, archiveMark, diskSpace, checkpointInterval, counters, logger } = options;
   let work: Promise<void> | undefined;
-  /** The slot of the durable state when the pruner last found too little to remove. */
-  let doneAt: SeqNum | undefined;
+  /** The circumstances under which the pruner last found too little to remove. */
+  let doneAt: string | undefined;
+  /** The archive's last block when the pruner last logged that it waits for the archive. */
+  let waitedAt: number | undefined;
+  const circumstances = (): string => `${state.durableSeq} ${archiveMark.seq} ${diskSpace.frozen}`;
+
+  function hasRoom(): boolean {
+    const { frozen, status } = diskSpace;
+    return !frozen || status === null || status.freeBytes >= PRUNE_RESERVE_SHARE * status.reserveBytes;
+  }
 
   /** Returns the highest block that is safe to remove. */
   async function limit(): Promise<number> {
@@ -62,8 +81,9 @@ export function createPruner(options: PrunerOptions): Pruner {
     const head = blocks.head ?? seqNum(0);
     if (keep === undefined) return 0;
     if ("blocks" in keep) return Math.min(highest, head - keep.blocks);
-    // Use the cluster's time. A wrong clock on this machine must not delete history.
-    const before = ((await blocks.get(head))?.header.timestampMs ?? 0) - keep.days * DAY_MS;
+    // Neither a wrong clock on this machine nor a wrong agreed time must delete history.
+    const nowMs = Math.min((await blocks.get(head))?.header.timestampMs ?? 0, options.wallMs());
+    const before = nowMs - keep.days * DAY_MS;
     let from = Math.max(blocks.gaps.at(-1)?.last ?? 0, blocks.pruned ?? 0) + 1;
     let to = highest + 1;
     while (from < to) {
@@ -90,12 +110,25 @@ export function createPruner(options: PrunerOptions): Pruner {
     return found;
   }
 
+  function noteWaiting(archived: number, old: number): void {
+    if (waitedAt === archived) return;
+    waitedAt = archived;
+    logger.warn(
+      { archived, old },
+      `blocks ${archived + 1} to ${old} are old enough to remove, but the archive that keepBlocks names has not ` +
+        "reported them; check that `archive --follow` runs, and that it prints the key in replica.json",
+    );
+  }
+
   async function prune(): Promise<void> {
-    const { durableSeq } = state;
+    const began = circumstances();
     const before = blocks.pruned ?? seqNum(0);
-    const wanted = await lastOld(await limit());
-    if (wanted - before < PRUNE_INTERVALS * checkpointInterval) {
-      doneAt = durableSeq;
+    const old = await lastOld(await limit());
+    const wanted = Math.min(old, archiveMark.seq ?? old);
+    const worthwhile = diskSpace.frozen ? 1 : PRUNE_INTERVALS * checkpointInterval;
+    if (wanted - before < worthwhile) {
+      if (old - wanted >= worthwhile) noteWaiting(wanted, old);
+      doneAt = began;
       return;
     }
     const last = seqNum(Math.min(wanted, before + PRUNE_BLOCKS_MAX));
@@ -111,7 +144,8 @@ export function createPruner(options: PrunerOptions): Pruner {
 
   return {
     tick() {
-      if (keep === undefined || work !== undefined || doneAt === state.durableSeq || options.paused()) return;
+      if (keep === undefined || work !== undefined || doneAt === circumstances() || options.paused() || !hasRoom())
+        return;
       work = prune()
         .catch((error: unknown) => options.stopped() || options.fatal(error))
         .then(() => void (work = undefined));

@@ -5,6 +5,8 @@ import { checkAppVersion } from "@narses/execution";
 import type { Verifier } from "../intake/verify.ts";
 import type { ReplicaParts } from "../parts.ts";
 import type { Execution } from "../loop/execution-queue.ts";
+import type { DiskSpace } from "../diagnostics/disk-space.ts";
+import { createArchiveMark, type ArchiveMark } from "./archive-mark.ts";
 import { createPruner, type Pruner } from "./pruner.ts";
 import { createBackfill, type Backfill } from "./backfill.ts";
 import { createBlockCheck } from "./block-check.ts";
@@ -18,6 +20,7 @@ type TransferParts = Pick<
 > & {
   readonly execution: Execution;
   readonly verifier: Verifier;
+  readonly diskSpace: DiskSpace;
   /** The last stable checkpoint in the vote log at start-up. */
   readonly stable: StableCheckpoint | undefined;
 };
@@ -28,6 +31,7 @@ export interface StateTransfer {
   readonly donor: Donor;
   readonly backfill: Backfill;
   readonly pruner: Pruner;
+  readonly archiveMark: ArchiveMark;
   message(from: ReplicaId, message: StateMessage): void;
 }
 
@@ -93,8 +97,12 @@ export function createStateTransfer(parts: ReplicaParts, own: TransferParts): St
     paused,
   });
   const { checkpointInterval } = cluster.parameters;
+  const archiveMark = createArchiveMark(parts);
   const pruner = createPruner({
     keep: parts.keepBlocks,
+    archiveMark,
+    diskSpace: own.diskSpace,
+    wallMs: () => clock.wallMs(),
     state,
     blocks,
     settled,
@@ -111,6 +119,7 @@ export function createStateTransfer(parts: ReplicaParts, own: TransferParts): St
     donor,
     backfill,
     pruner,
+    archiveMark,
     message(from, message) {
       if (message.type === "fetch-state" || message.type === "fetch-block") donor.request(from, message);
       else if (message.type === "block-part") backfill.message(from, message);

@@ -14,11 +14,14 @@ import { createReads, type Reads } from "../reads/reads.ts";
 import { createAnswers, type Answers } from "../replies/answers.ts";
 import { ClientConnections } from "../replies/client-connections.ts";
 import { recoveryHorizon } from "../startup/recovery.ts";
+import { createBoundedQueries } from "../supervision/bounded-queries.ts";
+import { Supervisor } from "../supervision/supervisor.ts";
 import { createStateTransfer, type StateTransfer } from "../transfer/state-transfer.ts";
 import type { Ordering } from "./ordering.ts";
 
 export interface Executing extends Answers {
   readonly executor: Executor;
+  readonly supervisor: Supervisor | undefined;
   /** The slot that this replica had reached before it was restarted. */
   readonly horizon: number;
   readonly pending: PendingBundles;
@@ -43,7 +46,9 @@ export function createExecuting(ordering: Ordering): Executing {
   const { cluster, state, blocks, hasher, logger, probe } = parts;
   const { parameters } = cluster;
 
-  const { executor, writes, sessions } = executorOf(parts, ordering.heads.durable);
+  const supervisor = supervisorOf(ordering);
+  const intercept = supervisor?.intercept ?? parts.intercept;
+  const { executor, writes, sessions } = executorOf({ ...parts, intercept }, ordering.heads.durable);
   const executedSeq = (): Executor["head"]["header"]["seq"] => executor.head.header.seq;
   const halt: HaltCell = { current: undefined };
   const horizon = recoveryHorizon(ordering.records, blocks);
@@ -94,6 +99,7 @@ export function createExecuting(ordering: Ordering): Executing {
 
   const execution = createExecution({
     executor,
+    supervisor,
     state,
     blocks,
     hasher,
@@ -122,6 +128,7 @@ export function createExecuting(ordering: Ordering): Executing {
     verifier,
     stable,
     incidents: ordering.incidents,
+    diskSpace: ordering.diskSpace,
     send: ordering.send,
     input: notifyEngine,
     stopped: loop.isStopped,
@@ -136,6 +143,7 @@ export function createExecuting(ordering: Ordering): Executing {
     writes,
     horizon,
     hasEnded,
+    boundedQuery: createBoundedQueries(supervisor),
     input: loop.input,
   });
   subscribers.push(stateTransfer.settled, reads.provenReads, endSignatures ?? epochEnd);
@@ -143,6 +151,7 @@ export function createExecuting(ordering: Ordering): Executing {
   return {
     ...answers,
     executor,
+    supervisor,
     horizon,
     pending,
     connections,
@@ -156,6 +165,11 @@ export function createExecuting(ordering: Ordering): Executing {
     stateTransfer,
     reads,
   };
+}
+
+function supervisorOf({ parts, nowMs, loop }: Ordering): Supervisor | undefined {
+  const { supervision, cluster, clusterId, logger } = parts;
+  return supervision && new Supervisor({ supervision, cluster, clusterId, logger, nowMs, fatal: loop.fatal });
 }
 
 function endSignaturesOf({ parts, config, send }: Ordering, end: EpochEnd): EndSignatures | undefined {

@@ -3,6 +3,7 @@ import { type ReplicaId, type TransportHandlers } from "@narses/core";
 import type { Input } from "../base/port.ts";
 import { wholeMs } from "../base/ticker.ts";
 import { createFrozenCalls } from "../calls/frozen-calls.ts";
+import { createTimeAlarm, timeAheadMs } from "../diagnostics/agreed-time.ts";
 import { createBehindHints } from "../epochs/behind-hints.ts";
 import type { Wired } from "./serving.ts";
 
@@ -11,7 +12,7 @@ export interface Inputs extends TransportHandlers {
   readonly onTicks: (due: number) => void;
 }
 
-/** While the disk is full, ticks are lost and the last connection event of each peer is held back. */
+/** While the disk is full, only the pruner gets ticks, and the last connection event of each peer is held back. */
 export function createInputs(wired: Wired): Inputs {
   const { parts, loop, inbox, diskSpace, observer, access, control, hasEnded } = wired;
   const { transfer, donor, backfill, pruner } = wired.stateTransfer;
@@ -32,10 +33,12 @@ export function createInputs(wired: Wired): Inputs {
       diskSpace.check();
       if (diskSpace.frozen) {
         wired.counters.ticksLost += due;
+        pruner.tick();
         return;
       }
       for (const input of heldBack.values()) loop.input(input);
       heldBack.clear();
+      timeAlarm.check();
       for (let i = 0; i < due; i++) {
         loop.input({ type: "tick", wallMs: wholeMs(clock), monotonicMs: clock.monotonicMs() });
         for (const part of ticked) part?.tick();

@@ -5,6 +5,7 @@ import { createObserver, type Observer, type ObserverInputs } from "../diagnosti
 import { createAssembly, type Assembly } from "../intake/assembly.ts";
 import { createDecisions, type Decisions } from "../loop/decisions.ts";
 import { untilRecovered } from "../startup/recovery.ts";
+import { abandonCall } from "../supervision/abandon-call.ts";
 import type { Executing } from "./executing.ts";
 import type { Ordering } from "./ordering.ts";
 
@@ -58,6 +59,7 @@ function observerOf(lower: Ordering & Executing, assembly: Assembly): Serving["o
     nowMs,
     knownSeq: Math.max(lower.horizon, lower.parts.epochs?.of(cluster.epoch)?.start.seq ?? 0),
     parameters: cluster.parameters,
+    wallMs: () => lower.parts.clock.wallMs(),
     stopped: lower.loop.isStopped,
     peerStates: () => transport.peers?.() ?? [],
     logBytes: () => log.usage?.().bytes,
@@ -71,6 +73,9 @@ function controlOf(lower: Ordering & Executing, observer: Observer): Control {
   const { hasEnded, events, access, executor, admission, connections, counters, scheduler, nowMs } = lower;
   return createControl({
     ...lower.reads,
+    supervisor: lower.supervisor,
+    abandon: lower.supervisor && abandonCall(lower.supervisor, lower),
+    archiveMark: lower.stateTransfer.archiveMark,
     hasEnded,
     events,
     access,

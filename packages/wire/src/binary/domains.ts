@@ -16,6 +16,7 @@ export const DOMAIN: {
   readonly clusterChange: Uint8Array;
   readonly recovery: Uint8Array;
   readonly access: Uint8Array;
+  readonly archive: Uint8Array;
 } = {
   /** A cluster id is the hash of tag ‖ canonical JSON of the cluster configuration. */
   cluster: domain("cluster"),
@@ -36,4 +37,6 @@ export const DOMAIN: {
   recovery: domain("recovery"),
   /** A client proves its key on one connection by signing tag ‖ cluster id ‖ replica's network key ‖ challenge. */
   access: domain("access"),
+  /** An archive reports its last block by signing tag ‖ cluster id ‖ slot. */
+  archive: domain("archive"),
 };

@@ -1,0 +1,185 @@
+/**
+ * Finds an operation that never ends or that kills the process, and keeps the replica from running it again.
+ *
+ * Normally a slot runs under one time limit. If it does not finish, the next replica instance watches each of its
+ * operations on its own. When one of them exceeds the limit, or the process has died in it twice, the instance after
+ * that is stuck: it stops before the slot and stays reachable. Only a signed decision lets it skip the operation,
+ * because a time limit is not the same on every replica.
+ */
+import { NULL_DIGEST, type Batch, type ClusterConfig, type Digest, type Logger, type SeqNum } from "@narses/core";
+import {
+  abandons,
+  approvalsFor,
+  parseAbandonment,
+  placeText,
+  type ClusterChange,
+  type OperationPlace,
+} from "@narses/client";
+import { ABANDONED, type Intercept, type RunningOperation } from "@narses/execution";
+import { CallError } from "../base/call-error.ts";
+import { seconds } from "../diagnostics/words.ts";
+import { ABANDONMENTS_KEPT_MAX, OPERATION_DEATHS_MAX } from "../limits.ts";
+import { Interrupted, type Attempt, type Supervision } from "./ports.ts";
+
+export interface SupervisorOptions {
+  readonly supervision: Supervision;
+  readonly clusterId: Digest;
+  readonly cluster: ClusterConfig;
+  readonly logger: Logger;
+  readonly nowMs: () => number;
+  readonly fatal: (error: unknown) => void;
+}
+
+/** The operation before which a replica has stopped. */
+export interface Stuck {
+  readonly operation: RunningOperation;
+  readonly reason: string;
+}
+
+const operationText = (operation: RunningOperation): string => {
+  const { client, rid, timer } = operation;
+  const source = timer === undefined ? `request ${rid}` : `timer ${JSON.stringify(timer)}`;
+  return `${placeText(operation)} (${source} of client ${client})`;
+};
+
+const isAt = (one: OperationPlace | undefined, other: OperationPlace): boolean =>
+  one !== undefined && abandons({ ...one, rest: false }, other);
+
+export class Supervisor {
+  readonly #options: SupervisorOptions;
+  #decisions: readonly ClusterChange[];
+  #stuck: Stuck | undefined;
+  /** True once a slot has exceeded the limit although each of its operations ended. Every slot is watched from then on. */
+  #hasSlowSlots = false;
+  #interrupted: Interrupted | undefined;
+
+  constructor(options: SupervisorOptions) {
+    this.#options = options;
+    this.#decisions = options.supervision.decisions.filter((change) => this.#isApproved(change));
+  }
+
+  get stuck(): Stuck | undefined {
+    return this.#stuck;
+  }
+
+  get decisions(): readonly ClusterChange[] {
+    return this.#decisions;
+  }
+
+  /** Returns why this slot must not be executed, or undefined if it may. */
+  check(seq: SeqNum, batch: Batch | undefined): string | undefined {
+    const { supervision, logger } = this.#options;
+    const { earlier } = supervision;
+    if (earlier?.seq !== seq || earlier.operation === undefined) return undefined;
+    const { operation, timedOut = false, begun = 0 } = earlier;
+    if (operation.batch !== (batch?.digest ?? NULL_DIGEST) || this.#isAbandoned(operation)) return undefined;
+    const fields = { seq, client: operation.client, rid: operation.rid };
+    if (!timedOut && begun < OPERATION_DEATHS_MAX) {
+      logger.warn(fields, `the process ended while it executed ${operationText(operation)}; it tries once more`);
+      return undefined;
+    }
+    const cause = timedOut ? "does not end within the time limit" : "kills the process, perhaps by using up its memory";
+    const reason =
+      `${operationText(operation)} ${cause}, so this replica does not execute that block. ` +
+      "Either fix the state machine and start every replica with --retry-operation, " +
+      "or have the operation count as failed with `cluster abandon`";
+    logger.error(fields, `STUCK: ${reason}`);
+    this.#stuck = { operation, reason };
+    return reason;
+  }
+
+  /** Forgets the operation, because it is tried again or the state is being replaced. */
+  forget(): void {
+    this.#stuck = undefined;
+  }
+
+  /**
+   * Runs the execution of one slot.
+   * @throws Interrupted if it exceeds the time limit.
+   */
+  slot<T>(seq: SeqNum, execute: () => T): T {
+    const { supervision, nowMs } = this.#options;
+    if (this.#interrupted !== undefined) throw this.#interrupted;
+    // A replay of earlier slots must not overwrite what the previous instance found.
+    if (seq >= (supervision.earlier?.seq ?? 0)) supervision.note({ seq });
+    if (!this.#isWatched(seq)) return this.#bounded(execute, () => `block ${seq}`, { seq });
+    const startedMs = nowMs();
+    const result = execute();
+    this.#hasSlowSlots ||= supervision.limitMs > 0 && nowMs() - startedMs > supervision.limitMs;
+    return result;
+  }
+
+  /**
+   * Runs queries that were not ordered.
+   * @throws Interrupted if they exceed the time limit.
+   */
+  queries<T>(run: () => T): T {
+    if (this.#interrupted !== undefined) throw this.#interrupted;
+    return this.#bounded(run, () => "a query that was not ordered");
+  }
+
+  readonly intercept: Intercept = (seq) => {
+    if (!this.#isWatched(seq)) return undefined;
+    const { supervision } = this.#options;
+    const { earlier } = supervision;
+    return (operation, run) => {
+      if (this.#isAbandoned(operation)) return ABANDONED;
+      const begun = 1 + (isAt(earlier?.operation, operation) ? (earlier?.begun ?? 0) : 0);
+      supervision.note({ seq, operation, begun });
+      const result = this.#bounded(run, () => operationText(operation), { seq, operation, timedOut: true });
+      supervision.note({ seq });
+      return result;
+    };
+  };
+
+  /**
+   * Stores a decision to abandon the operation at which this replica is stuck. Returns false if it was stored before.
+   * @throws CallError if the decision is not approved, or concerns another operation.
+   */
+  abandon(change: ClusterChange): boolean {
+    const decision = parseAbandonment(change);
+    if (decision === undefined || !this.#isApproved(change)) {
+      throw new CallError("CHANGE_UNSIGNED", "too few approvers have signed the decision to abandon this operation");
+    }
+    if (this.#decisions.some(({ config }) => config === change.config)) return false;
+    // A replica that can execute the operation must not skip it, because the others may have executed it too.
+    if (!isAt(this.#stuck?.operation, decision)) {
+      throw new CallError("NOT_ALLOWED", `this replica is not stuck at ${placeText(decision)}`);
+    }
+    const decisions = [...this.#decisions, change].slice(-ABANDONMENTS_KEPT_MAX);
+    this.#options.supervision.store(decisions);
+    this.#decisions = decisions;
+    this.#options.logger.warn({ seq: decision.seq }, `the approvers have decided to ${change.config}`);
+    return true;
+  }
+
+  #isApproved(change: ClusterChange): boolean {
+    const { have, needed } = approvalsFor(change, this.#options);
+    return have >= needed;
+  }
+
+  #isWatched(seq: number): boolean {
+    if (this.#hasSlowSlots || seq === this.#options.supervision.earlier?.seq) return true;
+    return this.#decisions.some(({ config }) => config.includes(` block ${seq} `));
+  }
+
+  #isAbandoned(place: OperationPlace): boolean {
+    return this.#decisions.some((change) => {
+      const decision = parseAbandonment(change);
+      return decision !== undefined && abandons(decision, place);
+    });
+  }
+
+  #bounded<T>(run: () => T, what: () => string, failed?: Attempt): T {
+    const { supervision, fatal } = this.#options;
+    const outcome = supervision.within(run);
+    if (outcome !== undefined) return outcome.value;
+    if (failed !== undefined) supervision.note(failed);
+    this.#interrupted = new Interrupted(
+      `the state machine did not finish ${what()} within ${seconds(supervision.limitMs)} ` +
+        `("operationTimeoutMs" in replica.json), so the replica starts again from its last checkpoint`,
+    );
+    fatal(this.#interrupted);
+    throw this.#interrupted;
+  }
+}
