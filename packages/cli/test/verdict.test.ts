@@ -47,6 +47,11 @@ test.each([
   expect(await verdict([{}, {}, state, state])).toEqual(containing(false, "2 of 4 replicas vote, 3 are needed"));
 });
 
+test("damage that is not repaired shows in the verdict", async () => {
+  const damage = { what: "block 5", repaired: false };
+  expect(await verdict([{}, {}, { damage }, {}])).toEqual(containing(true, "replica 2 has damage on its disk"));
+});
+
 test("replicas that reach the operator but not each other order nothing", async () => {
   const [left, right] = [{ voters: [0, 1] }, { voters: [2, 3] }];
   expect(await verdict([left, left, right, right])).toEqual(containing(false, "too few of them hear each other"));

@@ -6,10 +6,11 @@ import { join } from "node:path";
 import { connect, Epochs, type Client } from "@narses/client";
 import type { Parameters } from "@narses/core";
 import { hasher, sha256, signingKeyFromSeed } from "@narses/crypto";
-import { createMemoryNetwork, type MemoryNetwork } from "@narses/network";
+import { createClientTransport, createMemoryNetwork, type MemoryNetwork } from "@narses/network";
 import { codecOf, type Codec } from "@narses/runtime";
 import { blockHash } from "@narses/wire";
 import { expect, onTestFinished, vi } from "vitest";
+import { reservePorts } from "../../../test/ports.ts";
 import { defineStateMachine } from "../../replica/src/index.ts";
 import { recordingLogger } from "../../runtime/test/support/fakes.ts";
 import {
@@ -63,7 +64,8 @@ export function flipBit(file: string, bit: number): void {
 
 export class DamagedCluster {
   readonly made: CreatedCluster;
-  readonly #network: MemoryNetwork;
+  /** Undefined if the replicas use TCP. */
+  readonly #network: MemoryNetwork | undefined;
   readonly #codec: Codec;
   readonly #replicas = new Map<number, RunningReplica>();
   readonly #logs = new Map<number, ReturnType<typeof recordingLogger>>();
@@ -72,17 +74,21 @@ export class DamagedCluster {
   #client: Client | undefined;
   #count = 0;
 
-  private constructor(made: CreatedCluster) {
+  private constructor(made: CreatedCluster, isTcp: boolean) {
     this.made = made;
-    this.#network = createMemoryNetwork({ replicas: made.homes.length });
+    this.#network = isTcp ? undefined : createMemoryNetwork({ replicas: made.homes.length });
     this.#codec = codecOf(new Epochs(made.cluster));
   }
 
   /** Starts a cluster, which ends with the test. */
-  static async create(options: CreateClusterOptions = {}): Promise<DamagedCluster> {
+  static async create(
+    options: CreateClusterOptions = {},
+    network: "memory" | "tcp" = "memory",
+  ): Promise<DamagedCluster> {
     const root = mkdtempSync(join(tmpdir(), "narses-damage-"));
-    const made = await createCluster(join(root, "cluster"), { parameters: PARAMETERS, ...options });
-    const cluster = new DamagedCluster(made);
+    const [port = 0] = await reservePorts(4);
+    const made = await createCluster(join(root, "cluster"), { port, parameters: PARAMETERS, ...options });
+    const cluster = new DamagedCluster(made, network === "tcp");
     onTestFinished(async () => {
       await cluster.#client?.close();
       for (const id of cluster.ids) await cluster.stop(id);
@@ -90,7 +96,10 @@ export class DamagedCluster {
     });
     for (const id of cluster.ids) await cluster.start(id);
     const key = signingKeyFromSeed(sha256(Buffer.from("a client")));
-    cluster.#client = await connect({ cluster: made.cluster, key, transport: cluster.#network.client() });
+    const transport =
+      cluster.#network?.client() ??
+      createClientTransport({ cluster: made.cluster, clusterId: cluster.replica(0).clusterId });
+    cluster.#client = await connect({ cluster: made.cluster, key, transport });
     return cluster;
   }
 
@@ -116,11 +125,12 @@ export class DamagedCluster {
   async start(id: number): Promise<void> {
     const logger = recordingLogger();
     this.#logs.set(id, logger);
+    const network = this.#network;
     const replica = await startReplica({
       home: this.path(id),
       app: notes,
       logger,
-      transport: ({ self }) => this.#network.transport(self),
+      ...(network && { transport: ({ self }) => network.transport(self) }),
     });
     void replica.stopped;
     this.#replicas.set(id, replica as RunningReplica);

@@ -147,6 +147,15 @@ groups:
           description: The job that saves the daily snapshot has failed, or cannot reach a replica. Try `narses snapshot save` by hand.
           runbook: apps/docs/runbooks/restore-a-backup.md
 
+      - alert: NarsesDiskDamaged
+        # Most repairs take less than a scrape interval, so the alert stays for a day. A restart resets the metric.
+        expr: narses_damaged == 1 or time() - max_over_time(narses_damage_found_timestamp_seconds[1d]) < 86400
+        labels: { severity: ticket }
+        annotations:
+          summary: "{{ $labels.instance }}: the replica has found damage on its disk"
+          description: Run `narses why` to see whether it could repair the damage. Check the disk and the memory in any case.
+          runbook: apps/docs/runbooks/damaged-data.md
+
       - alert: NarsesDiskLow
         expr: narses_disk_free_bytes < 2 * 1024 ^ 3
         for: 1m

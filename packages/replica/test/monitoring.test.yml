@@ -149,3 +149,20 @@ tests:
         eval_time: 89m
         exp_samples:
           - { labels: '{job="bank",alertname="NarsesStateRepaired"}', value: 1 }
+
+  - name: repaired damage raises an alert for a day, even across a restart, and unrepaired damage for longer
+    interval: 5m
+    input_series:
+      - { series: 'narses_damage_found_timestamp_seconds{job="repaired",instance="a"}', values: _ 300x5 stale }
+      - { series: 'narses_damaged{job="repaired",instance="a"}', values: 0x320 }
+      - { series: 'narses_damaged{job="lasting",instance="a"}', values: 1x320 }
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 20h
+        exp_samples:
+          - { labels: '{job="repaired",alertname="NarsesDiskDamaged"}', value: 1 }
+          - { labels: '{job="lasting",alertname="NarsesDiskDamaged"}', value: 1 }
+      - expr: *firing
+        eval_time: 25h
+        exp_samples:
+          - { labels: '{job="lasting",alertname="NarsesDiskDamaged"}', value: 1 }

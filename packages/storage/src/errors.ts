@@ -17,5 +17,5 @@ export const dataVersion = (file: string, found: number | undefined, ours: numbe
   );
 
 /** The remedy for a damaged state or block store. */
-export const FETCH_STATE = "a running replica fetches what is damaged from its peers; see the runbook for damaged data";
+export const FETCH_STATE = "start the replica, which repairs this with the help of its peers";
 export const NO_VOTES = "votes may be lost, so this replica must not vote from this log";

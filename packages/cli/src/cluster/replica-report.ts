@@ -37,6 +37,8 @@ export interface ReplicaState {
   readonly voters: readonly number[] | undefined;
   /** True while the replica neither votes nor executes, because its disk is full. */
   readonly frozen?: boolean | undefined;
+  /** The latest damage that the replica has found on its disk, if any. */
+  readonly damage?: { readonly what: string; readonly repaired: boolean } | undefined;
   /** How long the oldest request has been waiting, if any is. */
   readonly pendingOldestMs?: number | undefined;
   /** How far the agreed time is ahead of the replica's clock, if that is more than clocks may differ. */
@@ -96,6 +98,7 @@ const SCHEMA = z.object({
   voters: z.array(number).optional(),
   features: z.array(z.string()).optional(),
   disk: z.object({ frozenMs: z.number().nullable() }).nullish(),
+  damage: z.object({ what: z.string(), repaired: z.boolean() }).optional(),
   pendingOldestMs: z.number().nullish(),
   timeAheadMs: z.number().optional(),
 });
@@ -120,6 +123,7 @@ export async function replicaState(client: Client, replica: number): Promise<Rep
     voters,
     features,
     frozen: typeof status.disk?.frozenMs === "number",
+    damage: status.damage,
     pendingOldestMs: status.pendingOldestMs ?? undefined,
     timeAheadMs: status.timeAheadMs,
   };

@@ -162,6 +162,11 @@ export async function verdictOf(
     return { healthy: true, text };
   }
   const working = up.filter(({ obstacle }) => obstacle === undefined).length;
+  const damaged = up.find(({ status }) => status.damage?.repaired === false);
+  if (working === n && damaged !== undefined) {
+    const text = `all replicas answer, but replica ${damaged.replica} has damage on its disk; run: ${product.name} why`;
+    return { healthy: true, text };
+  }
   if (working === n) return { healthy: true, text: lagText(up, cluster) };
   const answer = up.length === n ? "all replicas answer" : `${up.length} of ${n} replicas answer`;
   const vote = working === up.length ? "" : `, ${working} of ${n} vote`;

@@ -77,8 +77,9 @@ function row(report: ReplicaReport, head: number, cluster: ClusterConfig, output
   ];
 }
 
-/** Returns a remark on a replica that works: its last repair, or its pruning. */
-function remark({ lastTransfer, prunedSeq }: ReplicaState): string {
+/** Returns a remark on a replica that works: damage on its disk, its last repair, or its pruning. */
+function remark({ damage, lastTransfer, prunedSeq }: ReplicaState): string {
+  if (damage !== undefined) return `damage on disk, ${damage.repaired ? "repaired" : "NOT repaired"}: ${damage.what}`;
   if (lastTransfer?.reason !== "diverged")
     return prunedSeq === undefined ? "" : `keeps blocks from ${prunedSeq + 1} on`;
   const { seq, difference } = lastTransfer;

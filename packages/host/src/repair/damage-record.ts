@@ -10,6 +10,8 @@ import {
 import { REPAIRS_PER_HOUR_MAX } from "../limits.ts";
 
 const HOUR_MS = 3_600_000;
+export const NO_PEER =
+  "this cluster has no other replica to fetch the state from. Follow the runbook for a lost cluster";
 
 export const isDamage = (error: unknown): error is NarsesError =>
   error instanceof NarsesError && error.code === "DATA_CORRUPT";
@@ -87,7 +89,8 @@ export class DamageRecord {
   follow(status: ReplicaStatus): boolean {
     const damage = this.#damage;
     if (damage === undefined || damage.repaired || this.#pending !== undefined) return false;
-    const [lasting] = this.#unrepairable.values();
+    const isStranded = status.n === 1 && (status.transfer !== null || status.engine.silence?.cause === "amnesia");
+    const [lasting = isStranded ? NO_PEER : undefined] = this.#unrepairable.values();
     this.#setObstacle(lasting ?? blockNobodyHas(status));
     const { blockGaps, halted, engine, head, lastBlock = 0 } = status;
     const hasState = halted === null && head.seq >= Math.max(engine.stableSeq, lastBlock);

@@ -22,7 +22,7 @@ import {
 } from "@narses/storage";
 import { ResourceStack } from "../start/resource-stack.ts";
 import type { Surroundings } from "../start/surroundings.ts";
-import { damageText, isDamage } from "./damage-record.ts";
+import { damageText, isDamage, NO_PEER } from "./damage-record.ts";
 
 /** Each store may need a repair, and then they may not fit each other. A further one would not help. */
 const REPAIRS_MAX = 3;
@@ -63,14 +63,14 @@ export async function openRepairedStores(options: StoresOptions): Promise<OpenSt
       const isSameStore = cause !== undefined && cause.data["path"] === error.data["path"];
       if (obstacle !== undefined && isSameStore) throw unrepairable(error, obstacle);
       if (repairs === REPAIRS_MAX) throw unrepairable(error, `it is still damaged after a repair. ${START_OVER}`);
-      options.damage.report(error);
+      // Stores that no longer fit each other are a consequence of the damage that was just reported.
+      if (cause === undefined || error.data["path"] !== undefined) options.damage.report(error);
       cause = error;
     }
   }
 }
 
 const START_OVER = "Remove state and blocks (not votes) from the data directory, and start once with --rejoin";
-const NO_PEER = "this cluster has no other replica to fetch it from. Restore the latest snapshot as a new cluster";
 const NEEDS_SNAPSHOT =
   "this cluster began with a snapshot, which a repair needs. Move the data directory away, " +
   "run `snapshot restore FILE --home DIR` with that snapshot, and start once with --rejoin";
@@ -96,6 +96,10 @@ async function open(options: StoresOptions): Promise<OpenStores> {
     resources.add(blocks, () => blocks.close());
     if (options.mayBeAhead !== true)
       await openHeads({ cluster, clusterId, epochs, app, state, blocks, hasher, logger, mustExist });
+    // A single replica skips no blocks, so its gap is left from an earlier repair.
+    const gap = cluster.replicas.length === 1 ? blocks.gaps.at(-1) : undefined;
+    if (gap !== undefined && options.damage.status.damage === undefined)
+      options.damage.report(new NarsesError("DATA_CORRUPT", `blocks ${gap.first} to ${gap.last} are lost`));
     isOpen = true;
     return { state, blocks, close: () => resources.close() };
   } catch (error) {

@@ -22,6 +22,7 @@ export function readLog(log: Buffer): LogContent {
   const records: Buffer[] = [];
   let fragments: Buffer[] | undefined;
   let damage: number | undefined;
+  let resumedAt: number | undefined;
   let at = 0;
   while (at < written && at + HEADER_BYTES <= log.length) {
     const blockEnd = at - (at % BLOCK_BYTES) + BLOCK_BYTES;
@@ -32,13 +33,14 @@ export function readLog(log: Buffer): LogContent {
     const end = at + HEADER_BYTES + log.readUInt16LE(at + 4);
     const checksum = log.readUInt32LE(at);
     if (end > Math.min(blockEnd, log.length) || checksumOf(log.subarray(at + 6, end)) !== checksum) {
+      // If only the length is damaged, the checksum fits another length.
+      const length = checkedPrefix(log.subarray(at + 6, blockEnd), (sum) => sum === checksum);
       const isCutShort = end <= blockEnd && (end > log.length || end >= written + TORN_ZEROS_MIN);
-      // A damaged length also points beyond the end, but then the checksum fits a shorter fragment.
-      const isTorn = isCutShort && checkedPrefix(log.subarray(at + 6, end), (sum) => sum === checksum) === undefined;
-      if (!isTorn) damage ??= at;
-      // The rest of the block is skipped, because a client's data in it could look like a fragment.
+      if (!isCutShort || length !== undefined) damage ??= at;
+      // Two bad fragments in a row leave no way to find the next one. A client's data could look like one.
+      at = at === resumedAt ? blockEnd : Math.min(blockEnd, length === undefined ? end : at + 6 + length);
+      resumedAt = at % BLOCK_BYTES === 0 ? undefined : at;
       fragments = undefined;
-      at = blockEnd;
       continue;
     }
     const type = log[at + 6];

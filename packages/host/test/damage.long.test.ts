@@ -1,0 +1,146 @@
+/** Tests what a replica reports about damage on its disk, what it fetches, and what it does if no peer can help. */
+import { readdirSync } from "node:fs";
+import { expect, test } from "vitest";
+import { openLevel, type Level } from "../../storage/src/level/open.ts";
+import { REPAIRS_PER_HOUR_MAX } from "../src/limits.ts";
+import { DamagedCluster, eventually, flipBit } from "./damaged-cluster.ts";
+
+const blockKey = (seq: number): Uint8Array => Uint8Array.of(0, 0, 0, 0, 0, 0, 0, seq);
+
+/** Changes a store of a stopped replica so that its files stay valid, as a compaction of damaged tables does. */
+async function change(directory: string, edit: (db: Level) => Promise<void>): Promise<void> {
+  const db = await openLevel(directory, {}, true);
+  await edit(db);
+  await db.close();
+}
+
+/** Damages the last page of the application's data. The upper half of the buckets holds the sessions. */
+async function damagePage(db: Level): Promise<void> {
+  const pages = { gt: Uint8Array.of(0x70), lt: Uint8Array.of(0x70, 0, 0, 0x80), reverse: true };
+  for await (const [key, page] of db.iterator(pages)) {
+    if (Buffer.from(page).includes("note/")) return db.put(key, page.with(-1, 0));
+  }
+}
+
+function firstFile(cluster: DamagedCluster, id: number, store: string, ending: string): string {
+  const name = readdirSync(cluster.path(id, "data", store))
+    .sort()
+    .find((one) => one.endsWith(ending));
+  return cluster.path(id, "data", store, name ?? "none");
+}
+
+async function withHistory(...options: Parameters<typeof DamagedCluster.create>): Promise<DamagedCluster> {
+  const cluster = await DamagedCluster.create(...options);
+  await cluster.order(24);
+  for (const id of cluster.ids) await cluster.expectWhole(id, 0);
+  return cluster;
+}
+
+test("blocks that a flip drops from the log are reported, and fetched when a peer is back", async () => {
+  const cluster = await withHistory();
+  for (const id of cluster.ids) await cluster.stop(id);
+  const log = firstFile(cluster, 3, "blocks", ".log");
+  flipBit(log, 8 * 5_000);
+  await cluster.start(3);
+  const replica = cluster.replica(3);
+  expect(replica.status().damage).toMatchObject({ what: expect.stringContaining(log) as string, repaired: false });
+  expect(replica.why().findings.join()).toContain(`to repair damage on its disk: ${log}`);
+  expect(await replica.metrics()).toMatch(/^narses_damaged 1$[^]*^narses_damage_found_timestamp_seconds \d{10}/m);
+
+  for (const id of [0, 1]) await cluster.start(id);
+  await cluster.expectWhole(3, 0);
+  expect(cluster.log(3)).toContain("the damage on disk is repaired");
+  expect(await replica.metrics()).toMatch(/^narses_damaged 0$/m);
+  // Replica 2 is down, so this needs the votes of replica 3.
+  await cluster.order(2);
+});
+
+test("the background scrub finds a flip in a running replica, which repairs it and reconnects", async () => {
+  const cluster = await withHistory({}, "tcp");
+  flipBit(firstFile(cluster, 3, "blocks", ".log"), 8 * 5_000);
+  await eventually(() => expect(cluster.replica(3).status().damage?.repaired).toBe(true));
+  await cluster.stop(2);
+  await cluster.order(2);
+  await cluster.expectWhole(3, 0);
+  await cluster.replica(3).scrub();
+  expect(await cluster.replica(3).metrics()).toMatch(/^narses_scrubbed_timestamp_seconds \d{10}/m);
+});
+
+test("a client's request that meets a damaged page starts a repair, which fetches only that page", async () => {
+  const cluster = await withHistory();
+  await eventually(() => expect(cluster.replica(3).status().engine.stableSeq).toBe(24));
+  await cluster.stop(3);
+  await change(cluster.path(3, "data", "state"), damagePage);
+  await cluster.start(3);
+  await cluster.expectNoWrongAnswer(3);
+  await cluster.expectWhole(3, 0);
+  const { damage, lastTransfer } = cluster.replica(3).status();
+  expect(damage?.what).toMatch(/^page \d+ of state .* does not match its hash$/);
+  expect(lastTransfer?.bytes).toBeLessThan(1_000);
+  expect(cluster.log(3)).not.toContain("VOTES LOST");
+});
+
+test("blocks that are missing without a trace, as release 0.2 left them, come back with block 0", async () => {
+  const cluster = await withHistory();
+  await cluster.stop(3);
+  await change(cluster.path(3, "data", "blocks"), (db) =>
+    db.batch([0, 5, 6, 9].map((seq) => ({ type: "del", key: blockKey(seq) }))),
+  );
+  await cluster.start(3);
+  await cluster.expectWhole(3, 0);
+  expect(cluster.replica(3).status()).toMatchObject({ lastTransfer: null, counters: { blocksFilled: 3 } });
+});
+
+test("a replica that has lost its latest blocks keeps the older ones", async () => {
+  const cluster = await withHistory();
+  await cluster.stop(3);
+  await change(cluster.path(3, "data", "blocks"), (db) => db.clear({ gte: blockKey(23) }));
+  await cluster.start(3);
+  await cluster.expectWhole(3, 0);
+  expect(cluster.replica(3).status().counters.blocksFilled).toBeLessThan(20);
+});
+
+test.for([1, 4])("if none of %i replicas has a block, each says so and goes on ordering", async (replicas) => {
+  const cluster = await withHistory({ replicas });
+  for (const id of cluster.ids) {
+    await cluster.stop(id);
+    await change(cluster.path(id, "data", "blocks"), (db) => db.del(blockKey(5)));
+  }
+  for (const id of cluster.ids) {
+    await cluster.start(id);
+    await cluster.replica(id).scrub();
+  }
+  const expectLost = (): void => {
+    expect(cluster.replica(0).why().findings.join()).toMatch(/cannot repair damage.*no other replica has block 5/);
+    expect(cluster.log(0)).toContain("the damage on disk cannot be repaired");
+  };
+  await eventually(expectLost);
+  await cluster.order(2);
+  if (replicas > 1) return;
+  await cluster.stop(0);
+  await cluster.start(0);
+  await eventually(expectLost);
+});
+
+test("a single replica keeps its damaged state, says that it cannot repair it, and goes on", async () => {
+  const cluster = await withHistory({ replicas: 1 });
+  await cluster.stop(0);
+  await change(cluster.path(0, "data", "state"), damagePage);
+  await cluster.start(0);
+  await cluster.replica(0).scrub();
+  await eventually(() => expect(cluster.replica(0).health().healthy).toBe(true));
+  await eventually(() => expect(cluster.replica(0).status().damage?.obstacle).toContain("no other replica"));
+  await cluster.order(1);
+  await expect(cluster.ask(0)).rejects.toThrow();
+});
+
+test("a replica whose disk keeps damaging its data stops", async () => {
+  const cluster = await withHistory();
+  const replica = cluster.replica(3);
+  for (let repairs = 0; repairs <= REPAIRS_PER_HOUR_MAX; repairs++) {
+    await cluster.expectWhole(3, 0);
+    flipBit(cluster.path(3, "data", "blocks", "CURRENT"), 0);
+    await replica.scrub();
+  }
+  expect((await replica.stopped)?.message).toContain("replace this disk");
+});
