@@ -34,7 +34,7 @@ import type { PendingBundles } from "../intake/pending.ts";
 import type { Backfill, BackfillStatus } from "../transfer/backfill.ts";
 import type { SavedSnapshot } from "../reads/snapshots.ts";
 import type { Transfer, TransferReport, TransferStatus } from "../transfer/transfer.ts";
-import { isSilent, type Listener } from "./voters.ts";
+import { isSilent, type Listener } from "./silent-peers.ts";
 
 export interface PeerStatus {
   readonly replica: ReplicaId;

@@ -2,25 +2,9 @@
  * Works out which replicas vote, and what an operator should do if too few do. A cluster can be stuck even though every
  * replica responds.
  */
-import { PEER_SILENT_MS } from "../limits.ts";
-import type { PeerStatus, ReplicaStatus } from "./status.ts";
-import { counted, replicas, seconds } from "./words.ts";
-
-export type Listener = Pick<ReplicaStatus, "replica" | "engine" | "uptimeMs">;
-
-/**
- * Returns true if a connected peer has been silent for too long. Even an idle peer sends something every second. With
- * Raft and Multi-Paxos, followers do not talk to each other, so only links to and from the leader count.
- */
-export const isSilent = (
-  { replica: self, engine: { name, primary }, uptimeMs }: Listener,
-  { replica, connected, silentMs }: PeerStatus,
-): boolean =>
-  connected && (silentMs ?? uptimeMs) > PEER_SILENT_MS && (name === "pbft" || primary === self || primary === replica);
-
-/** Describes a silent peer. The text follows a subject such as "replica 3". */
-export const silenceText = ({ uptimeMs }: Listener, { silentMs }: PeerStatus): string =>
-  `has been silent for ${seconds(silentMs ?? uptimeMs)}, so it may be hung or frozen`;
+import { isSilent, silenceText } from "./silent-peers.ts";
+import type { ReplicaStatus } from "./status.ts";
+import { counted, replicas } from "./words.ts";
 
 /** Describes a replica's reported reason for not voting. The text follows a subject such as "replica 3". */
 export const muteText = (mute: string): string =>

@@ -13,7 +13,8 @@ import { spaceNeededText } from "./disk-space.ts";
 import type { ProblemIncident, RejectionIncident } from "../telemetry/incidents.ts";
 import type { TransferStatus } from "../transfer/transfer.ts";
 import type { PeerStatus, ReplicaStatus } from "./status.ts";
-import { isSilent, muteText, shortageOf, silenceText, wayOutOf } from "./voters.ts";
+import { isSilent, silenceText } from "./silent-peers.ts";
+import { muteText, shortageOf, wayOutOf } from "./voters.ts";
 import { counted, listed, seconds } from "./words.ts";
 
 /** A replica whose vote is missing, and why, as far as this replica can tell. */
