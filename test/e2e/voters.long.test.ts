@@ -126,12 +126,14 @@ const allVote = (): Promise<void> =>
 
 const dataOf = (id: number): string => join(cluster.home(id), "data");
 
-/** Restarts a replica with `--rejoin` and without its data directory, which is kept aside. */
-async function loseDisk(id: number): Promise<void> {
-  expect(await cluster.stop(id)).toBe(0);
-  rmSync(`${dataOf(id)}-lost`, { recursive: true, force: true });
-  renameSync(dataOf(id), `${dataOf(id)}-lost`);
-  await cluster.start(id, "--rejoin");
+/** Stops replicas together, and starts them with `--rejoin` and without their data directories, which are kept aside. */
+async function loseDisks(...ids: readonly number[]): Promise<void> {
+  for (const id of ids) {
+    expect(await cluster.stop(id)).toBe(0);
+    rmSync(`${dataOf(id)}-lost`, { recursive: true, force: true });
+    renameSync(dataOf(id), `${dataOf(id)}-lost`);
+  }
+  await Promise.all(ids.map((id) => cluster.start(id, "--rejoin")));
 }
 
 /** Restarts a replica, and records how long it takes until all vote and how long payments pause. */
@@ -178,7 +180,7 @@ test(
   async () => {
     payments.longestPauseMs();
     const startedMs = performance.now();
-    await loseDisk(3);
+    await loseDisks(3);
     await allVote();
     record("a new disk", { backMs: performance.now() - startedMs, pauseMs: payments.longestPauseMs(), quietMs });
   },
@@ -196,7 +198,7 @@ const untilPrinted = (command: string, text: RegExp): Promise<void> =>
 
 /** Takes the disks of two replicas, which stops the cluster, and waits until every replica reports what to do. */
 async function loseTwoDisks(): Promise<void> {
-  for (const id of [lower, higher]) await loseDisk(id);
+  await loseDisks(lower, higher);
   await until(
     "every replica to report what the operator must do",
     async () =>

@@ -51,9 +51,9 @@ test.each([undefined, "raft"] as const)("a replica with other rules is never rea
   expect(await readyLine(start(`--home old/replica-${last} --app app.mjs`))).toMatch(/^ready .* block [1-9]\d*$/);
 });
 
-test("a replica without data is ready with the block of its peers, or says that it still waits for them", async () => {
+test("a replica without data is ready with the block of its peers, or says that they may be further", async () => {
   await site.createCluster();
-  const { seq } = await site.submit("old", 3);
+  const { seq } = await site.submit("old", 11);
   await site.replicas.pop()?.stop();
   const rejoin = (): Started => {
     rmSync(site.path("old/replica-3/data"), { recursive: true });
@@ -65,7 +65,7 @@ test("a replica without data is ready with the block of its peers, or says that 
 
   await site.stop();
   await site.ok("stop --home @old/replica-3");
-  expect(await readyLine(rejoin())).toBe("ready replica 3 pid N block 0 (waiting for the state from its peers)");
+  expect(await readyLine(rejoin())).toBe("ready replica 3 pid N block 0 (its peers may be further)");
 });
 
 test.runIf(existsSync("/proc/self"))("stop waits for a replica that is still loading its program", async () => {

@@ -12,10 +12,11 @@ const WAIT_MS_MAX = 20_000;
 const POLL_MS = 20;
 
 /** Returns the block that the replica has to reach. A replica that lost its data must first hear that from peers. */
-function goalOf({ head, knownSeq = 0, behind, transfer, engine, peers }: ReplicaStatus): number | undefined {
+function goalOf({ head, knownSeq = 0, behind, transfer, engine, peers, f }: ReplicaStatus): number | undefined {
   const goal = Math.max(knownSeq, head.seq + behind, transfer?.seq ?? 0);
-  const isEmpty = goal === 0 && engine.silence?.cause === "amnesia";
-  return isEmpty && !peers.every(({ executedSeq }) => executedSeq === 0) ? undefined : goal;
+  // A peer's claim is 0 until its first report arrives.
+  const hasHeard = peers.filter(({ executedSeq }) => (executedSeq ?? 0) > 0).length > f;
+  return engine.silence?.cause !== "amnesia" || hasHeard || goal > head.seq ? goal : undefined;
 }
 
 /**
@@ -29,16 +30,15 @@ export async function untilCaughtUp(
   const startedMs = performance.now();
   let progressMs = startedMs;
   let reached = 0;
-  let goal: number | undefined;
   for (;;) {
     const status = replica.status();
     const nowMs = performance.now();
-    goal ??= goalOf(status);
+    const goal = goalOf(status);
     if (goal !== undefined && status.head.seq >= goal) return undefined;
     if (status.head.seq > reached) progressMs = nowMs;
     reached = status.head.seq;
     if (signal.aborted || nowMs - progressMs > PATIENCE_MS || nowMs - startedMs > WAIT_MS_MAX)
-      return goal === undefined ? "waiting for the state from its peers" : `catching up to block ${goal}`;
+      return goal === undefined ? "its peers may be further" : `catching up to block ${goal}`;
     await delay(POLL_MS);
   }
 }
