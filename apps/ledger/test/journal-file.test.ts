@@ -138,6 +138,11 @@ describe("a journal", () => {
       /^f\.journal:2: "1,250" can be 1250 or 1\.250/,
     ],
     [
+      "declares a commodity again without its decimal mark",
+      `commodity 1,000.00 EUR\ncommodity EUR\n${one("a  -1,250 EUR", "b")}`,
+      /^f\.journal:4: "1,250" can be 1250 or 1\.250/,
+    ],
+    [
       "has both $ and USD",
       one("a  $-80.00", "b") + one("a  -20.00 USD", "b"),
       /^f\.journal:5: "USD" and "\$" are two commodities in hledger/,

@@ -59,6 +59,8 @@ const ODD_COMMENTS = [
 export class RandomJournal {
   readonly isOdd: boolean;
   readonly text: string;
+  /** Set in the odd journals that concentrate on directives and on numbers that depend on them. */
+  readonly #isAboutMarks: boolean;
   #state: number;
   readonly #mark: string;
   /** The sums of the postings so far, in hundredths. */
@@ -67,11 +69,13 @@ export class RandomJournal {
   constructor(seed: number) {
     this.#state = Math.imul(seed, 0x9e3779b1);
     this.isOdd = seed % 4 !== 0;
+    this.#isAboutMarks = seed % 4 === 2;
     this.#mark = this.#pick([".", ","]);
     const sample = `${this.#number(100_000)} EUR`;
     const entries = ["Y 2026", this.#pick(["", `decimal-mark ${this.#mark}`, `commodity ${sample}`]), `D ${sample}`];
     const count = 1 + this.#below(4);
     for (let i = 0; i < count; i++) {
+      if (this.#isAboutMarks) entries.push(this.#pick(DIRECTIVES), this.#pick(DIRECTIVES));
       entries.push(this.#odd(2, DIRECTIVES) ?? "", this.#odd(20, ODD_LINES) ?? this.#pick(HARMLESS));
       entries.push(this.#transaction(i));
     }
@@ -91,9 +95,9 @@ export class RandomJournal {
     return choices[this.#below(choices.length)] as T;
   }
 
-  /** Picks a choice once in `oneIn` calls, and only in an odd journal. */
+  /** Picks a choice once in `oneIn` calls, and only in an odd journal that does not concentrate on marks. */
   #odd<T>(oneIn: number, choices: readonly T[]): T | undefined {
-    return this.isOdd && this.#below(oneIn) === 0 ? this.#pick(choices) : undefined;
+    return this.isOdd && !this.#isAboutMarks && this.#below(oneIn) === 0 ? this.#pick(choices) : undefined;
   }
 
   #number(cents: number): string {
@@ -129,9 +133,9 @@ export class RandomJournal {
     const account = this.#pick(Object.keys(ACCOUNTS));
     this.#posted.push({ account, symbol, cents });
     const gap = this.#odd(40, [" ", "\t"]) ?? this.#pick(["  ", "      ", " \t"]);
-    const digits = this.#odd(4, [this.#pick(ODD_NUMBERS), "1,250", "1.250"]);
+    const digits = this.#isAboutMarks ? this.#pick(["1,250", "1.250"]) : this.#odd(6, ODD_NUMBERS);
     const amount = isWritten ? gap + this.#amount(cents, symbol, digits) : "";
-    const assertion = isWritten && this.#below(4) === 0 ? this.#assertion(account, symbol) : "";
+    const assertion = isWritten && !this.#isAboutMarks && this.#below(3) === 0 ? this.#assertion(account, symbol) : "";
     const comment = this.#odd(6, ODD_COMMENTS) ?? this.#pick(["", "", "  ; tea", "\n    ; for: Orla"]);
     return `${this.#pick(["  ", "    ", "\t"])}${this.#pick(["", "", "* ", "! "])}${account}${amount}${assertion}${comment}`;
   }
