@@ -240,7 +240,8 @@ it("overlapping bank statements pay their common lines once, using the mapping p
   expect(guess).toMatchObject({
     exit: 0,
     map: `${first}.map.json`,
-    toFillIn: [expect.stringContaining("account") as string],
+    // The IBAN is the same in every row, so it could be the holder's.
+    toFillIn: [expect.stringMatching(/^account:/) as string, expect.stringMatching(/^other:/) as string],
     payments: 3,
   });
   const map = ["--map", `${first}.map.json`];
@@ -249,7 +250,10 @@ it("overlapping bank statements pay their common lines once, using the mapping p
     code: "MAPPING_INVALID",
     message: expect.stringContaining('"account" is still to be filled in') as string,
   });
-  writeFileSync(`${first}.map.json`, JSON.stringify({ ...(guess["mapping"] as object), account: { value: "OWN:1" } }));
+  writeFileSync(
+    `${first}.map.json`,
+    JSON.stringify({ ...(guess["mapping"] as object), account: { value: "OWN:1" }, other: "IBAN" }),
+  );
   expect(await bank.ledger("import", first, ...map)).toMatchObject({ exit: 0, applied: 3 });
   expect(await bank.ledger("import", second, ...map)).toMatchObject({ exit: 0, applied: 2, replayed: 2 });
   expect(await bank.balance("SHOP:1")).toBe("9.00");

@@ -2,7 +2,8 @@
  * Imports files again into a ledger that release 0.2 paid them into. `make-paid-by-0.2.ts` made the sample. Nothing may
  * be paid twice, whether the import still finds those payments in recent blocks or only in the ledger's state.
  */
-import { readFileSync } from "node:fs";
+import { copyFileSync, readFileSync, renameSync } from "node:fs";
+import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { withConnection } from "../src/cli/connection.ts";
@@ -12,10 +13,25 @@ import { RunningBank } from "./running-bank.ts";
 
 const SAMPLE = fileURLToPath(new URL("paid-by-0.2.tar.gz", import.meta.url));
 
+/** Replaces the ledger with a recovered one, which has its state and none of its blocks. */
+async function recover(bank: RunningBank): Promise<void> {
+  const [old, fresh] = [bank.path("old"), bank.path("bank")];
+  renameSync(fresh, old);
+  for (const args of [
+    ["plan", fresh, "--survivor", join(old, "replica-0"), "--reason", "test"],
+    ["sign", fresh, "--key", join(old, "replica-0/replica.key")],
+  ])
+    expect(await bank.run("recover", ...args, "--dir", old)).toMatchObject({ exit: 0 });
+  copyFileSync(join(old, "admin.key"), join(fresh, "admin.key"));
+}
+
 describe.each([
-  { age: "in recent blocks", blocks: 0 },
-  { age: "long ago", blocks: JOURNAL_BLOCKS_MAX },
-])("what release 0.2 paid $age", ({ blocks }) => {
+  { age: "in recent blocks", blocks: 0, prepare: undefined },
+  { age: "before a recovery", blocks: 0, prepare: recover },
+  ...(process.env["NARSES_E2E"] === "full"
+    ? [{ age: "long ago", blocks: JOURNAL_BLOCKS_MAX, prepare: undefined }]
+    : []),
+])("what release 0.2 paid $age", ({ blocks, prepare }) => {
   let bank: RunningBank;
   const again = (name: string, ...flags: readonly string[]): Promise<object> =>
     bank.ledger("import", bank.path(name), ...flags);
@@ -24,7 +40,7 @@ describe.each([
   const refusal = (text: string): object => ({ message: expect.stringContaining(text) as string });
 
   beforeAll(async () => {
-    bank = await RunningBank.open(SAMPLE);
+    bank = await RunningBank.open(SAMPLE, prepare);
     await withConnection({ dir: bank.path("bank"), timeout: 60 }, {}, async ({ ledger }) => {
       for (let i = 0; i < blocks; i++) await ledger.ask({ type: "summary" });
     });

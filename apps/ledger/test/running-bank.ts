@@ -39,10 +39,11 @@ export class RunningBank {
     return bank;
   }
 
-  /** Starts a stored ledger of one replica. The archive holds the folder `bank`, and any files beside it. */
-  static async open(archive: string): Promise<RunningBank> {
+  /** Starts a ledger of one replica from the folder `bank` of an archive. `prepare` may change the folder first. */
+  static async open(archive: string, prepare?: (bank: RunningBank) => Promise<void>): Promise<RunningBank> {
     const bank = new RunningBank();
     execFileSync("tar", ["xzf", archive, "-C", bank.#root]);
+    await prepare?.(bank);
     const addresses = [`/ip4/127.0.0.1/tcp/${await freePorts(1)}`];
     const extend = (name: string, fields: object): string =>
       bank.file(name, JSON.stringify({ ...(JSON.parse(readFileSync(bank.path(name), "utf8")) as object), ...fields }));
