@@ -2,8 +2,7 @@
 import { once } from "node:events";
 import { existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { createServer, type Socket } from "node:net";
-import { NarsesError, type ClusterConfig } from "@narses/core";
-import type { Receipt } from "@narses/client";
+import { NarsesError, type ClusterConfig, type Receipt } from "@narses/core";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { withConnection } from "../src/connection.ts";
 import { saveReceipt } from "../src/receipts/receipt-file.ts";

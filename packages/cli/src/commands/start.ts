@@ -35,15 +35,16 @@ const LEVELS = ["debug", "info", "warn", "error", "silent"];
  * does not need. Such an option may have been meant for another machine.
  */
 function startNote(
-  { replica, disk, engine: { silence } }: ReplicaStatus,
+  { first, now: { replica, disk, engine } }: { readonly first: ReplicaStatus; readonly now: ReplicaStatus },
   { rejoin, trustSurvivors }: StartFlags,
   name: string,
 ): string | undefined {
   if (typeof disk?.frozenMs === "number")
     return `replica ${replica} is frozen, because its disk is full; to see how much space it needs, run: ${name} why`;
-  if (silence?.cause === "amnesia")
+  if (engine.silence?.cause === "amnesia")
     return `replica ${replica} does not vote yet; to see why, and what it is waiting for, run: ${name} why`;
-  if (silence === undefined || (rejoin !== true && trustSurvivors !== true)) return undefined;
+  const hadVoteLog = first.engine.silence?.cause === "recalling";
+  if (!hadVoteLog || (rejoin !== true && trustSurvivors !== true)) return undefined;
   return (
     `replica ${replica} has its vote log, so it needs neither --rejoin nor --trust-survivors; ` +
     `to see which replicas have lost theirs, run: ${name} why`
@@ -111,6 +112,7 @@ async function serve(
     failure = error;
     ending.abort();
   });
+  const first = replica.status();
   const lacks = await untilCaughtUp(replica, ended);
   if (!ended.aborted) {
     const status = replica.status();
@@ -119,7 +121,7 @@ async function serve(
       { ready: true, replica: status.replica, pid: process.pid, block: seq, caughtUp: lacks === undefined },
       `ready replica ${status.replica} pid ${process.pid} block ${seq}${lacks === undefined ? "" : ` (${lacks})`}`,
     );
-    const note = startNote(status, flags, product.name);
+    const note = startNote({ first, now: status }, flags, product.name);
     if (note !== undefined) context.output.note(note);
     await once(ended, "abort");
   }
