@@ -1,5 +1,6 @@
 /** Tests what a replica reports about damage on its disk, what it fetches, and what it does if no peer can help. */
-import { readdirSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
+import { crc32 } from "node:zlib";
 import { expect, test } from "vitest";
 import { openLevel, type Level } from "../../storage/src/level/open.ts";
 import { REPAIRS_PER_HOUR_MAX } from "../src/limits.ts";
@@ -98,6 +99,67 @@ test("a replica that has lost its latest blocks keeps the older ones", async () 
   await cluster.start(3);
   await cluster.expectWhole(3, 0);
   expect(cluster.replica(3).status().counters.blocksFilled).toBeLessThan(20);
+});
+
+test("a damaged block that the replay meets while the replica starts is repaired", async () => {
+  const cluster = await withHistory({}, "tcp");
+  await cluster.order(2);
+  await cluster.expectWhole(3, 0);
+  await cluster.stop(3);
+  await change(cluster.path(3, "data", "blocks"), (db) => db.put(blockKey(25), Uint8Array.of(1)));
+  await cluster.start(3);
+  await cluster.expectWhole(3, 0);
+  expect(cluster.replica(3).status().damage?.what).toMatch(/^block 25 /);
+});
+
+test("a Raft replica recovers from damage in its vote log, its state and its blocks at once", async () => {
+  const cluster = await withHistory({ engine: "raft" });
+  await cluster.stop(2);
+  flipBit(firstFile(cluster, 2, "votes", ".wal"), 0);
+  flipBit(firstFile(cluster, 2, "state", ".log"), 8 * 5_000);
+  flipBit(firstFile(cluster, 2, "blocks", ".log"), 8 * 5_000);
+  await cluster.start(2);
+  await cluster.expectWhole(2, 0);
+});
+
+test.for(["pbft", "raft", "paxos"] as const)(
+  "with %s, the state and blocks of an earlier epoch are repaired",
+  async (engine) => {
+    const cluster = await withHistory({ engine }, "tcp");
+    await cluster.reconfigure();
+    await cluster.order(1);
+    await cluster.expectWhole(2, 0);
+    await cluster.stop(2);
+    await change(cluster.path(2, "data", "state"), damagePage);
+    await change(cluster.path(2, "data", "blocks"), (db) => db.del(blockKey(5)));
+    flipBit(cluster.path(2, "data", "epochs", "1.link"), 800);
+    await cluster.start(2);
+    // A scrub ends at the first damage.
+    await eventually(async () => {
+      await cluster.replica(2).scrub();
+      expect(cluster.replica(2).status().scrubbedMs).toBeDefined();
+    });
+    await cluster.expectWhole(2, 0);
+    const links = [cluster.path(2, "data"), cluster.path(2)].map((where) =>
+      readFileSync(`${where}/epochs/1.link`, "hex"),
+    );
+    expect(links[0]).toBe(links[1]);
+  },
+);
+
+test("a block that is intact but cannot be decoded is logged, and neither removed nor repaired", async () => {
+  const cluster = await withHistory({ replicas: 1 });
+  await cluster.stop(0);
+  const checksum = crc32("no block", crc32(blockKey(5)));
+  const value = Buffer.concat([
+    Buffer.from(`01${checksum.toString(16).padStart(8, "0")}`, "hex"),
+    Buffer.from("no block"),
+  ]);
+  await change(cluster.path(0, "data", "blocks"), (db) => db.put(blockKey(5), value));
+  await cluster.start(0);
+  await cluster.replica(0).scrub();
+  expect(cluster.log(0)).toMatch(/block 5 of .* cannot be decoded/);
+  expect(cluster.replica(0).status().damage).toBeUndefined();
 });
 
 test.for([1, 4])("if none of %i replicas has a block, each says so and goes on ordering", async (replicas) => {

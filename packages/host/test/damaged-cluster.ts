@@ -3,8 +3,8 @@ import { createHash } from "node:crypto";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { connect, Epochs, type Client } from "@narses/client";
-import type { Parameters } from "@narses/core";
+import { changeTo, connect, Epochs, signChange, type AppClient } from "@narses/client";
+import { epoch, type Parameters } from "@narses/core";
 import { hasher, sha256, signingKeyFromSeed } from "@narses/crypto";
 import { createClientTransport, createMemoryNetwork, type MemoryNetwork } from "@narses/network";
 import { codecOf, type Codec } from "@narses/runtime";
@@ -15,6 +15,7 @@ import { defineStateMachine } from "../../replica/src/index.ts";
 import { recordingLogger } from "../../runtime/test/support/fakes.ts";
 import {
   createCluster,
+  loadHome,
   startReplica,
   type CreateClusterOptions,
   type CreatedCluster,
@@ -66,12 +67,12 @@ export class DamagedCluster {
   readonly made: CreatedCluster;
   /** Undefined if the replicas use TCP. */
   readonly #network: MemoryNetwork | undefined;
-  readonly #codec: Codec;
+  #codec: Codec;
   readonly #replicas = new Map<number, RunningReplica>();
   readonly #logs = new Map<number, ReturnType<typeof recordingLogger>>();
   /** The hash and the results of each block, as an undamaged replica has served them. */
   readonly #blocks: string[] = [];
-  #client: Client | undefined;
+  #client: AppClient<string, number, null, Summary> | undefined;
   #count = 0;
 
   private constructor(made: CreatedCluster, isTcp: boolean) {
@@ -99,7 +100,7 @@ export class DamagedCluster {
     const transport =
       cluster.#network?.client() ??
       createClientTransport({ cluster: made.cluster, clusterId: cluster.replica(0).clusterId });
-    cluster.#client = await connect({ cluster: made.cluster, key, transport });
+    cluster.#client = await connect({ cluster: made.cluster, key, transport, app: notes });
     return cluster;
   }
 
@@ -145,6 +146,16 @@ export class DamagedCluster {
       const submitted = await this.#client?.submit(noteOf(this.#count), { timeoutMs: 90_000 });
       expect(submitted?.result).toBe(this.#count++);
     }
+  }
+
+  /** Begins epoch 1 with the same replicas. */
+  async reconfigure(): Promise<void> {
+    const { clusterId } = this.replica(0);
+    let change = changeTo({ ...this.made.cluster, epoch: epoch(1) });
+    for (const id of this.ids) change = signChange(clusterId, change, (await loadHome(this.path(id))).signingKey);
+    await this.#client?.change(change);
+    await eventually(() => expect(this.ids.filter((id) => this.replica(id).status().epoch !== 1)).toEqual([]));
+    this.#codec = codecOf((await loadHome(this.path(0))).epochs);
   }
 
   /** Asks a replica about all notes. It throws if the replica refuses. */

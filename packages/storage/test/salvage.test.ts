@@ -49,7 +49,7 @@ async function stored(inTable: boolean): Promise<string> {
 /** Returns the slots that a salvage has lost. All other blocks must be right. */
 async function lostIn(directory: string): Promise<readonly number[]> {
   await expectCode("DATA_CORRUPT", () => openBlockStore({ directory, codec }));
-  const { hasGenesis } = await salvageBlocks(directory, codec);
+  const { hasGenesis } = await salvageBlocks(directory);
   const blocks = await openBlockStore({ directory, codec, scrub: true });
   const lost = hasGenesis ? [] : [0];
   for (let seq = lost.length; seq < BLOCKS; seq++) {
@@ -102,7 +102,7 @@ describe("a salvage of the block store", () => {
     await blocks.skip(seqNum(99), seqNum(300));
     await blocks.close();
     for (const name of readdirSync(directory)) if (name.endsWith(".log")) rmSync(join(directory, name));
-    await salvageBlocks(directory, codec);
+    await salvageBlocks(directory);
     const again = await openBlockStore({ directory, codec });
     expect(again.head).toBe(99);
     await again.close();

@@ -13,8 +13,9 @@ const HOUR_MS = 3_600_000;
 export const NO_PEER =
   "this cluster has no other replica to fetch the state from. Follow the runbook for a lost cluster";
 
+/** A block that cannot be decoded although its checksum is right is not damage. No repair would change it. */
 export const isDamage = (error: unknown): error is NarsesError =>
-  error instanceof NarsesError && error.code === "DATA_CORRUPT";
+  error instanceof NarsesError && error.code === "DATA_CORRUPT" && error.data["isIntact"] !== true;
 
 /** Returns the description in an error's message, without the remedy. */
 export const damageText = ({ message, data }: NarsesError): string =>
@@ -56,6 +57,7 @@ export class DamageRecord {
 
   /** Reports damage in an open store. Returns the error with which the instance must end, if it must. */
   foundInUse(error: NarsesError): NarsesError | undefined {
+    if (error.data["isIntact"] === true) return undefined;
     if (this.#pending !== undefined || this.#unrepairable.has(error.data["path"])) return undefined;
     this.report(error);
     const nowMs = this.#clock.monotonicMs();

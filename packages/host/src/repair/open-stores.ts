@@ -121,7 +121,7 @@ async function repair(options: StoresOptions, cause: NarsesError): Promise<void>
 
 async function repairBlocks(options: StoresOptions, cause: NarsesError): Promise<void> {
   const { directory, epochs, logger } = options;
-  const { gaps, hasGenesis } = await salvageBlocks(directory.blocks, codecOf(epochs));
+  const { gaps, hasGenesis } = await salvageBlocks(directory.blocks);
   const missing = gaps.reduce((sum, { first, last }) => sum + last - first + 1, 0);
   logger.info({ missing }, `the intact blocks in ${directory.blocks} are kept, and ${missing} among them are missing`);
   if (hasGenesis) return;

@@ -64,7 +64,7 @@ export function startScrubber(options: ScrubberOptions): Scrubber {
       } catch (error) {
         isComplete = false;
         if (isDamage(error)) options.onDamage(error);
-        else logger.error({ error: describeError(error) }, `the scrub could not read the disk: ${String(error)}`);
+        else logger.error({ error: describeError(error) }, `the scrub could not read everything: ${String(error)}`);
       }
     }
     if (isComplete && !signal.aborted) damage.scrubbed();

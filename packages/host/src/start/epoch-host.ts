@@ -5,6 +5,7 @@ import { Network } from "./shared-transport.ts";
 import { untilAdmitted } from "../reconfiguration/joining-replica.ts";
 import { keepLinks } from "../home/epochs-file.ts";
 import { isMember } from "../home/home.ts";
+import { isDamage } from "../repair/damage-record.ts";
 import { startInstance, type HostedInstance } from "./instance.ts";
 import type { ReplicaOptions } from "./replica-options.ts";
 import type { Surroundings } from "./surroundings.ts";
@@ -43,7 +44,15 @@ export async function startEpochHost(options: ReplicaOptions, surroundings: Surr
       if (epoch === previous || damage.isPending) await network.close();
       const own = previous === undefined ? options : { ...options, retryOperation: false };
       previous = epoch;
-      return startInstance(own, { ...surroundings, ...events, network }, awaited);
+      for (;;) {
+        try {
+          return await startInstance(own, { ...surroundings, ...events, network }, awaited);
+        } catch (error) {
+          // The stores had opened, but one of the first reads has met damage.
+          if (!isDamage(error) || !damage.isPending) throw error;
+          await network.close();
+        }
+      }
     },
     mayRepair: () => damage.isPending,
     storeLinks: () => keepLinks(home),

@@ -112,9 +112,9 @@ export async function startInstance(
     const app = guarded(options.app as StateMachine, options.guard);
     const mustExist = directory.initialized && !rejoin;
     let running: RunningCore | undefined;
-    // Until the replica runs, the error of the read that found the damage ends the start.
+    let failure: NarsesError | undefined;
     const onDamage = (error: NarsesError): void => {
-      const failure = running && damage.foundInUse(error);
+      failure ??= damage.foundInUse(error);
       if (failure !== undefined) running?.fail(failure);
     };
     const { state, blocks } = resources.add(
@@ -224,6 +224,7 @@ export async function startInstance(
       },
     });
     running = resources.add(core, () => core.stop());
+    if (failure !== undefined) core.fail(failure);
     const scrubber = startScrubber({ directory, state, blocks, damage, onDamage, logger, status: () => core.status() });
     resources.add(scrubber, () => scrubber.stop());
     logger.info(

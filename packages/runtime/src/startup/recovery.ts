@@ -35,9 +35,13 @@ export async function recordsFor(
   records: readonly LogRecord[],
 ): Promise<readonly LogRecord[]> {
   const { seq } = durable.header;
+  const start = epochs?.of(cluster.epoch)?.start;
+  // The entries rest on the state with which the epoch began. A base at that slot tells the engine that it is lost.
+  if (start !== undefined && seq < start.seq && records.some(({ type }) => type === "entry"))
+    return [{ type: "base", target: { seq: start.seq, term: 0, root: start.root } }, ...records];
   const isWhole =
     memory?.lost === undefined && records.findLast(({ type }) => type === "lost" || type === "whole")?.type !== "lost";
-  if (cluster.engine !== "raft" || isWhole || seq <= (epochs?.of(cluster.epoch)?.start.seq ?? 0)) return records;
+  if (cluster.engine !== "raft" || isWhole || seq <= (start?.seq ?? 0)) return records;
   const term = (await blocks.get(seq))?.certificate?.view ?? 0;
   return [
     { type: "term", term, vote: undefined },

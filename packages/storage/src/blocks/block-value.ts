@@ -31,24 +31,31 @@ export function packBlock(codec: BlockCodec, block: Block): Uint8Array {
   return value;
 }
 
+export const isIntact = (seq: SeqNum, value: Uint8Array): boolean =>
+  value.length >= HEADER_BYTES && getU32(value, 1) === checksum(seq, value.subarray(HEADER_BYTES));
+
 /** @throws NarsesError DATA_CORRUPT with `seq` in its data, or DATA_VERSION. */
 export function unpackBlock(codec: BlockCodec, seq: SeqNum, value: Uint8Array, store: string): Block {
-  const bytes = value.subarray(HEADER_BYTES);
-  if (value.length < HEADER_BYTES || getU32(value, 1) !== checksum(seq, bytes))
-    throw blockCorrupt(store, seq, "fails its checksum");
+  if (!isIntact(seq, value)) throw blockCorrupt(store, seq, "fails its checksum");
   if (value[0] !== FORMAT) throw dataVersion(`block ${seq} of ${store}`, value[0], FORMAT);
   let block: Block;
   try {
-    block = codec.decodeBlock(bytes);
+    block = codec.decodeBlock(value.subarray(HEADER_BYTES));
   } catch (error) {
-    throw blockCorrupt(store, seq, "cannot be decoded", error);
+    throw blockUnreadable(store, seq, "cannot be decoded", error);
   }
-  if (block.header.seq !== seq) throw blockCorrupt(store, seq, `says it is block ${block.header.seq}`);
+  if (block.header.seq !== seq) throw blockUnreadable(store, seq, `says it is block ${block.header.seq}`);
   return block;
 }
 
-export function blockCorrupt(store: string, seq: SeqNum, why: string, cause?: unknown): NarsesError {
-  return dataCorrupt(`block ${seq} of ${store} ${why}`, FETCH_STATE, { path: store, seq }, cause);
+/** The block is as it was written, so the disk is not at fault. `isIntact` keeps a replica from discarding it. */
+function blockUnreadable(store: string, seq: SeqNum, why: string, cause?: unknown): NarsesError {
+  const remedy = "its checksum is right, so check the cluster file and the version of this program";
+  return dataCorrupt(`block ${seq} of ${store} ${why}`, remedy, { path: store, seq, isIntact: true }, cause);
+}
+
+export function blockCorrupt(store: string, seq: SeqNum, why: string): NarsesError {
+  return dataCorrupt(`block ${seq} of ${store} ${why}`, FETCH_STATE, { path: store, seq });
 }
 
 /**

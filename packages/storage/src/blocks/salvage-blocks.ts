@@ -1,9 +1,9 @@
 /** Salvages a damaged block store. The intact blocks stay, and the others become gaps, which the replica fetches. */
-import { NarsesError, seqNum, type BlockGap, type SeqNum } from "@narses/core";
+import { seqNum, type BlockGap } from "@narses/core";
 import { getU64 } from "../bytes.ts";
 import { levelFailed, openLevel, type Level } from "../level/open.ts";
 import { salvageFiles } from "../level/salvage.ts";
-import { unpackBlock, type BlockCodec } from "./block-value.ts";
+import { isIntact } from "./block-value.ts";
 import { encodeGaps, gapsAbove } from "./gaps.ts";
 import { GAPS, PRUNED } from "./keys.ts";
 
@@ -15,13 +15,13 @@ export interface SalvagedBlocks {
 
 /**
  * Salvages a closed block store. It reads every block. Blocks after the last intact one leave no gap.
- * @throws NarsesError DISK_FAILED or DATA_VERSION.
+ * @throws NarsesError DISK_FAILED.
  */
-export async function salvageBlocks(directory: string, codec: BlockCodec): Promise<SalvagedBlocks> {
+export async function salvageBlocks(directory: string): Promise<SalvagedBlocks> {
   await salvageFiles(directory);
   const db = await openLevel(directory, {});
   try {
-    return await markGaps(db, (key, value) => intactSlot(codec, key, value, directory));
+    return await markGaps(db);
   } catch (error) {
     throw levelFailed("the repair", directory, error);
   } finally {
@@ -29,28 +29,14 @@ export async function salvageBlocks(directory: string, codec: BlockCodec): Promi
   }
 }
 
-function intactSlot(codec: BlockCodec, key: Uint8Array, value: Uint8Array, directory: string): SeqNum | undefined {
-  const seq = getU64(key, 0);
-  if (key.length !== 8 || Number.isNaN(seq)) return undefined;
-  try {
-    return unpackBlock(codec, seqNum(seq), value, directory).header.seq;
-  } catch (error) {
-    if (error instanceof NarsesError && error.code === "DATA_CORRUPT") return undefined;
-    throw error;
-  }
-}
-
-async function markGaps(
-  db: Level,
-  slotOf: (key: Uint8Array, value: Uint8Array) => SeqNum | undefined,
-): Promise<SalvagedBlocks> {
+async function markGaps(db: Level): Promise<SalvagedBlocks> {
   const batch = db.batch();
   const missing: BlockGap[] = [];
   let head = 0;
   let hasGenesis = false;
   for await (const [key, value] of db.iterator({ gt: PRUNED })) {
-    const seq = slotOf(key, value);
-    if (seq === undefined) {
+    const seq = getU64(key, 0);
+    if (key.length !== 8 || Number.isNaN(seq) || !isIntact(seqNum(seq), value)) {
       batch.del(key);
       continue;
     }
