@@ -1,7 +1,7 @@
 /**
  * Flips seeded bits in all files of one replica, while it is stopped and while it runs. The replica must never give a
- * wrong answer or abort, which would end this process. Each flip must be harmless, or reported and repaired. Only a flip
- * in a file that the operator has written may keep the replica from starting.
+ * wrong answer or abort, which would end this process. Each flip must be harmless, or reported and repaired. Only a
+ * flip in a file that the operator has written may keep the replica from starting.
  *
  * A seed chooses the files and the positions in them. Their content differs from run to run, because keys and times do.
  */
@@ -94,7 +94,7 @@ async function flipOne(cluster: DamagedCluster, victim: number, witness: number,
     if (await untilWhole(cluster, victim, witness)) outcome = "repaired";
   } catch (cause) {
     const when = isRunning ? "running" : "stopped";
-    throw new Error(`bit ${bit} of ${name}, replica ${when}. It logged:\n${cluster.log(victim)}`, { cause });
+    throw new RangeError(`bit ${bit} of ${name}, replica ${when}. It logged:\n${cluster.log(victim)}`, { cause });
   }
   if (OPERATORS_FILES.includes(name)) writeFileSync(file, before.content);
   // A flip in the path of the data directory leaves an empty one behind.

@@ -1,5 +1,5 @@
 /** Tests lost and damaged vote logs on real disks: which starts are refused, and when a replica votes again. */
-import { open, readdir, rm, writeFile } from "node:fs/promises";
+import { open, readdir, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { digest, replicaId, view, type LogRecord, type Memory, type StateMachine, type VoteLog } from "@narses/core";
 import { createMemoryNetwork, type MemoryNetwork } from "@narses/network";

@@ -16,7 +16,9 @@ export async function* scrubBlocks(blocks: Pick<BlockStore, "get" | "head" | "pr
 }
 
 /** @throws NarsesError DATA_CORRUPT if a page of the durable state does not match its hash. */
-export async function* scrubPages(state: Pick<AuthenticatedState, "checkpoints" | "bucketBits">): AsyncGenerator<number> {
+export async function* scrubPages(
+  state: Pick<AuthenticatedState, "checkpoints" | "bucketBits">,
+): AsyncGenerator<number> {
   for (let bucket = 0; bucket < 2 ** state.bucketBits; bucket++) {
     // Each page comes from the newest checkpoint. Holding one for a whole pass would keep old pages on the disk.
     const checkpoint = state.checkpoints.at(-1);

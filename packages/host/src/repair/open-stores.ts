@@ -1,6 +1,6 @@
 /**
- * Opens the state and the blocks, and repairs whatever is damaged in them. All repairs happen here, so a running replica
- * that finds damage closes its stores and opens them again. The vote log is never touched, so no vote is forgotten.
+ * Opens the state and the blocks, and repairs whatever is damaged in them. All repairs happen here, so a running
+ * replica that finds damage closes its stores and opens them again. The vote log is never touched.
  *
  * A repair leaves the stores as those of a replica that has fallen behind. Lost blocks become gaps, which backfill
  * fetches. A state with a lost page goes back to genesis, and state transfer then fetches the pages that differ.
@@ -30,7 +30,7 @@ const REPAIRS_MAX = 3;
 export interface StoresOptions extends Pick<Surroundings, "epochs" | "logger" | "damage"> {
   readonly directory: Pick<DataDirectory, "state" | "blocks">;
   readonly app: StateMachine;
-  /** True if an empty store means that it was lost. The operator must confirm that, because it may only be unmounted. */
+  /** True if an empty store means that it was lost. The operator must confirm that. */
   readonly mustExist: boolean;
   /** True if the stores may be from a later epoch than `epochs` knows, so that their content cannot be checked. */
   readonly mayBeAhead?: boolean;

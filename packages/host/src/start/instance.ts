@@ -111,7 +111,7 @@ export async function startInstance(
     });
     const app = guarded(options.app as StateMachine, options.guard);
     const mustExist = directory.initialized && !rejoin;
-    let running: RunningCore | undefined;
+    let running: RunningCore | undefined = undefined;
     let failure: NarsesError | undefined;
     const onDamage = (error: NarsesError): void => {
       failure ??= damage.foundInUse(error);

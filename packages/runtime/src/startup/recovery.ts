@@ -37,7 +37,7 @@ export async function recordsFor(
   const { seq } = durable.header;
   const start = epochs?.of(cluster.epoch)?.start;
   // The entries rest on the state with which the epoch began. A base at that slot tells the engine that it is lost.
-  if (start !== undefined && seq < start.seq && records.some(({ type }) => type === "entry"))
+  if (start?.root !== undefined && seq < start.seq && records.some(({ type }) => type === "entry"))
     return [{ type: "base", target: { seq: start.seq, term: 0, root: start.root } }, ...records];
   const isWhole =
     memory?.lost === undefined && records.findLast(({ type }) => type === "lost" || type === "whole")?.type !== "lost";

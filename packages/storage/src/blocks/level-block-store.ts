@@ -34,7 +34,7 @@ export interface BlockStoreOptions extends DamageOptions {
    * create a database.
    */
   readonly mustExist?: boolean;
-  /** If true, all tables are verified before opening, and not only the newest. This is for tools that look for damage. */
+  /** If true, all tables are verified before opening, and not only the newest. */
   readonly scrub?: boolean;
   /** The approximate number of files that the database keeps open. The default is 1,000. */
   readonly openFilesMax?: number;

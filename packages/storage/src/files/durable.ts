@@ -10,7 +10,7 @@ export function replaceFile(path: string, content: string | Uint8Array): void {
   nodeFileSystem.syncDirectory(dirname(path));
 }
 
-/** Writes a file in place, for a path that a user has named. It is durable on return, unless it is a pipe or a device. */
+/** Writes a file in place, for a path that a user has named. A regular file is durable on return. */
 export function writeSynced(path: string, content: string): void {
   const isFile = statSync(path, { throwIfNoEntry: false })?.isFile() ?? true;
   writeFileSync(path, content, { flush: isFile });

@@ -34,7 +34,8 @@ function unlessMissing<T>(path: string, read: (path: string) => T): T | undefine
   }
 }
 
-export const namesIn = (directory: string): readonly string[] => unlessMissing(directory, (path) => readdirSync(path)) ?? [];
+export const namesIn = (directory: string): readonly string[] =>
+  unlessMissing(directory, (path) => readdirSync(path)) ?? [];
 
 export const contentOf = (directory: string, name: string): Buffer | undefined =>
   unlessMissing(joinPath(directory, name), (path) => readFileSync(path));

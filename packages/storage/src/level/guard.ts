@@ -1,6 +1,6 @@
 /**
- * Verifies a database's files before LevelDB reads them. The binding cannot make LevelDB verify its tables, so a flipped
- * bit can hide keys or abort the process. LevelDB does verify its logs, but it silently drops the damaged records.
+ * Verifies a database's files before LevelDB reads them. The binding cannot make LevelDB verify its tables, so a
+ * flipped bit can hide keys or abort the process. LevelDB does verify its logs, but silently drops damaged records.
  */
 import { rmSync, statSync, writeFileSync } from "node:fs";
 import type { NarsesError } from "@narses/core";

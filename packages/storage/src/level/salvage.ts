@@ -29,8 +29,8 @@ export function refuseHalfRebuilt(directory: string, names: readonly string[]): 
 }
 
 /**
- * Salvages a closed database. It can be repeated after a crash at any point. The damaged files of the latest salvage are
- * kept in a directory beside the database, whose name ends in ".damaged".
+ * Salvages a closed database. It can be repeated after a crash at any point. The damaged files of the latest salvage
+ * are kept in a directory beside the database, whose name ends in ".damaged".
  * @throws NarsesError DISK_FAILED.
  */
 export async function salvageFiles(directory: string): Promise<void> {

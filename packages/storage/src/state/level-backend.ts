@@ -113,7 +113,9 @@ class LevelBackend implements PageBackend {
     const snapshot = this.#db.snapshot();
     return {
       page: (bucket) =>
-        this.#rethrow("reading", async () => plain(await this.#db.get(this.#checked(numbered(PAGE, bucket)), { snapshot }))),
+        this.#rethrow("reading", async () =>
+          plain(await this.#db.get(this.#checked(numbered(PAGE, bucket)), { snapshot })),
+        ),
       close: () => snapshot.close(),
     };
   }
