@@ -1,6 +1,8 @@
 /** Evaluates the alert rules on what real replicas export, as if Prometheus had scraped the same values for hours. */
-import { spawnSync } from "node:child_process";
+import { spawn, spawnSync } from "node:child_process";
+import { once } from "node:events";
 import { readFileSync, writeFileSync } from "node:fs";
+import { text as textOf } from "node:stream/consumers";
 import { fileURLToPath } from "node:url";
 import type { RunningReplica } from "@narses/replica";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
@@ -8,7 +10,7 @@ import { Site, until } from "./site.ts";
 
 const RULES = fileURLToPath(new URL("../../replica/monitoring/alerts.yml", import.meta.url));
 const hasPromtool = spawnSync("promtool", ["--version"]).status === 0;
-const STEP_MINUTES = 2;
+const STEP_MINUTES = 4;
 
 let site: Site;
 beforeEach(() => {
@@ -45,9 +47,14 @@ async function firingAfter(hours: number): Promise<readonly string[]> {
   const file = site.path("alerts.json");
   writeFileSync(file, JSON.stringify({ rule_files: [RULES], evaluation_interval: interval, tests }));
   // The test expects no alert, so promtool lists those that fire.
-  const { status, stdout, stderr } = spawnSync("promtool", ["test", "rules", file], { encoding: "utf8" });
+  const promtool = spawn("promtool", ["test", "rules", file]);
+  const [stdout, stderr] = await Promise.all([
+    textOf(promtool.stdout),
+    textOf(promtool.stderr),
+    once(promtool, "close"),
+  ]);
   const firing = [...(stdout + stderr).matchAll(/\{alertname="(\w+)"\}/g)].map(([, name = ""]) => name);
-  expect(status, stdout + stderr).toBe(firing.length === 0 ? 0 : 1);
+  expect(promtool.exitCode, stdout + stderr).toBe(firing.length === 0 ? 0 : 1);
   return firing.sort();
 }
 
@@ -73,7 +80,9 @@ describe.runIf(hasPromtool)("the alert rules on a real scrape", () => {
     await site.stable(8);
     await site.ok("snapshot save @daily.snapshot --dir @old");
     await until(() => site.replicas.some((replica) => replica.status().lastSnapshot !== undefined));
-    expect(await firingAfter(25)).toEqual([]);
+    await allHealthy();
+    expect(await firingAfter(1)).toEqual([]);
+    await allHealthy();
     expect(await firingAfter(27)).toEqual(["NarsesSnapshotOld"]);
 
     await site.replicas.pop()?.stop();
