@@ -365,6 +365,9 @@ importers:
       '@narses/replica':
         specifier: workspace:*
         version: link:../replica
+      '@narses/runtime':
+        specifier: workspace:*
+        version: link:../runtime
       '@narses/storage':
         specifier: workspace:*
         version: link:../storage
@@ -564,6 +567,9 @@ importers:
       '@narses/crypto':
         specifier: workspace:*
         version: link:../crypto
+      '@narses/mirror':
+        specifier: workspace:*
+        version: link:../mirror
       '@narses/network':
         specifier: workspace:*
         version: link:../network

@@ -24,10 +24,10 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   host: ["core", "crypto", "wire", "storage", "network", "client", "execution", "runtime"],
   // It only re-exports, so that programs written against release 0.2 keep their imports.
   replica: ["core", "client", "execution", "runtime", "host"],
+  mirror: ["core", "crypto", "wire", "storage", "client", "execution", "runtime", "replica"],
   // The simulator runs a replica as it ships, so it stands above it; only by the entries that load no LevelDB, libp2p,
   // pino or prom-client.
-  simulator: ["core", "crypto", "wire", "pbft", "paxos", "raft", "storage/portable", "network/frames", "replica/core"],
-  mirror: ["core", "crypto", "wire", "storage", "replica", "client"],
+  simulator: ["core", "crypto", "wire", "pbft", "paxos", "raft", "storage/portable", "network/frames", "replica/core", "mirror/core"],
   // The command kit stands above everything that its commands run.
   cli: ["core", "crypto", "wire", "storage", "network", "replica", "client", "mirror", "simulator", "scenarios"],
   narses: ["core", "crypto", "wire", "network", "replica", "client", "mirror", "simulator", "cli"],
@@ -37,6 +37,7 @@ const SECOND_ENTRIES: ReadonlySet<string> = new Set([
   "storage/portable",
   "network/frames",
   "replica/core",
+  "mirror/core",
   "simulator/loader",
 ]);
 

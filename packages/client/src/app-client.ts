@@ -1,5 +1,7 @@
 /** The typed client interface. The application defines the types of operations, results, questions and answers. */
 import type { KeyRange } from "@narses/core";
+import type { BlocksOptions } from "./blocks/block-stream.ts";
+import type { DecodedBlock } from "./blocks/decode-block.ts";
 import type { Answered, FastAnswer, OrderedAnswer, QueryOptions } from "./reads/answer.ts";
 import type { Epochs } from "./epochs/epochs.ts";
 import type { ReadOptions, StaleRange } from "./reads/stale-read.ts";
@@ -105,6 +107,18 @@ export interface AppClient<Op = unknown, Result = unknown, Question = unknown, A
    * for await (const { seq, event } of events) console.log(seq, event);
    */
   subscribe<Event = unknown>(options?: SubscribeOptions): Promise<Subscription<Event>>;
+  /**
+   * Streams the blocks in order, with their operations, results and events as plain values. Enough replicas have
+   * confirmed each block's hash for a client to accept it. The stream survives lost connections and reconfigurations,
+   * and fetches only a little ahead of its consumer.
+   *
+   * Its `next` method rejects with BLOCKS_PRUNED if too few replicas still have a block, with CLOSED once the client is
+   * closed, and with `signal.reason` if the signal is aborted.
+   *
+   * @example
+   * for await (const { seq, operations } of client.blocks({ from: 1 })) console.log(seq, operations.length);
+   */
+  blocks<Event = unknown>(options?: BlocksOptions): AsyncGenerator<DecodedBlock<Op, Event>, void, undefined>;
   /**
    * Submits a reconfiguration that enough approvers have signed (see `signChange`). The result is `{ epoch, lastSlot
    * }`: the new epoch, and the last slot before it begins.

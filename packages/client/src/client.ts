@@ -2,6 +2,7 @@
 import {
   InvariantViolation,
   NarsesError,
+  replicaId,
   assertNever,
   verdict,
   type ClientId,
@@ -14,6 +15,9 @@ import { hasher } from "@narses/crypto";
 import { clientIdOf } from "@narses/wire";
 import { denialOf } from "./connection/access-proof.ts";
 import { Access } from "./connection/access.ts";
+import { streamBlocks, type BlocksOptions } from "./blocks/block-stream.ts";
+import type { DecodedBlock } from "./blocks/decode-block.ts";
+import { FOLLOW_CALL, MARK_CALL } from "./blocks/follow-call.ts";
 import type { AppClient } from "./app-client.ts";
 import { fastAnswer, type Answered, type OrderedAnswer, type QueryOptions } from "./reads/answer.ts";
 import { encodeOperation, splitIntoUnits } from "./submit/bundle-size.ts";
@@ -192,7 +196,23 @@ export class ConnectedClient implements AppClient {
     if (to === undefined)
       throw new RangeError(`replica must be from 0 to ${this.#membership.quorums.n - 1}, got ${replica}`);
     if (this.#closed !== undefined) throw this.#closed;
-    return this.#calls.call(to, method, params, options);
+    if (method !== FOLLOW_CALL && method !== MARK_CALL) return this.#calls.call(to, method, params, options);
+    // A client that only follows the log learns of a new epoch from these answers.
+    const answer = await this.#calls.call(to, method, params, options);
+    const { epoch } = (answer ?? {}) as { readonly epoch?: unknown };
+    if (typeof epoch === "number") this.#follower.claims(to, epoch);
+    return answer;
+  }
+
+  blocks<Event = unknown>(options: BlocksOptions = {}): AsyncGenerator<DecodedBlock<unknown, Event>, void, undefined> {
+    const feed = {
+      epochs: this.epochs,
+      timers: this.#options.timers,
+      call: this.call.bind(this),
+      onInvalid: (replica: number, detail: string) =>
+        this.#reject(replicaId(replica), { code: "CERTIFICATE_INVALID", detail }),
+    };
+    return streamBlocks(feed, options) as AsyncGenerator<DecodedBlock<unknown, Event>, void, undefined>;
   }
 
   async change(change: ClusterChange, options: SubmitOptions = {}): Promise<Submitted> {

@@ -44,6 +44,18 @@ export { checkBlockBytes, checkCertificate } from "./verify/block.ts";
 export type { ReadOptions, StaleAnswer, StaleRange } from "./reads/stale-read.ts";
 export { requestCheckpoint, type CheckpointOutcome } from "./reads/checkpoint.ts";
 export { ARCHIVED_CALL, archiveSigningInput } from "./verify/archive-report.ts";
+export { BlockFeed, type AgreedBlock } from "./blocks/block-feed.ts";
+export type { BlocksOptions } from "./blocks/block-stream.ts";
+export { decodeAgreedBlock, type BlockOperation, type DecodedBlock } from "./blocks/decode-block.ts";
+export {
+  FOLLOW_BLOCKS_MAX,
+  FOLLOW_CALL,
+  FOLLOW_WAIT_MS_MAX,
+  MARK_CALL,
+  type FollowAnswer,
+  type FollowQuestion,
+} from "./blocks/follow-call.ts";
+export { Signal } from "./support/signal.ts";
 export { verifyRangeReceipt, type VerifiedRange } from "./verify/range-receipt.ts";
 export { verifyStateReceipt, type VerifiedState } from "./verify/state-receipt.ts";
 export {

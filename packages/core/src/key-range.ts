@@ -28,7 +28,7 @@ function textOf(name: string, value: unknown): string | undefined {
 const FIELDS: ReadonlySet<string> = new Set(["prefix", "from", "to", "limit", "reverse"] satisfies (keyof KeyRange)[]);
 
 /** Validates a range and returns its bounds. @throws TypeError or RangeError if the range is invalid. */
-export function keyBounds(range: KeyRange): KeyBounds {
+export function keyBounds(range: KeyRange, limitMax: number = RANGE_LIMIT_MAX): KeyBounds {
   if (typeof range !== "object" || range === null)
     throw new TypeError(`range: give { prefix }, or { from, to }, got ${range === null ? "null" : typeof range}`);
   for (const name of Object.keys(range))
@@ -42,9 +42,9 @@ export function keyBounds(range: KeyRange): KeyBounds {
   if (prefix !== undefined && (from !== undefined || to !== undefined))
     throw new TypeError("range: give a prefix, or from and to, not both");
   const whole = range.limit === undefined;
-  const limit = range.limit ?? RANGE_LIMIT_MAX;
-  if (!Number.isSafeInteger(limit) || limit < 1 || limit > RANGE_LIMIT_MAX) {
-    throw new RangeError(`range: limit must be an integer from 1 to ${RANGE_LIMIT_MAX}, got ${String(limit)}`);
+  const limit = range.limit ?? limitMax;
+  if (!Number.isSafeInteger(limit) || limit < 1 || limit > limitMax) {
+    throw new RangeError(`range: limit must be an integer from 1 to ${limitMax}, got ${String(limit)}`);
   }
   return {
     from: prefix ?? from ?? "",

@@ -34,6 +34,11 @@ export interface OrderingEngine<P extends Protocol = Pbft> {
   screen(message: P["message"]): Rejection | undefined;
   /** Returns the engine's current state, without changing it. */
   status(): EngineStatus;
+  /**
+   * Returns a slot such that the marks of any quorum reach every decided slot, or undefined if this replica cannot give
+   * one now. An engine whose leader confirms reads has no marks.
+   */
+  readMark?(): SeqNum | undefined;
 }
 
 /** The engine's state as plain data, for the `status` and `why` calls. */

@@ -1,5 +1,7 @@
 /** @narses/mirror fetches the blocks of a cluster, verifies them and executes them again, without voting. */
 export { codecOf } from "./fetch/codec.ts";
 export { fetchBlock, fetchBlocks, fetchHead, isBlockUnavailable, type Head } from "./fetch/fetch-blocks.ts";
+export type { Mirror, MirrorAnswer, MirrorListeners, MirrorQueryOptions } from "./follow/mirror-api.ts";
+export { openMirror, type MirrorOptions } from "./follow/open-mirror.ts";
 export { openReplay, type Replay } from "./replay/replay.ts";
 export { verifyChain, type ChainOptions, type ChainReport } from "./verify/verify-chain.ts";

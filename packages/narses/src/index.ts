@@ -2,6 +2,7 @@
 export * from "@narses/client";
 export * from "./vocabulary.ts";
 export { connect, type ConnectOptions } from "./connect.ts";
+export { follow, type FollowOptions } from "./follow.ts";
 export {
   createKeyFile,
   loadKeyFile,
@@ -62,5 +63,10 @@ export {
   type ChainOptions,
   type ChainReport,
   type Head,
+  type Mirror,
+  type MirrorAnswer,
+  type MirrorListeners,
+  type MirrorOptions,
+  type MirrorQueryOptions,
   type Replay,
 } from "@narses/mirror";

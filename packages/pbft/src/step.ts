@@ -30,6 +30,7 @@ import { onBatch, onDecision } from "./learn.ts";
 import { considerResuming, onRecall, onRecalled } from "./memory.ts";
 import { onNewView, settleView } from "./new-view.ts";
 import { onCompactPrePrepare, onOwnPrePrepare, onPrePrepare, takeEarly } from "./pre-prepare.ts";
+import { readMark } from "./read-mark.ts";
 import { freshReplica, onStart } from "./recover.ts";
 import { onRequest, proposeReady } from "./request.ts";
 import { screen } from "./screen.ts";
@@ -51,6 +52,7 @@ export function createEngine(config: EngineConfig, tools: EngineTools, recovered
     step: (input: Input): readonly Effect[] => step(r, input),
     screen: (message: PeerMessage): Rejection | undefined => screen(r, message),
     status: (): EngineStatus => describe(r),
+    readMark: () => readMark(r),
   };
 }
 

@@ -13,6 +13,7 @@ export {
   VIEWS_PER_EPOCH,
   type AppClient,
   type ClusterChange,
+  type FollowAnswer,
   type Membership,
   type Timers,
 } from "@narses/client";

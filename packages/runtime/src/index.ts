@@ -29,7 +29,14 @@ export {
   type ReplicaInstance,
   type UntilNextEpoch,
 } from "./epochs/epoch-manager.ts";
-export { DISK_RESERVE_BYTES_DEFAULT, EPOCH_GRACE_MS, OPERATION_TIMEOUT_MS_DEFAULT } from "./limits.ts";
+export {
+  DISK_RESERVE_BYTES_DEFAULT,
+  EPOCH_GRACE_MS,
+  OPERATION_TIMEOUT_MS_DEFAULT,
+  SNAPSHOT_BUCKETS_MAX,
+  SNAPSHOT_CHUNK_BYTES_MAX,
+  SNAPSHOT_TABLE_ENTRIES_MAX,
+} from "./limits.ts";
 export type { RecentBlocks } from "./loop/execution-queue.ts";
 export { viewNoted } from "./loop/noted-view.ts";
 export type { EngineFactory, ReplicaParts } from "./parts.ts";

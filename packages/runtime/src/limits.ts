@@ -97,6 +97,14 @@ export const CALL_RESULT_BYTES_MAX: number = 24 << 20;
  */
 export const CALL_BUSY_SHARE = 0.1;
 export const CALL_DEBT_MS_MAX = 50;
+/** Share of this process's time for the call `follow`, which mirrors make. Beyond it they get more blocks less often. */
+export const FOLLOW_BUSY_SHARE = 0.25;
+/** Calls of `follow` that wait for the next block. Further calls are answered at once, so their callers must poll. */
+export const FOLLOW_WAITS_MAX = 256;
+/** An answer to `follow` ends after the block with which it has read this many bytes. */
+export const FOLLOW_ANSWER_BYTES: number = 2 << 20;
+/** The hashes of the latest blocks that stay in memory for `follow`. Older ones are read from the block store. */
+export const FOLLOW_HASHES_KEPT = 1_024;
 /** Open calls of all connections that may not read. They can make only public calls, and do not count in CALLS_MAX. */
 export const PUBLIC_CALLS_MAX = 256;
 /** Share of this process's time for the calls of connections that may not read, in addition to CALL_BUSY_SHARE. */
@@ -265,6 +273,8 @@ export const SNAPSHOT_BYTES_PER_SECOND_MAX: number = 32 << 20;
  */
 export const SNAPSHOT_CHUNK_BYTES_MAX: number = 1 << 20;
 export const SNAPSHOT_TABLE_ENTRIES_MAX = 16_384;
+/** The most pages that a mirror may ask for by number in one call. */
+export const SNAPSHOT_BUCKETS_MAX = 1_024;
 /**
  * Snapshot pages read concurrently, and the time that one answer spends gathering pages. On a busy replica each read
  * waits for a turn, and thousands of small pages fit in one answer.

@@ -84,6 +84,8 @@ export interface ReplicaParts {
   readonly localQueries: boolean;
   /** The retention policy for blocks. By default the replica keeps every block. */
   readonly keepBlocks?: KeepBlocks | undefined;
+  /** Replaces `PRUNE_INTERVALS`, so that a short simulated run prunes too. */
+  readonly pruneIntervals?: number;
   /** Keeps the last report of the archive that `keepBlocks` names across restarts. */
   readonly archiveReport?: { read(): Uint8Array; keep(bytes: Uint8Array): void };
   /** The disk whose free space the replica watches. Without it, the replica treats a full disk as a failed disk. */

@@ -46,6 +46,7 @@ interface RunCommand {
   readonly oracles?: NonNullable<SimOptions["oracles"]>;
   readonly chaos?: number;
   readonly changes?: number;
+  readonly mirrors?: number;
   readonly workers?: number;
   readonly depth?: Depth;
   readonly seed?: number;
@@ -96,6 +97,11 @@ function addRun(program: Command, done: (code: ExitCode) => void): Command {
       "how many reconfigurations of members, keys or parameters to attempt (default: random)",
       checked(integer("--changes", 0)),
     )
+    .option(
+      "--mirrors <M>",
+      "how many mirrors follow the built-in counter and read from it",
+      checked(integer("--mirrors", 0)),
+    )
     .option("--trace <lines>", "print the last lines of the trace (60 on failure)", checked(integer("--trace", 0)), 0)
     .option(
       "--depth <what>",
@@ -126,6 +132,7 @@ function addRun(program: Command, done: (code: ExitCode) => void): Command {
         oracles: o.oracles?.join(","),
         chaos: o.chaos,
         changes: o.changes,
+        mirrors: o.mirrors,
         depth: o.depth,
         app: o.app,
       };
@@ -261,6 +268,7 @@ function addScenarios(program: Command, done: (code: ExitCode) => void): void {
     .option("--oracles <names>", "the same value as in the failing run", checked(oracles))
     .option("--chaos <ms>", "the same value as in the failing run", checked(integer("--chaos", 1)))
     .option("--changes <C>", "the same value as in the failing run", checked(integer("--changes", 0)))
+    .option("--mirrors <M>", "the same value as in the failing run", checked(integer("--mirrors", 0)))
     .option("--depth <what>", "the same value as in the failing run", checked(depth))
     .action(async (seed: number, o: Partial<RunCommand> & { readonly out: string }) => {
       done(
@@ -284,6 +292,7 @@ const simOptions = (o: Partial<RunCommand>): Omit<SimOptions, "seed"> => ({
   ...(o.chaos !== undefined && { chaosMs: o.chaos }),
   ...(o.oracles !== undefined && { oracles: o.oracles }),
   ...(o.changes !== undefined && { changes: o.changes }),
+  ...(o.mirrors !== undefined && { mirrors: o.mirrors }),
 });
 
 async function main(argv: readonly string[]): Promise<ExitCode | undefined> {

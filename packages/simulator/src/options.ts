@@ -41,6 +41,8 @@ export interface SimOptions {
   readonly wipes?: number;
   /** The number of reconfigurations to attempt (of members, keys or parameters). By default it is drawn. */
   readonly changes?: number;
+  /** The number of mirrors that follow whole replicas of the built-in counter. The replicas then prune old blocks. */
+  readonly mirrors?: number;
   /** The virtual time during which faults are injected. After it, all faults heal. */
   readonly chaosMs?: number;
   readonly clients?: number;
@@ -75,6 +77,8 @@ export interface RunPlan {
   readonly wipes: number;
   /** The number of reconfigurations to attempt. It is absent if there are none. */
   readonly changes?: number;
+  /** The number of mirrors. It is absent if there are none. */
+  readonly mirrors?: number;
   readonly chaosMs: number;
   readonly clients: number;
   /** One misbehaving client per entry, on top of `clients`. */
@@ -160,6 +164,7 @@ export function planRun(options: SimOptions): RunPlan {
     policies: options.policies ?? [...POLICY_NAMES, "twins"],
     wipes,
     ...(changes > 0 && { changes }),
+    ...((options.mirrors ?? 0) > 0 && { mirrors: options.mirrors ?? 0 }),
     chaosMs: options.chaosMs ?? random.int(1_000, 3_000),
     clients: options.clients ?? random.int(1, 3),
     habits: options.habits ?? (hostile ? drawHabits(random.split("habits")) : []),

@@ -53,23 +53,25 @@ interface Status {
 /** Asks all connected replicas, and returns their reports with the highest block first. */
 async function reportsOf(request: CheckpointRequest): Promise<readonly Report[]> {
   const { membership, timeoutMs, signal, timers = systemTimers } = request;
-  const round = new AbortController();
-  const end = (): void => round.abort();
+  let end = (): void => undefined;
+  const ended = new Promise<void>((resolve) => {
+    end = resolve;
+  });
   const reports: Report[] = [];
   let timer: unknown;
   const ask = async (replica: number): Promise<void> => {
-    const { head, engine } = (await request.call(replica, "status", {}, { timeoutMs, signal: round.signal })) as Status;
+    const { head, engine } = (await request.call(replica, "status", {}, { timeoutMs })) as Status;
     if (!Number.isSafeInteger(head.seq) || !Number.isSafeInteger(engine.stableSeq)) return;
     reports.push({ replica, head: head.seq, stable: engine.stableSeq });
     if (reports.length === membership.quorums.weak) timer = timers.set(STRAGGLERS_MS, end);
   };
   signal?.throwIfAborted();
   signal?.addEventListener("abort", end);
-  await Promise.allSettled(request.connected().map(ask));
+  await Promise.race([ended, Promise.allSettled(request.connected().map(ask))]);
   signal?.removeEventListener("abort", end);
   if (timer !== undefined) timers.clear(timer);
   signal?.throwIfAborted();
-  return reports.sort((a, b) => b.head - a.head);
+  return reports.toSorted((a, b) => b.head - a.head);
 }
 
 /** Orders empty operations until one is in slot `target` or later. Returns the problem that prevents that, if any. */

@@ -320,7 +320,7 @@ function encodeFailure({ logger, seq, rid, client }: OperationInfo, error: unkno
  * Converts an application's rejection to a result, or returns undefined for any other error. The name is checked as
  * well as the class, so an `AppRejection` from a second copy of `@narses/core` is recognized.
  */
-function refusalOf(error: unknown): OperationResult | undefined {
+export function refusalOf(error: unknown): OperationResult | undefined {
   if (!(error instanceof AppRejection) && (error as { name?: unknown } | null)?.name !== "AppRejection")
     return undefined;
   const { code, message, data } = error as { code?: unknown; message?: unknown; data?: unknown };

@@ -58,10 +58,13 @@ class LeasedReader<State extends StateReader> implements OrderedReader {
   /** True if the cluster keeps an index of the application's keys. */
   readonly #ordered: boolean;
   readonly #known: DecodedValues | undefined;
+  /** The most entries of one range, if that is not the usual limit. */
+  readonly #rangeMax: number | undefined;
   #ended = false;
   #failure: { readonly error: unknown } | undefined;
 
-  constructor(state: State, ordered: boolean, known?: DecodedValues) {
+  constructor(state: State, ordered: boolean, known?: DecodedValues, rangeMax?: number) {
+    this.#rangeMax = rangeMax;
     this.#state = state;
     this.#ordered = ordered;
     this.#known = known;
@@ -78,7 +81,7 @@ class LeasedReader<State extends StateReader> implements OrderedReader {
   }
 
   range(range: KeyRange = {}): readonly AppEntry[] {
-    const bounds = keyBounds(range);
+    const bounds = keyBounds(range, this.#rangeMax);
     inUse(this);
     if (!this.#ordered) throw notOrdered();
     const keys = notCut(
@@ -170,6 +173,9 @@ export function useLease<State extends StateReader, T>(lease: LeasedReader<State
 }
 
 export const leaseReader = (state: StateReader, ordered: boolean): Lease => new LeasedReader(state, ordered);
+/** Creates a reader whose ranges have no limit, for answers that never leave the process. */
+export const leaseUnlimitedReader = (state: StateReader, ordered: boolean): Lease =>
+  new LeasedReader(state, ordered, undefined, Number.MAX_SAFE_INTEGER);
 /**
  * Creates the writable store for one operation. The stores of one bundle share the cache `known`. While that cache is
  * in use, nothing else may write the application's keys.

@@ -16,7 +16,15 @@ import {
 import { hasher } from "@narses/crypto";
 import { blockHash } from "@narses/wire";
 import * as z from "zod";
-import { ABANDON_CALL, ARCHIVED_CALL, AUTHENTICATE_CALL, type Epochs } from "@narses/client";
+import {
+  ABANDON_CALL,
+  ARCHIVED_CALL,
+  AUTHENTICATE_CALL,
+  FOLLOW_CALL,
+  FOLLOW_WAIT_MS_MAX,
+  MARK_CALL,
+  type Epochs,
+} from "@narses/client";
 import { appVersionIn, endLease, leaseReader, logLater, RETURNED_PROMISE, type Executor } from "@narses/execution";
 import type { Codec } from "../base/port.ts";
 import type { AdmissionControl } from "../intake/admission.ts";
@@ -25,6 +33,7 @@ import { CallError } from "../base/call-error.ts";
 import type { ClientConnections } from "../replies/client-connections.ts";
 import { witnessMethods, type WitnessOptions } from "./witness.ts";
 import type { Events } from "../replies/events.ts";
+import type { Followers } from "../replies/followers.ts";
 import { EVENT_WAIT_MS_MAX } from "../limits.ts";
 import type { ArchiveMark } from "../transfer/archive-mark.ts";
 import type { ProvenReads } from "../reads/proven-read.ts";
@@ -56,6 +65,8 @@ export interface ControlOptions extends WitnessOptions, ServingOptions {
   readonly provenReads: Pick<ProvenReads, "prove" | "proveRange">;
   readonly archiveMark: Pick<ArchiveMark, "report">;
   readonly events: Pick<Events, "read">;
+  readonly followers: Pick<Followers, "answer">;
+  readonly mark: Reads["mark"];
   /** The chain of epochs. It is absent if the cluster has a single epoch. */
   readonly epochs?: Pick<Epochs, "linksAfter" | "current"> | undefined;
   /** Whether this replica has executed the last slot of its epoch. */
@@ -93,6 +104,11 @@ const eventParams = z.strictObject({
   after: z.int().min(0).optional(),
   full: z.boolean(),
   waitMs: z.int().min(0).max(EVENT_WAIT_MS_MAX),
+});
+const followParams = z.strictObject({
+  after: z.int().min(0),
+  full: z.boolean(),
+  waitMs: z.int().min(0).max(FOLLOW_WAIT_MS_MAX),
 });
 const epochParams = z.strictObject({ after: z.int().min(0) });
 const queryParams = z.strictObject({ question: z.unknown() });
@@ -185,8 +201,7 @@ function methodsOf(options: ControlOptions): ReadonlyMap<string, Method> {
       "events",
       async (params) => {
         const { after, ...question } = eventParams.parse(params);
-        const halt = options.halted();
-        if (halt?.code === "DIVERGED") throw new CallError(halt.code, halt.reason);
+        requireNotDiverged(options);
         return options.events.read({ ...question, ...(after !== undefined && { after }) });
       },
     ],
@@ -204,6 +219,14 @@ function methodsOf(options: ControlOptions): ReadonlyMap<string, Method> {
       },
     ],
     ...(options.abandon === undefined ? [] : [[ABANDON_CALL, options.abandon] as const]),
+    [
+      FOLLOW_CALL,
+      (params) => {
+        requireNotDiverged(options);
+        return options.followers.answer(followParams.parse(params));
+      },
+    ],
+    [MARK_CALL, () => options.mark()],
     ...witnessMethods(options),
     ...Object.entries(options.calls ?? {}).map(([name, method]): [string, Method] => [
       name,
@@ -230,6 +253,12 @@ function linksAfter({ epochs, hasEnded }: ControlOptions, after: number): readon
 function requireState({ halted }: ControlOptions): void {
   const halt = halted();
   if (halt !== undefined) throw new CallError(halt.code, halt.reason);
+}
+
+/** @throws CallError DIVERGED while the latest blocks may be wrong. */
+function requireNotDiverged({ halted }: ControlOptions): void {
+  const halt = halted();
+  if (halt?.code === "DIVERGED") throw new CallError(halt.code, halt.reason);
 }
 
 /** Returns the error that explains why a block is missing, and which range of blocks is affected. */

@@ -1,6 +1,6 @@
 /** Serves control calls within their bounds, and only the public ones to connections that may not read. */
 import { describeError, NarsesError, type ClientConnection, type Logger } from "@narses/core";
-import { AUTHENTICATE_CALL, EPOCHS_CALL } from "@narses/client";
+import { AUTHENTICATE_CALL, EPOCHS_CALL, FOLLOW_CALL, MARK_CALL } from "@narses/client";
 import { decodePayload, encodePayload, PAYLOAD_LIMITS } from "@narses/wire";
 import * as z from "zod";
 import {
@@ -10,6 +10,7 @@ import {
   CALL_RESULT_BYTES_MAX,
   CALLS_MAX,
   CALLS_PER_CONNECTION_MAX,
+  FOLLOW_BUSY_SHARE,
   PUBLIC_CALL_BUSY_SHARE,
   PUBLIC_CALLS_MAX,
 } from "../limits.ts";
@@ -30,8 +31,8 @@ const PUBLIC_CALLS: ReadonlySet<string> = new Set([
 
 /** This call waits for something to happen, which costs nothing, so it does not count against the shared limit. */
 const LONG_POLL = "events";
-/** These calls bypass the time budget. Reads have their own budget, and nobody can submit without a session. */
-const UNPACED: ReadonlySet<string> = new Set(["read", "session"]);
+/** These calls bypass the time budget. Reads have their own budget, marks are cheap, and nobody can submit without a session. */
+const UNPACED: ReadonlySet<string> = new Set(["read", MARK_CALL, "session"]);
 
 export interface Call {
   readonly id: number;
@@ -108,11 +109,14 @@ class CallServer implements Control {
   readonly #readers: Budget;
   /** Connections that may not read have a budget of their own, so they cannot use up the readers' budget. */
   readonly #strangers: Budget;
+  /** Mirrors call for every block, which must not delay the other calls. */
+  readonly #followers: Budget;
 
   constructor(methods: ReadonlyMap<string, Method>, options: ServingOptions) {
     this.#methods = methods;
     this.#options = options;
     this.#readers = new Budget(CALLS_MAX, CALL_BUSY_SHARE, options);
+    this.#followers = new Budget(CALLS_MAX, FOLLOW_BUSY_SHARE, options);
     this.#strangers = new Budget(PUBLIC_CALLS_MAX, PUBLIC_CALL_BUSY_SHARE, options);
     options.access?.onRevoked((connection, refusal) => this.#cancel(connection, refusal));
   }
@@ -121,7 +125,8 @@ class CallServer implements Control {
     this.#options.counters.calls++;
     if (call.method === AUTHENTICATE_CALL) return this.#answerAtOnce(connection, call);
     const refusal = this.#options.access?.admit(connection);
-    if (refusal === undefined) return this.#begin(connection, call, this.#readers);
+    if (refusal === undefined)
+      return this.#begin(connection, call, call.method === FOLLOW_CALL ? this.#followers : this.#readers);
     if (PUBLIC_CALLS.has(call.method)) return this.#begin(connection, call, this.#strangers);
     this.#fail(connection, call, refusal);
   }

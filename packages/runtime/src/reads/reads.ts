@@ -1,12 +1,13 @@
 /** Assembles the reads that need no ordering: fast reads, stale reads with proof, and snapshots. */
 import { leaseMs, traitsOf, type EngineConfig, type ReadAt, type StableCheckpoint } from "@narses/core";
 import type { Executor } from "@narses/execution";
+import { CallError } from "../base/call-error.ts";
 import { epochStart, proofCodec } from "./epoch-start.ts";
 import { createSnapshots, type Snapshots } from "./snapshots.ts";
 import type { ReplicaParts } from "../parts.ts";
 import { systemScheduler } from "../base/scheduler.ts";
 import type { Execution } from "../loop/execution-queue.ts";
-import type { Input } from "../base/port.ts";
+import type { Input, OrderingEngine } from "../base/port.ts";
 import { createFastReads, type FastAnswer, type FastRead } from "./fast-read.ts";
 import { createProvenReads, type ProvenReads } from "./proven-read.ts";
 import { createReadIndex } from "./read-index.ts";
@@ -18,6 +19,7 @@ export interface ReadParts {
   readonly config: EngineConfig;
   /** The last stable checkpoint in the vote log at start-up. */
   readonly stable: StableCheckpoint | undefined;
+  readonly engine: Pick<OrderingEngine, "readMark">;
   readonly execution: Execution;
   readonly executor: Executor;
   readonly writes: RecentWrites | undefined;
@@ -32,13 +34,18 @@ export interface Reads {
   readonly fastRead: (...question: Parameters<FastRead>) => FastAnswer | Promise<FastAnswer>;
   /** Takes the engine's answer to a read that `fastRead` asked it to confirm. */
   readonly onRead: (answer: ReadAt) => void;
+  /**
+   * Answers the call `mark`, which tells a mirror how far it must execute before a linearizable read.
+   * @throws CallError UNAVAILABLE if this replica cannot tell.
+   */
+  readonly mark: () => Promise<{ readonly epoch: number; readonly mark: number }>;
   readonly provenReads: ProvenReads;
   readonly snapshots: Snapshots;
 }
 
 export function createReads(
   parts: ReplicaParts,
-  { config, stable, execution, executor, writes, horizon, hasEnded, boundedQuery, input }: ReadParts,
+  { config, stable, engine, execution, executor, writes, horizon, hasEnded, boundedQuery, input }: ReadParts,
 ): Reads {
   const { epochs, state, blocks, hasher, logger, app, clock, cluster } = parts;
   const ordered = cluster.parameters.orderedKeys === true;
@@ -78,7 +85,15 @@ export function createReads(
     await readIndex.confirm();
     return boundedRead(question, full);
   };
+  const mark: Reads["mark"] = async () => {
+    if (leaderAnswers) await readIndex.confirm();
+    const seq = leaderAnswers ? executor.head.header.seq : engine.readMark?.();
+    if (seq === undefined)
+      throw new CallError("UNAVAILABLE", "this replica may have forgotten a slot that it prepared");
+    return { epoch: cluster.epoch, mark: seq };
+  };
   return {
+    mark,
     fastRead: leaderAnswers ? confirmedRead : boundedRead,
     onRead: (answer) => readIndex.answered(answer),
     provenReads,

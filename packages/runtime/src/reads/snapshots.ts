@@ -8,6 +8,7 @@ import type { ClientConnection, SeqNum, SnapshotHead } from "@narses/core";
 import { tableEntries, type StateCheckpoint } from "@narses/storage/portable";
 import * as z from "zod";
 import {
+  SNAPSHOT_BUCKETS_MAX,
   SNAPSHOT_BYTES_PER_SECOND_MAX,
   SNAPSHOT_CHUNK_BYTES_MAX,
   SNAPSHOT_CHUNK_MS_MAX,
@@ -54,6 +55,8 @@ const questions = z.discriminatedUnion("part", [
   /** `from` is the first bucket to return. */
   z.strictObject({ part: z.literal("table"), seq, from: seq }),
   z.strictObject({ part: z.literal("pages"), seq, from: seq }),
+  /** A mirror asks only for the pages that it lacks. */
+  z.strictObject({ part: z.literal("buckets"), seq, buckets: z.array(seq).max(SNAPSHOT_BUCKETS_MAX) }),
   z.strictObject({ part: z.literal("end"), seq, saved: z.boolean().default(false) }),
 ]);
 
@@ -68,15 +71,17 @@ interface Held {
   paidMs: number;
 }
 
+interface Gathered {
+  readonly found: readonly Uint8Array[];
+  readonly bytes: number;
+  readonly next: number | null;
+}
+
 /**
  * Reads the non-empty pages from bucket `from` onwards, until one answer's bytes or time are used up. `next` is null
  * after the last page.
  */
-async function gather(
-  checkpoint: StateCheckpoint,
-  from: number,
-  nowMs: () => number,
-): Promise<{ found: Uint8Array[]; bytes: number; next: number | null }> {
+async function gather(checkpoint: StateCheckpoint, from: number, nowMs: () => number): Promise<Gathered> {
   const found: Uint8Array[] = [];
   let bytes = 0;
   let bucket = from;
@@ -100,6 +105,19 @@ async function gather(
     }
   }
   return { found, bytes, next: bucket < 2 ** nodes.bits ? bucket : null };
+}
+
+/** Reads the named pages in order, until one answer's bytes are used up. */
+async function gatherNamed(checkpoint: StateCheckpoint, buckets: readonly number[]): Promise<Gathered> {
+  const found: Uint8Array[] = [];
+  let bytes = 0;
+  for (const bucket of buckets) {
+    if (bytes >= SNAPSHOT_CHUNK_BYTES_MAX) break;
+    const page = await checkpoint.page(bucket);
+    found.push(page);
+    bytes += page.length;
+  }
+  return { found, bytes, next: null };
 }
 
 export function createSnapshots({ codec, provenReads, scheduler, nowMs, wallMs }: SnapshotsOptions): Snapshots {
@@ -138,10 +156,10 @@ export function createSnapshots({ codec, provenReads, scheduler, nowMs, wallMs }
     return { seq: checkpoint.seq, head: codec.encodeSnapshotHead(head) };
   }
 
-  async function pages(open: Held, from: number): Promise<unknown> {
+  async function pages(open: Held, read: () => Promise<Gathered>): Promise<unknown> {
     const waitMs = open.paidMs - nowMs();
     if (waitMs > 0) await new Promise<void>((resolve) => void scheduler.after(Math.ceil(waitMs), resolve));
-    const { found, bytes, next } = await gather(open.checkpoint, from, nowMs);
+    const { found, bytes, next } = await read();
     open.paidMs = Math.max(open.paidMs, nowMs()) + (bytes / SNAPSHOT_BYTES_PER_SECOND_MAX) * 1_000;
     return { pages: found, next };
   }
@@ -170,7 +188,8 @@ export function createSnapshots({ codec, provenReads, scheduler, nowMs, wallMs }
         if (question.saved) last = { seq: open.checkpoint.seq, savedMs: wallMs() };
         return end().then(() => null);
       }
-      if (question.part === "pages") return pages(open, question.from);
+      if (question.part === "pages") return pages(open, () => gather(open.checkpoint, question.from, nowMs));
+      if (question.part === "buckets") return pages(open, () => gatherNamed(open.checkpoint, question.buckets));
       const { entries, next } = tableEntries(open.checkpoint.nodes, question.from, SNAPSHOT_TABLE_ENTRIES_MAX);
       return { entries, next: next ?? null };
     },

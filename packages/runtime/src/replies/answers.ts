@@ -8,6 +8,7 @@ import { Access } from "../calls/access.ts";
 import type { ClientConnections } from "./client-connections.ts";
 import { notHere } from "../calls/control.ts";
 import { createEvents, type Events } from "./events.ts";
+import { Followers } from "./followers.ts";
 import { Readers, type ReaderSources } from "../calls/readers.ts";
 import { createReplies, type Replies } from "./replies.ts";
 
@@ -23,9 +24,10 @@ export interface AnswerParts extends ReaderSources {
 }
 
 export interface Answers {
-  /** Calling `replies.executed` also notifies the event subscribers. */
+  /** Calling `replies.executed` also notifies the event subscribers and the mirrors. */
   readonly replies: Replies;
   readonly events: Events;
+  readonly followers: Followers;
   readonly access: Access;
 }
 
@@ -42,21 +44,25 @@ export function createAnswers(parts: ReplicaParts, own: AnswerParts): Answers {
   // If one reply is enough, only the leader sends it. A client that misses it asks again, and any replica answers.
   const answers = (): boolean => !leaderAnswers || primaryOf(own.view(), cluster.replicas.length) === self;
   const { executor, scheduler } = own;
-  const events = createEvents({
+  const log = {
     blocks,
     hasher,
     scheduler,
     head: () => executor.head.header.seq,
-    missing: (seq) => notHere(seq, blocks),
-  });
+    missing: (seq: number) => notHere(seq, blocks),
+  };
+  const events = createEvents(log);
+  const followers = new Followers({ ...log, codec, epoch: cluster.epoch });
   return {
     access,
     events,
+    followers,
     replies: {
       ...replies,
       executed(slot) {
         if (answers()) replies.executed(slot);
         events.executed(slot.block);
+        followers.executed(slot);
       },
     },
   };

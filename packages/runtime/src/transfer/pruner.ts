@@ -29,6 +29,8 @@ export type KeepBlocks = ({ readonly days: number } | { readonly blocks: number 
 export interface PrunerOptions {
   /** The retention policy. Undefined keeps every block. */
   readonly keep: KeepBlocks | undefined;
+  /** The size of a batch, in checkpoint intervals. The default is `PRUNE_INTERVALS`. */
+  readonly intervals?: number | undefined;
   readonly archiveMark: Pick<ArchiveMark, "seq">;
   readonly diskSpace: Pick<DiskSpace, "frozen" | "status">;
   readonly wallMs: () => number;
@@ -125,7 +127,7 @@ export function createPruner(options: PrunerOptions): Pruner {
     const before = blocks.pruned ?? seqNum(0);
     const old = await lastOld(await limit());
     const wanted = Math.min(old, archiveMark.seq ?? old);
-    const worthwhile = diskSpace.frozen ? 1 : PRUNE_INTERVALS * checkpointInterval;
+    const worthwhile = diskSpace.frozen ? 1 : (options.intervals ?? PRUNE_INTERVALS) * checkpointInterval;
     if (wanted - before < worthwhile) {
       if (old - wanted >= worthwhile) noteWaiting(wanted, old);
       doneAt = began;

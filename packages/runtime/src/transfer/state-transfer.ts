@@ -100,6 +100,7 @@ export function createStateTransfer(parts: ReplicaParts, own: TransferParts): St
   const archiveMark = createArchiveMark(parts);
   const pruner = createPruner({
     keep: parts.keepBlocks,
+    intervals: parts.pruneIntervals,
     archiveMark,
     diskSpace: own.diskSpace,
     wallMs: () => clock.wallMs(),

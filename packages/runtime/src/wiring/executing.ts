@@ -116,7 +116,10 @@ export function createExecuting(ordering: Ordering): Executing {
     input: notifyEngine,
     wake: loop.wake,
     fatal: loop.fatal,
-    replaced: () => answers.events.reset(),
+    replaced() {
+      answers.events.reset();
+      answers.followers.reset();
+    },
     lastSlot: () => epochEnd.lastSlot(),
     // An epoch that is ending fills its remaining slots at once.
     nextDue: () => (epochEnd.isOpen(executedSeq()) ? 0 : nextTimer(state, executor.head.header.timestampMs)),
@@ -138,6 +141,7 @@ export function createExecuting(ordering: Ordering): Executing {
   const reads = createReads(parts, {
     config,
     stable,
+    engine: ordering.engine,
     execution,
     executor,
     writes,

@@ -73,6 +73,7 @@ function controlOf(lower: Ordering & Executing, observer: Observer): Control {
   const { hasEnded, events, access, executor, admission, connections, counters, scheduler, nowMs } = lower;
   return createControl({
     ...lower.reads,
+    followers: lower.followers,
     supervisor: lower.supervisor,
     abandon: lower.supervisor && abandonCall(lower.supervisor, lower),
     archiveMark: lower.stateTransfer.archiveMark,

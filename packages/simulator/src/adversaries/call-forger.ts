@@ -1,7 +1,8 @@
-/** Falsifies a Byzantine replica's answers to control calls about epochs, sessions, fast reads and events. */
+/** Falsifies a Byzantine replica's answers to control calls about epochs, sessions, fast reads, events and mirrors. */
+import { NULL_DIGEST } from "@narses/core";
 import { hasher } from "@narses/crypto";
-import { decodePayload, encodePayload, type Codec } from "@narses/wire";
-import { linksOf } from "@narses/replica/core";
+import { blockHash, decodePayload, encodePayload, type Codec } from "@narses/wire";
+import { linksOf, type FollowAnswer } from "@narses/replica/core";
 import type { Listener } from "../links/client-transport.ts";
 import type { Random } from "../base/random.ts";
 
@@ -24,6 +25,8 @@ export class CallForger {
   private readonly random: Random;
   /** A correct replica's last answer to a fast read. A Byzantine replica repeats it, however stale it is. */
   private lastRead: Uint8Array | undefined;
+  /** The hash of each forged block, by the hash of the real one. */
+  private readonly forgedHashes = new Map<string, string>();
   private readonly onForgedLink: () => void;
 
   constructor(codec: Codec, random: Random, onForgedLink: () => void) {
@@ -81,8 +84,34 @@ export class CallForger {
         const slots = [{ seq: after + 1, digest: hasher.sha256(FORGED_EVENTS), events: FORGED_EVENTS }];
         return encodePayload({ through: after + 1_000, slots: this.random.chance(0.5) ? slots : [] });
       }
+      case "mark":
+        return truth === undefined
+          ? undefined
+          : encodePayload({ ...(truth as object), mark: this.random.pick([0, 0, 1e9]) });
+      case "follow":
+        return truth === undefined ? undefined : encodePayload(this.falseBlocks(truth as FollowAnswer));
+      case "snapshot":
+        return this.random.chance(0.3) ? encodePayload({ ...(truth as object), pages: [Uint8Array.of(1)] }) : undefined;
       default:
         return undefined;
+    }
+  }
+
+  /** Holds the blocks back, or reports blocks with another state root. All Byzantine replicas forge the same ones. */
+  private falseBlocks(truth: FollowAnswer): FollowAnswer {
+    if (this.random.chance(0.3)) return { ...truth, head: this.random.pick([0, 1e9]), hashes: [], blocks: [] };
+    const blocks = truth.blocks.map((bytes) => this.falseBlock(bytes));
+    return { ...truth, blocks, hashes: truth.hashes.map((hash) => this.forgedHashes.get(hash) ?? hash) };
+  }
+
+  private falseBlock(bytes: Uint8Array): Uint8Array {
+    try {
+      const block = this.codec.decodeBlock(bytes);
+      const header = { ...block.header, stateRoot: NULL_DIGEST };
+      this.forgedHashes.set(blockHash(hasher, block.header), blockHash(hasher, header));
+      return this.codec.encodeBlock({ ...block, header });
+    } catch {
+      return bytes.slice(1); // The block belongs to a later epoch than this codec.
     }
   }
 

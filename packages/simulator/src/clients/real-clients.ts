@@ -1,6 +1,7 @@
 /**
  * Two production clients, which track the epochs themselves. One writes, verifies its receipts and follows the events.
- * The other makes fast reads and proven reads. They use the simulator's counter, which only ever grows.
+ * The other makes fast reads and proven reads. They use the simulator's counter, which only ever grows. Mirrors,
+ * if the run has any, are further production clients.
  */
 import {
   assert,
@@ -27,6 +28,7 @@ import { EPOCH_MS, type Scheduler } from "../base/scheduler.ts";
 import { Violation } from "../base/violation.ts";
 import type { Submitter } from "./client.ts";
 import { CounterHistory } from "./counter-history.ts";
+import { SimMirror } from "./mirrors.ts";
 
 export interface RealClientsWorld {
   readonly scheduler: Scheduler;
@@ -36,6 +38,7 @@ export interface RealClientsWorld {
   clientTransport(index: number, process: Process): ClientTransport;
   onSubmitted(client: Submitter, bundle: Bundle): void;
   onAccepted(client: Submitter, bundle: Bundle, answer: Answer): void;
+  onMirrorReset(): void;
   fail(violation: Violation): void;
 }
 
@@ -43,11 +46,14 @@ export interface RealClientsOptions {
   readonly codec: Codec;
   readonly keyOf: (name: string) => SigningKey;
   readonly random: Random;
+  readonly mirrors: number;
+  readonly bucketBits: number;
 }
 
 /** The indexes of the two clients, which lie above those of the scripted clients. */
 const WRITER = 90;
 export const READER = 91;
+const FIRST_MIRROR = 92;
 const WRITE_MEAN_US = 150_000;
 const READ_MEAN_US = 80_000;
 /** The reader gives up after this long, which is no failure while the network is broken. */
@@ -57,8 +63,8 @@ const GAVE_UP: ReadonlySet<string> = new Set(["TIMEOUT", "UNAVAILABLE", "OVERLOA
 export class RealClients {
   /** The acknowledged and executed counts, against which reads are checked. */
   readonly history: CounterHistory = new CounterHistory();
-  /** The number of reads that were answered without being ordered. */
-  reads = 0;
+  private fastReads = 0;
+  private readonly mirrors: readonly SimMirror[];
   private readonly world: RealClientsWorld;
   private readonly options: RealClientsOptions;
   private readonly process: Process;
@@ -75,15 +81,24 @@ export class RealClients {
     this.world = world;
     this.options = options;
     this.process = new Process({ scheduler: world.scheduler, onError: (error) => this.fail(error) });
+    this.mirrors = Array.from({ length: options.mirrors }, (_, index) => this.mirror(index));
     this.process.after(0, () => {
+      for (const mirror of this.mirrors) mirror.run().catch((error: unknown) => this.fail(error));
       this.write().catch((error: unknown) => this.fail(error));
       this.read().catch((error: unknown) => this.fail(error));
     });
   }
 
+  /** The number of reads that were answered without being ordered. */
+  get reads(): number {
+    return this.mirrors.reduce((sum, { reads }) => sum + reads, this.fastReads);
+  }
+
   /** Describes the answers and events that these clients still wait for. */
   get pending(): readonly string[] {
     if (this.writing) return [`the real client waits for write ${this.written.length + 1}`];
+    const behind = this.mirrors.findIndex(({ isDone }) => !isDone);
+    if (behind >= 0) return [`mirror ${behind} waits for a linearizable read`];
     const missing = this.written.length - this.events.length;
     return missing > 0 ? [`the subscription still waits for ${missing} events`] : [];
   }
@@ -152,7 +167,7 @@ export class RealClients {
     if (engine === undefined && !parameters.fastReads) return;
     const judge = this.history.beginRead();
     const { result, consistency } = await client.query(null, { consistency: "fast", timeoutMs: READ_TIMEOUT_MS });
-    if (consistency === "fast") this.reads++;
+    if (consistency === "fast") this.fastReads++;
     judge(result, `a read (${consistency}) in epoch ${client.epochs.current.cluster.epoch}`);
   }
 
@@ -177,7 +192,26 @@ export class RealClients {
     }
   }
 
-  private connect(index: number): Promise<AppClient> {
+  private mirror(index: number): SimMirror {
+    const { world, options } = this;
+    const name = `mirror ${index}`;
+    let starts = 0;
+    return new SimMirror({
+      name,
+      bucketBits: options.bucketBits,
+      history: this.history,
+      random: options.random.split(name),
+      timers: this.timers(),
+      // Every client uses session 0, so each start needs a key of its own.
+      connect: () => this.connect(FIRST_MIRROR + index, `${name}, start ${++starts}`),
+      sleep: (us) => this.sleep(us),
+      isHealed: () => world.healed,
+      onReset: () => world.onMirrorReset(),
+      fail: (error) => this.fail(error),
+    });
+  }
+
+  private connect(index: number, keyName = `real client ${index}`): Promise<AppClient> {
     const { world, options } = this;
     const inner = world.clientTransport(index, this.process);
     const transport: ClientTransport = {
@@ -191,7 +225,7 @@ export class RealClients {
     };
     return connect({
       cluster: world.founded,
-      key: options.keyOf(`real client ${index}`),
+      key: options.keyOf(keyName),
       transport,
       timers: this.timers(),
       // The client would draw its session from the machine's randomness.

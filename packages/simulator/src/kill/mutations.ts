@@ -1,6 +1,7 @@
 /** The list of all mutants. */
 import { EPOCH_MUTATIONS } from "./epoch-mutations.ts";
 import { LEASE_MUTATIONS } from "./lease-mutations.ts";
+import { MIRROR_MUTATIONS } from "./mirror-mutations.ts";
 import type { Mutation } from "./mutation.ts";
 import { PHASE_MUTATIONS } from "./phase-mutations.ts";
 import { QUORUM_MUTATIONS } from "./quorum-mutations.ts";
@@ -10,4 +11,5 @@ export const MUTATIONS: readonly Mutation[] = [
   ...PHASE_MUTATIONS,
   ...EPOCH_MUTATIONS,
   ...LEASE_MUTATIONS,
+  ...MIRROR_MUTATIONS,
 ];

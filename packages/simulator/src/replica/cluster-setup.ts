@@ -18,11 +18,11 @@ export interface ClusterSetup {
 
 /**
  * Returns whether the run includes production clients. They need real signatures, which are slow, so they take part
- * only in what the scripted clients cannot check: reconfigurations and fast reads. They also need the built-in
+ * only in what the scripted clients cannot check: reconfigurations, fast reads and mirrors. They also need the built-in
  * application and a run within the fault budget.
  */
 export function hasRealClients(plan: RunPlan, application: Application | undefined): boolean {
-  const isUseful = plan.changes !== undefined || plan.parameters.fastReads;
+  const isUseful = plan.changes !== undefined || plan.mirrors !== undefined || plan.parameters.fastReads;
   return isUseful && application === undefined && plan.oracles === undefined && plan.byzantine <= plan.quorums.f;
 }
 

@@ -128,6 +128,8 @@ export class ReplicaWorld extends World implements ReplicaNodeWorld<ReplicaNode>
           codec: setup.rosters.of(0).codec,
           keyOf: (name) => setup.cryptography.realKey(name),
           random: this.random.split("real clients"),
+          mirrors: plan.mirrors ?? 0,
+          bucketBits: BUCKET_BITS,
         });
   }
 
@@ -145,6 +147,7 @@ export class ReplicaWorld extends World implements ReplicaNodeWorld<ReplicaNode>
       clusterId,
       app: this.application.app,
       localQueries: true,
+      ...(this.plan.mirrors !== undefined && { keepBlocks: { blocks: 1 }, pruneIntervals: 1 }),
       logger: silentLogger,
       verifyingKey: cryptography.verifyingKey,
       replicaKeys: keys,
@@ -347,6 +350,10 @@ export class ReplicaWorld extends World implements ReplicaNodeWorld<ReplicaNode>
     this.leaseReader?.saw(answer.seq);
     this.realClients?.history.accepted(answer.result);
     super.onAccepted(client, bundle, answer);
+  }
+
+  onMirrorReset(): void {
+    this.note(undefined, "# a mirror installs a snapshot");
   }
 
   override get reads(): number {

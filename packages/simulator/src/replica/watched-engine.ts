@@ -29,6 +29,7 @@ export function watchedEngine(name: EngineName | undefined, watch: EngineWatch):
       name: engine.name,
       screen: (message) => engine.screen(message),
       status: () => engine.status(),
+      readMark: () => engine.readMark?.(),
       step: (input) => {
         if (watch.hides(input)) return [];
         watch.takes(input);

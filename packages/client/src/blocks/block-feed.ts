@@ -1,0 +1,198 @@
+/**
+ * Delivers verified blocks in order. One replica, the source, sends the blocks, and all replicas report their hashes. A
+ * block counts once enough replicas have named its hash. A commit certificate would not be enough, because it covers
+ * neither the results nor the state root.
+ */
+import { NarsesError, NULL_DIGEST, toHex, type Block, type Digest } from "@narses/core";
+import { hasher, merkleRoot } from "@narses/crypto";
+import { blockHash, hasResultsOf, resultLeaves } from "@narses/wire";
+import type { CallOptions } from "../connection/calls.ts";
+import type { Epochs } from "../epochs/epochs.ts";
+import { Signal } from "../support/signal.ts";
+import type { Timers } from "../support/timers.ts";
+import { FOLLOW_CALL, followAnswerOf, type FollowQuestion } from "./follow-call.ts";
+import { RETRY_MS, Tips, WAIT_MS } from "./tips.ts";
+
+/** A source that holds back an agreed block is replaced after this time. It doubles while no source is fast enough. */
+const PATIENCE_MS_MIN = 100;
+const PATIENCE_MS_MAX = 10_000;
+/** A block that some replica lacks counts as gone when too few others have reported it for this long. */
+const GONE_MS = 2_000;
+
+export interface BlockFeedOptions {
+  readonly epochs: Epochs;
+  readonly call: (replica: number, method: string, params: unknown, options: CallOptions) => Promise<unknown>;
+  readonly timers: Timers;
+  /** Called when a source is replaced because it sent a wrong block. */
+  readonly onInvalid?: (replica: number, problem: string) => void;
+}
+
+export interface AgreedBlock {
+  readonly block: Block;
+  readonly hash: Digest;
+}
+
+/** What the current source has sent. The blocks are not verified yet. */
+interface Delivery {
+  readonly first: number;
+  blocks: readonly Uint8Array[] | undefined;
+}
+
+export class BlockFeed {
+  readonly #options: BlockFeedOptions;
+  readonly #tips: Tips;
+  readonly #changed: Signal;
+  #source: number;
+  #delivery: Delivery | undefined;
+  #patienceMs = PATIENCE_MS_MIN;
+  /** The time before which no source is asked again. */
+  #pausedUntilMs = 0;
+  #failure: Error | undefined;
+
+  /** `first` is the first block that will be asked for. `source` spreads the load among the replicas. */
+  constructor(options: BlockFeedOptions, first: number, source: number) {
+    const { epochs, timers } = options;
+    this.#options = options;
+    this.#source = source;
+    this.#changed = new Signal(timers);
+    const ask = (replica: number, question: FollowQuestion): Promise<unknown> => this.#ask(replica, question);
+    this.#tips = new Tips(
+      { members: () => epochs.current, ask, timers, onChange: () => this.#changed.notify() },
+      first,
+    );
+    this.#tips.moveTo(first);
+  }
+
+  /** A slot that a correct replica has executed, or undefined while too few replicas have answered. */
+  get head(): number | undefined {
+    return this.#tips.head;
+  }
+
+  /** Returns whether a replica has answered that it lacks block `seq`. */
+  lacks(seq: number): boolean {
+    return this.#tips.refusals("BLOCKS_MISSING", seq) > 0;
+  }
+
+  /**
+   * Waits for block `seq`, which must not be lower than in the previous call. Returns undefined if too few replicas
+   * still have it.
+   * @throws the reason given to `close`, and NarsesError CLOSED or UNAVAILABLE.
+   */
+  async next(seq: number): Promise<AgreedBlock | undefined> {
+    const { timers } = this.#options;
+    let agreedMs: number | undefined;
+    let lackedMs: number | undefined;
+    for (;;) {
+      if (this.#failure !== undefined) throw this.#failure;
+      this.#tips.moveTo(seq);
+      const nowMs = timers.now();
+      const hash = this.#tips.agreed(seq);
+      const bytes = this.#delivery?.blocks?.[seq - this.#delivery.first];
+      if (hash !== undefined && bytes !== undefined) {
+        const block = this.#verified(bytes, seq, hash);
+        if (block !== undefined) return { block, hash: hash as Digest };
+        agreedMs = undefined;
+      } else if (hash !== undefined) {
+        agreedMs ??= nowMs;
+        if (nowMs - agreedMs >= this.#patienceMs) {
+          this.#patienceMs = Math.min(PATIENCE_MS_MAX, 2 * this.#patienceMs);
+          this.#replaceSource();
+          agreedMs = nowMs;
+        }
+      } else {
+        lackedMs = this.lacks(seq) ? (lackedMs ?? nowMs) : undefined;
+        if (this.#isGone(seq, nowMs - (lackedMs ?? nowMs))) return undefined;
+      }
+      this.#fetch(seq, nowMs);
+      await this.#changed.wait(hash === undefined && this.#delivery !== undefined ? WAIT_MS : RETRY_MS / 2);
+    }
+  }
+
+  close(reason: Error): void {
+    this.#failure ??= reason;
+    this.#tips.close();
+    this.#changed.notify();
+  }
+
+  /** @throws NarsesError UNAVAILABLE if too few replicas know the call. */
+  #isGone(seq: number, lackedForMs: number): boolean {
+    const { quorums, replyQuorum } = this.#options.epochs.current;
+    const spare = quorums.n - replyQuorum;
+    if (this.#tips.refusals("METHOD_UNKNOWN", seq) > spare) {
+      throw new NarsesError("UNAVAILABLE", "too few replicas can stream blocks: upgrade those that run release 0.2");
+    }
+    return this.#tips.refusals("BLOCKS_MISSING", seq) > spare || lackedForMs >= GONE_MS;
+  }
+
+  async #ask(replica: number, question: FollowQuestion): Promise<unknown> {
+    const options = { timeoutMs: question.waitMs + PATIENCE_MS_MAX };
+    try {
+      return await this.#options.call(replica, FOLLOW_CALL, question, options);
+    } catch (error) {
+      const isFinal = error instanceof NarsesError && (error.code === "CLOSED" || error.code === "ACCESS_DENIED");
+      if (isFinal) this.close(error);
+      throw error;
+    }
+  }
+
+  /** Asks the source for the blocks from `seq` on, unless they are here or on their way. */
+  #fetch(seq: number, nowMs: number): void {
+    const held = this.#delivery;
+    if (held !== undefined && (held.blocks === undefined || seq < held.first + held.blocks.length)) return;
+    this.#delivery = undefined;
+    if (nowMs < this.#pausedUntilMs) return;
+    const delivery: Delivery = { first: seq, blocks: undefined };
+    this.#delivery = delivery;
+    this.#source %= this.#options.epochs.current.quorums.n;
+    void this.#ask(this.#source, { after: seq - 1, full: true, waitMs: WAIT_MS })
+      .then(followAnswerOf, () => undefined)
+      .then((answer) => {
+        if (this.#delivery !== delivery) return;
+        delivery.blocks = answer?.blocks;
+        if (answer === undefined) this.#replaceSource();
+        if ((answer?.blocks.length ?? 0) === 0) this.#pausedUntilMs = this.#options.timers.now() + RETRY_MS / 10;
+        this.#changed.notify();
+      });
+  }
+
+  #replaceSource(): void {
+    this.#source++;
+    this.#delivery = undefined;
+  }
+
+  /** Returns the block if it is the agreed one, and otherwise replaces the source. */
+  #verified(bytes: Uint8Array, seq: number, hash: string): Block | undefined {
+    const block = this.#decoded(bytes, seq);
+    if (
+      block !== undefined &&
+      block.header.seq === seq &&
+      blockHash(hasher, block.header) === hash &&
+      fitsHeader(block)
+    ) {
+      this.#patienceMs = Math.max(PATIENCE_MS_MIN, 0.99 * this.#patienceMs);
+      return block;
+    }
+    // The block may belong to an epoch whose link has not arrived yet, so the next source is not asked at once.
+    if (block !== undefined) this.#options.onInvalid?.(this.#source, `its block ${seq} is not the agreed one`);
+    this.#pausedUntilMs = this.#options.timers.now() + RETRY_MS / 10;
+    this.#replaceSource();
+    return undefined;
+  }
+
+  #decoded(bytes: Uint8Array, seq: number): Block | undefined {
+    try {
+      return this.#options.epochs.at(seq).codec.decodeBlock(bytes);
+    } catch {
+      return undefined;
+    }
+  }
+}
+
+/** The batch's digest covers its bundles. Correct replicas have checked their signatures. */
+function fitsHeader({ header, batch, results }: Block): boolean {
+  return (
+    (batch?.digest ?? NULL_DIGEST) === header.batchDigest &&
+    hasResultsOf(batch, results) &&
+    toHex(merkleRoot(resultLeaves(hasher, batch, results))) === header.resultRoot
+  );
+}

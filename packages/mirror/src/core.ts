@@ -1,0 +1,2 @@
+/** The mirror without files or sockets, for a simulator. */
+export { RunningMirror } from "./follow/mirror.ts";

@@ -1,0 +1,93 @@
+/**
+ * Replaces a mirror's state with a certified one, when the blocks that it needs are gone or too many. It fetches only
+ * the pages that differ. Verified pages stay staged, so another donor can continue where one has failed.
+ */
+import { bytesEqual, NarsesError, type BlockHeader } from "@narses/core";
+import { verifySnapshotHead, type AppClient } from "@narses/client";
+import { hasher } from "@narses/crypto";
+import { SNAPSHOT_BUCKETS_MAX, SNAPSHOT_CHUNK_BYTES_MAX, SNAPSHOT_TABLE_ENTRIES_MAX } from "@narses/runtime";
+import { treeOf, type AuthenticatedState, type HashTree, type StateStaging } from "@narses/storage/portable";
+import * as z from "zod";
+
+const bytes = z.instanceof(Uint8Array);
+const headAnswer = z.object({ seq: z.int().min(0), head: bytes });
+const tableAnswer = z.object({ entries: bytes, next: z.int().nullable() });
+const pagesAnswer = z.object({ pages: z.array(bytes) });
+/** A page table has a bucket and a hash for each page. */
+const TABLE_ENTRY_BYTES = 36;
+
+type Ask = (question: object) => Promise<unknown>;
+
+export interface CatchUp {
+  readonly client: Pick<AppClient, "call" | "epochs">;
+  readonly state: AuthenticatedState;
+  /** Only a state after this slot is of use. */
+  readonly after: number;
+  /** Called just before the state is replaced. */
+  readonly onSwitch: () => void;
+}
+
+const invalid = (problem: string): NarsesError => new NarsesError("SNAPSHOT_INVALID", problem);
+
+async function tableOf(ask: Ask, bits: number): Promise<Uint8Array> {
+  const table = new Uint8Array(TABLE_ENTRY_BYTES * 2 ** bits);
+  let length = 0;
+  for (let from: number | null = 0; from !== null; ) {
+    const { entries, next }: z.infer<typeof tableAnswer> = tableAnswer.parse(await ask({ part: "table", from }));
+    // Every part but the last is full, so a donor cannot drag the table out.
+    if (next !== null && entries.length < TABLE_ENTRY_BYTES * SNAPSHOT_TABLE_ENTRIES_MAX)
+      throw invalid("its table is cut");
+    table.set(entries, length);
+    length += entries.length;
+    from = next;
+  }
+  return table.subarray(0, length);
+}
+
+async function stageMissing(ask: Ask, tree: HashTree, staging: StateStaging): Promise<void> {
+  const isHere = (bucket: number): boolean =>
+    bytesEqual(tree.node(0, bucket), staging.staged.get(bucket) ?? staging.live.node(0, bucket));
+  const differing = Array.from({ length: 2 ** tree.bits }, (_, bucket) => bucket).filter((bucket) => !isHere(bucket));
+  await staging.put(
+    new Map(differing.filter((bucket) => !tree.hasPage(bucket)).map((bucket) => [bucket, new Uint8Array()])),
+  );
+  const missing = differing.filter((bucket) => tree.hasPage(bucket));
+  for (let done = 0; done < missing.length; ) {
+    const buckets = missing.slice(done, done + SNAPSHOT_BUCKETS_MAX);
+    const { pages } = pagesAnswer.parse(await ask({ part: "buckets", buckets }));
+    const size = pages.reduce((sum, { length }) => sum + length, 0);
+    if (pages.length < buckets.length && size < SNAPSHOT_CHUNK_BYTES_MAX)
+      throw invalid("it sends too few pages at once");
+    const verified = new Map<number, Uint8Array>();
+    for (const [i, page] of pages.entries()) {
+      const bucket = buckets[i];
+      if (bucket === undefined || !bytesEqual(hasher.sha256(page), tree.node(0, bucket)))
+        throw invalid("it sent a wrong page");
+      verified.set(bucket, page.slice());
+    }
+    await staging.put(verified);
+    done += pages.length;
+  }
+}
+
+/**
+ * Installs the newest certified state of one replica, and returns the header of its block.
+ * @throws NarsesError for a failure of the donor, which leaves the state as it was, or of the disk.
+ */
+export async function catchUpFrom(donor: number, { client, state, after, onSwitch }: CatchUp): Promise<BlockHeader> {
+  const { seq, head } = headAnswer.parse(await client.call(donor, "snapshot", { part: "head" }));
+  const ask: Ask = (question) => client.call(donor, "snapshot", { ...question, seq });
+  try {
+    const { header, bits } = verifySnapshotHead(head, client.epochs.file);
+    if (header.seq <= after) throw invalid(`its newest certified state is that of block ${header.seq}`);
+    if (bits !== state.bucketBits) throw invalid(`its state has 2^${bits} pages, and not 2^${state.bucketBits}`);
+    const tree = treeOf(await tableOf(ask, bits), { hasher, bits, root: header.stateRoot }, `from replica ${donor}`);
+    const staging = await state.stage();
+    await stageMissing(ask, tree, staging);
+    onSwitch();
+    await staging.install(tree, header, header.seq);
+    return header;
+  } finally {
+    ask({ part: "end" }).catch(() => undefined); // If this fails, the donor releases the state by itself later.
+  }
+}

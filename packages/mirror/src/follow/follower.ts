@@ -1,0 +1,183 @@
+/** Keeps a mirror's state up to date: it executes the agreed blocks, and installs a snapshot where blocks are gone. */
+import { NarsesError, originOf, toHex, type Application, type BlockHeader, type Logger } from "@narses/core";
+import { BlockFeed, requestCheckpoint, Signal, type AgreedBlock, type AppClient, type Timers } from "@narses/client";
+import { hasher } from "@narses/crypto";
+import { CONFIG_KEY } from "@narses/execution";
+import { genesisHeader, openHeads } from "@narses/runtime";
+import { memoryBlockStore, type AuthenticatedState } from "@narses/storage/portable";
+import { catchUpFrom } from "./catch-up.ts";
+import { LocalChain } from "./local-chain.ts";
+
+/** A new mirror begins with a snapshot if the cluster has more blocks than this. */
+const REPLAY_BLOCKS_MAX = 1_024;
+/** The mirror lets the process do other work after this many blocks in a row. */
+const BLOCKS_PER_TURN = 32;
+const RETRY_MS = 250;
+const CHECKPOINT_MS = 10_000;
+
+export interface FollowerOptions {
+  readonly client: AppClient;
+  readonly app: Application;
+  readonly state: AuthenticatedState;
+  readonly timers: Timers;
+  readonly logger: Logger;
+  readonly onBlock: (block: AgreedBlock) => void;
+  readonly onReset: (seq: number) => void;
+  /** Called whenever `chain` has a new head. */
+  readonly onProgress: () => void;
+}
+
+export class Follower {
+  /** The state and its block. It is undefined while the state must not be read. */
+  chain: LocalChain | undefined;
+  /** Why the last attempt to fetch a snapshot failed, while the mirror needs one. */
+  obstacle: string | undefined;
+  readonly #options: FollowerOptions;
+  readonly #feed: BlockFeed;
+  readonly #stopping: Signal;
+  #stopped: Error | undefined;
+  #donor: number;
+
+  constructor(options: FollowerOptions) {
+    const { client, state, timers, logger } = options;
+    this.#options = options;
+    this.#stopping = new Signal(timers);
+    // The client id is a hash, so different mirrors begin with different replicas.
+    this.#donor = Number.parseInt(client.id.slice(0, 4), 16);
+    const feedOptions = {
+      epochs: client.epochs,
+      timers,
+      call: client.call.bind(client),
+      onInvalid: (replica: number, problem: string) =>
+        logger.warn({ replica }, `replica ${replica} is faulty: ${problem}`),
+    };
+    const isHeaderKnown = state.durableSeq === 0 || state.anchor !== undefined;
+    this.#feed = new BlockFeed(feedOptions, state.durableSeq + (isHeaderKnown ? 1 : 0), this.#donor);
+  }
+
+  /** Follows the log until `stop` or a failure, and rejects with that reason. */
+  async run(): Promise<never> {
+    await this.#begin();
+    for (let blocks = 1; ; blocks++) {
+      const { chain } = this;
+      if (chain === undefined || !(await this.#step(chain))) {
+        if (!(await this.#catchUp())) await this.#pause(RETRY_MS);
+      } else if (blocks % BLOCKS_PER_TURN === 0) await this.#pause(0);
+    }
+  }
+
+  stop(reason: Error): void {
+    this.#stopped ??= reason;
+    this.#feed.close(reason);
+    this.#stopping.notify();
+  }
+
+  /** Executes the next block. Returns false if that block is gone. */
+  async #step(chain: LocalChain): Promise<boolean> {
+    const { client, onBlock, onProgress } = this.#options;
+    const agreed = await this.#feed.next(chain.head.header.seq + 1);
+    if (agreed === undefined) return false;
+    // The rules of the next epoch are in its link, which the client fetches when a replica mentions that epoch.
+    while (chain.hasEnded(client.epochs.current.cluster.epoch)) await this.#pause(RETRY_MS / 10);
+    // If the block fails, nobody may read what it has left of the state.
+    this.chain = undefined;
+    chain.execute(agreed);
+    this.chain = chain;
+    this.obstacle = undefined;
+    onBlock(agreed);
+    onProgress();
+    await chain.checkpointIfDue();
+    return true;
+  }
+
+  /** Finds the block that the state on disk belongs to. `chain` stays undefined if only a snapshot can help. */
+  async #begin(): Promise<void> {
+    const { client, state, app, logger } = this.#options;
+    const { epochs } = client;
+    const { cluster, clusterId } = epochs.first;
+    const owner = state.get(CONFIG_KEY);
+    if (owner !== undefined && toHex(owner) !== clusterId) {
+      const whose = `the mirror's directory belongs to cluster ${toHex(owner)}, and not to ${clusterId}`;
+      throw new NarsesError("DATA_DIR_FOREIGN", `${whose}; pass another \`dir\``);
+    }
+    if (state.anchor !== undefined) return this.#use(state.anchor.header);
+    if (state.durableSeq > 0) {
+      const header = (await this.#feed.next(state.durableSeq))?.block.header;
+      // A state that the replicas do not confirm is replaced like one that is too old.
+      if (header?.stateRoot === state.root()) this.#use(header);
+      return;
+    }
+    if (originOf(cluster) !== undefined) return;
+    // After an upgrade, the program may no longer have the rules of the first blocks.
+    const isUpgraded = cluster.appVersion !== epochs.current.cluster.appVersion;
+    if (isUpgraded) return;
+    await openHeads({
+      cluster,
+      clusterId,
+      epochs,
+      app,
+      state,
+      hasher,
+      logger,
+      blocks: memoryBlockStore(),
+      mustExist: false,
+    });
+    while (this.#feed.head === undefined && !this.#feed.lacks(1)) await this.#pause(RETRY_MS / 10);
+    if ((this.#feed.head ?? Infinity) > REPLAY_BLOCKS_MAX && (await this.#catchUp())) return;
+    this.#use(genesisHeader(state.root()));
+  }
+
+  #use(header: BlockHeader): void {
+    const { client, state, app, logger, onProgress } = this.#options;
+    this.chain = new LocalChain({ state, app, epochs: client.epochs, logger }, header);
+    onProgress();
+  }
+
+  /** Asks each replica once for a snapshot. Returns whether one was installed. */
+  async #catchUp(): Promise<boolean> {
+    const { client, state, timers, logger, onReset } = this.#options;
+    await this.chain?.flush();
+    const { quorums } = client.epochs.current;
+    // A state without a confirmed block may be replaced by one of the same slot.
+    const after = this.chain?.head.header.seq ?? Math.max(0, state.durableSeq - 1);
+    let isSwitching = false;
+    const onSwitch = (): void => {
+      isSwitching = true;
+      this.chain = undefined;
+    };
+    for (let tries = 0; tries < quorums.n && this.#stopped === undefined; tries++) {
+      const donor = this.#donor++ % quorums.n;
+      let header: BlockHeader;
+      try {
+        header = await catchUpFrom(donor, { client, state, after, onSwitch });
+      } catch (error) {
+        const isLocal = error instanceof NarsesError && ["DISK_FAILED", "DATA_CORRUPT"].includes(error.code);
+        if (isSwitching || isLocal) throw error;
+        this.obstacle = `it needs a snapshot, but replica ${donor} gave none: ${(error as Error).message}`;
+        continue;
+      }
+      logger.info({ seq: header.seq, donor }, `the mirror has installed the state after block ${header.seq}`);
+      this.obstacle = undefined;
+      this.#use(header);
+      onReset(header.seq);
+      return true;
+    }
+    if (this.chain !== undefined || this.#stopped !== undefined) return false;
+    await requestCheckpoint({
+      membership: client.epochs.current,
+      connected: () => client.status().connected,
+      call: client.call.bind(client),
+      change: (change) => client.change(change, { timeoutMs: CHECKPOINT_MS }),
+      seq: after + 1,
+      timeoutMs: CHECKPOINT_MS,
+      timers,
+    });
+    return false;
+  }
+
+  /** @throws the reason for which the mirror has stopped. */
+  async #pause(ms: number): Promise<void> {
+    if (this.#stopped === undefined) await this.#stopping.wait(ms);
+    if (this.#stopped !== undefined) throw this.#stopped;
+  }
+}

@@ -1,0 +1,140 @@
+/**
+ * Finds out when a mirror's state is new enough for a linearizable read. It asks the replicas for their marks, and waits
+ * until it has executed the slot that a quorum of marks does not exceed. One round serves all reads that arrived before
+ * it began. With Raft and Multi-Paxos only the leader has a mark, which is its read index.
+ */
+import { NarsesError, traitsOf } from "@narses/core";
+import { MARK_CALL, Signal, type AppClient, type Timers } from "@narses/client";
+
+/** A prepared slot may never be decided. After this long, an empty operation is ordered, and its slot is used. */
+const MARK_MS = 250;
+/** A round without a result is abandoned when the mirror has stood still this much longer. A new one asks the replicas that have come back. */
+const ROUND_MS = 1_000;
+const RETRY_MS = 20;
+/** Every release rejects this text as an invalid reconfiguration, without calling the state machine. */
+const EMPTY_OPERATION = { config: "read", signatures: [] };
+
+export interface FreshnessOptions {
+  readonly client: Pick<AppClient, "call" | "change" | "epochs">;
+  readonly timers: Timers;
+  /** Returns the mirror's last executed slot. */
+  readonly executedSeq: () => number;
+  /** Returns whether the mirror has executed the last slot of this epoch. */
+  readonly hasEnded: (epoch: number) => boolean;
+}
+
+interface Round {
+  readonly epoch: number;
+  readonly needed: number;
+  readonly marks: number[];
+  /** The number of replicas that have not answered yet. */
+  open: number;
+  /** The slot of an empty operation that was submitted after the round began, or Infinity until that is known. */
+  orderedSeq?: number;
+}
+
+export class Freshness {
+  readonly #options: FreshnessOptions;
+  readonly #changed: Signal;
+  /** The reads that wait for the next round. */
+  #waiting = new Set<() => void>();
+  /** The reads that the current round serves. */
+  #served = new Set<() => void>();
+  #isRunning = false;
+  /** The replica that last answered as the leader of a crash-fault cluster. */
+  #leader: number | undefined;
+
+  constructor(options: FreshnessOptions) {
+    this.#options = options;
+    this.#changed = new Signal(options.timers);
+  }
+
+  /** Calls `read` once the state includes every write that was acknowledged before now. Returns a way to cancel. */
+  whenFresh(read: () => void): () => void {
+    this.#waiting.add(read);
+    if (!this.#isRunning) void this.#run();
+    return () => {
+      this.#waiting.delete(read);
+      this.#served.delete(read);
+    };
+  }
+
+  /** Call this when the mirror has executed more blocks, or has stopped. */
+  onProgress(): void {
+    this.#changed.notify();
+  }
+
+  async #run(): Promise<void> {
+    this.#isRunning = true;
+    await Promise.resolve(); // Reads that begin together share the first round.
+    while (this.#waiting.size + this.#served.size > 0) {
+      for (const read of this.#waiting) this.#served.add(read);
+      this.#waiting = new Set();
+      if (!(await this.#round())) continue;
+      const served = this.#served;
+      this.#served = new Set();
+      for (const read of served) read();
+    }
+    this.#isRunning = false;
+  }
+
+  /** Returns true as soon as the state is fresh, or false if another round is needed. */
+  async #round(): Promise<boolean> {
+    const { timers, executedSeq, hasEnded } = this.#options;
+    const round = this.#ask();
+    let progress = { seq: executedSeq(), atMs: timers.now() };
+    while (this.#served.size > 0) {
+      const seq = executedSeq();
+      const isCovered = round.marks.filter((mark) => mark <= seq).length >= round.needed;
+      // Past the end of the epoch that was asked, only the next epoch knows what was acknowledged.
+      if (seq >= (round.orderedSeq ?? Infinity) || (isCovered && !hasEnded(round.epoch))) return true;
+      if (round.orderedSeq === undefined && (isCovered || round.marks.length + round.open < round.needed)) {
+        await this.#changed.wait(RETRY_MS);
+        return false;
+      }
+      if (seq > progress.seq) progress = { seq, atMs: timers.now() };
+      const stalledMs = timers.now() - progress.atMs;
+      if (stalledMs >= ROUND_MS + MARK_MS) return false;
+      if (stalledMs >= MARK_MS && seq >= 0 && round.orderedSeq === undefined) this.#order(round);
+      await this.#changed.wait(MARK_MS);
+    }
+    return false;
+  }
+
+  #ask(): Round {
+    const { client } = this.#options;
+    const { cluster, quorums, replicas } = client.epochs.current;
+    const { leaderAnswers } = traitsOf(cluster);
+    const asked = this.#leader !== undefined && this.#leader < quorums.n ? [this.#leader] : replicas;
+    this.#leader = undefined;
+    const needed = leaderAnswers ? 1 : quorums.strong;
+    const round: Round = { epoch: cluster.epoch, needed, marks: [], open: asked.length };
+    const take = (replica: number, answer: unknown): void => {
+      const { epoch, mark } = (answer ?? {}) as { readonly epoch?: unknown; readonly mark?: unknown };
+      if (epoch === round.epoch && typeof mark === "number") {
+        round.marks.push(mark);
+        if (leaderAnswers) this.#leader = replica;
+      }
+      round.open--;
+      this.#changed.notify();
+    };
+    for (const replica of asked) {
+      client.call(replica, MARK_CALL, {}, { timeoutMs: ROUND_MS }).then(
+        (answer) => take(replica, answer),
+        () => take(replica, undefined),
+      );
+    }
+    return round;
+  }
+
+  /** A key that may not submit gets no slot this way, and its reads wait for the marks. */
+  #order(round: Round): void {
+    round.orderedSeq = Infinity;
+    void this.#options.client
+      .change(EMPTY_OPERATION, { timeoutMs: ROUND_MS })
+      .catch((error: unknown) => {
+        if (error instanceof NarsesError && error.code === "APP_REJECTED") round.orderedSeq = Number(error.data["seq"]);
+      })
+      .finally(() => this.#changed.notify());
+  }
+}

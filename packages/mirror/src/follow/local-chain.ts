@@ -1,0 +1,125 @@
+/** A mirror's own state. It executes agreed blocks, and checks that each gives the hash that the replicas agree on. */
+import {
+  NarsesError,
+  seqNum,
+  view,
+  type Application,
+  type BlockHeader,
+  type CommitCertificate,
+  type Logger,
+} from "@narses/core";
+import type { AgreedBlock, Epochs, Membership } from "@narses/client";
+import { hasher } from "@narses/crypto";
+import {
+  AbandonedInChain,
+  checkAppVersion,
+  createExecutor,
+  nextEpochOf,
+  queryInPlace,
+  type Executor,
+  type Head,
+} from "@narses/execution";
+import type { AuthenticatedState } from "@narses/storage/portable";
+import { blockHash } from "@narses/wire";
+
+export interface LocalChainOptions {
+  readonly state: AuthenticatedState;
+  readonly app: Application;
+  readonly epochs: Epochs;
+  readonly logger: Logger;
+}
+
+export class LocalChain {
+  readonly #options: LocalChainOptions;
+  readonly #abandoned: AbandonedInChain;
+  #head: Head;
+  #executing: { readonly epoch: Membership; readonly executor: Executor } | undefined;
+  #checkpoint: Promise<unknown> = Promise.resolve();
+  #checkpointSeq: number;
+
+  /** `header` belongs to the block after which the state is the given one. */
+  constructor(options: LocalChainOptions, header: BlockHeader) {
+    this.#options = options;
+    this.#abandoned = new AbandonedInChain(options.epochs);
+    this.#head = { header, hash: blockHash(hasher, header) };
+    this.#checkpointSeq = header.seq;
+    checkAppVersion(options.state, options.app, options.epochs.at(header.seq).cluster);
+  }
+
+  get head(): Head {
+    return this.#head;
+  }
+
+  /** Returns whether the last slot of an epoch is executed. The link to the next epoch may still be unknown. */
+  hasEnded(epoch: number): boolean {
+    const { state, epochs } = this.#options;
+    const { cluster } = epochs.of(epoch) ?? epochs.current;
+    return (nextEpochOf(state, { cluster })?.from ?? Infinity) <= this.#head.header.seq;
+  }
+
+  /**
+   * Executes the next block. After a failure the state is of no use.
+   * @throws NarsesError DIVERGED or APP_VERSION, and the failures of the disk.
+   */
+  execute({ block, hash }: AgreedBlock): void {
+    const { seq, batchDigest } = block.header;
+    if (block.header.parent !== this.#head.hash) throw diverged(seq - 1, this.#head.hash, block.header.parent);
+    const certificate: CommitCertificate = { view: view(0), seq, digest: batchDigest, commits: [] };
+    const executor = this.#executorFor(seq);
+    this.#abandoned.next(block);
+    executor.execute(seq, block.batch, certificate);
+    if (executor.head.hash !== hash) throw diverged(seq, executor.head.hash, hash);
+    this.#head = executor.head;
+  }
+
+  /** Answers a question from the state as it is, without any limit on the answer's size. */
+  query(question: unknown): unknown {
+    const { state, app, epochs } = this.#options;
+    const { seq, timestampMs: time } = this.#head.header;
+    const ordered = epochs.at(seq).cluster.parameters.orderedKeys === true;
+    return queryInPlace(question, { app, state, ordered, place: { seq, time } });
+  }
+
+  /** Begins to write the state to disk if a checkpoint interval has passed. It waits only for the previous write. */
+  async checkpointIfDue(): Promise<void> {
+    const { seq } = this.#head.header;
+    if (seq - this.#checkpointSeq < this.#options.epochs.at(seq).cluster.parameters.checkpointInterval) return;
+    await this.#checkpoint;
+    this.#beginCheckpoint();
+  }
+
+  /** Resolves when the state as it is now is on disk. */
+  async flush(): Promise<void> {
+    await this.#checkpoint;
+    if (this.#head.header.seq > this.#checkpointSeq) this.#beginCheckpoint();
+    await this.#checkpoint;
+  }
+
+  #beginCheckpoint(): void {
+    this.#checkpointSeq = this.#head.header.seq;
+    this.#checkpoint = this.#options.state.checkpoint(seqNum(this.#checkpointSeq));
+    this.#checkpoint.catch(() => undefined); // The next checkpoint awaits this one and sees its failure.
+  }
+
+  #executorFor(seq: number): Executor {
+    const { state, app, epochs, logger } = this.#options;
+    const epoch = epochs.at(seq);
+    if (this.#executing?.epoch !== epoch) {
+      checkAppVersion(state, app, epoch.cluster);
+      const { parameters } = epoch.cluster;
+      const { intercept } = this.#abandoned;
+      const executor = createExecutor({ state, app, hasher, parameters, logger, head: this.#head, epoch, intercept });
+      this.#executing = { epoch, executor };
+    }
+    return this.#executing.executor;
+  }
+}
+
+function diverged(seq: number, own: string, agreed: string): NarsesError {
+  return new NarsesError(
+    "DIVERGED",
+    `the mirror computes block ${seq} as ${own}, but the replicas agree on ${agreed}. Its state machine has other ` +
+      "rules than the cluster's, or is not deterministic. Pass the application that the replicas run",
+    { seq, own, agreed },
+  );
+}

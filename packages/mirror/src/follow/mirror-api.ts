@@ -1,0 +1,76 @@
+/** The interface of a mirror. */
+import type { AppClient, DecodedBlock, SubmitOptions, Submitted, With } from "@narses/client";
+
+/** The options of `Mirror.query`. */
+export interface MirrorQueryOptions {
+  /**
+   * A "linearizable" answer, the default, includes every write that was acknowledged to anybody before the query began.
+   * A "local" answer asks no replica, and may be as old as the mirror's last contact with the cluster.
+   */
+  readonly consistency?: "linearizable" | "local";
+  /** Waits until the mirror has executed this slot. */
+  readonly atLeastSeq?: number;
+  /** The query fails with TIMEOUT after this many milliseconds. The default is 30 seconds. */
+  readonly timeoutMs?: number;
+  /** Aborts the query, which then rejects with the signal's reason. */
+  readonly signal?: AbortSignal;
+}
+
+/** The answer of `Mirror.query`. */
+export interface MirrorAnswer<Answer = unknown> {
+  /** What the state machine's `query` returned. */
+  readonly result: Answer;
+  /** The block after which the state was read. */
+  readonly seq: number;
+}
+
+/** The listeners of a mirror. One that throws stops the mirror. */
+export interface MirrorListeners<Op = unknown> {
+  /** Called for each block in order, after the mirror has executed it and before any answer shows it. */
+  readonly onBlock?: (block: DecodedBlock<Op>) => void;
+  /** Called when a snapshot has replaced the state. `onBlock` is never called for the blocks that it skipped. */
+  readonly onReset?: (reset: { readonly seq: number }) => void;
+}
+
+/** A verified copy of the state in this process, which follows the log and never votes. `await using` closes it. */
+export interface Mirror<Op = unknown, Result = unknown, Question = unknown, Answer = unknown> extends AsyncDisposable {
+  /** The last block that the mirror has executed. */
+  readonly seq: number;
+  /** The mirror's client, for everything that does not need the local state. It is closed with the mirror. */
+  readonly client: AppClient<Op, Result, Question, Answer>;
+  /**
+   * Runs the state machine's `query` on the local state. Neither ranges nor the answer have a size limit.
+   *
+   * @throws NarsesError APP_REJECTED if the state machine refuses the question, with its `code` in `data`.
+   * @throws NarsesError TIMEOUT if too few replicas answer, and the error that has stopped the mirror.
+   * @example
+   * const { result, seq } = await mirror.query({ get: "total" });
+   */
+  query(question: Question, options?: MirrorQueryOptions): Promise<MirrorAnswer<Answer>>;
+  /**
+   * Submits an operation, and resolves once this mirror has executed it. Even a "local" query then shows it.
+   *
+   * @throws the errors of the client's `submit`, and the error that has stopped the mirror.
+   * @example
+   * const { result } = await mirror.submit({ add: 1 });
+   */
+  submit(operation: Op, options?: SubmitOptions): Promise<With<Result, Submitted>>;
+  /**
+   * Adds a listener for the blocks from now on, and returns a function that removes it.
+   *
+   * @example
+   * const remove = mirror.onBlock(({ seq, events }) => console.log(seq, events));
+   */
+  onBlock(listener: NonNullable<MirrorListeners<Op>["onBlock"]>): () => void;
+  /**
+   * Adds a listener for snapshots that replace the state, and returns a function that removes it.
+   *
+   * @example
+   * mirror.onReset(() => index.clear());
+   */
+  onReset(listener: NonNullable<MirrorListeners["onReset"]>): () => void;
+  /** Resolves when the mirror has stopped: with undefined after `close`, and otherwise with the cause. */
+  readonly stopped: Promise<Error | undefined>;
+  /** Writes the state to disk and closes everything. Calling it again is safe. */
+  close(): Promise<void>;
+}

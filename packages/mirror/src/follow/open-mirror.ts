@@ -1,0 +1,51 @@
+/** Opens a mirror's directory, and starts the mirror on a connected client. */
+import { NarsesError, type Application, type Logger } from "@narses/core";
+import { systemTimers, type AppClient } from "@narses/client";
+import { hasher } from "@narses/crypto";
+import { silentLogger } from "@narses/runtime";
+import { memoryStateStore, openStateStore } from "@narses/storage";
+import type { Mirror, MirrorListeners } from "./mirror-api.ts";
+import { RunningMirror } from "./mirror.ts";
+
+/** The options of a mirror, apart from those of its client. */
+export interface MirrorOptions<Op = unknown> extends MirrorListeners<Op> {
+  /** The directory in which the mirror keeps its state. Without it, the state is in memory and fetched at each start. */
+  readonly dir?: string;
+  /** `follow` fails with TIMEOUT if the mirror is not up to date after this long. The default is ten minutes. */
+  readonly startMs?: number;
+  readonly logger?: Logger;
+  /** Aborts the start. It has no effect on a running mirror. */
+  readonly signal?: AbortSignal;
+}
+
+const START_MS_DEFAULT = 600_000;
+
+function explainIn(directory: string | undefined): (error: unknown) => Error {
+  return (error) => {
+    if (!(error instanceof NarsesError) || error.code !== "DATA_CORRUPT") return error as Error;
+    const what = String(error.data["damage"] ?? error.message);
+    const remedy = `delete ${directory ?? "it"}, and the mirror fetches the state again at its next start`;
+    return new NarsesError(error.code, `the mirror's state is damaged: ${what}; ${remedy}`, error.data, {
+      cause: error,
+    });
+  };
+}
+
+/** Resolves when the mirror is up to date. The mirror owns the client, which is closed even if the start fails. */
+export async function openMirror(client: AppClient, app: Application, options: MirrorOptions): Promise<Mirror> {
+  const { dir, startMs = START_MS_DEFAULT, logger = silentLogger, signal } = options;
+  const explain = explainIn(dir);
+  const opening = dir === undefined ? memoryStateStore({ hasher }) : openStateStore({ directory: dir, hasher });
+  const state = await opening.catch(async (error: unknown) => {
+    await client.close();
+    throw explain(error);
+  });
+  const mirror = new RunningMirror({ ...options, client, app, state, logger, explain, timers: systemTimers });
+  try {
+    await mirror.when({ consistency: "linearizable", timeoutMs: startMs, ...(signal && { signal }) }, () => undefined);
+  } catch (error) {
+    await mirror.close();
+    throw error;
+  }
+  return mirror;
+}
