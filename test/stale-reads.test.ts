@@ -35,18 +35,12 @@ afterAll(async () => {
 });
 
 describe("client.read", () => {
-  it("fails before the first stable checkpoint, because no replica can prove a value", async () => {
-    await client.submit({ add: 1 });
-    const reportedOnce =
-      /: replicas (?:\d, )+\d: refused "prove": UNAVAILABLE: this replica does not hold the state(?!.*refused)/;
-    await expect(client.read("total")).rejects.toMatchObject({
-      code: "UNAVAILABLE",
-      message: expect.stringMatching(reportedOnce) as string,
-    });
+  it("makes the first checkpoint itself, because no replica can prove a value without one", async () => {
+    await client.submit({ add: 4 });
+    expect(await client.read("total")).toMatchObject({ value: 4, seq: 4 });
   });
 
   it("returns the value at the stable checkpoint, its slot, and a proof that anyone can verify", async () => {
-    for (let i = 0; i < 4; i++) await client.submit({ add: 1 });
     await until("slot 4 is stable everywhere", () => [0, 1, 2, 3].every((id) => stableSeq(id) >= 4));
     const answer = await client.read("total");
     expect(answer).toMatchObject({
@@ -67,7 +61,7 @@ describe("client.read", () => {
 
   it("fails when the checkpoint is older than the caller allows", async () => {
     expect(await client.read("total", { atLeastSeq: 4, maxStalenessMs: 3_600_000 })).toMatchObject({ seq: 4 });
-    expect(await codeOf(client.read("total", { atLeastSeq: 5 }))).toBe("UNAVAILABLE");
+    expect(await codeOf(client.read("total", { atLeastSeq: 1_000 }))).toBe("UNAVAILABLE");
     await new Promise((resolve) => setTimeout(resolve, 5));
     expect(await codeOf(client.read("total", { maxStalenessMs: 0 }))).toBe("UNAVAILABLE");
   });

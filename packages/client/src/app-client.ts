@@ -1,5 +1,8 @@
 /** The typed client interface. The application defines the types of operations, results, questions and answers. */
-import type { KeyRange } from "@narses/core";
+import type { AppTypes, EventOf, KeyRange, Receipt, RefusalCodeOf, ResultOf } from "@narses/core";
+import type { ReceiptPlace } from "./reads/fetch-receipt.ts";
+import type { AppRefusal } from "./submit/result.ts";
+import type { VerifiedReceipt } from "./verify/receipt.ts";
 import type { BlocksOptions } from "./blocks/block-stream.ts";
 import type { DecodedBlock } from "./blocks/decode-block.ts";
 import type { Answered, FastAnswer, OrderedAnswer, QueryOptions } from "./reads/answer.ts";
@@ -18,8 +21,16 @@ export type With<Result, Answer extends { readonly result: unknown }> = Omit<Ans
 
 type Answers<Answer> = With<Answer, OrderedAnswer> | With<Answer, FastAnswer>;
 
-/** The client that `connect` returns. If `connect` gets no `app`, all four types are `unknown`. */
-export interface AppClient<Op = unknown, Result = unknown, Question = unknown, Answer = unknown> extends Client {
+/** The client that `connect` returns. If `connect` gets no `app`, all types are `unknown`. */
+export interface AppClient<
+  Op = unknown,
+  Result = unknown,
+  Question = unknown,
+  Answer = unknown,
+  Types extends AppTypes = AppTypes,
+> extends Client {
+  /** The public key with which the client signs. */
+  readonly publicKey: Uint8Array;
   /**
    * The epochs that this client knows. Pass `epochs.file` to the verify functions to check receipts from any of them.
    */
@@ -32,7 +43,10 @@ export interface AppClient<Op = unknown, Result = unknown, Question = unknown, A
    * @example
    * const { result, receipt } = await client.submit({ add: 1 });
    */
-  submit(operation: Op, options?: SubmitOptions): Promise<With<Result, Submitted>>;
+  submit<Own extends Op>(
+    operation: Own,
+    options?: SubmitOptions,
+  ): Promise<With<ResultOf<Own, Result, Types>, Submitted>>;
   /**
    * Performs a linearizable read, which the state machine's `query` function answers. The question is ordered like an
    * operation, so the answer has a receipt. If the application has a schema, the client checks the question first.
@@ -106,7 +120,7 @@ export interface AppClient<Op = unknown, Result = unknown, Question = unknown, A
    * const events = await client.subscribe({ from: 1 });
    * for await (const { seq, event } of events) console.log(seq, event);
    */
-  subscribe<Event = unknown>(options?: SubscribeOptions): Promise<Subscription<Event>>;
+  subscribe<Event = EventOf<Types>>(options?: SubscribeOptions): Promise<Subscription<Event>>;
   /**
    * Streams the blocks in order, with their operations, results and events as plain values. Enough replicas have
    * confirmed each block's hash for a client to accept it. The stream survives lost connections and reconfigurations,
@@ -118,7 +132,32 @@ export interface AppClient<Op = unknown, Result = unknown, Question = unknown, A
    * @example
    * for await (const { seq, operations } of client.blocks({ from: 1 })) console.log(seq, operations.length);
    */
-  blocks<Event = unknown>(options?: BlocksOptions): AsyncGenerator<DecodedBlock<Op, Event>, void, undefined>;
+  blocks<Event = EventOf<Types>>(options?: BlocksOptions): AsyncGenerator<DecodedBlock<Op, Event>, void, undefined>;
+  /**
+   * Fetches the receipt of an event or an operation, whichever client submitted it. Anybody can verify it offline.
+   *
+   * @throws NarsesError UNAVAILABLE if the block is pruned, has no such position, or if a timer emitted the event.
+   * @example
+   * for await (const event of await client.subscribe()) save(encodeReceipt(await client.receipt(event), cluster));
+   */
+  receipt(place: ReceiptPlace): Promise<Receipt>;
+  /**
+   * Verifies a receipt of any epoch, and returns what it proves. The client fetches the links that it lacks.
+   *
+   * @throws NarsesError RECEIPT_INVALID if the receipt does not verify. `data.check` names the failed check.
+   * @example
+   * const { operation, result, signers } = await client.verify(receipt);
+   */
+  verify(receipt: Receipt | Uint8Array): Promise<VerifiedReceipt>;
+  /**
+   * Returns the state machine's refusal with its typed code, or undefined if the error is of another kind.
+   *
+   * @example
+   * await client.submit(payment).catch((error) => {
+   *   if (client.refusalOf(error)?.code !== "OVERDRAWN") throw error;
+   * });
+   */
+  refusalOf(error: unknown): AppRefusal<RefusalCodeOf<Types>> | undefined;
   /**
    * Submits a reconfiguration that enough approvers have signed (see `signChange`). The result is `{ epoch, lastSlot
    * }`: the new epoch, and the last slot before it begins.

@@ -8,6 +8,7 @@ import {
   type ClientId,
   type KeyRange,
   type Operation,
+  type Receipt,
   type Rejection,
   type ReplicaId,
 } from "@narses/core";
@@ -32,6 +33,9 @@ import type { Submitted } from "./submit/unit.ts";
 import { misfit } from "./submit/unsendable.ts";
 import { RejectionCounter } from "./connection/rejections.ts";
 import { chooseSession, parseSessionAnswer, randomPart } from "./sessions/session-choice.ts";
+import { ATTEST_CALL, fetchReceipt, type ReceiptPlace } from "./reads/fetch-receipt.ts";
+import { verifyInEpochs, type VerifiedReceipt } from "./verify/receipt.ts";
+import { refusalIn, type AppRefusal } from "./submit/result.ts";
 import { Reads } from "./reads/reads.ts";
 import type { ReadOptions, StaleAnswer, StaleRange } from "./reads/stale-read.ts";
 import { Session } from "./sessions/session.ts";
@@ -47,6 +51,7 @@ const isFinal = (reason: unknown): boolean => reason instanceof NarsesError && F
 
 export class ConnectedClient implements AppClient {
   readonly id: ClientId;
+  readonly publicKey: Uint8Array;
   readonly epochs: Epochs;
   readonly #follower: Follower;
   readonly #reads: Reads;
@@ -67,6 +72,7 @@ export class ConnectedClient implements AppClient {
     const membership = liveMembership(epochs);
     this.epochs = epochs;
     this.id = clientIdOf(hasher, options.key.publicKey);
+    this.publicKey = options.key.publicKey;
     this.#membership = membership;
     this.#options = options;
     this.#links = new Links(options.transport, membership);
@@ -213,6 +219,25 @@ export class ConnectedClient implements AppClient {
         this.#reject(replicaId(replica), { code: "CERTIFICATE_INVALID", detail }),
     };
     return streamBlocks(feed, options) as AsyncGenerator<DecodedBlock<unknown, Event>, void, undefined>;
+  }
+
+  async receipt(place: ReceiptPlace): Promise<Receipt> {
+    if (this.#closed !== undefined) throw this.#closed;
+    const { timers, timeouts } = this.#options;
+    const ask = (replica: ReplicaId, params: unknown): Promise<unknown> =>
+      this.#calls.ask(replica, ATTEST_CALL, params, {});
+    return fetchReceipt({ epochs: this.epochs, timers, timeoutMs: timeouts.callMs, ask }, place);
+  }
+
+  verify(receipt: Receipt | Uint8Array): Promise<VerifiedReceipt> {
+    return verifyInEpochs(receipt, this.epochs, () => {
+      for (const replica of this.#links.connected) this.#follower.suspects(replica);
+      return this.#follower.settled();
+    });
+  }
+
+  refusalOf(error: unknown): AppRefusal | undefined {
+    return refusalIn(error);
   }
 
   async change(change: ClusterChange, options: SubmitOptions = {}): Promise<Submitted> {

@@ -1,4 +1,4 @@
-import type { Application } from "@narses/core";
+import type { Application, AppTypes } from "@narses/core";
 import type { AppClient } from "./app-client.ts";
 import { ConnectedClient } from "./client.ts";
 import { Epochs } from "./epochs/epochs.ts";
@@ -18,9 +18,15 @@ import { checkConnectOptions, resolveOptions, type ConnectOptions } from "./opti
  * const transport = createClientTransport({ cluster, clusterId: clusterIdOf(cluster) });
  * const client = await connect({ cluster, transport, key: signingKeyFromSeed(generateSeed()) });
  */
-export async function connect<Op = unknown, Result = unknown, Question = unknown, Answer = unknown>(
-  options: ConnectOptions & { readonly app?: Application<Op, Result, Question, Answer> },
-): Promise<AppClient<Op, Result, Question, Answer>> {
+export async function connect<
+  Op = unknown,
+  Result = unknown,
+  Question = unknown,
+  Answer = unknown,
+  Types extends AppTypes = AppTypes,
+>(
+  options: ConnectOptions & { readonly app?: Application<Op, Result, Question, Answer, Types> },
+): Promise<AppClient<Op, Result, Question, Answer, Types>> {
   checkConnectOptions(options);
   const epochs = new Epochs(options.cluster);
   for (const link of options.links ?? []) epochs.adopt(link);
@@ -28,5 +34,5 @@ export async function connect<Op = unknown, Result = unknown, Question = unknown
   for (const replica of current.replicas) current.keyOf(replica);
   const client = new ConnectedClient(epochs, resolveOptions({ ...options, cluster: current.cluster }, current.quorums));
   await client.open(options.signal);
-  return client as AppClient as AppClient<Op, Result, Question, Answer>;
+  return client as AppClient as AppClient<Op, Result, Question, Answer, Types>;
 }

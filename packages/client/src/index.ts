@@ -55,6 +55,11 @@ export {
   type FollowAnswer,
   type FollowQuestion,
 } from "./blocks/follow-call.ts";
+export { cursorText, parseCursor, type EventCursor } from "./events/cursor.ts";
+export type { GatewayClient, GatewayClientOptions, GatewayEvent } from "./gateway/gateway-api.ts";
+export { connectGateway } from "./gateway/gateway-client.ts";
+export { ATTEST_CALL, type ReceiptPlace } from "./reads/fetch-receipt.ts";
+export type { AppRefusal, BuiltInRefusalCode } from "./submit/result.ts";
 export { Signal } from "./support/signal.ts";
 export { verifyRangeReceipt, type VerifiedRange } from "./verify/range-receipt.ts";
 export { verifyStateReceipt, type VerifiedState } from "./verify/state-receipt.ts";

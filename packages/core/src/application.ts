@@ -38,8 +38,10 @@ export interface KeyRange {
   readonly from?: string;
   /** The upper bound, exclusive. */
   readonly to?: string;
+  /** Continues after this key, in the direction of the range. Pass the last key of a page to get the next page. */
+  readonly after?: string;
   /**
-   * The maximum number of entries, from 1 to `RANGE_LIMIT_MAX`. For more, ask again after the last key. Without a
+   * The maximum number of entries, from 1 to `RANGE_LIMIT_MAX`. For more, ask again with `after`. Without a
    * limit, the call fails if the range has more than `RANGE_LIMIT_MAX` entries.
    */
   readonly limit?: number;
@@ -149,6 +151,34 @@ export interface QueryContext {
   readonly version: number;
 }
 
+/** The client that asks a question. Its signature is already verified. */
+export interface Caller {
+  readonly client: ClientId;
+  readonly publicKey: Uint8Array;
+}
+
+/** The context that the `query` of a defined application receives. */
+export interface QuestionContext extends QueryContext {
+  /**
+   * Returns the client that asks. Only ordered questions are signed, so a fast read that calls this is ordered instead.
+   * It keeps nothing secret, because every key that may read the cluster can read the whole state.
+   *
+   * @example
+   * query: (_question, { store, caller }) => store.get(`balance/${toHex(caller().publicKey)}`) ?? 0
+   */
+  readonly caller: () => Caller;
+}
+
+/** The types that `defineApplication` knows beyond operations, results, questions and answers. */
+export interface AppTypes {
+  /** The events that the application emits. */
+  readonly event?: unknown;
+  /** The codes with which it refuses. */
+  readonly refusal?: string;
+  /** The result of each operation, by the operation's `type`. */
+  readonly results?: object;
+}
+
 /**
  * A deterministic state machine. `apply` must depend only on its arguments.
  *
@@ -178,8 +208,15 @@ export interface StateMachine<Op = unknown, Result = unknown, Question = unknown
 }
 
 /** A state machine with the optional parts that `defineStateMachine` adds. Every {@link StateMachine} is valid here. */
-export interface Application<Op = unknown, Result = unknown, Question = unknown, Answer = unknown>
-  extends StateMachine<Op, Result, Question, Answer> {
+export interface Application<
+  Op = unknown,
+  Result = unknown,
+  Question = unknown,
+  Answer = unknown,
+  Types extends AppTypes = AppTypes,
+> extends StateMachine<Op, Result, Question, Answer> {
+  /** Carries types for the compiler. It has no value at run time. */
+  readonly types?: Types;
   /**
    * The version of the rules, an integer of at least 1. The default is 1. Raise it with every change that could make an
    * operation return another result, write other data or be refused.

@@ -10,6 +10,7 @@ import {
   type OperationContext,
   type OrderedStore,
   type QueryContext,
+  type QuestionContext,
 } from "./application.ts";
 import { atOnce } from "./later.ts";
 import type { StandardIssue, StandardResult, StandardSchema } from "./standard-schema.ts";
@@ -37,7 +38,7 @@ export interface Definition<Op, Result, Question, Answer, OpInput = Op> {
    * Answers a question from the current state, without changing it. If there is a `question` schema, `question` is that
    * schema's output. The function must be synchronous and deterministic.
    */
-  query?(question: Question, context: QueryContext): Answer;
+  query?(question: Question, context: QuestionContext): Answer;
 }
 
 /** One way in which a value fails its schema. */
@@ -96,7 +97,7 @@ export function defineStateMachine(
     ...machine,
     apply: (op, context) => machine.apply(agreed("operation", operation, op), context as OperationContext),
     ...(query !== undefined && {
-      query: (asked, context) => query.call(machine, agreed("question", question, asked), context as QueryContext),
+      query: (asked, context) => query.call(machine, agreed("question", question, asked), context as QuestionContext),
     }),
   } as Application;
 }

@@ -20,7 +20,7 @@ export {
 export { SESSIONS_PER_ANCHOR, sessionAnchor, sessionNumber } from "./session-number.ts";
 export { toHex, fromHex, bytesEqual } from "./hex.ts";
 export { compareUtf8 } from "./utf8-order.ts";
-export { allEntries, keyBounds, keysInRange, notCut, type KeyBounds } from "./key-range.ts";
+export { allEntries, keyBounds, keysInRange, notCut, withoutAfter, type KeyBounds } from "./key-range.ts";
 export { InvariantViolation, assert, assertNever } from "./assert.ts";
 export { describeError, ERROR_CODES, NarsesError, type ErrorCode } from "./errors.ts";
 export { REJECTION_CODES, rejection, verdict, type Verdict, type RejectionCode, type Rejection } from "./reject.ts";
@@ -149,9 +149,25 @@ export {
   type OperationContext,
   type OrderedReader,
   type OrderedStore,
+  type AppTypes,
+  type Caller,
   type QueryContext,
+  type QuestionContext,
   type StateMachine,
 } from "./application.ts";
+export { logApp } from "./log-app.ts";
+export { defineTable, type Row, type Table } from "./table.ts";
+export {
+  declareTypes,
+  defineApplication,
+  type EventOf,
+  type HandlerContext,
+  type Handlers,
+  type RefusalCodeOf,
+  type Refusing,
+  type ResultOf,
+  type ResultsOf,
+} from "./typed-application.ts";
 export { conforming, defineStateMachine, SchemaMismatch, type Definition, type Issue } from "./definition.ts";
 export { AnswersLater, atOnce, disown } from "./later.ts";
 export type { StandardSchema } from "./standard-schema.ts";

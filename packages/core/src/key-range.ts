@@ -25,7 +25,14 @@ function textOf(name: string, value: unknown): string | undefined {
 }
 
 /** Unknown fields are refused, because a misspelled field would silently select every key. */
-const FIELDS: ReadonlySet<string> = new Set(["prefix", "from", "to", "limit", "reverse"] satisfies (keyof KeyRange)[]);
+const FIELDS: ReadonlySet<string> = new Set([
+  "prefix",
+  "from",
+  "to",
+  "after",
+  "limit",
+  "reverse",
+] satisfies (keyof KeyRange)[]);
 
 /** Validates a range and returns its bounds. @throws TypeError or RangeError if the range is invalid. */
 export function keyBounds(range: KeyRange, limitMax: number = RANGE_LIMIT_MAX): KeyBounds {
@@ -41,6 +48,7 @@ export function keyBounds(range: KeyRange, limitMax: number = RANGE_LIMIT_MAX): 
   const to = textOf("to", range.to);
   if (prefix !== undefined && (from !== undefined || to !== undefined))
     throw new TypeError("range: give a prefix, or from and to, not both");
+  if (textOf("after", range.after) !== undefined) return keyBounds(withoutAfter(range), limitMax);
   const whole = range.limit === undefined;
   const limit = range.limit ?? limitMax;
   if (!Number.isSafeInteger(limit) || limit < 1 || limit > limitMax) {
@@ -53,6 +61,16 @@ export function keyBounds(range: KeyRange, limitMax: number = RANGE_LIMIT_MAX): 
     whole,
     reverse: range.reverse === true,
   };
+}
+
+/** Returns the same range without `after`, which proofs and older replicas do not know. The range must be valid. */
+export function withoutAfter({ after, ...range }: KeyRange): KeyRange {
+  if (after === undefined) return range;
+  const { prefix, ...bounded } = range;
+  let [from, to] = prefix === undefined ? [range.from, range.to] : [prefix, behindPrefix(prefix)];
+  if (range.reverse === true) to = to !== undefined && compareUtf8(to, after) < 0 ? to : after;
+  else from = from !== undefined && compareUtf8(from, after) > 0 ? from : `${after}\0`;
+  return { ...bounded, ...(from !== undefined && { from }), ...(to !== undefined && { to }) };
 }
 
 /**
@@ -98,21 +116,15 @@ export function* allEntries(
   store: OrderedReader,
   range: Omit<KeyRange, "limit"> = {},
 ): Generator<AppEntry, void, undefined> {
-  const { prefix, reverse } = range;
   keyBounds(range);
-  let [from, to] = prefix === undefined ? [range.from, range.to] : [prefix, behindPrefix(prefix)];
+  let page: KeyRange = { ...range, limit: RANGE_LIMIT_MAX };
   for (;;) {
-    const part = store.range({
-      ...(from !== undefined && { from }),
-      ...(to !== undefined && { to }),
-      ...(reverse !== undefined && { reverse }),
-      limit: RANGE_LIMIT_MAX,
-    });
+    // A store that an application wraps may not know `after`.
+    const part = store.range(withoutAfter(page));
     yield* part;
-    const last = part.at(-1)?.key;
-    if (last === undefined || part.length < RANGE_LIMIT_MAX) return;
-    if (reverse === true) to = last;
-    else from = `${last}\0`;
+    const after = part.at(-1)?.key;
+    if (after === undefined || part.length < RANGE_LIMIT_MAX) return;
+    page = { ...page, after };
   }
 }
 

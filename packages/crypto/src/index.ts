@@ -22,3 +22,4 @@ export {
   type KeyKind,
   type LoadKeyOptions,
 } from "./key-file-format.ts";
+export { namedTestKey } from "./test-keys.ts";

@@ -4,6 +4,7 @@ export {
   checkAppVersion,
   noteAppVersion,
   rehearseUpgrade,
+  upgradeApp,
   type Rehearsed,
   type Rehearsing,
 } from "./executor/app-version.ts";

@@ -1,6 +1,7 @@
 /**
- * `narses/client` is a client that needs no Node module, so it also runs in browsers. The caller passes a key and a
- * transport to its `connect`.
+ * `narses/client` is a client that needs no Node module, so it also runs in browsers. A page reaches the replicas
+ * with `connect`, or a gateway with `connectGateway`.
  */
 export * from "@narses/client";
+export { connect } from "./connect-anywhere.ts";
 export * from "./vocabulary.ts";

@@ -1,27 +1,27 @@
-/** Adds the defaults of a Node process to `connect`: a cluster file given by path, a new key and a libp2p transport. */
-import { connect as connectWith, Epochs, type AppClient, type ConnectOptions as ClientOptions } from "@narses/client";
-import type { Application, ClientTransport, ClusterConfig, Logger } from "@narses/core";
-import { generateSeed, signingKeyFromSeed } from "@narses/crypto";
-import { createClientTransport } from "@narses/network";
+/** Adds the defaults of a Node process to `connect`: the cluster file and the key may be given by their paths. */
+import type { AppClient, ConnectOptions as ClientOptions } from "@narses/client";
+import { NarsesError, type Application, type AppTypes, type ClusterConfig, type SigningKey } from "@narses/core";
+import { loadKeyFile, signingKeyFromSeed } from "@narses/crypto";
 import { loadCluster } from "@narses/replica";
+import { connect as connectAnywhere } from "./connect-anywhere.ts";
 
 /** The options of `connect`. Only `cluster` is required. */
 export interface ConnectOptions
   extends Omit<ClientOptions, "cluster" | "key" | "transport">,
-    Partial<Pick<ClientOptions, "key" | "transport">> {
+    Partial<Pick<ClientOptions, "transport">> {
   /** The cluster configuration, or the path of the cluster file. */
   readonly cluster: ClusterConfig | string;
+  /** The key that signs, or the path of a client's key file. */
+  readonly key?: SigningKey | string;
+  /** The passphrase of the key file, if it is encrypted. */
+  readonly passphrase?: string;
 }
 
-/** Creates a transport to the replicas of the latest known epoch. Those of the first epoch may all be gone. */
-function transportTo(cluster: ClusterConfig, logger: Logger | undefined): ClientTransport {
-  const { clusterId, first, current } = new Epochs(cluster);
-  return createClientTransport({
-    cluster: current.cluster,
-    clusterId,
-    clientEpoch: first.cluster.epoch,
-    ...(logger && { logger }),
-  });
+function keyIn(path: string, passphrase: string | undefined): SigningKey {
+  const { kind, seed } = loadKeyFile(path, passphrase === undefined ? {} : { passphrase });
+  if (kind === "client") return signingKeyFromSeed(seed);
+  const advice = "use a client's key, such as admin.key";
+  throw new NarsesError("KEY_INVALID", `key file ${path}: is the key of a replica; ${advice}`, { field: "key", path });
 }
 
 /**
@@ -37,13 +37,19 @@ function transportTo(cluster: ClusterConfig, logger: Logger | undefined): Client
  * @throws NarsesError ACCESS_DENIED if the cluster restricts reading and does not admit the key.
  * @throws RangeError or TypeError if an option is invalid, and `signal.reason` if the signal is aborted.
  * @example
- * const client = await connect({ cluster: "cluster.json", app: counter });
+ * const client = await connect({ cluster: "cluster.json", key: "admin.key", app: counter });
  * const { result } = await client.submit({ add: 1 });
  * await client.close();
  */
-export async function connect<Op = unknown, Result = unknown, Question = unknown, Answer = unknown>(
-  options: ConnectOptions & { readonly app?: Application<Op, Result, Question, Answer> },
-): Promise<AppClient<Op, Result, Question, Answer>> {
+export async function connect<
+  Op = unknown,
+  Result = unknown,
+  Question = unknown,
+  Answer = unknown,
+  Types extends AppTypes = AppTypes,
+>(
+  options: ConnectOptions & { readonly app?: Application<Op, Result, Question, Answer, Types> },
+): Promise<AppClient<Op, Result, Question, Answer, Types>> {
   if (typeof options !== "object" || options === null)
     throw new TypeError(`connect takes an options object: connect({ cluster: ${JSON.stringify(options) ?? "PATH"} })`);
   if (
@@ -55,11 +61,7 @@ export async function connect<Op = unknown, Result = unknown, Question = unknown
     );
   }
   const cluster = typeof options.cluster === "string" ? await loadCluster(options.cluster) : options.cluster;
-  const key = options.key ?? signingKeyFromSeed(generateSeed());
-  return connectWith({
-    ...options,
-    cluster,
-    key,
-    transport: options.transport ?? transportTo(cluster, options.logger),
-  });
+  const { key: given, passphrase, ...rest } = options;
+  const key = typeof given === "string" ? keyIn(given, passphrase) : given;
+  return connectAnywhere<Op, Result, Question, Answer, Types>({ ...rest, cluster, ...(key !== undefined && { key }) });
 }

@@ -1,15 +1,20 @@
 /** Adds the defaults of a Node process to a mirror: it connects like `connect`. */
 import type { AppClient } from "@narses/client";
-import type { Application } from "@narses/core";
+import type { Application, AppTypes, EventOf } from "@narses/core";
 import { openMirror, type Mirror, type MirrorOptions } from "@narses/mirror";
 import { connect, type ConnectOptions } from "./connect.ts";
 
 /** The options of `follow`: those of `connect`, and those of the mirror. `cluster` and `app` are required. */
-export interface FollowOptions<Op = unknown, Result = unknown, Question = unknown, Answer = unknown>
-  extends Omit<ConnectOptions, "app" | "logger" | "signal">,
-    MirrorOptions<Op> {
+export interface FollowOptions<
+  Op = unknown,
+  Result = unknown,
+  Question = unknown,
+  Answer = unknown,
+  Types extends AppTypes = AppTypes,
+> extends Omit<ConnectOptions, "app" | "logger" | "signal">,
+    MirrorOptions<Op, EventOf<Types>> {
   /** The state machine that the replicas run. */
-  readonly app: Application<Op, Result, Question, Answer>;
+  readonly app: Application<Op, Result, Question, Answer, Types>;
 }
 
 /**
@@ -17,21 +22,25 @@ export interface FollowOptions<Op = unknown, Result = unknown, Question = unknow
  * single replica. The promise resolves once the mirror is up to date.
  *
  * @throws the errors of `connect`, and NarsesError TIMEOUT if the mirror is not up to date within `startMs`.
- * @throws NarsesError DIVERGED or APP_VERSION if `app` has other rules than the cluster.
+ * @throws NarsesError APP_VERSION if `app` has other rules than the cluster.
  * @throws NarsesError DATA_CORRUPT, DATA_DIR_FOREIGN or DATA_DIR_LOCKED if `dir` cannot be used.
  * @example
  * await using mirror = await follow({ cluster: "cluster.json", app: counter, dir: "mirror" });
  * await mirror.submit({ add: 1 });
  * const { result } = await mirror.query({ get: "total" });
  */
-export async function follow<Op = unknown, Result = unknown, Question = unknown, Answer = unknown>(
-  options: FollowOptions<Op, Result, Question, Answer>,
-): Promise<Mirror<Op, Result, Question, Answer>> {
+export async function follow<
+  Op = unknown,
+  Result = unknown,
+  Question = unknown,
+  Answer = unknown,
+  Types extends AppTypes = AppTypes,
+>(options: FollowOptions<Op, Result, Question, Answer, Types>): Promise<Mirror<Op, Result, Question, Answer, Types>> {
   if (typeof (options as Partial<FollowOptions> | undefined)?.app?.apply !== "function") {
     throw new TypeError("follow needs the state machine that the replicas run: follow({ cluster, app, dir })");
   }
   const { dir: _dir, startMs: _startMs, onBlock: _onBlock, onReset: _onReset, ...connecting } = options;
-  const client = await connect<Op, Result, Question, Answer>(connecting);
+  const client = await connect<Op, Result, Question, Answer, Types>(connecting);
   const mirror = await openMirror(client as AppClient, options.app as Application, options as MirrorOptions);
-  return mirror as Mirror<Op, Result, Question, Answer>;
+  return mirror as Mirror<Op, Result, Question, Answer, Types>;
 }

@@ -34,6 +34,7 @@ export {
   EPOCH_GRACE_MS,
   EpochManager,
   runReplica,
+  genesisHeader,
   silentLogger,
   type Clock,
   type EngineFactory,

@@ -32,8 +32,8 @@ const BANK_CODES = ["ClrSysMmbId/MmbId", "BICFI", "BIC", "Othr/Id"] as const;
 function bankOf({ leaves }: Group, agent: string): readonly string[] {
   const codes = BANK_CODES.map((name) => {
     const code = leaves.get(`${agent}/FinInstnId/${name}`);
-    // A BIC means the same with and without XXX, which stands for the head office.
-    return name.startsWith("BIC") ? code?.replace(/(?<=^.{8})XXX$/, "") : code;
+    // A BIC means the same with and without the branch code of the head office.
+    return name.startsWith("BIC") ? code?.replace(/(?<=^.{8})X{3}$/, "") : code;
   });
   const bank = codes.find((code) => code !== undefined && code !== NO_ID);
   return [bank, leaves.get(`${agent}/BrnchId/Id`)].flatMap((code) => code?.replace(/\s/g, "") ?? []);

@@ -15,6 +15,7 @@ interface InitFlags {
   readonly f?: number;
   readonly host?: readonly string[];
   readonly port?: number;
+  readonly websocketPort?: number;
   readonly name?: string;
   readonly clients: "open" | "listed";
   readonly reads?: (typeof READS_CHOICES)[number];
@@ -111,6 +112,7 @@ async function init(
     ...(f !== undefined && { f }),
     ...(host !== undefined && { hosts: host }),
     ...(port !== undefined && { port }),
+    ...(flags.websocketPort !== undefined && { websocketPort: flags.websocketPort }),
     ...(name !== undefined && { name }),
     ...(genesis !== undefined && { genesis: readGenesis(genesis) }),
     ...(flags.set !== undefined && { parameters: settingsOf(flags.set) }),
@@ -163,6 +165,11 @@ export function registerInit(program: Command, runner: Runner, product: Product)
     .option(
       "--port <PORT>",
       "port on each host; replicas on a single host use consecutive ports from this one (default: 7100)",
+      integerOption(1, 65_535),
+    )
+    .option(
+      "--websocket-port <PORT>",
+      "also listen for browsers, on this port of each host; replicas on a single host use consecutive ports",
       integerOption(1, 65_535),
     )
     .option("--f <F>", "number of faulty replicas to tolerate (default: as many as N allows)", integerOption(0, 85))

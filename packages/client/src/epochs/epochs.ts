@@ -57,6 +57,10 @@ const fromBase64 = (text: string): Uint8Array => Uint8Array.from(atob(text), (ch
  */
 export const membershipOf = (cluster: ClusterConfig, bytes: Uint8Array): Membership => new Epochs(cluster).in(bytes);
 
+/** Returns the epoch in the header of encoded bytes, or -1 if they are too short to have one. */
+const epochNamedIn = (bytes: Uint8Array): number =>
+  bytes.length < 6 ? -1 : new DataView(bytes.buffer, bytes.byteOffset).getUint32(2);
+
 /** `Epochs` sets `end` in place, so that code which already holds the membership sees it too. */
 type OpenMembership = Omit<Membership, "end"> & { end?: EpochStart | undefined };
 
@@ -127,10 +131,12 @@ export class Epochs {
    * then rejects the bytes.
    */
   in(bytes: Uint8Array): Membership {
-    return (
-      (bytes.length < 6 ? undefined : this.of(new DataView(bytes.buffer, bytes.byteOffset).getUint32(2))) ??
-      this.current
-    );
+    return this.of(epochNamedIn(bytes)) ?? this.current;
+  }
+
+  /** Returns whether the header of `bytes` names an epoch after the latest known one. */
+  isAhead(bytes: Uint8Array): boolean {
+    return epochNamedIn(bytes) > this.current.cluster.epoch;
   }
 
   /** Returns the epoch that ordered this slot, according to the known links. */

@@ -24,6 +24,8 @@ export interface SubscribeOptions {
   readonly from?: number;
   /** The last event that was processed. The subscription resumes after it. Give either `after` or `from`. */
   readonly after?: Pick<SubscribedEvent, "seq" | "index">;
+  /** The last slot to deliver events from. By default the subscription never ends by itself. */
+  readonly to?: number;
   /** Ends the subscription, whose `next` method then rejects with the signal's reason. */
   readonly signal?: AbortSignal;
 }
@@ -107,7 +109,7 @@ function lackOf(error: unknown): Pick<Reporter, "lacksBlocks" | "prunedSeq"> {
   return { lacksBlocks: answer?.code === "BLOCKS_MISSING", prunedSeq };
 }
 
-const OPTIONS: ReadonlySet<string> = new Set(["from", "after", "signal"] satisfies (keyof SubscribeOptions)[]);
+const OPTIONS: ReadonlySet<string> = new Set(["from", "after", "to", "signal"] satisfies (keyof SubscribeOptions)[]);
 
 /**
  * Validates the options strictly, because a misspelled option would silently skip events.
@@ -121,9 +123,10 @@ function checked(options: SubscribeOptions): SubscribeOptions {
     throw new TypeError(
       `subscribe: unknown option ${JSON.stringify(unknown)}; the options are ${[...OPTIONS].join(", ")}`,
     );
-  const { from, after } = options;
+  const { from, after, to } = options;
+  if (to !== undefined && !isSlot(to)) throw new TypeError("subscribe: to must be the number of a slot");
   if (from !== undefined && after !== undefined) throw new TypeError("subscribe: pass from or after, not both");
-  if (after !== undefined && !(isSlot(after?.seq) && Number.isSafeInteger(after.index)))
+  if (after !== undefined && !(isSlot(after?.seq) && (Number.isSafeInteger(after.index) || after.index === Infinity)))
     throw new TypeError("subscribe: after must be an event that was delivered earlier, with seq and index");
   return options;
 }
@@ -133,6 +136,8 @@ export class ReplicaEvents<Event> implements Subscription<Event> {
   /** The epoch whose members are asked. */
   #members: Members;
   #reporters: readonly Reporter[] = [];
+  /** The last slot of interest. A subscription with an end leaves no long calls open at the replicas. */
+  readonly #to: number;
   #ended = false;
   /** Functions that cancel the calls and pauses in progress. */
   readonly #waits: Set<() => void> = new Set();
@@ -153,7 +158,9 @@ export class ReplicaEvents<Event> implements Subscription<Event> {
   constructor(parts: SubscriptionParts, options: SubscribeOptions) {
     const { from, after, signal } = checked(options);
     this.#parts = parts;
-    const start = after?.seq ?? from;
+    this.#to = checked(options).to ?? Infinity;
+    // An index of Infinity stands for the end of its slot, whose block may already be pruned.
+    const start = after?.index === Infinity ? after.seq + 1 : (after?.seq ?? from);
     if (start !== undefined && !isSlot(start))
       throw new RangeError(`subscribe: from must be a slot number, got ${String(start)}`);
     this.#settled = start === undefined ? undefined : Math.max(0, start - 1);
@@ -201,6 +208,7 @@ export class ReplicaEvents<Event> implements Subscription<Event> {
         return { done: false, value: event };
       }
       if (this.#failure !== undefined) throw this.#failure;
+      if ((this.#settled ?? -1) >= this.#to) this.end(undefined);
       if (this.#ended) return { done: true, value: undefined };
       await this.#change();
     }
@@ -252,6 +260,7 @@ export class ReplicaEvents<Event> implements Subscription<Event> {
     // Each replica is asked only once for the starting slot.
     return (
       (this.#settled === undefined && reporter.through !== undefined) ||
+      Math.max(reporter.through ?? -1, this.#settled ?? -1) >= this.#to ||
       reporter.slots.size >= SLOTS_AHEAD_MAX ||
       this.#ready.length >= SLOTS_AHEAD_MAX
     );
@@ -267,7 +276,7 @@ export class ReplicaEvents<Event> implements Subscription<Event> {
     try {
       const answer = await this.#question(
         reporter.replica,
-        { ...(after !== undefined && { after }), full, waitMs: WAIT_MS },
+        { ...(after !== undefined && { after }), full, waitMs: this.#to === Infinity ? WAIT_MS : PAUSE_MS },
         WAIT_MS + ANSWER_MS,
       );
       reporter.problem = recordAnswer(reporter, after, answer);
@@ -412,6 +421,7 @@ export class ReplicaEvents<Event> implements Subscription<Event> {
       );
     const [time, entries] = decoded.value as [number, readonly [ClientId | null, number, Uint8Array][]];
     entries.forEach(([client, rid, event], index) => {
+      if (seq > this.#to) return;
       if (this.#skip?.seq === seq && index <= this.#skip.index) return;
       const value = decodePayload(event);
       this.#ready.push({

@@ -2,7 +2,7 @@
  * Runs the reads that are not ordered. A fast read returns what a quorum agrees on now. A stale read returns what one
  * replica proves about a slightly older state.
  */
-import { keyBounds, NarsesError, replicaId, traitsOf, type KeyRange, type ReplicaId } from "@narses/core";
+import { keyBounds, withoutAfter, NarsesError, replicaId, traitsOf, type KeyRange, type ReplicaId } from "@narses/core";
 import { encodeOperation } from "../submit/bundle-size.ts";
 import { requestCheckpoint } from "./checkpoint.ts";
 import type { Calls } from "../connection/calls.ts";
@@ -59,9 +59,10 @@ export class Reads {
     );
   }
 
-  async readRange(range: KeyRange, options: ReadOptions): Promise<StaleRange> {
+  async readRange(asked: KeyRange, options: ReadOptions): Promise<StaleRange> {
     this.#throwIfClosed();
-    keyBounds(range);
+    keyBounds(asked);
+    const range = withoutAfter(asked);
     return notCutShort(
       range,
       await this.#withCheckpoint(options, () =>

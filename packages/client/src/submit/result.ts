@@ -1,5 +1,5 @@
 /** Turns an accepted result into the value or the error that the caller receives. */
-import { InvariantViolation, NarsesError } from "@narses/core";
+import { AppRejection, InvariantViolation, NarsesError } from "@narses/core";
 import { decodeResult } from "@narses/wire";
 import { EVICTED, inDoubt } from "./flight.ts";
 import type { Submission, Submitted } from "./unit.ts";
@@ -47,6 +47,32 @@ export function settleWithResult(
       return;
     }
   }
+}
+
+/** The codes with which Narses itself refuses an operation or question of any application. */
+export type BuiltInRefusalCode =
+  | "OPERATION_INVALID"
+  | "QUESTION_INVALID"
+  | "VALUE_INVALID"
+  | "RANGE_TOO_LONG"
+  | "RESULT_TOO_LARGE"
+  | "BAD_OPERATION"
+  | "ABANDONED"
+  | "INTERNAL";
+
+/** A refusal of the state machine, as it was thrown. */
+export interface AppRefusal<Code extends string = string> {
+  readonly code: Code | BuiltInRefusalCode;
+  readonly message: string;
+  readonly data: Readonly<Record<string, unknown>>;
+}
+
+/** Returns the refusal in an APP_REJECTED error, or in the error of a schema that the client checked itself. */
+export function refusalIn(error: unknown): AppRefusal | undefined {
+  const isAgreed = error instanceof NarsesError && error.code === "APP_REJECTED";
+  if (!isAgreed && !(error instanceof AppRejection)) return undefined;
+  const { code, message, data } = (isAgreed ? error.data : error) as AppRefusal;
+  return { code, message, data };
 }
 
 /**

@@ -19,7 +19,7 @@ import {
 import { hasher, merkleVerify } from "@narses/crypto";
 import { blockHash, decodePayload, decodeResult, resultLeaf, type OperationResult } from "@narses/wire";
 import { checkEpoch } from "../epochs/bounds.ts";
-import { membershipOf } from "../epochs/epochs.ts";
+import { membershipOf, type Epochs } from "../epochs/epochs.ts";
 import { checkClientSignature, describe, invalid } from "./invalid.ts";
 import { isSignedBy, type Membership } from "../cluster/membership.ts";
 
@@ -228,6 +228,18 @@ const epochIn = ({ outcomes }: Receipt): Uint8Array => outcomes[0]?.bytes ?? new
  */
 export const verifyReceipt = (receipt: Receipt, cluster: ClusterConfig): VerifiedReceipt =>
   checkReceipt(receipt, membershipOf(cluster, epochIn(receipt)));
+
+/** Verifies a receipt with the keys of its epoch. If that epoch is not known yet, it first calls `fetchLinks`. */
+export async function verifyInEpochs(
+  receipt: Receipt | Uint8Array,
+  epochs: Epochs,
+  fetchLinks: () => Promise<void>,
+): Promise<VerifiedReceipt> {
+  const bytes = receipt instanceof Uint8Array ? receipt : epochIn(receipt);
+  if (epochs.isAhead(bytes)) await fetchLinks();
+  const membership = epochs.in(bytes);
+  return receipt instanceof Uint8Array ? checkReceiptBytes(receipt, membership) : checkReceipt(receipt, membership);
+}
 
 export const checkReceipt = (receipt: Receipt, membership: Membership): VerifiedReceipt =>
   checkReceiptBytes(receiptBytes(receipt, membership), membership);

@@ -10,6 +10,7 @@ import {
   describeError,
   requestId,
   type Bundle,
+  type Caller,
   type ClientId,
   type LogFields,
   type Logger,
@@ -183,7 +184,7 @@ export function runOperation(
   if (kind === "query")
     return query(
       payload.value,
-      { app, state, ordered: common.ordered, place: { time, seq } },
+      { app, state, ordered: common.ordered, place: { time, seq }, caller: () => callerOf(common) },
       infoOf(common, index, bytesMax),
     );
   state.begin();
@@ -210,6 +211,11 @@ export function runOperation(
   return fits ? bytes : TOO_LARGE;
 }
 
+const callerOf = ({ bundle }: BundleContext): Caller => ({
+  client: bundle.client,
+  publicKey: bundle.publicKey.slice(),
+});
+
 const infoOf = ({ logger, seq, bundle }: BundleContext, index: number, bytesMax: number): OperationInfo => ({
   logger,
   bytesMax,
@@ -225,6 +231,8 @@ export interface QueryContext {
   readonly ordered: boolean;
   /** The time and slot of the state. Each property is read only if the state machine asks for it. */
   readonly place: { readonly time: number; readonly seq: SeqNum };
+  /** Returns the client that asks, or throws if the question is not signed. */
+  readonly caller: () => Caller;
 }
 
 /** Identifies an operation in the log, and bounds the size of its result. */
@@ -246,11 +254,16 @@ export function runQuery(payload: Uint8Array, context: QueryContext, info: Opera
   return question.ok ? query(question.value, context, info) : BAD_OPERATION;
 }
 
-function query(question: unknown, { app, state, ordered, place }: QueryContext, info: OperationInfo): Uint8Array {
+function query(
+  question: unknown,
+  { app, state, ordered, place, caller }: QueryContext,
+  info: OperationInfo,
+): Uint8Array {
   if (app.query === undefined) return NO_QUERY;
   const store = leaseReader(state, ordered);
   const queryContext = {
     store,
+    caller,
     get time() {
       return place.time;
     },

@@ -5,10 +5,10 @@ import { appVersionIn } from "./app-version.ts";
 import { refusalOf, RETURNED_PROMISE, type QueryContext } from "./operation.ts";
 
 /** @throws NarsesError APP_REJECTED for a refusal. Any other error of the state machine or the state passes through. */
-export function queryInPlace(question: unknown, { app, state, ordered, place }: QueryContext): unknown {
+export function queryInPlace(question: unknown, { app, state, ordered, place, caller }: QueryContext): unknown {
   if (app.query === undefined) throw new TypeError("this state machine answers no queries");
   const store = leaseUnlimitedReader(state, ordered);
-  const context = { store, time: place.time, seq: place.seq, version: appVersionIn(state) };
+  const context = { store, caller, time: place.time, seq: place.seq, version: appVersionIn(state) };
   try {
     return atOnce(app.query(question, context), RETURNED_PROMISE) ?? null;
   } catch (error) {

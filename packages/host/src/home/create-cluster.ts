@@ -52,6 +52,8 @@ export interface CreateClusterOptions {
   readonly hosts?: readonly string[];
   /** The first port, 7100 by default. */
   readonly port?: number;
+  /** Adds a WebSocket address for browsers to each replica. On a single host, the ports count up from this one. */
+  readonly websocketPort?: number;
   /** A human-readable name for the cluster. The default is the directory's name. */
   readonly name?: string;
   /**
@@ -157,7 +159,7 @@ export function endpointOf({ kind, host }: Host, port: number, shared: boolean):
 function checkOptions(options: CreateClusterOptions): void {
   if (typeof options !== "object" || options === null)
     throw invalid(`createCluster: the options must be an object, got ${JSON.stringify(options)}`, {});
-  for (const field of ["port", "replicas", "f"] as const) {
+  for (const field of ["port", "websocketPort", "replicas", "f"] as const) {
     const value: unknown = options[field];
     if (value === undefined || Number.isSafeInteger(value)) continue;
     throw invalid(
@@ -170,7 +172,8 @@ function checkOptions(options: CreateClusterOptions): void {
   throw invalid(`hosts must be an array of strings, got ${JSON.stringify(hosts)}`, { field: "hosts" });
 }
 
-function endpointsOf({ port = PORT_DEFAULT, ...options }: CreateClusterOptions): readonly Endpoint[] {
+/** Returns the endpoints of each replica: one for TCP, and then one for WebSockets if the options ask for it. */
+function endpointsOf({ port = PORT_DEFAULT, websocketPort, ...options }: CreateClusterOptions): readonly Endpoint[][] {
   const hosts = (options.hosts ?? [HOST_DEFAULT]).map(readHost);
   const [only] = hosts;
   const n = options.replicas ?? (hosts.length > 1 ? hosts.length : isEngineName(options.engine) ? 3 : 4);
@@ -180,13 +183,23 @@ function endpointsOf({ port = PORT_DEFAULT, ...options }: CreateClusterOptions):
     throw invalid(`${hosts.length} hosts for ${n} replicas: give one host for all of them, or one for each`, {
       field: "hosts",
     });
-  if (hosts.length === 1) return Array.from({ length: n }, (_, i) => endpointOf(only, (only.port ?? port) + i, true));
-  const endpoints = hosts.map((host) => endpointOf(host, host.port ?? port, false));
-  const twice = endpoints.find(({ address }, i) => endpoints.findIndex((other) => other.address === address) !== i);
+  const shared = hosts.length === 1;
+  const endpoints = Array.from({ length: n }, (_, i) => {
+    const host = hosts[i] ?? only;
+    const tcp = endpointOf(host, (host.port ?? port) + (shared ? i : 0), shared);
+    if (websocketPort === undefined) return [tcp];
+    const earlierOnHost = shared ? i : hosts.slice(0, i).filter((other) => other.host === host.host).length;
+    const { address, listen } = endpointOf(host, websocketPort + earlierOnHost, shared);
+    return [tcp, { address: `${address}/ws`, listen: `${listen}/ws` }];
+  });
+  const sockets = endpoints.flat().map(({ address }) => address.replace(/\/ws$/, ""));
+  const twice = sockets.find((socket, i) => sockets.indexOf(socket) !== i);
   if (twice !== undefined)
-    throw invalid(`two replicas have the address ${twice.address}: give each its own host or port`, { field: "hosts" });
+    throw invalid(`two replicas have the address ${twice}: give each its own host or port`, { field: "hosts" });
   return endpoints;
 }
+
+const addressesOf = (endpoints: readonly Endpoint[] = []): string[] => endpoints.map(({ address }) => address);
 
 interface Key {
   readonly path: string;
@@ -305,7 +318,7 @@ function configOf(
 async function existing(
   directory: string,
   options: CreateClusterOptions,
-  endpoints: readonly Endpoint[],
+  endpoints: readonly Endpoint[][],
   paths: Paths,
 ): Promise<CreatedCluster> {
   const cluster = await loadCluster(paths.clusterPath);
@@ -321,7 +334,7 @@ async function existing(
       { directory, missing },
     );
   const { publicKey: admin } = JSON.parse(readFileSync(paths.adminKeyPath, "utf8")) as { readonly publicKey: string };
-  const replicas = cluster.replicas.map((replica, i) => ({ ...replica, addresses: [endpoints[i]?.address] }));
+  const replicas = cluster.replicas.map((replica, i) => ({ ...replica, addresses: addressesOf(endpoints[i]) }));
   // Release 0.2 made clusters with listed clients and open reads. The options that made them must still match.
   const reads = options.reads ?? cluster.reads ?? "open";
   const differing = differences(cluster, configOf(directory, { ...options, reads }, admin, replicas));
@@ -372,7 +385,7 @@ export async function createCluster(directory: string, options: CreateClusterOpt
     id: i,
     publicKey,
     networkKey,
-    addresses: [endpoints[i]?.address],
+    addresses: addressesOf(endpoints[i]),
   }));
   const cluster = configOf(directory, options, admin.publicKey, replicas);
   // Nothing is written until every check has passed.
@@ -383,7 +396,13 @@ export async function createCluster(directory: string, options: CreateClusterOpt
     replaceFile(join(home, "cluster.json"), json(cluster));
     replaceFile(
       join(home, "replica.json"),
-      json({ replica: i, cluster: "cluster.json", key: "replica.key", data: "data", listen: [endpoints[i]?.listen] }),
+      json({
+        replica: i,
+        cluster: "cluster.json",
+        key: "replica.key",
+        data: "data",
+        listen: endpoints[i]?.map(({ listen }) => listen),
+      }),
     );
   });
   // This file is written last, so its presence means that the cluster is complete.

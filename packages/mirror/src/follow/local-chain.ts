@@ -5,6 +5,7 @@ import {
   view,
   type Application,
   type BlockHeader,
+  type Caller,
   type CommitCertificate,
   type Logger,
 } from "@narses/core";
@@ -59,7 +60,7 @@ export class LocalChain {
 
   /**
    * Executes the next block. After a failure the state is of no use.
-   * @throws NarsesError DIVERGED or APP_VERSION, and the failures of the disk.
+   * @throws NarsesError APP_VERSION, and the failures of the disk.
    */
   execute({ block, hash }: AgreedBlock): void {
     const { seq, batchDigest } = block.header;
@@ -73,11 +74,11 @@ export class LocalChain {
   }
 
   /** Answers a question from the state as it is, without any limit on the answer's size. */
-  query(question: unknown): unknown {
+  query(question: unknown, caller: Caller): unknown {
     const { state, app, epochs } = this.#options;
     const { seq, timestampMs: time } = this.#head.header;
     const ordered = epochs.at(seq).cluster.parameters.orderedKeys === true;
-    return queryInPlace(question, { app, state, ordered, place: { seq, time } });
+    return queryInPlace(question, { app, state, ordered, place: { seq, time }, caller: () => caller });
   }
 
   /** Begins to write the state to disk if a checkpoint interval has passed. It waits only for the previous write. */
@@ -117,7 +118,7 @@ export class LocalChain {
 
 function diverged(seq: number, own: string, agreed: string): NarsesError {
   return new NarsesError(
-    "DIVERGED",
+    "APP_VERSION",
     `the mirror computes block ${seq} as ${own}, but the replicas agree on ${agreed}. Its state machine has other ` +
       "rules than the cluster's, or is not deterministic. Pass the application that the replicas run",
     { seq, own, agreed },

@@ -1,4 +1,5 @@
 /** The interface of a mirror. */
+import type { AppTypes, EventOf, ResultOf } from "@narses/core";
 import type { AppClient, DecodedBlock, SubmitOptions, Submitted, With } from "@narses/client";
 
 /** The options of `Mirror.query`. */
@@ -25,19 +26,25 @@ export interface MirrorAnswer<Answer = unknown> {
 }
 
 /** The listeners of a mirror. One that throws stops the mirror. */
-export interface MirrorListeners<Op = unknown> {
+export interface MirrorListeners<Op = unknown, Event = unknown> {
   /** Called for each block in order, after the mirror has executed it and before any answer shows it. */
-  readonly onBlock?: (block: DecodedBlock<Op>) => void;
+  readonly onBlock?: (block: DecodedBlock<Op, Event>) => void;
   /** Called when a snapshot has replaced the state. `onBlock` is never called for the blocks that it skipped. */
   readonly onReset?: (reset: { readonly seq: number }) => void;
 }
 
 /** A verified copy of the state in this process, which follows the log and never votes. `await using` closes it. */
-export interface Mirror<Op = unknown, Result = unknown, Question = unknown, Answer = unknown> extends AsyncDisposable {
+export interface Mirror<
+  Op = unknown,
+  Result = unknown,
+  Question = unknown,
+  Answer = unknown,
+  Types extends AppTypes = AppTypes,
+> extends AsyncDisposable {
   /** The last block that the mirror has executed. */
   readonly seq: number;
   /** The mirror's client, for everything that does not need the local state. It is closed with the mirror. */
-  readonly client: AppClient<Op, Result, Question, Answer>;
+  readonly client: AppClient<Op, Result, Question, Answer, Types>;
   /**
    * Runs the state machine's `query` on the local state. Neither ranges nor the answer have a size limit.
    *
@@ -54,14 +61,17 @@ export interface Mirror<Op = unknown, Result = unknown, Question = unknown, Answ
    * @example
    * const { result } = await mirror.submit({ add: 1 });
    */
-  submit(operation: Op, options?: SubmitOptions): Promise<With<Result, Submitted>>;
+  submit<Own extends Op>(
+    operation: Own,
+    options?: SubmitOptions,
+  ): Promise<With<ResultOf<Own, Result, Types>, Submitted>>;
   /**
    * Adds a listener for the blocks from now on, and returns a function that removes it.
    *
    * @example
    * const remove = mirror.onBlock(({ seq, events }) => console.log(seq, events));
    */
-  onBlock(listener: NonNullable<MirrorListeners<Op>["onBlock"]>): () => void;
+  onBlock(listener: NonNullable<MirrorListeners<Op, EventOf<Types>>["onBlock"]>): () => void;
   /**
    * Adds a listener for snapshots that replace the state, and returns a function that removes it.
    *

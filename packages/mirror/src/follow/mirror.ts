@@ -86,7 +86,10 @@ export class RunningMirror implements Mirror {
 
   #answer(question: unknown): unknown {
     try {
-      return this.#follower.chain?.query(question);
+      return this.#follower.chain?.query(question, {
+        client: this.client.id,
+        publicKey: this.client.publicKey.slice(),
+      });
     } catch (error) {
       if (!(error instanceof NarsesError) || error.code !== "DATA_CORRUPT") throw error;
       this.#stopServing(this.#parts.explain?.(error) ?? error);

@@ -8,7 +8,7 @@ import type { Mirror, MirrorListeners } from "./mirror-api.ts";
 import { RunningMirror } from "./mirror.ts";
 
 /** The options of a mirror, apart from those of its client. */
-export interface MirrorOptions<Op = unknown> extends MirrorListeners<Op> {
+export interface MirrorOptions<Op = unknown, Event = unknown> extends MirrorListeners<Op, Event> {
   /** The directory in which the mirror keeps its state. Without it, the state is in memory and fetched at each start. */
   readonly dir?: string;
   /** `follow` fails with TIMEOUT if the mirror is not up to date after this long. The default is ten minutes. */

@@ -6,6 +6,7 @@ import "../libp2p/polyfill.ts";
 import type { Libp2p } from "@libp2p/interface";
 import {
   checkCluster,
+  NarsesError,
   REPLICAS_MAX,
   type ClientTransport,
   type ClusterConfig,
@@ -13,6 +14,7 @@ import {
   type Logger,
   type ReplicaId,
 } from "@narses/core";
+import { tcpTransport } from "#tcp";
 import { ignore, shielded } from "../connections/describe.ts";
 import { decodeHeartbeat } from "../framing/heartbeat.ts";
 import { CLIENT_PROTOCOL, type Hello } from "../framing/hello.ts";
@@ -77,6 +79,16 @@ function withGivenAddresses(member: Member, given: readonly Peer[]): Member {
   return { ...member, addresses: [...member.addresses, ...others] };
 }
 
+function requireWebSockets(members: readonly Member[]): void {
+  if (members.some(({ addresses }) => addresses.some((address) => /\/wss?\//.test(address.toString())))) return;
+  throw new NarsesError(
+    "CONFIG_INVALID",
+    "a browser can dial only WebSocket addresses, and the cluster file has none; " +
+      "create the cluster with `narses init --websocket-port`, or use connectGateway",
+    { field: "addresses" },
+  );
+}
+
 /**
  * Creates a client's connections to the replicas. `start` does not wait for any replica, and dialling continues in the
  * background. A transport is used once: `stop` is final.
@@ -123,6 +135,7 @@ class Libp2pClientTransport implements NetworkClientTransport {
       epoch: options.clientEpoch ?? options.cluster.epoch,
     };
     const members = membersOf(options.cluster, options.tunnels);
+    if (tcpTransport === undefined) requireWebSockets(members);
     this.#epoch = options.cluster.epoch;
     this.#peers = members.map(peerOf);
     this.#moved = new MovedAddresses(members, options.cluster.f);

@@ -3,11 +3,11 @@ import "./polyfill.ts";
 import { yamux } from "@chainsafe/libp2p-yamux";
 import { noise } from "@chainsafe/libp2p-noise";
 import type { ConnectionGater, Ed25519PrivateKey, Libp2p, Transport } from "@libp2p/interface";
-import { tcp } from "@libp2p/tcp";
 import { webSockets } from "@libp2p/websockets";
 import { NarsesError, type Logger } from "@narses/core";
 import { createLibp2p } from "libp2p";
 import { noiseCrypto } from "#noise-crypto";
+import { tcpTransport } from "#tcp";
 import { describe, reset, settledWithin } from "../connections/describe.ts";
 import { guarded, joined, STREAMS_PER_CONNECTION_MAX } from "./guard.ts";
 import type { NetworkLimits } from "../limits.ts";
@@ -39,17 +39,15 @@ export async function createNode(options: NodeOptions): Promise<Libp2p> {
   // Our own pings detect idle sockets. This timeout is only a backstop.
   const inactivityMs = 3 * limits.silenceMs;
   const streams = STREAMS_PER_CONNECTION_MAX;
+  // libp2p's TCP transport disables Nagle's algorithm by default, on both sides.
+  const tcp = tcpTransport?.({
+    inboundSocketInactivityTimeout: inactivityMs,
+    outboundSocketInactivityTimeout: inactivityMs,
+  });
   const node = await createLibp2p({
     privateKey: options.privateKey,
     addresses: { listen: [...options.listen] },
-    transports: [
-      // libp2p's TCP transport disables Nagle's algorithm by default, on both sides.
-      noting(
-        tcp({ inboundSocketInactivityTimeout: inactivityMs, outboundSocketInactivityTimeout: inactivityMs }),
-        refused,
-      ),
-      noting(webSockets(), refused),
-    ],
+    transports: [...(tcp === undefined ? [] : [noting(tcp, refused)]), noting(webSockets(), refused)],
     connectionEncrypters: [joined(noise({ crypto: noiseCrypto }))],
     streamMuxers: [guarded(yamux({ maxInboundStreams: streams, maxOutboundStreams: streams }), options.onMisbehaviour)],
     connectionGater: { denyDialMultiaddr: () => false, ...options.gater },

@@ -9,7 +9,7 @@ import {
   type BlockStore,
   type ClientId,
   type KeyRange,
-  type QueryContext,
+  type QuestionContext,
   type StateMachine,
   type StateStore,
 } from "@narses/core";
@@ -19,6 +19,7 @@ import * as z from "zod";
 import {
   ABANDON_CALL,
   ARCHIVED_CALL,
+  ATTEST_CALL,
   AUTHENTICATE_CALL,
   FOLLOW_CALL,
   FOLLOW_WAIT_MS_MAX,
@@ -37,6 +38,7 @@ import type { Followers } from "../replies/followers.ts";
 import { EVENT_WAIT_MS_MAX } from "../limits.ts";
 import type { ArchiveMark } from "../transfer/archive-mark.ts";
 import type { ProvenReads } from "../reads/proven-read.ts";
+import { noCaller } from "../reads/fast-read.ts";
 import type { Reads } from "../reads/reads.ts";
 import type { Snapshots } from "../reads/snapshots.ts";
 import { serveCalls, type Control, type Method, type ServingOptions } from "./serve-calls.ts";
@@ -66,6 +68,7 @@ export interface ControlOptions extends WitnessOptions, ServingOptions {
   readonly archiveMark: Pick<ArchiveMark, "report">;
   readonly events: Pick<Events, "read">;
   readonly followers: Pick<Followers, "answer">;
+  readonly attest: (params: unknown) => Promise<Uint8Array>;
   readonly mark: Reads["mark"];
   /** The chain of epochs. It is absent if the cluster has a single epoch. */
   readonly epochs?: Pick<Epochs, "linksAfter" | "current"> | undefined;
@@ -227,6 +230,13 @@ function methodsOf(options: ControlOptions): ReadonlyMap<string, Method> {
       },
     ],
     [MARK_CALL, () => options.mark()],
+    [
+      ATTEST_CALL,
+      (params) => {
+        requireState(options);
+        return options.attest(params);
+      },
+    ],
     ...witnessMethods(options),
     ...Object.entries(options.calls ?? {}).map(([name, method]): [string, Method] => [
       name,
@@ -296,7 +306,13 @@ function runLocalQuery(options: ControlOptions, question: unknown): unknown {
   requireState(options);
   const { header } = executor.head;
   const store = leaseReader(state, options.ordered);
-  const asked: QueryContext = { store, time: header.timestampMs, seq: header.seq, version: appVersionIn(state) };
+  const asked: QuestionContext = {
+    store,
+    caller: noCaller,
+    time: header.timestampMs,
+    seq: header.seq,
+    version: appVersionIn(state),
+  };
   let value: unknown;
   try {
     value = atOnce(app.query(question, asked), RETURNED_PROMISE) ?? null;

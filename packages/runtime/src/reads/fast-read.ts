@@ -12,7 +12,14 @@
  * first state and the last slot of that epoch. The next epoch begins only after a quorum has executed the last slot,
  * and from then on no quorum of the old epoch can answer.
  */
-import type { BlockHeader, Hasher, Logger, StateMachine, StateReader } from "@narses/core";
+import {
+  AppRejection,
+  type BlockHeader,
+  type Hasher,
+  type Logger,
+  type StateMachine,
+  type StateReader,
+} from "@narses/core";
 import { RESULT_BYTES_MAX, runQuery } from "@narses/execution";
 import { CallError } from "../base/call-error.ts";
 import { READ_BUSY_SHARE, READ_DEBT_MS_MAX } from "../limits.ts";
@@ -102,6 +109,13 @@ function requireWithin({ number, startSeq, hasEnded }: ReadEpoch, seq: number): 
   }
 }
 
+const NO_CALLER = "the answer depends on who asks, and only an ordered query is signed";
+
+/** The `caller` of a question that nobody has signed. */
+export function noCaller(): never {
+  throw new AppRejection("CALLER_UNKNOWN", NO_CALLER);
+}
+
 interface Evaluated {
   readonly result: Uint8Array;
   /** Every key that the query read, whether or not it exists. */
@@ -133,10 +147,17 @@ function evaluate(
       return header.seq;
     },
   };
+  const asked = { forCaller: false };
+  const caller = (): never => {
+    asked.forCaller = true;
+    return noCaller();
+  };
   const result = runQuery(
     question,
-    { app, state: reader, ordered, place },
+    { app, state: reader, ordered, place, caller },
     { logger, bytesMax: RESULT_BYTES_MAX, seq: header.seq },
   );
+  // The state machine may have caught the refusal, and its answer would then differ from that of an ordered query.
+  if (asked.forCaller) throw new CallError("NOT_ALLOWED", NO_CALLER);
   return { result, keys, pinned };
 }

@@ -5,6 +5,7 @@ import type { ReplicaParts } from "../parts.ts";
 import type { Scheduler } from "../base/scheduler.ts";
 import type { Counters } from "../telemetry/counters.ts";
 import { Access } from "../calls/access.ts";
+import { attestCall } from "./attest.ts";
 import type { ClientConnections } from "./client-connections.ts";
 import { notHere } from "../calls/control.ts";
 import { createEvents, type Events } from "./events.ts";
@@ -28,6 +29,7 @@ export interface Answers {
   readonly replies: Replies;
   readonly events: Events;
   readonly followers: Followers;
+  readonly attest: ReturnType<typeof attestCall>;
   readonly access: Access;
 }
 
@@ -57,6 +59,7 @@ export function createAnswers(parts: ReplicaParts, own: AnswerParts): Answers {
     access,
     events,
     followers,
+    attest: attestCall({ ...log, codec, outcomeOf: replies.outcomeOf }),
     replies: {
       ...replies,
       executed(slot) {

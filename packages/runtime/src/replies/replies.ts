@@ -51,6 +51,8 @@ export interface Replies {
    */
   resend(connection: ClientConnection, bundle: Bundle, record: KeptReply): void;
   refuse(connection: ClientConnection, bundleDigest: Digest, code: string, detail: string): void;
+  /** Signs that this replica has block `seq` with this hash. */
+  readonly outcomeOf: (seq: SeqNum, hash: Digest) => Signed<Outcome>;
 }
 
 interface ResultPosition {
@@ -118,6 +120,7 @@ export function createReplies(options: RepliesOptions): Replies {
   }
 
   return {
+    outcomeOf: outcomes,
     executed(slot) {
       slot.bundles.forEach(({ bundle, results, repeated }, leafIndex) => {
         // Only the block that first executed a bundle answers it. Replies from two blocks would split the client's

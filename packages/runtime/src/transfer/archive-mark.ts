@@ -1,9 +1,8 @@
 /** Tracks the last block that the archive named in `keepBlocks` has reported. Later blocks must not be pruned. */
-import { fromHex, toHex } from "@narses/core";
+import { fromHex, toHex, type Digest, type VerifyingKey } from "@narses/core";
 import { archiveSigningInput } from "@narses/client";
 import * as z from "zod";
 import { CallError } from "../base/call-error.ts";
-import type { ReplicaParts } from "../parts.ts";
 
 export interface ArchiveMark {
   /** The last archived block. It is 0 before the first report, and undefined if this replica waits for no archive. */
@@ -17,9 +16,14 @@ export interface ArchiveMark {
 
 const reportParams = z.strictObject({ seq: z.int().min(0), signature: z.instanceof(Uint8Array) });
 
-export function createArchiveMark(
-  parts: Pick<ReplicaParts, "keepBlocks" | "clusterId" | "verifyingKey" | "archiveReport">,
-): ArchiveMark {
+export interface ArchiveMarkParts {
+  readonly keepBlocks?: { readonly archive?: string | undefined } | undefined;
+  readonly clusterId: Digest;
+  readonly verifyingKey: (publicKey: Uint8Array) => VerifyingKey;
+  readonly archiveReport?: { read(): Uint8Array; keep(bytes: Uint8Array): void };
+}
+
+export function createArchiveMark(parts: ArchiveMarkParts): ArchiveMark {
   const key = parts.keepBlocks?.archive;
   const isSigned = (seq: number, signature: Uint8Array): boolean => {
     try {

@@ -74,6 +74,7 @@ function controlOf(lower: Ordering & Executing, observer: Observer): Control {
   return createControl({
     ...lower.reads,
     followers: lower.followers,
+    attest: lower.attest,
     supervisor: lower.supervisor,
     abandon: lower.supervisor && abandonCall(lower.supervisor, lower),
     archiveMark: lower.stateTransfer.archiveMark,

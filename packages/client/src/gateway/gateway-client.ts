@@ -1,0 +1,200 @@
+/** Implements a client that trusts only receipts, and hands its signed bundles to an HTTP gateway. */
+import {
+  bytesEqual,
+  conforming,
+  NarsesError,
+  requestId,
+  seqNum,
+  sessionNumber,
+  toHex,
+  type Application,
+  type AppTypes,
+  type Bundle,
+  type Operation,
+} from "@narses/core";
+import { clusterIdOf, parseClusterFile } from "../cluster/cluster-file.ts";
+import { Epochs } from "../epochs/epochs.ts";
+import { cursorText } from "../events/cursor.ts";
+import { randomPart } from "../sessions/session-choice.ts";
+import { encodeOperation } from "../submit/bundle-size.ts";
+import { settleWithResult } from "../submit/result.ts";
+import type { SubmitOptions } from "../submit/submit-options.ts";
+import type { Submitted } from "../submit/unit.ts";
+import { Signal } from "../support/signal.ts";
+import { systemTimers } from "../support/timers.ts";
+import { verifyInEpochs, type VerifiedReceipt } from "../verify/receipt.ts";
+import type { GatewayClient, GatewayClientOptions, GatewayEvent } from "./gateway-api.ts";
+import { isTransient, request, serverSentEvents } from "./requests.ts";
+
+const TIMEOUT_MS_DEFAULT = 30_000;
+const RETRY_MS = 500;
+/** A session that was idle for this long may be evicted, so the client takes a new one. */
+const SESSION_IDLE_MS = 60_000;
+
+type Options = GatewayClientOptions<unknown, unknown, unknown, unknown, AppTypes>;
+
+const toBase64 = (bytes: Uint8Array): string => btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(""));
+const fromBase64 = (text: string): Uint8Array => Uint8Array.from(atob(text), (character) => character.charCodeAt(0));
+const asJson = (value: unknown): string =>
+  JSON.stringify(value, (_, item: unknown) => (item instanceof Uint8Array ? toHex(item) : item));
+const forged = (problem: string): NarsesError => new NarsesError("RECEIPT_INVALID", `the gateway's receipt ${problem}`);
+const pause = (): Promise<void> => new Signal(systemTimers).wait(RETRY_MS);
+
+/** The cluster id fixes the first epoch, and the links prove the later ones. */
+async function fetchEpochs(options: Options, signal: AbortSignal): Promise<Epochs> {
+  const cluster = parseClusterFile(await (await request(options, "/cluster", { signal })).text());
+  const id = clusterIdOf(cluster);
+  if (id === options.clusterId) return new Epochs(cluster);
+  const problem = `the gateway at ${options.url} serves cluster ${id}, and not ${options.clusterId}`;
+  throw new NarsesError("CONFIG_INVALID", `${problem}; check \`url\` and \`clusterId\``, { field: "clusterId" });
+}
+
+class HttpClient implements GatewayClient {
+  readonly #options: Options;
+  readonly #closing = new AbortController();
+  readonly #epochs: Epochs;
+  #session: { readonly number: number; nextRid: number; usedMs: number } | undefined;
+  /** Operations are sent one at a time, so each acknowledges the one before it. */
+  #turn: Promise<unknown> = Promise.resolve();
+
+  constructor(options: Options, epochs: Epochs) {
+    this.#options = options;
+    this.#epochs = epochs;
+  }
+
+  async submit(operation: unknown, options: SubmitOptions = {}): Promise<Submitted> {
+    conforming("operation", this.#options.app?.operation, operation);
+    return this.#inTurn(encodeOperation("apply", operation), options);
+  }
+
+  async query(question: unknown, options: SubmitOptions = {}): Promise<Submitted> {
+    conforming("question", this.#options.app?.question, question);
+    return this.#inTurn(encodeOperation("query", question), options);
+  }
+
+  async *events(options: Parameters<GatewayClient["events"]>[0] = {}): AsyncGenerator<GatewayEvent, void, undefined> {
+    const { from, after } = options;
+    const signal = this.#signal(options.signal, Infinity);
+    let query = after === undefined ? (from === undefined ? "" : `?from=${from}`) : `?after=${cursorText(after)}`;
+    while (!this.#closing.signal.aborted) {
+      const response = await request(this.#options, `/events${query}`, { signal }).catch((error: unknown) => {
+        if (!isTransient(error) && !this.#closing.signal.aborted) throw error;
+      });
+      for await (const fields of response === undefined ? [] : serverSentEvents(response)) {
+        const data = JSON.parse(fields.get("data") ?? "null") as (GatewayEvent & { message?: string }) | null;
+        if (fields.get("event") === "failure") throw new NarsesError("UNAVAILABLE", String(data?.message));
+        if (data !== null) yield data;
+        if (fields.has("id")) query = `?after=${encodeURIComponent(fields.get("id") ?? "")}`;
+      }
+      await pause();
+    }
+  }
+
+  async verify(what: Submitted["receipt"] | Uint8Array | GatewayEvent): Promise<VerifiedReceipt> {
+    const signal = this.#signal(undefined, TIMEOUT_MS_DEFAULT);
+    if (!("event" in what)) return this.#verified(what, signal);
+    const response = await request(this.#options, `/receipts/${cursorText(what)}`, { signal });
+    const verified = await this.#verified(fromBase64(((await response.json()) as { receipt: string }).receipt), signal);
+    const events = verified.result.status === "ok" ? (verified.result.events ?? []) : [];
+    if (verified.seq === what.seq && events.some((event) => asJson(event) === asJson(what.event))) return verified;
+    throw forged(`does not contain the event ${cursorText(what)}`);
+  }
+
+  close(): void {
+    this.#closing.abort(new NarsesError("CLOSED", "the client was closed; call connectGateway to get a new one"));
+  }
+
+  #signal(given: AbortSignal | undefined, timeoutMs: number): AbortSignal {
+    const timeout = timeoutMs === Infinity ? [] : [AbortSignal.timeout(timeoutMs)];
+    return AbortSignal.any([this.#closing.signal, ...(given === undefined ? [] : [given]), ...timeout]);
+  }
+
+  #verified(receipt: Submitted["receipt"] | Uint8Array, signal: AbortSignal): Promise<VerifiedReceipt> {
+    return verifyInEpochs(receipt, this.#epochs, async () => {
+      const newer = await fetchEpochs(this.#options, signal);
+      // A gateway could otherwise roll the client back to keys that were retired.
+      const known = this.#epochs.first.cluster.epoch;
+      this.#epochs.follow(newer.linksAfter(known), known);
+    });
+  }
+
+  #inTurn(operation: Operation, { signal: given, timeoutMs = TIMEOUT_MS_DEFAULT }: SubmitOptions): Promise<Submitted> {
+    const signal = this.#signal(given, timeoutMs);
+    const own = this.#turn.then(() => this.#send(operation, signal));
+    this.#turn = own.catch(() => undefined);
+    return own.catch((error: unknown) => {
+      if (error instanceof NarsesError && ["IN_DOUBT", "NOT_EXECUTED"].includes(error.code)) this.#session = undefined;
+      if ((error as Error | undefined)?.name !== "TimeoutError" || given?.aborted === true) throw error;
+      const message = `the gateway gave no receipt within ${timeoutMs} ms; the operation may still execute`;
+      throw new NarsesError("TIMEOUT", message, { timeoutMs });
+    });
+  }
+
+  async #sign(operation: Operation, signal: AbortSignal): Promise<Bundle> {
+    const nowMs = systemTimers.now();
+    if (this.#session === undefined || nowMs - this.#session.usedMs > SESSION_IDLE_MS) {
+      // A false head is harmless: the session does not open, and nothing is executed.
+      const { head } = (await (await request(this.#options, "/status", { signal })).json()) as { head: number };
+      this.#session = { number: sessionNumber(seqNum(head), randomPart()), nextRid: 1, usedMs: nowMs };
+    }
+    this.#session.usedMs = nowMs;
+    const rid = this.#session.nextRid++;
+    const parts = { session: this.#session.number, ridFirst: requestId(rid), ackLow: rid - 1 };
+    return this.#epochs.current.codec.makeBundle({ ...parts, key: this.#options.key, operations: [operation] });
+  }
+
+  async #send(operation: Operation, signal: AbortSignal): Promise<Submitted> {
+    let bundle: Bundle | undefined;
+    for (;;) {
+      signal.throwIfAborted();
+      try {
+        bundle ??= await this.#sign(operation, signal);
+        const response = await request(this.#options, "/forward", { body: { bundle: toBase64(bundle.bytes) }, signal });
+        const { outcomes } = (await response.json()) as {
+          outcomes: { code?: string; message?: string; receipt?: string }[];
+        };
+        const [{ code, message, receipt } = {}] = outcomes;
+        if (receipt !== undefined) return await this.#settle(bundle, fromBase64(receipt), signal);
+        // Without a receipt, nothing proves that the operation did not execute.
+        if (code !== "TIMEOUT")
+          throw new NarsesError("IN_DOUBT", `the gateway has no receipt, and reports ${code}: ${message}`);
+      } catch (error) {
+        if (!isTransient(error)) throw error;
+      }
+      await pause();
+    }
+  }
+
+  async #settle(bundle: Bundle, bytes: Uint8Array, signal: AbortSignal): Promise<Submitted> {
+    const { seq, block } = await this.#verified(bytes, signal);
+    const decoded = this.#epochs.in(bytes).codec.decodeReceipt(bytes);
+    if (!decoded.ok || !bytesEqual(decoded.value.bundle, bundle.bytes)) throw forged("is about another operation");
+    const receipt = decoded.value;
+    return new Promise((resolve, reject) =>
+      settleWithResult({ resolve, reject }, receipt.results[0] ?? bytes, { seq, block, receipt }, bundle.session),
+    );
+  }
+}
+
+/**
+ * Connects to a cluster through a gateway (`narses serve` or `narses dev`), with plain HTTP requests. It suits a
+ * browser that cannot reach the replicas, and it loads no libp2p.
+ *
+ * @throws NarsesError NOT_CONNECTED if the gateway cannot be reached, and CONFIG_INVALID if it serves another cluster.
+ * @example
+ * const client = await connectGateway({ url: "http://127.0.0.1:7070", clusterId, key });
+ * const { result } = await client.submit({ add: 1 });
+ */
+export async function connectGateway<
+  Op = unknown,
+  Result = unknown,
+  Question = unknown,
+  Answer = unknown,
+  Types extends AppTypes = AppTypes,
+>(
+  options: GatewayClientOptions<Op, Result, Question, Answer, Types>,
+): Promise<GatewayClient<Op, Result, Question, Answer, Types>> {
+  const own = { ...options, app: options.app as Application } satisfies Options;
+  const epochs = await fetchEpochs(own, AbortSignal.timeout(TIMEOUT_MS_DEFAULT));
+  return new HttpClient(own, epochs) as GatewayClient<Op, Result, Question, Answer, Types>;
+}

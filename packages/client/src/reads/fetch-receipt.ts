@@ -1,0 +1,101 @@
+/** Builds the receipt of an operation or event that any client caused, from the signatures of f + 1 replicas. */
+import { NarsesError, type Outcome, type Receipt, type ReplicaId, type Signed } from "@narses/core";
+import { hasher } from "@narses/crypto";
+import { blockHash } from "@narses/wire";
+import { isSignedBy } from "../cluster/membership.ts";
+import type { Epochs } from "../epochs/epochs.ts";
+import { Signal } from "../support/signal.ts";
+import type { Timers } from "../support/timers.ts";
+import { checkReceipt } from "../verify/receipt.ts";
+
+export const ATTEST_CALL = "attest";
+/** A replica that is behind is asked this many times. */
+const TRIES = 10;
+const RETRY_MS = 200;
+
+/** An event, by its `seq` and `index`, or an operation, by its position in the `operations` of its block. */
+export type ReceiptPlace =
+  { readonly seq: number; readonly index: number } | { readonly seq: number; readonly operation: number };
+
+export interface ReceiptSource {
+  readonly epochs: Epochs;
+  readonly timers: Timers;
+  readonly timeoutMs: number;
+  readonly ask: (replica: ReplicaId, params: unknown) => Promise<unknown>;
+}
+
+/** The signed outcomes so far, by the epoch, block and position that they are about. */
+type Signatures = Map<string, Signed<Outcome>[]>;
+
+/** Counts one answer, and returns the receipt once it is complete. @throws if the answer is invalid. */
+function take(epochs: Epochs, signatures: Signatures, replica: ReplicaId, bytes: Uint8Array): Receipt | undefined {
+  const membership = epochs.in(bytes);
+  const decoded = membership.codec.decodeReceipt(bytes);
+  const outcome = decoded.ok ? decoded.value.outcomes[0] : undefined;
+  if (!decoded.ok || outcome?.body.sender !== replica) throw new TypeError("its answer is not a receipt");
+  const { header, leafIndex, operation } = decoded.value;
+  const hash = blockHash(hasher, header);
+  const isSigned = isSignedBy(membership.codec, membership.keyOf(replica), outcome.bytes);
+  if (!isSigned || outcome.body.block !== hash || outcome.body.seq !== header.seq)
+    throw new TypeError("it did not sign the block");
+  const about = `${membership.cluster.epoch} ${hash} ${leafIndex} ${operation}`;
+  const others = signatures.get(about)?.filter(({ body }) => body.sender !== replica) ?? [];
+  signatures.set(about, [...others, outcome]);
+  const { weak } = membership.quorums;
+  if (others.length + 1 < weak) return undefined;
+  const outcomes = [...others.slice(0, weak - 1), outcome].sort((a, b) => a.body.sender - b.body.sender);
+  const receipt = { ...decoded.value, outcomes };
+  checkReceipt(receipt, membership);
+  return receipt;
+}
+
+const codeOf = (error: unknown): unknown =>
+  error instanceof NarsesError ? (error.data["answer"] as { readonly code?: unknown } | undefined)?.code : undefined;
+
+/** @throws NarsesError UNAVAILABLE. If f + 1 replicas refuse for the same reason, `data.reason` is their code. */
+export async function fetchReceipt(source: ReceiptSource, place: ReceiptPlace): Promise<Receipt> {
+  const { epochs, timers, timeoutMs, ask } = source;
+  const { seq } = place;
+  const params =
+    "index" in place ? { seq, of: "event", index: place.index } : { seq, of: "operation", index: place.operation };
+  const { replicas, quorums } = epochs.current;
+  const signatures: Signatures = new Map();
+  const failures = new Map<ReplicaId, unknown>();
+  const changed = new Signal(timers);
+  const state: { receipt: Receipt | undefined; open: number; isOver: boolean } = {
+    receipt: undefined,
+    open: replicas.length,
+    isOver: false,
+  };
+  const askOne = async (replica: ReplicaId): Promise<void> => {
+    for (let tries = 0; tries < TRIES && !state.isOver; tries++) {
+      try {
+        const answer = (await ask(replica, params)) as Uint8Array;
+        state.receipt ??= take(epochs, signatures, replica, answer);
+        failures.delete(replica);
+        return;
+      } catch (error) {
+        failures.set(replica, error);
+        if (codeOf(error) !== "NOT_FOUND" && codeOf(error) !== "OVERLOADED") return;
+        await new Signal(timers).wait(RETRY_MS);
+      }
+    }
+  };
+  for (const replica of replicas) {
+    void askOne(replica).then(() => {
+      state.open--;
+      changed.notify();
+    });
+  }
+  const deadline = timers.now() + timeoutMs;
+  while (state.receipt === undefined && state.open > 0 && timers.now() < deadline) await changed.wait(RETRY_MS);
+  state.isOver = true;
+  if (state.receipt !== undefined) return state.receipt;
+  const errors = [...failures.values()];
+  const isShared = (error: unknown): boolean =>
+    codeOf(error) !== undefined && errors.filter((other) => codeOf(other) === codeOf(error)).length >= quorums.weak;
+  const shared = errors.find(isShared);
+  const why = ((shared ?? errors[0]) as Error | undefined)?.message ?? "the others did not answer in time";
+  const message = `fewer than ${quorums.weak} replicas attest ${params.of} ${params.index} of block ${seq}: ${why}`;
+  throw new NarsesError("UNAVAILABLE", message, { seq, ...(shared !== undefined && { reason: codeOf(shared) }) });
+}

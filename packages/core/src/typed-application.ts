@@ -1,0 +1,156 @@
+/** Defines an application with one handler for each type of operation, so that events, refusals and results are typed. */
+import {
+  AppRejection,
+  type Application,
+  type AppTypes,
+  type OperationContext,
+  type OrderedStore,
+  type QuestionContext,
+} from "./application.ts";
+import { defineStateMachine, type Definition } from "./definition.ts";
+import type { StandardSchema } from "./standard-schema.ts";
+import { storable } from "./storable.ts";
+
+/** The type of the events that an application emits. */
+export type EventOf<Types extends AppTypes> = Types extends { readonly event: infer Event } ? Event : unknown;
+
+/** The codes with which an application refuses, apart from those that Narses adds, such as OPERATION_INVALID. */
+export type RefusalCodeOf<Types extends AppTypes> = Types extends { readonly refusal: infer Code extends string }
+  ? Code
+  : string;
+
+/** The result of the operation `Op`. Without a result for each type of operation, it is `Result`. */
+export type ResultOf<Op, Result, Types extends AppTypes> = Types extends { readonly results: infer Results }
+  ? Op extends { readonly type: infer Type extends keyof Results }
+    ? Results[Type]
+    : Result
+  : Result;
+
+/** Creates the typed refusals of an application. */
+export interface Refusing<Types extends AppTypes> {
+  /**
+   * Returns the error to throw in order to refuse.
+   *
+   * @example
+   * if (balance < amount) throw refusal("OVERDRAWN", "the balance is too low", { balance });
+   */
+  readonly refusal: (code: RefusalCodeOf<Types>, message: string, data?: Record<string, unknown>) => AppRejection;
+}
+
+/** The context that a handler of `defineApplication` receives. */
+export interface HandlerContext<Op, Types extends AppTypes>
+  extends Omit<OperationContext<Op>, "emit">,
+    Refusing<Types> {
+  /** Emits an event to all subscribers. The events of a refused operation are discarded. */
+  readonly emit: (event: EventOf<Types>) => void;
+}
+
+/** One function for each type of operation. */
+export type Handlers<Op extends { readonly type: string }, OpInput, Types extends AppTypes> = {
+  readonly [Type in Op["type"]]: (
+    op: Extract<Op, { readonly type: Type }>,
+    context: HandlerContext<OpInput, Types>,
+  ) => unknown;
+};
+
+/** The results of the handlers, by type of operation. A client receives null if a handler returns nothing. */
+export type ResultsOf<Own> = {
+  readonly [Type in keyof Own]: Own[Type] extends (...parameters: never[]) => infer Result
+    ? Result extends undefined | void
+      ? null
+      : Result
+    : never;
+};
+
+/**
+ * Declares the types of an application's events and refusal codes, for the field `types` of `defineApplication`.
+ *
+ * @example
+ * const types = declareTypes<{ event: { paid: number }; refusal: "OVERDRAWN" | "NO_ACCOUNT" }>();
+ */
+export const declareTypes = <Types extends Omit<AppTypes, "results">>(): Types => ({}) as Types;
+
+const refusal: Refusing<AppTypes>["refusal"] = (code, message, data = {}) =>
+  new AppRejection(code, message, storable(data, "data") as Record<string, unknown>);
+
+function checkedContext(context: OperationContext): HandlerContext<unknown, AppTypes> {
+  const { store: plain } = context;
+  const store: OrderedStore = {
+    get: (key) => plain.get(key),
+    put: (key, value) => plain.put(key, storable(value, "value")),
+    delete: (key) => plain.delete(key),
+    range: (range) => plain.range(range),
+  };
+  return {
+    ...context,
+    store,
+    refusal,
+    emit: (event) => context.emit(storable(event, "event")),
+    schedule: (id, at, operation) => context.schedule(id, at, storable(operation, "operation")),
+  };
+}
+
+/**
+ * Defines an application whose operations have a field `type`. Each type has its own handler. Clients, mirrors and the
+ * test kit take the types of events, refusal codes and each operation's result from it.
+ *
+ * Undefined fields are left out of stored values, events and results. A value that has no encoding, such as a bigint,
+ * refuses the operation with VALUE_INVALID and names the field.
+ *
+ * @throws TypeError if a function is not synchronous, or if a version is invalid.
+ * @example
+ * const totals = defineTable<number>("total/");
+ * const app = defineApplication({
+ *   types: declareTypes<{ event: { total: number }; refusal: "NEGATIVE" }>(),
+ *   operation: z.object({ type: z.literal("add"), name: z.string(), amount: z.int() }),
+ *   handlers: {
+ *     add({ name, amount }, { store, emit, refusal }) {
+ *       const total = (totals.get(store, name) ?? 0) + amount;
+ *       if (total < 0) throw refusal("NEGATIVE", "the total would be negative");
+ *       totals.put(store, name, total);
+ *       emit({ total });
+ *       return total;
+ *     },
+ *   },
+ * });
+ */
+export function defineApplication<
+  OpInput,
+  Op extends { readonly type: string },
+  Own extends Handlers<Op, OpInput, Types>,
+  Types extends AppTypes = AppTypes,
+  QuestionInput = unknown,
+  Question = QuestionInput,
+  Answer = unknown,
+>(
+  definition: Omit<Definition<Op, unknown, Question, Answer>, "apply" | "query"> & {
+    readonly types?: Types;
+    readonly operation: StandardSchema<OpInput, Op>;
+    readonly question?: StandardSchema<QuestionInput, Question>;
+    readonly handlers: Own;
+    query?(question: Question, context: QuestionContext & Refusing<Types>): Answer;
+  },
+): Application<OpInput, ResultsOf<Own>[keyof Own], QuestionInput, Answer, Types & { results: ResultsOf<Own> }> {
+  const { handlers, types: _types, query, ...rest } = definition;
+  const byType = new Map(Object.entries(handlers as Record<string, (op: unknown, context: unknown) => unknown>));
+  for (const [type, handler] of byType) {
+    if (Object.prototype.toString.call(handler) !== "[object Function]")
+      throw new TypeError(`the handler of the operation "${type}" must be a synchronous function`);
+  }
+  const machine: Definition<Op, unknown, Question, unknown, unknown> = {
+    ...rest,
+    apply(op, context) {
+      const handler = byType.get(op.type);
+      if (handler === undefined) throw new TypeError(`the application has no handler for "${op.type}"`);
+      return storable(handler(op, checkedContext(context)) ?? null, "result");
+    },
+    ...(query !== undefined && {
+      query(question, context) {
+        // The context's getters tell a replica which fields the answer depends on, so they must not be copied.
+        const own = Object.defineProperties({ refusal } as object, Object.getOwnPropertyDescriptors(context));
+        return storable(query(question, own as QuestionContext & Refusing<Types>) ?? null, "answer");
+      },
+    }),
+  };
+  return defineStateMachine(machine) as never;
+}

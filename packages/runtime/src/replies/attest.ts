@@ -1,0 +1,67 @@
+/**
+ * Serves the control call `attest`, with which any reader gets a receipt for any operation or event of a stored block.
+ * The answer is a receipt with this replica's signature alone, and the client combines f + 1 of them.
+ */
+import { seqNum, type Block, type BlockStore, type Hasher } from "@narses/core";
+import { merkleTree } from "@narses/crypto";
+import { blockHash, eventsOf, resultLeaves } from "@narses/wire";
+import * as z from "zod";
+import { CallError } from "../base/call-error.ts";
+import type { Codec } from "../base/port.ts";
+import type { Replies } from "./replies.ts";
+
+const params = z.strictObject({ seq: z.int().min(1), of: z.enum(["event", "operation"]), index: z.int().min(0) });
+type Wanted = z.infer<typeof params>;
+
+export interface AttestOptions {
+  readonly blocks: Pick<BlockStore, "get">;
+  readonly codec: Pick<Codec, "encodeReceipt">;
+  readonly hasher: Hasher;
+  readonly outcomeOf: Replies["outcomeOf"];
+  /** Returns the last executed slot. */
+  readonly head: () => number;
+  /** Returns the error that explains why this replica does not have a block. */
+  readonly missing: (seq: number) => Error;
+}
+
+/** Finds the bundle and the operation. Events are counted as subscribers count them, with those of the timers first. */
+function locate({ batch, results }: Block, { seq, of, index }: Wanted): { leafIndex: number; operation: number } {
+  const bundles = batch?.bundles.length ?? 0;
+  let left = index;
+  if (of === "event") left -= (results[bundles] ?? []).flatMap((result) => eventsOf(result)).length;
+  if (left < 0) {
+    const why = "a timer emitted it, and only operations that a client signed have receipts";
+    throw new CallError("NOT_IN_BLOCK", `event ${seq}:${index} has no receipt, because ${why}`);
+  }
+  for (const [leafIndex, own] of results.slice(0, bundles).entries()) {
+    for (const [operation, result] of own.entries()) {
+      left -= of === "event" ? eventsOf(result).length : 1;
+      if (left < 0) return { leafIndex, operation };
+    }
+  }
+  throw new CallError("NOT_IN_BLOCK", `block ${seq} has no ${of} with the index ${index}`);
+}
+
+export function attestCall(options: AttestOptions): (asked: unknown) => Promise<Uint8Array> {
+  const { blocks, codec, hasher, outcomeOf, head, missing } = options;
+  return async (asked) => {
+    const wanted = params.parse(asked);
+    const { seq } = wanted;
+    if (seq > head()) throw new CallError("NOT_FOUND", `block ${seq} is not there yet: the last one is ${head()}`);
+    const block = await blocks.get(seqNum(seq));
+    if (block === undefined) throw missing(seq);
+    const { header, batch, results } = block;
+    const { leafIndex, operation } = locate(block, wanted);
+    return codec.encodeReceipt({
+      version: 1,
+      header,
+      outcomes: [outcomeOf(header.seq, blockHash(hasher, header))],
+      leafIndex,
+      leafCount: results.length,
+      path: merkleTree(resultLeaves(hasher, batch, results)).path(leafIndex),
+      bundle: batch?.bundles[leafIndex]?.bytes ?? new Uint8Array(0),
+      results: results[leafIndex] ?? [],
+      operation,
+    });
+  };
+}
