@@ -27,7 +27,19 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   mirror: ["core", "crypto", "wire", "storage", "client", "execution", "runtime", "replica"],
   // The simulator runs a replica as it ships, so it stands above it; only by the entries that load no LevelDB, libp2p,
   // pino or prom-client.
-  simulator: ["core", "crypto", "wire", "pbft", "paxos", "raft", "storage/portable", "network/frames", "replica/core", "mirror/core"],
+  simulator: [
+    "core",
+    "crypto",
+    "wire",
+    "pbft",
+    "paxos",
+    "raft",
+    "storage/portable",
+    "network/frames",
+    "execution",
+    "replica/core",
+    "mirror/core",
+  ],
   // The command kit stands above everything that its commands run.
   cli: ["core", "crypto", "wire", "storage", "network", "replica", "client", "mirror", "simulator", "scenarios"],
   narses: ["core", "crypto", "wire", "network", "replica", "client", "mirror", "simulator", "cli"],
@@ -39,6 +51,7 @@ const SECOND_ENTRIES: ReadonlySet<string> = new Set([
   "replica/core",
   "mirror/core",
   "simulator/loader",
+  "simulator/testing",
 ]);
 
 const LINE_COLUMNS = 120;

@@ -7,6 +7,7 @@ export default {
     "../../packages/narses/src/cli.ts",
     "../../packages/narses/src/protocol.ts",
     "../../packages/narses/src/simulator.ts",
+    "../../packages/narses/src/testing.ts",
   ],
   tsconfig: "typedoc.tsconfig.json",
   plugin: ["typedoc-plugin-markdown"],

@@ -20,6 +20,7 @@ export const ENTRIES = {
   index: "packages/narses/src/index.ts",
   client: "packages/narses/src/client.ts",
   simulator: "packages/narses/src/simulator.ts",
+  testing: "packages/narses/src/testing.ts",
   cli: "packages/narses/src/cli.ts",
   protocol: "packages/narses/src/protocol.ts",
 };

@@ -1,20 +1,31 @@
 /** Describes the application under simulation: an unchanged state machine and a generator of client operations. */
-import type { StateMachine } from "@narses/core";
+import type { OrderedReader, StateMachine } from "@narses/core";
 import { counterApp } from "./replica/counter-app.ts";
 import type { Random } from "./base/random.ts";
 
 /** The source of randomness for operations. It derives from the seed, so a run can be repeated. */
 export type OperationRandom = Pick<Random, "float" | "int" | "chance" | "pick" | "shuffle">;
 
-/** Returns the next operation of client number `client`. It must use no source of randomness except `random`. */
-export type NextOperation = (random: OperationRandom, client: number) => unknown;
+/**
+ * Returns the next operation of client number `client`. `keys` holds the public key of each client, in hex. It must use
+ * no source of randomness except `random`.
+ */
+export type NextOperation<Op = unknown> = (random: OperationRandom, client: number, keys: readonly string[]) => Op;
+
+/** Checks a rule of the application that must hold in every state. It throws or returns false if the rule is broken. */
+export type Invariant = (store: OrderedReader, context: { readonly time: number; readonly version: number }) => unknown;
 
 export interface Application {
   readonly app: StateMachine;
   readonly operation: NextOperation;
-  /** The data passed to `app.genesis`. */
+  /** The data passed to `app.genesis`, or a function that builds it from the clients' public keys. */
   readonly genesis: unknown;
+  readonly invariant?: Invariant | undefined;
 }
+
+/** Returns the genesis data of a cluster whose clients have these public keys. */
+export const genesisFor = (genesis: unknown, keys: readonly string[]): unknown =>
+  typeof genesis === "function" ? (genesis as (...keys: readonly string[]) => unknown)(...keys) : genesis;
 
 export const COUNTER: Application = {
   app: counterApp,

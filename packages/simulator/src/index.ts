@@ -3,7 +3,7 @@
  * checks the run with oracles. `Stage` is a cluster that a test drives step by step.
  */
 export { simulate, simulateEngine, type AppOptions, type SimResult } from "./simulate.ts";
-export type { NextOperation, OperationRandom } from "./application.ts";
+export type { Invariant, NextOperation, OperationRandom } from "./application.ts";
 export {
   describePlan,
   FAULT_KINDS,

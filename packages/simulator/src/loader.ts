@@ -4,10 +4,12 @@
  */
 import { resolve } from "node:path";
 import process from "node:process";
-import type { StateMachine } from "@narses/core";
+import { logApp, type StateMachine } from "@narses/core";
 import { importModule, userDirectory, stateMachineOf } from "./cli/app-module.ts";
 import { misspeltMembers } from "./cli/misspelt.ts";
+import { ToolError } from "./cli/tool-error.ts";
 
+export { genesisFor } from "./application.ts";
 export { readSources, type Sources, type SourceProblem } from "./cli/sources.ts";
 
 /** The exports of an application module. */
@@ -20,11 +22,17 @@ export interface AppModule {
 /** Resolves a path from the command line against the directory in which the user ran the command. */
 export const appPath = (path: string): string => resolve(userDirectory(), path);
 
+function builtInModule(name: string): AppModule {
+  if (name === "narses:log") return { app: logApp, genesis: null };
+  throw new ToolError("APP_INVALID", `there is no built-in application ${name}; the only one is narses:log`);
+}
+
 /**
  * Imports a module that exports a state machine as `app` or as its default export.
  * @throws ToolError APP_INVALID with a message that names the problem and its location.
  */
 export async function loadAppModule(path: string): Promise<AppModule> {
+  if (path.startsWith("narses:")) return builtInModule(path);
   const full = appPath(path);
   const exports = await importModule(full);
   const app = stateMachineOf(exports, full);

@@ -47,6 +47,7 @@ interface RunCommand {
   readonly chaos?: number;
   readonly changes?: number;
   readonly mirrors?: number;
+  readonly upgrade?: boolean;
   readonly workers?: number;
   readonly depth?: Depth;
   readonly seed?: number;
@@ -97,6 +98,7 @@ function addRun(program: Command, done: (code: ExitCode) => void): Command {
       "how many reconfigurations of members, keys or parameters to attempt (default: random)",
       checked(integer("--changes", 0)),
     )
+    .option("--upgrade", "upgrade the rules of --app from its oldestVersion to its version during each run")
     .option(
       "--mirrors <M>",
       "how many mirrors follow the built-in counter and read from it",
@@ -133,6 +135,7 @@ function addRun(program: Command, done: (code: ExitCode) => void): Command {
         chaos: o.chaos,
         changes: o.changes,
         mirrors: o.mirrors,
+        upgrade: o.upgrade,
         depth: o.depth,
         app: o.app,
       };
@@ -268,6 +271,7 @@ function addScenarios(program: Command, done: (code: ExitCode) => void): void {
     .option("--oracles <names>", "the same value as in the failing run", checked(oracles))
     .option("--chaos <ms>", "the same value as in the failing run", checked(integer("--chaos", 1)))
     .option("--changes <C>", "the same value as in the failing run", checked(integer("--changes", 0)))
+    .option("--upgrade", "as in the failing run")
     .option("--mirrors <M>", "the same value as in the failing run", checked(integer("--mirrors", 0)))
     .option("--depth <what>", "the same value as in the failing run", checked(depth))
     .action(async (seed: number, o: Partial<RunCommand> & { readonly out: string }) => {
@@ -292,6 +296,7 @@ const simOptions = (o: Partial<RunCommand>): Omit<SimOptions, "seed"> => ({
   ...(o.chaos !== undefined && { chaosMs: o.chaos }),
   ...(o.oracles !== undefined && { oracles: o.oracles }),
   ...(o.changes !== undefined && { changes: o.changes }),
+  ...(o.upgrade === true && { upgrade: true }),
   ...(o.mirrors !== undefined && { mirrors: o.mirrors }),
 });
 

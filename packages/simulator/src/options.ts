@@ -41,6 +41,8 @@ export interface SimOptions {
   readonly wipes?: number;
   /** The number of reconfigurations to attempt (of members, keys or parameters). By default it is drawn. */
   readonly changes?: number;
+  /** Upgrades your application from its `oldestVersion` to its `version`, with a reconfiguration during the faults. */
+  readonly upgrade?: boolean;
   /** The number of mirrors that follow whole replicas of the built-in counter. The replicas then prune old blocks. */
   readonly mirrors?: number;
   /** The virtual time during which faults are injected. After it, all faults heal. */
@@ -77,6 +79,7 @@ export interface RunPlan {
   readonly wipes: number;
   /** The number of reconfigurations to attempt. It is absent if there are none. */
   readonly changes?: number;
+  readonly upgrade?: true;
   /** The number of mirrors. It is absent if there are none. */
   readonly mirrors?: number;
   readonly chaosMs: number;
@@ -154,7 +157,8 @@ export function planRun(options: SimOptions): RunPlan {
     throw new RangeError(`byzantine must be an integer from 0 to n = ${n}, got ${byzantine}`);
   const parameters = { ...drawParameters(random.split("parameters"), hostile), ...options.parameters };
   // A reconfiguration needs a quorum, which is not guaranteed when the faults exceed the budget.
-  const changes = byzantine + wipes > losable ? 0 : (options.changes ?? random.split("changes").pick([0, 0, 1, 2, 3]));
+  const wanted = options.changes ?? random.split("changes").pick([0, 0, 1, 2, 3]);
+  const changes = byzantine + wipes > losable ? 0 : Math.max(wanted, options.upgrade === true ? 1 : 0);
   return {
     seed,
     ...(engine !== undefined && { engine }),
@@ -164,6 +168,7 @@ export function planRun(options: SimOptions): RunPlan {
     policies: options.policies ?? [...POLICY_NAMES, "twins"],
     wipes,
     ...(changes > 0 && { changes }),
+    ...(options.upgrade === true && { upgrade: true }),
     ...((options.mirrors ?? 0) > 0 && { mirrors: options.mirrors ?? 0 }),
     chaosMs: options.chaosMs ?? random.int(1_000, 3_000),
     clients: options.clients ?? random.int(1, 3),

@@ -2,17 +2,19 @@
  * Runs one simulation: it draws a plan, injects faults for a while, heals them and then waits for the cluster to
  * recover. `SimResult` describes how the run ended.
  */
-import { replicaId, type StateMachine } from "@narses/core";
+import process from "node:process";
+import { oldestVersionOf, replicaId, versionOf, type StateMachine } from "@narses/core";
 import { actByAct } from "./adversaries/act-by-act.ts";
 import { weightedPolicies, needsWholeReplica, POLICIES } from "./adversaries/index.ts";
 import { Conspiracy } from "./adversaries/conspiracy.ts";
-import { isStateMachine, type Application, type NextOperation } from "./application.ts";
+import { isStateMachine, type Application, type Invariant, type NextOperation } from "./application.ts";
 import { diskId, policyId } from "./coverage/catalogue.ts";
 import type { Counts } from "./coverage/coverage.ts";
 import { watchPolicy } from "./coverage/watch-policy.ts";
 import { isServed } from "./clients/habits.ts";
 import type { DiskHealth } from "./disks/disk-health.ts";
 import { EngineWorld } from "./engine/engine-world.ts";
+import { nothingSucceeded } from "./history/results.ts";
 import { Nemesis, TROUBLES, type Trouble } from "./faults/nemesis.ts";
 import {
   type FaultKind,
@@ -42,7 +44,12 @@ export interface SimResult {
   readonly virtualMs: number;
   /** The virtual time from healing to convergence. It is undefined if the run failed or did not check liveness. */
   readonly recoveryMs: number | undefined;
+  /** The number of bundles that were answered, whether with results or with refusals. */
   readonly accepted: number;
+  /** The number of executed operations by result, which is "ok" or the code of a refusal. */
+  readonly results: Counts;
+  /** The version of the application's rules at the end of the run. */
+  readonly version: number | undefined;
   /** The number of reads that were answered without being ordered. */
   readonly reads: number;
   readonly counters: Readonly<Counters>;
@@ -76,7 +83,8 @@ export function simulate(options: SimOptions): Promise<SimResult>;
  * `options.operation` returns, while the simulator injects faults. Oracles check that the replicas agree and that the
  * clients' history is linearizable, which also exposes an application that is not deterministic.
  *
- * A failure inside the cluster never rejects the promise. The result reports it in `outcome` and `detail`.
+ * A failure inside the cluster never rejects the promise. The result reports it in `outcome` and `detail`. If no
+ * operation succeeds, the process emits a warning. `assertSimulation` of `narses/testing` throws in both cases.
  * @throws TypeError if `app` has no `apply` function or `options.operation` is not a function.
  * @throws RangeError if an option is out of range.
  * @example
@@ -95,20 +103,37 @@ export async function simulate(first: StateMachine | SimOptions, second?: AppOpt
   // An application passed without options must be reported as a mistake, and not be mistaken for options.
   if (second === undefined && !isStateMachine(first) && typeof first !== "function")
     return simulateWith(undefined, first);
-  return simulateWith(applicationOf(first, second), second as AppOptions);
+  const result = await simulateQuietly(first, second);
+  const warning =
+    result.outcome === "ok" && result.version !== undefined ? nothingSucceeded(result.results) : undefined;
+  if (warning !== undefined) process.emitWarning(`seed ${result.plan.seed}: ${warning}`);
+  return result;
+}
+
+/** Simulates an application, and leaves it to the caller to warn if no operation succeeded. */
+export function simulateQuietly(app: unknown, options: AppOptions | undefined): Promise<SimResult> {
+  return simulateWith(applicationOf(app, options), options as AppOptions);
 }
 
 /** The options for simulating your own application. */
 export interface AppOptions extends SimOptions {
   /** Returns the next operation of a client. */
   readonly operation: NextOperation;
-  /** The data passed to `app.genesis`. The default is null. */
+  /**
+   * The data passed to `app.genesis`, null by default. A function receives the public key of each simulated client, in
+   * hex, and returns the data.
+   */
   readonly genesis?: unknown;
+  /** A rule that must hold after genesis, and after each operation, timer and upgrade. */
+  readonly invariant?: Invariant | undefined;
   /** The number of replicas. This is an alias of `n`, which wins if both are given. */
   readonly replicas?: number;
 }
 
-function applicationOf(app: unknown, { operation, genesis }: Partial<AppOptions> = {}): Application {
+function applicationOf(
+  app: unknown,
+  { operation, genesis, invariant, upgrade }: Partial<AppOptions> = {},
+): Application {
   if (!isStateMachine(app))
     throw new TypeError(
       "simulate needs a state machine, an object with a function `apply`: simulate(app, { seed, operation })",
@@ -117,7 +142,9 @@ function applicationOf(app: unknown, { operation, genesis }: Partial<AppOptions>
     throw new TypeError(
       "simulate needs options.operation, a function that gives a client's next operation: simulate(app, { seed, operation })",
     );
-  return { app, operation, genesis: genesis ?? null };
+  if (upgrade === true && oldestVersionOf(app) === versionOf(app))
+    throw new RangeError("to simulate an upgrade, give the application an `oldestVersion` below its `version`");
+  return { app, operation, genesis: genesis ?? null, invariant };
 }
 
 async function simulateWith(
@@ -217,6 +244,8 @@ class Run {
       virtualMs: world.scheduler.now / 1000,
       recoveryMs,
       accepted: world.clients.reduce((sum, client) => sum + client.accepted, 0),
+      results: world.report.results,
+      version: world.report.version,
       reads: world.reads,
       counters: world.counters,
       coverage: world.coverage.all,

@@ -23,6 +23,7 @@ import { Network } from "./links/network.ts";
 import type { NodeIdentity, SimNode, WatchedDisk, WatchedLog } from "./node.ts";
 import type { RunPlan } from "./options.ts";
 import { createOracles } from "./oracles/index.ts";
+import type { ApplicationReport } from "./oracles/linearizability.ts";
 import type { Oracle } from "./oracles/oracle.ts";
 import { formatCrashEffect, formatCrashInput } from "./format/crash-format.ts";
 import { Random } from "./base/random.ts";
@@ -69,6 +70,7 @@ export abstract class World {
   readonly network: Network;
   readonly trace: Trace;
   readonly coverage: Coverage = new Coverage();
+  readonly report: ApplicationReport = { results: {} };
   readonly budget: FaultBudget;
   readonly book: EpochBook;
   readonly nodes: SimNode[] = [];
@@ -141,6 +143,7 @@ export abstract class World {
       now: () => this.scheduler.now,
       coverage: this.coverage,
       application,
+      report: this.report,
       selected: oracles,
     });
   }

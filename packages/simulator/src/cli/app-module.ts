@@ -1,6 +1,6 @@
 /**
  * Loads the module that `--app` names. It exports a state machine as `app` (or as its default export), a function
- * `operation` that generates operations, and optionally `genesis`.
+ * `operation` that generates operations, and optionally `genesis` and `invariant`.
  */
 import { existsSync, realpathSync } from "node:fs";
 import { register } from "node:module";
@@ -8,7 +8,7 @@ import { dirname, resolve } from "node:path";
 import process from "node:process";
 import { pathToFileURL } from "node:url";
 import type { StateMachine } from "@narses/core";
-import { isStateMachine, type Application, type NextOperation } from "../application.ts";
+import { isStateMachine, type Application, type Invariant, type NextOperation } from "../application.ts";
 import { ToolError } from "./tool-error.ts";
 
 const loaded = new Map<string, Promise<Application>>();
@@ -54,7 +54,12 @@ async function load(path: string): Promise<Application> {
         "which returns a client's next operation",
     );
   }
-  return { app, operation: operation as NextOperation, genesis: exports["genesis"] ?? null };
+  return {
+    app,
+    operation: operation as NextOperation,
+    genesis: exports["genesis"] ?? null,
+    invariant: exports["invariant"] as Invariant | undefined,
+  };
 }
 
 /**

@@ -4,6 +4,8 @@ import { resolve } from "node:path";
 import process from "node:process";
 import { drawChart } from "../chart/chart.ts";
 import { LEGEND } from "../format/format.ts";
+import type { Counts } from "../coverage/coverage.ts";
+import { nothingSucceeded, resultsText } from "../history/results.ts";
 import { SEARCHED } from "../oracles/linearizability-search.ts";
 import { describePlan, type SimOptions } from "../options.ts";
 import type { SimResult } from "../simulate.ts";
@@ -55,8 +57,16 @@ async function runOne({ seed, lines, depth, appPath, chart, options, flags, prin
     writeFileSync(chart.path, drawChart(result.trace, { fromMs: chart.fromMs, toMs: chart.toMs ?? result.virtualMs }));
     print(`chart: ${chart.path}`);
   }
+  const isTested = appPath === undefined || result.outcome !== "ok" || printResults(result.results, print);
   print(`repeat: ${PROGRAM} ${seed}${flags} --trace ${Math.max(lines, LINES_ON_FAILURE)}`);
-  return EXIT[result.outcome];
+  return isTested ? EXIT[result.outcome] : EXIT.coverage;
+}
+
+/** Prints how the application's operations ended, and returns whether any succeeded. */
+function printResults(results: Counts, print: (line: string) => void): boolean {
+  const warning = nothingSucceeded(results);
+  print(warning ?? `results                ${resultsText(results)}`);
+  return warning === undefined;
 }
 
 function printResult(result: SimResult, lines: number, print: (line: string) => void): void {
@@ -98,11 +108,12 @@ async function runMany(flags: RunFlags): Promise<ExitCode> {
     statePath,
     print,
   });
+  const isTested = appPath === undefined || failures.length > 0 || printResults(totals.results, print);
   const seconds = Number(process.hrtime.bigint() - started) / 1e9;
   const perThousand = ((totals.cpuMs / Math.max(1, totals.events)) * 1000).toFixed(2);
   print(
     `${totals.seeds} seeds, ${failures.length} failed, ${totals.events} events, ${perThousand} ms of CPU per 1,000 events, ${seconds.toFixed(0)} s`,
   );
   const codes = failures.map(({ outcome }) => EXIT[outcome]);
-  return codes.length > 0 ? (Math.min(...codes) as ExitCode) : holes.length > 0 ? EXIT.coverage : EXIT.ok;
+  return codes.length > 0 ? (Math.min(...codes) as ExitCode) : holes.length > 0 || !isTested ? EXIT.coverage : EXIT.ok;
 }

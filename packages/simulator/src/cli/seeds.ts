@@ -3,14 +3,14 @@ import process from "node:process";
 import { addCounts, type Counts } from "../coverage/coverage.ts";
 import { loadApplication } from "./app-module.ts";
 import type { FaultKind, SimOptions } from "../options.ts";
-import { simulate, simulateEngine, type SimResult } from "../simulate.ts";
+import { simulate, simulateEngine, simulateQuietly, type SimResult } from "../simulate.ts";
 import type { Depth } from "../base/depth.ts";
 
 /** Runs one seed for the command line. A user's application always runs in whole replicas. */
 export async function simulateAt(depth: Depth, appPath: string | undefined, options: SimOptions): Promise<SimResult> {
   if (appPath === undefined) return depth === "engine" ? simulateEngine(options) : simulate(options);
-  const { app, operation, genesis } = await loadApplication(appPath);
-  return simulate(app, { ...options, operation, genesis });
+  const { app, ...rest } = await loadApplication(appPath);
+  return simulateQuietly(app, { ...options, ...rest });
 }
 
 export interface SeedsJob {
@@ -42,6 +42,7 @@ export interface Totals {
   readonly slots: number;
   readonly crashes: number;
   readonly accepted: number;
+  readonly results: Counts;
   /** The CPU time of the runs, in milliseconds. */
   readonly cpuMs: number;
   readonly coverage: Counts;
@@ -60,6 +61,7 @@ export const NO_TOTALS: Totals = {
   slots: 0,
   crashes: 0,
   accepted: 0,
+  results: {},
   cpuMs: 0,
   coverage: {},
 };
@@ -72,6 +74,7 @@ export const addTotals = (a: Totals, b: Totals): Totals => ({
   slots: a.slots + b.slots,
   crashes: a.crashes + b.crashes,
   accepted: a.accepted + b.accepted,
+  results: addCounts(a.results, b.results),
   cpuMs: a.cpuMs + b.cpuMs,
   coverage: addCounts(a.coverage, b.coverage),
 });
@@ -93,6 +96,7 @@ export async function runSeeds(job: SeedsJob): Promise<SeedsAnswer> {
       slots: c.executedSlots,
       crashes: c.crashes,
       accepted: result.accepted,
+      results: result.results,
       cpuMs: (user + system) / 1000,
       coverage: result.coverage,
     });

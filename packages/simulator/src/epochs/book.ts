@@ -23,6 +23,8 @@ export interface EpochRules {
   readonly firstView: View;
   readonly quorums: Quorums;
   readonly parameters: Parameters;
+  /** The version of the application's rules that this epoch switches to. */
+  readonly appVersion?: number | undefined;
   /** The names of the members' keys, by replica id. */
   readonly members: readonly string[];
 }

@@ -22,7 +22,7 @@ import type { Random } from "../base/random.ts";
 import type { Scheduler } from "../base/scheduler.ts";
 import type { Administrator } from "./administrator.ts";
 import type { EpochBook } from "./book.ts";
-import { drawAgain, drawChange, type DraftLimits } from "./draw.ts";
+import { drawAgain, drawChange, type Draft, type DraftLimits } from "./draw.ts";
 import type { Rosters } from "./rosters.ts";
 
 /** Returns the name of a founding replica's key. */
@@ -46,6 +46,8 @@ export interface ChangesOptions {
   readonly clusterId: Digest;
   readonly cryptography: Cryptography;
   readonly rosters: Rosters;
+  /** The version of the application's rules that every reconfiguration asks for. */
+  readonly appVersion: number | undefined;
   readonly drawParameters: (random: Random, current: Parameters) => Parameters;
 }
 
@@ -102,10 +104,12 @@ export class Changes {
   propose(random: Random): void {
     const {
       world,
-      options: { rosters, clusterId, cryptography },
+      options: { rosters, clusterId, cryptography, appVersion },
     } = this;
     const { current } = world.book;
-    const draft = drawAgain(() => drawChange(random, current, draftLimits(world, this.options.drawParameters, true)));
+    const drawn = drawAgain(() => drawChange(random, current, draftLimits(world, this.options.drawParameters, true)));
+    const unchanged: Draft = { ...current, kind: "other parameters", newMemberIds: [] };
+    const draft = drawn ?? (appVersion === undefined ? undefined : unchanged);
     if (draft === undefined) return;
     const keys = new Map(draft.newMemberIds.map((memberId) => [memberId, `replica ${memberId}.${++this.keysIssued}`]));
     const now = rosters.of(current.number).cluster;
@@ -119,6 +123,7 @@ export class Changes {
       f: draft.quorums.f,
       parameters: draft.parameters,
       replicas,
+      ...(appVersion !== undefined && { appVersion }),
     };
     const signers = [...random.shuffle([...current.members]).slice(0, current.quorums.strong), ...keys.values()];
     const change = signers.reduce<ClusterChange>(

@@ -58,7 +58,8 @@ export class PlainState implements OrderedStore {
   private readonly values = new UndoableMap<Uint8Array>();
   private readonly timers = new UndoableMap<PlainTimer>();
   private events: unknown[] = [];
-  private readonly version: number;
+  /** The version of the rules in force. */
+  version: number;
 
   constructor(version = 1) {
     this.version = version;

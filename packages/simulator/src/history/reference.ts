@@ -2,7 +2,7 @@
  * The reference executor. It runs an application over the agreed log, one operation at a time, on plain maps. It uses
  * none of the replicas' code for execution, sessions or storage.
  */
-import type { Batch, BlockHeader, Bundle, StateMachine } from "@narses/core";
+import type { Application as Rules, Batch, BlockHeader, Bundle } from "@narses/core";
 import { atOnce, oldestVersionOf, requestId, seqNum } from "@narses/core";
 import { hasher } from "@narses/crypto";
 import {
@@ -13,6 +13,7 @@ import {
   TIMERS_PLACE,
 } from "@narses/replica/core";
 import { decodePayload, encodeResult } from "@narses/wire";
+import type { Application, Invariant } from "../application.ts";
 import { resultText } from "../replica/executed-block.ts";
 import type { Replayed } from "./log-check.ts";
 import { PlainState } from "./plain-state.ts";
@@ -24,6 +25,8 @@ export interface AgreedSlot {
    */
   readonly idle: readonly ReadonlySet<number>[];
   readonly batch: Batch | undefined;
+  /** The version of the rules that the cluster switches to before this slot. */
+  readonly upgradeTo?: number | undefined;
   readonly header: Pick<BlockHeader, "timestampMs" | "batchDigest" | "parent">;
 }
 
@@ -37,8 +40,9 @@ export function idleOf(line: string): ReadonlySet<number> {
   return new Set(line.split(" ").flatMap((word) => (word.endsWith(":duplicate") ? [Number.parseInt(word, 10)] : [])));
 }
 
-/** An application error that is not an `AppRejection`. Replicas undo the operation and answer INTERNAL. */
+/** An error that is not an `AppRejection`. After one in `apply`, replicas undo the operation and answer INTERNAL. */
 export interface Mistake {
+  readonly of: "apply" | "upgrade" | "invariant";
   readonly id: string;
   readonly error: unknown;
 }
@@ -47,6 +51,39 @@ export interface ReplayedLog {
   readonly replayed: ReadonlyMap<string, Replayed<string>>;
   /** The first unexpected application error, if any. */
   readonly mistake: Mistake | undefined;
+  /** The version of the rules at the end. */
+  readonly version: number;
+}
+
+function brokenInvariant(
+  invariant: Invariant | undefined,
+  state: PlainState,
+  time: number,
+  id: string,
+): Mistake | undefined {
+  try {
+    if (atOnce(invariant?.(state, { time, version: state.version }), "an invariant must be synchronous") === false)
+      throw new Error("it returned false");
+    return undefined;
+  } catch (error) {
+    return { of: "invariant", id, error };
+  } finally {
+    state.undo();
+  }
+}
+
+function failedUpgrade(app: Rules, state: PlainState, to: number): Mistake | undefined {
+  while (state.version < to) {
+    try {
+      atOnce(app.upgrade?.(state, state.version + 1), "upgrade must be synchronous");
+    } catch (error) {
+      state.undo();
+      return { of: "upgrade", id: `version ${state.version + 1}`, error };
+    }
+    state.keep();
+    state.version++;
+  }
+  return undefined;
 }
 
 /**
@@ -56,8 +93,7 @@ export interface ReplayedLog {
  */
 export function replayApplication(
   log: ReadonlyMap<number, AgreedSlot>,
-  app: StateMachine,
-  genesis: unknown,
+  { app, genesis, invariant }: Omit<Application, "operation">,
   bundleOperationsMax: number,
 ): ReplayedLog {
   const replayed = new Map<string, Replayed<string>>();
@@ -65,9 +101,18 @@ export function replayApplication(
   const state = new PlainState(oldestVersionOf(app));
   app.genesis?.(genesis, state);
   state.keep();
+  mistake ??= brokenInvariant(invariant, state, 0, "genesis");
   let previousTime = 0;
   for (let seq = 1; log.has(seq); seq++) {
-    const { batch, header, idle } = log.get(seq) as AgreedSlot;
+    const { batch, header, idle, upgradeTo = 0 } = log.get(seq) as AgreedSlot;
+    const check = (id: string): void => {
+      mistake ??= brokenInvariant(invariant, state, header.timestampMs, `${id} in block ${seq}`);
+    };
+    if (upgradeTo > state.version) {
+      const failed = failedUpgrade(app, state, upgradeTo);
+      mistake ??= failed;
+      check(`the upgrade to version ${upgradeTo}`);
+    }
     const seed = slotSeed(hasher, { batch: header.batchDigest, seq: seqNum(seq), parent: header.parent });
     const slot = { store: state, time: header.timestampMs, seq: seqNum(seq) };
     for (const [i, timer] of state
@@ -85,8 +130,9 @@ export function replayApplication(
         applied(
           () => app.apply(decoded.value, context),
           state,
-          (error) => void (mistake ??= { id: `timer ${id}`, error }),
+          (error) => void (mistake ??= { of: "apply", id: `timer ${id}`, error }),
         );
+      check(`timer ${id}`);
     }
     for (const [bundleIndex, bundle] of (batch?.bundles ?? []).entries()) {
       const { operations } = bundle;
@@ -107,16 +153,18 @@ export function replayApplication(
           previousTime,
           undefined,
         );
-        const onMistake = (error: unknown): void => void (mistake ??= { id, error });
+        const onMistake = (error: unknown): void => void (mistake ??= { of: "apply", id, error });
         replayed.set(id, {
           position: replayed.size,
           output: decoded.ok ? applied(() => app.apply(decoded.value, context), state, onMistake) : "!BAD_OPERATION",
         });
+        if (invariant !== undefined && decoded.ok)
+          check(`the operation ${JSON.stringify(decoded.value).slice(0, 200)}`);
       });
     }
     previousTime = header.timestampMs;
   }
-  return { replayed, mistake };
+  return { replayed, mistake, version: state.version };
 }
 
 function applied(apply: () => unknown, store: PlainState, onMistake: (error: unknown) => void): string {

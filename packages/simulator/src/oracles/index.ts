@@ -13,7 +13,7 @@ import { certificateOracle } from "./certificate.ts";
 import { durabilityOracle } from "./durability.ts";
 import { epochsOracle } from "./epochs.ts";
 import { executionOracle } from "./execution.ts";
-import { linearizabilityOracle } from "./linearizability.ts";
+import { linearizabilityOracle, type ApplicationReport } from "./linearizability.ts";
 import { linearizabilitySearchOracle } from "./linearizability-search.ts";
 import { nonEquivocationOracle } from "./non-equivocation.ts";
 import type { Oracle } from "./oracle.ts";
@@ -51,6 +51,8 @@ export interface OracleOptions {
   readonly coverage: Coverage;
   /** The application of whole replicas, or undefined for the counter of the minimal runtime. */
   readonly application: Application | undefined;
+  /** Receives the counts by result at the end of the run. */
+  readonly report?: ApplicationReport;
   /** The oracles to run, or undefined for all of them. */
   readonly selected: readonly OracleName[] | undefined;
 }
@@ -66,7 +68,8 @@ const FACTORIES: Readonly<Record<OracleName, (o: OracleOptions) => Oracle>> = {
   bounds: ({ book }) => boundsOracle(book),
   views: ({ book }) => viewsOracle(book),
   epochs: ({ book }) => epochsOracle(book),
-  linearizability: ({ now, application, parameters }) => linearizabilityOracle(now, application, parameters),
+  linearizability: ({ now, application, parameters, book, report }) =>
+    linearizabilityOracle(now, application, parameters, { book, report }),
   "linearizability-search": ({ now, coverage }) => linearizabilitySearchOracle(now, coverage),
   accusation: accusationOracle,
 };

@@ -5,8 +5,16 @@
  */
 import { DEFAULT_PARAMETERS, type Parameters } from "@narses/core";
 import type { Application } from "../application.ts";
+import type { EpochBook } from "../epochs/book.ts";
 import { checkAgainstLog, type Replayed } from "../history/log-check.ts";
-import { type AgreedSlot, idleOf, operationId, replayApplication, requestIds } from "../history/reference.ts";
+import {
+  type AgreedSlot,
+  idleOf,
+  type Mistake,
+  operationId,
+  replayApplication,
+  requestIds,
+} from "../history/reference.ts";
 import { Violation } from "../base/violation.ts";
 import { clientHistory } from "./client-history.ts";
 import { fail, type Oracle } from "./oracle.ts";
@@ -27,6 +35,25 @@ function replayCounter(log: ReadonlyMap<number, AgreedSlot>): ReadonlyMap<string
   return replayed;
 }
 
+function violationOf({ of, id, error }: Mistake): Violation {
+  const what = error instanceof Error ? `${error.name}: ${error.message}` : String(error);
+  if (of === "invariant")
+    return new Violation("safety", "invariant", `the invariant is broken after ${id} (${what})`, { cause: error });
+  const detail =
+    of === "upgrade"
+      ? `the upgrade to ${id} failed (${what}), so the old rules stayed in force`
+      : `apply failed on operation ${id} (${what}), ` +
+        "so its writes were undone and the client got INTERNAL. To refuse an operation, throw an AppRejection";
+  return new Violation("crash", "application", detail, { cause: error });
+}
+
+/** What the replay of the agreed log found out about the application. */
+export interface ApplicationReport {
+  /** The number of executed operations by result, which is "ok" or the code of a refusal. */
+  readonly results: Record<string, number>;
+  version?: number | undefined;
+}
+
 /**
  * @param now returns the virtual time.
  * @param application the application of whole replicas, or undefined for the counter of the minimal runtime.
@@ -35,6 +62,10 @@ export function linearizabilityOracle(
   now: () => number,
   application?: Application,
   { bundleOperationsMax }: Pick<Parameters, "bundleOperationsMax"> = DEFAULT_PARAMETERS,
+  {
+    book,
+    report = { results: {} },
+  }: { readonly book?: EpochBook; readonly report?: ApplicationReport | undefined } = {},
 ): Oracle {
   const { history, onSubmitted, onAccepted } = clientHistory("linearizability", now);
   const log = new Map<number, AgreedSlot>();
@@ -46,18 +77,20 @@ export function linearizabilityOracle(
       if (!log.has(header.seq)) log.set(header.seq, { batch, header, idle: results.map(idleOf) });
     },
     atEnd: () => {
-      const { replayed, mistake } =
-        application === undefined
-          ? { replayed: replayCounter(log), mistake: undefined }
-          : replayApplication(log, application.app, application.genesis, bundleOperationsMax);
-      if (mistake !== undefined) {
-        const what =
-          mistake.error instanceof Error ? `${mistake.error.name}: ${mistake.error.message}` : String(mistake.error);
-        const detail =
-          `apply failed on operation ${mistake.id} (${what}), ` +
-          "so its writes were undone and the client got INTERNAL. To refuse an operation, throw an AppRejection";
-        throw new Violation("crash", "application", detail, { cause: mistake.error });
+      for (const { base, appVersion } of book?.all ?? []) {
+        const first = log.get(base + 1);
+        if (first !== undefined) log.set(base + 1, { ...first, upgradeTo: appVersion });
       }
+      const { replayed, mistake, version } =
+        application === undefined
+          ? { replayed: replayCounter(log), mistake: undefined, version: undefined }
+          : replayApplication(log, application, bundleOperationsMax);
+      report.version = version;
+      for (const { output } of replayed.values()) {
+        const result = output.startsWith("!") ? output.slice(1) : "ok";
+        report.results[result] = (report.results[result] ?? 0) + 1;
+      }
+      if (mistake !== undefined) throw violationOf(mistake);
       const found = checkAgainstLog(history.entries, replayed, (a, b) => a === b);
       if (found !== undefined) fail("linearizability", found);
     },

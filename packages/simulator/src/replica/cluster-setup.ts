@@ -1,7 +1,7 @@
 /** Derives the founding cluster configuration, the keys and the codecs of a run from its plan. */
-import { epoch, replicaId, type ClusterConfig, type Digest } from "@narses/core";
+import { epoch, replicaId, toHex, type ClusterConfig, type Digest } from "@narses/core";
 import { Epochs } from "@narses/replica/core";
-import { type Application, COUNTER } from "../application.ts";
+import { type Application, COUNTER, genesisFor } from "../application.ts";
 import { firstKey, memberOf } from "../epochs/changes.ts";
 import { Rosters } from "../epochs/rosters.ts";
 import type { RunPlan } from "../options.ts";
@@ -11,6 +11,8 @@ import { createWireKeyring, type WireKeyring } from "./wire-keyring.ts";
 export interface ClusterSetup {
   readonly cluster: ClusterConfig;
   readonly clusterId: Digest;
+  /** The public keys of the scripted clients, in hex. */
+  readonly clientKeys: readonly string[];
   readonly cryptography: Cryptography;
   readonly rosters: Rosters;
   readonly keyring: WireKeyring;
@@ -27,11 +29,14 @@ export function hasRealClients(plan: RunPlan, application: Application | undefin
 }
 
 export function clusterSetupOf(plan: RunPlan, application: Application | undefined): ClusterSetup {
-  const { genesis } = application ?? COUNTER;
   const name = `seed ${plan.seed}`;
   const cryptography = plan.realCrypto
     ? realCryptography(name)
     : fakeCryptography(name, hasRealClients(plan, application));
+  const clientKeys = Array.from({ length: plan.clients + plan.habits.length }, (_, index) =>
+    toHex(cryptography.signingKey(`client ${index}`).publicKey),
+  );
+  const genesis = genesisFor((application ?? COUNTER).genesis, clientKeys);
   const cluster: ClusterConfig = {
     version: 1,
     name,
@@ -49,6 +54,7 @@ export function clusterSetupOf(plan: RunPlan, application: Application | undefin
   const rosters = new Rosters(founded, (publicKey) => cryptography.verifyingKey(publicKey));
   return {
     cluster,
+    clientKeys,
     clusterId: founded.clusterId,
     cryptography,
     rosters,

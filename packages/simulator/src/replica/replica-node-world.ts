@@ -20,7 +20,16 @@ import type { Violation } from "../base/violation.ts";
 /** The parts that are the same for every replica of an epoch. */
 type SharedParts = Pick<
   ReplicaParts,
-  "clusterId" | "cluster" | "hasher" | "app" | "localQueries" | "logger" | "verifyingKey" | "replicaKeys" | "keepBlocks" | "pruneIntervals"
+  | "clusterId"
+  | "cluster"
+  | "hasher"
+  | "app"
+  | "localQueries"
+  | "logger"
+  | "verifyingKey"
+  | "replicaKeys"
+  | "keepBlocks"
+  | "pruneIntervals"
 > & { readonly codec: Codec };
 
 export interface ReplicaNodeWorld<Node> {

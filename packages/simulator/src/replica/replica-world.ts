@@ -4,6 +4,7 @@ import {
   leaseMs,
   quorums,
   toHex,
+  versionOf,
   type Block,
   type Bundle,
   type ClientTransport,
@@ -89,7 +90,11 @@ export class ReplicaWorld extends World implements ReplicaNodeWorld<ReplicaNode>
   /** @param application the application to run. The default is the built-in counter. */
   constructor(plan: RunPlan, application?: Application) {
     const setup = clusterSetupOf(plan, application);
-    super(plan, setup.keyring.toolkit, application ?? COUNTER);
+    super(
+      plan,
+      setup.keyring.toolkit,
+      application === undefined ? COUNTER : { ...application, genesis: setup.cluster.genesis },
+    );
     this.application = application ?? COUNTER;
     this.setup = setup;
     this.keyring = setup.keyring;
@@ -120,6 +125,7 @@ export class ReplicaWorld extends World implements ReplicaNodeWorld<ReplicaNode>
           );
     this.changes = new Changes(this, {
       ...setup,
+      appVersion: plan.upgrade === true ? versionOf(this.application.app) : undefined,
       drawParameters: (random, current) => drawNextParameters(random, current, plan),
     });
     this.realClients = !hasRealClients(plan, application)
@@ -195,7 +201,7 @@ export class ReplicaWorld extends World implements ReplicaNodeWorld<ReplicaNode>
     let random = this.operationRandoms.get(client);
     if (random === undefined) this.operationRandoms.set(client, (random = this.random.split(`operations ${client}`)));
     try {
-      return encodePayload(this.application.operation(random, client));
+      return encodePayload(this.application.operation(random, client, this.setup.clientKeys));
     } catch (error) {
       const what = error instanceof Error ? `${error.name}: ${error.message}` : String(error);
       throw new Violation(
@@ -448,6 +454,7 @@ export class ReplicaWorld extends World implements ReplicaNodeWorld<ReplicaNode>
       firstView: start.firstView,
       quorums: quorums(cluster.replicas.length, cluster.f),
       parameters: cluster.parameters,
+      appVersion: cluster.appVersion,
       members: cluster.replicas.map(({ publicKey }) => nameOf(publicKey)),
     });
     if (isFirst) splitAtNewEpoch(this, this.random.split(`split ${cluster.epoch}`), entering, CLIENT_ENDPOINT + READER);

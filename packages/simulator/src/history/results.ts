@@ -1,0 +1,18 @@
+/** Describes how the operations of a run ended. */
+import type { Counts } from "../coverage/coverage.ts";
+
+/** Lists the counts by result, most frequent first, for example "ok ×12, TOO_LITTLE ×3". */
+export const resultsText = (results: Counts): string =>
+  Object.entries(results)
+    .sort(([, a], [, b]) => b - a)
+    .map(([result, count]) => `${result} ×${count}`)
+    .join(", ") || "none was executed";
+
+/** Returns a warning if no operation succeeded, because such a run says nothing about the application. */
+export function nothingSucceeded(results: Counts): string | undefined {
+  if ((results["ok"] ?? 0) > 0) return undefined;
+  return (
+    `NOTHING SUCCEEDED, so the application was not tested (results: ${resultsText(results)}). ` +
+    "If it refuses unknown keys, make `genesis` a function, which receives the public keys of the simulated clients"
+  );
+}

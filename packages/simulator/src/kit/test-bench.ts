@@ -1,0 +1,235 @@
+/** Runs an application on the executor of a real replica, with a state in memory and a clock that the test moves. */
+import {
+  AppRejection,
+  conforming,
+  DEFAULT_PARAMETERS,
+  epoch,
+  NULL_DIGEST,
+  oldestVersionOf,
+  requestId,
+  seqNum,
+  toHex,
+  versionOf,
+  view,
+  type Application,
+  type AppTypes,
+  type Batch,
+  type EventOf,
+  type Logger,
+  type Operation,
+  type OrderedReader,
+  type ResultOf,
+} from "@narses/core";
+import { hasher, namedTestKey } from "@narses/crypto";
+import {
+  appVersionIn,
+  checkAppVersion,
+  createExecutor,
+  endLease,
+  guardDeterminism,
+  leaseReader,
+  leaseStore,
+  nextTimer,
+  noteAppVersion,
+  upgradeApp,
+  type Executor,
+} from "@narses/execution";
+import { genesisHeader, silentLogger } from "@narses/replica/core";
+import { MemoryBackend, openStateOver, type AuthenticatedState } from "@narses/storage/portable";
+import { blockHash, createCodec, decodeResult, encodePayload, type OperationResult } from "@narses/wire";
+
+/** The default time of a new bench, which is the start of the year 2030. */
+const START_MS = 1_893_456_000_000;
+/** `advance` gives up after this many blocks, because a timer that sets itself again may never let time pass. */
+const TIMER_BLOCKS_MAX = 100_000;
+const PARAMETERS = { ...DEFAULT_PARAMETERS, orderedKeys: true, eventsOnce: true };
+
+/** The options of `createTestBench`. */
+export interface TestBenchOptions {
+  /** The data passed to the application's `genesis`. The default is null. */
+  readonly genesis?: unknown;
+  /** The agreed time at the start, in Unix milliseconds. The default is the start of the year 2030. */
+  readonly time?: number;
+  /** The version of the rules at the start. As in a new cluster, the default is the oldest one. */
+  readonly version?: number;
+  /** Whether the determinism guard runs each call twice. The default is true. */
+  readonly guard?: boolean;
+}
+
+/** Says who signs. `testKey` returns the public key that belongs to a name. The default is "alice". */
+export interface Asking {
+  readonly as?: string;
+}
+
+/** One application with its state. Each operation and each query is a block of its own. */
+export interface TestBench<
+  Op = unknown,
+  Result = unknown,
+  Question = unknown,
+  Answer = unknown,
+  Types extends AppTypes = AppTypes,
+> {
+  /**
+   * Executes an operation, and returns its result as a client would receive it.
+   *
+   * @throws AppRejection if the application refuses, and Error with the cause if it fails.
+   * @example
+   * assert.throws(() => bench.apply({ add: -1 }, { as: "bob" }), { code: "TOO_LITTLE" });
+   */
+  apply<Own extends Op>(operation: Own, asking?: Asking): ResultOf<Own, Result, Types>;
+  /** Answers a question. It throws like `apply`. */
+  query(question: Question, asking?: Asking): Answer;
+  /**
+   * Lets `ms` milliseconds pass, and fires each timer at its time. A refusal of a timer is ignored, as in a cluster.
+   *
+   * @example
+   * bench.advance(60_000);
+   */
+  advance(ms: number): void;
+  /**
+   * Switches to a later version of the rules, by default the newest, and runs the application's `upgrade`.
+   * @throws Error with the cause if `upgrade` fails.
+   */
+  upgrade(version?: number): void;
+  /** All events so far, in order. */
+  readonly events: readonly EventOf<Types>[];
+  /** Read access to the state. */
+  readonly store: OrderedReader;
+  /** The agreed time, in Unix milliseconds. */
+  readonly time: number;
+  /** The version of the rules in force. */
+  readonly version: number;
+}
+
+/**
+ * Returns the public key, in hex, that signs as `name` on a test bench and in `narses dev`. Its secret is public.
+ *
+ * @example
+ * const bench = await createTestBench(app, { genesis: { admin: testKey("alice") } });
+ */
+export const testKey = (name: string): string => toHex(namedTestKey(name).publicKey);
+
+class Bench implements TestBench {
+  readonly events: unknown[] = [];
+  readonly store: OrderedReader;
+  time: number;
+  readonly #app: Application;
+  readonly #state: AuthenticatedState;
+  readonly #executor: Executor;
+  readonly #codec = createCodec({
+    hasher,
+    clusterId: NULL_DIGEST,
+    epoch: epoch(0),
+    replicas: 1,
+    parameters: PARAMETERS,
+  });
+  readonly #lastRids = new Map<string, number>();
+  /** The executor logs the causes that it keeps out of results. */
+  readonly #failures: string[] = [];
+  readonly #logger: Logger = {
+    ...silentLogger,
+    error: ({ stack, reason }) => void this.#failures.push(String(stack ?? reason)),
+  };
+
+  constructor(app: Application, state: AuthenticatedState, time: number) {
+    this.#app = app;
+    this.#state = state;
+    this.time = time;
+    this.store = leaseReader(state, true);
+    const header = genesisHeader(state.root());
+    const head = { header, hash: blockHash(hasher, header) };
+    this.#executor = createExecutor({ state, app, hasher, head, parameters: PARAMETERS, logger: this.#logger });
+  }
+
+  get version(): number {
+    return appVersionIn(this.#state);
+  }
+
+  apply(operation: unknown, { as = "alice" }: Asking = {}): unknown {
+    conforming("operation", this.#app.operation, operation);
+    return this.#submit({ kind: "apply", payload: encodePayload(operation) }, as);
+  }
+
+  query(question: unknown, { as = "alice" }: Asking = {}): unknown {
+    conforming("question", this.#app.question, question);
+    return this.#submit({ kind: "query", payload: encodePayload(question) }, as);
+  }
+
+  advance(ms: number): void {
+    if (!Number.isSafeInteger(ms) || ms < 0) throw new RangeError(`advance takes whole milliseconds from 0, got ${ms}`);
+    const end = this.time + ms;
+    for (let blocks = 0; (nextTimer(this.#state) ?? Infinity) <= end; blocks++) {
+      if (blocks === TIMER_BLOCKS_MAX) throw new RangeError(`timers are still due after ${TIMER_BLOCKS_MAX} blocks`);
+      this.time = Math.max(this.time, nextTimer(this.#state) ?? 0);
+      this.#execute([]);
+    }
+    this.time = end;
+  }
+
+  upgrade(version: number = versionOf(this.#app)): void {
+    if (!Number.isSafeInteger(version) || version <= this.version || version > versionOf(this.#app)) {
+      const have = `version ${this.version} is in force, and the application's newest is ${versionOf(this.#app)}`;
+      throw new RangeError(`cannot upgrade to version ${version}: ${have}. Set \`version\` and \`oldestVersion\``);
+    }
+    upgradeApp({ state: this.#state, app: this.#app, ordered: true, logger: this.#logger }, version);
+    this.#throwFailure();
+  }
+
+  #submit(operation: Operation, name: string): unknown {
+    const ackLow = this.#lastRids.get(name) ?? 0;
+    const parts = { key: namedTestKey(name), session: 0, ridFirst: requestId(ackLow + 1), ackLow };
+    const bundle = this.#codec.makeBundle({ ...parts, operations: [operation] });
+    this.#lastRids.set(name, ackLow + 1);
+    const result = this.#execute([bundle]).at(-1);
+    if (result?.status === "ok") return result.value;
+    throw new AppRejection(
+      result?.code ?? "INTERNAL",
+      result?.message ?? "",
+      result?.status === "rejected" ? result.data : {},
+    );
+  }
+
+  /** Executes one block, and returns the results of its timers followed by those of its bundles. */
+  #execute(bundles: Batch["bundles"]): readonly OperationResult[] {
+    const seq = seqNum(this.#executor.head.header.seq + 1);
+    const batch = this.#codec.makeBatch(epoch(0), this.time, bundles);
+    const { block } = this.#executor.execute(seq, batch, { view: view(0), seq, digest: batch.digest, commits: [] });
+    const results = block.results
+      .toReversed()
+      .flat()
+      .map((bytes) => decodeResult(bytes))
+      .flatMap((decoded) => (decoded.ok ? [decoded.value] : []));
+    for (const result of results) if (result.status === "ok") this.events.push(...(result.events ?? []));
+    this.#throwFailure();
+    return results;
+  }
+
+  #throwFailure(): void {
+    const [cause] = this.#failures.splice(0);
+    if (cause !== undefined) throw new Error(`the state machine failed, and its writes were undone: ${cause}`);
+  }
+}
+
+/**
+ * Creates a test bench, which runs an application on the real executor without a cluster. It needs no cleaning up.
+ *
+ * @throws the error of the application's `genesis`, and NarsesError APP_VERSION if it lacks `options.version`.
+ * @example
+ * const bench = await createTestBench(app);
+ * assert.equal(bench.apply({ add: 5 }, { as: "alice" }), 5);
+ * assert.equal(bench.query("total"), 5);
+ */
+export async function createTestBench<Op, Result, Question, Answer, Types extends AppTypes = AppTypes>(
+  app: Application<Op, Result, Question, Answer, Types>,
+  options: TestBenchOptions = {},
+): Promise<TestBench<Op, Result, Question, Answer, Types>> {
+  const { genesis = null, time = START_MS, version: appVersion = oldestVersionOf(app), guard = true } = options;
+  const running: Application = guard ? guardDeterminism(app) : app;
+  const state = await openStateOver({ hasher, bucketBits: 10 }, new MemoryBackend());
+  noteAppVersion(state, running, { appVersion });
+  checkAppVersion(state, running, { appVersion });
+  const store = leaseStore(state, true);
+  running.genesis?.(structuredClone(genesis), store);
+  endLease(store);
+  return new Bench(running, state, time) as TestBench<Op, Result, Question, Answer, Types>;
+}
