@@ -202,6 +202,9 @@ importers:
 
   packages/cli:
     dependencies:
+      '@hono/node-server':
+        specifier: 2.1.8
+        version: 2.1.8(hono@4.13.19)
       '@narses/client':
         specifier: workspace:*
         version: link:../client
@@ -232,9 +235,15 @@ importers:
       '@narses/wire':
         specifier: workspace:*
         version: link:../wire
+      classic-level:
+        specifier: 3.0.0
+        version: 3.0.0
       commander:
         specifier: 14.0.3
         version: 14.0.3
+      hono:
+        specifier: 4.13.19
+        version: 4.13.19
       zod:
         specifier: 4.6.7
         version: 4.6.7
@@ -567,6 +576,9 @@ importers:
       '@narses/crypto':
         specifier: workspace:*
         version: link:../crypto
+      '@narses/execution':
+        specifier: workspace:*
+        version: link:../execution
       '@narses/mirror':
         specifier: workspace:*
         version: link:../mirror

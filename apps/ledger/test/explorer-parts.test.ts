@@ -4,7 +4,6 @@ import { csvOf, linesOf } from "../explorer/statement.ts";
 import type { Movement } from "../src/gateway/api.ts";
 import { Arrows, SLOTS_DRAWN_MAX } from "../src/gateway/arrows.ts";
 import { BLOCKS_REMEMBERED_MAX, History } from "../src/gateway/history.ts";
-import { createRateLimit } from "../src/gateway/rate-limit.ts";
 
 const moved = (seq: number, more: Partial<Movement> = {}): Movement => ({
   seq,
@@ -136,12 +135,4 @@ test("the reports of sender and receiver merge into one arrow, and only the late
   expect(arrows.after(0)).toBe(SLOTS_DRAWN_MAX + 2);
   arrows.take(0, { last: 0, messages: [] }); // A restarted replica counts from 1 again.
   expect(arrows.after(0)).toBe(0);
-});
-
-test("the rate limit delays an address by the reported time and does not affect other addresses", () => {
-  let now = 0;
-  const limit = createRateLimit({ perSecond: 10, burst: 5 }, () => now);
-  expect([limit.take("a", 5), limit.take("a", 1), limit.take("b", 1)]).toEqual([0, 100, 0]);
-  now = 100;
-  expect([limit.take("a", 1), limit.take("a", 1)]).toEqual([0, 100]);
 });

@@ -4,12 +4,14 @@ import { registerCluster } from "./change/register.ts";
 import { registerArchive } from "./commands/archive.ts";
 import { registerDev } from "./commands/dev.ts";
 import { registerDrill } from "./commands/drill.ts";
+import { registerEvents } from "./commands/events.ts";
 import { registerInit } from "./commands/init.ts";
 import { registerKey } from "./commands/key.ts";
 import { registerNew } from "./commands/new.ts";
 import { registerOperations } from "./commands/operations.ts";
 import { registerRecover } from "./commands/recover.ts";
 import { registerScenario } from "./commands/scenario.ts";
+import { registerServe } from "./commands/serve.ts";
 import { registerSnapshot } from "./commands/snapshot.ts";
 import { registerStart } from "./commands/start.ts";
 import { registerStatus } from "./commands/status.ts";
@@ -60,6 +62,8 @@ export function runCommandLine(
     registerStart,
     registerStop,
     registerOperations,
+    registerEvents,
+    registerServe,
     registerStatus,
     registerWhy,
     registerVerify,

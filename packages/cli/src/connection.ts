@@ -72,6 +72,8 @@ export interface Opening {
   readonly replicasNeeded?: number;
   /** Overrides the timeouts that are derived from `--timeout`. */
   readonly timeouts?: Partial<Timeouts>;
+  /** The client's limits that differ from their defaults. */
+  readonly limits?: ConnectOptions["limits"];
   /** Aborts the attempt to connect. */
   readonly signal?: AbortSignal;
   /** Receives notes for the user: one if connecting takes long, and any problem with tracing. */
@@ -157,6 +159,7 @@ export async function openConnection(flags: ClientFlags, opening: Opening = {}):
     },
     ...(opening.anonymous === true ? { session: 0 } : {}),
     ...(opening.replicasNeeded === undefined ? {} : { replicasNeeded: opening.replicasNeeded }),
+    ...(opening.limits === undefined ? {} : { limits: opening.limits }),
     ...(opening.app === undefined ? {} : { app: opening.app }),
     ...(opening.signal === undefined ? {} : { signal: opening.signal }),
     ...(tracer === undefined ? {} : { tracer }),

@@ -52,6 +52,22 @@ export { readStateReceipt, saveStateReceipt } from "./receipts/state-file.ts";
 export { registerCluster } from "./change/register.ts";
 export { registerArchive } from "./commands/archive.ts";
 export { registerRecover } from "./commands/recover.ts";
+export { registerEvents } from "./commands/events.ts";
+export { registerServe } from "./commands/serve.ts";
+export { forwardBundle, type ForwardedOutcome } from "./gateway/forward.ts";
+export { HttpError, receiptText } from "./gateway/http-error.ts";
+export type {
+  GatewayConnection,
+  GatewayGuard,
+  GatewayOptions,
+  GatewayRoutes,
+  GatewaySigner,
+  SignedAnswer,
+} from "./gateway/options.ts";
+export { requireQuorum } from "./gateway/quorum.ts";
+export type { Rate } from "./gateway/rate-limit.ts";
+export { startGateway, type Gateway } from "./gateway/server.ts";
+export { readTokens, type TokenRole, type Tokens } from "./gateway/tokens.ts";
 export { registerDrill } from "./commands/drill.ts";
 export { registerSnapshot } from "./commands/snapshot.ts";
 export { registerStart } from "./commands/start.ts";

@@ -40,6 +40,14 @@ export const hostList = (value: string, before: readonly string[] = []): readonl
 /** A commander parser for an option that may be repeated. */
 export const list = (value: string, before: readonly string[] = []): readonly string[] => [...before, value];
 
+/** A commander parser for the origin of a page. The option may be repeated. */
+export function originList(value: string, before: readonly string[] = []): readonly string[] {
+  const url = URL.canParse(value) ? new URL(value) : undefined;
+  if (url === undefined || !/^https?:$/.test(url.protocol) || url.href !== `${url.origin}/` || value.includes("*"))
+    throw new InvalidArgumentError("It must be one origin without a path, such as http://localhost:5173.");
+  return [...before, url.origin];
+}
+
 /**
  * Adds the options that locate a cluster, `--dir` and `--cluster`, and returns the command. With `signs`, it also adds
  * `--key` and `--passphrase-file`. It adds `--timeout` unless `reaches` is false, which suits an offline command.

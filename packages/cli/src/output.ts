@@ -2,6 +2,8 @@
  * A command's output. Results go to stdout, and progress and errors go to stderr. With --json, a result or error is one
  * JSON document.
  */
+import { once } from "node:events";
+import { Writable } from "node:stream";
 import { styleText } from "node:util";
 import { failureOf, refusalOf, type Exit } from "./failure.ts";
 import { runbookOf } from "./runbooks.ts";
@@ -24,6 +26,8 @@ export interface Output {
   readonly columns: number | undefined;
   /** Prints the command's result: `value` with --json, and otherwise `text`. Call it once per command. */
   result(value: unknown, text: string): void;
+  /** Waits until stdout can take more. A command that prints without end stops when this resolves to false. */
+  drained?(signal: AbortSignal): Promise<boolean>;
   /** Prints a line for the user on stderr. With --json, it prints nothing. */
   note(text: string): void;
   /** Shows progress. On a terminal, the line replaces the previous one. Elsewhere, only a `milestone` is printed. */
@@ -64,7 +68,17 @@ export function createOutput({ json, stdout, stderr, env }: OutputOptions): Outp
     if (shown) stderr.write("\r\u001b[2K");
     shown = false;
   };
+  let isOpen: boolean | undefined;
+  const drained = async (signal: AbortSignal): Promise<boolean> => {
+    if (!(stdout instanceof Writable)) return true;
+    if (isOpen === undefined) stdout.once("error", () => (isOpen = false));
+    isOpen ??= true;
+    if (isOpen && stdout.writableNeedDrain)
+      await once(stdout, "drain", { signal }).catch(() => signal.throwIfAborted());
+    return isOpen;
+  };
   return {
+    drained,
     json,
     columns: stdout.columns,
     style: styler(stdout),

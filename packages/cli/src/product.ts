@@ -33,7 +33,8 @@ export interface AppFlags {
 export function addAppOption(command: Command, { loadApp }: Product, required: boolean): Command {
   if (loadApp !== undefined) return command;
   const flag = "--app <FILE>";
-  const text = "module that exports the state machine as `app` or by default, in TypeScript or JavaScript";
+  const text =
+    "module that exports the state machine as `app` or by default, in TypeScript or JavaScript; narses:log is a built-in log of messages";
   return required ? command.requiredOption(flag, text) : command.option(flag, text);
 }
 

@@ -6,7 +6,7 @@ import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { ENGINE_TITLES, isEngineName, type ClusterConfig } from "narses";
 import { LIES, type DemoAction, type DemoReplica, type DemoView, type Lie } from "../gateway/api.ts";
-import { HttpError } from "../gateway/http-error.ts";
+import { HttpError } from "narses/cli";
 import type { ReplicaProcess } from "./replica-process.ts";
 
 const EVENTS_KEPT_MAX = 50;

@@ -6,8 +6,7 @@ import { z } from "@hono/zod-openapi";
 import type { OpenAPIHono } from "@hono/zod-openapi";
 import { clusterIdOf } from "narses";
 import { DEMO_ACTIONS } from "../gateway/api.ts";
-import type { Guard } from "../gateway/guard.ts";
-import { HttpError } from "../gateway/http-error.ts";
+import { HttpError, type GatewayGuard } from "narses/cli";
 import { startGateway, type Gateway } from "../gateway/server.ts";
 import { readSite } from "../gateway/site.ts";
 import type { LedgerClient } from "../client/ledger-client.ts";
@@ -52,7 +51,7 @@ async function welcome(
 
 function addRoutes(
   app: OpenAPIHono,
-  guard: Guard,
+  guard: GatewayGuard,
   { director, ledger }: { readonly director: Director; readonly ledger: LedgerClient },
 ): void {
   app.post("/api/v1/demo/replicas/:replica", async (context) => {

@@ -3,7 +3,7 @@
  * Nothing is queued for it, so it costs no memory.
  */
 import type { SSEStreamingApi } from "hono/streaming";
-import { HttpError } from "./http-error.ts";
+import { HttpError } from "narses/cli";
 
 /** The maximum number of concurrent listeners. Further listeners are refused. */
 export const LISTENERS_MAX = 100;

@@ -8,7 +8,7 @@ import type { LedgerQuestion } from "../state-machine/operations.ts";
 import type { AccountAnswer, AccountsAnswer, SummaryAnswer } from "../state-machine/questions.ts";
 import type { Proven } from "./api.ts";
 import type { History } from "./history.ts";
-import { receiptText } from "./http-error.ts";
+import { receiptText } from "narses/cli";
 
 /** The maximum number of cached answers. The oldest is evicted first. */
 export const ANSWERS_REMEMBERED_MAX = 500;

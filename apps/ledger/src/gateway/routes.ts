@@ -4,15 +4,14 @@
  */
 import { createRoute, OpenAPIHono, z } from "@hono/zod-openapi";
 import type { HttpBindings } from "@hono/node-server";
-import { bodyLimit } from "hono/body-limit";
 import { HTTPException } from "hono/http-exception";
 import { streamSSE } from "hono/streaming";
 import type { Context } from "hono";
+import { HttpError, type GatewayGuard, type GatewayRoutes } from "narses/cli";
 import { LIST_MAX } from "../state-machine/limits.ts";
 import { ACCOUNT_ID_PATTERN, ASSET_CODE_PATTERN } from "../state-machine/operations.ts";
-import { ORDERED_COST, type Guard } from "./guard.ts";
+import { toBase64 } from "./base64.ts";
 import { LINES_MAX, type Cursor } from "./history.ts";
-import { answerTo, HttpError, toBase64 } from "./http-error.ts";
 import { ACCOUNT, ACCOUNTS, BLOCK, BLOCKS, CLUSTER, ERROR, FOUND, MOVEMENTS, OUTCOMES, SUMMARY } from "./schemas.ts";
 import type { Source } from "./source.ts";
 
@@ -21,6 +20,8 @@ import type { Source } from "./source.ts";
  */
 export const BODY_BYTES_MAX: number = 512 << 10;
 const QUERY_LENGTH_MAX = 100;
+/** The rate-limit cost of a request that the replicas must order. */
+const ORDERED_COST = 5;
 
 /** An integer parameter. It arrives as text, but the OpenAPI description gives the type that the text stands for. */
 function integer(name: string, min: number, max: number, fallback?: number): z.ZodType<number> {
@@ -221,8 +222,8 @@ function serveFeed(context: Context, source: Source): Response {
   });
 }
 
-/** Creates the API without the explorer page. `report` receives unexpected errors. */
-export function createApi(source: Source, guard: Guard, report: (error: unknown) => void): OpenAPIHono {
+/** Creates the API without the explorer page. The gateway in front of it turns errors into responses. */
+export function createApi(source: Source, guard: GatewayGuard): OpenAPIHono {
   const app = new OpenAPIHono({
     defaultHook: (result) => {
       if (result.success) return;
@@ -235,10 +236,8 @@ export function createApi(source: Source, guard: Guard, report: (error: unknown)
       );
     },
   });
-  app.onError((error, context) => {
-    const { status: code, body } = answerTo(fromHono(error), source.cluster);
-    if (code === 500) report(error);
-    return context.json(body, code);
+  app.onError((error) => {
+    throw fromHono(error);
   });
   app.notFound((context) => {
     throw new HttpError(
@@ -247,15 +246,6 @@ export function createApi(source: Source, guard: Guard, report: (error: unknown)
       `there is no ${context.req.method} ${context.req.path.slice(0, 200)}; /openapi.json lists the routes`,
     );
   });
-  app.use(guard.site);
-  app.use(
-    bodyLimit({
-      maxSize: BODY_BYTES_MAX,
-      onError: () => {
-        throw new HttpError(413, "BODY_TOO_LARGE", `the body may have at most ${BODY_BYTES_MAX} bytes`, "bundle");
-      },
-    }),
-  );
   addQuestions(app, source, guard);
   app.openapi(ROUTES.operations, async (context) => {
     guard.allow(context, "payer", ORDERED_COST);
@@ -274,17 +264,16 @@ export function createApi(source: Source, guard: Guard, report: (error: unknown)
     guard.allow(context, "reader", 1);
     return context.json(source.cluster);
   });
-  app.openAPIRegistry.registerComponent("securitySchemes", "token", { type: "http", scheme: "bearer" });
-  app.doc31("/openapi.json", {
-    openapi: "3.1.0",
-    info: { title: "Narses ledger", version: "1", description: DESCRIPTION },
-    servers: [{ url: "." }],
-    security: [{}, { token: [] }], // Only a gateway that was started with --tokens needs one.
-  });
   return app;
 }
 
-function addQuestions(app: OpenAPIHono, source: Source, guard: Guard): void {
+export const describeApi = (app: OpenAPIHono): ReturnType<NonNullable<GatewayRoutes["openApi"]>> =>
+  app.getOpenAPI31Document({
+    openapi: "3.1.0",
+    info: { title: "Narses ledger", version: "1", description: DESCRIPTION },
+  });
+
+function addQuestions(app: OpenAPIHono, source: Source, guard: GatewayGuard): void {
   const read = (context: Context, cost = 1): void => guard.allow(context, "reader", cost);
   const { history, questions } = source;
   app.openapi(ROUTES.cluster, async (context) => {

@@ -1,19 +1,25 @@
-/** Runs the gateway's HTTP server, which serves the API and the explorer page. */
-import type { AddressInfo } from "node:net";
-import { createServer, type Server } from "node:http";
-import { getRequestListener } from "@hono/node-server";
+/** Runs the gateway of Narses with the ledger's own routes and the explorer page. */
 import type { OpenAPIHono } from "@hono/zod-openapi";
-import { CommandError, EXIT, type Connection } from "narses/cli";
-import { createGuard, isLoopback, RATE_DEFAULT, type Guard } from "./guard.ts";
-import { createApi } from "./routes.ts";
+import { startGateway as startWith, type Connection, type GatewayGuard, type Tokens } from "narses/cli";
+import { PAGE_HEADER } from "./page-header.ts";
+import { BODY_BYTES_MAX, createApi, describeApi } from "./routes.ts";
 import type { Site } from "./site.ts";
 import { Source } from "./source.ts";
-import type { Tokens } from "./tokens.ts";
 
-/** The time limits for receiving a request's headers and the whole request, in milliseconds. */
-const HEADERS_MS_MAX = 10_000;
-const REQUEST_MS_MAX = 30_000;
-const CONNECTIONS_MAX = 500;
+/** The rate limit per address. The burst allows for the few hundred requests of a page that loads and verifies. */
+const RATE = { perSecond: 100, burst: 400 };
+
+/** The HTTP status for each refusal code of the ledger. All other refusals are 422. */
+const REFUSED: Readonly<Record<string, number>> = {
+  ACCOUNT_UNKNOWN: 404,
+  ASSET_UNKNOWN: 404,
+  ACCOUNT_EXISTS: 409,
+  ASSET_EXISTS: 409,
+  IDEMPOTENCY_CONFLICT: 409,
+  NOT_ALLOWED: 403,
+  NOT_A_MEMBER: 403,
+  OPERATION_INVALID: 400,
+};
 
 export interface GatewayOptions {
   readonly host: string;
@@ -26,7 +32,7 @@ export interface GatewayOptions {
   /** Logs a line for the operator. */
   readonly note: (text: string) => void;
   /** Adds further routes. */
-  readonly extend?: (app: OpenAPIHono, guard: Guard, source: Source) => void;
+  readonly extend?: (app: OpenAPIHono, guard: GatewayGuard, source: Source) => void;
 }
 
 export interface Gateway {
@@ -54,23 +60,9 @@ function addSite(app: OpenAPIHono, site: Site): void {
   }
 }
 
-function listen(server: Server, host: string, port: number): Promise<void> {
-  return new Promise((resolve, reject) => {
-    server.once("error", (error: NodeJS.ErrnoException) => {
-      const taken = `port ${port} of ${host} is taken by another program; stop it, or pass another --port`;
-      const why =
-        error.code === "EADDRINUSE"
-          ? taken
-          : `cannot listen on ${host}, port ${port} (${error.message}); pass another --host or --port`;
-      reject(
-        new CommandError(error.code === "EADDRINUSE" ? "PORT_IN_USE" : "ADDRESS_INVALID", EXIT.setup, why, {
-          field: error.code === "EADDRINUSE" ? "port" : "host",
-        }),
-      );
-    });
-    server.listen({ host, port, exclusive: true }, () => resolve());
-  });
-}
+/** The page's script and style are public, and a browser names an origin when it loads them. */
+const isOwnPage = ({ url, headers }: Request): boolean =>
+  new URL(url).pathname.startsWith("/assets/") || headers.has(PAGE_HEADER);
 
 /**
  * @throws CommandError PORT_IN_USE, ADDRESS_INVALID, or TOKENS_NEEDED when the host is not loopback and there are no
@@ -78,42 +70,31 @@ function listen(server: Server, host: string, port: number): Promise<void> {
  */
 export async function startGateway(connection: Connection, options: GatewayOptions): Promise<Gateway> {
   const { host, port, tokens, site, note, extend } = options;
-  if (tokens === undefined && !isLoopback(host)) {
-    const why =
-      `--host ${host} can be reached from other machines; ` +
-      `pass --tokens FILE, with a line "reader TOKEN" or "payer TOKEN" for each user`;
-    throw new CommandError("TOKENS_NEEDED", EXIT.usage, why, { field: "tokens" });
-  }
   const source = new Source(connection, {
     blocks: options.blocks,
     onProblem: (replica, problem) => note(`cannot use the blocks of replica ${replica}: ${problem}`),
   });
-  const guard = createGuard({ host, tokens, rate: RATE_DEFAULT, nowMs: () => performance.now() });
-  const app = createApi(source, guard, (error) =>
-    note(error instanceof Error ? (error.stack ?? error.message) : String(error)),
-  );
-  addSite(app, site);
-  extend?.(app, guard, source);
-  const server = createServer(
-    { headersTimeout: HEADERS_MS_MAX, requestTimeout: REQUEST_MS_MAX },
-    (request, response) => void getRequestListener(app.fetch)(request, response),
-  );
-  server.maxConnections = CONNECTIONS_MAX;
-  try {
-    await listen(server, host, port);
-  } catch (error) {
+  const gateway = await startWith({
+    host,
+    port,
+    tokens,
+    note,
+    isOwnPage,
+    connection: () => connection,
+    // Release 0.2 served plain HTTP on any address if it had tokens, and left TLS to a proxy.
+    behindProxy: tokens !== undefined,
+    rate: RATE,
+    bodyBytesMax: BODY_BYTES_MAX,
+    refusalStatus: REFUSED,
+    routes(guard) {
+      const app = createApi(source, guard);
+      addSite(app, site);
+      extend?.(app, guard, source);
+      return { fetch: (request, env) => app.fetch(request, env), openApi: () => describeApi(app) };
+    },
+  }).catch(async (error: unknown) => {
     await source.close();
     throw error;
-  }
-  const { port: real, family } = server.address() as AddressInfo;
-  return {
-    url: `http://${family === "IPv6" ? `[${host}]` : host}:${real}`,
-    source,
-    close: async () => {
-      const closed = new Promise<void>((resolve) => server.close(() => resolve()));
-      const ended = source.close();
-      server.closeAllConnections();
-      await Promise.all([closed, ended]);
-    },
-  };
+  });
+  return { url: gateway.url, source, close: async () => void (await Promise.all([source.close(), gateway.close()])) };
 }

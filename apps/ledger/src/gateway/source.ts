@@ -1,17 +1,14 @@
 /** The source of the gateway's data. It combines a cluster client, the status of the replicas and the recent blocks. */
-import { NarsesError, type AppClient, type ClusterConfig, type Epochs, type Receipt, type Submitted } from "narses";
-import { refusalOf, type Connection } from "narses/cli";
+import { NarsesError, type AppClient, type ClusterConfig, type Epochs } from "narses";
+import { forwardBundle, HttpError, requireQuorum, type Connection } from "narses/cli";
 import { LedgerClient } from "../client/ledger-client.ts";
 import type { ClusterView, Outcome } from "./api.ts";
 import { Feed, type EventProducer } from "./feed.ts";
 import { Follower } from "./follower.ts";
 import { History } from "./history.ts";
-import { HttpError, receiptText } from "./http-error.ts";
 import { Questions } from "./questions.ts";
 import { ClusterWatch } from "./watch.ts";
 
-/** The timeout for a forwarded bundle. Its signer may submit it again afterwards. */
-const FORWARD_MS = 15_000;
 /** The maximum number of blocks in one feed event. */
 const BLOCKS_PER_EVENT_MAX = 50;
 
@@ -27,7 +24,7 @@ export class Source {
   readonly questions: Questions;
   readonly #epochs: Epochs;
   readonly #client: AppClient;
-  readonly #transport: Connection["transport"];
+  readonly #connection: Connection;
   readonly #watch: ClusterWatch;
   readonly #follower: Follower;
   readonly #more = new Map<string, EventProducer>();
@@ -35,13 +32,13 @@ export class Source {
   constructor(connection: Connection, { blocks, onProblem }: SourceOptions) {
     this.#epochs = connection.epochs;
     this.#client = connection.client as AppClient;
-    this.#transport = connection.transport;
+    this.#connection = connection;
     const { history } = this;
     this.questions = new Questions({
       epochs: connection.epochs,
       history,
       ledger: new LedgerClient(connection.client),
-      requireCluster: () => this.#requireCluster(),
+      requireCluster: () => requireQuorum(connection),
     });
     this.#watch = new ClusterWatch(connection, {
       watched: () => this.feed.watched,
@@ -159,54 +156,7 @@ export class Source {
    * Submits a bundle that its own client has signed.
    * @throws NarsesError in the same cases as the client's `forward`.
    */
-  async forward(bundle: Uint8Array): Promise<readonly Outcome[]> {
-    this.#requireCluster();
-    const settled = await this.#client.forward(bundle, { timeoutMs: FORWARD_MS });
-    return settled.map((each) =>
-      each.status === "fulfilled" ? this.#executed(each.value) : this.#failed(each.reason),
-    );
-  }
-
-  /** Fails at once if no quorum is reachable, instead of letting the request time out. */
-  #requireCluster(): void {
-    const { n, strong } = this.#epochs.current.quorums;
-    const missing = this.#transport.peers().filter(({ connected }) => !connected);
-    if (n - missing.length >= strong) return;
-    const why = missing.map(({ replica, problem }) => `replica ${replica} (${problem ?? "no answer"})`).join(", ");
-    const text =
-      `${n - missing.length} of ${n} replicas are reachable, but a quorum needs ${strong}; unreachable: ${why}. ` +
-      "Nothing was sent; try again when they are running";
-    throw new HttpError(503, "CLUSTER_UNREACHABLE", text);
-  }
-
-  #executed({ result, seq, receipt }: Submitted): Outcome {
-    return { status: "ok", result, seq, receipt: receiptText(receipt, this.cluster) };
-  }
-
-  #failed(error: unknown): Outcome {
-    if (!(error instanceof NarsesError)) throw error;
-    const refusal = refusalOf(error);
-    const { receipt, seq } = error.data as { readonly receipt?: Receipt; readonly seq?: number };
-    const proof = {
-      ...(seq !== undefined && { seq }),
-      ...(receipt !== undefined && { receipt: receiptText(receipt, this.cluster) }),
-    };
-    if (refusal !== undefined) {
-      const { code, message, data } = refusal;
-      return {
-        status: "refused",
-        code,
-        message,
-        ...(typeof data["field"] === "string" && { field: data["field"] }),
-        ...proof,
-      };
-    }
-    const code = typeof error.data["code"] === "string" ? error.data["code"] : error.code;
-    return {
-      status: error.code === "NOT_EXECUTED" ? "not-executed" : "unknown",
-      code,
-      message: error.message,
-      ...proof,
-    };
+  forward(bundle: Uint8Array): Promise<readonly Outcome[]> {
+    return forwardBundle(this.#connection, bundle);
   }
 }

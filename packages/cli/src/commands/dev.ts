@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { Option, type Command } from "commander";
 import { REPLICAS_MAX, type EngineName } from "@narses/core";
 import { CommandError, EXIT, type Exit } from "../failure.ts";
-import { examples, integerOption } from "../options.ts";
+import { examples, integerOption, originList } from "../options.ts";
 import type { Product } from "../product.ts";
 import { argument, type Runner, type CommandContext } from "../context.ts";
 
@@ -12,6 +12,7 @@ interface DevFlags {
   readonly engine: "pbft" | EngineName;
   readonly replicas?: number;
   readonly port?: number;
+  readonly allowOrigin?: readonly string[];
   readonly data: string;
   readonly fresh?: boolean;
 }
@@ -49,6 +50,7 @@ interface HostFlags {
   readonly log: string;
   readonly engine: "pbft" | EngineName;
   readonly replicas: number;
+  readonly websockets?: boolean;
 }
 
 export function registerDev(program: Command, runner: Runner, { name }: Product): void {
@@ -73,6 +75,11 @@ export function registerDev(program: Command, runner: Runner, { name }: Product)
       "HTTP port on 127.0.0.1 (default: the first free port from 7070)",
       integerOption(1, 65_535),
     )
+    .option(
+      "--allow-origin <ORIGIN>",
+      "let the pages of this origin use the gateway, and open WebSockets on the replicas",
+      originList,
+    )
     .option("--data <DIR>", "directory for the replicas' data and the history of operations", ".narses")
     .option("--fresh", "discard the operations of earlier sessions");
   runner.run(
@@ -90,6 +97,7 @@ export function registerDev(program: Command, runner: Runner, { name }: Product)
     .requiredOption("--directory <DIR>")
     .requiredOption("--log <FILE>")
     .requiredOption("--engine <NAME>")
+    .option("--websockets")
     .requiredOption("--replicas <N>", "", integerOption(1, REPLICAS_MAX));
   runner.run(host, async ({ signal }, _args, flags: HostFlags) => {
     process.setSourceMapsEnabled(true);

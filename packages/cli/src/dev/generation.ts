@@ -5,7 +5,8 @@ import { fork, type ChildProcess } from "node:child_process";
 import { rmSync } from "node:fs";
 import type { EngineName } from "@narses/core";
 import { CommandError, EXIT, type Failure } from "../failure.ts";
-import type { Answer, Call, ReplicaLine, Report, Request } from "./messages.ts";
+import { openConnection, type Connection } from "../connection.ts";
+import type { Answer, Call, Description, ReplicaLine, Report, Request } from "./messages.ts";
 import { Watchdog } from "./watchdog.ts";
 
 export interface GenerationOptions {
@@ -14,6 +15,8 @@ export interface GenerationOptions {
   readonly log: string;
   readonly engine: "pbft" | EngineName;
   readonly replicas: number;
+  readonly websockets: boolean;
+  readonly onEvent: (event: Extract<Report, { readonly type: "event" }>["event"]) => void;
   /** Called with each line that the application prints. */
   readonly onPrinted: (line: string) => void;
   /** Called when one operation has blocked the process for a long time. */
@@ -23,15 +26,19 @@ export interface GenerationOptions {
 /** The hidden command (see `commands/dev.ts`) that runs `hostCluster`. */
 const HOST_COMMAND = "dev-replicas";
 const STOP_MS = 10_000;
+const CONNECT_SECONDS = 10;
 
 const errorOf = ({ code, exit, message, data }: Failure): CommandError => new CommandError(code, exit, message, data);
 
 export class Generation {
+  /** It is set before `start` resolves. */
+  description!: Description;
   readonly #child: ChildProcess;
   readonly #directory: string;
   readonly #waiting = new Map<number, { resolve(value: unknown): void; reject(error: Error): void }>();
   readonly #exited: Promise<void>;
   readonly #watchdog: Watchdog;
+  #connection: Promise<Connection> | undefined;
   #next = 0;
   /** The operation that is blocking the process, if any. */
   #stuck: string | undefined;
@@ -72,14 +79,17 @@ export class Generation {
       engine,
       "--replicas",
       String(replicas),
+      ...(options.websockets ? ["--websockets"] : []),
     ];
     const child = fork(program, args, { stdio: ["ignore", "pipe", "pipe", "ipc"], serialization: "advanced" });
     const generation = new Generation(child, options);
     printed(child, onPrinted);
     return new Promise((resolve, reject) => {
       child.on("message", (report: Report) => {
-        if (report.type === "ready") resolve(generation);
-        else generation.#onReport(report);
+        if (report.type === "event") return options.onEvent(report.event);
+        if (report.type !== "ready") return generation.#onReport(report);
+        generation.description = report.description;
+        resolve(generation);
       });
       generation.onBroken(reject);
       void generation.#exited.then(() => {
@@ -103,17 +113,24 @@ export class Generation {
     if (this.#broken !== undefined) handler(this.#broken);
   }
 
-  submit(operation: unknown): Promise<Answer> {
-    return this.#ask({ type: "submit", operation }) as Promise<Answer>;
+  submit(operation: unknown, key: string): Promise<Answer> {
+    return this.#ask({ type: "submit", operation, key }) as Promise<Answer>;
   }
-  query(question: unknown): Promise<Answer> {
-    return this.#ask({ type: "query", question }) as Promise<Answer>;
+  query(question: unknown, key: string): Promise<Answer> {
+    return this.#ask({ type: "query", question, key }) as Promise<Answer>;
   }
   status(): Promise<readonly ReplicaLine[]> {
     return this.#ask({ type: "status" }) as Promise<readonly ReplicaLine[]>;
   }
   async killOrStart(what: "kill" | "start", replica: number): Promise<void> {
     await this.#ask({ type: what, replica });
+  }
+
+  /** Connects this process to the replicas, for the gateway's events, receipts and forwarded bundles. */
+  connection(): Promise<Connection> {
+    this.#connection ??= openConnection({ dir: this.description.directory, timeout: CONNECT_SECONDS });
+    this.#connection.catch(() => (this.#connection = undefined));
+    return this.#connection;
   }
 
   /** If an operation is stuck, kills the generation and rejects all pending calls. Returns whether one was stuck. */
@@ -128,6 +145,7 @@ export class Generation {
     this.#onBroken = () => undefined;
     this.#watchdog.stop();
     this.abandonStuck();
+    void this.#connection?.then((connection) => connection.close()).catch(() => undefined);
     this.#broken ??= new CommandError("CLOSED", EXIT.unreachable, "these replicas were stopped");
     if (this.#child.connected) this.#child.disconnect(); // The child exits when the channel closes.
     const timer = setTimeout(() => this.#child.kill("SIGKILL"), STOP_MS);
@@ -153,7 +171,7 @@ export class Generation {
     return waiting;
   }
 
-  #onReport(report: Exclude<Report, { readonly type: "ready" }>): void {
+  #onReport(report: Exclude<Report, { readonly type: "ready" | "event" }>): void {
     if (report.type === "begins") this.#watchdog.begins(report.text);
     else if (report.type === "failed") this.#break(errorOf(report.failure));
     else if (report.type === "answer") this.#settle(report.id)?.resolve(report.value);

@@ -4,6 +4,8 @@ import { appendFileSync, existsSync, readFileSync, renameSync, writeFileSync } f
 export interface Entry {
   readonly n: number;
   readonly operation: unknown;
+  /** The name of the key that signed, unless it was the admin's. */
+  readonly key?: string;
   /** Code of the refusal, if it was refused. */
   readonly refused?: string;
 }

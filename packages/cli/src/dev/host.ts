@@ -1,11 +1,11 @@
 /**
- * The child process of `narses dev`, which runs all replicas and one client. It serves its parent's requests and exits
+ * The child process of `narses dev`, which runs all replicas and their clients. It serves its parent's requests and exits
  * with its parent.
  */
 import process from "node:process";
-import { connect, clusterIdOf, verifyReceipt, type Client } from "@narses/client";
-import { NarsesError, type ClusterConfig, type EngineName, type Receipt } from "@narses/core";
-import { loadKeyFile, signingKeyFromSeed } from "@narses/crypto";
+import { connect, clusterIdOf, verifyReceipt, type AppClient, type Subscription } from "@narses/client";
+import { NarsesError, toHex, type Application, type ClusterConfig, type EngineName, type Receipt } from "@narses/core";
+import { loadKeyFile, namedTestKey, signingKeyFromSeed } from "@narses/crypto";
 import { createClientTransport } from "@narses/network";
 import {
   createCluster,
@@ -15,10 +15,12 @@ import {
   type CreatedCluster,
   type RunningReplica,
 } from "@narses/replica";
-import type { AppModule } from "@narses/simulator/loader";
+import { genesisFor, type AppModule } from "@narses/simulator/loader";
 import { CommandError, EXIT, failureOf, type Exit, type Failure } from "../failure.ts";
 import { freePorts } from "../ports.ts";
-import type { Answer, Call, ReplicaLine, Request } from "./messages.ts";
+import { receiptText } from "../gateway/http-error.ts";
+import { jsonSchemaOf } from "../gateway/json-schema.ts";
+import { ADMIN, type Answer, type Call, type ReplicaLine, type Request } from "./messages.ts";
 import { reportToParent } from "./report-to-parent.ts";
 import { AppMonitor } from "./app-monitor.ts";
 
@@ -29,10 +31,14 @@ export interface HostOptions {
   readonly log: string;
   readonly engine: "pbft" | EngineName;
   readonly replicas: number;
+  /** Whether the replicas also listen for browsers. */
+  readonly websockets?: boolean;
 }
 
 const OPERATION_MS = 10_000;
 const CONNECT_MS = 20_000;
+/** A `genesis` function receives the public keys of these names, after that of the admin. */
+const GENESIS_KEYS = ["alice", "bob", "carol"];
 
 /** Replicas that can be stopped and started one by one. */
 class Cluster {
@@ -123,15 +129,46 @@ function explained(
   };
 }
 
-async function answer(call: Call, cluster: Cluster, client: Client): Promise<unknown> {
+/** Returns a function that connects one client for each key name, on first use. */
+function clientsOf(
+  made: CreatedCluster,
+  app: Application,
+): { of(name: string): Promise<AppClient>; close(): Promise<unknown> } {
+  const { cluster } = made;
+  const clients = new Map<string, Promise<AppClient>>();
+  const open = (name: string): Promise<AppClient> =>
+    connect({
+      cluster,
+      app,
+      key: name === ADMIN ? signingKeyFromSeed(loadKeyFile(made.adminKeyPath).seed) : namedTestKey(name),
+      transport: createClientTransport({ cluster, clusterId: clusterIdOf(cluster) }),
+      order: "fifo",
+      timeouts: { connectMs: CONNECT_MS, operationMs: OPERATION_MS },
+    });
+  return {
+    of(name) {
+      const client = clients.get(name) ?? open(name);
+      clients.set(name, client);
+      client.catch(() => clients.delete(name));
+      return client;
+    },
+    close: () => Promise.allSettled([...clients.values()].map(async (client) => (await client).close())),
+  };
+}
+
+async function reportEvents(events: Subscription): Promise<void> {
+  for await (const { seq, index, event } of events)
+    await reportToParent({ type: "event", event: { seq, index, event } });
+}
+
+async function answer(call: Call, cluster: Cluster, clientOf: (name: string) => Promise<AppClient>): Promise<unknown> {
   switch (call.type) {
-    case "submit": {
-      const { result, seq } = await client.submit(call.operation);
-      return { result, seq } satisfies Answer;
-    }
+    case "submit":
     case "query": {
-      const { result, seq } = await client.query(call.question);
-      return { result, seq } satisfies Answer;
+      const client = await clientOf(call.key);
+      const asked = call.type === "submit" ? client.submit(call.operation) : client.query(call.question);
+      const { result, seq, receipt } = await asked;
+      return { result, seq, receipt: receiptText(receipt, client.epochs.file) } satisfies Answer;
     }
     case "status":
       return cluster.lines();
@@ -144,7 +181,7 @@ async function answer(call: Call, cluster: Cluster, client: Client): Promise<unk
 
 /** Runs the cluster until the signal, or until the parent disconnects. */
 export async function hostCluster(
-  { module: { app, genesis }, directory, log, engine, replicas }: HostOptions,
+  { module: { app, genesis }, directory, log, engine, replicas, websockets = false }: HostOptions,
   signal: AbortSignal,
 ): Promise<Exit> {
   const ended = new Promise<void>((resolve) => {
@@ -152,12 +189,15 @@ export async function hostCluster(
     process.once("disconnect", () => resolve());
   });
   const monitor = new AppMonitor((text) => void reportToParent({ type: "begins", text }));
+  const port = await freePorts(websockets ? 2 * replicas : replicas);
+  const keys = GENESIS_KEYS.map((name) => toHex(namedTestKey(name).publicKey));
   const made = await createCluster(directory, {
     engine,
     replicas,
-    port: await freePorts(replicas),
+    port,
+    ...(websockets && { websocketPort: port + replicas }),
     name: "dev",
-    genesis,
+    genesis: (admin: string) => genesisFor(genesis, [admin, ...keys]),
   });
   const logger = createPinoLogger({}, openLogDestination(log));
   let fail: (error: Error) => void = () => undefined;
@@ -169,20 +209,11 @@ export async function hostCluster(
     startReplica({ home, app: monitor.watch(app, () => cluster.first === id), logger });
   const cluster = new Cluster(made, start, (error) => fail(error));
   await cluster.each((id) => cluster.start(id));
-  const key = loadKeyFile(made.adminKeyPath);
-  const client = await Promise.race([
-    broken,
-    connect({
-      cluster: made.cluster,
-      app,
-      key: signingKeyFromSeed(key.seed),
-      transport: createClientTransport({ cluster: made.cluster, clusterId: clusterIdOf(made.cluster) }),
-      order: "fifo",
-      timeouts: { connectMs: CONNECT_MS, operationMs: OPERATION_MS },
-    }),
-  ]);
+  const clients = clientsOf(made, app);
+  const admin = await Promise.race([broken, clients.of(ADMIN)]);
+  reportEvents(await admin.subscribe({ from: 1 })).catch((error: unknown) => fail(error as Error));
   process.on("message", ({ id, call }: Request) => {
-    Promise.race([answer(call, cluster, client), broken])
+    Promise.race([answer(call, cluster, (name) => clients.of(name)), broken])
       .finally(() => monitor.flush())
       .then(
         (value) => void reportToParent({ type: "answer", id, value }),
@@ -194,9 +225,15 @@ export async function hostCluster(
           }),
       );
   });
-  await reportToParent({ type: "ready" });
+  const { operation, question } = app as Application;
+  const schemas = { operation: jsonSchemaOf(operation), question: jsonSchemaOf(question) };
+  const { adminPublicKey } = made;
+  await reportToParent({
+    type: "ready",
+    description: { clusterId: admin.epochs.clusterId, directory, adminPublicKey, schemas },
+  });
   await ended;
-  await client.close();
+  await clients.close();
   await cluster.each((id) => cluster.stop(id));
   return EXIT.ok;
 }

@@ -1,170 +1,86 @@
-/** The HTTP interface of `narses dev`. It serves only this machine and refuses cross-origin requests. */
-import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
-import type { AddressInfo } from "node:net";
-import { parseExactJson } from "../exact-json.ts";
-import { CommandError, EXIT, failureOf, type Exit } from "../failure.ts";
-import { toJson } from "../output.ts";
+/** Puts the gateway in front of a `narses dev` session. It serves only this machine. */
+import { CommandError, EXIT, failureOf } from "../failure.ts";
+import { fromJsonSchema } from "../gateway/json-schema.ts";
+import { keyConflict } from "../gateway/keyed-submits.ts";
+import type { GatewayOptions, GatewaySigner, SignedAnswer } from "../gateway/options.ts";
+import { startGateway, type Gateway } from "../gateway/server.ts";
+import type { Answer } from "./messages.ts";
 import type { DevSession } from "./session.ts";
 
-const BODY_BYTES_MAX = 1 << 20;
-const HOST = "127.0.0.1";
+const PORT_FIRST = 7_070;
 const PORTS_TRIED = 20;
+/** The most idempotency keys that a session remembers. The oldest is forgotten first. */
+const KEYS_MAX = 10_000;
 
 const HELP = `POST /submit   an operation, as JSON     curl -H 'content-type: application/json' -d '{"add": 5}' URL/submit
 POST /query    a question, as JSON       curl -H 'content-type: application/json' -d '"total"' URL/query
+GET  /events   server-sent events        curl -N 'URL/events?from=1'
 GET  /status   state of the replicas     curl URL/status
+GET  /openapi.json lists all routes
 `;
 
-/** An answer that is not 200. */
-class HttpError extends Error {
-  readonly status: number;
-  readonly code: string;
-  constructor(status: number, code: string, message: string) {
-    super(message);
-    this.status = status;
-    this.code = code;
-  }
-}
+const signed = ({ result, seq, receipt }: Answer): SignedAnswer => ({ result, seq, receipt: () => receipt });
 
-/** Returns whether the Host header names the loopback interface. This defeats DNS rebinding. */
-const isLoopback = (host: string | undefined): boolean => /^(127\.0\.0\.1|localhost|\[::1\])(:\d+)?$/.test(host ?? "");
-
-function requireOwnOrigin({ headers }: IncomingMessage): void {
-  const { host, origin } = headers;
-  if (!isLoopback(host))
-    throw new HttpError(403, "HOST_REFUSED", `Host ${String(host)} is not this machine's loopback; use http://${HOST}`);
-  if (origin !== undefined && origin !== `http://${String(host)}`)
-    throw new HttpError(
-      403,
-      "ORIGIN_REFUSED",
-      `cross-origin requests from ${origin} are refused; send the request from a program, or through your own server`,
-    );
-}
-
-async function readJson(request: IncomingMessage): Promise<unknown> {
-  if (!/^application\/json\s*(;|$)/i.test(request.headers["content-type"] ?? ""))
-    throw new HttpError(
-      415,
-      "JSON_NEEDED",
-      "the body must be JSON, sent with the header content-type: application/json",
-    );
-  const chunks: Buffer[] = [];
-  let bytes = 0;
-  for await (const chunk of request as AsyncIterable<Buffer>) {
-    bytes += chunk.length;
-    if (bytes > BODY_BYTES_MAX)
-      throw new HttpError(413, "BODY_TOO_LARGE", `the body may have at most ${BODY_BYTES_MAX} bytes`);
-    chunks.push(chunk);
-  }
-  try {
-    return parseExactJson(Buffer.concat(chunks).toString("utf8"));
-  } catch (error) {
-    if (error instanceof RangeError) throw new HttpError(400, "NUMBER_INEXACT", error.message);
-    throw new HttpError(
-      400,
-      "JSON_INVALID",
-      `the body is not JSON: ${error instanceof Error ? error.message : String(error)}`,
-    );
-  }
-}
-
-async function route(request: IncomingMessage, session: DevSession): Promise<unknown> {
-  requireOwnOrigin(request);
-  const [pathname = "/"] = (request.url ?? "/").split("?");
-  const methods: Readonly<Record<string, string>> = {
-    "/": "GET",
-    "/status": "GET",
-    "/submit": "POST",
-    "/query": "POST",
+/** Signs with the session's current key. Idempotency keys last as long as the session. */
+function signerOf(session: Promise<DevSession>): GatewaySigner {
+  const keys = new Map<string, { readonly operation: string; readonly answer: Promise<Answer> }>();
+  const submitOnce = (open: DevSession, value: unknown, key: string): Promise<Answer> => {
+    const operation = JSON.stringify(value);
+    const held = keys.get(key) ?? { operation, answer: open.submit(value) };
+    if (held.operation !== operation) throw keyConflict();
+    const [oldest = key] = keys.set(key, held).keys();
+    if (keys.size > KEYS_MAX) keys.delete(oldest);
+    // An operation that timed out still executes. After the other failures, the history does not contain it.
+    held.answer.catch((error: unknown) => {
+      const { exit, code } = failureOf(error);
+      if (exit !== EXIT.refused && code !== "TIMEOUT") keys.delete(key);
+    });
+    return held.answer;
   };
-  const method = methods[pathname];
-  if (method === undefined)
-    throw new HttpError(
-      404,
-      "NOT_FOUND",
-      `there is no ${pathname}; the routes are POST /submit, POST /query, GET /status`,
-    );
-  const asked = request.method === "HEAD" ? "GET" : request.method;
-  if (asked !== method) throw new HttpError(405, "METHOD_WRONG", `${pathname} accepts only ${method}`);
-  if (pathname === "/submit") return session.submit(await readJson(request));
-  if (pathname === "/query") return session.query(await readJson(request));
-  return pathname === "/status" ? { replicas: await session.status() } : HELP;
+  return {
+    async app() {
+      const { operation, question } = (await (await session).description()).schemas;
+      return { operation: fromJsonSchema(operation), question: fromJsonSchema(question) };
+    },
+    async submit(operation, key) {
+      const open = await session;
+      return signed(await (key === undefined ? open.submit(operation) : submitOnce(open, operation, key)));
+    },
+    query: async (question) => signed(await (await session).query(question)),
+  };
 }
 
-/** Maps the exit status of a failure to an HTTP status. */
-const STATUS_OF_EXIT: Readonly<Partial<Record<Exit, number>>> = {
-  [EXIT.refused]: 422,
-  [EXIT.unreachable]: 503,
-  [EXIT.setup]: 503,
-};
-
-function failed(error: unknown): { readonly status: number; readonly body: unknown } {
-  if (error instanceof HttpError)
-    return { status: error.status, body: { error: { code: error.code, message: error.message } } };
-  const { code, message, exit, data } = failureOf(error);
-  return { status: STATUS_OF_EXIT[exit] ?? 500, body: { error: { code, message, data } } };
-}
-
-function respond(response: ServerResponse, status: number, body: unknown, method: string | undefined): void {
-  const text = typeof body === "string" ? body : `${toJson(body)}\n`;
-  const type = typeof body === "string" ? "text/plain" : "application/json";
-  response.writeHead(status, {
-    "content-type": `${type}; charset=utf-8`,
-    "x-content-type-options": "nosniff",
-    "cache-control": "no-store",
-  });
-  response.end(method === "HEAD" ? undefined : text);
-}
-
-export interface DevServer {
-  readonly url: string;
-  close(): Promise<void>;
+async function statusOf(session: DevSession): Promise<object> {
+  const [replicas, { clusterId }] = await Promise.all([session.status(), session.description()]);
+  return { replicas, clusterId, head: Math.max(0, ...replicas.map(({ seq = 0 }) => seq)) };
 }
 
 /**
- * Requests wait until the session is open. Listens on `port`, or on a free one from `first`.
- * @throws CommandError PORT_IN_USE when `port` is taken.
+ * Listens on `port`, or on the first free one from 7070. Requests wait until the session is open.
+ * @throws CommandError PORT_IN_USE.
  */
 export async function serve(
   session: Promise<DevSession>,
-  { port, first }: { readonly port: number | undefined; readonly first: number },
-): Promise<DevServer> {
-  const server = createServer((request, response) => {
-    session
-      .then((open) => route(request, open))
-      .then(
-        (value) => respond(response, 200, value, request.method),
-        (error: unknown) => {
-          const { status, body } = failed(error);
-          respond(response, status, body, request.method);
-          request.resume(); // Discard the unread rest of the body.
-        },
-      );
-  });
-  const listen = (at: number): Promise<boolean> =>
-    new Promise((resolve, reject) => {
-      const refuse = (error: NodeJS.ErrnoException): void =>
-        error.code === "EADDRINUSE" || error.code === "EACCES" ? resolve(false) : reject(error);
-      server.once("error", refuse);
-      server.listen(at, HOST, () => {
-        server.off("error", refuse);
-        resolve(true);
-      });
-    });
-  let open = false;
-  if (port === undefined) for (let i = 0; !open && i < PORTS_TRIED; i++) open = await listen(first + i);
-  else open = await listen(port);
-  const none = `no port from ${first} to ${first + PORTS_TRIED - 1} is free; choose one with --port`;
-  const taken = `port ${String(port)} is taken by another program; stop it, or choose another --port`;
-  if (!open)
-    throw new CommandError("PORT_IN_USE", EXIT.setup, port === undefined ? none : taken, { field: "port", port });
-  const address = server.address() as AddressInfo;
-  return {
-    url: `http://${HOST}:${address.port}`,
-    close: () =>
-      new Promise((resolve) => {
-        server.close(() => resolve());
-        server.closeAllConnections();
-      }),
+  { port, ...rest }: { readonly port: number | undefined } & Pick<GatewayOptions, "allowedOrigins" | "note">,
+): Promise<Gateway> {
+  const options: Omit<GatewayOptions, "port"> = {
+    ...rest,
+    host: "127.0.0.1",
+    signer: signerOf(session),
+    connection: async () => (await session).connection(),
+    status: async () => statusOf(await session),
+    routes: () => ({
+      fetch: ({ url, method }) => (new URL(url).pathname === "/" && method !== "POST" ? new Response(HELP) : undefined),
+    }),
   };
+  if (port !== undefined) return startGateway({ ...options, port });
+  for (let free = PORT_FIRST; free < PORT_FIRST + PORTS_TRIED; free++) {
+    try {
+      return await startGateway({ ...options, port: free });
+    } catch (error) {
+      if (failureOf(error).code !== "PORT_IN_USE") throw error;
+    }
+  }
+  const none = `no port from ${PORT_FIRST} to ${PORT_FIRST + PORTS_TRIED - 1} is free; choose one with --port`;
+  throw new CommandError("PORT_IN_USE", EXIT.setup, none, { field: "port" });
 }

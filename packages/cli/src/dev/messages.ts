@@ -1,9 +1,13 @@
 /** The messages between `narses dev` and the child process that runs its replicas. */
+import type { SubscribedEvent } from "@narses/client";
 import type { Failure } from "../failure.ts";
 
+/** The name of the key in the cluster's admin.key. Any other name stands for its test key. */
+export const ADMIN = "admin";
+
 export type Call =
-  | { readonly type: "submit"; readonly operation: unknown }
-  | { readonly type: "query"; readonly question: unknown }
+  | { readonly type: "submit"; readonly operation: unknown; readonly key: string }
+  | { readonly type: "query"; readonly question: unknown; readonly key: string }
   | { readonly type: "status" }
   | { readonly type: "kill" | "start"; readonly replica: number };
 
@@ -16,6 +20,18 @@ export interface Answer {
   readonly result: unknown;
   /** The block that contains the operation. */
   readonly seq: number;
+  /** The encoded receipt, in base64. */
+  readonly receipt: string;
+}
+
+/** Describes the cluster of one generation. */
+export interface Description {
+  readonly clusterId: string;
+  /** The directory with cluster.json and admin.key. */
+  readonly directory: string;
+  readonly adminPublicKey: string;
+  /** The application's schemas, as JSON Schema. */
+  readonly schemas: Readonly<Record<"operation" | "question", Record<string, unknown>>>;
 }
 
 export interface ReplicaLine {
@@ -29,7 +45,8 @@ export interface ReplicaLine {
 }
 
 export type Report =
-  | { readonly type: "ready" }
+  | { readonly type: "ready"; readonly description: Description }
+  | { readonly type: "event"; readonly event: Pick<SubscribedEvent, "seq" | "index" | "event"> }
   /** A replica has begun to execute an operation or query. `text` is a shortened description of it. */
   | { readonly type: "begins"; readonly text: string }
   /** The replicas failed to start, or have stopped with an error. */

@@ -1,12 +1,14 @@
 /** Runs the prompt commands that are typed or piped into `narses dev`. */
+import { toHex } from "@narses/core";
+import { namedTestKey } from "@narses/crypto";
 import { toJson } from "../output.ts";
 import { table } from "../table.ts";
-import type { ReplicaLine } from "./messages.ts";
+import { ADMIN, type ReplicaLine } from "./messages.ts";
 import { PROMPT_HELP, readLine, type Line } from "./prompt.ts";
 import type { DevSession } from "./session.ts";
 
 interface PromptContext {
-  readonly session: Pick<DevSession, "submit" | "query" | "status" | "killOrStart">;
+  readonly session: Pick<DevSession, "submit" | "query" | "status" | "killOrStart" | "key" | "description">;
   readonly screen: {
     report(event: string, text: string, data?: Readonly<Record<string, unknown>>): void;
     fail(error: unknown): void;
@@ -50,6 +52,13 @@ async function runPromptLine(line: Line, { session, screen }: PromptContext): Pr
     case "help":
       screen.report("help", PROMPT_HELP);
       return;
+    case "key": {
+      const name = (session.key = line.name ?? session.key);
+      const publicKey =
+        name === ADMIN ? (await session.description()).adminPublicKey : toHex(namedTestKey(name).publicKey);
+      screen.report("key", `signing as ${name}, with the public key ${publicKey}`, { name, publicKey });
+      return;
+    }
     case "status": {
       const replicas = await session.status();
       screen.report("status", statusText(replicas), { replicas });
@@ -86,7 +95,7 @@ export async function runPromptLines(lines: AsyncIterable<string>, context: Prom
       const line = readLine(text);
       if (line.type === "exit") return "exit";
       // At a terminal, operations run in the background, because one may wait for a replica that the next line starts.
-      if (typed && (line.type === "submit" || line.type === "query"))
+      if (typed && ["submit", "query", "key"].includes(line.type))
         operations = operations.then(() => runPromptLine(line, context)).catch((error: unknown) => screen.fail(error));
       else await runPromptLine(line, context);
     } catch (error) {

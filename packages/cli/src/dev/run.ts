@@ -14,11 +14,10 @@ export interface RunOptions {
   readonly engine: "pbft" | EngineName;
   readonly replicas: number;
   readonly port?: number;
+  readonly allowOrigin?: readonly string[];
   readonly data: string;
   readonly fresh: boolean;
 }
-
-const FIRST_PORT = 7_070;
 
 /** Prints messages without disturbing the line that the user is typing. */
 class Screen {
@@ -38,7 +37,7 @@ class Screen {
     const shown =
       event === "problem" || event === "refused"
         ? output.style("red", text)
-        : event === "printed"
+        : event === "printed" || event === "emitted"
           ? output.style("dim", text)
           : text;
     output.result({ event, ...(Object.keys(data).length === 0 ? { message: text } : data) }, shown);
@@ -55,7 +54,7 @@ class Screen {
 /** Runs until the signal, `.exit`, or the end of a non-empty input. */
 export async function runDev(
   context: CommandContext,
-  { app, name, engine, replicas, port, data, fresh }: RunOptions,
+  { app, name, engine, replicas, port, allowOrigin = [], data, fresh }: RunOptions,
 ): Promise<Exit> {
   const { signal, output } = context;
   const ended = new Promise<void>((resolve) =>
@@ -63,18 +62,25 @@ export async function runDev(
   );
   const screen = new Screen(context);
   let open: (session: DevSession) => void = () => undefined;
-  const server = await serve(new Promise<DevSession>((resolve) => (open = resolve)), { port, first: FIRST_PORT });
+  const server = await serve(new Promise<DevSession>((resolve) => (open = resolve)), {
+    port,
+    allowedOrigins: allowOrigin,
+    note: (text) => screen.report("problem", text),
+  });
   const terminal = process.stdin.isTTY && process.stdout.isTTY && !output.json;
   let isScript = false;
   let session: DevSession | undefined;
   try {
-    session = await DevSession.open({ app, name, directory: data, engine, replicas, fresh }, screen);
+    session = await DevSession.open(
+      { app, name, directory: data, engine, replicas, fresh, websockets: allowOrigin.length > 0 },
+      screen,
+    );
     open(session);
     const { url } = server;
     screen.report(
       "listening",
       [
-        `${output.style("bold", url)}   POST /submit, POST /query, GET /status`,
+        `${output.style("bold", url)}   POST /submit, POST /query, GET /events, GET /status`,
         `log in ${join(data, "replicas.log")}`,
         ...(terminal ? [`type {"add": 5} to submit an operation, ? "total" to query, or .help for more`] : []),
       ].join("\n"),

@@ -8,11 +8,13 @@ import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { readSources, type SourceProblem, type Sources } from "@narses/simulator/loader";
 import type { EngineName } from "@narses/core";
+import type { Connection } from "../connection.ts";
 import { CommandError, EXIT, failureOf } from "../failure.ts";
+import { toJson } from "../output.ts";
 import { count, plural } from "../table.ts";
 import { Generation } from "./generation.ts";
 import { History, OPERATIONS_MAX, type Entry } from "./history.ts";
-import type { Answer, ReplicaLine } from "./messages.ts";
+import { ADMIN, type Answer, type Description, type ReplicaLine } from "./messages.ts";
 import { changed, stateOf } from "./watch-files.ts";
 
 export interface Events {
@@ -30,6 +32,8 @@ export interface SessionOptions {
   readonly replicas: number;
   /** Forgets the operations of earlier sessions. */
   readonly fresh: boolean;
+  /** Whether the replicas also listen for browsers. */
+  readonly websockets: boolean;
 }
 
 /** Matches the folders that hold the replicas of one generation each. */
@@ -65,6 +69,8 @@ async function assertAlone(directory: string): Promise<void> {
 }
 
 export class DevSession {
+  /** The name of the key that signs operations and questions. */
+  key: string = ADMIN;
   readonly #options: SessionOptions;
   readonly #events: Events;
   readonly #history: History;
@@ -80,6 +86,8 @@ export class DevSession {
   #failing = false;
   /** True during a replay, whose output is hidden because the user has already seen it. */
   #replaying = false;
+  /** The last block of the replay. Its events are hidden too. */
+  #replayedSeq = 0;
   readonly #stop = new AbortController();
   #following: Promise<void> = Promise.resolve();
 
@@ -108,23 +116,31 @@ export class DevSession {
   }
 
   async submit(operation: unknown): Promise<Answer> {
+    const { key } = this;
     return this.#use(async (replicas) => {
-      const n = this.#history.reservePosition();
+      const entry = { n: this.#history.reservePosition(), operation, ...(key !== ADMIN && { key }) };
       try {
-        const answer = await replicas.submit(operation);
-        this.#remember({ n, operation });
+        const answer = await replicas.submit(operation, key);
+        this.#remember(entry);
         return answer;
       } catch (error) {
         const { code, exit } = failureOf(error);
-        if (exit === EXIT.refused) this.#remember({ n, operation, refused: code });
-        else if (code === "TIMEOUT") this.#remember({ n, operation }); // The client retries until it is executed.
+        if (exit === EXIT.refused) this.#remember({ ...entry, refused: code });
+        else if (code === "TIMEOUT") this.#remember(entry); // The client retries until it is executed.
         throw error;
       }
     });
   }
 
   query(question: unknown): Promise<Answer> {
-    return this.#use((replicas) => replicas.query(question));
+    const { key } = this;
+    return this.#use((replicas) => replicas.query(question, key));
+  }
+  description(): Promise<Description> {
+    return this.#use((replicas) => Promise.resolve(replicas.description));
+  }
+  connection(): Promise<Connection> {
+    return this.#use((replicas) => replicas.connection());
   }
   status(): Promise<readonly ReplicaLine[]> {
     return this.#use((replicas) => replicas.status());
@@ -220,6 +236,7 @@ export class DevSession {
       await this.#untilIdle(before);
       this.#replaying = true;
       const summary = await this.#replayHistory(next);
+      this.#replayedSeq = Math.max(0, ...(await next.status()).map(({ seq = 0 }) => seq));
       this.#current = next;
       this.#sourceHash = sourceHash;
       this.#failing = false;
@@ -269,7 +286,7 @@ export class DevSession {
 
   /** Starts a generation, and retries if another program takes one of the chosen ports first. */
   async #start(): Promise<Generation> {
-    const { app, directory, engine, replicas } = this.#options;
+    const { app, directory, engine, replicas, websockets } = this.#options;
     for (let tries = 1; ; tries++) {
       const folder = join(directory, `ledger-${randomBytes(6).toString("hex")}`);
       let started: Generation | undefined;
@@ -284,6 +301,11 @@ export class DevSession {
           replicas,
           onPrinted,
           onSlow,
+          websockets,
+          onEvent: ({ seq, index, event }) => {
+            if (started !== this.#current || seq <= this.#replayedSeq) return;
+            this.#events.report("emitted", `event ${seq}:${index}  ${toJson(event)}`, { seq, index, value: event });
+          },
         });
         return started;
       } catch (error) {
@@ -297,19 +319,24 @@ export class DevSession {
   ): Promise<{ readonly text: string; readonly data: Readonly<Record<string, unknown>> }> {
     const { entries } = this.#history;
     const now: Entry[] = [];
-    for (let at = 0; at < entries.length; at += REPLAY_CHUNK) {
-      const outcomes = entries.slice(at, at + REPLAY_CHUNK).map(async ({ n, operation }): Promise<Entry> => {
-        try {
-          await next.submit(operation);
-          return { n, operation };
-        } catch (error) {
-          const { code, exit } = failureOf(error);
-          if (exit !== EXIT.refused) throw error;
-          return { n, operation, refused: code };
-        }
-      });
+    while (now.length < entries.length) {
+      // Only the operations of one key keep their order while they are in flight together.
+      const chunk = entries.slice(now.length, now.length + REPLAY_CHUNK);
+      const other = chunk.findIndex(({ key }) => key !== chunk[0]?.key);
+      const outcomes = chunk
+        .slice(0, other < 0 ? undefined : other)
+        .map(async ({ refused: _, ...entry }): Promise<Entry> => {
+          try {
+            await next.submit(entry.operation, entry.key ?? ADMIN);
+            return entry;
+          } catch (error) {
+            const { code, exit } = failureOf(error);
+            if (exit !== EXIT.refused) throw error;
+            return { ...entry, refused: code };
+          }
+        });
       now.push(...(await Promise.all(outcomes)));
-      if (entries.length > REPLAY_CHUNK)
+      if (entries.length > REPLAY_CHUNK && (other < 0 || now.length % REPLAY_CHUNK === 0))
         this.#events.report("progress", `replayed ${now.length} of ${plural(entries.length, "operation")}`);
     }
     const refused = now.filter((entry, i) => entry.refused !== undefined && entries[i]?.refused === undefined);

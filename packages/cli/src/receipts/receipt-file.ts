@@ -26,15 +26,18 @@ export interface StoredReceipt {
 const unreadable = (file: string, problem: string): CommandError =>
   new CommandError("RECEIPT_FILE", EXIT.unverified, `receipt file ${file}: ${problem}`, { field: "file", file });
 
-function line(
+/** Returns the JSON document of a receipt file. */
+export function receiptDocument(
   receipt: Receipt,
   cluster: ClusterConfig,
-  payments: Readonly<Record<string, number>> | undefined,
-): string {
+  payments?: Readonly<Record<string, number>>,
+): Readonly<Record<string, unknown>> {
   const encoded = Buffer.from(encodeReceipt(receipt, cluster)).toString("base64");
   const named = { type: TYPE, version: 1, cluster: cluster.name, block: receipt.header.seq };
-  return `${JSON.stringify({ ...named, ...(payments === undefined ? {} : { payments }), receipt: encoded })}\n`;
+  return { ...named, ...(payments === undefined ? {} : { payments }), receipt: encoded };
 }
+
+const line = (...parts: Parameters<typeof receiptDocument>): string => `${JSON.stringify(receiptDocument(...parts))}\n`;
 
 /**
  * Writes one receipt to a new file.

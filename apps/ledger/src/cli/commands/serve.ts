@@ -4,6 +4,7 @@ import {
   addClusterOptions,
   examples,
   integerOption,
+  readTokens,
   type ClientFlags,
   type Command,
   type CommandContext,
@@ -12,7 +13,6 @@ import {
 import { BLOCKS_REMEMBERED_MAX } from "../../gateway/history.ts";
 import { startGateway } from "../../gateway/server.ts";
 import { readSite } from "../../gateway/site.ts";
-import { readTokens } from "../../gateway/tokens.ts";
 import { withConnection } from "../connection.ts";
 
 interface ServeFlags extends ClientFlags {

@@ -4,32 +4,37 @@
  */
 import { createHash, timingSafeEqual } from "node:crypto";
 import { readFileSync, statSync } from "node:fs";
-import { CommandError, EXIT } from "narses/cli";
+import { CommandError, EXIT } from "../failure.ts";
+
+/** The rank of each role. A role has the rights of all lower ranks. */
+const RANKS = { reader: 0, writer: 1, payer: 1, operator: 2 } as const;
 
 /**
- * The roles, each of which includes the rights of those before it. A "reader" may read. A "payer" may also submit
- * signed operations. An "operator" may also use the demo's buttons.
+ * A "reader" may query and follow events, and a "writer" may also submit. "payer" is the ledger's word for a writer. An
+ * "operator" may also use the buttons of the ledger's demo.
  */
-export const TOKEN_ROLES = ["reader", "payer", "operator"] as const;
-export type TokenRole = (typeof TOKEN_ROLES)[number];
+export type TokenRole = keyof typeof RANKS;
+const TOKEN_ROLES = Object.keys(RANKS) as readonly TokenRole[];
 
 /** The minimum length of a token. Shorter tokens could be guessed. */
 const TOKEN_LENGTH_MIN = 24;
 const TOKENS_MAX = 1_000;
 
+/** The access tokens of a gateway. */
 export interface Tokens {
   /** Returns the role of a token, or undefined if the token is unknown. */
   roleOf(token: string): TokenRole | undefined;
 }
 
-export const mayAct = (role: TokenRole, needed: TokenRole): boolean =>
-  TOKEN_ROLES.indexOf(role) >= TOKEN_ROLES.indexOf(needed);
+export const mayAct = (role: TokenRole, needed: TokenRole): boolean => RANKS[role] >= RANKS[needed];
 
 const hashOf = (token: string): Buffer => createHash("sha256").update(token).digest();
 
 /**
  * Reads lines of the form "ROLE TOKEN". A # starts a comment.
  * @throws CommandError TOKENS_INVALID, which names the line but never the token.
+ * @example
+ * const tokens = readTokens("gateway.tokens");
  */
 export function readTokens(path: string): Tokens {
   const refuse = (problem: string): CommandError =>

@@ -3,6 +3,7 @@
 /** The maximum number of addresses that are tracked. The oldest is evicted first. */
 export const ADDRESSES_REMEMBERED_MAX = 10_000;
 
+/** The rate limit of a gateway, for each address. */
 export interface Rate {
   /** The number of tokens added per second. */
   readonly perSecond: number;

@@ -1,0 +1,102 @@
+/** `serve` runs the HTTP gateway of any application until it receives a signal. */
+import { once } from "node:events";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import type { Command } from "commander";
+import { withConnection } from "../connection.ts";
+import type { CommandContext, Runner } from "../context.ts";
+import { usage } from "../failure.ts";
+import type { GatewayOptions } from "../gateway/options.ts";
+import { addClusterOptions, examples, integerOption, originList, type ClientFlags } from "../options.ts";
+import { addAppOption, appExample, appOf, type AppFlags, type Product } from "../product.ts";
+
+interface ServeFlags extends ClientFlags, AppFlags {
+  readonly port: number;
+  readonly host: string;
+  readonly tokens?: string;
+  readonly tlsCert?: string;
+  readonly tlsKey?: string;
+  readonly behindProxy?: boolean;
+  readonly allowOrigin?: readonly string[];
+  readonly rate?: number;
+  readonly state?: string;
+  readonly forwardOnly?: boolean;
+}
+
+/** Each connection of the gateway may wait for a forwarded bundle, or for a call to every replica. */
+const CALLS_MAX = 4_096;
+
+function tlsOf({ tlsCert, tlsKey }: ServeFlags): GatewayOptions["tls"] {
+  if (tlsCert === undefined && tlsKey === undefined) return undefined;
+  if (tlsCert === undefined || tlsKey === undefined) throw usage("pass both --tls-cert and --tls-key", "tls-cert");
+  return { cert: readFileSync(tlsCert, "utf8"), key: readFileSync(tlsKey, "utf8") };
+}
+
+async function serve({ output, signal }: CommandContext, flags: ServeFlags, product: Product): Promise<undefined> {
+  const [{ checkExposure, startGateway }, { readTokens }, { KeyJournal }, { createSigner }] = await Promise.all([
+    import("../gateway/server.ts"),
+    import("../gateway/tokens.ts"),
+    import("../gateway/key-journal.ts"),
+    import("../gateway/signer.ts"),
+  ]);
+  const { host, port, behindProxy, rate, forwardOnly = false } = flags;
+  const { note } = output;
+  const listening = {
+    host,
+    port,
+    behindProxy,
+    tls: tlsOf(flags),
+    tokens: flags.tokens === undefined ? undefined : readTokens(flags.tokens),
+    allowedOrigins: flags.allowOrigin ?? [],
+    rate: rate === undefined ? undefined : { perSecond: rate, burst: 4 * rate },
+  };
+  checkExposure(listening);
+  const app = await appOf(product, flags);
+  const opening = { signal, note, app, anonymous: forwardOnly, limits: { calls: CALLS_MAX } };
+  await withConnection(flags, opening, async (connection) => {
+    const { clusterId } = connection.epochs;
+    const state = flags.state ?? join(flags.dir ?? ".", "gateway");
+    const journal = forwardOnly ? undefined : await KeyJournal.open(state, clusterId);
+    try {
+      const signer = journal && createSigner(connection, journal, app);
+      const gateway = await startGateway({ ...listening, note, signer, connection: () => connection });
+      const { url } = gateway;
+      output.result(
+        { ready: true, url, clusterId },
+        `ready ${url} (cluster ${clusterId}); ${url}/openapi.json lists the routes`,
+      );
+      if (!signal.aborted) await once(signal, "abort");
+      await gateway.close();
+    } finally {
+      await journal?.close();
+    }
+  });
+  return undefined;
+}
+
+export function registerServe(program: Command, runner: Runner, product: Product): void {
+  const { name, directory } = product;
+  const command = program
+    .command("serve")
+    .description("run an HTTP gateway, through which programs in any language submit, query and follow events");
+  addClusterOptions(command, { signs: true })
+    .option("--port <PORT>", "port to listen on; 0 picks a free port", integerOption(0, 65_535), 7_070)
+    .option("--host <HOST>", "address to listen on; any other than loopback needs --tokens and TLS", "127.0.0.1")
+    .option("--tokens <FILE>", "file of access tokens; each line has a role (reader or writer) and a token")
+    .option("--tls-cert <FILE>", "certificate chain in PEM format, to serve HTTPS")
+    .option("--tls-key <FILE>", "private key of the certificate")
+    .option("--behind-proxy", "declare that a proxy in front of the gateway terminates TLS")
+    .option("--allow-origin <ORIGIN>", "let the pages of this origin use the gateway; may be repeated", originList)
+    .option("--rate <N>", "requests a second for each address; an ordered one counts five", integerOption(5, 1_000_000))
+    .option("--state <DIR>", "directory for the idempotency keys (default: DIR/gateway)")
+    .option("--forward-only", "sign nothing: leave out /submit and /query, and forward only what clients have signed");
+  addAppOption(command, product, false);
+  runner.run(
+    examples(command, [
+      `${name} serve --dir ${directory}${appExample(product)}`,
+      `curl -H 'content-type: application/json' -H 'idempotency-key: 1' -d '{"add": 5}' http://127.0.0.1:7070/submit`,
+      "curl -N 'http://127.0.0.1:7070/events?from=1'",
+    ]),
+    (context, _args, flags: ServeFlags) => serve(context, flags, product),
+  );
+}

@@ -1,0 +1,89 @@
+/** Assembles the gateway's routes, and applies the checks, headers and error format that all of them share. */
+import type { HttpBindings } from "@hono/node-server";
+import type { ClusterConfig } from "@narses/core";
+import { Hono, type MiddlewareHandler } from "hono";
+import { bodyLimit } from "hono/body-limit";
+import { EventStreams } from "./event-streams.ts";
+import { allowedOriginOf, checkSender, createGuard } from "./guard.ts";
+import { answerTo, HttpError } from "./http-error.ts";
+import { jsonResponse } from "./json.ts";
+import { openApiDocument } from "./openapi.ts";
+import type { GatewayOptions } from "./options.ts";
+import { addRoutes } from "./routes.ts";
+
+/** The largest request body of a gateway, unless its program sets another limit. A larger one gets the status 413. */
+export const GATEWAY_BODY_BYTES_MAX: number = 1 << 20;
+
+const PREFLIGHT = {
+  "access-control-allow-methods": "GET, POST",
+  "access-control-allow-headers": "authorization, content-type, idempotency-key, last-event-id",
+  "access-control-max-age": "600",
+};
+
+/** Adds the headers of every response, including errors. */
+const withHeaders =
+  (options: GatewayOptions): MiddlewareHandler =>
+  async (context, next) => {
+    await next();
+    context.header("x-content-type-options", "nosniff");
+    context.header("referrer-policy", "no-referrer");
+    if (options.allowedOrigins !== undefined) context.header("vary", "origin");
+    const origin = allowedOriginOf(context.req.raw, options);
+    if (origin !== undefined) context.header("access-control-allow-origin", origin);
+  };
+
+const admitting =
+  (options: GatewayOptions): MiddlewareHandler =>
+  async ({ req }, next) => {
+    checkSender(req.raw, options);
+    if (req.method !== "OPTIONS" || allowedOriginOf(req.raw, options) === undefined) return next();
+    return new Response(null, { status: 204, headers: PREFLIGHT });
+  };
+
+function notFound(app: Pick<Hono, "routes">, method: string, path: string): HttpError {
+  const other = app.routes.find((route) => route.path === path)?.method;
+  if (other !== undefined)
+    return new HttpError(405, "METHOD_WRONG", `${path} accepts only ${other}`).withHeader("allow", other);
+  return new HttpError(404, "NOT_FOUND", `there is no ${method} ${path.slice(0, 200)}; /openapi.json lists the routes`);
+}
+
+export interface GatewayApp {
+  readonly fetch: (request: Request, env: unknown) => Response | Promise<Response>;
+  /** Ends the event streams. */
+  readonly close: () => void;
+}
+
+export function createApp(options: GatewayOptions): GatewayApp {
+  const { connection, note, signer, bodyBytesMax = GATEWAY_BODY_BYTES_MAX, refusalStatus = {} } = options;
+  const app = new Hono();
+  const guard = createGuard(options);
+  const streams = new EventStreams();
+  const further = options.routes?.(guard);
+  app.onError(async (thrown) => {
+    const cluster = async (): Promise<ClusterConfig> => (await connection()).epochs.file;
+    const { status, error } = await answerTo(thrown, { cluster, refusalStatus, note });
+    return jsonResponse({ error }, status, thrown instanceof HttpError ? thrown.headers : {});
+  });
+  app.use(withHeaders(options), admitting(options));
+  app.use(
+    bodyLimit({
+      maxSize: bodyBytesMax,
+      onError: ({ req }) => {
+        const field = req.path === "/submit" || req.path === "/query" ? undefined : "bundle";
+        throw new HttpError(413, "BODY_TOO_LARGE", `the body may have at most ${bodyBytesMax} bytes`, field);
+      },
+    }),
+  );
+  addRoutes(app, { options, guard, streams });
+  app.get("/openapi.json", async () =>
+    jsonResponse(
+      openApiDocument({ signs: signer !== undefined, app: await signer?.app?.(), further: further?.openApi?.() }),
+    ),
+  );
+  app.all("*", async ({ req, env }) => {
+    const response = await further?.fetch(req.raw, env as HttpBindings);
+    if (response === undefined) throw notFound(app, req.method, req.path);
+    return response;
+  });
+  return { fetch: (request, env) => app.fetch(request, env), close: () => streams.close() };
+}

@@ -1,0 +1,175 @@
+/**
+ * Executes an operation at most once for each idempotency key, even if the gateway is killed at any moment.
+ *
+ * 1. The signed bundle is on disk before it is sent. A retry sends the same bytes, which the cluster executes once.
+ * 2. The operation is signed anew only when the old bundle can never execute, and no block since its signing has
+ *    executed it.
+ */
+import type { AppClient } from "@narses/client";
+import { NarsesError, requestId, seqNum, sessionNumber, SESSIONS_PER_ANCHOR, toHex, type Receipt } from "@narses/core";
+import { sha256 } from "@narses/crypto";
+import { encodePayload } from "@narses/wire";
+import { randomInt } from "node:crypto";
+import type { Connection } from "../connection.ts";
+import { HttpError, receiptText } from "./http-error.ts";
+import type { KeyJournal, KeyRecord } from "./key-journal.ts";
+import { executedSeq, requireQuorum } from "./quorum.ts";
+
+/** A session that was idle for this long may be evicted, so the gateway takes a new one. */
+const SESSION_IDLE_MS = 60_000;
+/** The most bundles that one request signs. */
+const SIGNINGS_MAX = 3;
+/** Every release rejects this text as an invalid reconfiguration, without calling the state machine. */
+const EMPTY_OPERATION = { config: "gateway", signatures: [] };
+
+type Signed = Extract<KeyRecord, { readonly bundle: string }>;
+
+interface Session {
+  readonly number: number;
+  nextRid: number;
+  /** The request ids that are being sent, in ascending order. All lower ones are acknowledged. */
+  readonly open: Set<number>;
+  /** A slot that was executed before now. */
+  seq: number;
+  usedMs: number;
+}
+
+/** Returns whether a bundle that failed like this can never execute later. */
+const isUsedUp = ({ code, data }: NarsesError): boolean =>
+  code === "IN_DOUBT" || (code === "NOT_EXECUTED" && ["ALREADY_EXECUTED", "STATE_FULL"].includes(String(data["code"])));
+
+export const keyConflict = (): HttpError =>
+  new HttpError(
+    409,
+    "IDEMPOTENCY_CONFLICT",
+    "this idempotency key was used for another operation; use a new key for each operation",
+    "idempotency-key",
+  );
+
+export class KeyedSubmits {
+  readonly #connection: Connection;
+  readonly #client: AppClient;
+  readonly #journal: KeyJournal;
+  readonly #running = new Map<string, { readonly operation: string; readonly receipt: Promise<string> }>();
+  #session: Session | undefined;
+
+  constructor(connection: Connection, journal: KeyJournal) {
+    this.#connection = connection;
+    this.#client = connection.client as AppClient;
+    this.#journal = journal;
+  }
+
+  /** Returns the receipt of the operation's one execution, in base64. It may prove a refusal. */
+  async submit(key: string, value: unknown): Promise<string> {
+    const payload = this.#encoded(value);
+    const operation = toHex(sha256(payload));
+    const running = this.#running.get(key);
+    if (running !== undefined && running.operation !== operation) throw keyConflict();
+    if (running !== undefined) return running.receipt;
+    const receipt = this.#run(key, operation, payload).finally(() => this.#running.delete(key));
+    this.#running.set(key, { operation, receipt });
+    return receipt;
+  }
+
+  #encoded(value: unknown): Uint8Array {
+    try {
+      return encodePayload(value);
+    } catch (error) {
+      throw new HttpError(422, "OPERATION_INVALID", (error as Error).message);
+    }
+  }
+
+  async #run(key: string, operation: string, payload: Uint8Array): Promise<string> {
+    const held = await this.#journal.get(key);
+    if (held !== undefined && held.operation !== operation) throw keyConflict();
+    if (held !== undefined && "receipt" in held) return held.receipt;
+    requireQuorum(this.#connection);
+    let receipt = held === undefined ? undefined : await this.#send(held);
+    for (let signings = 0; receipt === undefined; signings++) {
+      if (signings === SIGNINGS_MAX)
+        throw new HttpError(
+          503,
+          "NOT_EXECUTED",
+          "the cluster did not execute the operation; try again with the same key",
+        );
+      const isNew = held === undefined && signings === 0;
+      receipt = await this.#signAndSend(payload, (signed) => this.#journal.put(key, { operation, ...signed }, isNew));
+    }
+    const text = receiptText(receipt, this.#connection.epochs.file);
+    await this.#journal.put(key, { operation, receipt: text }, false);
+    return text;
+  }
+
+  async #currentSession(): Promise<Session> {
+    const isFresh = (): boolean => performance.now() - (this.#session?.usedMs ?? -Infinity) < SESSION_IDLE_MS;
+    const seq = isFresh() ? 0 : await executedSeq(this.#connection);
+    if (this.#session === undefined || !isFresh()) {
+      const number = sessionNumber(seqNum(seq), randomInt(SESSIONS_PER_ANCHOR));
+      this.#session = { number, nextRid: 1, open: new Set(), seq, usedMs: 0 };
+    }
+    this.#session.usedMs = performance.now();
+    return this.#session;
+  }
+
+  async #signAndSend(
+    payload: Uint8Array,
+    store: (signed: Omit<Signed, "operation">) => Promise<void>,
+  ): Promise<Receipt | undefined> {
+    const session = await this.#currentSession();
+    const rid = session.nextRid++;
+    const [oldest = rid] = session.open.add(rid);
+    try {
+      const { epochs, key } = this.#connection;
+      const ids = { session: session.number, ridFirst: requestId(rid), ackLow: oldest - 1 };
+      const { bytes } = epochs.current.codec.makeBundle({ ...ids, key, operations: [{ kind: "apply", payload }] });
+      const signed = { bundle: Buffer.from(bytes).toString("base64"), since: session.seq };
+      await store(signed);
+      const receipt = await this.#send(signed);
+      if (receipt !== undefined) session.seq = Math.max(session.seq, receipt.header.seq);
+      else session.usedMs = -Infinity;
+      return receipt;
+    } finally {
+      session.open.delete(rid);
+    }
+  }
+
+  /** Returns the receipt of the bundle's execution, or undefined if it has not executed and never will. */
+  async #send({ bundle, since }: Omit<Signed, "operation">): Promise<Receipt | undefined> {
+    const bytes = Buffer.from(bundle, "base64");
+    const [outcome] = await this.#client.forward(bytes);
+    if (outcome?.status === "fulfilled") return outcome.value.receipt;
+    const error: unknown = outcome?.reason;
+    if (error instanceof NarsesError && error.code === "APP_REJECTED") return error.data["receipt"] as Receipt;
+    if (error instanceof NarsesError && isUsedUp(error)) return this.#findInBlocks(bytes, since);
+    throw error;
+  }
+
+  async #findInBlocks(bytes: Uint8Array, since: number): Promise<Receipt | undefined> {
+    const decoded = this.#connection.epochs.current.codec.decodeExecutedBundle(bytes);
+    if (!decoded.ok) throw new TypeError(`a stored bundle cannot be decoded: ${decoded.rejection.detail}`);
+    const { client, session, ridFirst } = decoded.value;
+    for await (const { seq, operations } of this.#client.blocks({ from: since + 1, to: await this.#laterSeq() })) {
+      const operation = operations.findIndex(
+        (one) =>
+          one.client === client &&
+          one.session === session &&
+          one.rid === ridFirst &&
+          one.result.status !== "not-executed",
+      );
+      if (operation >= 0) return this.#client.receipt({ seq, operation });
+    }
+    return undefined;
+  }
+
+  /** Returns a slot that comes after everything that the cluster has executed by now. */
+  async #laterSeq(): Promise<number> {
+    try {
+      return (await this.#client.change(EMPTY_OPERATION)).seq;
+    } catch (error) {
+      // Even the answer that the client's own session was evicted names such a slot.
+      const seq = error instanceof NarsesError && error.data["receipt"] !== undefined ? error.data["seq"] : undefined;
+      if (typeof seq === "number") return seq;
+      throw error;
+    }
+  }
+}

@@ -1,0 +1,79 @@
+/** What a program passes to `startGateway`. */
+import type { Application } from "@narses/core";
+import type { Connection } from "../connection.ts";
+import type { Rate } from "./rate-limit.ts";
+import type { TokenRole, Tokens } from "./tokens.ts";
+
+/** The part of a connection that a gateway uses. */
+export type GatewayConnection = Pick<Connection, "client" | "epochs" | "transport">;
+
+/** The answer to `POST /submit` or `POST /query`. */
+export interface SignedAnswer {
+  readonly result: unknown;
+  readonly seq: number;
+  /** Returns the encoded receipt in base64. It is called only if the request asks for the receipt. */
+  readonly receipt: () => string;
+}
+
+/** Signs requests on behalf of the gateway's users. */
+export interface GatewaySigner {
+  /** The application, whose schemas go into the OpenAPI document. */
+  readonly app?: () => Promise<Pick<Application, "operation" | "question"> | undefined>;
+  /** With an idempotency key, a repeated call must return the first answer and execute nothing. */
+  submit(operation: unknown, idempotencyKey: string | undefined): Promise<SignedAnswer>;
+  query(question: unknown): Promise<SignedAnswer>;
+}
+
+/** Checks the requests of further routes. */
+export interface GatewayGuard {
+  /**
+   * Charges `cost` against the rate limit, and checks that the request's token has the role. Pass Hono's context.
+   * @throws HttpError if the request is refused.
+   */
+  allow(
+    context: { readonly req: { readonly raw: Request }; readonly env: unknown },
+    role: TokenRole,
+    cost: number,
+  ): void;
+}
+
+/** Further routes, such as a Hono application. */
+export interface GatewayRoutes {
+  /** Answers a request that is for none of the gateway's own routes. It throws an `HttpError` to refuse. */
+  fetch(request: Request, env: object): Response | undefined | Promise<Response | undefined>;
+  /** Returns the OpenAPI document of these routes, which is merged into that of the gateway. */
+  openApi?(): { readonly info?: object; readonly paths?: object; readonly components?: { readonly schemas?: object } };
+}
+
+/** The options of `startGateway`. */
+export interface GatewayOptions {
+  readonly host: string;
+  /** The port to listen on. 0 picks any free port. */
+  readonly port: number;
+  /** Returns the connection to the cluster. It is called for each request, and the caller closes the connection. */
+  readonly connection: () => GatewayConnection | Promise<GatewayConnection>;
+  /** Logs a line for the operator. */
+  readonly note: (text: string) => void;
+  /** Without a signer, the gateway has no `/submit` and no `/query`, and only forwards what others have signed. */
+  readonly signer?: GatewaySigner | undefined;
+  /** The access tokens, from `readTokens`. Any address other than loopback needs them. */
+  readonly tokens?: Tokens | undefined;
+  /** The certificate chain and its private key in PEM format. The gateway then serves HTTPS. */
+  readonly tls?: { readonly cert: string; readonly key: string } | undefined;
+  /** Declares that a proxy in front of the gateway terminates TLS. */
+  readonly behindProxy?: boolean | undefined;
+  /** The origins whose pages may use the gateway, such as "http://localhost:5173". */
+  readonly allowedOrigins?: readonly string[] | undefined;
+  /** Returns whether a request comes from a page that the gateway itself serves. */
+  readonly isOwnPage?: (request: Request) => boolean;
+  /** The rate limit for each address. By default there is none. */
+  readonly rate?: Rate | undefined;
+  /** The largest request body. The default is 1 MiB. */
+  readonly bodyBytesMax?: number;
+  /** The HTTP status for refusal codes of the application. All other refusals are 422. */
+  readonly refusalStatus?: Readonly<Record<string, number>>;
+  /** Replaces the answer to `GET /status`. It must have the fields `clusterId` and `head`. */
+  readonly status?: () => Promise<object>;
+  /** Creates further routes. */
+  readonly routes?: (guard: GatewayGuard) => GatewayRoutes;
+}

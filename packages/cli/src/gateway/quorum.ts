@@ -1,0 +1,39 @@
+/** Finds out whether a gateway reaches enough replicas, and how far they have executed. */
+import { NarsesError } from "@narses/core";
+import { HttpError } from "./http-error.ts";
+import type { GatewayConnection } from "./options.ts";
+
+/**
+ * Fails at once if no quorum is connected, instead of letting a request time out.
+ * @throws HttpError CLUSTER_UNREACHABLE, which names the missing replicas.
+ * @example
+ * requireQuorum(connection);
+ * const { result } = await connection.client.query("total");
+ */
+export function requireQuorum({ epochs, transport }: GatewayConnection): void {
+  const { n, strong } = epochs.current.quorums;
+  const missing = transport.peers().filter(({ connected }) => !connected);
+  if (n - missing.length >= strong) return;
+  const why = missing.map(({ replica, problem }) => `replica ${replica} (${problem ?? "no answer"})`).join(", ");
+  const text =
+    `${n - missing.length} of ${n} replicas are reachable, but a quorum needs ${strong}; unreachable: ${why}. ` +
+    "Nothing was sent; try again when they are running";
+  throw new HttpError(503, "CLUSTER_UNREACHABLE", text);
+}
+
+/** Returns a recent slot that a correct replica has executed. @throws NarsesError UNAVAILABLE without a quorum. */
+export function executedSeq({ client, epochs }: GatewayConnection): Promise<number> {
+  const { replicas, quorums } = epochs.current;
+  const heads: number[] = [];
+  return new Promise((resolve, reject) => {
+    const asked = replicas.map(async (replica) => {
+      const { seq } = (await client.call(replica, "head")) as { readonly seq: number };
+      if (Number.isSafeInteger(seq) && seq >= 0) heads.push(seq);
+      if (heads.length === quorums.strong) resolve(heads.sort((a, b) => b - a)[quorums.weak - 1] ?? 0);
+    });
+    void Promise.allSettled(asked).then(() => {
+      const problem = `${heads.length} replicas answer, but a quorum needs ${quorums.strong}`;
+      reject(new NarsesError("UNAVAILABLE", `${problem}; check the cluster with \`status\``));
+    });
+  });
+}
