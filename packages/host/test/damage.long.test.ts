@@ -162,6 +162,28 @@ test("a block that is intact but cannot be decoded is logged, and neither remove
   expect(cluster.replica(0).status().damage).toBeUndefined();
 });
 
+test.for([2, 8])(
+  "a cluster that began with a snapshot repairs a state that is damaged after %i blocks",
+  async (count) => {
+    const cluster = await (await withHistory()).restored();
+    await cluster.order(count);
+    await cluster.expectWhole(3, 0);
+    for (const id of cluster.ids) await cluster.stop(id);
+    await change(cluster.path(3, "data", "state"), damagePage);
+    await cluster.start(3);
+    await cluster.replica(3).scrub();
+    await eventually(() => expect(cluster.replica(3).status().halted).toContain("lost its state"));
+    // The placeholder is recognised after a restart, and answers nothing.
+    await cluster.stop(3);
+    await cluster.start(3);
+    await eventually(() => expect(cluster.ask(3)).rejects.toThrow("lost its state"));
+    for (const id of [0, 1, 2]) await cluster.start(id);
+    // A cluster without a checkpoint has no state to fetch yet.
+    await cluster.order(count < 4 ? 22 : 0);
+    await cluster.expectWhole(3, 0);
+  },
+);
+
 test.for([1, 4])("if none of %i replicas has a block, each says so and goes on ordering", async (replicas) => {
   const cluster = await withHistory({ replicas });
   for (const id of cluster.ids) {

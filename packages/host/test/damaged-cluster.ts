@@ -16,7 +16,11 @@ import { recordingLogger } from "../../runtime/test/support/fakes.ts";
 import {
   createCluster,
   loadHome,
+  restoreCluster,
+  restoreHome,
+  saveSnapshot,
   startReplica,
+  stoppedSource,
   type CreateClusterOptions,
   type CreatedCluster,
   type RunningReplica,
@@ -89,7 +93,31 @@ export class DamagedCluster {
     const root = mkdtempSync(join(tmpdir(), "narses-damage-"));
     const [port = 0] = await reservePorts(4);
     const made = await createCluster(join(root, "cluster"), { port, parameters: PARAMETERS, ...options });
-    const cluster = new DamagedCluster(made, network === "tcp");
+    return DamagedCluster.#run(root, new DamagedCluster(made, network === "tcp"));
+  }
+
+  /** Stops this cluster, and starts a new one from its snapshot. The last note must be in a stable checkpoint. */
+  async restored(): Promise<DamagedCluster> {
+    await eventually(() => expect(this.replica(0).status().engine.stableSeq).toBe(this.replica(0).status().head.seq));
+    for (const id of this.ids) await this.stop(id);
+    const root = mkdtempSync(join(tmpdir(), "narses-damage-"));
+    const file = join(root, "snapshot");
+    const source = await stoppedSource(this.path(0));
+    await saveSnapshot(file, source, this.made.cluster).finally(() => source.close());
+    const [port = 0] = await reservePorts(4);
+    const made = await restoreCluster(join(root, "cluster"), file, {
+      cluster: this.made.cluster,
+      reason: "a test",
+      port,
+    });
+    for (const home of made.homes) await restoreHome(home, file);
+    const cluster = new DamagedCluster(made, false);
+    cluster.#count = this.#count;
+    return DamagedCluster.#run(root, cluster);
+  }
+
+  static async #run(root: string, cluster: DamagedCluster): Promise<DamagedCluster> {
+    const { made } = cluster;
     onTestFinished(async () => {
       await cluster.#client?.close();
       for (const id of cluster.ids) await cluster.stop(id);

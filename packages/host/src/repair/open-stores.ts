@@ -55,7 +55,7 @@ export async function openRepairedStores(options: StoresOptions): Promise<OpenSt
       repairs++;
     }
     try {
-      return await open({ ...options, mustExist: options.mustExist && repairs === 0 });
+      return await open(options, repairs > 0);
     } catch (error) {
       // An error that names neither a store nor a slot is about an empty store.
       if (!isDamage(error) || (error.data["path"] ?? error.data["seq"]) === undefined) throw error;
@@ -78,8 +78,9 @@ const NEEDS_SNAPSHOT =
 const unrepairable = (error: NarsesError, obstacle: string): NarsesError =>
   new NarsesError("DATA_CORRUPT", `${damageText(error)}; ${obstacle}`, error.data, { cause: error });
 
-async function open(options: StoresOptions): Promise<OpenStores> {
-  const { directory, epochs, app, logger, mustExist, openFilesMax } = options;
+async function open(options: StoresOptions, isRepaired: boolean): Promise<OpenStores> {
+  const { directory, epochs, app, logger, openFilesMax } = options;
+  const whenEmpty = { mustExist: options.mustExist && !isRepaired, mayUsePlaceholder: isRepaired };
   const { cluster, clusterId } = epochs.current;
   const resources = new ResourceStack(logger);
   let isOpen = false;
@@ -95,7 +96,7 @@ async function open(options: StoresOptions): Promise<OpenStores> {
     const blocks = await openBlockStore({ ...shared, directory: directory.blocks, codec: codecOf(epochs) });
     resources.add(blocks, () => blocks.close());
     if (options.mayBeAhead !== true)
-      await openHeads({ cluster, clusterId, epochs, app, state, blocks, hasher, logger, mustExist });
+      await openHeads({ cluster, clusterId, epochs, app, state, blocks, hasher, logger, ...whenEmpty });
     // A single replica skips no blocks, so its gap is left from an earlier repair.
     const gap = cluster.replicas.length === 1 ? blocks.gaps.at(-1) : undefined;
     if (gap !== undefined && options.damage.status.damage === undefined)
@@ -149,10 +150,9 @@ async function resetState(options: StoresOptions): Promise<void> {
   const { directory, epochs, damage, logger } = options;
   const { cluster } = epochs.current;
   if (cluster.replicas.length === 1) return damage.giveUp(directory.state, NO_PEER);
-  if (originOf(cluster) !== undefined) return damage.giveUp(directory.state, NEEDS_SNAPSHOT);
   await stageAllPages(directory.state);
   // After an upgrade, the program may compute another genesis than the one that the replica began with.
-  if (epochs.count > 1) await storeGenesisBlock(options);
+  if (epochs.count > 1 && originOf(cluster) === undefined) await storeGenesisBlock(options);
   logger.info({}, `the intact pages in ${directory.state} are kept, and the others are fetched from the peers`);
 }
 

@@ -10,3 +10,8 @@ export interface Halt {
 export interface HaltCell {
   current: Halt | undefined;
 }
+
+export const STATE_LOST: Halt = {
+  code: "UNAVAILABLE",
+  reason: "this replica executes nothing: it has lost its state, and waits for a certified checkpoint to fetch",
+};

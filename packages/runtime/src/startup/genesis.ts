@@ -48,6 +48,8 @@ export interface GenesisOptions {
   readonly hasher: Hasher;
   /** True if the data directory was used before. A missing genesis then means that the state was lost. */
   readonly mustExist: boolean;
+  /** True after a repair. A cluster that began with a snapshot then gets a placeholder for a missing genesis state. */
+  readonly mayUsePlaceholder?: boolean;
   readonly logger: Logger;
 }
 
@@ -56,6 +58,8 @@ export interface Heads {
   readonly genesis: Head;
   /** The block of the durable state. Execution resumes after it. */
   readonly durable: Head;
+  /** True if the state is only a placeholder. Nothing may execute on it or read it until a transfer has replaced it. */
+  readonly isPlaceholder?: boolean;
 }
 
 /**
@@ -86,22 +90,32 @@ export async function openHeads(options: GenesisOptions): Promise<Heads> {
   const durable = state.durableSeq === 0 ? genesis : await readHead(options, state.durableSeq);
   const root = state.root();
   if (durable.header.stateRoot !== root) {
+    // A genesis state that came from a snapshot has an anchor.
+    const isPlaceholder =
+      originOf(options.cluster) !== undefined && state.durableSeq === 0 && state.anchor === undefined;
+    if (isPlaceholder) return { genesis, durable, isPlaceholder };
     const { seq, stateRoot } = durable.header;
     throw corrupt(`the state on disk has root ${root}, but block ${seq} records ${stateRoot}`, { seq });
   }
   return { genesis, durable };
 }
 
-async function runGenesis({ app, cluster, clusterId, epochs, state, logger }: GenesisOptions): Promise<void> {
+async function runGenesis(options: GenesisOptions): Promise<void> {
+  const { app, cluster, clusterId, epochs, state, blocks, logger } = options;
   if (state.durableSeq !== 0) {
     throw corrupt(`the state on disk is at slot ${state.durableSeq} but lacks ${CONFIG_KEY}`);
   }
   const origin = originOf(cluster);
-  if (origin !== undefined) throw needsSnapshot(origin);
+  const mayUsePlaceholder = options.mayUsePlaceholder === true && blocks.head !== undefined;
+  if (origin !== undefined && !mayUsePlaceholder) throw needsSnapshot(origin);
   state.put(CONFIG_KEY, fromHex(clusterId));
   // A replica that joins later computes the same block 0 as the founders, if its program still has their rules.
   const founded = epochs?.first.cluster ?? cluster;
   noteAppVersion(state, app, (founded.appVersion ?? Infinity) < oldestVersionOf(app) ? cluster : founded);
+  if (origin !== undefined) {
+    await state.checkpoint(seqNum(0));
+    return;
+  }
   const store = leaseStore(state, cluster.parameters.orderedKeys === true);
   let made: unknown;
   try {

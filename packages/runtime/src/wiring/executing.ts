@@ -1,7 +1,7 @@
 /** Creates the second layer of a replica: it admits bundles, executes decided slots, replies, and transfers state. */
 import { traitsOf, type StableCheckpoint } from "@narses/core";
 import { nextTimer, type Executor } from "@narses/execution";
-import type { HaltCell } from "../base/halt.ts";
+import { STATE_LOST, type HaltCell } from "../base/halt.ts";
 import type { Input } from "../base/port.ts";
 import { createEndSignatures, nextMembersOf, type EndSignatures } from "../epochs/end-signatures.ts";
 import { createEpochEnd, type EpochEnd } from "../epochs/epoch-end.ts";
@@ -50,7 +50,7 @@ export function createExecuting(ordering: Ordering): Executing {
   const intercept = supervisor?.intercept ?? parts.intercept;
   const { executor, writes, sessions } = executorOf({ ...parts, intercept }, ordering.heads.durable);
   const executedSeq = (): Executor["head"]["header"]["seq"] => executor.head.header.seq;
-  const halt: HaltCell = { current: undefined };
+  const halt: HaltCell = { current: ordering.heads.isPlaceholder === true ? STATE_LOST : undefined };
   const horizon = recoveryHorizon(ordering.records, blocks);
 
   const pending = new PendingBundles(parameters, ordering.nowMs);
