@@ -47,6 +47,8 @@ export class BlockFeed {
   #patienceMs = PATIENCE_MS_MIN;
   /** The time before which no source is asked again. */
   #pausedUntilMs = 0;
+  /** The sources that have answered that they lack block `seq`, and the number of sources that failed to send it. */
+  #lacking = { seq: 0, sources: new Set<number>(), failures: 0 };
   #failure: Error | undefined;
 
   /** `first` is the first block that will be asked for. `source` spreads the load among the replicas. */
@@ -82,6 +84,7 @@ export class BlockFeed {
     const { timers } = this.#options;
     let agreedMs: number | undefined;
     let lackedMs: number | undefined;
+    this.#lacking = { seq, sources: new Set(), failures: 0 };
     for (;;) {
       if (this.#failure !== undefined) throw this.#failure;
       this.#tips.moveTo(seq);
@@ -93,6 +96,9 @@ export class BlockFeed {
         if (block !== undefined) return { block, hash: hash as Digest };
         agreedMs = undefined;
       } else if (hash !== undefined) {
+        // Replicas remember the hashes of blocks that they have pruned.
+        const { n, strong } = this.#options.epochs.current.quorums;
+        if (this.#lacking.sources.size >= strong && this.#lacking.failures >= n) return undefined;
         agreedMs ??= nowMs;
         if (nowMs - agreedMs >= this.#patienceMs) {
           this.#patienceMs = Math.min(PATIENCE_MS_MAX, 2 * this.#patienceMs);
@@ -144,8 +150,15 @@ export class BlockFeed {
     const delivery: Delivery = { first: seq, blocks: undefined };
     this.#delivery = delivery;
     this.#source %= this.#options.epochs.current.quorums.n;
-    void this.#ask(this.#source, { after: seq - 1, full: true, waitMs: WAIT_MS })
-      .then(followAnswerOf, () => undefined)
+    const source = this.#source;
+    const onRefusal = (error: unknown): undefined => {
+      const answer =
+        error instanceof NarsesError ? (error.data["answer"] as { code?: unknown } | undefined) : undefined;
+      if (answer?.code === "BLOCKS_MISSING" && this.#lacking.seq === seq) this.#lacking.sources.add(source);
+      return undefined;
+    };
+    void this.#ask(source, { after: seq - 1, full: true, waitMs: WAIT_MS })
+      .then(followAnswerOf, onRefusal)
       .then((answer) => {
         if (this.#delivery !== delivery) return;
         delivery.blocks = answer?.blocks;
@@ -157,6 +170,7 @@ export class BlockFeed {
 
   #replaceSource(): void {
     this.#source++;
+    this.#lacking.failures++;
     this.#delivery = undefined;
   }
 
