@@ -10,7 +10,7 @@ import type { CallOptions } from "../connection/calls.ts";
 import type { Epochs } from "../epochs/epochs.ts";
 import { Signal } from "../support/signal.ts";
 import type { Timers } from "../support/timers.ts";
-import { FOLLOW_CALL, followAnswerOf, type FollowQuestion } from "./follow-call.ts";
+import { FOLLOW_CALL, followAnswerOf, refusalCodeOf, type FollowQuestion } from "./follow-call.ts";
 import { RETRY_MS, Tips, WAIT_MS } from "./tips.ts";
 
 /** A source that holds back an agreed block is replaced after this time. It doubles while no source is fast enough. */
@@ -152,9 +152,7 @@ export class BlockFeed {
     this.#source %= this.#options.epochs.current.quorums.n;
     const source = this.#source;
     const onRefusal = (error: unknown): undefined => {
-      const answer =
-        error instanceof NarsesError ? (error.data["answer"] as { code?: unknown } | undefined) : undefined;
-      if (answer?.code === "BLOCKS_MISSING" && this.#lacking.seq === seq) this.#lacking.sources.add(source);
+      if (refusalCodeOf(error) === "BLOCKS_MISSING" && this.#lacking.seq === seq) this.#lacking.sources.add(source);
       return undefined;
     };
     void this.#ask(source, { after: seq - 1, full: true, waitMs: WAIT_MS })

@@ -19,6 +19,7 @@ export async function* streamBlocks(
   { from = 1, to = Infinity, signal }: BlocksOptions,
 ): AsyncGenerator<DecodedBlock, void, undefined> {
   checkFromZero("from", from);
+  checkFromZero("to", to);
   signal?.throwIfAborted();
   const first = Math.max(1, Math.ceil(from));
   const feed = new BlockFeed(feedOptions, first, first);

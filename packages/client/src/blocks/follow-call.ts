@@ -1,4 +1,5 @@
 /** Defines the control calls with which a client follows the log and learns how far it must follow before a read. */
+import { NarsesError } from "@narses/core";
 
 /** Waits for the blocks after a slot, and returns their hashes or the blocks themselves. */
 export const FOLLOW_CALL = "follow";
@@ -38,4 +39,9 @@ export function followAnswerOf(value: unknown): FollowAnswer | undefined {
     isList(hashes, (hash) => typeof hash === "string" && hash.length === 64) &&
     isList(blocks, (block) => block instanceof Uint8Array);
   return isValid ? (value as FollowAnswer) : undefined;
+}
+
+/** Returns the code with which a replica refused a call, or undefined if the call failed in another way. */
+export function refusalCodeOf(error: unknown): unknown {
+  return error instanceof NarsesError ? (error.data["answer"] as { code?: unknown } | null)?.code : undefined;
 }

@@ -2,11 +2,10 @@
  * Collects the hashes that the replicas report for the next blocks, and says on which enough of them agree. The
  * connections prove who reports, so the hashes need no signatures.
  */
-import { NarsesError } from "@narses/core";
 import type { Membership } from "../cluster/membership.ts";
 import { Signal } from "../support/signal.ts";
 import type { Timers } from "../support/timers.ts";
-import { FOLLOW_BLOCKS_MAX, followAnswerOf, type FollowQuestion } from "./follow-call.ts";
+import { FOLLOW_BLOCKS_MAX, followAnswerOf, refusalCodeOf, type FollowQuestion } from "./follow-call.ts";
 
 /** How long a replica may hold a call open while it waits for a block. */
 export const WAIT_MS = 2_000;
@@ -120,8 +119,7 @@ export class Tips {
       Object.assign(report, { through: after + answer.hashes.length, head: answer.head, refused: undefined });
       return answer.hashes.length === 0 ? RETRY_MS / 10 : 0;
     } catch (error) {
-      const refusal = error instanceof NarsesError ? (error.data["answer"] as { code?: unknown } | null) : undefined;
-      report.refused = { code: refusal?.code, seq: after + 1 };
+      report.refused = { code: refusalCodeOf(error), seq: after + 1 };
       return RETRY_MS;
     }
   }

@@ -97,8 +97,8 @@ export class Follower {
     const { cluster, clusterId } = epochs.first;
     const owner = state.get(CONFIG_KEY);
     if (owner !== undefined && toHex(owner) !== clusterId) {
-      const whose = `the mirror's directory belongs to cluster ${toHex(owner)}, and not to ${clusterId}`;
-      throw new NarsesError("DATA_DIR_FOREIGN", `${whose}; pass another \`dir\``);
+      const whose = `its state belongs to cluster ${toHex(owner)}, and not to ${clusterId}`;
+      throw new NarsesError("DATA_DIR_FOREIGN", whose);
     }
     if (state.anchor !== undefined) return this.#use(state.anchor.header);
     if (state.durableSeq > 0) {
@@ -127,9 +127,11 @@ export class Follower {
     this.#use(genesisHeader(state.root()));
   }
 
-  #use(header: BlockHeader): void {
+  /** `announce` runs before any waiting query sees the state. */
+  #use(header: BlockHeader, announce?: () => void): void {
     const { client, state, app, logger, onProgress } = this.#options;
     this.chain = new LocalChain({ state, app, epochs: client.epochs, logger }, header);
+    announce?.();
     onProgress();
   }
 
@@ -158,8 +160,7 @@ export class Follower {
       }
       logger.info({ seq: header.seq, donor }, `the mirror has installed the state after block ${header.seq}`);
       this.obstacle = undefined;
-      this.#use(header);
-      onReset(header.seq);
+      this.#use(header, () => onReset(header.seq));
       return true;
     }
     if (this.chain !== undefined || this.#stopped !== undefined) return false;

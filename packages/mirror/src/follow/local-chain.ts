@@ -117,10 +117,12 @@ export class LocalChain {
 }
 
 function diverged(seq: number, own: string, agreed: string): NarsesError {
+  // Genesis is the only state that reaches the disk before the replicas have confirmed it.
+  const cleanUp = seq === 0 ? ", and delete the mirror's `dir` if it has one" : "";
   return new NarsesError(
     "APP_VERSION",
     `the mirror computes block ${seq} as ${own}, but the replicas agree on ${agreed}. Its state machine has other ` +
-      "rules than the cluster's, or is not deterministic. Pass the application that the replicas run",
+      `rules than the cluster's, or is not deterministic. Pass the application that the replicas run${cleanUp}`,
     { seq, own, agreed },
   );
 }

@@ -20,14 +20,19 @@ export interface MirrorOptions<Op = unknown, Event = unknown> extends MirrorList
 
 const START_MS_DEFAULT = 600_000;
 
+/** The stores word their failures for a replica, whose remedies do not apply to a mirror. */
 function explainIn(directory: string | undefined): (error: unknown) => Error {
   return (error) => {
-    if (!(error instanceof NarsesError) || error.code !== "DATA_CORRUPT") return error as Error;
+    if (!(error instanceof NarsesError) || directory === undefined) return error as Error;
     const what = String(error.data["damage"] ?? error.message);
-    const remedy = `delete ${directory ?? "it"}, and the mirror fetches the state again at its next start`;
-    return new NarsesError(error.code, `the mirror's state is damaged: ${what}; ${remedy}`, error.data, {
-      cause: error,
-    });
+    const problems: Partial<Record<typeof error.code, string>> = {
+      DATA_CORRUPT: `is damaged: ${what}; delete it, and the mirror fetches the state again at its next start`,
+      DATA_DIR_FOREIGN: `cannot be used: ${what}; pass another \`dir\``,
+      DATA_DIR_LOCKED: "is in use; close the mirror that has it open, or pass another `dir`",
+    };
+    const problem = problems[error.code];
+    if (problem === undefined) return error;
+    return new NarsesError(error.code, `the mirror's directory ${directory} ${problem}`, error.data, { cause: error });
   };
 }
 
