@@ -65,6 +65,8 @@ export interface SimResult {
 const EVENTS_MAX = 5_000_000;
 /** The number of bundles that each client submits after healing, so that the cluster must show new progress. */
 const PROBES = 2;
+/** The number of bundles that each client submits at the end of a run with an upgrade. */
+const UPGRADE_PROBES = 8;
 
 /**
  * Simulates a cluster of production replicas that runs the built-in counter application. The whole run happens in one
@@ -353,7 +355,22 @@ function* run(world: World): Generator<undefined, number | undefined> {
   });
   const recoveryMs = yield* settle(world, chaosUs, load);
   yield* untilAllVote(world);
+  if (plan.upgrade === true) yield* useNewRules(world);
   return recoveryMs;
+}
+
+/** The upgrade may complete only after the load has ended, so the clients submit some more. */
+function* useNewRules(world: World): Generator<undefined> {
+  const { scheduler } = world;
+  const load = { over: false };
+  for (const client of world.clients) {
+    keepSubmitting(world, client.options.index, load);
+    for (let i = 0; i < UPGRADE_PROBES; i++) scheduler.after(i * 50_000, () => client.submit());
+  }
+  scheduler.after(UPGRADE_PROBES * 50_000, () => {
+    load.over = true;
+  });
+  yield* settle(world, scheduler.now, load);
 }
 
 function keepSubmitting(world: World, index: number, load: { over: boolean }): void {

@@ -99,7 +99,7 @@ export class RealClients {
     if (this.writing) return [`the real client waits for write ${this.written.length + 1}`];
     const behind = this.mirrors.findIndex(({ isDone }) => !isDone);
     if (behind >= 0) return [`mirror ${behind} waits for a linearizable read`];
-    const missing = this.written.length - this.events.length;
+    const missing = this.mirrors.length === 0 ? this.written.length - this.events.length : 0;
     return missing > 0 ? [`the subscription still waits for ${missing} events`] : [];
   }
 
@@ -113,7 +113,8 @@ export class RealClients {
     const random = this.options.random.split("writer");
     const client = await this.connect(WRITER);
     this.epochs = client.epochs;
-    this.follow(client).catch((error: unknown) => this.fail(error));
+    // With mirrors the replicas prune, which rightly ends a subscription that falls behind.
+    if (this.mirrors.length === 0) this.follow(client).catch((error: unknown) => this.fail(error));
     // The last write begins after the faults have ended, so that it shows new progress.
     for (let isLast = false; !isLast; ) {
       await this.sleep(random.exponential(WRITE_MEAN_US));
