@@ -8,9 +8,11 @@ import { join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { build, transform } from "esbuild";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { findChromium } from "../browser/chromium.ts";
 import { followTutorial } from "../docs/follow-tutorial.ts";
 import { JsonProgram } from "../json-program.ts";
 import { reservePorts } from "../ports.ts";
+import { usePage } from "./page.ts";
 import { Project, userEnvironment, type Ended } from "./project.ts";
 import { walk } from "./walk.ts";
 
@@ -82,6 +84,10 @@ describe("from the tarball", () => {
     () => expectCounts(project),
     LONG_MS,
   );
+
+  test("a page built with Vite signs, submits, verifies and shows events, directly and through a gateway", async (context) => {
+    await usePage(project, findChromium() ?? context.skip("Chromium is not installed"));
+  });
 
   test(
     "narses demo: everything holds",

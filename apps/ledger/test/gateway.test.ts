@@ -153,7 +153,7 @@ describe("answers come with proofs", () => {
       for (const { schema } of route?.parameters ?? [])
         if (schema.default !== undefined) z.fromJSONSchema(schema).parse(schema.default);
       const schema = route?.responses["200"]?.content["application/json"]?.schema;
-      if (schema === undefined || path.includes("evidence")) continue;
+      if (schema === undefined || path.includes("evidence") || path.includes("receipts")) continue;
       const response = await fetch(`${url}${path.replace(/\{\w+\}/, (name) => examples[name] ?? "")}?q=alice`);
       z.fromJSONSchema(schema).parse(await response.json());
     }

@@ -1,0 +1,55 @@
+/** A cluster of the built-in log in this process, and gateways in front of it. */
+import { logApp } from "@narses/core";
+import { createCluster, silentLogger, startReplica, type CreateClusterOptions } from "@narses/replica";
+import { runCommandLine } from "../src/command-line.ts";
+import { homesIn } from "../src/locations.ts";
+import { Site } from "./site.ts";
+
+export interface Served {
+  readonly url: string;
+  readonly clusterId: string;
+  stop(): Promise<unknown>;
+}
+
+export class LogSite extends Site {
+  readonly #gateways: Served[] = [];
+
+  override async createCluster(options: CreateClusterOptions = {}, settings: object = {}): Promise<void> {
+    const parameters = { checkpointInterval: 4, logWindow: 8, pipelineDepth: 2, requestTimeoutTicks: 6_000 };
+    const { homes } = await createCluster(this.path("log"), { port: await this.port(), parameters, ...options });
+    for (const home of homes) this.configure(home, settings);
+    await this.restart();
+  }
+
+  async restart(): Promise<void> {
+    const started = homesIn(this.path("log")).map((home) => startReplica({ home, app: logApp, logger: silentLogger }));
+    this.replicas.push(...(await Promise.all(started)));
+  }
+
+  /** Runs `narses serve` in this process. */
+  serve(flags = ""): Promise<Served> {
+    const abort = new AbortController();
+    return new Promise((resolve, reject) => {
+      const stop = () => {
+        abort.abort();
+        return exited;
+      };
+      const ready = (line: string) => {
+        const served = { ...(JSON.parse(line) as Served), stop };
+        this.#gateways.push(served);
+        resolve(served);
+      };
+      const exited = runCommandLine(this.argv(`serve --dir @log --port 0 --json ${flags}`.trim()), {
+        stdout: { write: ready },
+        stderr: { write: (text) => reject(new Error(text)) },
+        env: {},
+        signal: abort.signal,
+      });
+    });
+  }
+
+  override async close(): Promise<void> {
+    await Promise.all(this.#gateways.map((gateway) => gateway.stop()));
+    await super.close();
+  }
+}
