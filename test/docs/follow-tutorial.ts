@@ -55,7 +55,8 @@ async function createProject(reader: Follower, tarball: string): Promise<void> {
   const dev = reader.follow("narses dev", ["app.ts", `app.ts --port ${port}`]);
   dev.process.stdin.end('{"type": "join", "company": "acme"}\n');
   await dev.ends(/joined/);
-  await reader.follow("narses-sim").ends();
+  await reader.follow("narses-sim").ends(/results +.*ok ×/);
+  await reader.follow("--test app.test.ts").ends(/pass 2/);
 }
 
 const WITH_CLOCK = ["npx narses start", 'NODE_OPTIONS="--require ./clock.cjs" npx narses start'] as const;

@@ -1,74 +1,88 @@
-import { AppRejection, defineStateMachine, toHex } from "narses";
-import type { Application, AppReader, OperationContext } from "narses";
-import { lot, operation, sealOf, type AuctionEvent, type Op, type Standing } from "./messages.ts";
+import { declareTypes, defineApplication, defineTable, toHex, type HandlerContext } from "narses";
+import { lot, operation, sealOf, type AuctionEvent, type Op, type Refusal, type Standing } from "./messages.ts";
 
 interface Auction extends Standing {
   phaseMs: number;
   bids: { company: string; seal: string; amount: number | null }[];
 }
 
-function refuse(code: string, message: string): never {
-  throw new AppRejection(code, message);
+export const lots = defineTable<Auction>("lot/");
+const companyOfKey = defineTable<string>("key/");
+const keyOfCompany = defineTable<string>("company/");
+
+const types = declareTypes<{ event: AuctionEvent; refusal: Refusal }>();
+type Context = HandlerContext<Op, typeof types>;
+
+function sender({ store, publicKey, refusal }: Context): string {
+  const company = companyOfKey.get(store, toHex(publicKey));
+  if (company === undefined) throw refusal("NOT_JOINED", "this key has not joined");
+  return company;
 }
 
-const load = (store: AppReader, lot: string): Auction =>
-  (store.get(`lot/${lot}`) as Auction | undefined) ?? refuse("NO_SUCH_LOT", `there is no lot ${lot}`);
-
-function apply(op: Op, { store, publicKey, time, timer, emit, schedule }: OperationContext<Op>): string {
-  const sender = `key/${toHex(publicKey)}`;
-  if (op.type === "join") {
-    if (store.get(sender) !== undefined || store.get(`company/${op.company}`) !== undefined)
-      refuse("ALREADY_JOINED", "this key or this company has already joined");
-    store.put(sender, op.company);
-    store.put(`company/${op.company}`, toHex(publicKey));
-    return "joined";
-  }
-  const company = (store.get(sender) as string | undefined) ?? refuse("NOT_JOINED", "this key has not joined");
-
-  const save = (auction: Auction, type: AuctionEvent["type"]): string => {
-    store.put(`lot/${op.lot}`, auction);
-    emit({ lot: op.lot, type } satisfies AuctionEvent);
-    return type;
-  };
-  const startPhase = (auction: Auction, phase: "bidding" | "revealing"): string => {
-    schedule(op.lot, time + auction.phaseMs, { type: "advance", lot: op.lot });
-    return save({ ...auction, phase }, phase);
-  };
-
-  if (op.type === "open") {
-    if (store.get(`lot/${op.lot}`) !== undefined) refuse("LOT_EXISTS", `lot ${op.lot} already exists`);
-    return startPhase({ phase: "bidding", phaseMs: op.phaseMs, bids: [], winner: null }, "bidding");
-  }
-  const auction = load(store, op.lot);
-  const bid = auction.bids.find((other) => other.company === company);
-
-  switch (op.type) {
-    case "commit":
-      if (auction.phase !== "bidding") refuse("WRONG_PHASE", "bidding is over");
-      if (bid !== undefined) refuse("ALREADY_COMMITTED", "each company may bid once");
-      auction.bids.push({ company, seal: op.seal, amount: null });
-      return save(auction, "committed");
-    case "reveal":
-      if (auction.phase !== "revealing") refuse("WRONG_PHASE", "bids cannot be revealed now");
-      if (bid?.seal !== sealOf({ lot: op.lot, company, amount: op.amount }, op.salt))
-        refuse("WRONG_SEAL", "this is not the bid that you committed");
-      bid.amount = op.amount;
-      return save(auction, "revealed");
-    case "advance":
-      if (timer === undefined) refuse("TIMER_ONLY", "only the timer ends a phase");
-      if (auction.phase === "bidding") return startPhase(auction, "revealing");
-      for (const { company, amount } of auction.bids)
-        if (amount !== null && amount > (auction.winner?.amount ?? 0)) auction.winner = { company, amount };
-      return save({ ...auction, phase: "closed" }, "closed");
-  }
+function load({ store, refusal }: Context, lot: string, phase?: Standing["phase"]): Auction {
+  const auction = lots.get(store, lot);
+  if (auction === undefined) throw refusal("NO_SUCH_LOT", `there is no lot ${lot}`);
+  if (phase !== undefined && auction.phase !== phase) throw refusal("WRONG_PHASE", `lot ${lot} is ${auction.phase}`);
+  return auction;
 }
 
-export const app: Application<Op, string, string, Standing> = defineStateMachine({
+function save({ store, emit }: Context, lot: string, auction: Auction, type: AuctionEvent["type"]): string {
+  lots.put(store, lot, auction);
+  emit({ lot, type });
+  return type;
+}
+
+function startPhase(context: Context, lot: string, auction: Auction): string {
+  context.schedule(lot, context.time + auction.phaseMs, { type: "advance", lot });
+  return save(context, lot, auction, auction.phase);
+}
+
+export const app = defineApplication({
+  types,
   operation,
   question: lot,
-  apply,
-  query(lot, { store }): Standing {
-    const { phase, winner } = load(store, lot);
-    return { phase, winner };
+  handlers: {
+    join({ company }, { store, publicKey, refusal }) {
+      if (companyOfKey.get(store, toHex(publicKey)) !== undefined || keyOfCompany.get(store, company) !== undefined)
+        throw refusal("ALREADY_JOINED", "this key or this company has already joined");
+      companyOfKey.put(store, toHex(publicKey), company);
+      keyOfCompany.put(store, company, toHex(publicKey));
+      return "joined";
+    },
+    open({ lot, phaseMs }, context) {
+      sender(context);
+      if (lots.get(context.store, lot) !== undefined) throw context.refusal("LOT_EXISTS", `lot ${lot} already exists`);
+      return startPhase(context, lot, { phase: "bidding", phaseMs, bids: [], winner: null });
+    },
+    commit({ lot, seal }, context) {
+      const company = sender(context);
+      const auction = load(context, lot, "bidding");
+      if (auction.bids.some((bid) => bid.company === company))
+        throw context.refusal("ALREADY_COMMITTED", "each company may bid once");
+      auction.bids.push({ company, seal, amount: null });
+      return save(context, lot, auction, "committed");
+    },
+    reveal({ lot, amount, salt }, context) {
+      const company = sender(context);
+      const auction = load(context, lot, "revealing");
+      const bid = auction.bids.find((other) => other.company === company);
+      if (bid?.seal !== sealOf({ lot, company, amount }, salt))
+        throw context.refusal("WRONG_SEAL", "this is not the bid that you committed");
+      bid.amount = amount;
+      return save(context, lot, auction, "revealed");
+    },
+    advance({ lot }, context) {
+      if (context.timer === undefined) throw context.refusal("TIMER_ONLY", "only the timer ends a phase");
+      const auction = load(context, lot);
+      if (auction.phase === "bidding") return startPhase(context, lot, { ...auction, phase: "revealing" });
+      for (const { company, amount } of auction.bids)
+        if (amount !== null && amount > (auction.winner?.amount ?? 0)) auction.winner = { company, amount };
+      return save(context, lot, { ...auction, phase: "closed" }, "closed");
+    },
+  },
+  query(lot, { store, refusal }): Standing {
+    const auction = lots.get(store, lot);
+    if (auction === undefined) throw refusal("NO_SUCH_LOT", `there is no lot ${lot}`);
+    return { phase: auction.phase, winner: auction.winner };
   },
 });

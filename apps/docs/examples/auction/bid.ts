@@ -1,4 +1,4 @@
-import { connect, loadCluster, loadKeyFile, NarsesError, signingKeyFromSeed } from "narses";
+import { connect, NarsesError } from "narses";
 import { requireNewFile, saveReceipt } from "narses/cli";
 import { app } from "./app.ts";
 import { takePart } from "./bidder.ts";
@@ -9,9 +9,7 @@ if (!Number.isSafeInteger(amount) || amount < 1) throw new RangeError("usage: bi
 const file = `${lot}-${company}.receipt`;
 requireNewFile(file);
 
-const cluster = await loadCluster("cluster/cluster.json");
-const key = signingKeyFromSeed(loadKeyFile(`${company}.key`).seed);
-const client = await connect({ cluster, key, app });
+const client = await connect({ cluster: "cluster/cluster.json", key: `${company}.key`, app });
 try {
   const { result, receipt } = await takePart(client, { lot, company, amount });
   saveReceipt(file, receipt, client.epochs.file);

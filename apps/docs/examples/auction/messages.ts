@@ -16,6 +16,16 @@ export const operation = z.discriminatedUnion("type", [
 ]);
 export type Op = z.infer<typeof operation>;
 
+export type Refusal =
+  | "ALREADY_JOINED"
+  | "NOT_JOINED"
+  | "LOT_EXISTS"
+  | "NO_SUCH_LOT"
+  | "WRONG_PHASE"
+  | "ALREADY_COMMITTED"
+  | "WRONG_SEAL"
+  | "TIMER_ONLY";
+
 export interface Bid {
   readonly lot: string;
   readonly company: string;

@@ -14,35 +14,36 @@ export const app = defineStateMachine<Add, number, "total", number>({
   version: 1, // Increase this if you change the behaviour after a cluster has run this version.
   apply({ add }, { store }) {
     if (!Number.isSafeInteger(add)) throw new AppRejection("NO_INTEGER", "add must be an integer");
-    const total = ((store.get("total") as number | undefined) ?? 0) + add;
+    const total = Number(store.get("total") ?? 0) + add;
     if (total < 0) throw new AppRejection("TOO_LITTLE", \`cannot subtract \${-add}: the total is too small\`);
     store.put("total", total);
     return total;
   },
-  query: (_question, { store }) => (store.get("total") as number | undefined) ?? 0,
+  query: (_question, { store }) => Number(store.get("total") ?? 0),
 });
 `;
 
-export const TEST = `/**
- * Simulates the state machine on four replicas, with crashes, network faults and one Byzantine replica.
- * The simulation runs in one thread, and the same seed always reproduces the same run.
- */
-import assert from "node:assert/strict";
+export const TEST = `import assert from "node:assert/strict";
 import { test } from "node:test";
-import { simulate } from "narses/simulator";
+import { assertSimulation, createTestBench } from "narses/testing";
 import { app } from "./app.ts";
 
-for (const seed of [1, 2, 3]) {
-  test(\`seed \${seed}: every replica has the same total\`, async () => {
-    const { outcome, detail } = await simulate(app, {
-      seed,
-      replicas: 4,
-      faults: "all",
-      operation: (random) => ({ add: random.int(-5, 10) }),
-    });
-    assert.equal(outcome, "ok", detail);
+// The bench runs the real executor, without a cluster.
+test("the total never falls below zero", async () => {
+  const bench = await createTestBench(app);
+  assert.equal(bench.apply({ add: 5 }), 5);
+  assert.throws(() => bench.apply({ add: -6 }), { code: "TOO_LITTLE" });
+  assert.equal(bench.query("total"), 5);
+});
+
+// The simulator runs four replicas with crashes, network faults and one Byzantine replica. A seed repeats its run.
+test("the replicas agree under faults", async () => {
+  await assertSimulation(app, {
+    seeds: 3,
+    operation: (random) => ({ add: random.int(-5, 10) }),
+    invariant: (store) => Number(store.get("total") ?? 0) >= 0,
   });
-}
+});
 `;
 
 export const TSCONFIG = `{
@@ -71,7 +72,7 @@ A replicated state machine, which is defined in [app.ts](app.ts).
 
     npm install
     npm run dev      # runs four local replicas, which restart whenever you save app.ts
-    npm test         # checks the types, and simulates crashes, network faults and a Byzantine replica
+    npm test         # checks the types, tests the rules, and simulates crashes, network faults and a Byzantine replica
 
 At the prompt of \`npm run dev\`, \`{"add": 5}\` submits an operation and \`? "total"\` sends a query.
 To run on real machines, see \`npx narses init --help\`.
