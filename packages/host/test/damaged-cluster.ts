@@ -103,7 +103,7 @@ export class DamagedCluster {
     const root = mkdtempSync(join(tmpdir(), "narses-damage-"));
     const file = join(root, "snapshot");
     const source = await stoppedSource(this.path(0));
-    await saveSnapshot(file, source, this.made.cluster).finally(() => source.close());
+    await saveSnapshot(file, source, this.made.cluster).finally(() => source.close(false));
     const [port = 0] = await reservePorts(4);
     const made = await restoreCluster(join(root, "cluster"), file, {
       cluster: this.made.cluster,
