@@ -203,8 +203,8 @@ export class ConnectedClient implements AppClient {
       throw new RangeError(`replica must be from 0 to ${this.#membership.quorums.n - 1}, got ${replica}`);
     if (this.#closed !== undefined) throw this.#closed;
     if (method !== FOLLOW_CALL && method !== MARK_CALL) return this.#calls.call(to, method, params, options);
-    // A client that only follows the log learns of a new epoch from these answers.
-    const answer = await this.#calls.call(to, method, params, options);
+    // Feeds and mirrors bound their own calls. A client that only follows learns of a new epoch from the answers.
+    const answer = await this.#calls.ask(to, method, params, options);
     const { epoch } = (answer ?? {}) as { readonly epoch?: unknown };
     if (typeof epoch === "number") this.#follower.claims(to, epoch);
     return answer;

@@ -11,6 +11,8 @@ const MARK_MS = 250;
 /** A round without a result is abandoned when the mirror has stood still this much longer. A new one asks the replicas that have come back. */
 const ROUND_MS = 1_000;
 const RETRY_MS = 20;
+/** A replica that owes this many answers is not asked again, so a silent one does not collect a call for each round. */
+const UNANSWERED_MAX = 2;
 /** Every release rejects this text as an invalid reconfiguration, without calling the state machine. */
 const EMPTY_OPERATION = { config: "read", signatures: [] };
 
@@ -40,6 +42,8 @@ export class Freshness {
   #waiting = new Set<() => void>();
   /** The reads that the current round serves. */
   #served = new Set<() => void>();
+  /** The number of unanswered calls, by replica. */
+  readonly #unanswered = new Map<number, number>();
   #isRunning = false;
   /** The replica that last answered as the leader of a crash-fault cluster. */
   #leader: number | undefined;
@@ -89,7 +93,7 @@ export class Freshness {
       // Past the end of the epoch that was asked, only the next epoch knows what was acknowledged.
       if (seq >= (round.orderedSeq ?? Infinity) || (isCovered && !hasEnded(round.epoch))) return true;
       if (round.orderedSeq === undefined && (isCovered || round.marks.length + round.open < round.needed)) {
-        await this.#changed.wait(RETRY_MS);
+        await new Signal(timers).wait(RETRY_MS); // Late answers must not cut this pause short.
         return false;
       }
       if (seq > progress.seq) progress = { seq, atMs: timers.now() };
@@ -105,7 +109,8 @@ export class Freshness {
     const { client } = this.#options;
     const { cluster, quorums, replicas } = client.epochs.current;
     const { leaderAnswers } = traitsOf(cluster);
-    const asked = this.#leader !== undefined && this.#leader < quorums.n ? [this.#leader] : replicas;
+    const candidates = this.#leader !== undefined && this.#leader < quorums.n ? [this.#leader] : replicas;
+    const asked = candidates.filter((replica) => (this.#unanswered.get(replica) ?? 0) < UNANSWERED_MAX);
     this.#leader = undefined;
     const needed = leaderAnswers ? 1 : quorums.strong;
     const round: Round = { epoch: cluster.epoch, needed, marks: [], open: asked.length };
@@ -116,9 +121,11 @@ export class Freshness {
         if (leaderAnswers) this.#leader = replica;
       }
       round.open--;
+      this.#unanswered.set(replica, (this.#unanswered.get(replica) ?? 1) - 1);
       this.#changed.notify();
     };
     for (const replica of asked) {
+      this.#unanswered.set(replica, (this.#unanswered.get(replica) ?? 0) + 1);
       client.call(replica, MARK_CALL, {}, { timeoutMs: ROUND_MS }).then(
         (answer) => take(replica, answer),
         () => take(replica, undefined),
