@@ -159,6 +159,9 @@ importers:
       '@narses/ledger':
         specifier: workspace:*
         version: link:../apps/ledger
+      '@narses/mirror':
+        specifier: workspace:*
+        version: link:../packages/mirror
       '@narses/network':
         specifier: workspace:*
         version: link:../packages/network

@@ -5,6 +5,7 @@ import { complexity, complexitySeconds } from "./complexity/run.ts";
 import { observeEnvironment } from "./environment.ts";
 import { latency, latencySeconds } from "./load/latency.ts";
 import { ledger, ledgerSeconds } from "./load/ledger.ts";
+import { mirrors, mirrorsSeconds } from "./load/mirrors.ts";
 import { prepare, type Program } from "./load/program.ts";
 import { targets, targetsSeconds } from "./load/targets.ts";
 import { throughput, throughputSeconds } from "./load/throughput.ts";
@@ -62,8 +63,14 @@ const LEDGER: Benchmark = {
   seconds: ledgerSeconds,
   run: (flags, progress) => ledger({ ...flags, progress }),
 };
+const MIRRORS: Benchmark = {
+  name: "mirrors",
+  title: "Reads from a mirror, and what mirrors cost a replica",
+  seconds: mirrorsSeconds,
+  run: onProgram(mirrors),
+};
 
-export const BENCHMARKS: readonly Benchmark[] = [COMPLEXITY, THROUGHPUT, LATENCY, TARGETS, LEDGER];
+export const BENCHMARKS: readonly Benchmark[] = [COMPLEXITY, THROUGHPUT, LATENCY, TARGETS, LEDGER, MIRRORS];
 /** The benchmarks that `bench all` and `bench reference` run. */
 export const WHOLE: readonly Benchmark[] = [COMPLEXITY, THROUGHPUT, LATENCY];
 

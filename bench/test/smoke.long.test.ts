@@ -83,6 +83,13 @@ describe("benchmarks", () => {
     expect(report("targets")).toContain(has("cometbft") ? "CometBFT, gossip tuned" : "`cometbft` is not on PATH");
   });
 
+  test("mirrors measures both kinds of read, and a replica with 0, 1 and 16 mirrors", async () => {
+    await bench("mirrors", "--tiny", "--out", join(directory, "mirrors"));
+    const { metrics, targets } = stored("mirrors");
+    expect(Object.values(metrics).map(({ value }) => value > 0)).toEqual(Array<boolean>(8).fill(true));
+    expect(targets).toMatchObject([{ target: "at most 1/5" }]);
+  });
+
   test("no message bypasses the relay", () => {
     const { metrics } = stored("targets");
     expect(metrics["n = 4, 50 ms apart, p50"]?.value).toBeGreaterThan(5 * 50);

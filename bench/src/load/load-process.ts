@@ -1,21 +1,36 @@
 /** The child process that runs the clients, so their CPU time is measured apart from the replicas'. */
-import { connect } from "@narses/client";
+import { connect, type AppClient, type ConnectOptions } from "@narses/client";
+import type { ClusterConfig } from "@narses/core";
 import { hasher, signingKeyFromSeed, generateSeed } from "@narses/crypto";
+import { openMirror, type Mirror } from "@narses/mirror";
 import { createClientTransport } from "@narses/network";
 import { clusterId } from "@narses/wire";
+import { benchApp } from "../app.ts";
 import { baseline } from "./baseline.ts";
 import { cometClient } from "./cometbft-client.ts";
 import { etcdClient } from "./etcd-client.ts";
 import { generate, type LoadClient } from "./generator.ts";
 import { serve } from "./ipc.ts";
-import type { BaselineRequest, LoadRequest, OpenRequest, PeerRequest } from "./load-spec.ts";
+import type { BaselineRequest, FollowRequest, LoadReport, LoadRequest, OpenRequest, PeerRequest } from "./load-spec.ts";
 import { sampleProcess } from "./sample.ts";
 
 const CONNECT_MS = 60_000;
 let clients: readonly LoadClient[] = [];
+/** The same clients, when they run against Narses. */
+let connected: readonly AppClient[] = [];
+let mirrors: readonly Mirror[] = [];
 
-async function replicated(options: Parameters<typeof connect>[0]): Promise<LoadClient> {
-  const client = await connect(options);
+const connectTo = (cluster: ClusterConfig, options: Pick<ConnectOptions, "limits"> = {}): Promise<AppClient> =>
+  connect({
+    cluster,
+    key: signingKeyFromSeed(generateSeed()),
+    transport: createClientTransport({ cluster, clusterId: clusterId(hasher, cluster) }),
+    session: 0,
+    timeouts: { connectMs: CONNECT_MS },
+    ...options,
+  });
+
+function writing(client: AppClient): LoadClient {
   return {
     async submit(payloads, timeoutMs) {
       if (payloads.length === 1) {
@@ -30,20 +45,38 @@ async function replicated(options: Parameters<typeof connect>[0]): Promise<LoadC
   };
 }
 
+function reading(
+  reader: Pick<Mirror, "close"> & { query(question: null, options: object): Promise<unknown> },
+): LoadClient {
+  return {
+    submit: async (_, timeoutMs) => void (await reader.query(null, { timeoutMs })),
+    resent: () => 0,
+    close: () => reader.close(),
+  };
+}
+
 async function open({ cluster, clients: count, bundlesInFlight }: OpenRequest): Promise<void> {
-  const id = clusterId(hasher, cluster);
-  clients = await Promise.all(
-    Array.from({ length: count }, () =>
-      replicated({
-        cluster,
-        key: signingKeyFromSeed(generateSeed()),
-        transport: createClientTransport({ cluster, clusterId: id }),
-        session: 0,
-        limits: { bundlesInFlight },
-        timeouts: { connectMs: CONNECT_MS },
-      }),
-    ),
+  connected = await Promise.all(
+    Array.from({ length: count }, () => connectTo(cluster, { limits: { bundlesInFlight } })),
   );
+  clients = connected.map(writing);
+}
+
+async function follow({ cluster, mirrors: count }: FollowRequest): Promise<void> {
+  for (const mirror of mirrors) {
+    await mirror.close();
+    // A mirror that has failed costs the replicas nothing, which would flatter the measurement.
+    const failure = await mirror.stopped;
+    if (failure !== undefined) throw failure;
+  }
+  mirrors = await Promise.all(
+    Array.from({ length: count }, async () => openMirror(await connectTo(cluster), benchApp, { startMs: CONNECT_MS })),
+  );
+}
+
+function run(request: LoadRequest): Promise<LoadReport> {
+  if (request.reads === undefined) return generate(clients, request);
+  return generate((request.reads === "mirror" ? mirrors : connected).map(reading), request);
 }
 
 serve({
@@ -53,7 +86,8 @@ serve({
     const shared = program === "cometbft" ? cometClient(address, count === 1) : undefined;
     clients = Array.from({ length: count }, (_, i) => shared ?? etcdClient(address, `client ${i}`));
   },
-  run: (request: LoadRequest) => generate(clients, request),
+  follow,
+  run,
   baseline: (request: BaselineRequest) => baseline(request),
   sample: () => sampleProcess(),
   close: async () => {

@@ -9,6 +9,12 @@ export interface OpenRequest {
   readonly bundlesInFlight: number;
 }
 
+export interface FollowRequest {
+  readonly cluster: ClusterConfig;
+  /** The number of mirrors, which replace the earlier ones. Each has its own key and connections. */
+  readonly mirrors: number;
+}
+
 export interface PeerRequest {
   readonly program: "etcd" | "cometbft";
   /** host:port of the server to load. */
@@ -31,6 +37,8 @@ export interface LoadRequest {
   readonly durationMs: number;
   /** Ends the run early once this many operations have been submitted. */
   readonly operationsMax?: number;
+  /** Makes each unit a linearizable query, which the clients have ordered or the mirrors answer. */
+  readonly reads?: "ordered" | "mirror";
 }
 
 export const TIMELINE_PART_MS = 50;
