@@ -3,6 +3,7 @@
  * real.
  */
 import { connect, type Client } from "@narses/client";
+import { defineStateMachine } from "@narses/core";
 import { afterEach, describe, expect, it } from "vitest";
 import { InProcess } from "../packages/runtime/test/support/cluster-in-process.ts";
 import { clientKey, testCluster } from "../packages/execution/test/support/cluster.ts";
@@ -38,6 +39,25 @@ describe("fast reads", () => {
       expect(answer).toMatchObject({ result: i, consistency: "fast", seq });
     }
     expect(await client.query("total")).toMatchObject({ result: 10, seq: 11, consistency: "ordered" });
+  });
+
+  it("are ordered if the answer depends on the caller, even if the state machine catches the refusal", async () => {
+    const tools = testCluster(4, { parameters: { fastReads: true } });
+    const app = defineStateMachine({
+      apply: () => null,
+      query(_question, { caller }) {
+        try {
+          return caller().client;
+        } catch {
+          return "nobody";
+        }
+      },
+    });
+    cluster = new InProcess(tools, app);
+    await cluster.startAll();
+    client = await connect({ cluster: tools.cluster, key: clientKey("reader"), transport: cluster.network.client() });
+    const answer = await client.query(null, { consistency: "fast" });
+    expect(answer).toMatchObject({ result: client.id, consistency: "ordered" });
   });
 
   it("keep working with f replicas down", async () => {

@@ -211,6 +211,8 @@ describe("client.readRange", () => {
     expect(
       (await reader.readRange({ prefix: "user/", limit: 2, reverse: true })).entries.map(({ key }) => key),
     ).toEqual([keyOf(599), keyOf(598)]);
+    const nextPage = await reader.readRange({ prefix: "user/", after: keyOf(597), limit: 5 });
+    expect(nextPage.entries.map(({ key }) => key)).toEqual([keyOf(598), keyOf(599)]);
     expect((await reader.readRange({ prefix: "nobody/" })).entries).toEqual([]);
     await expect(reader.readRange({})).rejects.toThrow(/may be more.*`limit`/);
     expect((await reader.readRange({ limit: 500 })).entries.length).toBe(200);

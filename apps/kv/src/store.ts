@@ -29,5 +29,9 @@ export const app = defineStateMachine({
       emit({ key } satisfies Change);
     }
   },
-  query: (range: KeyRange, { store }) => store.range(range),
+  query(range: Omit<KeyRange, "after">, { store }) {
+    // Release 0.2 failed such a question, and a stored block must give the same result when it is executed again.
+    if (Object.hasOwn(range, "after")) throw new TypeError("this store does not page with `after`; use `from`");
+    return store.range(range);
+  },
 });

@@ -12,8 +12,10 @@ test("a replica can be started while an operation waits for it; operations stay 
   const started = new Promise<void>((resolve) => (start = resolve));
   const done = new Promise<void>((resolve) => {
     const session = {
-      submit: async (operation: unknown) => started.then(() => ({ result: operation, seq: 1 })),
-      query: async () => ({ result: "asked after it", seq: 1 }),
+      submit: async (operation: unknown) => started.then(() => ({ result: operation, seq: 1, receipt: "" })),
+      query: async () => ({ result: "asked after it", seq: 1, receipt: "" }),
+      key: "admin",
+      description: () => Promise.reject(new Error("no line asks for it")),
       status: async () => [],
       killOrStart: async () => start(),
     };

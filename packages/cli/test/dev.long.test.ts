@@ -13,6 +13,8 @@ import { request } from "node:http";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { connectGateway } from "@narses/client";
+import { namedTestKey } from "@narses/crypto";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { JsonProgram } from "../../../test/json-program.ts";
 
@@ -36,7 +38,7 @@ const GOOD = rules('if (total < 0) throw new AppRejection("TOO_LITTLE", "nothing
 /** The same rules, plus an upper limit that is imported from limit.ts. */
 const LIMITED = rules('if (total < 0 || total > limit) throw new AppRejection("LIMIT", "too much");');
 
-const start = (): JsonProgram =>
+const start = (...flags: string[]): JsonProgram =>
   new JsonProgram(
     process.execPath,
     [
@@ -49,6 +51,7 @@ const start = (): JsonProgram =>
       "--json",
       "--data",
       join(root, ".narses"),
+      ...flags,
     ],
     { cwd: at("..") },
   );
@@ -227,4 +230,47 @@ test("a restarted session resumes its history, and exits at the end of its input
   expect(await dev.next("result")).toMatchObject({ result: 70 });
   expect(await dev.exited).toBe(0);
   expect(existsSync(join(root, ".narses/operations.jsonl"))).toBe(true);
+});
+
+test("switches keys, shows events, serves an allowed page, and replays each operation with its own key", async () => {
+  const signers = (mark: string) => `import { defineStateMachine, toHex } from "@narses/core";
+export const genesis = (_admin, alice) => alice;
+export const app = defineStateMachine({
+  genesis: (alice, store) => store.put("alice", alice),
+  apply(_op, { store, publicKey, emit }) {
+    const name = toHex(publicKey) === store.get("alice") ? "alice" : "other";
+    store.put("names", [...(store.get("names") ?? []), name + "${mark}"]);
+    emit(name);
+  },
+  query: (_question, { store }) => store.get("names"),
+});`;
+  writeFileSync(file, signers(""));
+  const origin = "http://localhost:5173";
+  dev = start("--fresh", "--replicas", "1", "--allow-origin", origin);
+  url = String((await dev.next("listening"))["url"]);
+  dev.type(".key alice");
+  dev.type("1");
+  expect(await dev.next("emitted")).toMatchObject({ value: "alice" });
+  dev.type(".key admin");
+  await dev.next("key");
+  const repeated = { body: "2", headers: { origin, "idempotency-key": "k" } };
+  expect(await ask("POST", "/submit", repeated)).toEqual(await ask("POST", "/submit", repeated));
+  expect(await dev.next("emitted")).toMatchObject({ value: "other" });
+
+  const cluster = await fetch(`${url}/cluster`, { headers: { origin } });
+  expect([cluster.headers.get("access-control-allow-origin"), await cluster.text()]).toEqual([
+    origin,
+    expect.stringContaining('/ws"'),
+  ]);
+  const { clusterId } = (await ask("GET", "/status")).body as { clusterId: string };
+  const page = await connectGateway({ url, clusterId, key: namedTestKey("page") });
+  expect((await page.query(null)).result).toEqual(["alice", "other"]);
+  expect((await page.events({ from: 1 }).next()).value).toMatchObject({ event: "alice" });
+  page.close();
+
+  writeFileSync(file, signers("!"));
+  await dev.next("ready");
+  expect(await ask("POST", "/query", { body: "null" })).toMatchObject({ body: { result: ["alice!", "other!"] } });
+  dev.type(".exit");
+  expect(await dev.exited).toBe(0);
 });

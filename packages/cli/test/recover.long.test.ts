@@ -84,9 +84,9 @@ test("the new cluster has the last epoch's configuration, is signed by its admin
     "alice",
     "bob",
   ]);
-  const { seq } = await site.submit("old", 3);
-  // the epoch has no checkpoint yet
+  // The epoch has no checkpoint yet, so this is the state with which it began.
   expect(await site.ok("snapshot save @running --dir @old")).toMatchObject({ seq: 32 });
+  const { seq } = await site.submit("old", 3);
   await site.ok("archive @history --dir @old");
   copy("old/replica-1", "killed");
   await site.stop();

@@ -78,6 +78,10 @@ function setUp(options: SetUp = {}): {
     halted: () => undefined,
     ...(options.hasEnded && { hasEnded: options.hasEnded, epochs: new Epochs(tools.cluster) }),
     events: { read: async ({ after }) => ({ through: after ?? 1, slots: [] }) },
+    followers: { answer: async () => ({ epoch: 0, head: 1, hashes: [], blocks: [] }) },
+    mark: async () => ({ epoch: 0, mark: 1 }),
+    attest: async () => new Uint8Array(1),
+    archiveMark: { report: () => null },
     snapshots: { answer: async (question) => question, release: () => undefined, last: undefined },
     provenReads: {
       proveRange: async () => new Uint8Array(1),

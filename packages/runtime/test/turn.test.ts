@@ -145,6 +145,7 @@ function rig(
     execution: {
       ready,
       halted: undefined,
+      retry: () => undefined,
       tellDue: () => undefined,
       tellLastSlot: () => undefined,
       idle: async () => undefined,

@@ -13,6 +13,8 @@ export {
   type RunPlan,
   type SimOptions,
 } from "./options.ts";
+export type { Random } from "./base/random.ts";
+export type { Counts } from "./coverage/coverage.ts";
 export { POLICY_NAMES, type PolicyName } from "./adversaries/index.ts";
 export { type FailureKind, Violation } from "./base/violation.ts";
 export { Stage, STAGE_WALL_MS, type Envelope, type StageOptions } from "./engine/stage.ts";

@@ -106,8 +106,6 @@ function checkValue(value: unknown, check: Check): void {
       return checkString(value, check.path);
     case "number":
       return checkNumber(value, check.path);
-    case "bigint":
-      throw refuse(check.path, "is a bigint, which has no encoding: convert it with String(value)");
     case "object":
       if (value === null || value instanceof Uint8Array) return;
       return Array.isArray(value) ? checkArray(value, check) : checkObject(value, check);
