@@ -19,6 +19,7 @@ export interface MirrorOptions<Op = unknown, Event = unknown> extends MirrorList
 }
 
 const START_MS_DEFAULT = 600_000;
+const HEAD_MS = 5_000;
 
 /** The stores word their failures for a replica, whose remedies do not apply to a mirror. */
 function explainIn(directory: string | undefined): (error: unknown) => Error {
@@ -36,6 +37,25 @@ function explainIn(directory: string | undefined): (error: unknown) => Error {
   };
 }
 
+/** No block confirms the genesis state of a cluster that has none yet, so the replicas are asked for theirs. */
+async function checkGenesis(client: AppClient, stateRoot: string): Promise<void> {
+  const { replicas, quorums } = client.epochs.current;
+  const heads = await Promise.all(
+    replicas.map((replica) => client.call(replica, "head", {}, { timeoutMs: HEAD_MS }).catch(() => null)),
+  );
+  const isOther = (head: unknown): boolean => {
+    const reported = head as { readonly seq?: unknown; readonly stateRoot?: unknown } | null;
+    return reported?.seq === 0 && reported.stateRoot !== stateRoot;
+  };
+  if (heads.filter(isOther).length < quorums.weak) return;
+  throw new NarsesError(
+    "APP_VERSION",
+    "the mirror's `genesis` gives another state than the replicas have. Pass the application that the replicas run, " +
+      "and delete the mirror's `dir` if it has one",
+    { seq: 0 },
+  );
+}
+
 /** Resolves when the mirror is up to date. The mirror owns the client, which is closed even if the start fails. */
 export async function openMirror(client: AppClient, app: Application, options: MirrorOptions): Promise<Mirror> {
   const { dir, startMs = START_MS_DEFAULT, logger = silentLogger, signal } = options;
@@ -47,7 +67,9 @@ export async function openMirror(client: AppClient, app: Application, options: M
   });
   const mirror = new RunningMirror({ ...options, client, app, state, logger, explain, timers: systemTimers });
   try {
-    await mirror.when({ consistency: "linearizable", timeoutMs: startMs, ...(signal && { signal }) }, () => undefined);
+    const waiting = { consistency: "linearizable", timeoutMs: startMs, ...(signal && { signal }) } as const;
+    const genesisRoot = await mirror.when(waiting, () => (mirror.seq === 0 ? state.root() : undefined));
+    if (genesisRoot !== undefined) await checkGenesis(client, genesisRoot);
   } catch (error) {
     await mirror.close();
     throw error;

@@ -9,8 +9,8 @@ import { Violation } from "../base/violation.ts";
 import { counterApp } from "../replica/counter-app.ts";
 import type { CounterHistory } from "./counter-history.ts";
 
-const READ_MEAN_US = 15_000;
-const RESTART_PROBABILITY = 0.01;
+const READ_MEAN_US = 50_000;
+const RESTART_PROBABILITY = 0.03;
 const OUTAGE_MEAN_US = 400_000;
 /** A read gives up after this long, which is no failure while the network is broken. */
 const READ_TIMEOUT_MS = 500;
@@ -34,6 +34,7 @@ export class SimMirror {
   /** True once a read that began after the faults had ended is answered. */
   isDone = false;
   readonly #options: SimMirrorOptions;
+  #mirror: RunningMirror | undefined;
   #disk = new MemoryBackend();
 
   constructor(options: SimMirrorOptions) {
@@ -41,12 +42,10 @@ export class SimMirror {
   }
 
   async run(): Promise<void> {
-    const { random, sleep, isHealed, fail } = this.#options;
+    const { random, sleep, isHealed } = this.#options;
     let mirror = await this.#start();
     while (!isHealed()) {
-      this.#read(mirror, READ_TIMEOUT_MS).catch((error: unknown) => {
-        if (!(error instanceof NarsesError && (error.code === "TIMEOUT" || error.code === "CLOSED"))) fail(error);
-      });
+      this.readNow();
       await sleep(random.exponential(READ_MEAN_US));
       if (!random.chance(RESTART_PROBABILITY)) continue;
       await mirror.close();
@@ -56,6 +55,15 @@ export class SimMirror {
     await this.#read(mirror, Infinity);
     await mirror.close();
     this.isDone = true;
+  }
+
+  /** Begins a read that may give up. */
+  readNow(): void {
+    if (this.#mirror === undefined) return;
+    this.#read(this.#mirror, READ_TIMEOUT_MS).catch((error: unknown) => {
+      const hasGivenUp = error instanceof NarsesError && (error.code === "TIMEOUT" || error.code === "CLOSED");
+      if (!hasGivenUp) this.#options.fail(error);
+    });
   }
 
   async #read(mirror: RunningMirror, timeoutMs: number): Promise<void> {
@@ -89,6 +97,7 @@ export class SimMirror {
       },
     });
     void mirror.stopped.then((error) => error === undefined || fail(error));
+    this.#mirror = mirror;
     return mirror;
   }
 }

@@ -103,6 +103,12 @@ export class RealClients {
     return missing > 0 ? [`the subscription still waits for ${missing} events`] : [];
   }
 
+  /** Records acknowledged results. The mirrors read at once, while some replicas may still lack the write. */
+  onAccepted(results: string): void {
+    this.history.accepted(results);
+    for (const mirror of this.mirrors) this.process.after(0, () => mirror.readNow());
+  }
+
   /** Every proof that a client accepted must still verify after all later reconfigurations. */
   atEnd(): void {
     const file = this.epochs?.file ?? this.world.founded;

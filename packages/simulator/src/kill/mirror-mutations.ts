@@ -7,8 +7,9 @@ export const MIRROR_MUTATIONS: readonly Mutation[] = [
   {
     ...MIRRORED,
     name: "a replica gives mirrors its executed slot as the read index",
+    faults: ["byzantine"],
     seedsMax: 100,
-    options: { n: 4, mirrors: 2, changes: 0, parameters: { fastReads: false } },
+    options: { n: 4, mirrors: 2, changes: 0, chaosMs: 1_000, habits: [], parameters: { fastReads: false } },
     edits: [edit("pbft/src/read-mark.ts", "return seqNum(mark);", "return r.executed;")],
   },
   {

@@ -316,7 +316,9 @@ export class ReplicaWorld extends World implements ReplicaNodeWorld<ReplicaNode>
       const deliver = (frame: Uint8Array): void => {
         const codec = this.codecOf(node);
         const forger = { codec, signer: node.options.signer, random: this.garbage, coverage: this.coverage };
-        const sent = node.byzantine && node.policies.length > 0 ? falsifyReply(frame, forger) : frame;
+        // A true reply gets a write acknowledged that only one correct replica has executed, which tests mirrors most.
+        const isHelping = this.plan.mirrors !== undefined && this.garbage.chance(0.7);
+        const sent = node.byzantine && node.policies.length > 0 && !isHelping ? falsifyReply(frame, forger) : frame;
         this.network.send(node.options.index, CLIENT_ENDPOINT + index, sent.length, () =>
           this.toClient(client, node, codec.decodeToClient(sent)),
         );
@@ -354,7 +356,7 @@ export class ReplicaWorld extends World implements ReplicaNodeWorld<ReplicaNode>
 
   override onAccepted(client: Submitter, bundle: Bundle, answer: Answer): void {
     this.leaseReader?.saw(answer.seq);
-    this.realClients?.history.accepted(answer.result);
+    this.realClients?.onAccepted(answer.result);
     super.onAccepted(client, bundle, answer);
   }
 
