@@ -49,6 +49,7 @@ const SECOND_ENTRIES: ReadonlySet<string> = new Set([
   "storage/portable",
   "network/frames",
   "replica/core",
+  "client/internal",
   "mirror/core",
   "simulator/loader",
   "simulator/testing",

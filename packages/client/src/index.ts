@@ -42,25 +42,13 @@ export {
 } from "./verify/block.ts";
 export { checkBlockBytes, checkCertificate } from "./verify/block.ts";
 export type { ReadOptions, StaleAnswer, StaleRange } from "./reads/stale-read.ts";
-export { requestCheckpoint, type CheckpointOutcome } from "./reads/checkpoint.ts";
-export { ARCHIVED_CALL, archiveSigningInput } from "./verify/archive-report.ts";
-export { BlockFeed, type AgreedBlock } from "./blocks/block-feed.ts";
 export type { BlocksOptions } from "./blocks/block-stream.ts";
-export { decodeAgreedBlock, type BlockOperation, type DecodedBlock } from "./blocks/decode-block.ts";
-export {
-  FOLLOW_BLOCKS_MAX,
-  FOLLOW_CALL,
-  FOLLOW_WAIT_MS_MAX,
-  MARK_CALL,
-  type FollowAnswer,
-  type FollowQuestion,
-} from "./blocks/follow-call.ts";
+export type { BlockOperation, DecodedBlock } from "./blocks/decode-block.ts";
 export { cursorText, parseCursor, type EventCursor } from "./events/cursor.ts";
 export type { GatewayClient, GatewayClientOptions, GatewayEvent } from "./gateway/gateway-api.ts";
 export { connectGateway } from "./gateway/gateway-client.ts";
-export { ATTEST_CALL, type ReceiptPlace } from "./reads/fetch-receipt.ts";
+export type { ReceiptPlace } from "./reads/fetch-receipt.ts";
 export type { AppRefusal, BuiltInRefusalCode } from "./submit/result.ts";
-export { Signal } from "./support/signal.ts";
 export { verifyRangeReceipt, type VerifiedRange } from "./verify/range-receipt.ts";
 export { verifyStateReceipt, type VerifiedState } from "./verify/state-receipt.ts";
 export {
@@ -74,16 +62,6 @@ export {
   type ChangeProblem,
   type JudgedChange,
 } from "./epochs/change.ts";
-export {
-  ABANDON_CALL,
-  abandonmentOf,
-  abandons,
-  approvalsFor,
-  parseAbandonment,
-  placeText,
-  type Abandonment,
-  type OperationPlace,
-} from "./epochs/abandonment.ts";
 export type { ClusterChange } from "./epochs/change-terms.ts";
 export {
   changeIdOf,

@@ -175,6 +175,8 @@ test("a mirror with other rules than the cluster stops, and leaves its directory
   await site.createCluster({ parameters: SHORT_LOG });
   const dir = site.path("mirror");
   const other: StateMachine = { ...app, apply: (rows, context) => app.apply(rows === 1 ? 2 : rows, context) };
+  const otherGenesis: StateMachine = { ...app, genesis: (_data, store) => store.put("count", 7) };
+  await expect(openMirror({ app: otherGenesis })).rejects.toThrow("`genesis` gives another state");
   const mirror = await openMirror({ app: other, dir });
   const writer = await openClient();
   await expectFresh(mirror, writer);

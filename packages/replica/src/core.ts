@@ -13,10 +13,10 @@ export {
   VIEWS_PER_EPOCH,
   type AppClient,
   type ClusterChange,
-  type FollowAnswer,
   type Membership,
   type Timers,
 } from "@narses/client";
+export type { FollowAnswer } from "@narses/client/internal";
 export { defineStateMachine } from "@narses/core";
 export {
   DeterminismViolation,

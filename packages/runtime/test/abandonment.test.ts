@@ -1,5 +1,6 @@
 /** Only a quorum's signed decision skips an operation, in a replica and in a replay. The stored forms are pinned. */
-import { abandonmentOf, Epochs, signChange, type ClusterChange } from "@narses/client";
+import { Epochs, signChange, type ClusterChange } from "@narses/client";
+import { abandonmentOf } from "@narses/client/internal";
 import { digest, seqNum, toHex, type Batch, type Block, type ClientId, type SigningKey } from "@narses/core";
 import { ABANDONED, AbandonedInChain, type RunningOperation } from "@narses/execution";
 import { encodePayload } from "@narses/wire";

@@ -1,6 +1,7 @@
 /** Reads and writes the file that carries a decision to abandon an operation from signer to signer. */
 import { readFileSync } from "node:fs";
-import { parseAbandonment, type Abandonment, type ClusterChange } from "@narses/client";
+import type { ClusterChange } from "@narses/client";
+import { parseAbandonment, type Abandonment } from "@narses/client/internal";
 import { fromHex, toHex, type Digest } from "@narses/core";
 import { writeSynced } from "@narses/storage";
 import * as z from "zod";

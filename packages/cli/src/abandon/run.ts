@@ -1,15 +1,6 @@
 /** Implements `cluster abandon`, with which the approvers make an operation that does not end count as failed. */
-import {
-  abandonmentOf,
-  approvalsFor,
-  approversOf,
-  Epochs,
-  parseAbandonment,
-  placeText,
-  signChange,
-  type AppClient,
-  type ClusterChange,
-} from "@narses/client";
+import { approversOf, Epochs, signChange, type AppClient, type ClusterChange } from "@narses/client";
+import { abandonmentOf, approvalsFor, parseAbandonment, placeText } from "@narses/client/internal";
 import { toHex, type SigningKey } from "@narses/core";
 import { clusterOf, type WithdrawFlags } from "../change/withdraw.ts";
 import { withConnection, type Connection } from "../connection.ts";

@@ -1,12 +1,6 @@
 /** Asks the replicas where they are stuck, and decides whether an operation may safely be abandoned. */
-import {
-  ABANDON_CALL,
-  abandons,
-  placeText,
-  type Abandonment,
-  type ClusterChange,
-  type OperationPlace,
-} from "@narses/client";
+import type { ClusterChange } from "@narses/client";
+import { ABANDON_CALL, abandons, placeText, type Abandonment, type OperationPlace } from "@narses/client/internal";
 import type { Quorums } from "@narses/core";
 import * as z from "zod";
 import { untilConnected } from "../cluster/choice.ts";

@@ -1,7 +1,8 @@
 /** Reports an archive's last block to the replicas, so that those which wait for this archive may prune. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { ARCHIVED_CALL, archiveSigningInput, type Client } from "@narses/client";
+import type { Client } from "@narses/client";
+import { ARCHIVED_CALL, archiveSigningInput } from "@narses/client/internal";
 import type { Digest, SigningKey } from "@narses/core";
 import { createKeyFile, loadKeyFile, signingKeyFromSeed } from "@narses/crypto";
 

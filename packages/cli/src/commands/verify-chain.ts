@@ -2,7 +2,8 @@
  * `verify chain` verifies every block from genesis, read from a running replica, a stopped replica's disk or an
  * archive.
  */
-import { placeText, verifyReceiptBytes, type VerifiedReceipt } from "@narses/client";
+import { verifyReceiptBytes, type VerifiedReceipt } from "@narses/client";
+import { placeText } from "@narses/client/internal";
 import { NarsesError, originOf, traitsOf, type ClusterConfig } from "@narses/core";
 import { readArchive } from "../archive/files.ts";
 import { archivedChain, runningChain, storedChain, type CertifiedBlock, type ChainSource } from "../chain/source.ts";

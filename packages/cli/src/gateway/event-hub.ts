@@ -2,14 +2,8 @@
  * Shares one subscription among all listeners of a gateway. It keeps the latest events in memory, and reads older ones
  * from the replicas one page at a time. A listener is only a cursor, so one that stops reading holds at most a page.
  */
-import {
-  cursorText,
-  Signal,
-  systemTimers,
-  type AppClient,
-  type EventCursor,
-  type SubscribedEvent,
-} from "@narses/client";
+import { cursorText, systemTimers, type AppClient, type EventCursor, type SubscribedEvent } from "@narses/client";
+import { Signal } from "@narses/client/internal";
 import { toJson } from "../output.ts";
 
 /** The length of the latest events that a gateway keeps in memory. It reads older events from the replicas. */

@@ -1,5 +1,6 @@
 /** Has the cluster make a checkpoint before a snapshot is saved. */
-import { requestCheckpoint, type AppClient, type CheckpointOutcome } from "@narses/client";
+import type { AppClient } from "@narses/client";
+import { requestCheckpoint, type CheckpointOutcome } from "@narses/client/internal";
 import { untilConnected } from "../cluster/choice.ts";
 import { openConnection, type Connection } from "../connection.ts";
 import type { SnapshotFlags } from "./flags.ts";

@@ -26,6 +26,7 @@ import { verifyInEpochs, type VerifiedReceipt } from "../verify/receipt.ts";
 import type { GatewayClient, GatewayClientOptions, GatewayEvent } from "./gateway-api.ts";
 import { isTransient, request, serverSentEvents } from "./requests.ts";
 
+/** A client of a gateway waits this long for a receipt, unless the call has a `timeoutMs`. It then fails with TIMEOUT. */
 const TIMEOUT_MS_DEFAULT = 30_000;
 const RETRY_MS = 500;
 /** A session that was idle for this long may be evicted, so the client takes a new one. */

@@ -3,7 +3,8 @@
  * mark must be covered by a signed decision, which a later block of the chain records.
  */
 import { bytesEqual, NarsesError, type Block } from "@narses/core";
-import { abandons, approvalsFor, parseAbandonment, placeText, type Epochs, type OperationPlace } from "@narses/client";
+import type { Epochs } from "@narses/client";
+import { abandons, approvalsFor, parseAbandonment, placeText, type OperationPlace } from "@narses/client/internal";
 import { decodePayload } from "@narses/wire";
 import { changeSchema } from "../reconfiguration/change.ts";
 import { ABANDONED, type Intercept } from "./intercept.ts";

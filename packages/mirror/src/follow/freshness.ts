@@ -4,7 +4,8 @@
  * it began. With Raft and Multi-Paxos only the leader has a mark, which is its read index.
  */
 import { NarsesError, traitsOf } from "@narses/core";
-import { MARK_CALL, Signal, type AppClient, type Timers } from "@narses/client";
+import type { AppClient, Timers } from "@narses/client";
+import { MARK_CALL, Signal } from "@narses/client/internal";
 
 /** A prepared slot may never be decided. After this long, an empty operation is ordered, and its slot is used. */
 const MARK_MS = 250;

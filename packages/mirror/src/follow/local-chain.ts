@@ -9,7 +9,8 @@ import {
   type CommitCertificate,
   type Logger,
 } from "@narses/core";
-import type { AgreedBlock, Epochs, Membership } from "@narses/client";
+import type { Epochs, Membership } from "@narses/client";
+import type { AgreedBlock } from "@narses/client/internal";
 import { hasher } from "@narses/crypto";
 import {
   AbandonedInChain,

@@ -1,6 +1,7 @@
 /** A mirror on ports. It opens no files or sockets, so the simulator runs the same code as a real process. */
 import { NarsesError, type Application, type Logger } from "@narses/core";
-import { decodeAgreedBlock, type AppClient, type SubmitOptions, type Submitted, type Timers } from "@narses/client";
+import type { AppClient, SubmitOptions, Submitted, Timers } from "@narses/client";
+import { decodeAgreedBlock } from "@narses/client/internal";
 import type { AuthenticatedState } from "@narses/storage/portable";
 import { Follower } from "./follower.ts";
 import { Freshness } from "./freshness.ts";

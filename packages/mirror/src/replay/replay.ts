@@ -13,7 +13,8 @@ import {
   type StateMachine,
   type TransportHandlers,
 } from "@narses/core";
-import { Epochs, type Membership, type OperationPlace } from "@narses/client";
+import { Epochs, type Membership } from "@narses/client";
+import type { OperationPlace } from "@narses/client/internal";
 import { generateSeed, hasher, signingKeyFromSeed, verifyingKey } from "@narses/crypto";
 import { AbandonedInChain } from "@narses/execution";
 import { runReplica, silentLogger, systemClock, type ReplicaParts, type RunningCore } from "@narses/replica";

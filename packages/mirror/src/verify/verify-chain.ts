@@ -2,7 +2,8 @@
  * Verifies a whole chain offline: hashes, roots, commit certificates, client signatures, and the execution of every
  * operation.
  */
-import { verifyBlockChain, type OperationPlace } from "@narses/client";
+import { verifyBlockChain } from "@narses/client";
+import type { OperationPlace } from "@narses/client/internal";
 import { NULL_DIGEST, type ClusterConfig, type Digest, type SeqNum, type StateMachine } from "@narses/core";
 import { codecOf } from "../fetch/codec.ts";
 import { openReplay } from "../replay/replay.ts";

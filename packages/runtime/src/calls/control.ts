@@ -16,16 +16,15 @@ import {
 import { hasher } from "@narses/crypto";
 import { blockHash } from "@narses/wire";
 import * as z from "zod";
+import { AUTHENTICATE_CALL, type Epochs } from "@narses/client";
 import {
   ABANDON_CALL,
   ARCHIVED_CALL,
   ATTEST_CALL,
-  AUTHENTICATE_CALL,
   FOLLOW_CALL,
   FOLLOW_WAIT_MS_MAX,
   MARK_CALL,
-  type Epochs,
-} from "@narses/client";
+} from "@narses/client/internal";
 import { appVersionIn, endLease, leaseReader, logLater, RETURNED_PROMISE, type Executor } from "@narses/execution";
 import type { Codec } from "../base/port.ts";
 import type { AdmissionControl } from "../intake/admission.ts";

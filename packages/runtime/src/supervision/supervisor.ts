@@ -7,14 +7,8 @@
  * because a time limit is not the same on every replica.
  */
 import { NULL_DIGEST, type Batch, type ClusterConfig, type Digest, type Logger, type SeqNum } from "@narses/core";
-import {
-  abandons,
-  approvalsFor,
-  parseAbandonment,
-  placeText,
-  type ClusterChange,
-  type OperationPlace,
-} from "@narses/client";
+import type { ClusterChange } from "@narses/client";
+import { abandons, approvalsFor, parseAbandonment, placeText, type OperationPlace } from "@narses/client/internal";
 import { ABANDONED, type Intercept, type RunningOperation } from "@narses/execution";
 import { CallError } from "../base/call-error.ts";
 import { seconds } from "../diagnostics/words.ts";

@@ -1,0 +1,25 @@
+/** The entry `@narses/client/internal`. Other packages of Narses use these names, and no release promises them. */
+export { requestCheckpoint, type CheckpointOutcome } from "./reads/checkpoint.ts";
+export { ARCHIVED_CALL, archiveSigningInput } from "./verify/archive-report.ts";
+export { BlockFeed, type AgreedBlock } from "./blocks/block-feed.ts";
+export { decodeAgreedBlock } from "./blocks/decode-block.ts";
+export {
+  FOLLOW_BLOCKS_MAX,
+  FOLLOW_CALL,
+  FOLLOW_WAIT_MS_MAX,
+  MARK_CALL,
+  type FollowAnswer,
+  type FollowQuestion,
+} from "./blocks/follow-call.ts";
+export { ATTEST_CALL } from "./reads/fetch-receipt.ts";
+export { Signal } from "./support/signal.ts";
+export {
+  ABANDON_CALL,
+  abandonmentOf,
+  abandons,
+  approvalsFor,
+  parseAbandonment,
+  placeText,
+  type Abandonment,
+  type OperationPlace,
+} from "./epochs/abandonment.ts";
