@@ -107,7 +107,7 @@ export function createOutput({ json, stdout, stderr, env }: OutputOptions): Outp
           : `${styleNote("red", "error:")} ${message} ${styleNote("dim", `[${code}]`)}\n`,
       );
       // An application may refuse with any code, but the runbooks explain only those of Narses.
-      const runbook = json || refusalOf(error) !== undefined ? undefined : runbookOf(code);
+      const runbook = json || refusalOf(error) !== undefined ? undefined : runbookOf(code, data["runbook"]);
       if (runbook !== undefined) stderr.write(`${styleNote("dim", `see ${runbook}`)}\n`);
       return exit;
     },

@@ -18,8 +18,9 @@ export const CODES_BY_PAGE: Readonly<Record<string, readonly string[]>> = {
   "operate/pruning-and-archives.md": ["BLOCKS_PRUNED", "ARCHIVE_GAP", "ARCHIVE_INVALID"],
 };
 
-/** Returns the path of the page that explains an error code, or undefined if no page does. */
-export function runbookOf(code: string): string | undefined {
-  const page = Object.entries(CODES_BY_PAGE).find(([, codes]) => codes.includes(code))?.[0];
+/** Returns the path of the page that explains an error, or undefined if no page does. `named` overrides the code. */
+export function runbookOf(code: string, named?: unknown): string | undefined {
+  const page =
+    typeof named === "string" ? named : Object.entries(CODES_BY_PAGE).find(([, codes]) => codes.includes(code))?.[0];
   return page === undefined ? undefined : fileURLToPath(new URL(page, MANUAL));
 }

@@ -91,6 +91,7 @@ test("a timer that never ends is abandoned, and so is the rest of a block on req
   await site.ok("cluster abandon apply @timer.json --dir @old");
   const results = submitMany("first", "spin", "spin", "last");
   await allStuck(/^operation 1 of bundle 0/);
+  await site.expectOutput("cluster abandon apply @timer.json --dir @old", 4, /is in force, but .* are now stuck at/);
   await planAndSign("rest.json", 1, " --rest");
   await site.ok("cluster abandon apply @rest.json --dir @old");
   expect(await results).toEqual([2, "ABANDONED", "ABANDONED", "ABANDONED"]);

@@ -111,10 +111,10 @@ describe("events", () => {
 describe("an idempotency key", () => {
   test("executes once under concurrent repeats and after a restart, and is refused for another operation", async () => {
     const before = await count();
-    const answers = await Promise.all([1, 2, 3].map(() => submit("once", "k1")));
+    const answers = await Promise.all([1, 2, 3].map(() => submit({ a: 1, b: 2 }, "k1")));
     await gateway.stop();
     gateway = await site.serve("--allow-origin http://localhost:5173");
-    for (const answer of [...answers, await submit("once", "k1")])
+    for (const answer of [...answers, await submit({ b: 2, a: 1 }, "k1")])
       expect(answer).toEqual({ ...answers[0], status: 200 });
     expect(await submit("twice", "k1")).toMatchObject({ status: 409, error: { code: "IDEMPOTENCY_CONFLICT" } });
     expect(await count()).toBe(before + 1);

@@ -7,7 +7,7 @@ describe("a range", () => {
     ["tmp/", /give { prefix }.*got string/],
     [undefined, /got undefined/],
     [null, /got null/],
-    [{ prefx: "a" }, /no "prefx"; there are prefix, from, to, limit, reverse/],
+    [{ prefx: "a" }, /no "prefx"; there are prefix, from, to, after, limit, reverse/],
     [{ prefix: 1 }, /prefix must be a string/],
     [{ prefix: "a", from: "b" }, /not both/],
     [{ reverse: 1 }, /true or false/],

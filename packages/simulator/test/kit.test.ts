@@ -93,7 +93,7 @@ const till = (factor: number) =>
   });
 
 test("a bench starts on the oldest rules, and upgrades the state", async () => {
-  const bench = await createTestBench(till(100), { genesis: [testKey("alice")] });
+  const bench = await createTestBench(till(100), { genesis: (alice: string) => [alice] });
   expect(bench.apply(3)).toBe(1);
   bench.upgrade();
   expect([bench.apply(1), bench.store.get("total"), bench.version]).toEqual([2, 400, 2]);

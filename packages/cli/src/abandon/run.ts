@@ -10,7 +10,16 @@ import type { ClientFlags } from "../options.ts";
 import type { Product } from "../product.ts";
 import { requireNewFile } from "../receipts/new-file.ts";
 import { readDecision, writeDecision } from "./decision-file.ts";
-import { holdersOf, mostStuckAt, requireSafe, stuckAt, survey, type Answer } from "./survey.ts";
+import {
+  holdersOf,
+  mostStuckAt,
+  requireSafe,
+  requireUnstuck,
+  RUNBOOK,
+  stuckAt,
+  survey,
+  type Answer,
+} from "./survey.ts";
 
 export interface AbandonFlags extends WithdrawFlags {
   readonly rest?: boolean;
@@ -57,7 +66,7 @@ export async function sign(
   const signed = signChange(epochs.clusterId, change, key);
   writeDecision(file, epochs.clusterId, signed);
   const { have, needed } = approvalsFor(signed, epoch);
-  const next = have < needed ? "pass it on to the next signer" : `run: ${name} cluster abandon apply ${file}`;
+  const next = have < needed ? "pass it on to the next signer" : `run: ${name} cluster abandon apply ${file} --dir DIR`;
   output.result(
     { file, have, needed },
     `signed: ${change.config}\n${file} has ${have} of ${needed} signatures; ${next}`,
@@ -92,10 +101,12 @@ export async function apply({ output, signal }: CommandContext, file: string, fl
     const { have, needed } = approvalsFor(decision.change, epochs.at(decision.abandonment.seq));
     if (have < needed) {
       const message = `${file} has ${have} of ${needed} signatures; collect the others with \`cluster abandon sign\``;
-      throw new CommandError("CHANGE_UNSIGNED", EXIT.refused, message, { have, needed });
+      throw new CommandError("CHANGE_UNSIGNED", EXIT.refused, message, { have, needed, ...RUNBOOK });
     }
     requireSafe(await survey(connection), decision, epochs.current.quorums);
-    return { answers: await survey(connection, decision.change), change: decision.change };
+    const delivered = await survey(connection, decision.change);
+    requireUnstuck(delivered, decision.abandonment, epochs.current.quorums);
+    return { answers: delivered, change: decision.change };
   });
   const holders = holdersOf(answers, change);
   const accepted = `${holders.length} replicas have accepted the decision (${holders.join(", ")})`;

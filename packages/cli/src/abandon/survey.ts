@@ -39,6 +39,9 @@ export async function survey({ client, epochs }: Connection, decision?: ClusterC
   return (await Promise.allSettled(asked)).flatMap((one) => (one.status === "fulfilled" ? [one.value] : []));
 }
 
+/** Other commands use the same error codes, so these errors name their own runbook. */
+export const RUNBOOK = { runbook: "runbooks/endless-operation.md" } as const;
+
 const idsOf = (answers: readonly Answer[]): readonly number[] => answers.map(({ replica }) => replica);
 
 export const stuckAt = (answers: readonly Answer[], at: OperationPlace): readonly number[] =>
@@ -57,6 +60,7 @@ export function mostStuckAt(answers: readonly Answer[]): OperationPlace {
     EXIT.refused,
     `none of the ${answers.length} replicas that answer is stuck at an operation. A replica needs twice its ` +
       "operationTimeoutMs, one minute by default, to find an operation that does not end; run `why` to see what it waits for",
+    RUNBOOK,
   );
 }
 
@@ -72,7 +76,12 @@ export function requireSafe(
   const holders = holdersOf(answers, change);
   if (holders.length >= weak) return; // The decision is in force, and only replicas that came late still need it.
   const unsafe = (problem: string): CommandError =>
-    new CommandError("CHANGE_UNSAFE", EXIT.refused, `${placeText(abandonment)} cannot be abandoned: ${problem}`);
+    new CommandError(
+      "CHANGE_UNSAFE",
+      EXIT.refused,
+      `${placeText(abandonment)} cannot be abandoned: ${problem}`,
+      RUNBOOK,
+    );
   const past = idsOf(answers.filter(({ replica, seq }) => seq >= abandonment.seq && !holders.includes(replica)));
   if (past.length > f) {
     throw unsafe(
@@ -86,4 +95,14 @@ export function requireSafe(
       `${stuck} replicas are stuck at it, but ${strong} are needed. Start the others, and wait until they are`,
     );
   }
+}
+
+/** @throws CommandError NOT_READY if another operation keeps too many replicas stuck for the cluster to go on. */
+export function requireUnstuck(answers: readonly Answer[], abandonment: Abandonment, { n, strong }: Quorums): void {
+  const elsewhere = answers.filter(({ stuck }) => stuck !== undefined && !abandons(abandonment, stuck));
+  if (elsewhere.length <= n - strong) return;
+  const message =
+    `the decision about ${placeText(abandonment)} is in force, but replicas ${idsOf(elsewhere).join(", ")} are now ` +
+    `stuck at ${placeText(mostStuckAt(elsewhere))}; run \`cluster abandon plan\` with a new file`;
+  throw new CommandError("NOT_READY", EXIT.refused, message, RUNBOOK);
 }

@@ -1,5 +1,6 @@
 /** The `cluster abandon` commands, which free a cluster from an operation that does not end. */
 import type { Command } from "commander";
+import type * as Commands from "../abandon/run.ts";
 import type { SigningKey } from "@narses/core";
 import type { AbandonFlags } from "../abandon/run.ts";
 import { argument, type Runner } from "../context.ts";
@@ -13,7 +14,7 @@ export function addAbandonCommands(
   keyOf: (flags: AbandonFlags) => Promise<SigningKey>,
 ): void {
   const { name, directory } = product;
-  const load = (): Promise<typeof import("../abandon/run.ts")> => import("../abandon/run.ts");
+  const load = (): Promise<typeof Commands> => import("../abandon/run.ts");
   const group = cluster
     .command("abandon")
     .description("make an operation count as failed, because it never ends or kills the replicas");

@@ -1,7 +1,7 @@
 /** Puts the gateway in front of a `narses dev` session. It serves only this machine. */
 import { CommandError, EXIT, failureOf } from "../failure.ts";
 import { fromJsonSchema } from "../gateway/json-schema.ts";
-import { keyConflict } from "../gateway/keyed-submits.ts";
+import { keyConflict, operationHash } from "../gateway/keyed-submits.ts";
 import type { GatewayOptions, GatewaySigner, SignedAnswer } from "../gateway/options.ts";
 import { startGateway, type Gateway } from "../gateway/server.ts";
 import type { Answer } from "./messages.ts";
@@ -25,7 +25,7 @@ const signed = ({ result, seq, receipt }: Answer): SignedAnswer => ({ result, se
 function signerOf(session: Promise<DevSession>): GatewaySigner {
   const keys = new Map<string, { readonly operation: string; readonly answer: Promise<Answer> }>();
   const submitOnce = (open: DevSession, value: unknown, key: string): Promise<Answer> => {
-    const operation = JSON.stringify(value);
+    const operation = operationHash(value);
     const held = keys.get(key) ?? { operation, answer: open.submit(value) };
     if (held.operation !== operation) throw keyConflict();
     const [oldest = key] = keys.set(key, held).keys();

@@ -12,7 +12,7 @@ export const GATEWAY_KEY_AGE_MS_MAX: number = 7 * 24 * 3_600_000;
 const SWEEP_EVERY_MS = 3_600_000;
 const TIME_DIGITS = 15;
 
-/** `operation` is the SHA-256 hash of the encoded operation, in hex. Bytes are base64. */
+/** `operation` is the SHA-256 hash of the encoded operation with sorted fields, in hex. Bytes are base64. */
 export type KeyRecord = { readonly operation: string } & (
   | { readonly receipt: string }
   /** The bundle may have been sent. If it has executed, that was in a block after `since`. */

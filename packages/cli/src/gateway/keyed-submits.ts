@@ -38,11 +38,31 @@ interface Session {
 const isUsedUp = ({ code, data }: NarsesError): boolean =>
   code === "IN_DOUBT" || (code === "NOT_EXECUTED" && ["ALREADY_EXECUTED", "STATE_FULL"].includes(String(data["code"])));
 
+function withSortedFields(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(withSortedFields);
+  if (typeof value !== "object" || value === null) return value;
+  const fields = Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1));
+  return Object.fromEntries(fields.map(([name, field]) => [name, withSortedFields(field)]));
+}
+
+/**
+ * Hashes an operation from JSON. The order of fields does not count, because a client may serialise it again.
+ * @throws HttpError OPERATION_INVALID if the value has no encoding.
+ */
+export function operationHash(value: unknown): string {
+  try {
+    encodePayload(value); // This bounds the depth before the value is sorted.
+    return toHex(sha256(encodePayload(withSortedFields(value))));
+  } catch (error) {
+    throw new HttpError(422, "OPERATION_INVALID", (error as Error).message);
+  }
+}
+
 export const keyConflict = (): HttpError =>
   new HttpError(
     409,
     "IDEMPOTENCY_CONFLICT",
-    "this idempotency key was used for another operation; use a new key for each operation",
+    "this idempotency key was first used with a different body, which may have executed; nothing was done now",
     "idempotency-key",
   );
 
@@ -61,22 +81,13 @@ export class KeyedSubmits {
 
   /** Returns the receipt of the operation's one execution, in base64. It may prove a refusal. */
   async submit(key: string, value: unknown): Promise<string> {
-    const payload = this.#encoded(value);
-    const operation = toHex(sha256(payload));
+    const operation = operationHash(value);
     const running = this.#running.get(key);
     if (running !== undefined && running.operation !== operation) throw keyConflict();
     if (running !== undefined) return running.receipt;
-    const receipt = this.#run(key, operation, payload).finally(() => this.#running.delete(key));
+    const receipt = this.#run(key, operation, encodePayload(value)).finally(() => this.#running.delete(key));
     this.#running.set(key, { operation, receipt });
     return receipt;
-  }
-
-  #encoded(value: unknown): Uint8Array {
-    try {
-      return encodePayload(value);
-    } catch (error) {
-      throw new HttpError(422, "OPERATION_INVALID", (error as Error).message);
-    }
   }
 
   async #run(key: string, operation: string, payload: Uint8Array): Promise<string> {

@@ -49,8 +49,9 @@ function take(epochs: Epochs, signatures: Signatures, replica: ReplicaId, bytes:
   return receipt;
 }
 
-const codeOf = (error: unknown): unknown =>
-  error instanceof NarsesError ? (error.data["answer"] as { readonly code?: unknown } | undefined)?.code : undefined;
+const answerOf = (error: unknown): { readonly code?: unknown; readonly message?: unknown } | undefined =>
+  error instanceof NarsesError ? (error.data["answer"] as object | undefined) : undefined;
+const codeOf = (error: unknown): unknown => answerOf(error)?.code;
 
 /** @throws NarsesError UNAVAILABLE. If f + 1 replicas refuse for the same reason, `data.reason` is their code. */
 export async function fetchReceipt(source: ReceiptSource, place: ReceiptPlace): Promise<Receipt> {
@@ -95,7 +96,8 @@ export async function fetchReceipt(source: ReceiptSource, place: ReceiptPlace): 
   const isShared = (error: unknown): boolean =>
     codeOf(error) !== undefined && errors.filter((other) => codeOf(other) === codeOf(error)).length >= quorums.weak;
   const shared = errors.find(isShared);
-  const why = ((shared ?? errors[0]) as Error | undefined)?.message ?? "the others did not answer in time";
-  const message = `fewer than ${quorums.weak} replicas attest ${params.of} ${params.index} of block ${seq}: ${why}`;
+  const cause = (shared ?? errors[0]) as Error | undefined;
+  const why = (answerOf(shared)?.message ?? cause?.message ?? "too few replicas answered in time") as string;
+  const message = `there is no receipt for ${params.of} ${params.index} of block ${seq}: ${why}`;
   throw new NarsesError("UNAVAILABLE", message, { seq, ...(shared !== undefined && { reason: codeOf(shared) }) });
 }

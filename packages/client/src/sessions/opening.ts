@@ -152,8 +152,9 @@ export class Opening {
     const failures = [...this.#failures]
       .sort(([a], [b]) => a - b)
       .map(([replica, reason]) => `; replica ${replica}: ${reason}`);
+    const answered = [...this.#answers.keys()].sort((a, b) => a - b);
     const text =
-      `replicas ${listed([...this.#answers.keys()].sort((a, b) => a - b))} ` +
+      `${answered.length === 0 ? "no replicas" : `replicas ${listed(answered)}`} ` +
       `reported their progress within ${timeoutMs} ms, but ` +
       `${quorums.strong} are needed to choose a session; connected replicas: ${listed(connected)}${failures.join("")}`;
     return new NarsesError("TIMEOUT", text, { connected, missing, needed: quorums.strong });

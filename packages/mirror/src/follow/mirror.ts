@@ -146,7 +146,7 @@ export class RunningMirror implements Mirror {
       if (this.#isReached(waiter)) return waiter.proceed();
       this.#waiters.add(waiter);
       if (timeoutMs !== Infinity) {
-        const timer = timers.set(timeoutMs, () => fail(this.#timedOut(timeoutMs)));
+        const timer = timers.set(timeoutMs, () => fail(this.#timedOut(timeoutMs, atLeastSeq)));
         cleanUps.push(() => timers.clear(timer));
       }
       const abort = (): void => fail(signal?.reason);
@@ -190,10 +190,11 @@ export class RunningMirror implements Mirror {
     this.#freshness.onProgress();
   }
 
-  #timedOut(timeoutMs: number): NarsesError {
+  #timedOut(timeoutMs: number, atLeastSeq: number): NarsesError {
     const { connected, missing } = this.client.status();
     const reach = `it is at block ${this.#seq} and reaches ${connected.length} of ${connected.length + missing.length} replicas`;
-    const message = `the mirror was not up to date within ${timeoutMs} ms: ${this.#follower.obstacle ?? reach}`;
+    const goal = atLeastSeq > this.#seq ? `did not reach block ${atLeastSeq}` : "was not up to date";
+    const message = `the mirror ${goal} within ${timeoutMs} ms: ${this.#follower.obstacle ?? reach}`;
     return new NarsesError("TIMEOUT", `${message}. Check the cluster with \`status\``, { seq: this.#seq, connected });
   }
 

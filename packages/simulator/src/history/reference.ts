@@ -63,7 +63,7 @@ function brokenInvariant(
 ): Mistake | undefined {
   try {
     if (atOnce(invariant?.(state, { time, version: state.version }), "an invariant must be synchronous") === false)
-      throw new Error("it returned false");
+      return { of: "invariant", id, error: "it returned false" };
     return undefined;
   } catch (error) {
     return { of: "invariant", id, error };

@@ -1,4 +1,5 @@
 /** Runs simulations as one assertion of a test. */
+import { AssertionError } from "node:assert";
 import type { Application } from "@narses/core";
 import type { NextOperation } from "../application.ts";
 import { addCounts, type Counts } from "../coverage/coverage.ts";
@@ -24,8 +25,8 @@ export interface SimulationSummary {
 /**
  * Simulates the application under faults, by default three times on four replicas with every kind of fault.
  *
- * @throws Error that names the seed, if a run fails or breaks the invariant.
- * @throws Error if no operation succeeded in any run, or if no run reached the `upgrade`.
+ * @throws AssertionError that names the seed, if a run fails or breaks the invariant.
+ * @throws AssertionError if no operation succeeded in any run, or if no run reached the `upgrade`.
  * @example
  * test("the replicas agree under faults", async () => {
  *   await assertSimulation(app, { operation: (random) => ({ add: random.int(1, 9) }) });
@@ -41,14 +42,14 @@ export async function assertSimulation<Op>(
     const run = await simulateQuietly(app, { replicas: 4, faults: "all", ...options, seed });
     if (run.outcome !== "ok") {
       const stack = run.stack === undefined ? "" : `\n${run.stack}`;
-      throw new Error(`the run with seed ${seed} failed (${run.outcome}): ${run.detail}${stack}`);
+      throw new AssertionError({ message: `the run with seed ${seed} failed (${run.outcome}): ${run.detail}${stack}` });
     }
     results = addCounts(results, run.results);
     isUpgraded ||= run.version === (app.version ?? 1);
   }
   const warning = nothingSucceeded(results);
-  if (warning !== undefined) throw new Error(warning);
+  if (warning !== undefined) throw new AssertionError({ message: warning });
   if (options.upgrade === true && !isUpgraded)
-    throw new Error(`no run reached version ${app.version} of the rules; run more seeds`);
+    throw new AssertionError({ message: `no run reached version ${app.version} of the rules; run more seeds` });
   return { results };
 }

@@ -1,4 +1,5 @@
 /** Runs an application on the executor of a real replica, with a state in memory and a clock that the test moves. */
+import { AssertionError } from "node:assert";
 import {
   AppRejection,
   conforming,
@@ -37,6 +38,7 @@ import {
 import { genesisHeader, silentLogger } from "@narses/replica/core";
 import { MemoryBackend, openStateOver, type AuthenticatedState } from "@narses/storage/portable";
 import { blockHash, createCodec, decodeResult, encodePayload, type OperationResult } from "@narses/wire";
+import { genesisFor } from "../application.ts";
 
 /** The default time of a new bench, which is the start of the year 2030. */
 const START_MS = 1_893_456_000_000;
@@ -46,7 +48,7 @@ const PARAMETERS = { ...DEFAULT_PARAMETERS, orderedKeys: true, eventsOnce: true 
 
 /** The options of `createTestBench`. */
 export interface TestBenchOptions {
-  /** The data passed to the application's `genesis`. The default is null. */
+  /** The data for the application's `genesis`. A function receives the public keys of alice, bob and carol. */
   readonly genesis?: unknown;
   /** The agreed time at the start, in Unix milliseconds. The default is the start of the year 2030. */
   readonly time?: number;
@@ -72,7 +74,7 @@ export interface TestBench<
   /**
    * Executes an operation, and returns its result as a client would receive it.
    *
-   * @throws AppRejection if the application refuses, and Error with the cause if it fails.
+   * @throws AppRejection if the application refuses, and AssertionError with the cause if it fails.
    * @example
    * assert.throws(() => bench.apply({ add: -1 }, { as: "bob" }), { code: "TOO_LITTLE" });
    */
@@ -88,7 +90,7 @@ export interface TestBench<
   advance(ms: number): void;
   /**
    * Switches to a later version of the rules, by default the newest, and runs the application's `upgrade`.
-   * @throws Error with the cause if `upgrade` fails.
+   * @throws AssertionError with the cause if `upgrade` fails.
    */
   upgrade(version?: number): void;
   /** All events so far, in order. */
@@ -206,7 +208,8 @@ class Bench implements TestBench {
 
   #throwFailure(): void {
     const [cause] = this.#failures.splice(0);
-    if (cause !== undefined) throw new Error(`the state machine failed, and its writes were undone: ${cause}`);
+    if (cause !== undefined)
+      throw new AssertionError({ message: `the state machine failed, and its writes were undone: ${cause}` });
   }
 }
 
@@ -229,7 +232,7 @@ export async function createTestBench<Op, Result, Question, Answer, Types extend
   noteAppVersion(state, running, { appVersion });
   checkAppVersion(state, running, { appVersion });
   const store = leaseStore(state, true);
-  running.genesis?.(structuredClone(genesis), store);
+  running.genesis?.(structuredClone(genesisFor(genesis, ["alice", "bob", "carol"].map(testKey))), store);
   endLease(store);
   return new Bench(running, state, time) as TestBench<Op, Result, Question, Answer, Types>;
 }
