@@ -162,7 +162,7 @@ describe("a mistake is answered with what to do", () => {
     expect(ran).toMatchObject({
       exit: 3,
       err: expect.stringContaining(
-        `port ${port} is taken by another program; stop it, or choose another --port`,
+        `port ${port} of 127.0.0.1 is taken by another program; stop it, or pass another --port`,
       ) as string,
     });
   });

@@ -10,7 +10,7 @@ import { FakeTimers } from "./support/fake-timers.ts";
 const FOUR = { quorums: quorums(4, 1), replicas: [0, 1, 2, 3].map(replicaId) };
 
 test.each<[unknown, RegExp]>([
-  [{ form: 1 }, /unknown option "form"; the options are from, after, signal/],
+  [{ form: 1 }, /unknown option "form"; the options are from, after, to, signal/],
   [1, /got number/],
   [{ from: "1" }, /from must be a slot/],
   [{ from: -1 }, /from must be a slot/],

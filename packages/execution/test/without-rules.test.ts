@@ -68,7 +68,7 @@ const BUGS: readonly Row[] = [
     bug: "a signature from before a key rotation is checked against the new key (cosmos-sdk#15165)",
     edit: {
       file: EPOCHS,
-      find: "(bytes.length < 6 ? undefined : this.of(new DataView(bytes.buffer, bytes.byteOffset).getUint32(2))) ?? this.current",
+      find: "this.of(epochNamedIn(bytes)) ?? this.current",
       replace: "this.current",
     },
     play({ Epochs }) {
