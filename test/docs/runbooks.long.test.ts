@@ -91,31 +91,10 @@ test("the commands of every runbook do what the page says", { timeout: 1_800_000
   await operator.follow("ls replica-0/data/evidence").ends(/FILE\.evidence/);
   await operator.follow("verify evidence").ends(/accused +replica 3/);
 
-  // An operation does not end. The limit is low only for this step, so that a busy machine cannot trip it later.
-  const homes = ["replica-0", "replica-1", "replica-2", "replica-3"];
-  const setLimit = async (operationTimeoutMs: number): Promise<void> => {
-    await Promise.all(homes.map(stop));
-    for (const home of homes) {
-      const path = project.path(`${home}/replica.json`);
-      writeFileSync(path, JSON.stringify({ ...JSON.parse(readFileSync(path, "utf8")), operationTimeoutMs }));
-    }
-  };
-  await setLimit(1_000);
-  await Promise.all(homes.map((home) => start(home)));
-  const spinning = operator.shell(`npx narses submit '{"spin": true}' --dir cluster --timeout 300`);
-  await operator.eventually("npx narses status --dir cluster || true", /(?:halted[^]*){4}/);
-  await operator.follow("abandon plan").ends(/needs 3 signatures/);
-  for (const home of homes.slice(0, 3)) await operator.follow("abandon sign", ["replica-0", home]).ends(/signed: /);
-  await operator.follow("abandon apply").ends(/executes blocks again/);
-  await spinning.ends(/ABANDONED/, 4);
-  await setLimit(30_000);
-  await Promise.all([operator.follow("--retry-operation").prints(READY), ...homes.slice(1).map((home) => start(home))]);
-  await expectHealthy();
-
   // A replica loses its state and its blocks.
   await operator.follow("stop --home replica-3").ends();
   await operator.follow("why --home replica-3").ends(/view/);
-  await operator.follow("wal inspect").ends(/commit/i);
+  await operator.follow("wal inspect").ends(/live records? in [^]*closed cleanly/);
   await operator.follow("rm -r replica-3/data/state").ends();
   await operator.follow("start --home replica-3 --app app.ts --rejoin").prints(READY);
   await expectHealthy();
@@ -150,6 +129,28 @@ test("the commands of every runbook do what the page says", { timeout: 1_800_000
   await operator.follow("sign change.json --home new-3").ends(/complete: narses cluster apply change\.json/);
   await operator.follow("cluster apply").ends(/epoch 1 has begun/);
   await newcomer.prints(READY);
+  await expectHealthy();
+
+  // An operation does not end. The limit is low only for this step, so that a busy machine cannot trip it later.
+  // It comes after the lost disks, because a replica that replays this block would need `abandon apply` again.
+  const homes = ["replica-0", "replica-1", "replica-2", "new-3"];
+  const setLimit = async (operationTimeoutMs: number): Promise<void> => {
+    await Promise.all(homes.map(stop));
+    for (const home of homes) {
+      const path = project.path(`${home}/replica.json`);
+      writeFileSync(path, JSON.stringify({ ...JSON.parse(readFileSync(path, "utf8")), operationTimeoutMs }));
+    }
+  };
+  await setLimit(1_000);
+  await Promise.all(homes.map((home) => start(home)));
+  const spinning = operator.shell(`npx narses submit '{"spin": true}' --dir cluster --timeout 300`);
+  await operator.eventually("npx narses status --dir cluster || true", /(?:halted[^]*){4}/);
+  await operator.follow("abandon plan").ends(/needs 3 signatures/);
+  for (const home of homes.slice(0, 3)) await operator.follow("abandon sign", ["replica-0", home]).ends(/signed: /);
+  await operator.follow("abandon apply").ends(/executes blocks again/);
+  await spinning.ends(/ABANDONED/, 4);
+  await setLimit(30_000);
+  await Promise.all([operator.follow("--retry-operation").prints(READY), ...homes.slice(1).map((home) => start(home))]);
   await expectHealthy();
 
   // A client's key and the administrators are replaced.

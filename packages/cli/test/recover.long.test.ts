@@ -75,7 +75,7 @@ test("the new cluster has the last epoch's configuration, is signed by its admin
     (name) => createKeyFile(site.path(name), { kind: "client", seed: generateSeed() }).publicKey,
   );
   await site.createCluster({ clients: "listed", clientKeys: [eve], appVersion: 1 });
-  await site.submit("old", 9);
+  await site.submit("old", 8);
   await site.stable(8);
   await site.ok("snapshot save @early --dir @old");
   copy("old/replica-2", "behind");
@@ -140,9 +140,9 @@ test("the new cluster has the last epoch's configuration, is signed by its admin
 
   await site.start("new");
   // Submit past the block at which the old cluster's first epoch ended.
-  expect(await site.submit("new", 40)).toEqual({ seq: 40, result: 52 });
+  expect(await site.submit("new", 40)).toEqual({ seq: 40, result: 51 });
   await site.change("new", "--set requestTimeoutTicks=8000", ["alice", "bob"]);
-  expect(await site.submit("new", 1)).toMatchObject({ result: 53 });
+  expect(await site.submit("new", 1)).toMatchObject({ result: 52 });
   await site.ok("verify chain --dir @new");
 });
 
