@@ -134,12 +134,14 @@ export async function bundleForNode(outdir, entries, names = {}) {
 export async function bundleForBrowsers(outdir) {
   const { metafile } = await build({
     absWorkingDir: root,
-    // Nobody imports `offline` and `network`. They make the bundler split the code, so that a page that only verifies
-    // loads no libp2p.
+    // Nobody imports the entries after `protocol`. They make the bundler split the code, so that a page that only
+    // verifies or uses a gateway loads no libp2p.
     entryPoints: {
       client: ENTRIES.client,
       protocol: ENTRIES.protocol,
       offline: "packages/client/src/index.ts",
+      connect: "packages/narses/src/connect-anywhere.ts",
+      receipts: "packages/client/src/verify/receipt.ts",
       network: "packages/network/src/client/client-transport.ts",
     },
     outdir,
