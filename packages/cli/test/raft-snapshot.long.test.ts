@@ -80,6 +80,6 @@ test("saving before the first checkpoint names that cause, even if other replica
   const young = join(root, "young");
   const { homes } = await createCluster(young, { engine: "raft", port });
   await using _replica = await startReplica({ home: homes[0] as string, app, logger: silentLogger });
-  const { exit, err } = await run("snapshot", "save", join(root, "early.snapshot"), "--dir", young);
-  expect([exit, err]).toEqual([5, expect.stringMatching(/^error: .*ask again after the next checkpoint/m)]);
+  const { exit, err } = await run("snapshot", "save", join(root, "early.snapshot"), "--dir", young, "--timeout", "5");
+  expect([exit, err]).toEqual([5, expect.stringMatching(/^error: .*stable checkpoint yet.*a quorum runs/m)]);
 });

@@ -60,7 +60,11 @@ async function firingAfter(hours: number): Promise<readonly string[]> {
 
 const allHealthy = (): Promise<unknown> =>
   until(() =>
-    site.replicas.every((replica) => replica.health().reachable === site.replicas.length && replica.health().ready),
+    site.replicas.every((replica) => {
+      const { reachable, ready } = replica.health();
+      // A replica is ready a moment before it votes, and promtool would stretch that moment over hours.
+      return ready && reachable === site.replicas.length && replica.status().engine.silence === undefined;
+    }),
   );
 
 describe.runIf(hasPromtool)("the alert rules on a real scrape", () => {

@@ -70,12 +70,14 @@ test("a replica without data is ready with the block of its peers, or says that 
 
 test.runIf(existsSync("/proc/self"))("stop waits for a replica that is still loading its program", async () => {
   await site.ok(`init @slow --replicas 1 --port ${await site.port()}`);
-  const program = `import { existsSync } from "node:fs";
+  const program = `import { existsSync, writeFileSync } from "node:fs";
+    writeFileSync("loading", "");
     while (!existsSync("go")) await new Promise((resolve) => setTimeout(resolve, 10));
     export const app = { apply: () => 0 };`;
   writeFileSync(site.path("slow.mjs"), program);
   const { child, exit } = start("--home slow/replica-0 --app slow.mjs");
-  await once(child, "spawn");
+  // At the event "spawn", the kernel may not show the command line yet.
+  await until(() => existsSync(site.path("loading")));
   await site.expectOutput("stop --dir @slow --timeout 1", 5, new RegExp(`^error: process ${child.pid} runs .start.`));
 
   const stopping = site.ok("stop --dir @slow --timeout 100");
