@@ -106,6 +106,8 @@ export class Tips {
       this.#options.onChange();
       if (pauseMs > 0 && !this.#isClosed) await this.#closing.wait(pauseMs);
     }
+    // The epoch has changed. A caller that only waits for `head` would never move on to the new members.
+    if (!this.#isClosed) this.moveTo(this.#next);
   }
 
   /** Returns how long to pause before the next call. */
