@@ -43,6 +43,8 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   // The command kit stands above everything that its commands run.
   cli: ["core", "crypto", "wire", "storage", "network", "replica", "client", "mirror", "simulator", "scenarios"],
   narses: ["core", "crypto", "wire", "network", "replica", "client", "mirror", "simulator", "cli"],
+  // Like an application, it imports only the public package `narses`.
+  coordination: [],
 };
 /** Additional entries of packages, for importers that must not load everything in the main entry. */
 const SECOND_ENTRIES: ReadonlySet<string> = new Set([
@@ -71,6 +73,7 @@ const sources = [
   ...packages.flatMap((p) => filesUnder(join(root, "packages", p, "src"))),
   ...filesUnder(join(root, "apps/ledger/src")),
   ...filesUnder(join(root, "apps/kv/src")),
+  ...filesUnder(join(root, "apps/etcd/src")),
   ...filesUnder(join(root, "apps/ledger/verify-page")),
   ...filesUnder(join(root, "apps/ledger/explorer")),
 ];
@@ -78,6 +81,7 @@ const tests = [
   ...packages.flatMap((p) => filesUnder(join(root, "packages", p, "test"))),
   ...filesUnder(join(root, "apps/ledger/test")),
   ...filesUnder(join(root, "apps/kv/test")),
+  ...filesUnder(join(root, "apps/etcd/test")),
   ...filesUnder(join(root, "test")),
   ...filesUnder(join(root, "bench")),
 ];
@@ -179,10 +183,10 @@ describe("tidy", () => {
     expect(wrong).toEqual([]);
   });
 
-  test("applications and their tests import only the public package", () => {
+  test("applications and their tests import only the public package and what the services share", () => {
     const apps = join(root, "apps");
     const isInternal = (path: string, target: string): boolean =>
-      target.startsWith("@narses/") ||
+      /^@narses\/(?!coordination\/(machine|gateway)$)/.test(target) ||
       (target.startsWith(".") && join(path, "..", target).startsWith(join(root, "packages")));
     const wrong = filesUnder(apps).flatMap((path) =>
       imports(path)
@@ -191,7 +195,7 @@ describe("tidy", () => {
     );
     expect(wrong).toEqual([]);
     for (const app of readdirSync(apps))
-      expect(text(join(apps, app, "package.json"))).not.toMatch(/"@narses\/.*": "workspace/);
+      expect(text(join(apps, app, "package.json"))).not.toMatch(/"@narses\/(?!coordination").*": "workspace/);
   });
 
   test("no source file imports itself through others, not even for types", () => {

@@ -30,6 +30,7 @@ const NAMES = Object.fromEntries(
 /** The programs that `start` in bin/start.js runs, by name. */
 export const PROGRAMS = {
   "program-narses": "packages/narses/src/main.ts",
+  "program-narses-etcd": "apps/etcd/src/main.ts",
   "program-narses-ledger": "apps/ledger/src/main.ts",
   "program-narses-sim": "packages/simulator/src/main.ts",
   "program-demo": "apps/ledger/src/demo/main.ts",

@@ -49,6 +49,8 @@ if (isPacking) {
       "@narses/narses...",
       "--filter",
       "@narses/ledger...",
+      "--filter",
+      "@narses/etcd...",
     ]);
   }
   run(process.execPath, [fileURLToPath(new URL("package.mjs", import.meta.url))]);
