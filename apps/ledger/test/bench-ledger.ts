@@ -46,13 +46,15 @@ export class LedgerOnABench {
   }
 
   store(): OrderedStore {
+    const noIndex = (): never => {
+      throw new TypeError("clusters of the ledger keep no index of keys");
+    };
     return {
       get: (key) => structuredClone(this.state.get(key)),
       put: (key, value) => void this.state.set(key, structuredClone(value)),
       delete: (key) => void this.state.delete(key),
-      range: () => {
-        throw new TypeError("clusters of the ledger keep no index of keys");
-      },
+      range: noIndex,
+      keys: noIndex,
     };
   }
 

@@ -66,9 +66,17 @@ export interface OrderedReader extends AppReader {
    * @throws TypeError or RangeError if the range is invalid.
    * @throws NarsesError CONFIG_INVALID in a cluster without `parameters.orderedKeys`.
    * @example
-   * const keys = store.range({ prefix: "account/", limit: 20 }).map(({ key }) => key);
+   * const accounts = store.range({ prefix: "account/", limit: 20 }).map(({ value }) => value);
    */
   range(range?: KeyRange): readonly AppEntry[];
+  /**
+   * Returns the keys of a range, in key order. It reads no values, so it is much cheaper than `range`.
+   *
+   * @throws the errors of `range`.
+   * @example
+   * for (const key of store.keys({ prefix: "expired/", limit: 100 })) store.delete(key);
+   */
+  keys(range?: KeyRange): readonly string[];
 }
 /** A store that can also list keys in order. */
 export interface OrderedStore extends AppStore, OrderedReader {}

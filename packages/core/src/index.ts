@@ -20,7 +20,7 @@ export {
 export { SESSIONS_PER_ANCHOR, sessionAnchor, sessionNumber } from "./session-number.ts";
 export { toHex, fromHex, bytesEqual } from "./hex.ts";
 export { compareUtf8 } from "./utf8-order.ts";
-export { allEntries, keyBounds, keysInRange, notCut, withoutAfter, type KeyBounds } from "./key-range.ts";
+export { allEntries, keyBounds, keysInRange, keysOfStore, notCut, withoutAfter, type KeyBounds } from "./key-range.ts";
 export { InvariantViolation, assert, assertNever } from "./assert.ts";
 export { describeError, ERROR_CODES, NarsesError, type ErrorCode } from "./errors.ts";
 export { REJECTION_CODES, rejection, verdict, type Verdict, type RejectionCode, type Rejection } from "./reject.ts";

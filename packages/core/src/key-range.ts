@@ -102,6 +102,14 @@ export function keysInRange(keys: Iterable<string>, bounds: KeyBounds): readonly
   return notCut((reverse ? found.reverse() : found).slice(0, limit), bounds);
 }
 
+/** Calls `store.keys`. A store that a program made for release 0.2 lacks that method, so its `range` is used. */
+export function keysOfStore(
+  store: Pick<OrderedReader, "range"> & Partial<OrderedReader>,
+  range: KeyRange | undefined,
+): readonly string[] {
+  return store.keys?.(range) ?? store.range(range).map(({ key }) => key);
+}
+
 /**
  * Iterates over all entries of a range in key order, however many there are. It reads `RANGE_LIMIT_MAX` entries at a
  * time, so a write during the iteration is visible only if it falls in a part that has not been read yet.

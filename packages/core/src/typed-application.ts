@@ -7,6 +7,7 @@ import {
   type OrderedStore,
   type QuestionContext,
 } from "./application.ts";
+import { keysOfStore } from "./key-range.ts";
 import { defineStateMachine, type Definition } from "./definition.ts";
 import type { StandardSchema } from "./standard-schema.ts";
 import { storable } from "./storable.ts";
@@ -80,6 +81,7 @@ function checkedContext(context: OperationContext): HandlerContext<unknown, AppT
     put: (key, value) => plain.put(key, storable(value, "value")),
     delete: (key) => plain.delete(key),
     range: (range) => plain.range(range),
+    keys: (range) => keysOfStore(plain, range),
   };
   return {
     ...context,

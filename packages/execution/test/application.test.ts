@@ -4,6 +4,7 @@ import {
   AppRejection,
   defineStateMachine,
   RANGE_LIMIT_MAX,
+  type OrderedReader,
   seqNum,
   type Application,
   type Batch,
@@ -170,6 +171,30 @@ describe("ranges", () => {
         [],
       ],
     ]);
+  });
+
+  test("of keys read no values, with and without the guard", () => {
+    const app = doing({
+      fill: ({ store }) => ["k/b", "k/a", "k/c", "l"].forEach((key, i) => store.put(key, i)),
+      keys: ({ store }) => {
+        store.put("k/0", 1);
+        store.delete("k/c");
+        return [store.keys({ prefix: "k/" }), store.keys({ after: "l", reverse: true, limit: 1 })];
+      },
+    });
+    for (const machine of [app, guardDeterminism(app) as Application]) {
+      const { run, state } = rigOf(machine);
+      run(1, "fill");
+      const get = vi.spyOn(state, "get");
+      expect(run(2, "keys")).toEqual([[["k/0", "k/a", "k/b"], ["k/b"]]]);
+      expect(get.mock.calls.filter(([key]) => /k\/[ab]$/.test(key))).toEqual([]);
+    }
+  });
+
+  test("work under the guard on a store that was written for release 0.2 and lacks `keys`", () => {
+    const app = guardDeterminism({ apply: () => null, query: (_, { store }) => (store as OrderedReader).keys() });
+    const store = { get: () => 1, range: () => [{ key: "a", value: 1 }] };
+    expect(app.query?.(null, { store } as never)).toEqual(["a"]);
   });
 
   test("an oversized range is refused unless it has a limit, and allEntries returns all of it in either direction", () => {

@@ -56,6 +56,7 @@ class Watched {
       put,
       delete: (key) => store.delete(key),
       range: (range) => (store as OrderedStore).range(range),
+      keys: (range) => (store as OrderedStore).keys(range),
     });
     // A refused operation has thrown by now, so none of its writes are recorded.
     const moves = [...written].flatMap(([account, balances]) =>

@@ -4,6 +4,7 @@
 import {
   keyBounds,
   keysInRange,
+  keysOfStore,
   RANGE_LIMIT_MAX,
   type AppEntry,
   type AppReader,
@@ -33,7 +34,7 @@ export class ShadowStore implements OrderedStore {
 
   /** The read-only view that a query receives, as in production. */
   get reader(): OrderedReader {
-    return { get: (key) => this.get(key), range: (range) => this.range(range) };
+    return { get: (key) => this.get(key), range: (range) => this.range(range), keys: (range) => this.keys(range) };
   }
 
   get writes(): ReadonlyMap<string, Written> {
@@ -46,16 +47,16 @@ export class ShadowStore implements OrderedStore {
     return written === null ? undefined : this.#outside(() => decode(written));
   }
 
-  range(range: KeyRange = {}): readonly AppEntry[] {
+  range(range?: KeyRange): readonly AppEntry[] {
+    return this.keys(range).map((key) => ({ key, value: this.get(key) }));
+  }
+
+  keys(range: KeyRange = {}): readonly string[] {
     return this.#outside(() => {
       const bounds = keyBounds(range);
       const keys = new Set(unwritten(this.#base as OrderedReader, this.#writes, range, bounds));
       for (const [key, written] of this.#writes) if (written !== null) keys.add(key);
-      const valueOf = (key: string): unknown => {
-        const written = this.#writes.get(key);
-        return written ? decode(written) : this.#base.get(key);
-      };
-      return keysInRange(keys, bounds).map((key) => ({ key, value: valueOf(key) }));
+      return keysInRange(keys, bounds);
     });
   }
 
@@ -86,9 +87,9 @@ function unwritten(
 ): readonly string[] {
   const found: string[] = [];
   for (let rest = range; found.length < limit; ) {
-    const page = base.range({ ...rest, limit: RANGE_LIMIT_MAX });
-    found.push(...page.map(({ key }) => key).filter((key) => !writes.has(key)));
-    const last = page.at(-1)?.key;
+    const page = keysOfStore(base, { ...rest, limit: RANGE_LIMIT_MAX });
+    found.push(...page.filter((key) => !writes.has(key)));
+    const last = page.at(-1);
     if (page.length < RANGE_LIMIT_MAX || last === undefined) break;
     const { prefix, ...plain } = rest;
     // A prefix gives no explicit end bound here. The caller filters the keys against the range again.

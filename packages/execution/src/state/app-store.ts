@@ -80,15 +80,17 @@ class LeasedReader<State extends StateReader> implements OrderedReader {
     }
   }
 
-  range(range: KeyRange = {}): readonly AppEntry[] {
+  range(range?: KeyRange): readonly AppEntry[] {
+    const keys = this.keys(range);
+    return useLease(this, (state) => keys.map((key) => ({ key, value: read(state, appKey(key)) })));
+  }
+
+  keys(range: KeyRange = {}): readonly string[] {
     const bounds = keyBounds(range, this.#rangeMax);
     inUse(this);
     if (!this.#ordered) throw notOrdered();
-    const keys = notCut(
-      useLease(this, (state) => indexedKeys(state, APP_INDEX, bounds)),
-      bounds,
-    );
-    return useLease(this, (state) => keys.map((key) => ({ key, value: read(state, appKey(key)) })));
+    const found = useLease(this, (state) => indexedKeys(state, APP_INDEX, bounds));
+    return notCut(found, bounds);
   }
 
   // These functions are not methods, because the application holds this object and must not be able to call them.

@@ -77,11 +77,13 @@ export class PlainState implements OrderedStore {
     this.values.set(key, undefined);
   }
 
-  range(range: KeyRange = {}): readonly AppEntry[] {
-    return keysInRange(
-      this.values.entries().map(([key]) => key),
-      keyBounds(range),
-    ).map((key) => ({ key, value: this.get(key) }));
+  range(range?: KeyRange): readonly AppEntry[] {
+    return this.keys(range).map((key) => ({ key, value: this.get(key) }));
+  }
+
+  keys(range: KeyRange = {}): readonly string[] {
+    const all = this.values.entries().map(([key]) => key);
+    return keysInRange(all, keyBounds(range));
   }
 
   /** Returns the context for the next operation, and clears the emitted events. */
