@@ -206,6 +206,11 @@ export interface Parameters {
    * that subscribers get each event once. It changes the hashes of blocks, so it is off in clusters that 0.2 made.
    */
   readonly eventsOnce?: boolean;
+  /**
+   * The state has 2 to this power pages, from 12 to 20. A page is hashed whole when one of its keys changes, so choose
+   * 20 for a state that may exceed about 100 MB. It can be chosen only when the cluster is created.
+   */
+  readonly stateBits?: number;
 }
 
 export const TICK_MS = 10;
@@ -248,10 +253,13 @@ export const DEFAULT_PARAMETERS: Parameters = {
  * configuration holds them only if they differ from these values. Adding a parameter therefore never changes the id of
  * an existing cluster.
  */
-export const LATER_PARAMETERS: Readonly<Required<Pick<Parameters, "orderedKeys" | "leaseTicks" | "eventsOnce">>> = {
+export const LATER_PARAMETERS: Readonly<
+  Required<Pick<Parameters, "orderedKeys" | "leaseTicks" | "eventsOnce" | "stateBits">>
+> = {
   orderedKeys: false,
   leaseTicks: 0,
   eventsOnce: false,
+  stateBits: 16,
 };
 
 /** Every parameter that a cluster file may name, with its default for small clusters. */
@@ -396,6 +404,7 @@ export function checkParameters(p: Parameters): void {
     if (value === undefined || typeof value === "boolean") continue;
     throw invalid(`parameters.${name}`, `must be true or false, got ${String(value)}`);
   }
+  if (p.stateBits !== undefined) range("parameters.stateBits", p.stateBits, 12, STATE_BITS_MAX);
   // Heartbeats are at most `statusIntervalTicks` apart, and one must be answered before the previous lease ends.
   const { leaseTicks = 0 } = p;
   if (leaseTicks !== 0)

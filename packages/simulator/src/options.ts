@@ -238,6 +238,7 @@ export function drawNextParameters(
   const {
     orderedKeys,
     eventsOnce,
+    stateBits,
     bundleBytesMax,
     largeBundleBytes,
     sessionWindow,
@@ -257,6 +258,7 @@ export function drawNextParameters(
     sessionWindow: Math.max(sessionWindow, drawn.sessionWindow),
     ...(orderedKeys !== undefined && { orderedKeys }),
     ...(eventsOnce !== undefined && { eventsOnce }),
+    ...(stateBits !== undefined && { stateBits }),
   };
   if (engine === undefined) return next;
   // The clock drift of a run is safe for leases only if the run began with leases.

@@ -185,6 +185,8 @@ function unsafeBecause(current: ClusterConfig, next: ClusterConfig): string | un
     if (current[field] !== next[field]) return `${field} cannot change`;
   if (next.parameters.orderedKeys !== current.parameters.orderedKeys)
     return "parameters.orderedKeys is of the layout of the state, and cannot change";
+  if (next.parameters.stateBits !== current.parameters.stateBits)
+    return "parameters.stateBits sets the layout of the state, and cannot change";
   if ((next.appVersion ?? 1) < (current.appVersion ?? 1))
     return "appVersion can only grow: nobody takes back what the rules of a later version wrote";
   if (next.parameters.sessionWindow < current.parameters.sessionWindow)

@@ -78,7 +78,11 @@ export async function restoreMember(home: string, file: string, options: Snapsho
       refuseUsed(files, directory);
       directory.markVotesLost();
       keepLinks(files); // The snapshot may come from an epoch that the home did not know.
-      const state = await openStateStore({ directory: directory.state, hasher });
+      const state = await openStateStore({
+        directory: directory.state,
+        hasher,
+        bucketBits: cluster.parameters.stateBits,
+      });
       try {
         await stagePages(await state.stage(), snapshot.pages(options));
       } finally {

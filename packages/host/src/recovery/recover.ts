@@ -98,7 +98,7 @@ async function filled(
   bucketBits: number | undefined,
   fill: (state: AuthenticatedState) => Promise<Head>,
 ): Promise<Pick<Base, "state" | "head">> {
-  const state = await openStateStore({ directory, hasher, ...(bucketBits !== undefined && { bucketBits }) });
+  const state = await openStateStore({ directory, hasher, bucketBits });
   try {
     return { state, head: await fill(state) };
   } catch (error) {
@@ -149,7 +149,11 @@ async function openBase(
   return {
     source: "genesis",
     proven: true,
-    ...(await filled(directory, undefined, async (state) => (await openHeads({ ...parts, state })).genesis)),
+    ...(await filled(
+      directory,
+      cluster.parameters.stateBits,
+      async (state) => (await openHeads({ ...parts, state })).genesis,
+    )),
   };
 }
 

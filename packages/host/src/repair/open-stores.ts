@@ -91,7 +91,8 @@ async function open(options: StoresOptions, isRepaired: boolean): Promise<OpenSt
     },
   };
   try {
-    const state = await openStateStore({ ...shared, directory: directory.state, hasher });
+    const bucketBits = cluster.parameters.stateBits;
+    const state = await openStateStore({ ...shared, directory: directory.state, hasher, bucketBits });
     resources.add(state, () => state.close());
     const blocks = await openBlockStore({ ...shared, directory: directory.blocks, codec: codecOf(epochs) });
     resources.add(blocks, () => blocks.close());
@@ -158,7 +159,8 @@ async function resetState(options: StoresOptions): Promise<void> {
 
 async function storeGenesisBlock({ directory, epochs, app }: StoresOptions): Promise<void> {
   const { cluster, clusterId } = epochs.current;
-  const scratch = { state: await memoryStateStore({ hasher }), blocks: memoryBlockStore(), logger: silentLogger };
+  const state = await memoryStateStore({ hasher, bucketBits: cluster.parameters.stateBits });
+  const scratch = { state, blocks: memoryBlockStore(), logger: silentLogger };
   await openHeads({ ...scratch, cluster, clusterId, epochs, app, hasher, mustExist: false });
   const genesis = await scratch.blocks.get(seqNum(0));
   const blocks = await openBlockStore({ directory: directory.blocks, codec: codecOf(epochs) });

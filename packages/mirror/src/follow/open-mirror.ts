@@ -29,6 +29,7 @@ function explainIn(directory: string | undefined): (error: unknown) => Error {
     const problems: Partial<Record<typeof error.code, string>> = {
       DATA_CORRUPT: `is damaged: ${what}; delete it, and the mirror fetches the state again at its next start`,
       DATA_DIR_FOREIGN: `cannot be used: ${what}; pass another \`dir\``,
+      ...(error.data["field"] === "bucketBits" && { CONFIG_INVALID: "belongs to another cluster; pass another `dir`" }),
       DATA_DIR_LOCKED: "is in use; close the mirror that has it open, or pass another `dir`",
     };
     const problem = problems[error.code];
@@ -60,7 +61,8 @@ async function checkGenesis(client: AppClient, stateRoot: string): Promise<void>
 export async function openMirror(client: AppClient, app: Application, options: MirrorOptions): Promise<Mirror> {
   const { dir, startMs = START_MS_DEFAULT, logger = silentLogger, signal } = options;
   const explain = explainIn(dir);
-  const opening = dir === undefined ? memoryStateStore({ hasher }) : openStateStore({ directory: dir, hasher });
+  const layout = { hasher, bucketBits: client.epochs.current.cluster.parameters.stateBits };
+  const opening = dir === undefined ? memoryStateStore(layout) : openStateStore({ ...layout, directory: dir });
   const state = await opening.catch(async (error: unknown) => {
     await client.close();
     throw explain(error);

@@ -142,7 +142,7 @@ export async function openReplay(cluster: ClusterConfig, app: StateMachine): Pro
     epochs,
     intercept: inChain.intercept,
     blocks: new LastBlock(),
-    state: await memoryStateStore({ hasher }),
+    state: await memoryStateStore({ hasher, bucketBits: cluster.parameters.stateBits }),
   };
   let epoch = epochs.first;
   let instance = await startInstance(epoch, parts);

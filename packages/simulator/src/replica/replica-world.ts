@@ -46,7 +46,7 @@ import { Violation } from "../base/violation.ts";
 import type { WireKeyring } from "./wire-keyring.ts";
 import { CLIENT_ENDPOINT, type Seat, World } from "../world.ts";
 
-/** The state has 2 to this power pages. With few pages, checkpoints are cheap and keys share pages. */
+/** The state has 2 to this power pages, unless the run sets `stateBits`. Few pages are cheap, and keys share them. */
 const BUCKET_BITS = 6;
 const RESTART_MEAN_US = 50_000;
 const GARBAGE_PROBABILITY = 0.002;
@@ -135,7 +135,7 @@ export class ReplicaWorld extends World implements ReplicaNodeWorld<ReplicaNode>
           keyOf: (name) => setup.cryptography.realKey(name),
           random: this.random.split("real clients"),
           mirrors: plan.mirrors ?? 0,
-          bucketBits: BUCKET_BITS,
+          bucketBits: plan.parameters.stateBits ?? BUCKET_BITS,
         });
   }
 
@@ -183,7 +183,7 @@ export class ReplicaWorld extends World implements ReplicaNodeWorld<ReplicaNode>
         executionMeanUs,
         checkpointMeanUs,
         signingKey,
-        bucketBits: BUCKET_BITS,
+        bucketBits: this.plan.parameters.stateBits ?? BUCKET_BITS,
         config: this.configOf(id),
         signer: this.keyring.signerWith(signingKey),
         clockOffsetMs: random.int(-clockSkewMaxMs, clockSkewMaxMs) / 2,
