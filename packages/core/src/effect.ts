@@ -38,7 +38,7 @@ export type Effect<P extends Protocol = Pbft> =
   /**
    * Stop executing, fetch the state at this certified checkpoint from other replicas, and then report `transferred`.
    *
-   * During the transfer the effect may repeat with a later target, which perhaps only f + 1 replicas have signed.
+   * During the transfer the effect may repeat with another target, which perhaps only f + 1 replicas have signed.
    * Either target is acceptable, but peers drop old checkpoints. No `execute` effect occurs during a transfer.
    */
   | { readonly type: "transfer"; readonly target: StableCheckpoint; readonly reason: "behind" | "diverged" }

@@ -106,7 +106,8 @@ export type PaxosMessage =
   | Accepted
   /**
    * Offers a checkpoint to fetch. The leader's log begins after `base`. The offer is for a replica that has not learned
-   * the decisions up to there, or that is fetching an older checkpoint.
+   * the decisions up to there, or that is fetching an older checkpoint. `ballot` is 0 in a candidate's offer to a
+   * replica that lacks the state.
    */
   | {
       readonly type: "offer";

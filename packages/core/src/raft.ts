@@ -73,6 +73,7 @@ export interface Append {
 /** Offers a checkpoint to a follower that has not committed up to `base`, or that is fetching an older checkpoint. */
 export interface Offer {
   readonly type: "offer";
+  /** The leader's term. It is 0 in a candidate's offer to a replica that lacks the state. */
   readonly term: number;
   /** The leader's log begins after this slot. */
   readonly base: SeqNum;

@@ -7,7 +7,7 @@
  * A leader keeps more, up to a bound, for a follower that fetches a state. Otherwise a transfer that takes longer than
  * one log window would always be followed by another.
  */
-import { assert, type Batch, type Digest, type SeqNum, type Snapshot } from "@narses/core";
+import { assert, type Batch, type Digest, type SeqNum, type Snapshot, view, type View } from "@narses/core";
 import { CATCH_UP_BYTES_MAX, CATCH_UP_SILENT_TICKS_MAX, CATCH_UP_SLOTS_MAX } from "./limits.ts";
 import { forget } from "./request.ts";
 import type { CrashProtocol, CrashReplica } from "./state.ts";
@@ -63,16 +63,32 @@ export function persistBase(r: CrashReplica, base: Snapshot): void {
 }
 
 /**
- * Decides whether to fetch the state that the leader offers. The leader's log begins after `base`. Any replica may
- * supply the state, because the root verifies it.
+ * The term or ballot of an offer from a candidate. A joining replica cannot vote before it has a state, and its peers
+ * may have dropped the one that it wants. The election may need its vote, so each candidate offers its own checkpoint.
+ *
+ * No leader ever has this number, and a replica can only join an epoch that begins above it. Release 0.2 therefore
+ * rejects such an offer as outdated, and does not take its sender for a leader.
+ */
+export const NO_LEADER: View = view(0);
+
+/**
+ * Decides whether to fetch the state that a leader or a candidate offers. The sender's log begins after `base`. Every
+ * checkpoint is decided state, and any replica may supply it, because the root verifies it.
  */
 export function considerOffer<Target extends Snapshot>(
   r: CrashReplica<CrashProtocol, Target>,
   base: SeqNum,
   target: Target,
 ): void {
-  // An offer may arrive late. If the leader's log reaches back to this replica's commit index, no transfer is needed.
-  if (r.transfer === undefined ? base > r.commit : target.seq > r.transfer.seq) r.transfer = target;
+  if (target.seq === r.transfer?.seq) return;
+  // An offer may arrive late. If the sender's log reaches back to this replica's commit index, no transfer is needed.
+  // Otherwise even an earlier checkpoint replaces the target, because only a failed leader may have had the later one.
+  const isNeeded = base > r.commit;
+  const isLater = r.transfer !== undefined && target.seq > r.transfer.seq;
+  if (!isNeeded && !isLater) return;
+  r.transfer = target;
+  // If this checkpoint was the target once before, it must be requested again.
+  r.targets.delete(target.seq);
 }
 
 /**

@@ -23,6 +23,6 @@ export type { CrashPeer, CrashProtocol, CrashReplica } from "./state.ts";
 export { initialState, peersOf, recoveredBase } from "./recover.ts";
 export { advanceTime, beginHeartbeat, beginStep, checkSharedInvariants, flushOutbox, onSharedInput } from "./step.ts";
 export { executeSlot, mayExecuteNext, onExecuted } from "./execute.ts";
-export { considerOffer, finishTransfer, oldestKept, persistBase, requestTransfer } from "./catch-up.ts";
+export { considerOffer, finishTransfer, NO_LEADER, oldestKept, persistBase, requestTransfer } from "./catch-up.ts";
 export { amnesiaTick, settleBlank } from "./amnesia.ts";
 export { statusOf } from "./status.ts";

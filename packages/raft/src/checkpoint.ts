@@ -1,10 +1,11 @@
 /** Applies checkpoints and fetched states to the Raft log. The rules are in `catch-up.ts` of `crash`. */
 import type { Digest, ReplicaId, SeqNum, StableCheckpoint } from "@narses/core";
-import { considerOffer, finishTransfer, oldestKept, persistBase, requestTransfer } from "@narses/crash";
+import { considerOffer, finishTransfer, NO_LEADER, oldestKept, persistBase, requestTransfer } from "@narses/crash";
 import { isFromLeader } from "./append.ts";
 import { beginAfter, termAt } from "./log.ts";
 import type { Offer, Target } from "./messages.ts";
 import { isVoter } from "./quorum.ts";
+import { enterTerm } from "./role.ts";
 import { latest, post, type Replica } from "./state.ts";
 
 /** Records that the state as of `seq` is durable, and shortens the log if it can. */
@@ -23,8 +24,14 @@ function beginAt(r: Replica, checkpoints: Target[]): void {
   beginAfter(r.log, checkpoints[0] as Target);
 }
 
-/** Handles the leader's offer of a state to fetch. */
+/** Offers this candidate's checkpoint to a replica that cannot vote because it lacks the state. */
+export function offerAsCandidate(r: Replica, to: ReplicaId): void {
+  post(r, to, { type: "offer", term: NO_LEADER, round: 0, base: r.log.base.seq, target: latest(r) });
+}
+
+/** Handles an offer of a state to fetch. */
 export function onOffer(r: Replica, from: ReplicaId, { term, round, base, target }: Offer): void {
+  if (term === NO_LEADER) return onCandidateOffer(r, from, base, target);
   if (!isFromLeader(r, from, term)) return;
   considerOffer(r, base, target);
   post(r, from, {
@@ -35,6 +42,13 @@ export function onOffer(r: Replica, from: ReplicaId, { term, round, base, target
     match: r.commit,
     fetching: r.transfer !== undefined,
   });
+}
+
+function onCandidateOffer(r: Replica, from: ReplicaId, base: SeqNum, target: Target): void {
+  if (isVoter(r)) return;
+  // A log must never hold a later term than the current one.
+  if (target.term > r.term) enterTerm(r, target.term, `replica ${from} has a checkpoint of term ${target.term}`);
+  considerOffer(r, base, target);
 }
 
 /** Resumes from a fetched state, which is now durable and has replaced the local one. */

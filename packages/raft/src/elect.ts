@@ -7,6 +7,7 @@
  */
 import type { ReplicaId } from "@narses/core";
 import { hearsLeader } from "@narses/crash";
+import { offerAsCandidate } from "./checkpoint.ts";
 import { isAsLong, lastOf } from "./log.ts";
 import type { Campaign, Refusal, VoteReply, VoteRequest } from "./messages.ts";
 import { isElected, isVoter } from "./quorum.ts";
@@ -65,6 +66,7 @@ function refusalOf(r: Replica, from: ReplicaId, { term, last, wallMs }: VoteRequ
 }
 
 export function onVoteReply(r: Replica, from: ReplicaId, { term, to, refusal }: VoteReply): void {
+  if (refusal === "lacks the state" && isVoter(r)) offerAsCandidate(r, from);
   // Only a refusal can move this replica to a later term. A peer that grants a pre-vote for the next term may be in
   // that term already.
   if (refusal !== undefined && term > r.term) return enterTerm(r, term, `replica ${from} is in term ${term}`);

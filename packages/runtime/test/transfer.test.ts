@@ -210,7 +210,7 @@ test("a transfer switches to a later checkpoint when the donors have dropped its
   open = true;
   await until("replica 3 has taken over a state", () => status(c, 3).lastTransfer !== null);
   expect(status(c, 3).lastTransfer?.seq).toBeGreaterThan(first);
-  expect(logged(c, 3, "goes on for the later checkpoint")).toBe(true);
+  expect(logged(c, 3, "goes on for checkpoint")).toBe(true);
   await until("all agree", () => agreed(c, 28));
 });
 

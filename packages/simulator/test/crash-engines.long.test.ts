@@ -49,6 +49,10 @@ test.each(ENGINES)("%s: a replica that lost its disk votes again", async (engine
   expect(await failures(engine, [1, 2, 3], { n: 3, faults: "crash", wipes: 1 })).toEqual([]);
 });
 
+test("raft: the leader loses its disk while a joining replica wants a state that all peers have dropped", async () => {
+  expect(await failures("raft", [2903419], { n: 3, chaosMs: 1_000, mirrors: 1 })).toEqual([]);
+});
+
 test.each(ENGINES)("%s: the same seed gives the same trace, and f above 0 is refused", async (engine) => {
   const hashes = await Promise.all([1, 2].map(async () => (await simulate({ seed: 4, engine })).traceHash));
   expect(hashes[0]).toBe(hashes[1]);

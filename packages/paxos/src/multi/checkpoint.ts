@@ -1,9 +1,10 @@
 /** Applies checkpoints and fetched states to the Multi-Paxos log. The rules are in `catch-up.ts` of `crash`. */
 import type { Digest, PaxosMessage, ReplicaId, SeqNum, StableCheckpoint } from "@narses/core";
-import { considerOffer, finishTransfer, oldestKept, persistBase, requestTransfer } from "@narses/crash";
+import { considerOffer, finishTransfer, NO_LEADER, oldestKept, persistBase, requestTransfer } from "@narses/crash";
 import { isFromLeader } from "./accept.ts";
 import { beginAfter } from "./log.ts";
-import type { Replica } from "./state.ts";
+import { isVoter } from "./quorum.ts";
+import { post, type Replica } from "./state.ts";
 
 /** Records that the state as of `seq` is durable, and shortens the log if it can. */
 export function onCheckpointed(r: Replica, seq: SeqNum, root: Digest): void {
@@ -16,12 +17,19 @@ export function onCheckpointed(r: Replica, seq: SeqNum, root: Digest): void {
   if (kept > 0) beginAfter(r.log, (r.checkpoints[0] as { readonly seq: SeqNum }).seq);
 }
 
-/** Handles the leader's offer of a state to fetch. */
+/** Offers this candidate's checkpoint to a replica that cannot promise because it lacks the state. */
+export function offerAsCandidate(r: Replica, to: ReplicaId): void {
+  const target = r.checkpoints.at(-1);
+  if (target !== undefined) post(r, to, { type: "offer", ballot: NO_LEADER, round: 0, base: r.log.base, target });
+}
+
+/** Handles an offer of a state to fetch. */
 export function onOffer(
   r: Replica,
   from: ReplicaId,
   { ballot, round, base, target }: Extract<PaxosMessage, { type: "offer" }>,
 ): void {
+  if (ballot === NO_LEADER) return isVoter(r) ? undefined : considerOffer(r, base, target);
   if (!isFromLeader(r, from, ballot)) return;
   considerOffer(r, base, target);
   r.ackRound = round;

@@ -17,6 +17,7 @@ import {
 } from "@narses/core";
 import { hearsLeader } from "@narses/crash";
 import { ballotAbove } from "../proposer.ts";
+import { offerAsCandidate } from "./checkpoint.ts";
 import { next, part, put, votesAfter } from "./log.ts";
 import { isElected, isPrevented, isVoter } from "./quorum.ts";
 import { enterBallot, follow, noteBallot, stepDown } from "./role.ts";
@@ -104,6 +105,7 @@ function objectionTo(r: Replica, { ballot, kind, after, wallMs }: Omit<Prepare, 
 
 export function onPromised(r: Replica, from: ReplicaId, { ballot, to, objection, votes, more }: Promised): void {
   noteBallot(r, ballot);
+  if (objection === "lacks the state" && isVoter(r)) offerAsCandidate(r, from);
   // Ignore an answer to a different request, or to a part that was already answered.
   if (
     r.bid?.ballot !== to.ballot ||

@@ -100,7 +100,7 @@ export interface TransferOptions {
 }
 
 export interface Transfer {
-  /** Starts a transfer, or gives the running transfer a later target. */
+  /** Starts a transfer, or gives the running transfer another target. */
   start(target: StableCheckpoint, reason: TransferReason): void;
   message(from: ReplicaId, message: StateAnswer): void;
   peer(replica: ReplicaId, connected: boolean): void;
@@ -285,7 +285,7 @@ class StateReceiver implements Transfer {
   }
 
   /**
-   * Switches to a later target if the donors no longer serve the current one. A later checkpoint is or will be
+   * Switches to the engine's latest target if the donors no longer serve the current one. That checkpoint is or will be
    * certified.
    *
    * Silent donors do not count, because they could hold the transfer at a target that all others have dropped. Once
@@ -297,7 +297,7 @@ class StateReceiver implements Transfer {
   #reconsider(job: Job, fetch: Fetch): void {
     const answers = this.#sources.some(({ usable, stalled }) => usable && !stalled);
     const dropped = this.#sources.filter(({ gone }) => gone).length > faultsTolerated(this.#options.replicas);
-    if ((!answers || dropped) && job.target.seq > fetch.target.seq)
+    if ((!answers || dropped) && job.target.seq !== fetch.target.seq)
       return this.#later(async () => (job.fetch === fetch ? this.#fetchTarget(job) : undefined));
     if (this.#sources.some(({ usable }) => usable)) {
       job.aloneSince = undefined;
@@ -318,10 +318,7 @@ class StateReceiver implements Transfer {
     const { hasher, send, fatal, logger } = this.#options;
     const { target } = job;
     if (earlier !== undefined)
-      logger.info(
-        { seq: target.seq, root: target.root },
-        `state transfer goes on for the later checkpoint ${target.seq}`,
-      );
+      logger.info({ seq: target.seq, root: target.root }, `state transfer goes on for checkpoint ${target.seq}`);
     job.fetch = new Fetch({
       target,
       staging,
