@@ -3,7 +3,6 @@
  * the approximate bytes of each step, so the caller sets the pace. The stores may be in use meanwhile.
  */
 import { NarsesError, seqNum, type BlockStore } from "@narses/core";
-import { isZero } from "./bytes.ts";
 import type { AuthenticatedState } from "./state/state-store.ts";
 
 /** @throws NarsesError DATA_CORRUPT if a block is damaged or missing. */
@@ -22,7 +21,9 @@ export async function* scrubPages(
   for (let bucket = 0; bucket < 2 ** state.bucketBits; bucket++) {
     // Each page comes from the newest checkpoint. Holding one for a whole pass would keep old pages on the disk.
     const checkpoint = state.checkpoints.at(-1);
-    if (checkpoint === undefined || isZero(checkpoint.nodes.node(0, bucket))) continue;
+    if (checkpoint === undefined) return;
+    bucket = checkpoint.nodes.nextPage(bucket);
+    if (bucket === 2 ** state.bucketBits) return;
     const page = await checkpoint.page(bucket).catch((error: unknown) => {
       const isDropped = !state.checkpoints.includes(checkpoint);
       if (isDropped && !(error instanceof NarsesError && error.code === "DATA_CORRUPT")) return undefined;

@@ -10,10 +10,10 @@
  */
 import { crc32 } from "node:zlib";
 import { digest, fromHex, NarsesError, toHex, type Digest, type Hasher } from "@narses/core";
-import { getU32, isZero, putU32 } from "../bytes.ts";
+import { getU32, putU32 } from "../bytes.ts";
 import { dataVersion } from "../errors.ts";
 import { HASH_BYTES } from "../state/page.ts";
-import { HashTree, type TreeNodes } from "../state/tree.ts";
+import { HashTree, type PageTree } from "../state/tree.ts";
 
 const MAGIC = new TextEncoder().encode("NARSES SNAPSHOT\n");
 const FORMAT = 1;
@@ -78,14 +78,13 @@ export function decodePrelude(bytes: Uint8Array, file: string): Prelude {
  * undefined at the end.
  */
 export function tableEntries(
-  nodes: TreeNodes,
+  nodes: PageTree,
   from = 0,
   max: number = 2 ** nodes.bits,
 ): { readonly entries: Uint8Array; readonly next: number | undefined } {
   const buckets: number[] = [];
-  let bucket = from;
-  for (; bucket < 2 ** nodes.bits && buckets.length < max; bucket++)
-    if (!isZero(nodes.node(0, bucket))) buckets.push(bucket);
+  let bucket = nodes.nextPage(from);
+  for (; bucket < 2 ** nodes.bits && buckets.length < max; bucket = nodes.nextPage(bucket + 1)) buckets.push(bucket);
   const entries = new Uint8Array(buckets.length * ENTRY_BYTES);
   buckets.forEach((each, i) => {
     putU32(entries, i * ENTRY_BYTES, each);

@@ -7,7 +7,7 @@ import { FETCH_STATE, dataCorrupt } from "../errors.ts";
 import type { BackendSnapshot, PageBackend, StateWrite } from "./backend.ts";
 import { makeProof, type StateProof } from "./proof.ts";
 import { bucketOf } from "./state-key.ts";
-import { leafHash, type HashTree, type TreeNodes } from "./tree.ts";
+import { leafHash, type HashTree, type PageTree } from "./tree.ts";
 
 export const CHECKPOINTS_KEPT = 2;
 /**
@@ -20,7 +20,7 @@ export const CHECKPOINTS_IN_FLIGHT_MAX = 8;
 export interface StateCheckpoint {
   readonly seq: SeqNum;
   readonly root: Digest;
-  readonly nodes: TreeNodes;
+  readonly nodes: PageTree;
   /**
    * Returns the encoded page of a bucket, verified against its leaf hash. An empty page has no bytes.
    * @throws NarsesError CLOSED once two newer checkpoints exist and this one is not held, or DATA_CORRUPT.

@@ -15,8 +15,7 @@ export async function* entriesOf(
 ): AsyncGenerator<readonly [key: string, value: Uint8Array]> {
   const { nodes } = checkpoint;
   const { from, to } = bucketsOf(namespace, nodes.bits);
-  for (let bucket = from; bucket < to; bucket++) {
-    if (nodes.node(0, bucket).every((byte) => byte === 0)) continue;
+  for (let bucket = nodes.nextPage(from); bucket < to; bucket = nodes.nextPage(bucket + 1)) {
     const page = decodePage(bucket, await checkpoint.page(bucket));
     for (const [i, key] of (page?.keys ?? []).entries()) yield [key, page?.values[i] ?? new Uint8Array(0)];
   }

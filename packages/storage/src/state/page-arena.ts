@@ -22,11 +22,13 @@ export interface Slab {
   readonly buffer: ArrayBuffer;
   /** The total number of bytes reserved for the pages in this slab. */
   filled: number;
+  /** The buckets whose pages were placed in this slab. Some have moved away since. */
+  readonly buckets: number[];
 }
 
 function newSlab(length: number): Slab {
   const buffer = new ArrayBuffer(length);
-  return { bytes: new Uint8Array(buffer), words: new DataView(buffer), buffer, filled: 0 };
+  return { bytes: new Uint8Array(buffer), words: new DataView(buffer), buffer, filled: 0, buckets: [] };
 }
 
 /** The offsets of a bucket's fields in `#places`. The fields are adjacent, so one memory access fetches them all. */
@@ -129,6 +131,7 @@ export class PageArena {
     const slab = this.slab(bucket);
     slab.bytes.set(content, this.start(bucket));
     slab.filled += capacity;
+    if (capacity > 0) slab.buckets.push(bucket);
     this.#release(old, oldCapacity);
   }
 
@@ -151,6 +154,7 @@ export class PageArena {
     if (slab === this.#nowhere || slab.filled > 0 || id === this.#newest) return;
     this.#slabs[id] = this.#nowhere;
     this.#unusedIds.push(id);
+    slab.buckets.length = 0;
     if (slab.bytes.length === this.#slabBytes && this.#spares.length < EMPTIED_MAX) this.#spares.push(slab);
   }
 
@@ -159,21 +163,16 @@ export class PageArena {
    * slab, and it then reclaims more than that slab takes.
    */
   #compact(): boolean {
-    const shared = this.#slabs.flatMap(({ bytes, filled }, id) =>
-      bytes.length === this.#slabBytes && id !== this.#newest ? [{ id, filled }] : [],
-    );
+    const shared = this.#slabs.filter(({ bytes }, id) => bytes.length === this.#slabBytes && id !== this.#newest);
     const enough = FILLED_MIN * this.#slabBytes;
     if (shared.reduce((sum, { filled }) => sum + filled, 0) >= enough * shared.length) return false;
     const sparsest = shared
       .filter(({ filled }) => filled < enough)
       .sort((a, b) => a.filled - b.filled)
-      .slice(0, EMPTIED_MAX)
-      .map(({ id }) => id);
-    // Collect all pages before moving any, because the id of an emptied slab is reused for the next new slab.
-    const leaving: number[] = [];
-    for (let at = 0; at < this.#extents.length; at += FIELDS)
-      if (sparsest.includes(this.#extents[at + SLAB] ?? 0)) leaving.push(at / FIELDS);
-    for (const bucket of leaving) this.#move(bucket, this.capacity(bucket));
+      .slice(0, EMPTIED_MAX);
+    // Collect all pages before moving any, because an emptied slab is reused as the next new slab.
+    const leaving = sparsest.flatMap((slab) => slab.buckets.filter((bucket) => this.slab(bucket) === slab));
+    for (const bucket of new Set(leaving)) this.#move(bucket, this.capacity(bucket));
     return true;
   }
 }

@@ -5,7 +5,7 @@
  * The root is SHA-256("narses/state-root/1" ‖ bits ‖ top node). It commits to the bits, which fix the depth, so an
  * inner node cannot pass for a leaf.
  */
-import { digest, toHex, type Digest, type Hasher } from "@narses/core";
+import { bytesEqual, digest, toHex, type Digest, type Hasher } from "@narses/core";
 import { HASH_BYTES } from "./page.ts";
 
 export const FAN_OUT = 16;
@@ -39,48 +39,87 @@ export interface TreeNodes {
   children(level: number, index: number): Uint8Array;
 }
 
-export class HashTree implements TreeNodes {
+/** A tree that can also skip its empty pages quickly. */
+export interface PageTree extends TreeNodes {
+  /** Returns the first bucket from `from` onwards whose page is not empty, or 2^bits if there is none. */
+  nextPage(from: number): number;
+}
+
+/**
+ * Each level is stored in chunks of this many hashes. Copies of a tree share a chunk until one of them changes it, so
+ * a checkpoint costs only what changes after it.
+ */
+const CHUNK_NODES = 4 * FAN_OUT;
+const NO_LEAVES = new Uint8Array(CHUNK_NODES * HASH_BYTES);
+
+export class HashTree implements PageTree {
   readonly bits: number;
   readonly #hasher: Hasher;
-  /** The concatenated hashes of each level. */
-  readonly #levels: readonly Uint8Array[];
+  /** The chunks of each level. */
+  #levels: readonly Uint8Array[][];
+  /** The chunks that no other tree shares. Only these may be changed in place. */
+  readonly #own: Set<Uint8Array> = new Set();
   /** The level-1 nodes whose children have changed since the last call of `root`. */
   readonly #dirty: Set<number> = new Set();
 
-  constructor(hasher: Hasher, bits: number, levels?: readonly Uint8Array[]) {
+  /** Creates the tree of an empty state. */
+  constructor(hasher: Hasher, bits: number) {
     this.#hasher = hasher;
     this.bits = bits;
-    this.#levels = levels ?? emptyLevels(hasher, bits);
+    this.#levels = emptyLevels(hasher, bits);
   }
 
   node(level: number, index: number): Uint8Array {
-    return this.#level(level, index).subarray(index * HASH_BYTES, (index + 1) * HASH_BYTES);
+    const start = (index % CHUNK_NODES) * HASH_BYTES;
+    return this.#chunk(level, index).subarray(start, start + HASH_BYTES);
   }
 
-  /** Returns the hashes of a level, after checking that the level has a node at `index`. */
-  #level(level: number, index: number): Uint8Array {
-    const nodes = this.#levels[level];
-    if (nodes !== undefined && Number.isSafeInteger(index) && index >= 0 && index * HASH_BYTES < nodes.length)
-      return nodes;
+  /** Returns the chunk that holds a node, after checking that the tree has this node. */
+  #chunk(level: number, index: number): Uint8Array {
+    const chunk = this.#levels[level]?.[Math.floor(index / CHUNK_NODES)];
+    if (chunk !== undefined && Number.isSafeInteger(index) && index < nodesAt(this.bits, level)) return chunk;
     throw new RangeError(`the state tree of ${this.bits} bits has no node ${index} at level ${level}`);
   }
 
+  /** Overwrites adjacent nodes of one chunk, beginning with the node at `index`. */
+  #set(level: number, index: number, hashes: Uint8Array): void {
+    let chunk = this.#chunk(level, index);
+    if (!this.#own.has(chunk)) {
+      chunk = chunk.slice();
+      this.#own.add(chunk);
+      (this.#levels[level] ?? [])[Math.floor(index / CHUNK_NODES)] = chunk;
+    }
+    chunk.set(hashes, (index % CHUNK_NODES) * HASH_BYTES);
+  }
+
   children(level: number, index: number): Uint8Array {
-    this.#level(level, index);
-    const below = this.#levels[level - 1];
-    if (below === undefined) throw new RangeError("leaves of the state tree have no children");
-    return below.subarray(index * FAN_OUT * HASH_BYTES, (index + 1) * FAN_OUT * HASH_BYTES);
+    this.#chunk(level, index);
+    if (level === 0) throw new RangeError("leaves of the state tree have no children");
+    const first = index * FAN_OUT;
+    const start = (first % CHUNK_NODES) * HASH_BYTES;
+    const count = Math.min(FAN_OUT, nodesAt(this.bits, level - 1));
+    return this.#chunk(level - 1, first).subarray(start, start + count * HASH_BYTES);
   }
 
   /** Returns whether the bucket has a non-empty page. */
   hasPage(bucket: number): boolean {
-    const leaves = this.#levels[0];
-    for (let at = bucket * HASH_BYTES; at < (bucket + 1) * HASH_BYTES; at++) if (leaves?.[at] !== 0) return true;
+    const chunk = this.#chunk(0, bucket);
+    const start = (bucket % CHUNK_NODES) * HASH_BYTES;
+    for (let at = start; at < start + HASH_BYTES; at++) if (chunk[at] !== 0) return true;
     return false;
   }
 
+  nextPage(from: number): number {
+    const end = nodesAt(this.bits, 0);
+    for (let bucket = from; bucket < end; bucket++) {
+      if (this.#chunk(0, bucket) === NO_LEAVES) bucket |= CHUNK_NODES - 1;
+      else if (this.hasPage(bucket)) return bucket;
+    }
+    return end;
+  }
+
   setLeaf(bucket: number, hash: Uint8Array): void {
-    this.#level(0, bucket).set(hash, bucket * HASH_BYTES);
+    this.#set(0, bucket, hash);
     this.#dirty.add(bucket >>> FAN_OUT_BITS);
   }
 
@@ -88,9 +127,10 @@ export class HashTree implements TreeNodes {
    * Sets the children of a level-1 node, in the form that {@link children} returns. Returns false if the size is wrong.
    */
   setLeaves(parent: number, hashes: Uint8Array): boolean {
-    const target = parent < nodesAt(this.bits, 1) ? this.children(1, parent) : undefined;
-    if (target?.length !== hashes.length) return false;
-    target.set(hashes);
+    const current = parent < nodesAt(this.bits, 1) ? this.children(1, parent) : undefined;
+    if (current?.length !== hashes.length) return false;
+    if (bytesEqual(current, hashes)) return true; // An empty part of the tree stays shared.
+    this.#set(0, parent * FAN_OUT, hashes);
     this.#dirty.add(parent);
     return true;
   }
@@ -101,7 +141,7 @@ export class HashTree implements TreeNodes {
     for (let level = 1; level <= treeDepth(this.bits); level++) {
       const above = new Set<number>();
       for (const index of dirty) {
-        this.#level(level, index).set(this.#hasher.sha256(this.children(level, index)), index * HASH_BYTES);
+        this.#set(level, index, this.#hasher.sha256(this.children(level, index)));
         above.add(index >>> FAN_OUT_BITS);
       }
       dirty = above;
@@ -110,25 +150,25 @@ export class HashTree implements TreeNodes {
     return rootDigest(this.#hasher, this.bits, this.node(treeDepth(this.bits), 0));
   }
 
-  /** Returns an independent copy of the tree, which takes about 2^bits × 34 bytes. */
+  /** Returns an independent copy of the tree. It copies no hashes. */
   copy(): HashTree {
-    return new HashTree(
-      this.#hasher,
-      this.bits,
-      this.#levels.map((level) => level.slice()),
-    );
+    const copy = new HashTree(this.#hasher, this.bits);
+    copy.#levels = this.#levels.map((chunks) => chunks.slice());
+    this.#own.clear();
+    return copy;
   }
 }
 
-function emptyLevels(hasher: Hasher, bits: number): readonly Uint8Array[] {
-  const levels: Uint8Array[] = [new Uint8Array(nodesAt(bits, 0) * HASH_BYTES)];
-  for (let level = 1; level <= treeDepth(bits); level++) {
-    const below = levels[level - 1] ?? new Uint8Array(0);
-    // In an empty tree, all nodes of a level are equal.
-    const hash = hasher.sha256(below.subarray(0, FAN_OUT * HASH_BYTES));
-    const nodes = new Uint8Array(nodesAt(bits, level) * HASH_BYTES);
-    for (let at = 0; at < nodes.length; at += HASH_BYTES) nodes.set(hash, at);
-    levels.push(nodes);
+/** In an empty tree all nodes of a level are equal, so the level needs only one chunk. */
+function emptyLevels(hasher: Hasher, bits: number): readonly Uint8Array[][] {
+  const levels: Uint8Array[][] = [];
+  let chunk = NO_LEAVES;
+  for (let level = 0; level <= treeDepth(bits); level++) {
+    const nodes = nodesAt(bits, level);
+    levels.push(new Array<Uint8Array>(Math.ceil(nodes / CHUNK_NODES)).fill(chunk));
+    const parent = hasher.sha256(chunk.subarray(0, Math.min(FAN_OUT, nodes) * HASH_BYTES));
+    chunk = new Uint8Array(NO_LEAVES.length);
+    for (let at = 0; at < chunk.length; at += HASH_BYTES) chunk.set(parent, at);
   }
   return levels;
 }
