@@ -39,7 +39,7 @@ export async function follow<
   if (typeof (options as Partial<FollowOptions> | undefined)?.app?.apply !== "function") {
     throw new TypeError("follow needs the state machine that the replicas run: follow({ cluster, app, dir })");
   }
-  const { dir: _dir, startMs: _startMs, onBlock: _onBlock, onReset: _onReset, ...connecting } = options;
+  const { dir: _dir, cacheBytes: _cache, startMs: _start, onBlock: _block, onReset: _reset, ...connecting } = options;
   const client = await connect<Op, Result, Question, Answer, Types>(connecting);
   const mirror = await openMirror(client as AppClient, options.app as Application, options as MirrorOptions);
   return mirror as Mirror<Op, Result, Question, Answer, Types>;

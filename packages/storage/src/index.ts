@@ -22,6 +22,7 @@ export { memoryVoteLog, type MemoryVoteLog } from "./votes/memory-vote-log.ts";
 
 export {
   CACHE_BYTES_DEFAULT,
+  CACHE_BYTES_MIN,
   KEYS_LIMIT_MAX,
   memoryStateStore,
   type AuthenticatedState,

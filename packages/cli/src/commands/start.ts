@@ -5,7 +5,7 @@ import { assert } from "@narses/core";
 import type { ReplicaStatus, RunningReplica } from "@narses/replica";
 import { untilCaughtUp } from "../cluster/catch-up.ts";
 import { EXIT, type Exit } from "../failure.ts";
-import { examples, readPassphrase } from "../options.ts";
+import { examples, integerOption, readPassphrase } from "../options.ts";
 import { requireHome } from "../locations.ts";
 import { addAppOption, appExample, appOf, type AppFlags, type Product } from "../product.ts";
 import type { Runner, CommandContext } from "../context.ts";
@@ -17,6 +17,7 @@ interface StartFlags extends AppFlags {
   readonly logFile?: string;
   readonly passphraseFile?: string;
   readonly admin?: string;
+  readonly cacheMib?: number;
   readonly trace?: boolean;
   readonly guard?: boolean;
   readonly rejoin?: boolean;
@@ -86,6 +87,7 @@ async function start(context: CommandContext, flags: StartFlags, product: Produc
     ...(flags.trustSurvivors === true ? { trustSurvivors: true } : {}),
     ...(flags.retryOperation === true ? { retryOperation: true } : {}),
     ...(flags.admin === undefined ? {} : { admin: flags.admin }),
+    ...(flags.cacheMib === undefined ? {} : { cacheBytes: flags.cacheMib * 2 ** 20 }),
     ...(flags.trace === true ? { trace: true } : {}),
     ...(tracer === undefined ? {} : { tracer }),
   }).catch((error: unknown) => {
@@ -169,6 +171,11 @@ export function registerStart(program: Command, runner: Runner, product: Product
       "--retry-operation",
       "use after you fixed the state machine or raised operationTimeoutMs: " +
         "run the operation at which this replica is stuck once more",
+    )
+    .option(
+      "--cache-mib <N>",
+      'keep N MiB of the state in memory (default: "cacheBytes" in replica.json; otherwise 64)',
+      integerOption(1, 1 << 20),
     )
     .option(
       "--admin <HOST:PORT>",

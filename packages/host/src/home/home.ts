@@ -5,6 +5,7 @@ import { NarsesError, replicaId, toHex, type ClusterConfig, type ReplicaId, type
 import type { Epochs } from "@narses/client";
 import { deriveReplicaSeeds, loadKeyFile, signingKeyFromSeed } from "@narses/crypto";
 import type { Tunnels } from "@narses/network";
+import { CACHE_BYTES_DEFAULT, CACHE_BYTES_MIN } from "@narses/storage";
 import * as z from "zod";
 import { DISK_RESERVE_BYTES_DEFAULT, OPERATION_TIMEOUT_MS_DEFAULT, type KeepBlocks } from "@narses/runtime";
 import { readEpochs } from "./epochs-file.ts";
@@ -49,6 +50,8 @@ const schema = z.strictObject({
    * needs longer. 0 disables the limit.
    */
   operationTimeoutMs: z.int().min(0).max(0x7fff_ffff).default(OPERATION_TIMEOUT_MS_DEFAULT),
+  /** The bytes of state pages that the replica keeps in memory. Changed pages may take half as much again. */
+  cacheBytes: z.int().min(CACHE_BYTES_MIN).default(CACHE_BYTES_DEFAULT),
   /**
    * Old blocks are removed: `{ "days": 90 }` keeps those of the last 90 days, `{ "blocks": 1000000 }` the last million.
    * With `"archive": "KEY"` beside it, a block is also kept until that archive has it. By default all are kept.
@@ -90,6 +93,8 @@ export interface HomeFiles {
   readonly diskReserveBytes: number;
   /** The time limit of an operation, in milliseconds. Zero means none. */
   readonly operationTimeoutMs: number;
+  /** The bytes of state pages that the replica keeps in memory. */
+  readonly cacheBytes: number;
   /** Which old blocks are kept. Undefined means all of them. */
   readonly keepBlocks: KeepBlocks | undefined;
   /** The address of the admin endpoint, or undefined if it is off. */
@@ -173,6 +178,7 @@ export async function loadHomeFiles(home: string): Promise<HomeFiles> {
     localQueries: file.localQueries,
     diskReserveBytes: file.diskReserveBytes,
     operationTimeoutMs: file.operationTimeoutMs,
+    cacheBytes: file.cacheBytes,
     keepBlocks: file.keepBlocks,
     tunnels: file.tunnels,
     admin: file.admin === undefined ? undefined : adminOf(file.admin, `${path}: admin`),

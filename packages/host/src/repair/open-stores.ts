@@ -36,6 +36,7 @@ export interface StoresOptions extends Pick<Surroundings, "epochs" | "logger" | 
   readonly mayBeAhead?: boolean;
   /** The most open files for each database. */
   readonly openFilesMax?: number;
+  readonly cacheBytes?: number;
   /** Called when a store finds damage after this function has returned it. */
   readonly onDamage?: (error: NarsesError) => void;
 }
@@ -79,7 +80,7 @@ const unrepairable = (error: NarsesError, obstacle: string): NarsesError =>
   new NarsesError("DATA_CORRUPT", `${damageText(error)}; ${obstacle}`, error.data, { cause: error });
 
 async function open(options: StoresOptions, isRepaired: boolean): Promise<OpenStores> {
-  const { directory, epochs, app, logger, openFilesMax } = options;
+  const { directory, epochs, app, logger, openFilesMax, cacheBytes } = options;
   const whenEmpty = { mustExist: options.mustExist && !isRepaired, mayUsePlaceholder: isRepaired };
   const { cluster, clusterId } = epochs.current;
   const resources = new ResourceStack(logger);
@@ -92,7 +93,7 @@ async function open(options: StoresOptions, isRepaired: boolean): Promise<OpenSt
   };
   try {
     const bucketBits = cluster.parameters.stateBits;
-    const state = await openStateStore({ ...shared, directory: directory.state, hasher, bucketBits });
+    const state = await openStateStore({ ...shared, directory: directory.state, hasher, bucketBits, cacheBytes });
     resources.add(state, () => state.close());
     const blocks = await openBlockStore({ ...shared, directory: directory.blocks, codec: codecOf(epochs) });
     resources.add(blocks, () => blocks.close());

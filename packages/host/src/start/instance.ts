@@ -117,8 +117,9 @@ export async function startInstance(
       failure ??= damage.foundInUse(error);
       if (failure !== undefined) running?.fail(failure);
     };
+    const sizes = { openFilesMax: files.tables, cacheBytes: options.cacheBytes ?? home.cacheBytes };
     const { state, blocks } = resources.add(
-      await openRepairedStores({ ...around, directory, app, mustExist, openFilesMax: files.tables, onDamage }),
+      await openRepairedStores({ ...around, ...sizes, directory, app, mustExist, onDamage }),
       (stores) => stores.close(),
     );
     await removeOldVoteLogs(dataDirectory, { epochs, durableSeq: state.durableSeq, logger });

@@ -1,7 +1,7 @@
 /** Validates the options of `startReplica`, which may come from plain JavaScript or from environment variables. */
 import type { Application, ClusterConfig, Digest, Logger, OperationTracer, ReplicaId, VoteLog } from "@narses/core";
 import type { KnownPlaces, Tunnels } from "@narses/network";
-import type { VoteLogOptions } from "@narses/storage";
+import { CACHE_BYTES_MIN, type VoteLogOptions } from "@narses/storage";
 import type { GuardOptions } from "@narses/execution";
 import type { Clock, EngineFactory, ReplicaTransport } from "@narses/runtime";
 
@@ -14,7 +14,7 @@ function refuse(what: string, value: unknown): TypeError {
 /** @throws TypeError that names the invalid option. */
 export function checkReplicaOptions(options: Partial<Record<keyof ReplicaOptions, unknown>>): void {
   if (typeof options !== "object" || options === null) throw refuse("pass an object with `home` and `app`", options);
-  const { home, app, guard, tracer } = options;
+  const { home, app, guard, tracer, cacheBytes = CACHE_BYTES_MIN } = options;
   if (typeof home !== "string" || home === "")
     throw refuse("`home` must be the path of a replica's home, such as one that createCluster returns", home);
   if (typeof (app as { apply?: unknown } | null | undefined)?.apply !== "function")
@@ -24,6 +24,8 @@ export function checkReplicaOptions(options: Partial<Record<keyof ReplicaOptions
     if (options[name] !== undefined && typeof options[name] !== "boolean")
       throw refuse(`\`${name}\` must be true or false`, options[name]);
   }
+  if (!Number.isSafeInteger(cacheBytes) || Number(cacheBytes) < CACHE_BYTES_MIN)
+    throw refuse(`\`cacheBytes\` must be an integer of at least ${CACHE_BYTES_MIN}`, cacheBytes);
   if (tracer !== undefined && typeof (tracer as { record?: unknown } | null)?.record !== "function")
     throw refuse("`tracer` must be an OperationTracer, such as openTelemetryTracer returns", tracer);
   if (guard !== undefined && typeof guard !== "boolean" && (typeof guard !== "object" || guard === null))
@@ -120,6 +122,8 @@ export interface ReplicaOptions<Op = unknown, Result = unknown, Question = unkno
    * 127.0.0.1. It overrides "admin" in replica.json.
    */
   readonly admin?: string;
+  /** The bytes of state pages to keep in memory. It overrides "cacheBytes" in replica.json, whose default is 64 MiB. */
+  readonly cacheBytes?: number;
   /**
    * Cancels the start of a joining replica that is still waiting to be admitted. `startReplica` then rejects with the
    * signal's reason. The signal has no effect once the replica runs.

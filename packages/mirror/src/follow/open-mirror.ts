@@ -3,7 +3,7 @@ import { NarsesError, type Application, type Logger } from "@narses/core";
 import { systemTimers, type AppClient } from "@narses/client";
 import { hasher } from "@narses/crypto";
 import { silentLogger } from "@narses/runtime";
-import { memoryStateStore, openStateStore } from "@narses/storage";
+import { CACHE_BYTES_MIN, memoryStateStore, openStateStore, type AuthenticatedState } from "@narses/storage";
 import type { Mirror, MirrorListeners } from "./mirror-api.ts";
 import { RunningMirror } from "./mirror.ts";
 
@@ -13,6 +13,8 @@ export interface MirrorOptions<Op = unknown, Event = unknown> extends MirrorList
   readonly dir?: string;
   /** `follow` fails with TIMEOUT if the mirror is not up to date after this long. The default is ten minutes. */
   readonly startMs?: number;
+  /** The bytes of state pages to keep in memory, at least 1 MiB. The default is 64 MiB. */
+  readonly cacheBytes?: number;
   readonly logger?: Logger;
   /** Aborts the start. It has no effect on a running mirror. */
   readonly signal?: AbortSignal;
@@ -57,13 +59,18 @@ async function checkGenesis(client: AppClient, stateRoot: string): Promise<void>
   );
 }
 
+async function openState(client: AppClient, { dir, cacheBytes }: MirrorOptions): Promise<AuthenticatedState> {
+  if (cacheBytes !== undefined && !(Number.isSafeInteger(cacheBytes) && cacheBytes >= CACHE_BYTES_MIN))
+    throw new TypeError(`follow: \`cacheBytes\` must be an integer of at least ${CACHE_BYTES_MIN}, got ${cacheBytes}`);
+  const layout = { hasher, cacheBytes, bucketBits: client.epochs.current.cluster.parameters.stateBits };
+  return dir === undefined ? memoryStateStore(layout) : openStateStore({ ...layout, directory: dir });
+}
+
 /** Resolves when the mirror is up to date. The mirror owns the client, which is closed even if the start fails. */
 export async function openMirror(client: AppClient, app: Application, options: MirrorOptions): Promise<Mirror> {
   const { dir, startMs = START_MS_DEFAULT, logger = silentLogger, signal } = options;
   const explain = explainIn(dir);
-  const layout = { hasher, bucketBits: client.epochs.current.cluster.parameters.stateBits };
-  const opening = dir === undefined ? memoryStateStore(layout) : openStateStore({ ...layout, directory: dir });
-  const state = await opening.catch(async (error: unknown) => {
+  const state = await openState(client, options).catch(async (error: unknown) => {
     await client.close();
     throw explain(error);
   });

@@ -9,5 +9,5 @@ export interface StateOptions {
    */
   readonly bucketBits?: number | undefined;
   /** The approximate size, in bytes, of the unchanged pages that are kept in memory. */
-  readonly cacheBytes?: number;
+  readonly cacheBytes?: number | undefined;
 }

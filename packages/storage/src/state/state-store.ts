@@ -12,7 +12,6 @@ import {
   type SeqNum,
   type StateStore,
 } from "@narses/core";
-import { isZero } from "../bytes.ts";
 import type { StateAnchor } from "./anchor.ts";
 import type { PageBackend } from "./backend.ts";
 import { CheckpointWriter, pageCorrupt, type StateCheckpoint } from "./checkpoint.ts";
@@ -35,6 +34,8 @@ import type { StateOptions } from "./options.ts";
  * evicted, and are read again when needed.
  */
 export const CACHE_BYTES_DEFAULT: number = 64 << 20;
+/** The smallest cache that a replica or a mirror accepts. It catches a size that was given in megabytes. */
+export const CACHE_BYTES_MIN: number = 1 << 20;
 /** The most keys that one call of `keys` returns. */
 export const KEYS_LIMIT_MAX = 65_536;
 /** A checkpoint copies its pages into shared buffers of this size. */
@@ -224,8 +225,9 @@ class State implements AuthenticatedState {
     if (durable === undefined) return list.sorted();
     const release = durable.hold();
     try {
-      for (let bucket = 0; bucket < 2 ** this.bucketBits; bucket++) {
-        if (!newer.has(bucket) && !isZero(durable.nodes.node(0, bucket))) list.add(bucket, await durable.page(bucket));
+      const { nodes } = durable;
+      for (let bucket = nodes.nextPage(0); bucket < 2 ** nodes.bits; bucket = nodes.nextPage(bucket + 1)) {
+        if (!newer.has(bucket)) list.add(bucket, await durable.page(bucket));
       }
     } finally {
       await release();
