@@ -243,6 +243,11 @@ export interface StateStore extends StateReader {
    */
   checkpoint(seq: SeqNum, after?: Promise<void>): Promise<Digest>;
   /**
+   * Call it between two slots. If the changes since the last checkpoint take too much memory, the store begins to write
+   * them early. A crash still undoes them. If it returns a promise, the disk is behind and execution should wait.
+   */
+  writeEarly?(): Promise<void> | undefined;
+  /**
    * Returns the current keys with this prefix, in ascending byte order. It reads the whole state, so it is meant for
    * tools and not for operations.
    */
@@ -303,6 +308,8 @@ export interface BlockStore {
    * @throws RangeError unless `last` is below the head.
    */
   prune(last: SeqNum, needed: ReadonlySet<SeqNum>): Promise<void>;
+  /** Returns about how much disk space the blocks from `first` to `last` take. */
+  bytesOf?(first: SeqNum, last: SeqNum): Promise<number>;
   /** Resolves when every block put so far is durable. */
   sync(): Promise<void>;
   close(): Promise<void>;

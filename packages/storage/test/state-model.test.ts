@@ -26,7 +26,18 @@ const KEYS = [
   ...Array.from({ length: 20 }, (_, i) => `n/${i}`),
 ];
 
-const PLAIN = ["begin", "commit", "rollback", "root", "checkpoint", "await", "restart", "keys"] as const;
+const PLAIN = [
+  "begin",
+  "commit",
+  "rollback",
+  "root",
+  "early",
+  "early",
+  "checkpoint",
+  "await",
+  "restart",
+  "keys",
+] as const;
 
 type Step =
   | { readonly type: "put"; readonly key: string; readonly value: Uint8Array }
@@ -96,6 +107,7 @@ class Run {
 
   private async outside(type: string): Promise<void> {
     if (type === "root") await this.check();
+    if (type === "early") await this.state.writeEarly?.();
     if (type === "checkpoint" && this.pending.length < 5) {
       this.seq++;
       this.frozen.set(this.seq, new Map(this.now));
@@ -114,6 +126,8 @@ class Run {
     this.seq = durableSeq;
     this.before = undefined;
     await this.check();
+    // The checkpoint verifies each page against its hash, so this also finds a page in a bucket that should be empty.
+    for (let bucket = 0; bucket < 2 ** this.state.bucketBits; bucket++) await this.state.checkpoints[0]?.page(bucket);
   }
 
   /** The same content put into an empty store, in order, has the same root; every key reads and proves as it should. */
@@ -148,7 +162,7 @@ describe("state store against a model", () => {
     const root = temporaryDirectory();
     let stores = 0;
     await fc.assert(
-      fc.asyncProperty(fc.array(step, { maxLength: 60 }), async (steps) => {
+      fc.asyncProperty(fc.array(step, { maxLength: 120, size: "max" }), async (steps) => {
         const options = { directory: join(root, `${++stores}`), hasher, bucketBits: 5, cacheBytes: 0 };
         const run = new Run(await openStateStore(options), async (state) => {
           await state.close();

@@ -82,10 +82,11 @@ export class LocalChain {
     return queryInPlace(question, { app, state, ordered, place: { seq, time }, caller: () => caller });
   }
 
-  /** Begins to write the state to disk if a checkpoint interval has passed. It waits only for the previous write. */
+  /** Begins to write the state to disk if that is due by slots or by bytes. It waits only for the previous write. */
   async checkpointIfDue(): Promise<void> {
     const { seq } = this.#head.header;
-    if (seq - this.#checkpointSeq < this.#options.epochs.at(seq).cluster.parameters.checkpointInterval) return;
+    const { state, epochs } = this.#options;
+    if (seq - this.#checkpointSeq < epochs.at(seq).cluster.parameters.checkpointInterval) return state.writeEarly?.();
     await this.#checkpoint;
     this.#beginCheckpoint();
   }

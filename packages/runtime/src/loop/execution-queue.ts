@@ -2,8 +2,8 @@
  * Executes decided slots in order, a bounded amount per turn. For each slot it stores the block, replies to clients and
  * notifies the engine. At a checkpoint it makes the state durable.
  *
- * Execution waits for the disk when too many bytes are unsynced and when it replays a stored slot. During a long
- * backlog it yields to the rest of the process.
+ * Execution waits for the disk when too many bytes are unsynced or unwritten, and when it replays a stored slot. During
+ * a long backlog it yields to the rest of the process.
  */
 import {
   InvariantViolation,
@@ -271,6 +271,8 @@ class ExecutionQueue implements Execution {
     input({ type: "executed", seq, obsolete });
     if (checkpoint) this.#checkpointAt(seq, slot.hash);
     else if (this.#unsyncedBytes > BLOCKS_UNSYNCED_BYTES_MAX) this.#waitFor(this.#syncBlocks());
+    const written = this.#options.state.writeEarly?.();
+    if (written !== undefined) this.#waitFor(written);
   }
 
   async #syncBlocks(): Promise<void> {

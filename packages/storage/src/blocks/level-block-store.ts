@@ -140,6 +140,11 @@ class LevelBlocks implements BlockStore {
     return this.#changeGaps(() => this.#prune(last, needed));
   }
 
+  async bytesOf(first: SeqNum, last: SeqNum): Promise<number> {
+    this.#check();
+    return this.#db.approximateSize(keyOf(first), keyOf(seqNum(last + 1)));
+  }
+
   async #prune(last: SeqNum, needed: ReadonlySet<SeqNum>): Promise<void> {
     this.#check();
     checkPrunable(last, this.#head);

@@ -26,6 +26,10 @@ export interface StateWrite {
    * empty.
    */
   readonly staged?: ReadonlyMap<number, Uint8Array | undefined>;
+  /** True keeps the page that this write replaces as the bucket's undo page (see `undo.ts`). False deletes that. */
+  readonly undo?: ReadonlyMap<number, boolean>;
+  /** The approximate bytes by which this write makes the stored pages larger. It is negative if they shrink. */
+  readonly growth?: number;
 }
 
 /** The pages as of one checkpoint. */
@@ -43,6 +47,8 @@ export interface PageBackend {
   page(bucket: number): Uint8Array | undefined;
   /** Yields the staged pages as of the call, in ascending order of bucket. */
   staged(): AsyncIterable<readonly [number, Uint8Array]>;
+  /** Yields the undo pages as of the call. A backend without this method gets no pages ahead of their checkpoint. */
+  undoPages?(): AsyncIterable<readonly [number, Uint8Array]>;
   /** Writes atomically, even across a crash. Resolves when the write is durable. */
   write(write: StateWrite): Promise<void>;
   /** Returns a snapshot as of the last completed `write`. No write may be in flight. */

@@ -39,8 +39,9 @@ export interface FrozenState {
   readonly seq: SeqNum;
   readonly root: Digest;
   readonly tree: HashTree;
-  readonly write: Required<Pick<StateWrite, "records" | "pages" | "leaves">>;
 }
+
+export type PageWrite = StateWrite & Required<Pick<StateWrite, "pages">>;
 
 /** Reports a damaged page to its backend, and returns the error for the caller to throw. */
 export function pageCorrupt(backend: PageBackend, bucket: number): NarsesError {
@@ -60,7 +61,7 @@ class KeptCheckpoint implements StateCheckpoint {
   #holders = 0;
   #dropped = false;
 
-  constructor(frozen: Omit<FrozenState, "write">, hasher: Hasher, backend: PageBackend) {
+  constructor(frozen: FrozenState, hasher: Hasher, backend: PageBackend) {
     this.seq = frozen.seq;
     this.root = frozen.root;
     this.nodes = frozen.tree;
@@ -112,8 +113,8 @@ class KeptCheckpoint implements StateCheckpoint {
 export class CheckpointWriter {
   readonly #hasher: Hasher;
   readonly #backend: PageBackend;
-  /** The checkpoints that are frozen but not yet durable, oldest first. */
-  #queue: FrozenState[] = [];
+  /** The writes that are not yet durable, oldest first. */
+  #queue: PageWrite[] = [];
   #kept: KeptCheckpoint[] = [];
   #last: Promise<void> = Promise.resolve();
   #failed: unknown;
@@ -141,35 +142,44 @@ export class CheckpointWriter {
     }
   }
 
-  /** Returns the newest version of a page among the checkpoints in flight, which the backend may not have yet. */
+  /** Returns the newest version of a page among the writes in flight, which the backend may not have yet. */
   page(bucket: number): Uint8Array | undefined {
-    return this.#queue.findLast(({ write }) => write.pages.has(bucket))?.write.pages.get(bucket);
+    return this.#queue.findLast(({ pages }) => pages.has(bucket))?.pages.get(bucket);
   }
 
-  /** Returns the buckets of all pages in the checkpoints in flight. */
+  /** Returns the buckets of all pages in the writes in flight. */
   buckets(): readonly number[] {
-    return this.#queue.flatMap(({ write }) => [...write.pages.keys()]);
+    return this.#queue.flatMap(({ pages }) => [...pages.keys()]);
   }
 
   /** Makes the backend's current state readable as a checkpoint. */
-  keep(frozen: Omit<FrozenState, "write">): void {
+  keep(frozen: FrozenState): void {
     this.#kept.push(new KeptCheckpoint(frozen, this.#hasher, this.#backend));
   }
 
-  /** Writes `frozen` once `after` has resolved. Resolves when it and all earlier checkpoints are durable. */
-  write(frozen: FrozenState, after?: Promise<void>): Promise<void> {
-    this.#queue.push(frozen);
-    const done = Promise.all([this.#last, after]).then(() => this.#writeOne(frozen));
+  /** True while a write is in flight. */
+  get isBusy(): boolean {
+    return this.#queue.length > 0;
+  }
+
+  /**
+   * Writes once `after` has resolved. Resolves when this write and all earlier ones are durable. `frozen` is the
+   * checkpoint that the write completes, if any.
+   */
+  write(write: PageWrite, frozen?: FrozenState, after?: Promise<void>): Promise<void> {
+    this.#queue.push(write);
+    const done = Promise.all([this.#last, after]).then(() => this.#writeOne(write, frozen));
     this.#last = done.catch((error: unknown) => {
       this.#failed ??= error;
     });
     return done;
   }
 
-  async #writeOne(frozen: FrozenState): Promise<void> {
+  async #writeOne(write: PageWrite, frozen: FrozenState | undefined): Promise<void> {
     if (this.#failed !== undefined) throw this.#failed;
-    await this.#backend.write(frozen.write);
+    await this.#backend.write(write);
     this.#queue.shift();
+    if (frozen === undefined) return;
     this.keep(frozen);
     while (this.#kept.length > CHECKPOINTS_KEPT) await this.#kept.shift()?.drop();
   }

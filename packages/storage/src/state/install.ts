@@ -10,6 +10,7 @@ import type { PageBackend } from "./backend.ts";
 import { encodeMeta } from "./meta.ts";
 import { decodePage } from "./page.ts";
 import { FAN_OUT_BITS, HashTree, leafHash } from "./tree.ts";
+import { undoEarlyWrites } from "./undo.ts";
 
 /** The approximate size of one batch of moved pages. */
 const BATCH_BYTES = 4 << 20;
@@ -35,6 +36,7 @@ export async function finishInstall(hasher: Hasher, backend: PageBackend, record
   const { header } = anchor;
   const tree = new HashTree(hasher, bits);
   for await (const [parent, hashes] of backend.leaves()) tree.setLeaves(parent, hashes);
+  await undoEarlyWrites(hasher, backend, tree);
   let batch = new Batch();
   const flush = async (): Promise<void> => {
     if (batch.pages.size === 0) return;

@@ -4,15 +4,17 @@
  * - "h" ‖ u32: sixteen leaf hashes
  * - "p" ‖ u32: a page
  * - "q" ‖ u32: a staged page
+ * - "u" ‖ u32: an undo page
  *
  * Keys that begin with "k/" are an index of release 0.1. They are neither read nor written.
  */
 import { setImmediate as turn } from "node:timers/promises";
-import type { NarsesError } from "@narses/core";
+import { STATE_BITS_MAX, type NarsesError } from "@narses/core";
 import { putU32 } from "../bytes.ts";
 import { LevelGuard, type DamageOptions } from "../level/guard.ts";
 import { levelFailed, openLevel, plain, type Level } from "../level/open.ts";
 import type { BackendSnapshot, PageBackend, RecordKind, StateWrite } from "./backend.ts";
+import { Reclaimer } from "./reclaimer.ts";
 
 const RECORDS: Readonly<Record<RecordKind, Uint8Array>> = {
   meta: Uint8Array.of(0x6d),
@@ -22,6 +24,7 @@ const RECORDS: Readonly<Record<RecordKind, Uint8Array>> = {
 const LEAVES = 0x68;
 const PAGE = 0x70;
 const STAGED = 0x71;
+const UNDO = 0x75;
 const NOTHING = new Uint8Array(0);
 /** A write yields to the event loop each time it has added this many entries to its batch. */
 const ENTRIES_PER_TURN = 256;
@@ -30,6 +33,8 @@ const WRITE_BUFFER_BYTES = 8 << 20;
 const CHECKED_BYTES_PER_SECOND = 8 << 20;
 /** The approximate size of one batch of pages that {@link stageAllPages} moves. */
 const MOVED_BYTES = 4 << 20;
+/** A compaction takes this many buckets at a time, because closing the database waits for it. */
+const COMPACTED_BUCKETS = 1 << 13;
 
 function numbered(kind: number, index: number): Uint8Array {
   const key = new Uint8Array(5);
@@ -47,11 +52,19 @@ class LevelBackend implements PageBackend {
   readonly name: string;
   readonly #db: Level;
   readonly #guard: LevelGuard;
+  readonly #reclaimer: Reclaimer;
+  #isClosing = false;
 
   constructor(directory: string, db: Level, guard: LevelGuard) {
     this.name = directory;
     this.#db = db;
     this.#guard = guard;
+    this.#reclaimer = new Reclaimer({
+      diskBytes: () => db.approximateSize(numbered(PAGE, 0), rangeOf(UNDO).lte),
+      compact: () => this.#compact(),
+      // LevelDB remembers a failure of the disk, and the next write reports it.
+      failed: (error) => void guard.failed("compacting", error),
+    });
   }
 
   damaged(error: NarsesError): void {
@@ -76,6 +89,10 @@ class LevelBackend implements PageBackend {
     return this.#numbered(STAGED);
   }
 
+  undoPages(): AsyncGenerator<readonly [number, Uint8Array]> {
+    return this.#numbered(UNDO);
+  }
+
   async *#numbered(kind: number): AsyncGenerator<readonly [number, Uint8Array]> {
     const range = rangeOf(kind);
     try {
@@ -97,30 +114,56 @@ class LevelBackend implements PageBackend {
   }
 
   async write(write: StateWrite): Promise<void> {
+    const growth = write.growth ?? -this.#freedByMove(write);
     await this.#rethrow("writing", async () => {
       const batch = this.#db.batch();
       let entries = 0;
-      for (const entry of operations(write)) {
+      for (const entry of operations(write, this)) {
         if (entry.value === undefined) batch.del(entry.key);
         else batch.put(entry.key, entry.value);
         if (++entries % ENTRIES_PER_TURN === 0) await turn();
       }
       await batch.write({ sync: true });
     });
+    this.#reclaimer.grew(growth);
+  }
+
+  /** A staged page that is moved into place leaves its staged copy and the replaced page behind. */
+  #freedByMove({ pages, staged }: StateWrite): number {
+    let bytes = 0;
+    for (const [bucket, page] of pages ?? [])
+      if (staged?.has(bucket) === true) bytes += page.length + (this.page(bucket)?.length ?? 0);
+    return bytes;
+  }
+
+  async #compact(): Promise<void> {
+    for (const kind of [UNDO, STAGED, PAGE]) {
+      for (let bucket = 0; bucket < 2 ** STATE_BITS_MAX && !this.#isClosing; bucket += COMPACTED_BUCKETS) {
+        const from = numbered(kind, bucket);
+        const to = numbered(kind, bucket + COMPACTED_BUCKETS);
+        if ((await this.#db.approximateSize(from, to)) === 0) continue;
+        this.#guard.beforeRead(from, to);
+        await this.#db.compactRange(from, to);
+      }
+    }
   }
 
   snapshot(): BackendSnapshot {
     const snapshot = this.#db.snapshot();
+    const unpin = this.#reclaimer.pin();
+    this.#reclaimer.check();
     return {
       page: (bucket) =>
         this.#rethrow("reading", async () =>
           plain(await this.#db.get(this.#checked(numbered(PAGE, bucket)), { snapshot })),
         ),
-      close: () => snapshot.close(),
+      close: () => snapshot.close().then(unpin),
     };
   }
 
   async close(): Promise<void> {
+    this.#isClosing = true;
+    await this.#reclaimer.stop();
     await this.#db.close();
     this.#guard.afterClose();
   }
@@ -140,7 +183,12 @@ interface Operation {
   readonly value: Uint8Array | undefined;
 }
 
-function* operations({ records, pages, leaves, staged }: StateWrite): Generator<Operation> {
+function* operations(
+  { records, pages, leaves, staged, undo }: StateWrite,
+  stored: Pick<PageBackend, "page">,
+): Generator<Operation> {
+  for (const [bucket, keeps] of undo ?? [])
+    yield { key: numbered(UNDO, bucket), value: keeps ? (stored.page(bucket) ?? NOTHING) : undefined };
   for (const [bucket, page] of pages ?? [])
     yield { key: numbered(PAGE, bucket), value: page.length === 0 ? undefined : page };
   for (const [parent, hashes] of leaves ?? []) yield { key: numbered(LEAVES, parent), value: hashes };
@@ -185,7 +233,7 @@ export async function stageAllPages(directory: string): Promise<void> {
       batch = db.batch();
       bytes = 0;
     }
-    for await (const key of db.keys(rangeOf(LEAVES))) batch.del(key);
+    for (const kind of [LEAVES, UNDO]) for await (const key of db.keys(rangeOf(kind))) batch.del(key);
     await batch.write({ sync: true });
   } catch (error) {
     throw levelFailed("the repair", directory, error);

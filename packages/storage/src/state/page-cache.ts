@@ -1,5 +1,5 @@
 /**
- * Decides which pages stay in memory. Dirty pages stay until the next checkpoint freezes them. Clean pages are kept up
+ * Decides which pages stay in memory. Dirty pages stay until the next write freezes them. Clean pages are kept up
  * to a byte limit, and evicted by the second-chance (clock) algorithm. Page metadata lives in arrays indexed by bucket,
  * which avoids an object and a lookup per page.
  */
@@ -8,7 +8,7 @@ import { Pages } from "./pages.ts";
 const HELD = 1;
 /** The page was used since the clock hand last passed it. */
 const USED = 2;
-/** The page has changed since the last checkpoint. */
+/** The page has changed since the last freeze. */
 const DIRTY = 4;
 /** The page has changed since it was last hashed. */
 const UNHASHED = 8;
@@ -20,11 +20,12 @@ export class PageCache {
   readonly pages: Pages;
   readonly #bytesMax: number;
   readonly #marks: Uint8Array;
-  /** The bytes that each page counts towards the limit while it is clean. */
+  /** The bytes that each page counts towards `#cleanBytes` or `#dirtyBytes`. */
   readonly #costs: Uint32Array;
   #dirty: number[] = [];
   #unhashed: number[] = [];
   #cleanBytes = 0;
+  #dirtyBytes = 0;
   /** The clock hand: the bucket that eviction examined last. */
   #hand = 0;
 
@@ -38,6 +39,11 @@ export class PageCache {
   /** Buckets whose pages have changed since the last freeze. */
   get dirty(): readonly number[] {
     return this.#dirty;
+  }
+
+  /** The approximate memory that the dirty pages take. */
+  get dirtyBytes(): number {
+    return this.#dirtyBytes;
   }
 
   /** Returns whether the page is in memory, and marks it as used if so. */
@@ -59,9 +65,16 @@ export class PageCache {
     const marks = this.#marks[bucket] ?? 0;
     this.#marks[bucket] = marks | DIRTY | UNHASHED;
     if ((marks & UNHASHED) === 0) this.#unhashed.push(bucket);
-    if ((marks & DIRTY) !== 0) return;
+    const before = this.#costs[bucket] ?? 0;
+    const cost = this.pages.bytesHeld(bucket);
+    this.#costs[bucket] = cost;
+    if ((marks & DIRTY) !== 0) {
+      this.#dirtyBytes += cost - before;
+      return;
+    }
     this.#dirty.push(bucket);
-    this.#cleanBytes -= this.#costs[bucket] ?? 0;
+    this.#cleanBytes -= before;
+    this.#dirtyBytes += cost;
   }
 
   /** Returns the buckets that have changed since the last call. */
@@ -73,12 +86,13 @@ export class PageCache {
   }
 
   /**
-   * Marks all dirty pages as clean, so that they may be evicted at once. Call it after a checkpoint has hashed and
+   * Marks all dirty pages as clean, so that they may be evicted at once. Call it after a write has hashed and
    * copied them.
    */
   freeze(): void {
     for (const bucket of this.#dirty) this.#keepClean(bucket);
     this.#dirty = [];
+    this.#dirtyBytes = 0;
     this.#evict();
     this.pages.shrink();
   }

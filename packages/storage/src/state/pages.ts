@@ -51,6 +51,11 @@ export class Pages {
     return this.#arena.view(bucket);
   }
 
+  /** Returns the size of a page's encoding. */
+  length(bucket: number): number {
+    return this.#arena.length(bucket);
+  }
+
   /** Returns the approximate memory that a page takes, in bytes. */
   bytesHeld(bucket: number): number {
     const count = this.#count(bucket);

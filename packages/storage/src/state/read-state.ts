@@ -1,6 +1,6 @@
 /**
  * Reads what a state store starts from: the meta record, the leaf hashes and the tree built from them. An interrupted
- * install is finished first.
+ * install is finished first, and pages that are newer than the last checkpoint are taken back.
  */
 import { NarsesError, seqNum, type Digest, type SeqNum } from "@narses/core";
 import { FETCH_STATE, dataCorrupt } from "../errors.ts";
@@ -10,6 +10,7 @@ import { finishInstall } from "./install.ts";
 import { decodeMeta } from "./meta.ts";
 import { BUCKET_BITS_DEFAULT, BUCKET_BITS_MAX, BUCKET_BITS_MIN } from "./page.ts";
 import { HashTree } from "./tree.ts";
+import { undoEarlyWrites } from "./undo.ts";
 import type { StateOptions } from "./options.ts";
 
 export interface Opened {
@@ -38,6 +39,7 @@ export async function readState(options: StateOptions, backend: PageBackend): Pr
       throw dataCorrupt(`state ${backend.name} has pages but no meta record`, FETCH_STATE, { path: backend.name });
     }
     const tree = new HashTree(hasher, bucketBits ?? BUCKET_BITS_DEFAULT);
+    await undoEarlyWrites(hasher, backend, tree);
     return { tree, durableSeq: seqNum(0), root: tree.root(), fresh: true, anchor: undefined };
   }
   const meta = decodeMeta(bytes, backend.name);
@@ -55,6 +57,7 @@ export async function readState(options: StateOptions, backend: PageBackend): Pr
     const what = `state ${backend.name} at slot ${meta.seq} has root ${root}, its record says ${meta.root}`;
     throw dataCorrupt(what, FETCH_STATE, { path: backend.name, seq: meta.seq });
   }
+  await undoEarlyWrites(hasher, backend, tree);
   const record = await backend.record("anchor");
   const anchor = record === undefined ? undefined : decodeAnchor(record, backend.name).anchor;
   return {

@@ -29,8 +29,8 @@ export interface StagingOptions {
   readonly backend: PageBackend;
   /** The tree of the durable state. */
   readonly live: HashTree;
-  /** Called just before the live pages start to be replaced, so that readers can be locked out. */
-  readonly onSwitch: () => void;
+  /** Called just before the live pages start to be replaced, so that readers and writers can be locked out. */
+  readonly onSwitch: () => Promise<void>;
   readonly onInstalled: (tree: HashTree, header: BlockHeader, blocksKept: SeqNum) => Promise<void>;
 }
 
@@ -81,7 +81,7 @@ class Staging implements StateStaging {
     if (missing !== undefined) throw new RangeError(`page ${missing} of block ${header.seq} is not here`);
     const record = encodeAnchor({ header, blocksKept }, tree.bits);
     await backend.write({ records: new Map([["install", record]]) });
-    this.#options.onSwitch();
+    await this.#options.onSwitch();
     const installed = await finishInstall(hasher, backend, record);
     this.#staged.clear();
     await this.#options.onInstalled(installed, header, blocksKept);

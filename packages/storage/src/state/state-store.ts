@@ -1,7 +1,7 @@
 /**
  * The authenticated state store. Keys are spread over 2^bits pages by their hash, and a hash tree over the pages gives
- * the root. Changes since the last checkpoint live in memory, and a checkpoint writes them in one batch. After a crash,
- * the state is exactly that of the last durable checkpoint.
+ * the root. Changes since the last checkpoint live in memory, and a checkpoint writes them in one batch. If they grow
+ * too large, some are written early (see `undo.ts`). After a crash, the state is that of the last durable checkpoint.
  */
 import {
   NarsesError,
@@ -14,7 +14,7 @@ import {
 } from "@narses/core";
 import type { StateAnchor } from "./anchor.ts";
 import type { PageBackend } from "./backend.ts";
-import { CheckpointWriter, pageCorrupt, type StateCheckpoint } from "./checkpoint.ts";
+import { CheckpointWriter, pageCorrupt, type PageWrite, type StateCheckpoint } from "./checkpoint.ts";
 import { dropStaged } from "./install.ts";
 import { KeyList } from "./list-keys.ts";
 import { MemoryBackend } from "./memory-backend.ts";
@@ -36,6 +36,8 @@ import type { StateOptions } from "./options.ts";
 export const CACHE_BYTES_DEFAULT: number = 64 << 20;
 /** The smallest cache that a replica or a mirror accepts. It catches a size that was given in megabytes. */
 export const CACHE_BYTES_MIN: number = 1 << 20;
+/** Changed pages are written early once they take this share of the size of the cache. */
+const CHANGED_SHARE = 1 / 2;
 /** The most keys that one call of `keys` returns. */
 export const KEYS_LIMIT_MAX = 65_536;
 /** A checkpoint copies its pages into shared buffers of this size. */
@@ -95,6 +97,10 @@ class State implements AuthenticatedState {
   #frozenTree: HashTree;
   /** The tree of the durable state, shared with the newest readable checkpoint. */
   #durableTree: HashTree;
+  /** The buckets that were written early since the newest checkpoint began. */
+  #early = new Set<number>();
+  /** The bytes by which the state has grown since the last write began. */
+  #growth = 0;
   /** True while a fetched state is replacing this one. */
   #switching = false;
   #closed = false;
@@ -183,26 +189,42 @@ class State implements AuthenticatedState {
     this.#writer.check();
     const root = this.root();
     const tree = this.#tree.copy();
-    const pages = this.#changedPages(tree);
-    this.#cache.freeze();
+    const changes = this.#takeChanges();
     const leaves = new Map<number, Uint8Array>();
-    for (const bucket of pages.keys()) {
+    for (const bucket of [...changes.pages.keys(), ...this.#early]) {
       const parent = bucket >>> FAN_OUT_BITS;
       if (!leaves.has(parent)) leaves.set(parent, tree.children(1, parent));
     }
     const write = {
       records: new Map([["meta" as const, encodeMeta({ bits: this.bucketBits, seq, root })]]),
-      pages,
+      ...changes,
       leaves,
+      undo: new Map([...this.#early].map((bucket) => [bucket, false])),
     };
+    this.#early = new Set();
     this.#frozenSeq = seq;
     this.#frozenTree = tree;
-    await this.#writer.write({ seq, root, tree, write }, after);
+    await this.#writer.write(write, { seq, root, tree }, after);
     this.#durableSeq = seq;
     this.#durableTree = tree;
     this.#anchor = undefined;
     this.#fresh = false;
     return root;
+  }
+
+  writeEarly(): Promise<void> | undefined {
+    if (this.#backend.undoPages === undefined || this.#switching) return undefined;
+    if (this.#cache.dirtyBytes <= CHANGED_SHARE * this.#cacheBytes) return undefined;
+    if (this.#writer.isBusy) return this.#writer.idle();
+    this.root();
+    const changes = this.#takeChanges();
+    const undo = new Map<number, boolean>();
+    for (const bucket of changes.pages.keys()) {
+      if (!this.#early.has(bucket)) undo.set(bucket, true);
+      this.#early.add(bucket);
+    }
+    this.#writer.write({ ...changes, undo }).catch(() => undefined); // The writer reports this to its next caller.
+    return undefined;
   }
 
   async keys(prefix: string, limit: number): Promise<readonly string[]> {
@@ -216,7 +238,7 @@ class State implements AuthenticatedState {
     const list = new KeyList(prefix, limit);
     // Pages newer than the durable checkpoint are read now, and the others from that checkpoint. Together they are the
     // state as of this call.
-    const newer = new Set([...this.#cache.dirty, ...this.#writer.buckets()]);
+    const newer = new Set([...this.#cache.dirty, ...this.#early, ...this.#writer.buckets()]);
     for (const bucket of newer) {
       this.#hold(bucket);
       list.add(bucket, this.#cache.pages.encoding(bucket));
@@ -247,7 +269,10 @@ class State implements AuthenticatedState {
       hasher: this.#hasher,
       backend: this.#backend,
       live: this.#durableTree,
-      onSwitch: () => void (this.#switching = true),
+      onSwitch: () => {
+        this.#switching = true;
+        return this.#writer.idle();
+      },
       onInstalled: (tree, header, blocksKept) => this.#switchTo(tree, { header, blocksKept }),
     });
   }
@@ -266,6 +291,8 @@ class State implements AuthenticatedState {
     this.#frozenTree = this.#durableTree;
     this.#cache = new PageCache(2 ** this.bucketBits, this.#cacheBytes);
     this.#undo = undefined;
+    this.#early = new Set();
+    this.#growth = 0;
     this.#root = stateRoot;
     this.#durableSeq = seq;
     this.#frozenSeq = seq;
@@ -316,18 +343,30 @@ class State implements AuthenticatedState {
     const { pages } = this.#cache;
     const before = pages.value(this.#bucket, position);
     if (before === value || (before !== undefined && value !== undefined && bytesEqual(before, value))) return;
+    const length = pages.length(this.#bucket);
     pages.set(this.#bucket, position, this.#key, value);
+    this.#growth += pages.length(this.#bucket) - length;
     this.#undo?.push({ key, value: before });
     this.#cache.changed(this.#bucket);
   }
 
+  /** Returns what the next write must store, and lets the cache evict those pages. The root must be up to date. */
+  #takeChanges(): PageWrite {
+    const changes = { pages: this.#changedPages(), growth: this.#growth };
+    this.#growth = 0;
+    this.#cache.freeze();
+    return changes;
+  }
+
   /**
-   * Returns copies of the pages that differ from the last freeze. A dirty page may be unchanged, because most kept
-   * replies are acknowledged and deleted before they are ever written.
+   * Returns copies of the pages that may differ from the stored ones. A dirty page may be unchanged, because most
+   * kept replies are acknowledged and deleted before they are ever written.
    */
-  #changedPages(tree: HashTree): Map<number, Uint8Array> {
+  #changedPages(): Map<number, Uint8Array> {
     const { pages, dirty } = this.#cache;
-    const buckets = dirty.filter((bucket) => !bytesEqual(tree.node(0, bucket), this.#frozenTree.node(0, bucket)));
+    const buckets = dirty.filter(
+      (bucket) => this.#early.has(bucket) || !bytesEqual(this.#tree.node(0, bucket), this.#frozenTree.node(0, bucket)),
+    );
     let left = buckets.reduce((sum, bucket) => sum + pages.encoding(bucket).length, 0);
     let spare = new Uint8Array(0);
     const changed = new Map<number, Uint8Array>();

@@ -1,0 +1,118 @@
+/** A large state keeps its changed pages within a bound, and gives its disk space back when it shrinks. */
+import { randomBytes } from "node:crypto";
+import { readdirSync, statSync } from "node:fs";
+import { join } from "node:path";
+import { NULL_DIGEST, seqNum, type Digest } from "@narses/core";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
+import { openStateStore, scrubPages, stageAllPages, type AuthenticatedState } from "../src/index.ts";
+import type { PageBackend } from "../src/state/backend.ts";
+import { openLevelBackend } from "../src/state/level-backend.ts";
+import { openStateOver } from "../src/state/state-store.ts";
+import { HashTree } from "../src/state/tree.ts";
+import { copyOfFiles, hasher, temporaryDirectory } from "./helpers.ts";
+
+const MIB = 1 << 20;
+const OPTIONS = { hasher, bucketBits: 12, cacheBytes: MIB };
+
+async function open(directory: string): Promise<AuthenticatedState> {
+  const state = await openStateStore({ ...OPTIONS, directory });
+  onTestFinished(() => state.close());
+  return state;
+}
+
+/** Writes the keys below `count` as execution does, in slots of ten. A size of 0 deletes them. */
+async function write(state: AuthenticatedState, count: number, valueBytes: number): Promise<void> {
+  for (let i = 0; i < count; i++) {
+    if (valueBytes === 0) state.delete(`a/${i}`);
+    else state.put(`a/${i}`, randomBytes(valueBytes));
+    if (i % 10 === 9) await state.writeEarly?.();
+  }
+}
+
+/** Checks the root, and that exactly the pages of that root are stored. */
+async function expectDurable(state: AuthenticatedState, root: Digest): Promise<void> {
+  expect(state.root()).toBe(root);
+  const buckets = Array.from({ length: 2 ** state.bucketBits }, (_, bucket) => bucket);
+  await Promise.all(buckets.map((bucket) => state.checkpoints.at(-1)?.page(bucket)));
+}
+
+/** Returns the directory of a closed state that has written 6 MB ahead of its checkpoint. */
+async function withEarlyWrites(): Promise<{ readonly directory: string; readonly root: Digest }> {
+  const directory = temporaryDirectory();
+  const state = await open(directory);
+  await write(state, 1_500, 3_000);
+  const root = await state.checkpoint(seqNum(1));
+  await write(state, 2_000, 3_000);
+  await state.close();
+  return { directory, root };
+}
+
+describe("pages that are written early", () => {
+  test("keep every write small, however much changes between two checkpoints", async () => {
+    const directory = temporaryDirectory();
+    const backend = await openLevelBackend({ directory });
+    const writes = vi.spyOn(backend, "write");
+    const state = await openStateOver(OPTIONS, backend);
+    await write(state, 3_000, 3_000);
+    const root = await state.checkpoint(seqNum(1));
+    const sizes = writes.mock.calls.map(([{ pages }]) => Buffer.concat([...(pages?.values() ?? [])]).length);
+    expect(Math.max(...sizes)).toBeLessThan(MIB);
+    await state.close();
+    await expectDurable(await open(directory), root);
+  });
+
+  test("are undone by a restart, even if that restart is interrupted", async () => {
+    const { directory, root } = await withEarlyWrites();
+    const backend = await openLevelBackend({ directory });
+    const copies: string[] = [];
+    const store: PageBackend["write"] = backend.write.bind(backend);
+    backend.write = async (batch) => {
+      await store(batch);
+      copies.push(copyOfFiles(directory));
+    };
+    await (await openStateOver(OPTIONS, backend)).close();
+    expect(copies.length).toBeGreaterThan(1);
+    for (const copy of copies) await expectDurable(await open(copy), root);
+  });
+
+  test("are undone when a fetched state that shares the durable pages is installed", async () => {
+    const state = await open(temporaryDirectory());
+    await write(state, 500, 3_000);
+    const stateRoot = await state.checkpoint(seqNum(1));
+    const staging = await state.stage();
+    await write(state, 1_000, 3_000);
+    const tree = new HashTree(hasher, state.bucketBits);
+    for (let bucket = 0; bucket < 2 ** tree.bits; bucket++) tree.setLeaf(bucket, staging.live.node(0, bucket));
+    const roots = { parent: NULL_DIGEST, batchDigest: NULL_DIGEST, bundleRoot: NULL_DIGEST, resultRoot: NULL_DIGEST };
+    await staging.install(tree, { ...roots, seq: seqNum(9), timestampMs: 0, stateRoot }, seqNum(1));
+    await expectDurable(state, stateRoot);
+  });
+
+  test("leave nothing behind in a state that a repair has emptied", async () => {
+    const { directory } = await withEarlyWrites();
+    await stageAllPages(directory);
+    const state = await open(directory);
+    await expectDurable(state, await state.checkpoint(seqNum(0)));
+  });
+});
+
+const bytesIn = (directory: string): number =>
+  readdirSync(directory).reduce(
+    (sum, name) => sum + (statSync(join(directory, name), { throwIfNoEntry: false })?.size ?? 0),
+    0,
+  );
+
+test("the disk space of deleted keys comes back once no checkpoint needs them", async () => {
+  const directory = temporaryDirectory();
+  const state = await open(directory);
+  await write(state, 600, 50_000);
+  await state.checkpoint(seqNum(1));
+  const release = state.checkpoints.at(-1)?.hold();
+  await write(state, 600, 0);
+  state.put("a/stays", Uint8Array.of(1));
+  for (const seq of [2, 3, 4]) await state.checkpoint(seqNum(seq));
+  expect(bytesIn(directory)).toBeGreaterThan(28 * MIB);
+  await release?.();
+  await vi.waitFor(() => expect(bytesIn(directory)).toBeLessThan(MIB), { timeout: 20_000 });
+  for await (const bytes of scrubPages(state)) expect(bytes).toBeGreaterThan(0);
+});
