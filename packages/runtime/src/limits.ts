@@ -264,8 +264,12 @@ export const PRUNE_RESERVE_SHARE = 0.25;
  */
 export const PRUNE_INTERVALS = 32;
 export const PRUNE_BLOCKS_MAX = 16_384;
+/** Pruning does not wait for `PRUNE_INTERVALS` if the blocks that can be removed take this many bytes. */
+export const PRUNE_BYTES: number = 32 << 20;
 
-/** Average bytes per second sent to a client that saves a snapshot. Further pages are delayed. */
+/** The most clients that take a snapshot from one replica at once. Further ones are refused with OVERLOADED. */
+export const SNAPSHOT_TAKERS_MAX = 16;
+/** Average bytes per second sent to all clients that take a snapshot. Further pages are delayed. */
 export const SNAPSHOT_BYTES_PER_SECOND_MAX: number = 32 << 20;
 /**
  * Bytes of pages in one snapshot answer, and entries of the page table in one answer. The page that crosses the byte

@@ -1,5 +1,5 @@
-/** A replica serves one snapshot at a time. It holds the state while it is read, and releases it when requests stop. */
-import { NarsesError, seqNum, type BlockHeader } from "@narses/core";
+/** A replica holds the state of a snapshot while a client reads it, and releases it when requests stop. */
+import { NarsesError, seqNum, type BlockHeader, type ClientConnection } from "@narses/core";
 import { hasher } from "@narses/crypto";
 import { memoryStateStore, treeOf } from "@narses/storage";
 import { describe, expect, test } from "vitest";
@@ -9,6 +9,7 @@ import {
   SNAPSHOT_CHUNK_MS_MAX,
   SNAPSHOT_IDLE_MS_MAX,
   SNAPSHOT_MS_MAX,
+  SNAPSHOT_TAKERS_MAX,
 } from "../src/limits.ts";
 import { createSnapshots, type Snapshots } from "../src/reads/snapshots.ts";
 import { testCluster } from "../../execution/test/support/cluster.ts";
@@ -104,7 +105,7 @@ describe("the state served for a snapshot", () => {
     expect(pages.reduce((sum, page) => sum + page.length, 0)).toBeGreaterThan(3_000_000);
   });
 
-  test("is served to one client at a time, until that client finishes", async () => {
+  test("is served once at a time to a client, until that client finishes", async () => {
     const { snapshots } = await setUp();
     await snapshots.answer({ part: "head" });
     await expect(snapshots.answer({ part: "head" })).rejects.toMatchObject({ code: "OVERLOADED" });
@@ -112,6 +113,23 @@ describe("the state served for a snapshot", () => {
     expect(snapshots.last).toEqual({ seq: 1, savedMs: 1_000_000 });
     await expect(snapshots.answer({ part: "pages", seq: 1, from: 0 })).rejects.toMatchObject({ code: "NOT_FOUND" });
     expect(await snapshots.answer({ part: "head" })).toMatchObject({ seq: 1 });
+  });
+
+  test("is served to a bounded number of clients at once, and stays until the last one finishes", async () => {
+    const { snapshots, moveOn, pass } = await setUp();
+    const connect = (): ClientConnection => ({ label: "taker", send: () => true });
+    const takers = Array.from({ length: SNAPSHOT_TAKERS_MAX }, connect);
+    for (const taker of takers) await snapshots.answer({ part: "head" }, taker);
+    await expect(snapshots.answer({ part: "head" }, connect())).rejects.toMatchObject({ code: "OVERLOADED" });
+    await moveOn();
+    const question = { part: "pages", seq: 1, from: 0 };
+    // The last client has reconnected.
+    for (const taker of [...takers.slice(1), connect()]) {
+      expect(((await snapshots.answer(question, taker)) as Pages).pages).not.toEqual([]);
+      await snapshots.answer({ part: "end", seq: 1 }, taker);
+      pass(1_000);
+    }
+    await expect(snapshots.answer(question, connect())).rejects.toMatchObject({ code: "NOT_FOUND" });
   });
 
   test("is released after the idle timeout, and always after the total timeout", async () => {

@@ -1,8 +1,8 @@
 /**
  * Streams the newest certified state to a client that saves a snapshot. The state is held until the client has read it.
  *
- * A replica serves one snapshot at a time and at a bounded rate, so that voting is not delayed. The client need not
- * trust the replica, because it verifies everything against the certificate.
+ * The clients share one bounded rate, so that voting is not delayed. A client need not trust the replica, because
+ * it verifies everything against the certificate.
  */
 import type { ClientConnection, SeqNum, SnapshotHead } from "@narses/core";
 import { tableEntries, type StateCheckpoint } from "@narses/storage/portable";
@@ -16,6 +16,7 @@ import {
   SNAPSHOT_MS_MAX,
   SNAPSHOT_READS_MAX,
   SNAPSHOT_TABLE_ENTRIES_MAX,
+  SNAPSHOT_TAKERS_MAX,
 } from "../limits.ts";
 import type { Codec } from "../base/port.ts";
 import type { ProvenReads } from "./proven-read.ts";
@@ -60,6 +61,7 @@ const questions = z.discriminatedUnion("part", [
   z.strictObject({ part: z.literal("end"), seq, saved: z.boolean().default(false) }),
 ]);
 
+/** The state that is held for one client. */
 interface Held {
   readonly checkpoint: StateCheckpoint;
   readonly release: () => Promise<void>;
@@ -67,8 +69,6 @@ interface Held {
   usedMs: number;
   /** The connection that asked last. */
   taker: ClientConnection | undefined;
-  /** The time before which the rate limit allows no more pages. */
-  paidMs: number;
 }
 
 interface Gathered {
@@ -77,6 +77,9 @@ interface Gathered {
   readonly next: number | null;
 }
 
+/** Allows at most one read more than pages were found so far. If pages are large, few reads are then wasted. */
+const readsAfter = (found: readonly Uint8Array[]): number => Math.min(SNAPSHOT_READS_MAX, found.length + 1);
+
 /**
  * Reads the non-empty pages from bucket `from` onwards, until one answer's bytes or time are used up. `next` is null
  * after the last page.
@@ -84,14 +87,14 @@ interface Gathered {
 async function gather(checkpoint: StateCheckpoint, from: number, nowMs: () => number): Promise<Gathered> {
   const found: Uint8Array[] = [];
   let bytes = 0;
-  let bucket = from;
   const { nodes } = checkpoint;
+  let bucket = nodes.nextPage(from);
   const untilMs = nowMs() + SNAPSHOT_CHUNK_MS_MAX;
   while (bucket < 2 ** nodes.bits && bytes < SNAPSHOT_CHUNK_BYTES_MAX && (found.length === 0 || nowMs() < untilMs)) {
     const wanted: number[] = [];
-    // Read at most one page more than were found so far. If pages are large, few reads are then wasted.
-    for (; bucket < 2 ** nodes.bits && wanted.length < Math.min(SNAPSHOT_READS_MAX, found.length + 1); bucket++) {
-      if (nodes.node(0, bucket).some((byte) => byte !== 0)) wanted.push(bucket);
+    while (bucket < 2 ** nodes.bits && wanted.length < readsAfter(found)) {
+      wanted.push(bucket);
+      bucket = nodes.nextPage(bucket + 1);
     }
     for (const { at, page } of await Promise.all(
       wanted.map(async (one) => ({ at: one, page: await checkpoint.page(one) })),
@@ -111,56 +114,76 @@ async function gather(checkpoint: StateCheckpoint, from: number, nowMs: () => nu
 async function gatherNamed(checkpoint: StateCheckpoint, buckets: readonly number[]): Promise<Gathered> {
   const found: Uint8Array[] = [];
   let bytes = 0;
-  for (const bucket of buckets) {
-    if (bytes >= SNAPSHOT_CHUNK_BYTES_MAX) break;
-    const page = await checkpoint.page(bucket);
-    found.push(page);
-    bytes += page.length;
+  while (found.length < buckets.length && bytes < SNAPSHOT_CHUNK_BYTES_MAX) {
+    const wanted = buckets.slice(found.length, found.length + readsAfter(found));
+    for (const page of await Promise.all(wanted.map((bucket) => checkpoint.page(bucket)))) {
+      if (bytes >= SNAPSHOT_CHUNK_BYTES_MAX) break;
+      found.push(page);
+      bytes += page.length;
+    }
   }
   return { found, bytes, next: null };
 }
 
 export function createSnapshots({ codec, provenReads, scheduler, nowMs, wallMs }: SnapshotsOptions): Snapshots {
-  let held: Held | undefined;
+  const held = new Set<Held>();
   let last: SavedSnapshot | undefined;
+  /** The time before which the rate limit allows no more pages. */
+  let paidMs = -Infinity;
 
-  async function end(): Promise<void> {
-    const { release } = held ?? {};
-    held = undefined;
-    await release?.();
+  async function end(one: Held): Promise<void> {
+    held.delete(one);
+    await one.release();
   }
 
   /** Releases the held state after a timeout, because the client may disappear without notice. */
   function watch(mine: Held): void {
     scheduler.after(SNAPSHOT_IDLE_MS_MAX / 4, () => {
-      if (held !== mine) return;
+      if (!held.has(mine)) return;
       const now = nowMs();
       if (now - mine.usedMs < SNAPSHOT_IDLE_MS_MAX && now - mine.beganMs < SNAPSHOT_MS_MAX) return watch(mine);
-      end().catch(() => undefined); // If this fails, the store has closed and released the state already.
+      end(mine).catch(() => undefined); // If this fails, the store has closed and released the state already.
     });
   }
 
   async function begin(taker: ClientConnection | undefined): Promise<unknown> {
     const { checkpoint, header, checkpoints } = await provenReads.newest();
-    if (held !== undefined) {
-      throw new CallError(
-        "OVERLOADED",
-        `a snapshot is being saved from this replica (block ${held.checkpoint.seq}); ` +
-          "ask another replica, or try again in a minute",
-      );
+    const own = [...held].find((one) => one.taker === taker);
+    if (own !== undefined || held.size >= SNAPSHOT_TAKERS_MAX) {
+      const problem =
+        own === undefined
+          ? `${held.size} clients are taking a snapshot from this replica`
+          : `this client is already taking a snapshot from this replica (block ${own.checkpoint.seq})`;
+      throw new CallError("OVERLOADED", `${problem}; ask another replica, or try again in a minute`);
     }
-    const now = nowMs();
-    held = { checkpoint, release: checkpoint.hold(), beganMs: now, usedMs: now, paidMs: now, taker };
-    watch(held);
+    const mine = { checkpoint, release: checkpoint.hold(), beganMs: nowMs(), usedMs: nowMs(), taker };
+    held.add(mine);
+    watch(mine);
     const head: SnapshotHead = { header, checkpoints, bits: checkpoint.nodes.bits };
     return { seq: checkpoint.seq, head: codec.encodeSnapshotHead(head) };
   }
 
-  async function pages(open: Held, read: () => Promise<Gathered>): Promise<unknown> {
-    const waitMs = open.paidMs - nowMs();
+  /** A client that has reconnected continues with the entry that was silent the longest, which is most likely its own. */
+  function use(seq: number, taker: ClientConnection | undefined): Held {
+    const fitting = [...held].filter(({ checkpoint }) => checkpoint.seq === seq).sort((a, b) => a.usedMs - b.usedMs);
+    const open = fitting.find((one) => one.taker === taker) ?? fitting[0];
+    if (open === undefined) {
+      throw new CallError(
+        "NOT_FOUND",
+        `the state of block ${seq} is not held any more: ` +
+          `a snapshot may take at most ${SNAPSHOT_MS_MAX / 60_000} minutes; begin again`,
+      );
+    }
+    open.usedMs = nowMs();
+    open.taker = taker;
+    return open;
+  }
+
+  async function pages(read: () => Promise<Gathered>): Promise<unknown> {
+    const waitMs = paidMs - nowMs();
     if (waitMs > 0) await new Promise<void>((resolve) => void scheduler.after(Math.ceil(waitMs), resolve));
     const { found, bytes, next } = await read();
-    open.paidMs = Math.max(open.paidMs, nowMs()) + (bytes / SNAPSHOT_BYTES_PER_SECOND_MAX) * 1_000;
+    paidMs = Math.max(paidMs, nowMs()) + (bytes / SNAPSHOT_BYTES_PER_SECOND_MAX) * 1_000;
     return { pages: found, next };
   }
 
@@ -169,27 +192,18 @@ export function createSnapshots({ codec, provenReads, scheduler, nowMs, wallMs }
       return last;
     },
     release(taker) {
-      if (held?.taker === taker) end().catch(() => undefined);
+      for (const one of held) if (one.taker === taker) end(one).catch(() => undefined);
     },
     async answer(asked, taker) {
       const question = questions.parse(asked);
       if (question.part === "head") return begin(taker);
-      const open = held;
-      if (open?.checkpoint.seq !== question.seq) {
-        throw new CallError(
-          "NOT_FOUND",
-          `the state of block ${question.seq} is not held any more: ` +
-            `a snapshot may take at most ${SNAPSHOT_MS_MAX / 60_000} minutes; begin again`,
-        );
-      }
-      open.usedMs = nowMs();
-      open.taker = taker;
+      const open = use(question.seq, taker);
       if (question.part === "end") {
         if (question.saved) last = { seq: open.checkpoint.seq, savedMs: wallMs() };
-        return end().then(() => null);
+        return end(open).then(() => null);
       }
-      if (question.part === "pages") return pages(open, () => gather(open.checkpoint, question.from, nowMs));
-      if (question.part === "buckets") return pages(open, () => gatherNamed(open.checkpoint, question.buckets));
+      if (question.part === "pages") return pages(() => gather(open.checkpoint, question.from, nowMs));
+      if (question.part === "buckets") return pages(() => gatherNamed(open.checkpoint, question.buckets));
       const { entries, next } = tableEntries(open.checkpoint.nodes, question.from, SNAPSHOT_TABLE_ENTRIES_MAX);
       return { entries, next: next ?? null };
     },

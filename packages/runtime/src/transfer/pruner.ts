@@ -13,7 +13,7 @@ import { seqNum, type BlockStore, type Logger, type SeqNum } from "@narses/core"
 import { entriesOf, type AuthenticatedState } from "@narses/storage/portable";
 import { blocksOfReplies } from "@narses/execution";
 import type { DiskSpace } from "../diagnostics/disk-space.ts";
-import { PRUNE_BLOCKS_MAX, PRUNE_INTERVALS, PRUNE_RESERVE_SHARE } from "../limits.ts";
+import { PRUNE_BLOCKS_MAX, PRUNE_BYTES, PRUNE_INTERVALS, PRUNE_RESERVE_SHARE } from "../limits.ts";
 import type { Counters } from "../telemetry/counters.ts";
 import type { ArchiveMark } from "./archive-mark.ts";
 import type { Settled } from "./settled.ts";
@@ -35,7 +35,7 @@ export interface PrunerOptions {
   readonly diskSpace: Pick<DiskSpace, "frozen" | "status">;
   readonly wallMs: () => number;
   readonly state: Pick<AuthenticatedState, "checkpoints" | "durableSeq">;
-  readonly blocks: Pick<BlockStore, "get" | "head" | "gaps" | "pruned" | "prune">;
+  readonly blocks: Pick<BlockStore, "get" | "head" | "gaps" | "pruned" | "prune" | "bytesOf">;
   readonly settled: Pick<Settled, "seq">;
   /** Slots between two checkpoints. */
   readonly checkpointInterval: number;
@@ -128,7 +128,8 @@ export function createPruner(options: PrunerOptions): Pruner {
     const old = await lastOld(await limit());
     const wanted = Math.min(old, archiveMark.seq ?? old);
     const worthwhile = diskSpace.frozen ? 1 : (options.intervals ?? PRUNE_INTERVALS) * checkpointInterval;
-    if (wanted - before < worthwhile) {
+    const bytes = wanted > before ? ((await blocks.bytesOf?.(seqNum(before + 1), seqNum(wanted))) ?? 0) : 0;
+    if (wanted - before < worthwhile && bytes < PRUNE_BYTES) {
       if (old - wanted >= worthwhile) noteWaiting(wanted, old);
       doneAt = began;
       return;
