@@ -21,7 +21,7 @@ export interface FollowOptions<
  * Starts a mirror: a copy of the state in this process, which executes every block itself and never votes. It trusts no
  * single replica. The promise resolves once the mirror is up to date.
  *
- * @throws the errors of `connect`, and NarsesError TIMEOUT if the mirror is not up to date within `startMs`.
+ * @throws the errors of `connect`, and NarsesError TIMEOUT if the mirror makes no progress for `startMs`.
  * @throws NarsesError APP_VERSION if `app` has other rules than the cluster.
  * @throws NarsesError DATA_CORRUPT, DATA_DIR_FOREIGN or DATA_DIR_LOCKED if `dir` cannot be used.
  * @example

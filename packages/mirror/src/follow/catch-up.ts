@@ -23,6 +23,8 @@ export interface CatchUp {
   readonly state: AuthenticatedState;
   /** Only a state after this slot is of use. */
   readonly after: number;
+  /** Called each time that verified pages were staged. */
+  readonly onPages: () => void;
   /** Called just before the state is replaced. */
   readonly onSwitch: () => void;
 }
@@ -44,10 +46,11 @@ async function tableOf(ask: Ask, bits: number): Promise<Uint8Array> {
   return table.subarray(0, length);
 }
 
-async function stageMissing(ask: Ask, tree: HashTree, staging: StateStaging): Promise<void> {
+async function stageMissing(ask: Ask, tree: HashTree, staging: StateStaging, onPages: () => void): Promise<void> {
   const isHere = (bucket: number): boolean =>
     bytesEqual(tree.node(0, bucket), staging.staged.get(bucket) ?? staging.live.node(0, bucket));
-  const differing = Array.from({ length: 2 ** tree.bits }, (_, bucket) => bucket).filter((bucket) => !isHere(bucket));
+  const differing: number[] = [];
+  for (let bucket = 0; bucket < 2 ** tree.bits; bucket++) if (!isHere(bucket)) differing.push(bucket);
   await staging.put(
     new Map(differing.filter((bucket) => !tree.hasPage(bucket)).map((bucket) => [bucket, new Uint8Array()])),
   );
@@ -66,6 +69,7 @@ async function stageMissing(ask: Ask, tree: HashTree, staging: StateStaging): Pr
       verified.set(bucket, page.slice());
     }
     await staging.put(verified);
+    onPages();
     done += pages.length;
   }
 }
@@ -74,7 +78,10 @@ async function stageMissing(ask: Ask, tree: HashTree, staging: StateStaging): Pr
  * Installs the newest certified state of one replica, and returns the header of its block.
  * @throws NarsesError for a failure of the donor, which leaves the state as it was, or of the disk.
  */
-export async function catchUpFrom(donor: number, { client, state, after, onSwitch }: CatchUp): Promise<BlockHeader> {
+export async function catchUpFrom(
+  donor: number,
+  { client, state, after, onPages, onSwitch }: CatchUp,
+): Promise<BlockHeader> {
   const { seq, head } = headAnswer.parse(await client.call(donor, "snapshot", { part: "head" }));
   const ask: Ask = (question) => client.call(donor, "snapshot", { ...question, seq });
   try {
@@ -83,7 +90,7 @@ export async function catchUpFrom(donor: number, { client, state, after, onSwitc
     if (bits !== state.bucketBits) throw invalid(`its state has 2^${bits} pages, and not 2^${state.bucketBits}`);
     const tree = treeOf(await tableOf(ask, bits), { hasher, bits, root: header.stateRoot }, `from replica ${donor}`);
     const staging = await state.stage();
-    await stageMissing(ask, tree, staging);
+    await stageMissing(ask, tree, staging, onPages);
     onSwitch();
     await staging.install(tree, header, header.seq);
     return header;

@@ -33,6 +33,10 @@ export class Follower {
   chain: LocalChain | undefined;
   /** Why the last attempt to fetch a snapshot failed, while the mirror needs one. */
   obstacle: string | undefined;
+  /** Grows with each executed block and each answer with verified pages, and when a snapshot is installed. */
+  progress = 0;
+  /** True while a fetched state is being put in place, which needs only the disk. */
+  isInstalling = false;
   readonly #options: FollowerOptions;
   readonly #feed: BlockFeed;
   readonly #stopping: Signal;
@@ -85,6 +89,7 @@ export class Follower {
     chain.execute(agreed);
     this.chain = chain;
     this.obstacle = undefined;
+    this.progress++;
     onBlock(agreed);
     onProgress();
     await chain.checkpointIfDue();
@@ -143,24 +148,26 @@ export class Follower {
     const { quorums } = client.epochs.current;
     // A state without a confirmed block may be replaced by one of the same slot.
     const after = this.chain?.head.header.seq ?? Math.max(0, state.durableSeq - 1);
-    let isSwitching = false;
+    const onPages = (): void => void this.progress++;
     const onSwitch = (): void => {
-      isSwitching = true;
+      this.isInstalling = true;
       this.chain = undefined;
     };
     for (let tries = 0; tries < quorums.n && this.#stopped === undefined; tries++) {
       const donor = this.#donor++ % quorums.n;
       let header: BlockHeader;
       try {
-        header = await catchUpFrom(donor, { client, state, after, onSwitch });
+        header = await catchUpFrom(donor, { client, state, after, onPages, onSwitch });
       } catch (error) {
         const isLocal = error instanceof NarsesError && ["DISK_FAILED", "DATA_CORRUPT"].includes(error.code);
-        if (isSwitching || isLocal) throw error;
+        if (this.isInstalling || isLocal) throw error;
         this.obstacle = `it needs a snapshot, but replica ${donor} gave none: ${(error as Error).message}`;
         continue;
       }
       logger.info({ seq: header.seq, donor }, `the mirror has installed the state after block ${header.seq}`);
       this.obstacle = undefined;
+      this.isInstalling = false;
+      this.progress++;
       this.#use(header, () => onReset(header.seq));
       return true;
     }

@@ -161,6 +161,20 @@ export class RunningMirror implements Mirror {
     });
   }
 
+  /** Like `when`, but the time limit starts again for as long as the mirror makes progress. */
+  async whenCaughtUp<T>(options: MirrorQueryOptions, read: () => T): Promise<T> {
+    for (;;) {
+      const { progress } = this.#follower;
+      try {
+        return await this.when(options, read);
+      } catch (error) {
+        const isAdvancing = this.#follower.isInstalling || this.#follower.progress > progress;
+        if (!isAdvancing || this.#failure !== undefined || options.signal?.aborted === true) throw error;
+        if (!(error instanceof NarsesError) || error.code !== "TIMEOUT") throw error;
+      }
+    }
+  }
+
   onBlock(listener: Listener<"onBlock">): () => void {
     this.#blockListeners.add(listener);
     return () => void this.#blockListeners.delete(listener);

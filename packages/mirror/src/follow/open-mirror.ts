@@ -11,7 +11,7 @@ import { RunningMirror } from "./mirror.ts";
 export interface MirrorOptions<Op = unknown, Event = unknown> extends MirrorListeners<Op, Event> {
   /** The directory in which the mirror keeps its state. Without it, the state is in memory and fetched at each start. */
   readonly dir?: string;
-  /** `follow` fails with TIMEOUT if the mirror is not up to date after this long. The default is ten minutes. */
+  /** `follow` fails with TIMEOUT if the mirror makes no progress for this long. The default is ten minutes. */
   readonly startMs?: number;
   /** The bytes of state pages to keep in memory, at least 1 MiB. The default is 64 MiB. */
   readonly cacheBytes?: number;
@@ -77,7 +77,7 @@ export async function openMirror(client: AppClient, app: Application, options: M
   const mirror = new RunningMirror({ ...options, client, app, state, logger, explain, timers: systemTimers });
   try {
     const waiting = { consistency: "linearizable", timeoutMs: startMs, ...(signal && { signal }) } as const;
-    const genesisRoot = await mirror.when(waiting, () => (mirror.seq === 0 ? state.root() : undefined));
+    const genesisRoot = await mirror.whenCaughtUp(waiting, () => (mirror.seq === 0 ? state.root() : undefined));
     if (genesisRoot !== undefined) await checkGenesis(client, genesisRoot);
   } catch (error) {
     await mirror.close();
