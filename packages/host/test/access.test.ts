@@ -254,11 +254,12 @@ describe("a reconfiguration", () => {
         expelled.codeOf(0, "hang"),
         expelled.codeOf(0, "events", { after: 1_000, full: true, waitMs: 20_000 }),
       ];
-      await expect(admin.call(0, "snapshot", { part: "head" })).rejects.toThrow("OVERLOADED");
+      const { seq } = (await admin.call(0, "snapshot", { part: "head" })) as { readonly seq: number };
+      await admin.call(0, "snapshot", { part: "end", seq });
 
       await site.reconfigure(admin, { clientKeys: [hex(alice)] });
       expect(await Promise.all(polls)).toEqual(["ACCESS_DENIED", "ACCESS_DENIED"]);
-      await expect(admin.call(0, "snapshot", { part: "head" })).resolves.toHaveProperty("head");
+      await expect(admin.call(0, "snapshot", { part: "table", seq, from: 0 })).rejects.toThrow("NOT_FOUND");
       if (canClose) await until("the connection has ended", () => expelled.disconnections === 1);
       expect(await expelled.codeOf(0, "block", { seq: 1 })).toBe(canClose ? "PROOF_REQUIRED" : "ACCESS_DENIED");
     },
