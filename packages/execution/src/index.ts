@@ -20,7 +20,7 @@ export {
 export { AbandonedInChain } from "./executor/abandoned-in-chain.ts";
 export { ABANDONED, type Intercept, type RunningOperation } from "./executor/intercept.ts";
 export { logLater, RETURNED_PROMISE, runQuery } from "./executor/operation.ts";
-export { queryInPlace } from "./executor/query-in-place.ts";
+export { queryInPlace, readInPlace } from "./executor/query-in-place.ts";
 export { randomNumbers, slotSeed, TIMERS_PLACE } from "./executor/random.ts";
 export { guardDeterminism, type GuardOptions } from "./guard/guard.ts";
 export { DeterminismViolation, type Hazard } from "./guard/violation.ts";

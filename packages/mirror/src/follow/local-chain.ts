@@ -8,6 +8,7 @@ import {
   type Caller,
   type CommitCertificate,
   type Logger,
+  type QueryContext,
 } from "@narses/core";
 import type { Epochs, Membership } from "@narses/client";
 import type { AgreedBlock } from "@narses/client/internal";
@@ -18,6 +19,7 @@ import {
   createExecutor,
   nextEpochOf,
   queryInPlace,
+  readInPlace,
   type Executor,
   type Head,
 } from "@narses/execution";
@@ -76,10 +78,17 @@ export class LocalChain {
 
   /** Answers a question from the state as it is, without any limit on the answer's size. */
   query(question: unknown, caller: Caller): unknown {
-    const { state, app, epochs } = this.#options;
+    return queryInPlace(question, { ...this.#reading(), app: this.#options.app, caller: () => caller });
+  }
+
+  read<T>(read: (context: QueryContext) => T): T {
+    return readInPlace(read, this.#reading());
+  }
+
+  #reading(): Parameters<typeof readInPlace>[1] {
+    const { state, epochs } = this.#options;
     const { seq, timestampMs: time } = this.#head.header;
-    const ordered = epochs.at(seq).cluster.parameters.orderedKeys === true;
-    return queryInPlace(question, { app, state, ordered, place: { seq, time }, caller: () => caller });
+    return { state, ordered: epochs.at(seq).cluster.parameters.orderedKeys === true, place: { seq, time } };
   }
 
   /** Begins to write the state to disk if that is due by slots or by bytes. It waits only for the previous write. */

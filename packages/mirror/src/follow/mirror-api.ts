@@ -1,5 +1,5 @@
 /** The interface of a mirror. */
-import type { AppTypes, EventOf, ResultOf } from "@narses/core";
+import type { AppTypes, EventOf, QueryContext, ResultOf } from "@narses/core";
 import type { AppClient, DecodedBlock, SubmitOptions, Submitted, With } from "@narses/client";
 
 /** The options of `Mirror.query`. */
@@ -54,6 +54,23 @@ export interface Mirror<
    * const { result, seq } = await mirror.query({ get: "total" });
    */
   query(question: Question, options?: MirrorQueryOptions): Promise<MirrorAnswer<Answer>>;
+  /**
+   * Resolves once the local state is as new as `query` would need it to be. A `read` after that is linearizable.
+   *
+   * @throws NarsesError TIMEOUT if too few replicas answer, and the error that has stopped the mirror.
+   * @example
+   * await mirror.sync({ timeoutMs: 5_000 });
+   */
+  sync(options?: MirrorQueryOptions): Promise<void>;
+  /**
+   * Calls your own function with the local state, at once, and returns its result. The store is valid only during the
+   * call, and its ranges have no limit. A listener may call this to see the state right after its block.
+   *
+   * @throws NarsesError UNAVAILABLE while a snapshot is being installed, and the error that has stopped the mirror.
+   * @example
+   * const total = mirror.read(({ store }) => store.get("total"));
+   */
+  read<T>(read: (context: QueryContext) => T): T;
   /**
    * Submits an operation, and resolves once this mirror has executed it. Even a "local" query then shows it.
    *

@@ -1,10 +1,11 @@
 /** A mirror on ports. It opens no files or sockets, so the simulator runs the same code as a real process. */
-import { NarsesError, type Application, type Logger } from "@narses/core";
+import { NarsesError, type Application, type Logger, type QueryContext } from "@narses/core";
 import type { AppClient, SubmitOptions, Submitted, Timers } from "@narses/client";
 import { decodeAgreedBlock } from "@narses/client/internal";
 import type { AuthenticatedState } from "@narses/storage/portable";
 import { Follower } from "./follower.ts";
 import { Freshness } from "./freshness.ts";
+import type { LocalChain } from "./local-chain.ts";
 import type { Mirror, MirrorAnswer, MirrorListeners, MirrorQueryOptions } from "./mirror-api.ts";
 
 const TIMEOUT_MS_DEFAULT = 30_000;
@@ -30,6 +31,12 @@ interface Waiter {
 }
 
 type Listener<Name extends keyof MirrorListeners> = NonNullable<MirrorListeners[Name]>;
+
+function checked(options: MirrorQueryOptions): MirrorQueryOptions {
+  const { consistency = "linearizable" } = options;
+  if (consistency === "linearizable" || consistency === "local") return options;
+  throw new TypeError(`consistency must be "linearizable" or "local", got ${JSON.stringify(consistency)}`);
+}
 
 export class RunningMirror implements Mirror {
   readonly client: AppClient;
@@ -78,19 +85,27 @@ export class RunningMirror implements Mirror {
   }
 
   async query(question: unknown, options: MirrorQueryOptions = {}): Promise<MirrorAnswer> {
-    const { consistency = "linearizable" } = options;
-    if (consistency !== "linearizable" && consistency !== "local") {
-      throw new TypeError(`consistency must be "linearizable" or "local", got ${JSON.stringify(consistency)}`);
-    }
-    return this.when({ ...options, consistency }, () => ({ result: this.#answer(question), seq: this.#seq }));
+    const { id: client, publicKey } = this.client;
+    const answer = (chain: LocalChain): unknown => chain.query(question, { client, publicKey: publicKey.slice() });
+    return this.when(checked(options), () => ({ result: this.#use(answer), seq: this.#seq }));
   }
 
-  #answer(question: unknown): unknown {
+  async sync(options: MirrorQueryOptions = {}): Promise<void> {
+    return this.when(checked(options), () => undefined);
+  }
+
+  read<T>(read: (context: QueryContext) => T): T {
+    return this.#use((chain) => chain.read(read));
+  }
+
+  /** Reads the state, and stops the mirror if the state turns out to be damaged. */
+  #use<T>(use: (chain: LocalChain) => T): T {
+    if (this.#failure !== undefined) throw this.#failure;
+    const { chain } = this.#follower;
+    if (chain === undefined)
+      throw new NarsesError("UNAVAILABLE", "the mirror is installing a snapshot; call sync, and then read again");
     try {
-      return this.#follower.chain?.query(question, {
-        client: this.client.id,
-        publicKey: this.client.publicKey.slice(),
-      });
+      return use(chain);
     } catch (error) {
       if (!(error instanceof NarsesError) || error.code !== "DATA_CORRUPT") throw error;
       this.#stopServing(this.#parts.explain?.(error) ?? error);
