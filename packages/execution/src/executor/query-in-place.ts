@@ -30,7 +30,5 @@ export function queryInPlace(question: unknown, context: QueryContext): unknown 
     const { code, message, data } = refusal;
     const text = `the state machine refused the question after block ${place.seq}: ${code}: ${message}`;
     throw new NarsesError("APP_REJECTED", text, { code, message, data, seq: place.seq }, { cause: error });
-  } finally {
-    endLease(store);
   }
 }

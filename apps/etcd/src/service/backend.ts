@@ -1,0 +1,100 @@
+/** What all calls share: reading from the mirror, ordering operations, and the identity of this gateway. */
+import { Conditions, QuorumMonitor } from "@narses/coordination/gateway";
+import { toHex, type Logger, type Mirror, type NarsesError, type OrderedReader } from "narses";
+import type * as pb from "../protocol/messages.ts";
+import type { Call, Unary } from "../protocol/service.ts";
+import { metaOf, type Meta } from "../state-machine/meta.ts";
+import type { Operation, Outcome } from "../state-machine/operations.ts";
+import { refusal } from "../state-machine/refusals.ts";
+import { noLeader, noSpace, refusalIn, translate } from "./errors.ts";
+import { Tokens } from "./tokens.ts";
+
+/** A call that the cluster has not answered after this long fails with "request timed out". etcd waits as long. */
+const REQUEST_TIMEOUT_MS = 7_000;
+/** The longest that a call waits for a large deletion or a compaction. It then fails with "request timed out". */
+export const JOB_TIMEOUT_MS = 600_000;
+/** Clients only check that the term never falls, and no term of a single server would mean anything here. */
+export const RAFT_TERM = 1;
+
+export type EtcdMirror = Mirror<Operation, Outcome, unknown, Meta>;
+
+/** Makes a positive 63-bit id from the beginning of a hash or key. */
+const idOf = (hex: string): bigint => BigInt.asUintN(63, BigInt(`0x${hex.slice(0, 16)}`));
+
+export class Backend {
+  readonly mirror: EtcdMirror;
+  readonly tokens: Tokens = new Tokens();
+  readonly conditions: Conditions;
+  readonly quorum: QuorumMonitor;
+  readonly cluster: string;
+  readonly memberId: bigint;
+  readonly #clusterId: bigint;
+
+  constructor(mirror: EtcdMirror, logger: Logger) {
+    this.mirror = mirror;
+    this.conditions = new Conditions(mirror);
+    this.quorum = new QuorumMonitor(mirror, logger);
+    this.cluster = mirror.client.epochs.clusterId;
+    this.#clusterId = idOf(this.cluster);
+    this.memberId = idOf(toHex(mirror.client.publicKey));
+  }
+
+  header(revision?: number): pb.ResponseHeader {
+    return { cluster_id: this.#clusterId, member_id: this.memberId, revision, raft_term: RAFT_TERM };
+  }
+
+  /** Wraps the handler of a call, so that its failures become etcd's errors. */
+  unary<Q, R>(handle: (request: Q, call: Call) => R | Promise<R>): Unary<Q, R> {
+    return async (request, call) => {
+      if (call.requireLeader && !this.quorum.hasQuorum) throw noLeader();
+      try {
+        return await handle(request, call);
+      } catch (error) {
+        throw translate(error);
+      }
+    };
+  }
+
+  /** Reads the mirror's state as it is. */
+  readLocal<T>(read: (store: OrderedReader, meta: Meta) => T): T {
+    return this.mirror.read(({ store }) => {
+      const meta = metaOf(store);
+      if (meta.importing !== null) throw refusal("IMPORTING");
+      return read(store, meta);
+    });
+  }
+
+  /** Reads a state that includes every write that was answered before this call, by any gateway. */
+  async read<T>(read: (store: OrderedReader, meta: Meta) => T): Promise<T> {
+    await this.mirror.sync({ timeoutMs: REQUEST_TIMEOUT_MS });
+    return this.readLocal(read);
+  }
+
+  /** Orders an operation, and resolves once its whole effect is visible on the mirror. */
+  async submit(operation: Operation, call?: Call): Promise<Outcome> {
+    const waitFor = (isMet: (meta: Meta) => boolean, atLeastSeq: number): Promise<void> =>
+      this.conditions.until(({ store, seq }) => seq >= atLeastSeq && isMet(metaOf(store)), {
+        timeoutMs: JOB_TIMEOUT_MS,
+        ...(call && { signal: call.signal }),
+      });
+    for (;;) {
+      let outcome: Outcome;
+      try {
+        outcome = (await this.mirror.submit(operation, { timeoutMs: REQUEST_TIMEOUT_MS })).result;
+      } catch (error) {
+        if (refusalIn(error)?.code !== "BUSY") throw error;
+        // The refused operation changed nothing, so it can be sent again.
+        await waitFor((meta) => !meta.isDeleting, Number((error as NarsesError).data["seq"]));
+        continue;
+      }
+      if (outcome.noSpace === true) throw noSpace();
+      if (outcome.isPending === true) await waitFor((meta) => meta.revision >= outcome.revision, 0);
+      return outcome;
+    }
+  }
+
+  close(): void {
+    this.quorum.close();
+    this.conditions.close();
+  }
+}

@@ -1,0 +1,54 @@
+/** Presents the stored history as the changes that the watch hub distributes. */
+import { WatchHub, type Change, type ChangeBatch } from "@narses/coordination/gateway";
+import { namesIn, textOf } from "@narses/coordination/machine";
+import { NarsesError, type Logger, type OrderedReader } from "narses";
+import type * as pb from "../protocol/messages.ts";
+import { metaOf, type Meta } from "../state-machine/meta.ts";
+import { recordId, recordOf, RECORDS, revisionOf, sizeOf, type RecordId } from "../state-machine/records.ts";
+import type { Backend } from "./backend.ts";
+import { keyValueOf } from "./history.ts";
+
+/** A batch of changes for watchers ends with the revision that takes it past this size. */
+const BATCH_BYTES_MAX: number = 256 << 10;
+
+export interface KeyChange extends Change {
+  readonly type: pb.EventType;
+  readonly kv: pb.KeyValue;
+  readonly previous: RecordId | null;
+}
+
+function changesFrom(store: OrderedReader, meta: Meta, first: number): ChangeBatch<KeyChange> {
+  const changes: KeyChange[] = [];
+  let bytes = 0;
+  for (const id of namesIn(store, RECORDS, { from: recordId(first), to: recordId(meta.revision + 1) })) {
+    const revision = revisionOf(id);
+    if (bytes > BATCH_BYTES_MAX && revision !== changes.at(-1)?.revision) return { changes, through: revision - 1 };
+    const record = recordOf(store, { id });
+    const kv = keyValueOf(store, record);
+    const type = record.value === null ? "DELETE" : "PUT";
+    changes.push({ revision, key: textOf(kv.key as Uint8Array), type, kv, previous: record.previous });
+    bytes += sizeOf(record);
+  }
+  return { changes, through: meta.revision };
+}
+
+/** Returns a hub that follows the backend's mirror. */
+export function openHub({ mirror }: Backend, logger: Logger): WatchHub<KeyChange> {
+  const bounds = (): { oldest: number; newest: number } | undefined => {
+    try {
+      const { keptRevision, revision, importing } = mirror.read(({ store }) => metaOf(store));
+      return importing === null ? { oldest: keptRevision, newest: revision } : undefined;
+    } catch (error) {
+      // The mirror is installing a snapshot, or it has stopped and the gateway ends.
+      if (error instanceof NarsesError) return undefined;
+      throw error;
+    }
+  };
+  const hub = new WatchHub<KeyChange>(
+    { bounds, changesFrom: (first) => mirror.read(({ store }) => changesFrom(store, metaOf(store), first)) },
+    (error) => logger.error({}, `the gateway could not serve a watch: ${(error as Error).message}`),
+  );
+  mirror.onBlock(() => hub.notify());
+  mirror.onReset(() => hub.notify());
+  return hub;
+}

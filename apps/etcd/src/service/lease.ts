@@ -1,0 +1,114 @@
+/** The Lease service. A gateway confirms only lifetimes that the cluster has agreed on. */
+import { randomBytes } from "node:crypto";
+import { Renewals } from "@narses/coordination/gateway";
+import { attachedNames, getLease, leaseIds, leaseTimeAt, type Lease } from "@narses/coordination/machine";
+import type * as pb from "../protocol/messages.ts";
+import type { Call, EtcdService, Inlet, Outlet } from "../protocol/service.ts";
+import { LEASE_TTL_MAX, RENEWALS_MAX } from "../state-machine/operations.ts";
+import { checkLeaseKeys, rightsOf } from "../state-machine/permissions.ts";
+import { keyNamed } from "../state-machine/records.ts";
+import type { Backend } from "./backend.ts";
+import { etcdError, streamError, translate } from "./errors.ts";
+import { Flow } from "./flow.ts";
+import { leaseIdOf, leaseNumberOf } from "./history.ts";
+
+/** A shorter lifetime is raised to this many seconds, as etcd does with its default election timeout. */
+const LEASE_TTL_MIN = 2;
+
+export async function grant(
+  backend: Backend,
+  { ID, TTL }: pb.LeaseGrantRequest,
+  call: Call,
+): Promise<pb.LeaseGrantResponse> {
+  if (TTL > LEASE_TTL_MAX) throw etcdError("OUT_OF_RANGE", "too large lease TTL");
+  const chosen = ID === 0n ? (randomBytes(8).readBigUInt64BE() >> 1n) | 1n : ID;
+  const ttl = Math.max(LEASE_TTL_MIN, TTL);
+  const caller = backend.tokens.callerOf(call);
+  const { revision } = await backend.submit({ type: "grant", caller, id: leaseIdOf(chosen), ttl, sentAt: Date.now() }, call);
+  return { header: backend.header(revision), ID: chosen, TTL: ttl };
+}
+
+function timeToLive(
+  backend: Backend,
+  { ID, keys }: pb.LeaseTimeToLiveRequest,
+  call: Call,
+): Promise<pb.LeaseTimeToLiveResponse> {
+  const id = leaseIdOf(ID);
+  return backend.read((store, meta) => {
+    const rights = rightsOf(store, backend.tokens.callerOf(call));
+    if (keys) checkLeaseKeys(store, rights, id, "READ");
+    const header = backend.header(meta.revision);
+    const lease = getLease(store, id);
+    if (lease === undefined) return { header, ID, TTL: -1 };
+    const leftMs = Math.min(lease.ttlMs - 1, lease.deadline - leaseTimeAt(store, Date.now()));
+    return {
+      header,
+      ID,
+      TTL: Math.max(0, Math.floor(leftMs / 1_000)),
+      grantedTTL: lease.ttlMs / 1_000,
+      keys: keys ? Array.from(attachedNames(store, id), (name) => keyNamed(store, name)) : [],
+    };
+  });
+}
+
+function list(backend: Backend, call: Call): Promise<pb.LeaseLeasesResponse> {
+  return backend.read((store, meta) => {
+    rightsOf(store, backend.tokens.callerOf(call));
+    const leases = Array.from(leaseIds(store), (id) => ({ id, deadline: (getLease(store, id) as Lease).deadline }));
+    leases.sort((a, b) => a.deadline - b.deadline);
+    return { header: backend.header(meta.revision), leases: leases.map(({ id }) => ({ ID: leaseNumberOf(id) })) };
+  });
+}
+
+/** A client sends the renewals of all its leases on one stream, so they must not wait for each other. */
+function keepAlive(
+  backend: Backend,
+  renewals: Renewals,
+  { call, outlet }: { call: Call; outlet: Outlet<pb.LeaseKeepAliveResponse> },
+): Inlet<pb.LeaseKeepAliveRequest> {
+  const flow = new Flow(backend, call, outlet);
+  let pending = 0;
+  let last: Promise<void> = Promise.resolve();
+  const renew = async (ID: bigint): Promise<void> => {
+    pending++;
+    try {
+      const lifetimeMs = await renewals.renew(leaseIdOf(ID));
+      const header = backend.readLocal((_store, meta) => backend.header(meta.revision));
+      flow.send({ header, ID, TTL: lifetimeMs / 1_000 });
+    } catch (error) {
+      outlet.end(streamError(error));
+    }
+    pending--;
+  };
+  return {
+    async receive({ ID }) {
+      try {
+        backend.readLocal((store) => rightsOf(store, backend.tokens.callerOf(call)));
+      } catch (error) {
+        throw translate(error);
+      }
+      last = renew(ID);
+      if (pending >= RENEWALS_MAX) await last;
+      await flow.drained;
+    },
+    halfClose: () => void last.then(() => outlet.end()),
+  };
+}
+
+export function leaseService(backend: Backend): EtcdService["Lease"] {
+  const renewals = new Renewals(async (ids) => {
+    const { lifetimes = [] } = await backend.submit({ type: "renew", ids, sentAt: Date.now() });
+    return lifetimes;
+  }, RENEWALS_MAX);
+  return {
+    LeaseGrant: backend.unary((request, call) => grant(backend, request, call)),
+    LeaseRevoke: backend.unary(async ({ ID }, call) => {
+      const caller = backend.tokens.callerOf(call);
+      const { revision } = await backend.submit({ type: "revoke", caller, id: leaseIdOf(ID) }, call);
+      return { header: backend.header(revision) };
+    }),
+    LeaseKeepAlive: (call, outlet) => keepAlive(backend, renewals, { call, outlet }),
+    LeaseTimeToLive: backend.unary((request, call) => timeToLive(backend, request, call)),
+    LeaseLeases: backend.unary((_request, call) => list(backend, call)),
+  };
+}

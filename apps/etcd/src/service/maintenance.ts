@@ -1,0 +1,130 @@
+/** The Maintenance and Cluster services. A client sees a cluster of one member, which is this gateway. */
+import { setImmediate as yieldToLoop } from "node:timers/promises";
+import { crc32 } from "node:zlib";
+import type * as pb from "../protocol/messages.ts";
+import { ETCD_VERSION, type Call, type EtcdError, type EtcdService } from "../protocol/service.ts";
+import { checkRevision } from "../state-machine/compaction.ts";
+import { checkRoot } from "../state-machine/permissions.ts";
+import { keyIn, recordId, revisionOf, valueIn, type KeyRecord } from "../state-machine/records.ts";
+import { RAFT_TERM, type Backend } from "./backend.ts";
+import { etcdError, noLeader } from "./errors.ts";
+import { namesAt, versionOf } from "./history.ts";
+
+/** A hash reads this many keys before it yields to the event loop. */
+const HASHED_KEYS_PER_TURN = 128;
+
+/** How the gateway presents itself in the member list. */
+export interface Member {
+  readonly name: string;
+  readonly clientUrls: readonly string[];
+}
+
+const notHere = (what: string, command: string): EtcdError =>
+  etcdError("UNIMPLEMENTED", `this service runs on Narses, where ${what}; use \`narses-etcd ${command}\``);
+
+/** Hashes the keys that exist at a revision. Unlike the history, they do not depend on how far a sweep has come. */
+async function hashKv(backend: Backend, asked: number, call: Call): Promise<pb.HashKVResponse> {
+  const everything = { key: Uint8Array.of(0), end: Uint8Array.of(0) };
+  const { names, revision, meta } = await backend.read((store, now) => {
+    checkRoot(store, backend.tokens.callerOf(call));
+    checkRevision(now, asked);
+    const at = asked > 0 ? asked : now.revision;
+    return { names: namesAt(store, everything, recordId(at + 1)), revision: at, meta: now };
+  });
+  let hash = 0;
+  for (let first = 0; first < names.length; first += HASHED_KEYS_PER_TURN) {
+    backend.readLocal((store, later) => {
+      checkRevision(later, revision);
+      for (const name of names.slice(first, first + HASHED_KEYS_PER_TURN)) {
+        const record = versionOf(store, name, recordId(revision + 1)) as KeyRecord;
+        const key = keyIn(store, record);
+        const fields = [key.length, record.createRevision, revisionOf(record.id), record.version, record.lease].join();
+        for (const part of [fields, key, valueIn(store, record)]) hash = crc32(part, hash);
+      }
+    });
+    await yieldToLoop(undefined, { signal: call.signal });
+  }
+  const header = backend.header(meta.revision);
+  return { header, hash, compact_revision: meta.compactRevision, hash_revision: revision };
+}
+
+async function alarm(backend: Backend, request: pb.AlarmRequest, call: Call): Promise<pb.AlarmResponse> {
+  const { action } = request;
+  const raised: pb.AlarmMember[] = [{ memberID: backend.memberId, alarm: "NOSPACE" }];
+  const { hasNoSpace, revision } = await backend.read((_store, meta) => meta);
+  if (action === "ACTIVATE" && request.alarm === "CORRUPT")
+    throw notHere("replicas find and repair damage by themselves", "status");
+  const header = backend.header(revision);
+  if (action === "GET") return { header, alarms: hasNoSpace && request.alarm !== "CORRUPT" ? raised : [] };
+  if (request.alarm !== "NOSPACE") return { header };
+  const isRaised = action === "ACTIVATE";
+  await backend.submit({ type: "alarm", caller: backend.tokens.callerOf(call), isRaised });
+  return { header, alarms: isRaised || hasNoSpace ? raised : [] };
+}
+
+/** Answers from the mirror as it is, so that it also works without a quorum. */
+function status(backend: Backend): pb.StatusResponse {
+  const { hasQuorum } = backend.quorum;
+  return backend.readLocal((_store, { revision, bytes, quotaBytes, hasNoSpace }) => ({
+    header: backend.header(revision),
+    version: ETCD_VERSION,
+    storageVersion: ETCD_VERSION,
+    dbSize: bytes,
+    dbSizeInUse: bytes,
+    dbSizeQuota: quotaBytes,
+    leader: hasQuorum ? backend.memberId : 0n,
+    raftIndex: backend.mirror.seq,
+    raftAppliedIndex: backend.mirror.seq,
+    raftTerm: RAFT_TERM,
+    errors: [
+      ...(hasQuorum ? [] : [noLeader().message]),
+      ...(hasNoSpace ? [`memberID:${backend.memberId} alarm:NOSPACE `] : []),
+    ],
+    downgradeInfo: {},
+  }));
+}
+
+export const maintenanceService = (backend: Backend): EtcdService["Maintenance"] => ({
+  Alarm: backend.unary((request, call) => alarm(backend, request, call)),
+  Status: backend.unary(() => status(backend)),
+  // Compaction frees the space, so there is nothing to do.
+  Defragment: backend.unary((_request, call) => {
+    backend.readLocal((store) => checkRoot(store, backend.tokens.callerOf(call)));
+    return {};
+  }),
+  Hash: backend.unary(async (_request, call) => {
+    const { header, hash } = await hashKv(backend, 0, call);
+    return { header, hash };
+  }),
+  HashKV: backend.unary(({ revision }, call) => hashKv(backend, revision, call)),
+  Snapshot: (_request, _call, outlet) =>
+    outlet.end(notHere("a backup is a snapshot that the replicas certify", "snapshot save")),
+  MoveLeader: backend.unary(({ targetID }) => {
+    if (targetID !== backend.memberId) throw etcdError("FAILED_PRECONDITION", "bad leader transferee");
+    return {};
+  }),
+  Downgrade: backend.unary(() => {
+    throw notHere("the administrators choose the version of the rules", "cluster plan");
+  }),
+});
+
+export function clusterService(backend: Backend, { name, clientUrls }: Member): EtcdService["Cluster"] {
+  const refuse = (): never => {
+    throw notHere("the administrators sign every change of the replicas", "cluster plan");
+  };
+  const change = backend.unary(({ ID }: { readonly ID: bigint }) => {
+    if (ID !== backend.memberId) throw etcdError("NOT_FOUND", "member not found");
+    return refuse();
+  });
+  return {
+    MemberAdd: backend.unary(refuse),
+    MemberRemove: change,
+    MemberUpdate: change,
+    MemberPromote: change,
+    // Some clients move to the addresses in this list, and only their own gateway can be trusted.
+    MemberList: backend.unary(() => ({
+      header: backend.header(),
+      members: [{ ID: backend.memberId, name, peerURLs: [], clientURLs: [...clientUrls] }],
+    })),
+  };
+}

@@ -1,0 +1,87 @@
+/** Builds the answer to a transaction from the history, so that no large answer has to pass through the log. */
+import { namesIn } from "@narses/coordination/machine";
+import type { OrderedReader } from "narses";
+import type * as pb from "../protocol/messages.ts";
+import type { Meta } from "../state-machine/meta.ts";
+import type { Outcome } from "../state-machine/operations.ts";
+import { recordId, recordOf, RECORDS, type RecordId } from "../state-machine/records.ts";
+import { timedOut } from "./errors.ts";
+import { replacedBy } from "./history.ts";
+import { readRange } from "./range.ts";
+
+/** Walks through the steps that ran, in the order in which the state machine numbered them. */
+class Walk {
+  readonly #store: OrderedReader;
+  readonly #meta: Meta;
+  readonly #path: boolean[];
+  readonly #wrote: boolean;
+  /** The store's revision before the transaction. */
+  readonly #start: number;
+  /** The revision that the next step reports. It rises at the first write. */
+  #revision: number;
+  #step = 0;
+
+  constructor(store: OrderedReader, meta: Meta, { revision, wrote = false, path = [] }: Outcome) {
+    this.#store = store;
+    this.#meta = meta;
+    this.#path = [...path];
+    this.#wrote = wrote;
+    this.#start = wrote ? revision - 1 : revision;
+    this.#revision = this.#start;
+  }
+
+  txn({ success, failure }: pb.TxnRequest, header: pb.ResponseHeader): pb.TxnResponse {
+    const succeeded = this.#path.shift() === true;
+    const responses = (succeeded ? success : failure).map((operation) => this.#operation(operation));
+    return { header, succeeded, responses };
+  }
+
+  #operation({ request_txn, request_put, request_range, request_delete_range }: pb.RequestOp): pb.ResponseOp {
+    if (request_txn !== undefined) return { response_txn: this.txn(request_txn, {}) };
+    const step = this.#step++;
+    if (request_put !== undefined) return { response_put: this.#put(request_put, step) };
+    if (request_range !== undefined) return { response_range: this.#range(request_range, step) };
+    return { response_delete_range: this.#delete(request_delete_range?.prev_kv === true, step) };
+  }
+
+  /** Returns the id of a step's first record. Without a write, the next revision belongs to another transaction. */
+  #first(step: number): RecordId {
+    return recordId(this.#start + 1, this.#wrote ? step : 0);
+  }
+
+  /** If the gateway fell so far behind that compaction has removed the answer, the client cannot learn the outcome. */
+  #needs(revision: number): void {
+    if (revision < this.#meta.keptRevision) throw timedOut();
+  }
+
+  #put({ prev_kv }: pb.PutRequest, step: number): pb.PutResponse {
+    this.#revision = this.#start + 1;
+    const header = { revision: this.#revision };
+    if (!prev_kv) return { header };
+    this.#needs(this.#start);
+    return { header, prev_kv: replacedBy(this.#store, recordOf(this.#store, { id: this.#first(step) })) };
+  }
+
+  #range(request: pb.RangeRequest, step: number): pb.RangeResponse {
+    this.#needs(request.revision > 0 ? request.revision : this.#start);
+    return readRange(this.#store, request, this.#first(step), { revision: this.#revision });
+  }
+
+  #delete(withPrevious: boolean, step: number): pb.DeleteRangeResponse {
+    const store = this.#store;
+    if (!this.#wrote) return { header: { revision: this.#revision } };
+    this.#needs(this.#start);
+    const ids = [...namesIn(store, RECORDS, { from: this.#first(step), to: this.#first(step + 1) })];
+    if (ids.length > 0) this.#revision = this.#start + 1;
+    const previous = withPrevious ? ids.map((id) => replacedBy(store, recordOf(store, { id })) as pb.KeyValue) : [];
+    // Long keys with a common beginning are deleted in the order of their hashes.
+    previous.sort((a, b) => Buffer.compare(a.key as Uint8Array, b.key as Uint8Array));
+    return { header: { revision: this.#revision }, deleted: ids.length, prev_kvs: previous };
+  }
+}
+
+export const responseOf = (
+  store: OrderedReader,
+  meta: Meta,
+  { request, outcome, header }: { request: pb.TxnRequest; outcome: Outcome; header: pb.ResponseHeader },
+): pb.TxnResponse => new Walk(store, meta, outcome).txn(request, header);

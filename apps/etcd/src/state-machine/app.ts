@@ -1,0 +1,83 @@
+/** The replicated state machine of the etcd service. It writes, and gateways read from their mirrors. */
+import { renewLeases } from "@narses/coordination/machine";
+import { defineStateMachine, type Application } from "narses";
+import { changeAuth } from "./auth.ts";
+import { compact, sweep } from "./compaction.ts";
+import { continueDeletion } from "./deletion.ts";
+import { expire, grant, revoke } from "./leases.ts";
+import { emptyMeta, metaOf, QUOTA_BYTES_DEFAULT, saveMeta, type Meta } from "./meta.ts";
+import { adopt, importPart } from "./moving-in.ts";
+import { operationSchema, type Context, type Operation, type Outcome } from "./operations.ts";
+import { checkRoot } from "./permissions.ts";
+import { refusal } from "./refusals.ts";
+import { write } from "./write.ts";
+
+/** The genesis value of a cluster. */
+export interface EtcdGenesis {
+  /** The most bytes of keys, values and history. */
+  readonly quotaBytes?: number;
+}
+
+/** These operations wait for a long deletion. The others, renewals above all, go on. */
+const WAITS_FOR_DELETION: ReadonlySet<Operation["type"]> = new Set(["write", "grant", "revoke", "adopt"]);
+const WAITS_FOR_IMPORT: ReadonlySet<Operation["type"]> = new Set([...WAITS_FOR_DELETION, "compact"]);
+
+/** Returns undefined if the store's revision is the whole outcome. */
+function dispatch(operation: Operation, context: Context, meta: Meta): Outcome | undefined {
+  switch (operation.type) {
+    case "write":
+      return write(context, meta, operation);
+    case "grant":
+      return grant(context, meta, operation);
+    case "revoke":
+      return revoke(context, meta, operation);
+    case "renew":
+      return { revision: meta.revision, lifetimes: renewLeases(context, operation.ids, operation.sentAt) };
+    case "import-begin":
+    case "import-leases":
+    case "import-keys":
+    case "import-end":
+      return importPart(context, meta, operation);
+    case "compact":
+      checkRoot(context.store, operation.caller);
+      compact(context, meta, operation.revision);
+      break;
+    case "alarm":
+      checkRoot(context.store, operation.caller);
+      meta.hasNoSpace = operation.isRaised;
+      break;
+    case "auth":
+      changeAuth(context.store, operation);
+      break;
+    case "adopt":
+      adopt(context, meta, operation.cluster);
+      break;
+    case "lease-tick":
+      expire(context, meta);
+      break;
+    case "continue-deletion":
+      continueDeletion(context, meta);
+      break;
+    case "sweep":
+      sweep(context, meta);
+      break;
+  }
+  return undefined;
+}
+
+export const etcdApp: Application<Operation, Outcome, unknown, Meta> = defineStateMachine({
+  operation: operationSchema,
+  genesis(data, store) {
+    saveMeta(store, emptyMeta((data as EtcdGenesis | null | undefined)?.quotaBytes ?? QUOTA_BYTES_DEFAULT));
+  },
+  apply(operation: Operation, context: Context): Outcome {
+    const meta = metaOf(context.store);
+    if (meta.importing !== null && WAITS_FOR_IMPORT.has(operation.type)) throw refusal("IMPORTING");
+    if (meta.isDeleting && WAITS_FOR_DELETION.has(operation.type)) throw refusal("BUSY");
+    const outcome = dispatch(operation, context, meta);
+    saveMeta(context.store, meta);
+    return outcome ?? { revision: meta.revision };
+  },
+  /** Every question gets the store's counters. */
+  query: (_question: unknown, { store }) => metaOf(store),
+});

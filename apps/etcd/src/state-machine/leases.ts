@@ -1,0 +1,31 @@
+/** Grants, revokes and expires leases. The keys of one lease are deleted in one revision. */
+import { expireLeases, getLease, grantLease } from "@narses/coordination/machine";
+import { closeRevision, deletionBudget, endLease } from "./deletion.ts";
+import type { Meta } from "./meta.ts";
+import type { Context, OperationOf, Outcome } from "./operations.ts";
+import { checkLeaseKeys, rightsOf } from "./permissions.ts";
+import { refusal } from "./refusals.ts";
+
+export function grant(context: Context, meta: Meta, { caller, id, ttl, sentAt }: OperationOf<"grant">): Outcome {
+  rightsOf(context.store, caller);
+  if (meta.hasNoSpace) return { revision: meta.revision, noSpace: true };
+  if (getLease(context.store, id) !== undefined) throw refusal("LEASE_EXISTS");
+  grantLease(context, id, ttl * 1_000, sentAt);
+  return { revision: meta.revision };
+}
+
+export function revoke(context: Context, meta: Meta, { caller, id }: OperationOf<"revoke">): Outcome {
+  const { store } = context;
+  checkLeaseKeys(store, rightsOf(store, caller), id, "WRITE");
+  if (getLease(store, id) === undefined) throw refusal("LEASE_NOT_FOUND");
+  return closeRevision(meta, endLease(context, meta, id));
+}
+
+export function expire(context: Context, meta: Meta): void {
+  const spend = deletionBudget(context);
+  expireLeases(
+    context,
+    () => !meta.isDeleting && spend(),
+    (id) => closeRevision(meta, endLease(context, meta, id)),
+  );
+}

@@ -1,0 +1,53 @@
+/** The counters of the store. An operation reads them once, changes its copy, and stores that at its end. */
+import type { AppReader, AppStore } from "narses";
+
+const META_KEY = "meta";
+
+/** The quota of a cluster whose genesis names none. etcd has the same default. */
+export const QUOTA_BYTES_DEFAULT: number = 2 ** 31;
+
+/** Invariant: sweptRevision ≤ keptRevision ≤ compactRevision ≤ revision. */
+export interface Meta {
+  /** The newest complete revision. */
+  revision: number;
+  /** A job is still writing the next revision. Readers do not see it yet, and other writers must wait. */
+  isDeleting: boolean;
+  /** Clients may not read below this revision. It is −1 before the first compaction, as in etcd. */
+  compactRevision: number;
+  /** The history is still complete from this revision on. */
+  keptRevision: number;
+  /** The records that a compaction at this revision makes needless are gone. */
+  sweptRevision: number;
+  /** The revision up to which the planned or running sweep goes, or null if there is none. */
+  sweepTarget: number | null;
+  /** The id of the next record that the sweep visits. */
+  sweepFrom: string;
+  keys: number;
+  /** The size of all records, which the quota limits. */
+  bytes: number;
+  quotaBytes: number;
+  hasNoSpace: boolean;
+  /** The checksum of the snapshot that is being imported, or null. */
+  importing: string | null;
+  /** The cluster in which the store was last served. */
+  cluster: string | null;
+}
+
+export const emptyMeta = (quotaBytes: number): Meta => ({
+  revision: 1,
+  isDeleting: false,
+  compactRevision: -1,
+  keptRevision: -1,
+  sweptRevision: -1,
+  sweepTarget: null,
+  sweepFrom: "",
+  keys: 0,
+  bytes: 0,
+  quotaBytes,
+  hasNoSpace: false,
+  importing: null,
+  cluster: null,
+});
+
+export const metaOf = (store: AppReader): Meta => store.get(META_KEY) as Meta;
+export const saveMeta = (store: AppStore, meta: Meta): void => store.put(META_KEY, meta);

@@ -1,0 +1,52 @@
+/** Executes a transaction that may write. A lone put or delete is a transaction of one step. */
+import { getLease, nameOf } from "@narses/coordination/machine";
+import type { OrderedStore } from "narses";
+import { checkRevision } from "./compaction.ts";
+import { newestHeads, planOf } from "./comparisons.ts";
+import { closeRevision, deleteSpan } from "./deletion.ts";
+import type { Meta } from "./meta.ts";
+import type { Context, OperationOf, Outcome, PutStep, Step } from "./operations.ts";
+import { checkTxn, rightsOf } from "./permissions.ts";
+import { headOf, putKey, recordId, recordOf, sizeOf, valueIn, type Head } from "./records.ts";
+import { refusal } from "./refusals.ts";
+
+/** Checks a step against the store, and returns the bytes that it adds. */
+function checkStep(store: OrderedStore, meta: Meta, step: Step): number {
+  if (step.type === "range") checkRevision(meta, step.revision);
+  if (step.type !== "put") return 0;
+  const { key, value, lease } = step;
+  const keeps = value === null || lease === null;
+  const old = keeps ? headOf(store, nameOf(key)) : undefined;
+  if (keeps && old === undefined) throw refusal("KEY_NOT_FOUND");
+  if (lease !== null && lease !== "" && getLease(store, lease) === undefined) throw refusal("LEASE_NOT_FOUND");
+  return sizeOf(value === null ? recordOf(store, old as Head) : { key, value });
+}
+
+function put(store: OrderedStore, meta: Meta, { key, value, lease }: PutStep, step: number): void {
+  const revision = meta.revision + 1;
+  const old = headOf(store, nameOf(key));
+  const head: Head = {
+    id: recordId(revision, step),
+    createRevision: old?.createRevision ?? revision,
+    version: (old?.version ?? 0) + 1,
+    lease: lease ?? old?.lease ?? "",
+  };
+  putKey(store, meta, { key, value: value ?? valueIn(store, recordOf(store, old as Head)), head, old });
+}
+
+export function write(context: Context, meta: Meta, { caller, txn }: OperationOf<"write">): Outcome {
+  const { store } = context;
+  checkTxn(store, rightsOf(store, caller), txn);
+  const { path, steps } = planOf(store, txn, newestHeads(store));
+  const added = steps.reduce((sum, step) => sum + checkStep(store, meta, step), 0);
+  if (added > 0 && (meta.hasNoSpace || meta.bytes + added > meta.quotaBytes)) {
+    meta.hasNoSpace = true;
+    return { revision: meta.revision, noSpace: true };
+  }
+  let wrote = added > 0;
+  for (const [index, step] of steps.entries()) {
+    if (step.type === "put") put(store, meta, step, index);
+    if (step.type === "delete" && deleteSpan(context, meta, step, index)) wrote = true;
+  }
+  return { ...closeRevision(meta, wrote), path };
+}

@@ -1,0 +1,222 @@
+/**
+ * Sends changes to watchers. A stream of watchers is a cursor over the history. The cursor moves while the stream's
+ * socket takes data, and otherwise stays where it is. So a slow client needs no queue, and delays nobody else.
+ */
+import { textOf, type ByteRange } from "../machine/index.ts";
+
+/** The hub yields to the event loop after working this long. */
+const TURN_MS = 10;
+
+export interface Change {
+  readonly revision: number;
+  /** The whole key, as `textOf` gives it. */
+  readonly key: string;
+}
+
+/** All changes of some consecutive revisions, in order. `through` is the last of these revisions. */
+export interface ChangeBatch<C> {
+  readonly changes: readonly C[];
+  readonly through: number;
+}
+
+export interface History<C> {
+  /** Returns the revisions that can be read, or undefined while none can. */
+  bounds(): { readonly oldest: number; readonly newest: number } | undefined;
+  /** Returns at least one whole revision, beginning with `revision`. */
+  changesFrom(revision: number): ChangeBatch<C>;
+}
+
+export interface Watcher<C> {
+  readonly range: ByteRange;
+  /** The first revision to report. */
+  readonly start: number;
+  /** Receives whole revisions, in order, each once. Nothing up to `through` is still to come. */
+  deliver(changes: readonly C[], through: number): void;
+  /** The history that the watcher needs is gone, and the hub has removed the watcher. */
+  lost(): void;
+}
+
+export interface StreamListeners {
+  /** Returns true while the socket takes no more data. Call `wake` once it does. */
+  isBlocked(): boolean;
+  /** Reports that every change up to the newest revision has been delivered to every watcher of the stream. */
+  onCaughtUp?(revision: number): void;
+}
+
+interface Entry<C> {
+  readonly watcher: Watcher<C>;
+  readonly from: string;
+  readonly to: string | undefined;
+  /** The watcher has everything below this revision, and everything below the stream's cursor. */
+  next: number;
+}
+
+const isSingle = ({ from, to }: Entry<unknown>): boolean => to === `${from}\0`;
+
+/** The watchers that share one socket. */
+export class WatchStream<C extends Change> {
+  readonly #listeners: StreamListeners;
+  readonly #entries = new Map<Watcher<C>, Entry<C>>();
+  readonly #ofKeys = new Map<string, Set<Entry<C>>>();
+  readonly #ofRanges = new Set<Entry<C>>();
+  /** The next revision to read. */
+  #cursor = Infinity;
+  /** Asks the hub to move the cursor soon. */
+  readonly wake: () => void;
+  readonly close: () => void;
+
+  constructor(listeners: StreamListeners, hub: { wake(): void; close(): void }) {
+    this.#listeners = listeners;
+    this.wake = hub.wake;
+    this.close = hub.close;
+  }
+
+  get size(): number {
+    return this.#entries.size;
+  }
+
+  add(watcher: Watcher<C>): void {
+    const { range, start } = watcher;
+    const entry: Entry<C> = { watcher, from: textOf(range.from), to: range.to && textOf(range.to), next: start };
+    if (start < this.#cursor) {
+      for (const other of this.#entries.values()) other.next = Math.max(other.next, this.#cursor);
+      this.#cursor = start;
+    }
+    this.#entries.set(watcher, entry);
+    if (isSingle(entry)) this.#ofKeys.set(entry.from, (this.#ofKeys.get(entry.from) ?? new Set()).add(entry));
+    else this.#ofRanges.add(entry);
+    this.wake();
+  }
+
+  remove(watcher: Watcher<C>): void {
+    const entry = this.#entries.get(watcher);
+    if (entry === undefined) return;
+    this.#entries.delete(watcher);
+    this.#ofRanges.delete(entry);
+    const same = this.#ofKeys.get(entry.from);
+    if (same?.delete(entry) === true && same.size === 0) this.#ofKeys.delete(entry.from);
+    if (this.#entries.size === 0) this.#cursor = Infinity;
+  }
+
+  /** Delivers one batch at most. Returns whether the stream could go on at once. Only the hub calls this. */
+  step(history: History<C>, oldest: number, newest: number): boolean {
+    if (this.#listeners.isBlocked()) return false;
+    if (this.#cursor < oldest) this.#dropBelow(oldest);
+    if (this.#cursor <= newest && !this.#deliver(history.changesFrom(this.#cursor))) return false;
+    if (this.#cursor <= newest) return true;
+    this.#listeners.onCaughtUp?.(newest);
+    return false;
+  }
+
+  #dropBelow(oldest: number): void {
+    this.#cursor = oldest;
+    for (const { watcher, next } of this.#entries.values()) {
+      if (next >= oldest) continue;
+      this.remove(watcher);
+      watcher.lost();
+    }
+  }
+
+  /** Returns false if the socket filled up before every watcher was served. */
+  #deliver({ changes, through }: ChangeBatch<C>): boolean {
+    const matches = new Map<Entry<C>, C[]>();
+    const match = (entry: Entry<C>, change: C): void => {
+      if (change.revision < entry.next) return;
+      const own = matches.get(entry);
+      if (own === undefined) matches.set(entry, [change]);
+      else own.push(change);
+    };
+    for (const change of changes) {
+      const { key } = change;
+      for (const entry of this.#ofKeys.get(key) ?? []) match(entry, change);
+      for (const entry of this.#ofRanges) if (key >= entry.from && (entry.to === undefined || key < entry.to)) match(entry, change);
+    }
+    for (const [entry, own] of matches) {
+      if (this.#listeners.isBlocked()) return false;
+      entry.next = through + 1;
+      entry.watcher.deliver(own, through);
+    }
+    if (this.#entries.size > 0) this.#cursor = through + 1;
+    return true;
+  }
+}
+
+export class WatchHub<C extends Change> {
+  readonly #history: History<C>;
+  readonly #onError: (error: unknown) => void;
+  readonly #streams = new Set<WatchStream<C>>();
+  /** The streams that may have something to send, in the order of their turns. */
+  readonly #awake = new Set<WatchStream<C>>();
+  /** Streams that are up to date all ask for the same batch. */
+  #shared: { readonly from: number; readonly batch: ChangeBatch<C> } | undefined;
+  #newest = -1;
+  #isScheduled = false;
+
+  constructor(history: History<C>, onError: (error: unknown) => void) {
+    this.#onError = onError;
+    this.#history = {
+      bounds: () => history.bounds(),
+      changesFrom: (from) => {
+        if (this.#shared?.from !== from) this.#shared = { from, batch: history.changesFrom(from) };
+        return this.#shared.batch;
+      },
+    };
+  }
+
+  get streams(): number {
+    return this.#streams.size;
+  }
+
+  open(listeners: StreamListeners): WatchStream<C> {
+    const stream: WatchStream<C> = new WatchStream(listeners, {
+      wake: () => this.#wake(stream),
+      close: () => {
+        this.#streams.delete(stream);
+        this.#awake.delete(stream);
+      },
+    });
+    this.#streams.add(stream);
+    return stream;
+  }
+
+  /** Call this whenever the history may have grown or become readable again. */
+  notify(): void {
+    if (this.#streams.size === 0) return;
+    const newest = this.#history.bounds()?.newest;
+    if (newest === undefined) return;
+    if (newest > this.#newest) for (const stream of this.#streams) this.#awake.add(stream);
+    this.#newest = newest;
+    this.#schedule();
+  }
+
+  #wake(stream: WatchStream<C>): void {
+    if (this.#streams.has(stream)) this.#awake.add(stream);
+    this.#schedule();
+  }
+
+  #schedule(): void {
+    if (this.#isScheduled || this.#awake.size === 0) return;
+    this.#isScheduled = true;
+    setImmediate(() => {
+      this.#isScheduled = false;
+      try {
+        this.#turn();
+      } catch (error) {
+        this.#onError(error);
+      }
+    });
+  }
+
+  #turn(): void {
+    const bounds = this.#history.bounds();
+    if (bounds === undefined) return;
+    const until = performance.now() + TURN_MS;
+    for (const stream of this.#awake) {
+      this.#awake.delete(stream);
+      if (stream.step(this.#history, bounds.oldest, bounds.newest)) this.#awake.add(stream);
+      if (performance.now() > until) break;
+    }
+    if (this.#awake.size === 0) this.#shared = undefined;
+    this.#schedule();
+  }
+}

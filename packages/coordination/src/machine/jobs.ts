@@ -1,0 +1,67 @@
+/**
+ * Spreads long work over many slots, so that no slot blocks the replicas. Work first runs within the slot's budget.
+ * What is left becomes a job, which a timer continues in the following slots.
+ */
+import type { OperationContext, OrderedReader } from "narses";
+
+/** The units of work, such as deleted keys, that one budget allows in a slot. All replicas must use the same value. */
+export const SLOT_WORK_MAX = 128;
+
+/** Takes units of work from a slot's budget. It returns false, and takes nothing, once the budget is used up. */
+export type Spend = (units?: number) => boolean;
+
+/** Returns the budget with this name. All operations and timers of a slot share it. */
+export function budgetOf({ store, seq }: Pick<OperationContext, "store" | "seq">, name: string): Spend {
+  const key = `budget/${name}`;
+  return (units = 1) => {
+    const [slot, used] = (store.get(key) ?? [seq, 0]) as [number, number];
+    const spent = slot === seq ? used : 0;
+    if (spent >= SLOT_WORK_MAX) return false;
+    store.put(key, [seq, spent + units]);
+    return true;
+  };
+}
+
+/** Jobs that run one after the other. */
+export interface JobQueue<Job, Op> {
+  isEmpty(store: OrderedReader): boolean;
+  /** Appends a job, and sets the timer that continues the queue. */
+  add(context: OperationContext<Op>, job: Job): void;
+  /**
+   * Works on the jobs in order, and returns whether all are finished. `work` returns what is left of a job, or
+   * undefined. Call this when the timer's operation arrives.
+   */
+  run(context: OperationContext<Op>, work: (job: Job) => Job | undefined): boolean;
+}
+
+/** Defines a queue whose timer has the id `name` and applies `operation`. */
+export function defineJobQueue<Job, Op>(name: string, operation: Op): JobQueue<Job, Op> {
+  const boundsKey = `jobs/${name}`;
+  const jobKey = (index: number): string => `jobs/${name}/${index}`;
+  const boundsIn = (store: OrderedReader): [first: number, end: number] =>
+    (store.get(boundsKey) ?? [0, 0]) as [number, number];
+  return {
+    isEmpty: (store) => store.get(boundsKey) === undefined,
+    add({ store, time, schedule }, job) {
+      const [first, end] = boundsIn(store);
+      store.put(jobKey(end), job);
+      store.put(boundsKey, [first, end + 1]);
+      schedule(name, time, operation);
+    },
+    run({ store, time, schedule }, work) {
+      const [first, end] = boundsIn(store);
+      for (let index = first; index < end; index++) {
+        const rest = work(store.get(jobKey(index)) as Job);
+        if (rest !== undefined) {
+          store.put(jobKey(index), rest);
+          store.put(boundsKey, [index, end]);
+          schedule(name, time, operation);
+          return false;
+        }
+        store.delete(jobKey(index));
+      }
+      store.delete(boundsKey);
+      return true;
+    },
+  };
+}

@@ -1,0 +1,102 @@
+/** Leases, and the names that are attached to them. One timer serves all leases. */
+import type { AppReader, AppStore, OperationContext, OrderedReader } from "narses";
+import { ALL_NAMES, namesIn, sortable } from "./byte-keys.ts";
+import type { Spend } from "./jobs.ts";
+import { advanceLeaseClock, LEASE_TICK_MS } from "./lease-clock.ts";
+
+/** The most by which a sender's clock can extend a lease. It exceeds the time that a primary can hold back. */
+export const LEASE_LAG_MS_MAX = 30_000;
+
+const LEASES = "lease/";
+/** The leases in order of `listedAt`. A renewal leaves this list alone, and the timer moves the entry when it is due. */
+const DUE = "lease-due/";
+const DEADLINE_DIGITS = 12;
+const TIMER = "leases";
+
+export interface Lease {
+  readonly ttlMs: number;
+  /** The reading of the lease clock at which the lease ends. */
+  readonly deadline: number;
+  /** The deadline under which the lease is listed for the timer. It is never above `deadline`. */
+  readonly listedAt: number;
+}
+
+/** The operation of the timer. The state machine must answer it by calling `expireLeases`. */
+export interface LeaseTick {
+  readonly type: "lease-tick";
+}
+
+type Context = Pick<OperationContext<LeaseTick>, "store" | "time" | "schedule">;
+
+const TICK: LeaseTick = { type: "lease-tick" };
+const dueKey = (id: string, listedAt: number): string => `${DUE}${sortable(listedAt, DEADLINE_DIGITS)}${id}`;
+const attachedPrefix = (id: string): string => `lease-key/${id}/`;
+const hasLeases = (store: OrderedReader): boolean => store.keys({ prefix: DUE, limit: 1 }).length > 0;
+
+/**
+ * Returns the reading of the lease clock from which a lifetime counts. A faulty primary can hold the agreed time back
+ * and later let it catch up. The lifetime therefore begins no earlier than `sentAt`, by the sender's clock.
+ */
+function startOf(context: Context, sentAt: number): number {
+  return advanceLeaseClock(context) + Math.min(LEASE_LAG_MS_MAX, Math.max(0, sentAt - context.time));
+}
+
+export const getLease = (store: AppReader, id: string): Lease | undefined =>
+  store.get(LEASES + id) as Lease | undefined;
+
+export const leaseIds = (store: OrderedReader): Iterable<string> => namesIn(store, LEASES, ALL_NAMES);
+
+/** Creates a lease. The id must be unused, and have at most 24 ASCII characters without a slash. */
+export function grantLease(context: Context, id: string, ttlMs: number, sentAt: number): void {
+  const { store, time } = context;
+  if (!hasLeases(store)) context.schedule(TIMER, time + LEASE_TICK_MS, TICK);
+  const deadline = startOf(context, sentAt) + ttlMs;
+  store.put(LEASES + id, { ttlMs, deadline, listedAt: deadline });
+  store.put(dueKey(id, deadline), true);
+}
+
+/** Starts the lifetime of each lease again. Returns each lifetime in milliseconds, or 0 if there is no such lease. */
+export function renewLeases(context: Context, ids: readonly string[], sentAt: number): number[] {
+  const start = startOf(context, sentAt);
+  return ids.map((id) => {
+    const lease = getLease(context.store, id);
+    if (lease === undefined) return 0;
+    context.store.put(LEASES + id, { ...lease, deadline: Math.max(lease.deadline, start + lease.ttlMs) });
+    return lease.ttlMs;
+  });
+}
+
+/** Removes a lease. Its names stay attached until the caller detaches them. */
+export function removeLease(store: AppStore, id: string): void {
+  const lease = getLease(store, id);
+  if (lease === undefined) return;
+  store.delete(LEASES + id);
+  store.delete(dueKey(id, lease.listedAt));
+}
+
+export const attach = (store: AppStore, id: string, name: string): void => store.put(attachedPrefix(id) + name, true);
+export const detach = (store: AppStore, id: string, name: string): void => store.delete(attachedPrefix(id) + name);
+export const attachedNames = (store: OrderedReader, id: string): Iterable<string> =>
+  namesIn(store, attachedPrefix(id), ALL_NAMES);
+
+/**
+ * Advances the lease clock, calls `expire` for each lease whose deadline has passed, and sets the timer again. `expire`
+ * must remove the lease. Once `spend` refuses, the remaining leases wait for the next slot.
+ */
+export function expireLeases(context: Context, spend: Spend, expire: (id: string) => void): void {
+  const { store, time } = context;
+  const now = advanceLeaseClock(context);
+  for (const entry of namesIn(store, DUE, { from: "", to: sortable(now + 1, DEADLINE_DIGITS) })) {
+    if (!spend()) return context.schedule(TIMER, time, TICK);
+    const id = entry.slice(DEADLINE_DIGITS);
+    const lease = getLease(store, id) as Lease;
+    if (lease.deadline <= now) {
+      expire(id);
+      continue;
+    }
+    store.delete(DUE + entry);
+    store.put(dueKey(id, lease.deadline), true);
+    store.put(LEASES + id, { ...lease, listedAt: lease.deadline });
+  }
+  if (hasLeases(store)) context.schedule(TIMER, time + LEASE_TICK_MS, TICK);
+}
