@@ -129,7 +129,8 @@ export class WatchStream<C extends Change> {
     for (const change of changes) {
       const { key } = change;
       for (const entry of this.#ofKeys.get(key) ?? []) match(entry, change);
-      for (const entry of this.#ofRanges) if (key >= entry.from && (entry.to === undefined || key < entry.to)) match(entry, change);
+      for (const entry of this.#ofRanges)
+        if (key >= entry.from && (entry.to === undefined || key < entry.to)) match(entry, change);
     }
     for (const [entry, own] of matches) {
       if (this.#listeners.isBlocked()) return false;

@@ -1,1 +1,31 @@
-export {};
+/** The parts that the state machines of coordination services share. All of them are deterministic. */
+export {
+  ALL_NAMES,
+  contains,
+  isAbbreviated,
+  keyOf,
+  nameOf,
+  nameRangeOf,
+  namesIn,
+  prefixRange,
+  sortable,
+  textOf,
+  type ByteRange,
+  type NameRange,
+} from "./byte-keys.ts";
+export { budgetOf, defineJobQueue, SLOT_WORK_MAX, type JobQueue, type Spend } from "./jobs.ts";
+export { deleteBytes, getBytes, lengthOf, putBytes, type StoredBytes } from "./large-values.ts";
+export { leaseTimeAt, pauseLeaseClock } from "./lease-clock.ts";
+export {
+  attach,
+  attachedNames,
+  detach,
+  expireLeases,
+  getLease,
+  grantLease,
+  leaseIds,
+  removeLease,
+  renewLeases,
+  type Lease,
+  type LeaseTick,
+} from "./leases.ts";
