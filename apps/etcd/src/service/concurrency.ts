@@ -100,7 +100,9 @@ export const electionService = (backend: Backend, hub: WatchHub<KeyChange>): Etc
     }),
   ),
   Observe({ name }, call, outlet) {
-    observe(backend, hub, { span: spanOf(name), call, outlet }).catch((error: unknown) => outlet.end(streamError(error)));
+    observe(backend, hub, { span: spanOf(name), call, outlet }).catch((error: unknown) =>
+      outlet.end(streamError(error)),
+    );
   },
   Resign: unary(backend, async ({ leader }, call) => {
     const own = given(leader);

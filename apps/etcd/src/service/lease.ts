@@ -24,7 +24,10 @@ export async function grant(
   const chosen = ID === 0n ? (randomBytes(8).readBigUInt64BE() >> 1n) | 1n : ID;
   const ttl = Math.max(LEASE_TTL_MIN, TTL);
   const caller = backend.tokens.callerOf(call);
-  const { revision } = await backend.submit({ type: "grant", caller, id: leaseIdOf(chosen), ttl, sentAt: Date.now() }, call);
+  const { revision } = await backend.submit(
+    { type: "grant", caller, id: leaseIdOf(chosen), ttl, sentAt: Date.now() },
+    call,
+  );
   return { header: backend.header(revision), ID: chosen, TTL: ttl };
 }
 

@@ -47,7 +47,8 @@ function stepOf(operation: pb.RequestOp, room: number, depth: number): Step | Tx
   if (request === undefined) throw etcdError("INVALID_ARGUMENT", "key not found");
   const { key, range_end: end } = request;
   checkKey(key);
-  if (request_range !== undefined) return { type: "range", key, end, revision: Math.max(0, clamp(request_range.revision)) };
+  if (request_range !== undefined)
+    return { type: "range", key, end, revision: Math.max(0, clamp(request_range.revision)) };
   return { type: "delete", key, end, reads: request_delete_range?.prev_kv === true };
 }
 

@@ -77,7 +77,8 @@ class Session implements Inlet<pb.WatchRequest> {
   async receive({ create_request, cancel_request, progress_request }: pb.WatchRequest): Promise<void> {
     if (this.#call.signal.aborted) return;
     try {
-      if (create_request !== undefined) this.#backend.readLocal((store, meta) => this.#create(store, meta, create_request));
+      if (create_request !== undefined)
+        this.#backend.readLocal((store, meta) => this.#create(store, meta, create_request));
       if (cancel_request !== undefined) this.#cancel(cancel_request.watch_id);
     } catch (error) {
       throw translate(error);
@@ -106,7 +107,11 @@ class Session implements Inlet<pb.WatchRequest> {
   }
 
   /** Returns etcd's reason for refusing a watch, if there is one. */
-  #objection(store: OrderedReader, span: Span, { watch_id, start_revision }: pb.WatchCreateRequest): string | undefined {
+  #objection(
+    store: OrderedReader,
+    span: Span,
+    { watch_id, start_revision }: pb.WatchCreateRequest,
+  ): string | undefined {
     if (start_revision < 0) return streamError(refusal("COMPACTED")).message;
     try {
       checkSpan(rightsOf(store, this.#backend.tokens.callerOf(this.#call)), span, "READ");
