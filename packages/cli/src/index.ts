@@ -68,6 +68,8 @@ export { requireQuorum } from "./gateway/quorum.ts";
 export type { Rate } from "./gateway/rate-limit.ts";
 export { startGateway, type Gateway } from "./gateway/server.ts";
 export { readTokens, type TokenRole, type Tokens } from "./gateway/tokens.ts";
+export { addInitOptions, readInitOptions, type InitFlags } from "./commands/init.ts";
+export { registerKey } from "./commands/key.ts";
 export { registerDrill } from "./commands/drill.ts";
 export { registerSnapshot } from "./commands/snapshot.ts";
 export { registerStart } from "./commands/start.ts";

@@ -4,6 +4,7 @@
  */
 export {
   addClusterOptions,
+  addInitOptions,
   addVerifyCommands,
   argument,
   bar,
@@ -32,6 +33,7 @@ export {
   Option,
   plural,
   readCluster,
+  readInitOptions,
   readPassphrase,
   readReceiptFile,
   readStateReceipt,
@@ -43,6 +45,7 @@ export {
   registerCluster,
   registerDrill,
   registerEvents,
+  registerKey,
   registerRecover,
   registerServe,
   registerSnapshot,
@@ -85,6 +88,7 @@ export {
   type GatewayOptions,
   type GatewayRoutes,
   type GatewaySigner,
+  type InitFlags,
   type OpenContext,
   type Opening,
   type Output,

@@ -2,6 +2,7 @@
 import { readFileSync } from "node:fs";
 import { Option, type Command } from "commander";
 import { quorums, READS_CHOICES, REPLICAS_MAX, traitsOf, type ClusterConfig, type EngineName } from "@narses/core";
+import type { CreateClusterOptions } from "@narses/replica";
 import { parseExactJson } from "../exact-json.ts";
 import { CommandError, EXIT } from "../failure.ts";
 import { examples, hostList, integerOption, list, readPassphrase } from "../options.ts";
@@ -9,7 +10,8 @@ import { settingsOf } from "../parameter-settings.ts";
 import type { Product } from "../product.ts";
 import { argument, type Runner, type CommandContext } from "../context.ts";
 
-interface InitFlags {
+/** The values of the options that `addInitOptions` adds. */
+export interface InitFlags {
   readonly engine: "pbft" | EngineName;
   readonly replicas?: number;
   readonly f?: number;
@@ -17,11 +19,14 @@ interface InitFlags {
   readonly port?: number;
   readonly websocketPort?: number;
   readonly name?: string;
+  readonly set?: readonly string[];
+  readonly passphraseFile?: string;
+}
+
+interface OwnFlags extends InitFlags {
   readonly clients: "open" | "listed";
   readonly reads?: (typeof READS_CHOICES)[number];
   readonly genesis?: string;
-  readonly set?: readonly string[];
-  readonly passphraseFile?: string;
 }
 
 function readGenesis(file: string): unknown {
@@ -94,29 +99,42 @@ function explain({ directory, cluster, homes, created }: Made, { machines, name,
   ].join("\n");
 }
 
-async function init(
-  context: CommandContext,
-  args: readonly (string | undefined)[],
-  flags: InitFlags,
-  product: Product,
-): Promise<undefined> {
-  const directory = argument(args, 0);
-  const { engine, replicas, f, host, port, name, clients, genesis } = flags;
+/**
+ * Converts the flags of `addInitOptions` to options of `createCluster`.
+ * @throws CommandError if `--set` or `--passphrase-file` is wrong.
+ * @example
+ * await createCluster(directory, { ...readInitOptions(flags), clients: "listed" });
+ */
+export function readInitOptions(flags: InitFlags): CreateClusterOptions {
+  const { engine, replicas, f, host, port, name } = flags;
   const passphrase = readPassphrase(flags.passphraseFile);
-  const { createCluster } = await import("@narses/replica");
-  const made = await createCluster(directory, {
+  return {
     engine,
-    clients,
-    reads: flags.reads,
     ...(replicas !== undefined && { replicas }),
     ...(f !== undefined && { f }),
     ...(host !== undefined && { hosts: host }),
     ...(port !== undefined && { port }),
     ...(flags.websocketPort !== undefined && { websocketPort: flags.websocketPort }),
     ...(name !== undefined && { name }),
-    ...(genesis !== undefined && { genesis: readGenesis(genesis) }),
     ...(flags.set !== undefined && { parameters: settingsOf(flags.set) }),
     ...(passphrase !== undefined && { passphrase }),
+  };
+}
+
+async function init(
+  context: CommandContext,
+  args: readonly (string | undefined)[],
+  flags: OwnFlags,
+  product: Product,
+): Promise<undefined> {
+  const directory = argument(args, 0);
+  const { host, clients, reads, genesis } = flags;
+  const { createCluster } = await import("@narses/replica");
+  const made = await createCluster(directory, {
+    ...readInitOptions(flags),
+    clients,
+    reads,
+    ...(genesis !== undefined && { genesis: readGenesis(genesis) }),
   });
   const { cluster, clusterPath, adminKeyPath, adminPublicKey, homes, created } = made;
   const value = {
@@ -143,13 +161,13 @@ const READS =
 const ENGINES =
   "pbft tolerates f Byzantine replicas out of 3f+1; raft and paxos tolerate c crashed replicas out of 2c+1";
 
-export function registerInit(program: Command, runner: Runner, product: Product): void {
-  const { name, directory } = product;
-  const command = program
-    .command("init <DIR>")
-    .description(
-      "create a cluster file, keys, and a home directory for each replica; repeating the command changes nothing",
-    )
+/**
+ * Adds the options of `init` that suit every application: the engine, the replicas, their addresses and the parameters.
+ * @example
+ * addInitOptions(program.command("init <DIR>")).option("--currency <CODE>", "currency of all accounts");
+ */
+export function addInitOptions(command: Command): Command {
+  return command
     .addOption(new Option("--engine <NAME>", ENGINES).choices(["pbft", "raft", "paxos"]).default("pbft"))
     .option(
       "--replicas <N>",
@@ -174,15 +192,25 @@ export function registerInit(program: Command, runner: Runner, product: Product)
     )
     .option("--f <F>", "number of faulty replicas to tolerate (default: as many as N allows)", integerOption(0, 85))
     .option("--name <NAME>", "name of the cluster (default: the name of the directory)")
+    .option("--set <NAME=VALUE>", "set a cluster parameter, such as leaseTicks=50; may be repeated", list)
+    .option("--passphrase-file <FILE>", "encrypt every key with the passphrase on the first line of FILE");
+}
+
+export function registerInit(program: Command, runner: Runner, product: Product): void {
+  const { name, directory } = product;
+  const command = program
+    .command("init <DIR>")
+    .description(
+      "create a cluster file, keys, and a home directory for each replica; repeating the command changes nothing",
+    );
+  addInitOptions(command)
     .addOption(
       new Option("--clients <WHO>", "who may submit: any key, or listed keys only")
         .choices(["open", "listed"])
         .default("open"),
     )
     .addOption(new Option("--reads <WHO>", READS).choices(READS_CHOICES))
-    .option("--genesis <FILE>", "JSON file whose content is passed to the state machine's `genesis`")
-    .option("--set <NAME=VALUE>", "set a cluster parameter, such as leaseTicks=50; may be repeated", list)
-    .option("--passphrase-file <FILE>", "encrypt every key with the passphrase on the first line of FILE");
+    .option("--genesis <FILE>", "JSON file whose content is passed to the state machine's `genesis`");
   runner.run(
     examples(
       command,
@@ -190,6 +218,6 @@ export function registerInit(program: Command, runner: Runner, product: Product)
         (flags) => `${name} init ${directory}${flags}`,
       ),
     ),
-    (context, args, flags: InitFlags) => init(context, args, flags, product),
+    (context, args, flags: OwnFlags) => init(context, args, flags, product),
   );
 }

@@ -27,6 +27,11 @@ async function show({ output }: CommandContext, args: Args, flags: KeyFlags): Pr
   return undefined;
 }
 
+/**
+ * Adds the command group `key`, which creates and inspects the keys of clients.
+ * @example
+ * const commands: Register[] = [(program, runner) => registerKey(program, runner, product)];
+ */
 export function registerKey(program: Command, runner: Runner, { name }: Product): void {
   const key = program.command("key").description("create and inspect client keys");
   const option = ["--passphrase-file <FILE>", "file with the passphrase that encrypts the key"] as const;
