@@ -1,4 +1,16 @@
+/** The parts of a gateway that do not depend on the service's protocol. */
+export { formatAddress } from "./address.ts";
 export { Conditions, type WaitOptions } from "./conditions.ts";
+export { addDev } from "./dev-command.ts";
+export { addGateway } from "./gateway-command.ts";
+export { addInit } from "./init-command.ts";
+export { endWithParent } from "./lifetime.ts";
+export { openListener, type Listener } from "./listener.ts";
+export { whyPageIsRefused } from "./page-guard.ts";
 export { QuorumMonitor } from "./quorum-monitor.ts";
 export { Renewals } from "./renewals.ts";
+export { forkReplica, type ReplicaProcess } from "./replica-process.ts";
+export { startServiceGateway } from "./run-gateway.ts";
+export { createServiceCluster } from "./service-cluster.ts";
+export type { GatewayParts, Service } from "./service.ts";
 export { WatchHub, WatchStream, type Change, type ChangeBatch, type History, type Watcher } from "./watch-hub.ts";

@@ -1,0 +1,64 @@
+/** `init`: the cluster file, and a home directory for each replica and each gateway. */
+import {
+  addInitOptions,
+  argument,
+  examples,
+  integerOption,
+  readInitOptions,
+  type Command,
+  type InitFlags,
+  type Runner,
+} from "narses/cli";
+import { createServiceCluster, describeTolerance, type ServiceCluster } from "./service-cluster.ts";
+import type { Service } from "./service.ts";
+
+/** A replica serves this many mirrors. */
+const GATEWAYS_MAX = 16;
+
+interface Flags extends InitFlags {
+  readonly gateways: number;
+}
+
+function explain(directory: string, made: ServiceCluster, flags: Flags, name: string): string {
+  const unlock = flags.passphraseFile === undefined ? "" : ` --passphrase-file ${flags.passphraseFile}`;
+  const hasManyHosts = (flags.host?.length ?? 0) > 1;
+  return [
+    `${directory}/${made.created ? "" : " already exists with the same options; nothing was changed"}`,
+    "  cluster.json    public: it names the replicas and the keys that they admit",
+    "  admin.key       key for commands such as `status` and `snapshot`: it can read and write everything",
+    ...made.cluster.replicas.map(
+      ({ id, addresses }) => `  replica-${id}/      home of replica ${id}, at ${addresses[0]}`,
+    ),
+    ...made.gateways.map((_, index) => `  gateway-${index}/      home of a gateway, which runs beside its clients`),
+    "",
+    describeTolerance(made.cluster),
+    hasManyHosts ? "Next, copy each home to its machine, and run there:" : "Next:",
+    ...made.homes.map((home) => `  ${name} start --home ${home}${unlock} &`),
+    `  ${name} gateway --home ${made.gateways[0]}${unlock}`,
+  ].join("\n");
+}
+
+/**
+ * Adds the options and the action of `init <DIR>`.
+ * @example
+ * addInit(program.command("init <DIR>"), runner, service);
+ */
+export function addInit(command: Command, runner: Runner, service: Service): void {
+  const { name } = service;
+  addInitOptions(command).option("--gateways <N>", "number of gateways", integerOption(1, GATEWAYS_MAX), 1);
+  service.addGenesisOptions(command);
+  examples(command, [
+    `${name} init ${service.directory}`,
+    `${name} init ${service.directory} --host a.example,b.example,c.example,d.example --gateways 2`,
+  ]);
+  runner.run(command, async ({ output }, args, flags: Flags) => {
+    const directory = argument(args, 0);
+    const options = { ...readInitOptions(flags), genesis: service.genesisOf(flags) };
+    const made = await createServiceCluster(directory, flags.gateways, options);
+    const { created, clusterPath, adminKeyPath, adminPublicKey, homes, gateways } = made;
+    const paths = { cluster: clusterPath, adminKey: adminKeyPath, replicas: homes, gateways };
+    const value = { directory, created, ...paths, adminPublicKey, f: made.cluster.f };
+    output.result(value, explain(directory, made, flags, name));
+    return undefined;
+  });
+}

@@ -1,0 +1,103 @@
+/** Starts and stops a gateway: its mirror, and the service's protocol on its port. */
+import { basename, resolve } from "node:path";
+import { createFileLogger, follow, silentLogger, type Logger } from "narses";
+import { CommandError, failureOf, integerOption, Option, type Command } from "narses/cli";
+import { addressOption, formatAddress, type Address } from "./address.ts";
+import { openListener, type Listener } from "./listener.ts";
+import { gatewayFiles } from "./service-cluster.ts";
+import type { Service } from "./service.ts";
+import { addTlsOptions, type TlsFlags } from "./tls.ts";
+
+/** A gateway may start before its replicas, and waits this long for them. */
+const START_MS = 3_600_000;
+
+type LogLevel = keyof Logger | "silent";
+
+export interface GatewayFlags extends TlsFlags {
+  readonly listen: Address;
+  readonly logLevel: LogLevel;
+  readonly logFile?: string;
+  readonly cacheBytes?: number;
+}
+
+/** Adds the options that `gateway` and `dev` share. */
+export function addGatewayOptions(command: Command, service: Service, logLevel: LogLevel): void {
+  const address = { host: "127.0.0.1", port: service.port };
+  const listen = new Option("--listen <HOST:PORT>", "address for clients; beyond loopback, it needs --trusted-ca-file");
+  const level = new Option("--log-level <LEVEL>", "least severe message to log");
+  addTlsOptions(command.addOption(listen.argParser(addressOption).default(address, formatAddress(address))));
+  service.addServeOptions(command);
+  const cache = "bytes of the gateway's state to keep in memory (default: 64 MiB)";
+  command
+    .option("--cache-bytes <BYTES>", cache, integerOption(2 ** 20, Number.MAX_SAFE_INTEGER))
+    .addOption(level.choices(["debug", "info", "warn", "error", "silent"]).default(logLevel))
+    .option("--log-file <FILE>", "append the log (JSON lines) to FILE (default: stderr)");
+}
+
+export const loggerOf = ({ logLevel, logFile }: GatewayFlags): Logger =>
+  logLevel === "silent" ? silentLogger : createFileLogger(logFile ?? process.stderr.fd, logLevel);
+
+/** The port is opened before anything else starts, so that a wrong option or a port in use fails at once. */
+export const listenFor = ({ protocols }: Service, flags: GatewayFlags, logger: Logger): Promise<Listener> =>
+  openListener({ address: flags.listen, tls: flags, protocols, logger });
+
+export interface GatewayOptions {
+  readonly home: string;
+  readonly passphrase?: string | undefined;
+  readonly listener: Listener;
+  /** The values of the options, including the service's own. */
+  readonly flags: Partial<GatewayFlags>;
+  readonly logger: Logger;
+  /** Aborts the start. */
+  readonly signal: AbortSignal;
+}
+
+export interface RunningGateway {
+  /** Resolves with the cause if the mirror stops by itself. */
+  readonly failed: Promise<Error>;
+  /** Stops serving, and closes the listener and the mirror. */
+  stop(): Promise<void>;
+}
+
+function explainStop(home: string, cause: Error): CommandError {
+  const { code, exit, message, data } = failureOf(cause);
+  return new CommandError(code, exit, `the gateway ${home} has stopped, because its mirror did: ${message}`, data);
+}
+
+/**
+ * Resolves when the gateway serves clients, which is after its first linearizable read.
+ * @throws the errors of `follow`.
+ * @example
+ * const gateway = await startServiceGateway(service, { home, listener, flags: {}, logger, signal });
+ * await gateway.stop();
+ */
+export async function startServiceGateway(service: Service, options: GatewayOptions): Promise<RunningGateway> {
+  const { home, passphrase, listener, flags, logger, signal } = options;
+  const { cluster, key, data } = gatewayFiles(home);
+  const createApp = await service.loadApp();
+  const mirror = await follow({
+    cluster,
+    key,
+    ...(passphrase !== undefined && { passphrase }),
+    app: createApp(),
+    dir: data,
+    ...(flags.cacheBytes !== undefined && { cacheBytes: flags.cacheBytes }),
+    timeouts: { connectMs: START_MS },
+    startMs: START_MS,
+    logger,
+    signal,
+  });
+  const parts = { name: basename(resolve(home)), mirror, listener, logger };
+  const stopServing = await service.serve(parts, flags).catch(async (error: unknown) => {
+    await mirror.close();
+    throw error;
+  });
+  return {
+    failed: new Promise((report) => void mirror.stopped.then((cause) => cause && report(explainStop(home, cause)))),
+    stop: async () => {
+      stopServing();
+      await listener.close();
+      await mirror.close();
+    },
+  };
+}

@@ -1,0 +1,95 @@
+/** Creates the cluster of a service, with a home directory for each gateway. */
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import {
+  createCluster,
+  createKeyFile,
+  generateSeed,
+  loadKeyFile,
+  quorums,
+  signingKeyFromSeed,
+  toHex,
+  type ClusterConfig,
+  type CreateClusterOptions,
+  type CreatedCluster,
+} from "narses";
+import { plural } from "narses/cli";
+
+const PARAMETERS: CreateClusterOptions["parameters"] = {
+  orderedKeys: true,
+  stateBits: 20,
+  // The largest request of a client must fit into one bundle.
+  bundleBytesMax: 2 * 2 ** 20,
+  batchBytesMax: 4 * 2 ** 20,
+  // A faulty primary can end a lease early by this much.
+  timestampPrecisionMs: 1_000,
+};
+
+/** Blocks hold every value that was ever written, so compaction frees the disk only if old blocks are removed. */
+const KEEP_BLOCKS = { blocks: 10_000 };
+
+function writeJson(path: string, value: unknown): void {
+  writeFileSync(path, `${JSON.stringify(value, undefined, 2)}\n`, { flush: true });
+}
+
+/** The files in the home directory of a gateway. */
+export const gatewayFiles = (home: string): { cluster: string; key: string; data: string } => ({
+  cluster: join(home, "cluster.json"),
+  key: join(home, "gateway.key"),
+  data: join(home, "data"),
+});
+
+export const gatewayHome = (directory: string, index: number): string => join(directory, `gateway-${index}`);
+
+export interface ServiceCluster extends CreatedCluster {
+  /** The home directories of the gateways. */
+  readonly gateways: readonly string[];
+}
+
+/**
+ * Creates a cluster that admits only its admin and its gateways, also for reads. Each gateway gets its own key, because
+ * a key has few sessions. A second call with the same options changes nothing.
+ * @throws the errors of `createCluster`.
+ */
+export async function createServiceCluster(
+  directory: string,
+  gatewayCount: number,
+  options: CreateClusterOptions,
+): Promise<ServiceCluster> {
+  const secret = options.passphrase === undefined ? {} : { passphrase: options.passphrase };
+  const gateways = Array.from({ length: gatewayCount }, (_, index) => {
+    const home = gatewayHome(directory, index);
+    const { key } = gatewayFiles(home);
+    return { home, seed: existsSync(key) ? loadKeyFile(key, secret).seed : generateSeed() };
+  });
+  const made = await createCluster(directory, {
+    ...options,
+    clients: "listed",
+    reads: "listed",
+    clientKeys: gateways.map(({ seed }) => toHex(signingKeyFromSeed(seed).publicKey)),
+    parameters: { ...PARAMETERS, ...options.parameters },
+  });
+  const cluster = { ...made, gateways: gateways.map(({ home }) => home) };
+  if (!made.created) return cluster;
+  for (const { home, seed } of gateways) {
+    const files = gatewayFiles(home);
+    mkdirSync(home);
+    createKeyFile(files.key, { kind: "client", seed, ...secret });
+    writeJson(files.cluster, made.cluster);
+  }
+  for (const home of made.homes) {
+    const path = join(home, "replica.json");
+    const settings = JSON.parse(readFileSync(path, "utf8")) as object;
+    writeJson(path, { ...settings, keepBlocks: KEEP_BLOCKS });
+  }
+  return cluster;
+}
+
+/** Returns a sentence that says which faults the cluster survives. */
+export function describeTolerance({ engine, f, replicas: { length } }: ClusterConfig): string {
+  const subject = `This cluster of ${plural(length, "replica")}`;
+  const crashes = length - quorums(length, f).strong;
+  if (f > 0) return `${subject} tolerates ${f} that ${f === 1 ? "crashes or lies" : "crash or lie"}.`;
+  if (crashes > 0) return `${subject} tolerates ${crashes} that ${crashes === 1 ? "crashes" : "crash"}, but no lies.`;
+  return `${subject} tolerates no fault. That takes --replicas ${engine === undefined ? 4 : 3}.`;
+}

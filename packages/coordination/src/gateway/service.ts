@@ -1,0 +1,33 @@
+/** What a service tells the commands `init`, `gateway` and `dev`, which all services share. */
+import type { Logger, Mirror, StateMachine } from "narses";
+import type { Command, Product } from "narses/cli";
+import type { Listener } from "./listener.ts";
+
+/** The parts that a running gateway gives to the service's protocol. */
+export interface GatewayParts {
+  /** The gateway's default name, which is that of its home directory. */
+  readonly name: string;
+  readonly mirror: Mirror;
+  readonly listener: Listener;
+  readonly logger: Logger;
+}
+
+/** `GenesisFlags` and `ServeFlags` are the values of the service's own options, each of which is optional. */
+export interface Service<GenesisFlags extends object = object, ServeFlags extends object = object> extends Product {
+  readonly loadApp: () => Promise<() => StateMachine>;
+  /** The script of the program, which `dev` runs for each replica. */
+  readonly script: string;
+  /** The port on which the service's clients expect it. */
+  readonly port: number;
+  /** The protocols that TLS offers, with the preferred one first. */
+  readonly protocols: readonly string[];
+  /** Adds the options that `genesisOf` reads. */
+  addGenesisOptions(command: Command): void;
+  genesisOf(flags: Partial<GenesisFlags>): unknown;
+  /** Adds the options that `serve` reads. */
+  addServeOptions(command: Command): void;
+  /** Returns the address in the form that clients take. */
+  endpointOf(listener: Listener): string;
+  /** Serves clients on the listener, and returns a function that stops serving. */
+  serve(parts: GatewayParts, flags: Partial<ServeFlags>): Promise<() => void>;
+}
