@@ -1,0 +1,158 @@
+import { once } from "node:events";
+import { connect, type ClientHttp2Session, type ClientHttp2Stream } from "node:http2";
+import { expect, onTestFinished, test, vi } from "vitest";
+import type { WatchResponse } from "../../src/protocol/messages.ts";
+import { EtcdError, type Call, type Outlet } from "../../src/protocol/service.ts";
+import { bytes, grpcClient, stubServer, type StubServer } from "./stub-server.ts";
+
+const RANGE = "/etcdserverpb.KV/Range";
+const PUT = "/etcdserverpb.KV/Put";
+const TXN = "/etcdserverpb.KV/Txn";
+const WATCH = "/etcdserverpb.Watch/Watch";
+const MIB = 2 ** 20;
+const PATIENCE = { timeout: 60_000 };
+
+/** The client of grpc-js reads ahead, so a client that stops reading needs plain HTTP/2. */
+function rawSession({ url }: StubServer): ClientHttp2Session {
+  const session = connect(url);
+  onTestFinished(() => session.destroy());
+  return session;
+}
+
+/** Sends one empty message. */
+function rawCall(session: ClientHttp2Session, path: string): ClientHttp2Stream {
+  const stream = session.request({ ":method": "POST", ":path": path, "content-type": "application/grpc" });
+  return stream.on("error", () => undefined).end(Buffer.alloc(5));
+}
+
+const ping = (session: ClientHttp2Session): Promise<Error | null> => new Promise((resolve) => session.ping(resolve));
+
+test("a call brings its request with defaults, its token and its wish for a leader", async () => {
+  const Put = vi.fn(async (_request: object, _call: Call) => ({ header: { cluster_id: 2n ** 64n - 1n, revision: 2 } }));
+  const client = grpcClient(await stubServer({ KV: { Put } }));
+  const answer = await client.call(PUT, { key: bytes("k"), lease: "-5" }, { token: "abc", hasleader: "true" });
+  expect(answer).toEqual({ header: { cluster_id: "18446744073709551615", revision: "2" } });
+  const [request, call] = Put.mock.calls[0] ?? [];
+  const flags = { prev_kv: false, ignore_value: false, ignore_lease: false };
+  expect(request).toEqual({ key: bytes("k"), value: bytes(""), lease: -5n, ...flags });
+  expect(call).toMatchObject({ token: "abc", requireLeader: true, commonName: undefined });
+});
+
+test("an EtcdError reaches the client, and any other error only the log", async () => {
+  const server = await stubServer({
+    KV: {
+      Put: () => Promise.reject(new EtcdError(5, "etcdserver: requested lease not found")),
+      Range: () => Promise.reject(new TypeError("a secret")),
+    },
+  });
+  const client = grpcClient(server);
+  await expect(client.call(PUT, {})).rejects.toMatchObject({
+    code: 5,
+    details: "etcdserver: requested lease not found",
+  });
+  await expect(client.call(RANGE, {})).rejects.toMatchObject({
+    code: 13,
+    details: expect.not.stringMatching("secret"),
+  });
+  await expect(client.call(PUT, Buffer.of(0x0a, 0x7f))).rejects.toMatchObject({ code: 13 });
+  await expect(client.call("/etcdserverpb.KV/RangeStream", {})).rejects.toMatchObject({ code: 12 });
+  expect(server.errors).toEqual([expect.stringContaining("a secret")]);
+});
+
+test("a write may have 1.5 MiB, and a read 2 MiB", async () => {
+  const empty = async (): Promise<object> => ({});
+  const client = grpcClient(await stubServer({ KV: { Put: empty, Range: empty, Txn: empty } }));
+  const key = new Uint8Array(1.7 * MIB);
+  const tooLarge = { code: 3, details: "etcdserver: request is too large" };
+  await client.call(PUT, { key: key.subarray(0, 1.5 * MIB - 4) });
+  await expect(client.call(PUT, { key: key.subarray(0, 1.5 * MIB - 3) })).rejects.toMatchObject(tooLarge);
+  await expect(client.call(TXN, { failure: [{ request_put: { key } }] })).rejects.toMatchObject(tooLarge);
+  await client.call(TXN, { failure: [{ request_range: { key } }] });
+  await client.call(RANGE, { key });
+  await expect(client.call(RANGE, { key: new Uint8Array(2 * MIB) })).rejects.toMatchObject({ code: 8 });
+});
+
+test("requests that wait for an answer are bounded in bytes", async () => {
+  const client = grpcClient(await stubServer({ KV: { Range: () => new Promise(() => undefined) } }));
+  const request = { key: new Uint8Array(2 * MIB - 16) };
+  const calls = Array.from({ length: 129 }, () => client.call(RANGE, request));
+  await expect(Promise.race(calls)).rejects.toMatchObject({ code: 8, details: "etcdserver: too many requests" });
+});
+
+test("the deadline of a call aborts its signal", async () => {
+  const signals: AbortSignal[] = [];
+  const Range = (_request: object, { signal }: Call): Promise<object> => new Promise(() => signals.push(signal));
+  const client = grpcClient(await stubServer({ KV: { Range, Put: async () => ({}) } }));
+  await client.call(PUT, {});
+  await expect(client.call(RANGE, {}, {}, Date.now() + 1_000)).rejects.toMatchObject({ code: 4 });
+  await vi.waitFor(() => expect(signals[0]?.aborted).toBe(true), PATIENCE);
+});
+
+test("a stream delivers one request at a time, answers after the client's half is closed, and ends with an error", async () => {
+  const steps: string[] = [];
+  const server = await stubServer({
+    Lease: {
+      LeaseKeepAlive: (_call, outlet) => ({
+        receive: async ({ ID }) => {
+          steps.push(`begin ${ID}`);
+          await new Promise(setImmediate);
+          steps.push(`end ${ID}`);
+          outlet.send({ ID });
+        },
+        halfClose: () => {
+          outlet.send({ TTL: 1 });
+          outlet.end(new EtcdError(14, "etcdserver: no leader"));
+        },
+      }),
+    },
+  });
+  const stream = grpcClient(server).open("/etcdserverpb.Lease/LeaseKeepAlive");
+  const answers: object[] = [];
+  stream.on("data", (answer: object) => answers.push(answer));
+  stream.write({ ID: 1 });
+  stream.end({ ID: 2 });
+  expect(await once(stream, "error")).toMatchObject([{ code: 14, details: "etcdserver: no leader" }]);
+  expect(answers).toEqual([{ ID: "1" }, { ID: "2" }, { TTL: "1" }]);
+  expect(steps).toEqual(["begin 1", "end 1", "begin 2", "end 2"]);
+});
+
+test("a stream waits for a client that does not read, and its signal aborts when the client leaves", async () => {
+  const total = 1_000;
+  const message = { events: [{ kv: { value: new Uint8Array(50_000) } }] };
+  let sent = 0;
+  let signal: AbortSignal | undefined;
+  const fill = (outlet: Outlet<WatchResponse>): void => {
+    while (sent < total) if (!outlet.send({ ...message, watch_id: BigInt(++sent) })) return;
+  };
+  const server = await stubServer({
+    Watch: {
+      Watch: (call, outlet) => {
+        signal = call.signal;
+        outlet.onDrain(() => fill(outlet));
+        return { receive: () => fill(outlet), halfClose: () => undefined };
+      },
+    },
+  });
+  const session = rawSession(server);
+  const stream = rawCall(session, WATCH);
+  await once(stream, "response");
+  for (let round = 0; round < 200; round++) await ping(session);
+  expect(sent).toBeLessThan(20);
+  stream.resume();
+  await vi.waitFor(() => expect(sent).toBe(total), PATIENCE);
+  session.destroy();
+  await vi.waitFor(() => expect(signal?.aborted).toBe(true), PATIENCE);
+});
+
+test("a connection that reads no answers gets no more large ones, and its pings are answered", async () => {
+  const value = new Uint8Array(16 * MIB);
+  const server = await stubServer({ KV: { Range: async () => ({ kvs: [{ value }] }) } });
+  const session = rawSession(server);
+  const statuses: unknown[] = [];
+  for (let round = 0; round < 17; round++) {
+    const [headers] = (await once(rawCall(session, RANGE), "response")) as [Record<string, unknown>];
+    statuses.push(headers["grpc-status"]);
+    expect(await ping(session)).toBeNull();
+  }
+  expect(statuses).toEqual([...Array<undefined>(16).fill(undefined), "14"]);
+});
