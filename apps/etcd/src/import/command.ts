@@ -1,0 +1,156 @@
+/** `import`: fills an empty cluster from a snapshot of etcd. It reads the whole file before it changes anything. */
+import { open } from "node:fs/promises";
+import { setImmediate } from "node:timers/promises";
+import type { Client, ClusterConfig } from "narses";
+import {
+  addClusterOptions,
+  argument,
+  CommandError,
+  count,
+  examples,
+  EXIT,
+  integerOption,
+  plural,
+  readCluster,
+  withConnection,
+  type ClientFlags,
+  type Command,
+  type CommandContext,
+  type Runner,
+} from "narses/cli";
+import { QUOTA_BYTES_DEFAULT, type EtcdGenesis, type Operation, type Outcome } from "../state-machine/index.ts";
+import { keyOperations, leaseOperations, sizeOf } from "./operations.ts";
+import { invalidSnapshot, readSnapshot, type Snapshot } from "./snapshot.ts";
+
+const OPERATIONS_IN_FLIGHT = 4;
+/** A bundle needs this much besides the key and the value. */
+const BUNDLE_OVERHEAD_BYTES = 4_096;
+const RECORDS_PER_TURN = 10_000;
+const BUMP_MAX = 2 ** 46;
+
+interface Flags extends ClientFlags {
+  readonly bumpRevision: number;
+  readonly skipHashCheck?: boolean;
+}
+
+interface Contents {
+  readonly keys: number;
+  readonly bytes: number;
+  readonly leaseIds: ReadonlySet<bigint>;
+}
+
+/** @throws CommandError if a record is damaged, or if the cluster cannot hold the keys. */
+async function survey(
+  context: CommandContext,
+  snapshot: Snapshot,
+  path: string,
+  cluster: ClusterConfig,
+): Promise<Contents> {
+  const keyBytesMax = cluster.parameters.bundleBytesMax - BUNDLE_OVERHEAD_BYTES;
+  const found = { keys: 0, bytes: 0, leaseIds: new Set(Array.from(snapshot.leases(), ({ ID }) => ID)) };
+  let records = 0;
+  for (const stored of snapshot.keys()) {
+    if (++records % RECORDS_PER_TURN === 0) {
+      context.output.progress(`checking ${path}: ${plural(found.keys, "key")}`, false);
+      await setImmediate();
+      context.signal.throwIfAborted();
+    }
+    if (stored === undefined) continue;
+    if (sizeOf(stored) > keyBytesMax) {
+      const name = JSON.stringify(Buffer.from(stored.key.subarray(0, 200)).toString());
+      const problem = `holds the key ${name} of ${count(sizeOf(stored))} bytes, but ${count(keyBytesMax)} is the limit`;
+      throw invalidSnapshot(path, `${problem}; shrink or delete the key, and save the snapshot again`);
+    }
+    found.keys++;
+    found.bytes += sizeOf(stored);
+  }
+  const quota = (cluster.genesis as EtcdGenesis | null)?.quotaBytes ?? QUOTA_BYTES_DEFAULT;
+  if (found.bytes <= quota) return found;
+  const problem = `${path} holds ${count(found.bytes)} bytes of keys and values, but the quota is ${count(quota)}`;
+  throw new CommandError("NO_SPACE", EXIT.refused, `${problem}; run \`init\` with a larger --quota-backend-bytes`);
+}
+
+async function submitAll(
+  operations: Iterable<Operation>,
+  submit: (operation: Operation) => Promise<unknown>,
+): Promise<void> {
+  // The workers share one generator. A worker that fails closes it, which stops the others.
+  const work = async (): Promise<void> => {
+    for (const operation of operations) await submit(operation);
+  };
+  await Promise.all(Array.from({ length: OPERATIONS_IN_FLIGHT }, work));
+}
+
+async function transfer(
+  { output, signal }: CommandContext,
+  client: Client,
+  snapshot: Snapshot,
+  { keys, leaseIds, revision }: Contents & { readonly revision: number },
+): Promise<Outcome> {
+  let done = 0;
+  const tenths = (): number => Math.floor((10 * done) / keys);
+  const submit = async (operation: Operation): Promise<Outcome> => {
+    const { result } = await client.submit(operation, { signal });
+    if (operation.type === "import-keys") {
+      const before = tenths();
+      done += operation.keys.length;
+      output.progress(`imported ${count(done)} of ${plural(keys, "key")}`, tenths() > before);
+    }
+    return result as Outcome;
+  };
+  await submit({ type: "import-begin", snapshot: snapshot.hash });
+  try {
+    await submitAll(leaseOperations(snapshot), submit);
+    await submitAll(keyOperations(snapshot, leaseIds), submit);
+    return await submit({ type: "import-end", revision });
+  } catch (error) {
+    output.note("The import is not complete. Run the same command again to finish it.");
+    throw error;
+  }
+}
+
+function report({ output }: CommandContext, snapshot: Snapshot, contents: Contents, outcome: Outcome): void {
+  const { users, roles, isAuthEnabled } = snapshot;
+  const { keys, bytes, leaseIds } = contents;
+  const { revision, noSpace = false } = outcome;
+  const lines = [
+    `Imported ${plural(keys, "key")} and ${plural(leaseIds.size, "lease")} from revision ${snapshot.revision}.`,
+    `The store is at revision ${revision}. Earlier revisions count as compacted, so watchers list again.`,
+  ];
+  if (users + roles > 0)
+    lines.push(`Not imported: ${plural(users, "user")} and ${plural(roles, "role")}. Add them again with etcdctl.`);
+  if (isAuthEnabled) lines.push("Authentication was enabled in etcd. Here it is off until `etcdctl auth enable`.");
+  if (noSpace) lines.push("The store is over its quota, and refuses writes until you delete keys and compact.");
+  const imported = { keys, bytes, leases: leaseIds.size, snapshotRevision: snapshot.revision, revision, noSpace };
+  output.result({ ...imported, notImported: { users, roles, authEnabled: isAuthEnabled } }, lines.join("\n"));
+}
+
+async function importSnapshot(context: CommandContext, path: string, flags: Flags): Promise<undefined> {
+  const { signal, output } = context;
+  const cluster = await readCluster(flags);
+  const file = await open(path);
+  try {
+    const snapshot = await readSnapshot(file, path, { skipHashCheck: flags.skipHashCheck, signal });
+    const contents = await survey(context, snapshot, path, cluster);
+    const revision = snapshot.revision + flags.bumpRevision;
+    const outcome = await withConnection(flags, { signal, note: output.note }, ({ client }) =>
+      transfer(context, client, snapshot, { ...contents, revision }),
+    );
+    report(context, snapshot, contents, outcome);
+  } finally {
+    await file.close();
+  }
+  return undefined;
+}
+
+export function addImport(command: Command, runner: Runner): void {
+  const bump = "skip N revisions; use it if etcd went on writing after the snapshot, so that revisions never go back";
+  addClusterOptions(command, { signs: true })
+    .option("--bump-revision <N>", bump, integerOption(0, BUMP_MAX), 0)
+    .option("--skip-hash-check", "accept a file without a hash, such as a copy of member/snap/db");
+  examples(command, [
+    "narses-etcd import snapshot.db --dir ./etcd",
+    "narses-etcd import last-night.db --dir ./etcd --bump-revision 1000000000",
+  ]);
+  runner.run(command, (context, args, flags: Flags) => importSnapshot(context, argument(args, 0), flags));
+}
