@@ -1,0 +1,79 @@
+/** Describes the etcd service to the generic commands and to those that all services share. */
+import { fileURLToPath } from "node:url";
+import { formatAddress, type GatewayParts, type Listener, type Service } from "@narses/coordination/gateway";
+import type { StateMachine } from "narses";
+import { integerOption } from "narses/cli";
+import type { EtcdMirror } from "../service/index.ts";
+import type { EtcdGenesis } from "../state-machine/index.ts";
+import { durationOption, urlsOption } from "./options.ts";
+
+/** The genesis always names the quota, so that the cluster file shows it. */
+const QUOTA_BYTES_DEFAULT = 2 * 2 ** 30;
+
+interface GenesisFlags {
+  readonly quotaBackendBytes: number;
+}
+
+interface ServeFlags {
+  readonly name: string;
+  readonly advertiseClientUrls: readonly string[];
+  /** In milliseconds. */
+  readonly watchProgressNotifyInterval: number;
+}
+
+const endpointOf = ({ isSecure, address }: Listener): string =>
+  `${isSecure ? "https" : "http"}://${formatAddress(address)}`;
+
+async function serve(parts: GatewayParts, flags: Partial<ServeFlags>): Promise<() => void> {
+  const { mirror, listener, logger } = parts;
+  const { name = parts.name, advertiseClientUrls = [endpointOf(listener)], watchProgressNotifyInterval } = flags;
+  const [{ openService }, { serveEtcd }] = await Promise.all([
+    import("../service/index.ts"),
+    import("../protocol/server.ts"),
+  ]);
+  const service = await openService({
+    mirror: mirror as EtcdMirror,
+    name,
+    clientUrls: advertiseClientUrls,
+    logger,
+    progressNotifyMs: watchProgressNotifyInterval,
+  });
+  const stopServers = serveEtcd(listener, service, logger);
+  return () => {
+    stopServers();
+    service.close();
+  };
+}
+
+export const ETCD: Service<GenesisFlags, ServeFlags> = {
+  name: "narses-etcd",
+  operation: "operation",
+  directory: "./etcd",
+  script: fileURLToPath(
+    new URL(import.meta.url.endsWith(".ts") ? "../main.ts" : "../../bin/narses-etcd.js", import.meta.url),
+  ),
+  port: 2379,
+  // A client that can speak both, such as curl, wants JSON. gRPC clients offer only HTTP/2.
+  protocols: ["http/1.1", "h2"],
+  loadApp: async () => {
+    const { etcdApp } = await import("../state-machine/index.ts");
+    return () => etcdApp as StateMachine;
+  },
+  addGenesisOptions: (command) => {
+    const text = "size of the data at which writes are refused (default: 2 GiB)";
+    command.option("--quota-backend-bytes <BYTES>", text, integerOption(1, Number.MAX_SAFE_INTEGER));
+  },
+  genesisOf: ({ quotaBackendBytes = QUOTA_BYTES_DEFAULT }): EtcdGenesis => ({ quotaBytes: quotaBackendBytes }),
+  addServeOptions: (command) => {
+    command
+      .option("--name <NAME>", "name of this gateway in the member list (default: the name of its home directory)")
+      .option("--advertise-client-urls <URL,…>", "its addresses in the member list (default: --listen)", urlsOption)
+      .option(
+        "--watch-progress-notify-interval <DURATION>",
+        "time between the progress notices of an idle watch (default: 10m)",
+        durationOption,
+      );
+  },
+  endpointOf,
+  serve,
+};

@@ -1,0 +1,23 @@
+/** Parses the values of options in the way that etcd writes them. */
+import { InvalidArgumentError } from "narses/cli";
+
+const UNIT_MS: Readonly<Record<string, number>> = { ms: 1, s: 1_000, m: 60_000, h: 3_600_000 };
+const DURATION_PART = /(\d+(?:\.\d+)?)(ms|s|m|h)/g;
+const DURATION_MS_MIN = 100;
+const DURATION_MS_MAX = 24 * 3_600_000;
+
+/** Parses a duration of Go, such as 5s or 1m30s, into milliseconds. */
+export function durationOption(text: string): number {
+  const parts = [...text.matchAll(DURATION_PART)];
+  const ms = parts.reduce((sum, [, amount, unit = ""]) => sum + Number(amount) * (UNIT_MS[unit] ?? 0), 0);
+  if (text.replace(DURATION_PART, "") !== "" || ms < DURATION_MS_MIN || ms > DURATION_MS_MAX)
+    throw new InvalidArgumentError("It must be a duration from 100ms to 24h, such as 5s or 1m30s.");
+  return Math.round(ms);
+}
+
+export function urlsOption(text: string): readonly string[] {
+  const urls = text.split(",").map((url) => url.trim());
+  if (!urls.every((url) => /^https?:\/\/[^/]+$/.test(url) && URL.canParse(url)))
+    throw new InvalidArgumentError("It must be URLs with commas between them, such as https://10.0.0.5:2379.");
+  return urls;
+}

@@ -1,0 +1,85 @@
+/** The command line of the etcd service. */
+import {
+  addVerifyCommands,
+  lazily,
+  registerArchive,
+  registerCluster,
+  registerDrill,
+  registerKey,
+  registerRecover,
+  registerSnapshot,
+  registerStart,
+  registerStatus,
+  registerStop,
+  registerWal,
+  registerWhy,
+  runProgram,
+  VERIFY_DESCRIPTION,
+  VERSION,
+  type Exit,
+  type Register,
+  type Surroundings,
+} from "narses/cli";
+import { ETCD } from "./etcd-service.ts";
+
+const EPILOGUE = `
+Exit status:
+  0 done            1 defect              2 wrong usage          3 cluster file, key, port or data directory
+  4 refused         5 cluster unreachable 6 does not verify      7 snapshot to import is damaged
+  130 interrupted
+
+Start here:
+  $ narses-etcd dev &                      # one replica and a gateway, on 127.0.0.1:2379
+  $ etcdctl put greeting hello
+
+Run it for real:
+  $ narses-etcd init ./etcd && export NARSES_DIR=./etcd
+  $ for i in 0 1 2 3; do narses-etcd start --home ./etcd/replica-$i --log-file replica-$i.log & done
+  $ narses-etcd gateway --home ./etcd/gateway-0`;
+
+const generic =
+  (register: typeof registerStart): Register =>
+  (program, runner) =>
+    register(program, runner, ETCD);
+
+const COMMANDS: readonly Register[] = [
+  lazily("dev", "run a cluster and a gateway on this machine; it prints `ready` when it serves", async () => {
+    const { addDev } = await import("@narses/coordination/gateway");
+    return (command, runner) => addDev(command, runner, ETCD);
+  }),
+  lazily("init <DIR>", "create a cluster file, and a home directory for each replica and gateway", async () => {
+    const { addInit } = await import("@narses/coordination/gateway");
+    return (command, runner) => addInit(command, runner, ETCD);
+  }),
+  generic(registerStart),
+  lazily(
+    "gateway",
+    "serve etcd clients from a verified copy of the state; it prints `ready` when it serves",
+    async () => {
+      const { addGateway } = await import("@narses/coordination/gateway");
+      return (command, runner) => addGateway(command, runner, ETCD);
+    },
+  ),
+  generic(registerStop),
+  lazily(
+    "import <SNAPSHOT>",
+    "fill an empty cluster from a file of `etcdctl snapshot save`, with its revisions and leases",
+    async () => (await import("../import/command.ts")).addImport,
+  ),
+  generic(registerStatus),
+  generic(registerWhy),
+  (program, runner) => addVerifyCommands(program.command("verify").description(VERIFY_DESCRIPTION), runner, ETCD),
+  ...[registerCluster, registerSnapshot, registerArchive, registerRecover, registerDrill, registerKey, registerWal].map(
+    generic,
+  ),
+];
+
+/** Runs the command line `argv` (without node and script) and returns the exit status; never throws. */
+export const runCommandLine = (argv: readonly string[], surroundings: Surroundings): Promise<Exit> =>
+  runProgram(argv, surroundings, {
+    name: ETCD.name,
+    description: "A store for etcd v3 clients that stays correct while up to f of its 3f+1 replicas crash or lie.",
+    version: VERSION,
+    epilogue: EPILOGUE,
+    commands: COMMANDS,
+  });
