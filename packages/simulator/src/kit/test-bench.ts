@@ -89,6 +89,13 @@ export interface TestBench<
    */
   advance(ms: number): void;
   /**
+   * Moves the time forward without any block, as an outage of the cluster does. Overdue timers fire in the next block.
+   *
+   * @example
+   * bench.outage(60_000);
+   */
+  outage(ms: number): void;
+  /**
    * Switches to a later version of the rules, by default the newest, and runs the application's `upgrade`.
    * @throws AssertionError with the cause if `upgrade` fails.
    */
@@ -158,14 +165,23 @@ class Bench implements TestBench {
   }
 
   advance(ms: number): void {
-    if (!Number.isSafeInteger(ms) || ms < 0) throw new RangeError(`advance takes whole milliseconds from 0, got ${ms}`);
-    const end = this.time + ms;
+    const end = this.#timeAfter(ms);
     for (let blocks = 0; (nextTimer(this.#state) ?? Infinity) <= end; blocks++) {
       if (blocks === TIMER_BLOCKS_MAX) throw new RangeError(`timers are still due after ${TIMER_BLOCKS_MAX} blocks`);
       this.time = Math.max(this.time, nextTimer(this.#state) ?? 0);
       this.#execute([]);
     }
     this.time = end;
+  }
+
+  outage(ms: number): void {
+    this.time = this.#timeAfter(ms);
+  }
+
+  #timeAfter(ms: number): number {
+    if (!Number.isSafeInteger(ms) || ms < 0)
+      throw new RangeError(`advance and outage take whole milliseconds from 0, got ${ms}`);
+    return this.time + ms;
   }
 
   upgrade(version: number = versionOf(this.#app)): void {
