@@ -85,8 +85,13 @@ test.each(["pbft", "raft", "paxos"] as const)("a mirror of a %s cluster reads ev
   for (let i = 0; i < 6; i++) await writer.submit(500);
   await expect(writer.query("rows")).rejects.toMatchObject({ data: { code: "RANGE_TOO_LONG" } });
   expect((await mirror.query("rows")).result).toHaveLength(3_000);
+  const written = await writer.submit(1);
+  await mirror.sync();
+  expect(mirror.read(({ store }) => [store.get("count"), store.keys({ prefix: "row/" }).length])).toEqual([18, 3_001]);
+  expect(mirror.read(({ seq: at }) => at)).toBeGreaterThanOrEqual(written.seq);
+  expect(() => mirror.read(({ store }) => store).get("count")).toThrow(TypeError);
   expect(blocks.map((block) => block.seq)).toEqual(slots(1, mirror.seq));
-  expect(blocks.flatMap((block) => block.events)).toEqual(slots(1, 17).map((count) => ({ count })));
+  expect(blocks.flatMap((block) => block.events)).toEqual(slots(1, 18).map((count) => ({ count })));
 });
 
 test("a mirror continues from its directory, and takes a snapshot once its blocks are pruned", async () => {

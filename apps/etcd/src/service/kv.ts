@@ -12,7 +12,7 @@ import { JOB_TIMEOUT_MS, type Backend } from "./backend.ts";
 import { refusalIn } from "./errors.ts";
 import { find } from "./history.ts";
 import { readRange } from "./range.ts";
-import { checkKey, clamp, txnOf } from "./txn-request.ts";
+import { checkKey, txnOf } from "./txn-request.ts";
 import { responseOf } from "./txn-response.ts";
 
 type Read<T> = (store: OrderedReader, meta: Meta) => T;
@@ -73,7 +73,7 @@ async function alone<Name extends "response_put" | "response_delete_range">(
 }
 
 async function compact(backend: Backend, request: pb.CompactionRequest, call: Call): Promise<pb.CompactionResponse> {
-  const revision = clamp(request.revision);
+  const { revision } = request;
   const outcome = await backend.submit({ type: "compact", caller: backend.tokens.callerOf(call), revision });
   if (request.physical) {
     const options = { signal: call.signal, timeoutMs: JOB_TIMEOUT_MS };

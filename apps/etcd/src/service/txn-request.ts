@@ -13,17 +13,13 @@ export function checkKey(key: Uint8Array): void {
   if (key.length === 0) throw etcdError("INVALID_ARGUMENT", "key is not provided");
 }
 
-/** No revision or version comes near the safe integers' end, so a larger number compares like that end. */
-export const clamp = (value: number): number =>
-  Math.max(Number.MIN_SAFE_INTEGER, Math.min(Number.MAX_SAFE_INTEGER, value));
-
 function comparisonOf(compare: pb.Compare): Comparison {
   const { key, range_end: end, result, target } = compare;
   checkKey(key);
   if (target === "VALUE") return { key, end, result, target, operand: compare.value ?? NO_BYTES };
   if (target === "LEASE") return { key, end, result, target, operand: leaseOrNone(compare.lease ?? 0n) };
   const operands = { VERSION: compare.version, CREATE: compare.create_revision, MOD: compare.mod_revision };
-  return { key, end, result, target, operand: clamp(operands[target] ?? 0) };
+  return { key, end, result, target, operand: operands[target] ?? 0 };
 }
 
 function putOf({ key, value, lease, prev_kv, ignore_value, ignore_lease }: pb.PutRequest): Step {
@@ -47,8 +43,7 @@ function stepOf(operation: pb.RequestOp, room: number, depth: number): Step | Tx
   if (request === undefined) throw etcdError("INVALID_ARGUMENT", "key not found");
   const { key, range_end: end } = request;
   checkKey(key);
-  if (request_range !== undefined)
-    return { type: "range", key, end, revision: Math.max(0, clamp(request_range.revision)) };
+  if (request_range !== undefined) return { type: "range", key, end, revision: Math.max(0, request_range.revision) };
   return { type: "delete", key, end, reads: request_delete_range?.prev_kv === true };
 }
 

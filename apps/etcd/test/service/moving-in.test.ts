@@ -1,0 +1,49 @@
+/** Tests that revisions never go back when data comes from a snapshot of etcd or from a backup. */
+import { expect, test } from "vitest";
+import { bytes, newBench, serve } from "./on-bench.ts";
+
+const LEASE = Uint8Array.of(0, 0, 0, 0, 0, 0, 0, 9);
+const KEY = { key: bytes("k"), value: bytes("v"), createRevision: 4, modRevision: 70, position: 2, version: 3 };
+
+test("a slow and interrupted import keeps revisions and leases, and watchers must list again", async () => {
+  const bench = await newBench();
+  for (let attempt = 0; attempt < 2; attempt++) {
+    bench.apply({ type: "import-begin", snapshot: "one" });
+    bench.apply({ type: "import-leases", leases: [{ id: LEASE, ttl: 5 }] });
+    bench.apply({ type: "import-keys", keys: [{ ...KEY, lease: LEASE }] });
+    bench.advance(10_000);
+  }
+  expect(() => bench.apply({ type: "import-begin", snapshot: "two" })).toThrow(/another snapshot/);
+  await expect(serve(bench)).rejects.toThrow(/import is in progress/);
+  bench.apply({ type: "import-end", revision: 80 });
+  expect(() => bench.apply({ type: "import-begin" })).toThrow(/needs a new cluster/);
+
+  const etcd = await serve(bench);
+  expect(await etcd.range("k")).toMatchObject({
+    header: { revision: 81 },
+    kvs: [{ create_revision: 4, mod_revision: 70, version: 3, lease: 9n }],
+  });
+  const watch = etcd.watch();
+  await watch.create("k", "", { start_revision: 80 });
+  expect(watch.responses[1]).toMatchObject({ canceled: true, compact_revision: 81 });
+  await etcd.advance(5_500);
+  expect(etcd.meta()).toMatchObject({ revision: 82, keys: 0 });
+});
+
+test("each restore of one backup continues above what the cluster before it can have reached", async () => {
+  const restoreAfter = async (ms, cluster) => {
+    const bench = await newBench();
+    await (await serve(bench)).put("k", "v");
+    expect((await serve(bench)).meta().revision).toBe(2);
+    bench.outage(ms);
+    return serve(bench, cluster.repeat(32));
+  };
+  const first = await restoreAfter(1_000, "01");
+  expect(first.meta().revision).toBeGreaterThan(100_000);
+  await expect(first.range("k", "", { revision: 2 })).rejects.toThrow(/compacted/);
+  const { header } = await first.put("k", "lost");
+  const second = await restoreAfter(2_000, "02");
+  expect(second.meta().revision).toBeGreaterThanOrEqual(header.revision + 99_000);
+  await second.advance(1_000);
+  expect((await second.range("k")).kvs).toMatchObject([{ mod_revision: 2 }]);
+});

@@ -1,0 +1,150 @@
+/** Runs the etcd service on the test kit's executor, so that a test decides when each slot and each timer runs. */
+import { setImmediate as nextTurn } from "node:timers/promises";
+import { AppRejection, NarsesError, silentLogger } from "narses";
+import { createTestBench } from "narses/testing";
+import { onTestFinished, vi } from "vitest";
+import { openService } from "../../src/service/index.ts";
+import { etcdApp } from "../../src/state-machine/index.ts";
+
+export const bytes = (text) => Buffer.from(text, "latin1");
+export const text = (value) => Buffer.from(value ?? []).toString("latin1");
+const NONE = bytes("");
+
+export const putRequest = (key, value, more = {}) => ({
+  key: bytes(key),
+  value: bytes(value),
+  lease: 0n,
+  prev_kv: false,
+  ignore_value: false,
+  ignore_lease: false,
+  ...more,
+});
+export const deleteRequest = (key, end = "", prev_kv = false) => ({ key: bytes(key), range_end: bytes(end), prev_kv });
+export const rangeRequest = (key, end = "", more = {}) => ({
+  key: bytes(key),
+  range_end: bytes(end),
+  limit: 0,
+  revision: 0,
+  sort_order: "NONE",
+  sort_target: "KEY",
+  serializable: false,
+  keys_only: false,
+  count_only: false,
+  min_mod_revision: 0,
+  max_mod_revision: 0,
+  min_create_revision: 0,
+  max_create_revision: 0,
+  ...more,
+});
+export const callOf = (more = {}) => ({
+  token: undefined,
+  commonName: undefined,
+  requireLeader: false,
+  signal: new AbortController().signal,
+  ...more,
+});
+
+/** Gives a bench the part of a mirror's interface that the service uses. */
+function mirrorOf(bench, clusterId) {
+  const listeners = new Set<() => void>();
+  const mirror = {
+    seq: 0,
+    client: { epochs: { clusterId }, publicKey: new Uint8Array(32).fill(7) },
+    sync: () => Promise.resolve(),
+    read: (read) => read({ store: bench.store, time: bench.time, seq: mirror.seq }),
+    onBlock(listener) {
+      listeners.add(listener);
+      return () => listeners.delete(listener);
+    },
+    onReset: () => () => undefined,
+    announce() {
+      mirror.seq++;
+      for (const listener of listeners) listener();
+    },
+    submit(operation) {
+      try {
+        return Promise.resolve({ result: bench.apply(operation) });
+      } catch (error) {
+        if (!(error instanceof AppRejection)) throw error;
+        const { code, message } = error;
+        return Promise.reject(new NarsesError("APP_REJECTED", message, { code, message, seq: mirror.seq + 1 }));
+      } finally {
+        mirror.announce();
+      }
+    },
+  };
+  return mirror;
+}
+
+export const newBench = (genesis: unknown = null, guard = false) => createTestBench(etcdApp, { genesis, guard });
+
+export async function serve(bench, clusterId = "ab".repeat(32)) {
+  // The gateway's clock is the bench's, unless a test says otherwise.
+  const clock = vi.spyOn(Date, "now").mockImplementation(() => bench.time);
+  const mirror = mirrorOf(bench, clusterId);
+  const service = await openService({ mirror: mirror as never, logger: silentLogger, name: "test", clientUrls: [] });
+  onTestFinished(() => {
+    service.close();
+    clock.mockRestore();
+  });
+  const { KV } = service;
+  const etcd = {
+    ...service,
+    clock,
+    meta: () => bench.query(null),
+    put: (key, value, more = {}, call = callOf()) => KV.Put(putRequest(key, value, more), call),
+    range: (key, end = "", more = {}, call = callOf()) => KV.Range(rangeRequest(key, end, more) as never, call),
+    txn: (success, compare = []) => KV.Txn({ compare, success, failure: [] }, callOf()),
+    compact: (revision) => KV.Compact({ revision, physical: false }, callOf()),
+    /** Runs the timers of this much time, and lets the gateway react. */
+    async advance(ms) {
+      bench.advance(ms);
+      mirror.announce();
+      await nextTurn();
+    },
+    /** Runs one slot, with the timers that are due. */
+    slot: () => mirror.submit({ type: "renew", ids: [], sentAt: 0 }),
+    /** Runs the jobs that a call has started, and returns its answer. */
+    async finish(answer) {
+      await etcd.advance(0);
+      return answer;
+    },
+    async fill(prefix, count, more = {}) {
+      for (let first = 0; first < count; first += 100) {
+        const length = Math.min(100, count - first);
+        const puts = Array.from({ length }, (_, i) => ({
+          request_put: putRequest(`${prefix}${first + i}`, "v", more),
+        }));
+        await etcd.txn(puts);
+      }
+    },
+    /** Opens a watch stream. While `isFull` is set, its socket takes no more. */
+    watch(call = callOf()) {
+      const drains: (() => void)[] = [];
+      const stream = {
+        responses: [] as any[],
+        isFull: false,
+        events: () => stream.responses.flatMap(({ events = [] }) => events),
+        create: (key, end = "", more = {}) =>
+          inlet.receive({
+            create_request: {
+              ...{ key: bytes(key), range_end: end === "" ? NONE : bytes(end), start_revision: 0, watch_id: 0n },
+              ...{ progress_notify: false, filters: [], prev_kv: false, fragment: false, ...more },
+            },
+          }),
+        progress: () => inlet.receive({ progress_request: {} }),
+        drain() {
+          stream.isFull = false;
+          for (const drain of drains) drain();
+        },
+      };
+      const inlet = service.Watch.Watch(call, {
+        send: (response) => stream.responses.push(response) > 0 && !stream.isFull,
+        onDrain: (listener) => void drains.push(listener),
+        end: () => undefined,
+      });
+      return stream;
+    },
+  };
+  return etcd;
+}
