@@ -10,6 +10,7 @@ import { sendError, serveJson } from "./json-gateway.ts";
 import { methodsOf } from "./methods.ts";
 import { monitoringPages } from "./monitoring.ts";
 import { EtcdError, type EtcdService } from "./service.ts";
+import { repairAuthority } from "./url-authority.ts";
 
 /** No method of HTTP/1.1 begins like the preface of HTTP/2. */
 const PREFACE = "PRI";
@@ -68,7 +69,7 @@ export function serveEtcd(listener: Listener, service: EtcdService, logger: Logg
   const grpc = new GrpcServer(methods, dispatcher);
   listener.accept((socket, commonName) =>
     detectProtocol(socket, (isHttp2) => {
-      if (isHttp2) return grpc.accept(socket, commonName);
+      if (isHttp2) return repairAuthority(socket, () => grpc.accept(socket, commonName));
       commonNames.set(socket, commonName);
       http.emit("connection", socket);
     }),

@@ -10,7 +10,7 @@ const TXN = schemaOf("etcdserverpb.TxnRequest");
 
 function valueOf(field: Field, depth: number): fc.Arbitrary<unknown> {
   const [min, max] = field.isUnsigned ? [0n, 2n ** 64n - 1n] : [-(2n ** 63n), 2n ** 63n - 1n];
-  const kinds = {
+  const kinds: Record<Field["kind"], () => fc.Arbitrary<unknown>> = {
     bytes: () => fc.uint8Array(),
     string: () => fc.string({ unit: "grapheme" }),
     bool: () => fc.boolean(),

@@ -1,8 +1,11 @@
 import { once } from "node:events";
 import { connect, type ClientHttp2Session, type ClientHttp2Stream } from "node:http2";
+import { silentLogger } from "narses";
 import { expect, onTestFinished, test, vi } from "vitest";
+import { Dispatcher, OpenCall } from "../../src/protocol/dispatch.ts";
 import type { WatchResponse } from "../../src/protocol/messages.ts";
-import { EtcdError, type Call, type Outlet } from "../../src/protocol/service.ts";
+import { methodsOf, type UnaryMethod } from "../../src/protocol/methods.ts";
+import { EtcdError, type Call, type EtcdService, type Outlet } from "../../src/protocol/service.ts";
 import { bytes, grpcClient, stubServer, type StubServer } from "./stub-server.ts";
 
 const RANGE = "/etcdserverpb.KV/Range";
@@ -20,8 +23,8 @@ function rawSession({ url }: StubServer): ClientHttp2Session {
 }
 
 /** Sends one empty message. */
-function rawCall(session: ClientHttp2Session, path: string): ClientHttp2Stream {
-  const stream = session.request({ ":method": "POST", ":path": path, "content-type": "application/grpc" });
+function rawCall(session: ClientHttp2Session, path: string, headers: object = {}): ClientHttp2Stream {
+  const stream = session.request({ ":method": "POST", ":path": path, "content-type": "application/grpc", ...headers });
   return stream.on("error", () => undefined).end(Buffer.alloc(5));
 }
 
@@ -73,10 +76,18 @@ test("a write may have 1.5 MiB, and a read 2 MiB", async () => {
 });
 
 test("requests that wait for an answer are bounded in bytes", async () => {
-  const client = grpcClient(await stubServer({ KV: { Range: () => new Promise(() => undefined) } }));
-  const request = { key: new Uint8Array(2 * MIB - 16) };
-  const calls = Array.from({ length: 129 }, () => client.call(RANGE, request));
-  await expect(Promise.race(calls)).rejects.toMatchObject({ code: 8, details: "etcdserver: too many requests" });
+  const answers: (() => void)[] = [];
+  const Range = (): Promise<object> => new Promise((resolve) => answers.push(() => resolve({})));
+  const method = methodsOf({ KV: { Range } } as unknown as EtcdService).find(({ name }) => name === "KV.Range");
+  const dispatcher = new Dispatcher(silentLogger);
+  const ask = (): Promise<object> =>
+    dispatcher.unary(method as UnaryMethod, new OpenCall(undefined, undefined, false), { request: {}, bytes: 2 * MIB });
+  const [first] = Array.from({ length: 128 }, ask);
+  await expect(ask()).rejects.toMatchObject({ code: 8, message: "etcdserver: too many requests" });
+  answers[0]?.();
+  await first;
+  void ask();
+  expect(answers).toHaveLength(129);
 });
 
 test("the deadline of a call aborts its signal", async () => {
@@ -155,4 +166,14 @@ test("a connection that reads no answers gets no more large ones, and its pings 
     expect(await ping(session)).toBeNull();
   }
   expect(statuses).toEqual([...Array<undefined>(16).fill(undefined), "14"]);
+});
+
+test.each(["http", "https"])("a client may send an %s URL as the authority, as etcdctl 3.4 does", async (scheme) => {
+  const server = await stubServer({ KV: { Range: async () => ({}) } });
+  const session = rawSession(server);
+  // The second call refers to the header table.
+  for (let round = 0; round < 2; round++) {
+    const stream = rawCall(session, RANGE, { ":authority": `${scheme}://127.0.0.1:${server.port}` });
+    expect((await once(stream.resume(), "trailers"))[0]).toMatchObject({ "grpc-status": "0" });
+  }
 });
