@@ -47,6 +47,11 @@ const COMMANDS: readonly Register[] = [
     const { addDev } = await import("@narses/coordination/gateway");
     return (command, runner) => addDev(command, runner, ETCD);
   }),
+  lazily(
+    "demo",
+    "run etcdctl against four replicas, while one is killed and later one lies",
+    async () => (await import("./demo/command.ts")).addDemo,
+  ),
   lazily("init <DIR>", "create a cluster file, and a home directory for each replica and gateway", async () => {
     const { addInit } = await import("@narses/coordination/gateway");
     return (command, runner) => addInit(command, runner, ETCD);
