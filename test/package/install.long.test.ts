@@ -140,6 +140,12 @@ describe("from the tarball", () => {
     LONG_MS,
   );
 
+  test(
+    "narses-etcd runs its demo, without sources",
+    () => expect(project.run("npx", "narses-etcd", "demo")).toMatchObject({ status: 0 }),
+    LONG_MS,
+  );
+
   test.each(["nodenext", "bundler"])(
     "its types check, themselves included, with module resolution %s",
     (moduleResolution) => {

@@ -4,6 +4,13 @@ import { dirname, join } from "node:path";
 
 const LICENCE = /^(?:licen[cs]e|notice|copying)/i;
 
+/** Our sources hold this text of another project, and the bundler drops the comment that credits it. */
+const ETCD = `etcd 3.6.0 (Apache-2.0)
+
+The protobuf definitions of etcd's client API, without options and comments. Copyright The etcd Authors.
+The text of the licence is in this file, under @grpc/grpc-js.
+`;
+
 /** Returns the directory of the package that a bundled file belongs to. */
 function homeOf(path) {
   for (let directory = dirname(path); ; directory = dirname(directory)) {
@@ -27,5 +34,6 @@ export function thirdParty(root, files) {
     byText.set(text, [...new Set([...(byText.get(text) ?? []), `${name} ${version} (${license})`])]);
   }
   const parts = [...byText].map(([text, names]) => `${names.sort().join("\n")}\n\n${text}\n`);
+  parts.push(ETCD);
   return `The files in this directory contain the following third-party software, under these licences.\n\n${parts.join(`\n${"-".repeat(80)}\n\n`)}`;
 }

@@ -1,0 +1,56 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { loadCluster, loadKeyFile } from "narses";
+import { expect, test } from "vitest";
+import { durationOption, urlsOption } from "../../src/cli/options.ts";
+import { runCommandLine } from "../../src/cli/program.ts";
+import { ANY_PORT, temporaryDirectory, type Ended } from "./program.ts";
+
+async function runHere(...args: readonly string[]): Promise<Ended> {
+  const printed = { stdout: "", stderr: "" };
+  const stdout = { write: (text: string) => (printed.stdout += text) };
+  const stderr = { write: (text: string) => (printed.stderr += text) };
+  const status = await runCommandLine(args, { stdout, stderr, env: {}, signal: new AbortController().signal });
+  return { status, ...printed };
+}
+
+test("durations and URLs are written as in etcd", () => {
+  expect(["250ms", "1.5s", "1h2m3s"].map(durationOption)).toEqual([250, 1_500, 3_723_000]);
+  for (const bad of ["", "5", "5s ", "-5s", "1ms", "25h"]) expect(() => durationOption(bad)).toThrow("duration");
+  expect(urlsOption("http://a:1, https://[::1]:2")).toEqual(["http://a:1", "https://[::1]:2"]);
+  for (const bad of ["", "a:1", "http://a:1/path", "http://a:99999"]) expect(() => urlsOption(bad)).toThrow("URLs");
+});
+
+test("init admits only the admin and the gateways, and repeating it changes nothing", async () => {
+  const directory = temporaryDirectory();
+  const init = ["init", directory, "--gateways", "2", "--quota-backend-bytes", "5000", "--set", "pipelineDepth=4"];
+  expect(await runHere(...init)).toMatchObject({
+    status: 0,
+    stdout: expect.stringContaining("1 that crashes or lies"),
+  });
+  const keys = ["admin.key", "gateway-0/gateway.key", "gateway-1/gateway.key"];
+  expect(await loadCluster(join(directory, "gateway-1/cluster.json"))).toMatchObject({
+    clients: "listed",
+    reads: "listed",
+    clientKeys: keys.map((key) => loadKeyFile(join(directory, key)).publicKey),
+    genesis: { quotaBytes: 5_000 },
+    parameters: { stateBits: 20, bundleBytesMax: 2 ** 21, timestampPrecisionMs: 1_000, pipelineDepth: 4 },
+  });
+  expect(JSON.parse(readFileSync(join(directory, "replica-3/replica.json"), "utf8"))).toHaveProperty("keepBlocks");
+  expect(JSON.parse((await runHere(...init, "--json")).stdout)).toMatchObject({ created: false });
+  expect(await runHere(...init, "--gateways", "3")).toMatchObject({ status: 3 });
+});
+
+test("a wrong home, an open address and other options for a stored cluster are refused with advice", async () => {
+  const directory = temporaryDirectory();
+  await runHere("init", directory, "--engine", "raft");
+  const refusals = [
+    [["gateway", "--home", directory], 3, `pass ${join(directory, "gateway-0")}`],
+    [["gateway", "--home", join(directory, "gateway-0"), "--listen", "0.0.0.0:0"], 2, "needs TLS"],
+    [["dev", "--data-dir", directory, "--replicas", "4", ...ANY_PORT], 3, "holds a cluster with replicas 3"],
+    [["dev", "--data-dir", directory, "--engine", "pbft", ...ANY_PORT], 3, 'engine "raft"'],
+    [["dev", "--data-dir", directory, "--quota-backend-bytes", "9", ...ANY_PORT], 3, "quotaBytes"],
+  ] as const;
+  for (const [args, status, advice] of refusals)
+    expect(await runHere(...args)).toMatchObject({ status, stderr: expect.stringContaining(advice) });
+});
