@@ -120,14 +120,27 @@ export class GrpcServer {
   #stream(method: StreamMethod, stream: Stream): Promise<void> {
     const open = this.#open(stream);
     stream.on("cancelled", () => open.abort());
+    let failure: EtcdError | undefined;
+    // The error makes the iterator of the requests destroy the stream, which would lose unsent messages and the status.
+    const failOnceSent = (): void => {
+      if (failure === undefined || stream.writableLength > 0 || stream.writableEnded) return;
+      stream.emit("error", statusOf(failure));
+    };
     return this.#dispatcher.stream(method, open, requestsOf(method, stream), {
       write: (message, onSent) => {
         const bytes = encode(method.response, message);
-        stream.write(bytes, onSent);
+        stream.write(bytes, () => {
+          onSent();
+          failOnceSent();
+        });
         // An empty message also takes memory while it waits.
         return bytes.length + 64;
       },
-      end: (error) => void (error === undefined ? stream.end() : stream.emit("error", statusOf(error))),
+      end: (error) => {
+        failure = error;
+        if (error === undefined) stream.end();
+        else failOnceSent();
+      },
     });
   }
 }

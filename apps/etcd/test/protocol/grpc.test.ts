@@ -127,6 +127,28 @@ test("a stream delivers one request at a time, answers after the client's half i
   expect(steps).toEqual(["begin 1", "end 1", "begin 2", "end 2"]);
 });
 
+test("a stream that ends with an error while it has unsent messages delivers them, and then the error", async () => {
+  const server = await stubServer({
+    Watch: {
+      Watch: (_call, outlet) => ({
+        receive: () => {
+          setImmediate(() => {
+            for (const watch_id of [1n, 2n]) outlet.send({ watch_id });
+            outlet.end(new EtcdError(14, "etcdserver: no leader"));
+          });
+        },
+        halfClose: () => undefined,
+      }),
+    },
+  });
+  const stream = grpcClient(server).open(WATCH);
+  const answers: object[] = [];
+  stream.on("data", (answer: object) => answers.push(answer));
+  stream.write({ progress_request: {} });
+  expect(await once(stream, "error")).toMatchObject([{ code: 14, details: "etcdserver: no leader" }]);
+  expect(answers).toEqual([{ watch_id: "1" }, { watch_id: "2" }]);
+});
+
 test("a stream waits for a client that does not read, and its signal aborts when the client leaves", async () => {
   const total = 1_000;
   const message = { events: [{ kv: { value: new Uint8Array(50_000) } }] };
