@@ -104,9 +104,6 @@ importers:
       '@narses/coordination':
         specifier: workspace:*
         version: link:../../packages/coordination
-      '@noble/hashes':
-        specifier: 2.4.0
-        version: 2.4.0
       narses:
         specifier: workspace:*
         version: link:../..
@@ -296,9 +293,6 @@ importers:
       narses:
         specifier: workspace:*
         version: link:../..
-      zod:
-        specifier: 4.6.7
-        version: 4.6.7
 
   packages/core: {}
 
