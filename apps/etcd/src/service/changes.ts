@@ -4,7 +4,7 @@ import { namesIn, textOf } from "@narses/coordination/machine";
 import { NarsesError, type Logger, type OrderedReader } from "narses";
 import type * as pb from "../protocol/messages.ts";
 import { metaOf, type Meta } from "../state-machine/meta.ts";
-import { recordId, recordOf, RECORDS, revisionOf, sizeOf, type RecordId } from "../state-machine/records.ts";
+import { recordId, recordOf, RECORDS, revisionOf, sizeOf, stepOf, type RecordId } from "../state-machine/records.ts";
 import type { Backend } from "./backend.ts";
 import { keyValueOf } from "./history.ts";
 
@@ -12,24 +12,39 @@ import { keyValueOf } from "./history.ts";
 const BATCH_BYTES_MAX: number = 256 << 10;
 
 export interface KeyChange extends Change {
+  readonly step: string;
   readonly type: pb.EventType;
   readonly kv: pb.KeyValue;
   readonly previous: RecordId | null;
 }
+
+const compareText = (a: string, b: string): number => Number(a > b) - Number(a < b);
+
+/** Long keys with a common beginning are deleted in the order of their hashes, but watchers expect byte order. */
+const inOrder = (changes: KeyChange[]): KeyChange[] =>
+  changes.sort((a, b) => compareText(a.step, b.step) || compareText(a.key, b.key));
 
 function changesFrom(store: OrderedReader, meta: Meta, first: number): ChangeBatch<KeyChange> {
   const changes: KeyChange[] = [];
   let bytes = 0;
   for (const id of namesIn(store, RECORDS, { from: recordId(first), to: recordId(meta.revision + 1) })) {
     const revision = revisionOf(id);
-    if (bytes > BATCH_BYTES_MAX && revision !== changes.at(-1)?.revision) return { changes, through: revision - 1 };
+    if (bytes > BATCH_BYTES_MAX && revision !== changes.at(-1)?.revision)
+      return { changes: inOrder(changes), through: revision - 1 };
     const record = recordOf(store, { id });
     const kv = keyValueOf(store, record);
     const type = record.value === null ? "DELETE" : "PUT";
-    changes.push({ revision, key: textOf(kv.key as Uint8Array), type, kv, previous: record.previous });
+    changes.push({
+      revision,
+      step: stepOf(id),
+      key: textOf(kv.key as Uint8Array),
+      type,
+      kv,
+      previous: record.previous,
+    });
     bytes += sizeOf(record);
   }
-  return { changes, through: meta.revision };
+  return { changes: inOrder(changes), through: meta.revision };
 }
 
 /** Returns a hub that follows the backend's mirror. */

@@ -28,15 +28,19 @@ export const LIVE = "k/";
 export const DELETED = "d/";
 
 const REVISION_DIGITS = 14;
+const STEP_DIGITS = 5;
 /** What a record costs beyond its key and value: its other fields, its head, and their entries in the key index. */
 const RECORD_OVERHEAD_BYTES = 160;
 
 export type RecordId = string;
 
 export const recordId = (revision: number, step = 0, index = 0): RecordId =>
-  sortable(revision, REVISION_DIGITS) + sortable(step, 5) + sortable(index, 9);
+  sortable(revision, REVISION_DIGITS) + sortable(step, STEP_DIGITS) + sortable(index, 9);
 
 export const revisionOf = (id: RecordId): number => Number.parseInt(id.slice(0, REVISION_DIGITS), 16);
+
+/** Returns the beginning that the ids of all records of one step share. */
+export const stepOf = (id: RecordId): string => id.slice(0, REVISION_DIGITS + STEP_DIGITS);
 
 /** What a comparison needs to know about a key, apart from its value. `lease` is empty if the key has none. */
 export interface Head {

@@ -15,10 +15,10 @@ function checkStep(store: OrderedStore, meta: Meta, step: Step): number {
   if (step.type === "range") checkRevision(meta, step.revision);
   if (step.type !== "put") return 0;
   const { key, value, lease } = step;
+  if (lease !== null && lease !== "" && getLease(store, lease) === undefined) throw refusal("LEASE_NOT_FOUND");
   const keeps = value === null || lease === null;
   const old = keeps ? headOf(store, nameOf(key)) : undefined;
   if (keeps && old === undefined) throw refusal("KEY_NOT_FOUND");
-  if (lease !== null && lease !== "" && getLease(store, lease) === undefined) throw refusal("LEASE_NOT_FOUND");
   return sizeOf(value === null ? recordOf(store, old as Head) : { key, value });
 }
 
