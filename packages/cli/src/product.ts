@@ -16,6 +16,8 @@ export interface Product {
   readonly directory: string;
   /** Loads the factory of the state machine. Without it, commands that run a state machine take `--app FILE`. */
   readonly loadApp?: () => Promise<() => StateMachine>;
+  /** The number of blocks that `start` keeps if replica.json has no "keepBlocks". By default all are kept. */
+  readonly keepBlocksByDefault?: number;
   /**
    * Checks a restored state, and returns its findings as names and values for display.
    * @throws when the state is inconsistent.

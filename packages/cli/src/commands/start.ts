@@ -88,6 +88,7 @@ async function start(context: CommandContext, flags: StartFlags, product: Produc
     ...(flags.retryOperation === true ? { retryOperation: true } : {}),
     ...(flags.admin === undefined ? {} : { admin: flags.admin }),
     ...(flags.cacheMib === undefined ? {} : { cacheBytes: flags.cacheMib * 2 ** 20 }),
+    ...(product.keepBlocksByDefault === undefined ? {} : { keepBlocksByDefault: product.keepBlocksByDefault }),
     ...(flags.trace === true ? { trace: true } : {}),
     ...(tracer === undefined ? {} : { tracer }),
   }).catch((error: unknown) => {

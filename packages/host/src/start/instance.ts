@@ -192,7 +192,8 @@ export async function startInstance(
       transport: trace?.tap(transport) ?? transport,
       trace,
       localQueries,
-      keepBlocks: home.keepBlocks,
+      keepBlocks:
+        home.keepBlocks ?? (options.keepBlocksByDefault ? { blocks: options.keepBlocksByDefault } : undefined),
       archiveReport: archiveReportFile(dataDirectory, logger),
       logger,
       incidents,

@@ -14,7 +14,7 @@ function refuse(what: string, value: unknown): TypeError {
 /** @throws TypeError that names the invalid option. */
 export function checkReplicaOptions(options: Partial<Record<keyof ReplicaOptions, unknown>>): void {
   if (typeof options !== "object" || options === null) throw refuse("pass an object with `home` and `app`", options);
-  const { home, app, guard, tracer, cacheBytes = CACHE_BYTES_MIN } = options;
+  const { home, app, guard, tracer, cacheBytes = CACHE_BYTES_MIN, keepBlocksByDefault = 1 } = options;
   if (typeof home !== "string" || home === "")
     throw refuse("`home` must be the path of a replica's home, such as one that createCluster returns", home);
   if (typeof (app as { apply?: unknown } | null | undefined)?.apply !== "function")
@@ -26,6 +26,8 @@ export function checkReplicaOptions(options: Partial<Record<keyof ReplicaOptions
   }
   if (!Number.isSafeInteger(cacheBytes) || Number(cacheBytes) < CACHE_BYTES_MIN)
     throw refuse(`\`cacheBytes\` must be an integer of at least ${CACHE_BYTES_MIN}`, cacheBytes);
+  if (!Number.isSafeInteger(keepBlocksByDefault) || Number(keepBlocksByDefault) < 1)
+    throw refuse("`keepBlocksByDefault` must be an integer of at least 1", keepBlocksByDefault);
   if (tracer !== undefined && typeof (tracer as { record?: unknown } | null)?.record !== "function")
     throw refuse("`tracer` must be an OperationTracer, such as openTelemetryTracer returns", tracer);
   if (guard !== undefined && typeof guard !== "boolean" && (typeof guard !== "object" || guard === null))
@@ -124,6 +126,8 @@ export interface ReplicaOptions<Op = unknown, Result = unknown, Question = unkno
   readonly admin?: string;
   /** The bytes of state pages to keep in memory. It overrides "cacheBytes" in replica.json, whose default is 64 MiB. */
   readonly cacheBytes?: number;
+  /** The number of blocks to keep if replica.json has no "keepBlocks". Without either, all blocks are kept. */
+  readonly keepBlocksByDefault?: number;
   /**
    * Cancels the start of a joining replica that is still waiting to be admitted. `startReplica` then rejects with the
    * signal's reason. The signal has no effect once the replica runs.
