@@ -1,25 +1,6 @@
 /** The command line of the etcd service. */
-import {
-  addVerifyCommands,
-  lazily,
-  registerArchive,
-  registerCluster,
-  registerDrill,
-  registerKey,
-  registerRecover,
-  registerSnapshot,
-  registerStart,
-  registerStatus,
-  registerStop,
-  registerWal,
-  registerWhy,
-  runProgram,
-  VERIFY_DESCRIPTION,
-  VERSION,
-  type Exit,
-  type Register,
-  type Surroundings,
-} from "narses/cli";
+import { serviceCommands } from "@narses/coordination/gateway";
+import { lazily, runProgram, VERSION, type Exit, type Surroundings } from "narses/cli";
 import { ETCD } from "./etcd-service.ts";
 
 const EPILOGUE = `
@@ -37,47 +18,18 @@ Run it for real:
   $ for i in 0 1 2 3; do narses-etcd start --home ./etcd/replica-$i --log-file replica-$i.log & done
   $ narses-etcd gateway --home ./etcd/gateway-0`;
 
-const generic =
-  (register: typeof registerStart): Register =>
-  (program, runner) =>
-    register(program, runner, ETCD);
-
-const COMMANDS: readonly Register[] = [
-  lazily("dev", "run a cluster and a gateway on this machine; it prints `ready` when it serves", async () => {
-    const { addDev } = await import("@narses/coordination/gateway");
-    return (command, runner) => addDev(command, runner, ETCD);
-  }),
+const COMMANDS = serviceCommands(ETCD, [
   lazily(
     "demo",
     "run etcdctl against four replicas, while one is killed and later one lies",
     async () => (await import("./demo/command.ts")).addDemo,
   ),
-  lazily("init <DIR>", "create a cluster file, and a home directory for each replica and gateway", async () => {
-    const { addInit } = await import("@narses/coordination/gateway");
-    return (command, runner) => addInit(command, runner, ETCD);
-  }),
-  generic(registerStart),
-  lazily(
-    "gateway",
-    "serve etcd clients from a verified copy of the state; it prints `ready` when it serves",
-    async () => {
-      const { addGateway } = await import("@narses/coordination/gateway");
-      return (command, runner) => addGateway(command, runner, ETCD);
-    },
-  ),
-  generic(registerStop),
   lazily(
     "import <SNAPSHOT>",
     "fill an empty cluster from a file of `etcdctl snapshot save`, with its revisions and leases",
     async () => (await import("../import/command.ts")).addImport,
   ),
-  generic(registerStatus),
-  generic(registerWhy),
-  (program, runner) => addVerifyCommands(program.command("verify").description(VERIFY_DESCRIPTION), runner, ETCD),
-  ...[registerCluster, registerSnapshot, registerArchive, registerRecover, registerDrill, registerKey, registerWal].map(
-    generic,
-  ),
-];
+]);
 
 /** Runs the command line `argv` (without node and script) and returns the exit status; never throws. */
 export const runCommandLine = (argv: readonly string[], surroundings: Surroundings): Promise<Exit> =>

@@ -1,5 +1,5 @@
 /** Takes over data from elsewhere: from a snapshot of etcd, or from a backup of this service. Revisions never go back. */
-import { getLease, grantLease, nameOf, pauseLeaseClock } from "@narses/coordination/machine";
+import { counterAfterRestore, getLease, grantLease, nameOf, pauseLeaseClock } from "@narses/coordination/machine";
 import { toHex } from "narses";
 import { skipTo } from "./compaction.ts";
 import type { Meta } from "./meta.ts";
@@ -7,17 +7,10 @@ import type { Context, OperationOf, Outcome } from "./operations.ts";
 import { headOf, putKey, recordId } from "./records.ts";
 import { refusal } from "./refusals.ts";
 
-/** No cluster makes this many revisions in a millisecond. All replicas must use the same value. */
-const REVISIONS_PER_MS_MAX = 100;
-
-/**
- * Notes the cluster that serves the store. If it was another one before, the store comes from a backup, and clients may
- * have seen later revisions. The store then skips to a revision that follows from the time. No earlier cluster can have
- * reached it, not even one that was restored from the same backup.
- */
+/** Notes the cluster that serves the store. If it was another one before, clients may have seen later revisions. */
 export function adopt(context: Context, meta: Meta, cluster: string): void {
   if (meta.cluster !== null && meta.cluster !== cluster)
-    skipTo(context, meta, Math.max(meta.revision + 1, context.time * REVISIONS_PER_MS_MAX));
+    skipTo(context, meta, counterAfterRestore(meta.revision, context.time));
   meta.cluster = cluster;
 }
 

@@ -36,7 +36,6 @@ test("init admits only the admin and the gateways, and repeating it changes noth
     genesis: { quotaBytes: 5_000 },
     parameters: { stateBits: 20, bundleBytesMax: 2 ** 21, timestampPrecisionMs: 1_000, pipelineDepth: 4 },
   });
-  expect(JSON.parse(readFileSync(join(directory, "replica-3/replica.json"), "utf8"))).toHaveProperty("keepBlocks");
   expect(JSON.parse((await runHere(...init, "--json")).stdout)).toMatchObject({ created: false });
   expect(await runHere(...init, "--gateways", "3")).toMatchObject({ status: 3 });
 });

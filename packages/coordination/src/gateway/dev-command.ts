@@ -19,7 +19,7 @@ import {
 import { untilStopped } from "./lifetime.ts";
 import { forkReplica } from "./replica-process.ts";
 import { addGatewayOptions, listenFor, loggerOf, startServiceGateway, type GatewayFlags } from "./run-gateway.ts";
-import { createServiceCluster, describeTolerance, gatewayHome } from "./service-cluster.ts";
+import { createServiceCluster, describeTolerance, gatewayHome, KEEP_BLOCKS } from "./service-cluster.ts";
 import type { Service } from "./service.ts";
 
 const REPLICAS_MAX = 16;
@@ -60,7 +60,7 @@ async function clusterIn(directory: string, flags: Flags, service: Service): Pro
 
 async function runHere(home: string, service: Service, logger: Logger): Promise<Replicas> {
   const createApp = await service.loadApp();
-  const replica = await startReplica({ home, app: createApp(), logger });
+  const replica = await startReplica({ home, app: createApp(), logger, keepBlocksByDefault: KEEP_BLOCKS });
   return {
     pids: [process.pid],
     failed: new Promise((report) => void replica.stopped.then((cause) => cause && report(cause))),

@@ -1,12 +1,10 @@
 /** The parts of a gateway that do not depend on the service's protocol. */
-export { formatAddress } from "./address.ts";
+export { addressOption, formatAddress, type Address } from "./address.ts";
 export { Conditions, type WaitOptions } from "./conditions.ts";
-export { addDev } from "./dev-command.ts";
-export { addGateway } from "./gateway-command.ts";
-export { addInit } from "./init-command.ts";
 export { endWithParent } from "./lifetime.ts";
 export { openListener, type Listener } from "./listener.ts";
 export { whyPageIsRefused } from "./page-guard.ts";
+export { serviceCommands } from "./program.ts";
 export { QuorumMonitor } from "./quorum-monitor.ts";
 export { Renewals } from "./renewals.ts";
 export { forkReplica, type ReplicaProcess } from "./replica-process.ts";

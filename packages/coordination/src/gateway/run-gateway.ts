@@ -75,11 +75,12 @@ export async function startServiceGateway(service: Service, options: GatewayOpti
   const { home, passphrase, listener, flags, logger, signal } = options;
   const { cluster, key, data } = gatewayFiles(home);
   const createApp = await service.loadApp();
+  const app = createApp();
   const mirror = await follow({
     cluster,
     key,
     ...(passphrase !== undefined && { passphrase }),
-    app: createApp(),
+    app,
     dir: data,
     ...(flags.cacheBytes !== undefined && { cacheBytes: flags.cacheBytes }),
     timeouts: { connectMs: START_MS },
@@ -87,7 +88,7 @@ export async function startServiceGateway(service: Service, options: GatewayOpti
     logger,
     signal,
   });
-  const parts = { name: basename(resolve(home)), mirror, listener, logger };
+  const parts = { name: basename(resolve(home)), mirror, app, listener, logger };
   const stopServing = await service.serve(parts, flags).catch(async (error: unknown) => {
     await mirror.close();
     throw error;

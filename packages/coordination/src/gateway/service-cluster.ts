@@ -1,5 +1,5 @@
 /** Creates the cluster of a service, with a home directory for each gateway. */
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import {
   createCluster,
@@ -26,7 +26,7 @@ const PARAMETERS: CreateClusterOptions["parameters"] = {
 };
 
 /** Blocks hold every value that was ever written, so compaction frees the disk only if old blocks are removed. */
-const KEEP_BLOCKS = { blocks: 10_000 };
+export const KEEP_BLOCKS = 10_000;
 
 function writeJson(path: string, value: unknown): void {
   writeFileSync(path, `${JSON.stringify(value, undefined, 2)}\n`, { flush: true });
@@ -76,11 +76,6 @@ export async function createServiceCluster(
     mkdirSync(home);
     createKeyFile(files.key, { kind: "client", seed, ...secret });
     writeJson(files.cluster, made.cluster);
-  }
-  for (const home of made.homes) {
-    const path = join(home, "replica.json");
-    const settings = JSON.parse(readFileSync(path, "utf8")) as object;
-    writeJson(path, { ...settings, keepBlocks: KEEP_BLOCKS });
   }
   return cluster;
 }

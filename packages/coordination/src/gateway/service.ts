@@ -8,6 +8,8 @@ export interface GatewayParts {
   /** The gateway's default name, which is that of its home directory. */
   readonly name: string;
   readonly mirror: Mirror;
+  /** The instance of the state machine that the mirror runs. */
+  readonly app: StateMachine;
   readonly listener: Listener;
   readonly logger: Logger;
 }

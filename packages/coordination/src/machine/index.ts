@@ -14,7 +14,7 @@ export {
   type NameRange,
 } from "./byte-keys.ts";
 export { budgetOf, defineJobQueue, SLOT_WORK_MAX, type JobQueue, type Spend } from "./jobs.ts";
-export { deleteBytes, getBytes, lengthOf, putBytes, type StoredBytes } from "./large-values.ts";
+export { deleteBytes, getBytes, isStoredWhole, lengthOf, putBytes, type StoredBytes } from "./large-values.ts";
 export { leaseTimeAt, pauseLeaseClock } from "./lease-clock.ts";
 export {
   attach,
@@ -29,3 +29,4 @@ export {
   type Lease,
   type LeaseTick,
 } from "./leases.ts";
+export { counterAfterRestore } from "./restore.ts";

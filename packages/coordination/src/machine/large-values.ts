@@ -11,9 +11,11 @@ const chunkKey = (owner: string, index: number): string => `chunk/${owner}/${ind
 
 export const lengthOf = (stored: StoredBytes): number => (typeof stored === "number" ? stored : stored.length);
 
+export const isStoredWhole = (bytes: Uint8Array): boolean => bytes.length <= CHUNK_BYTES;
+
 /** Stores the chunks of a value if it is large. No other value may have the same `owner`. */
 export function putBytes(store: AppStore, owner: string, bytes: Uint8Array): StoredBytes {
-  if (bytes.length <= CHUNK_BYTES) return bytes;
+  if (isStoredWhole(bytes)) return bytes;
   for (let index = 0; index * CHUNK_BYTES < bytes.length; index++)
     store.put(chunkKey(owner, index), bytes.subarray(index * CHUNK_BYTES, (index + 1) * CHUNK_BYTES));
   return bytes.length;

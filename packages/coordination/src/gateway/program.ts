@@ -1,0 +1,51 @@
+/** The commands that the program of every service has. */
+import {
+  addVerifyCommands,
+  registerArchive,
+  registerCluster,
+  registerDrill,
+  registerKey,
+  registerRecover,
+  registerSnapshot,
+  registerStart,
+  registerStatus,
+  registerStop,
+  registerWal,
+  registerWhy,
+  VERIFY_DESCRIPTION,
+  type Register,
+} from "narses/cli";
+import { addDev } from "./dev-command.ts";
+import { addGateway } from "./gateway-command.ts";
+import { addInit } from "./init-command.ts";
+import { KEEP_BLOCKS } from "./service-cluster.ts";
+import type { Service } from "./service.ts";
+
+/**
+ * Returns all commands of a service's program, with its own ones behind those that start and stop it.
+ * @example
+ * runProgram(argv, surroundings, { name, description, version, commands: serviceCommands(service, [importCommand]) });
+ */
+export function serviceCommands(service: Service, own: readonly Register[]): readonly Register[] {
+  const generic =
+    (register: typeof registerStart): Register =>
+    (program, runner) =>
+      register(program, runner, { ...service, keepBlocksByDefault: KEEP_BLOCKS });
+  const shared =
+    (name: string, description: string, add: typeof addDev): Register =>
+    (program, runner) =>
+      add(program.command(name).description(description), runner, service);
+  return [
+    shared("dev", "run a cluster and a gateway on this machine; it prints `ready` when it serves", addDev),
+    shared("init <DIR>", "create a cluster file, and a home directory for each replica and gateway", addInit),
+    generic(registerStart),
+    shared("gateway", "serve clients from a verified copy of the state; it prints `ready` when it serves", addGateway),
+    generic(registerStop),
+    ...own,
+    generic(registerStatus),
+    generic(registerWhy),
+    shared("verify", VERIFY_DESCRIPTION, addVerifyCommands),
+    ...[registerCluster, registerSnapshot, registerArchive, registerRecover].map(generic),
+    ...[registerDrill, registerKey, registerWal].map(generic),
+  ];
+}
