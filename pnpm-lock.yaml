@@ -160,6 +160,21 @@ importers:
         specifier: 8.3.8
         version: 8.3.8(@types/node@20.19.9)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.15)(yaml@2.9.1)
 
+  apps/zookeeper:
+    dependencies:
+      '@narses/coordination':
+        specifier: workspace:*
+        version: link:../../packages/coordination
+      '@noble/hashes':
+        specifier: 2.4.0
+        version: 2.4.0
+      narses:
+        specifier: workspace:*
+        version: link:../..
+      zod:
+        specifier: 4.6.7
+        version: 4.6.7
+
   bench:
     dependencies:
       '@narses/cli':

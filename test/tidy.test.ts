@@ -74,6 +74,7 @@ const sources = [
   ...filesUnder(join(root, "apps/ledger/src")),
   ...filesUnder(join(root, "apps/kv/src")),
   ...filesUnder(join(root, "apps/etcd/src")),
+  ...filesUnder(join(root, "apps/zookeeper/src")),
   ...filesUnder(join(root, "apps/ledger/verify-page")),
   ...filesUnder(join(root, "apps/ledger/explorer")),
 ];
@@ -82,6 +83,7 @@ const tests = [
   ...filesUnder(join(root, "apps/ledger/test")),
   ...filesUnder(join(root, "apps/kv/test")),
   ...filesUnder(join(root, "apps/etcd/test")),
+  ...filesUnder(join(root, "apps/zookeeper/test")),
   ...filesUnder(join(root, "test")),
   ...filesUnder(join(root, "bench")),
 ];

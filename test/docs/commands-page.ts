@@ -2,7 +2,13 @@
 import type { CommandHelps } from "../package/command-flags.ts";
 import { page } from "./markdown.ts";
 
-const PAGES = { narses: "commands.md", "narses-ledger": "commands-ledger.md", "narses-sim": "commands-simulator.md" };
+const PAGES = {
+  narses: "commands.md",
+  "narses-ledger": "commands-ledger.md",
+  "narses-etcd": "commands-etcd.md",
+  "narses-zookeeper": "commands-zookeeper.md",
+  "narses-sim": "commands-simulator.md",
+};
 
 /** The default number of workers is that of the machine's cores. */
 const portable = (help: string): string => help.replace(/(worker processes[^(]*\(default:\s+)\d+\)/, "$1one per core)");

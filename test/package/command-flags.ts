@@ -1,5 +1,5 @@
 /**
- * Lists every command of the three programs with its flags, as their help shows them.
+ * Lists every command of the programs with its flags, as their help shows them.
  * `tsx command-flags.ts ROOT FILE` writes the list of the checkout ROOT to FILE.
  */
 import { execFile } from "node:child_process";

@@ -31,6 +31,7 @@ const NAMES = Object.fromEntries(
 export const PROGRAMS = {
   "program-narses": "packages/narses/src/main.ts",
   "program-narses-etcd": "apps/etcd/src/main.ts",
+  "program-narses-zookeeper": "apps/zookeeper/src/main.ts",
   "program-narses-ledger": "apps/ledger/src/main.ts",
   "program-narses-sim": "packages/simulator/src/main.ts",
   "program-demo": "apps/ledger/src/demo/main.ts",

@@ -51,6 +51,8 @@ if (isPacking) {
       "@narses/ledger...",
       "--filter",
       "@narses/etcd...",
+      "--filter",
+      "@narses/zookeeper...",
     ]);
   }
   run(process.execPath, [fileURLToPath(new URL("package.mjs", import.meta.url))]);

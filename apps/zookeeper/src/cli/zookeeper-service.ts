@@ -1,0 +1,54 @@
+/** Describes the ZooKeeper service to the generic commands and to those that all services share. */
+import { fileURLToPath } from "node:url";
+import { formatAddress, type GatewayParts, type Service } from "@narses/coordination/gateway";
+import type { StateMachine } from "narses";
+import { integerOption } from "narses/cli";
+import { openService, type ZooKeeperMirror } from "../service/index.ts";
+import { createZooKeeperApp, type ZooKeeperApp, type ZooKeeperGenesis } from "../state-machine/app.ts";
+import { QUOTA_BYTES_DEFAULT } from "../state-machine/work.ts";
+
+/** ZooKeeper's default tick in milliseconds. */
+const TICK_MS_DEFAULT = 2_000;
+
+interface GenesisFlags {
+  readonly quotaBytes: number;
+}
+
+interface ServeFlags {
+  readonly tickTime: number;
+}
+
+async function serve({ mirror, app, listener, logger }: GatewayParts, flags: Partial<ServeFlags>): Promise<() => void> {
+  const service = await openService({
+    mirror: mirror as ZooKeeperMirror,
+    app: app as ZooKeeperApp,
+    logger,
+    tickMs: flags.tickTime ?? TICK_MS_DEFAULT,
+    port: listener.address.port,
+  });
+  listener.accept((socket) => service.accept(socket));
+  return () => service.close();
+}
+
+export const ZOOKEEPER: Service<GenesisFlags, ServeFlags> = {
+  name: "narses-zookeeper",
+  operation: "operation",
+  directory: "./zookeeper",
+  script: fileURLToPath(
+    new URL(import.meta.url.endsWith(".ts") ? "../main.ts" : "../../bin/narses-zookeeper.js", import.meta.url),
+  ),
+  port: 2181,
+  protocols: [],
+  loadApp: () => Promise.resolve(createZooKeeperApp as () => StateMachine),
+  addGenesisOptions: (command) => {
+    const text = "size of the tree at which writes are refused (default: 2 GiB)";
+    command.option("--quota-bytes <BYTES>", text, integerOption(1, Number.MAX_SAFE_INTEGER));
+  },
+  genesisOf: ({ quotaBytes = QUOTA_BYTES_DEFAULT }): ZooKeeperGenesis => ({ quotaBytes }),
+  addServeOptions: (command) => {
+    const text = `session timeouts are kept between 2 and 20 ticks of this length (default: ${TICK_MS_DEFAULT})`;
+    command.option("--tick-time <MS>", text, integerOption(500, 600_000));
+  },
+  endpointOf: ({ address }) => formatAddress(address),
+  serve,
+};

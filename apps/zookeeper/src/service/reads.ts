@@ -1,0 +1,155 @@
+/** Answers the requests that need only the mirror's state: reads, and everything about watches. */
+import { attachedNames, namesIn } from "@narses/coordination/machine";
+import type { OrderedReader } from "narses";
+import type { JuteWriter } from "../protocol/jute.ts";
+import { OP, type Local, type PathRead, type WatchLists } from "../protocol/requests.ts";
+import { beginPart, endParts, failedPart, reply } from "../protocol/responses.ts";
+import { allows } from "../state-machine/acl.ts";
+import { dataOf, nodeAt, nodeNamed, NODES, statOf, type TreeNode } from "../state-machine/nodes.ts";
+import { childIn, childOf, childrenRange } from "../state-machine/paths.ts";
+import { ERROR, EVENT, PERMISSION, type Acl, type EventType, type Identity } from "../state-machine/vocabulary.ts";
+import { WATCH, type Watches } from "./watches.ts";
+
+/** The most bytes of data in the answer to a multiRead. The parts beyond it fail with "marshalling error". */
+const MULTI_READ_BYTES_MAX: number = 16 << 20;
+
+/** The connection that reads. */
+export interface Reader {
+  readonly session: string;
+  readonly identities: readonly Identity[];
+  notify(event: EventType, path: string): void;
+}
+
+export interface Reading {
+  readonly store: OrderedReader;
+  readonly zxid: number;
+  readonly reader: Reader;
+  readonly watches: Watches<Reader>;
+}
+
+/** The kinds of watches, by the numbers in addWatch, and by those in checkWatches and removeWatches. */
+const ADDED: readonly number[] = [WATCH.LASTING, WATCH.RECURSIVE];
+const NAMED: readonly (number | undefined)[] = [undefined, WATCH.CHILDREN, WATCH.DATA, WATCH.ANY, ...ADDED];
+
+const pathNamed = (store: OrderedReader, name: string): string => (nodeNamed(store, name) as TreeNode).path;
+
+const childrenOf = (store: OrderedReader, { path }: TreeNode): string[] =>
+  Array.from(namesIn(store, NODES, childrenRange(path)), (name) => childIn(name) ?? childOf(pathNamed(store, name)));
+
+function descendantsOf(store: OrderedReader, top: TreeNode): number {
+  let count = 0;
+  const parents = [top.path];
+  for (let path = parents.pop(); path !== undefined; path = parents.pop()) {
+    for (const name of namesIn(store, NODES, childrenRange(path))) {
+      const child = nodeNamed(store, name) as TreeNode;
+      count++;
+      if (child.children > 0) parents.push(child.path);
+    }
+  }
+  return count;
+}
+
+/** Without the permission admin, a client does not see the digests of passwords. */
+function shownAcl({ acl }: TreeNode, identities: readonly Identity[]): Acl {
+  if (allows(acl, identities, PERMISSION.ADMIN)) return acl;
+  return acl.map(([permissions, scheme, id]) => [
+    permissions,
+    scheme,
+    scheme === "digest" ? id.replace(/:.*/s, ":x") : id,
+  ]);
+}
+
+/** Finds the node of a read and sets its watch. Returns an error code if the read fails. */
+function lookUp({ store, reader, watches }: Reading, { op, path, watch }: PathRead): TreeNode | number {
+  const node = nodeAt(store, path);
+  if (op === OP.EXISTS) {
+    if (path.includes("\0")) return ERROR.BAD_ARGUMENTS;
+    if (watch) watches.add(reader, path, WATCH.DATA);
+    return node ?? ERROR.NO_NODE;
+  }
+  if (node === undefined) return ERROR.NO_NODE;
+  const permissions = op === OP.GET_ACL ? PERMISSION.READ | PERMISSION.ADMIN : PERMISSION.READ;
+  if (!allows(node.acl, reader.identities, permissions)) return ERROR.NO_AUTH;
+  if (watch) watches.add(reader, path, op === OP.GET_DATA ? WATCH.DATA : WATCH.CHILDREN);
+  return node;
+}
+
+function writeNode(writer: JuteWriter, { store, reader }: Reading, op: number, node: TreeNode): JuteWriter {
+  if (op === OP.GET_ALL_CHILDREN_NUMBER) return writer.int(descendantsOf(store, node));
+  if (op === OP.GET_DATA) writer.buffer(dataOf(store, node));
+  if (op === OP.GET_ACL) writer.acl(shownAcl(node, reader.identities));
+  if (op === OP.GET_CHILDREN || op === OP.GET_CHILDREN2) writer.strings(childrenOf(store, node));
+  return op === OP.GET_CHILDREN ? writer : writer.stat(statOf(node));
+}
+
+function multiRead(writer: JuteWriter, reading: Reading, parts: readonly PathRead[]): JuteWriter {
+  for (const part of parts) {
+    const found = writer.length > MULTI_READ_BYTES_MAX ? ERROR.MARSHALLING_ERROR : lookUp(reading, part);
+    if (typeof found === "number") failedPart(writer, found);
+    else writeNode(beginPart(writer, part.op), reading, part.op, found);
+  }
+  return endParts(writer);
+}
+
+/** Sets the watches of a client that has reconnected. Those whose change it has missed fire at once. */
+function restoreWatches({ store, reader, watches }: Reading, seenZxid: number, lists: WatchLists): void {
+  const restore = (paths: readonly string[], kind: number, missed: (node?: TreeNode) => EventType | false): void => {
+    for (const path of paths) {
+      const event = missed(nodeAt(store, path));
+      if (event === false) watches.add(reader, path, kind);
+      else reader.notify(event, path);
+    }
+  };
+  restore(lists.data, WATCH.DATA, (node) => (node ? node.mzxid > seenZxid && EVENT.DATA_CHANGED : EVENT.DELETED));
+  restore(lists.exists, WATCH.DATA, (node) => node !== undefined && EVENT.CREATED);
+  restore(lists.children, WATCH.CHILDREN, (node) =>
+    node ? node.pzxid > seenZxid && EVENT.CHILDREN_CHANGED : EVENT.DELETED,
+  );
+  for (const path of lists.lasting) watches.add(reader, path, WATCH.LASTING);
+  for (const path of lists.recursive) watches.add(reader, path, WATCH.RECURSIVE);
+}
+
+function writeIdentities(writer: JuteWriter, identities: readonly Identity[]): JuteWriter {
+  writer.int(identities.length);
+  for (const [scheme, id] of identities)
+    writer.string(scheme).string(scheme === "digest" ? id.replace(/:.*/s, "") : id);
+  return writer;
+}
+
+/** @throws RangeError if the gateway has no room for a watch. */
+export function answerLocally(reading: Reading, xid: number, body: Local): JuteWriter {
+  const { store, zxid, reader, watches } = reading;
+  switch (body.kind) {
+    case "read": {
+      const found = lookUp(reading, body);
+      return typeof found === "number" ? reply(xid, zxid, found) : writeNode(reply(xid, zxid), reading, body.op, found);
+    }
+    case "multi-read":
+      return multiRead(reply(xid, zxid), reading, body.parts);
+    case "add-watch": {
+      const kind = ADDED[body.mode];
+      if (kind === undefined) return reply(xid, zxid, ERROR.MARSHALLING_ERROR);
+      watches.add(reader, body.path, kind);
+      return reply(xid, zxid).int(ERROR.OK);
+    }
+    case "check-watches":
+    case "remove-watches": {
+      const kinds = NAMED[body.mode];
+      if (kinds === undefined) return reply(xid, zxid, ERROR.MARSHALLING_ERROR);
+      if (!watches.has(reader, body.path, kinds)) return reply(xid, zxid, ERROR.NO_WATCHER);
+      if (body.kind === "remove-watches") watches.remove(reader, body.path, kinds);
+      return reply(xid, zxid);
+    }
+    case "set-watches":
+      restoreWatches(reading, body.zxid, body.lists);
+      return reply(xid, zxid);
+    case "ephemerals": {
+      const paths = Array.from(attachedNames(store, reader.session), (name) => pathNamed(store, name));
+      return reply(xid, zxid).strings(paths.filter((path) => path.startsWith(body.prefix.trim())));
+    }
+    case "who-am-i":
+      return writeIdentities(reply(xid, zxid), reader.identities);
+    case "ping":
+      return reply(xid, zxid);
+  }
+}

@@ -1,0 +1,116 @@
+/** The replicated state machine of the ZooKeeper service. */
+import { renewLeases } from "@narses/coordination/machine";
+import { AppRejection, defineStateMachine, type Application } from "narses";
+import { adopt, beginImport, importNode, plantTree } from "./moving-in.ts";
+import { operationSchema, type Context, type Operation, type OperationOf, type Outcome } from "./operations.ts";
+import { planReaping, reap } from "./reaper.ts";
+import { checkAttachment, continueCleanUp, end, expire, open, resume } from "./sessions.ts";
+import { ERROR } from "./vocabulary.ts";
+import { metaOf, QUOTA_BYTES_DEFAULT, saveMeta, type Meta, type Note, type Work } from "./work.ts";
+import { execute } from "./writes.ts";
+
+/** The genesis value of a cluster. */
+export interface ZooKeeperGenesis {
+  /** The most bytes of all nodes. */
+  readonly quotaBytes?: number;
+}
+
+/**
+ * Receives the notes of each operation while it executes, and must not touch the state. `number` counts the operations
+ * that have taken effect. An operation can still be undone afterwards, and then the next one has the same number.
+ */
+export type NoteListener = (number: number, notes: readonly Note[]) => void;
+
+export interface ZooKeeperApp extends Application<Operation, Outcome, unknown, Meta> {
+  /** Only a gateway listens, on the instance that its mirror runs. */
+  listen(listener: NoteListener): void;
+}
+
+function write(work: Work, operation: OperationOf<"write">): void {
+  const { session, generation } = operation;
+  checkAttachment(work, operation);
+  for (const own of operation.writes) {
+    const answer = execute(work, operation, own);
+    work.notes.push({ type: "answer", session, generation, zxid: work.meta.zxid, answer });
+  }
+}
+
+function checkImporting({ meta }: Work, isExpected: boolean): void {
+  if (meta.isImporting === isExpected) return;
+  if (isExpected) throw new AppRejection("NOT_IMPORTING", "no import is in progress");
+  throw new AppRejection("IMPORTING", "an import is in progress; finish it with narses-zookeeper import");
+}
+
+function dispatch(operation: Operation, context: Context, work: Work): Omit<Outcome, "zxid"> | undefined {
+  switch (operation.type) {
+    case "open":
+      checkImporting(work, false);
+      return { generation: open(context, work, operation) };
+    case "resume": {
+      const generation = resume(context, work, operation);
+      return generation === undefined ? undefined : { generation };
+    }
+    case "renew":
+      return { lifetimes: renewLeases(context, operation.ids, operation.sentAt) };
+    case "import-nodes": {
+      checkImporting(work, true);
+      const errors = operation.nodes.map((node, index) => [index, importNode(work, node)] as const);
+      return { skipped: errors.filter(([, error]) => error !== ERROR.OK) };
+    }
+    case "import-begin":
+      beginImport(work);
+      break;
+    case "import-end":
+      checkImporting(work, true);
+      work.meta.isImporting = false;
+      work.meta.zxid = Math.max(work.meta.zxid, operation.zxid) + 1;
+      break;
+    case "write":
+      write(work, operation);
+      break;
+    case "close":
+      checkAttachment(work, operation);
+      end(context, work, operation.session);
+      break;
+    case "adopt":
+      adopt(work, operation.cluster);
+      break;
+    case "lease-tick":
+      expire(context, work);
+      break;
+    case "clean-up":
+      continueCleanUp(context, work);
+      break;
+    case "reap":
+      reap(context, work);
+      break;
+  }
+  return undefined;
+}
+
+export function createZooKeeperApp(): ZooKeeperApp {
+  let listener: NoteListener | undefined;
+  const app = defineStateMachine({
+    operation: operationSchema,
+    genesis: (data, store) =>
+      plantTree(store, (data as ZooKeeperGenesis | null | undefined)?.quotaBytes ?? QUOTA_BYTES_DEFAULT),
+    apply(operation: Operation, context: Context): Outcome {
+      const { store, time } = context;
+      const work: Work = { store, meta: metaOf(store), notes: [], time };
+      const outcome = dispatch(operation, context, work);
+      planReaping(context, work);
+      work.meta.operations++;
+      saveMeta(store, work.meta);
+      listener?.(work.meta.operations, work.notes);
+      return { ...outcome, zxid: work.meta.zxid };
+    },
+    /** Every question gets the tree's counters. */
+    query: (_question: unknown, { store }) => metaOf(store),
+  });
+  return {
+    ...app,
+    listen(given) {
+      listener = given;
+    },
+  };
+}

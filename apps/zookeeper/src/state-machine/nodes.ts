@@ -1,0 +1,161 @@
+/** Stores the nodes of the tree. These functions check nothing, so their callers must. */
+import {
+  attach,
+  deleteBytes,
+  detach,
+  getBytes,
+  isStoredWhole,
+  lengthOf,
+  putBytes,
+  sortable,
+  type StoredBytes,
+} from "@narses/coordination/machine";
+import type { AppReader, AppStore } from "narses";
+import { hashOf, isValidPath, nameOf, parentOf } from "./paths.ts";
+import { EVENT, type Acl, type Stat } from "./vocabulary.ts";
+import type { Work } from "./work.ts";
+
+export const NODES = "n/";
+/** The containers and TTL nodes that are due for removal, in order of that time. */
+export const DUE = "due/";
+export const DUE_DIGITS = 12;
+
+/** An empty container stays this long, as with ZooKeeper's default check interval. All replicas must use the same value. */
+const CONTAINER_GRACE_MS = 60_000;
+/** What a node costs beyond its path, data and ACL. */
+const NODE_OVERHEAD_BYTES = 160;
+
+export interface TreeNode {
+  readonly path: string;
+  readonly data: StoredBytes | null;
+  readonly acl: Acl;
+  readonly czxid: number;
+  readonly mzxid: number;
+  readonly pzxid: number;
+  readonly ctime: number;
+  readonly mtime: number;
+  readonly version: number;
+  readonly aversion: number;
+  /** The number of children that were ever created, which is also the next sequence number. */
+  readonly creates: number;
+  readonly children: number;
+  /** The session of an ephemeral node, or the empty text. */
+  readonly owner: string;
+  /** The lifetime of a TTL node in milliseconds, "container", or null. */
+  readonly lifetime: number | "container" | null;
+  /** The time under which the node is listed for removal, or null. */
+  readonly dueAt: number | null;
+}
+
+/** The order of the fields in the state. Names would be stored and hashed again with every node. */
+const FIELDS = [
+  ...["path", "data", "acl", "czxid", "mzxid", "pzxid", "ctime", "mtime", "version", "aversion"],
+  ...["creates", "children", "owner", "lifetime", "dueAt"],
+] as readonly (keyof TreeNode)[];
+
+export function nodeNamed(store: AppReader, name: string): TreeNode | undefined {
+  const stored = store.get(NODES + name) as readonly unknown[] | undefined;
+  if (stored === undefined) return undefined;
+  const node: Record<string, unknown> = {};
+  for (const [index, field] of FIELDS.entries()) node[field] = stored[index];
+  return node as unknown as TreeNode;
+}
+
+export const nodeAt = (store: AppReader, path: string): TreeNode | undefined =>
+  isValidPath(path) ? nodeNamed(store, nameOf(path)) : undefined;
+
+export function statOf(node: TreeNode): Stat {
+  const { czxid, mzxid, ctime, mtime, version, aversion, pzxid, creates, children } = node;
+  return {
+    czxid,
+    mzxid,
+    ctime,
+    mtime,
+    version,
+    // Every child that is gone was created and deleted.
+    cversion: (2 * creates - children) | 0,
+    aversion,
+    ephemeralOwner: node.owner,
+    dataLength: lengthOf(node.data ?? 0),
+    numChildren: children,
+    pzxid,
+  };
+}
+
+export const dataOf = (store: AppReader, { path, data }: TreeNode): Uint8Array | null =>
+  typeof data === "number" ? getBytes(store, hashOf(path), data) : data;
+
+/** Replaces the chunks of a node's data, and returns what the node keeps. */
+export function storeData(
+  store: AppStore,
+  { path, data: old }: Pick<TreeNode, "path" | "data">,
+  data: Uint8Array | null,
+): StoredBytes | null {
+  if (typeof old === "number") deleteBytes(store, hashOf(path), old);
+  return data === null || isStoredWhole(data) ? data : putBytes(store, hashOf(path), data);
+}
+
+export const sizeOf = ({ path, data, acl }: Pick<TreeNode, "path" | "data" | "acl">): number =>
+  acl.reduce((sum, [, , id]) => sum + id.length + 16, NODE_OVERHEAD_BYTES + 2 * path.length + lengthOf(data ?? 0));
+
+function dueTimeOf({ lifetime, children, creates, mtime, dueAt }: TreeNode, time: number): number | null {
+  if (lifetime === null || children > 0) return null;
+  if (lifetime !== "container") return mtime + lifetime;
+  return creates === 0 ? null : (dueAt ?? time + CONTAINER_GRACE_MS);
+}
+
+function relist({ store, meta }: Work, name: string, from: number | null, to: number | null): void {
+  if (from === to) return;
+  meta.dueNodes += Number(to !== null) - Number(from !== null);
+  if (from !== null) store.delete(DUE + sortable(from, DUE_DIGITS) + name);
+  if (to !== null) store.put(DUE + sortable(to, DUE_DIGITS) + name, true);
+}
+
+/** Stores a node in place of `old`, and keeps the counters and the list of due nodes in step. */
+export function saveNode(work: Work, node: TreeNode, old: TreeNode | undefined): void {
+  const { store, meta, time } = work;
+  const name = nameOf(node.path);
+  const saved = { ...node, dueAt: dueTimeOf(node, time) };
+  relist(work, name, node.dueAt, saved.dueAt);
+  const stored = FIELDS.map((field) => saved[field]);
+  store.put(NODES + name, stored);
+  meta.bytes += sizeOf(node) - (old === undefined ? 0 : sizeOf(old));
+  if (old === undefined) meta.nodes++;
+}
+
+/** Returns a node that nothing has happened to yet. */
+export function blankNode(path: string, acl: Acl, zxid: number, time: number): TreeNode {
+  const history = { czxid: zxid, mzxid: zxid, pzxid: zxid, ctime: time, mtime: time, version: 0, aversion: 0 };
+  return { path, data: null, acl, ...history, creates: 0, children: 0, owner: "", lifetime: null, dueAt: null };
+}
+
+export function addNode(work: Work, node: TreeNode, parent: TreeNode): void {
+  const { store, meta, notes } = work;
+  saveNode(work, node, undefined);
+  saveNode(work, { ...parent, creates: parent.creates + 1, children: parent.children + 1, pzxid: meta.zxid }, parent);
+  if (node.owner !== "") {
+    attach(store, node.owner, nameOf(node.path));
+    meta.ephemerals++;
+  }
+  notes.push({ type: "change", event: EVENT.CREATED, path: node.path, acl: node.acl });
+  notes.push({ type: "change", event: EVENT.CHILDREN_CHANGED, path: parent.path, acl: parent.acl });
+}
+
+/** Removes a node that has no children. */
+export function removeNode(work: Work, node: TreeNode): void {
+  const { store, meta, notes } = work;
+  const name = nameOf(node.path);
+  const parent = nodeAt(store, parentOf(node.path)) as TreeNode;
+  storeData(store, node, null);
+  relist(work, name, node.dueAt, null);
+  store.delete(NODES + name);
+  meta.bytes -= sizeOf(node);
+  meta.nodes--;
+  saveNode(work, { ...parent, children: parent.children - 1, pzxid: meta.zxid }, parent);
+  if (node.owner !== "") {
+    detach(store, node.owner, name);
+    meta.ephemerals--;
+  }
+  notes.push({ type: "change", event: EVENT.DELETED, path: node.path, acl: node.acl });
+  notes.push({ type: "change", event: EVENT.CHILDREN_CHANGED, path: parent.path, acl: parent.acl });
+}

@@ -1,0 +1,97 @@
+/**
+ * Sessions. Each is a lease, and its ephemeral nodes are attached to that lease. The state holds only the hash of a
+ * session's password, which has 128 random bits. So a replica, which sees the state, cannot take a session over.
+ */
+import {
+  attachedNames,
+  budgetOf,
+  defineJobQueue,
+  expireLeases,
+  grantLease,
+  removeLease,
+  renewLeases,
+} from "@narses/coordination/machine";
+import { AppRejection, defineTable, type Table } from "narses";
+import { nodeNamed, removeNode, type TreeNode } from "./nodes.ts";
+import type { Attachment, Context, Operation, OperationOf } from "./operations.ts";
+import type { Work } from "./work.ts";
+
+/**
+ * A session lives this much longer than its timeout. One half lets a gateway renew only once a second. The other half
+ * covers a primary that runs the agreed time ahead. All replicas must use the same value.
+ */
+export const SESSION_GRACE_MS = 2_000;
+
+export interface Session {
+  readonly passwordHash: Uint8Array;
+  readonly timeoutMs: number;
+  readonly generation: number;
+  /** The cluster in which the session began. A session from a backup cannot be resumed. */
+  readonly cluster: string | null;
+}
+
+export const sessions: Table<Session> = defineTable("session/");
+
+/** The ended sessions whose ephemeral nodes did not fit into one slot. */
+const cleanUps = defineJobQueue<string, Operation>("clean-up", { type: "clean-up" });
+
+export function open(context: Context, { meta }: Work, operation: OperationOf<"open">): number {
+  const { session, passwordHash, timeoutMs, sentAt } = operation;
+  if (sessions.get(context.store, session) !== undefined)
+    throw new AppRejection("SESSION_EXISTS", "a session has this id already");
+  sessions.put(context.store, session, { passwordHash, timeoutMs, generation: 0, cluster: meta.cluster });
+  grantLease(context, session, timeoutMs + SESSION_GRACE_MS, sentAt);
+  meta.sessions++;
+  meta.zxid++;
+  return 0;
+}
+
+/** Gives the session to a new connection, and returns that one's number. The gateway has checked the password. */
+export function resume(context: Context, work: Work, { session, sentAt }: OperationOf<"resume">): number | undefined {
+  const old = sessions.get(context.store, session);
+  if (old === undefined || old.cluster !== work.meta.cluster) return undefined;
+  const generation = old.generation + 1;
+  sessions.put(context.store, session, { ...old, generation });
+  renewLeases(context, [session], sentAt);
+  work.notes.push({ type: "resumed", session, generation });
+  return generation;
+}
+
+/** An operation of an earlier connection may still be on its way. It must not run after those of the new one. */
+export function checkAttachment({ store }: Work, { session, generation }: Attachment): void {
+  if (sessions.get(store, session)?.generation !== generation)
+    throw new AppRejection("SESSION_GONE", "the session has ended, or has moved to another connection");
+}
+
+/** Deletes ephemeral nodes under the current zxid, while the slot's budget lasts. Returns whether none is left. */
+function deleteEphemerals(context: Context, work: Work, session: string): boolean {
+  const spend = budgetOf(context, "sessions");
+  for (const name of attachedNames(context.store, session)) {
+    if (!spend()) return false;
+    removeNode(work, nodeNamed(work.store, name) as TreeNode);
+  }
+  work.notes.push({ type: "cleaned", session, zxid: work.meta.zxid });
+  return true;
+}
+
+export function end(context: Context, work: Work, session: string): void {
+  sessions.delete(context.store, session);
+  removeLease(context.store, session);
+  work.meta.sessions--;
+  work.meta.zxid++;
+  if (!deleteEphemerals(context, work, session)) cleanUps.add(context, session);
+}
+
+export function continueCleanUp(context: Context, work: Work): void {
+  cleanUps.run(context, (session) => {
+    work.meta.zxid++;
+    return deleteEphemerals(context, work, session) ? undefined : session;
+  });
+}
+
+export function expire(context: Context, work: Work): void {
+  expireLeases(context, budgetOf(context, "expiry"), (session) => {
+    work.notes.push({ type: "expired", session });
+    end(context, work, session);
+  });
+}
