@@ -4,11 +4,8 @@ import { formatAddress, type GatewayParts, type Listener, type Service } from "@
 import type { StateMachine } from "narses";
 import { integerOption } from "narses/cli";
 import type { EtcdMirror } from "../service/index.ts";
-import type { EtcdGenesis } from "../state-machine/index.ts";
+import { etcdApp, QUOTA_BYTES_DEFAULT, type EtcdGenesis } from "../state-machine/index.ts";
 import { durationOption, urlsOption } from "./options.ts";
-
-/** The genesis always names the quota, so that the cluster file shows it. */
-const QUOTA_BYTES_DEFAULT = 2 * 2 ** 30;
 
 interface GenesisFlags {
   readonly quotaBackendBytes: number;
@@ -55,10 +52,7 @@ export const ETCD: Service<GenesisFlags, ServeFlags> = {
   port: 2379,
   // A client that can speak both, such as curl, wants JSON. gRPC clients offer only HTTP/2.
   protocols: ["http/1.1", "h2"],
-  loadApp: async () => {
-    const { etcdApp } = await import("../state-machine/index.ts");
-    return () => etcdApp as StateMachine;
-  },
+  loadApp: () => Promise.resolve(() => etcdApp as StateMachine),
   addGenesisOptions: (command) => {
     const text = "size of the data at which writes are refused (default: 2 GiB)";
     command.option("--quota-backend-bytes <BYTES>", text, integerOption(1, Number.MAX_SAFE_INTEGER));

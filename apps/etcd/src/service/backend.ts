@@ -1,4 +1,5 @@
 /** What all calls share: reading from the mirror, ordering operations, and the identity of this gateway. */
+import { setImmediate as nextTurn } from "node:timers/promises";
 import { Conditions, QuorumMonitor } from "@narses/coordination/gateway";
 import { toHex, type Logger, type Mirror, type NarsesError, type OrderedReader } from "narses";
 import type * as pb from "../protocol/messages.ts";
@@ -13,6 +14,8 @@ import { Tokens } from "./tokens.ts";
 const REQUEST_TIMEOUT_MS = 7_000;
 /** The longest that a call waits for a large deletion or a compaction. It then fails with "request timed out". */
 export const JOB_TIMEOUT_MS = 600_000;
+/** A long read lets other calls run after records of this many bytes. */
+export const TURN_BYTES: number = 256 << 10;
 /** Clients only check that the term never falls, and no term of a single server would mean anything here. */
 export const RAFT_TERM = 1;
 
@@ -68,6 +71,21 @@ export class Backend {
   async read<T>(read: (store: OrderedReader, meta: Meta) => T): Promise<T> {
     await this.mirror.sync({ timeoutMs: REQUEST_TIMEOUT_MS });
     return this.readLocal(read);
+  }
+
+  /**
+   * Calls `read` until it returns true, and lets other calls run in between.
+   * @throws AppRejection COMPACTED if the history of `revision` is removed meanwhile.
+   */
+  async readInTurns(revision: number, { signal }: Call, read: (store: OrderedReader) => boolean): Promise<void> {
+    for (let isDone = false; !isDone; ) {
+      await nextTurn();
+      signal.throwIfAborted();
+      isDone = this.readLocal((store, { keptRevision }) => {
+        if (revision < keptRevision) throw refusal("COMPACTED");
+        return read(store);
+      });
+    }
   }
 
   /** Orders an operation, and resolves once its whole effect is visible on the mirror. */

@@ -4,7 +4,6 @@ import { EtcdError } from "../protocol/service.ts";
 import type { RefusalCode } from "../state-machine/refusals.ts";
 
 export const STATUS = {
-  CANCELLED: 1,
   UNKNOWN: 2,
   INVALID_ARGUMENT: 3,
   NOT_FOUND: 5,
@@ -69,7 +68,6 @@ export function translate(error: unknown): unknown {
   if (refused?.code === "OPERATION_INVALID") return etcdError("INVALID_ARGUMENT", refused.message);
   if (refused !== undefined && Object.hasOwn(REFUSALS, refused.code))
     return etcdError(REFUSALS[refused.code as RefusalCode], refused.message);
-  if (error instanceof Error && error.name === "AbortError") return etcdError("CANCELLED", "request canceled");
   if (!(error instanceof NarsesError)) return error;
   switch (error.code) {
     case "TIMEOUT":

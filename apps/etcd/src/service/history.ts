@@ -75,7 +75,7 @@ function existingNames(store: OrderedReader, span: Span, before: RecordId): stri
 }
 
 /** Returns the names of a span's keys just before the record `before`, in the order of the keys. */
-export function namesAt(store: OrderedReader, span: Span, before: RecordId): string[] {
+function namesAt(store: OrderedReader, span: Span, before: RecordId): string[] {
   const names = existingNames(store, span, before);
   if (!names.some(isAbbreviated)) return names;
   const range = rangeOf(span);
@@ -87,20 +87,22 @@ export function namesAt(store: OrderedReader, span: Span, before: RecordId): str
   return keyed.sort((a, b) => (a.key < b.key ? -1 : 1)).map(({ name }) => name);
 }
 
-/** The keys of a span at one point of the history. `records` reads each version only when it is asked for. */
+/** The keys of a span at one point of the history. Each version is read only when it is asked for. */
 export interface Found {
   readonly count: number;
-  readonly records: Iterable<KeyRecord>;
+  at(store: OrderedReader, index: number): KeyRecord;
 }
 
 export function find(store: OrderedReader, span: Span, before: RecordId): Found {
   if (isSingle(span)) {
     const record = versionOf(store, nameOf(span.key), before);
-    return record === undefined ? { count: 0, records: [] } : { count: 1, records: [record] };
+    return { count: record === undefined ? 0 : 1, at: () => record as KeyRecord };
   }
   const names = namesAt(store, span, before);
-  function* records(): Generator<KeyRecord> {
-    for (const name of names) yield versionOf(store, name, before) as KeyRecord;
-  }
-  return { count: names.length, records: records() };
+  return { count: names.length, at: (later, index) => versionOf(later, names[index] as string, before) as KeyRecord };
+}
+
+export function* recordsOf(store: OrderedReader, span: Span, before: RecordId): Generator<KeyRecord> {
+  const found = find(store, span, before);
+  for (let index = 0; index < found.count; index++) yield found.at(store, index);
 }

@@ -8,10 +8,10 @@ import { metaOf, type Meta } from "../state-machine/meta.ts";
 import type { Caller, Outcome, Txn } from "../state-machine/operations.ts";
 import { checkSpan, checkTxn, rightsOf } from "../state-machine/permissions.ts";
 import { recordId } from "../state-machine/records.ts";
-import { JOB_TIMEOUT_MS, type Backend } from "./backend.ts";
+import { JOB_TIMEOUT_MS, TURN_BYTES, type Backend } from "./backend.ts";
 import { refusalIn } from "./errors.ts";
-import { find } from "./history.ts";
-import { readRange } from "./range.ts";
+import { recordsOf } from "./history.ts";
+import { RangeReader } from "./range.ts";
 import { checkKey, txnOf } from "./txn-request.ts";
 import { responseOf } from "./txn-response.ts";
 
@@ -30,21 +30,27 @@ async function readSerializable<T>(backend: Backend, read: Read<T>): Promise<T> 
 const readAs = <T>(backend: Backend, isSerializable: boolean, read: Read<T>): Promise<T> =>
   isSerializable ? readSerializable(backend, read) : backend.read(read);
 
-export function range(backend: Backend, request: pb.RangeRequest, call: Call): Promise<pb.RangeResponse> {
+async function range(backend: Backend, request: pb.RangeRequest, call: Call): Promise<pb.RangeResponse> {
   checkKey(request.key);
   const caller = backend.tokens.callerOf(call);
-  return readAs(backend, request.serializable, (store, meta) => {
+  const { reader, revision, isComplete } = await readAs(backend, request.serializable, (store, meta) => {
     checkSpan(rightsOf(store, caller), { key: request.key, end: request.range_end }, "READ");
     checkRevision(meta, request.revision);
-    return readRange(store, request, recordId(meta.revision + 1), backend.header(meta.revision));
+    const own = new RangeReader(store, request, recordId(meta.revision + 1));
+    return { reader: own, revision: meta.revision, isComplete: own.read(store, TURN_BYTES) };
   });
+  if (!isComplete) {
+    const readAt = request.revision > 0 ? request.revision : revision;
+    await backend.readInTurns(readAt, call, (store) => reader.read(store, TURN_BYTES));
+  }
+  return reader.response(backend.header(revision));
 }
 
 /** Does on the mirror what the replicas would do with a transaction that cannot write. */
 function evaluate(store: OrderedReader, meta: Meta, txn: Txn, caller: Caller): Outcome {
   checkTxn(store, rightsOf(store, caller), txn);
   const now = recordId(meta.revision + 1);
-  const { path, steps } = planOf(store, txn, (comparison) => find(store, comparison, now).records);
+  const { path, steps } = planOf(store, txn, (comparison) => recordsOf(store, comparison, now));
   for (const step of steps) if (step.type === "range") checkRevision(meta, step.revision);
   return { revision: meta.revision, path };
 }

@@ -1,17 +1,13 @@
 /** The Maintenance and Cluster services. A client sees a cluster of one member, which is this gateway. */
-import { setImmediate as yieldToLoop } from "node:timers/promises";
 import { crc32 } from "node:zlib";
 import type * as pb from "../protocol/messages.ts";
 import { ETCD_VERSION, type Call, type EtcdError, type EtcdService } from "../protocol/service.ts";
 import { checkRevision } from "../state-machine/compaction.ts";
 import { checkRoot } from "../state-machine/permissions.ts";
-import { keyIn, recordId, revisionOf, valueIn, type KeyRecord } from "../state-machine/records.ts";
-import { RAFT_TERM, type Backend } from "./backend.ts";
+import { keyIn, recordId, revisionOf, sizeOf, valueIn } from "../state-machine/records.ts";
+import { RAFT_TERM, TURN_BYTES, type Backend } from "./backend.ts";
 import { etcdError, noLeader } from "./errors.ts";
-import { namesAt, versionOf } from "./history.ts";
-
-/** A hash reads this many keys before it yields to the event loop. */
-const HASHED_KEYS_PER_TURN = 128;
+import { find } from "./history.ts";
 
 /** How the gateway presents itself in the member list. */
 export interface Member {
@@ -25,25 +21,24 @@ const notHere = (what: string, command: string): EtcdError =>
 /** Hashes the keys that exist at a revision. Unlike the history, they do not depend on how far a sweep has come. */
 async function hashKv(backend: Backend, asked: number, call: Call): Promise<pb.HashKVResponse> {
   const everything = { key: Uint8Array.of(0), end: Uint8Array.of(0) };
-  const { names, revision, meta } = await backend.read((store, now) => {
+  const { found, revision, meta } = await backend.read((store, now) => {
     checkRoot(store, backend.tokens.callerOf(call));
     checkRevision(now, asked);
     const at = asked > 0 ? asked : now.revision;
-    return { names: namesAt(store, everything, recordId(at + 1)), revision: at, meta: now };
+    return { found: find(store, everything, recordId(at + 1)), revision: at, meta: now };
   });
   let hash = 0;
-  for (let first = 0; first < names.length; first += HASHED_KEYS_PER_TURN) {
-    backend.readLocal((store, later) => {
-      checkRevision(later, revision);
-      for (const name of names.slice(first, first + HASHED_KEYS_PER_TURN)) {
-        const record = versionOf(store, name, recordId(revision + 1)) as KeyRecord;
-        const key = keyIn(store, record);
-        const fields = [key.length, record.createRevision, revisionOf(record.id), record.version, record.lease].join();
-        for (const part of [fields, key, valueIn(store, record)]) hash = crc32(part, hash);
-      }
-    });
-    await yieldToLoop(undefined, { signal: call.signal });
-  }
+  let next = 0;
+  await backend.readInTurns(revision, call, (store) => {
+    for (let bytes = 0; next < found.count && bytes < TURN_BYTES; next++) {
+      const record = found.at(store, next);
+      const key = keyIn(store, record);
+      const fields = [key.length, record.createRevision, revisionOf(record.id), record.version, record.lease].join();
+      for (const part of [fields, key, valueIn(store, record)]) hash = crc32(part, hash);
+      bytes += sizeOf(record);
+    }
+    return next === found.count;
+  });
   const header = backend.header(meta.revision);
   return { header, hash, compact_revision: meta.compactRevision, hash_revision: revision };
 }

@@ -13,7 +13,7 @@ import { keyIn, recordId, type KeyRecord } from "../state-machine/records.ts";
 import { NO_BYTES } from "../state-machine/spans.ts";
 import type { Backend } from "./backend.ts";
 import { STATUS } from "./errors.ts";
-import { find, versionOf } from "./history.ts";
+import { recordsOf, versionOf } from "./history.ts";
 import { transact } from "./kv.ts";
 import { grant } from "./lease.ts";
 
@@ -34,7 +34,7 @@ export function spanOf(name: Uint8Array): Span {
 
 /** Returns the contenders at a revision, with the holder first. */
 export const contenders = (store: OrderedReader, span: Span, revision: number): KeyRecord[] =>
-  [...find(store, span, recordId(revision + 1)).records].sort((a, b) => a.createRevision - b.createRevision);
+  [...recordsOf(store, span, recordId(revision + 1))].sort((a, b) => a.createRevision - b.createRevision);
 
 export const putOf = (key: Uint8Array, value: Uint8Array, lease: bigint): pb.RequestOp => ({
   request_put: { key, value, lease, prev_kv: false, ignore_value: false, ignore_lease: false },

@@ -7,7 +7,7 @@ import type { Outcome } from "../state-machine/operations.ts";
 import { recordId, recordOf, RECORDS, type RecordId } from "../state-machine/records.ts";
 import { timedOut } from "./errors.ts";
 import { replacedBy } from "./history.ts";
-import { readRange } from "./range.ts";
+import { RangeReader } from "./range.ts";
 
 /** Walks through the steps that ran, in the order in which the state machine numbered them. */
 class Walk {
@@ -64,7 +64,9 @@ class Walk {
 
   #range(request: pb.RangeRequest, step: number): pb.RangeResponse {
     this.#needs(request.revision > 0 ? request.revision : this.#start);
-    return readRange(this.#store, request, this.#first(step), { revision: this.#revision });
+    const reader = new RangeReader(this.#store, request, this.#first(step));
+    reader.read(this.#store, Infinity);
+    return reader.response({ revision: this.#revision });
   }
 
   #delete(withPrevious: boolean, step: number): pb.DeleteRangeResponse {

@@ -3,7 +3,7 @@
  * A record links to the previous one of its key. A key has a small head that names its newest record.
  *
  * A record's id is its revision, the index of its step in the transaction, and its index within that step. So a gateway
- * can read the store as any step of a transaction saw it.
+ * can read the state that each step of a transaction saw.
  */
 import {
   attach,

@@ -1,7 +1,7 @@
 /** Compares the stored history with a plain model that keeps a copy of all keys for every revision. */
 
+import { createHash } from "node:crypto";
 import { expect, test, vi } from "vitest";
-import { Random } from "../../../../packages/simulator/src/base/random.ts";
 import { deleteRequest, newBench, putRequest, rangeRequest, serve, text } from "./on-bench.ts";
 
 const LONG = "p".repeat(199);
@@ -11,6 +11,13 @@ const KEYS = [
   ...["c", "a", "g", "\xfe"].map((end) => `${LONG}${"p".repeat(400)}${end}`),
   "k".repeat(70_000),
 ].sort();
+
+function randomOf(seed) {
+  let draws = 0;
+  const next = () => createHash("sha256").update(`${seed}/${draws++}`).digest().readUInt32BE() / 2 ** 32;
+  const int = (min, max) => min + Math.floor(next() * (max - min + 1));
+  return { int, pick: (items) => items[int(0, items.length - 1)], chance: (probability) => next() < probability };
+}
 
 const shown = (kv) => kv && [text(kv.key), text(kv.value), kv.create_revision ?? 0, kv.mod_revision, kv.version ?? 0];
 const within = (keys, from, to) =>
@@ -63,13 +70,13 @@ const answerOf = ({ response_range, response_put, response_delete_range }) =>
   response_put ? shown(response_put.prev_kv) : (response_range?.kvs ?? response_delete_range.prev_kvs ?? []).map(shown);
 
 test.each([1, 2, 3])("transactions, old revisions and watches agree with the model (seed %i)", async (seed) => {
-  const random = new Random(`history/${seed}`);
+  const random = randomOf(seed);
   const bench = await newBench(null, seed === 1);
   const etcd = await serve(bench);
   const watch = etcd.watch();
   await watch.create("\0", "\0", { prev_kv: true });
   const revisions = [new Map(), new Map()];
-  const events: any[] = [];
+  const events = [];
   let compacted = 1;
   for (let round = 0; round < 120; round++) {
     const keys = new Map(revisions.at(-1));

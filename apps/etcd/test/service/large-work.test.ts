@@ -109,3 +109,16 @@ test("a revision that is too large for one response comes in fragments", async (
     [3, false],
   ]);
 });
+
+test("a large range lets writes pass, and still shows the revision at which it began", async () => {
+  const etcd = await serve(await newBench());
+  for (let i = 10; i < 40; i++) await etcd.put(`k${i}`, "v".repeat(50_000));
+  let isAnswered = false;
+  const range = etcd.range("k", "l").finally(() => (isAnswered = true));
+  await etcd.advance(0);
+  await etcd.KV.DeleteRange(deleteRequest("k39"), callOf());
+  await etcd.put("k38", "new");
+  expect(isAnswered).toBe(false);
+  const { header, kvs } = await range;
+  expect([header.revision, kvs.length, kvs[28].value.length]).toEqual([31, 30, 50_000]);
+});

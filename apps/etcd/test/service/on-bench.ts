@@ -3,6 +3,7 @@ import { setImmediate as nextTurn } from "node:timers/promises";
 import { AppRejection, NarsesError, silentLogger } from "narses";
 import { createTestBench } from "narses/testing";
 import { onTestFinished, vi } from "vitest";
+import type { WatchResponse } from "../../src/protocol/messages.ts";
 import { openService } from "../../src/service/index.ts";
 import { etcdApp } from "../../src/state-machine/index.ts";
 
@@ -122,7 +123,7 @@ export async function serve(bench, clusterId = "ab".repeat(32)) {
     watch(call = callOf()) {
       const drains: (() => void)[] = [];
       const stream = {
-        responses: [] as any[],
+        responses: [] as WatchResponse[],
         isFull: false,
         events: () => stream.responses.flatMap(({ events = [] }) => events),
         create: (key, end = "", more = {}) =>

@@ -49,6 +49,7 @@ export class BlockFeed {
   #pausedUntilMs = 0;
   /** The sources that have answered that they lack block `seq`, and the number of sources that failed to send it. */
   #lacking = { seq: 0, sources: new Set<number>(), failures: 0 };
+  #undecodable: { readonly source: number; readonly seq: number; readonly codec: unknown } | undefined;
   #failure: Error | undefined;
 
   /** `first` is the first block that will be asked for. `source` spreads the load among the replicas. */
@@ -182,13 +183,23 @@ export class BlockFeed {
       fitsHeader(block)
     ) {
       this.#patienceMs = Math.max(PATIENCE_MS_MIN, 0.99 * this.#patienceMs);
+      this.#reportUndecodable(seq);
       return block;
     }
     // The block may belong to an epoch whose link has not arrived yet, so the next source is not asked at once.
     if (block !== undefined) this.#options.onInvalid?.(this.#source, `its block ${seq} is not the agreed one`);
+    else this.#undecodable = { source: this.#source, seq, codec: this.#options.epochs.at(seq).codec };
     this.#pausedUntilMs = this.#options.timers.now() + RETRY_MS / 10;
     this.#replaceSource();
     return undefined;
+  }
+
+  /** The true block has decoded under the same rules, so the earlier source has no excuse. */
+  #reportUndecodable(seq: number): void {
+    const earlier = this.#undecodable;
+    this.#undecodable = undefined;
+    if (earlier?.seq === seq && earlier.codec === this.#options.epochs.at(seq).codec)
+      this.#options.onInvalid?.(earlier.source, `its block ${seq} cannot be decoded`);
   }
 
   #decoded(bytes: Uint8Array, seq: number): Block | undefined {

@@ -1,6 +1,6 @@
 /** Starts and stops a gateway: its mirror, and the service's protocol on its port. */
 import { basename, resolve } from "node:path";
-import { createFileLogger, follow, silentLogger, type Logger } from "narses";
+import { createFileLogger, follow, NarsesError, silentLogger, type Logger } from "narses";
 import { CommandError, failureOf, integerOption, Option, type Command } from "narses/cli";
 import { addressOption, formatAddress, type Address } from "./address.ts";
 import { openListener, type Listener } from "./listener.ts";
@@ -59,6 +59,14 @@ export interface RunningGateway {
   stop(): Promise<void>;
 }
 
+/** After a restore, a gateway has the new cluster file and the old cluster's state. */
+function explainStart(data: string, error: unknown): unknown {
+  if (!(error instanceof NarsesError) || error.code !== "DATA_DIR_FOREIGN") return error;
+  const advice = `if this one was restored from that one, delete ${data}, and the gateway fetches the state again`;
+  const message = `the gateway holds the state of another cluster than its cluster.json names; ${advice}`;
+  return new NarsesError("DATA_DIR_FOREIGN", message, error.data, { cause: error });
+}
+
 function explainStop(home: string, cause: Error): CommandError {
   const { code, exit, message, data } = failureOf(cause);
   return new CommandError(code, exit, `the gateway ${home} has stopped, because its mirror did: ${message}`, data);
@@ -87,6 +95,8 @@ export async function startServiceGateway(service: Service, options: GatewayOpti
     startMs: START_MS,
     logger,
     signal,
+  }).catch((error: unknown) => {
+    throw explainStart(data, error);
   });
   const parts = { name: basename(resolve(home)), mirror, app, listener, logger };
   const stopServing = await service.serve(parts, flags).catch(async (error: unknown) => {
