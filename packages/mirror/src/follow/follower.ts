@@ -177,7 +177,8 @@ export class Follower {
       connected: () => client.status().connected,
       call: client.call.bind(client),
       change: (change) => client.change(change, { timeoutMs: CHECKPOINT_MS }),
-      seq: after + 1,
+      // A restored cluster may have no block 1 yet. Asking for block 0 makes the first checkpoint all the same.
+      seq: after === 0 ? 0 : after + 1,
       timeoutMs: CHECKPOINT_MS,
       timers,
     });
