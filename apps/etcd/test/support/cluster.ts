@@ -1,0 +1,151 @@
+/**
+ * A cluster with two gateways for the current test, made and started with the commands of `narses-etcd`. Every process
+ * reaches each replica through a proxy of its own, so a test can cut any link.
+ */
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { onTestFinished } from "vitest";
+import { bundleProgram } from "../../../../test/e2e/bundle.ts";
+import { FaultProxy, loopback } from "../../../../test/e2e/fault-proxy.ts";
+import { reservePorts } from "../../../../test/ports.ts";
+import { Child, eventually, temporaryDirectory } from "./processes.ts";
+import { NARSES_ETCD, startCommand } from "./servers.ts";
+
+export type Engine = "pbft" | "raft" | "paxos";
+export const GATEWAYS = [0, 1] as const;
+
+interface ReplicaStatus {
+  readonly replica: number;
+  readonly reachable: boolean;
+  readonly primary?: number;
+}
+
+function amend(file: string, fields: object): void {
+  writeFileSync(file, JSON.stringify({ ...(JSON.parse(readFileSync(file, "utf8")) as object), ...fields }));
+}
+
+export class Cluster {
+  readonly ids: readonly number[];
+  readonly #directory = join(temporaryDirectory(), "cluster");
+  /** The port on which each machine listens. The replicas come first, and then the gateways. */
+  readonly #ports: readonly number[];
+  readonly #proxy: FaultProxy;
+  readonly #children = new Map<number, Child>();
+
+  private constructor(ports: readonly number[], proxy: FaultProxy) {
+    this.ids = ports.slice(GATEWAYS.length).map((_, id) => id);
+    this.#ports = ports;
+    this.#proxy = proxy;
+  }
+
+  /** `flags` go to `init`. */
+  static async start(engine: Engine, ...flags: readonly string[]): Promise<Cluster> {
+    const ports = await reservePorts((engine === "pbft" ? 4 : 3) + GATEWAYS.length);
+    const proxy = await FaultProxy.open(ports, { minMs: 0, maxMs: 0 });
+    onTestFinished(() => proxy.close());
+    const cluster = new Cluster(ports, proxy);
+    await cluster.#create(engine, flags);
+    await Promise.all([
+      ...cluster.ids.map((id) => cluster.startReplica(id)),
+      ...GATEWAYS.map((index) => cluster.startGateway(index)),
+    ]);
+    return cluster;
+  }
+
+  /** Nothing listens on the addresses in the cluster file, so no connection can go around the proxies. */
+  async #create(engine: Engine, flags: readonly string[]): Promise<void> {
+    const listed = await reservePorts(this.ids.length);
+    await this.#command("init", this.#directory, `--engine=${engine}`, `--port=${listed[0]}`, "--gateways=2", ...flags);
+    const addressOf = (from: number, to: number): string =>
+      loopback(from === to ? this.#ports[to] : this.#proxy.link(from, to).port);
+    const moved = (address: (id: number) => string): object => ({
+      moved: Object.fromEntries(this.ids.map((id) => [id, [address(id)]])),
+    });
+    for (const from of this.ids) {
+      const tunnels = Object.fromEntries(this.ids.map((to) => [loopback(listed[to]), addressOf(from, to)]));
+      amend(join(this.#home(from), "replica.json"), { listen: [addressOf(from, from)], tunnels });
+    }
+    for (const from of GATEWAYS.map((index) => this.machineOfGateway(index))) {
+      const throughProxies = moved((to) => addressOf(from, to));
+      amend(join(this.#home(from), "cluster.json"), throughProxies);
+    }
+    const direct = moved((id) => addressOf(id, id));
+    amend(join(this.#directory, "cluster.json"), direct);
+  }
+
+  #home(machine: number): string {
+    const n = this.ids.length;
+    return join(this.#directory, machine < n ? `replica-${machine}` : `gateway-${machine - n}`);
+  }
+
+  async #command(...args: readonly string[]): Promise<string> {
+    const child = new Child(process.execPath, [NARSES_ETCD, ...args]);
+    await child.exited;
+    // `status` also fails when it has printed a report in which a replica is missing.
+    if (child.stdout === "") throw new RangeError(`narses-etcd ${args.join(" ")} failed: ${child.stderr}`);
+    return child.stdout;
+  }
+
+  /** A replica's machine has the replica's id. */
+  machineOfGateway(index: number): number {
+    return this.ids.length + index;
+  }
+
+  addressOfGateway(index: number): string {
+    return `127.0.0.1:${this.#ports[this.machineOfGateway(index)]}`;
+  }
+
+  processOf(machine: number): Child {
+    const child = this.#children.get(machine);
+    if (child === undefined) throw new RangeError(`machine ${machine} was never started`);
+    return child;
+  }
+
+  async startReplica(id: number): Promise<void> {
+    this.#children.set(id, await startCommand("start", "--home", this.#home(id)));
+  }
+
+  async startGateway(index: number): Promise<void> {
+    const machine = this.machineOfGateway(index);
+    const child = await startCommand(
+      "gateway",
+      "--home",
+      this.#home(machine),
+      "--listen",
+      this.addressOfGateway(index),
+    );
+    this.#children.set(machine, child);
+  }
+
+  /** Replaces the process of a replica by the program in `liar.ts`. */
+  async corrupt(id: number): Promise<Child> {
+    const program = await bundleProgram(new URL("liar.ts", import.meta.url));
+    onTestFinished(() => program.remove());
+    await this.processOf(id).kill();
+    const liar = new Child(process.execPath, [...program.argv, this.#home(id)]).logOnFailure();
+    this.#children.set(id, liar);
+    await liar.printed(/^ready/m);
+    return liar;
+  }
+
+  /** Returns the primary that most replicas name. */
+  primary(): Promise<number> {
+    return eventually(async () => {
+      const report = await this.#command("status", "--json", "--dir", this.#directory);
+      const { replicas } = JSON.parse(report) as { readonly replicas: readonly ReplicaStatus[] };
+      const named = (id: number): number => replicas.filter(({ primary }) => primary === id).length;
+      const found = replicas.find(({ replica, reachable }) => reachable && named(replica) > replicas.length / 2);
+      if (found === undefined) throw new RangeError(`the replicas have no primary: ${report}`);
+      return found.replica;
+    });
+  }
+
+  /** Holds back all bytes between these machines and the others, until `heal` is called. */
+  partition(...machines: readonly number[]): void {
+    this.#proxy.set((from, to) => machines.includes(from) !== machines.includes(to), { stalled: true });
+  }
+
+  heal(): void {
+    this.#proxy.heal();
+  }
+}
