@@ -3,6 +3,7 @@ import { basename, join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import { complexity, complexitySeconds } from "./complexity/run.ts";
 import { observeEnvironment } from "./environment.ts";
+import { etcdService, etcdServiceSeconds } from "./load/etcd-service.ts";
 import { latency, latencySeconds } from "./load/latency.ts";
 import { ledger, ledgerSeconds } from "./load/ledger.ts";
 import { mirrors, mirrorsSeconds } from "./load/mirrors.ts";
@@ -69,8 +70,22 @@ const MIRRORS: Benchmark = {
   seconds: mirrorsSeconds,
   run: onProgram(mirrors),
 };
+const ETCD_SERVICE: Benchmark = {
+  name: "etcd",
+  title: "narses-etcd beside three etcd servers",
+  seconds: etcdServiceSeconds,
+  run: onProgram(etcdService),
+};
 
-export const BENCHMARKS: readonly Benchmark[] = [COMPLEXITY, THROUGHPUT, LATENCY, TARGETS, LEDGER, MIRRORS];
+export const BENCHMARKS: readonly Benchmark[] = [
+  COMPLEXITY,
+  THROUGHPUT,
+  LATENCY,
+  TARGETS,
+  LEDGER,
+  MIRRORS,
+  ETCD_SERVICE,
+];
 /** The benchmarks that `bench all` and `bench reference` run. */
 export const WHOLE: readonly Benchmark[] = [COMPLEXITY, THROUGHPUT, LATENCY];
 

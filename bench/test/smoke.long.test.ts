@@ -90,6 +90,14 @@ describe("benchmarks", () => {
     expect(targets).toMatchObject([{ target: "at most 1/5" }]);
   });
 
+  test("etcd measures gets and puts through a gateway with both engines", async () => {
+    await bench("etcd", "--tiny", "--out", join(directory, "etcd"));
+    const { metrics, targets } = stored("etcd");
+    for (const name of ["Raft get", "Raft put", "PBFT get", "PBFT put"])
+      expect(metrics[`${name} CPU`]?.value).toBeGreaterThan(0);
+    expect(targets).toHaveLength(4);
+  });
+
   test("no message bypasses the relay", () => {
     const { metrics } = stored("targets");
     expect(metrics["n = 4, 50 ms apart, p50"]?.value).toBeGreaterThan(5 * 50);

@@ -30,6 +30,7 @@ const run = (...args: readonly string[]): string => execFileSync("cometbft", arg
 
 export const cometBft = (gossip: "as shipped" | "tuned"): Peer => ({
   program: "cometbft",
+  client: "cometbft",
   versionArgument: "version",
   n: 4,
   commands(directory, members) {

@@ -7,6 +7,7 @@ import type { Peer } from "./peer.ts";
 
 export const ETCD: Peer = {
   program: "etcd",
+  client: "etcd",
   versionArgument: "--version",
   n: 3,
   commands(directory, members) {

@@ -9,6 +9,7 @@ import { benchApp } from "../app.ts";
 import { baseline } from "./baseline.ts";
 import { cometClient } from "./cometbft-client.ts";
 import { etcdClient } from "./etcd-client.ts";
+import { etcdKeysClient } from "./etcd-keys-client.ts";
 import { generate, type LoadClient } from "./generator.ts";
 import { serve } from "./ipc.ts";
 import type { BaselineRequest, FollowRequest, LoadReport, LoadRequest, OpenRequest, PeerRequest } from "./load-spec.ts";
@@ -19,6 +20,7 @@ let clients: readonly LoadClient[] = [];
 /** The same clients, when they run against Narses. */
 let connected: readonly AppClient[] = [];
 let mirrors: readonly Mirror[] = [];
+let peerReaders: readonly LoadClient[] = [];
 
 const connectTo = (cluster: ClusterConfig, options: Pick<ConnectOptions, "limits"> = {}): Promise<AppClient> =>
   connect({
@@ -76,14 +78,21 @@ async function follow({ cluster, mirrors: count }: FollowRequest): Promise<void>
 
 function run(request: LoadRequest): Promise<LoadReport> {
   if (request.reads === undefined) return generate(clients, request);
+  if (request.reads === "peer") return generate(peerReaders, request);
   return generate((request.reads === "mirror" ? mirrors : connected).map(reading), request);
 }
 
 serve({
   open: (request: OpenRequest) => open(request),
-  openPeer: ({ program, address, clients: count }: PeerRequest) => {
+  openPeer: ({ client, address, clients: count }: PeerRequest) => {
+    if (client === "etcd-keys") {
+      const pairs = Array.from({ length: count }, () => etcdKeysClient(address));
+      clients = pairs.map(({ writer }) => writer);
+      peerReaders = pairs.map(({ reader }) => reader);
+      return;
+    }
     // The clients share one CometBFT client, so the blocks are read only once.
-    const shared = program === "cometbft" ? cometClient(address, count === 1) : undefined;
+    const shared = client === "cometbft" ? cometClient(address, count === 1) : undefined;
     clients = Array.from({ length: count }, (_, i) => shared ?? etcdClient(address, `client ${i}`));
   },
   follow,

@@ -16,7 +16,8 @@ export interface FollowRequest {
 }
 
 export interface PeerRequest {
-  readonly program: "etcd" | "cometbft";
+  /** "etcd" is the leanest client of etcd, and "etcd-keys" uses many keys through the usual gRPC library. */
+  readonly client: "etcd" | "etcd-keys" | "cometbft";
   /** host:port of the server to load. */
   readonly address: string;
   /** The number of clients. Each etcd client has its own connection. */
@@ -37,8 +38,8 @@ export interface LoadRequest {
   readonly durationMs: number;
   /** Ends the run early once this many operations have been submitted. */
   readonly operationsMax?: number;
-  /** Makes each unit a linearizable query, which the clients have ordered or the mirrors answer. */
-  readonly reads?: "ordered" | "mirror";
+  /** Makes each unit a linearizable query, which the clients have ordered, or the mirrors or a peer answer. */
+  readonly reads?: "ordered" | "mirror" | "peer";
 }
 
 export const TIMELINE_PART_MS = 50;

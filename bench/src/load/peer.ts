@@ -16,7 +16,8 @@ const READY_MS = 40_000;
 const POLL_MS = 50;
 
 export interface Peer {
-  readonly program: PeerRequest["program"];
+  readonly program: string;
+  readonly client: PeerRequest["client"];
   readonly versionArgument: string;
   readonly n: number;
   /** Prepares `directory` for servers at the given host:port addresses, and returns the arguments that start each. */
@@ -68,7 +69,7 @@ export class PeerCluster {
     const cluster = new PeerCluster(load);
     try {
       await load.call("openPeer", {
-        program: peer.program,
+        client: peer.client,
         address: await cluster.#start(peer),
         clients,
       } satisfies PeerRequest);
