@@ -1,15 +1,17 @@
 /** A large state keeps its changed pages within a bound, and gives its disk space back when it shrinks. */
 import { randomBytes } from "node:crypto";
-import { readdirSync, statSync } from "node:fs";
+import { readdirSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { NULL_DIGEST, seqNum, type Digest } from "@narses/core";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { openStateStore, scrubPages, stageAllPages, type AuthenticatedState } from "../src/index.ts";
+import { liveTables } from "../src/level/files.ts";
+import { LevelGuard } from "../src/level/guard.ts";
 import type { PageBackend } from "../src/state/backend.ts";
 import { openLevelBackend } from "../src/state/level-backend.ts";
 import { openStateOver } from "../src/state/state-store.ts";
 import { HashTree } from "../src/state/tree.ts";
-import { copyOfFiles, hasher, temporaryDirectory } from "./helpers.ts";
+import { copyOfFiles, hasher, startChild, temporaryDirectory } from "./helpers.ts";
 
 const MIB = 1 << 20;
 const OPTIONS = { hasher, bucketBits: 12, cacheBytes: MIB };
@@ -115,4 +117,36 @@ test("the disk space of deleted keys comes back once no checkpoint needs them", 
   await release?.();
   await vi.waitFor(() => expect(bytesIn(directory)).toBeLessThan(MIB), { timeout: 20_000 });
   for await (const bytes of scrubPages(state)) expect(bytes).toBeGreaterThan(0);
+});
+
+test("tables that fall due together are verified again at a bounded rate", async () => {
+  const directory = temporaryDirectory();
+  const state = await open(directory);
+  await write(state, 400, 50_000);
+  await state.checkpoint(seqNum(1));
+  await state.close();
+  const tables = liveTables(directory);
+  const now = vi.spyOn(performance, "now").mockReturnValue(0);
+  onTestFinished(() => now.mockRestore());
+  const guard = new LevelGuard(directory, { bytesPerSecond: 100_000 });
+  guard.beforeOpen(true);
+  writeFileSync(join(directory, tables.at(-1)?.name ?? ""), "damaged");
+  const readAllAt = (ms: number): void => {
+    now.mockReturnValue(ms);
+    guard.beforeRead(Uint8Array.of(0), Uint8Array.of(255));
+  };
+  const periodMs = guard.tableBytes / 100;
+  expect(() => readAllAt(periodMs + 1)).not.toThrow();
+  expect(() => {
+    for (let ms = periodMs; ms < 2 * periodMs; ms += 500) readAllAt(ms);
+  }).toThrow("is damaged");
+});
+
+test.runIf(process.platform === "linux")("the tables of a large state are not mapped into memory", async () => {
+  const directory = temporaryDirectory();
+  const first = await open(directory);
+  await write(first, 1_000, 50_000);
+  await first.checkpoint(seqNum(1));
+  await first.close();
+  expect(await startChild("child-read.ts", {}, directory).line()).toBe("0 mapped");
 });

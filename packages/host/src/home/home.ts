@@ -50,7 +50,7 @@ const schema = z.strictObject({
    * needs longer. 0 disables the limit.
    */
   operationTimeoutMs: z.int().min(0).max(0x7fff_ffff).default(OPERATION_TIMEOUT_MS_DEFAULT),
-  /** The bytes of state pages that the replica keeps in memory. Changed pages may take half as much again. */
+  /** The bytes of state pages that the replica keeps in memory. Changed pages may take a quarter more. */
   cacheBytes: z.int().min(CACHE_BYTES_MIN).default(CACHE_BYTES_DEFAULT),
   /**
    * Old blocks are removed: `{ "days": 90 }` keeps those of the last 90 days, `{ "blocks": 1000000 }` the last million.

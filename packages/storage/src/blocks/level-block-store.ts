@@ -7,6 +7,7 @@
 import { NarsesError, seqNum, type Block, type BlockGap, type BlockStore, type SeqNum } from "@narses/core";
 import { getU64 } from "../bytes.ts";
 import { LevelGuard, type DamageOptions } from "../level/guard.ts";
+import { limitMappings } from "../level/mappings.ts";
 import { levelFailed, openLevel, plain, type Level } from "../level/open.ts";
 import { blockCorrupt, checkNext, packBlock, unpackBlock, type BlockCodec } from "./block-value.ts";
 import { checkPrunable, decodeGaps, encodeGaps, gapsAbove, inGap, withGap, withoutLast } from "./gaps.ts";
@@ -258,6 +259,7 @@ class LevelBlocks implements BlockStore {
     this.#writingBytes = this.#waitingBytes;
     this.#waiting = new Map();
     this.#waitingBytes = 0;
+    void limitMappings(this.#writingBytes);
     try {
       await this.#db.batch(
         [...this.#writing].map(([seq, value]) => ({ type: "put" as const, key: keyOf(seq), value })),
@@ -292,6 +294,7 @@ export async function openBlockStore(options: BlockStoreOptions): Promise<BlockS
   const { directory, mustExist = false, openFilesMax: maxOpenFiles = 1_000 } = options;
   const guard = new LevelGuard(directory, { onDamage: options.onDamage, bytesPerSecond: CHECKED_BYTES_PER_SECOND });
   guard.beforeOpen(options.scrub === true);
+  await limitMappings(guard.tableBytes);
   const db = await openLevel(
     directory,
     { writeBufferSize: WRITE_BUFFER_BYTES, cacheSize: CACHE_BYTES, maxOpenFiles },

@@ -34,6 +34,11 @@ export class LevelGuard {
   /** The tables that were not verified in the current period. */
   #due: readonly Table[] = [];
   #periodEndMs = 0;
+  #tableBytes = 0;
+  /** The tables that `beforeOpen` has left out, and that no read has verified since. */
+  readonly #unverified = new Set<string>();
+  /** The time until which the tables that were verified again have used up the rate. */
+  #paidMs = 0;
 
   constructor(directory: string, options: GuardOptions) {
     this.#directory = directory;
@@ -60,6 +65,7 @@ export class LevelGuard {
       else older.push(table);
     }
     this.#due = older;
+    for (const { name } of older) this.#unverified.add(name);
     if (older.length > 0) attempt("writing", marker, () => writeFileSync(marker, ""));
   }
 
@@ -73,13 +79,31 @@ export class LevelGuard {
    */
   beforeRead(from: Uint8Array, to: Uint8Array = from): void {
     if (performance.now() >= this.#periodEndMs) this.#beginPeriod();
-    if (this.#due.length === 0) return;
+    if (this.#due.length === 0 || (this.#unverified.size === 0 && !this.#mayVerifyAgain())) return;
     const lowest = keyText(from);
     const highest = keyText(to);
     for (const table of this.#due.filter(({ first, last }) => first <= highest && lowest <= last)) {
-      checkFile(this.#directory, table.name);
+      const isAgain = !this.#unverified.has(table.name);
+      if (isAgain && !this.#mayVerifyAgain()) continue;
+      const bytes = checkFile(this.#directory, table.name);
+      if (isAgain) this.#paidMs = Math.max(this.#paidMs, performance.now()) + this.#msFor(bytes);
+      this.#unverified.delete(table.name);
       this.#due = this.#due.filter((other) => other !== table);
     }
+  }
+
+  /** All tables fall due at once. Without this check, one slot would verify a whole large state. */
+  #mayVerifyAgain(): boolean {
+    return this.#paidMs <= performance.now() + TABLE_TRUSTED_MS;
+  }
+
+  #msFor(bytes: number): number {
+    return (1_000 * bytes) / this.#options.bytesPerSecond;
+  }
+
+  /** The size of the tables, as of the last time that they were listed. */
+  get tableBytes(): number {
+    return this.#tableBytes;
   }
 
   /** Translates an error of the open database, and reports it if it means damage. */
@@ -91,8 +115,8 @@ export class LevelGuard {
 
   #beginPeriod(): void {
     this.#due = liveTables(this.#directory);
-    const bytes = this.#due.reduce((sum, table) => sum + table.bytes, 0);
-    this.#periodEndMs = performance.now() + Math.max(TABLE_TRUSTED_MS, (1_000 * bytes) / this.#options.bytesPerSecond);
+    this.#tableBytes = this.#due.reduce((sum, table) => sum + table.bytes, 0);
+    this.#periodEndMs = performance.now() + Math.max(TABLE_TRUSTED_MS, this.#msFor(this.#tableBytes));
   }
 }
 

@@ -76,6 +76,18 @@ export function damageInTable(table: Buffer): number | undefined {
   return damaged?.offset;
 }
 
+/** Returns a table without entries. One empty block serves as its index and as its list of filters. */
+export function emptyTable(): Buffer {
+  const block = [0, 0, 0, 0, 1, 0, 0, 0]; // One restart point, at offset 0.
+  const footer = block.length + TRAILER_BYTES;
+  const table = Buffer.alloc(footer + FOOTER_BYTES);
+  table.set(block);
+  table.writeUInt32LE(checksumOf(table.subarray(0, footer - 4)), footer - 4);
+  table.set([0, block.length, 0, block.length], footer);
+  table.writeBigUInt64LE(MAGIC, table.length - 8);
+  return table;
+}
+
 /** Finds the data blocks without the index, by their checksums. It stops at the first damaged one. */
 function* leadingBlocks(table: Buffer): Generator<Handle> {
   for (let offset = 0; ; ) {

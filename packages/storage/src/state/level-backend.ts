@@ -12,6 +12,7 @@ import { setImmediate as turn } from "node:timers/promises";
 import { STATE_BITS_MAX, type NarsesError } from "@narses/core";
 import { putU32 } from "../bytes.ts";
 import { LevelGuard, type DamageOptions } from "../level/guard.ts";
+import { limitMappings } from "../level/mappings.ts";
 import { levelFailed, openLevel, plain, type Level } from "../level/open.ts";
 import type { BackendSnapshot, PageBackend, RecordKind, StateWrite } from "./backend.ts";
 import { Reclaimer } from "./reclaimer.ts";
@@ -29,6 +30,8 @@ const NOTHING = new Uint8Array(0);
 /** A write yields to the event loop each time it has added this many entries to its batch. */
 const ENTRIES_PER_TURN = 256;
 const WRITE_BUFFER_BYTES = 8 << 20;
+/** A compaction makes one system call for each block that it reads or writes. A read of a page takes a whole block. */
+const TABLE_BLOCK_BYTES = 16 << 10;
 /** Execution reads from all tables of a large state all the time, and waits while one of them is verified. */
 const CHECKED_BYTES_PER_SECOND = 8 << 20;
 /** The approximate size of one batch of pages that {@link stageAllPages} moves. */
@@ -118,11 +121,14 @@ class LevelBackend implements PageBackend {
     await this.#rethrow("writing", async () => {
       const batch = this.#db.batch();
       let entries = 0;
+      let bytes = 0;
       for (const entry of operations(write, this)) {
         if (entry.value === undefined) batch.del(entry.key);
         else batch.put(entry.key, entry.value);
+        bytes += entry.value?.length ?? 0;
         if (++entries % ENTRIES_PER_TURN === 0) await turn();
       }
+      await limitMappings(bytes);
       await batch.write({ sync: true });
     });
     this.#reclaimer.grew(growth);
@@ -209,7 +215,9 @@ export async function openLevelBackend(options: LevelBackendOptions): Promise<Pa
   const { directory, mustExist, onDamage, openFilesMax: maxOpenFiles = 1_000 } = options;
   const guard = new LevelGuard(directory, { onDamage, bytesPerSecond: CHECKED_BYTES_PER_SECOND });
   guard.beforeOpen(false);
-  const db = await openLevel(directory, { writeBufferSize: WRITE_BUFFER_BYTES, maxOpenFiles }, mustExist);
+  await limitMappings(guard.tableBytes);
+  const settings = { writeBufferSize: WRITE_BUFFER_BYTES, blockSize: TABLE_BLOCK_BYTES, maxOpenFiles };
+  const db = await openLevel(directory, settings, mustExist);
   return new LevelBackend(directory, db, guard);
 }
 

@@ -37,7 +37,7 @@ export const CACHE_BYTES_DEFAULT: number = 64 << 20;
 /** The smallest cache that a replica or a mirror accepts. It catches a size that was given in megabytes. */
 export const CACHE_BYTES_MIN: number = 1 << 20;
 /** Changed pages are written early once they take this share of the size of the cache. */
-const CHANGED_SHARE = 1 / 2;
+const CHANGED_SHARE = 1 / 4;
 /** The most keys that one call of `keys` returns. */
 export const KEYS_LIMIT_MAX = 65_536;
 /** A checkpoint copies its pages into shared buffers of this size. */

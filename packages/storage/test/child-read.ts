@@ -1,0 +1,11 @@
+/** Reads every page of the state in the given directory, and prints how many of its files this process has mapped. */
+import { readFileSync } from "node:fs";
+import { sha256 } from "@narses/crypto";
+import { openStateStore, scrubPages } from "../src/index.ts";
+
+const [directory = "."] = process.argv.slice(2);
+const state = await openStateStore({ directory, hasher: { sha256 }, mustExist: true });
+for await (const _bytes of scrubPages(state));
+const mappings = readFileSync("/proc/self/maps", "utf8").split("\n");
+process.stdout.write(`${mappings.filter((line) => line.includes(directory)).length} mapped\n`);
+await state.close();
