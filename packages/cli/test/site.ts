@@ -8,6 +8,7 @@ import {
   silentLogger,
   startReplica,
   type CreateClusterOptions,
+  type ReplicaOptions,
   type RunningReplica,
 } from "@narses/replica";
 import { expect, vi } from "vitest";
@@ -101,10 +102,12 @@ export class Site {
   }
 
   /** Starts the replicas of a cluster, or the one replica whose home is named. */
-  async start(name: string): Promise<void> {
+  async start(name: string, options: Partial<ReplicaOptions> = {}): Promise<void> {
     const { app } = (await import(this.path("app.mjs"))) as { readonly app: StateMachine };
     this.replicas.push(
-      ...(await Promise.all(homesIn(this.path(name)).map((home) => startReplica({ home, app, logger: silentLogger })))),
+      ...(await Promise.all(
+        homesIn(this.path(name)).map((home) => startReplica({ home, app, logger: silentLogger, ...options })),
+      )),
     );
   }
 

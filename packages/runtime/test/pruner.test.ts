@@ -5,7 +5,7 @@ import { memoryBlockStore, memoryStateStore, type MemoryBlockStore, type MemoryS
 import { describe, expect, test } from "vitest";
 import { putReply, replyBytes } from "../../execution/src/sessions/reply-record.ts";
 import { genesisHeader } from "../src/startup/genesis.ts";
-import { PRUNE_BLOCKS_MAX, PRUNE_INTERVALS } from "../src/limits.ts";
+import { PRUNE_BLOCKS_MAX, PRUNE_BYTES, PRUNE_INTERVALS } from "../src/limits.ts";
 import { createPruner, type KeepBlocks, type Pruner } from "../src/transfer/pruner.ts";
 import { newCounters } from "../src/telemetry/counters.ts";
 import { recordingLogger } from "./support/fakes.ts";
@@ -113,6 +113,17 @@ const has = async (blocks: MemoryBlockStore, seq: number): Promise<boolean> =>
   (await blocks.get(seqNum(seq))) !== undefined;
 
 describe("old blocks", () => {
+  test("are removed without waiting for a whole batch if they are large", async () => {
+    const rig = await setUp({ blocks: 10 });
+    rig.blocks.bytesOf = async (first, last) => ((last - first + 1) * PRUNE_BYTES) / 20;
+    await rig.grow(28);
+    await rig.run();
+    expect(rig.blocks.pruned).toBeUndefined();
+    await rig.grow(32);
+    await rig.run();
+    expect(rig.blocks.pruned).toBe(22);
+  });
+
   test("are kept if no retention policy is set", async () => {
     const rig = await setUp(undefined);
     await rig.grow(3 * STEP);

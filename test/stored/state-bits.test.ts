@@ -1,0 +1,47 @@
+/** The home of a cluster with `stateBits: 20` must keep opening, also with pages that are ahead of its checkpoint. */
+import { spawnSync } from "node:child_process";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { hasher } from "@narses/crypto";
+import { openStateStore, scrubPages } from "@narses/storage";
+import { silentLogger, startReplica } from "narses";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { openLevelBackend } from "../../packages/storage/src/state/level-backend.ts";
+import { reservePorts } from "../ports.ts";
+import { rules } from "./rules.ts";
+
+/** As `make-state-bits.ts` printed it. */
+const SAMPLE = {
+  clusterId: "888ba1227d2cb3d619ebfec76f19da1a17e1031dfec9c839fbc0d4c0f27d4314",
+  head: { seq: 26, stateRoot: "caca93475eef690f930c032c1c340ecb0c04df3a518f715a2beb7c647ee86bb2" },
+};
+
+async function undoPagesIn(directory: string): Promise<number> {
+  const backend = await openLevelBackend({ directory });
+  let count = 0;
+  for await (const _page of backend.undoPages?.() ?? []) count++;
+  await backend.close();
+  return count;
+}
+
+test("the sample state-bits-1 opens at its checkpoint, and its replica reaches the same head again", async () => {
+  const directory = mkdtempSync(join(tmpdir(), "narses-sample-"));
+  onTestFinished(() => rmSync(directory, { recursive: true, force: true }));
+  const archive = fileURLToPath(new URL("state-bits-1.tar.gz", import.meta.url));
+  expect(spawnSync("tar", ["xzf", archive, "-C", directory]).status).toBe(0);
+  const home = join(directory, "cluster/replica-0");
+
+  expect(await undoPagesIn(join(home, "data/state"))).toBeGreaterThan(0);
+  const state = await openStateStore({ directory: join(home, "data/state"), hasher });
+  expect([state.bucketBits, state.durableSeq]).toEqual([20, 16]);
+  for await (const bytes of scrubPages(state)) expect(bytes).toBeGreaterThan(0);
+  await state.close();
+
+  const listen = [`/ip4/127.0.0.1/tcp/${String((await reservePorts(1))[0])}`];
+  writeFileSync(join(home, "replica.json"), JSON.stringify({ replica: 0, listen }));
+  const replica = await startReplica({ home, app: rules, logger: silentLogger });
+  onTestFinished(() => replica.stop());
+  await vi.waitFor(() => expect(replica.status()).toMatchObject(SAMPLE), { timeout: 20_000 });
+});
