@@ -196,6 +196,9 @@ importers:
       '@narses/crypto':
         specifier: workspace:*
         version: link:../packages/crypto
+      '@narses/etcd':
+        specifier: workspace:*
+        version: link:../apps/etcd
       '@narses/ledger':
         specifier: workspace:*
         version: link:../apps/ledger
@@ -232,6 +235,9 @@ importers:
       commander:
         specifier: 14.0.3
         version: 14.0.3
+      narses:
+        specifier: workspace:*
+        version: link:..
       vega:
         specifier: 6.4.0
         version: 6.4.0

@@ -8,6 +8,7 @@ import { latency, latencySeconds } from "./load/latency.ts";
 import { ledger, ledgerSeconds } from "./load/ledger.ts";
 import { mirrors, mirrorsSeconds } from "./load/mirrors.ts";
 import { prepare, type Program } from "./load/program.ts";
+import { state, stateSeconds } from "./load/state.ts";
 import { targets, targetsSeconds } from "./load/targets.ts";
 import { throughput, throughputSeconds } from "./load/throughput.ts";
 import { writeResult } from "./report/write.ts";
@@ -76,6 +77,7 @@ const ETCD_SERVICE: Benchmark = {
   seconds: etcdServiceSeconds,
   run: onProgram(etcdService),
 };
+const STATE: Benchmark = { name: "state", title: "A large state", seconds: stateSeconds, run: onProgram(state) };
 
 export const BENCHMARKS: readonly Benchmark[] = [
   COMPLEXITY,
@@ -85,6 +87,7 @@ export const BENCHMARKS: readonly Benchmark[] = [
   LEDGER,
   MIRRORS,
   ETCD_SERVICE,
+  STATE,
 ];
 /** The benchmarks that `bench all` and `bench reference` run. */
 export const WHOLE: readonly Benchmark[] = [COMPLEXITY, THROUGHPUT, LATENCY];

@@ -7,6 +7,7 @@
  *   pnpm bench targets [--readme]       the target table in one run, beside etcd and CometBFT, about ten minutes
  *   pnpm bench ledger [--quick]         a bank's standing orders, imported into the ledger
  *   pnpm bench mirrors [--quick]        CPU per read from a mirror, and what mirrors cost a replica
+ *   pnpm bench state [--quick]          CPU, memory, pauses and disk space of a replica whose state grows to 1 GB
  *   pnpm bench all [--quick]            the first three, one after the other
  *   pnpm bench reference                the first three into results/reference, and their tables into results/README.md
  *   pnpm bench compare A B              two results side by side

@@ -98,6 +98,13 @@ describe("benchmarks", () => {
     expect(targets).toHaveLength(4);
   });
 
+  test("state measures a replica and a mirror of the etcd state machine", async () => {
+    await bench("state", "--tiny", "--out", join(directory, "state"));
+    const { metrics, targets } = stored("state");
+    expect(Object.entries(metrics).filter(([, { value }]) => !(value > 0))).toEqual([]);
+    expect(targets).toHaveLength(3);
+  });
+
   test("no message bypasses the relay", () => {
     const { metrics } = stored("targets");
     expect(metrics["n = 4, 50 ms apart, p50"]?.value).toBeGreaterThan(5 * 50);

@@ -12,7 +12,7 @@ import { fileURLToPath } from "node:url";
 
 export type Program = "bundled" | "compiled" | "sources";
 
-const NAMES = ["replica-process", "load-process"] as const;
+const NAMES = ["replica-process", "load-process", "state-process"] as const;
 
 const ROOT = fileURLToPath(new URL("../../..", import.meta.url));
 const COMPILER = `${ROOT}node_modules/typescript/bin/tsc`;
