@@ -158,9 +158,9 @@ export class FetchPlan {
       return;
     }
     if (bytesEqual(hash, live.node(level, index))) {
-      const span = FAN_OUT ** level;
-      for (let bucket = index * span; bucket < Math.min((index + 1) * span, 2 ** live.bits); bucket++)
-        this.#tree.setLeaf(bucket, live.node(0, bucket));
+      const span = FAN_OUT ** (level - 1);
+      for (let parent = index * span; parent < Math.min((index + 1) * span, nodesAt(live.bits, 1)); parent++)
+        this.#tree.setLeaves(parent, live.children(1, parent));
       return;
     }
     this.#nodesOpen++;
