@@ -58,6 +58,8 @@ export class Session implements Reader {
   #underWay = 0;
   #queuedBytes = 0;
   #isRenewing = false;
+  /** The client was heard, and no renewal has been sent for that yet. */
+  #wasHeard = false;
   #isWaking = false;
   #isEnded = false;
 
@@ -83,7 +85,7 @@ export class Session implements Reader {
   /** Queues the answer to the greeting. Like every frame, it waits if the session has not been renewed recently. */
   greet(frame: Buffer): void {
     this.#send(frame);
-    this.#renewIfDue(performance.now());
+    this.#hear(performance.now());
   }
 
   /** Call `proceed` after the last request of a chunk. */
@@ -99,7 +101,7 @@ export class Session implements Reader {
     if (this.#isEnded) return;
     const startMs = performance.now();
     // A client that does not read its answers is not heard, and so loses its session.
-    if (this.#queue.length > 0 && !this.#socket.writableNeedDrain) this.#renewIfDue(startMs);
+    if (this.#queue.length > 0 && !this.#socket.writableNeedDrain) this.#hear(startMs);
     try {
       while (this.#underWay === 0 && this.#queue.length > 0 && !this.#isEnded && !this.#outbox.isCongested) {
         if (performance.now() - startMs > TURN_MS) break;
@@ -141,14 +143,17 @@ export class Session implements Reader {
   /** The session has ended, and its ephemeral nodes are gone. */
   cleaned(zxid: number): void {
     const [request] = this.#queue;
-    if (request?.body.kind === "close") this.#sendLast(reply(request.xid, zxid).finish());
-    else this.close("the session has ended");
+    if (request?.body.kind !== "close") return this.close("the session has ended");
+    this.#send(reply(request.xid, zxid).finish());
+    this.#outbox.flush();
+    this.close();
   }
 
   checkDeadline(nowMs: number): void {
-    if (!this.#liveness.mustClose(nowMs) || this.#isClosingSession()) return;
+    if (this.#isClosingSession()) return;
+    if (!this.#liveness.mustClose(nowMs)) return this.#renewIfDue(nowMs);
     const silent = this.#socket.writableNeedDrain ? "the client does not read" : "the client is silent";
-    const cause = this.#isRenewing ? "the cluster does not answer" : silent;
+    const cause = this.#isRenewing || this.#wasHeard ? "the cluster does not answer" : silent;
     this.close(`the session was not renewed for ${this.timeoutMs} ms, because ${cause}`);
   }
 
@@ -190,9 +195,10 @@ export class Session implements Reader {
     this.#send(frame);
   }
 
-  #sendLast(frame: Buffer, reason?: string): void {
-    this.#send(frame);
-    this.#outbox.flush();
+  /** Answers with an error and closes. If the session may have expired, the client sees only the closing. */
+  #refuse(xid: number, error: number, reason: string): void {
+    this.#send(reply(xid, 0, error).finish());
+    if (this.#liveness.maySend(performance.now())) this.#outbox.flush();
     this.close(reason);
   }
 
@@ -201,8 +207,15 @@ export class Session implements Reader {
     this.close(this.#backend.explain(error));
   }
 
+  #hear(nowMs: number): void {
+    this.#wasHeard = true;
+    this.#renewIfDue(nowMs);
+  }
+
   #renewIfDue(nowMs: number): void {
-    if (this.#isRenewing || this.#isClosingSession() || !this.#liveness.needsRenewal(nowMs)) return;
+    if (!this.#wasHeard || this.#isRenewing || this.#isClosingSession()) return;
+    this.#wasHeard = false;
+    if (!this.#liveness.needsRenewal(nowMs)) return;
     this.#isRenewing = true;
     void this.#backend.renewals
       .renew(this.session)
@@ -211,8 +224,8 @@ export class Session implements Reader {
         this.#liveness.confirm(nowMs);
         this.wake();
       })
-      // The client's next ping tries again, and `checkDeadline` closes the connection if no renewal gets through.
-      .catch(() => undefined)
+      // `checkDeadline` tries again, and closes the connection if no renewal gets through.
+      .catch(() => (this.#wasHeard = true))
       .finally(() => (this.#isRenewing = false));
   }
 
@@ -228,7 +241,7 @@ export class Session implements Reader {
       case "auth":
         return this.#authenticate(xid, body);
       case "refused":
-        if (body.closes) return this.#sendLast(reply(xid, 0, body.error).finish(), body.reason);
+        if (body.closes) return this.#refuse(xid, body.error, body.reason);
         logger.warn({ session: this.session }, `a request was refused: ${body.reason}`);
         return this.#finish(reply(xid, zxid, body.error).finish());
       default:
@@ -274,7 +287,7 @@ export class Session implements Reader {
 
   /** The password stays here. Replicas get only its digest, which the ACLs hold anyway. */
   #authenticate(xid: number, { scheme, secret }: Body & { readonly kind: "auth" }): void {
-    const refuse = (reason: string): void => this.#sendLast(reply(xid, 0, ERROR.AUTH_FAILED).finish(), reason);
+    const refuse = (reason: string): void => this.#refuse(xid, ERROR.AUTH_FAILED, reason);
     if (scheme !== "digest" && scheme !== "ip")
       return refuse(`the scheme ${JSON.stringify(scheme.slice(0, 40))} is not offered; use digest`);
     const [user = ""] = Buffer.from(secret).toString().split(":", 1);

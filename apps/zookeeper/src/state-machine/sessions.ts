@@ -10,6 +10,7 @@ import {
   grantLease,
   removeLease,
   renewLeases,
+  type Spend,
 } from "@narses/coordination/machine";
 import { AppRejection, defineTable, type Table } from "narses";
 import { nodeNamed, removeNode, type TreeNode } from "./nodes.ts";
@@ -63,9 +64,8 @@ export function checkAttachment({ store }: Work, { session, generation }: Attach
     throw new AppRejection("SESSION_GONE", "the session has ended, or has moved to another connection");
 }
 
-/** Deletes ephemeral nodes under the current zxid, while the slot's budget lasts. Returns whether none is left. */
-function deleteEphemerals(context: Context, work: Work, session: string): boolean {
-  const spend = budgetOf(context, "sessions");
+/** Deletes ephemeral nodes under the current zxid, while the budget lasts. Returns whether none is left. */
+function deleteEphemerals(context: Context, work: Work, session: string, spend: Spend): boolean {
   for (const name of attachedNames(context.store, session)) {
     if (!spend()) return false;
     removeNode(work, nodeNamed(work.store, name) as TreeNode);
@@ -79,13 +79,15 @@ export function end(context: Context, work: Work, session: string): void {
   removeLease(context.store, session);
   work.meta.sessions--;
   work.meta.zxid++;
-  if (!deleteEphemerals(context, work, session)) cleanUps.add(context, session);
+  if (!deleteEphemerals(context, work, session, budgetOf(context, "sessions"))) cleanUps.add(context, session);
 }
 
+/** This has a budget of its own. Otherwise no lock of a small session would be freed until a large one is cleaned up. */
 export function continueCleanUp(context: Context, work: Work): void {
+  const spend = budgetOf(context, "clean-up");
   cleanUps.run(context, (session) => {
     work.meta.zxid++;
-    return deleteEphemerals(context, work, session) ? undefined : session;
+    return deleteEphemerals(context, work, session, spend) ? undefined : session;
   });
 }
 
