@@ -79,7 +79,7 @@ export type Local =
   | { readonly kind: "ping" }
   | { readonly kind: "who-am-i" };
 
-/** `op` is the type of the write, and `partOps` those of the parts of a multi. They decide the form of the answer. */
+/** `op` is the type of the write, and `partOps` are those of a multi's answers. They decide the answer's form. */
 export interface WriteBody {
   readonly kind: "write";
   readonly op: number;
@@ -102,6 +102,7 @@ export interface Request {
 }
 
 const CONTAINER_FLAG = 4;
+const TTL_FLAGS: readonly number[] = [5, 6];
 
 function readPart(reader: JuteReader, op: number): Part | undefined {
   switch (op) {
@@ -109,10 +110,7 @@ function readPart(reader: JuteReader, op: number): Part | undefined {
     case OP.CREATE2:
     case OP.CREATE_CONTAINER:
     case OP.CREATE_TTL: {
-      const [path, data, acl, given] = [reader.string(), reader.buffer(), reader.acl(), reader.int()];
-      // In ZooKeeper the type of the request makes a container, and the flag alone does not.
-      const plain = given === CONTAINER_FLAG ? 0 : given;
-      const flags = op === OP.CREATE_CONTAINER && plain === 0 ? CONTAINER_FLAG : plain;
+      const [path, data, acl, flags] = [reader.string(), reader.buffer(), reader.acl(), reader.int()];
       return { type: "create", path, data, acl, flags, ttl: op === OP.CREATE_TTL ? reader.long() : -1 };
     }
     case OP.DELETE:
@@ -127,16 +125,22 @@ function readPart(reader: JuteReader, op: number): Part | undefined {
   }
 }
 
+/** Outside a multi, the type of the request makes a container, and the flag alone does not. */
+function readSingle(reader: JuteReader, op: number): Part | undefined {
+  const part = readPart(reader, op);
+  if (part?.type !== "create" || (part.flags !== 0 && part.flags !== CONTAINER_FLAG)) return part;
+  return { ...part, flags: op === OP.CREATE_CONTAINER ? CONTAINER_FLAG : 0 };
+}
+
 /** Reads the parts of a multi. Each has a header with its type, and a last header ends the list. */
-function readParts<T>(reader: JuteReader, readOne: (op: number) => T | undefined): { ops: number[]; parts: T[] } {
-  const found = { ops: [] as number[], parts: [] as T[] };
+function readParts<T>(reader: JuteReader, readOne: (op: number) => T | undefined): T[] {
+  const parts: T[] = [];
   for (;;) {
     const [op, isDone] = [reader.int(), reader.boolean(), reader.int()];
-    if (isDone) return found;
+    if (isDone) return parts;
     const part = readOne(op);
     if (part === undefined) throw new RangeError(`a multi has a part of the type ${op}`);
-    found.ops.push(op);
-    found.parts.push(part);
+    parts.push(part);
   }
 }
 
@@ -144,16 +148,31 @@ const refused = (error: number, reason: string, closes: boolean): Body => ({ kin
 const tooLong = (parts: number): Body =>
   refused(ERROR.BAD_ARGUMENTS, `a multi has ${parts} parts, but at most ${MULTI_PARTS_MAX} are allowed`, false);
 
+/** In a multi, ZooKeeper lets the flags alone decide the kind of a new node. */
+function readMultiPart(reader: JuteReader, op: number): Part | undefined {
+  const part = op === OP.SET_ACL ? undefined : readPart(reader, op);
+  return part?.type === "create" && !TTL_FLAGS.includes(part.flags) ? { ...part, ttl: -1 } : part;
+}
+
+/** Returns the type that the answer to a part has. Only containers and TTL nodes are answered with their Stat. */
+function answerTypeOf(part: Part): number {
+  if (part.type === "create") return part.flags >= CONTAINER_FLAG ? OP.CREATE2 : OP.CREATE;
+  return { delete: OP.DELETE, check: OP.CHECK, "set-data": OP.SET_DATA, "set-acl": OP.SET_ACL }[part.type];
+}
+
 function readMulti(reader: JuteReader): Body {
-  const { ops, parts } = readParts(reader, (op) => (op === OP.SET_ACL ? undefined : readPart(reader, op)));
+  const parts = readParts(reader, (op) => readMultiPart(reader, op));
   if (parts.length > MULTI_PARTS_MAX) return tooLong(parts.length);
-  return { kind: "write", op: OP.MULTI, write: { type: "multi", parts }, partOps: ops };
+  return { kind: "write", op: OP.MULTI, write: { type: "multi", parts }, partOps: parts.map(answerTypeOf) };
 }
 
 function readMultiRead(reader: JuteReader): Body {
-  const { parts } = readParts(reader, (op): PathRead | undefined =>
-    op === OP.GET_DATA || op === OP.GET_CHILDREN ? { op, path: reader.string(), watch: reader.boolean() } : undefined,
-  );
+  const parts = readParts(reader, (op): PathRead | undefined => {
+    if (op !== OP.GET_DATA && op !== OP.GET_CHILDREN) return undefined;
+    // Each part has the flag for a watch, but ZooKeeper ignores it.
+    const [path] = [reader.string(), reader.boolean()];
+    return { op, path, watch: false };
+  });
   return parts.length > MULTI_PARTS_MAX ? tooLong(parts.length) : { kind: "multi-read", parts };
 }
 
@@ -204,7 +223,7 @@ function readBody(reader: JuteReader, op: number): Body {
     case OP.SASL:
       return refused(ERROR.AUTH_FAILED, "SASL is not offered; use the scheme digest, or client certificates", true);
     default: {
-      const write = readPart(reader, op);
+      const write = readSingle(reader, op);
       if (write !== undefined) return { kind: "write", op, write };
       return refused(ERROR.UNIMPLEMENTED, `a request has the unknown type ${op}`, true);
     }

@@ -48,8 +48,7 @@ export function answerFrame(xid: number, zxid: number, { op, partOps = [] }: Wri
   const writer = reply(xid, zxid);
   for (const [index, part] of parts.entries()) {
     const own = partOps[index] ?? NO_TYPE;
-    const shown = own === OP.CREATE_CONTAINER || own === OP.CREATE_TTL ? OP.CREATE2 : own;
-    if (error === ERROR.OK) writeAnswer(beginPart(writer, shown), shown, part);
+    if (error === ERROR.OK) writeAnswer(beginPart(writer, own), own, part);
     else failedPart(writer, part.error);
   }
   return endParts(writer).finish();

@@ -8,6 +8,7 @@ import { allows } from "../state-machine/acl.ts";
 import { dataOf, nodeAt, nodeNamed, NODES, statOf, type TreeNode } from "../state-machine/nodes.ts";
 import { childIn, childOf, childrenRange } from "../state-machine/paths.ts";
 import { ERROR, EVENT, PERMISSION, type Acl, type EventType, type Identity } from "../state-machine/vocabulary.ts";
+import { metaOf } from "../state-machine/work.ts";
 import { WATCH, type Watches } from "./watches.ts";
 
 /** The most bytes of data in the answer to a multiRead. The parts beyond it fail with "marshalling error". */
@@ -37,6 +38,7 @@ const childrenOf = (store: OrderedReader, { path }: TreeNode): string[] =>
   Array.from(namesIn(store, NODES, childrenRange(path)), (name) => childIn(name) ?? childOf(pathNamed(store, name)));
 
 function descendantsOf(store: OrderedReader, top: TreeNode): number {
+  if (top.path === "/") return metaOf(store).nodes - 1;
   let count = 0;
   const parents = [top.path];
   for (let path = parents.pop(); path !== undefined; path = parents.pop()) {
