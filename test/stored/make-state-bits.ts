@@ -1,6 +1,6 @@
 /**
  * Makes a sample, FILE.tar.gz, for `state-bits.test.ts`: the home of a replica with `stateBits: 20`, whose state holds
- * pages that were written ahead of their checkpoint. Run it when one of these formats is new, and keep the older samples.
+ * pages that were written ahead of their checkpoint. Run it when one of these formats is new, and keep older samples.
  * node --import tsx --conditions=@narses/source test/stored/make-state-bits.ts FILE.tar.gz
  */
 import { spawnSync } from "node:child_process";

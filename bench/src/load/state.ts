@@ -102,7 +102,7 @@ async function measure(store: EtcdStore, home: string, options: BenchOptions): P
   note("disk after all keys are deleted and compacted", store.diskBytes() / 1e6, "MB", "count");
   const rssMb = note("peak memory of the replica", peakRssBytes / 1e6, "MB", "memory");
 
-  const title = `One replica of the etcd service, values of ${figure(VALUE_BYTES)} bytes, ${PUTS_IN_FLIGHT} puts in flight`;
+  const title = `One etcd replica, values of ${figure(VALUE_BYTES)} bytes, ${PUTS_IN_FLIGHT} puts in flight`;
   const rows = Object.entries(metrics).map(([name, { value, unit }]) => [name, value, unit]);
   const atMost = (name: string, value: number, most: number, unit: string): Measured["targets"][number] => ({
     name,

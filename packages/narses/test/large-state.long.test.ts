@@ -35,7 +35,7 @@ async function openMirror(name: string, options: Partial<FollowOptions> = {}): P
   return mirror;
 }
 
-test("stateBits outlasts a reconfiguration and a lost disk, and holds in proofs, replays and restored clusters", async () => {
+test("stateBits outlasts a reconfiguration and a lost disk, and holds in proofs, replays and restores", async () => {
   await site.createCluster({ engine: "raft", replicas: 3, parameters: { stateBits: 20 } }, { cacheBytes });
   await site.submit("old", 10, RECORDS);
   await site.expectOutput("cluster plan @bits.plan --dir @old --set stateBits=16", 3, /stateBits .* cannot change/);

@@ -35,7 +35,7 @@ async function write(state: AuthenticatedState, count: number, valueBytes: numbe
 async function expectDurable(state: AuthenticatedState, root: Digest): Promise<void> {
   expect(state.root()).toBe(root);
   const buckets = Array.from({ length: 2 ** state.bucketBits }, (_, bucket) => bucket);
-  await Promise.all(buckets.map((bucket) => state.checkpoints.at(-1)?.page(bucket)));
+  await Promise.all(buckets.map(async (bucket) => state.checkpoints.at(-1)?.page(bucket)));
 }
 
 /** Returns the directory of a closed state that has written 6 MB ahead of its checkpoint. */

@@ -163,7 +163,7 @@ export function createSnapshots({ codec, provenReads, scheduler, nowMs, wallMs }
     return { seq: checkpoint.seq, head: codec.encodeSnapshotHead(head) };
   }
 
-  /** A client that has reconnected continues with the entry that was silent the longest, which is most likely its own. */
+  /** A client that has reconnected takes over the entry that was silent the longest, which is probably its own. */
   function use(seq: number, taker: ClientConnection | undefined): Held {
     const fitting = [...held].filter(({ checkpoint }) => checkpoint.seq === seq).sort((a, b) => a.usedMs - b.usedMs);
     const open = fitting.find((one) => one.taker === taker) ?? fitting[0];
