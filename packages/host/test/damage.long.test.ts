@@ -19,8 +19,11 @@ async function change(directory: string, edit: (db: Level) => Promise<void>): Pr
 async function damagePage(db: Level): Promise<void> {
   const pages = { gt: Uint8Array.of(0x70), lt: Uint8Array.of(0x70, 0, 0, 0x80), reverse: true };
   for await (const [key, page] of db.iterator(pages)) {
-    if (Buffer.from(page).includes("note/")) return db.put(key, page.with(-1, 0));
+    if (!Buffer.from(page).includes("note/")) continue;
+    await db.put(key, page.with(-1, 0));
+    break;
   }
+  await db.compactRange(pages.gt, pages.lt); // Otherwise the store finds the replaced page.
 }
 
 function firstFile(cluster: DamagedCluster, id: number, store: string, ending: string): string {

@@ -98,6 +98,26 @@ describe("pages that are written early", () => {
   });
 });
 
+test("a page is found in the tables if LevelDB returns an outdated version of it", async () => {
+  const directory = temporaryDirectory();
+  const first = await open(directory);
+  first.put("a/key", Uint8Array.of(1));
+  await first.checkpoint(seqNum(1));
+  const outdated = first.prove("a/key").page;
+  first.put("a/key", Uint8Array.of(2));
+  await first.checkpoint(seqNum(2));
+  await first.close();
+  const onDamage = vi.fn();
+  const backend = await openLevelBackend({ directory, onDamage });
+  backend.page = () => outdated;
+  backend.snapshot = () => ({ page: async () => outdated, close: async () => undefined });
+  const state = await openStateOver(OPTIONS, backend);
+  onTestFinished(() => state.close());
+  expect(state.get("a/key")).toEqual(Uint8Array.of(2));
+  expect(await state.checkpoints[0]?.prove("a/key")).toEqual(state.prove("a/key"));
+  expect(onDamage).not.toHaveBeenCalled();
+});
+
 const bytesIn = (directory: string): number =>
   readdirSync(directory).reduce(
     (sum, name) => sum + (statSync(join(directory, name), { throwIfNoEntry: false })?.size ?? 0),

@@ -185,6 +185,7 @@ describe("on disk", () => {
   ): Promise<void> {
     const db = new ClassicLevel<Uint8Array, Uint8Array>(directory, { keyEncoding: "view", valueEncoding: "view" });
     await body(db);
+    await db.compactRange(Uint8Array.of(0), Uint8Array.of(255)); // Otherwise the store finds the replaced page.
     await db.close();
   }
 

@@ -5,7 +5,7 @@ import { dataCorrupt, FETCH_STATE } from "../errors.ts";
 import { diskFailed, errnoOf, joinPath } from "../files/file-system.ts";
 import { Cursor } from "./encoding.ts";
 import { readLog } from "./log-file.ts";
-import { damageInTable, KEY_SUFFIX_BYTES } from "./table-file.ts";
+import { damageInTable, KEY_SUFFIX_BYTES, valuesIn } from "./table-file.ts";
 
 export interface Table {
   readonly name: string;
@@ -74,6 +74,23 @@ export function liveTables(directory: string): readonly Table[] {
   const tables = new Map<number, Table>();
   for (const record of records) applyEdit(tables, new Cursor(record));
   return [...tables].sort(([a], [b]) => b - a).map(([, table]) => table);
+}
+
+/** A search of the tables starts again this often if a compaction removes one of them. */
+const SEARCHES_MAX = 8;
+
+/** Yields every value that the intact tables hold for a key, however old it is. */
+export function* storedValues(directory: string, key: Uint8Array): Generator<Buffer> {
+  const text = keyText(key);
+  let isComplete = false;
+  for (let search = 0; !isComplete && search < SEARCHES_MAX; search++) {
+    isComplete = true;
+    for (const { name } of liveTables(directory).filter(({ first, last }) => first <= text && text <= last)) {
+      const table = contentOf(directory, name);
+      if (table === undefined) isComplete = false;
+      else if (damageInTable(table) === undefined) yield* valuesIn(table, key);
+    }
+  }
 }
 
 function applyEdit(tables: Map<number, Table>, edit: Cursor): void {

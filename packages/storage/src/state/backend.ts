@@ -26,8 +26,8 @@ export interface StateWrite {
    * empty.
    */
   readonly staged?: ReadonlyMap<number, Uint8Array | undefined>;
-  /** True keeps the page that this write replaces as the bucket's undo page (see `undo.ts`). False deletes that. */
-  readonly undo?: ReadonlyMap<number, boolean>;
+  /** Undo pages (see `undo.ts`). Each is read when its turn comes, so the reads do not block the event loop at once. */
+  readonly undo?: ReadonlyMap<number, (() => Uint8Array) | undefined>;
   /** The approximate bytes by which this write makes the stored pages larger. It is negative if they shrink. */
   readonly growth?: number;
 }
@@ -45,6 +45,8 @@ export interface PageBackend {
   record(kind: RecordKind): Promise<Uint8Array | undefined>;
   leaves(): AsyncIterable<readonly [number, Uint8Array]>;
   page(bucket: number): Uint8Array | undefined;
+  /** Yields all stored versions of a page. It is slow, and serves only when `page` has returned a wrong one. */
+  versions?(bucket: number): Iterable<Uint8Array>;
   /** Yields the staged pages as of the call, in ascending order of bucket. */
   staged(): AsyncIterable<readonly [number, Uint8Array]>;
   /** Yields the undo pages as of the call. A backend without this method gets no pages ahead of their checkpoint. */

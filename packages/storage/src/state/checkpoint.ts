@@ -43,12 +43,23 @@ export interface FrozenState {
 
 export type PageWrite = StateWrite & Required<Pick<StateWrite, "pages">>;
 
-/** Reports a damaged page to its backend, and returns the error for the caller to throw. */
-export function pageCorrupt(backend: PageBackend, bucket: number): NarsesError {
+/**
+ * Returns the page that has the hash `leaf`. That is `found`, unless the backend has returned an outdated version.
+ * @throws NarsesError DATA_CORRUPT if no stored version matches. The backend is notified of it first.
+ */
+export function verifiedPage(
+  { hasher, backend }: { readonly hasher: Hasher; readonly backend: PageBackend },
+  bucket: number,
+  leaf: Uint8Array,
+  found: Uint8Array = new Uint8Array(0),
+): Uint8Array {
+  const matches = (page: Uint8Array): boolean => bytesEqual(leafHash(hasher, page), leaf);
+  if (matches(found)) return found;
+  for (const version of backend.versions?.(bucket) ?? []) if (matches(version)) return version;
   const { name: path } = backend;
   const error = dataCorrupt(`page ${bucket} of state ${path} does not match its hash`, FETCH_STATE, { path, bucket });
   backend.damaged?.(error);
-  return error;
+  throw error;
 }
 
 class KeptCheckpoint implements StateCheckpoint {
@@ -72,9 +83,8 @@ class KeptCheckpoint implements StateCheckpoint {
 
   async page(bucket: number): Promise<Uint8Array> {
     const leaf = this.nodes.node(0, bucket);
-    const page = (await this.#open().page(bucket)) ?? new Uint8Array(0);
-    if (!bytesEqual(leafHash(this.#hasher, page), leaf)) throw pageCorrupt(this.#backend, bucket);
-    return page;
+    const found = await this.#open().page(bucket);
+    return verifiedPage({ hasher: this.#hasher, backend: this.#backend }, bucket, leaf, found);
   }
 
   async prove(key: string): Promise<StateProof> {

@@ -11,6 +11,7 @@
 import { setImmediate as turn } from "node:timers/promises";
 import { STATE_BITS_MAX, type NarsesError } from "@narses/core";
 import { putU32 } from "../bytes.ts";
+import { storedValues } from "../level/files.ts";
 import { LevelGuard, type DamageOptions } from "../level/guard.ts";
 import { limitMappings } from "../level/mappings.ts";
 import { levelFailed, openLevel, plain, type Level } from "../level/open.ts";
@@ -81,7 +82,12 @@ class LevelBackend implements PageBackend {
   }
 
   record(kind: RecordKind): Promise<Uint8Array | undefined> {
-    return this.#rethrow("reading", async () => plain(await this.#db.get(this.#checked(RECORDS[kind]))));
+    return this.#rethrow("reading", async () => {
+      const key = this.#checked(RECORDS[kind]);
+      // Unlike `get`, an iterator never returns an outdated value (see `versions`).
+      const [value] = await this.#db.values({ gte: key, lte: key }).all();
+      return plain(value);
+    });
   }
 
   leaves(): AsyncGenerator<readonly [number, Uint8Array]> {
@@ -116,13 +122,25 @@ class LevelBackend implements PageBackend {
     }
   }
 
+  /**
+   * While a snapshot is open, a key can have versions in two adjacent tables. LevelDB 1.20 may move the newer one down
+   * a level without the older one. `get` then returns the older one, until a later compaction brings them together.
+   */
+  *versions(bucket: number): Generator<Uint8Array> {
+    try {
+      for (const value of storedValues(this.name, numbered(PAGE, bucket))) yield new Uint8Array(value);
+    } catch (error) {
+      throw this.#guard.failed("reading", error);
+    }
+  }
+
   async write(write: StateWrite): Promise<void> {
     const growth = write.growth ?? -this.#freedByMove(write);
     await this.#rethrow("writing", async () => {
       const batch = this.#db.batch();
       let entries = 0;
       let bytes = 0;
-      for (const entry of operations(write, this)) {
+      for (const entry of operations(write)) {
         if (entry.value === undefined) batch.del(entry.key);
         else batch.put(entry.key, entry.value);
         bytes += entry.value?.length ?? 0;
@@ -189,12 +207,8 @@ interface Operation {
   readonly value: Uint8Array | undefined;
 }
 
-function* operations(
-  { records, pages, leaves, staged, undo }: StateWrite,
-  stored: Pick<PageBackend, "page">,
-): Generator<Operation> {
-  for (const [bucket, keeps] of undo ?? [])
-    yield { key: numbered(UNDO, bucket), value: keeps ? (stored.page(bucket) ?? NOTHING) : undefined };
+function* operations({ records, pages, leaves, staged, undo }: StateWrite): Generator<Operation> {
+  for (const [bucket, read] of undo ?? []) yield { key: numbered(UNDO, bucket), value: read?.() };
   for (const [bucket, page] of pages ?? [])
     yield { key: numbered(PAGE, bucket), value: page.length === 0 ? undefined : page };
   for (const [parent, hashes] of leaves ?? []) yield { key: numbered(LEAVES, parent), value: hashes };

@@ -14,7 +14,7 @@ import {
 } from "@narses/core";
 import type { StateAnchor } from "./anchor.ts";
 import type { PageBackend } from "./backend.ts";
-import { CheckpointWriter, pageCorrupt, type PageWrite, type StateCheckpoint } from "./checkpoint.ts";
+import { CheckpointWriter, verifiedPage, type PageWrite, type StateCheckpoint } from "./checkpoint.ts";
 import { dropStaged } from "./install.ts";
 import { KeyList } from "./list-keys.ts";
 import { MemoryBackend } from "./memory-backend.ts";
@@ -199,7 +199,7 @@ class State implements AuthenticatedState {
       records: new Map([["meta" as const, encodeMeta({ bits: this.bucketBits, seq, root })]]),
       ...changes,
       leaves,
-      undo: new Map([...this.#early].map((bucket) => [bucket, false])),
+      undo: new Map([...this.#early].map((bucket) => [bucket, undefined])),
     };
     this.#early = new Set();
     this.#frozenSeq = seq;
@@ -218,9 +218,10 @@ class State implements AuthenticatedState {
     if (this.#writer.isBusy) return this.#writer.idle();
     this.root();
     const changes = this.#takeChanges();
-    const undo = new Map<number, boolean>();
+    const durable = this.#frozenTree; // No write is in flight, so the newest checkpoint is durable.
+    const undo = new Map<number, () => Uint8Array>();
     for (const bucket of changes.pages.keys()) {
-      if (!this.#early.has(bucket)) undo.set(bucket, true);
+      if (!this.#early.has(bucket)) undo.set(bucket, () => this.#read(bucket, durable));
       this.#early.add(bucket);
     }
     this.#writer.write({ ...changes, undo }).catch(() => undefined); // The writer reports this to its next caller.
@@ -332,10 +333,14 @@ class State implements AuthenticatedState {
   #hold(bucket: number): void {
     if (this.#cache.use(bucket)) return;
     if (!this.#tree.hasPage(bucket)) return this.#cache.add(bucket);
-    const bytes = this.#writer.page(bucket) ?? this.#backend.page(bucket);
-    if (bytes === undefined || !bytesEqual(leafHash(this.#hasher, bytes), this.#tree.node(0, bucket)))
-      throw pageCorrupt(this.#backend, bucket);
-    this.#cache.add(bucket, bytes);
+    this.#cache.add(bucket, this.#read(bucket, this.#tree, this.#writer.page(bucket)));
+  }
+
+  /** Returns the page that `tree` has in a bucket. `unwritten` is its content, if the backend may not have it yet. */
+  #read(bucket: number, tree: HashTree, unwritten?: Uint8Array): Uint8Array {
+    if (!tree.hasPage(bucket)) return new Uint8Array(0);
+    const found = unwritten ?? this.#backend.page(bucket);
+    return verifiedPage({ hasher: this.#hasher, backend: this.#backend }, bucket, tree.node(0, bucket), found);
   }
 
   #set(key: string, value: Uint8Array | undefined): void {

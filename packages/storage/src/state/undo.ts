@@ -16,13 +16,13 @@ const BATCH_PAGES = 1_024;
  */
 export async function undoEarlyWrites(hasher: Hasher, backend: PageBackend, durable: TreeNodes): Promise<void> {
   let pages = new Map<number, Uint8Array>();
-  let undo = new Map<number, boolean>();
+  let undo = new Map<number, undefined>();
   let bytes = 0;
   for await (const [bucket, page] of backend.undoPages?.() ?? []) {
     // The repair of a damaged database can bring back an undo page of an older checkpoint.
     const isDurable = bucket < 2 ** durable.bits && bytesEqual(leafHash(hasher, page), durable.node(0, bucket));
     if (isDurable) pages.set(bucket, page);
-    undo.set(bucket, false);
+    undo.set(bucket, undefined);
     bytes += page.length;
     if (bytes < BATCH_BYTES && undo.size < BATCH_PAGES) continue;
     await backend.write({ pages, undo });
