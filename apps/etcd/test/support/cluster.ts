@@ -1,5 +1,5 @@
 /**
- * A cluster with two gateways for the current test, made and started with the commands of `narses-etcd`. Every process
+ * A cluster with two gateways for the current test, made and started with the commands of a service. Every process
  * reaches each replica through a proxy of its own, so a test can cut any link.
  */
 import { readFileSync, writeFileSync } from "node:fs";
@@ -9,10 +9,16 @@ import { bundleProgram } from "../../../../test/e2e/bundle.ts";
 import { FaultProxy, loopback } from "../../../../test/e2e/fault-proxy.ts";
 import { reservePorts } from "../../../../test/ports.ts";
 import { Child, eventually, temporaryDirectory } from "./processes.ts";
-import { NARSES_ETCD, startCommand } from "./servers.ts";
+import { NARSES_ETCD } from "./servers.ts";
 
 export type Engine = "pbft" | "raft" | "paxos";
 export const GATEWAYS = [0, 1] as const;
+
+/** The script of a service's program, and the entry point of a replica that lies. */
+export interface Programs {
+  readonly script: string;
+  readonly liar: URL;
+}
 
 interface ReplicaStatus {
   readonly replica: number;
@@ -30,20 +36,27 @@ export class Cluster {
   /** The port on which each machine listens. The replicas come first, and then the gateways. */
   readonly #ports: readonly number[];
   readonly #proxy: FaultProxy;
+  readonly #programs: Programs;
   readonly #children = new Map<number, Child>();
 
-  private constructor(ports: readonly number[], proxy: FaultProxy) {
+  private constructor(programs: Programs, ports: readonly number[], proxy: FaultProxy) {
+    this.#programs = programs;
     this.ids = ports.slice(GATEWAYS.length).map((_, id) => id);
     this.#ports = ports;
     this.#proxy = proxy;
   }
 
+  /** Starts a cluster of `narses-etcd`. */
+  static start(engine: Engine, ...flags: readonly string[]): Promise<Cluster> {
+    return Cluster.of({ script: NARSES_ETCD, liar: new URL("liar.ts", import.meta.url) }, engine, ...flags);
+  }
+
   /** `flags` go to `init`. */
-  static async start(engine: Engine, ...flags: readonly string[]): Promise<Cluster> {
+  static async of(programs: Programs, engine: Engine, ...flags: readonly string[]): Promise<Cluster> {
     const ports = await reservePorts((engine === "pbft" ? 4 : 3) + GATEWAYS.length);
     const proxy = await FaultProxy.open(ports, { minMs: 0, maxMs: 0 });
     onTestFinished(() => proxy.close());
-    const cluster = new Cluster(ports, proxy);
+    const cluster = new Cluster(programs, ports, proxy);
     await cluster.#create(engine, flags);
     await Promise.all([
       ...cluster.ids.map((id) => cluster.startReplica(id)),
@@ -79,11 +92,17 @@ export class Cluster {
   }
 
   async #command(...args: readonly string[]): Promise<string> {
-    const child = new Child(process.execPath, [NARSES_ETCD, ...args]);
+    const child = new Child(process.execPath, [this.#programs.script, ...args]);
     await child.exited;
     // `status` also fails when it has printed a report in which a replica is missing.
-    if (child.stdout === "") throw new RangeError(`narses-etcd ${args.join(" ")} failed: ${child.stderr}`);
+    if (child.stdout === "") throw new RangeError(`the command ${args.join(" ")} failed: ${child.stderr}`);
     return child.stdout;
+  }
+
+  async #serve(...args: readonly string[]): Promise<Child> {
+    const child = new Child(process.execPath, [this.#programs.script, ...args]).logOnFailure();
+    await child.printed(/^ready/m);
+    return child;
   }
 
   /** A replica's machine has the replica's id. */
@@ -102,24 +121,18 @@ export class Cluster {
   }
 
   async startReplica(id: number): Promise<void> {
-    this.#children.set(id, await startCommand("start", "--home", this.#home(id)));
+    this.#children.set(id, await this.#serve("start", "--home", this.#home(id)));
   }
 
   async startGateway(index: number): Promise<void> {
     const machine = this.machineOfGateway(index);
-    const child = await startCommand(
-      "gateway",
-      "--home",
-      this.#home(machine),
-      "--listen",
-      this.addressOfGateway(index),
-    );
+    const child = await this.#serve("gateway", "--home", this.#home(machine), "--listen", this.addressOfGateway(index));
     this.#children.set(machine, child);
   }
 
-  /** Replaces the process of a replica by the program in `liar.ts`. */
+  /** Replaces the process of a replica by one that lies. */
   async corrupt(id: number): Promise<Child> {
-    const program = await bundleProgram(new URL("liar.ts", import.meta.url));
+    const program = await bundleProgram(this.#programs.liar);
     onTestFinished(() => program.remove());
     await this.processOf(id).kill();
     const liar = new Child(process.execPath, [...program.argv, this.#home(id)]).logOnFailure();

@@ -12,7 +12,7 @@ const isInstalled = (name: string): boolean =>
 export function hasPrograms(...names: readonly string[]): boolean {
   const missing = names.filter((name) => !isInstalled(name));
   if (missing.length === 0) return true;
-  const reason = `PATH lacks ${missing.join(" and ")}; .ci/programs installs what the tests of etcd need`;
+  const reason = `PATH lacks ${missing.join(" and ")}; .ci/programs installs what the long tests need`;
   if (process.env["NARSES_PROGRAMS"] === "required") throw new RangeError(reason);
   process.stderr.write(`skipped: ${reason}\n`);
   return false;
