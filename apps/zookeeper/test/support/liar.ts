@@ -1,0 +1,5 @@
+/** The process of a Byzantine replica of the ZooKeeper service. */
+import { runLiar } from "../../../etcd/test/support/lies.ts";
+import { createZooKeeperApp } from "../../src/state-machine/app.ts";
+
+await runLiar(createZooKeeperApp());
