@@ -4,7 +4,7 @@ import { readdirSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { NULL_DIGEST, seqNum, type Digest } from "@narses/core";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
-import { openStateStore, scrubPages, stageAllPages, type AuthenticatedState } from "../src/index.ts";
+import { scrubPages, stageAllPages, type AuthenticatedState } from "../src/index.ts";
 import { liveTables } from "../src/level/files.ts";
 import { LevelGuard } from "../src/level/guard.ts";
 import type { PageBackend } from "../src/state/backend.ts";
@@ -17,7 +17,9 @@ const MIB = 1 << 20;
 const OPTIONS = { hasher, bucketBits: 12, cacheBytes: MIB };
 
 async function open(directory: string): Promise<AuthenticatedState> {
-  const state = await openStateStore({ ...OPTIONS, directory });
+  const backend: PageBackend = await openLevelBackend({ directory });
+  backend.versions = () => []; // A search of the tables would hide a page that was not restored.
+  const state = await openStateOver(OPTIONS, backend);
   onTestFinished(() => state.close());
   return state;
 }
@@ -93,8 +95,11 @@ describe("pages that are written early", () => {
   test("leave nothing behind in a state that a repair has emptied", async () => {
     const { directory } = await withEarlyWrites();
     await stageAllPages(directory);
-    const state = await open(directory);
-    await expectDurable(state, await state.checkpoint(seqNum(0)));
+    const backend = await openLevelBackend({ directory });
+    onTestFinished(() => backend.close());
+    const left: number[] = [];
+    for await (const [bucket] of backend.undoPages?.() ?? []) left.push(bucket);
+    expect(left).toEqual([]);
   });
 });
 
@@ -115,6 +120,7 @@ test("a page is found in the tables if LevelDB returns an outdated version of it
   onTestFinished(() => state.close());
   expect(state.get("a/key")).toEqual(Uint8Array.of(2));
   expect(await state.checkpoints[0]?.prove("a/key")).toEqual(state.prove("a/key"));
+  expect(await state.checkpoints[0]?.page(state.checkpoints[0].nodes.nextPage(0) + 1)).toHaveLength(0);
   expect(onDamage).not.toHaveBeenCalled();
 });
 

@@ -7,11 +7,12 @@ import {
   differingBuckets,
   firstDifferingKey,
   memoryStateStore,
-  openStateStore,
   verifyProof,
   type AuthenticatedState,
   type MemoryState,
 } from "../src/index.ts";
+import { openLevelBackend } from "../src/state/level-backend.ts";
+import { openStateOver } from "../src/state/state-store.ts";
 import { hasher, hex, temporaryDirectory, utf8 } from "./helpers.ts";
 
 const KEYS = [
@@ -164,9 +165,14 @@ describe("state store against a model", () => {
     await fc.assert(
       fc.asyncProperty(fc.array(step, { maxLength: 120, size: "max" }), async (steps) => {
         const options = { directory: join(root, `${++stores}`), hasher, bucketBits: 5, cacheBytes: 0 };
-        const run = new Run(await openStateStore(options), async (state) => {
+        const open = async (): Promise<AuthenticatedState> => {
+          const backend = await openLevelBackend(options);
+          backend.versions = () => []; // A search of the tables would hide a wrong page.
+          return openStateOver(options, backend);
+        };
+        const run = new Run(await open(), async (state) => {
           await state.close();
-          return openStateStore(options);
+          return open();
         });
         for (const action of steps) await run.do(action);
         await run.state.close();

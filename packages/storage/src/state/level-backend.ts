@@ -127,6 +127,7 @@ class LevelBackend implements PageBackend {
    * a level without the older one. `get` then returns the older one, until a later compaction brings them together.
    */
   *versions(bucket: number): Generator<Uint8Array> {
+    yield NOTHING; // If the newer version was a deletion, the compaction may have dropped it.
     try {
       for (const value of storedValues(this.name, numbered(PAGE, bucket))) yield new Uint8Array(value);
     } catch (error) {
