@@ -47,10 +47,10 @@ test.runIf(FULL && hasPrograms("kube-apiserver", "kube-controller-manager"))(
     await cluster.startReplica(killed);
 
     const liar = await cluster.corrupt(await cluster.primary());
+    await liar.printed(/lied about a block/);
     await scale(25);
     await scale(5);
     expect((await first.call("DELETE", `${DEPLOYMENTS}/shop`)).status).toBe(200);
     await expectPods(0);
-    expect(liar.stdout).toContain("lied about a block");
   },
 );

@@ -2,7 +2,7 @@
  * Sends mixed traffic through two gateways while processes are killed, paused and cut off, and one replica lies. Each
  * fault lasts until the clients have made some calls. NARSES_E2E=full repeats the faults five times.
  */
-import { expect, test } from "vitest";
+import { test } from "vitest";
 import { Random } from "../../../../test/histories.ts";
 import { FULL } from "../../../../test/size.ts";
 import { Cluster, GATEWAYS } from "../support/cluster.ts";
@@ -68,10 +68,10 @@ test.each(["pbft", "raft", "paxos"] as const)(
 
     if (engine === "pbft") {
       const liar = await cluster.corrupt(await cluster.primary());
+      await liar.printed(/lied about a mark/);
+      await liar.printed(/lied about a block/);
       // The cluster tolerates no second faulty replica, but gateways that must catch up give the liar its best chance.
       for (let round = 0; round < ROUNDS; round++) await suffer(pauseGateway, killGateway);
-      expect(liar.stdout).toContain("lied about a mark");
-      expect(liar.stdout).toContain("lied about a block");
     }
 
     await traffic.finish();
