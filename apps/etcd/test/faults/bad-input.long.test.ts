@@ -4,7 +4,7 @@
  */
 import { expect, test } from "vitest";
 import { EtcdClient, type Failure, outcomeOf, prefix, type WatchStream } from "../support/client.ts";
-import { eventually } from "../support/processes.ts";
+import { eventually, PATIENCE_MS } from "../support/processes.ts";
 import { startServer } from "../support/servers.ts";
 
 const MIB = 2 ** 20;
@@ -135,7 +135,7 @@ test("10,000 watches each get their own events, and writes to other keys go on",
   const keysOf = (stream: number): readonly string[] =>
     Array.from({ length: 1_000 }, (_, id) => (id % 2 === 0 ? "shared" : `own/${stream}/${id}`));
   const streams = Array.from({ length: 10 }, () =>
-    new EtcdClient(address).stream("Watch.Watch", { timeoutMs: 60_000 }),
+    new EtcdClient(address).stream("Watch.Watch", { timeoutMs: PATIENCE_MS }),
   );
   await Promise.all(streams.map((stream, i) => createWatches(stream, keysOf(i))));
 

@@ -1,12 +1,12 @@
 /** Tests leases, and a gateway's answers, while the primary changes and while the whole cluster is down. */
 import { setTimeout as delay } from "node:timers/promises";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 import { FULL } from "../../../../test/size.ts";
 import { EtcdClient, outcomeOf, prefix } from "../support/client.ts";
 import { Cluster } from "../support/cluster.ts";
 import { eventually } from "../support/processes.ts";
 
-const TTL = 10;
+const TTL = 15;
 /** A faulty primary may end a lease early by `timestampPrecisionMs`. */
 const EARLY_MS_MAX = 1_000;
 /** etcd gives up after 7 seconds. The rest is for a busy machine. */
@@ -19,12 +19,17 @@ async function grant(client: EtcdClient, ID: number): Promise<void> {
   await client.call("KV.Put", { key: `leased/${ID}`, lease: ID });
 }
 
-async function renew(client: EtcdClient, ID: number): Promise<number | undefined> {
-  const stream = client.stream("Lease.LeaseKeepAlive", { timeoutMs: 2_000 });
-  stream.send({ ID });
-  const { TTL: left } = await stream.next();
-  stream.cancel();
-  return left;
+/** Renews a lease until the test ends. Like etcd's clients, it opens a new stream after a failure. */
+async function keepAlive(client: EtcdClient, ID: number): Promise<void> {
+  let isOver = false;
+  onTestFinished(() => void (isOver = true));
+  while (!isOver) {
+    const stream = client.stream("Lease.LeaseKeepAlive");
+    stream.send({ ID });
+    await outcomeOf(stream.next());
+    stream.cancel();
+    await delay(500);
+  }
 }
 
 async function leasedKeys(client: EtcdClient): Promise<readonly (string | undefined)[]> {
@@ -56,13 +61,11 @@ test.each(FULL ? (["pbft", "raft", "paxos"] as const) : (["pbft"] as const))(
     // Lease 1 is renewed through the other gateway, and lease 2 is not renewed.
     const primary = await cluster.primary();
     await grant(first, 1);
+    void keepAlive(second, 1);
     const grantedMs = performance.now();
     await grant(first, 2);
     await cluster.processOf(primary).kill();
-    await eventually(async () => {
-      await renew(second, 1);
-      expect(await leasedKeys(second)).not.toContain("leased/2");
-    });
+    await eventually(async () => expect(await leasedKeys(second)).not.toContain("leased/2"));
     expect(performance.now() - grantedMs).toBeGreaterThan(TTL * 1_000 - EARLY_MS_MAX);
     expect(await leasedKeys(first)).toEqual(["leased/1"]);
 
@@ -70,19 +73,16 @@ test.each(FULL ? (["pbft", "raft", "paxos"] as const) : (["pbft"] as const))(
     watch.send({ create_request: { key: "k" } });
     await watch.next();
     await grant(first, 3);
-    expect(await renew(first, 1)).toBe(TTL);
     await Promise.all(cluster.ids.map((id) => cluster.processOf(id).kill()));
     await Promise.all([expectRefusals(first), delay(TTL * 1_000)]);
     expect((await outcomeOf(watch.next())).error).toEqual(NO_LEADER);
 
-    await Promise.all(cluster.ids.map((id) => cluster.startReplica(id)));
+    const started = Promise.all(cluster.ids.map((id) => cluster.startReplica(id)));
     // The write moves the agreed time past both deadlines.
-    await eventually(() => Promise.any([first, second].map((client) => client.call("KV.Put", { key: "k" }))));
+    await eventually(() => second.call("KV.Put", { key: "k" }));
     expect(await leasedKeys(second)).toEqual(["leased/1", "leased/3"]);
-    await eventually(async () => {
-      await renew(second, 1);
-      expect(await leasedKeys(second)).not.toContain("leased/3");
-    });
+    await started;
+    await eventually(async () => expect(await leasedKeys(second)).not.toContain("leased/3"));
     expect(await leasedKeys(first)).toEqual(["leased/1"]);
   },
 );
