@@ -11,6 +11,7 @@ import { prepare, type Program } from "./load/program.ts";
 import { state, stateSeconds } from "./load/state.ts";
 import { targets, targetsSeconds } from "./load/targets.ts";
 import { throughput, throughputSeconds } from "./load/throughput.ts";
+import { zooKeeperService, zooKeeperServiceSeconds } from "./load/zookeeper-service.ts";
 import { writeResult } from "./report/write.ts";
 import type { BenchResult } from "./result.ts";
 
@@ -77,6 +78,12 @@ const ETCD_SERVICE: Benchmark = {
   seconds: etcdServiceSeconds,
   run: onProgram(etcdService),
 };
+const ZOOKEEPER_SERVICE: Benchmark = {
+  name: "zookeeper",
+  title: "narses-zookeeper beside three ZooKeeper servers",
+  seconds: zooKeeperServiceSeconds,
+  run: onProgram(zooKeeperService),
+};
 const STATE: Benchmark = { name: "state", title: "A large state", seconds: stateSeconds, run: onProgram(state) };
 
 export const BENCHMARKS: readonly Benchmark[] = [
@@ -87,6 +94,7 @@ export const BENCHMARKS: readonly Benchmark[] = [
   LEDGER,
   MIRRORS,
   ETCD_SERVICE,
+  ZOOKEEPER_SERVICE,
   STATE,
 ];
 /** The benchmarks that `bench all` and `bench reference` run. */

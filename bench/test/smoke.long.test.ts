@@ -105,6 +105,14 @@ describe("benchmarks", () => {
     expect(targets).toHaveLength(3);
   });
 
+  test("zookeeper measures writes, reads and watch events through a gateway with both engines", async () => {
+    await bench("zookeeper", "--tiny", "--out", join(directory, "zookeeper"));
+    const { metrics, targets } = stored("zookeeper");
+    for (const name of ["Raft pipelined writes", "Raft reads", "PBFT single writes", "PBFT watch events"])
+      expect(metrics[`${name} CPU`]?.value).toBeGreaterThan(0);
+    expect(targets).toHaveLength(4);
+  });
+
   test("no message bypasses the relay", () => {
     const { metrics } = stored("targets");
     expect(metrics["n = 4, 50 ms apart, p50"]?.value).toBeGreaterThan(5 * 50);

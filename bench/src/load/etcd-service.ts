@@ -2,9 +2,6 @@
  * Runs `bench etcd`, which compares the CPU time of `narses-etcd` with that of three etcd servers. The clusters take
  * turns, so a change in the machine's load affects them alike.
  */
-import { execFileSync } from "node:child_process";
-import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { NarsesError } from "@narses/core";
 import { figure, median, type Metric, type Target } from "../result.ts";
 import { isLeader } from "./etcd-client.ts";
@@ -12,10 +9,10 @@ import { KEYS } from "./etcd-keys-client.ts";
 import { ETCD } from "./etcd.ts";
 import type { LoadRequest } from "./load-spec.ts";
 import { PeerCluster, versionOf, type Peer, type PeerMeasurement } from "./peer.ts";
+import { servicePeer } from "./service-peer.ts";
 import { STAGE_SECONDS, type BenchOptions, type Measured } from "./shapes.ts";
 import { loadChild } from "./stage.ts";
 
-const NARSES_ETCD = fileURLToPath(new URL("../../../apps/etcd/bin/narses-etcd.js", import.meta.url));
 const IN_FLIGHT = 64;
 /** About the size of a Kubernetes object. */
 const VALUE_BYTES = 3_000;
@@ -46,24 +43,8 @@ export function etcdServiceSeconds(options: Pick<BenchOptions, "quick" | "tiny">
   return 3 * (STAGE_SECONDS + (CALLS.length * (warmUpMs + repeats * measureMs)) / 1_000);
 }
 
-/** Describes the replicas and one gateway, which listens on the first member's address for clients. */
-const narsesEtcd = (engine: "raft" | "pbft", n: number): Peer => ({
-  program: process.execPath,
-  client: "etcd-keys",
-  versionArgument: "--version",
-  n,
-  commands(parent, members) {
-    const directory = join(parent, "cluster");
-    const hosts = members.map(({ peer }) => peer).join(",");
-    execFileSync(process.execPath, [NARSES_ETCD, "init", directory, "--engine", engine, "--host", hosts]);
-    return [
-      ...members.map((_, id) => ["start", "--home", join(directory, `replica-${id}`)]),
-      ["gateway", "--home", join(directory, "gateway-0"), "--listen", members[0]?.client ?? ""],
-    ].map((args) => ({ args: [NARSES_ETCD, ...args, "--log-level", "error"] }));
-  },
-  // A gateway that has a quorum names itself as the leader.
-  serves: isLeader,
-});
+/** A gateway that has a quorum names itself as the leader. */
+const PROTOCOL = { client: "etcd-keys", serves: isLeader } as const;
 
 const loadOf = (call: CallName, durationMs: number): LoadRequest => ({
   arrival: { type: "closed", inFlight: IN_FLIGHT },
@@ -134,8 +115,8 @@ export async function etcdService(options: BenchOptions): Promise<Measured> {
   const etcd = versionOf(ETCD);
   const systems = new Map<string, Peer>();
   if ("version" in etcd) systems.set("etcd", { ...ETCD, client: "etcd-keys" });
-  systems.set("Raft", narsesEtcd("raft", 3));
-  systems.set("PBFT", narsesEtcd("pbft", 4));
+  systems.set("Raft", servicePeer("etcd", "raft", PROTOCOL));
+  systems.set("PBFT", servicePeer("etcd", "pbft", PROTOCOL));
   const clusters = new Map<string, PeerCluster>();
   const loads = [...systems].map(([name, peer]) => ({ name, peer, child: loadChild(options.program) }));
   try {

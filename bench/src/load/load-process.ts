@@ -14,6 +14,7 @@ import { generate, type LoadClient } from "./generator.ts";
 import { serve } from "./ipc.ts";
 import type { BaselineRequest, FollowRequest, LoadReport, LoadRequest, OpenRequest, PeerRequest } from "./load-spec.ts";
 import { sampleProcess } from "./sample.ts";
+import { zooKeeperClients } from "./zookeeper-client.ts";
 
 const CONNECT_MS = 60_000;
 let clients: readonly LoadClient[] = [];
@@ -21,6 +22,7 @@ let clients: readonly LoadClient[] = [];
 let connected: readonly AppClient[] = [];
 let mirrors: readonly Mirror[] = [];
 let peerReaders: readonly LoadClient[] = [];
+let notifiers: readonly LoadClient[] = [];
 
 const connectTo = (cluster: ClusterConfig, options: Pick<ConnectOptions, "limits"> = {}): Promise<AppClient> =>
   connect({
@@ -79,12 +81,18 @@ async function follow({ cluster, mirrors: count }: FollowRequest): Promise<void>
 function run(request: LoadRequest): Promise<LoadReport> {
   if (request.reads === undefined) return generate(clients, request);
   if (request.reads === "peer") return generate(peerReaders, request);
+  if (request.reads === "event") return generate(notifiers, request);
   return generate((request.reads === "mirror" ? mirrors : connected).map(reading), request);
 }
 
 serve({
   open: (request: OpenRequest) => open(request),
-  openPeer: ({ client, address, clients: count }: PeerRequest) => {
+  openPeer: async ({ client, address, clients: count }: PeerRequest) => {
+    if (client === "zookeeper") {
+      const { writer, reader, notifier } = await zooKeeperClients(address);
+      [clients, peerReaders, notifiers] = [[writer], [reader], [notifier]];
+      return;
+    }
     if (client === "etcd-keys") {
       const pairs = Array.from({ length: count }, () => etcdKeysClient(address));
       clients = pairs.map(({ writer }) => writer);

@@ -17,7 +17,7 @@ export interface FollowRequest {
 
 export interface PeerRequest {
   /** "etcd" is the leanest client of etcd, and "etcd-keys" uses many keys through the usual gRPC library. */
-  readonly client: "etcd" | "etcd-keys" | "cometbft";
+  readonly client: "etcd" | "etcd-keys" | "cometbft" | "zookeeper";
   /** host:port of the server to load. */
   readonly address: string;
   /** The number of clients. Each etcd client has its own connection. */
@@ -38,8 +38,11 @@ export interface LoadRequest {
   readonly durationMs: number;
   /** Ends the run early once this many operations have been submitted. */
   readonly operationsMax?: number;
-  /** Makes each unit a linearizable query, which the clients have ordered, or the mirrors or a peer answer. */
-  readonly reads?: "ordered" | "mirror" | "peer";
+  /**
+   * Makes each unit a query, which the clients have ordered, or the mirrors or a peer answer. With "event", each unit is
+   * a write that ends when a watcher hears of it.
+   */
+  readonly reads?: "ordered" | "mirror" | "peer" | "event";
 }
 
 export const TIMELINE_PART_MS = 50;

@@ -12,7 +12,7 @@ import type { Child } from "./ipc.ts";
 import type { LoadReport, LoadRequest, PeerRequest } from "./load-spec.ts";
 import type { Sample } from "./sample.ts";
 
-const READY_MS = 40_000;
+const READY_MS = 120_000;
 const POLL_MS = 50;
 
 export interface Peer {
@@ -23,7 +23,7 @@ export interface Peer {
   /** Prepares `directory` for servers at the given host:port addresses, and returns the arguments that start each. */
   commands(
     directory: string,
-    members: readonly Readonly<Record<"client" | "peer", string>>[],
+    members: readonly Readonly<Record<"client" | "peer" | "election", string>>[],
   ): readonly { readonly args: readonly string[]; readonly env?: NodeJS.ProcessEnv }[];
   /** Returns whether the server at `address` is ready to take the load. */
   serves(address: string): Promise<boolean>;
@@ -37,6 +37,7 @@ export interface PeerMeasurement {
   readonly clientCpuPer100k: number;
   /** The resident memory of the largest server. */
   readonly rssBytes: number | undefined;
+  readonly totalRssBytes?: number | undefined;
 }
 
 /** Returns the installed version, such as "3.5.12", or the reason why the system cannot be measured. */
@@ -56,6 +57,8 @@ export function versionOf({
 }
 
 export class PeerCluster {
+  /** The time from the start of the servers until one was ready for load. */
+  startUpMs: number = Number.NaN;
   readonly #load: Child;
   readonly #directory = mkdtempSync(join(tmpdir(), "narses-bench-peer-"));
   #servers: readonly ChildProcess[] = [];
@@ -83,10 +86,11 @@ export class PeerCluster {
   /** Starts the servers. Resolves with the address of one that is ready for load. */
   async #start(peer: Peer): Promise<string> {
     const { program, n } = peer;
-    const ports = await freePorts(2 * n);
+    const ports = await freePorts(3 * n);
     const members = Array.from({ length: n }, (_, i) => ({
       client: `127.0.0.1:${ports + i}`,
       peer: `127.0.0.1:${ports + n + i}`,
+      election: `127.0.0.1:${ports + 2 * n + i}`,
     }));
     this.#servers = peer
       .commands(this.#directory, members)
@@ -102,7 +106,11 @@ export class PeerCluster {
       performance.now() - start < READY_MS;
       await new Promise((resolve) => setTimeout(resolve, POLL_MS))
     ) {
-      for (const { client } of members) if (await peer.serves(client).catch(() => false)) return client;
+      for (const { client } of members) {
+        if (!(await peer.serves(client).catch(() => false))) continue;
+        this.startUpMs = performance.now() - start;
+        return client;
+      }
     }
     throw new NarsesError(
       "TIMEOUT",
@@ -128,6 +136,7 @@ export class PeerCluster {
       cpuPer100k: serversUs === undefined ? undefined : per100k(clientUs + serversUs),
       clientCpuPer100k: per100k(clientUs),
       rssBytes: serversUs === undefined ? undefined : Math.max(...rss),
+      totalRssBytes: serversUs === undefined ? undefined : sumOf(rss),
     };
   }
 
