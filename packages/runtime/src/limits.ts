@@ -267,7 +267,7 @@ export const PRUNE_BLOCKS_MAX = 16_384;
 /** Pruning does not wait for `PRUNE_INTERVALS` if the blocks that can be removed take this many bytes. */
 export const PRUNE_BYTES: number = 32 << 20;
 
-/** The most clients that take a snapshot from one replica at once. Further ones are refused with OVERLOADED. */
+/** The most snapshots that are taken from one replica at once. Further ones are refused with OVERLOADED. */
 export const SNAPSHOT_TAKERS_MAX = 16;
 /** Average bytes per second sent to all clients that take a snapshot. Further pages are delayed. */
 export const SNAPSHOT_BYTES_PER_SECOND_MAX: number = 32 << 20;

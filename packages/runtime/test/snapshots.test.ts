@@ -105,10 +105,9 @@ describe("the state served for a snapshot", () => {
     expect(pages.reduce((sum, page) => sum + page.length, 0)).toBeGreaterThan(3_000_000);
   });
 
-  test("is served once at a time to a client, until that client finishes", async () => {
+  test("is served until its client finishes", async () => {
     const { snapshots } = await setUp();
     await snapshots.answer({ part: "head" });
-    await expect(snapshots.answer({ part: "head" })).rejects.toMatchObject({ code: "OVERLOADED" });
     await snapshots.answer({ part: "end", seq: 1, saved: true });
     expect(snapshots.last).toEqual({ seq: 1, savedMs: 1_000_000 });
     await expect(snapshots.answer({ part: "pages", seq: 1, from: 0 })).rejects.toMatchObject({ code: "NOT_FOUND" });
@@ -132,10 +131,17 @@ describe("the state served for a snapshot", () => {
     await expect(snapshots.answer(question, connect())).rejects.toMatchObject({ code: "NOT_FOUND" });
   });
 
+  test("is served to a client that asks again, because the first answer came too late", async () => {
+    const { snapshots } = await setUp();
+    await snapshots.answer({ part: "head" });
+    expect(await snapshots.answer({ part: "head" })).toMatchObject({ seq: 1 });
+  });
+
   test("is released after the idle timeout, and always after the total timeout", async () => {
     const { snapshots, pass } = await setUp();
     await snapshots.answer({ part: "head" });
     pass(2 * SNAPSHOT_IDLE_MS_MAX);
+    await expect(snapshots.answer({ part: "table", seq: 1, from: 0 })).rejects.toMatchObject({ code: "NOT_FOUND" });
     expect(await snapshots.answer({ part: "head" })).toMatchObject({ seq: 1 });
     for (let ms = 0; ms < SNAPSHOT_MS_MAX; ms += SNAPSHOT_IDLE_MS_MAX / 2) {
       await snapshots.answer({ part: "table", seq: 1, from: 0 });

@@ -148,12 +148,8 @@ export function createSnapshots({ codec, provenReads, scheduler, nowMs, wallMs }
 
   async function begin(taker: ClientConnection | undefined): Promise<unknown> {
     const { checkpoint, header, checkpoints } = await provenReads.newest();
-    const own = [...held].find((one) => one.taker === taker);
-    if (own !== undefined || held.size >= SNAPSHOT_TAKERS_MAX) {
-      const problem =
-        own === undefined
-          ? `${held.size} clients are taking a snapshot from this replica`
-          : `this client is already taking a snapshot from this replica (block ${own.checkpoint.seq})`;
+    if (held.size >= SNAPSHOT_TAKERS_MAX) {
+      const problem = `${held.size} snapshots are being taken from this replica`;
       throw new CallError("OVERLOADED", `${problem}; ask another replica, or try again in a minute`);
     }
     const mine = { checkpoint, release: checkpoint.hold(), beganMs: nowMs(), usedMs: nowMs(), taker };
