@@ -30,6 +30,7 @@ const PACKAGES = [
   "runtime",
   "host",
   "client",
+  "coordination",
 ] as const;
 
 function sourcesOf(dir: string): readonly string[] {

@@ -22,6 +22,7 @@ import { addGatewayOptions, listenFor, loggerOf, startServiceGateway, type Gatew
 import { createServiceCluster, describeTolerance, gatewayHome, KEEP_BLOCKS } from "./service-cluster.ts";
 import type { Service } from "./service.ts";
 
+/** The most replicas that `dev` runs on one machine. A larger number is refused. */
 const REPLICAS_MAX = 16;
 
 interface Flags extends GatewayFlags {

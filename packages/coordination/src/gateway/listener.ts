@@ -7,6 +7,7 @@ import { CommandError, EXIT, usage } from "narses/cli";
 import { formatAddress, isLoopback, type Address } from "./address.ts";
 import { readTls, type TlsFlags } from "./tls.ts";
 
+/** The most connections of one gateway. A further one is closed at once. */
 const CONNECTIONS_MAX = 16_384;
 const HANDSHAKE_MS = 10_000;
 /** TCP probes a silent client after this long, so that the watches of a machine that has vanished are closed. */
