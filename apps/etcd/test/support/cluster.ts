@@ -4,11 +4,12 @@
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import type { ReplicaStatus } from "narses";
 import { onTestFinished } from "vitest";
 import { bundleProgram } from "../../../../test/e2e/bundle.ts";
 import { FaultProxy, loopback } from "../../../../test/e2e/fault-proxy.ts";
 import { reservePorts } from "../../../../test/ports.ts";
-import { Child, eventually, temporaryDirectory } from "./processes.ts";
+import { Child, eventually, run, temporaryDirectory } from "./processes.ts";
 import { NARSES_ETCD } from "./servers.ts";
 
 export type Engine = "pbft" | "raft" | "paxos";
@@ -20,14 +21,13 @@ export interface Programs {
   readonly liar: URL;
 }
 
-interface ReplicaStatus {
-  readonly replica: number;
-  readonly reachable: boolean;
-  readonly primary?: number;
-}
-
 function amend(file: string, fields: object): void {
   writeFileSync(file, JSON.stringify({ ...(JSON.parse(readFileSync(file, "utf8")) as object), ...fields }));
+}
+
+async function primaryNamedAt(adminPort: number): Promise<number> {
+  const response = await fetch(`http://127.0.0.1:${adminPort}/status`, { signal: AbortSignal.timeout(10_000) });
+  return ((await response.json()) as ReplicaStatus).engine.primary;
 }
 
 export class Cluster {
@@ -38,6 +38,7 @@ export class Cluster {
   readonly #proxy: FaultProxy;
   readonly #programs: Programs;
   readonly #children = new Map<number, Child>();
+  #adminPorts: readonly number[] = [];
 
   private constructor(programs: Programs, ports: readonly number[], proxy: FaultProxy) {
     this.#programs = programs;
@@ -68,35 +69,25 @@ export class Cluster {
   /** Nothing listens on the addresses in the cluster file, so no connection can go around the proxies. */
   async #create(engine: Engine, flags: readonly string[]): Promise<void> {
     const listed = await reservePorts(this.ids.length);
-    await this.#command("init", this.#directory, `--engine=${engine}`, `--port=${listed[0]}`, "--gateways=2", ...flags);
+    this.#adminPorts = await reservePorts(this.ids.length);
+    const init = ["init", this.#directory, `--engine=${engine}`, `--port=${listed[0]}`, "--gateways=2", ...flags];
+    await run(process.execPath, [this.#programs.script, ...init]);
     const addressOf = (from: number, to: number): string =>
       loopback(from === to ? this.#ports[to] : this.#proxy.link(from, to).port);
-    const moved = (address: (id: number) => string): object => ({
-      moved: Object.fromEntries(this.ids.map((id) => [id, [address(id)]])),
-    });
     for (const from of this.ids) {
       const tunnels = Object.fromEntries(this.ids.map((to) => [loopback(listed[to]), addressOf(from, to)]));
-      amend(join(this.#home(from), "replica.json"), { listen: [addressOf(from, from)], tunnels });
+      const admin = String(this.#adminPorts[from]);
+      amend(join(this.#home(from), "replica.json"), { listen: [addressOf(from, from)], tunnels, admin });
     }
     for (const from of GATEWAYS.map((index) => this.machineOfGateway(index))) {
-      const throughProxies = moved((to) => addressOf(from, to));
-      amend(join(this.#home(from), "cluster.json"), throughProxies);
+      const moved = Object.fromEntries(this.ids.map((to) => [to, [addressOf(from, to)]]));
+      amend(join(this.#home(from), "cluster.json"), { moved });
     }
-    const direct = moved((id) => addressOf(id, id));
-    amend(join(this.#directory, "cluster.json"), direct);
   }
 
   #home(machine: number): string {
     const n = this.ids.length;
     return join(this.#directory, machine < n ? `replica-${machine}` : `gateway-${machine - n}`);
-  }
-
-  async #command(...args: readonly string[]): Promise<string> {
-    const child = new Child(process.execPath, [this.#programs.script, ...args]);
-    await child.exited;
-    // `status` also fails when it has printed a report in which a replica is missing.
-    if (child.stdout === "") throw new RangeError(`the command ${args.join(" ")} failed: ${child.stderr}`);
-    return child.stdout;
   }
 
   async #serve(...args: readonly string[]): Promise<Child> {
@@ -144,12 +135,10 @@ export class Cluster {
   /** Returns the primary that most replicas name. */
   primary(): Promise<number> {
     return eventually(async () => {
-      const report = await this.#command("status", "--json", "--dir", this.#directory);
-      const { replicas } = JSON.parse(report) as { readonly replicas: readonly ReplicaStatus[] };
-      const named = (id: number): number => replicas.filter(({ primary }) => primary === id).length;
-      const found = replicas.find(({ replica, reachable }) => reachable && named(replica) > replicas.length / 2);
-      if (found === undefined) throw new RangeError(`the replicas have no primary: ${report}`);
-      return found.replica;
+      const named = await Promise.all(this.#adminPorts.map((port) => primaryNamedAt(port).catch(() => undefined)));
+      const found = this.ids.find((id) => named.filter((primary) => primary === id).length > named.length / 2);
+      if (found === undefined) throw new RangeError(`the replicas name no common primary: ${JSON.stringify(named)}`);
+      return found;
     });
   }
 
