@@ -1,4 +1,3 @@
-import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { loadCluster, loadKeyFile } from "narses";
 import { expect, test } from "vitest";

@@ -15,9 +15,8 @@ async function succeed(...args: string[]): Promise<string> {
 
 test("a gateway that was added later serves a restored cluster above every earlier revision", async () => {
   const root = temporaryDirectory();
-  const [first, again, home, plan, backup] = ["first", "again", "gateway-1", "plan.json", "backup"].map((name) =>
-    join(root, name),
-  );
+  const at = (name: string): string => join(root, name);
+  const [first, again, home, plan, backup] = [at("first"), at("again"), at("gateway-1"), at("plan.json"), at("backup")];
   await succeed("init", first, "--replicas", "1", "--port", String(await freePorts(1)));
   const replica = launch(["start", "--home", join(first, "replica-0")]);
   await replica.ready();
@@ -45,6 +44,6 @@ test("a gateway that was added later serves a restored cluster above every earli
   const restored = await launch(["gateway", "--home", home, ...ANY_PORT]).ready();
   const { header, kvs } = await post(restored, "kv/range", entry(""));
   expect(kvs).toMatchObject([{ ...entry("saved"), mod_revision: "2" }]);
-  expect(Number(header.revision)).toBeGreaterThan(2 ** 32);
+  expect(Number((header as { revision: string }).revision)).toBeGreaterThan(2 ** 32);
   expect(await post(restored, "kv/range", { ...entry(""), revision: 3 })).toMatchObject({ code: 11 });
 });

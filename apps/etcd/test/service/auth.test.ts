@@ -10,7 +10,7 @@ async function withUsers() {
   for (const [name, role] of [
     ["root", "root"],
     ["ann", "team"],
-  ]) {
+  ] as const) {
     await Auth.UserAdd({ name, password: `secret of ${name}`, hashedPassword: "" }, callOf());
     await Auth.UserGrantRole({ user: name, role }, callOf());
   }
@@ -24,7 +24,8 @@ async function withUsers() {
       callOf(),
     );
   await Auth.AuthEnable({}, callOf());
-  const login = async (name) => callOf(await Auth.Authenticate({ name, password: `secret of ${name}` }, callOf()));
+  const login = async (name: string) =>
+    callOf(await Auth.Authenticate({ name, password: `secret of ${name}` }, callOf()));
   return { bench, etcd, root: await login("root"), ann: await login("ann") };
 }
 
@@ -63,7 +64,7 @@ test("a password that is changed through another gateway voids the token, and th
   await expect(etcd.put("a", "v", {}, ann)).rejects.toMatchObject({ code: 16 });
   const watch = etcd.watch(ann);
   await watch.create("a");
-  expect(watch.responses[0].cancel_reason).toBe(
+  expect(watch.responses[0]?.cancel_reason).toBe(
     "rpc error: code = Unauthenticated desc = etcdserver: invalid auth token",
   );
   expect(JSON.stringify(bench.store.range())).not.toMatch(/secret of|another secret/);

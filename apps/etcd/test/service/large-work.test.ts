@@ -3,7 +3,7 @@ import { SLOT_WORK_MAX } from "@narses/coordination/machine";
 import { expect, test, vi } from "vitest";
 import { callOf, deleteRequest, newBench, putRequest, rangeRequest, serve, text } from "./on-bench.ts";
 
-const eventually = (check) => vi.waitFor(check, { timeout: 30_000 });
+const eventually = (check: () => unknown) => vi.waitFor(check, { timeout: 30_000 });
 
 test("a large deletion takes many slots, becomes visible at once, and holds up only other writes", async () => {
   const bench = await newBench();
@@ -24,16 +24,18 @@ test("a large deletion takes many slots, becomes visible at once, and holds up o
   expect(bench.apply({ type: "renew", ids: ["0000000000000001"], sentAt: 0 }).lifetimes).toEqual([60_000]);
   for (let keys = etcd.meta().keys; keys > 3 * SLOT_WORK_MAX; ) {
     const { header, count } = await etcd.range("\0", "\0", { count_only: true });
-    expect([header.revision, count, watch.events().length]).toEqual([before, 1_000, 0]);
+    expect([header!.revision!, count, watch.events().length]).toEqual([before, 1_000, 0]);
     const left = etcd.meta().keys; // The question takes one slot.
     expect(keys - left).toBe(SLOT_WORK_MAX);
     keys = left;
   }
   const { header, responses } = await etcd.finish(deletion);
-  expect(header.revision).toBe(before + 1);
-  expect([responses[0].response_delete_range.deleted, responses[2].response_delete_range.deleted]).toEqual([1_000, 0]);
-  expect(responses[3].response_range.kvs.map(({ key }) => text(key))).toEqual(["after"]);
-  expect((await later).header.revision).toBe(before + 2);
+  expect(header!.revision!).toBe(before + 1);
+  expect([responses?.[0]?.response_delete_range?.deleted, responses?.[2]?.response_delete_range?.deleted]).toEqual([
+    1_000, 0,
+  ]);
+  expect(responses?.[3]?.response_range?.kvs?.map(({ key }) => text(key))).toEqual(["after"]);
+  expect((await later).header!.revision!).toBe(before + 2);
   await eventually(() => expect(watch.events()).toHaveLength(1_002));
   expect(
     watch
@@ -55,7 +57,7 @@ test("a full quota raises the alarm, and a compaction gives the space back", asy
   expect(await alarms()).toMatchObject([{ alarm: "NOSPACE" }]);
 
   const { header } = await etcd.KV.DeleteRange(deleteRequest("k"), callOf());
-  const compaction = etcd.KV.Compact({ revision: header.revision, physical: true }, callOf());
+  const compaction = etcd.KV.Compact({ revision: header!.revision!, physical: true }, callOf());
   await etcd.advance(1_000);
   await compaction;
   expect(await alarms()).toEqual([]);
@@ -76,7 +78,7 @@ test("a watcher that stops reading gets nothing queued, and later misses nothing
   slow.drain();
   await progress;
   await eventually(() => expect(slow.responses.at(-1)).toMatchObject({ watch_id: -1n, header: { revision: 31 } }));
-  expect(slow.events().map(({ kv }) => kv.mod_revision)).toEqual(Array.from({ length: 30 }, (_, i) => i + 2));
+  expect(slow.events().map(({ kv }) => kv?.mod_revision)).toEqual(Array.from({ length: 30 }, (_, i) => i + 2));
 });
 
 test("a watcher whose history is compacted away is cancelled, and its neighbour goes on", async () => {
@@ -104,7 +106,7 @@ test("a revision that is too large for one response comes in fragments", async (
   await watch.create("k", "l", { prev_kv: true, fragment: true });
   await etcd.KV.DeleteRange(deleteRequest("k", "l"), callOf());
   await eventually(() => expect(watch.events()).toHaveLength(10));
-  expect(watch.responses.slice(1).map(({ events, fragment }) => [events.length, fragment])).toEqual([
+  expect(watch.responses.slice(1).map(({ events, fragment }) => [events?.length, fragment])).toEqual([
     [7, true],
     [3, false],
   ]);
@@ -120,5 +122,5 @@ test("a large range lets writes pass, and still shows the revision at which it b
   await etcd.put("k38", "new");
   expect(isAnswered).toBe(false);
   const { header, kvs } = await range;
-  expect([header.revision, kvs.length, kvs[28].value.length]).toEqual([31, 30, 50_000]);
+  expect([header!.revision!, kvs?.length, kvs?.[28]?.value?.length]).toEqual([31, 30, 50_000]);
 });

@@ -2,12 +2,12 @@
 import { expect, test } from "vitest";
 import { bytes, callOf, newBench, serve } from "./on-bench.ts";
 
-async function withLease(TTL) {
+async function withLease(TTL: number) {
   const bench = await newBench();
   const etcd = await serve(bench);
   await etcd.Lease.LeaseGrant({ ID: 1n, TTL }, callOf());
   await etcd.put("held", "v", { lease: 1n });
-  const renew = () => bench.apply({ type: "renew", ids: ["0000000000000001"], sentAt: Date.now() }).lifetimes[0];
+  const renew = () => bench.apply({ type: "renew", ids: ["0000000000000001"], sentAt: Date.now() }).lifetimes?.[0];
   return { bench, etcd, renew, isHeld: async () => (await etcd.range("held")).count === 1 };
 }
 
@@ -62,7 +62,7 @@ test("the keys of a large lease go in one revision, and 300 leases that end toge
 
 test("a lock passes to the next contender when the holder's lease ends, and a cancelled one leaves", async () => {
   const { etcd } = await withLease(2);
-  const lock = (lease, call = callOf()) => etcd.Lock.Lock({ name: bytes("lock"), lease }, call);
+  const lock = (lease: bigint, call = callOf()) => etcd.Lock.Lock({ name: bytes("lock"), lease }, call);
   for (const ID of [2n, 3n]) await etcd.Lease.LeaseGrant({ ID, TTL: 60 }, callOf());
   await lock(1n);
   const cancel = new AbortController();

@@ -31,7 +31,7 @@ test("a slow and interrupted import keeps revisions and leases, and watchers mus
 });
 
 test("each restore of one backup continues above what the cluster before it can have reached", async () => {
-  const restoreAfter = async (ms, cluster) => {
+  const restoreAfter = async (ms: number, cluster: string) => {
     const bench = await newBench();
     await (await serve(bench)).put("k", "v");
     expect((await serve(bench)).meta().revision).toBe(2);
@@ -43,7 +43,7 @@ test("each restore of one backup continues above what the cluster before it can 
   await expect(first.range("k", "", { revision: 2 })).rejects.toThrow(/compacted/);
   const { header } = await first.put("k", "lost");
   const second = await restoreAfter(2_000, "02");
-  expect(second.meta().revision).toBeGreaterThanOrEqual(header.revision + 99_000);
+  expect(second.meta().revision).toBeGreaterThanOrEqual(header!.revision! + 99_000);
   await second.advance(1_000);
   expect((await second.range("k")).kvs).toMatchObject([{ mod_revision: 2 }]);
 });

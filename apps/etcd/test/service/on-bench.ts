@@ -3,15 +3,17 @@ import { setImmediate as nextTurn } from "node:timers/promises";
 import { AppRejection, NarsesError, silentLogger } from "narses";
 import { createTestBench } from "narses/testing";
 import { onTestFinished, vi } from "vitest";
-import type { WatchResponse } from "../../src/protocol/messages.ts";
+import type { Event, PutRequest, RangeRequest, RequestOp, WatchResponse } from "../../src/protocol/messages.ts";
+import type { Call } from "../../src/protocol/service.ts";
 import { openService } from "../../src/service/index.ts";
-import { etcdApp } from "../../src/state-machine/index.ts";
+import { etcdApp, type Operation } from "../../src/state-machine/index.ts";
 
-export const bytes = (text) => Buffer.from(text, "latin1");
-export const text = (value) => Buffer.from(value ?? []).toString("latin1");
-const NONE = bytes("");
+export const bytes = (text: string) => Buffer.from(text, "latin1");
+export const text = (value?: Uint8Array) => Buffer.from(value ?? []).toString("latin1");
 
-export const putRequest = (key, value, more = {}) => ({
+type Bench = Awaited<ReturnType<typeof newBench>>;
+
+export const putRequest = (key: string, value: string, more = {}): PutRequest => ({
   key: bytes(key),
   value: bytes(value),
   lease: 0n,
@@ -20,8 +22,12 @@ export const putRequest = (key, value, more = {}) => ({
   ignore_lease: false,
   ...more,
 });
-export const deleteRequest = (key, end = "", prev_kv = false) => ({ key: bytes(key), range_end: bytes(end), prev_kv });
-export const rangeRequest = (key, end = "", more = {}) => ({
+export const deleteRequest = (key: string, end = "", prev_kv = false) => ({
+  key: bytes(key),
+  range_end: bytes(end),
+  prev_kv,
+});
+export const rangeRequest = (key: string, end = "", more = {}): RangeRequest => ({
   key: bytes(key),
   range_end: bytes(end),
   limit: 0,
@@ -37,7 +43,7 @@ export const rangeRequest = (key, end = "", more = {}) => ({
   max_create_revision: 0,
   ...more,
 });
-export const callOf = (more = {}) => ({
+export const callOf = (more = {}): Call => ({
   token: undefined,
   commonName: undefined,
   requireLeader: false,
@@ -46,14 +52,15 @@ export const callOf = (more = {}) => ({
 });
 
 /** Gives a bench the part of a mirror's interface that the service uses. */
-function mirrorOf(bench, clusterId) {
+function mirrorOf(bench: Bench, clusterId: string) {
   const listeners = new Set<() => void>();
   const mirror = {
     seq: 0,
     client: { epochs: { clusterId }, publicKey: new Uint8Array(32).fill(7) },
     sync: () => Promise.resolve(),
-    read: (read) => read({ store: bench.store, time: bench.time, seq: mirror.seq }),
-    onBlock(listener) {
+    read: (read: (context: object) => unknown): unknown =>
+      read({ store: bench.store, time: bench.time, seq: mirror.seq }),
+    onBlock(listener: () => void) {
       listeners.add(listener);
       return () => listeners.delete(listener);
     },
@@ -62,7 +69,7 @@ function mirrorOf(bench, clusterId) {
       mirror.seq++;
       for (const listener of listeners) listener();
     },
-    submit(operation) {
+    submit(operation: Operation): Promise<unknown> {
       try {
         return Promise.resolve({ result: bench.apply(operation) });
       } catch (error) {
@@ -79,7 +86,7 @@ function mirrorOf(bench, clusterId) {
 
 export const newBench = (genesis: unknown = null, guard = false) => createTestBench(etcdApp, { genesis, guard });
 
-export async function serve(bench, clusterId = "ab".repeat(32)) {
+export async function serve(bench: Bench, clusterId = "ab".repeat(32)) {
   // The gateway's clock is the bench's, unless a test says otherwise.
   const clock = vi.spyOn(Date, "now").mockImplementation(() => bench.time);
   const mirror = mirrorOf(bench, clusterId);
@@ -93,24 +100,22 @@ export async function serve(bench, clusterId = "ab".repeat(32)) {
     ...service,
     clock,
     meta: () => bench.query(null),
-    put: (key, value, more = {}, call = callOf()) => KV.Put(putRequest(key, value, more), call),
-    range: (key, end = "", more = {}, call = callOf()) => KV.Range(rangeRequest(key, end, more) as never, call),
-    txn: (success, compare = []) => KV.Txn({ compare, success, failure: [] }, callOf()),
-    compact: (revision) => KV.Compact({ revision, physical: false }, callOf()),
+    put: (key: string, value: string, more = {}, call = callOf()) => KV.Put(putRequest(key, value, more), call),
+    range: (key: string, end = "", more = {}, call = callOf()) => KV.Range(rangeRequest(key, end, more), call),
+    txn: (success: RequestOp[]) => KV.Txn({ compare: [], success, failure: [] }, callOf()),
+    compact: (revision: number) => KV.Compact({ revision, physical: false }, callOf()),
     /** Runs the timers of this much time, and lets the gateway react. */
-    async advance(ms) {
+    async advance(ms: number) {
       bench.advance(ms);
       mirror.announce();
       await nextTurn();
     },
-    /** Runs one slot, with the timers that are due. */
-    slot: () => mirror.submit({ type: "renew", ids: [], sentAt: 0 }),
     /** Runs the jobs that a call has started, and returns its answer. */
-    async finish(answer) {
+    async finish<T>(answer: Promise<T>) {
       await etcd.advance(0);
       return answer;
     },
-    async fill(prefix, count, more = {}) {
+    async fill(prefix: string, count: number, more = {}) {
       for (let first = 0; first < count; first += 100) {
         const length = Math.min(100, count - first);
         const puts = Array.from({ length }, (_, i) => ({
@@ -125,22 +130,22 @@ export async function serve(bench, clusterId = "ab".repeat(32)) {
       const stream = {
         responses: [] as WatchResponse[],
         isFull: false,
-        events: () => stream.responses.flatMap(({ events = [] }) => events),
-        create: (key, end = "", more = {}) =>
+        events: (): Event[] => stream.responses.flatMap(({ events = [] }) => events),
+        create: (key: string, end = "", more = {}): unknown =>
           inlet.receive({
             create_request: {
-              ...{ key: bytes(key), range_end: end === "" ? NONE : bytes(end), start_revision: 0, watch_id: 0n },
+              ...{ key: bytes(key), range_end: bytes(end), start_revision: 0, watch_id: 0n },
               ...{ progress_notify: false, filters: [], prev_kv: false, fragment: false, ...more },
             },
           }),
-        progress: () => inlet.receive({ progress_request: {} }),
+        progress: (): unknown => inlet.receive({ progress_request: {} }),
         drain() {
           stream.isFull = false;
           for (const drain of drains) drain();
         },
       };
       const inlet = service.Watch.Watch(call, {
-        send: (response) => stream.responses.push(response) > 0 && !stream.isFull,
+        send: (response): boolean => stream.responses.push(response) > 0 && !stream.isFull,
         onDrain: (listener) => void drains.push(listener),
         end: () => undefined,
       });

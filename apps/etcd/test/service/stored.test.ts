@@ -7,8 +7,8 @@ import { callOf, serve, text } from "./on-bench.ts";
 test("a state of format 1 keeps its history, lease, users and unfinished deletion", async () => {
   const bench = await benchWith(etcdApp, new URL("state-1.json.gz", import.meta.url));
   const etcd = await serve(bench);
-  const valueOf = async (key, revision = 0) =>
-    (await etcd.range(key, "", { revision })).kvs.map((kv) => text(kv.value));
+  const valueOf = async (key: string, revision = 0) =>
+    (await etcd.range(key, "", { revision })).kvs?.map((kv) => text(kv.value));
   expect([await valueOf("a", 2), await valueOf("a"), await valueOf("gone", 4), await valueOf("gone")]).toEqual([
     ["1"],
     ["2"],

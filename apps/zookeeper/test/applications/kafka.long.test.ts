@@ -98,7 +98,7 @@ test.runIf(hasKafka && IS_FULL)(
     for (const { cuts } of proxies) expect(cuts()).toBeGreaterThan(0);
     // The liar forges this text in the blocks that it sends.
     await (await Client.connect(ports[0])).must(create("/genuine", "value 1"));
-    const [, { data }] = await (await Client.connect(ports[1])).must(SYNC, getData("/genuine"));
-    expect([data, liar?.stdout]).toEqual(["value 1", expect.stringContaining("lied about a block")]);
+    const [, read] = await (await Client.connect(ports[1])).must(SYNC, getData("/genuine"));
+    expect([read?.data, liar?.stdout]).toEqual(["value 1", expect.stringContaining("lied about a block")]);
   },
 );

@@ -28,8 +28,8 @@ test.each(ENGINES)("%s: pipelined writes keep their order while the primary is k
   const paths = Array.from({ length: WRITES }, (_, index) => `/log/${index}-${String(index).padStart(10, "0")}`);
   expect((await Promise.all(replies)).map(({ path }) => path)).toEqual(paths);
   expect(writer.lastZxid - zxidAtKill).toBeGreaterThan(1_000);
-  const [, { names }] = await watcher.must(SYNC, getChildren("/log"));
-  expect(names).toHaveLength(WRITES);
+  const [, listed] = await watcher.must(SYNC, getChildren("/log"));
+  expect(listed?.names).toHaveLength(WRITES);
   expect(watcher.events).toEqual(paths.map((path) => `created ${path}`));
 });
 

@@ -38,9 +38,8 @@ test("with TLS, only a client with a certificate from the authority gets a sessi
     const line = `req -x509 ${key} -subj /CN=${name} -keyout ${name}.key -out ${name}.crt ${more}`;
     execFileSync("openssl", line.trim().split(" "), { cwd: directory, stdio: "pipe" });
   }
-  const [certFile, keyFile, trustedCaFile] = ["server.crt", "server.key", "ca.crt"].map((name) =>
-    join(directory, name),
-  );
+  const at = (name: string): string => join(directory, name);
+  const [certFile, keyFile, trustedCaFile] = [at("server.crt"), at("server.key"), at("ca.crt")];
   const { port } = await startInProcess({ certFile, keyFile, trustedCaFile });
   const file = (name: string): Buffer => readFileSync(join(directory, name));
   const socketOf = (user: string) =>

@@ -21,7 +21,8 @@ import { startInProcess } from "../support/in-process.ts";
 
 test("each kind of watch fires as often as it should, and before the answer that shows the change", async () => {
   const { port } = await startInProcess();
-  const [writer, once, lasting, recursive] = await Promise.all([0, 1, 2, 3].map(() => Client.connect(port)));
+  const open = () => Client.connect(port);
+  const [writer, once, lasting, recursive] = await Promise.all([open(), open(), open(), open()]);
   await writer.must(create("/a"));
   await once.pipeline([getData("/a", true), getChildren("/a", true), exists("/a/b", true), getData("/a/c", true)]);
   await lasting.must(call(OP.ADD_WATCH, "/a", 0));

@@ -7,10 +7,10 @@ import { create } from "./tree.ts";
 
 test("a state of format 1 keeps its nodes, counters, session and lifetimes", async () => {
   const bench = await benchWith(createZooKeeperApp(), new URL("state-1.json.gz", import.meta.url));
-  const node = (path) => nodeAt(bench.store, path);
+  const node = (path: string) => nodeAt(bench.store, path)!;
   const session = "0000000000000001";
   expect(statOf(node("/a"))).toMatchObject({ czxid: 2, mzxid: 3, pzxid: 5, version: 1, cversion: 2, numChildren: 2 });
-  expect(Buffer.alloc(70_000, 7).equals(dataOf(bench.store, node("/a")))).toBe(true);
+  expect(Buffer.alloc(70_000, 7).equals(dataOf(bench.store, node("/a"))!)).toBe(true);
   expect(node(`/${"é".repeat(150)}`).acl).toEqual([[31, "digest", "u:x="]]);
 
   bench.apply({ type: "write", session, generation: 0, identities: [], writes: [create("/a/s-", { flags: 2 })] });
@@ -18,7 +18,7 @@ test("a state of format 1 keeps its nodes, counters, session and lifetimes", asy
 
   const mortal = () => ["/a/lock", "/ttl", "/box"].filter((path) => node(path) !== undefined);
   expect(mortal()).toHaveLength(3);
-  for (const type of ["lease-tick", "reap"]) bench.apply({ type });
+  for (const type of ["lease-tick", "reap"] as const) bench.apply({ type });
   bench.advance(60_000);
   expect(mortal()).toEqual([]);
 });
