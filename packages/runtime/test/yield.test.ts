@@ -21,6 +21,7 @@ function executionOf(slotMs: number, executed: (seq: SeqNum) => void): Execution
   const options = {
     executor: { execute },
     blocks: { head: undefined, put: ignore },
+    state: {},
     pending: { executed: () => [] },
     admission: { doneNow: ignore },
     replies: { executed: ignore },
