@@ -40,12 +40,12 @@ export default tseslint.config(
     ],
     languageOptions: {
       parserOptions: {
+        // Every project costs the linter a whole program in memory, so all code for Node shares one.
         project: [
-          "packages/*/tsconfig.json",
-          "apps/*/tsconfig.json",
+          "test/tsconfig.lint.json",
+          "apps/docs/tsconfig.json",
           "apps/*/verify-page/tsconfig.json",
           "apps/*/explorer/tsconfig.json",
-          "test/tsconfig.json",
         ],
         tsconfigRootDir: import.meta.dirname,
       },
