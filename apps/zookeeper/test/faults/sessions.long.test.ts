@@ -17,7 +17,8 @@ test.each(ENGINES)("%s: pipelined writes keep their order while the primary is k
   const primary = await cluster.primary();
   const [writer, watcher] = [await Client.connect(ports[0]), await Client.connect(ports[1])];
   await writer.must(create("/log"));
-  await watcher.must(call(OP.ADD_WATCH, "/log", 1));
+  // Without the sync, the watcher's gateway may not have the node yet, and would report its creation.
+  await watcher.must(SYNC, call(OP.ADD_WATCH, "/log", 1));
   // The server numbers the nodes in the order of execution, and each name says when it was sent.
   const replies = Array.from({ length: WRITES }, (_, index) =>
     writer.send(create(`/log/${index}-`, "", MODE.SEQUENTIAL)),
