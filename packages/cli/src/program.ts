@@ -98,7 +98,8 @@ export async function runProgram(
     await program.parseAsync(first === "help" && words.length > 0 ? [...words, "--help"] : argv, { from: "user" });
     return runner.exit;
   } catch (error) {
-    if (!(error instanceof CommanderError)) throw error;
+    // The parser of an option may read a file, and fails like a command then.
+    if (!(error instanceof CommanderError)) return createOutput({ json: wantsJson, stdout, stderr, env }).fail(error);
     if (error.exitCode === 0) return EXIT.ok;
     if (wantsJson)
       stderr.write(
