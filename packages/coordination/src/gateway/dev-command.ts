@@ -41,7 +41,7 @@ interface Replicas {
 /** Creates the cluster, or loads the one that an earlier run has left. An option that is not given keeps its value. */
 async function clusterIn(directory: string, flags: Flags, service: Service): Promise<ClusterConfig> {
   const path = join(directory, "cluster.json");
-  const genesis = service.genesisOf(flags);
+  const genesis = (admin?: string): object => service.genesisOf(flags, admin);
   if (!existsSync(path)) {
     const { replicas = 1, engine = "pbft" } = flags;
     const options = { name: "dev", replicas, engine, genesis, port: await freePorts(replicas) };
@@ -49,7 +49,9 @@ async function clusterIn(directory: string, flags: Flags, service: Service): Pro
   }
   const cluster = await loadCluster(path);
   const held = { replicas: cluster.replicas.length, engine: cluster.engine ?? "pbft", genesis: cluster.genesis };
-  const asked = { ...flags, genesis: isDeepStrictEqual(genesis, service.genesisOf({})) ? undefined : genesis };
+  const isDefault = isDeepStrictEqual(genesis(), service.genesisOf({}));
+  // What the genesis takes from the admin's key stays as it is.
+  const asked = { ...flags, genesis: isDefault ? undefined : { ...(cluster.genesis as object), ...genesis() } };
   for (const field of ["replicas", "engine", "genesis"] as const) {
     if (asked[field] === undefined || isDeepStrictEqual(asked[field], held[field])) continue;
     const problem = `${directory} holds a cluster with ${field} ${JSON.stringify(held[field])}`;

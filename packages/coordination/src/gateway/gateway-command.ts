@@ -22,13 +22,14 @@ interface Flags extends GatewayFlags {
   readonly passphraseFile?: string;
 }
 
-function requireGatewayHome(home: string): void {
+/** @throws CommandError, which names the option `field`, if the directory lacks a key or a cluster file. */
+export function requireGatewayHome(home: string, field = "home"): void {
   const { key, cluster } = gatewayFiles(home);
   if (existsSync(key) && existsSync(cluster)) return;
   const first = gatewayHome(home, 0);
   const advice = existsSync(first) ? `pass ${first}` : "`init` creates one, which holds gateway.key and cluster.json";
-  const message = `--home ${home} is not the home directory of a gateway; ${advice}`;
-  throw new CommandError("CONFIG_INVALID", EXIT.setup, message, { field: "home", home });
+  const message = `--${field} ${home} is not the home directory of a gateway; ${advice}`;
+  throw new CommandError("CONFIG_INVALID", EXIT.setup, message, { field, home });
 }
 
 async function runGateway({ output, signal }: CommandContext, flags: Flags, service: Service): Promise<undefined> {

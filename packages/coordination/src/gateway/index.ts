@@ -1,6 +1,7 @@
 /** The parts of a gateway that do not depend on the service's protocol. */
-export { addressOption, formatAddress, type Address } from "./address.ts";
+export { addressOption, formatAddress, isLoopback, type Address } from "./address.ts";
 export { Conditions, type WaitOptions } from "./conditions.ts";
+export { requireGatewayHome } from "./gateway-command.ts";
 export { endWithParent } from "./lifetime.ts";
 export { openListener, type Listener } from "./listener.ts";
 export { whyPageIsRefused } from "./page-guard.ts";

@@ -12,7 +12,7 @@ import {
 import { createServiceCluster, describeTolerance, type ServiceCluster } from "./service-cluster.ts";
 import type { Service } from "./service.ts";
 
-/** A replica serves this many mirrors. */
+/** The most gateways that `init` creates. Each is a mirror, and the cost of more than these is not measured. */
 const GATEWAYS_MAX = 16;
 
 interface Flags extends InitFlags {
@@ -53,7 +53,7 @@ export function addInit(command: Command, runner: Runner, service: Service): voi
   ]);
   runner.run(command, async ({ output }, args, flags: Flags) => {
     const directory = argument(args, 0);
-    const options = { ...readInitOptions(flags), genesis: service.genesisOf(flags) };
+    const options = { ...readInitOptions(flags), genesis: (admin: string) => service.genesisOf(flags, admin) };
     const made = await createServiceCluster(directory, flags.gateways, options);
     const { created, clusterPath, adminKeyPath, adminPublicKey, homes, gateways } = made;
     const paths = { cluster: clusterPath, adminKey: adminKeyPath, replicas: homes, gateways };

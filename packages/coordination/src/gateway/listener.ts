@@ -1,7 +1,7 @@
 /** The port of a gateway. It does the TLS handshake, and hands each connection to the service's protocol. */
 import { once } from "node:events";
 import { createServer, type AddressInfo, type Server, type Socket } from "node:net";
-import { createServer as createTlsServer, TLSSocket } from "node:tls";
+import { createServer as createTlsServer, TLSSocket, type TlsOptions } from "node:tls";
 import { NarsesError, type Logger } from "narses";
 import { CommandError, EXIT, usage } from "narses/cli";
 import { formatAddress, isLoopback, type Address } from "./address.ts";
@@ -33,6 +33,8 @@ export interface ListenerOptions {
   readonly tls: TlsFlags;
   /** The protocols that TLS offers, with the preferred one first. */
   readonly protocols: readonly string[];
+  /** Whether the service asks every client for a token. It is undefined if the service has no tokens. */
+  readonly checksTokens?: boolean | undefined;
   readonly logger: Logger;
 }
 
@@ -69,18 +71,25 @@ function warnOfHandshakes(server: Server, logger: Logger): void {
   });
 }
 
+/** A gateway acts with its own key for whoever reaches it, so beyond loopback it must know its clients. */
+function requireProtection({ address, checksTokens }: ListenerOptions, secure: TlsOptions | undefined): void {
+  if (isLoopback(address.host) || (secure !== undefined && (secure.requestCert === true || checksTokens === true)))
+    return;
+  const [proof, flag] =
+    checksTokens === undefined ? ["with client certificates", "--trusted-ca-file"] : ["and tokens", "--tokens"];
+  const problem = `other machines could reach the gateway, so it needs TLS ${proof}`;
+  const advice = `pass --cert-file, --key-file and ${flag}, or listen on 127.0.0.1`;
+  throw usage(`--listen ${formatAddress(address)}: ${problem}; ${advice}`, "listen");
+}
+
 /**
- * Opens the port. A gateway acts with its own key for whoever reaches it, so beyond loopback it needs client
- * certificates.
+ * Opens the port.
  * @throws CommandError if the options are unsafe or wrong, and NarsesError PORT_IN_USE.
  */
-export async function openListener({ address, tls, protocols, logger }: ListenerOptions): Promise<Listener> {
+export async function openListener(options: ListenerOptions): Promise<Listener> {
+  const { address, tls, protocols, logger } = options;
   const secure = readTls(tls);
-  if (!isLoopback(address.host) && secure?.requestCert !== true) {
-    const advice = "pass --cert-file, --key-file and --trusted-ca-file, or listen on 127.0.0.1";
-    const problem = "other machines could reach the gateway, so it needs TLS with client certificates";
-    throw usage(`--listen ${formatAddress(address)}: ${problem}; ${advice}`, "listen");
-  }
+  requireProtection(options, secure);
   const tcp = { noDelay: true, keepAlive: true, keepAliveInitialDelay: KEEP_ALIVE_MS };
   const server =
     secure === undefined

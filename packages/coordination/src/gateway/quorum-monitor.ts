@@ -13,6 +13,7 @@ export class QuorumMonitor {
   readonly #closed = new AbortController();
   #timer: NodeJS.Timeout | undefined;
   #hasQuorum = true;
+  #contactAtMs = performance.now();
 
   constructor(mirror: Pick<Mirror, "sync">, logger: Logger) {
     this.#mirror = mirror;
@@ -22,6 +23,11 @@ export class QuorumMonitor {
 
   get hasQuorum(): boolean {
     return this.#hasQuorum;
+  }
+
+  /** The milliseconds since the mirror was last known to be up to date. */
+  get lastContactMs(): number {
+    return Math.round(performance.now() - this.#contactAtMs);
   }
 
   /** Calls the listener whenever a check fails, until `signal` aborts. */
@@ -43,8 +49,10 @@ export class QuorumMonitor {
 
   async #probe(): Promise<void> {
     const { signal } = this.#closed;
+    const askedAtMs = performance.now();
     try {
       await this.#mirror.sync({ timeoutMs: PROBE_TIMEOUT_MS, signal });
+      this.#contactAtMs = askedAtMs;
       if (!this.#hasQuorum) this.#logger.info({}, "the gateway reaches a quorum again");
       this.#hasQuorum = true;
     } catch (error) {

@@ -1,11 +1,19 @@
 /** Starts and stops a gateway: its mirror, and the service's protocol on its port. */
 import { basename, resolve } from "node:path";
-import { createFileLogger, follow, NarsesError, silentLogger, type Logger } from "narses";
+import {
+  createFileLogger,
+  follow,
+  NarsesError,
+  silentLogger,
+  type Logger,
+  type Mirror,
+  type StateMachine,
+} from "narses";
 import { CommandError, failureOf, integerOption, Option, type Command } from "narses/cli";
 import { addressOption, formatAddress, type Address } from "./address.ts";
 import { openListener, type Listener } from "./listener.ts";
 import { gatewayFiles } from "./service-cluster.ts";
-import type { Service } from "./service.ts";
+import type { GatewayParts, Service } from "./service.ts";
 import { addTlsOptions, type TlsFlags } from "./tls.ts";
 
 /** A gateway may start before its replicas, and waits this long for them. */
@@ -23,7 +31,8 @@ export interface GatewayFlags extends TlsFlags {
 /** Adds the options that `gateway` and `dev` share. */
 export function addGatewayOptions(command: Command, service: Service, logLevel: LogLevel): void {
   const address = { host: "127.0.0.1", port: service.port };
-  const listen = new Option("--listen <HOST:PORT>", "address for clients; beyond loopback, it needs --trusted-ca-file");
+  const needs = service.checksTokens === undefined ? "--trusted-ca-file" : "TLS and --tokens";
+  const listen = new Option("--listen <HOST:PORT>", `address for clients; beyond loopback, it needs ${needs}`);
   const level = new Option("--log-level <LEVEL>", "least severe message to log");
   addTlsOptions(command.addOption(listen.argParser(addressOption).default(address, formatAddress(address))));
   service.addServeOptions(command);
@@ -38,8 +47,14 @@ export const loggerOf = ({ logLevel, logFile }: GatewayFlags): Logger =>
   logLevel === "silent" ? silentLogger : createFileLogger(logFile ?? process.stderr.fd, logLevel);
 
 /** The port is opened before anything else starts, so that a wrong option or a port in use fails at once. */
-export const listenFor = ({ protocols }: Service, flags: GatewayFlags, logger: Logger): Promise<Listener> =>
-  openListener({ address: flags.listen, tls: flags, protocols, logger });
+export const listenFor = (service: Service, flags: GatewayFlags, logger: Logger): Promise<Listener> =>
+  openListener({
+    address: flags.listen,
+    tls: flags,
+    protocols: service.protocols,
+    checksTokens: service.checksTokens?.(flags),
+    logger,
+  });
 
 export interface GatewayOptions {
   readonly home: string;
@@ -72,19 +87,9 @@ function explainStop(home: string, cause: Error): CommandError {
   return new CommandError(code, exit, `the gateway ${home} has stopped, because its mirror did: ${message}`, data);
 }
 
-/**
- * Resolves when the gateway serves clients, which is after its first linearizable read.
- * @throws the errors of `follow`.
- * @example
- * const gateway = await startServiceGateway(service, { home, listener, flags: {}, logger, signal });
- * await gateway.stop();
- */
-export async function startServiceGateway(service: Service, options: GatewayOptions): Promise<RunningGateway> {
-  const { home, passphrase, listener, flags, logger, signal } = options;
+function followFrom(app: StateMachine, { home, passphrase, flags, logger, signal }: GatewayOptions): Promise<Mirror> {
   const { cluster, key, data } = gatewayFiles(home);
-  const createApp = await service.loadApp();
-  const app = createApp();
-  const mirror = await follow({
+  return follow({
     cluster,
     key,
     ...(passphrase !== undefined && { passphrase }),
@@ -98,7 +103,29 @@ export async function startServiceGateway(service: Service, options: GatewayOpti
   }).catch((error: unknown) => {
     throw explainStart(data, error);
   });
-  const parts = { name: basename(resolve(home)), mirror, app, listener, logger };
+}
+
+/**
+ * Resolves when the gateway serves clients, which is after its first linearizable read.
+ * @throws the errors of `follow`.
+ * @example
+ * const gateway = await startServiceGateway(service, { home, listener, flags: {}, logger, signal });
+ * await gateway.stop();
+ */
+export async function startServiceGateway(service: Service, options: GatewayOptions): Promise<RunningGateway> {
+  const { home, listener, flags, logger } = options;
+  const createApp = await service.loadApp();
+  const app = createApp();
+  const mirror = await followFrom(app, options);
+  const parts: GatewayParts = {
+    name: basename(resolve(home)),
+    home,
+    mirror,
+    app,
+    listener,
+    logger,
+    follow: (otherHome, otherApp, signal) => followFrom(otherApp, { ...options, home: otherHome, signal }),
+  };
   const stopServing = await service.serve(parts, flags).catch(async (error: unknown) => {
     await mirror.close();
     throw error;
@@ -106,7 +133,7 @@ export async function startServiceGateway(service: Service, options: GatewayOpti
   return {
     failed: new Promise((report) => void mirror.stopped.then((cause) => cause && report(explainStop(home, cause)))),
     stop: async () => {
-      stopServing();
+      await stopServing();
       await listener.close();
       await mirror.close();
     },

@@ -7,11 +7,15 @@ import type { Listener } from "./listener.ts";
 export interface GatewayParts {
   /** The gateway's default name, which is that of its home directory. */
   readonly name: string;
+  /** The gateway's home directory, in which the service may keep files of its own. */
+  readonly home: string;
   readonly mirror: Mirror;
   /** The instance of the state machine that the mirror runs. */
   readonly app: StateMachine;
   readonly listener: Listener;
   readonly logger: Logger;
+  /** Follows another cluster with the key and the cluster file in another gateway home. The caller closes the mirror. */
+  follow(home: string, app: StateMachine, signal: AbortSignal): Promise<Mirror>;
 }
 
 /** `GenesisFlags` and `ServeFlags` are the values of the service's own options, each of which is optional. */
@@ -25,11 +29,14 @@ export interface Service<GenesisFlags extends object = object, ServeFlags extend
   readonly protocols: readonly string[];
   /** Adds the options that `genesisOf` reads. */
   addGenesisOptions(command: Command): void;
-  genesisOf(flags: Partial<GenesisFlags>): unknown;
+  /** `admin` is the public key of the cluster's admin, in hex. */
+  genesisOf(flags: Partial<GenesisFlags>, admin?: string): object;
   /** Adds the options that `serve` reads. */
   addServeOptions(command: Command): void;
+  /** Returns whether the service asks every client for a token. TLS then needs no client certificates. */
+  checksTokens?(flags: Partial<ServeFlags>): boolean;
   /** Returns the address in the form that clients take. */
   endpointOf(listener: Listener): string;
   /** Serves clients on the listener, and returns a function that stops serving. */
-  serve(parts: GatewayParts, flags: Partial<ServeFlags>): Promise<() => void>;
+  serve(parts: GatewayParts, flags: Partial<ServeFlags>): Promise<() => void | Promise<void>>;
 }
