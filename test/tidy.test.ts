@@ -75,6 +75,7 @@ const sources = [
   ...filesUnder(join(root, "apps/kv/src")),
   ...filesUnder(join(root, "apps/etcd/src")),
   ...filesUnder(join(root, "apps/zookeeper/src")),
+  ...filesUnder(join(root, "apps/consul/src")),
   ...filesUnder(join(root, "apps/ledger/verify-page")),
   ...filesUnder(join(root, "apps/ledger/explorer")),
 ];
@@ -84,6 +85,7 @@ const tests = [
   ...filesUnder(join(root, "apps/kv/test")),
   ...filesUnder(join(root, "apps/etcd/test")),
   ...filesUnder(join(root, "apps/zookeeper/test")),
+  ...filesUnder(join(root, "apps/consul/test")),
   ...filesUnder(join(root, "test")),
   ...filesUnder(join(root, "bench")),
 ];

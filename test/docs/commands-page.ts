@@ -7,6 +7,7 @@ const PAGES = {
   "narses-ledger": "commands-ledger.md",
   "narses-etcd": "commands-etcd.md",
   "narses-zookeeper": "commands-zookeeper.md",
+  "narses-consul": "commands-consul.md",
   "narses-sim": "commands-simulator.md",
 };
 

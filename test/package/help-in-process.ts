@@ -3,12 +3,14 @@ import { runCommandLine as runNarses } from "@narses/cli";
 import { runCommandLine as runEtcd } from "../../apps/etcd/src/cli/program.ts";
 import { runCommandLine as runLedger } from "../../apps/ledger/src/cli/program.ts";
 import { runCommandLine as runZooKeeper } from "../../apps/zookeeper/src/cli/program.ts";
+import { runCommandLine as runConsul } from "../../apps/consul/src/cli/program.ts";
 import type { HelpOf } from "./command-flags.ts";
 
 const APPLICATIONS: Readonly<Record<string, typeof runLedger>> = {
   "narses-etcd": runEtcd,
   "narses-ledger": runLedger,
   "narses-zookeeper": runZooKeeper,
+  "narses-consul": runConsul,
 };
 
 export const helpInProcess: HelpOf = async (program, words) => {

@@ -32,6 +32,7 @@ export const PROGRAMS = {
   "program-narses": "packages/narses/src/main.ts",
   "program-narses-etcd": "apps/etcd/src/main.ts",
   "program-narses-zookeeper": "apps/zookeeper/src/main.ts",
+  "program-narses-consul": "apps/consul/src/main.ts",
   "program-narses-ledger": "apps/ledger/src/main.ts",
   "program-narses-sim": "packages/simulator/src/main.ts",
   "program-demo": "apps/ledger/src/demo/main.ts",

@@ -53,6 +53,7 @@ if (isPacking) {
       "@narses/etcd...",
       "--filter",
       "@narses/zookeeper...",
+      "@narses/consul...",
     ]);
   }
   run(process.execPath, [fileURLToPath(new URL("package.mjs", import.meta.url))]);

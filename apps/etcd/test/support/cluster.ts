@@ -19,6 +19,8 @@ export const GATEWAYS = [0, 1] as const;
 export interface Programs {
   readonly script: string;
   readonly liar: URL;
+  /** Returns further options for a gateway. */
+  readonly gatewayFlags?: (index: number) => readonly string[];
 }
 
 function amend(file: string, fields: object): void {
@@ -101,6 +103,10 @@ export class Cluster {
     return this.ids.length + index;
   }
 
+  homeOfGateway(index: number): string {
+    return this.#home(this.machineOfGateway(index));
+  }
+
   addressOfGateway(index: number): string {
     return `127.0.0.1:${this.#ports[this.machineOfGateway(index)]}`;
   }
@@ -117,7 +123,8 @@ export class Cluster {
 
   async startGateway(index: number): Promise<void> {
     const machine = this.machineOfGateway(index);
-    const child = await this.#serve("gateway", "--home", this.#home(machine), "--listen", this.addressOfGateway(index));
+    const flags = ["--listen", this.addressOfGateway(index), ...(this.#programs.gatewayFlags?.(index) ?? [])];
+    const child = await this.#serve("gateway", "--home", this.#home(machine), ...flags);
     this.#children.set(machine, child);
   }
 
@@ -145,6 +152,11 @@ export class Cluster {
   /** Holds back all bytes between these machines and the others, until `heal` is called. */
   partition(...machines: readonly number[]): void {
     this.#proxy.set((from, to) => machines.includes(from) !== machines.includes(to), { stalled: true });
+  }
+
+  /** Holds back all bytes that this machine exchanges with one replica, until `heal` is called. */
+  cutLink(machine: number, replica: number): void {
+    this.#proxy.set((from, to) => from === machine && to === replica, { stalled: true });
   }
 
   heal(): void {

@@ -32,9 +32,16 @@ function tell(lie: string): void {
   told.add(lie);
 }
 
-/** Changes the tests' values, which begin with "value", and leaves the block well-formed. */
+/** The text that the liar replaces in blocks, and a replacement of the same length, which leaves them well-formed. */
+let forgery: readonly [string, string] = ["value ", "forge "];
+
 const forgedBlock = (block: Uint8Array): Uint8Array =>
-  Buffer.from(Buffer.from(block).toString("latin1").replaceAll("value ", "forge "), "latin1");
+  Buffer.from(
+    Buffer.from(block)
+      .toString("latin1")
+      .replaceAll(...forgery),
+    "latin1",
+  );
 
 function forgedAnswer(answer: Answer): Answer {
   const { mark, hashes = [], blocks = [] } = answer;
@@ -44,6 +51,7 @@ function forgedAnswer(answer: Answer): Answer {
   }
   if (hashes.length + blocks.length === 0) return answer;
   tell("a block");
+  if (blocks.some((block) => Buffer.from(block).includes(forgery[0]))) tell("the text");
   return { ...answer, hashes: hashes.map((hash) => [...hash].reverse().join("")), blocks: blocks.map(forgedBlock) };
 }
 
@@ -80,7 +88,8 @@ function sabotaged(lie: "equivocate" | "forge-reply", transport: ReplicaTranspor
   return saboteur.tap(transport);
 }
 
-export async function runLiar(app: StateMachine): Promise<void> {
+export async function runLiar(app: StateMachine, own = forgery): Promise<void> {
+  forgery = own;
   await startReplica({
     home,
     app,

@@ -1,0 +1,45 @@
+/** Describes the Consul service to the generic commands and to those that all services share. */
+import { fileURLToPath } from "node:url";
+import { formatAddress, type Service } from "@narses/coordination/gateway";
+import type { StateMachine } from "narses";
+import { integerOption } from "narses/cli";
+import { createConsulApp, DATACENTER_DEFAULT, type ConsulGenesis } from "../state-machine/app.ts";
+import { QUOTA_BYTES_DEFAULT } from "../state-machine/work.ts";
+import { addServeOptions, datacenterOption, type ServeFlags } from "./options.ts";
+import { serve } from "./serve.ts";
+
+interface GenesisFlags {
+  readonly datacenter: string;
+  readonly quotaBytes: number;
+}
+
+export const CONSUL: Service<GenesisFlags, ServeFlags> = {
+  name: "narses-consul",
+  operation: "operation",
+  directory: "./consul",
+  script: fileURLToPath(
+    new URL(import.meta.url.endsWith(".ts") ? "../main.ts" : "../../bin/narses-consul.js", import.meta.url),
+  ),
+  port: 8500,
+  protocols: ["http/1.1"],
+  loadApp: () => Promise.resolve(createConsulApp as () => StateMachine),
+  addGenesisOptions: (command) => {
+    const quota = "size of the data at which writes are refused (default: 2 GiB)";
+    command
+      .option(
+        "--datacenter <NAME>",
+        `name of this cluster's datacenter (default: ${DATACENTER_DEFAULT})`,
+        datacenterOption,
+      )
+      .option("--quota-bytes <BYTES>", quota, integerOption(1, Number.MAX_SAFE_INTEGER));
+  },
+  genesisOf: ({ datacenter = DATACENTER_DEFAULT, quotaBytes = QUOTA_BYTES_DEFAULT }, admin): ConsulGenesis => ({
+    datacenter,
+    quotaBytes,
+    ...(admin !== undefined && { manager: admin }),
+  }),
+  addServeOptions,
+  checksTokens: ({ tokens }) => tokens !== undefined,
+  endpointOf: ({ address, isSecure }) => `${isSecure ? "https" : "http"}://${formatAddress(address)}`,
+  serve,
+};

@@ -1,0 +1,100 @@
+/** Serves DNS over UDP and TCP on one port. */
+import { createSocket, type Socket as UdpSocket } from "node:dgram";
+import { once } from "node:events";
+import { createServer, isIPv6, type AddressInfo, type Server, type Socket } from "node:net";
+import { formatAddress, type Address } from "@narses/coordination/gateway";
+import { NarsesError, type Logger } from "narses";
+import { answerMessage, type Resolve } from "./messages.ts";
+
+/** The most DNS connections over TCP. A further one is closed at once. */
+const DNS_CONNECTIONS_MAX = 1_024;
+/** A DNS connection is closed if nothing moves on it for this long. */
+const DNS_IDLE_MS = 10_000;
+/** If the system chooses the port for TCP, it may be taken for UDP. The gateway then tries this many others. */
+const PORT_ATTEMPTS = 8;
+
+export interface DnsServer {
+  readonly address: Address;
+  close(): void;
+}
+
+type Answerer = (message: Buffer, isTcp: boolean) => Promise<Buffer | undefined>;
+
+/** Answers the messages of a connection in order. It reads no further while the client does not take the answers. */
+async function serveConnection(socket: Socket, answer: Answerer): Promise<void> {
+  let unread = Buffer.alloc(0);
+  for await (const chunk of socket) {
+    unread = Buffer.concat([unread, chunk as Buffer]);
+    while (unread.length >= 2 && unread.length >= 2 + unread.readUInt16BE(0)) {
+      const end = 2 + unread.readUInt16BE(0);
+      const reply = await answer(unread.subarray(2, end), true);
+      if (reply === undefined) return;
+      unread = unread.subarray(end);
+      const length = Buffer.of(reply.length >> 8, reply.length & 0xff);
+      await new Promise((resolve) => socket.write(Buffer.concat([length, reply]), resolve));
+    }
+  }
+}
+
+async function bind({ host, port }: Address, attempts: number): Promise<readonly [Server, UdpSocket]> {
+  const tcp = createServer({ allowHalfOpen: true, noDelay: true });
+  let udp: UdpSocket | undefined;
+  try {
+    await once(tcp.listen({ host, port }), "listening");
+    const bound = tcp.address() as AddressInfo;
+    udp = createSocket(isIPv6(bound.address) ? "udp6" : "udp4");
+    await once(udp.bind(bound.port, bound.address), "listening");
+    return [tcp, udp];
+  } catch (error) {
+    tcp.close();
+    udp?.close();
+    const { code, message } = error as NodeJS.ErrnoException;
+    if (code === "EADDRINUSE" && port === 0 && attempts > 1) return bind({ host, port }, attempts - 1);
+    const address = formatAddress({ host, port });
+    const problem = `the gateway cannot serve DNS on ${address} (${message}); pass another address to --dns-listen, or --no-dns`;
+    throw new NarsesError(code === "EADDRINUSE" ? "PORT_IN_USE" : "CONFIG_INVALID", problem, { address });
+  }
+}
+
+/** @throws NarsesError PORT_IN_USE or CONFIG_INVALID if the address cannot be used. */
+export async function serveDns(address: Address, resolve: Resolve, logger: Logger): Promise<DnsServer> {
+  const [tcp, udp] = await bind(address, PORT_ATTEMPTS);
+  const noteDefect = (error: unknown): undefined => {
+    if (!(error instanceof NarsesError))
+      logger.error({ stack: (error as Error).stack }, "a DNS question failed unexpectedly; please report this defect");
+    return undefined;
+  };
+  const answer: Answerer = (message, isTcp) =>
+    answerMessage(message, isTcp, resolve).catch(
+      (error: unknown) => noteDefect(error) ?? answerMessage(message, isTcp, () => "SERVFAIL"),
+    );
+  const sockets = new Set<Socket>();
+  let isClosed = false;
+
+  udp.on("message", (message, client) => {
+    void answer(message, false).then((reply) => {
+      // Sending to port 0 throws. A client that has gone away is no error of the gateway.
+      if (reply !== undefined && !isClosed && client.port !== 0)
+        udp.send(reply, client.port, client.address, () => undefined);
+    });
+  });
+  tcp.maxConnections = DNS_CONNECTIONS_MAX;
+  tcp.on("connection", (socket) => {
+    sockets.add(socket);
+    socket.setTimeout(DNS_IDLE_MS, () => socket.destroy()).on("error", () => undefined);
+    void serveConnection(socket, answer)
+      .catch(() => undefined)
+      .then(() => sockets.delete(socket.destroy()));
+  });
+  for (const server of [tcp, udp])
+    server.on("error", ({ message }: Error) => logger.error({ problem: message }, "the DNS port failed"));
+  return {
+    address: { host: address.host, port: udp.address().port },
+    close() {
+      isClosed = true;
+      udp.close();
+      tcp.close();
+      for (const socket of sockets) socket.destroy();
+    },
+  };
+}

@@ -1,0 +1,79 @@
+/** The endpoints under /v1/agent/ that register services and checks with this gateway. */
+import { readCheck, readServiceWithChecks } from "../agent/definitions.ts";
+import { badRequest } from "../protocol/errors.ts";
+import { cutOutput, statusOf } from "../protocol/registrations.ts";
+import { checkShape, serviceFields } from "../protocol/shapes.ts";
+import type { ServiceSpec, Status } from "../state-machine/operations.ts";
+import {
+  EMPTY,
+  json,
+  readBody,
+  subjectOf,
+  switchOf,
+  type Call,
+  type Handler,
+  type Reply,
+  type Routes,
+} from "./call.ts";
+
+/** Makes the handler of a change, which answers with an empty body. */
+const change = (make: (call: Call) => Promise<void>): { readonly PUT: Handler } => ({
+  PUT: (call) => make(call).then(() => EMPTY),
+});
+
+const shapeOf = ({ gateway }: Call, service: ServiceSpec): object => ({
+  ...serviceFields(service),
+  Datacenter: gateway.datacenters.local.name,
+});
+
+function listServices(call: Call): Reply {
+  return json(Object.fromEntries(call.gateway.agent.services.map((service) => [service.id, shapeOf(call, service)])));
+}
+
+function listChecks({ gateway: { agent } }: Call): Reply {
+  const shapes = agent.checks.map((spec) => {
+    const service = spec.serviceId === "" ? undefined : agent.serviceOf(spec.serviceId);
+    return [spec.id, checkShape(agent.node.name, { spec }, service)];
+  });
+  return json(Object.fromEntries(shapes));
+}
+
+function setMaintenance(call: Call, serviceId: string): Promise<void> {
+  if (!call.query.get("enable")) throw badRequest("Missing value for enable");
+  const reason = switchOf(call, "enable") ? cutOutput(call.query.get("reason") ?? "") : undefined;
+  return call.gateway.agent.setMaintenance(serviceId, reason);
+}
+
+const report = (call: Call, status: Status): Promise<void> =>
+  call.gateway.agent.report(subjectOf(call, "check ID"), { status, output: call.query.get("note") ?? "" });
+
+function update(call: Call): Promise<void> {
+  const { text, output } = readBody(call, (fields) => ({ text: fields.text("Status"), output: fields.text("Output") }));
+  const status = statusOf(text);
+  if (status === undefined) throw badRequest(`Invalid check status: '${text}'`);
+  return call.gateway.agent.report(subjectOf(call, "check ID"), { status, output });
+}
+
+export const AGENT_ROUTES: Routes = {
+  "/v1/agent/services": { GET: listServices },
+  "/v1/agent/service/": {
+    GET: (call) => json(shapeOf(call, call.gateway.agent.serviceOf(subjectOf(call, "service ID")))),
+  },
+  "/v1/agent/service/register": change((call) =>
+    call.gateway.agent.register(readBody(call, readServiceWithChecks), switchOf(call, "replace-existing-checks")),
+  ),
+  "/v1/agent/service/deregister/": change((call) =>
+    call.gateway.agent.deregisterService(subjectOf(call, "service ID")),
+  ),
+  "/v1/agent/service/maintenance/": change((call) => setMaintenance(call, subjectOf(call, "service ID"))),
+  "/v1/agent/maintenance": change((call) => setMaintenance(call, "")),
+  "/v1/agent/checks": { GET: listChecks },
+  "/v1/agent/check/register": change((call) =>
+    call.gateway.agent.register({ services: [], checks: [readBody(call, readCheck)] }),
+  ),
+  "/v1/agent/check/deregister/": change((call) => call.gateway.agent.deregisterCheck(subjectOf(call, "check ID"))),
+  "/v1/agent/check/pass/": change((call) => report(call, "passing")),
+  "/v1/agent/check/warn/": change((call) => report(call, "warning")),
+  "/v1/agent/check/fail/": change((call) => report(call, "critical")),
+  "/v1/agent/check/update/": change(update),
+};

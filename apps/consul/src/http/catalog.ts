@@ -1,0 +1,144 @@
+/** The endpoints under /v1/catalog/. */
+import { badRequest, ConsulError, unsupported } from "../protocol/errors.ts";
+import type { Fields } from "../protocol/fields.ts";
+import { checkMeta, checkSize, cutOutput, readService, readStatus } from "../protocol/registrations.ts";
+import { catalogServiceShape, nodeShape, serviceShape, type Instance } from "../protocol/shapes.ts";
+import { hasPairs, hasTag } from "../service/instances.ts";
+import { nodeOf, nodes, services, servicesOn, type NodeRecord } from "../state-machine/catalog-records.ts";
+import { compareText, fold } from "../state-machine/names.ts";
+import { CHECKS_MAX, type CheckSpec, type Registration, type ServiceSpec } from "../state-machine/operations.ts";
+import { TOPIC } from "../state-machine/topics.ts";
+import type { View } from "../state-machine/work.ts";
+import { datacenterOf, json, nodeMetaOf, readBody, subjectOf, type Call, type Reply, type Routes } from "./call.ts";
+import { answerTopic } from "./reads.ts";
+
+function readCheck(fields: Fields, node: string): CheckSpec {
+  if (fields.isSet("Definition"))
+    throw unsupported("a check's Definition", "register the check with the gateway that is to run it");
+  const own = fields.text("Node") || node;
+  if (fold(own) !== fold(node)) throw new ConsulError(500, `check node "${own}" does not match node "${node}"`);
+  fields.ignore("ServiceName", "ServiceTags", "CreateIndex", "ModifyIndex");
+  const name = fields.text("Name");
+  const id = fields.text("CheckID") || name;
+  if (id === "") throw badRequest("Missing check name");
+  return checkSize("check", {
+    id,
+    name,
+    serviceId: fields.text("ServiceID"),
+    type: fields.text("Type"),
+    notes: fields.text("Notes"),
+    status: readStatus(fields),
+    output: cutOutput(fields.text("Output")),
+  });
+}
+
+function readCatalogService(fields: Fields): ServiceSpec {
+  fields.ignore("CreateIndex", "ModifyIndex", "Datacenter", "ContentHash");
+  return readService(fields, "Service");
+}
+
+function nodeNameIn(fields: Fields): string {
+  const name = checkSize("name", fields.text("Node"));
+  if (name === "") throw new ConsulError(500, "Must provide node");
+  return name;
+}
+
+function readRegistration(fields: Fields): Registration {
+  const name = nodeNameIn(fields);
+  const keepsNode = fields.flag("SkipNodeUpdate");
+  const address = fields.text("Address");
+  if (address === "" && !keepsNode) throw new ConsulError(500, "Must provide address if SkipNodeUpdate is not set");
+  const own = { id: fields.text("ID"), name, address, taggedAddresses: fields.pairs("TaggedAddresses") };
+  const node = checkSize("node", { ...own, meta: checkMeta(fields.pairs("NodeMeta")) });
+  const read = (check: Fields): CheckSpec => readCheck(check, name);
+  const checks = [fields.objects("Checks", read), fields.object("Check", read) ?? []].flat();
+  if (checks.length > CHECKS_MAX) throw badRequest(`a registration has at most ${CHECKS_MAX} checks`);
+  return { type: "register", node, keepsNode, service: fields.object("Service", readCatalogService) ?? null, checks };
+}
+
+async function register(call: Call): Promise<Reply> {
+  const [registration, datacenter] = readBody(
+    call,
+    (fields) => [readRegistration(fields), fields.text("Datacenter")] as const,
+  );
+  return json(await datacenterOf(call, datacenter).submit(registration));
+}
+
+async function deregister(call: Call): Promise<Reply> {
+  const { datacenter, ...subject } = readBody(call, (fields) => {
+    fields.ignore("Address");
+    const [service, check] = [fields.text("ServiceID"), fields.text("CheckID")];
+    return { node: nodeNameIn(fields), service, check, datacenter: fields.text("Datacenter") };
+  });
+  return json(await datacenterOf(call, datacenter).submit({ type: "deregister", ...subject }));
+}
+
+/** Returns the nodes that have the metadata of the query, by their stored ids. */
+export function selectNodes(call: Call, { store }: View): Map<string, NodeRecord> {
+  const wanted = nodeMetaOf(call);
+  const rows = nodes.all(store).filter(({ value }) => hasPairs(value.spec.meta, wanted));
+  return new Map(rows.map(({ id, value }) => [id, value]));
+}
+
+/** Answers with the instances of a service that have the tags and the metadata of the query. */
+export function answerInstances(
+  call: Call,
+  shape: (instances: readonly Instance[], datacenter: string) => unknown,
+): Promise<Reply> {
+  const name = subjectOf(call, "service name");
+  const [tags, meta] = [call.query.getAll("tag"), nodeMetaOf(call)];
+  const matches = (instance: Instance): boolean =>
+    tags.every((tag) => hasTag(instance, tag)) && hasPairs(instance.node.spec.meta, meta);
+  return answerTopic(call, TOPIC.service(name), (view, datacenter) =>
+    shape(datacenter.instancesOf(view, name).instances.filter(matches), datacenter.name),
+  );
+}
+
+function tagsByService(call: Call, view: View): object {
+  const selected = selectNodes(call, view);
+  const tags = new Map<string, Set<string>>();
+  for (const { id, value } of services.all(view.store)) {
+    if (!selected.has(id.slice(0, id.indexOf("/")))) continue;
+    const known = tags.get(value.spec.name) ?? new Set();
+    for (const tag of value.spec.tags) known.add(tag);
+    tags.set(value.spec.name, known);
+  }
+  const names = [...tags.keys()].sort(compareText);
+  return Object.fromEntries(names.map((name) => [name, [...(tags.get(name) ?? [])]]));
+}
+
+function answerNode(call: Call, asMap: boolean): Promise<Reply> {
+  const name = subjectOf(call, "node name");
+  return answerTopic(call, TOPIC.node(name), ({ store }, datacenter) => {
+    const node = nodeOf(store, name);
+    if (node === undefined) return null;
+    const shapes = servicesOn(store, name).map((service) => [service.spec.id, serviceShape(service)] as const);
+    const Services = asMap ? Object.fromEntries(shapes) : shapes.map(([, shape]) => shape);
+    return { Node: nodeShape(node, datacenter.name), Services };
+  });
+}
+
+function listNodes(call: Call): Promise<Reply> {
+  return answerTopic(call, TOPIC.nodes, (view, { name }) =>
+    Array.from(selectNodes(call, view).values(), (node) => nodeShape(node, name)),
+  );
+}
+
+function listInstances(call: Call): Promise<Reply> {
+  return answerInstances(call, (instances, datacenter) =>
+    instances.map(({ node, service }) => catalogServiceShape(node, service, datacenter)),
+  );
+}
+
+export const CATALOG_ROUTES: Routes = {
+  "/v1/catalog/register": { PUT: register },
+  "/v1/catalog/deregister": { PUT: deregister },
+  "/v1/catalog/datacenters": {
+    GET: ({ gateway: { datacenters } }) => json([datacenters.local.name, ...datacenters.others]),
+  },
+  "/v1/catalog/nodes": { GET: listNodes },
+  "/v1/catalog/node/": { GET: (call) => answerNode(call, true) },
+  "/v1/catalog/node-services/": { GET: (call) => answerNode(call, false) },
+  "/v1/catalog/services": { GET: (call) => answerTopic(call, TOPIC.services, (view) => tagsByService(call, view)) },
+  "/v1/catalog/service/": { GET: listInstances },
+};

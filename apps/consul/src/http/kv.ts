@@ -1,0 +1,152 @@
+/** The endpoints under /v1/kv/. */
+import { badRequest, ConsulError } from "../protocol/errors.ts";
+import { parseUint64 } from "../protocol/fields.ts";
+import { entryJson } from "../protocol/shapes.ts";
+import type { Result } from "../service/waiting-queries.ts";
+import {
+  entriesUnder,
+  entryOf,
+  indexOfAbsence,
+  indexOfDeletions,
+  KEYS,
+  valueOf,
+  type Entry,
+} from "../state-machine/entries.ts";
+import { KEY_LENGTH_MAX, type Step } from "../state-machine/operations.ts";
+import type { View } from "../state-machine/work.ts";
+import { datacenterOf, json, subjectOf, type Call, type Reply, type Routes } from "./call.ts";
+import { answerRead } from "./reads.ts";
+
+/** The largest answer about a prefix. A larger one gets status 500. */
+const ANSWER_BYTES_MAX: number = 128 << 20;
+const NO_BYTES = new Uint8Array();
+/** A browser must show a raw value as text, whatever it holds. */
+const RAW_HEADERS = {
+  "content-type": "text/plain",
+  "x-content-type-options": "nosniff",
+  "content-security-policy": "sandbox",
+};
+/** Keys of at most this many characters are stored in the order of their bytes. */
+const ORDERED_KEY_LENGTH = 66;
+
+export function checkKey(key: string): string {
+  if (key.length > KEY_LENGTH_MAX)
+    throw badRequest(`the key has ${key.length} characters, and the most is ${KEY_LENGTH_MAX}`);
+  return key;
+}
+
+/** An index that is too large for a number matches no entry, and neither does the one that stands for it. */
+export const indexFrom = (decimal: string): number => Math.min(Number.MAX_SAFE_INTEGER, Number(decimal));
+
+/** A longer text cannot be the id of a session, and is cut to keep operations small. */
+export const sessionFrom = (text: string): string =>
+  text
+    .slice(0, 64)
+    .toLowerCase()
+    .replace(/\P{ASCII}/gu, "?");
+
+interface Listed {
+  readonly key: string;
+  readonly text: string;
+}
+
+function inKeyOrder(items: Listed[]): string[] {
+  if (items.some(({ key }) => key.length > ORDERED_KEY_LENGTH))
+    items.sort((a, b) => Buffer.compare(Buffer.from(a.key), Buffer.from(b.key)));
+  return items.map(({ text }) => text);
+}
+
+function readOne(view: View, key: string, isRaw: boolean): Result {
+  const entry = entryOf(view, key);
+  if (entry === undefined) return { index: indexOfAbsence(view, key), body: undefined };
+  const value = valueOf(view, entry);
+  return { index: entry.modifyIndex, body: isRaw ? value : `[${entryJson(entry, value)}]` };
+}
+
+/** `list` returns undefined for an entry that the answer leaves out. */
+function readMany(view: View, prefix: string, list: (entry: Entry) => Listed | undefined): Result {
+  let index = indexOfDeletions(view, prefix);
+  const items: Listed[] = [];
+  let bytes = 0;
+  for (const entry of entriesUnder(view, prefix)) {
+    index = Math.max(index, entry.modifyIndex);
+    const item = list(entry);
+    if (item === undefined) continue;
+    bytes += item.text.length;
+    if (bytes > ANSWER_BYTES_MAX)
+      throw new ConsulError(
+        500,
+        `the answer would have more than ${ANSWER_BYTES_MAX} bytes; ask for a narrower prefix`,
+      );
+    items.push(item);
+  }
+  return { index, body: items.length === 0 ? undefined : `[${inKeyOrder(items).join(",")}]` };
+}
+
+function readKeys(view: View, prefix: string, separator: string): Result {
+  const seen = new Set<string>();
+  const { index, body } = readMany(view, prefix, (entry) => {
+    const at = separator === "" ? -1 : entry.key.indexOf(separator, prefix.length);
+    const key = at < 0 ? entry.key : entry.key.slice(0, at + separator.length);
+    if (seen.has(key)) return undefined;
+    seen.add(key);
+    return { key, text: JSON.stringify(key) };
+  });
+  // The list of all keys exists even when it is empty.
+  return { index, body: body ?? (prefix === "" ? "[]" : undefined) };
+}
+
+function get(call: Call): Promise<Reply> {
+  const { query } = call;
+  const key = checkKey(call.rest);
+  const topic = KEYS + key;
+  if (query.has("keys")) {
+    const separator = query.get("separator") ?? query.get("seperator") ?? "";
+    return answerRead(call, { topic, isPrefix: true, read: (view) => readKeys(view, key, separator) });
+  }
+  if (query.has("recurse")) {
+    const read = (view: View): Result =>
+      readMany(view, key, (entry) => ({ key: entry.key, text: entryJson(entry, valueOf(view, entry)) }));
+    return answerRead(call, { topic, isPrefix: true, read });
+  }
+  subjectOf(call, "key name");
+  const isRaw = query.has("raw");
+  return answerRead(call, { topic, read: (view) => readOne(view, key, isRaw), ...(isRaw && { headers: RAW_HEADERS }) });
+}
+
+function numberOf({ query }: Call, name: string): string {
+  const text = query.get(name) ?? "0";
+  const decimal = parseUint64(text);
+  if (decimal !== undefined) return decimal;
+  const problem = /^\d+$/.test(text) ? "value out of range" : "invalid syntax";
+  throw new ConsulError(500, `strconv.ParseUint: parsing ${JSON.stringify(text)}: ${problem}`);
+}
+
+/** Returns the option that chooses the verb, of which a request may have one. */
+function choiceOf<Name extends string>({ query }: Call, names: readonly Name[]): Name | undefined {
+  const [first, second] = names.filter((name) => query.has(name));
+  if (second !== undefined) throw badRequest(`Conflicting flags: ${first} and ${second}`);
+  return first;
+}
+
+async function submit(call: Call, step: Omit<Step, "key" | "index">): Promise<Reply> {
+  const key = checkKey(step.verb === "delete-tree" ? call.rest : subjectOf(call, "key name"));
+  const index = indexFrom(numberOf(call, "cas"));
+  return json(await datacenterOf(call).submit({ type: "write", step: { ...step, key, index } }));
+}
+
+function put(call: Call): Promise<Reply> {
+  const choice = choiceOf(call, ["cas", "acquire", "release"] as const);
+  const verb = choice === undefined ? "set" : ({ cas: "cas", acquire: "lock", release: "unlock" } as const)[choice];
+  const session = sessionFrom(call.query.get("acquire") ?? call.query.get("release") ?? "");
+  if (session === "" && (verb === "lock" || verb === "unlock")) throw new ConsulError(500, "missing session");
+  return submit(call, { verb, value: call.body, flags: numberOf(call, "flags"), session });
+}
+
+function remove(call: Call): Promise<Reply> {
+  const choice = choiceOf(call, ["recurse", "cas"] as const);
+  const verb = choice === undefined ? "delete" : ({ recurse: "delete-tree", cas: "delete-cas" } as const)[choice];
+  return submit(call, { verb, value: NO_BYTES, flags: "0", session: "" });
+}
+
+export const KV_ROUTES: Routes = { "/v1/kv/": { GET: get, PUT: put, DELETE: remove } };

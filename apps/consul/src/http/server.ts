@@ -1,0 +1,165 @@
+/** Serves the HTTP API: it checks who asks, reads the body within its limits, and sends the handler's answer. */
+import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
+import { whyPageIsRefused, type Listener } from "@narses/coordination/gateway";
+import { parse, stringify } from "lossless-json";
+import type { Logger } from "narses";
+import type { Tokens } from "narses/cli";
+import { badRequest, ConsulError, translate } from "../protocol/errors.ts";
+import { VALUE_BYTES_MAX } from "../state-machine/operations.ts";
+import { JSON_TYPE, type Gateway, type Reply } from "./call.ts";
+import { checkOptions, routeOf } from "./router.ts";
+import { TXN_BYTES_MAX } from "./txn.ts";
+
+/** The most bytes of all request bodies that a gateway holds at once. A further request gets status 429. */
+const BODIES_BYTES_MAX: number = 128 << 20;
+/** The time in which a client must send its whole request. */
+const REQUEST_MS = 60_000;
+/** A connection is closed if nothing moves on it for this long, which is more than the longest wait of a query. */
+const IDLE_MS = 660_000;
+/** The most bytes of a request's line and headers. The longest key fits, even if all its bytes are escaped. */
+const HEAD_BYTES_MAX: number = 48 << 10;
+
+const METHODS = ["GET", "PUT", "POST", "DELETE"] as const;
+const NO_BODY = Buffer.alloc(0);
+const TEXT_HEADERS = { "content-type": "text/plain; charset=utf-8", "x-content-type-options": "nosniff" };
+
+function decodePath(encoded: string): string {
+  try {
+    return decodeURIComponent(encoded);
+  } catch {
+    throw badRequest("the path must be UTF-8, and each % in it must begin an escape such as %25");
+  }
+}
+
+/** Returns whether the client may write. */
+function authenticate({ headers }: IncomingMessage, query: URLSearchParams, tokens: Tokens | undefined): boolean {
+  if (tokens === undefined) return true;
+  const token =
+    query.get("token") || headers["x-consul-token"] || /^Bearer +(\S+)/i.exec(headers.authorization ?? "")?.[1];
+  if (typeof token !== "string") throw new ConsulError(403, "Permission denied: send a token in X-Consul-Token");
+  const role = tokens.roleOf(token);
+  if (role === undefined) throw new ConsulError(403, "ACL not found");
+  return role !== "reader";
+}
+
+function tooLarge(bytes: number, limit: number): ConsulError {
+  const see = "See https://www.consul.io/docs/agent/config/config-files#kv_max_value_size.";
+  return new ConsulError(413, `Request body(${bytes} bytes) too large, max size: ${limit} bytes. ${see}`);
+}
+
+function indented(reply: Reply): Reply {
+  if (reply.headers["content-type"] !== JSON_TYPE) return reply;
+  return { ...reply, body: `${stringify(parse(Buffer.from(reply.body).toString()), undefined, 4)}\n` };
+}
+
+class Server {
+  readonly #gateway: Gateway;
+  readonly #tokens: Tokens | undefined;
+  readonly #logger: Logger;
+  #bodiesBytes = 0;
+
+  constructor(gateway: Gateway, tokens: Tokens | undefined, logger: Logger) {
+    this.#gateway = gateway;
+    this.#tokens = tokens;
+    this.#logger = logger;
+  }
+
+  async serve(request: IncomingMessage, response: ServerResponse): Promise<void> {
+    const held = { bytes: 0 };
+    const { status, headers, body } = await this.#answer(request, response, held).catch((error) =>
+      this.#explain(error),
+    );
+    this.#bodiesBytes -= held.bytes;
+    const policy = this.#tokens === undefined ? "allow" : "deny";
+    response.writeHead(status, {
+      ...headers,
+      "x-consul-default-acl-policy": policy,
+      "content-length": Buffer.byteLength(body),
+    });
+    response.end(body);
+  }
+
+  #explain(error: unknown): Reply {
+    const known = translate(error);
+    if (known === undefined)
+      this.#logger.error({ stack: (error as Error).stack }, "a request failed unexpectedly; please report this defect");
+    return {
+      status: known?.status ?? 500,
+      headers: TEXT_HEADERS,
+      body: known?.message ?? "the gateway has a defect; see its log",
+    };
+  }
+
+  async #answer(request: IncomingMessage, response: ServerResponse, held: { bytes: number }): Promise<Reply> {
+    const refusal = whyPageIsRefused(request);
+    if (refusal !== undefined) throw new ConsulError(403, refusal);
+    const [, encoded = "", search] = /^([^?]*)\??(.*)$/s.exec(request.url ?? "") ?? [];
+    const query = new URLSearchParams(search);
+    const mayWrite = authenticate(request, query, this.#tokens);
+    const requireWriter = (): void => {
+      if (!mayWrite) throw new ConsulError(403, "Permission denied: this token may only read");
+    };
+    const path = decodePath(encoded);
+    const { route, rest } = routeOf(path);
+    const method = METHODS.find((known) => known === request.method);
+    const handler = method && route[method];
+    if (handler === undefined) {
+      response.setHeader("allow", METHODS.filter((known) => known in route).join(","));
+      throw new ConsulError(405, `method ${request.method} not allowed`);
+    }
+    checkOptions(query);
+    if (method !== "GET" && route.mayOnlyRead !== true) requireWriter();
+    const limit = path === "/v1/txn" ? TXN_BYTES_MAX : VALUE_BYTES_MAX;
+    const body = method === "PUT" || method === "POST" ? await this.#readBody(request, limit, held) : NO_BODY;
+    const onClose = (listener: () => void): void =>
+      void (request.socket.destroyed ? listener() : response.once("close", listener));
+    const reply = await handler({ gateway: this.#gateway, path, rest, query, body, requireWriter, onClose });
+    return query.has("pretty") ? indented(reply) : reply;
+  }
+
+  /** After a refusal, the rest of the body is read and dropped, so that the client gets to see the answer. */
+  #readBody(request: IncomingMessage, limit: number, held: { bytes: number }): Promise<Buffer> {
+    return new Promise((resolve, reject) => {
+      const declared = Number(request.headers["content-length"] ?? 0);
+      if (declared > limit) throw tooLarge(declared, limit);
+      const chunks: Buffer[] = [];
+      const refuse = (error: ConsulError): void => {
+        request.off("data", take);
+        chunks.length = 0;
+        reject(error);
+      };
+      const take = (chunk: Buffer): void => {
+        if (held.bytes + chunk.length > limit) return refuse(tooLarge(held.bytes + chunk.length, limit));
+        if (this.#bodiesBytes + chunk.length > BODIES_BYTES_MAX)
+          return refuse(new ConsulError(429, "too many writes are waiting in the gateway; try again later"));
+        held.bytes += chunk.length;
+        this.#bodiesBytes += chunk.length;
+        chunks.push(chunk);
+      };
+      request.on("data", take).once("end", () => resolve(Buffer.concat(chunks)));
+      request.once("error", () => refuse(badRequest("the connection closed before the body was complete")));
+    });
+  }
+}
+
+/** Serves the API on the listener's connections. Returns a function that stops the server, but not the listener. */
+export function serveHttp(
+  listener: Listener,
+  gateway: Gateway,
+  tokens: Tokens | undefined,
+  logger: Logger,
+): () => void {
+  const server = new Server(gateway, tokens, logger);
+  const options = {
+    requestTimeout: REQUEST_MS,
+    headersTimeout: REQUEST_MS,
+    keepAliveTimeout: 0,
+    maxHeaderSize: HEAD_BYTES_MAX,
+  };
+  const http = createServer(options, (request, response) => void server.serve(request, response));
+  http.timeout = IDLE_MS;
+  // Node enforces the timeouts of requests only after this event.
+  http.emit("listening");
+  listener.accept((socket) => http.emit("connection", socket));
+  return () => void http.close();
+}

@@ -1,0 +1,71 @@
+/** Executes prepared queries. One that finds no healthy instance fails over to other datacenters. */
+import { NarsesError } from "narses";
+import type { Instance } from "../protocol/shapes.ts";
+import { fold } from "../state-machine/names.ts";
+import type { QuerySpec } from "../state-machine/operations.ts";
+import { findQuery } from "../state-machine/queries.ts";
+import type { Datacenter } from "./datacenter.ts";
+import type { Datacenters } from "./datacenters.ts";
+import { hasPairs, hasTag, healthOf, shuffled } from "./instances.ts";
+
+export interface Execution {
+  readonly query: QuerySpec;
+  /** The datacenter of the instances. Without any, it is the last one that answered. */
+  readonly datacenter: string;
+  readonly instances: readonly Instance[];
+  /** The number of other datacenters that were tried. */
+  readonly failovers: number;
+}
+
+function matches(query: QuerySpec, instance: Instance): boolean {
+  const health = healthOf(instance, query.ignoredChecks);
+  return (
+    (query.onlyPassing ? health === "passing" : health !== "critical") &&
+    query.tags.every((tag) => (tag.startsWith("!") ? !hasTag(instance, tag.slice(1)) : hasTag(instance, tag))) &&
+    hasPairs(instance.node.spec.meta, query.nodeMeta) &&
+    hasPairs(instance.service.spec.meta, query.serviceMeta)
+  );
+}
+
+function instancesIn(datacenter: Datacenter, query: QuerySpec): Instance[] {
+  const { instances } = datacenter.read((view) => datacenter.instancesOf(view, query.service));
+  return shuffled(instances.filter((instance) => matches(query, instance)));
+}
+
+/** The gateway measures no distances, so the "nearest" datacenters are the first ones in its options. */
+function failoverOrder(all: Datacenters, home: Datacenter, { nearestN, datacenters }: QuerySpec): Set<string> {
+  const others = [all.local.name, ...all.others].filter((name) => name !== home.name);
+  return new Set([...others.slice(0, nearestN), ...datacenters.map(fold).filter((name) => others.includes(name))]);
+}
+
+/** Returns undefined if the datacenter does not answer in time. */
+async function askOther(other: Datacenter, query: QuerySpec, allowsStale: boolean): Promise<Instance[] | undefined> {
+  try {
+    if (!allowsStale) await other.sync();
+    return instancesIn(other, query);
+  } catch (error) {
+    if (error instanceof NarsesError) return undefined;
+    throw error;
+  }
+}
+
+/** Returns undefined if `home` has no such query. Unless `allowsStale` is set, the caller must have synced `home`. */
+export async function execute(
+  all: Datacenters,
+  home: Datacenter,
+  idOrName: string,
+  allowsStale: boolean,
+): Promise<Execution | undefined> {
+  const query = home.read(({ store }) => findQuery(store, idOrName))?.spec;
+  if (query === undefined) return undefined;
+  let found = { datacenter: home.name, instances: instancesIn(home, query) };
+  let failovers = 0;
+  for (const name of failoverOrder(all, home, query)) {
+    if (found.instances.length > 0) break;
+    failovers++;
+    const other = all.find(name);
+    const instances = other && (await askOther(other, query, allowsStale));
+    if (instances !== undefined) found = { datacenter: name, instances };
+  }
+  return { query, ...found, failovers };
+}

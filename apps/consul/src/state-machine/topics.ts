@@ -1,0 +1,53 @@
+/**
+ * A topic is something that a query can wait for, such as one service. Each has the index of its last change.
+ *
+ * The topic of something deleted is retired: it is kept until enough others have followed it. A topic that is not
+ * stored has the floor as its index. Invariant: the floor is at least the index of every forgotten topic, so no index
+ * ever falls.
+ */
+import { partOf } from "./names.ts";
+import type { View, Work } from "./work.ts";
+
+/** The most deletions whose indexes are remembered one by one. All replicas must use the same value. */
+const RETIRED_TOPICS_MAX = 4_096;
+
+export const TOPIC_INDEXES = "index/";
+
+export const TOPIC = {
+  nodes: "nodes",
+  services: "services",
+  checks: "checks",
+  sessions: "sessions",
+  queries: "queries",
+  node: (name: string): string => `node/${partOf(name)}`,
+  service: (name: string): string => `service/${partOf(name)}`,
+} as const;
+
+export const indexOfTopic = ({ store, meta }: View, topic: string): number =>
+  (store.get(TOPIC_INDEXES + topic) as number | undefined) ?? meta.floor;
+
+/** Makes the operation count as a change, and tells the gateways to look at a topic. */
+export function announce(work: Work, topic: string): void {
+  work.meta.index = work.index;
+  work.topics.push(topic);
+}
+
+/** Gives each topic the index of this operation. */
+export function touch(work: Work, ...topics: readonly string[]): void {
+  for (const topic of topics) {
+    announce(work, topic);
+    work.store.put(TOPIC_INDEXES + topic, work.index);
+  }
+}
+
+/** Stores the last index of a topic whose subject is gone, and forgets the oldest such topic. */
+export function retire({ store, meta }: Work, topic: string, index: number): void {
+  const slot = `retired/${meta.retired++ % RETIRED_TOPICS_MAX}`;
+  const [oldTopic, oldIndex = 0] = (store.get(slot) ?? []) as [string?, number?];
+  if (oldTopic !== undefined && store.get(TOPIC_INDEXES + oldTopic) === oldIndex) {
+    store.delete(TOPIC_INDEXES + oldTopic);
+    meta.floor = Math.max(meta.floor, oldIndex);
+  }
+  store.put(slot, [topic, index]);
+  store.put(TOPIC_INDEXES + topic, index);
+}

@@ -1,0 +1,86 @@
+/** What one operation works on: the store, the counters, and the list of what it has changed. */
+import { AppRejection, type AppReader, type AppStore, type OrderedReader, type OrderedStore, type Table } from "narses";
+import type { Context } from "./operations.ts";
+
+const META_KEY = "meta";
+
+/** The quota of a cluster whose genesis names none. */
+export const QUOTA_BYTES_DEFAULT: number = 2 ** 31;
+
+/** A deletion of a whole prefix whose keys are hidden, but not all removed yet. */
+export interface Sweep {
+  readonly prefix: string;
+  /** It hides the entries with a lower era. */
+  readonly era: number;
+  readonly index: number;
+  /** The stored name at which the removal continues. */
+  readonly from: string;
+}
+
+export interface Meta {
+  readonly datacenter: string;
+  readonly quotaBytes: number;
+  /** The public keys, in hex, that may change the registrations of every node. */
+  managers: readonly string[];
+  /** The index of the last change. */
+  index: number;
+  /** The size of all records, which the quota limits. */
+  bytes: number;
+  /** The number of topics that were ever retired, and the index of all topics that are not stored. */
+  retired: number;
+  floor: number;
+  /** The number of prefixes that were ever deleted. */
+  era: number;
+  sweeps: readonly Sweep[];
+  /** The number of leases that were ever granted. */
+  leases: number;
+  /** The cluster in which the state was last served. */
+  cluster: string | null;
+}
+
+export const metaOf = (store: AppReader): Meta => store.get(META_KEY) as Meta;
+export const saveMeta = (store: AppStore, meta: Meta): void => store.put(META_KEY, meta);
+
+export interface View {
+  readonly store: OrderedReader;
+  readonly meta: Meta;
+}
+
+export interface Work extends View {
+  readonly store: OrderedStore;
+  readonly context: Context;
+  /** The index that all changes of this operation get. */
+  readonly index: number;
+  /** The topics whose waiting queries a gateway must look at. They are neither hashed nor stored. */
+  readonly topics: string[];
+}
+
+/** The gateway turns each code into an HTTP status, and sends the message as the body. */
+export type RefusalCode = "INVALID" | "FORBIDDEN" | "BUSY" | "FAILED";
+
+export const refusal = (code: RefusalCode, message: string): AppRejection => new AppRejection(code, message);
+
+export function checkQuota({ meta }: Work): void {
+  if (meta.bytes < meta.quotaBytes) return;
+  throw refusal("FAILED", `the datacenter has used its quota of ${meta.quotaBytes} bytes; delete keys or services`);
+}
+
+const sizeOf = (record: unknown): number => (record === undefined ? 0 : JSON.stringify(record).length);
+
+/** Stores a record, or deletes it if it is undefined, and counts its size. */
+export function save<Value>({ store, meta }: Work, table: Table<Value>, id: string, record: Value | undefined): void {
+  meta.bytes += sizeOf(record) - sizeOf(table.get(store, id));
+  if (record === undefined) table.delete(store, id);
+  else table.put(store, id, record);
+}
+
+/** What a client sees of every record besides its own fields. */
+export interface Indexes {
+  readonly createIndex: number;
+  readonly modifyIndex: number;
+}
+
+export const indexesAfter = ({ index }: Work, old: Indexes | undefined): Indexes => ({
+  createIndex: old?.createIndex ?? index,
+  modifyIndex: index,
+});

@@ -1,0 +1,131 @@
+/** Tests the DNS port, and prepared queries across two datacenters. */
+import type { Answer } from "dns-packet";
+import { expect, test } from "vitest";
+import { eventually } from "../../../etcd/test/support/processes.ts";
+import { ask, askOverTcp, dataOf, decoded, exchange, questionOf, type Api } from "../support/api.ts";
+import { startGateway, startInProcess, startLoneReplica } from "../support/in-process.ts";
+
+const register = (api: Api, Service: object, Status = "passing", Node = "ext") =>
+  api.put("catalog/register", {
+    Node,
+    Address: "10.0.0.1",
+    Service,
+    Check: { Name: `of-${JSON.stringify(Service)}`, ServiceID: (Service as { ID: string }).ID, Status },
+  });
+
+test("each kind of address gives its own records, and critical instances are left out", async () => {
+  const api = await startInProcess();
+  const port = await api.dnsPort();
+  await register(
+    api,
+    { ID: "a", Service: "web", Port: 1, Tags: ["v1.2"], Weights: { Passing: 9, Warning: 3 } },
+    "warning",
+  );
+  await register(api, { ID: "b", Service: "web", Port: 2, Address: "2001:db8::1" });
+  await register(api, { ID: "c", Service: "web", Port: 3, Address: "10.0.0.3" }, "critical");
+  await register(api, { ID: "d", Service: "far", Port: 4, Address: "db.example.com" });
+  await register(api, { ID: "e", Service: "odd", Port: 5 }, "passing", "no host name");
+  const data = async (name: string, type = "A") => dataOf((await ask(port, `${name}.consul`, type)).answers);
+  const v6 = "20010db8000000000000000000000001.addr.dc1";
+
+  expect(await data("WEB.Service")).toEqual(["10.0.0.1"]);
+  expect([await data("web.service", "AAAA"), await data(v6, "AAAA")]).toEqual([["2001:db8::1"], ["2001:db8::1"]]);
+  expect(await data("v1.2.web.service", "SRV")).toEqual([
+    { priority: 1, weight: 3, port: 1, target: "ext.node.dc1.consul" },
+  ]);
+  expect(await data("_web._tcp", "SRV")).toContainEqual({ priority: 1, weight: 1, port: 2, target: `${v6}.consul` });
+  expect((await ask(port, "far.service.consul")).answers).toMatchObject([{ type: "CNAME", data: "db.example.com" }]);
+  expect(await data("odd.service", "SRV")).toMatchObject([{ target: "0a000001.addr.dc1.consul" }]);
+  const codes = ["ext.node.consul", "service.consul", "x.consul", "web.service.nowhere.consul", "example.com"];
+  const answers = await Promise.all(codes.map((name) => ask(port, name, "AAAA")));
+  expect(answers.map(({ rcode }) => rcode)).toEqual(["NOERROR", "NOERROR", "NXDOMAIN", "NXDOMAIN", "REFUSED"]);
+});
+
+test("a large answer is truncated to what the client can take, and is whole over TCP", async () => {
+  const api = await startInProcess();
+  const port = await api.dnsPort();
+  await Promise.all(
+    Array.from({ length: 80 }, (_, i) =>
+      register(api, { ID: `w${i}`, Service: "web", Address: `10.0.1.${i}`, Port: 80 }),
+    ),
+  );
+  const edns = [{ type: "OPT", name: ".", udpPayloadSize: 1_232 } as Answer];
+  for (const [limit, additionals] of [
+    [512, []],
+    [1_232, edns],
+  ] as const) {
+    const answer = await exchange(port, questionOf("web.service.consul", "A", [...additionals]));
+    expect([decoded(answer).flag_tc, answer.length <= limit, answer.length > limit - 40]).toEqual([true, true, true]);
+  }
+  const whole = await askOverTcp(port, "web.service.consul", "SRV");
+  expect([whole.flag_tc, whole.answers?.length, whole.additionals?.length]).toEqual([false, 80, 80]);
+});
+
+test("a malformed packet gets FORMERR or no answer, and the port goes on", async () => {
+  const port = await (await startInProcess()).dnsPort();
+  const good = questionOf("consul.service.consul");
+  const withBytes = (at: number, ...bytes: number[]) =>
+    Buffer.from(good).fill(Buffer.from(bytes), at, at + bytes.length);
+  const [pointerLoop, manyQuestions, notUtf8] = [
+    withBytes(12, 0xc0, 12),
+    withBytes(4, 0xff, 0xff),
+    withBytes(13, 0xff),
+  ];
+  for (const packet of [good.subarray(0, 20), pointerLoop, manyQuestions, notUtf8])
+    expect(decoded(await exchange(port, packet))).toMatchObject({ id: 7, rcode: "FORMERR" });
+  expect(decoded(await exchange(port, withBytes(2, 0x28))).rcode).toBe("NOTIMP");
+  const [tooShort, anAnswer] = [good.subarray(0, 5), withBytes(0, 0, 9, 0x80)];
+  expect(decoded(await exchange(port, tooShort, anAnswer, good))).toMatchObject({
+    id: 7,
+    answers: [{ data: "127.0.0.1" }],
+  });
+});
+
+test("a prepared query fails over in its order, and a datacenter that is down is named", {
+  timeout: 120_000,
+}, async () => {
+  const [near, far, never] = await Promise.all(
+    ["dc1", "dc2", "dc3"].map((datacenter) => startLoneReplica({ datacenter })),
+  );
+  await never!.replica.stop();
+  const peer = [
+    { name: "dc3", home: never!.homes[1] },
+    { name: "dc2", home: far!.homes[1] },
+  ];
+  const api = await startGateway(near!.homes[0], { peer });
+  const port = await api.dnsPort();
+  await eventually(() => api.put("kv/key?dc=dc2", "far"));
+  expect([(await api.get("kv/key")).status, (await api.get("kv/key?dc=dc2&raw")).text]).toEqual([404, "far"]);
+  await api.put("catalog/register", {
+    Datacenter: "dc2",
+    Node: "ext",
+    Address: "10.2.0.1",
+    Service: { Service: "web" },
+  });
+  await register(api, { ID: "a", Service: "web", Tags: ["canary"] });
+  const query = {
+    Name: "web",
+    Service: { Service: "web", Failover: { NearestN: 1, Datacenters: ["unknown", "dc2"] } },
+  };
+  const { ID } = await api.put("query", query, "POST");
+  expect((await api.get("query/web/execute")).json).toMatchObject({ Datacenter: "dc1", Failovers: 0 });
+  await api.put(`query/${ID}`, { ...query, Service: { ...query.Service, Tags: ["!canary"] } });
+  expect((await api.get(`query/${ID}/execute`)).json).toMatchObject({
+    Datacenter: "dc2",
+    Failovers: 2,
+    Nodes: [{ Node: { Datacenter: "dc2" } }],
+  });
+  for (const name of ["web.query.consul", "web.service.dc2.consul"])
+    expect(dataOf((await ask(port, name)).answers)).toEqual(["10.2.0.1"]);
+
+  await far!.replica.stop();
+  await eventually(async () => expect((await ask(port, "web.service.dc2.consul")).rcode).toBe("SERVFAIL"));
+  for (const dc of ["dc2", "dc3"])
+    expect(await api.get(`kv/key?dc=${dc}`)).toMatchObject({
+      status: 500,
+      text: expect.stringMatching(`^No path to datacenter.*${dc}`),
+    });
+  expect((await api.get("query/web/execute")).json).toMatchObject({ Nodes: [], Failovers: 2 });
+  await api.put(`query/${ID}`, "", "DELETE");
+  expect((await api.get("query")).json).toEqual([]);
+});

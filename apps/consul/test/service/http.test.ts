@@ -1,0 +1,126 @@
+/** Tests what an HTTP client sees after bad input, and with tokens. */
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { readTokens } from "narses/cli";
+import { expect, test } from "vitest";
+import { temporaryDirectory } from "../../../etcd/test/support/processes.ts";
+import { parseDuration } from "../../src/protocol/durations.ts";
+import { startInProcess } from "../support/in-process.ts";
+
+const NO_SESSION = "11111111-1111-1111-1111-111111111111";
+const service = (more: object) => ({ Name: "web", ...more });
+
+const REFUSALS: [request: string, body: unknown, status: number, text: string][] = [
+  ["PUT kv/k?flags=18446744073709551616", "", 500, "value out of range"],
+  ["PUT kv/k?flags=-1", "", 500, "invalid syntax"],
+  ["PUT kv/k?cas=1&acquire=x", "", 400, "Conflicting flags"],
+  [`PUT kv/k?acquire=${NO_SESSION}`, "", 500, `invalid session "${NO_SESSION}"`],
+  [`PUT kv/${"k".repeat(4_097)}`, "", 400, "the most is 4096"],
+  ["PUT kv/%ff", "", 400, "UTF-8"],
+  ["POST kv/k", "", 405, "method POST not allowed"],
+  ["GET kv/k?index=x", undefined, 400, "Invalid index"],
+  ["GET kv/k?index=1&wait=5", undefined, 400, "Invalid wait time"],
+  ["GET kv/k?stale&consistent", undefined, 400, "conflicting semantics"],
+  ["PUT txn", "[{", 400, "Request decode failed"],
+  ["PUT txn", "[".repeat(200_000), 400, "Request decode failed"],
+  ["PUT txn", [{ KV: { Verb: "set", Key: "k", Value: "!" } }], 400, "not base64"],
+  ["PUT txn", [{ KV: { Verb: "set", Key: "k", Value: btoa("x".repeat(524_289)) } }], 413, "too large"],
+  ["PUT txn", [{ Node: { Verb: "get" } }], 400, "transactions on nodes"],
+  ["PUT session/create", "{", 400, "Request decode failed"],
+  ["PUT session/create", { Checks: ["none"] }, 500, "Missing check 'none' registration"],
+  ["PUT agent/service/register", "", 400, "Request decode failed: EOF"],
+  ["PUT agent/service/register", service({ Port: 65_536 }), 400, "Port must be"],
+  [
+    "PUT agent/service/register",
+    `{"Name":"web","Extra":${"[".repeat(9_000)}${"]".repeat(9_000)}}`,
+    400,
+    "the field Extra",
+  ],
+  ["PUT agent/service/register", service({ Tags: ["x".repeat(50_000)] }), 400, "the most is 49152"],
+  ["PUT agent/service/register", service({ Connect: { SidecarService: {} } }), 400, "the service mesh"],
+  ["PUT agent/service/register", service({ Check: { Args: ["/bin/true"], Interval: "1s" } }), 400, "script checks"],
+  ["PUT agent/service/register", service({ Check: { HTTP: "file:///tmp/x", Interval: "1s" } }), 400, "must be a URL"],
+  ["PUT agent/service/register", service({ Checks: Array(33).fill({ TTL: "1s" }) }), 400, "at most 32 checks"],
+  ["PUT agent/check/register", { Name: "serfHealth", TTL: "1s" }, 400, "belongs to the gateway"],
+  ["PUT agent/check/register", { Name: "c", ServiceID: "none", TTL: "1s" }, 500, 'ServiceID "none" does not exist'],
+  ["PUT agent/check/pass/none", "", 404, 'Unknown check ID "none"'],
+  ["PUT agent/force-leave/gateway-0", "", 500, "is alive"],
+  ["POST query", { Service: { Service: "web" }, Template: { Type: "name_prefix_match" } }, 400, "the field Template"],
+  ["GET query/none/execute", undefined, 404, "Query not found"],
+  ["GET health/service/web?filter=Service.Port==1", undefined, 400, "the option ?filter"],
+  ["GET catalog/nodes?near=_agent", undefined, 400, "the option ?near"],
+  ["GET agent/connect/ca/roots", undefined, 501, "the service mesh"],
+  ["PUT acl/bootstrap", "", 501, "--tokens"],
+  ["GET snapshot", undefined, 501, "narses-consul snapshot save"],
+];
+
+test("bad input is refused with its cause, and changes nothing", async () => {
+  const api = await startInProcess();
+  const before = await api.get("agent/self");
+  for (const [request, body, status, text] of REFUSALS) {
+    const [method, path] = request.split(" ") as [string, string];
+    expect(await api.call(method, path, body), request.slice(0, 80)).toMatchObject({
+      status,
+      text: expect.stringContaining(text),
+    });
+  }
+  const chunked = await api.call("PUT", "kv/k", Buffer.alloc(4 << 20), { "transfer-encoding": "chunked" });
+  expect(chunked.status).toBe(413);
+  expect((await api.call("GET", "kv/k", undefined, { origin: "https://example.com" })).status).toBe(403);
+  expect((await api.get("agent/self")).json).toEqual(before.json);
+});
+
+test("flags above 2^63 and the largest value keep every bit, also in a transaction", async () => {
+  const api = await startInProcess();
+  const value = "abcd".repeat(128 << 10);
+  await api.put("kv/a?flags=16210313421097356768", value);
+  const txn = `[{"kv":{"verb":"set","key":"b","flags":18446744073709551615,"value":"${btoa(value)}"}},{"KV":{"Verb":"get-tree"}}]`;
+  const { text, json } = await api.call("PUT", "txn?pretty", txn);
+  expect(text.match(/(?<="Flags": )\d+/g)).toEqual([
+    "18446744073709551615",
+    "16210313421097356768",
+    "18446744073709551615",
+  ]);
+  expect(json.Results.map(({ KV }: { KV: { Value: string } }) => KV.Value && atob(KV.Value) === value)).toEqual([
+    null,
+    true,
+    true,
+  ]);
+});
+
+test("names that mean something to JavaScript stay plain names", async () => {
+  const api = await startInProcess();
+  await api.put("agent/service/register", '{"Name":"__proto__","Tags":["\\ud800"],"Meta":{"__proto__":"x"}}');
+  expect((await api.get("catalog/services")).text).toBe('{"__proto__":["\ufffd"],"consul":[]}');
+  expect((await api.get("agent/services")).text).toContain('"Meta":{"__proto__":"x"}');
+});
+
+test("with tokens, a reader may only read, and a client without a known token may do nothing", async () => {
+  const [reader, writer, file] = ["r".repeat(24), "w".repeat(24), join(temporaryDirectory(), "tokens")];
+  writeFileSync(file, `reader ${reader}\nwriter ${writer}\n`, { mode: 0o600 });
+  const api = await startInProcess({ tokens: readTokens(file) });
+  const statusesWith = async (headers: object) => {
+    const txn = (Verb: string) => api.call("PUT", "txn", [{ KV: { Verb, Key: "k" } }], headers);
+    const calls = [
+      api.call("GET", "catalog/nodes", undefined, headers),
+      txn("get-tree"),
+      txn("set"),
+      api.call("DELETE", "kv/k", "", headers),
+    ];
+    return (await Promise.all(calls)).map(({ status }) => status);
+  };
+  expect(await statusesWith({})).toEqual([403, 403, 403, 403]);
+  expect(await statusesWith({ "x-consul-token": "x".repeat(24) })).toEqual([403, 403, 403, 403]);
+  expect(await statusesWith({ "x-consul-token": reader })).toEqual([200, 200, 403, 403]);
+  expect(await statusesWith({ authorization: `Bearer ${writer}` })).toEqual([200, 200, 200, 200]);
+});
+
+test.each([
+  ["15.0s", 15e9],
+  ["1.7195606231689453s", 1_719_560_623],
+  ["1h30m", 5_400e9],
+  ["15000ms", 15e9],
+  ["15", undefined],
+  ["1s ", undefined],
+  ["", undefined],
+])("the duration %j has %s nanoseconds", (text, ns) => expect(parseDuration(text)).toBe(ns));

@@ -1,0 +1,28 @@
+/** Opens the first format of the service's state. Never write the sample again: a new format gets a new one. */
+import { expect, test } from "vitest";
+import { benchWith } from "../../../etcd/test/support/stored-state.ts";
+import { InstanceCache } from "../../src/service/instances.ts";
+import { createConsulApp } from "../../src/state-machine/app.ts";
+import { checkOf } from "../../src/state-machine/catalog-records.ts";
+import { indexOfAbsence, valueOf } from "../../src/state-machine/entries.ts";
+import { findQuery } from "../../src/state-machine/queries.ts";
+import { helpersOf } from "./bench.ts";
+
+test("a state of format 1 keeps its keys, lock, catalog, query and unfinished deletion", async () => {
+  const { bench, view, entry } = helpersOf(
+    await benchWith(createConsulApp(), new URL("state-1.json.gz", import.meta.url)),
+  );
+  expect(entry("é".repeat(150))).toMatchObject({ flags: "18446744073709551615" });
+  expect(Buffer.alloc(70_000, 7).equals(valueOf(view(), entry("large")!))).toBe(true);
+  expect(entry("lock")).toMatchObject({ lockIndex: 1, holder: { session: "00000000-0000-0000-0000-000000000001" } });
+  expect([entry("tree/99"), indexOfAbsence(view(), "tree/99")]).toEqual([undefined, view().meta.index]);
+  expect(findQuery(bench.store, "near")?.spec.datacenters).toEqual(["dc2"]);
+  const [web] = new InstanceCache().of(view(), "web").instances;
+  expect(web?.checks.map(({ spec }) => spec.id)).toEqual(["serfHealth", "alive"]);
+
+  for (const type of ["lease-tick", "sweep"] as const) bench.apply({ type });
+  bench.advance(11_000);
+  expect(checkOf(bench.store, "n1", "serfHealth")?.spec.status).toBe("critical");
+  expect(entry("lock")?.holder).toBeNull();
+  expect(bench.store.keys({ prefix: "kv/tree/" })).toEqual([]);
+});
