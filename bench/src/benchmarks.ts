@@ -3,6 +3,7 @@ import { basename, join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import { complexity, complexitySeconds } from "./complexity/run.ts";
 import { observeEnvironment } from "./environment.ts";
+import { consulService, consulServiceSeconds } from "./load/consul-service.ts";
 import { etcdService, etcdServiceSeconds } from "./load/etcd-service.ts";
 import { latency, latencySeconds } from "./load/latency.ts";
 import { ledger, ledgerSeconds } from "./load/ledger.ts";
@@ -78,6 +79,12 @@ const ETCD_SERVICE: Benchmark = {
   seconds: etcdServiceSeconds,
   run: onProgram(etcdService),
 };
+const CONSUL_SERVICE: Benchmark = {
+  name: "consul",
+  title: "narses-consul beside three Consul servers",
+  seconds: consulServiceSeconds,
+  run: onProgram(consulService),
+};
 const ZOOKEEPER_SERVICE: Benchmark = {
   name: "zookeeper",
   title: "narses-zookeeper beside three ZooKeeper servers",
@@ -95,6 +102,7 @@ export const BENCHMARKS: readonly Benchmark[] = [
   MIRRORS,
   ETCD_SERVICE,
   ZOOKEEPER_SERVICE,
+  CONSUL_SERVICE,
   STATE,
 ];
 /** The benchmarks that `bench all` and `bench reference` run. */

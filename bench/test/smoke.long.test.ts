@@ -113,6 +113,14 @@ describe("benchmarks", () => {
     expect(targets).toHaveLength(4);
   });
 
+  test("consul measures writes, reads, DNS and wakings through a gateway with both engines", async () => {
+    await bench("consul", "--tiny", "--out", join(directory, "consul"));
+    const { metrics, targets } = stored("consul");
+    for (const name of ["Raft writes", "Raft DNS answers", "PBFT reads", "PBFT wakings"])
+      expect(metrics[`${name} CPU`]?.value).toBeGreaterThan(0);
+    expect(targets).toHaveLength(6);
+  });
+
   test("no message bypasses the relay", () => {
     const { metrics } = stored("targets");
     expect(metrics["n = 4, 50 ms apart, p50"]?.value).toBeGreaterThan(5 * 50);

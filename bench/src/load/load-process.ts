@@ -8,6 +8,7 @@ import { clusterId } from "@narses/wire";
 import { benchApp } from "../app.ts";
 import { baseline } from "./baseline.ts";
 import { cometClient } from "./cometbft-client.ts";
+import { consulClients } from "./consul-client.ts";
 import { etcdClient } from "./etcd-client.ts";
 import { etcdKeysClient } from "./etcd-keys-client.ts";
 import { generate, type LoadClient } from "./generator.ts";
@@ -22,6 +23,7 @@ let clients: readonly LoadClient[] = [];
 let connected: readonly AppClient[] = [];
 let mirrors: readonly Mirror[] = [];
 let peerReaders: readonly LoadClient[] = [];
+let resolvers: readonly LoadClient[] = [];
 let notifiers: readonly LoadClient[] = [];
 
 const connectTo = (cluster: ClusterConfig, options: Pick<ConnectOptions, "limits"> = {}): Promise<AppClient> =>
@@ -81,6 +83,7 @@ async function follow({ cluster, mirrors: count }: FollowRequest): Promise<void>
 function run(request: LoadRequest): Promise<LoadReport> {
   if (request.reads === undefined) return generate(clients, request);
   if (request.reads === "peer") return generate(peerReaders, request);
+  if (request.reads === "dns") return generate(resolvers, request);
   if (request.reads === "event") return generate(notifiers, request);
   return generate((request.reads === "mirror" ? mirrors : connected).map(reading), request);
 }
@@ -91,6 +94,11 @@ serve({
     if (client === "zookeeper") {
       const { writer, reader, notifier } = await zooKeeperClients(address);
       [clients, peerReaders, notifiers] = [[writer], [reader], [notifier]];
+      return;
+    }
+    if (client === "consul") {
+      const { writer, reader, resolver, notifier } = await consulClients(address);
+      [clients, peerReaders, resolvers, notifiers] = [[writer], [reader], [resolver], [notifier]];
       return;
     }
     if (client === "etcd-keys") {

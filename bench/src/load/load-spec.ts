@@ -17,7 +17,7 @@ export interface FollowRequest {
 
 export interface PeerRequest {
   /** "etcd" is the leanest client of etcd, and "etcd-keys" uses many keys through the usual gRPC library. */
-  readonly client: "etcd" | "etcd-keys" | "cometbft" | "zookeeper";
+  readonly client: "etcd" | "etcd-keys" | "cometbft" | "zookeeper" | "consul";
   /** host:port of the server to load. */
   readonly address: string;
   /** The number of clients. Each etcd client has its own connection. */
@@ -40,9 +40,9 @@ export interface LoadRequest {
   readonly operationsMax?: number;
   /**
    * Makes each unit a query, which the clients have ordered, or the mirrors or a peer answer. With "event", each unit is
-   * a write that ends when a watcher hears of it.
+   * a write that ends when its watchers hear of it. With "dns", each unit is a question to a peer's DNS port.
    */
-  readonly reads?: "ordered" | "mirror" | "peer" | "event";
+  readonly reads?: "ordered" | "mirror" | "peer" | "event" | "dns";
 }
 
 export const TIMELINE_PART_MS = 50;

@@ -23,7 +23,7 @@ export interface Peer {
   /** Prepares `directory` for servers at the given host:port addresses, and returns the arguments that start each. */
   commands(
     directory: string,
-    members: readonly Readonly<Record<"client" | "peer" | "election", string>>[],
+    members: readonly Readonly<Record<"client" | "peer" | "election" | "spare", string>>[],
   ): readonly { readonly args: readonly string[]; readonly env?: NodeJS.ProcessEnv }[];
   /** Returns whether the server at `address` is ready to take the load. */
   serves(address: string): Promise<boolean>;
@@ -86,11 +86,12 @@ export class PeerCluster {
   /** Starts the servers. Resolves with the address of one that is ready for load. */
   async #start(peer: Peer): Promise<string> {
     const { program, n } = peer;
-    const ports = await freePorts(3 * n);
+    const ports = await freePorts(4 * n);
     const members = Array.from({ length: n }, (_, i) => ({
       client: `127.0.0.1:${ports + i}`,
       peer: `127.0.0.1:${ports + n + i}`,
       election: `127.0.0.1:${ports + 2 * n + i}`,
+      spare: `127.0.0.1:${ports + 3 * n + i}`,
     }));
     this.#servers = peer
       .commands(this.#directory, members)

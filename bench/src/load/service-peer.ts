@@ -5,7 +5,12 @@ import { fileURLToPath } from "node:url";
 import type { Peer } from "./peer.ts";
 
 /** Describes the replicas and one gateway, which listens on the first member's address for clients. */
-export function servicePeer(name: string, engine: "raft" | "pbft", protocol: Pick<Peer, "client" | "serves">): Peer {
+export function servicePeer(
+  name: string,
+  engine: "raft" | "pbft",
+  protocol: Pick<Peer, "client" | "serves">,
+  gatewayFlags: readonly string[] = [],
+): Peer {
   const script = fileURLToPath(new URL(`../../../apps/${name}/bin/narses-${name}.js`, import.meta.url));
   return {
     ...protocol,
@@ -18,7 +23,7 @@ export function servicePeer(name: string, engine: "raft" | "pbft", protocol: Pic
       execFileSync(process.execPath, [script, "init", directory, "--engine", engine, "--host", hosts]);
       return [
         ...members.map((_, id) => ["start", "--home", join(directory, `replica-${id}`)]),
-        ["gateway", "--home", join(directory, "gateway-0"), "--listen", members[0]?.client ?? ""],
+        ["gateway", "--home", join(directory, "gateway-0"), "--listen", members[0]?.client ?? "", ...gatewayFlags],
       ].map((args) => ({ args: [script, ...args, "--log-level", "error"] }));
     },
   };

@@ -34,7 +34,7 @@ function planOf({ quick, tiny }: Pick<BenchOptions, "quick" | "tiny">): Plan {
 }
 
 export const stateSeconds = (options: Pick<BenchOptions, "quick" | "tiny">): number =>
-  20 + planOf(options).largeKeys / 500;
+  20 + planOf(options).largeKeys / 225;
 
 /** Returns the replica's CPU microseconds per put, including the background work that the puts leave behind. */
 async function putUs(store: EtcdStore, puts: number): Promise<number> {

@@ -1,0 +1,112 @@
+/**
+ * Measures a service beside the system that it replaces. The clusters take turns, so a change in the machine's load
+ * affects them alike.
+ */
+import { NarsesError } from "@narses/core";
+import { figure, median, type Metric, type Target } from "../result.ts";
+import type { LoadRequest } from "./load-spec.ts";
+import { PeerCluster, type Peer, type PeerMeasurement } from "./peer.ts";
+import { STAGE_SECONDS, type BenchOptions } from "./shapes.ts";
+import { loadChild } from "./stage.ts";
+
+export type Plan = Readonly<Record<"warmUpMs" | "measureMs" | "repeats", number>>;
+export type Case = Pick<LoadRequest, "arrival" | "payloadBytes" | "reads"> & { readonly name: string };
+export type Clusters = ReadonlyMap<string, PeerCluster>;
+type Figure = (measured: PeerMeasurement) => number;
+
+/** Returns how long three systems take. */
+export const secondsOf = (cases: readonly Case[], { warmUpMs, measureMs, repeats }: Plan): number =>
+  3 * (STAGE_SECONDS + (cases.length * (warmUpMs + repeats * measureMs)) / 1_000);
+
+/** One CPU second per 100,000 operations is 10 µs per operation. */
+export const serversUs: Figure = ({ cpuPer100k = NaN, clientCpuPer100k }) => 10 * (cpuPer100k - clientCpuPer100k);
+export const rateOf: Figure = ({ operationsPerSecond }) => operationsPerSecond;
+
+/** The measurements, by names such as "Raft reads". */
+export class Measurements {
+  readonly byName: Map<string, readonly PeerMeasurement[]> = new Map();
+
+  /** Returns NaN if the case was not measured. */
+  median(name: string, what: Figure): number {
+    const all = this.byName.get(name);
+    return all === undefined ? NaN : median(all.map(what));
+  }
+
+  ratio(system: string, baseline: string, kind: string, what: Figure): number {
+    return this.median(`${system} ${kind}`, what) / this.median(`${baseline} ${kind}`, what);
+  }
+
+  /** Returns a row for each case: its name, CPU time, rate and latencies. */
+  rows(): (string | number)[][] {
+    const figures: readonly Figure[] = [
+      serversUs,
+      rateOf,
+      ({ load }) => load.latency.p50,
+      ({ load }) => load.latency.p99,
+    ];
+    return [...this.byName.keys()].map((name) => [name, ...figures.map((what) => this.median(name, what))]);
+  }
+
+  metrics(): Record<string, Metric> {
+    const cpu = (name: string): Metric => ({
+      value: this.median(name, serversUs),
+      unit: "µs",
+      kind: "cpu",
+      better: "lower",
+    });
+    return Object.fromEntries([...this.byName.keys()].map((name) => [`${name} CPU`, cpu(name)]));
+  }
+}
+
+/** The headings for `Measurements.rows`. */
+export const COLUMNS: readonly string[] = ["calls", "CPU µs per call, all servers", "calls/s", "p50 ms", "p99 ms"];
+
+export function targetOf(name: string, ratio: number, bound: "at most" | "at least", limit: number): Target {
+  const target = { name, target: `${bound} ${limit}` };
+  if (Number.isNaN(ratio)) return { ...target, measured: "not measured", met: undefined };
+  return { ...target, measured: figure(ratio), met: bound === "at most" ? ratio <= limit : ratio >= limit };
+}
+
+/** The first turn warms the processes up and is not counted. */
+export async function inTurns(
+  clusters: Clusters,
+  cases: readonly Case[],
+  plan: Plan,
+  options: BenchOptions,
+): Promise<Measurements> {
+  const measurements = new Measurements();
+  for (let turn = 0; turn <= plan.repeats; turn++) {
+    for (const { name: kind, ...load } of cases) {
+      for (const [system, cluster] of clusters) {
+        const name = `${system} ${kind}`;
+        const measured = await cluster.measure({
+          ...load,
+          unit: 1,
+          durationMs: turn === 0 ? plan.warmUpMs : plan.measureMs,
+        });
+        const { failed, firstFailure, operations } = measured.load;
+        if (failed > 0) throw new NarsesError("CALL_FAILED", `${name}: ${String(firstFailure)}`);
+        options.progress(`${name}: ${figure(operations)} calls, ${figure(serversUs(measured))} µs of CPU each`);
+        if (turn > 0) measurements.byName.set(name, [...(measurements.byName.get(name) ?? []), measured]);
+      }
+    }
+  }
+  return measurements;
+}
+
+/** Starts all systems, each with one client in a process of its own, and stops them after `use`. */
+export async function withClusters<T>(
+  systems: ReadonlyMap<string, Peer>,
+  options: BenchOptions,
+  use: (clusters: Clusters) => Promise<T>,
+): Promise<T> {
+  const clusters = new Map<string, PeerCluster>();
+  const loads = [...systems].map(([name, peer]) => ({ name, peer, child: loadChild(options.program) }));
+  try {
+    for (const { name, peer, child } of loads) clusters.set(name, await PeerCluster.open(peer, child, 1));
+    return await use(clusters);
+  } finally {
+    for (const cluster of clusters.values()) await cluster.close();
+    for (const { child } of loads) await child.end();
+  }
+}
