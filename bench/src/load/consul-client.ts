@@ -49,7 +49,7 @@ async function inBatches(count: number, task: (i: number) => Promise<unknown>): 
     await Promise.all(Array.from({ length: Math.min(SET_UP_CALLS, count - first) }, (_, i) => task(first + i)));
 }
 
-function resolver(port: number): Submit {
+function resolver({ hostname, port }: URL): Submit {
   const waiting = new Map<number, (answer: Buffer | undefined) => void>();
   const socket = createSocket("udp4").on("message", (answer) => waiting.get(answer.readUInt16BE(0))?.(answer));
   socket.unref();
@@ -60,7 +60,7 @@ function resolver(port: number): Submit {
     const answer = await new Promise<Buffer | undefined>((resolve) => {
       waiting.set(id, resolve);
       timer = setTimeout(() => resolve(undefined), timeoutMs);
-      socket.send([Buffer.of(id >> 8, id & 0xff), QUESTION], port, "127.0.0.1");
+      socket.send([Buffer.of(id >> 8, id & 0xff), QUESTION], Number(port), hostname);
     });
     clearTimeout(timer);
     waiting.delete(id);
@@ -117,7 +117,7 @@ export async function consulClients(
   // Consul's agent may list the services a moment later.
   for (let listed = { index: "0", body: "[]" }; (JSON.parse(listed.body) as unknown[]).length < INSTANCES; )
     listed = await call("GET", `catalog/service/web?index=${listed.index}`);
-  const dnsPort = Number((await selfOf(call)).DebugConfig.DNSAddrs[0]?.split(":").at(-1));
+  const dns = new URL((await selfOf(call)).DebugConfig.DNSAddrs[0] ?? "");
   let turn = 0;
   return {
     // The value is random, because a write that changes nothing is cheaper.
@@ -125,7 +125,7 @@ export async function consulClients(
       async ([payload]) => void (await call("PUT", `kv/bench/${turn++ % KEYS}`, randomBytes(payload?.length ?? 0))),
     ),
     reader: clientOf(async () => void (await call("GET", `kv/bench/${turn++ % KEYS}`))),
-    resolver: clientOf(resolver(dnsPort)),
+    resolver: clientOf(resolver(dns)),
     notifier: clientOf(await waker(call)),
   };
 }

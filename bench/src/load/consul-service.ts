@@ -36,6 +36,9 @@ const RATIOS_MAX = {
   PBFT: { reads: 1.5, "DNS answers": 1.5, writes: 5 },
 } as const;
 
+/** The benchmark reserves its ports by binding them for UDP on 127.0.0.1, and Consul needs UDP itself. */
+const UDP_HOST = "127.0.0.2";
+
 const portOf = (address: string): number => Number(address.split(":")[1]);
 
 const CONSUL: Peer = {
@@ -51,7 +54,8 @@ const CONSUL: Peer = {
         bootstrap_expect: members.length,
         node_name: `server-${index}`,
         data_dir: join(parent, `server-${index}`),
-        bind_addr: "127.0.0.1",
+        bind_addr: UDP_HOST,
+        addresses: { dns: UDP_HOST },
         client_addr: "127.0.0.1",
         ports: {
           http: portOf(client),
@@ -60,7 +64,7 @@ const CONSUL: Peer = {
           dns: portOf(spare),
           serf_wan: -1,
         },
-        retry_join: members.map((member) => member.election),
+        retry_join: members.map((member) => `${UDP_HOST}:${portOf(member.election)}`),
         retry_interval: "1s",
         limits: { http_max_conns_per_client: 4 * WATCHERS },
         disable_update_check: true,
