@@ -7,6 +7,7 @@ import { NODE_ITEMS_MAX } from "../state-machine/catalog.ts";
 import { fold } from "../state-machine/names.ts";
 import { CHECKS_MAX, type CheckSpec, type NodeSpec, type ServiceSpec } from "../state-machine/operations.ts";
 import type { CheckDefinition, Definitions } from "./definitions.ts";
+import type { Holdings } from "./differences.ts";
 import { loadRegistrations, saveRegistrations } from "./files.ts";
 import type { Finding } from "./probes.ts";
 import { Publisher } from "./publisher.ts";
@@ -38,12 +39,17 @@ export class Agent {
   /** Both are keyed by the folded id. */
   readonly #services = new Map<string, ServiceSpec>();
   readonly #checks = new Map<string, RunningCheck>();
+  readonly #unpublished = new Set<ServiceSpec>();
 
   private constructor(options: AgentOptions) {
     const { datacenter, node, self, logger } = options;
     this.node = node;
     this.#options = options;
-    const holdings = () => ({ services: [self, ...this.services], checks: this.#checkSpecs("published") });
+    const holdings = (): Holdings => ({
+      unpublished: this.#unpublished,
+      services: [self, ...this.services],
+      checks: this.#checkSpecs("published"),
+    });
     this.#publisher = new Publisher(datacenter, node, holdings, logger);
   }
 
@@ -80,12 +86,16 @@ export class Agent {
     const leaving = replaced.filter((id) => !definitions.checks.some((check) => fold(check.id) === id));
     this.#checkRoom(definitions, leaving);
     for (const id of leaving) this.#removeCheck(id);
+    for (const service of definitions.services) {
+      this.#unpublished.delete(this.#services.get(fold(service.id)) as ServiceSpec);
+      this.#unpublished.add(service);
+    }
     this.#add(definitions, (check) => this.#checks.get(fold(check.id))?.current ?? firstFinding(check));
     return this.#commit();
   }
 
   deregisterService(id: string): Promise<void> {
-    this.serviceOf(id);
+    this.#unpublished.delete(this.serviceOf(id));
     for (const check of this.#checksOf(id)) this.#removeCheck(check);
     this.#services.delete(fold(id));
     return this.#commit();

@@ -8,6 +8,8 @@ import type { View } from "../state-machine/work.ts";
 export interface Holdings {
   readonly services: readonly ServiceSpec[];
   readonly checks: readonly CheckSpec[];
+  /** The registrations that the catalog has not shown yet. Their tags win even if they allow an override. */
+  readonly unpublished: Set<ServiceSpec>;
 }
 
 const byId = <Spec extends { readonly id: string }>(specs: readonly Spec[]): Map<string, Spec> =>
@@ -34,7 +36,8 @@ export function differences({ store }: View, node: NodeSpec, held: Holdings): Op
   const sent = new Set<string>();
   for (const [id, own] of heldServices) {
     const listed = listedServices.get(id);
-    const service = own.enableTagOverride && listed !== undefined ? { ...own, tags: listed.tags } : own;
+    const keepsTags = own.enableTagOverride && listed !== undefined && !held.unpublished.has(own);
+    const service = keepsTags ? { ...own, tags: listed.tags } : own;
     if (isDeepStrictEqual(service, listed)) continue;
     sent.add(id);
     register(

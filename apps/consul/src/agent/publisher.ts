@@ -100,13 +100,16 @@ export class Publisher {
   async #repair(timeoutMs?: number): Promise<unknown> {
     if (this.#isClosed) return undefined;
     const datacenter = this.#datacenter;
-    const operations = datacenter.read((view) => differences(view, this.#node, this.#holdings()));
+    const held = this.#holdings();
+    const publishing = [...held.unpublished];
+    const operations = datacenter.read((view) => differences(view, this.#node, held));
     const mustJoin = this.#mustJoin || !datacenter.read((view) => this.#isListedAlive(view));
     if (operations.length === 0 && !mustJoin) this.#agreedIndex = this.#index();
     const outcomes = await Promise.allSettled(operations.map((operation) => datacenter.submit(operation, timeoutMs)));
     const failures = outcomes.flatMap((outcome) => (outcome.status === "rejected" ? [outcome.reason as unknown] : []));
     const unanswered = failures.find((failure) => refusalIn(failure) === undefined);
     if (unanswered !== undefined) throw unanswered as Error;
+    if (failures.length === 0) for (const service of publishing) held.unpublished.delete(service);
     if (mustJoin) {
       await datacenter.submit({ type: "join", node: this.#node, sentAt: Date.now() }, timeoutMs);
       this.#mustJoin = false;

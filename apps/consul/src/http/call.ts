@@ -25,7 +25,7 @@ export interface Call {
   readonly body: Buffer;
   /** @throws ConsulError with status 403 if the client's token may only read. */
   requireWriter(): void;
-  /** Calls the listener if the client goes away, or has gone already. */
+  /** Calls the listener when the answer has been sent, or the client has gone. */
   onClose(listener: () => void): void;
 }
 

@@ -9,6 +9,8 @@ import type { View } from "../state-machine/work.ts";
 
 /** The groups are read for this long before other clients get a turn. */
 const TURN_MS = 10;
+/** The most queries that may wait for one datacenter. A further one gets status 429. */
+const WAITING_QUERIES_MAX = 32_768;
 
 export interface Result {
   readonly index: number;
@@ -66,6 +68,7 @@ export class WaitingQueries {
   /** How many groups wait for a prefix of each length. */
   readonly #prefixLengths = new Map<number, number>();
   readonly #outdated = new Set<Group>();
+  #size = 0;
   #turn: NodeJS.Immediate | undefined;
 
   constructor(read: (query: Query) => Result) {
@@ -74,7 +77,7 @@ export class WaitingQueries {
 
   /** The number of queries that wait. */
   get size(): number {
-    return [...this.#groups.values()].reduce((sum, { waiters }) => sum + waiters.size, 0);
+    return this.#size;
   }
 
   /** Resolves with the changed result, or with undefined when the time is over. */
@@ -86,11 +89,14 @@ export class WaitingQueries {
       if (result.index > wait.index) return Promise.resolve(result);
       last = summaryOf(result);
     }
+    if (this.#size >= WAITING_QUERIES_MAX)
+      throw new NarsesError("OVERLOADED", `${WAITING_QUERIES_MAX} queries are waiting in the gateway; try again later`);
     const { digest } = last;
     const group = known ?? this.#open({ query, waiters: new Set(), last });
     return new Promise((resolve, reject) => {
       const settle: Waiter["settle"] = (outcome) => {
         if (!group.waiters.delete(waiter)) return;
+        this.#size--;
         clearTimeout(timer);
         if (group.waiters.size === 0) this.#close(group);
         if (outcome instanceof Error) reject(outcome);
@@ -99,6 +105,7 @@ export class WaitingQueries {
       const waiter: Waiter = { wait, digest, settle };
       const timer = setTimeout(() => settle(undefined), wait.timeoutMs);
       group.waiters.add(waiter);
+      this.#size++;
       wait.onClose(() => settle(new NarsesError("CLOSED", "the client has closed its connection")));
     });
   }

@@ -76,6 +76,27 @@ test("HTTP and TCP checks follow their targets, and one that hangs holds up no o
   await eventually(async () => expect((await checksOf(api, "web"))["tcp"]).toMatch(/^critical .*ECONNREFUSED/));
 });
 
+test("a check changes its status only after as many results in a row as it asks for", { timeout: 60_000 }, async () => {
+  const answers = [500, 200, 500, 500, 500, 200, 200];
+  const before: string[] = [];
+  const { address } = await startTarget((_, response) => {
+    before.push(check.current.status);
+    response.writeHead(answers.shift() ?? 200).end();
+  });
+  const thresholds = { SuccessBeforePassing: 2, FailuresBeforeWarning: 2, FailuresBeforeCritical: 3 };
+  const definition = Fields.read({ Name: "c", HTTP: `http://${address}`, Interval: "1s", ...thresholds }, readCheck);
+  const hurried = { ...definition, probe: { ...definition.probe, intervalMs: 1 } };
+  const check = new RunningCheck(
+    hurried,
+    { status: "passing", output: "" },
+    { onChange: vi.fn(), onAbandoned: vi.fn() },
+  );
+  onTestFinished(() => check.stop());
+  await eventually(() =>
+    expect(before.slice(1, 8).join(" ")).toBe("passing passing passing warning critical critical passing"),
+  );
+});
+
 test("a TTL check turns critical by itself, and a service that stays critical is given up", () => {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
@@ -120,6 +141,18 @@ test("a restart keeps registrations, statuses and maintenance, and drops what le
   expect((await second.get("catalog/service/db")).json).toEqual([]);
   await second.put("agent/service/deregister/cluster/a");
   expect((await second.get("health/state/any")).json).toMatchObject([{ CheckID: "serfHealth" }]);
+});
+
+test("with EnableTagOverride, the catalog's tags stay until the application registers again, as Patroni does", async () => {
+  const api = await startInProcess();
+  const tags = async () => (await api.get("catalog/service/db")).json[0].ServiceTags;
+  await api.put("agent/service/register", { Name: "db", Tags: ["replica"], EnableTagOverride: true });
+  const Service = { Service: "db", Tags: ["edited"], EnableTagOverride: true };
+  await api.put("catalog/register", { Node: "gateway-0", SkipNodeUpdate: true, Service });
+  await api.put("agent/service/register", { Name: "other" });
+  expect(await tags()).toEqual(["edited"]);
+  await api.put("agent/service/register", { Name: "db", Tags: ["primary"], EnableTagOverride: true });
+  expect(await tags()).toEqual(["primary"]);
 });
 
 test("a gateway opens registrations of format 1, and names a damaged file", async () => {

@@ -1,4 +1,5 @@
 /** Tests when blocking queries wake. */
+import { connect } from "node:net";
 import { expect, test } from "vitest";
 import { eventually } from "../../../etcd/test/support/processes.ts";
 import { Api } from "../support/api.ts";
@@ -63,7 +64,10 @@ test("the gateway frees the queries of clients that have gone, and wakes all the
     staying.get(`kv/key?index=${index}&${i % 2 ? "recurse" : "stale"}`),
   );
   for (let i = 0; i < 100; i++) leaving.get(`kv/key${i % 2 ? i : ""}?index=${index}`).catch(() => undefined);
-  await waitsFor(api, 200);
+  const pipelining = connect(Number(api.address.split(":")[1]), "127.0.0.1");
+  pipelining.write(`GET /v1/kv/key?index=${index} HTTP/1.1\r\nHost: localhost\r\n\r\n`.repeat(20));
+  await waitsFor(api, 220);
+  pipelining.destroy();
   leaving.close();
   await waitsFor(api, 100);
   await api.put("kv/key", "now");

@@ -29,6 +29,11 @@ test("beyond loopback a gateway needs client certificates, and half of the TLS f
   await expect(listen("127.0.0.1:0", withoutAuthority)).rejects.toThrow("needs --trusted-ca-file");
 });
 
+test("tokens without TLS are not enough beyond loopback", async () => {
+  const options = { address: addressOption("0.0.0.0:0"), tls: {}, protocols: [], logger: silentLogger };
+  await expect(openListener({ ...options, checksTokens: true })).rejects.toThrow("needs TLS and tokens");
+});
+
 test("a port in use is reported with its address", async () => {
   const address = formatAddress((await listen("127.0.0.1:0")).address);
   await expect(listen(address)).rejects.toMatchObject({ code: "PORT_IN_USE", data: { address } });
