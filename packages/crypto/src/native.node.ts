@@ -1,12 +1,13 @@
 /** The Node version of `#native`. It provides the native Ed25519 backends, fastest first, and OpenSSL's SHA-256. */
 import { createHash, hash } from "node:crypto";
+import { loadDalek } from "./dalek.ts";
 import { openssl } from "./openssl.ts";
 import type { RawBackend } from "./raw.ts";
 import { loadSodium } from "./sodium.ts";
 
 export function nativeBackends(): readonly RawBackend[] {
   const sodium = loadSodium();
-  return sodium === undefined ? [openssl] : [sodium, openssl];
+  return [loadDalek(sodium ?? openssl), sodium, openssl].filter((backend) => backend !== undefined);
 }
 
 /** Up to this size, concatenating the parts is cheaper than a hash object. The measured costs are equal at 32 KiB. */

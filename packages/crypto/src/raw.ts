@@ -1,7 +1,7 @@
 /** Defines the raw Ed25519 interface that a backend implements. `ed25519.ts` adds the other checks of the rule. */
 import type { CheckedKey } from "./rule.ts";
 
-export type BackendName = "sodium-native" | "node:crypto" | "noble";
+export type BackendName = "curve25519-dalek" | "sodium-native" | "node:crypto" | "noble";
 
 export interface RawSigner {
   readonly publicKey: Uint8Array;
