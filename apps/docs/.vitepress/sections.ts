@@ -161,6 +161,7 @@ export const SECTIONS: readonly Section[] = [
       "pbft-amnesia",
       "pbft-amnesia-proof",
       "pbft-epochs",
+      "pbft-linear",
       "pbft-rules",
       "raft",
       "multi-paxos",

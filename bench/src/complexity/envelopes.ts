@@ -47,6 +47,9 @@ function collect(message: PeerMessage, visit: Visit): void {
       for (const signed of message.signed.body.viewChanges) viewChange(signed, visit);
       for (const signed of message.signed.body.prePrepares) visit(signed);
       return;
+    case "prepared":
+      return prepared(message.certificate, visit);
+    case "committed":
     case "decision":
       return frames(message.certificate.commits, visit);
     case "stable":

@@ -207,6 +207,11 @@ export interface Parameters {
    */
   readonly eventsOnce?: boolean;
   /**
+   * Lets the primary of a PBFT cluster collect the votes and relay them as certificates. A batch then takes 5(n−1)
+   * messages instead of 2n(n−1), and two more message delays. It cannot be combined with `fastReads`.
+   */
+  readonly linear?: boolean;
+  /**
    * The state has 2 to this power pages, from 12 to 20. A page is hashed whole when one of its keys changes, so choose
    * 20 for a state that may exceed about 100 MB. It can be chosen only when the cluster is created.
    */
@@ -254,12 +259,13 @@ export const DEFAULT_PARAMETERS: Parameters = {
  * an existing cluster.
  */
 export const LATER_PARAMETERS: Readonly<
-  Required<Pick<Parameters, "orderedKeys" | "leaseTicks" | "eventsOnce" | "stateBits">>
+  Required<Pick<Parameters, "orderedKeys" | "leaseTicks" | "eventsOnce" | "stateBits" | "linear">>
 > = {
   orderedKeys: false,
   leaseTicks: 0,
   eventsOnce: false,
   stateBits: 16,
+  linear: false,
 };
 
 /** Every parameter that a cluster file may name, with its default for small clusters. */
@@ -399,11 +405,13 @@ export function checkParameters(p: Parameters): void {
   range("parameters.timestampDelayMs", p.timestampDelayMs, 0, 86_400_000);
   if (typeof p.fastReads !== "boolean")
     throw invalid("parameters.fastReads", `must be true or false, got ${String(p.fastReads)}`);
-  for (const name of ["orderedKeys", "eventsOnce"] as const) {
+  for (const name of ["orderedKeys", "eventsOnce", "linear"] as const) {
     const value: unknown = p[name];
     if (value === undefined || typeof value === "boolean") continue;
     throw invalid(`parameters.${name}`, `must be true or false, got ${String(value)}`);
   }
+  if (p.linear === true && p.fastReads)
+    throw invalid("parameters.linear", "cannot be combined with parameters.fastReads; switch one of them off");
   if (p.stateBits !== undefined) range("parameters.stateBits", p.stateBits, 12, STATE_BITS_MAX);
   // Heartbeats are at most `statusIntervalTicks` apart, and one must be answered before the previous lease ends.
   const { leaseTicks = 0 } = p;
@@ -436,8 +444,8 @@ function checkCrashCluster({ engine, f, parameters }: ClusterConfig): void {
       `= ${f} is the number of Byzantine replicas, but "engine": "${engine}" ` +
         "tolerates none; set f to 0, or leave the engine out",
     );
-  if (parameters.fastReads)
-    throw invalid("parameters.fastReads", `is for PBFT; with "engine": "${engine}" leave it out`);
+  for (const name of ["fastReads", "linear"] as const)
+    if (parameters[name]) throw invalid(`parameters.${name}`, `is for PBFT; with "engine": "${engine}" leave it out`);
 }
 
 /**

@@ -24,6 +24,7 @@ export { allEntries, keyBounds, keysInRange, keysOfStore, notCut, withoutAfter, 
 export { InvariantViolation, assert, assertNever } from "./assert.ts";
 export { describeError, ERROR_CODES, NarsesError, type ErrorCode } from "./errors.ts";
 export { REJECTION_CODES, rejection, verdict, type Verdict, type RejectionCode, type Rejection } from "./reject.ts";
+export { receiversOfVotes } from "./vote-route.ts";
 export { faultsTolerated, quorums, primaryOf, type Quorums } from "./quorum.ts";
 export {
   SIGNATURE_SUITE,

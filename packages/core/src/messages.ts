@@ -272,6 +272,9 @@ export type PeerMessage =
    * digest is `NULL_DIGEST`.
    */
   | { readonly type: "decision"; readonly certificate: CommitCertificate; readonly batch: Batch | undefined }
+  /** In linear mode, the primary sends these two certificates to everybody, in place of all the votes. */
+  | { readonly type: "prepared"; readonly certificate: PreparedCertificate }
+  | { readonly type: "committed"; readonly certificate: CommitCertificate }
   | { readonly type: "stable"; readonly stable: StableCheckpoint }
   /**
    * RECALL: a restarted replica asks its peers what it sent earlier, before it sends any vote. `nonce` is new at every

@@ -98,8 +98,8 @@ export type Statement =
       readonly batch: Batch | undefined;
     }
   /**
-   * Cast a vote. The runtime merges the votes of one turn into a signed frame, sends the frame to every other replica,
-   * and returns it as `own`.
+   * Cast a vote. The runtime merges the votes of one turn into a signed frame, sends the frame to the replicas that
+   * `receiversOfVotes` names, and returns it as `own`.
    */
   | { readonly type: "vote"; readonly vote: Vote }
   /** Sign CHECKPOINT, send it to every other replica, return it as `own`. */

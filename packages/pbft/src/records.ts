@@ -58,6 +58,8 @@ export interface Slot {
   readonly commits: Map<ReplicaId, CastVote>;
   /** The certificate of the highest view in which this replica prepared. It is durable, and VIEW-CHANGE reports it. */
   prepared: PreparedCertificate | undefined;
+  /** In linear mode, the latest valid prepared certificate that was relayed. It counts only for a matching proposal. */
+  relayed: PreparedCertificate | undefined;
   /** The certificate that decided the slot. Invariant: no other digest is ever decided at this sequence number. */
   committed: CommitCertificate | undefined;
   /** A proposal that this replica refused because of its timestamp. */
@@ -153,6 +155,14 @@ export interface Watch {
    * whoever is primary.
    */
   commitTicks: number;
+  /** How well the primary relays certificates in linear mode (see collector.ts). */
+  readonly relays: {
+    /** The phases that completed here without the primary's certificate, with the tick at which they did. */
+    readonly owed: Map<string, number>;
+    /** For each of the latest certificates, whether it never came. */
+    missing: readonly boolean[];
+    missedTick: number;
+  };
   /** Last tick at which the pipeline was seen full. */
   fullTick: number;
   /** The highest slot proposed in this view. `proposedTick` is the tick of the latest proposal. */

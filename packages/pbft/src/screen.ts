@@ -8,6 +8,7 @@ import type { PeerMessage, Rejection, ReplicaId, Vote } from "@narses/core";
 import { assertNever, bytesEqual, primaryOf, rejection } from "@narses/core";
 import { checkCommitted, checkStable } from "./certificate.ts";
 import { checkNewView, hasConflict } from "./new-view.ts";
+import { screenRelay } from "./relayed.ts";
 import { hasPayload } from "./slots.ts";
 import { lowWatermark, n, primary, type Replica, storeLimit } from "./state.ts";
 import { checkViewChange } from "./view-change.ts";
@@ -31,6 +32,9 @@ export function screen(r: Replica, message: PeerMessage): Verdict {
       return screenNewView(r, message);
     case "decision":
       return screenDecision(r, message);
+    case "prepared":
+    case "committed":
+      return screenRelay(r, message);
     case "stable":
       if (message.stable.seq <= r.stableKnown.seq)
         return rejection("SEQ_BELOW_WINDOW", `checkpoint ${r.stableKnown.seq} is known`);

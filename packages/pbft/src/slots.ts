@@ -16,6 +16,7 @@ export function slotAt(r: Replica, seq: SeqNum): Slot {
       prepares: new Map(),
       commits: new Map(),
       prepared: undefined,
+      relayed: undefined,
       committed: undefined,
       refused: undefined,
       resent: new Map(),

@@ -32,6 +32,7 @@ import { onNewView, settleView } from "./new-view.ts";
 import { onCompactPrePrepare, onOwnPrePrepare, onPrePrepare, takeEarly } from "./pre-prepare.ts";
 import { readMark } from "./read-mark.ts";
 import { freshReplica, onStart } from "./recover.ts";
+import { onRelay } from "./relayed.ts";
 import { onRequest, proposeReady } from "./request.ts";
 import { screen } from "./screen.ts";
 import { primary, reject, type Replica } from "./state.ts";
@@ -138,6 +139,9 @@ function onMessage(r: Replica, from: ReplicaId, message: PeerMessage): void {
       return onBatch(r, from, message.batch);
     case "decision":
       return onDecision(r, from, message.certificate, message.batch);
+    case "prepared":
+    case "committed":
+      return onRelay(r, from, message);
     case "stable":
       return onStableProof(r, from, message.stable);
     case "recall":

@@ -11,7 +11,8 @@
  * - skips a slot and proposes half a window further: after 4·2^k status intervals.
  * - delays bundles by more than d = `proposalDelayTicksMax`·2^k, averaged over 8 proposals, with room in its pipeline:
  *   after those 8 proposals. That is at most 8·T for a primary that stays just under the timeout. If commits are slow
- *   too, a delay of 8 times the commit time is allowed.
+ *   too, a delay of 8 times the commit time is allowed, except in linear mode.
+ * - relays too few certificates in linear mode (collector.ts): d after the fourth of 16 was due.
  * - proposes nothing while the application has work due (due.ts): T after the work is due on every clock.
  * - sends no heartbeat, if heartbeats are on: after `heartbeatTicks` + T.
  * - sends more than two empty batches per heartbeat interval, if heartbeats are on: after 8 too many.
@@ -22,6 +23,7 @@
  */
 import type { Batch, Bundle, Digest, SeqNum } from "@narses/core";
 import { seqNum } from "@narses/core";
+import { isLinear, withholding } from "./collector.ts";
 import { isDueAt } from "./due.ts";
 import type { Slot, Suspicion, Waiting, Watch } from "./records.ts";
 import { isHalfFull } from "./request.ts";
@@ -59,6 +61,7 @@ export const freshWatch = (at: {
   overtaken: { order: 0, count: 0 },
   delays: [],
   commitTicks: 0,
+  relays: { owed: new Map(), missing: [], missedTick: at.tick },
   fullTick: at.tick,
   proposedSeq: at.settled,
   proposedTick: at.tick,
@@ -75,7 +78,7 @@ export const freshWatch = (at: {
  */
 export function suspicion(r: Replica): Suspicion | undefined {
   if (isPrimary(r) || r.transfer !== undefined) return undefined;
-  return overdue(r) ?? unreachable(r) ?? late(r) ?? silent(r) ?? gap(r) ?? slow(r);
+  return overdue(r) ?? unreachable(r) ?? late(r) ?? silent(r) ?? gap(r) ?? slow(r) ?? withholding(r);
 }
 
 /** Adjusts the backoff and the lenience when this replica leaves a view because of `why`. */
@@ -264,7 +267,9 @@ function slow(r: Replica): Suspicion | undefined {
   const { proposalDelayTicksMax } = r.config.parameters;
   if (proposalDelayTicksMax === 0 || delays.length < DELAYS_JUDGED) return undefined;
   const mean = delays.reduce((sum, delay) => sum + delay, 0) / delays.length;
-  const allowed = Math.max(scaled(r, proposalDelayTicksMax) * 2 ** lenience, SLOWNESS_FACTOR * commitTicks);
+  // In linear mode the primary can make commits slow itself, so they excuse nothing.
+  const excused = isLinear(r) ? 0 : SLOWNESS_FACTOR * commitTicks;
+  const allowed = Math.max(scaled(r, proposalDelayTicksMax) * 2 ** lenience, excused);
   if (mean <= allowed) return undefined;
   const reason = `primary ${primary(r)} took ${Math.round(mean)} ticks to propose what waited, over ${delays.length} proposals; ${Math.round(allowed)} are allowed`;
   return { reason, wasted: false, slow: true };

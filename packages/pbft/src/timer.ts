@@ -1,6 +1,7 @@
 /** Advances the tick counter and fires the engine's timers. */
 import type { View } from "@narses/core";
 import { view as toView } from "@narses/core";
+import { collectorTick } from "./collector.ts";
 import { complaintTick } from "./complaint.ts";
 import { dueTick } from "./due.ts";
 import { forwardTick } from "./forward.ts";
@@ -22,6 +23,7 @@ export function onTick(r: Replica, wallMs: number): void {
   }
   if (r.silence !== undefined) memoryTick(r);
   else if (r.active) {
+    collectorTick(r);
     if (complaintTick(r)) broadcastStatus(r);
     if (isRotationDue(r))
       leaveView(

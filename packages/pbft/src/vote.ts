@@ -1,8 +1,9 @@
 /** Collects PREPARE and COMMIT votes, and acts when a quorum of them agree (PBFT §4.2). */
 import type { CommitCertificate, Digest, PreparedCertificate, ReplicaId, Signed, View, Votes } from "@narses/core";
 import { assert, primaryOf } from "@narses/core";
+import { afterDecided, afterPrepared } from "./collector.ts";
 import { rememberToForward } from "./forward.ts";
-import type { Slot } from "./records.ts";
+import type { Proposal, Slot } from "./records.ts";
 import { addVote, hasPayload, matchingVotes, slotAt, touch } from "./slots.ts";
 import { emit, lowWatermark, n, pair, reject, type Replica, storeLimit, strong } from "./state.ts";
 import { considerClock, noteDecided } from "./time.ts";
@@ -67,12 +68,22 @@ function checkPrepared(r: Replica, slot: Slot): void {
   const proposal = slot.proposal;
   if (!r.active || proposal === undefined || proposal.view !== r.view || proposal.signed === undefined) return;
   if (slot.prepared?.prePrepare.body.view === r.view || !hasPayload(slot, proposal.digest)) return;
-  const prepares = matchingVotes(slot.prepares, proposal.view, proposal.digest).slice(0, strong(r) - 1);
+  const prepares =
+    relayedPrepares(slot, proposal) ??
+    matchingVotes(slot.prepares, proposal.view, proposal.digest).slice(0, strong(r) - 1);
   if (prepares.length < strong(r) - 1) return;
   const certificate: PreparedCertificate = { prePrepare: proposal.signed, prepares };
   slot.prepared = certificate;
   emit(r, { type: "persist", record: { type: "prepared", certificate }, lazy: false });
   emit(r, { type: "vote", vote: { phase: "commit", view: proposal.view, seq: slot.seq, digest: proposal.digest } });
+  afterPrepared(r, slot, certificate);
+}
+
+/** Returns the votes of the certificate that the primary has relayed, if it is for this very proposal. */
+function relayedPrepares({ relayed }: Slot, { view, digest }: Proposal): PreparedCertificate["prepares"] | undefined {
+  return relayed?.prePrepare.body.view === view && relayed.prePrepare.body.digest === digest
+    ? relayed.prepares
+    : undefined;
 }
 
 /**
@@ -84,7 +95,9 @@ export function decideReady(r: Replica): void {
     const decided = slot.committed === undefined ? decidedBy(r, slot) : undefined;
     if (decided === undefined) continue;
     const commits = matchingVotes(slot.commits, decided.view, decided.digest).slice(0, strong(r));
-    decide(r, slot, { ...decided, seq: slot.seq, commits });
+    const certificate = { ...decided, seq: slot.seq, commits };
+    decide(r, slot, certificate);
+    afterDecided(r, slot, certificate);
     rememberToForward(r, slot.seq);
   }
   r.touched = [];

@@ -58,9 +58,11 @@ function formatMessage(message: Traffic): string | undefined {
     case "batch":
       return `BATCH ${nameOf(message.batch.digest)}`;
     case "checkpoint":
+    case "committed":
     case "compact-pre-prepare":
     case "decision":
     case "fetch-bundles":
+    case "prepared":
     case "recall":
     case "recalled":
     case "stable":

@@ -48,6 +48,7 @@ interface RunCommand {
   readonly changes?: number;
   readonly mirrors?: number;
   readonly upgrade?: boolean;
+  readonly linear?: boolean;
   readonly workers?: number;
   readonly depth?: Depth;
   readonly seed?: number;
@@ -98,6 +99,7 @@ function addRun(program: Command, done: (code: ExitCode) => void): Command {
       "how many reconfigurations of members, keys or parameters to attempt (default: random)",
       checked(integer("--changes", 0)),
     )
+    .option("--linear", "run PBFT in linear mode, in which the primary relays the votes")
     .option("--upgrade", "upgrade the rules of --app from its oldestVersion to its version during each run")
     .option(
       "--mirrors <M>",
@@ -136,6 +138,7 @@ function addRun(program: Command, done: (code: ExitCode) => void): Command {
         changes: o.changes,
         mirrors: o.mirrors,
         upgrade: o.upgrade,
+        linear: o.linear,
         depth: o.depth,
         app: o.app,
       };
@@ -152,7 +155,7 @@ function addRun(program: Command, done: (code: ExitCode) => void): Command {
           chart: o.chart === undefined ? undefined : { path: o.chart, fromMs: o.from, toMs: o.to },
           flags: Object.entries(repeated)
             .filter(([, value]) => value !== undefined)
-            .map(([key, value]) => ` --${key} ${String(value)}`)
+            .map(([key, value]) => (value === true ? ` --${key}` : ` --${key} ${String(value)}`))
             .join(""),
           options: simOptions(o),
         }),
@@ -272,6 +275,7 @@ function addScenarios(program: Command, done: (code: ExitCode) => void): void {
     .option("--chaos <ms>", "the same value as in the failing run", checked(integer("--chaos", 1)))
     .option("--changes <C>", "the same value as in the failing run", checked(integer("--changes", 0)))
     .option("--upgrade", "as in the failing run")
+    .option("--linear", "as in the failing run")
     .option("--mirrors <M>", "the same value as in the failing run", checked(integer("--mirrors", 0)))
     .option("--depth <what>", "the same value as in the failing run", checked(depth))
     .action(async (seed: number, o: Partial<RunCommand> & { readonly out: string }) => {
@@ -297,6 +301,7 @@ const simOptions = (o: Partial<RunCommand>): Omit<SimOptions, "seed"> => ({
   ...(o.oracles !== undefined && { oracles: o.oracles }),
   ...(o.changes !== undefined && { changes: o.changes }),
   ...(o.upgrade === true && { upgrade: true }),
+  ...(o.linear === true && { parameters: { linear: true } }),
   ...(o.mirrors !== undefined && { mirrors: o.mirrors }),
 });
 

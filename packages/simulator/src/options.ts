@@ -11,7 +11,7 @@ import {
 import { SESSION_WINDOW } from "./engine/app.ts";
 import type { Fault } from "./faults/budget.ts";
 import { type Habit, HABITS } from "./clients/habits.ts";
-import { POLICY_NAMES, type PolicyName } from "./adversaries/index.ts";
+import { LINEAR_POLICY_NAMES, POLICY_NAMES, type PolicyName } from "./adversaries/index.ts";
 import type { OracleName } from "./oracles/index.ts";
 import { Random } from "./base/random.ts";
 
@@ -155,7 +155,10 @@ export function planRun(options: SimOptions): RunPlan {
   const byzantine = options.byzantine ?? (hasFaultyReplicas ? Math.max(0, f - wipes) : 0);
   if (!Number.isSafeInteger(byzantine) || byzantine < 0 || byzantine > n)
     throw new RangeError(`byzantine must be an integer from 0 to n = ${n}, got ${byzantine}`);
-  const parameters = { ...drawParameters(random.split("parameters"), hostile), ...options.parameters };
+  const isLinear = options.parameters?.linear === true;
+  if (isLinear && engine !== undefined) throw new RangeError(`linear mode is for PBFT, and not for ${engine}`);
+  const drawn = drawParameters(random.split("parameters"), hostile);
+  const parameters = { ...drawn, ...(isLinear && { fastReads: false }), ...options.parameters };
   // A reconfiguration needs a quorum, which is not guaranteed when the faults exceed the budget.
   const wanted = options.changes ?? random.split("changes").pick([0, 0, 1, 2, 3]);
   const changes = byzantine + wipes > losable ? 0 : Math.max(wanted, options.upgrade === true ? 1 : 0);
@@ -165,7 +168,7 @@ export function planRun(options: SimOptions): RunPlan {
     quorums: quorums(n, f),
     faults,
     byzantine,
-    policies: options.policies ?? [...POLICY_NAMES, "twins"],
+    policies: options.policies ?? [...POLICY_NAMES, ...(isLinear ? LINEAR_POLICY_NAMES : []), "twins"],
     wipes,
     ...(changes > 0 && { changes }),
     ...(options.upgrade === true && { upgrade: true }),
@@ -260,6 +263,9 @@ export function drawNextParameters(
     ...(eventsOnce !== undefined && { eventsOnce }),
     ...(stateBits !== undefined && { stateBits }),
   };
+  // A run that began in linear mode sometimes leaves it, and may return to it.
+  if (parameters.linear === true && random.split("linear").chance(0.7))
+    return { ...next, linear: true, fastReads: false };
   if (engine === undefined) return next;
   // The clock drift of a run is safe for leases only if the run began with leases.
   const leases = parameters.leaseTicks === undefined ? { leaseTicks: 0 } : {};
@@ -397,6 +403,7 @@ export function describePlan(plan: RunPlan): readonly string[] {
     `mean times: sync ${plan.syncMeanUs} µs, execution ${plan.executionMeanUs} µs, ` +
       `checkpoint ${plan.checkpointMeanUs} µs; clock skew up to ${plan.clockSkewMaxMs} ms`,
     ...(p.leaseTicks === undefined ? [] : [`leases of ${p.leaseTicks} ticks: a client sends unordered reads`]),
+    ...(p.linear === true ? ["linear mode: the primary collects the votes and relays certificates"] : []),
     ...(p.fastReads ? ["fast reads: clients wait for a quorum of answers, and replicas forward decisions"] : []),
     ...(plan.oracles === undefined ? [] : [`only these oracles check the run: ${plan.oracles.join(", ")}`]),
     `the cluster must converge within ${livenessBudgetMs(plan)} ms after the faults end`,

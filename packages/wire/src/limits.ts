@@ -85,6 +85,8 @@ export interface FrameLimits {
   readonly fetchBatch: number;
   readonly fetchBundles: number;
   readonly decision: number;
+  /** A relayed certificate of either kind. */
+  readonly certificate: number;
   readonly stable: number;
   readonly fetchState: number;
   readonly stateHeader: number;
@@ -130,6 +132,7 @@ export function frameLimits(n: number, p: Parameters): FrameLimits {
     fetchBatch: HEADER_BYTES + DIGEST_BYTES,
     fetchBundles: HEADER_BYTES + 8 + DIGEST_BYTES + 2 + BUNDLES_PER_FETCH_MAX * DIGEST_BYTES,
     decision: cut(HEADER_BYTES + 16 + DIGEST_BYTES + frameTable(1) + 2 + n * VOTE_REF_BYTES + batch),
+    certificate: cut(HEADER_BYTES + PRE_PREPARE_BYTES + frameTable(1) + 2 + n * VOTE_REF_BYTES),
     stable: HEADER_BYTES + stable,
     fetchState: HEADER_BYTES + 9 + 4 + 2 + 4 * Math.max(NODES_PER_FETCH_MAX, PAGES_PER_FETCH_MAX),
     stateHeader: HEADER_BYTES + BLOCK_HEADER_BYTES + 1 + DIGEST_BYTES,

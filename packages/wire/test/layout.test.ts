@@ -48,6 +48,8 @@ const GOLDEN: readonly (readonly [name: string, length: number, hash: string])[]
   ["fetch-bundles", 80, "5adf04a0a7b0604030bef9185feacdc2bc34d2591a72d8f518e91e2050dbfa2e"],
   ["batch", 308, "028440a8e0e25becb83f5befe5b0dda700a1003b0db03e9d99f54259f9cc4e83"],
   ["decision", 720, "b72a55a14fa04e4af8f1e75fe56240d84f2b002799dd5a5885afec58299a49a8"],
+  ["prepared", 435, "dd41df8532bbc46616895f5c5f781623c6815df5bc96a39641619c10d8bf3ad0"],
+  ["committed", 412, "8b7c9e26742f746d3ec1064b2f9e43fb4edad5a3903673185f3504862641d1f2"],
   ["stable", 384, "f4b5aec98b20a0f029a8864a5a1bb424864da54a5de9f1872237a80c6b0ca382"],
   ["recall", 46, "f5a0d709ab72819938e088cbad0ad30d6fce3fd74a003b8ddb6cdc8bda19021d"],
   ["recalled", 2043, "55ff3402f6867fe9c11e83e5c66a558dbd1942d95d9ddd0e8783b6ff8b4e31f2"],

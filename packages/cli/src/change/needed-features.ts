@@ -24,6 +24,7 @@ const REQUIREMENTS: readonly Requirement[] = [
     description: "the parameter eventsOnce",
     isUsedBy: ({ next }) => next.parameters.eventsOnce === true,
   },
+  { name: "linear", description: "the parameter linear", isUsedBy: ({ next }) => next.parameters.linear === true },
 ];
 
 export function featuresNeededBy(plan: Plan): readonly NeededFeature[] {

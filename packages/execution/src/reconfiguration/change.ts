@@ -90,6 +90,7 @@ function addsNewerSetting({ config }: ClusterChange, cluster: ClusterConfig): bo
     const next = JSON.parse(config) as { readonly parameters?: object };
     if (cluster.reads === undefined && Object.hasOwn(next, "reads")) return true;
     if (cluster.parameters.stateBits === undefined && Object.hasOwn(next.parameters ?? {}, "stateBits")) return true;
+    if (cluster.parameters.linear !== true && Object.hasOwn(next.parameters ?? {}, "linear")) return true;
     return cluster.parameters.eventsOnce !== true && Object.hasOwn(next.parameters ?? {}, "eventsOnce");
   } catch {
     return false; // Every release refuses a text that is not a JSON object in the same words.

@@ -155,6 +155,10 @@ function examine(tools: Tools, message: PeerMessage): Finding | undefined {
       return found(bundles.check(message.bundle));
     case "decision":
       return found(decision(envelopes, message.certificate, message.batch));
+    case "prepared":
+      return found(prepared(envelopes, message.certificate));
+    case "committed":
+      return found(frames(envelopes, message.certificate.commits));
     case "stable":
       return found(stable(envelopes, message.stable));
     case "recalled": {

@@ -6,6 +6,7 @@
  */
 import {
   NarsesError,
+  receiversOfVotes,
   replicaId,
   votesPerFrameMax,
   type Batch,
@@ -131,10 +132,14 @@ class MessageSender {
   }
 
   votes(votes: readonly Vote[]): readonly Input[] {
-    return this.#signAndSend(() => {
-      const signed = this.#sign({ type: "votes", ...this.#author(), votes });
-      return { own: signed, message: { type: "votes", signed } };
-    });
+    const { quorums, parameters } = this.#options.config;
+    return this.#signAndSend(
+      () => {
+        const signed = this.#sign({ type: "votes", ...this.#author(), votes });
+        return { own: signed, message: { type: "votes", signed } };
+      },
+      receiversOfVotes(votes, quorums.n, parameters),
+    );
   }
 
   sendEffect(effect: Exclude<OutgoingEffect, { type: "vote" }>): readonly Input[] {
@@ -247,13 +252,16 @@ class MessageSender {
   }
 
   /**
-   * Builds a signed message and broadcasts it. A message that exceeds the largest frame is logged and dropped. Stopping
+   * Builds a signed message and sends it. A message that exceeds the largest frame is logged and dropped. Stopping
    * would not help, because a restart would produce the same message.
    */
-  #signAndSend(make: () => { readonly own: OwnMessage; readonly message: PeerMessage | undefined }): readonly Input[] {
+  #signAndSend(
+    make: () => { readonly own: OwnMessage; readonly message: PeerMessage | undefined },
+    to: readonly ReplicaId[] | "all" = "all",
+  ): readonly Input[] {
     try {
       const { own, message } = make();
-      if (message !== undefined) this.send(this.#others, message);
+      if (message !== undefined) this.send(to === "all" ? this.#others : to, message);
       return [{ type: "own", signed: own }];
     } catch (error) {
       if (!(error instanceof NarsesError) || error.code !== "FRAME_INVALID") throw error;

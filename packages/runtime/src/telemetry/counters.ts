@@ -18,6 +18,8 @@ const noMessages: Readonly<Record<PeerMessageType, 0>> = {
   "fetch-batch": 0,
   batch: 0,
   decision: 0,
+  prepared: 0,
+  committed: 0,
   stable: 0,
   recall: 0,
   recalled: 0,

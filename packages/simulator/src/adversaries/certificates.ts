@@ -24,7 +24,7 @@ const frameOf = (powers: Powers, vote: Vote): Signed<Votes> =>
   powers.signer.sign({ type: "votes", epoch: powers.config.epoch, sender: powers.self, votes: [vote] });
 
 /** Returns the replica's own vote repeated 0, 1, `needed` − 1 or `needed` times. */
-function backing(powers: Powers, vote: Vote, needed: number): readonly VoteRef[] {
+export function backing(powers: Powers, vote: Vote, needed: number): readonly VoteRef[] {
   const frame = frameOf(powers, vote);
   const count = powers.random.pick([0, 1, needed - 1, needed, needed]);
   return Array.from({ length: Math.max(0, count) }, () => ({ frame, index: 0 }));

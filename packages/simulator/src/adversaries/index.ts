@@ -2,6 +2,7 @@
 import { adaptive } from "./adaptive.ts";
 import { byzzfuzz } from "./byzzfuzz.ts";
 import { forgedCertificates } from "./certificates.ts";
+import { falseCollector, hoardingCollector } from "./collector.ts";
 import { bombDonor, boastfulDonor, stallingDonor, wrongDonor } from "./donors.ts";
 import { emptyBatches } from "./empty-batches.ts";
 import { doubleVotes, equivocate, equivocateThenStarve, prematureVotes, wrongDigests } from "./equivocation.ts";
@@ -96,7 +97,10 @@ export const POLICY_NAMES = [
   "complainer",
 ] as const;
 
-export type PolicyName = (typeof POLICY_NAMES)[number];
+/** These join the default policies only in linear mode, so that other runs keep their seeds. */
+export const LINEAR_POLICY_NAMES = ["hoarding-collector", "false-collector"] as const;
+
+export type PolicyName = (typeof POLICY_NAMES)[number] | (typeof LINEAR_POLICY_NAMES)[number];
 
 export const POLICIES: Readonly<Record<PolicyName, PolicyFactory>> = {
   silent,
@@ -151,6 +155,8 @@ export const POLICIES: Readonly<Record<PolicyName, PolicyFactory>> = {
   "stalling-donor": stallingDonor,
   "bomb-donor": bombDonor,
   complainer,
+  "hoarding-collector": hoardingCollector,
+  "false-collector": falseCollector,
 };
 
 /**
@@ -171,6 +177,8 @@ export const needsWholeReplica = (name: PolicyName | "twins"): boolean => WHOLE_
  */
 const POLICY_WEIGHTS: Readonly<Partial<Record<PolicyName, number>>> = {
   "empty-batches": 3,
+  "hoarding-collector": 6,
+  "false-collector": 3,
   phantom: 2,
   "new-view-liar": 2,
   "two-new-views": 2,

@@ -248,6 +248,12 @@ export function createVerifier({
         if (mismatch(message.certificate.digest, message.batch))
           return rejection("DIGEST_MISMATCH", "the payload is not the one the certificate names");
         return refsGenuine(message.certificate.commits) ? undefined : bad("a commit of the certificate");
+      case "prepared": {
+        const { prePrepare, prepares } = message.certificate;
+        return verifySigned(prePrepare) && refsGenuine(prepares) ? undefined : bad("a vote of the certificate");
+      }
+      case "committed":
+        return refsGenuine(message.certificate.commits) ? undefined : bad("a commit of the certificate");
       case "recall":
         return undefined;
       case "recalled": {

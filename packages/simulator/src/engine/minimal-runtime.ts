@@ -26,7 +26,7 @@ import type {
   View,
   Vote,
 } from "@narses/core";
-import { assert, mintVerified, replicaId, seqNum, VOTES_PER_FRAME_MAX } from "@narses/core";
+import { assert, mintVerified, receiversOfVotes, replicaId, seqNum, VOTES_PER_FRAME_MAX } from "@narses/core";
 import { createEngine } from "@narses/pbft";
 import { type Answer, answerTo, execute, isObsolete, type SimBlock, type State } from "./app.ts";
 import type { CrashKind, Disk } from "./disk.ts";
@@ -341,7 +341,9 @@ export class MinimalRuntime {
 
   private signAndSend<B extends OwnMessage["body"]>(body: B, wrap: (signed: Signed<B>) => PeerMessage): void {
     const signed = this.sign(body);
-    this.broadcast(wrap(signed), "all");
+    const { self, quorums, parameters } = this.options.config;
+    const to = body.type === "votes" ? receiversOfVotes(body.votes, quorums.n, parameters) : "all";
+    for (const receiver of to === "all" ? [to] : to) if (receiver !== self) this.broadcast(wrap(signed), receiver);
     this.own.push({ type: "own", signed: signed as OwnMessage });
   }
 

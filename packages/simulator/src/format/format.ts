@@ -114,6 +114,10 @@ export function formatMessage(m: PeerMessage, name: NameDigest = shortDigest): s
       return `fetch-bundles of n${m.seq} ${name(m.digest)}: ${m.bundles.map((digest) => name(digest)).join(" ")}`;
     case "batch":
       return `batch ${name(m.batch.digest)}${bundles(m.batch)}`;
+    case "prepared":
+      return `prepared ${preparedText(m.certificate, name)}`;
+    case "committed":
+      return `committed ${committedText(m.certificate, name)}`;
     case "decision":
       return `decision ${committedText(m.certificate, name)}`;
     case "stable":

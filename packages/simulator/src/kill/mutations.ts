@@ -1,6 +1,7 @@
 /** The list of all mutants. */
 import { EPOCH_MUTATIONS } from "./epoch-mutations.ts";
 import { LEASE_MUTATIONS } from "./lease-mutations.ts";
+import { LINEAR_MUTATIONS } from "./linear-mutations.ts";
 import { MIRROR_MUTATIONS } from "./mirror-mutations.ts";
 import type { Mutation } from "./mutation.ts";
 import { PHASE_MUTATIONS } from "./phase-mutations.ts";
@@ -12,4 +13,5 @@ export const MUTATIONS: readonly Mutation[] = [
   ...EPOCH_MUTATIONS,
   ...LEASE_MUTATIONS,
   ...MIRROR_MUTATIONS,
+  ...LINEAR_MUTATIONS,
 ];

@@ -53,6 +53,9 @@ export const TAG = {
   FETCH_BUNDLES: 45,
   FETCH_BLOCK: 46,
   BLOCK_PART: 47,
+  // between replicas in linear mode
+  PREPARED: 56,
+  COMMITTED: 57,
   // client to replica
   CALL: 48,
   // replica to client

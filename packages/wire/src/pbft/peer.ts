@@ -7,6 +7,8 @@
  *                count u16, slots, count u8, view changes
  *   FETCH_BATCH  header, digest 32
  *   DECISION     header, commit certificate, batch          (batch digest = certified digest; none for NULL_DIGEST)
+ *   PREPARED     header, prepared certificate
+ *   COMMITTED    header, commit certificate
  *   STABLE       header, stable checkpoint
  *
  * See `compact.ts` for compact proposals, `memory.ts` for RECALL and RECALLED, and `../peers/state-transfer.ts` for
@@ -22,7 +24,14 @@ import {
   type Status,
 } from "@narses/core";
 import { readBatch, readBatchOf } from "../stored/batch.ts";
-import { readCommitCertificate, readStable, writeCommitCertificate, writeStable } from "./certificate.ts";
+import {
+  readCommitCertificate,
+  readPrepared,
+  readStable,
+  writeCommitCertificate,
+  writePrepared,
+  writeStable,
+} from "./certificate.ts";
 import { encodeCompact, readCompact, readFetchBundles, writeFetchBundles } from "./compact.ts";
 import { concat, writeHeader, type Context } from "../binary/context.ts";
 import { readForward, wrapped, type FrameRow } from "../peers/frame-table.ts";
@@ -89,7 +98,19 @@ function readDecision(r: Reader, c: Context): PeerMessage {
 
 type WrappedMessage = Extract<
   PeerMessage,
-  { type: "pre-prepare" | "status" | "fetch-batch" | "fetch-bundles" | "decision" | "stable" | "recall" | "recalled" }
+  {
+    type:
+      | "pre-prepare"
+      | "status"
+      | "fetch-batch"
+      | "fetch-bundles"
+      | "decision"
+      | "prepared"
+      | "committed"
+      | "stable"
+      | "recall"
+      | "recalled";
+  }
 >;
 
 /** Writes a message without its trailing batch, which the caller appends. */
@@ -109,6 +130,12 @@ function writeWrapped(w: Writer, c: Context, m: WrappedMessage): void {
       return writeFetchBundles(w, m);
     case "decision":
       writeHeader(w, TAG.DECISION, c.epoch);
+      return writeCommitCertificate(w, m.certificate);
+    case "prepared":
+      writeHeader(w, TAG.PREPARED, c.epoch);
+      return writePrepared(w, m.certificate);
+    case "committed":
+      writeHeader(w, TAG.COMMITTED, c.epoch);
       return writeCommitCertificate(w, m.certificate);
     case "stable":
       writeHeader(w, TAG.STABLE, c.epoch);
@@ -185,6 +212,18 @@ export const pbftFrames = ({ limits }: Context): readonly FrameRow<PeerMessage>[
   ],
   [TAG.BATCH, "batch", limits.batch, (r, c) => ({ type: "batch", batch: readBatch(r, c) })],
   [TAG.DECISION, "decision", limits.decision, wrapped(TAG.DECISION, "decision", readDecision)],
+  [
+    TAG.PREPARED,
+    "prepared",
+    limits.certificate,
+    wrapped(TAG.PREPARED, "prepared", (r, c) => ({ type: "prepared", certificate: readPrepared(r, c) })),
+  ],
+  [
+    TAG.COMMITTED,
+    "committed",
+    limits.certificate,
+    wrapped(TAG.COMMITTED, "committed", (r, c) => ({ type: "committed", certificate: readCommitCertificate(r, c) })),
+  ],
   [
     TAG.STABLE,
     "stable",

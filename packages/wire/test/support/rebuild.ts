@@ -93,6 +93,10 @@ export function rebuildPeer(m: PeerMessage | StateMessage): PeerMessage | StateM
       return { ...m, batch: rebuildBatch(m.batch) };
     case "decision":
       return { ...m, certificate: rebuildCommit(m.certificate), batch: m.batch && rebuildBatch(m.batch) };
+    case "prepared":
+      return { ...m, certificate: rebuildPrepared(m.certificate) };
+    case "committed":
+      return { ...m, certificate: rebuildCommit(m.certificate) };
     case "stable":
       return { ...m, stable: rebuildStable(m.stable) };
     case "recalled": {

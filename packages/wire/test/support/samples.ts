@@ -198,6 +198,8 @@ const peers: readonly PeerMessage[] = [
   { type: "fetch-bundles", seq: seqNum(9), digest: batch.digest, bundles: [bundle(1).digest] },
   { type: "batch", batch },
   { type: "decision", certificate: commitCertificate, batch },
+  { type: "prepared", certificate: viewChangeBody(1).prepared[0] ?? { prePrepare: prePrepare(9), prepares: [] } },
+  { type: "committed", certificate: commitCertificate },
   { type: "stable", stable },
   { type: "recall", nonce: hash(0x1e), view: view(3) },
   {

@@ -228,6 +228,8 @@ export const arbPeer: { readonly [T in PeerMessage["type"]]: Arb<Extract<PeerMes
   }),
   batch: arbBatch.map((batch) => ({ type: "batch", batch })),
   decision: arbDecided.map((fields) => ({ type: "decision", ...fields })),
+  prepared: arbPrepared.map((certificate) => ({ type: "prepared", certificate })),
+  committed: arbCommitCertificate.map((certificate) => ({ type: "committed", certificate })),
   stable: arbStable.map((stable) => ({ type: "stable", stable })),
   recall: record({ type: fc.constant("recall" as const), nonce: arbDigest, view: arbView }),
   recalled: record({

@@ -1,0 +1,83 @@
+/**
+ * Implements linear mode, in which the primary collects the votes.
+ *
+ * Each replica sends its votes only to the primary (see `receiversOfVotes`), which relays the prepared certificate and
+ * the commit certificate to everybody. Only the route changes: the same signed votes prepare and decide a slot.
+ *
+ * A primary may hold certificates back. The slot then still completes, because peers answer each STATUS with their own
+ * votes. A backup that completes a phase in this way is owed the certificate. If too many never come, it suspects the
+ * primary.
+ */
+import type { CommitCertificate, PreparedCertificate, SeqNum, Vote } from "@narses/core";
+import type { Slot, Suspicion } from "./records.ts";
+import { emit, isPrimary, n, primary, type Replica } from "./state.ts";
+import { scaled } from "./synchroniser.ts";
+
+/** A backup judges the primary by this many of the latest certificates that were due. */
+const CERTIFICATES_JUDGED = 16;
+/** A backup suspects the primary if this many of them never came. A broken connection may lose a few. */
+const CERTIFICATES_MISSING = 4;
+/** The missing certificates are forgiven after this many request timeouts without another one. */
+const FORGIVE_TIMEOUTS = 4;
+
+type Phase = Vote["phase"];
+
+export const isLinear = (r: Replica): boolean => r.config.parameters.linear === true;
+
+const nameOf = (phase: Phase, seq: SeqNum): string => `${phase} ${seq}`;
+
+/** Returns whether this replica has completed a phase of the current view, and still expects its certificate. */
+export const isOwed = (r: Replica, phase: Phase, seq: SeqNum): boolean => r.watch.relays.owed.has(nameOf(phase, seq));
+
+function judge({ watch: { relays } }: Replica, isMissing: boolean): void {
+  relays.missing = [...relays.missing, isMissing].slice(-CERTIFICATES_JUDGED);
+}
+
+/** Records that a valid certificate of the current view has arrived. */
+export function noteRelayed(r: Replica, phase: Phase, seq: SeqNum): void {
+  r.watch.relays.owed.delete(nameOf(phase, seq));
+  judge(r, false);
+}
+
+/** A replica that was far behind may have missed the certificate through its own fault. */
+function expectRelay(r: Replica, phase: Phase, { seq, proposal }: Slot): void {
+  const { owed } = r.watch.relays;
+  if (proposal === undefined || proposal.sinceTick <= r.behindTick || owed.size >= CERTIFICATES_JUDGED) return;
+  owed.set(nameOf(phase, seq), r.tick);
+}
+
+/** Call this when a slot has become prepared in the current view. */
+export function afterPrepared(r: Replica, slot: Slot, certificate: PreparedCertificate): void {
+  if (!isLinear(r) || n(r) === 1) return;
+  if (isPrimary(r)) emit(r, { type: "send", to: "all", message: { type: "prepared", certificate } });
+  else if (certificate.prepares !== slot.relayed?.prepares) expectRelay(r, "prepare", slot);
+}
+
+/** Call this when a slot has been decided by anything but a relayed certificate. */
+export function afterDecided(r: Replica, slot: Slot, certificate: CommitCertificate): void {
+  if (!isLinear(r) || n(r) === 1 || certificate.view !== r.view || slot.proposal?.view !== r.view) return;
+  if (isPrimary(r)) emit(r, { type: "send", to: "all", message: { type: "committed", certificate } });
+  else expectRelay(r, "commit", slot);
+}
+
+/** Counts the owed certificates whose time is over. The primary may delay them as long as it may delay a proposal. */
+export function collectorTick(r: Replica): void {
+  const { relays, lenience } = r.watch;
+  const { proposalDelayTicksMax, requestTimeoutTicks } = r.config.parameters;
+  const allowed = scaled(r, proposalDelayTicksMax || requestTimeoutTicks) * 2 ** lenience;
+  for (const [name, sinceTick] of relays.owed) {
+    if (r.tick - sinceTick <= allowed) continue;
+    relays.owed.delete(name);
+    relays.missedTick = r.tick;
+    judge(r, true);
+  }
+  if (r.tick - relays.missedTick > FORGIVE_TIMEOUTS * scaled(r, requestTimeoutTicks)) relays.missing = [];
+}
+
+export function withholding(r: Replica): Suspicion | undefined {
+  const { missing } = r.watch.relays;
+  const count = missing.filter(Boolean).length;
+  if (count < CERTIFICATES_MISSING) return undefined;
+  const reason = `primary ${primary(r)} did not relay ${count} of the last ${missing.length} certificates`;
+  return { reason, wasted: false, slow: true };
+}
