@@ -1,4 +1,5 @@
 /** Tests linear mode, in which the primary collects the votes and relays them as certificates. */
+import { NULL_DIGEST, replicaId, seqNum, view, type Votes } from "@narses/core";
 import type { Envelope } from "@narses/simulator";
 import { describe, expect, test } from "vitest";
 import { Recorded } from "./paper-stage.ts";
@@ -9,7 +10,7 @@ const PARAMETERS = {
   logWindow: 200,
   requestTimeoutTicks: 100,
   statusIntervalTicks: 4,
-  proposalDelayTicksMax: 20,
+  proposalDelayTicksMax: 30,
 };
 
 const stageOf = (n: number, more = {}) => new Recorded(n, { parameters: { ...PARAMETERS, ...more } });
@@ -27,7 +28,7 @@ function orderSlowly(stage: Recorded, bundles: number, isLost: (envelope: Envelo
   run(stage, 1, isLost);
   for (let i = 0; i < bundles; i++) {
     stage.request(stage.shell(1).status().view % stage.ids.length, stage.makeBundle());
-    run(stage, 30, isLost);
+    run(stage, 40, isLost);
   }
 }
 
@@ -47,6 +48,25 @@ test.each([
     return count;
   };
   expect([messagesWith({}), messagesWith({ linear: false })]).toEqual([linear, quadratic]);
+});
+
+test("while slots complete in time, a replica sends STATUS only as often as an idle one", () => {
+  const statusesWith = (parameters: object) => {
+    const stage = stageOf(4, parameters);
+    let statuses = 0;
+    for (let tick = 0; tick < 200; tick++) {
+      stage.request(0, stage.makeBundle());
+      stage.pass(({ message }) => message.type === "pre-prepare");
+      for (const id of stage.ids) stage.tick(id);
+      statuses += stage.inFlight.filter(
+        ({ from, to, message }) => from === 1 && to === 2 && message.type === "status",
+      ).length;
+      stage.pass();
+    }
+    return statuses;
+  };
+  expect(statusesWith({})).toBeLessThanOrEqual(6);
+  expect(statusesWith({ linear: false })).toBeGreaterThanOrEqual(49);
 });
 
 describe("a primary that holds certificates back", () => {
@@ -74,7 +94,7 @@ describe("a primary that holds certificates back", () => {
     run(stage, 1, () => false);
     for (let slot = 1; slot <= 12; slot++) {
       stage.request(0, stage.makeBundle());
-      for (let tick = 0; tick < 15; tick++) {
+      for (let tick = 0; tick < 28; tick++) {
         for (const id of stage.ids) stage.tick(id);
         stage.pass((envelope) => !isRelay(envelope));
       }
@@ -94,14 +114,19 @@ test("a backup that sends different votes to the primary and to a peer cannot ke
   expect(stage.executed(1)).toEqual([1]);
 });
 
-test("a cluster that is not in linear mode takes no relayed certificate", () => {
-  const [linear, plain] = [stageOf(4), stageOf(4, { linear: false })];
-  linear.request(0, linear.makeBundle());
-  linear.pass(({ message }) => message.type !== "committed");
-  const { message } = linear.inFlight.find((envelope) => envelope.message.type === "committed")!;
-  const decides = (stage: Recorded) => {
-    stage.inject(0, 1, message);
-    return stage.acts(1).some((effect) => effect.type === "persist" && effect.record.type === "committed");
-  };
-  expect([decides(stageOf(4)), decides(plain)]).toEqual([true, false]);
+test.each([true, false])("a relayed certificate decides a slot only in linear mode: %s", (linear) => {
+  const stage = stageOf(4, { linear });
+  const slot = { view: view(0), seq: seqNum(1), digest: NULL_DIGEST };
+  const commits = [0, 2, 3].map((id) => {
+    const body: Votes = {
+      type: "votes",
+      epoch: stage.config(id).epoch,
+      sender: replicaId(id),
+      votes: [{ phase: "commit", ...slot }],
+    };
+    return { frame: stage.signer(id).sign(body), index: 0 };
+  });
+  stage.inject(0, 1, { type: "committed", certificate: { ...slot, commits } });
+  stage.pass();
+  expect(stage.executed(1)).toEqual(linear ? [1] : []);
 });

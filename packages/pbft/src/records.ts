@@ -162,6 +162,8 @@ export interface Watch {
     /** For each of the latest certificates, whether it never came. */
     missing: readonly boolean[];
     missedTick: number;
+    /** The tick of the last periodic STATUS that was sent. */
+    statusTick: number;
   };
   /** Last tick at which the pipeline was seen full. */
   fullTick: number;

@@ -5,6 +5,7 @@
  */
 import type { Digest, PeerMessage, ReplicaId, Signed, Status, Votes } from "@narses/core";
 import { NULL_DIGEST, seqNum, STATUS_SLOTS_MAX } from "@narses/core";
+import { isLinear } from "./collector.ts";
 import { complaintBits, noteViewRequest, viewRequestOf } from "./complaint.ts";
 import { askForPayload } from "./fetch.ts";
 import { recallFrom } from "./memory.ts";
@@ -12,6 +13,7 @@ import type { Slot } from "./records.ts";
 import { relayOldest } from "./request.ts";
 import { hasPayload, slotsAscending } from "./slots.ts";
 import { coveredSeq, emit, isPrimary, n, primary, type Replica, slotsOpen, weak } from "./state.ts";
+import { oldestPendingTick } from "./suspicion.ts";
 
 /** The most decided slots sent in one answer. */
 export const DECISIONS_PER_ANSWER_MAX = 64;
@@ -32,6 +34,8 @@ const PULL_AGAIN_TICKS = 3;
 const DECISIONS_AGAIN_INTERVALS = 4;
 /** The factor by which the status interval grows while nothing is outstanding. */
 const IDLE_FACTOR = 10;
+/** In linear mode, a replica asks its peers for their votes after this many status intervals without progress. */
+const QUIET_INTERVALS = 3;
 
 const HAS_PROPOSAL = 1;
 const HAS_PREPARED = 2;
@@ -107,6 +111,25 @@ export const broadcastStatus = (r: Replica): void =>
   emit(r, { type: "send", to: "all", message: { type: "status", status: makeStatus(r) } });
 
 /**
+ * In linear mode, a STATUS to everybody and the votes in its answers would cost what the mode saves. While slots complete
+ * in time, a replica therefore sends it only as often as an idle one does.
+ */
+function mayStayQuiet(r: Replica): boolean {
+  if (!isLinear(r)) return false;
+  const { statusIntervalTicks, requestTimeoutTicks } = r.config.parameters;
+  const { complaint, progressTick, relays } = r.watch;
+  const isOrdinary = r.active && complaint === undefined && r.silence === undefined && r.behindTick < r.tick;
+  const pendingTick = isOrdinary ? oldestPendingTick(r) : undefined;
+  const patience = Math.min(QUIET_INTERVALS * statusIntervalTicks, requestTimeoutTicks / 3);
+  const isQuiet =
+    pendingTick !== undefined &&
+    r.tick - Math.max(pendingTick, progressTick) < patience &&
+    r.tick - relays.statusTick < IDLE_FACTOR * statusIntervalTicks;
+  if (!isQuiet) relays.statusTick = r.tick;
+  return isQuiet;
+}
+
+/**
  * Runs on every tick. When STATUS is due it sends it, asks again for missing payloads, and relays the oldest bundles.
  */
 export function statusTick(r: Replica): void {
@@ -114,7 +137,7 @@ export function statusTick(r: Replica): void {
   const interval = r.config.parameters.statusIntervalTicks * (isOutstanding(r) ? 1 : IDLE_FACTOR);
   if (r.tick - r.lastStatusTick < interval) return;
   r.lastStatusTick = r.tick;
-  broadcastStatus(r);
+  if (!mayStayQuiet(r)) broadcastStatus(r);
   let asked = 0;
   for (const slot of slotsAscending(r)) {
     for (const digest of missingPayloads(slot)) {

@@ -61,7 +61,7 @@ export const freshWatch = (at: {
   overtaken: { order: 0, count: 0 },
   delays: [],
   commitTicks: 0,
-  relays: { owed: new Map(), missing: [], missedTick: at.tick },
+  relays: { owed: new Map(), missing: [], missedTick: at.tick, statusTick: at.tick },
   fullTick: at.tick,
   proposedSeq: at.settled,
   proposedTick: at.tick,
