@@ -9,6 +9,7 @@ import { latency, latencySeconds } from "./load/latency.ts";
 import { ledger, ledgerSeconds } from "./load/ledger.ts";
 import { mirrors, mirrorsSeconds } from "./load/mirrors.ts";
 import { prepare, type Program } from "./load/program.ts";
+import { sizes, sizesSeconds } from "./load/sizes.ts";
 import { state, stateSeconds } from "./load/state.ts";
 import { targets, targetsSeconds } from "./load/targets.ts";
 import { throughput, throughputSeconds } from "./load/throughput.ts";
@@ -91,6 +92,12 @@ const ZOOKEEPER_SERVICE: Benchmark = {
   seconds: zooKeeperServiceSeconds,
   run: onProgram(zooKeeperService),
 };
+const SIZES: Benchmark = {
+  name: "sizes",
+  title: "Plain PBFT and linear mode as the cluster grows",
+  seconds: sizesSeconds,
+  run: onProgram(sizes),
+};
 const STATE: Benchmark = { name: "state", title: "A large state", seconds: stateSeconds, run: onProgram(state) };
 
 export const BENCHMARKS: readonly Benchmark[] = [
@@ -98,6 +105,7 @@ export const BENCHMARKS: readonly Benchmark[] = [
   THROUGHPUT,
   LATENCY,
   TARGETS,
+  SIZES,
   LEDGER,
   MIRRORS,
   ETCD_SERVICE,

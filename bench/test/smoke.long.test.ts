@@ -121,6 +121,12 @@ describe("benchmarks", () => {
     expect(targets).toHaveLength(6);
   });
 
+  test("sizes measures both modes of PBFT in real processes", async () => {
+    await bench("sizes", "--tiny", "--out", join(directory, "sizes"));
+    const { metrics } = stored("sizes");
+    for (const mode of ["plain", "linear"]) expect(metrics[`n = 4, ${mode}, CPU`]?.value).toBeGreaterThan(0);
+  });
+
   test("no message bypasses the relay", () => {
     const { metrics } = stored("targets");
     expect(metrics["n = 4, 50 ms apart, p50"]?.value).toBeGreaterThan(5 * 50);

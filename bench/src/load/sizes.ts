@@ -1,0 +1,134 @@
+/**
+ * Runs `bench sizes`, which compares plain PBFT with linear mode as the cluster grows. For each size, the two clusters
+ * take turns, so a change in the machine's load affects them alike.
+ */
+import { setTimeout as delay } from "node:timers/promises";
+import { NarsesError } from "@narses/core";
+import { colour, lines, logAxis } from "../report/encodings.ts";
+import { figure, median, type Metric, type Plot, type Table } from "../result.ts";
+import { STAGE_SECONDS, withStage, type BenchOptions, type Measured } from "./shapes.ts";
+import { Stage, type Usage } from "./stage.ts";
+
+const LOAD = { arrival: { type: "closed", inFlight: 1 }, unit: 1, payloadBytes: 128 } as const;
+const KILL_AFTER_MS = 500;
+const MODES = ["plain", "linear"] as const;
+
+interface Plan {
+  readonly sizes: readonly number[];
+  readonly warmUpMs: number;
+  readonly measureMs: number;
+  readonly rounds: number;
+  readonly failoverMs: number;
+}
+
+interface Row {
+  readonly n: number;
+  readonly mode: (typeof MODES)[number];
+  readonly usages: readonly Usage[];
+  readonly pauseMs: number;
+}
+
+function planOf({ quick, tiny }: Pick<BenchOptions, "quick" | "tiny">): Plan {
+  if (tiny) return { sizes: [4], warmUpMs: 200, measureMs: 400, rounds: 1, failoverMs: 1_000 };
+  if (quick) return { sizes: [4, 7, 16], warmUpMs: 4_000, measureMs: 1_500, rounds: 3, failoverMs: 2_000 };
+  return { sizes: [4, 7, 16, 31], warmUpMs: 10_000, measureMs: 3_000, rounds: 3, failoverMs: 3_000 };
+}
+
+export function sizesSeconds(options: Pick<BenchOptions, "quick" | "tiny">): number {
+  const { sizes, warmUpMs, measureMs, rounds, failoverMs } = planOf(options);
+  const loadSeconds = (warmUpMs + rounds * measureMs + failoverMs) / 1_000;
+  return sizes.reduce((sum, n) => sum + MODES.length * ((STAGE_SECONDS * n) / 4 + loadSeconds), 0);
+}
+
+/** One CPU second per 100,000 operations is 0.01 ms per operation. */
+const replicasMs = ({ cpuPer100k, clientCpuPer100k }: Usage): number => (cpuPer100k - clientCpuPer100k) / 100;
+const cpuOf = ({ usages }: Row): number => median(usages.map(replicasMs));
+
+/** Returns the longest time without an answer. */
+async function pauseAfterKill(stage: Stage, durationMs: number): Promise<number> {
+  const primary = await stage.primary();
+  const running = stage.run({ ...LOAD, durationMs });
+  await delay(KILL_AFTER_MS);
+  await stage.replicas[primary]?.kill("SIGKILL");
+  return (await running).longestGapMs;
+}
+
+async function compare(stages: readonly Stage[], options: BenchOptions): Promise<Row[]> {
+  const { warmUpMs, measureMs, rounds, failoverMs } = planOf(options);
+  const runs = stages.map((stage, index) => ({ stage, mode: MODES[index] as Row["mode"], usages: [] as Usage[] }));
+  for (let round = 0; round <= rounds; round++) {
+    for (const { stage, mode, usages } of runs) {
+      const { load, usage } = await stage.measure({ ...LOAD, durationMs: round === 0 ? warmUpMs : measureMs });
+      if (load.failed > 0)
+        throw new NarsesError("CALL_FAILED", `n = ${stage.n}, ${mode}: ${String(load.firstFailure)}`);
+      options.progress(
+        `n = ${stage.n}, ${mode}: ${load.operations} operations, ${figure(replicasMs(usage))} ms of CPU each`,
+      );
+      if (round > 0) usages.push(usage);
+    }
+  }
+  const rows: Row[] = [];
+  for (const { stage, mode, usages } of runs)
+    rows.push({ n: stage.n, mode, usages, pauseMs: await pauseAfterKill(stage, failoverMs) });
+  return rows;
+}
+
+function tableOf(rows: readonly Row[]): Table {
+  const ratiosOf = ({ n, usages }: Row): number[] => {
+    const plain = rows.find((row) => row.n === n && row.mode === "plain") as Row;
+    return usages.map((usage, round) => replicasMs(usage) / replicasMs(plain.usages[round] as Usage));
+  };
+  return {
+    title: "One operation at a time, in real processes",
+    columns: [
+      "n",
+      "mode",
+      "messages",
+      "CPU ms",
+      "CPU ms per replica",
+      "relative to plain",
+      "lowest",
+      "highest",
+      "view changes",
+      "pause ms",
+    ],
+    rows: rows.map((row) => {
+      const { n, mode, usages, pauseMs } = row;
+      const ratios = ratiosOf(row);
+      const messages = median(usages.map(({ messagesPerBatch }) => messagesPerBatch));
+      const viewChanges = usages.reduce((sum, usage) => sum + usage.viewChanges, 0);
+      const spread = [median(ratios), Math.min(...ratios), Math.max(...ratios)];
+      return [n, mode, messages, cpuOf(row), cpuOf(row) / n, ...spread, viewChanges, pauseMs];
+    }),
+    note: "Messages are per batch, with those that answer a STATUS. The pause follows kill -9 of the primary.",
+  };
+}
+
+function plotOf(rows: readonly Row[]): Plot {
+  const values = rows.map((row) => ({ n: row.n, mode: row.mode, ms: cpuOf(row) }));
+  return {
+    id: "sizes",
+    title: "CPU time of all replicas for one operation",
+    spec: lines(values, {
+      x: logAxis("n", "replicas", "d", { fine: true }),
+      y: logAxis("ms", "CPU ms", "~r", { fine: true }),
+      color: colour("mode", null, values),
+    }),
+    caption: "Each point is the median of the rounds. All replicas run on one machine.",
+  };
+}
+
+export async function sizes(options: BenchOptions): Promise<Measured> {
+  const rows: Row[] = [];
+  for (const n of planOf(options).sizes) {
+    const open = (parameters: { readonly linear?: true }): Promise<Stage> =>
+      Stage.open({ program: options.program, n, parameters, clients: 1, bundlesInFlight: 1 });
+    const both = withStage(open({}), (plain) =>
+      withStage(open({ linear: true }), (linear) => compare([plain, linear], options)),
+    );
+    rows.push(...(await both));
+  }
+  const cpu = (row: Row): Metric => ({ value: cpuOf(row), unit: "ms", kind: "cpu", better: "lower" });
+  const metrics = Object.fromEntries(rows.map((row) => [`n = ${row.n}, ${row.mode}, CPU`, cpu(row)]));
+  return { summary: [tableOf(rows)], sections: [{ title: "Plot", plots: [plotOf(rows)] }], targets: [], metrics };
+}
