@@ -1,5 +1,5 @@
 /** The files of an agent: the operator's settings, and the registrations that it remembers across a restart. */
-import { existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, renameSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { NarsesError } from "narses";
 import { Fields } from "../protocol/fields.ts";
@@ -16,7 +16,7 @@ function readText(path: string): string {
   return new TextDecoder(encoding, { fatal: true }).decode(bytes);
 }
 
-function readSettings(fields: Fields): Definitions {
+function readDefinitions(fields: Fields): Definitions {
   const services = [
     fields.object("service", readServiceWithChecks) ?? [],
     fields.objects("services", readServiceWithChecks),
@@ -31,13 +31,20 @@ function readSettings(fields: Fields): Definitions {
  */
 export function readSettingsFile(path: string): Definitions {
   try {
-    return Fields.read(JSON.parse(readText(path)), readSettings);
+    return Fields.read(JSON.parse(readText(path)), readDefinitions);
   } catch (error) {
     const { message } = error as Error;
     const problem = error instanceof SyntaxError ? `it must be JSON, and HCL is not read (${message})` : message;
     const cause = problem.replace("Request decode failed: ", "");
     throw new NarsesError("CONFIG_INVALID", `--services ${path}: ${cause}`, { field: "services", path });
   }
+}
+
+/** Reads a settings file, or those in a directory in order of name. A file in HCL is refused, and not skipped. */
+export function readSettings(path: string): Definitions {
+  if (statSync(path, { throwIfNoEntry: false })?.isDirectory() !== true) return readSettingsFile(path);
+  const names = readdirSync(path).filter((name) => /\.(?:json|hcl)$/.test(name));
+  return joinDefinitions(names.sort().map((name) => readSettingsFile(join(path, name))));
 }
 
 /** @throws NarsesError DATA_CORRUPT if the file is damaged or has a later format. */

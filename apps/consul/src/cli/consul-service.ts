@@ -3,6 +3,7 @@ import { fileURLToPath } from "node:url";
 import { formatAddress, type Service } from "@narses/coordination/gateway";
 import type { StateMachine } from "narses";
 import { integerOption } from "narses/cli";
+import { NOT_READY_ANSWER } from "../http/server.ts";
 import { createConsulApp, DATACENTER_DEFAULT, type ConsulGenesis } from "../state-machine/app.ts";
 import { QUOTA_BYTES_DEFAULT } from "../state-machine/work.ts";
 import { addServeOptions, datacenterOption, type ServeFlags } from "./options.ts";
@@ -22,6 +23,7 @@ export const CONSUL: Service<GenesisFlags, ServeFlags> = {
   ),
   port: 8500,
   protocols: ["http/1.1"],
+  notReadyAnswer: NOT_READY_ANSWER,
   loadApp: () => Promise.resolve(createConsulApp as () => StateMachine),
   addGenesisOptions: (command) => {
     const quota = "size of the data at which writes are refused (default: 2 GiB)";

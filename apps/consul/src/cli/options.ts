@@ -3,7 +3,7 @@ import { isIP } from "node:net";
 import { addressOption, formatAddress, requireGatewayHome, type Address } from "@narses/coordination/gateway";
 import { InvalidArgumentError, Option, readTokens, type Command, type Tokens } from "narses/cli";
 import type { Definitions } from "../agent/definitions.ts";
-import { readSettingsFile } from "../agent/files.ts";
+import { readSettings } from "../agent/files.ts";
 import { checkMeta } from "../protocol/registrations.ts";
 import type { Peer } from "../service/datacenters.ts";
 import type { Pairs } from "../state-machine/operations.ts";
@@ -64,7 +64,7 @@ function peerOption(text: string, earlier: readonly Peer[] = []): readonly Peer[
 
 const servicesOption = (path: string, earlier: readonly Definitions[] = []): readonly Definitions[] => [
   ...earlier,
-  readSettingsFile(path),
+  readSettings(path),
 ];
 
 export function addServeOptions(command: Command): void {
@@ -74,8 +74,8 @@ export function addServeOptions(command: Command): void {
     .option("--advertise <IP>", "address of this host in the catalog (default: 127.0.0.1)", advertiseOption)
     .option("--node-meta <KEY:VALUE>", "metadata of this host; repeat it for more", nodeMetaOption)
     .option(
-      "--services <FILE>",
-      "register the services and checks in this JSON file; repeat it for more",
+      "--services <PATH>",
+      "register the services and checks in this JSON file or directory; repeat it for more",
       servicesOption,
     )
     .option(

@@ -1,9 +1,10 @@
 /** The endpoints under /v1/agent/ that register services and checks with this gateway. */
 import { readCheck, readServiceWithChecks } from "../agent/definitions.ts";
-import { badRequest } from "../protocol/errors.ts";
+import { badRequest, ConsulError } from "../protocol/errors.ts";
 import { cutOutput, statusOf } from "../protocol/registrations.ts";
 import { checkShape, serviceFields } from "../protocol/shapes.ts";
-import type { ServiceSpec, Status } from "../state-machine/operations.ts";
+import { fold } from "../state-machine/names.ts";
+import { STATUSES, type ServiceSpec, type Status } from "../state-machine/operations.ts";
 import {
   EMPTY,
   json,
@@ -38,6 +39,30 @@ function listChecks({ gateway: { agent } }: Call): Reply {
   return json(Object.fromEntries(shapes));
 }
 
+const STATUS_CODES: Readonly<Record<Status, number>> = { passing: 200, warning: 429, critical: 503 };
+
+const worstOf = (statuses: readonly Status[]): Status =>
+  STATUSES.findLast((status) => statuses.includes(status)) ?? "passing";
+
+/** Load balancers ask this for the local instances with an id or a name. The HTTP status tells their worst health. */
+function localHealth(call: Call, field: "id" | "name"): Reply {
+  const { agent } = call.gateway;
+  const subject = subjectOf(call, `service ${field}`);
+  const found = agent.services.filter((service) => fold(service[field]) === fold(subject));
+  if (found.length === 0) throw new ConsulError(404, `Service${field === "id" ? "Id" : "Name"} ${subject} Not Found`);
+  const shapes = found.map((service) => {
+    const checks = agent.checks.filter(({ serviceId }) => serviceId === "" || fold(serviceId) === fold(service.id));
+    const Checks = checks.map((spec) =>
+      checkShape(agent.node.name, { spec }, spec.serviceId === "" ? undefined : service),
+    );
+    return { AggregatedStatus: worstOf(checks.map(({ status }) => status)), Service: shapeOf(call, service), Checks };
+  });
+  const worst = worstOf(shapes.map(({ AggregatedStatus }) => AggregatedStatus));
+  if (call.query.get("format") === "text")
+    return { status: STATUS_CODES[worst], headers: { "content-type": "text/plain" }, body: worst };
+  return { ...json(field === "id" ? shapes[0] : shapes), status: STATUS_CODES[worst] };
+}
+
 function setMaintenance(call: Call, serviceId: string): Promise<void> {
   if (!call.query.get("enable")) throw badRequest("Missing value for enable");
   const reason = switchOf(call, "enable") ? cutOutput(call.query.get("reason") ?? "") : undefined;
@@ -67,6 +92,8 @@ export const AGENT_ROUTES: Routes = {
   ),
   "/v1/agent/service/maintenance/": change((call) => setMaintenance(call, subjectOf(call, "service ID"))),
   "/v1/agent/maintenance": change((call) => setMaintenance(call, "")),
+  "/v1/agent/health/service/id/": { GET: (call) => localHealth(call, "id") },
+  "/v1/agent/health/service/name/": { GET: (call) => localHealth(call, "name") },
   "/v1/agent/checks": { GET: listChecks },
   "/v1/agent/check/register": change((call) =>
     call.gateway.agent.register({ services: [], checks: [readBody(call, readCheck)] }),

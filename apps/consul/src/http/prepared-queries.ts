@@ -1,11 +1,11 @@
 /** The endpoints under /v1/query. */
 import { randomUUID } from "node:crypto";
 import { parseDuration } from "../protocol/durations.ts";
-import { badRequest, ConsulError } from "../protocol/errors.ts";
+import { badRequest, ConsulError, unsupported } from "../protocol/errors.ts";
 import { Fields } from "../protocol/fields.ts";
 import { checkSize } from "../protocol/registrations.ts";
 import { instanceShape, queryShape } from "../protocol/shapes.ts";
-import { execute } from "../service/prepared-queries.ts";
+import { execute, render, TEMPLATE_VARIABLE } from "../service/prepared-queries.ts";
 import type { QuerySpec } from "../state-machine/operations.ts";
 import { findQuery, queries, queryOf } from "../state-machine/queries.ts";
 import { indexOfTopic, TOPIC } from "../state-machine/topics.ts";
@@ -37,7 +37,21 @@ function readQuery(fields: Fields, id: string): QuerySpec {
   const dnsTtl = fields.object("DNS", (dns) => dns.text("TTL")) ?? "";
   if (dnsTtl !== "" && (parseDuration(dnsTtl) ?? -1) < 0)
     throw new ConsulError(500, `Invalid prepared query: Bad DNS TTL '${dnsTtl}'`);
-  return checkSize("query", { id, name: fields.text("Name"), ...selection, dnsTtl });
+  const type = fields.object("Template", (template) => template.text("Type"));
+  const query = checkSize("query", {
+    id,
+    name: fields.text("Name"),
+    ...selection,
+    dnsTtl,
+    isTemplate: type !== undefined,
+  });
+  if (type === undefined) return query;
+  if (type !== "name_prefix_match") throw unsupported(`the template type ${JSON.stringify(type)}`);
+  const { service, tags, ...others } = selection;
+  const unfilled = JSON.stringify([service, tags]).replace(TEMPLATE_VARIABLE, "") + JSON.stringify(others);
+  if (unfilled.includes("${"))
+    throw unsupported("this variable", "Service and Tags may hold ${name.full}, ${name.prefix} and ${name.suffix}");
+  return query;
 }
 
 async function put(call: Call, id: string, isNew: boolean): Promise<void> {
@@ -91,7 +105,12 @@ async function get(call: Call): Promise<Reply> {
   if (action === "execute") return run(call, subject);
   const reply = await answerTopic(call, TOPIC.queries, ({ store }) => {
     const query = action === "explain" ? findQuery(store, subject) : queryOf(store, subject);
-    return query && (action === "explain" ? { Query: queryShape(query) } : [queryShape(query)]);
+    return (
+      query &&
+      (action === "explain"
+        ? { Query: queryShape({ ...query, spec: render(query.spec, subject) }) }
+        : [queryShape(query)])
+    );
   });
   if (reply.status === 404) throw notFound();
   return reply;

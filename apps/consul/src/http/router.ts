@@ -31,6 +31,7 @@ const UNSUPPORTED_PATHS: readonly (readonly [RegExp, string])[] = [
   [/^\/v1\/snapshot\b/, "Consul's snapshots; use narses-consul snapshot save, or consul kv export"],
   [/^\/v1\/(?:operator|agent\/join)\b/, "Consul's Raft and gossip; use narses-consul status and narses-consul cluster"],
   [/^\/v1\/agent\/(?:reload|leave)\b/, "this way to reload or stop a gateway; send it SIGTERM, and start it again"],
+  [/^\/v1\/agent\/(?:metrics|monitor)\b/, "Consul's metrics and log stream; see consul info, and --log-file"],
   [/^\/v1\/event\b/, "events; watch a key instead"],
   [/^\/v1\/coordinate\b/, "network coordinates"],
   [/^\/v1\/peerings?\b/, "cluster peering; start the gateway with --peer"],

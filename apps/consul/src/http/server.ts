@@ -26,6 +26,15 @@ const METHODS = ["GET", "PUT", "POST", "DELETE"] as const;
 const NO_BODY = Buffer.alloc(0);
 const TEXT_HEADERS = { "content-type": "text/plain; charset=utf-8", "x-content-type-options": "nosniff" };
 
+/** The whole answer for a client whose gateway is still starting. */
+export const NOT_READY_ANSWER: string = [
+  "HTTP/1.1 500 Internal Server Error",
+  "Content-Type: text/plain; charset=utf-8",
+  "Connection: close",
+  "",
+  "No cluster leader: the gateway is starting, and waits for a quorum of replicas and for their state",
+].join("\r\n");
+
 function decodePath(encoded: string): string {
   try {
     return decodeURIComponent(encoded);

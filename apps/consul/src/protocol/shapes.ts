@@ -153,7 +153,7 @@ export function queryShape(query: QueryRecord): object {
     Name: spec.name,
     Session: "",
     Token: "",
-    Template: { Type: "", Regexp: "", RemoveEmptyTags: false },
+    Template: { Type: spec.isTemplate === true ? "name_prefix_match" : "", Regexp: "", RemoveEmptyTags: false },
     Service: {
       Service: spec.service,
       Failover: { NearestN: spec.nearestN, Datacenters: listOrNull(spec.datacenters) },

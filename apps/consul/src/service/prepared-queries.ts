@@ -17,6 +17,18 @@ export interface Execution {
   readonly failovers: number;
 }
 
+/** The variables that the service and the tags of a template may hold. */
+export const TEMPLATE_VARIABLE: RegExp = /\$\{name\.(full|prefix|suffix)\}/g;
+
+/** Fills in the variables of a template for the name under which it was asked. */
+export function render(query: QuerySpec, full: string): QuerySpec {
+  if (query.isTemplate !== true) return query;
+  const values = { full, prefix: query.name, suffix: full.slice(query.name.length) };
+  const fill = (text: string): string =>
+    text.replace(TEMPLATE_VARIABLE, (_, name: keyof typeof values) => values[name]);
+  return { ...query, service: fill(query.service), tags: query.tags.map(fill) };
+}
+
 function matches(query: QuerySpec, instance: Instance): boolean {
   const health = healthOf(instance, query.ignoredChecks);
   return (
@@ -56,8 +68,9 @@ export async function execute(
   idOrName: string,
   allowsStale: boolean,
 ): Promise<Execution | undefined> {
-  const query = home.read(({ store }) => findQuery(store, idOrName))?.spec;
-  if (query === undefined) return undefined;
+  const stored = home.read(({ store }) => findQuery(store, idOrName))?.spec;
+  if (stored === undefined) return undefined;
+  const query = render(stored, fold(idOrName) === stored.id ? stored.name : idOrName);
   let found = { datacenter: home.name, instances: instancesIn(home, query) };
   let failovers = 0;
   for (const name of failoverOrder(all, home, query)) {

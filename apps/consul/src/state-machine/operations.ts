@@ -82,6 +82,8 @@ export interface CheckSpec {
 export interface QuerySpec {
   readonly id: string;
   readonly name: string;
+  /** A template also answers for every name that begins with its own. */
+  readonly isTemplate?: boolean | undefined;
   readonly service: string;
   readonly onlyPassing: boolean;
   readonly ignoredChecks: readonly string[];
@@ -183,6 +185,7 @@ const query = z.object({
   id,
   name: text,
   service: name,
+  isTemplate: z.boolean().optional(),
   onlyPassing: z.boolean(),
   ignoredChecks: texts,
   tags: texts,

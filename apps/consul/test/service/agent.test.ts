@@ -3,11 +3,11 @@ import { once } from "node:events";
 import { copyFileSync, writeFileSync } from "node:fs";
 import { createServer, type RequestListener } from "node:http";
 import type { AddressInfo } from "node:net";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { eventually, temporaryDirectory } from "../../../etcd/test/support/processes.ts";
 import { readCheck } from "../../src/agent/definitions.ts";
-import { readSettingsFile } from "../../src/agent/files.ts";
+import { readSettings, readSettingsFile } from "../../src/agent/files.ts";
 import { RunningCheck } from "../../src/agent/running-check.ts";
 import { Fields } from "../../src/protocol/fields.ts";
 import type { Api } from "../support/api.ts";
@@ -124,7 +124,7 @@ test("a TTL check turns critical by itself, and a service that stays critical is
 test("a restart keeps registrations, statuses and maintenance, and drops what left the settings file", async () => {
   const { homes } = await startLoneReplica();
   const services = [
-    readSettingsFile(fileWith('{"service": {"name": "db", "port": 5432, "enable_tag_override": true}}')),
+    readSettings(dirname(fileWith('{"service": {"name": "db", "port": 5432, "enable_tag_override": true}}'))),
   ];
   const first = await startGateway(homes[0], { services });
   await first.put("agent/service/register", { id: "cluster/a", name: "web", check: { ttl: "1h" } });
@@ -153,6 +153,21 @@ test("with EnableTagOverride, the catalog's tags stay until the application regi
   expect(await tags()).toEqual(["edited"]);
   await api.put("agent/service/register", { Name: "db", Tags: ["primary"], EnableTagOverride: true });
   expect(await tags()).toEqual(["primary"]);
+});
+
+test("the HTTP status of agent/health tells the worst health of the local instances", async () => {
+  const api = await startInProcess();
+  for (const Status of ["passing", "warning"])
+    await api.put("agent/service/register", { ID: Status, Name: "web", Check: { TTL: "1h", Status } });
+  const statuses = () =>
+    Promise.all(
+      ["id/passing", "name/web", "name/none"].map(
+        async (path) => (await api.get(`agent/health/service/${path}`)).status,
+      ),
+    );
+  expect(await statuses()).toEqual([200, 429, 404]);
+  await api.put("agent/maintenance?enable=true");
+  expect(await statuses()).toEqual([503, 503, 404]);
 });
 
 test("a gateway opens registrations of format 1, and names a damaged file", async () => {

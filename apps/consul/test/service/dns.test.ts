@@ -41,6 +41,19 @@ test("each kind of address gives its own records, and critical instances are lef
   expect(answers.map(({ rcode }) => rcode)).toEqual(["NOERROR", "NOERROR", "NXDOMAIN", "NXDOMAIN", "REFUSED"]);
 });
 
+test("a template answers for the names that begin with its own, and the longest one wins", async () => {
+  const api = await startInProcess();
+  await register(api, { ID: "a", Service: "web", Address: "10.0.0.2" });
+  const template = { type: "name_prefix_match" };
+  await api.put("query", { name: "", template, service: { service: "${name.full}" } }, "POST");
+  await api.put("query", { name: "geo-", template, service: { service: "${name.suffix}" } }, "POST");
+  await api.put("query", { name: "ge", service: { service: "consul" } }, "POST");
+  await api.put(`query/${(await api.put("query", { service: { service: "web" } }, "POST")).ID}`, "", "DELETE");
+  const port = await api.dnsPort();
+  const answers = await Promise.all(["web", "geo-web", "ge", "get"].map((name) => ask(port, `${name}.query.consul`)));
+  expect(answers.map((answer) => dataOf(answer.answers))).toEqual([["10.0.0.2"], ["10.0.0.2"], ["127.0.0.1"], []]);
+});
+
 test("a large answer is truncated to what the client can take, and is whole over TCP", async () => {
   const api = await startInProcess();
   const port = await api.dnsPort();

@@ -39,7 +39,9 @@ async function runGateway({ output, signal }: CommandContext, flags: Flags, serv
   const logger = loggerOf(flags);
   const listener = await listenFor(service, flags, logger);
   tuneProcess();
-  const waiting = `waiting for a quorum of replicas and for their state; to see them, run: ${service.name} status`;
+  const { cluster, key } = gatewayFiles(home);
+  const status = `${service.name} status --cluster ${cluster} --key ${key}`;
+  const waiting = `waiting for a quorum of replicas and for their state; to see them, run: ${status}`;
   const note = setTimeout(() => output.note(waiting), NOTE_AFTER_MS);
   try {
     const gateway = await startServiceGateway(service, { home, passphrase, listener, flags, logger, signal });

@@ -9,6 +9,8 @@ import { readTls, type TlsFlags } from "./tls.ts";
 
 /** The most connections of one gateway. A further one is closed at once. */
 const CONNECTIONS_MAX = 16_384;
+/** A client that connects while the gateway starts waits this long. Its connection is then closed. */
+const STARTING_WAIT_MS = 10_000;
 const HANDSHAKE_MS = 10_000;
 /** TCP probes a silent client after this long, so that the watches of a machine that has vanished are closed. */
 const KEEP_ALIVE_MS = 30_000;
@@ -22,7 +24,7 @@ export interface Listener {
   /** The address, with the port that the system has chosen. */
   readonly address: Address;
   readonly isSecure: boolean;
-  /** Starts to serve. Clients that have connected earlier wait until this call. */
+  /** Starts to serve. Clients that have connected earlier wait until this call, for ten seconds at most. */
   accept(handler: ConnectionHandler): void;
   /** Closes the port and every connection. */
   close(): Promise<void>;
@@ -33,6 +35,8 @@ export interface ListenerOptions {
   readonly tls: TlsFlags;
   /** The protocols that TLS offers, with the preferred one first. */
   readonly protocols: readonly string[];
+  /** What a client is sent if it has waited in vain for the gateway to start. */
+  readonly notReadyAnswer?: string | undefined;
   /** Whether the service asks every client for a token. It is undefined if the service has no tokens. */
   readonly checksTokens?: boolean | undefined;
   readonly logger: Logger;
@@ -97,7 +101,7 @@ export async function openListener(options: ListenerOptions): Promise<Listener> 
       : createTlsServer({ ...tcp, ...secure, ALPNProtocols: [...protocols], handshakeTimeout: HANDSHAKE_MS });
   server.maxConnections = CONNECTIONS_MAX;
   const sockets = new Set<Socket>();
-  const waiting = new Set<Socket>();
+  const waiting = new Map<Socket, NodeJS.Timeout>();
   let handler: ConnectionHandler | undefined;
   const handOver = (socket: Socket): void =>
     handler?.(socket, tls.clientCertAuth === true ? commonNameOf(socket) : undefined);
@@ -109,8 +113,16 @@ export async function openListener(options: ListenerOptions): Promise<Listener> 
   server.on(secure === undefined ? "connection" : "secureConnection", (socket: Socket) => {
     socket.on("error", () => socket.destroy());
     if (handler !== undefined) return handOver(socket);
-    waiting.add(socket);
-    socket.once("close", () => waiting.delete(socket));
+    const refuse = (): void => {
+      waiting.delete(socket);
+      socket.setTimeout(STARTING_WAIT_MS, () => socket.destroy());
+      socket.resume().end(options.notReadyAnswer ?? "");
+    };
+    waiting.set(socket, setTimeout(refuse, STARTING_WAIT_MS));
+    socket.once("close", () => {
+      clearTimeout(waiting.get(socket));
+      waiting.delete(socket);
+    });
   });
   warnOfHandshakes(server, logger);
   await bind(server, address);
@@ -120,7 +132,10 @@ export async function openListener(options: ListenerOptions): Promise<Listener> 
     isSecure: secure !== undefined,
     accept: (given) => {
       handler = given;
-      for (const socket of waiting) handOver(socket);
+      for (const [socket, timer] of waiting) {
+        clearTimeout(timer);
+        handOver(socket);
+      }
       waiting.clear();
     },
     close: async () => {

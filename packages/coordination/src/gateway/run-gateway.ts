@@ -52,6 +52,7 @@ export const listenFor = (service: Service, flags: GatewayFlags, logger: Logger)
     address: flags.listen,
     tls: flags,
     protocols: service.protocols,
+    notReadyAnswer: service.notReadyAnswer,
     checksTokens: service.checksTokens?.(flags),
     logger,
   });

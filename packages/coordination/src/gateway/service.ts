@@ -27,6 +27,8 @@ export interface Service<GenesisFlags extends object = object, ServeFlags extend
   readonly port: number;
   /** The protocols that TLS offers, with the preferred one first. */
   readonly protocols: readonly string[];
+  /** The bytes that tell a client that the gateway has not started yet. Without them, its connection is only closed. */
+  readonly notReadyAnswer?: string;
   /** Adds the options that `genesisOf` reads. */
   addGenesisOptions(command: Command): void;
   /** `admin` is the public key of the cluster's admin, in hex. */

@@ -2,7 +2,7 @@ import { once } from "node:events";
 import { connect } from "node:net";
 import { text } from "node:stream/consumers";
 import { silentLogger } from "narses";
-import { expect, onTestFinished, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { addressOption, formatAddress, isLoopback } from "../../src/gateway/address.ts";
 import { openListener, type Listener } from "../../src/gateway/listener.ts";
 import type { TlsFlags } from "../../src/gateway/tls.ts";
@@ -37,6 +37,18 @@ test("tokens without TLS are not enough beyond loopback", async () => {
 test("a port in use is reported with its address", async () => {
   const address = formatAddress((await listen("127.0.0.1:0")).address);
   await expect(listen(address)).rejects.toMatchObject({ code: "PORT_IN_USE", data: { address } });
+});
+
+test("a client that waits in vain for the gateway to start gets the service's answer", async () => {
+  const options = { address: addressOption("127.0.0.1:0"), tls: {}, protocols: [], logger: silentLogger };
+  const listener = await openListener({ ...options, notReadyAnswer: "not yet" });
+  onTestFinished(() => listener.close());
+  vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
+  onTestFinished(() => void vi.useRealTimers());
+  const client = connect(listener.address);
+  while (vi.getTimerCount() === 0) await new Promise(setImmediate);
+  vi.advanceTimersByTime(10_000);
+  expect(await text(client)).toBe("not yet");
 });
 
 test("a client that connects before the gateway is ready is served afterwards", async () => {
