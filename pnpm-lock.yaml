@@ -215,6 +215,9 @@ importers:
       '@narses/client':
         specifier: workspace:*
         version: link:../packages/client
+      '@narses/complexity':
+        specifier: workspace:*
+        version: link:../packages/complexity
       '@narses/core':
         specifier: workspace:*
         version: link:../packages/core
@@ -282,6 +285,9 @@ importers:
       '@narses/client':
         specifier: workspace:*
         version: link:../client
+      '@narses/complexity':
+        specifier: workspace:*
+        version: link:../complexity
       '@narses/core':
         specifier: workspace:*
         version: link:../core
@@ -334,6 +340,27 @@ importers:
       '@narses/crypto':
         specifier: workspace:*
         version: link:../crypto
+      '@narses/wire':
+        specifier: workspace:*
+        version: link:../wire
+
+  packages/complexity:
+    dependencies:
+      '@narses/core':
+        specifier: workspace:*
+        version: link:../core
+      '@narses/crypto':
+        specifier: workspace:*
+        version: link:../crypto
+      '@narses/paxos':
+        specifier: workspace:*
+        version: link:../paxos
+      '@narses/pbft':
+        specifier: workspace:*
+        version: link:../pbft
+      '@narses/raft':
+        specifier: workspace:*
+        version: link:../raft
       '@narses/wire':
         specifier: workspace:*
         version: link:../wire

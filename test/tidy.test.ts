@@ -16,6 +16,7 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   paxos: ["core", "crash"],
   raft: ["core", "crash"],
   scenarios: ["core", "paxos", "pbft", "raft"],
+  complexity: ["core", "crypto", "wire", "pbft", "paxos", "raft"],
   storage: ["core", "crypto", "wire"],
   network: ["core"],
   client: ["core", "crypto", "wire"],
@@ -41,7 +42,19 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     "mirror/core",
   ],
   // The command kit stands above everything that its commands run.
-  cli: ["core", "crypto", "wire", "storage", "network", "replica", "client", "mirror", "simulator", "scenarios"],
+  cli: [
+    "core",
+    "crypto",
+    "wire",
+    "storage",
+    "network",
+    "replica",
+    "client",
+    "mirror",
+    "simulator",
+    "scenarios",
+    "complexity",
+  ],
   narses: ["core", "crypto", "wire", "network", "replica", "client", "mirror", "simulator", "cli"],
   // Like an application, it imports only the public package `narses`.
   coordination: [],

@@ -4,7 +4,7 @@ import { crash } from "../src/complexity/crash/scenarios.ts";
 import { normal } from "../src/complexity/scenarios.ts";
 import { field, fields } from "../src/load/grpc.ts";
 import { Checks } from "../src/result.ts";
-import { basicPaxosCase, multiPaxosCase, normalCase, pathHashes, raftCase, shapeOf } from "../src/theory.ts";
+import { basicPaxosCase, multiPaxosCase, normalCase, pathHashes, raftCase, shapeOf } from "@narses/complexity";
 
 describe("theory", () => {
   test("a wrong closed form is noticed", () => {

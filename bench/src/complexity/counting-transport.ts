@@ -5,7 +5,7 @@
 import type { ReplicaId, Transport } from "@narses/core";
 import { hasher } from "@narses/crypto";
 import { TAG } from "@narses/wire";
-import { VOTE_BYTES } from "../theory.ts";
+import { VOTE_BYTES } from "@narses/complexity";
 
 export interface SocketCount {
   /** The counts by phase, starting with this one, leave out repeated frames. */

@@ -4,7 +4,7 @@
  */
 import { PALETTE } from "../report/plot.ts";
 import type { Plot } from "../result.ts";
-import { ENGINES, normalCase } from "../theory.ts";
+import { ENGINES, normalCase } from "@narses/complexity";
 import type { CrashRow } from "./crash/scenarios.ts";
 import { REPLICAS_SHOWN, replicas } from "./plots.ts";
 import { shape, type NormalRow, type PipelineRow } from "./scenarios.ts";

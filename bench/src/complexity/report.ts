@@ -1,7 +1,7 @@
 /** Builds the tables, sections and metrics of `bench complexity`. */
 import { DEFAULT_PARAMETERS, FRAME_BYTES_MAX } from "@narses/core";
 import { figure, type Cell, type Metric, type Section, type Table } from "../result.ts";
-import { ENGINES, replicasForWindow } from "../theory.ts";
+import { ENGINES, replicasForWindow } from "@narses/complexity";
 import { crashMetrics, crashSection, faultsTable } from "./crash/report.ts";
 import type { CrashRow } from "./crash/scenarios.ts";
 import { messagesPlot } from "./messages-plot.ts";

@@ -2,16 +2,21 @@
 import {
   batchBytes,
   checkpointCost,
+  difference,
+  MemoryCluster,
+  newTally,
+  NORMAL,
   normalCase,
+  RESULT,
   shapeOf,
+  total,
   viewChangeCase,
   type BatchShape,
   type Cost,
-} from "../theory.ts";
+  type PhaseCount,
+  type Tally,
+} from "@narses/complexity";
 import type { Checks } from "../result.ts";
-import { RESULT } from "./executed.ts";
-import { MemoryCluster } from "./memory-cluster.ts";
-import { difference, newTally, NORMAL, total, type PhaseCount, type Tally } from "./tally.ts";
 
 /** Bytes of an encoded operation in every scenario here. */
 export const PAYLOAD_BYTES = 128;

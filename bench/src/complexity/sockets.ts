@@ -14,7 +14,7 @@ import { clusterId } from "@narses/wire";
 import { benchApp } from "../app.ts";
 import { createHomes, type Homes } from "../load/homes.ts";
 import type { Checks } from "../result.ts";
-import { checkpointCost, normalCase, shapeOf, VOTE_FRAME_OVERHEAD_BYTES } from "../theory.ts";
+import { checkpointCost, normalCase, shapeOf, VOTE_FRAME_OVERHEAD_BYTES } from "@narses/complexity";
 import { PAYLOAD_BYTES } from "./scenarios.ts";
 import { countingTransport, newSocketCount, type SocketCount } from "./counting-transport.ts";
 

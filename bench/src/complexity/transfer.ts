@@ -4,7 +4,7 @@
 import { defineStateMachine } from "@narses/replica/core";
 import type { StateCheckpoint } from "@narses/storage";
 import { TAG } from "@narses/wire";
-import { transferCase, type StateShape } from "../theory.ts";
+import { transferCase, type StateShape } from "@narses/complexity";
 import type { Checks } from "../result.ts";
 import { WholeCluster, type Frame } from "./whole-cluster.ts";
 

@@ -20,7 +20,7 @@ import { registerVerify } from "./commands/verify.ts";
 import { registerWal } from "./commands/wal.ts";
 import { registerWhy } from "./commands/why.ts";
 import type { Product } from "./product.ts";
-import { runProgram, VERSION, type Register, type Surroundings } from "./program.ts";
+import { lazily, runProgram, VERSION, type Register, type Surroundings } from "./program.ts";
 
 const PRODUCT: Product = { name: "narses", operation: "operation", directory: "./cluster" };
 
@@ -75,6 +75,7 @@ export function runCommandLine(
     registerKey,
     registerWal,
     registerScenario,
+    lazily("bench", "measure what the protocols cost", async () => (await import("./commands/bench.ts")).addBench),
   ];
   return runProgram(argv, surroundings, {
     name: PRODUCT.name,

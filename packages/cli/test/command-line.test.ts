@@ -43,6 +43,47 @@ test("a missing argument is reported with the command's usage line", async () =>
   });
 });
 
+describe("bench complexity", () => {
+  const bench = (...args: string[]) => run("bench", "complexity", "--n", "7,4", "--engine", "pbft,raft", ...args);
+
+  it("writes CSV, JSON and a page, and replaces only its own earlier results", async () => {
+    for (const crashed of ["0", "1"])
+      expect((await bench("--crashed", crashed, "--csv", path("costs.csv"))).exit).toBe(0);
+    const lines = readFileSync(path("costs.csv"), "utf8").trimEnd().split("\r\n");
+    expect(lines.map((line) => line.split(",").slice(0, 7).join(" "))).toEqual([
+      "engine n crashed operations payload_bytes messages messages_closed_form",
+      "pbft 4 1 1 128 18 18",
+      "pbft 7 1 1 128 72 72",
+      "raft 4 1 1 128 5 5",
+      "raft 7 1 1 128 11 11",
+    ]);
+    expect(JSON.parse(readFileSync(path("costs.json"), "utf8")).rows).toHaveLength(4);
+    expect(readFileSync(path("costs.html"), "utf8").match(/<figure>/g)).toHaveLength(6);
+
+    writeFileSync(path("costs.html"), "my page");
+    expect(await bench("--csv", path("costs.csv"))).toMatchObject({
+      exit: 2,
+      err: expect.stringContaining("costs.html exists"),
+    });
+    expect(readFileSync(path("costs.html"), "utf8")).toBe("my page");
+  });
+
+  it("takes the largest batch", async () => {
+    expect((await bench("--batch", "256", "--payload-bytes", "1000")).out).toContain(
+      "Every count equals its closed form.",
+    );
+  });
+
+  it.each([
+    [["--crashed", "2"], "PBFT with 4 replicas decides nothing if more than 1 of them crash"],
+    [["--n", "3"], "PBFT needs 4 replicas"],
+    [["--n", "4,x"], "--n"],
+    [["--engine", "zab"], "The engines are pbft, linear, raft, paxos"],
+  ])("refuses %j with the reason", async (args, reason) => {
+    expect(await bench(...args)).toMatchObject({ exit: 2, err: expect.stringContaining(reason) });
+  });
+});
+
 describe("init", () => {
   it("changes nothing when run twice, and reports the difference when the options differ", async () => {
     const file = readFileSync(join(cluster, "cluster.json"), "utf8");

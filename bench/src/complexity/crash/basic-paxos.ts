@@ -2,6 +2,7 @@
  * Runs one instance of basic Paxos from `@narses/paxos`. Every replica is an acceptor and a learner, and replica 0 is
  * the proposer. The messages have no wire format.
  */
+import { CrashCluster, type Envelope } from "@narses/complexity";
 import { InvariantViolation, replicaId, type ReplicaId } from "@narses/core";
 import {
   answer,
@@ -18,8 +19,6 @@ import {
   type Proposer,
   type Request,
 } from "@narses/paxos";
-import type { Envelope } from "../lock-step.ts";
-import { CrashCluster } from "./cluster.ts";
 
 /** The votes that chose a value, forwarded by the proposer that counted them. */
 interface Chosen {

@@ -1,6 +1,6 @@
 /** Builds the tables and metrics for the crash-tolerant engines. */
 import type { Cell, Metric, Section, Table } from "../../result.ts";
-import type { CrashCost } from "../../theory.ts";
+import type { CrashCost } from "@narses/complexity";
 import type { NormalRow } from "../scenarios.ts";
 import { OPEN, type CrashRow, type EngineRow } from "./scenarios.ts";
 

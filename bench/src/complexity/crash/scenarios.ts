@@ -1,11 +1,21 @@
 /** Counts the costs of Raft, Multi-Paxos and basic Paxos. Each figure must equal its closed form, or the run fails. */
+import {
+  basicPaxosCase,
+  EngineCluster,
+  MULTI_PAXOS,
+  multiPaxosCase,
+  newCount,
+  RAFT,
+  raftCase,
+  type CrashCase,
+  type CrashCluster,
+  type CrashCost,
+  type LogCluster,
+} from "@narses/complexity";
 import { replicaId } from "@narses/core";
 import type { Checks } from "../../result.ts";
-import { basicPaxosCase, multiPaxosCase, raftCase, type CrashCase, type CrashCost } from "../../theory.ts";
 import { PAYLOAD_BYTES, shape } from "../scenarios.ts";
 import { BasicPaxosCluster } from "./basic-paxos.ts";
-import { newCount, type CrashCluster, type LogCluster } from "./cluster.ts";
-import { EngineCluster, MULTI_PAXOS, RAFT } from "./engine-cluster.ts";
 
 /** The number of batches submitted in a row, one message delay apart. */
 const FOLLOWING = 8;

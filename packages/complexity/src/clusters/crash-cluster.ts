@@ -3,7 +3,7 @@
  * and a turn that writes anything waits for the disk once. Nothing is signed, so no signatures are counted.
  */
 import { InvariantViolation, replicaId, type ReplicaId } from "@narses/core";
-import { type Envelope, LockStepCluster } from "../lock-step.ts";
+import { type Envelope, LockStepCluster } from "./lock-step.ts";
 
 export interface CrashCount {
   messages: number;

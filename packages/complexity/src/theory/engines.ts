@@ -51,7 +51,7 @@ export const ENGINES: readonly EngineForm[] = [
     name: "Linear PBFT",
     formula: "5(n−1)",
     messages: times(5),
-    signatures: "1 + 2n BLS",
+    signatures: "2n",
     delays: "7",
     faults: "Byzantine",
   },

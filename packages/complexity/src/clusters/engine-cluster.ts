@@ -26,9 +26,9 @@ import { hasher } from "@narses/crypto";
 import { createEngine as createPaxos } from "@narses/paxos";
 import { createEngine as createRaft } from "@narses/raft";
 import { createPaxosCodec, createRaftCodec, type Codec } from "@narses/wire";
-import { fakeClient, WALL_MS } from "../memory-cluster.ts";
-import type { Envelope } from "../lock-step.ts";
-import { LogCluster } from "./cluster.ts";
+import { fakeClient, WALL_MS } from "./memory-cluster.ts";
+import type { Envelope } from "./lock-step.ts";
+import { LogCluster } from "./crash-cluster.ts";
 
 type Crash = Raft | Paxos;
 
@@ -78,13 +78,16 @@ export class EngineCluster extends LogCluster<Crash["message"]> {
     this.#nodes = this.#nodes.map(({ disk, executed }, id) => this.#start(replicaId(id), disk, executed));
   }
 
-  submit(): void {
+  submit(operations = 1): void {
     const bundle = this.#codec.makeBundle({
       key: fakeClient(0),
       session: 0,
       ridFirst: requestId(++this.#requests),
       ackLow: 0,
-      operations: [{ kind: "apply", payload: new Uint8Array(this.#payloadBytes) }],
+      operations: Array.from({ length: operations }, () => ({
+        kind: "apply",
+        payload: new Uint8Array(this.#payloadBytes),
+      })),
     });
     this.ask(() => this.#give(this.#leader, [{ type: "request", bundle: mintVerified(bundle) }]));
   }

@@ -14,6 +14,7 @@ import {
   mintVerified,
   NULL_DIGEST,
   quorums,
+  receiversOfVotes,
   rejection,
   replicaId,
   requestId,
@@ -334,7 +335,8 @@ export class MemoryCluster extends LockStepCluster<PeerMessage, Bundle> {
 
   #broadcast<B extends OwnMessage["body"]>(node: Node, body: B, wrap: (signed: Signed<B>) => PeerMessage): Input {
     const signed = this.#sign(node, body, bodyPhase(body));
-    this.#send(node, "all", wrap(signed));
+    const to = body.type === "votes" ? receiversOfVotes(body.votes, this.quorums.n, this.parameters) : "all";
+    for (const receiver of to === "all" ? [to] : to) if (receiver !== node.id) this.#send(node, receiver, wrap(signed));
     return { type: "own", signed: signed as OwnMessage };
   }
 
@@ -386,6 +388,10 @@ export function phaseOf(message: PeerMessage): Phase {
       return message.type;
     case "votes":
       return bodyPhase(message.signed.body);
+    case "prepared":
+      return "prepare";
+    case "committed":
+      return "commit";
     default:
       return "other";
   }

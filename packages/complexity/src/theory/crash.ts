@@ -7,7 +7,7 @@ const POINT = 16;
 const APPEND_BYTES = HEADER + 24 + POINT + 2;
 /** The size of the term and the length that precede an entry's batch. */
 const ENTRY_BYTES = 12;
-const APPENDED_BYTES = HEADER + 26;
+export const APPENDED_BYTES: number = HEADER + 26;
 const VOTE_REQUEST_BYTES = HEADER + 17 + POINT;
 const VOTE_REPLY_BYTES = HEADER + 18;
 
@@ -24,7 +24,7 @@ const PAXOS_VOTE_BYTES = 20;
 const ACCEPT_BYTES = HEADER + 26;
 /** The size of the slot and the length that precede a proposal's batch. */
 const PROPOSAL_BYTES = 12;
-const ACCEPTED_BYTES = HEADER + 28;
+export const ACCEPTED_BYTES: number = HEADER + 28;
 
 export interface CrashCost {
   readonly messages: number;

@@ -16,6 +16,8 @@ export abstract class LockStepCluster<M, R> {
   round = 0;
   /** Selects the messages to drop in transit. They still count as sent. */
   lose: (message: M) => boolean = () => false;
+  /** The replicas from this id on have crashed. Messages to them still count as sent. */
+  crashedFrom: number = Infinity;
   protected flying: Envelope<M>[] = [];
   protected requests: R[] = [];
 
@@ -34,7 +36,9 @@ export abstract class LockStepCluster<M, R> {
     const arriving = this.flying.filter(({ message }) => !this.lose(message));
     this.flying = [];
     this.requests = [];
-    this.deliver((id) => arriving.filter(({ from, to }) => from !== id && (to === "all" || to === id)), requests);
+    const inboxOf = (id: ReplicaId): readonly Envelope<M>[] =>
+      id >= this.crashedFrom ? [] : arriving.filter(({ from, to }) => from !== id && (to === "all" || to === id));
+    this.deliver(inboxOf, requests);
   }
 
   /** Runs rounds until nothing is in flight. */
