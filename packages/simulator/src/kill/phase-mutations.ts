@@ -273,8 +273,8 @@ export const PHASE_MUTATIONS: readonly Mutation[] = [
     edits: [
       edit(
         "pbft/src/suspicion.ts",
-        "return overdue(r) ?? unreachable(r) ?? late(r) ?? silent(r) ?? gap(r) ?? slow(r);",
-        "return r.tick < 0 ? (overdue(r) ?? unreachable(r) ?? late(r) ?? silent(r) ?? gap(r) ?? slow(r)) : undefined;",
+        "if (isPrimary(r) || r.transfer !== undefined) return undefined;",
+        "if (r.tick >= 0) return undefined;",
       ),
     ],
   },
