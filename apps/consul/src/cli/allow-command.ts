@@ -30,7 +30,11 @@ export function addAllow(command: Command, runner: Runner): void {
       );
     const isAllowed = flags.revoke !== true;
     const operation: Operation = { type: "allow", key, isAllowed };
-    await withConnection(flags, { signal, note: output.note }, ({ client }) => client.submit(operation, { signal }));
+    await withConnection(flags, { signal, note: output.note }, ({ client, epochs }) => {
+      if (isAllowed && epochs.current.cluster.clientKeys?.includes(key) !== true)
+        throw usage(`the cluster does not admit the key ${key}; pass the public key of one of its gateways`, "key");
+      return client.submit(operation, { signal });
+    });
     const scope = isAllowed ? "the registrations of all nodes" : "only the nodes that it has registered";
     output.result({ key, isAllowed }, `The key ${key} may change ${scope}.`);
     return undefined;

@@ -1,11 +1,14 @@
 /** The options of a Consul gateway. Files are read while the options are parsed, so that a mistake shows at once. */
+import { readFileSync } from "node:fs";
 import { isIP } from "node:net";
+import { join } from "node:path";
 import { addressOption, formatAddress, requireGatewayHome, type Address } from "@narses/coordination/gateway";
 import { InvalidArgumentError, Option, readTokens, type Command, type Tokens } from "narses/cli";
 import type { Definitions } from "../agent/definitions.ts";
 import { readSettings } from "../agent/files.ts";
 import { checkMeta } from "../protocol/registrations.ts";
 import type { Peer } from "../service/datacenters.ts";
+import type { ConsulGenesis } from "../state-machine/app.ts";
 import type { Pairs } from "../state-machine/operations.ts";
 import { splitPair } from "../http/call.ts";
 
@@ -52,6 +55,16 @@ function nodeMetaOption(text: string, earlier: Pairs = []): Pairs {
   }
 }
 
+/** The file of a restored cluster names no datacenter. The mirror reports a damaged file, and checks the name again. */
+function datacenterIn(home: string): string | undefined {
+  try {
+    return (JSON.parse(readFileSync(join(home, "cluster.json"), "utf8")) as { genesis?: ConsulGenesis }).genesis
+      ?.datacenter;
+  } catch {
+    return undefined;
+  }
+}
+
 function peerOption(text: string, earlier: readonly Peer[] = []): readonly Peer[] {
   const [, name, home] = /^([^=]+)=(.+)$/.exec(text) ?? [];
   if (name === undefined || home === undefined)
@@ -59,6 +72,8 @@ function peerOption(text: string, earlier: readonly Peer[] = []): readonly Peer[
   if (earlier.some((peer) => peer.name === name))
     throw new InvalidArgumentError(`The datacenter ${name} is named twice.`);
   requireGatewayHome(home, "peer");
+  const own = datacenterIn(home) ?? name;
+  if (own !== name) throw new InvalidArgumentError(`${home} belongs to the datacenter ${own}.`);
   return [...earlier, { name: datacenterOption(name), home }];
 }
 

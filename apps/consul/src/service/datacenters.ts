@@ -35,6 +35,8 @@ export class Datacenters {
   /** The names of the other datacenters, in the order of the options. */
   readonly others: readonly string[];
   readonly #followed = new Map<string, Datacenter>();
+  /** Why the mirror of each other datacenter has last stopped or failed to start. */
+  readonly #failures = new Map<string, string>();
   readonly #closed = new AbortController();
   readonly #loops: readonly Promise<void>[];
 
@@ -58,10 +60,8 @@ export class Datacenters {
   get(name: string): Datacenter {
     const found = this.find(name);
     if (found !== undefined) return found;
-    throw new ConsulError(
-      500,
-      this.isKnown(name) ? `${NO_PATH}: the gateway cannot reach a quorum of ${name}` : NO_PATH,
-    );
+    const cause = this.#failures.get(fold(name)) ?? `the gateway cannot reach a quorum of ${name}`;
+    throw new ConsulError(500, this.isKnown(name) ? `${NO_PATH}: ${cause}` : NO_PATH);
   }
 
   async close(): Promise<void> {
@@ -75,7 +75,9 @@ export class Datacenters {
     while (!signal.aborted) {
       const failure = await this.#followOnce(peer, follow, logger).catch((error: unknown) => error as Error);
       if (signal.aborted) return;
-      logger.error({ home: peer.home }, `the gateway cannot follow the datacenter ${peer.name}: ${failure?.message}`);
+      const problem = `the gateway cannot follow the datacenter ${peer.name}: ${failure?.message}`;
+      this.#failures.set(peer.name, problem);
+      logger.error({ home: peer.home }, problem);
       await delay(RETRY_MS, undefined, { signal }).catch(() => undefined);
     }
   }
@@ -94,6 +96,7 @@ export class Datacenters {
       if (datacenter.name !== name)
         throw new NarsesError("CONFIG_INVALID", `${home} belongs to the datacenter ${datacenter.name}; correct --peer`);
       this.#followed.set(name, datacenter);
+      this.#failures.delete(name);
       logger.info({}, `the gateway follows the datacenter ${name}`);
       return await mirror.stopped;
     } finally {

@@ -38,7 +38,7 @@ export function nodeToChange({ store, meta, context }: Work, name: string): Node
   const node = nodeOf(store, name);
   const sender = toHex(context.publicKey);
   if (node === undefined || node.owner === sender || meta.managers.includes(sender)) return node;
-  const advice = `to let this one change all nodes, run: narses-consul allow ${sender}`;
+  const advice = `to let this one change all nodes, run: narses-consul allow ${sender} --dir DIR`;
   throw refusal("FORBIDDEN", `Permission denied: node "${name}" belongs to another gateway; ${advice}`);
 }
 
@@ -180,7 +180,10 @@ export function deregister(work: Work, operation: OperationOf<"deregister">): vo
 export function allow({ meta, context }: Work, { key, isAllowed }: OperationOf<"allow">): void {
   const sender = toHex(context.publicKey);
   if (!meta.managers.includes(sender))
-    throw refusal("FORBIDDEN", "only a key that may change all nodes, such as admin.key, can allow another one");
+    throw refusal(
+      "FORBIDDEN",
+      "only a key that may change all nodes can allow another one; pass --key with the admin.key that `init` made",
+    );
   if (key === sender && !isAllowed) throw refusal("INVALID", "a key cannot revoke itself; use another allowed key");
   meta.managers = [...meta.managers.filter((other) => other !== key), ...(isAllowed ? [key] : [])];
 }

@@ -33,6 +33,11 @@ test("the admin can allow a gateway, and a second run of dev continues with the 
   expect(await run(process.execPath, [SCRIPT, "allow", key, "--dir", directory])).toContain(
     "may change the registrations of all nodes",
   );
+  const home = join(directory, "gateway-0");
+  const fails = (...args: string[]) => expect(run(process.execPath, [SCRIPT, ...args])).rejects;
+  await fails("allow", "ab".repeat(32), "--dir", directory).toThrow("does not admit the key");
+  await fails("gateway", "--home", home, "--listen=127.0.0.1:0").toThrow("another gateway uses");
+  await fails("dev", `--peer=wset=${home}`).toThrow("belongs to the datacenter west");
   await first.child.kill("SIGTERM");
   expect(await first.child.exited).toBe(0);
   expect((await (await startDev(...flags)).get("kv/key?raw&dc=west")).text).toBe("kept");

@@ -63,6 +63,7 @@ class Report {
         : []),
       ...(this.missed > 0 ? [`Not copied, with everything below: ${plural(this.missed, "node")}`] : []),
       ...this.notCopied.map(({ path, reason }) => `  ${JSON.stringify(path)}: ${reason}`),
+      ...(this.missed > 0 ? ["This import is finished. To copy those nodes too, import into a new cluster."] : []),
     ].join("\n");
   }
 }

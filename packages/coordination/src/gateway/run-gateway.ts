@@ -9,7 +9,7 @@ import {
   type Mirror,
   type StateMachine,
 } from "narses";
-import { CommandError, failureOf, integerOption, Option, type Command } from "narses/cli";
+import { CommandError, EXIT, failureOf, integerOption, Option, type Command } from "narses/cli";
 import { addressOption, formatAddress, type Address } from "./address.ts";
 import { openListener, type Listener } from "./listener.ts";
 import { gatewayFiles } from "./service-cluster.ts";
@@ -77,6 +77,11 @@ export interface RunningGateway {
 
 /** After a restore, a gateway has the new cluster file and the old cluster's state. */
 function explainStart(data: string, error: unknown): unknown {
+  if (error instanceof NarsesError && error.code === "DATA_DIR_LOCKED") {
+    // The advice for a locked replica would name `stop`, which does not stop gateways.
+    const problem = `another gateway uses ${data}; end that process, or give this gateway a home of its own`;
+    return new CommandError(error.code, EXIT.setup, problem, error.data);
+  }
   if (!(error instanceof NarsesError) || error.code !== "DATA_DIR_FOREIGN") return error;
   const advice = `if this one was restored from that one, delete ${data}, and the gateway fetches the state again`;
   const message = `the gateway holds the state of another cluster than its cluster.json names; ${advice}`;
