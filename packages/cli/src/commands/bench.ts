@@ -1,4 +1,4 @@
-/** `bench complexity` counts what one batch costs for the sizes and engines that the user chooses. It needs no cluster. */
+/** `bench complexity` counts what one batch costs, for the sizes and engines that the user chooses. */
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { InvalidArgumentError, type Command } from "commander";
