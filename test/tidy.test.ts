@@ -286,7 +286,7 @@ describe("tidy", () => {
     const minters = sources.filter((path) => /\bmintVerified\(/.test(text(path))).map(name);
     for (const path of minters)
       expect(path).toMatch(
-        /^packages\/(runtime\/src\/intake\/(verify|admission)|simulator\/src\/|scenarios\/src\/(raft|pbft)-stage)/,
+        /^packages\/(runtime\/src\/intake\/(verify|admission)|simulator\/src\/|complexity\/src\/clusters\/|scenarios\/src\/(raft|pbft)-stage)/,
       );
   });
 
