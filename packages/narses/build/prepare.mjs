@@ -53,6 +53,7 @@ if (isPacking) {
       "@narses/etcd...",
       "--filter",
       "@narses/zookeeper...",
+      "--filter",
       "@narses/consul...",
     ]);
   }
