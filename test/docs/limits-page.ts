@@ -131,7 +131,7 @@ export function settingSections(): readonly Section[] {
     {
       title: "Parameters of a cluster",
       intro: "These are in the cluster file, and are the same on every replica. A tick lasts 10 ms.",
-      bounds: fields(at("core/src/config.ts"), "Parameters", "DEFAULT_PARAMETERS", "LATER_PARAMETERS"),
+      bounds: fields(at("core/src/parameters.ts"), "Parameters", "DEFAULT_PARAMETERS", "LATER_PARAMETERS"),
     },
     {
       title: "Options of a transport",

@@ -1,6 +1,7 @@
 /**
  * Makes a sample, FILE.tar.gz, for `state-bits.test.ts`: the home of a replica with `stateBits: 20`, whose state holds
  * pages that were written ahead of their checkpoint. Run it when one of these formats is new, and keep older samples.
+ * With `--checkpoint-roots` after the file, the cluster also has that parameter.
  * node --import tsx --conditions=@narses/source test/stored/make-state-bits.ts FILE.tar.gz
  */
 import { spawnSync } from "node:child_process";
@@ -12,7 +13,8 @@ import { reservePorts } from "../ports.ts";
 import { rules } from "./rules.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "narses-sample-"));
-const parameters = { stateBits: 20, checkpointInterval: 16, logWindow: 32 };
+const checkpointRoots = process.argv.includes("--checkpoint-roots");
+const parameters = { stateBits: 20, checkpointRoots, checkpointInterval: 16, logWindow: 32 };
 const {
   homes: [home = ""],
   adminKeyPath,

@@ -1,4 +1,7 @@
-/** The home of a cluster with `stateBits: 20` must keep opening, also with pages that are ahead of its checkpoint. */
+/**
+ * The home of a cluster with `stateBits: 20` must keep opening, also with pages that are ahead of its checkpoint, and
+ * with blocks that repeat the root of that checkpoint.
+ */
 import { spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -12,11 +15,17 @@ import { openLevelBackend } from "../../packages/storage/src/state/level-backend
 import { reservePorts } from "../ports.ts";
 import { rules } from "./rules.ts";
 
-/** As `make-state-bits.ts` printed it. */
-const SAMPLE = {
-  clusterId: "888ba1227d2cb3d619ebfec76f19da1a17e1031dfec9c839fbc0d4c0f27d4314",
-  head: { seq: 26, stateRoot: "caca93475eef690f930c032c1c340ecb0c04df3a518f715a2beb7c647ee86bb2" },
-};
+/** As `make-state-bits.ts` printed them. */
+const SAMPLES = Object.entries({
+  "state-bits-1": {
+    clusterId: "888ba1227d2cb3d619ebfec76f19da1a17e1031dfec9c839fbc0d4c0f27d4314",
+    head: { seq: 26, stateRoot: "caca93475eef690f930c032c1c340ecb0c04df3a518f715a2beb7c647ee86bb2" },
+  },
+  "checkpoint-roots-1": {
+    clusterId: "beb57b0c85e46b09f42b6523f2aba511c9c4c67078ca354d47a99c2296faed74",
+    head: { seq: 26, block: "5fdec683a22769c8e4dfeccff57dcbcfa239392aec658025cccd7efded769969" },
+  },
+});
 
 async function undoPagesIn(directory: string): Promise<number> {
   const backend = await openLevelBackend({ directory });
@@ -26,10 +35,10 @@ async function undoPagesIn(directory: string): Promise<number> {
   return count;
 }
 
-test("the sample state-bits-1 opens at its checkpoint, and its replica reaches the same head again", async () => {
+test.each(SAMPLES)("the sample %s opens at its checkpoint, and reaches the same head again", async (name, sample) => {
   const directory = mkdtempSync(join(tmpdir(), "narses-sample-"));
   onTestFinished(() => rmSync(directory, { recursive: true, force: true }));
-  const archive = fileURLToPath(new URL("state-bits-1.tar.gz", import.meta.url));
+  const archive = fileURLToPath(new URL(`${name}.tar.gz`, import.meta.url));
   expect(spawnSync("tar", ["xzf", archive, "-C", directory]).status).toBe(0);
   const home = join(directory, "cluster/replica-0");
 
@@ -43,5 +52,5 @@ test("the sample state-bits-1 opens at its checkpoint, and its replica reaches t
   writeFileSync(join(home, "replica.json"), JSON.stringify({ replica: 0, listen }));
   const replica = await startReplica({ home, app: rules, logger: silentLogger });
   onTestFinished(() => replica.stop());
-  await vi.waitFor(() => expect(replica.status()).toMatchObject(SAMPLE), { timeout: 20_000 });
+  await vi.waitFor(() => expect(replica.status()).toMatchObject(sample), { timeout: 20_000 });
 });

@@ -9,7 +9,7 @@ import type { StandardSchema } from "./standard-schema.ts";
 export interface AppReader {
   /**
    * Returns the value of a key, or undefined if it has none. The value is decoded from its stored form, so changing it
-   * does not change the state. Call `put` to store a change.
+   * does not change the state. Call `put` to store a change. With `sharesValues`, the value may be frozen.
    *
    * @example
    * const total = Number(store.get("total") ?? 0);
@@ -253,6 +253,12 @@ export interface Application<
    * mayRead: (publicKey, { store }) => store.get(`member/${toHex(publicKey)}`) !== undefined
    */
   mayRead?(publicKey: Uint8Array, context: QueryContext): boolean;
+  /**
+   * Lets `store.get` in `apply` return frozen values that are shared between operations, which saves decoding them.
+   * `apply` must then never change a value that it has read, and never compare two such values by identity. Whether
+   * they are the same object depends on each replica's cache. The stored bytes stay the same.
+   */
+  readonly sharesValues?: boolean;
   /**
    * The schemas of operations and questions, so that a client can check a value before sending it. `defineStateMachine`
    * already runs them before `apply` and `query`.

@@ -27,7 +27,6 @@ export { REJECTION_CODES, rejection, verdict, type Verdict, type RejectionCode, 
 export { receiversOfVotes } from "./vote-route.ts";
 export { faultsTolerated, quorums, primaryOf, type Quorums } from "./quorum.ts";
 export {
-  SIGNATURE_SUITE,
   TICK_MS,
   CATCH_UP_TICKS_MAX,
   leaseMs,
@@ -35,6 +34,12 @@ export {
   LATER_PARAMETERS,
   PARAMETER_DEFAULTS,
   withParameters,
+  checkParameters,
+  defaultParameters,
+  hasOwnStateRoot,
+  type Parameters,
+} from "./parameters.ts";
+export {
   VOTES_PER_FRAME_MAX,
   votesPerFrameMax,
   STATUS_SLOTS_MAX,
@@ -47,16 +52,16 @@ export {
   STATE_CHUNK_BYTES_MAX,
   STATE_PAGE_BYTES_MAX,
   STATE_BITS_MAX,
-  checkParameters,
-  checkCluster,
-  defaultParameters,
   logWindowMax,
+} from "./message-limits.ts";
+export {
+  SIGNATURE_SUITE,
+  checkCluster,
   READS_CHOICES,
   type ReadRestriction,
   type Admins,
   type ReplicaInfo,
   type ClusterConfig,
-  type Parameters,
   type EngineConfig,
 } from "./config.ts";
 export { originGenesis, originOf, ORIGIN_REASON_LENGTH_MAX, type Origin } from "./origin.ts";

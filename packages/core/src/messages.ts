@@ -179,7 +179,10 @@ export interface BlockHeader {
   readonly bundleRoot: Digest;
   /** Merkle root (RFC 6962) over result leaves, one per bundle: bundle digest ‖ SHA-256 of its encoded results. */
   readonly resultRoot: Digest;
-  /** Merkle root of the whole replicated state (application, sessions, configuration) after this slot. */
+  /**
+   * Merkle root of the whole replicated state (application, sessions, configuration) after this slot. With the
+   * parameter `checkpointRoots`, it is the root after the last checkpoint at or before this slot.
+   */
   readonly stateRoot: Digest;
 }
 

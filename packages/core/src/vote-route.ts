@@ -1,5 +1,5 @@
 /** Decides where a PBFT replica sends its votes. */
-import type { Parameters } from "./config.ts";
+import type { Parameters } from "./parameters.ts";
 import type { ReplicaId } from "./ids.ts";
 import type { Vote } from "./messages.ts";
 import { primaryOf } from "./quorum.ts";

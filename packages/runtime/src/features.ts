@@ -5,7 +5,14 @@ import type { Application } from "@narses/core";
  * result and diverge. Each replica therefore lists its features in `status`, and the CLI checks them before it orders
  * anything that needs one. Release 0.2 lists none. A released name must never change.
  */
-const FEATURES: readonly string[] = ["plan-expiry", "plan-withdrawal", "restricted-reads", "events-once", "linear"];
+const FEATURES: readonly string[] = [
+  "plan-expiry",
+  "plan-withdrawal",
+  "restricted-reads",
+  "events-once",
+  "linear",
+  "checkpoint-roots",
+];
 
 /** Adds "may-read" if the state machine can decide who reads. Without that, `reads: "application"` admits no client. */
 export function featuresOf(app: Application): readonly string[] {

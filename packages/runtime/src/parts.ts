@@ -60,6 +60,8 @@ export interface ReplicaParts {
   readonly supervision?: Supervision;
   /** Skips the abandoned operations in a replay, which has no `supervision`. */
   readonly intercept?: Intercept;
+  /** Replaces `SHARED_VALUES_BYTES_MAX`, so that simulated replicas can have caches of different sizes. */
+  readonly sharedBytes?: number;
   /**
    * Creates the engine. It must match `codec`, which encodes its messages and records. This is declared as a method so
    * that the factory of any single protocol is assignable to it.

@@ -49,6 +49,7 @@ interface RunCommand {
   readonly mirrors?: number;
   readonly upgrade?: boolean;
   readonly linear?: boolean;
+  readonly checkpointRoots?: boolean;
   readonly workers?: number;
   readonly depth?: Depth;
   readonly seed?: number;
@@ -100,6 +101,7 @@ function addRun(program: Command, done: (code: ExitCode) => void): Command {
       checked(integer("--changes", 0)),
     )
     .option("--linear", "run PBFT in linear mode, in which the primary relays the votes")
+    .option("--checkpoint-roots", "hash the state only at checkpoints, and vary the sizes of the page caches")
     .option("--upgrade", "upgrade the rules of --app from its oldestVersion to its version during each run")
     .option(
       "--mirrors <M>",
@@ -139,6 +141,7 @@ function addRun(program: Command, done: (code: ExitCode) => void): Command {
         mirrors: o.mirrors,
         upgrade: o.upgrade,
         linear: o.linear,
+        "checkpoint-roots": o.checkpointRoots,
         depth: o.depth,
         app: o.app,
       };
@@ -276,6 +279,7 @@ function addScenarios(program: Command, done: (code: ExitCode) => void): void {
     .option("--changes <C>", "the same value as in the failing run", checked(integer("--changes", 0)))
     .option("--upgrade", "as in the failing run")
     .option("--linear", "as in the failing run")
+    .option("--checkpoint-roots", "as in the failing run")
     .option("--mirrors <M>", "the same value as in the failing run", checked(integer("--mirrors", 0)))
     .option("--depth <what>", "the same value as in the failing run", checked(depth))
     .action(async (seed: number, o: Partial<RunCommand> & { readonly out: string }) => {
@@ -301,7 +305,12 @@ const simOptions = (o: Partial<RunCommand>): Omit<SimOptions, "seed"> => ({
   ...(o.oracles !== undefined && { oracles: o.oracles }),
   ...(o.changes !== undefined && { changes: o.changes }),
   ...(o.upgrade === true && { upgrade: true }),
-  ...(o.linear === true && { parameters: { linear: true } }),
+  ...((o.linear === true || o.checkpointRoots === true) && {
+    parameters: {
+      ...(o.linear === true && { linear: true }),
+      ...(o.checkpointRoots === true && { checkpointRoots: true }),
+    },
+  }),
   ...(o.mirrors !== undefined && { mirrors: o.mirrors }),
 });
 

@@ -262,6 +262,8 @@ export function drawNextParameters(
     ...(orderedKeys !== undefined && { orderedKeys }),
     ...(eventsOnce !== undefined && { eventsOnce }),
     ...(stateBits !== undefined && { stateBits }),
+    // A run that began with roots at checkpoints sometimes switches them off, and may switch them on again.
+    ...(parameters.checkpointRoots === true && random.split("roots").chance(0.6) && { checkpointRoots: true }),
   };
   // A run that began in linear mode sometimes leaves it, and may return to it.
   if (parameters.linear === true && random.split("linear").chance(0.7))
@@ -404,6 +406,7 @@ export function describePlan(plan: RunPlan): readonly string[] {
       `checkpoint ${plan.checkpointMeanUs} µs; clock skew up to ${plan.clockSkewMaxMs} ms`,
     ...(p.leaseTicks === undefined ? [] : [`leases of ${p.leaseTicks} ticks: a client sends unordered reads`]),
     ...(p.linear === true ? ["linear mode: the primary collects the votes and relays certificates"] : []),
+    ...(p.checkpointRoots === true ? ["the state is hashed only at checkpoints"] : []),
     ...(p.fastReads ? ["fast reads: clients wait for a quorum of answers, and replicas forward decisions"] : []),
     ...(plan.oracles === undefined ? [] : [`only these oracles check the run: ${plan.oracles.join(", ")}`]),
     `the cluster must converge within ${livenessBudgetMs(plan)} ms after the faults end`,

@@ -67,6 +67,8 @@ type DueOperation = ApprovalsDue | IssuerDue | ReservationDue;
 
 /** A `StateMachine` in which the optional methods are required. */
 export interface Ledger {
+  /** The ledger makes new records instead of changing the ones that it reads. */
+  readonly sharesValues?: boolean;
   genesis(data: unknown, store: AppStore): void;
   apply(op: LedgerOperation, context: OperationContext): LedgerResult;
   query(question: LedgerQuestion, context: QueryContext): LedgerAnswer;
@@ -153,6 +155,7 @@ function rulesFor(op: unknown, { store, publicKey }: OperationContext): Rules {
 export function createLedger(hasher: Hasher): Ledger {
   const digestOf = payloadDigest(hasher);
   return {
+    sharesValues: true,
     genesis: (data, store) => applyGenesis(data, store, digestOf),
     apply(op, context) {
       if (context.timer !== undefined) return applyDue(op as unknown as DueOperation, context);

@@ -25,6 +25,11 @@ const REQUIREMENTS: readonly Requirement[] = [
     isUsedBy: ({ next }) => next.parameters.eventsOnce === true,
   },
   { name: "linear", description: "the parameter linear", isUsedBy: ({ next }) => next.parameters.linear === true },
+  {
+    name: "checkpoint-roots",
+    description: "the parameter checkpointRoots",
+    isUsedBy: ({ next }) => next.parameters.checkpointRoots === true,
+  },
 ];
 
 export function featuresNeededBy(plan: Plan): readonly NeededFeature[] {

@@ -14,6 +14,7 @@ import { appVersionIn } from "./app-version.ts";
 import type { Interceptor } from "./intercept.ts";
 import { NOT_EXECUTED, runOperation, type BundleContext } from "./operation.ts";
 import { Overlay } from "../state/overlay.ts";
+import type { SharedValues } from "../state/shared-values.ts";
 import { randomNumbers, TIMERS_PLACE } from "./random.ts";
 import { dueTimers, removeTimer, type Timer } from "../timers/timers.ts";
 
@@ -23,6 +24,7 @@ export interface DueOptions {
   readonly hasher: Hasher;
   readonly logger: Logger;
   readonly parameters: Parameters;
+  readonly shared: SharedValues | undefined;
 }
 
 export interface SlotTime {
@@ -54,7 +56,7 @@ export function runDue(options: DueOptions, slot: SlotTime): readonly Uint8Array
 }
 
 function runTimer(
-  { state, app, hasher, logger, parameters }: DueOptions,
+  { state, app, hasher, logger, parameters, shared }: DueOptions,
   { seq, batchDigest: batch, time, previousTime, seed, interceptor }: SlotTime,
   timer: Timer,
   index: number,
@@ -74,6 +76,7 @@ function runTimer(
     seq,
     bundle: { client, publicKey, ridFirst: rid },
     timer: id,
+    known: shared,
     random: () => randomNumbers(hasher, seed, TIMERS_PLACE, index),
   };
   const run = (): Uint8Array =>
@@ -87,6 +90,7 @@ function runTimer(
     });
   const result = interceptor?.({ seq, batch, bundle: null, index, client, rid, timer: id }, run) ?? run();
   if (writes.flush(state)) return result;
+  shared?.clear();
   const removal = new Overlay(state);
   assert(removeTimer(removal, id), `timer ${id} is there until it has run`);
   removal.flush(state);

@@ -1,12 +1,15 @@
 /**
  * Executes slots deterministically: the outcome is a pure function of the state and the batch. Every slot becomes a
  * block, even a slot with a null batch. The block's header links to its parent and commits to the state after the slot.
+ * With `checkpointRoots`, it commits to the state of the last checkpoint instead.
  */
 import {
   assert,
   fromHex,
+  hasOwnStateRoot,
   NULL_DIGEST,
   toHex,
+  type Application,
   type Batch,
   type Block,
   type BlockHeader,
@@ -33,6 +36,7 @@ import { runDue } from "./due.ts";
 import type { Intercept, Interceptor } from "./intercept.ts";
 import { NOT_EXECUTED, ownPayloads, runOperation, type BundleContext } from "./operation.ts";
 import { Overlay } from "../state/overlay.ts";
+import { SharedValues } from "../state/shared-values.ts";
 import { randomNumbers, slotSeed } from "./random.ts";
 import { findReply, replyBytes, type KeptReply } from "../sessions/reply-record.ts";
 import {
@@ -104,6 +108,8 @@ export interface ExecutorOptions {
   /** The rules that reconfigurations are checked against. If absent, every reconfiguration is rejected. */
   readonly epoch?: EpochRules | undefined;
   readonly intercept?: Intercept | undefined;
+  /** Replaces `SHARED_VALUES_BYTES_MAX`. No result depends on it. */
+  readonly sharedBytes?: number | undefined;
 }
 
 /** Returns the results that the state keeps for exactly this bundle, if any. */
@@ -130,6 +136,7 @@ export function createExecutor(options: ExecutorOptions): Executor {
     ...options,
     table: new SessionTable(state, options.parameters),
     sessions: options.sessions ?? new DecodedSessions(),
+    shared: (options.app as Application).sharesValues === true ? new SharedValues(options.sharedBytes) : undefined,
   };
   let head = options.head;
   return {
@@ -139,6 +146,7 @@ export function createExecutor(options: ExecutorOptions): Executor {
     reset(to) {
       head = to;
       tools.table.reset();
+      tools.shared?.clear();
     },
     execute(seq, batch, certificate) {
       const parent = head;
@@ -154,7 +162,10 @@ export function createExecutor(options: ExecutorOptions): Executor {
       const seed = slotSeed(hasher, { batch: batchDigest, seq, parent: parent.hash });
       const { epoch, parameters } = options;
       const wanted = seq === (epoch?.start.seq ?? 0) + 1 ? epoch?.cluster.appVersion : undefined;
-      if (wanted !== undefined) upgradeApp({ ...options, ordered: parameters.orderedKeys === true }, wanted);
+      if (wanted !== undefined) {
+        upgradeApp({ ...options, ordered: parameters.orderedKeys === true }, wanted);
+        tools.shared?.clear();
+      }
       const replies = new SlotReplies(state);
       const previousTime = parent.header.timestampMs;
       const timers = runDue(tools, { seq, batchDigest, time, previousTime, seed, interceptor });
@@ -183,7 +194,7 @@ export function createExecutor(options: ExecutorOptions): Executor {
         batchDigest,
         bundleRoot: digestOf(merkleRoot(bundles.map(({ bundle }) => fromHex(bundle.digest)))),
         resultRoot: digestOf(resultTree.root),
-        stateRoot: state.root(),
+        stateRoot: hasOwnStateRoot(parameters, seq) ? state.root() : parent.header.stateRoot,
       };
       head = { header, hash: blockHash(hasher, header) };
       const operations = results.reduce((sum, own) => sum + own.length, 0);
@@ -231,6 +242,8 @@ interface OrderedBundle {
 interface Tools extends ExecutorOptions {
   readonly table: SessionTable;
   readonly sessions: DecodedSessions;
+  /** Undefined unless the application has `sharesValues`. */
+  readonly shared: SharedValues | undefined;
 }
 
 /**
@@ -286,6 +299,7 @@ function executeBundle(tools: Tools, orderedBundle: OrderedBundle): ExecutedBund
       repeated: !ran && kept !== undefined,
     });
   // The state is full. If the bundle only acknowledged replies, the acknowledgement is ignored.
+  tools.shared?.clear();
   if (newRecord === undefined) return { bundle, results, repeated: kept !== undefined };
   const refused = refuseNew(results, kept, NOT_EXECUTED.full);
   const refusalRecord = replaceResults(session, bundle, newRecord, refused);
@@ -416,7 +430,7 @@ interface BundleResults {
 }
 
 function executeOperations(
-  { app, logger, hasher, parameters, epoch }: ExecutorOptions,
+  { app, logger, hasher, parameters, epoch, shared }: Tools,
   { writes, orderedBundle, session, kept }: BundleRun,
 ): BundleResults {
   const { bundle, time, previousTime, seq, seed } = orderedBundle;
@@ -436,7 +450,7 @@ function executeOperations(
     seq,
     bundle,
     epoch,
-    known: operations.length > 1 ? new DecodedValues() : undefined,
+    known: shared ?? (operations.length > 1 ? new DecodedValues() : undefined),
     random: (operation) => randomNumbers(hasher, seed, leafIndex, operation),
   };
   const results: Uint8Array[] = [];

@@ -25,7 +25,7 @@ import { decodePart, decodePayload, encodePayload, encodeResult, withEvents, typ
 import { runChange, type EpochRules } from "../reconfiguration/change.ts";
 import { endLease, leaseReader, leaseStore, useLease, type StoreLease } from "../state/app-store.ts";
 import { appVersionIn } from "./app-version.ts";
-import type { DecodedValues } from "../state/decoded-values.ts";
+import type { ValueCache } from "../state/value-cache.ts";
 import { DeterminismViolation } from "../guard/violation.ts";
 import { REJECTION_CODE_LENGTH_MAX, REJECTION_MESSAGE_LENGTH_MAX, RESULT_BYTES_MAX } from "../limits.ts";
 import type { Overlay } from "../state/overlay.ts";
@@ -34,8 +34,8 @@ import { checkTimerId, checkTimerTime, removeTimer, setTimer } from "../timers/t
 /** The context that all operations of a bundle share. */
 export interface BundleContext {
   readonly state: Overlay;
-  /** The bundle's cache of decoded values. Undefined when there is only one operation. */
-  readonly known?: DecodedValues | undefined;
+  /** The cache of decoded values. Without it, every read decodes. */
+  readonly known?: ValueCache | undefined;
   /** True if the cluster keeps an index of the application's keys. */
   readonly ordered: boolean;
   readonly app: StateMachine;
@@ -208,6 +208,7 @@ export function runOperation(
   const fits = bytes.length <= bytesMax;
   if (ok && fits) state.commit();
   else state.rollback();
+  common.known?.endOperation(ok && fits);
   return fits ? bytes : TOO_LARGE;
 }
 

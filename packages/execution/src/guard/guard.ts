@@ -17,7 +17,7 @@ import type {
 import { AnswersLater, bytesEqual, disown } from "@narses/core";
 import { encodePayload } from "@narses/wire";
 import { ShadowEffects, type Cancelled } from "./shadow-effects.ts";
-import { decode, ShadowStore, type Written } from "./shadow-store.ts";
+import { decode, ShadowStore, type Sharing, type Written } from "./shadow-store.ts";
 import { A_PROMISE, trapped, type Note, type Outside } from "./traps.ts";
 import { DeterminismViolation, type Hazard } from "./violation.ts";
 
@@ -65,10 +65,11 @@ export function guardDeterminism<Op, Result, Question, Answer>(
 ): StateMachine<Op, Result, Question, Answer> {
   const first = app as StateMachine;
   const second = (): StateMachine => options.fresh?.() ?? first;
-  const { version, oldestVersion, operation, question } = app as Application;
+  const { version, oldestVersion, sharesValues, operation, question } = app as Application;
   const guarded: Application = {
     ...(version !== undefined && { version }),
     ...(oldestVersion !== undefined && { oldestVersion }),
+    ...(sharesValues !== undefined && { sharesValues }),
     ...(operation !== undefined && { operation }),
     ...(question !== undefined && { question }),
     apply: (op, context) => apply(first, second(), op, context),
@@ -78,7 +79,7 @@ export function guardDeterminism<Op, Result, Question, Answer>(
           "genesis",
           store,
           (run, shadow) => (run === 1 ? first : second()).genesis?.(structuredClone(data), shadow),
-          store,
+          { store },
         );
       },
     }),
@@ -88,7 +89,7 @@ export function guardDeterminism<Op, Result, Question, Answer>(
           `upgrade to version ${to}`,
           store,
           (run, shadow) => ((run === 1 ? first : second()) as Application).upgrade?.(shadow, to),
-          store,
+          { store },
         );
       },
     }),
@@ -134,7 +135,8 @@ function apply(first: StateMachine, second: StateMachine, op: unknown, given: Ap
     };
     return (run === 1 ? first : second).apply(structuredClone(op), own);
   };
-  return twice(named("apply", op, context.seq), context.store, make, context.store, context);
+  const { sharesValues = false } = first as Application;
+  return twice(named("apply", op, context.seq), context.store, make, { store: context.store, context, sharesValues });
 }
 
 /** Performs one run of a call. The run passes its `ShadowEffects` to `effects`, so that they can be compared. */
@@ -145,14 +147,23 @@ type Make = (
   effects: (made: ShadowEffects) => ShadowEffects,
 ) => unknown;
 
-function twice(call: string, base: AppReader, make: Make, target?: AppStore, context?: OperationContext): unknown {
+/** What receives the writes and the effects of the first run. */
+interface Target {
+  readonly store?: AppStore;
+  readonly context?: OperationContext;
+  readonly sharesValues?: boolean;
+}
+
+function twice(call: string, base: AppReader, make: Make, { store, context, sharesValues }: Target = {}): unknown {
   const hazards: Hazard[] = [];
   const note = (api: string, why: string): void => {
     if (hazards.length < HAZARDS_MAX && !hazards.some((other) => other.kind === "api" && other.api === api))
       hazards.push({ kind: "api", api, why });
   };
-  const one = runOnce(note, base, (...parts) => make(1, ...parts));
-  const two = runOnce(note, base, (...parts) => deeper(() => make(2, ...parts)));
+  const one = runOnce(note, base, sharesValues === true ? "cached" : undefined, (...parts) => make(1, ...parts));
+  const two = runOnce(note, base, sharesValues === true ? "uncached" : undefined, (...parts) =>
+    deeper(() => make(2, ...parts)),
+  );
   const found = [
     ...hazards.filter((hazard) => !isOfSchema(hazard, one, two)),
     ...differences(one, two).slice(0, HAZARDS_MAX),
@@ -161,8 +172,8 @@ function twice(call: string, base: AppReader, make: Make, target?: AppStore, con
   if (found.length > 0) throw new DeterminismViolation(call, found);
   if (one.outcome.type === "threw") throw one.outcome.error;
   for (const [key, value] of one.store.writes) {
-    if (value === null) target?.delete(key);
-    else target?.put(key, decode(value));
+    if (value === null) store?.delete(key);
+    else store?.put(key, decode(value));
   }
   if (context !== undefined) one.effects?.replay(context);
   return one.outcome.value;
@@ -183,6 +194,7 @@ function isOfSchema(hazard: Hazard, ...runs: readonly Run[]): boolean {
 function runOnce(
   note: Note,
   base: AppReader,
+  sharing: Sharing | undefined,
   call: (store: ShadowStore, outside: Outside, effects: (made: ShadowEffects) => ShadowEffects) => unknown,
 ): Run {
   let store: ShadowStore | undefined;
@@ -192,7 +204,7 @@ function runOnce(
       return {
         type: "returned",
         value: trapped(note, (outside) =>
-          call((store = new ShadowStore(base, outside)), outside, (made) => (effects = made)),
+          call((store = new ShadowStore(base, outside, sharing)), outside, (made) => (effects = made)),
         ),
       };
     } catch (error) {

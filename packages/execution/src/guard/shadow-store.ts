@@ -14,10 +14,14 @@ import {
   type OrderedStore,
 } from "@narses/core";
 import { decodePayload, encodePayload } from "@narses/wire";
+import { freezeDecoded } from "../state/frozen.ts";
 import type { Outside } from "./traps.ts";
 
 /** An encoded value, or null for a deleted key. */
 export type Written = Uint8Array | null;
+
+/** How a run reads with `sharesValues`: as a replica whose cache holds every value, or as one whose cache is empty. */
+export type Sharing = "cached" | "uncached";
 
 export class ShadowStore implements OrderedStore {
   readonly #base: AppReader;
@@ -26,8 +30,11 @@ export class ShadowStore implements OrderedStore {
   readonly order: string[] = [];
 
   readonly #outside: Outside;
+  readonly #sharing: Sharing | undefined;
+  readonly #cached = new Map<string, unknown>();
 
-  constructor(base: AppReader, outside: Outside) {
+  constructor(base: AppReader, outside: Outside, sharing?: Sharing) {
+    this.#sharing = sharing;
     this.#base = base;
     this.#outside = outside;
   }
@@ -42,13 +49,27 @@ export class ShadowStore implements OrderedStore {
   }
 
   get(key: string): unknown {
+    if (this.#sharing === undefined) return this.#read(key);
+    if (this.#cached.has(key)) return this.#cached.get(key);
+    const value = this.#ownCopy(key);
+    if (freezeDecoded(value) && this.#sharing === "cached") this.#cached.set(key, value);
+    return value;
+  }
+
+  #ownCopy(key: string): unknown {
+    const value = this.#read(key);
+    if (this.#sharing === undefined || value === undefined) return value;
+    return this.#outside(() => decode(encodePayload(value)));
+  }
+
+  #read(key: string): unknown {
     const written = this.#writes.get(key);
     if (written === undefined) return this.#outside(() => this.#base.get(key));
     return written === null ? undefined : this.#outside(() => decode(written));
   }
 
   range(range?: KeyRange): readonly AppEntry[] {
-    return this.keys(range).map((key) => ({ key, value: this.get(key) }));
+    return this.keys(range).map((key) => ({ key, value: this.#ownCopy(key) }));
   }
 
   keys(range: KeyRange = {}): readonly string[] {
@@ -75,6 +96,7 @@ export class ShadowStore implements OrderedStore {
   #set(key: string, value: Written): void {
     if (!this.#writes.has(key)) this.order.push(key);
     this.#writes.set(key, value);
+    this.#cached.delete(key);
   }
 }
 

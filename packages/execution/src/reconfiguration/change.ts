@@ -84,14 +84,17 @@ function firstViewAfter({ cluster, start }: EpochRules, { replicas }: ClusterCon
  */
 const notUnderstood = (): Uint8Array => rejected("CHANGE_INVALID", "the next configuration is not a valid one");
 
+const NEWER_PARAMETERS = ["stateBits", "linear", "eventsOnce", "checkpointRoots"] as const;
+
 /** Returns whether the change names a setting that release 0.2 does not know and that the cluster does not use yet. */
 function addsNewerSetting({ config }: ClusterChange, cluster: ClusterConfig): boolean {
   try {
     const next = JSON.parse(config) as { readonly parameters?: object };
     if (cluster.reads === undefined && Object.hasOwn(next, "reads")) return true;
-    if (cluster.parameters.stateBits === undefined && Object.hasOwn(next.parameters ?? {}, "stateBits")) return true;
-    if (cluster.parameters.linear !== true && Object.hasOwn(next.parameters ?? {}, "linear")) return true;
-    return cluster.parameters.eventsOnce !== true && Object.hasOwn(next.parameters ?? {}, "eventsOnce");
+    // A configuration leaves out a later parameter that has its default.
+    return NEWER_PARAMETERS.some(
+      (name) => cluster.parameters[name] === undefined && Object.hasOwn(next.parameters ?? {}, name),
+    );
   } catch {
     return false; // Every release refuses a text that is not a JSON object in the same words.
   }

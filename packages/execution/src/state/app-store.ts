@@ -15,26 +15,13 @@ import {
   type StateStore,
 } from "@narses/core";
 import { STATE_VALUE_BYTES_MAX } from "@narses/storage/portable";
-import { addKey, APP_INDEX, decodeOwnPayload, encodePayload, indexedKeys, removeKey } from "@narses/wire";
-import type { DecodedValues } from "./decoded-values.ts";
+import { addKey, APP_INDEX, encodePayload, indexedKeys, removeKey } from "@narses/wire";
 import { appKey } from "./state-keys.ts";
+import { decodeValue, type ValueCache } from "./value-cache.ts";
 
-function read(state: StateReader, key: string, known?: DecodedValues): unknown {
-  const kept = known?.get(key);
-  if (kept !== undefined) return kept;
+function read(state: StateReader, key: string): unknown {
   const bytes = state.get(key);
-  if (bytes === undefined) return undefined;
-  const decoded = decodeOwnPayload(bytes);
-  if (!decoded.ok) {
-    const where = JSON.stringify(key);
-    throw new NarsesError(
-      "DATA_CORRUPT",
-      `the state holds a value that cannot be decoded under ${where}: ${decoded.rejection.detail}`,
-      { key },
-    );
-  }
-  known?.keep(key, decoded.value, bytes.length);
-  return decoded.value;
+  return bytes === undefined ? undefined : decodeValue(key, bytes);
 }
 
 /**
@@ -45,7 +32,7 @@ let inUse: <State extends StateReader>(lease: LeasedReader<State>) => State;
 /** Records that the underlying state failed, and returns the error for the caller to throw. */
 let failed: (lease: Lease, error: unknown) => unknown;
 let isOrdered: (lease: Lease) => boolean;
-let written: (lease: Lease, key: string) => void;
+let cacheOf: (lease: Lease) => ValueCache | undefined;
 /**
  * Ends the lease. Every later use of the store throws a TypeError.
  * @throws the failure of the underlying state, if it had one.
@@ -57,13 +44,13 @@ class LeasedReader<State extends StateReader> implements OrderedReader {
   readonly #state: State;
   /** True if the cluster keeps an index of the application's keys. */
   readonly #ordered: boolean;
-  readonly #known: DecodedValues | undefined;
+  readonly #known: ValueCache | undefined;
   /** The most entries of one range, if that is not the usual limit. */
   readonly #rangeMax: number | undefined;
   #ended = false;
   #failure: { readonly error: unknown } | undefined;
 
-  constructor(state: State, ordered: boolean, known?: DecodedValues, rangeMax?: number) {
+  constructor(state: State, ordered: boolean, known?: ValueCache, rangeMax?: number) {
     this.#rangeMax = rangeMax;
     this.#state = state;
     this.#ordered = ordered;
@@ -74,7 +61,7 @@ class LeasedReader<State extends StateReader> implements OrderedReader {
     const full = appKey(key);
     const state = inUse(this);
     try {
-      return read(state, full, this.#known);
+      return this.#known === undefined ? read(state, full) : this.#known.read(state, full);
     } catch (error) {
       throw failed(this, error);
     }
@@ -103,7 +90,7 @@ class LeasedReader<State extends StateReader> implements OrderedReader {
       return lease.#state as never;
     };
     isOrdered = (lease) => lease.#ordered;
-    written = (lease, key) => lease.#known?.written(key);
+    cacheOf = (lease) => lease.#known;
     failed = (lease, error) => {
       lease.#failure ??= { error };
       return error;
@@ -128,16 +115,17 @@ class LeasedStore extends LeasedReader<Writable> implements OrderedStore {
     const full = appKey(key);
     if (value === undefined)
       throw new TypeError(`the value for ${JSON.stringify(key)} is undefined: use delete, or null`);
-    const bytes = encodePayload(value);
+    const state = inUse(this);
+    const cache = cacheOf(this);
+    const bytes = cache === undefined ? encodePayload(value) : cache.encode(full, value);
     if (bytes.length > STATE_VALUE_BYTES_MAX) {
+      cache?.forget(full);
       throw new TypeError(
         `the value for ${JSON.stringify(key)} has ${bytes.length} bytes, at most ${STATE_VALUE_BYTES_MAX}`,
       );
     }
-    const state = inUse(this);
     try {
       if (isOrdered(this) && state.get(full) === undefined) addKey(state, APP_INDEX, key);
-      written(this, full);
       state.put(full, bytes);
     } catch (error) {
       throw failed(this, error);
@@ -149,7 +137,7 @@ class LeasedStore extends LeasedReader<Writable> implements OrderedStore {
     const state = inUse(this);
     try {
       if (isOrdered(this) && state.get(full) !== undefined) removeKey(state, APP_INDEX, key);
-      written(this, full);
+      cacheOf(this)?.forget(full);
       state.delete(full);
     } catch (error) {
       throw failed(this, error);
@@ -178,11 +166,8 @@ export const leaseReader = (state: StateReader, ordered: boolean): Lease => new 
 /** Creates a reader whose ranges have no limit, for answers that never leave the process. */
 export const leaseUnlimitedReader = (state: StateReader, ordered: boolean): Lease =>
   new LeasedReader(state, ordered, undefined, Number.MAX_SAFE_INTEGER);
-/**
- * Creates the writable store for one operation. The stores of one bundle share the cache `known`. While that cache is
- * in use, nothing else may write the application's keys.
- */
-export const leaseStore = (state: Writable, ordered: boolean, known?: DecodedValues): StoreLease =>
+/** Creates the writable store for one operation. */
+export const leaseStore = (state: Writable, ordered: boolean, known?: ValueCache): StoreLease =>
   new LeasedStore(state, ordered, known);
 
 export { endLease };

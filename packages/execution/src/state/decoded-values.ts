@@ -3,31 +3,42 @@
  * Every read returns a copy, because the application may modify what it is given. The cache is therefore invisible to
  * it.
  */
+import type { StateReader } from "@narses/core";
+import { encodePayload } from "@narses/wire";
 import { DECODED_VALUE_BYTES_MAX, DECODED_VALUES_MAX } from "../limits.ts";
+import { decodeValue, type ValueCache } from "./value-cache.ts";
 
-export class DecodedValues {
+export class DecodedValues implements ValueCache {
   /**
    * An undefined entry marks a key that the bundle wrote, which is never cached again. No cached value was written by
    * the bundle, so rolling back an operation needs no invalidation.
    */
   readonly #values: Map<string, unknown> = new Map();
 
-  /** Returns a copy of the cached value, or undefined if the key is not cached. */
-  get(key: string): unknown {
-    return copyOf(this.#values.get(key));
-  }
-
-  /**
-   * Caches a value whose encoding has `bytes` bytes. Only the first keys that a bundle touches get an entry, since a
-   * key that every operation reads is among them.
-   */
-  keep(key: string, value: unknown, bytes: number): void {
-    if (this.#values.size < DECODED_VALUES_MAX && bytes <= DECODED_VALUE_BYTES_MAX && !this.#values.has(key))
+  /** Only the first keys that a bundle touches get an entry, since a key that every operation reads is among them. */
+  read(state: StateReader, key: string): unknown {
+    const kept = this.#values.get(key);
+    if (kept !== undefined) return copyOf(kept);
+    const bytes = state.get(key);
+    if (bytes === undefined) return undefined;
+    const value = decodeValue(key, bytes);
+    if (this.#values.size < DECODED_VALUES_MAX && bytes.length <= DECODED_VALUE_BYTES_MAX && !this.#values.has(key))
       this.#values.set(key, copyOf(value));
+    return value;
   }
 
-  written(key: string): void {
+  encode(key: string, value: unknown): Uint8Array {
+    const bytes = encodePayload(value);
+    this.forget(key);
+    return bytes;
+  }
+
+  forget(key: string): void {
     if (this.#values.size < DECODED_VALUES_MAX || this.#values.has(key)) this.#values.set(key, undefined);
+  }
+
+  endOperation(): void {
+    // See `#values`.
   }
 }
 

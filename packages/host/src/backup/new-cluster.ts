@@ -55,7 +55,8 @@ export async function restoreCluster(
   } finally {
     await snapshot.close();
   }
-  return createSuccessor(directory, epochs, snapshot, wanted);
+  const { header, bits } = snapshot;
+  return createSuccessor(directory, epochs, { header, bits, stateRoot: header.stateRoot }, wanted);
 }
 
 /** @throws NarsesError CONFIG_INVALID if the reason is blank or too long. */
@@ -74,11 +75,11 @@ export function checkReason(reason: string): void {
 export async function createSuccessor(
   directory: string,
   epochs: Epochs,
-  { header, bits }: Pick<SnapshotHead, "header" | "bits">,
+  { header, bits, stateRoot }: Pick<SnapshotHead, "header" | "bits"> & Pick<Origin, "stateRoot">,
   options: Omit<NewClusterOptions, "cluster">,
 ): Promise<CreatedCluster & { readonly origin: Origin }> {
   const { reason, nowMs = Date.now(), ...layout } = options;
-  const { seq, stateRoot, timestampMs } = header;
+  const { seq, timestampMs } = header;
   if (timestampMs > nowMs) {
     const when =
       `the snapshot was taken at ${new Date(timestampMs).toISOString()}, but this ` +

@@ -280,8 +280,11 @@ export async function recoverCluster(directory: string, options: RecoverOptions)
     requireWhole(history, header.seq, damage);
     const checkpoint = state.checkpoints.at(-1);
     assert(checkpoint !== undefined, "the state of the last block is durable");
-    await writeState(join(scratch, "snapshot"), epochs, heldState(checkpoint, header, scratch));
-    const made = await createSuccessor(directory, epochs, { header, bits: state.bucketBits }, wanted);
+    // With `checkpointRoots`, the last header may repeat an older root. The new cluster begins with the computed one.
+    const stateRoot = checkpoint.root;
+    const computed = heldState(checkpoint, { ...header, stateRoot }, scratch);
+    await writeState(join(scratch, "snapshot"), epochs, { ...computed, header });
+    const made = await createSuccessor(directory, epochs, { header, stateRoot, bits: state.bucketBits }, wanted);
     const file = join(directory, "first.snapshot");
     await rename(join(scratch, "snapshot"), file);
     nodeFileSystem.syncDirectory(directory);

@@ -1,5 +1,6 @@
 /** A mirror's own state. It executes agreed blocks, and checks that each gives the hash that the replicas agree on. */
 import {
+  hasOwnStateRoot,
   NarsesError,
   seqNum,
   view,
@@ -95,16 +96,23 @@ export class LocalChain {
   async checkpointIfDue(): Promise<void> {
     const { seq } = this.#head.header;
     const { state, epochs } = this.#options;
-    if (seq - this.#checkpointSeq < epochs.at(seq).cluster.parameters.checkpointInterval) return state.writeEarly?.();
+    const isDue = seq - this.#checkpointSeq >= epochs.at(seq).cluster.parameters.checkpointInterval;
+    if (!isDue || !this.#isConfirmable()) return state.writeEarly?.();
     await this.#checkpoint;
     this.#beginCheckpoint();
   }
 
-  /** Resolves when the state as it is now is on disk. */
+  /** Resolves when the state is on disk. With `checkpointRoots`, that is the state of the last checkpoint. */
   async flush(): Promise<void> {
     await this.#checkpoint;
-    if (this.#head.header.seq > this.#checkpointSeq) this.#beginCheckpoint();
+    if (this.#head.header.seq > this.#checkpointSeq && this.#isConfirmable()) this.#beginCheckpoint();
     await this.#checkpoint;
+  }
+
+  /** After a restart, the mirror uses its stored state only if the block of that slot holds the state's root. */
+  #isConfirmable(): boolean {
+    const { seq } = this.#head.header;
+    return hasOwnStateRoot(this.#options.epochs.at(seq).cluster.parameters, seq);
   }
 
   #beginCheckpoint(): void {

@@ -20,10 +20,11 @@ interface Parts {
   readonly logger: Logger;
   readonly app: StateMachine;
   readonly intercept?: Intercept | undefined;
+  readonly sharedBytes?: number;
 }
 
 export function executorOf(
-  { cluster, clusterId, epochs, state, hasher, logger, app, intercept }: Parts,
+  { cluster, clusterId, epochs, state, hasher, logger, app, intercept, sharedBytes }: Parts,
   head: Head,
 ): ExecutorWithWrites {
   const { parameters } = cluster;
@@ -31,7 +32,7 @@ export function executorOf(
   const start = epochs?.of(cluster.epoch)?.start;
   const epoch = start && { cluster, clusterId, start };
   const make = (over: StateStore): Executor =>
-    createExecutor({ state: over, sessions, hasher, logger, app, parameters, head, epoch, intercept });
+    createExecutor({ state: over, sessions, hasher, logger, app, parameters, head, epoch, intercept, sharedBytes });
   if (!parameters.fastReads) return { executor: make(state), writes: undefined, sessions };
   const writes = new RecentWrites(head.header.seq);
   const executor: Executor = writes.follow(make(writes.watch(state, () => executor.head.header.seq + 1)));

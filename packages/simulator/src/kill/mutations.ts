@@ -5,6 +5,7 @@ import { LINEAR_MUTATIONS } from "./linear-mutations.ts";
 import { MIRROR_MUTATIONS } from "./mirror-mutations.ts";
 import type { Mutation } from "./mutation.ts";
 import { PHASE_MUTATIONS } from "./phase-mutations.ts";
+import { STATE_MUTATIONS } from "./state-mutations.ts";
 import { QUORUM_MUTATIONS } from "./quorum-mutations.ts";
 
 export const MUTATIONS: readonly Mutation[] = [
@@ -14,4 +15,5 @@ export const MUTATIONS: readonly Mutation[] = [
   ...LEASE_MUTATIONS,
   ...MIRROR_MUTATIONS,
   ...LINEAR_MUTATIONS,
+  ...STATE_MUTATIONS,
 ];

@@ -190,6 +190,7 @@ class Bench implements TestBench {
       throw new RangeError(`cannot upgrade to version ${version}: ${have}. Set \`version\` and \`oldestVersion\``);
     }
     upgradeApp({ state: this.#state, app: this.#app, ordered: true, logger: this.#logger }, version);
+    this.#executor.reset(this.#executor.head); // The executor may have cached values that the upgrade has changed.
     this.#throwFailure();
   }
 

@@ -5,6 +5,7 @@
 import { defineStateMachine, type StateMachine } from "@narses/core";
 
 export const counterApp: StateMachine = defineStateMachine({
+  sharesValues: true,
   genesis: (_data, store) => store.put("count", 0),
   apply(operation, { store, client, rid, emit }) {
     const count = (store.get("count") as number) + 1;

@@ -289,12 +289,17 @@ export class ReplicaNode implements SimNode {
     if (options.fault === "rotten" && formerLog?.lostOnlyLastSync(log.recovered) === true) this.lostLastSync = true;
     instance.log = new LogWatch(log, records);
     this.lastLog = { epoch: instance.epoch, log: instance.log };
-    const state = await openStateOver({ hasher, bucketBits: options.bucketBits }, instance.backend);
+    // No result may depend on the size of a cache, so each start draws its own sizes.
+    const caches = this.random.split(`caches ${this.starts}`);
+    const sharedBytes = caches.pick([0, 256, 4_096, 1 << 20]);
+    const cacheBytes = parts.cluster.parameters.checkpointRoots === true ? caches.pick([0, 2_048, 1 << 20]) : undefined;
+    const state = await openStateOver({ hasher, bucketBits: options.bucketBits, cacheBytes }, instance.backend);
     const blocks = new ProcessBlocks(disk, parts.codec, latency);
     if (!instance.process.alive) return never();
     const forgot = epochs.forgot && !records.some(({ type }) => ["amnesia", "lost"].includes(type));
     const core = await runReplica({
       ...parts,
+      sharedBytes,
       epochs: known,
       onAhead,
       onEpochEnd: (link) => {

@@ -1,0 +1,87 @@
+/**
+ * Keeps decoded values across slots, for an application with `sharesValues`. An entry always equals what decoding the
+ * key's stored bytes would give. Every value that `read` returns is frozen, whether it was cached or not, so replicas
+ * with different caches behave alike.
+ *
+ * `put` still encodes at once. It has to validate the value and know its size, which is most of the work of encoding.
+ */
+import type { StateReader } from "@narses/core";
+import { encodePayload } from "@narses/wire";
+import { SHARED_VALUES_BYTES_MAX } from "../limits.ts";
+import { freezeDecoded, frozenCopy } from "./frozen.ts";
+import { decodeValue, type ValueCache } from "./value-cache.ts";
+
+/** What an entry counts beyond the lengths of its key and its encoding. */
+const ENTRY_BYTES = 64;
+
+interface Entry {
+  readonly value: unknown;
+  readonly bytes: number;
+}
+
+export class SharedValues implements ValueCache {
+  readonly #generationBytes: number;
+  /** Entries move to `#young` when they are used. When it is full it replaces `#old`, whose entries are dropped. */
+  #young = new Map<string, Entry>();
+  #old = new Map<string, Entry>();
+  #youngBytes = 0;
+  /** The keys that the running operation wrote. Their entries are dropped if its writes are undone. */
+  readonly #written = new Set<string>();
+
+  constructor(bytesMax: number = SHARED_VALUES_BYTES_MAX) {
+    this.#generationBytes = bytesMax / 2;
+  }
+
+  read(state: StateReader, key: string): unknown {
+    const young = this.#young.get(key);
+    if (young !== undefined) return young.value;
+    const old = this.#old.get(key);
+    if (old !== undefined) {
+      this.#keep(key, old);
+      return old.value;
+    }
+    const bytes = state.get(key);
+    if (bytes === undefined) return undefined;
+    const value = decodeValue(key, bytes);
+    if (freezeDecoded(value)) this.#keep(key, { value, bytes: ENTRY_BYTES + key.length + bytes.length });
+    return value;
+  }
+
+  /** A key that nobody has read gets no entry, because many keys are written once and never read. */
+  encode(key: string, value: unknown): Uint8Array {
+    const copy = this.#young.has(key) || this.#old.has(key) ? frozenCopy(value) : undefined;
+    const bytes = encodePayload(copy === undefined ? value : copy);
+    this.#written.add(key);
+    if (copy === undefined) this.forget(key);
+    else this.#keep(key, { value: copy, bytes: ENTRY_BYTES + key.length + bytes.length });
+    return bytes;
+  }
+
+  forget(key: string): void {
+    this.#youngBytes -= this.#young.get(key)?.bytes ?? 0;
+    this.#young.delete(key);
+    this.#old.delete(key);
+  }
+
+  endOperation(kept: boolean): void {
+    if (!kept) for (const key of this.#written) this.forget(key);
+    this.#written.clear();
+  }
+
+  /** Drops every entry. Call it when the state has changed in any other way than by a kept operation. */
+  clear(): void {
+    this.#young.clear();
+    this.#old.clear();
+    this.#youngBytes = 0;
+  }
+
+  #keep(key: string, entry: Entry): void {
+    if (entry.bytes > this.#generationBytes) return this.forget(key);
+    this.#youngBytes += entry.bytes - (this.#young.get(key)?.bytes ?? 0);
+    this.#young.set(key, entry);
+    if (this.#youngBytes <= this.#generationBytes) return;
+    this.#old = this.#young;
+    this.#young = new Map();
+    this.#youngBytes = 0;
+  }
+}
