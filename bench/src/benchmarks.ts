@@ -9,6 +9,7 @@ import { latency, latencySeconds } from "./load/latency.ts";
 import { ledger, ledgerSeconds } from "./load/ledger.ts";
 import { mirrors, mirrorsSeconds } from "./load/mirrors.ts";
 import { prepare, type Program } from "./load/program.ts";
+import { ratios, ratiosSeconds } from "./load/ratios.ts";
 import { sizes, sizesSeconds } from "./load/sizes.ts";
 import { state, stateSeconds } from "./load/state.ts";
 import { targets, targetsSeconds } from "./load/targets.ts";
@@ -23,6 +24,8 @@ export interface Flags {
   readonly quick: boolean;
   readonly tiny: boolean;
   readonly orders?: string;
+  readonly baseline?: string;
+  readonly baselineNode?: string;
 }
 
 type Outcome = Pick<BenchResult, "sections" | "metrics"> & Partial<Pick<BenchResult, "checks" | "targets" | "summary">>;
@@ -62,6 +65,12 @@ const LATENCY: Benchmark = {
   run: onProgram(latency),
 };
 const TARGETS: Benchmark = { name: "targets", title: "Targets", seconds: targetsSeconds, run: onProgram(targets) };
+const RATIOS: Benchmark = {
+  name: "ratios",
+  title: "Ratios to etcd, CometBFT and an earlier release",
+  seconds: ratiosSeconds,
+  run: onProgram(ratios),
+};
 const LEDGER: Benchmark = {
   name: "ledger",
   title: "Payments of the ledger",
@@ -105,6 +114,7 @@ export const BENCHMARKS: readonly Benchmark[] = [
   THROUGHPUT,
   LATENCY,
   TARGETS,
+  RATIOS,
   SIZES,
   LEDGER,
   MIRRORS,

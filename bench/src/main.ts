@@ -5,6 +5,7 @@
  *   pnpm bench throughput [--quick]     operations a second, CPU per operation, memory, saturation
  *   pnpm bench latency [--quick]        percentiles under fixed load, failures, start-up
  *   pnpm bench targets [--readme]       the target table in one run, beside etcd and CometBFT, about ten minutes
+ *   pnpm bench ratios [--baseline DIR]  ratios to etcd, CometBFT and an earlier release, and what each change gains
  *   pnpm bench ledger [--quick]         a bank's standing orders, imported into the ledger
  *   pnpm bench mirrors [--quick]        CPU per read from a mirror, and what mirrors cost a replica
  *   pnpm bench state [--quick]          CPU, memory, pauses and disk space of a replica whose state grows to 1 GB
@@ -13,7 +14,7 @@
  *   pnpm bench compare A B              two results side by side
  */
 import { cpSync, rmSync } from "node:fs";
-import { join, relative } from "node:path";
+import { join, relative, resolve } from "node:path";
 import { Command, InvalidArgumentError } from "commander";
 import { BENCHMARKS, RESULTS, runAll, runBenchmark, WHOLE, type Flags, type RunOptions } from "./benchmarks.ts";
 import { compare } from "./compare.ts";
@@ -47,12 +48,16 @@ for (const benchmark of BENCHMARKS) {
       const result = await runBenchmark(benchmark, options);
       if (readme === true) process.stdout.write(`written: ${relative(process.cwd(), writeTargets(result))}\n`);
     });
-  if (["targets", "ledger"].includes(benchmark.name))
+  if (["targets", "ratios", "ledger"].includes(benchmark.name))
     command.option(
       "--orders <file>",
       "a CSV file with one month of standing orders (default: synthetic orders)",
       ordersFile,
     );
+  if (benchmark.name === "ratios")
+    command
+      .option("--baseline <directory>", "a checkout of the release to compare with", (path) => resolve(path))
+      .option("--baseline-node <program>", "the Node program for that release (default: this one)");
   if (benchmark.name === "targets") command.option("--readme", "write the result tables into bench/results/README.md");
 }
 lengths(program.command("all").description(`Runs ${WHOLE.map(({ name }) => name).join(", ")} in sequence`))

@@ -127,6 +127,14 @@ describe("benchmarks", () => {
     for (const mode of ["plain", "linear"]) expect(metrics[`n = 4, ${mode}, CPU`]?.value).toBeGreaterThan(0);
   });
 
+  test("ratios measures every load with and without the parameters", async () => {
+    await bench("ratios", "--tiny", "--out", join(directory, "ratios"));
+    const { metrics, targets } = stored("ratios");
+    expect(Object.keys(metrics).filter((name) => name.includes("with the parameters"))).toHaveLength(5);
+    expect(Object.entries(metrics).filter(([, { value }]) => !(value > 0))).toEqual([]);
+    expect(targets).toHaveLength(12);
+  });
+
   test("no message bypasses the relay", () => {
     const { metrics } = stored("targets");
     expect(metrics["n = 4, 50 ms apart, p50"]?.value).toBeGreaterThan(5 * 50);

@@ -6,8 +6,11 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { freePorts } from "@narses/cli";
+import { mainThreadUs } from "./sample.ts";
+import type { Variant } from "./variant.ts";
 
-const LEDGER = fileURLToPath(new URL("../../../apps/ledger/bin/narses-ledger.js", import.meta.url));
+const ROOT = fileURLToPath(new URL("../../..", import.meta.url));
+const LEDGER = "apps/ledger/bin/narses-ledger.js";
 const N = 4;
 const OUTPUT_BYTES_MAX = 64 << 20;
 
@@ -16,6 +19,7 @@ const OUTPUT_BYTES_MAX = 64 << 20;
  */
 export interface BankSample {
   readonly cpuSeconds: number;
+  readonly mainThreadsUs: readonly number[];
   /** The resident memory of the largest replica. */
   readonly rssBytes: number;
 }
@@ -24,13 +28,31 @@ export class Bank {
   readonly directory: string = mkdtempSync(join(tmpdir(), "narses-bench-bank-"));
   readonly #replicas: ChildProcess[] = [];
   #adminPort = 0;
+  readonly #node: string;
+  readonly #script: string;
+  readonly #env: NodeJS.ProcessEnv;
 
-  static async open(): Promise<Bank> {
-    const bank = new Bank();
+  private constructor({ checkout = ROOT, node = process.execPath, env }: Variant) {
+    this.#node = node;
+    this.#script = join(checkout, LEDGER);
+    this.#env = { ...process.env, ...env, NARSES_DIR: join(this.directory, "bank") };
+  }
+
+  static async open(variant: Variant = {}): Promise<Bank> {
+    const bank = new Bank(variant);
+    const settings = Object.entries(variant.parameters ?? {}).flatMap(([name, value]) => ["--set", `${name}=${value}`]);
     try {
       const port = await freePorts(2 * N);
       bank.#adminPort = port + N;
-      await bank.run("init", join(bank.directory, "bank"), "--base-port", String(port), "--asset", "CZK:2");
+      await bank.run(
+        "init",
+        join(bank.directory, "bank"),
+        "--base-port",
+        String(port),
+        "--asset",
+        "CZK:2",
+        ...settings,
+      );
       await Promise.all(Array.from({ length: N }, (_, id) => bank.#start(id)));
       return bank;
     } catch (error) {
@@ -44,12 +66,11 @@ export class Bank {
    * @throws RangeError with the command's output when it fails.
    */
   run(...args: readonly string[]): Promise<unknown> {
-    const env = { ...process.env, NARSES_DIR: join(this.directory, "bank") };
     return new Promise((resolve, reject) => {
       execFile(
-        process.execPath,
-        [LEDGER, ...args, "--json"],
-        { env, maxBuffer: OUTPUT_BYTES_MAX },
+        this.#node,
+        [this.#script, ...args, "--json"],
+        { env: this.#env, maxBuffer: OUTPUT_BYTES_MAX },
         (error, stdout, stderr) => {
           if (error === null) resolve(JSON.parse(stdout));
           else
@@ -71,6 +92,7 @@ export class Bank {
       metrics.map((text) => Number(new RegExp(`^${name}(?:\\{[^}]*\\})? (\\S+)$`, "m").exec(text)?.[1]));
     return {
       cpuSeconds: values("process_cpu_seconds_total").reduce((sum, value) => sum + value, 0),
+      mainThreadsUs: this.#replicas.map(({ pid }) => mainThreadUs(pid)),
       rssBytes: Math.max(...values("process_resident_memory_bytes")),
     };
   }
@@ -89,7 +111,7 @@ export class Bank {
   /** Starts a replica. Resolves when the replica is listening. */
   #start(id: number): Promise<void> {
     const args = [
-      LEDGER,
+      this.#script,
       "start",
       "--home",
       join(this.directory, "bank", `replica-${id}`),
@@ -98,7 +120,7 @@ export class Bank {
       "--log-level",
       "error",
     ];
-    const replica = spawn(process.execPath, args, { stdio: ["ignore", "pipe", "inherit"] });
+    const replica = spawn(this.#node, args, { env: this.#env, stdio: ["ignore", "pipe", "inherit"] });
     this.#replicas.push(replica);
     return new Promise((resolve, reject) => {
       replica.stdout.on("data", (chunk: Buffer) => {

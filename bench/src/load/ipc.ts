@@ -32,12 +32,14 @@ export interface ChildCommand {
   readonly name: string;
   readonly args: readonly string[];
   readonly cwd?: string;
+  /** The Node program. The default is the one that runs this process. */
+  readonly node?: string | undefined;
   /** Environment variables to add to those of this process. */
   readonly env?: Readonly<Record<string, string>>;
 }
 
 const OUTPUT_KEPT = 4_000;
-const READY_MS = 60_000;
+const READY_MS = 180_000;
 const END_MS = 5_000;
 
 export class Child {
@@ -53,9 +55,9 @@ export class Child {
   #nextId = 1;
   #output = "";
 
-  constructor({ name, args, cwd, env }: ChildCommand) {
+  constructor({ name, args, cwd, env, node = process.execPath }: ChildCommand) {
     this.name = name;
-    this.#process = spawn(process.execPath, [...args], {
+    this.#process = spawn(node, [...args], {
       stdio: ["ignore", "pipe", "pipe", "ipc"],
       serialization: "advanced",
       ...(cwd !== undefined && { cwd }),

@@ -32,30 +32,35 @@ interface Run {
   readonly payments: number;
   readonly rate: number;
   readonly cpuPer100k: number;
+  readonly mainThreadUs: number;
   readonly rssMb: number;
 }
 
-/** Measures one import into a new bank. An unmeasured first month opens the accounts. */
+/** Measures the import of `months` months, from month `first`. Month 0 opens the accounts. */
+export async function importMonths(bank: Bank, orders: readonly string[], first: number, months: number): Promise<Run> {
+  const file = join(bank.directory, `from-${first}.csv`);
+  writeFileSync(file, standingOrders(orders, first, months));
+  const before = await bank.sample();
+  const options = ["--opening-balance", "10000000.00", "--new-accounts", "any"];
+  const { applied, paymentsMs } = (await bank.run("import", file, ...options)) as Imported;
+  const after = await bank.sample();
+  if (applied !== months * orders.length)
+    throw new RangeError(`the ledger applied ${applied} of ${months * orders.length} payments`);
+  return {
+    payments: applied,
+    rate: (applied * 1_000) / paymentsMs,
+    rssMb: after.rssBytes / 1e6,
+    cpuPer100k: ((after.cpuSeconds - before.cpuSeconds) * 100_000) / applied,
+    mainThreadUs: Math.max(...after.mainThreadsUs.map((us, i) => us - (before.mainThreadsUs[i] ?? us))) / applied,
+  };
+}
+
+/** Measures one import into a new bank, after an unmeasured first month. */
 async function importOrders(orders: readonly string[], { months }: Plan): Promise<Run> {
   const bank = await Bank.open();
   try {
-    const imported = async (first: number, count: number): Promise<Imported> => {
-      const file = join(bank.directory, `from-${first}.csv`);
-      writeFileSync(file, standingOrders(orders, first, count));
-      return (await bank.run("import", file, "--opening-balance", "10000000.00", "--new-accounts", "any")) as Imported;
-    };
-    await imported(0, 1);
-    const before = await bank.sample();
-    const { applied, paymentsMs } = await imported(1, months);
-    const after = await bank.sample();
-    if (applied !== months * orders.length)
-      throw new RangeError(`the ledger applied ${applied} of ${months * orders.length} payments`);
-    return {
-      payments: applied,
-      rate: (applied * 1_000) / paymentsMs,
-      rssMb: after.rssBytes / 1e6,
-      cpuPer100k: ((after.cpuSeconds - before.cpuSeconds) * 100_000) / applied,
-    };
+    await importMonths(bank, orders, 0, 1);
+    return await importMonths(bank, orders, 1, months);
   } finally {
     await bank.close();
   }

@@ -1,4 +1,5 @@
 /** The child process that runs the clients, so their CPU time is measured apart from the replicas'. */
+import { generate, type LoadClient } from "@narses/cli/load";
 import { connect, type AppClient, type ConnectOptions } from "@narses/client";
 import type { ClusterConfig } from "@narses/core";
 import { hasher, signingKeyFromSeed, generateSeed } from "@narses/crypto";
@@ -11,7 +12,6 @@ import { cometClient } from "./cometbft-client.ts";
 import { consulClients } from "./consul-client.ts";
 import { etcdClient } from "./etcd-client.ts";
 import { etcdKeysClient } from "./etcd-keys-client.ts";
-import { generate, type LoadClient } from "./generator.ts";
 import { serve } from "./ipc.ts";
 import type { BaselineRequest, FollowRequest, LoadReport, LoadRequest, OpenRequest, PeerRequest } from "./load-spec.ts";
 import { sampleProcess } from "./sample.ts";
@@ -80,12 +80,17 @@ async function follow({ cluster, mirrors: count }: FollowRequest): Promise<void>
   );
 }
 
+function clientsFor(reads: LoadRequest["reads"]): readonly LoadClient[] {
+  if (reads === undefined) return clients;
+  if (reads === "peer") return peerReaders;
+  if (reads === "dns") return resolvers;
+  if (reads === "event") return notifiers;
+  return (reads === "mirror" ? mirrors : connected).map(reading);
+}
+
 function run(request: LoadRequest): Promise<LoadReport> {
-  if (request.reads === undefined) return generate(clients, request);
-  if (request.reads === "peer") return generate(peerReaders, request);
-  if (request.reads === "dns") return generate(resolvers, request);
-  if (request.reads === "event") return generate(notifiers, request);
-  return generate((request.reads === "mirror" ? mirrors : connected).map(reading), request);
+  const payloads = Array.from({ length: request.unit }, (_, i) => new Uint8Array(request.payloadBytes).fill(i));
+  return generate(clientsFor(request.reads), request, () => payloads);
 }
 
 serve({

@@ -1,4 +1,5 @@
 /** Samples a process's own resource use, before and after a measurement. */
+import { readFileSync } from "node:fs";
 import type { Counters, ReplicaStatus } from "@narses/replica";
 
 export interface Sample {
@@ -14,6 +15,15 @@ export interface ReplicaSample extends Sample {
 export function sampleProcess(): Sample {
   const { user, system } = process.cpuUsage();
   return { cpuUs: user + system, rssBytes: process.memoryUsage.rss() };
+}
+
+/** Returns the CPU time of a process's main thread in microseconds, or NaN on systems other than Linux. */
+export function mainThreadUs(pid: number | undefined): number {
+  try {
+    return Number.parseInt(readFileSync(`/proc/${pid}/task/${pid}/schedstat`, "utf8"), 10) / 1_000;
+  } catch {
+    return Number.NaN;
+  }
 }
 
 /** Counts the frames sent to other replicas, except STATUS, which depends on time and not on load. */

@@ -4,6 +4,7 @@ import type { Metric, Section, Table, Target } from "../result.ts";
 import type { Program } from "./program.ts";
 import { Stage } from "./stage.ts";
 import type { LoadRequest } from "./load-spec.ts";
+import type { Variant } from "./variant.ts";
 
 export interface BenchOptions {
   readonly quick: boolean;
@@ -87,12 +88,18 @@ export const saturating = ({ inFlight, bundle, payload }: Shape): Omit<LoadReque
  * Starts a cluster and its clients for a shape. The cluster accepts no bundle larger than the shape's, so a client
  * never merges two units into one bundle.
  */
-export const openStage = (program: Program, shape: Shape, clients: number = CLIENTS): Promise<Stage> =>
+export const openStage = (
+  program: Program,
+  shape: Shape,
+  clients: number = CLIENTS,
+  variant?: Variant,
+): Promise<Stage> =>
   Stage.open({
     program,
     n: shape.n,
     engine: shape.engine,
     clients,
+    variant,
     bundlesInFlight: shape.inFlight,
     durable: shape.volatile !== true,
     parameters: { bundleOperationsMax: shape.bundle },

@@ -1,16 +1,19 @@
 /**
- * Runs `bench sizes`, which compares plain PBFT with linear mode as the cluster grows. For each size, the two clusters
- * take turns, so a change in the machine's load affects them alike.
+ * Runs `bench sizes`, which compares plain PBFT with linear mode as the cluster grows. The two clusters of a size take
+ * turns, so a change in the machine's load affects them alike. Large clusters run one after the other instead.
  */
+import { availableParallelism } from "node:os";
 import { setTimeout as delay } from "node:timers/promises";
-import { NarsesError } from "@narses/core";
+import { DEFAULT_PARAMETERS, NarsesError, type Parameters } from "@narses/core";
 import { colour, lines, logAxis } from "../report/encodings.ts";
 import { figure, median, type Metric, type Plot, type Table } from "../result.ts";
 import { STAGE_SECONDS, withStage, type BenchOptions, type Measured } from "./shapes.ts";
 import { Stage, type Usage } from "./stage.ts";
 
-const LOAD = { arrival: { type: "closed", inFlight: 1 }, unit: 1, payloadBytes: 128 } as const;
+const LOAD = { arrival: { type: "closed", inFlight: 1 }, unit: 1, payloadBytes: 128, timeoutMs: 120_000 } as const;
 const KILL_AFTER_MS = 500;
+/** Above this size, an idle cluster takes too much of the machine from the one that is measured. */
+const TURNS_REPLICAS_MAX = 16;
 const MODES = ["plain", "linear"] as const;
 
 interface Plan {
@@ -31,7 +34,7 @@ interface Row {
 function planOf({ quick, tiny }: Pick<BenchOptions, "quick" | "tiny">): Plan {
   if (tiny) return { sizes: [4], warmUpMs: 200, measureMs: 400, rounds: 1, failoverMs: 1_000 };
   if (quick) return { sizes: [4, 7, 16], warmUpMs: 4_000, measureMs: 1_500, rounds: 3, failoverMs: 2_000 };
-  return { sizes: [4, 7, 16, 31], warmUpMs: 10_000, measureMs: 3_000, rounds: 3, failoverMs: 3_000 };
+  return { sizes: [4, 7, 16, 31, 64], warmUpMs: 12_000, measureMs: 3_000, rounds: 3, failoverMs: 3_000 };
 }
 
 export function sizesSeconds(options: Pick<BenchOptions, "quick" | "tiny">): number {
@@ -44,18 +47,34 @@ export function sizesSeconds(options: Pick<BenchOptions, "quick" | "tiny">): num
 const replicasMs = ({ cpuPer100k, clientCpuPer100k }: Usage): number => (cpuPer100k - clientCpuPer100k) / 100;
 const cpuOf = ({ usages }: Row): number => median(usages.map(replicasMs));
 
-/** Returns the longest time without an answer. */
+/**
+ * Stretches the timeouts by the number of replicas that share a core. With the defaults, a slot of a large cluster takes
+ * longer than a request may, and the run would measure view changes. A lost connection is noticed as quickly as ever.
+ */
+function timeoutsFor(n: number): Partial<Parameters> {
+  const factor = Math.max(1, Math.floor(n / availableParallelism()));
+  const names = [
+    "requestTimeoutTicks",
+    "viewChangeTimeoutTicks",
+    "statusIntervalTicks",
+    "proposalDelayTicksMax",
+  ] as const;
+  return Object.fromEntries(names.map((name) => [name, factor * DEFAULT_PARAMETERS[name]]));
+}
+
+/** Returns the longest time without an answer, or NaN if an answer never came. */
 async function pauseAfterKill(stage: Stage, durationMs: number): Promise<number> {
   const primary = await stage.primary();
   const running = stage.run({ ...LOAD, durationMs });
   await delay(KILL_AFTER_MS);
   await stage.replicas[primary]?.kill("SIGKILL");
-  return (await running).longestGapMs;
+  const { failed, longestGapMs } = await running;
+  return failed > 0 ? NaN : longestGapMs;
 }
 
-async function compare(stages: readonly Stage[], options: BenchOptions): Promise<Row[]> {
+async function compare(stages: readonly (readonly [Row["mode"], Stage])[], options: BenchOptions): Promise<Row[]> {
   const { warmUpMs, measureMs, rounds, failoverMs } = planOf(options);
-  const runs = stages.map((stage, index) => ({ stage, mode: MODES[index] as Row["mode"], usages: [] as Usage[] }));
+  const runs = stages.map(([mode, stage]) => ({ stage, mode, usages: [] as Usage[] }));
   for (let round = 0; round <= rounds; round++) {
     for (const { stage, mode, usages } of runs) {
       const { load, usage } = await stage.measure({ ...LOAD, durationMs: round === 0 ? warmUpMs : measureMs });
@@ -68,8 +87,10 @@ async function compare(stages: readonly Stage[], options: BenchOptions): Promise
     }
   }
   const rows: Row[] = [];
-  for (const { stage, mode, usages } of runs)
+  for (const { stage, mode, usages } of runs) {
     rows.push({ n: stage.n, mode, usages, pauseMs: await pauseAfterKill(stage, failoverMs) });
+    await stage.close(); // Its survivors would otherwise compete with the next view change.
+  }
   return rows;
 }
 
@@ -86,6 +107,7 @@ function tableOf(rows: readonly Row[]): Table {
       "messages",
       "CPU ms",
       "CPU ms per replica",
+      "busiest main thread, ms",
       "relative to plain",
       "lowest",
       "highest",
@@ -97,8 +119,9 @@ function tableOf(rows: readonly Row[]): Table {
       const ratios = ratiosOf(row);
       const messages = median(usages.map(({ messagesPerBatch }) => messagesPerBatch));
       const viewChanges = usages.reduce((sum, usage) => sum + usage.viewChanges, 0);
+      const mainThreadMs = median(usages.map(({ mainThreadUs }) => mainThreadUs)) / 1_000;
       const spread = [median(ratios), Math.min(...ratios), Math.max(...ratios)];
-      return [n, mode, messages, cpuOf(row), cpuOf(row) / n, ...spread, viewChanges, pauseMs];
+      return [n, mode, messages, cpuOf(row), cpuOf(row) / n, mainThreadMs, ...spread, viewChanges, pauseMs];
     }),
     note: "Messages are per batch, with those that answer a STATUS. The pause follows kill -9 of the primary.",
   };
@@ -118,16 +141,32 @@ function plotOf(rows: readonly Row[]): Plot {
   };
 }
 
+async function rowsOf(n: number, options: BenchOptions): Promise<readonly Row[]> {
+  const open = (mode: Row["mode"]): Promise<Stage> => {
+    const parameters = { ...timeoutsFor(n), linear: mode === "linear" };
+    return Stage.open({ program: options.program, n, parameters, clients: 1, bundlesInFlight: 1 });
+  };
+  if (n <= TURNS_REPLICAS_MAX) {
+    return withStage(open("plain"), (plain) =>
+      withStage(open("linear"), (linear) =>
+        compare(
+          [
+            ["plain", plain],
+            ["linear", linear],
+          ],
+          options,
+        ),
+      ),
+    );
+  }
+  const rows: Row[] = [];
+  for (const mode of MODES) rows.push(...(await withStage(open(mode), (stage) => compare([[mode, stage]], options))));
+  return rows;
+}
+
 export async function sizes(options: BenchOptions): Promise<Measured> {
   const rows: Row[] = [];
-  for (const n of planOf(options).sizes) {
-    const open = (parameters: { readonly linear?: true }): Promise<Stage> =>
-      Stage.open({ program: options.program, n, parameters, clients: 1, bundlesInFlight: 1 });
-    const both = withStage(open({}), (plain) =>
-      withStage(open({ linear: true }), (linear) => compare([plain, linear], options)),
-    );
-    rows.push(...(await both));
-  }
+  for (const n of planOf(options).sizes) rows.push(...(await rowsOf(n, options)));
   const cpu = (row: Row): Metric => ({ value: cpuOf(row), unit: "ms", kind: "cpu", better: "lower" });
   const metrics = Object.fromEntries(rows.map((row) => [`n = ${row.n}, ${row.mode}, CPU`, cpu(row)]));
   return { summary: [tableOf(rows)], sections: [{ title: "Plot", plots: [plotOf(rows)] }], targets: [], metrics };

@@ -3,6 +3,7 @@
  * those processes before and after a load.
  */
 import { rmSync } from "node:fs";
+import { join } from "node:path";
 import type { EngineName, Parameters } from "@narses/core";
 import { createHomes, type Homes } from "./homes.ts";
 import { Child } from "./ipc.ts";
@@ -10,7 +11,10 @@ import type { LoadReport, LoadRequest, OpenRequest } from "./load-spec.ts";
 import { NOT_DURABLE } from "./not-durable.ts";
 import { argumentsOf, type Program } from "./program.ts";
 import type { Relay } from "./relay.ts";
-import { protocolMessages, type ReplicaSample, type Sample } from "./sample.ts";
+import { mainThreadUs, protocolMessages, type ReplicaSample, type Sample } from "./sample.ts";
+import { REPLICA_BUNDLE, type Variant } from "./variant.ts";
+
+const WARM_UP_STEP_MS = 1_000;
 
 export interface StageOptions {
   readonly program: Program;
@@ -24,6 +28,7 @@ export interface StageOptions {
   readonly durable?: boolean;
   /** A relay through which all connections pass. */
   readonly relay?: Relay;
+  readonly variant?: Variant | undefined;
 }
 
 /** The resources used per batch and per operation, over all processes. */
@@ -45,6 +50,8 @@ export interface Usage {
   /** The CPU seconds of replicas and clients per 100,000 operations. */
   readonly cpuPer100k: number;
   readonly clientCpuPer100k: number;
+  /** The CPU time of the busiest replica's main thread per operation. It bounds a replica that has its own machine. */
+  readonly mainThreadUs: number;
   /** The resident memory of the largest replica. */
   readonly rssBytes: number;
 }
@@ -55,11 +62,19 @@ export interface Measurement {
   readonly operationsPerSecond: number;
 }
 
-export const replicaChild = (program: Program, id: number, home: string, durable = true): Child =>
+export const replicaChild = (
+  program: Program,
+  id: number,
+  home: string,
+  durable = true,
+  { checkout, node, env }: Variant = {},
+): Child =>
   new Child({
     name: `replica ${id}`,
-    args: argumentsOf(program, "replica-process", home),
-    ...(durable ? {} : { env: { [NOT_DURABLE]: "1" } }),
+    node,
+    args:
+      checkout === undefined ? argumentsOf(program, "replica-process", home) : [join(checkout, REPLICA_BUNDLE), home],
+    env: { ...env, ...(durable ? {} : { [NOT_DURABLE]: "1" }) },
   });
 export const loadChild = (program: Program): Child =>
   new Child({ name: "load", args: argumentsOf(program, "load-process") });
@@ -70,16 +85,17 @@ export class Stage {
   readonly replicas: Child[];
   readonly load: Child;
 
-  private constructor({ n, program, durable }: StageOptions, homes: Homes) {
+  private constructor({ n, program, durable, variant }: StageOptions, homes: Homes) {
     this.n = n;
     this.homes = homes;
     this.load = loadChild(program);
-    this.replicas = homes.homes.map((home, id) => replicaChild(program, id, home, durable));
+    this.replicas = homes.homes.map((home, id) => replicaChild(program, id, home, durable, variant));
   }
 
   static async open(options: StageOptions): Promise<Stage> {
-    const { n, parameters, engine, clients, bundlesInFlight } = options;
-    const stage = new Stage(options, await createHomes(n, parameters ?? {}, engine, options.relay));
+    const { n, engine, clients, bundlesInFlight } = options;
+    const parameters = { ...options.parameters, ...options.variant?.parameters };
+    const stage = new Stage(options, await createHomes(n, parameters, engine, options.relay));
     try {
       await Promise.all([stage.load, ...stage.replicas].map((child) => child.ready));
       await stage.load.call("open", { cluster: stage.homes.cluster, clients, bundlesInFlight } satisfies OpenRequest);
@@ -100,6 +116,16 @@ export class Stage {
     const load = await this.run(request);
     const after = await this.#sample();
     return { load, usage: usageOf(before, after, load), operationsPerSecond: load.operations / load.seconds };
+  }
+
+  /**
+   * Runs a load until the replicas have executed `slots` slots, because code that runs once per slot is optimised by
+   * count and not by time. It stops early after `longestMs`.
+   */
+  async warmUp(request: Omit<LoadRequest, "durationMs">, slots: number, longestMs: number): Promise<void> {
+    const endMs = performance.now() + longestMs;
+    for (let done = 0; done < slots && performance.now() < endMs; )
+      done += (await this.measure({ ...request, durationMs: Math.min(longestMs, WARM_UP_STEP_MS) })).usage.batches;
   }
 
   async primary(): Promise<number> {
@@ -127,13 +153,14 @@ export class Stage {
       this.load.call<Sample>("sample"),
       ...this.#running.map((replica) => replica.call<ReplicaSample>("sample")),
     ]);
-    return { client, replicas };
+    return { client, replicas, mainThreadsUs: this.#running.map(({ pid }) => mainThreadUs(pid)) };
   }
 }
 
 interface Samples {
   readonly client: Sample;
   readonly replicas: readonly ReplicaSample[];
+  readonly mainThreadsUs: readonly number[];
 }
 
 function usageOf(before: Samples, after: Samples, { operations }: LoadReport): Usage {
@@ -164,6 +191,7 @@ function usageOf(before: Samples, after: Samples, { operations }: LoadReport): U
     ),
     cpuPer100k: per100k(grown(({ cpuUs }) => cpuUs) + clientUs),
     clientCpuPer100k: per100k(clientUs),
+    mainThreadUs: Math.max(...after.mainThreadsUs.map((us, i) => us - (before.mainThreadsUs[i] ?? us))) / operations,
     rssBytes: Math.max(...after.replicas.map(({ rssBytes }) => rssBytes)),
   };
 }

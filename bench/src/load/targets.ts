@@ -18,10 +18,11 @@ import {
   type Measured,
   type Shape,
 } from "./shapes.ts";
-import { sideBySide, type SidePlan } from "./side-by-side.ts";
+import { sideBySide } from "./side-by-side.ts";
 import { startup } from "./startup.ts";
+import type { TurnPlan } from "./turns.ts";
 
-interface Plan extends SidePlan {
+interface Plan extends TurnPlan {
   readonly memoryOperations: number;
   readonly memoryMs: number;
   readonly kills: number;
@@ -42,9 +43,9 @@ function planOf({ quick, tiny }: Pick<BenchOptions, "quick" | "tiny">): Plan {
       starts: 3,
     };
   return {
-    warmUpMs: 12_000,
-    measureMs: 4_000,
-    repeats: 3,
+    warmUpMs: 8_000,
+    measureMs: 2_500,
+    repeats: 5,
     memoryOperations: 1_000_000,
     memoryMs: 150_000,
     kills: 3,
@@ -56,7 +57,7 @@ function planOf({ quick, tiny }: Pick<BenchOptions, "quick" | "tiny">): Plan {
 export function targetsSeconds(options: Pick<BenchOptions, "quick" | "tiny">): number {
   const { warmUpMs, measureMs, repeats, memoryOperations, kills, starts: count } = planOf(options);
   // The comparison runs six clusters of Narses and nine of other systems. Two more run over a delayed network.
-  const loadedMs = (6 + 9 / 4) * warmUpMs + (15 * repeats + 2 * (DELAYS_MS.length + 1)) * measureMs;
+  const loadedMs = (12 + 9 / 4) * warmUpMs + (15 * repeats + 2 * (DELAYS_MS.length + 1)) * measureMs;
   return (
     loadedMs / 1_000 +
     (17 + repeats + kills) * STAGE_SECONDS +

@@ -75,7 +75,11 @@ export function runCommandLine(
     registerKey,
     registerWal,
     registerScenario,
-    lazily("bench", "measure what the protocols cost", async () => (await import("./commands/bench.ts")).addBench),
+    lazily(
+      "bench",
+      "measure message complexity, throughput and latency",
+      async () => (await import("./commands/bench.ts")).addBench,
+    ),
   ];
   return runProgram(argv, surroundings, {
     name: PRODUCT.name,

@@ -5,6 +5,8 @@
 import { resolve } from "node:path";
 import process from "node:process";
 import { logApp, type StateMachine } from "@narses/core";
+import type { NextOperation } from "./application.ts";
+import { Random } from "./base/random.ts";
 import { importModule, userDirectory, stateMachineOf } from "./cli/app-module.ts";
 import { misspeltMembers } from "./cli/misspelt.ts";
 import { ToolError } from "./cli/tool-error.ts";
@@ -17,6 +19,8 @@ export interface AppModule {
   readonly app: StateMachine;
   /** The genesis data of a new cluster, or null if the module exports none. */
   readonly genesis: unknown;
+  /** Returns a client's next operation, if the module exports `operation`. The sequence is the same in every run. */
+  readonly nextOperation?: (client: number, keys: readonly string[]) => unknown;
 }
 
 /** Resolves a path from the command line against the directory in which the user ran the command. */
@@ -37,5 +41,9 @@ export async function loadAppModule(path: string): Promise<AppModule> {
   const exports = await importModule(full);
   const app = stateMachineOf(exports, full);
   for (const text of misspeltMembers(app)) process.emitWarning(`${path}: ${text}`);
-  return { app, genesis: exports["genesis"] ?? null };
+  const module = { app, genesis: exports["genesis"] ?? null };
+  const { operation } = exports;
+  if (typeof operation !== "function") return module;
+  const random = new Random("operations");
+  return { ...module, nextOperation: (client, keys) => (operation as NextOperation)(random, client, keys) };
 }

@@ -9,6 +9,7 @@ import { EXIT, usage, type Exit } from "../failure.ts";
 import { examples, integerOption } from "../options.ts";
 import { toJson } from "../output.ts";
 import { count, table } from "../table.ts";
+import { addLoadBenchmarks } from "./bench-load.ts";
 
 const GENERATOR = "narses bench complexity";
 /** A batch of this many operations of this many bytes still fits into one bundle. */
@@ -116,4 +117,5 @@ export function addBench(group: Command, runner: Runner): void {
     `${GENERATOR} --n 16,31 --engine pbft,linear --batch 100 --crashed 5`,
   ]);
   runner.run(command, (context, _args, flags: Flags) => complexity(context, flags));
+  addLoadBenchmarks(group, runner);
 }
