@@ -797,6 +797,9 @@ importers:
       playwright-core:
         specifier: 1.65.1
         version: 1.65.1
+      yaml:
+        specifier: 2.9.1
+        version: 2.9.1
 
 packages:
 

@@ -69,7 +69,7 @@ const GOALS: readonly Goal[] = [
 
 function planOf({ quick, tiny }: Pick<BenchOptions, "quick" | "tiny">): Plan {
   if (tiny) return { warmUpMs: 50, measureMs: 300, repeats: 1, months: 1, largeN: 4, checks: 100 };
-  if (quick) return { warmUpMs: 3_000, measureMs: 1_500, repeats: 3, months: 2, largeN: 16, checks: 2_000 };
+  if (quick) return { warmUpMs: 3_000, measureMs: 1_500, repeats: 3, months: 1, largeN: 16, checks: 2_000 };
   return { warmUpMs: 8_000, measureMs: 2_000, repeats: 5, months: 4, largeN: 16, checks: 20_000 };
 }
 
@@ -179,6 +179,8 @@ export async function ratios(options: RatioOptions): Promise<Measured> {
     progress(load);
     const rounds = await takeTurns(systems, plan.repeats, progress);
     measured.set(load, rounds);
+    for (const row of tableOf(load, rounds).rows)
+      progress(`  ${row.map((cell) => (typeof cell === "number" ? figure(cell) : cell)).join(" | ")}`);
     for (const name of rounds.turns.keys())
       metrics[`${load}, ${name}, CPU`] = {
         value: rounds.median(name, "cpuUs"),

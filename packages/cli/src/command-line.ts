@@ -2,11 +2,14 @@
 import type { Exit } from "./failure.ts";
 import { registerCluster } from "./change/register.ts";
 import { registerArchive } from "./commands/archive.ts";
+import { registerDeploy } from "./commands/deploy.ts";
 import { registerDev } from "./commands/dev.ts";
+import { registerDoctor } from "./commands/doctor.ts";
 import { registerDrill } from "./commands/drill.ts";
 import { registerEvents } from "./commands/events.ts";
 import { registerInit } from "./commands/init.ts";
 import { registerKey } from "./commands/key.ts";
+import { registerMember } from "./commands/member.ts";
 import { registerNew } from "./commands/new.ts";
 import { registerOperations } from "./commands/operations.ts";
 import { registerRecover } from "./commands/recover.ts";
@@ -59,6 +62,9 @@ export function runCommandLine(
     registerNew,
     registerDev,
     registerInit,
+    registerMember,
+    registerDoctor,
+    registerDeploy,
     registerStart,
     registerStop,
     registerOperations,

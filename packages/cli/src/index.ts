@@ -67,8 +67,14 @@ export type {
 export { requireQuorum } from "./gateway/quorum.ts";
 export type { Rate } from "./gateway/rate-limit.ts";
 export { startGateway, type Gateway } from "./gateway/server.ts";
+export { addTlsOptions, tlsFilesOf, type TlsFlags } from "./gateway/tls-options.ts";
 export { readTokens, type TokenRole, type Tokens } from "./gateway/tokens.ts";
 export { addInitOptions, readInitOptions, type InitFlags } from "./commands/init.ts";
+export { reportInit } from "./founding/report.ts";
+export { addMemberCommands, registerMember } from "./commands/member.ts";
+export { registerDeploy } from "./commands/deploy.ts";
+export { registerDoctor } from "./commands/doctor.ts";
+export { readCertificate, reloadCertificate, type Certificate, type CertificateFiles } from "@narses/replica";
 export { registerKey } from "./commands/key.ts";
 export { registerDrill } from "./commands/drill.ts";
 export { registerSnapshot } from "./commands/snapshot.ts";

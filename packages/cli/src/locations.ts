@@ -98,6 +98,10 @@ export async function readCluster(flags: Pick<ClientFlags, "dir" | "cluster">): 
       { source: path, field: "cluster", nearby },
     );
   }
-  const { loadCluster } = await import("@narses/replica");
-  return loadCluster(path);
+  const { loadCluster, readEpochs } = await import("@narses/replica");
+  const cluster = await loadCluster(path);
+  const home = dirname(path);
+  // A party's replica stores the links to later epochs, which may be the first to admit the party's client key.
+  const isParty = flags.cluster === undefined && existsSync(join(home, "member.json"));
+  return isParty ? readEpochs(cluster, home).file : cluster;
 }

@@ -18,6 +18,8 @@ export interface Product {
   readonly loadApp?: () => Promise<() => StateMachine>;
   /** The number of blocks that `start` keeps if replica.json has no "keepBlocks". By default all are kept. */
   readonly keepBlocksByDefault?: number;
+  /** The client keys that `member new` creates besides admin.key, as paths within the party's directory. */
+  readonly clientKeyFiles?: readonly string[];
   /**
    * Checks a restored state, and returns its findings as names and values for display.
    * @throws when the state is inconsistent.

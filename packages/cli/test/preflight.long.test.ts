@@ -203,7 +203,7 @@ describe.each<[string, EngineName | undefined, number]>([
     await expectOutput(0, /identical results/, "cluster", "apply", plan, "--dry-run", "--without", String(last));
     await expectOutput(3, /would stop/, "cluster", "apply", plan, "--without", `0,${last}`);
 
-    const { change, preflight } = await readPlan(plan);
+    const [{ change, preflight }] = await readPlan(plan);
     const other = await client();
     await expect(other.change(preflight)).rejects.toMatchObject({ data: { code: "CHANGE_INVALID" } });
     // An expiring change without valid signatures keeps the refusal of release 0.2.

@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { changeTo, signChange, withExpiry, type AppClient } from "@narses/client";
 import { afterEach, expect, test } from "vitest";
 import { readPlan, writePlan } from "../src/change/plan-file.ts";
-import { keyOf } from "../src/commands/cluster.ts";
+import { keyOf } from "../src/change/signer-key.ts";
 import { withConnection } from "../src/connection.ts";
 import { EXIT } from "../src/failure.ts";
 import { Site } from "./site.ts";
@@ -65,11 +65,11 @@ test("a plan expires after a week by default, and its file cannot be made to las
     await site.expectOutput("cluster apply @altered --dir @old", EXIT.refused, /0 of the 3 signatures/);
   }
 
-  const plan = await readPlan(site.path("plan"));
+  const [plan] = await readPlan(site.path("plan"));
   let change = withExpiry(changeTo(plan.next), Date.now() - DAY_MS);
   for (const id of [0, 1, 2])
     change = signChange(plan.clusterId, change, await keyOf({ home: site.path(`old/replica-${id}`), timeout: 1 }));
-  writePlan(site.path("expired"), { ...plan, change });
+  writePlan(site.path("expired"), [{ ...plan, change }]);
   await site.expectOutput("cluster sign @expired --home @old/replica-3", EXIT.refused, /expired at/);
   await site.expectOutput("cluster apply @expired --dir @old", EXIT.refused, /expired at/);
   const direct = withConnection({ dir: site.path("old"), timeout: 60 }, {}, ({ client }) =>

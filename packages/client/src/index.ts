@@ -54,6 +54,7 @@ export { verifyStateReceipt, type VerifiedState } from "./verify/state-receipt.t
 export {
   approversOf,
   changeTo,
+  configDigestOf,
   judgeChange,
   lastSlotFor,
   signChange,
@@ -69,6 +70,7 @@ export {
   termsOf,
   withdrawalOf,
   withExpiry,
+  withPredecessor,
   type ChangeId,
   type ChangeTerms,
   type Withdrawal,

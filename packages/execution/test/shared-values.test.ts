@@ -16,6 +16,7 @@ import { Random } from "../../simulator/src/base/random.ts";
 import { createExecutor } from "../src/executor/executor.ts";
 import { guardDeterminism } from "../src/guard/guard.ts";
 import { frozenCopy } from "../src/state/frozen.ts";
+import { appKey } from "../src/state/state-keys.ts";
 import { apply, testCluster } from "./support/cluster.ts";
 
 const tools = testCluster(4);
@@ -33,7 +34,7 @@ function executorOf(app: Application, sharedBytes?: number, given: Partial<Param
     const slot = executor.execute(seqNum(executor.head.header.seq + 1), batch, {} as CommitCertificate);
     return { header: slot.block.header, results: slot.block.results.flat().map((bytes) => decodeResult(bytes)) };
   };
-  return { state, run };
+  return { state, run, executor };
 }
 
 type Step = readonly ["get" | "put" | "grow" | "delete" | "huge" | "later" | "refuse" | "throw", string, unknown];
@@ -92,6 +93,18 @@ test.each([0, 1 << 20])("changing a value that was read fails with a cache of %i
   };
   const { results } = executorOf(app, bytes).run("put", "change", "put", "change");
   expect(results.map((result) => result.ok && result.value.status)).toEqual(["ok", "rejected", "ok", "rejected"]);
+});
+
+test("no cached value outlives a state transfer", () => {
+  const app = { sharesValues: true, apply: perform } as Application;
+  const { state, run, executor } = executorOf(app);
+  run([
+    ["put", "k", "old"],
+    ["get", "k"],
+  ]);
+  state.put(appKey("k"), encodePayload("fetched"));
+  executor.reset(executor.head);
+  expect(run([["get", "k"]]).results).toMatchObject([{ value: { value: ["fetched"] } }]);
 });
 
 test("an application may go on changing an object that it has stored", () => {

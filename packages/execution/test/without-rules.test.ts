@@ -128,7 +128,7 @@ const BUGS: readonly Row[] = [
   },
   {
     bug: "so many replicas join that no quorum has the state (besu#8425, #8307)",
-    edit: { file: CHANGE, find: "if (stay < strong) return", replace: "if (false) return" },
+    edit: { file: CHANGE, find: "if (stay < strong && !takesSecond) return", replace: "if (false) return" },
     play: (rules) =>
       new Ballot(4, rules).ask({ replicas: [...members(2), member(2, "a"), member(3, "b")] }, [...names(4), "a", "b"]),
     right: "CHANGE_UNSAFE",

@@ -1,4 +1,12 @@
 /** @narses/host: runs a replica in a Node process, and has the tools that work on its home directory. */
+export {
+  expiryOf,
+  readCertificate,
+  reloadCertificate,
+  type Certificate,
+  type CertificateFiles,
+} from "./admin/certificates.ts";
+export { checkProtection } from "./admin/protection.ts";
 export { restoreCluster, restoreHome, type NewClusterOptions, type RestoredHome } from "./backup/new-cluster.ts";
 export { saveSnapshot, type SnapshotInfo, type SnapshotOptions, type SnapshotProgress } from "./backup/save.ts";
 export { certifiedBlock, lastLogged, runningSource, stoppedSource, type StateSource } from "./backup/source.ts";
@@ -6,8 +14,14 @@ export { verifySnapshot } from "./backup/verify.ts";
 export { CLUSTER_FILE_BYTES_MAX, loadCluster, parseCluster } from "./home/cluster-file.ts";
 export { createCluster, type CreateClusterOptions, type CreatedCluster } from "./home/create-cluster.ts";
 export { createMember, type CreateMemberOptions } from "./home/create-member.ts";
+export { isLoopbackAddress } from "./home/endpoints.ts";
 export { followFile, readEpochs } from "./home/epochs-file.ts";
+export { createParty, fingerprintOf, joinCluster, placeIn } from "./home/founding.ts";
+export { freeBytesOf } from "./home/free-bytes.ts";
 export { loadHome, loadHomeFiles, REPLICA_FILE_BYTES_MAX, type HomeFiles, type ReplicaHome } from "./home/home.ts";
+export { clientKeysOf, loadMember, type MemberFile } from "./home/member-file.ts";
+export { openAccessOf } from "./home/open-access.ts";
+export { openFilesLimit, shareOpenFiles } from "./home/open-files.ts";
 export { findHolder, holderOf, type Holder } from "./offline/holder.ts";
 export type { InspectedRecord, LogDamage, LogInspection } from "./offline/log-inspection.ts";
 export { inspectHome, whyStopped, type StoppedReplica } from "./offline/offline-why.ts";
@@ -15,9 +29,10 @@ export { within } from "./reconfiguration/pause.ts";
 export { trialOf, untried } from "./reconfiguration/preflight.ts";
 export type { Readiness } from "./reconfiguration/readiness.ts";
 export type { Rehearsal } from "./reconfiguration/upgrade-dry-run.ts";
-export { recoveryApproval, signRecovery, type RecoveryApproval } from "./recovery/approval.ts";
+export { mergeRecovery, recoveryApproval, signRecovery, type RecoveryApproval } from "./recovery/approval.ts";
 export { recoverCluster, type RecoveredCluster, type RecoverOptions } from "./recovery/recover.ts";
 export type { BlockArchive } from "./recovery/remains.ts";
+export { idleAsRetired } from "./start/retired.ts";
 export { startReplica, type RunningReplica } from "./start/start.ts";
 export type { ReplicaOptions, TransportContext } from "./start/replica-options.ts";
 export { tuneProcess } from "./start/tune-process.ts";

@@ -167,17 +167,7 @@ describe("the admin address", () => {
   });
 
   test("a port in use and an address of another machine each fail with a specific error", async () => {
-    const sources = {
-      health: () => {
-        throw new TypeError("unused");
-      },
-      status: replicaStatus,
-      why: () => {
-        throw new TypeError("unused");
-      },
-      metrics: { contentType: "", render: async () => "" },
-      logger: recordingLogger(),
-    };
+    const sources = { replica: () => "starting" as const, logger: recordingLogger() };
     const first = await startAdmin({ host: "127.0.0.1", port: 0 }, sources);
     cleanups.push(() => first.close());
     const port = Number(new URL(first.url).port);

@@ -32,7 +32,7 @@ test("proofs, mirrors, replays and a recovery work while blocks repeat the root 
   const options = { cluster: site.path("first.json"), app, dir: site.path("mirror") };
   await (await follow(options)).close();
   const resets: number[] = [];
-  const mirror = await follow({ ...options, onReset: (seq) => void resets.push(seq) });
+  const mirror = await follow({ ...options, onReset: ({ seq }) => void resets.push(seq) });
   expect([await mirror.read(({ store }) => store.get("count")), resets]).toEqual([count, []]);
   await mirror.close();
 

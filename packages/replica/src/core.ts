@@ -4,6 +4,8 @@
  */
 export {
   changeTo,
+  configDigestOf,
+  withPredecessor,
   connect,
   Epochs,
   linksOf,

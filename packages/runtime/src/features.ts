@@ -12,6 +12,7 @@ const FEATURES: readonly string[] = [
   "events-once",
   "linear",
   "checkpoint-roots",
+  "plan-steps",
 ];
 
 /** Adds "may-read" if the state machine can decide who reads. Without that, `reads: "application"` admits no client. */

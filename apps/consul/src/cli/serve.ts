@@ -49,6 +49,8 @@ async function startDns(
   }
   const server = await serveDns(dnsListen, (asked) => resolve(datacenters, asked), logger);
   logger.info({ address: formatAddress(server.address) }, "the gateway serves DNS");
+  if (!isLoopback(dnsListen.host))
+    logger.warn({}, "DNS has no tokens and no TLS, so whoever reaches it can read the catalog");
   return server;
 }
 

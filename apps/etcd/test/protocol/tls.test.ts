@@ -69,5 +69,7 @@ test("--trusted-ca-file alone refuses unknown clients, and names nobody", async 
 
 test("files that do not hold the right certificate or key are refused at the start", async () => {
   await expect(stubServer({}, { ...own, keyFile: join(directory, "alice.key") })).rejects.toThrow("and its key in PEM");
-  await expect(stubServer({}, { ...own, trustedCaFile: own.keyFile })).rejects.toThrow("--trusted-ca-file");
+  await expect(stubServer({}, { ...own, trustedCaFile: own.keyFile })).rejects.toThrow(
+    "localhost.key: pass a certificate",
+  );
 });

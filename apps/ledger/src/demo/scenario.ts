@@ -60,25 +60,23 @@ export async function setStage(
   { engine, replicas: n }: ClusterShape,
   { onReplicas, signal, staged = false }: Preparation,
 ): Promise<Stage> {
-  const made = await initialize({
-    directory,
+  const made = await initialize(directory, {
     engine,
     replicas: n,
-    basePort: await freePorts(n),
-    host: "127.0.0.1",
+    port: await freePorts(n),
     name: "demo",
     clients: "open",
     asset: ["EUR:2"],
     ...(staged && { parameters: STAGED }),
   });
   signal.throwIfAborted();
-  const replicas = made.replicas.map((home, i) => new ReplicaProcess(i, home, { staged }));
+  const replicas = made.homes.map((home, i) => new ReplicaProcess(i, home, { staged }));
   onReplicas(replicas);
   await Promise.all(replicas.map((replica) => replica.start()));
   const flags = { dir: directory, timeout: 60 };
   const main = await openConnection(flags, { signal });
   const observer = await openConnection(flags, { anonymous: true, signal, timeouts: { callMs: 2_000 } });
-  return { directory, replicas, homes: made.replicas, main, observer, cluster: main.cluster };
+  return { directory, replicas, homes: made.homes, main, observer, cluster: main.cluster };
 }
 
 export function loadDay(): ImportPlan {

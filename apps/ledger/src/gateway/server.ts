@@ -26,6 +26,8 @@ export interface GatewayOptions {
   /** The port to listen on. 0 picks any free port. */
   readonly port: number;
   readonly tokens: Tokens | undefined;
+  /** The paths of the certificate and its key, to serve HTTPS. */
+  readonly tlsFiles?: { readonly cert: string; readonly key: string } | undefined;
   /** The maximum number of past blocks to read at start-up, for lists and search. */
   readonly blocks: number;
   readonly site: Site;
@@ -69,7 +71,7 @@ const isOwnPage = ({ url, headers }: Request): boolean =>
  * tokens.
  */
 export async function startGateway(connection: Connection, options: GatewayOptions): Promise<Gateway> {
-  const { host, port, tokens, site, note, extend } = options;
+  const { host, port, tokens, tlsFiles, site, note, extend } = options;
   const source = new Source(connection, {
     blocks: options.blocks,
     onProblem: (replica, problem) => note(`cannot use the blocks of replica ${replica}: ${problem}`),
@@ -78,6 +80,7 @@ export async function startGateway(connection: Connection, options: GatewayOptio
     host,
     port,
     tokens,
+    tlsFiles,
     note,
     isOwnPage,
     connection: () => connection,

@@ -8,7 +8,7 @@ import { accountId, assetCode, decimals, name, opening, publicKey } from "./fiel
 import { ASSETS_MAX } from "./limits.ts";
 import { ROLES, type Opening, type Role } from "./operations.ts";
 import { issuanceOf, post, requireAmount } from "./posting.ts";
-import { accountOf, assetOf, memberOf, requireAccount, requireAsset } from "./records.ts";
+import { accountOf, assetOf, memberOf, putApprovals, requireAccount, requireAsset } from "./records.ts";
 import { RULES, setRules, type Rules } from "./rules.ts";
 import { firstProblem } from "./schemas.ts";
 
@@ -20,6 +20,8 @@ export interface LedgerGenesis {
     readonly name?: string | undefined;
     readonly roles: readonly Role[];
   }[];
+  /** The number of admins who must approve an admin operation. The default is 1. */
+  readonly approvals?: number | undefined;
   readonly assets: readonly {
     readonly code: string;
     readonly decimals: number;
@@ -48,6 +50,7 @@ const SCHEMA: z.ZodType<LedgerGenesis> = z.strictObject({
   members: z
     .array(z.strictObject({ publicKey, name: name.optional(), roles }), { error: "must be a list" })
     .min(1, { error: "must name at least one admin" }),
+  approvals: z.int().min(1).optional(),
   assets: z
     .array(z.strictObject({ code: assetCode, decimals, issuer: publicKey, name: name.optional() }), {
       error: "must be a list",
@@ -77,8 +80,11 @@ export function readGenesis(data: unknown): LedgerGenesis {
     throw invalid(field, problem);
   }
   const genesis = parsed.data;
-  if (!genesis.members.some((member) => member.roles.includes("admin")))
-    throw invalid("members", "must name at least one admin");
+  const admins = genesis.members.filter((member) => member.roles.includes("admin")).length;
+  if (admins === 0) throw invalid("members", "must name at least one admin");
+  const { approvals = 1 } = genesis;
+  if (approvals > admins) throw invalid("approvals", `must be at most ${admins}, the number of admins`);
+  if (approvals > 1 && genesis.ledger === 1) throw invalid("approvals", `needs the rules ${RULES}`);
   return genesis;
 }
 
@@ -97,6 +103,7 @@ function fill(genesis: LedgerGenesis, store: AppStore, digestOf: PayloadDigest):
       name: member.name ?? "",
     });
   }
+  if (genesis.approvals !== undefined) putApprovals(store, { needed: genesis.approvals, pending: [] });
   for (const asset of genesis.assets) {
     if (assetOf(store, asset.code) !== undefined) throw invalid("assets", `names ${asset.code} twice`);
     addAsset(

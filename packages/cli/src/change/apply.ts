@@ -1,4 +1,4 @@
-/** `cluster apply` checks a fully signed reconfiguration, submits it, and waits for the new epoch. */
+/** `cluster apply` checks a fully signed plan, submits its steps, and waits for each new epoch. */
 import { setTimeout as delay } from "node:timers/promises";
 import type { AppClient, Epochs } from "@narses/client";
 import type { ReplicaStatus } from "@narses/replica";
@@ -8,17 +8,22 @@ import { collectReports } from "../cluster/replica-report.ts";
 import { withConnection, type Connection } from "../connection.ts";
 import { CommandError, EXIT, refusalOf } from "../failure.ts";
 import { clusterPath, type ClientFlags } from "../options.ts";
-import { argument, type CommandContext } from "../context.ts";
-import { validateChange } from "./current-epochs.ts";
+import type { CommandContext } from "../context.ts";
+import { currentEpochs, validateChange } from "./current-epochs.ts";
 import { refuseExpired } from "./expiry.ts";
 import { refuseLockOut } from "./lock-out.ts";
 import { featuresNeededBy } from "./needed-features.ts";
-import { readPlan, type Plan } from "./plan-file.ts";
-import { approvalsOf, planText, newAdminsText } from "./plan-text.ts";
+import { readMerged } from "./merge.ts";
+import { isResumable, openSteps, stepText, type OpenStep } from "./open-steps.ts";
+import type { Plan, Steps } from "./plan-file.ts";
+import { approvalsOf, newAdminsText } from "./plan-text.ts";
 import { runPreflight } from "./preflight.ts";
 import { checkQuorum, quorumText, skippedReplicas, requireQuorum } from "./quorum-check.ts";
 
 const BEGUN_POLL_MS = 50;
+const RETRY_MS = 500;
+/** These objections may pass by themselves while the replicas of the previous step fetch the state and begin to vote. */
+const PASSING: readonly string[] = ["CHANGE_UNSAFE", "NOT_READY"];
 
 /**
  * Adds the new epoch link to the cluster file. A client with the old file might dial only replicas that have left. The
@@ -45,16 +50,28 @@ export interface ApplyFlags extends ClientFlags {
   readonly without?: readonly string[];
 }
 
+interface Job {
+  readonly file: string;
+  readonly steps: Steps;
+  readonly flags: ApplyFlags;
+}
+
+/** What `apply` prints when it has nothing more to do. */
+interface Outcome {
+  readonly value: object;
+  readonly text: string;
+}
+
 /** Runs the checks that need no answer from a replica. */
-function checkOffline(file: string, plan: Plan, { epochs, publicKey }: Connection): void {
-  const { cluster } = epochs.current;
-  const verdict = validateChange(epochs, plan.change);
-  if (!verdict.ok) throw new CommandError(verdict.code, EXIT.refused, `${file}: ${verdict.message}`, {});
+function checkOffline(file: string, { plan, current, title }: OpenStep, { epochs, publicKey }: Connection): void {
+  const where = title === "" ? file : `${file}, ${title}`;
+  const verdict = validateChange(epochs, current, plan.change);
+  if (!verdict.ok) throw new CommandError(verdict.code, EXIT.refused, `${where}: ${verdict.message}`, {});
   refuseExpired(file, plan);
-  const { successors } = approvalsOf(cluster, plan);
+  const { successors } = approvalsOf(current, plan);
   if (successors > 0)
-    throw new CommandError("CHANGE_UNSIGNED", EXIT.refused, `${file}: ${newAdminsText(successors)}`, {});
-  refuseLockOut(cluster, plan.next, publicKey);
+    throw new CommandError("CHANGE_UNSIGNED", EXIT.refused, `${where}: ${newAdminsText(successors)}`, {});
+  refuseLockOut(current, plan.next, publicKey);
 }
 
 interface Checked {
@@ -68,10 +85,14 @@ async function check(
   { output, signal }: CommandContext,
   plan: Plan,
   connection: Connection,
-  flags: ApplyFlags,
+  { flags, steps }: Job,
 ): Promise<Checked> {
   const { cluster } = connection.epochs.current;
-  const without = skippedReplicas(cluster, flags.without);
+  // `--without` names replicas of the epoch in which the plan was made, and not those that have replaced them.
+  const planned = connection.epochs.of(steps[0].next.epoch - 1)?.cluster ?? cluster;
+  const without = skippedReplicas(planned, flags.without).filter(
+    (id) => planned.replicas[id]?.publicKey === cluster.replicas[id]?.publicKey,
+  );
   const reports = await collectReports(connection);
   const counted = reports.filter(({ replica }) => !without.includes(replica));
   refuseOldPrograms(counted);
@@ -89,44 +110,91 @@ async function check(
   return { members: quorum.staying, lines: [quorumText(quorum), ...findings.map((line) => `  checked ${line}`)] };
 }
 
+/** Returns undefined if a change is already decided, which after an interruption may be this very step. */
+async function submit(
+  { client }: Connection,
+  { change }: Plan,
+  { file, steps }: Job,
+): Promise<{ readonly block: number; readonly lastSlot: number } | undefined> {
+  try {
+    const { result, seq } = await (client as AppClient).change(change);
+    return { block: seq, lastSlot: (result as { readonly lastSlot: number }).lastSlot };
+  } catch (error) {
+    const refusal = refusalOf(error);
+    if (refusal === undefined) throw error;
+    if (isResumable(steps) && ["CHANGE_PENDING", "EPOCH_STALE"].includes(refusal.code)) return undefined;
+    throw new CommandError(refusal.code, EXIT.refused, `${file}: ${refusal.message}`, {});
+  }
+}
+
+/** Applies the first step that is open. Returns undefined if more remains to be done. */
+async function applyNext(context: CommandContext, connection: Connection, job: Job): Promise<Outcome | undefined> {
+  const { output, signal } = context;
+  const { file, steps, flags } = job;
+  const { epochs } = connection;
+  const open = openSteps(file, steps, epochs);
+  const [step, following] = open;
+  if (step === undefined) {
+    const { epoch } = epochs.current.cluster;
+    const clusterFileUpdated = flags.dryRun !== true && updateClusterFile(clusterPath(flags), epochs, output);
+    return {
+      value: { epoch, clusterFileUpdated },
+      text: `every step of ${file} is applied; the cluster is in epoch ${epoch}`,
+    };
+  }
+  // No step begins unless all of them have their signatures.
+  for (const each of open) checkOffline(file, each, connection);
+  const { epoch } = step.plan.next;
+  const { members, lines } = await check(context, step.plan, connection, job);
+  const text = [stepText(step), ...lines].join("\n");
+  if (flags.dryRun === true) return { value: { ready: true, epoch }, text: `${text}\nready; nothing was changed` };
+  output.note(text);
+  const ordered = await submit(connection, step.plan, job);
+  const decided =
+    ordered === undefined
+      ? `a change to epoch ${epoch} is already decided`
+      : `decided in block ${ordered.block}: epoch ${epoch} begins after block ${ordered.lastSlot}`;
+  const isLast = following === undefined && ordered !== undefined;
+  if (isLast && !flags.wait) return { value: { ...ordered, epoch }, text: decided };
+  output.note(decided);
+  await untilEpoch(connection, epoch, flags.timeout, signal);
+  const clusterFileUpdated = updateClusterFile(clusterPath(flags), epochs, output);
+  const behind = await stillBehind(connection, members, flags.timeout, signal);
+  if (behind.length > 0)
+    output.note(`replica ${behind.join(", ")} is not in epoch ${epoch} yet; run \`why\` to see what it is waiting for`);
+  return isLast
+    ? { value: { ...ordered, epoch, clusterFileUpdated, behind }, text: `epoch ${epoch} has begun` }
+    : undefined;
+}
+
 export async function apply(
   context: CommandContext,
-  args: readonly (string | undefined)[],
+  [file, copies]: readonly [string, readonly string[]],
   flags: ApplyFlags,
 ): Promise<undefined> {
   const { output, signal } = context;
-  const file = argument(args, 0);
-  const plan = await readPlan(file);
-  const { change, next } = plan;
-  await withConnection(flags, { signal, note: (text) => output.note(text) }, async (connection) => {
-    const { epochs, client } = connection;
-    checkOffline(file, plan, connection);
-    const { members, lines } = await check(context, plan, connection, flags);
-    const text = [planText(epochs.current.cluster, plan), ...lines].join("\n");
-    if (flags.dryRun === true)
-      return output.result({ ready: true, epoch: next.epoch }, `${text}\nready; nothing was changed`);
-    output.note(text);
-    const { result, seq } = await (client as AppClient).change(change).catch((error: unknown) => {
-      const refusal = refusalOf(error);
-      throw refusal === undefined
-        ? error
-        : new CommandError(refusal.code, EXIT.refused, `${file}: ${refusal.message}`, {});
-    });
-    const { lastSlot } = result as { readonly lastSlot: number };
-    const decided = `decided in block ${seq}: epoch ${next.epoch} begins after block ${lastSlot}`;
-    const value = { block: seq, lastSlot, epoch: next.epoch };
-    if (!flags.wait) return output.result(value, decided);
-    output.note(decided);
-    await untilEpoch(connection, next.epoch, flags.timeout, signal);
-    const clusterFileUpdated = updateClusterFile(clusterPath(flags), epochs, output);
-    const behind = await stillBehind(connection, members, flags.timeout, signal);
-    if (behind.length > 0)
-      output.note(
-        `replica ${behind.join(", ")} is not in epoch ${next.epoch} yet; run \`why\` to see what it is waiting for`,
-      );
-    output.result({ ...value, clusterFileUpdated, behind }, `epoch ${next.epoch} has begun`);
-  });
-  return undefined;
+  const job = { file, flags, steps: await readMerged(file, copies) };
+  let known = isResumable(job.steps) ? await currentEpochs(flags, signal) : undefined;
+  for (let progressedMs = Date.now(); ; ) {
+    const opening = { signal, note: output.note, ...(known !== undefined && { cluster: known.file }) };
+    try {
+      const outcome = await withConnection(flags, opening, (connection) => {
+        known = connection.epochs;
+        return applyNext(context, connection, job);
+      });
+      if (outcome !== undefined) {
+        output.result(outcome.value, outcome.text);
+        return undefined;
+      }
+      progressedMs = Date.now();
+    } catch (error) {
+      const hasBegun = isResumable(job.steps) && (known?.current.cluster.epoch ?? 0) >= job.steps[0].next.epoch;
+      const mayPass = hasBegun && error instanceof CommandError && PASSING.includes(error.code);
+      if (!mayPass || Date.now() - progressedMs > flags.timeout * 1_000) throw error;
+      output.progress("waiting until the replicas of the previous step vote", false);
+      await delay(RETRY_MS, undefined, { signal }).catch(() => signal.throwIfAborted());
+    }
+  }
 }
 
 /**

@@ -5,7 +5,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { replicaId, type ClusterConfig, type ReplicaId, type SigningKey } from "@narses/core";
 import { AUTHENTICATE_CALL, challengeOf, proveAccess, type ClusterChange, type Epochs } from "@narses/client";
-import { createClientTransport } from "@narses/network";
+import { createClientTransport, type Tunnels } from "@narses/network";
 import type { Readiness } from "@narses/replica";
 import { decodePayload, encodePayload } from "@narses/wire";
 import * as z from "zod";
@@ -54,13 +54,14 @@ export async function openAsker(
   cluster: ClusterConfig,
   signal: AbortSignal,
   key?: SigningKey,
+  tunnels?: Tunnels,
 ): Promise<Asker> {
   const {
     clusterId,
     first,
     current: { codec },
   } = epochs;
-  const transport = createClientTransport({ cluster, clusterId, clientEpoch: first.cluster.epoch });
+  const transport = createClientTransport({ cluster, clusterId, clientEpoch: first.cluster.epoch, tunnels });
   /** The last answer from each replica. */
   const answers = new Map<number, { readonly id: number; readonly value: unknown; readonly atMs: number }>();
   /** The last question to each replica. It is repeated at most once, behind a proof of the key. */

@@ -1,5 +1,6 @@
 /** Discovers the epochs that have begun since the cluster file was written. */
 import { Epochs, followByAsking, judgeChange, type ClusterChange, type JudgedChange } from "@narses/client";
+import type { ClusterConfig } from "@narses/core";
 import { CommandError, EXIT } from "../failure.ts";
 import type { ClientFlags } from "../options.ts";
 import { readCluster } from "../locations.ts";
@@ -71,9 +72,9 @@ export async function epochsToDisplay(
   return { epochs: asked.epochs, confirmed };
 }
 
-/** Validates a reconfiguration by the same rules as the replicas. */
-export function validateChange(epochs: Epochs, change: ClusterChange): JudgedChange {
-  const { clusterId, first, current, count } = epochs;
+/** Validates a reconfiguration by the same rules as the replicas, for a moment at which `current` is in force. */
+export function validateChange(epochs: Epochs, current: ClusterConfig, change: ClusterChange): JudgedChange {
+  const { clusterId, first, count } = epochs;
   const ever = Array.from(
     { length: count },
     (_, i) => epochs.of(first.cluster.epoch + i)?.cluster.replicas ?? [],
@@ -81,7 +82,7 @@ export function validateChange(epochs: Epochs, change: ClusterChange): JudgedCha
   return judgeChange(
     {
       clusterId,
-      current: current.cluster,
+      current,
       isRetired: (key) => ever.some(({ publicKey, networkKey }) => key === publicKey || key === networkKey),
     },
     change,

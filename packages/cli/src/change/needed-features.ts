@@ -13,6 +13,11 @@ interface Requirement extends NeededFeature {
 /** Every field of a plan or a configuration that release 0.2 does not know needs an entry here. */
 const REQUIREMENTS: readonly Requirement[] = [
   { ...PLAN_EXPIRY, isUsedBy: ({ change }) => termsOf(change).expiresAtMs !== undefined },
+  {
+    name: "plan-steps",
+    description: "plans in several steps",
+    isUsedBy: ({ change }) => termsOf(change).after !== undefined,
+  },
   { name: "restricted-reads", description: "restricted reading", isUsedBy: ({ next }) => next.reads !== undefined },
   {
     name: "may-read",

@@ -4,11 +4,13 @@ import {
   DEFAULT_PARAMETERS,
   epoch,
   faultsTolerated,
+  replicaId,
   withParameters,
   traitsOf,
   type ClusterConfig,
   type ReplicaInfo,
 } from "@narses/core";
+import { clientKeysOf, loadMember } from "@narses/replica";
 import { usage } from "../failure.ts";
 import { pair, settingsOf } from "../parameter-settings.ts";
 
@@ -26,24 +28,48 @@ export interface PlanFlags {
   readonly appVersion?: number;
 }
 
-function withMembers(replicas: readonly ReplicaInfo[], files: readonly string[]): readonly ReplicaInfo[] {
+/** A replica that joins, with the client keys of its party. */
+interface Joining {
+  readonly file: string;
+  readonly replica: ReplicaInfo;
+  readonly clientKeys: readonly string[];
+}
+
+/** Reads the signed file of `member new`, or the plain entry that `cluster member` writes. */
+async function readJoining(file: string): Promise<Joining> {
+  let json: ReplicaInfo;
+  try {
+    json = (JSON.parse(readFileSync(file, "utf8").replace(/^\uFEFF/, "")) ?? {}) as ReplicaInfo;
+  } catch (error) {
+    throw usage(
+      `--member ${file}: ${error instanceof Error ? error.message : String(error)}; \`member new\` writes the file`,
+      "member",
+    );
+  }
+  if (!Object.hasOwn(json, "version")) return { file, replica: json, clientKeys: [] };
+  const member = await loadMember(file);
+  const { id, publicKey, networkKey, addresses } = member;
+  if (id === undefined)
+    throw usage(
+      `--member ${file}: it is a founder's file; its party must run \`member new\` with --cluster and --as`,
+      "member",
+    );
+  return { file, replica: { id: replicaId(id), publicKey, networkKey, addresses }, clientKeys: clientKeysOf(member) };
+}
+
+function withMembers(replicas: readonly ReplicaInfo[], joining: readonly Joining[]): readonly ReplicaInfo[] {
   const next = [...replicas];
-  for (const file of files) {
-    let member: ReplicaInfo;
-    try {
-      member = JSON.parse(readFileSync(file, "utf8")) as ReplicaInfo;
-    } catch (error) {
+  for (const { file, replica } of joining.toSorted((a, b) => a.replica.id - b.replica.id)) {
+    const { id } = replica;
+    if (!Number.isSafeInteger(id) || id < 0 || id > next.length)
       throw usage(
-        `--member ${file}: ${error instanceof Error ? error.message : String(error)}; \`cluster member\` writes the file`,
+        `--member ${file}: the file describes replica ${id}, but the next free id is ${next.length}`,
         "member",
       );
-    }
-    if (!Number.isSafeInteger(member.id) || member.id < 0 || member.id > next.length)
-      throw usage(
-        `--member ${file}: the file describes replica ${member.id}, but the next free id is ${next.length}`,
-        "member",
-      );
-    next[member.id] = member;
+    const rival = joining.find((other) => other.replica.id === id && other.replica.publicKey !== replica.publicKey);
+    if (rival !== undefined)
+      throw usage(`--member ${file} and ${rival.file} both describe replica ${id}; each needs its own id`, "member");
+    next[id] = replica;
   }
   return next;
 }
@@ -71,12 +97,16 @@ function readsOf(current: ClusterConfig["reads"], { reads, clients }: PlanFlags)
  * Returns the configuration of the epoch after `current`.
  * @throws CommandError for an invalid option.
  */
-export function nextConfig({ moved, reads: currentReads, ...current }: ClusterConfig, flags: PlanFlags): ClusterConfig {
+export async function nextConfig(
+  { moved, reads: currentReads, ...current }: ClusterConfig,
+  flags: PlanFlags,
+): Promise<ClusterConfig> {
+  const joining = await Promise.all((flags.member ?? []).map(readJoining));
   const currentReplicas = current.replicas.map((replica) => ({
     ...replica,
     addresses: moved?.[replica.id] ?? replica.addresses,
   }));
-  const members = withMembers(currentReplicas, flags.member ?? []).slice(0, flags.replicas);
+  const members = withMembers(currentReplicas, joining).slice(0, flags.replicas);
   if (flags.replicas !== undefined && members.length !== flags.replicas)
     throw usage(
       `--replicas ${flags.replicas}: the cluster has only ${members.length} replicas; add more with \`--member\``,
@@ -95,6 +125,8 @@ export function nextConfig({ moved, reads: currentReads, ...current }: ClusterCo
   const keys = [...current.clientKeys.filter((key) => !(flags.expel ?? []).includes(key)), ...(flags.admit ?? [])];
   const { admins, ...rest } = { ...current, ...(flags.admins !== undefined && { admins: adminsOf(flags.admins) }) };
   const reads = readsOf(currentReads, flags);
+  const clients = flags.clients ?? current.clients;
+  if (clients === "listed" || reads === "listed") keys.push(...joining.flatMap(({ clientKeys }) => clientKeys));
   return {
     ...rest,
     ...(admins !== undefined && { admins }),
@@ -107,7 +139,7 @@ export function nextConfig({ moved, reads: currentReads, ...current }: ClusterCo
         ? current.f
         : faultsTolerated(replicas.length)),
     ...(flags.appVersion !== undefined && { appVersion: flags.appVersion }),
-    clients: flags.clients ?? current.clients,
+    clients,
     clientKeys: [...new Set(keys)],
     parameters: withParameters(DEFAULT_PARAMETERS, { ...current.parameters, ...settingsOf(flags.set ?? []) }),
   };

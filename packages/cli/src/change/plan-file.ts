@@ -1,10 +1,10 @@
 /**
- * Reads and writes a plan file, which holds the next configuration and the signatures collected so far. The file passes
- * from signer to signer, and may be reformatted on the way.
+ * Reads and writes a plan file, which holds the steps of a reconfiguration and the signatures collected so far. The
+ * file travels between the signers, and may be reformatted on the way.
  */
 import { readFileSync } from "node:fs";
-import { fromHex, toHex, type ClusterConfig, type Digest } from "@narses/core";
-import { changeTo, termsOf, withExpiry, type ClusterChange } from "@narses/client";
+import { fromHex, REPLICAS_MAX, toHex, type ClusterConfig, type Digest } from "@narses/core";
+import { changeTo, termsOf, withExpiry, withPredecessor, type ClusterChange } from "@narses/client";
 import { writeSynced } from "@narses/storage";
 import * as z from "zod";
 import { CommandError, EXIT } from "../failure.ts";
@@ -12,18 +12,29 @@ import { CommandError, EXIT } from "../failure.ts";
 export const signatureList: z.ZodType<{ key: string; signature: string }[]> = z.array(
   z.strictObject({ key: z.string().regex(/^[0-9a-f]{64}$/), signature: z.string().regex(/^[0-9a-f]{128}$/) }),
 );
-const schema = z.strictObject({
-  clusterId: z.string().regex(/^[0-9a-f]{64}$/),
-  next: z.record(z.string(), z.unknown()),
+const hash = z.string().regex(/^[0-9a-f]{64}$/);
+const heading = {
+  clusterId: hash,
   /** The signatures cover it. A plan without it, such as every plan of release 0.2, never expires. */
   expires: z.iso
     .datetime()
     .refine((text) => Date.parse(text) >= 0, "must not be before 1970")
     .optional(),
-  signatures: signatureList,
-  trial: signatureList.default([]),
+};
+const step = { next: z.record(z.string(), z.unknown()), signatures: signatureList, trial: signatureList.default([]) };
+/** A plan of one ordinary step keeps the form of release 0.2. */
+const single = z
+  .strictObject({ ...heading, ...step })
+  .transform(({ clusterId, expires, ...only }) => ({ clusterId, expires, steps: [{ ...only, after: undefined }] }));
+const several = z.strictObject({
+  ...heading,
+  steps: z
+    .array(z.strictObject({ after: hash, ...step }))
+    .min(1)
+    .max(REPLICAS_MAX),
 });
 
+/** One step of a plan: the change from one epoch to the next. */
 export interface Plan {
   readonly clusterId: Digest;
   readonly next: ClusterConfig;
@@ -32,18 +43,26 @@ export interface Plan {
   readonly preflight: ClusterChange;
 }
 
-export function writePlan(file: string, { clusterId, next, change, preflight }: Plan): void {
-  const { genesis: _genesis, moved: _moved, ...config } = next;
+export type Steps = readonly [Plan, ...Plan[]];
+
+export function writePlan(file: string, steps: Steps): void {
   const written = ({ signatures }: ClusterChange): unknown =>
     signatures.map(({ key, signature }) => ({ key, signature: toHex(signature) }));
-  const { expiresAtMs } = termsOf(change);
+  const stored = steps.map(({ next: { genesis: _genesis, moved: _moved, ...next }, change, preflight }) => ({
+    after: termsOf(change).after,
+    next,
+    signatures: written(change),
+    trial: written(preflight),
+  }));
+  const [{ clusterId, change }] = steps;
+  const { expiresAtMs, after } = termsOf(change);
   const expires = expiresAtMs === undefined ? undefined : new Date(expiresAtMs).toISOString();
-  const json = { clusterId, expires, next: config, signatures: written(change), trial: written(preflight) };
+  const json = { clusterId, expires, ...(after === undefined ? stored[0] : { steps: stored }) };
   writeSynced(file, `${JSON.stringify(json, undefined, 2)}\n`);
 }
 
 /** @throws CommandError PLAN_INVALID that says what is wrong with the file. */
-export async function readPlan(file: string): Promise<Plan> {
+export async function readPlan(file: string): Promise<Steps> {
   const invalid = (problem: string): CommandError =>
     new CommandError("PLAN_INVALID", EXIT.setup, `${file}: ${problem}; create a plan file with \`cluster plan\``, {
       file,
@@ -54,14 +73,18 @@ export async function readPlan(file: string): Promise<Plan> {
   } catch (error) {
     throw invalid(error instanceof Error ? error.message : String(error));
   }
-  const parsed = schema.safeParse(json);
+  const parsed = (Object.hasOwn(json ?? {}, "steps") ? several : single).safeParse(json);
   if (!parsed.success) throw invalid(z.prettifyError(parsed.error));
   const { parseCluster, trialOf } = await import("@narses/replica");
-  const next = parseCluster(parsed.data.next, file);
   const read = (list: z.infer<typeof signatureList>): ClusterChange["signatures"] =>
     list.map(({ key, signature }) => ({ key, signature: fromHex(signature) }));
-  const { clusterId, expires, signatures, trial } = parsed.data;
-  const unlimited = changeTo(next, read(signatures));
-  const change = expires === undefined ? unlimited : withExpiry(unlimited, Date.parse(expires));
-  return { clusterId: clusterId as Digest, next, change, preflight: trialOf(next, read(trial)) };
+  const { clusterId, expires } = parsed.data;
+  const steps = parsed.data.steps.map(({ after, signatures, trial, ...rest }): Plan => {
+    const next = parseCluster(rest.next, file);
+    const plain = changeTo(next, read(signatures));
+    const unlimited = after === undefined ? plain : withPredecessor(plain, after);
+    const change = expires === undefined ? unlimited : withExpiry(unlimited, Date.parse(expires));
+    return { clusterId: clusterId as Digest, next, change, preflight: trialOf(next, read(trial)) };
+  });
+  return steps as [Plan, ...Plan[]];
 }

@@ -49,7 +49,8 @@ export function checkQuorum(
     voting,
     missing: reports.map(({ replica }) => replica).filter((replica) => !voting.includes(replica)),
     staying: voting.filter((id) => next.replicas[id]?.publicKey === current.replicas[id]?.publicKey),
-    needed: quorums(next.replicas.length, next.f).strong,
+    // A single replica may take a second one, and the cluster then waits until that one has the state.
+    needed: current.replicas.length === 1 ? 1 : quorums(next.replicas.length, next.f).strong,
   };
 }
 
@@ -78,7 +79,7 @@ export function requireQuorum(quorum: QuorumCheck): void {
 export function quorumText(quorum: QuorumCheck): string {
   const { voting, missing, staying, needed } = quorum;
   const reason = stopsBecause(quorum);
-  const voters = voting.length === 0 ? "no replica votes" : `${list(voting)} vote`;
+  const voters = voting.length === 0 ? "no replica votes" : `${list(voting)} ${voting.length === 1 ? "votes" : "vote"}`;
   const now = `  now     ${voters}${missing.length === 0 ? "" : `; not voting: ${missing.join(", ")}`}`;
   return reason === undefined
     ? `${now}; ${staying.length - needed} more of the replicas that stay may fail during the reconfiguration`

@@ -72,7 +72,7 @@ export async function withdraw(
   key: SigningKey,
 ): Promise<undefined> {
   const file = argument(args, 0);
-  const plan = await readPlan(file);
+  const steps = await readPlan(file);
   const cluster = await clusterOf(flags);
   // `--key` names the signer here. An open cluster takes the withdrawal from any client key.
   const { key: _signer, clientKey, ...rest } = flags;
@@ -80,6 +80,8 @@ export async function withdraw(
   const opening = { cluster, signal, note: output.note, throwawayKey: isOpen && clientKey === undefined };
   await withConnection({ ...rest, ...(clientKey !== undefined && { key: clientKey }) }, opening, async (connection) => {
     const { epochs } = connection;
+    // Each step names its predecessor, so stopping the next one stops all that follow it.
+    const plan = steps.find(({ next }) => next.epoch > epochs.current.cluster.epoch) ?? steps[0];
     refuseMismatch(file, plan, toHex(key.publicKey), epochs);
     const without = skippedReplicas(epochs.current.cluster, flags.without);
     const reports = await collectReports(connection);

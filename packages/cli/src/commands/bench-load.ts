@@ -38,7 +38,8 @@ const figure = (value: number): string => (value >= 100 ? count(Math.round(value
 
 function spreadOf(rounds: readonly Round[], name: keyof Round): Record<"median" | "lowest" | "highest", number> {
   const values = rounds.map((round) => round[name]).sort((a, b) => a - b);
-  return { median: values[(values.length - 1) >> 1] ?? NaN, lowest: values[0] ?? NaN, highest: values.at(-1) ?? NaN };
+  const median = ((values[(values.length - 1) >> 1] ?? NaN) + (values[values.length >> 1] ?? NaN)) / 2;
+  return { median, lowest: values[0] ?? NaN, highest: values.at(-1) ?? NaN };
 }
 
 function csvOf(rounds: readonly Round[]): string {

@@ -1,29 +1,18 @@
 /** The `cluster` commands, which show the configuration and reconfigure a running cluster. */
-import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { Option, type Command } from "commander";
-import { quorums, READS_CHOICES, REPLICAS_MAX, toHex, traitsOf, type SigningKey } from "@narses/core";
-import { changeTo, termsOf, withExpiry, type Epochs } from "@narses/client";
+import { quorums, READS_CHOICES, REPLICAS_MAX, traitsOf } from "@narses/core";
 import { writeSynced } from "@narses/storage";
-import { refuseBadAddresses } from "../change/addresses.ts";
 import { addAbandonCommands } from "./abandon.ts";
 import type { ApplyFlags } from "../change/apply.ts";
-import { currentEpochs, epochsToDisplay, validateChange } from "../change/current-epochs.ts";
-import { defaultLifetime, expiryText, lifetimeOption, refuseExpired, type Lifetime } from "../change/expiry.ts";
-import { refuseLockOut } from "../change/lock-out.ts";
-import { featuresNeededBy } from "../change/needed-features.ts";
-import { nextConfig, type PlanFlags } from "../change/next-config.ts";
-import { readPlan, writePlan, type Plan } from "../change/plan-file.ts";
-import { approvalsOf, countsFor, planText } from "../change/plan-text.ts";
+import { epochsToDisplay } from "../change/current-epochs.ts";
+import { lifetimeOption } from "../change/expiry.ts";
+import type { PlanningFlags } from "../change/plan.ts";
+import type { SignFlags } from "../change/sign.ts";
+import { keyOf } from "../change/signer-key.ts";
 import type { WithdrawFlags } from "../change/withdraw.ts";
-import { checkPrograms } from "../change/version-check.ts";
-import { checkQuorum, quorumText } from "../change/quorum-check.ts";
-import { refuseMissingFeatures } from "../cluster/old-programs.ts";
-import { collectReports } from "../cluster/replica-report.ts";
-import { withConnection } from "../connection.ts";
-import { CommandError, EXIT } from "../failure.ts";
 import { addClusterOptions, examples, integerOption, list, readPassphrase, type ClientFlags } from "../options.ts";
-import { peekAtHome, readCluster } from "../locations.ts";
+import { readCluster } from "../locations.ts";
 import { appExample, type Product } from "../product.ts";
 import { argument, type Runner, type CommandContext } from "../context.ts";
 
@@ -95,150 +84,22 @@ async function member(
   return undefined;
 }
 
-interface PlanningFlags extends PlanFlags, ClientFlags {
-  readonly expires?: Lifetime;
-}
+/** Returns the plan's file and its copies, for a command with the arguments `<FILE> [COPY...]`. */
+const withCopies = (command: Command): readonly [string, readonly string[]] => [
+  String(command.args[0]),
+  command.args.slice(1),
+];
 
-async function plan(
-  { output, signal }: CommandContext,
-  args: Args,
-  flags: PlanningFlags,
-  { name }: Product,
-): Promise<undefined> {
-  const file = argument(args, 0);
-  if (existsSync(file))
-    throw new CommandError(
-      "FILE_EXISTS",
-      EXIT.setup,
-      `${file} already exists and may contain signatures; choose another name`,
-      { file },
-    );
-  const epochs = await currentEpochs(flags, signal);
-  const {
-    clusterId,
-    current: { cluster },
-  } = epochs;
-  const { trialOf } = await import("@narses/replica");
-  const next = nextConfig(cluster, flags);
-  const draft: Plan = { clusterId, next, change: changeTo(next), preflight: trialOf(next) };
-  await refuseInvalidPlan(epochs, draft);
-  const reports = await withConnection(
-    flags,
-    { cluster: epochs.file, anonymous: true, replicasNeeded: 1, signal },
-    (connection) => collectReports(connection),
-  );
-  const lifetime = flags.expires ?? defaultLifetime(reports, output.note);
-  const made = lifetime === "never" ? draft : { ...draft, change: withExpiry(draft.change, Date.now() + lifetime) };
-  refuseMissingFeatures(reports, featuresNeededBy(made));
-  if (flags.appVersion !== undefined)
-    output.note(
-      checkPrograms(reports, next, flags.appVersion) ??
-        `all replicas have version ${flags.appVersion} of the state machine`,
-    );
-  if (flags.expel !== undefined && next.clients === "open")
-    output.note("warning: an expelled key can still submit, because the cluster takes any key; add --clients listed");
-  const quorum = checkQuorum(reports, cluster, next);
-  writePlan(file, made);
-  const nextStep =
-    `${file}: send it to everyone who must approve it; each of them runs: ` +
-    `${name} cluster sign ${file} --home HOME`;
-  output.result(
-    { file, ...approvalsOf(cluster, made), votes: quorum, next, expires: expiryText(made) },
-    `${planText(cluster, made)}\n${quorumText(quorum)}\n${nextStep}`,
-  );
-  return undefined;
-}
-
-/** Refuses a plan that would be invalid even with every signature. */
-async function refuseInvalidPlan(epochs: Epochs, { next, change }: Plan): Promise<void> {
-  const { parseCluster } = await import("@narses/replica");
-  parseCluster(JSON.parse(termsOf(change).config), "the next configuration"); // Its error names the wrong field.
-  await refuseBadAddresses(next);
-  const judged = validateChange(epochs, change);
-  if (!judged.ok && judged.code !== "CHANGE_UNSIGNED")
-    throw new CommandError(judged.code, EXIT.setup, judged.message, {});
-  refuseLockOut(epochs.current.cluster, next);
-}
-
-interface SignFlags extends ClientFlags {
-  readonly home?: string;
-  readonly dryRun?: boolean;
-}
-
-export async function keyOf({ home, key, passphraseFile }: SignFlags): Promise<SigningKey> {
-  const { deriveReplicaSeeds, loadKeyFile, signingKeyFromSeed } = await import("@narses/crypto");
-  const path = key ?? (home === undefined ? undefined : peekAtHome(home).key);
-  if (path === undefined)
-    throw new CommandError(
-      "USAGE",
-      EXIT.usage,
-      "specify the signer: --home HOME for a replica, or --key FILE for an administrator",
-      {},
-    );
-  const passphrase = readPassphrase(passphraseFile);
-  const file = loadKeyFile(path, passphrase === undefined ? {} : { passphrase });
-  return signingKeyFromSeed(file.kind === "replica" ? deriveReplicaSeeds(file.seed).signing : file.seed);
-}
-
-async function sign(
-  { output, signal }: CommandContext,
-  args: Args,
-  flags: SignFlags,
-  { name }: Product,
-): Promise<undefined> {
-  const file = argument(args, 0);
-  const stored = await readPlan(file);
-  const [{ Epochs: EpochList, signChange }, { loadHomeFiles }] = await Promise.all([
-    import("@narses/client"),
-    import("@narses/replica"),
+function addMergeCommand(cluster: Command, runner: Runner, product: Product): void {
+  const command = cluster
+    .command("merge <FILE> <COPY...>")
+    .description("add the signatures from copies of a plan to FILE, and show which are still missing");
+  examples(addClusterOptions(command, { signs: false }), [
+    `${product.name} cluster merge change.json from-birch.json from-cobalt.json --dir ${product.directory}`,
   ]);
-  const epochs =
-    flags.home === undefined || flags.cluster !== undefined
-      ? new EpochList(await readCluster(flags))
-      : (await loadHomeFiles(flags.home)).epochs;
-  if (epochs.clusterId !== stored.clusterId) {
-    throw new CommandError(
-      "PLAN_INVALID",
-      EXIT.setup,
-      `${file} is a plan for cluster ${stored.clusterId}, but your cluster is ${epochs.clusterId}; nothing was signed`,
-      { file },
-    );
-  }
-  // The network is used only if the plan's current epoch is unknown here, so administrators can sign offline.
-  if (epochs.current.cluster.epoch + 1 < stored.next.epoch) await currentEpochs(flags, signal, epochs);
-  await refuseInvalidPlan(epochs, stored);
-  refuseExpired(file, stored);
-  const { cluster } = epochs.current;
-  if (flags.dryRun === true) {
-    output.result(
-      { file, ...approvalsOf(cluster, stored), next: stored.next },
-      `${planText(cluster, stored)}\nnothing was signed`,
-    );
-    return undefined;
-  }
-  const key = await keyOf(flags);
-  const signer = toHex(key.publicKey);
-  if (!countsFor(cluster, stored, signer)) {
-    const who = cluster.admins === undefined ? "a replica (--home HOME)" : "an administrator (--key FILE)";
-    const message = `key ${signer} cannot approve changes in epoch ${cluster.epoch}, so nothing was signed; sign as ${who}`;
-    throw new CommandError("KEY_INVALID", EXIT.setup, message, { field: "key", key: signer });
-  }
-  const signed: Plan = {
-    ...stored,
-    change: signChange(stored.clusterId, stored.change, key),
-    preflight: signChange(stored.clusterId, stored.preflight, key),
-  };
-  writePlan(file, signed);
-  const { have, needed, newcomers, successors } = approvalsOf(cluster, signed);
-  const next =
-    have.length >= needed && newcomers.length + successors === 0
-      ? `complete: ${name} cluster apply ${file}`
-      : `${file}: pass it on to the next signer`;
-  output.result(
-    { file, signed: have, needed, newcomers, successors, counts: true },
-    `${planText(cluster, signed)}\n${next}`,
+  runner.run(command, async (context, _args, flags: SignFlags) =>
+    (await import("../change/sign.ts")).merge(context, withCopies(command), flags, product),
   );
-  return undefined;
 }
 
 function addWithdrawCommand(cluster: Command, runner: Runner, { name }: Product): void {
@@ -293,7 +154,9 @@ export function addClusterCommands(cluster: Command, runner: Runner, product: Pr
     (context, args, flags: MemberFlags) => member(context, args, flags, product),
   );
   const planning = addClusterOptions(
-    cluster.command("plan <FILE>").description("write a reconfiguration plan to FILE, and show its effects"),
+    cluster
+      .command("plan <FILE>")
+      .description("write a plan with the safe steps to a new configuration, and show its effects"),
     { signs: true },
   )
     .option(
@@ -327,7 +190,8 @@ export function addClusterCommands(cluster: Command, runner: Runner, product: Pr
         (flags) => `${name} cluster plan change.json ${flags} ${dir}`,
       ),
     ),
-    (context, args, flags: PlanningFlags) => plan(context, args, flags, product),
+    async (context, args, flags: PlanningFlags) =>
+      (await import("../change/plan.ts")).plan(context, argument(args, 0), flags, product),
   );
   const signing = addClusterOptions(
     cluster.command("sign <FILE>").description("sign a reconfiguration plan; use --dry-run to review it first"),
@@ -337,12 +201,14 @@ export function addClusterCommands(cluster: Command, runner: Runner, product: Pr
     .option("--home <DIR>", "home directory of the replica whose key signs");
   runner.run(
     examples(signing, [`${name} cluster sign change.json --home replica-0`]),
-    (context, args, flags: SignFlags) => sign(context, args, flags, product),
+    async (context, args, flags: SignFlags) =>
+      (await import("../change/sign.ts")).sign(context, argument(args, 0), flags, product),
   );
+  addMergeCommand(cluster, runner, product);
   addWithdrawCommand(cluster, runner, product);
   const applying = cluster
-    .command("apply <FILE>")
-    .description("check a plan that has enough signatures, submit it, and wait until the new epoch begins")
+    .command("apply <FILE> [COPY...]")
+    .description("check a plan with the signatures of all its copies, and go through its steps; run it again to resume")
     .option(
       "--dry-run",
       "only run the preflight check: the replicas' addresses, clocks and programs, " +
@@ -353,9 +219,12 @@ export function addClusterCommands(cluster: Command, runner: Runner, product: Pr
   runner.run(
     examples(
       addClusterOptions(applying, { signs: true }),
-      ["--dry-run ", ""].map((flag) => `${name} cluster apply change.json ${flag}${dir}`),
+      ["--dry-run ", "from-birch.json from-cobalt.json "].map(
+        (flag) => `${name} cluster apply change.json ${flag}${dir}`,
+      ),
     ),
-    async (context, args, flags: ApplyFlags) => (await import("../change/apply.ts")).apply(context, args, flags),
+    async (context, _args, flags: ApplyFlags) =>
+      (await import("../change/apply.ts")).apply(context, withCopies(applying), flags),
   );
   const asking = cluster
     .command("status")

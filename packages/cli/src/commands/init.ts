@@ -1,10 +1,11 @@
 /** `init`: keys, cluster file and a home directory for each replica. */
 import { readFileSync } from "node:fs";
 import { Option, type Command } from "commander";
-import { quorums, READS_CHOICES, REPLICAS_MAX, traitsOf, type ClusterConfig, type EngineName } from "@narses/core";
+import { READS_CHOICES, REPLICAS_MAX, type ClusterConfig, type EngineName } from "@narses/core";
 import type { CreateClusterOptions } from "@narses/replica";
 import { parseExactJson } from "../exact-json.ts";
 import { CommandError, EXIT } from "../failure.ts";
+import { reportInit } from "../founding/report.ts";
 import { examples, hostList, integerOption, list, readPassphrase } from "../options.ts";
 import { settingsOf } from "../parameter-settings.ts";
 import type { Product } from "../product.ts";
@@ -21,6 +22,7 @@ export interface InitFlags {
   readonly name?: string;
   readonly set?: readonly string[];
   readonly passphraseFile?: string;
+  readonly member?: readonly string[];
 }
 
 interface OwnFlags extends InitFlags {
@@ -46,19 +48,6 @@ function readGenesis(file: string): unknown {
   }
 }
 
-function tolerated({ engine, f, replicas: { length: n } }: ClusterConfig): string {
-  const { faults, title } = traitsOf({ engine });
-  if (faults === "crash")
-    return (
-      `${title} on n = ${n} replicas is available while ${quorums(n, f).strong} are running. ` +
-      "It trusts every replica, so it tolerates crashes but no Byzantine faults."
-    );
-  return (
-    `n = ${n} replicas tolerate f = ${f}.` +
-    (f === 0 ? " Tolerating a Byzantine replica requires f = 1 and at least 4 replicas." : "")
-  );
-}
-
 interface Made {
   readonly directory: string;
   readonly cluster: ClusterConfig;
@@ -69,11 +58,15 @@ interface Made {
 interface Wording {
   readonly machines: readonly string[];
   readonly name: string;
+  readonly tolerance: string;
   /** The file with the passphrase of all keys. Every suggested command needs it. */
   readonly passphraseFile: string | undefined;
 }
 
-function explain({ directory, cluster, homes, created }: Made, { machines, name, passphraseFile }: Wording): string {
+function explain(
+  { directory, cluster, homes, created }: Made,
+  { machines, name, tolerance, passphraseFile }: Wording,
+): string {
   const hasManyHosts = machines.length > 1;
   const unlock = passphraseFile === undefined ? "" : ` --passphrase-file ${passphraseFile}`;
   const start = (home: string): string => `${name} start --home ${home} --app app.ts${unlock}`;
@@ -89,7 +82,7 @@ function explain({ directory, cluster, homes, created }: Made, { machines, name,
     "  admin.key       key of the first client: keep it secret",
     ...homes.map((_, i) => `  replica-${i}/      home of replica ${i}, reached at ${at(i)}; holds its secret key`),
     "",
-    `${tolerated(cluster)} Next:`,
+    `${tolerance} Next:`,
     ...(hasManyHosts
       ? homes.flatMap((home, i) => [
           `  scp -r ${home} ${(machines[i] ?? "").replace(/:\d+$/, "")}:      # and there: ${start(`replica-${i}`)}`,
@@ -101,11 +94,12 @@ function explain({ directory, cluster, homes, created }: Made, { machines, name,
 
 /**
  * Converts the flags of `addInitOptions` to options of `createCluster`.
- * @throws CommandError if `--set` or `--passphrase-file` is wrong.
+ * @throws CommandError if `--set` or `--passphrase-file` is wrong, and NarsesError for a wrong member file.
  * @example
- * await createCluster(directory, { ...readInitOptions(flags), clients: "listed" });
+ * await createCluster(directory, { ...(await readInitOptions(flags)), clients: "listed" });
  */
-export function readInitOptions(flags: InitFlags): CreateClusterOptions {
+export async function readInitOptions(flags: InitFlags): Promise<CreateClusterOptions> {
+  const { loadMember } = await import("@narses/replica");
   const { engine, replicas, f, host, port, name } = flags;
   const passphrase = readPassphrase(flags.passphraseFile);
   return {
@@ -118,6 +112,7 @@ export function readInitOptions(flags: InitFlags): CreateClusterOptions {
     ...(name !== undefined && { name }),
     ...(flags.set !== undefined && { parameters: settingsOf(flags.set) }),
     ...(passphrase !== undefined && { passphrase }),
+    ...(flags.member !== undefined && { members: await Promise.all(flags.member.map(loadMember)) }),
   };
 }
 
@@ -131,7 +126,7 @@ async function init(
   const { host, clients, reads, genesis } = flags;
   const { createCluster } = await import("@narses/replica");
   const made = await createCluster(directory, {
-    ...readInitOptions(flags),
+    ...(await readInitOptions(flags)),
     clients,
     reads,
     ...(genesis !== undefined && { genesis: readGenesis(genesis) }),
@@ -146,14 +141,14 @@ async function init(
     replicas: homes,
     f: cluster.f,
   };
-  context.output.result(
-    value,
-    explain(
-      { directory, cluster, homes, created },
-      { machines: host ?? [], name: product.name, passphraseFile: flags.passphraseFile },
-    ),
-  );
-  return undefined;
+  const { toleranceOf } = await import("../founding/text.ts");
+  const wording = {
+    machines: host ?? [],
+    name: product.name,
+    tolerance: toleranceOf(cluster),
+    passphraseFile: flags.passphraseFile,
+  };
+  return reportInit(context, product, made, { value, text: explain({ directory, cluster, homes, created }, wording) });
 }
 
 const READS =
@@ -163,12 +158,19 @@ const ENGINES =
 
 /**
  * Adds the options of `init` that suit every application: the engine, the replicas, their addresses and the parameters.
+ * `defaultName` is for the help, if the program has its own default for `--name`.
  * @example
  * addInitOptions(program.command("init <DIR>")).option("--currency <CODE>", "currency of all accounts");
  */
-export function addInitOptions(command: Command): Command {
+export function addInitOptions(command: Command, defaultName = "the name of the directory"): Command {
   return command
     .addOption(new Option("--engine <NAME>", ENGINES).choices(["pbft", "raft", "paxos"]).default("pbft"))
+    .option(
+      "--member <FILE>",
+      "member.json of a party that keeps its own keys (see `member new`); repeat it for each replica. " +
+        "Only the cluster file is then written",
+      list,
+    )
     .option(
       "--replicas <N>",
       "number of replicas (default: one for each host, or 4, and 3 with raft or paxos)",
@@ -191,7 +193,7 @@ export function addInitOptions(command: Command): Command {
       integerOption(1, 65_535),
     )
     .option("--f <F>", "number of faulty replicas to tolerate (default: as many as N allows)", integerOption(0, 85))
-    .option("--name <NAME>", "name of the cluster (default: the name of the directory)")
+    .option("--name <NAME>", `name of the cluster (default: ${defaultName})`)
     .option("--set <NAME=VALUE>", "set a cluster parameter, such as leaseTicks=50; may be repeated", list)
     .option("--passphrase-file <FILE>", "encrypt every key with the passphrase on the first line of FILE");
 }
@@ -214,9 +216,12 @@ export function registerInit(program: Command, runner: Runner, product: Product)
   runner.run(
     examples(
       command,
-      ["", " --host a.example,b.example,c.example,d.example", " --engine raft --replicas 3"].map(
-        (flags) => `${name} init ${directory}${flags}`,
-      ),
+      [
+        "",
+        " --host a.example,b.example,c.example,d.example",
+        " --engine raft --replicas 3",
+        " --clients listed --member a.json --member b.json --member c.json --member d.json",
+      ].map((flags) => `${name} init ${directory}${flags}`),
     ),
     (context, args, flags: OwnFlags) => init(context, args, flags, product),
   );

@@ -9,15 +9,19 @@ import { addNewClusterOptions } from "./snapshot.ts";
 const WHAT_FOR = `
 Use these commands only if the lost replicas will never come back. They need no network.
 --cluster or --dir names the OLD cluster, and NEW is the directory of the new cluster.
-For sign and verify, NEW needs to contain only cluster.json and recovery.json.`;
+For sign, merge and verify, NEW needs to contain only cluster.json and recovery.json.`;
 
-/** Adds `recover plan`, `sign` and `verify`, which build a new cluster from the remaining data of a lost one. */
+/** Adds `recover plan`, `sign`, `merge` and `verify`, which build a new cluster from the remaining data of a lost one. */
 export function registerRecover(program: Command, runner: Runner, product: Product): void {
   const group = program
     .command("recover")
     .description("build a new cluster from the remaining data after too many replicas are permanently lost")
     .addHelpText("after", WHAT_FOR);
-  const add = (action: "plan" | "sign" | "verify", description: string, lines: readonly string[]): Command => {
+  const add = (
+    action: "plan" | "sign" | "merge" | "verify",
+    description: string,
+    lines: readonly string[],
+  ): Command => {
     const command = addClusterOptions(group.command(`${action} <NEW>`).description(description), {
       signs: false,
       reaches: false,
@@ -65,6 +69,9 @@ export function registerRecover(program: Command, runner: Runner, product: Produ
     .option("--key <FILE>", "key of an administrator of the old cluster")
     .option("--home <DIR>", "home directory of one of the old replicas, if the old cluster had no administrators")
     .option("--passphrase-file <FILE>", "file with the passphrase of the key, if it is encrypted");
+  add("merge", "add the signatures that other approvers have made on their own copies of recovery.json", [
+    " --from birch/recovery.json --from cobalt/recovery.json",
+  ]).requiredOption("--from <FILE>", "a signed copy of recovery.json; may be repeated", list);
   add(
     "verify",
     "show the new cluster, and check that the keys that could reconfigure the old cluster have signed for it",

@@ -1,21 +1,17 @@
 /** `serve` runs the HTTP gateway of any application until it receives a signal. */
 import { once } from "node:events";
-import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Command } from "commander";
 import { withConnection } from "../connection.ts";
 import type { CommandContext, Runner } from "../context.ts";
-import { usage } from "../failure.ts";
-import type { GatewayOptions } from "../gateway/options.ts";
+import { addTlsOptions, tlsFilesOf, type TlsFlags } from "../gateway/tls-options.ts";
 import { addClusterOptions, examples, integerOption, originList, type ClientFlags } from "../options.ts";
 import { addAppOption, appExample, appOf, type AppFlags, type Product } from "../product.ts";
 
-interface ServeFlags extends ClientFlags, AppFlags {
+interface ServeFlags extends ClientFlags, AppFlags, TlsFlags {
   readonly port: number;
   readonly host: string;
   readonly tokens?: string;
-  readonly tlsCert?: string;
-  readonly tlsKey?: string;
   readonly behindProxy?: boolean;
   readonly allowOrigin?: readonly string[];
   readonly rate?: number;
@@ -25,12 +21,6 @@ interface ServeFlags extends ClientFlags, AppFlags {
 
 /** Each connection of the gateway may wait for a forwarded bundle, or for a call to every replica. */
 const CALLS_MAX = 4_096;
-
-function tlsOf({ tlsCert, tlsKey }: ServeFlags): GatewayOptions["tls"] {
-  if (tlsCert === undefined && tlsKey === undefined) return undefined;
-  if (tlsCert === undefined || tlsKey === undefined) throw usage("pass both --tls-cert and --tls-key", "tls-cert");
-  return { cert: readFileSync(tlsCert, "utf8"), key: readFileSync(tlsKey, "utf8") };
-}
 
 async function serve({ output, signal }: CommandContext, flags: ServeFlags, product: Product): Promise<undefined> {
   const [{ checkExposure, startGateway }, { readTokens }, { KeyJournal }, { createSigner }] = await Promise.all([
@@ -45,7 +35,7 @@ async function serve({ output, signal }: CommandContext, flags: ServeFlags, prod
     host,
     port,
     behindProxy,
-    tls: tlsOf(flags),
+    tlsFiles: tlsFilesOf(flags),
     tokens: flags.tokens === undefined ? undefined : readTokens(flags.tokens),
     allowedOrigins: flags.allowOrigin ?? [],
     rate: rate === undefined ? undefined : { perSecond: rate, burst: 4 * rate },
@@ -82,9 +72,8 @@ export function registerServe(program: Command, runner: Runner, product: Product
   addClusterOptions(command, { signs: true })
     .option("--port <PORT>", "port to listen on; 0 picks a free port", integerOption(0, 65_535), 7_070)
     .option("--host <HOST>", "address to listen on; any other than loopback needs --tokens and TLS", "127.0.0.1")
-    .option("--tokens <FILE>", "file of access tokens; each line has a role (reader or writer) and a token")
-    .option("--tls-cert <FILE>", "certificate chain in PEM format, to serve HTTPS")
-    .option("--tls-key <FILE>", "private key of the certificate")
+    .option("--tokens <FILE>", "file of access tokens; each line has a role (reader or writer) and a token");
+  addTlsOptions(command)
     .option("--behind-proxy", "declare that a proxy in front of the gateway terminates TLS")
     .option("--allow-origin <ORIGIN>", "let the pages of this origin use the gateway; may be repeated", originList)
     .option("--rate <N>", "requests a second for each address; an ordered one counts five", integerOption(5, 1_000_000))

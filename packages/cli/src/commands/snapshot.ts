@@ -1,7 +1,7 @@
 /** The `snapshot` commands, which save, verify and restore the whole state as one file. */
 import type { Command } from "commander";
 import { REPLICAS_MAX } from "@narses/core";
-import { addClusterOptions, examples, hostList, integerOption } from "../options.ts";
+import { addClusterOptions, examples, hostList, integerOption, list } from "../options.ts";
 import type { Product } from "../product.ts";
 import type { Runner, CommandContext } from "../context.ts";
 import type { SnapshotFlags } from "../snapshot/flags.ts";
@@ -26,6 +26,7 @@ export const addNewClusterOptions = (command: Command): Command =>
       "number of replicas of the new cluster (default: as many as before)",
       integerOption(1, REPLICAS_MAX),
     )
+    .option("--member <FILE>", "member.json of a party that keeps its own keys; repeat it for each new replica", list)
     .option("--host <HOST,…>", "addresses of the new replicas, as for `init` (default: 127.0.0.1)", hostList)
     .option("--port <PORT>", "port on each host, as for `init` (default: 7100)", integerOption(1, 65_535));
 

@@ -1,10 +1,10 @@
 /** `start`: runs one replica until SIGTERM. */
 import { once } from "node:events";
 import { Option, type Command } from "commander";
-import { assert } from "@narses/core";
-import type { ReplicaStatus, RunningReplica } from "@narses/replica";
+import { assert, NarsesError } from "@narses/core";
+import type { ReplicaOptions, ReplicaStatus, RunningReplica } from "@narses/replica";
 import { untilCaughtUp } from "../cluster/catch-up.ts";
-import { EXIT, type Exit } from "../failure.ts";
+import { EXIT, usage, type Exit } from "../failure.ts";
 import { examples, integerOption, readPassphrase } from "../options.ts";
 import { requireHome } from "../locations.ts";
 import { addAppOption, appExample, appOf, type AppFlags, type Product } from "../product.ts";
@@ -17,6 +17,11 @@ interface StartFlags extends AppFlags {
   readonly logFile?: string;
   readonly passphraseFile?: string;
   readonly admin?: string;
+  readonly adminTlsCert?: string;
+  readonly adminTlsKey?: string;
+  readonly adminTlsCa?: string;
+  readonly adminTokenFile?: string;
+  readonly idleWhenRetired?: boolean;
   readonly cacheMib?: number;
   readonly trace?: boolean;
   readonly guard?: boolean;
@@ -52,12 +57,23 @@ function startNote(
   );
 }
 
+function adminOptionsOf(flags: StartFlags): Pick<ReplicaOptions, "admin" | "adminTls" | "adminTokenFile"> {
+  const { admin, adminTlsCert: cert, adminTlsKey: key, adminTlsCa: ca, adminTokenFile } = flags;
+  const plain = { ...(admin !== undefined && { admin }), ...(adminTokenFile !== undefined && { adminTokenFile }) };
+  if ((cert ?? key ?? ca) === undefined) return plain;
+  if (cert === undefined || key === undefined)
+    throw usage("TLS needs both --admin-tls-cert and --admin-tls-key", "admin-tls-cert");
+  return { ...plain, adminTls: { cert, key, ca } };
+}
+
 async function start(context: CommandContext, flags: StartFlags, product: Product): Promise<Exit> {
   requireHome(flags.home);
+  const admin = adminOptionsOf(flags);
+  const mayIdle = flags.idleWhenRetired === true;
   // Source maps make stack traces in the log point to the application's own files.
   if (product.loadApp === undefined) process.setSourceMapsEnabled(true);
   const passphrase = readPassphrase(flags.passphraseFile);
-  const [{ createPinoLogger, openLogDestination, startReplica, tuneProcess }, app] = await Promise.all([
+  const [{ createPinoLogger, idleAsRetired, openLogDestination, startReplica, tuneProcess }, app] = await Promise.all([
     import("@narses/replica"),
     appOf(product, flags),
   ]);
@@ -86,15 +102,19 @@ async function start(context: CommandContext, flags: StartFlags, product: Produc
     ...(flags.rejoin === true ? { rejoin: true } : {}),
     ...(flags.trustSurvivors === true ? { trustSurvivors: true } : {}),
     ...(flags.retryOperation === true ? { retryOperation: true } : {}),
-    ...(flags.admin === undefined ? {} : { admin: flags.admin }),
+    ...admin,
     ...(flags.cacheMib === undefined ? {} : { cacheBytes: flags.cacheMib * 2 ** 20 }),
     ...(product.keepBlocksByDefault === undefined ? {} : { keepBlocksByDefault: product.keepBlocksByDefault }),
     ...(flags.trace === true ? { trace: true } : {}),
     ...(tracer === undefined ? {} : { tracer }),
   }).catch((error: unknown) => {
+    if (mayIdle && error instanceof NarsesError && error.data["retired"] === true) return;
     if (error !== context.signal.reason) throw error; // Otherwise a joining replica was stopped while it waited.
   });
   const failure = replica && (await serve(context, replica, flags, product));
+  // A replica ends without a failure and without a signal only when it has been removed.
+  if (mayIdle && failure === undefined && !context.signal.aborted)
+    await idleAsRetired({ home: flags.home, ...admin }, logger, context.signal);
   await tracer?.close();
   destination.end();
   if (failure instanceof Error) throw failure;
@@ -180,8 +200,19 @@ export function registerStart(program: Command, runner: Runner, product: Product
     )
     .option(
       "--admin <HOST:PORT>",
-      'serve /health, /ready, /metrics, /status and /why over HTTP (default: "admin" in replica.json; ' +
+      'serve /live, /health, /ready, /metrics, /status and /why over HTTP (default: "admin" in replica.json; ' +
         "otherwise disabled)",
+    )
+    .option(
+      "--admin-tls-cert <FILE>",
+      "serve the admin endpoint over HTTPS with this certificate (PEM); changes are reloaded",
+    )
+    .option("--admin-tls-key <FILE>", "private key of that certificate (PEM)")
+    .option("--admin-tls-ca <FILE>", "admit clients of the admin endpoint that have a certificate from this authority")
+    .option("--admin-token-file <FILE>", "admit clients of the admin endpoint that send the bearer token in FILE")
+    .option(
+      "--idle-when-retired",
+      "once this replica is removed, keep answering probes instead of exiting; for containers",
     );
   runner.run(
     examples(addAppOption(command, product, true), [

@@ -60,6 +60,8 @@ export interface GatewayOptions {
   readonly tokens?: Tokens | undefined;
   /** The certificate chain and its private key in PEM format. The gateway then serves HTTPS. */
   readonly tls?: { readonly cert: string; readonly key: string } | undefined;
+  /** The paths of those two files, in place of `tls`. The gateway reloads them when they change. */
+  readonly tlsFiles?: { readonly cert: string; readonly key: string } | undefined;
   /** Declares that a proxy in front of the gateway terminates TLS. */
   readonly behindProxy?: boolean | undefined;
   /** The origins whose pages may use the gateway, such as "http://localhost:5173". */

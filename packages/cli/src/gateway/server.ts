@@ -20,26 +20,37 @@ export interface Gateway {
 }
 
 /** @throws CommandError TOKENS_NEEDED or TLS_NEEDED if other machines could use the gateway, or read its traffic. */
-export function checkExposure(options: Pick<GatewayOptions, "host" | "tokens" | "tls" | "behindProxy">): void {
-  const { host, tokens, tls, behindProxy = false } = options;
+export function checkExposure(
+  options: Pick<GatewayOptions, "host" | "tokens" | "tls" | "tlsFiles" | "behindProxy">,
+): void {
+  const { host, tokens, tls, tlsFiles, behindProxy = false } = options;
   if (isLoopback(host) && !behindProxy) return;
   const exposed = `${isLoopback(host) ? "a gateway behind a proxy" : `--host ${host}`} can be reached from other machines`;
   if (tokens === undefined) {
     const advice = 'pass --tokens FILE, with a line "reader TOKEN" or "writer TOKEN" for each user';
     throw new CommandError("TOKENS_NEEDED", EXIT.usage, `${exposed}; ${advice}`, { field: "tokens" });
   }
-  if (tls !== undefined || behindProxy) return;
+  if ((tls ?? tlsFiles) !== undefined || behindProxy) return;
   const advice = "pass --tls-cert and --tls-key, or --behind-proxy if a proxy terminates TLS";
   const message = `${exposed}, and tokens would travel unencrypted; ${advice}`;
   throw new CommandError("TLS_NEEDED", EXIT.usage, message, { field: "tls-cert" });
 }
 
-function serverOf({ tls }: GatewayOptions, listener: RequestListener): Server {
-  if (tls === undefined) return createServer(LIMITS, listener);
+async function serverOf({ tls, tlsFiles, host, note }: GatewayOptions, listener: RequestListener): Promise<Server> {
+  if ((tls ?? tlsFiles) === undefined) {
+    if (!isLoopback(host)) note(`warning: ${host} is served without TLS, so let only your TLS proxy reach this port`);
+    return createServer(LIMITS, listener);
+  }
+  const { readCertificate, reloadCertificate } = await import("@narses/replica");
   try {
-    return createTlsServer({ ...LIMITS, ...tls }, listener);
+    const server = createTlsServer(
+      { ...LIMITS, ...(tlsFiles === undefined ? tls : readCertificate(tlsFiles)) },
+      listener,
+    );
+    if (tlsFiles !== undefined) server.once("listening", () => reloadCertificate(server, tlsFiles, note));
+    return server;
   } catch (error) {
-    const message = `--tls-cert and --tls-key must be a certificate and its key, in PEM format: ${(error as Error).message}`;
+    const message = `--tls-cert and --tls-key must be a valid certificate and its key, in PEM format: ${(error as Error).message}`;
     throw new CommandError("TLS_INVALID", EXIT.setup, message, { field: "tls-cert" });
   }
 }
@@ -67,16 +78,16 @@ export async function startGateway(options: GatewayOptions): Promise<Gateway> {
   const [{ getRequestListener }, { createApp }] = await Promise.all([import("@hono/node-server"), import("./app.ts")]);
   const { fetch, close } = createApp(options);
   const listener = getRequestListener(fetch);
-  const server = serverOf(options, (request, response) => void listener(request, response));
+  const server = await serverOf(options, (request, response) => void listener(request, response));
   server.maxConnections = GATEWAY_CONNECTIONS_MAX;
-  const { host, port, tls } = options;
+  const { host, port, tls, tlsFiles } = options;
   await new Promise<void>((resolve, reject) => {
     server.once("error", (error) => reject(listenError(error, options)));
     server.listen({ host, port, exclusive: true }, () => resolve());
   });
   const address = server.address() as AddressInfo;
   return {
-    url: `${tls === undefined ? "http" : "https"}://${host.includes(":") ? `[${host}]` : host}:${address.port}`,
+    url: `${(tls ?? tlsFiles) === undefined ? "http" : "https"}://${host.includes(":") ? `[${host}]` : host}:${address.port}`,
     close: () =>
       new Promise((resolve) => {
         server.close(() => resolve());

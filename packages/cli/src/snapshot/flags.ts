@@ -9,4 +9,5 @@ export interface SnapshotFlags extends ClientFlags {
   readonly replicas?: number;
   readonly host?: readonly string[];
   readonly port?: number;
+  readonly member?: readonly string[];
 }

@@ -1,9 +1,10 @@
-/** Implements `recover plan`, `recover sign` and `recover verify`. */
+/** Implements `recover plan`, `recover sign`, `recover merge` and `recover verify`. */
 import { rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { assert, traitsOf } from "@narses/core";
 import {
+  mergeRecovery,
   recoverCluster,
   recoveryApproval,
   signRecovery,
@@ -11,7 +12,7 @@ import {
   type RecoveryApproval,
 } from "@narses/replica";
 import { readArchive } from "../archive/files.ts";
-import { keyOf } from "../commands/cluster.ts";
+import { keyOf } from "../change/signer-key.ts";
 import { EXIT, usage, type Exit } from "../failure.ts";
 import { readCluster } from "../locations.ts";
 import { appOf, type AppFlags, type Product } from "../product.ts";
@@ -31,6 +32,7 @@ export interface RecoverFlags extends SnapshotFlags, AppFlags {
   readonly until?: number;
   readonly trustState?: boolean;
   readonly accept?: number;
+  readonly from?: readonly string[];
 }
 
 function findingsText(
@@ -89,7 +91,7 @@ export async function plan(
   const { survivor: survivors, snapshot: snapshots, until, trustState, trustLog } = flags;
   if ((survivors ?? snapshots ?? flags.archive) === undefined)
     throw usage("pass every source that remains: --survivor HOME, --snapshot FILE, --archive DIR", "survivor");
-  const wanted = newClusterOf(flags);
+  const wanted = await newClusterOf(flags);
   const cluster = await readCluster(flags);
   const app = await appOf(product, flags);
   assert(app !== undefined, "a program has a state machine or takes --app");
@@ -144,7 +146,7 @@ function shortfallText({ old, signed }: RecoveryApproval): string {
       : "So few signatures prove nothing under the rules of the old cluster.";
   const accept = signed.length > 0 ? `, and verify with --accept ${signed.length}` : "";
   return (
-    `${worth}\nPass the directory on to the other signers. If their keys are lost, the new cluster still runs: ` +
+    `${worth}\nLet the other signers sign their own copies of the directory, and add those with \`recover merge\`. If their keys are lost, the new cluster still runs: ` +
     `confirm its id with people whom you trust${accept}.`
   );
 }
@@ -195,6 +197,11 @@ function printApproval(
 
 export async function sign(context: CommandContext, directory: string, flags: RecoverFlags): Promise<undefined> {
   printApproval(context, await signRecovery(directory, await readCluster(flags), await keyOf(flags)));
+  return undefined;
+}
+
+export async function merge(context: CommandContext, directory: string, flags: RecoverFlags): Promise<undefined> {
+  printApproval(context, await mergeRecovery(directory, await readCluster(flags), flags.from ?? []));
   return undefined;
 }
 

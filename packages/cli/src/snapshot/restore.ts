@@ -1,11 +1,19 @@
 /** Implements `snapshot restore`. Its output warns that creating a new cluster does not repair the old one. */
 import { basename } from "node:path";
-import { restoreCluster, restoreHome, type NewClusterOptions, type RestoredHome } from "@narses/replica";
+import {
+  fingerprintOf,
+  loadMember,
+  restoreCluster,
+  restoreHome,
+  type NewClusterOptions,
+  type RestoredHome,
+} from "@narses/replica";
 import { CommandError, EXIT, usage } from "../failure.ts";
 import { clusterPath as oldPath, readPassphrase } from "../options.ts";
 import { readCluster, requireHome } from "../locations.ts";
 import type { Product } from "../product.ts";
 import { argument, type CommandContext } from "../context.ts";
+import { joiningSteps } from "../founding/text.ts";
 import { fields } from "../table.ts";
 import { approvalBeside } from "./approval.ts";
 import { megabytes, originText, progressOf, snapshotFields } from "./format.ts";
@@ -69,13 +77,14 @@ interface Wanted {
 }
 
 /** Returns the options of a new cluster from the flags. */
-export function newClusterOf({
+export async function newClusterOf({
   reason,
   replicas,
   host,
   port,
+  member,
   passphraseFile,
-}: SnapshotFlags): Omit<NewClusterOptions, "cluster"> {
+}: SnapshotFlags): Promise<Omit<NewClusterOptions, "cluster">> {
   if (reason === undefined)
     throw usage(
       "--reason is required: it records permanently in the new cluster file why the old cluster was replaced",
@@ -86,13 +95,14 @@ export function newClusterOf({
     ...(replicas !== undefined && { replicas }),
     ...(host !== undefined && { hosts: host }),
     ...(port !== undefined && { port }),
+    ...(member !== undefined && { members: await Promise.all(member.map(loadMember)) }),
   };
   return { reason, ...topology, ...(passphrase !== undefined && { passphrase }) };
 }
 
 async function intoNewCluster(context: CommandContext, file: string, directory: string, wanted: Wanted): Promise<void> {
   const made = await restoreCluster(directory, file, {
-    ...newClusterOf(wanted.flags),
+    ...(await newClusterOf(wanted.flags)),
     cluster: await readCluster(wanted.flags),
   });
   const { value, text } = await fillHomes(context, { ...made, file, directory }, wanted);
@@ -124,6 +134,9 @@ export async function fillHomes(
       "test this machine's memory and disk";
     throw new CommandError("DATA_CORRUPT", EXIT.internal, message);
   }
+  const hasMembers = flags.member !== undefined;
+  const fingerprint = fingerprintOf(made.cluster);
+  const joining = hasMembers ? joiningSteps(product, clusterPath, fingerprint, ` --snapshot ${basename(file)}`) : [];
   const next = isHere
     ? homes.map((home) => `  ${startLine(product, home, unlock)} &`)
     : homes.flatMap((home, i) => [
@@ -145,16 +158,27 @@ export async function fillHomes(
     "- Blocks count from 1 again. Old receipts verify with the old cluster.json: keep it.",
     `- Keep ${file} permanently: every new member, and every replica that loses its disk, must start from it.`,
     "- Rights within the application stay with the old keys: keep the old admin.key, and pass it with --key.",
-    ...(passphraseFile === undefined
+    ...(passphraseFile === undefined && !hasMembers
       ? ["- The new keys are not encrypted, even if the old ones were. Encrypting them requires --passphrase-file."]
       : []),
     "Next:",
     `  ${product.name} recover sign ${directory} --cluster ${oldPath(flags)} --key FILE    # each ` +
       (made.cluster.admins === undefined ? "old replica.key" : "administrator"),
     ...next,
+    ...joining,
   ].join("\n");
   return {
-    value: { file, directory, cluster: clusterPath, replicas: homes, created, origin, stateRoot, approval },
+    value: {
+      file,
+      directory,
+      cluster: clusterPath,
+      replicas: homes,
+      created,
+      origin,
+      stateRoot,
+      approval,
+      fingerprint,
+    },
     text,
   };
 }

@@ -1,5 +1,5 @@
 /**
- * Defines the texts that limit a signed reconfiguration: its expiry, and the withdrawal of a signature. Both travel in
+ * Defines the texts that limit a signed reconfiguration: its expiry, its predecessor, and the withdrawal of a signature. All travel in
  * the `config` field of a `ClusterChange`, which is what `signChange` signs. Nobody can therefore remove or alter an
  * expiry without voiding the signatures. No configuration begins like these texts, because a configuration is a JSON
  * object. The texts are stored in blocks, so their form must never change.
@@ -8,6 +8,7 @@ import { toHex } from "@narses/core";
 import { sha256 } from "@narses/crypto";
 
 const EXPIRY = /^expires at (0|[1-9]\d{0,14}): /;
+const AFTER = /^after ([0-9a-f]{64}): /;
 const WITHDRAWAL = /^withdrawal for epoch (0|[1-9]\d{0,9}) of ([0-9a-f]{64})(?:, which expires at (0|[1-9]\d{0,14}))?$/;
 
 /** The contents of a reconfiguration's signed text. */
@@ -16,14 +17,27 @@ export interface ChangeTerms {
   readonly config: string;
   /** The last agreed time, in Unix milliseconds, at which the change may be ordered. Undefined means no limit. */
   readonly expiresAtMs: number | undefined;
+  /** The digest of the configuration that must be in force when the change is ordered, if the change names one. */
+  readonly after?: string;
 }
 
-/** Splits the signed text of a change into its configuration and its expiry. */
-export function termsOf({ config }: Pick<ClusterChange, "config">): ChangeTerms {
-  const match = EXPIRY.exec(config);
-  if (match === null) return { config, expiresAtMs: undefined };
-  return { config: config.slice(match[0].length), expiresAtMs: Number(match[1]) };
+/** Splits the signed text of a change into its configuration, its expiry and its predecessor. */
+export function termsOf({ config: text }: Pick<ClusterChange, "config">): ChangeTerms {
+  const expiry = EXPIRY.exec(text);
+  const rest = text.slice(expiry?.[0].length ?? 0);
+  const after = AFTER.exec(rest)?.[1];
+  const terms = { config: rest.replace(AFTER, ""), expiresAtMs: expiry === null ? undefined : Number(expiry[1]) };
+  return after === undefined ? terms : { ...terms, after };
 }
+
+/**
+ * Returns the change, valid only while the configuration with this digest is in force (see `configDigestOf`). The steps
+ * of a larger plan are signed in advance, and none may be applied after some other change. Call it before `withExpiry`.
+ */
+export const withPredecessor = (change: ClusterChange, digest: string): ClusterChange => ({
+  ...change,
+  config: `after ${digest}: ${change.config}`,
+});
 
 /**
  * Returns the change with an expiry. Set the expiry first: signatures made before do not cover it.
@@ -33,7 +47,7 @@ export function termsOf({ config }: Pick<ClusterChange, "config">): ChangeTerms 
 export function withExpiry(change: ClusterChange, expiresAtMs: number): ClusterChange {
   const prefix = `expires at ${expiresAtMs}: `;
   if (!EXPIRY.test(prefix)) throw new RangeError(`expiresAtMs must be whole Unix milliseconds, got ${expiresAtMs}`);
-  return { ...change, config: prefix + termsOf(change).config };
+  return { ...change, config: prefix + change.config.replace(EXPIRY, "") };
 }
 
 /** Identifies a change. Two changes with the same configuration and different expiries are different changes. */

@@ -19,7 +19,7 @@ import {
 import { verifyingKey } from "@narses/crypto";
 import { canonicalJson, DOMAIN } from "@narses/wire";
 import { parseClusterFile } from "../cluster/cluster-file.ts";
-import { termsOf, type ClusterChange } from "./change-terms.ts";
+import { changeIdOf, termsOf, type ClusterChange } from "./change-terms.ts";
 
 /** The reason why a reconfiguration is refused. */
 export type ChangeProblem =
@@ -52,6 +52,9 @@ export function changeTo(
 ): ClusterChange {
   return { config: canonicalJson(next), signatures };
 }
+
+/** Returns the digest by which `withPredecessor` names a configuration. */
+export const configDigestOf = (cluster: ClusterConfig): string => changeIdOf(changeTo(cluster)).digest;
 
 const signingInput = (clusterId: Digest, config: string): Uint8Array => {
   const parts = [DOMAIN.clusterChange, fromHex(clusterId), new TextEncoder().encode(config)];
@@ -134,7 +137,7 @@ export interface ChangeContext {
  */
 export function judgeChange(context: ChangeContext, change: ClusterChange): JudgedChange {
   const { clusterId, current, isRetired, nowMs, hasWithdrawn } = context;
-  const { config, expiresAtMs } = termsOf(change);
+  const { config, expiresAtMs, after } = termsOf(change);
   let next: ClusterConfig;
   try {
     next = parseClusterFile(config);
@@ -145,7 +148,9 @@ export function judgeChange(context: ChangeContext, change: ClusterChange): Judg
   }
   if (next.epoch !== current.epoch + 1)
     return refused("EPOCH_STALE", `the change is for epoch ${next.epoch}, the next one is ${current.epoch + 1}`);
-  const unsafe = unsafeBecause(current, next);
+  if (after !== undefined && after !== configDigestOf(current))
+    return refused("EPOCH_STALE", "the change was planned to follow another configuration than the current one");
+  const unsafe = unsafeBecause(current, next, after !== undefined);
   if (unsafe !== undefined) return refused("CHANGE_UNSAFE", unsafe);
   const newKeys = keysOf(next).filter((key) => !keysOf(current).includes(key));
   if (newKeys.some(isRetired))
@@ -179,8 +184,11 @@ export function judgeChange(context: ChangeContext, change: ClusterChange): Judg
 /**
  * Returns why the reconfiguration could stall the cluster or change the meaning of its state, or undefined if it is
  * safe. A joining replica cannot vote until it has fetched the state, so the replicas that stay must form a quorum.
+ *
+ * A single replica is no quorum of two, but may take a second one, and the cluster then waits for that one. Release 0.2
+ * refused this, and its blocks must replay alike, so only a change that names its predecessor may do it.
  */
-function unsafeBecause(current: ClusterConfig, next: ClusterConfig): string | undefined {
+function unsafeBecause(current: ClusterConfig, next: ClusterConfig, namesPredecessor: boolean): string | undefined {
   for (const field of ["version", "name", "engine", "signatureSuite"] as const)
     if (current[field] !== next[field]) return `${field} cannot change`;
   if (next.parameters.orderedKeys !== current.parameters.orderedKeys)
@@ -202,7 +210,9 @@ function unsafeBecause(current: ClusterConfig, next: ClusterConfig): string | un
     return `replica ${moved.id} has a key of another place: places keep their keys, and get new ones`;
   const { strong } = quorums(next.replicas.length, next.f);
   const stay = staying(current, next);
-  if (stay < strong) return `${stay} replicas stay, and ${strong} must: exchange, add or remove fewer at once`;
+  const takesSecond = namesPredecessor && current.replicas.length === 1 && next.replicas.length === 2 && stay === 1;
+  if (stay < strong && !takesSecond)
+    return `${stay} replicas stay, and ${strong} must: exchange, add or remove fewer at once`;
   if (lastSlotFor(seqNum(0), current.parameters, next.parameters) !== undefined) return undefined;
   return "the checkpoints of the two epochs meet too rarely: choose a multiple of checkpointInterval, or a divisor";
 }

@@ -5,6 +5,8 @@ import {
   examples,
   integerOption,
   readInitOptions,
+  reportInit,
+  usage,
   type Command,
   type InitFlags,
   type Runner,
@@ -51,14 +53,18 @@ export function addInit(command: Command, runner: Runner, service: Service): voi
     `${name} init ${service.directory}`,
     `${name} init ${service.directory} --host a.example,b.example,c.example,d.example --gateways 2`,
   ]);
-  runner.run(command, async ({ output }, args, flags: Flags) => {
+  runner.run(command, async (context, args, flags: Flags) => {
     const directory = argument(args, 0);
-    const options = { ...readInitOptions(flags), genesis: (admin: string) => service.genesisOf(flags, admin) };
-    const made = await createServiceCluster(directory, flags.gateways, options);
+    if (flags.member !== undefined && command.getOptionValueSource("gateways") === "cli")
+      throw usage(
+        "--gateways cannot be combined with --member, because each member brings its own gateway",
+        "gateways",
+      );
+    const options = { ...(await readInitOptions(flags)), genesis: (admin: string) => service.genesisOf(flags, admin) };
+    const made = await createServiceCluster(directory, flags.member === undefined ? flags.gateways : 0, options);
     const { created, clusterPath, adminKeyPath, adminPublicKey, homes, gateways } = made;
     const paths = { cluster: clusterPath, adminKey: adminKeyPath, replicas: homes, gateways };
     const value = { directory, created, ...paths, adminPublicKey, f: made.cluster.f };
-    output.result(value, explain(directory, made, flags, name));
-    return undefined;
+    return reportInit(context, service, made, { value, text: explain(directory, made, flags, name) });
   });
 }

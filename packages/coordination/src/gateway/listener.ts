@@ -1,11 +1,11 @@
 /** The port of a gateway. It does the TLS handshake, and hands each connection to the service's protocol. */
 import { once } from "node:events";
 import { createServer, type AddressInfo, type Server, type Socket } from "node:net";
-import { createServer as createTlsServer, TLSSocket, type TlsOptions } from "node:tls";
+import { createServer as createTlsServer, TLSSocket } from "node:tls";
 import { NarsesError, type Logger } from "narses";
-import { CommandError, EXIT, usage } from "narses/cli";
+import { CommandError, EXIT, readCertificate, reloadCertificate, usage, type CertificateFiles } from "narses/cli";
 import { formatAddress, isLoopback, type Address } from "./address.ts";
-import { readTls, type TlsFlags } from "./tls.ts";
+import { tlsFilesOf, type TlsFlags } from "./tls.ts";
 
 /** The most connections of one gateway. A further one is closed at once. */
 const CONNECTIONS_MAX = 16_384;
@@ -76,9 +76,8 @@ function warnOfHandshakes(server: Server, logger: Logger): void {
 }
 
 /** A gateway acts with its own key for whoever reaches it, so beyond loopback it must know its clients. */
-function requireProtection({ address, checksTokens }: ListenerOptions, secure: TlsOptions | undefined): void {
-  if (isLoopback(address.host) || (secure !== undefined && (secure.requestCert === true || checksTokens === true)))
-    return;
+function requireProtection({ address, checksTokens }: ListenerOptions, secure: CertificateFiles | undefined): void {
+  if (isLoopback(address.host) || (secure !== undefined && (secure.ca !== undefined || checksTokens === true))) return;
   const [proof, flag] =
     checksTokens === undefined ? ["with client certificates", "--trusted-ca-file"] : ["and tokens", "--tokens"];
   const problem = `other machines could reach the gateway, so it needs TLS ${proof}`;
@@ -86,19 +85,27 @@ function requireProtection({ address, checksTokens }: ListenerOptions, secure: T
   throw usage(`--listen ${formatAddress(address)}: ${problem}; ${advice}`, "listen");
 }
 
+function serverOf({ protocols, logger }: ListenerOptions, files: CertificateFiles | undefined): Server {
+  const tcp = { noDelay: true, keepAlive: true, keepAliveInitialDelay: KEEP_ALIVE_MS };
+  if (files === undefined) return createServer(tcp);
+  const handshake = { ALPNProtocols: [...protocols], handshakeTimeout: HANDSHAKE_MS };
+  const clients = { requestCert: files.ca !== undefined, rejectUnauthorized: true };
+  const server = createTlsServer({ ...tcp, ...handshake, ...clients, ...readCertificate(files) });
+  server.once("listening", () =>
+    reloadCertificate(server, files, (text, isProblem) => (isProblem ? logger.warn({}, text) : logger.info({}, text))),
+  );
+  return server;
+}
+
 /**
  * Opens the port.
  * @throws CommandError if the options are unsafe or wrong, and NarsesError PORT_IN_USE.
  */
 export async function openListener(options: ListenerOptions): Promise<Listener> {
-  const { address, tls, protocols, logger } = options;
-  const secure = readTls(tls);
+  const { address, tls, logger } = options;
+  const secure = tlsFilesOf(tls);
   requireProtection(options, secure);
-  const tcp = { noDelay: true, keepAlive: true, keepAliveInitialDelay: KEEP_ALIVE_MS };
-  const server =
-    secure === undefined
-      ? createServer(tcp)
-      : createTlsServer({ ...tcp, ...secure, ALPNProtocols: [...protocols], handshakeTimeout: HANDSHAKE_MS });
+  const server = serverOf(options, secure);
   server.maxConnections = CONNECTIONS_MAX;
   const sockets = new Set<Socket>();
   const waiting = new Map<Socket, NodeJS.Timeout>();

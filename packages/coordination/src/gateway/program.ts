@@ -3,8 +3,11 @@ import {
   addVerifyCommands,
   registerArchive,
   registerCluster,
+  registerDeploy,
+  registerDoctor,
   registerDrill,
   registerKey,
+  registerMember,
   registerRecover,
   registerSnapshot,
   registerStart,
@@ -18,7 +21,7 @@ import {
 import { addDev } from "./dev-command.ts";
 import { addGateway } from "./gateway-command.ts";
 import { addInit } from "./init-command.ts";
-import { KEEP_BLOCKS } from "./service-cluster.ts";
+import { gatewayFiles, gatewayHome, KEEP_BLOCKS } from "./service-cluster.ts";
 import type { Service } from "./service.ts";
 
 /**
@@ -30,7 +33,11 @@ export function serviceCommands(service: Service, own: readonly Register[]): rea
   const generic =
     (register: typeof registerStart): Register =>
     (program, runner) =>
-      register(program, runner, { ...service, keepBlocksByDefault: KEEP_BLOCKS });
+      register(program, runner, {
+        ...service,
+        keepBlocksByDefault: KEEP_BLOCKS,
+        clientKeyFiles: [gatewayFiles(gatewayHome(".", 0)).key],
+      });
   const shared =
     (name: string, description: string, add: typeof addDev): Register =>
     (program, runner) =>
@@ -38,7 +45,7 @@ export function serviceCommands(service: Service, own: readonly Register[]): rea
   return [
     shared("dev", "run a cluster and a gateway on this machine; it prints `ready` when it serves", addDev),
     shared("init <DIR>", "create a cluster file, and a home directory for each replica and gateway", addInit),
-    generic(registerStart),
+    ...[registerMember, registerDoctor, registerDeploy, registerStart].map(generic),
     shared("gateway", "serve clients from a verified copy of the state; it prints `ready` when it serves", addGateway),
     generic(registerStop),
     ...own,

@@ -77,7 +77,7 @@ function firstViewAfter({ cluster, start }: EpochRules, { replicas }: ClusterCon
 }
 
 /**
- * What release 0.2 answers to an expiring change, a withdrawal, or a configuration with a newer setting.
+ * What release 0.2 answers to a change with an expiry or a predecessor, a withdrawal, or a configuration with a newer setting.
  * Anybody may submit such a text, so it keeps this result unless approvers have signed it. Otherwise a stranger could
  * make old and new replicas diverge during an upgrade, or could have left a block that this program replays to
  * another hash.
@@ -145,8 +145,8 @@ export function runChange(
     const [signer] = change.data.signatures.length === 1 ? approversWhoSigned(rules, change.data) : [];
     return signer === undefined ? notUnderstood() : runWithdrawal(state, signer, withdrawal, cluster, nowMs);
   }
-  const expires = termsOf(change.data).expiresAtMs !== undefined;
-  const isNewToRelease02 = expires || addsNewerSetting(change.data, cluster);
+  const hasTerms = termsOf(change.data).config !== change.data.config;
+  const isNewToRelease02 = hasTerms || addsNewerSetting(change.data, cluster);
   if (isNewToRelease02 && approversWhoSigned(rules, change.data).length < approversOf(cluster).needed)
     return notUnderstood();
   const id = changeIdOf(change.data);

@@ -1,23 +1,29 @@
 /**
- * The admin endpoint, which serves health, metrics, status and `why` over HTTP to local probes and operators. It is
- * read-only. It has no authentication, so it is off by default and listens only where the operator configures it.
+ * The admin endpoint, which serves health, metrics, status and `why` over HTTP to probes and operators. It is
+ * read-only, and off by default.
  */
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
+import { createServer as createTlsServer } from "node:https";
 import type { AddressInfo, Socket } from "node:net";
+import { setTimeout as delay } from "node:timers/promises";
 import { describeError, NarsesError, type Logger } from "@narses/core";
-import { createLogLimiter, type Health, type Metrics, type ReplicaStatus, type WhyReport } from "@narses/runtime";
+import { createLogLimiter } from "@narses/runtime";
 import {
   ADMIN_CONNECTIONS_MAX,
   ADMIN_HEADER_BYTES_MAX,
   ADMIN_REQUEST_MS,
   ADMIN_REQUESTS_PER_CONNECTION_MAX,
 } from "../limits.ts";
+import { readCertificate, reloadCertificate } from "./certificates.ts";
+import { createAdmission, exposureOf, type AdminProtection } from "./protection.ts";
+import { answer, json, PAGES, PROBES, type Answer, type IdlePhase, type Observed } from "./routes.ts";
 
 export interface AdminAddress {
   readonly host: string;
   readonly port: number;
 }
 
+const STARTING_POLL_MS = 20;
 const LOOPBACK = /^(127\.\d+\.\d+\.\d+|::1|localhost)$/;
 
 /**
@@ -31,11 +37,9 @@ export function parseAdminAddress(text: string): AdminAddress | undefined {
   return { host: match[1]?.replace(/^\[|\]$/g, "") ?? "127.0.0.1", port };
 }
 
-export interface AdminSources {
-  readonly health: () => Health;
-  readonly status: () => ReplicaStatus;
-  readonly why: () => WhyReport;
-  readonly metrics: Metrics;
+export interface AdminSources extends AdminProtection {
+  /** Returns the running replica instance, or the reason why there is none. */
+  readonly replica: () => Observed | IdlePhase;
   readonly logger: Logger;
 }
 
@@ -46,43 +50,29 @@ export interface Admin {
   close(): Promise<void>;
 }
 
-interface Answer {
-  readonly status: number;
-  readonly type: string;
-  readonly body: string;
-}
-
-const JSON_TYPE = "application/json; charset=utf-8";
-const json = (status: number, value: unknown): Answer => ({
-  status,
-  type: JSON_TYPE,
-  body: `${JSON.stringify(value)}\n`,
-});
-
-type Endpoint = () => Answer | Promise<Answer>;
-
-function endpointsOf({ health, status, why, metrics }: AdminSources): ReadonlyMap<string, Endpoint> {
-  const endpoints = new Map<string, Endpoint>([
-    [
-      "/health",
-      () => {
-        const found = health();
-        return json(found.healthy ? 200 : 503, found);
-      },
-    ],
-    [
-      "/ready",
-      () => {
-        const found = health();
-        return json(found.ready ? 200 : 503, found);
-      },
-    ],
-    ["/status", () => json(200, status())],
-    ["/why", () => json(200, why())],
-    ["/metrics", async () => ({ status: 200, type: metrics.contentType, body: await metrics.render() })],
-  ]);
-  endpoints.set("/", () => json(200, { endpoints: [...endpoints.keys()].filter((path) => path !== "/") }));
-  return endpoints;
+function serverOf(
+  { tls, logger }: AdminSources,
+  listener: (request: IncomingMessage, response: ServerResponse) => void,
+): Server {
+  const limits = {
+    maxHeaderSize: ADMIN_HEADER_BYTES_MAX,
+    requestTimeout: ADMIN_REQUEST_MS,
+    headersTimeout: ADMIN_REQUEST_MS,
+    keepAliveTimeout: ADMIN_REQUEST_MS,
+    connectionsCheckingInterval: 1_000,
+  };
+  if (tls === undefined) return createServer(limits, listener);
+  // A probe has no certificate, so the handshake admits everybody, and each request is checked.
+  const handshake = {
+    requestCert: tls.ca !== undefined,
+    rejectUnauthorized: false,
+    handshakeTimeout: ADMIN_REQUEST_MS,
+  };
+  const server = createTlsServer({ ...limits, ...handshake, ...readCertificate(tls) }, listener);
+  server.once("listening", () =>
+    reloadCertificate(server, tls, (text, isProblem) => (isProblem ? logger.warn({}, text) : logger.info({}, text))),
+  );
+  return server;
 }
 
 /**
@@ -91,47 +81,33 @@ function endpointsOf({ health, status, why, metrics }: AdminSources): ReadonlyMa
  */
 export async function startAdmin(address: AdminAddress, sources: AdminSources): Promise<Admin> {
   const { logger } = sources;
-  const endpoints = endpointsOf(sources);
+  const admits = createAdmission(sources);
   const limiter = createLogLimiter(() => performance.now());
   const fail = (error: unknown): void => {
     limiter.line("admin", (leftOut) =>
       logger.error({ leftOut, error: describeError(error) }, "the admin endpoint could not answer a request"),
     );
   };
-  const server = createServer(
-    {
-      maxHeaderSize: ADMIN_HEADER_BYTES_MAX,
-      requestTimeout: ADMIN_REQUEST_MS,
-      headersTimeout: ADMIN_REQUEST_MS,
-      keepAliveTimeout: ADMIN_REQUEST_MS,
-      connectionsCheckingInterval: 1_000,
-    },
-    (request, response) => {
-      response.on("error", () => undefined); // The client has disconnected.
-      serve(endpoints, request, response).catch((error: unknown) => {
-        fail(error);
-        if (response.headersSent) response.destroy();
-        else
-          write(response, json(500, { error: "the request failed; see the replica's log for the cause" }), {
-            close: true,
-          });
-      });
-    },
-  );
+  const server = serverOf(sources, (request, response) => {
+    response.on("error", () => undefined); // The client has disconnected.
+    serve(sources, admits(request), request, response).catch((error: unknown) => {
+      fail(error);
+      if (response.headersSent) response.destroy();
+      else
+        write(response, json(500, { error: "the request failed; see the replica's log for the cause" }), {
+          close: true,
+        });
+    });
+  });
   server.maxConnections = ADMIN_CONNECTIONS_MAX;
   server.maxRequestsPerSocket = ADMIN_REQUESTS_PER_CONNECTION_MAX;
   server.on("clientError", refuseGarbage);
   await listen(server, address);
   server.on("error", fail);
-  const url = urlOf(server);
+  const url = `${sources.tls === undefined ? "http" : "https"}://${hostAndPortOf(server)}`;
   logger.info({ url }, `admin endpoint ${url}`);
-  if (!LOOPBACK.test(address.host)) {
-    logger.warn(
-      { url },
-      `${url} can be reached from other machines and has no ` +
-        "authentication: allow only trusted machines to reach it",
-    );
-  }
+  const exposure = LOOPBACK.test(address.host) ? undefined : exposureOf(sources);
+  if (exposure !== undefined) logger.warn({ url }, `${url} can be reached from other machines and ${exposure}`);
   return {
     url,
     close: () =>
@@ -142,17 +118,24 @@ export async function startAdmin(address: AdminAddress, sources: AdminSources): 
   };
 }
 
+/** Waits briefly for a replica that is starting, so that a scrape between two epochs does not fail. */
+async function settled({ replica }: AdminSources, { socket }: IncomingMessage): Promise<Observed | IdlePhase> {
+  const untilMs = performance.now() + ADMIN_REQUEST_MS;
+  while (replica() === "starting" && !socket.destroyed && performance.now() < untilMs) await delay(STARTING_POLL_MS);
+  return replica();
+}
+
 async function serve(
-  endpoints: ReadonlyMap<string, Endpoint>,
+  sources: AdminSources,
+  isAdmitted: boolean,
   request: IncomingMessage,
   response: ServerResponse,
 ): Promise<void> {
   request.resume(); // Discard any request body.
   const { method } = request;
   const path = (request.url ?? "/").split("?", 1)[0] ?? "/";
-  const endpoint = endpoints.get(path);
-  if (endpoint === undefined) {
-    return write(response, json(404, { error: "there is no such page", endpoints: [...endpoints.keys()] }), {
+  if (path !== "/" && !PAGES.includes(path)) {
+    return write(response, json(404, { error: "there is no such page", endpoints: [...PAGES, "/"] }), {
       close: true,
     });
   }
@@ -162,7 +145,14 @@ async function serve(
       close: true,
     });
   }
-  write(response, await endpoint(), { bodyless: method === "HEAD" });
+  const isProbe = PROBES.includes(path);
+  if (!isProbe && !isAdmitted) {
+    response.setHeader("www-authenticate", "Bearer");
+    const how = sources.tokenFile === undefined ? "a client certificate" : 'the header "authorization: Bearer TOKEN"';
+    return write(response, json(401, { error: `this page needs ${how}` }), { close: true });
+  }
+  const replica = isProbe ? sources.replica() : await settled(sources, request);
+  write(response, await answer(path, replica, isAdmitted), { bodyless: method === "HEAD" });
 }
 
 interface WriteOptions {
@@ -213,17 +203,7 @@ function listenFailed(error: NodeJS.ErrnoException, address: string): NarsesErro
   return new NarsesError("CONFIG_INVALID", message, data, { cause: error });
 }
 
-function urlOf(server: Server): string {
+function hostAndPortOf(server: Server): string {
   const { address, port, family } = server.address() as AddressInfo;
-  return `http://${family === "IPv6" ? `[${address}]` : address}:${port}`;
-}
-
-/**
- * Checks that the address can be listened on now, and releases it again.
- * @throws the same errors as `startAdmin`.
- */
-export async function checkAdminAddress(address: AdminAddress): Promise<void> {
-  const server = createServer();
-  await listen(server, address);
-  await new Promise((resolve) => server.close(resolve).closeAllConnections());
+  return `${family === "IPv6" ? `[${address}]` : address}:${port}`;
 }

@@ -25,7 +25,7 @@ import type { SnapshotInfo, SnapshotOptions } from "./save.ts";
 import { learnFrom, openSnapshot } from "./verify.ts";
 
 export interface NewClusterOptions
-  extends Pick<CreateClusterOptions, "replicas" | "f" | "hosts" | "port" | "name" | "passphrase"> {
+  extends Pick<CreateClusterOptions, "replicas" | "f" | "hosts" | "port" | "name" | "passphrase" | "members"> {
   /** The old cluster. */
   readonly cluster: ClusterConfig;
   /** The reason for the restore, in 1 to 1,000 characters. It stays in the new cluster file permanently. */
@@ -104,13 +104,14 @@ export async function createSuccessor(
     reason,
   };
   const replicas =
+    layout.members?.length ??
     layout.replicas ??
     (layout.hosts === undefined || layout.hosts.length < 2 ? old.replicas.length : layout.hosts.length);
   const made = await createCluster(directory, {
     name: old.name,
     ...(replicas === old.replicas.length && { f: old.f }),
     ...layout,
-    replicas,
+    ...(layout.members === undefined && { replicas }),
     ...(old.engine !== undefined && { engine: old.engine }),
     clients: old.clients,
     clientKeys: old.clientKeys,

@@ -192,7 +192,7 @@ export async function readJson(path: string, bytesMax: number): Promise<unknown>
   }
   if (text.length > bytesMax) throw invalid(path, `has ${text.length} characters, but at most ${bytesMax} are allowed`);
   try {
-    return JSON.parse(text);
+    return JSON.parse(text.replace(/^\uFEFF/, ""));
   } catch (error) {
     throw invalid(path, `is not JSON: ${error instanceof Error ? error.message : String(error)}`, undefined, error);
   }

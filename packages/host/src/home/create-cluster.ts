@@ -2,7 +2,6 @@
  * Creates the cluster file, the keys and the home directories of a new cluster. It never replaces an existing cluster.
  */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
-import { isIPv4, isIPv6 } from "node:net";
 import { basename, join, resolve } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import {
@@ -10,22 +9,15 @@ import {
   isEngineName,
   NarsesError,
   PARAMETER_DEFAULTS,
-  REPLICAS_MAX,
-  toHex,
   type ClusterConfig,
   type EngineName,
   type Parameters,
 } from "@narses/core";
-import {
-  createKeyFile,
-  deriveReplicaSeeds,
-  generateSeed,
-  loadKeyFile,
-  signingKeyFromSeed,
-  type KeyKind,
-} from "@narses/crypto";
 import { makeSyncedDirectory, replaceFile } from "@narses/storage";
 import { loadCluster, parseCluster } from "./cluster-file.ts";
+import { addressesOf, endpointsOf, type Endpoint } from "./endpoints.ts";
+import { checkMembers, clientKeysOf, type MemberFile } from "./member-file.ts";
+import { keyAt } from "./new-key.ts";
 
 /** The options of `createCluster`. */
 export interface CreateClusterOptions {
@@ -58,7 +50,7 @@ export interface CreateClusterOptions {
   readonly name?: string;
   /**
    * The JSON value that the state machine receives at genesis, or a function that builds this value from the public key
-   * in `admin.key`.
+   * in `admin.key`. With `members`, the function receives the first member's admin key, and then all members.
    */
   readonly genesis?: unknown;
   /**
@@ -83,6 +75,11 @@ export interface CreateClusterOptions {
   readonly parameters?: Partial<Parameters>;
   /** Encrypts every key file with this passphrase. */
   readonly passphrase?: string;
+  /**
+   * The parties that have made their own keys with `narses member new`, in order of replica id. Only `cluster.json` is
+   * then written, and no key or home. It cannot be combined with the options for addresses, `replicas` or `passphrase`.
+   */
+  readonly members?: readonly MemberFile[];
 }
 
 /** The configuration and the paths of a cluster that `createCluster` made or found. */
@@ -94,11 +91,11 @@ export interface CreatedCluster {
    * it.
    */
   readonly clusterPath: string;
-  /** The home directories, in order of replica id. Pass each to `startReplica` as `home`. */
+  /** The home directories, in order of replica id. Pass each to `startReplica` as `home`. With `members`, there are none. */
   readonly homes: readonly string[];
-  /** The path of `admin.key`, a client key with which the first operations can be submitted. */
+  /** The path of `admin.key`, a client key with which the first operations can be submitted. With `members`, it is empty. */
   readonly adminKeyPath: string;
-  /** The public key in `admin.key`, as 64 hex digits. */
+  /** The public key in `admin.key`, as 64 hex digits. With `members`, it is that of the first member. */
   readonly adminPublicKey: string;
   /** False if the directory already held this cluster. */
   readonly created: boolean;
@@ -106,54 +103,10 @@ export interface CreatedCluster {
 
 /** The parameters that new clusters turn on unless the options say otherwise. */
 const NEW_CLUSTERS: Partial<Parameters> = { orderedKeys: true, eventsOnce: true };
-export const PORT_DEFAULT = 7_100;
-const HOST_DEFAULT = "127.0.0.1";
-const IGNORED = "# Keys and data stay out of commits. cluster.json is public.\n*.key\ndata/\n*.log\n";
+export const IGNORED = "# Keys and data stay out of commits. cluster.json is public.\n*.key\ndata/\n*.log\n";
 
 const invalid = (message: string, data: Readonly<Record<string, unknown>>): NarsesError =>
   new NarsesError("CONFIG_INVALID", message, data);
-
-interface Endpoint {
-  readonly address: string;
-  readonly listen: string;
-}
-
-interface Host {
-  readonly kind: "ip4" | "ip6" | "dns";
-  readonly host: string;
-  readonly port: number | undefined;
-}
-
-export function readHost(text: string): Host {
-  const [, bracketed, plain, port] = /^(?:\[([^\]]+)\]|([^:]+))(?::(\d{1,5}))?$/.exec(text) ?? [];
-  const host = isIPv6(text) ? text : (bracketed ?? plain ?? "");
-  const kind = isIPv4(host) ? "ip4" : isIPv6(host) ? "ip6" : "dns";
-  // A name has no empty label and does not end in a number. "10.0.0.256" is a mistyped IP address.
-  const isName = /^[A-Za-z0-9.-]{1,253}$/.test(host) && !/^\.|\.\.|(^|\.)\d+\.?$/.test(host);
-  if (kind === "dns" && !isName)
-    throw invalid(`host ${JSON.stringify(text)} is neither an IP address nor a host name; write HOST or HOST:PORT`, {
-      field: "hosts",
-    });
-  return { kind, host, port: port === undefined ? undefined : Number(port) };
-}
-
-/**
- * Returns the address at which others reach a replica, and the address on which it listens. `shared` is true if all
- * replicas run on one host.
- *
- * On separate machines a replica listens on all interfaces, because a machine may not own the address that others use
- * for it. The same goes for any host name except "localhost", because many machines resolve their own name to a
- * loopback address.
- */
-export function endpointOf({ kind, host }: Host, port: number, shared: boolean): Endpoint {
-  if (port < 1 || port > 65_535)
-    throw invalid(`port ${port} of host ${host} must be from 1 to 65535; ports count up from the one given`, {
-      field: "port",
-    });
-  const address = `/${kind}/${host}/tcp/${port}`;
-  const known = shared && (kind !== "dns" || host === "localhost");
-  return { address, listen: known ? address : `/${kind === "ip6" ? "ip6/::" : "ip4/0.0.0.0"}/tcp/${port}` };
-}
 
 /** Checks the types of the options. A number from the environment is a string, and `+` would concatenate it. */
 function checkOptions(options: CreateClusterOptions): void {
@@ -170,66 +123,6 @@ function checkOptions(options: CreateClusterOptions): void {
   const { hosts } = options as { readonly hosts?: unknown };
   if (hosts === undefined || (Array.isArray(hosts) && hosts.every((host) => typeof host === "string"))) return;
   throw invalid(`hosts must be an array of strings, got ${JSON.stringify(hosts)}`, { field: "hosts" });
-}
-
-/** Returns the endpoints of each replica: one for TCP, and then one for WebSockets if the options ask for it. */
-function endpointsOf({ port = PORT_DEFAULT, websocketPort, ...options }: CreateClusterOptions): readonly Endpoint[][] {
-  const hosts = (options.hosts ?? [HOST_DEFAULT]).map(readHost);
-  const [only] = hosts;
-  const n = options.replicas ?? (hosts.length > 1 ? hosts.length : isEngineName(options.engine) ? 3 : 4);
-  if (!Number.isSafeInteger(n) || n < 1 || n > REPLICAS_MAX)
-    throw invalid(`replicas must be from 1 to ${REPLICAS_MAX}, got ${n}`, { field: "replicas" });
-  if (only === undefined || (hosts.length > 1 && hosts.length !== n))
-    throw invalid(`${hosts.length} hosts for ${n} replicas: give one host for all of them, or one for each`, {
-      field: "hosts",
-    });
-  const shared = hosts.length === 1;
-  const endpoints = Array.from({ length: n }, (_, i) => {
-    const host = hosts[i] ?? only;
-    const tcp = endpointOf(host, (host.port ?? port) + (shared ? i : 0), shared);
-    if (websocketPort === undefined) return [tcp];
-    const earlierOnHost = shared ? i : hosts.slice(0, i).filter((other) => other.host === host.host).length;
-    const { address, listen } = endpointOf(host, websocketPort + earlierOnHost, shared);
-    return [tcp, { address: `${address}/ws`, listen: `${listen}/ws` }];
-  });
-  const sockets = endpoints.flat().map(({ address }) => address.replace(/\/ws$/, ""));
-  const twice = sockets.find((socket, i) => sockets.indexOf(socket) !== i);
-  if (twice !== undefined)
-    throw invalid(`two replicas have the address ${twice}: give each its own host or port`, { field: "hosts" });
-  return endpoints;
-}
-
-const addressesOf = (endpoints: readonly Endpoint[] = []): string[] => endpoints.map(({ address }) => address);
-
-interface Key {
-  readonly path: string;
-  readonly publicKey: string;
-  readonly networkKey: string;
-  /** Writes the key file if the key is new. */
-  save(): void;
-}
-
-/** Loads the key that an earlier call left at `path`, or generates a new key without writing it yet. */
-export function keyAt(path: string, kind: KeyKind, passphrase: string | undefined): Key {
-  const secret = passphrase === undefined ? {} : { passphrase };
-  if (existsSync(path)) {
-    const key = loadKeyFile(path, secret);
-    return {
-      path,
-      publicKey: key.publicKey,
-      networkKey: key.kind === "replica" ? key.networkKey : "",
-      save: () => undefined,
-    };
-  }
-  const seed = generateSeed();
-  const { signing, network } = kind === "replica" ? deriveReplicaSeeds(seed) : { signing: seed, network: seed };
-  const publicOf = (own: Uint8Array): string => toHex(signingKeyFromSeed(own).publicKey);
-  return {
-    path,
-    publicKey: publicOf(signing),
-    networkKey: publicOf(network),
-    save: () => void createKeyFile(path, { kind, seed, ...secret }),
-  };
 }
 
 export const json = (value: unknown): string => `${JSON.stringify(value, undefined, 2)}\n`;
@@ -349,6 +242,48 @@ const another = (directory: string, differing: readonly string[]): NarsesError =
     { directory, differing },
   );
 
+/** Writes the cluster file for members that keep their keys to themselves. */
+async function assemble(
+  directory: string,
+  options: CreateClusterOptions,
+  members: readonly MemberFile[],
+): Promise<CreatedCluster> {
+  const clash = (["replicas", "hosts", "port", "websocketPort", "passphrase"] as const).find(
+    (name) => options[name] !== undefined,
+  );
+  if (clash !== undefined) {
+    const problem = `members bring their own addresses and keys, so the option for "${clash}" cannot be combined with them`;
+    throw invalid(problem, { field: clash });
+  }
+  const [{ adminKey }] = checkMembers(members);
+  const { genesis, clients, reads = clients, clientKeys = [] } = options;
+  const ownKeys = clients === "listed" || reads === "listed" ? members.flatMap(clientKeysOf) : [];
+  const completed = {
+    ...options,
+    clientKeys: [...clientKeys, ...ownKeys],
+    genesis: typeof genesis === "function" ? (genesis as (...given: unknown[]) => unknown)(adminKey, members) : genesis,
+  };
+  const replicas = members.map(({ publicKey, networkKey, addresses }, id) => ({
+    id,
+    publicKey,
+    networkKey,
+    addresses,
+  }));
+  const cluster = configOf(directory, completed, adminKey, replicas);
+  const clusterPath = join(directory, "cluster.json");
+  const created = !existsSync(clusterPath);
+  if (created) {
+    makeSyncedDirectory(directory);
+    replaceFile(clusterPath, json(cluster));
+  } else {
+    const found = await loadCluster(clusterPath);
+    const keysOf = (of: ClusterConfig): string => of.replicas.map(({ publicKey }) => publicKey).join();
+    const differing = keysOf(found) === keysOf(cluster) ? differences(found, cluster) : ["it has other members"];
+    if (differing.length > 0) throw another(directory, differing);
+  }
+  return { cluster, clusterPath, homes: [], adminKeyPath: "", adminPublicKey: adminKey, created };
+}
+
 type Paths = Pick<CreatedCluster, "clusterPath" | "adminKeyPath" | "homes">;
 
 /**
@@ -370,6 +305,7 @@ type Paths = Pick<CreatedCluster, "clusterPath" | "adminKeyPath" | "homes">;
  */
 export async function createCluster(directory: string, options: CreateClusterOptions = {}): Promise<CreatedCluster> {
   checkOptions(options);
+  if (options.members !== undefined) return assemble(directory, options, options.members);
   const endpoints = endpointsOf(options);
   const homes = endpoints.map((_, i) => join(directory, `replica-${i}`));
   const paths: Paths = {

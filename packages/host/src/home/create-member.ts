@@ -3,7 +3,9 @@ import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { NarsesError, replicaId, type ClusterConfig, type ReplicaInfo } from "@narses/core";
 import { makeSyncedDirectory, replaceFile } from "@narses/storage";
-import { json, keyAt, endpointOf, PORT_DEFAULT, readHost } from "./create-cluster.ts";
+import { json } from "./create-cluster.ts";
+import { endpointOf, PORT_DEFAULT, readHost } from "./endpoints.ts";
+import { keyAt } from "./new-key.ts";
 
 export interface CreateMemberOptions {
   /** The cluster as it was founded, from the cluster file that its replicas and clients hold. */

@@ -2,7 +2,7 @@
 import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { NarsesError, replicaId, toHex, type ClusterConfig, type ReplicaId, type SigningKey } from "@narses/core";
-import type { Epochs } from "@narses/client";
+import { clusterIdOf, type Epochs } from "@narses/client";
 import { deriveReplicaSeeds, loadKeyFile, signingKeyFromSeed } from "@narses/crypto";
 import type { Tunnels } from "@narses/network";
 import { CACHE_BYTES_DEFAULT, CACHE_BYTES_MIN } from "@narses/storage";
@@ -11,6 +11,7 @@ import { DISK_RESERVE_BYTES_DEFAULT, OPERATION_TIMEOUT_MS_DEFAULT, type KeepBloc
 import { readEpochs } from "./epochs-file.ts";
 import { loadCluster, readJson, shapeError } from "./cluster-file.ts";
 import { parseAdminAddress, type AdminAddress } from "../admin/admin.ts";
+import type { CertificateFiles } from "../admin/certificates.ts";
 
 /** `replica.json` is read up to this size. */
 export const REPLICA_FILE_BYTES_MAX: number = 1 << 20;
@@ -25,6 +26,8 @@ const schema = z.strictObject({
   replica: z.int().min(0).max(255),
   /** Paths are relative to the home directory. */
   cluster: z.string().min(1).default("cluster.json"),
+  /** The id of the cluster that was reviewed. `member join` sets it, and a cluster file with another id is refused. */
+  clusterId: z.string().optional(),
   key: z.string().min(1).default("replica.key"),
   data: z.string().min(1).default("data"),
   /**
@@ -61,6 +64,12 @@ const schema = z.strictObject({
     .optional(),
   /** Where health, metrics, status and `why` are served over HTTP; nowhere by default. A port alone means 127.0.0.1. */
   admin: z.string().optional(),
+  /** The PEM files with which the admin endpoint serves HTTPS. A client certificate from `ca` admits a client. */
+  adminTls: z
+    .strictObject({ cert: z.string().min(1), key: z.string().min(1), ca: z.string().min(1).optional() })
+    .optional(),
+  /** The file with the bearer token that admits a client of the admin endpoint. */
+  adminTokenFile: z.string().min(1).optional(),
 });
 
 /** The settings of a home directory, without the private key. */
@@ -99,6 +108,10 @@ export interface HomeFiles {
   readonly keepBlocks: KeepBlocks | undefined;
   /** The address of the admin endpoint, or undefined if it is off. */
   readonly admin: AdminAddress | undefined;
+  /** The paths of the admin endpoint's certificate. */
+  readonly adminTls?: CertificateFiles | undefined;
+  /** The path of the admin endpoint's token. */
+  readonly adminTokenFile?: string | undefined;
 }
 
 /** The settings and the private keys of a home directory, as `loadHome` returns them. */
@@ -128,6 +141,10 @@ export async function loadHome(home: string, passphrase?: string): Promise<Repli
 }
 
 function noHome(home: string, path: string): NarsesError {
+  if (existsSync(join(home, "member.json")))
+    return new NarsesError("CONFIG_INVALID", `${home} has not joined a cluster yet; run \`member join\` first`, {
+      source: path,
+    });
   const first = join(home, "replica-0");
   const advice = existsSync(join(first, "replica.json"))
     ? `${home} holds the homes of a cluster; pass one of them, such as ${first}`
@@ -136,10 +153,10 @@ function noHome(home: string, path: string): NarsesError {
 }
 
 /**
- * Like {@link loadHome}, but does not open the key file.
+ * Like {@link loadHome}, but does not open the key file. `mayBeRetired` accepts a replica that has been removed.
  * @throws NarsesError CONFIG_INVALID naming the file and the field.
  */
-export async function loadHomeFiles(home: string): Promise<HomeFiles> {
+export async function loadHomeFiles(home: string, options?: { readonly mayBeRetired?: boolean }): Promise<HomeFiles> {
   const path = join(home, "replica.json");
   const json = await readJson(path, REPLICA_FILE_BYTES_MAX).catch((error: unknown) => {
     // Only a missing file means that this is not a home. An unreadable file keeps its own error.
@@ -153,10 +170,16 @@ export async function loadHomeFiles(home: string): Promise<HomeFiles> {
   const clusterPath = resolve(home, file.cluster);
   const dataDirectory = resolve(home, file.data);
   const markerDirectory = resolve(home, file.marker);
-  const epochs = readEpochs(await loadCluster(clusterPath), dataDirectory, markerDirectory);
+  const founded = await loadCluster(clusterPath);
+  if (file.clusterId !== undefined && file.clusterId !== clusterIdOf(founded)) {
+    const problem = `${clusterPath} is not the cluster file that this home has joined, whose id is ${file.clusterId}`;
+    throw new NarsesError("CONFIG_INVALID", `${problem}; restore that file`, { source: path, field: "clusterId" });
+  }
+  const epochs = readEpochs(founded, dataDirectory, markerDirectory);
+  const { adminTls: tls, adminTokenFile } = file;
   const { cluster } = epochs.current;
   const info = cluster.replicas[file.replica];
-  if (info === undefined && !file.joins) {
+  if (info === undefined && !file.joins && options?.mayBeRetired !== true) {
     if (file.replica < epochs.first.cluster.replicas.length) throw retired("CONFIG_INVALID", home, file.replica);
     const listed = `${clusterPath} lists replicas 0 to ${cluster.replicas.length - 1}`;
     throw new NarsesError("CONFIG_INVALID", `${path}: replica: is ${file.replica}, but ${listed}`, {
@@ -182,6 +205,12 @@ export async function loadHomeFiles(home: string): Promise<HomeFiles> {
     keepBlocks: file.keepBlocks,
     tunnels: file.tunnels,
     admin: file.admin === undefined ? undefined : adminOf(file.admin, `${path}: admin`),
+    adminTls: tls && {
+      cert: resolve(home, tls.cert),
+      key: resolve(home, tls.key),
+      ca: tls.ca && resolve(home, tls.ca),
+    },
+    adminTokenFile: adminTokenFile && resolve(home, adminTokenFile),
   };
 }
 
@@ -210,7 +239,7 @@ function retired(code: "CONFIG_INVALID" | "KEY_INVALID", home: string, replica: 
   return new NarsesError(
     code,
     `${home} was the home of replica ${replica}, which has been removed from the cluster; ${advice}`,
-    { home, replica },
+    { home, replica, retired: true },
   );
 }
 

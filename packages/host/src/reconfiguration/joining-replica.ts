@@ -8,8 +8,7 @@ import { connect } from "@narses/client";
 import { createClientTransport, createTransport } from "@narses/network";
 import { lockDataDirectory } from "@narses/storage";
 import { codecOf, newCounters, serveCalls, systemScheduler, type UntilNextEpoch } from "@narses/runtime";
-import { adminOf, isMember, refuseRetired } from "../home/home.ts";
-import { checkAdminAddress } from "../admin/admin.ts";
+import { isMember, refuseRetired } from "../home/home.ts";
 import { Learner } from "./learner.ts";
 import { createReadiness } from "./readiness.ts";
 import { openRepairedStores } from "../repair/open-stores.ts";
@@ -37,8 +36,7 @@ export async function untilAdmitted(
     const directory = resources.add(await lockDataDirectory(home.dataDirectory, { clusterId, replica: self }), (held) =>
       held.release(),
     );
-    const admin = options.admin === undefined ? home.admin : adminOf(options.admin, "admin");
-    if (admin !== undefined) await checkAdminAddress(admin);
+    await around.admin.open();
     // An initialized directory needs no genesis. Its replica has run before, and has only lost the links to its epoch.
     const { state } = resources.add(
       await openRepairedStores({ ...around, directory, app, mustExist: false, mayBeAhead: directory.initialized }),
@@ -71,6 +69,7 @@ export async function untilAdmitted(
       onPreflight,
     });
     await resources.add(listener, (open) => open.stop()).start(answering(around, ready));
+    around.admin.replica = "joining";
     const key = toHex(home.signingKey.publicKey);
     logger.info(
       { key },

@@ -50,9 +50,9 @@ export interface RecoveryApproval {
 
 const pathIn = (directory: string): string => join(directory, "recovery.json");
 const signingInput = (clusterId: Digest): Uint8Array => Buffer.concat([DOMAIN.recovery, fromHex(clusterId)]);
-const readApproval = async (directory: string): Promise<ApprovalFile> => {
-  const parsed = schema.safeParse(await readJson(pathIn(directory), CLUSTER_FILE_BYTES_MAX));
-  if (!parsed.success) throw shapeError(pathIn(directory), parsed.error);
+const readApproval = async (path: string): Promise<ApprovalFile> => {
+  const parsed = schema.safeParse(await readJson(path, CLUSTER_FILE_BYTES_MAX));
+  if (!parsed.success) throw shapeError(path, parsed.error);
   return parsed.data;
 };
 
@@ -76,7 +76,7 @@ export function beginApproval(directory: string, cluster: ClusterConfig, old: Ep
 export async function recoveryApproval(directory: string, lost: ClusterConfig): Promise<RecoveryApproval> {
   const invalid = (check: string, problem: string): NarsesError =>
     new NarsesError("RECEIPT_INVALID", `the cluster in ${directory} ${problem}`, { check, directory });
-  const file = await readApproval(directory);
+  const file = await readApproval(pathIn(directory));
   const cluster = await loadCluster(join(directory, "cluster.json"));
   const clusterId = clusterIdOf(cluster);
   const origin = originOf(cluster);
@@ -126,10 +126,36 @@ export async function signRecovery(directory: string, lost: ClusterConfig, key: 
       { key: signer },
     );
   }
-  const file = await readApproval(directory);
+  const file = await readApproval(pathIn(directory));
   replaceFile(
     pathIn(directory),
     json({ ...file, signatures: { ...file.signatures, [signer]: toHex(key.sign(signingInput(clusterId))) } }),
   );
+  return recoveryApproval(directory, lost);
+}
+
+/**
+ * Adds the valid signatures from copies of `recovery.json` that other approvers have signed in parallel.
+ * @throws NarsesError RECEIPT_INVALID if a copy is for another cluster, and the errors of {@link recoveryApproval}.
+ */
+export async function mergeRecovery(
+  directory: string,
+  lost: ClusterConfig,
+  copies: readonly string[],
+): Promise<RecoveryApproval> {
+  const { clusterId, missing } = await recoveryApproval(directory, lost);
+  const file = await readApproval(pathIn(directory));
+  for (const path of copies) {
+    const copy = await readApproval(path);
+    if (copy.clusterId !== clusterId) {
+      const problem = `${path} approves the cluster ${copy.clusterId}, but ${directory} holds ${clusterId}; nothing was merged`;
+      throw new NarsesError("RECEIPT_INVALID", problem, { check: "identity", directory });
+    }
+    for (const [key, signature] of Object.entries(copy.signatures)) {
+      if (missing.includes(key) && verifyingKey(fromHex(key)).verify(signingInput(clusterId), fromHex(signature)))
+        file.signatures[key] = signature;
+    }
+  }
+  replaceFile(pathIn(directory), json(file));
   return recoveryApproval(directory, lost);
 }

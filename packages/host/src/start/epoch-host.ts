@@ -24,7 +24,7 @@ export interface EpochHost {
  * @throws the error that prevents the start. Nothing is left running in that case.
  */
 export async function startEpochHost(options: ReplicaOptions, surroundings: Surroundings): Promise<EpochHost> {
-  const { home, epochs, logger, damage } = surroundings;
+  const { home, epochs, logger, damage, admin } = surroundings;
   const network = new Network();
   /** The epoch whose preflight check this replica took part in while it was joining. */
   let awaited: number | undefined;
@@ -62,13 +62,14 @@ export async function startEpochHost(options: ReplicaOptions, surroundings: Surr
       return createClientTransport({ cluster, clusterId, clientEpoch, logger, tunnels: home.tunnels });
     },
   });
+  const close = (): Promise<void> => network.close().finally(() => admin.close());
   try {
     await manager.start();
   } catch (error) {
-    await network.close();
+    await close();
     throw error;
   }
-  const ended = manager.ended.finally(() => network.close());
+  const ended = manager.ended.finally(close);
   return {
     get current() {
       return manager.current;

@@ -34,14 +34,12 @@ import { createUpgradeDryRuns } from "../reconfiguration/upgrade-dry-run.ts";
 import { replicaKeysOf } from "../home/cluster-file.ts";
 import { keepLinks } from "../home/epochs-file.ts";
 import { freeBytesOf } from "../home/free-bytes.ts";
-import { adminOf } from "../home/home.ts";
 import { archiveReportFile, movedAddressesFile } from "../home/hint-files.ts";
 import { removeOldVoteLogs } from "../home/old-vote-logs.ts";
 import { openRecentBlocks } from "../home/recent-blocks.ts";
 import { openSupervision } from "../home/supervision.ts";
 import { openFilesLimit, shareOpenFiles } from "../home/open-files.ts";
 import { evidenceDirectory } from "../telemetry/evidence-directory.ts";
-import { startAdmin, type AdminSources } from "../admin/admin.ts";
 import { openVoteMemory, type VoteMemory } from "../home/vote-memory.ts";
 import { markVoted, readMark, refuseLostData, viewMarker, type Mark, type Voter } from "../home/voted-marker.ts";
 import { openRepairedStores } from "../repair/open-stores.ts";
@@ -57,7 +55,6 @@ export interface InstanceContext extends Surroundings, InstanceEvents {
 
 export interface HostedInstance {
   readonly core: RunningCore;
-  readonly adminUrl: string | undefined;
   scrub(): Promise<void>;
   /** Stops the instance and closes everything that it opened. */
   close(): Promise<void>;
@@ -72,12 +69,11 @@ export async function startInstance(
   around: InstanceContext,
   awaited?: number,
 ): Promise<HostedInstance> {
-  const { home, epochs, clock, logger, incidents, damage, network, signal, onEpochEnd, onAhead } = around;
+  const { home, epochs, clock, logger, incidents, damage, admin, network, signal, onEpochEnd, onAhead } = around;
   const { self, signingKey, networkSeed, dataDirectory, markerDirectory, localQueries } = home;
   const { cluster, clusterId, start } = epochs.current;
   const clientEpoch = epochs.first.cluster.epoch;
   const listen = home.ownListen ?? cluster.moved?.[self] ?? cluster.replicas[self]?.addresses ?? [];
-  const adminAddress = options.admin === undefined ? home.admin : adminOf(options.admin, "admin");
   const codec = codecOf(epochs);
   const resources = new ResourceStack(logger);
   const files = shareOpenFiles(openFilesLimit());
@@ -86,6 +82,8 @@ export async function startInstance(
       await lockDataDirectory(dataDirectory, { clusterId, replica: self }, epochs.count - 1),
       (held) => held.release(),
     );
+    admin.replica = "starting";
+    await admin.open();
     const voter: Voter = { home: markerDirectory, self, clusterId };
     const rejoin = options.rejoin === true && cluster.replicas.length > 1; // A single replica has no peers to rejoin.
     const mark = await readMark(voter);
@@ -233,11 +231,8 @@ export async function startInstance(
       { cluster: cluster.name, clusterId, home: options.home, epoch: cluster.epoch },
       `replica ${self} of ${cluster.replicas.length} runs, ${survives(cluster)}`,
     );
-    const admin =
-      adminAddress === undefined
-        ? undefined
-        : resources.add(await startAdmin(adminAddress, adminSources(core, logger)), (open) => open.close());
-    return { core, adminUrl: admin?.url, scrub: () => scrubber.scrub(), close: () => resources.close() };
+    admin.replica = resources.add(core, async () => void (admin.replica = "starting"));
+    return { core, scrub: () => scrubber.scrub(), close: () => resources.close() };
   } catch (error) {
     await resources.close();
     throw error;
@@ -285,14 +280,4 @@ async function openVotes(
     log.sync();
   }
   return { log, memory };
-}
-
-function adminSources(core: RunningCore, logger: Logger): AdminSources {
-  return {
-    status: () => core.status(),
-    why: () => core.why(),
-    health: () => core.health(),
-    metrics: core.metrics(),
-    logger,
-  };
 }

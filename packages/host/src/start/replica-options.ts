@@ -4,6 +4,7 @@ import type { KnownPlaces, Tunnels } from "@narses/network";
 import { CACHE_BYTES_MIN, type VoteLogOptions } from "@narses/storage";
 import type { GuardOptions } from "@narses/execution";
 import type { Clock, EngineFactory, ReplicaTransport } from "@narses/runtime";
+import type { CertificateFiles } from "../admin/certificates.ts";
 
 const shown = (value: unknown): string => (typeof value === "string" ? JSON.stringify(value) : String(value));
 
@@ -124,6 +125,10 @@ export interface ReplicaOptions<Op = unknown, Result = unknown, Question = unkno
    * 127.0.0.1. It overrides "admin" in replica.json.
    */
   readonly admin?: string;
+  /** The PEM files with which the admin endpoint serves HTTPS. It overrides "adminTls" in replica.json. */
+  readonly adminTls?: CertificateFiles;
+  /** The file with the bearer token of the admin endpoint. It overrides "adminTokenFile" in replica.json. */
+  readonly adminTokenFile?: string;
   /** The bytes of state pages to keep in memory. It overrides "cacheBytes" in replica.json, whose default is 64 MiB. */
   readonly cacheBytes?: number;
   /** The number of blocks to keep if replica.json has no "keepBlocks". Without either, all blocks are kept. */

@@ -3,6 +3,8 @@ import type { ClusterConfig, Digest, ReplicaId, SigningKey } from "@narses/core"
 import { connect, type AppClient, type ConnectOptions } from "@narses/client";
 import { createClientTransport } from "@narses/network";
 import { Incidents, pacedLogger, rememberProblems, systemClock, withFields, type Observer } from "@narses/runtime";
+import { ProcessAdmin } from "../admin/process-admin.ts";
+import { openAccessOf } from "../home/open-access.ts";
 import { loadHome, type ReplicaHome } from "../home/home.ts";
 import { DamageRecord } from "../repair/damage-record.ts";
 import { checkReplicaOptions, type ReplicaOptions } from "./replica-options.ts";
@@ -85,9 +87,20 @@ export async function startReplica<Op, Result, Question, Answer>(
     clock.monotonicMs(),
   );
   const logger = rememberProblems(paced, incidents);
-  const surroundings = { home, epochs: home.epochs, clock, incidents, logger, damage: new DamageRecord(clock, logger) };
-  const host = await startEpochHost(options as ReplicaOptions, surroundings);
-  return running(home, host, options);
+  const admin = new ProcessAdmin(home, options, logger);
+  const damage = new DamageRecord(clock, logger);
+  const openAccess = openAccessOf(home.cluster, home.listen);
+  if (openAccess !== undefined) logger.warn({ listen: home.listen.join(", ") }, openAccess);
+  const host = await startEpochHost(options as ReplicaOptions, {
+    home,
+    epochs: home.epochs,
+    clock,
+    incidents,
+    logger,
+    damage,
+    admin,
+  });
+  return running(home, host, admin, options);
 }
 
 /**
@@ -104,6 +117,7 @@ const STOPPED_DETAIL = "Await `replica.stopped` to receive this error instead of
 function running<Op, Result, Question, Answer>(
   { self: id, epochs, tunnels }: ReplicaHome,
   host: EpochHost,
+  admin: ProcessAdmin,
   { app, tracer }: ReplicaOptions<Op, Result, Question, Answer>,
 ): RunningReplica<Op, Result, Question, Answer> {
   const clients = new Set<AsyncDisposable>();
@@ -129,7 +143,7 @@ function running<Op, Result, Question, Answer>(
     },
     clusterId: epochs.clusterId,
     get adminUrl() {
-      return host.current.adminUrl;
+      return admin.url;
     },
     get addresses() {
       return host.current.core.addresses;

@@ -2,6 +2,7 @@
 import type { Logger } from "@narses/core";
 import type { Epochs } from "@narses/client";
 import type { Clock, Incidents } from "@narses/runtime";
+import type { ProcessAdmin } from "../admin/process-admin.ts";
 import type { ReplicaHome } from "../home/home.ts";
 import type { DamageRecord } from "../repair/damage-record.ts";
 
@@ -13,4 +14,5 @@ export interface Surroundings {
   readonly logger: Logger;
   readonly incidents: Incidents;
   readonly damage: DamageRecord;
+  readonly admin: ProcessAdmin;
 }

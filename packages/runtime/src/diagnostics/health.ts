@@ -37,6 +37,7 @@ export function healthOf(status: ReplicaStatus, parameters: Parameters): Health 
   const problems = healthProblems(status, reachable, parameters);
   const unready: string[] = [];
   if (behind > parameters.checkpointInterval) unready.push(`${behind} slots behind: executed ${status.head.seq}`);
+  else if (status.transfer !== null) unready.push("fetches the state from its peers");
   if (status.pendingBundles >= parameters.pendingBundlesMax) {
     unready.push(`${status.pendingBundles} request bundles are pending, which is the limit, so new ones are refused`);
   }

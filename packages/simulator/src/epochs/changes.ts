@@ -13,7 +13,7 @@ import {
   type ReplicaInfo,
   type SigningKey,
 } from "@narses/core";
-import { changeTo, signChange, type ClusterChange } from "@narses/replica/core";
+import { changeTo, configDigestOf, signChange, withPredecessor, type ClusterChange } from "@narses/replica/core";
 import { encodePayload } from "@narses/wire";
 import type { Cryptography } from "../replica/cryptography.ts";
 import type { SimNode } from "../node.ts";
@@ -128,7 +128,7 @@ export class Changes {
     const signers = [...random.shuffle([...current.members]).slice(0, current.quorums.strong), ...keys.values()];
     const change = signers.reduce<ClusterChange>(
       (signed, key) => signChange(clusterId, signed, cryptography.replicaKey(key)),
-      changeTo(next),
+      now.replicas.length === 1 ? withPredecessor(changeTo(next), configDigestOf(now)) : changeTo(next),
     );
     world.note(undefined, `# an administrator asks for epoch ${next.epoch}: ${draft.kind}`);
     world.administrator?.change(encodePayload(change));

@@ -76,8 +76,11 @@ export function drawChange(
   const remaining = range(0, Math.min(n, now.n)).filter((id) => !newMemberIds.includes(id));
   if (range(0, now.n).some((id) => !remaining.includes(id) && limits.stays(id))) return undefined;
   const faulty = remaining.filter(limits.isFaulty).length + limits.faultsToCome;
-  // Joining replicas have no state yet, so the remaining replicas must form a quorum.
-  if (remaining.length < next.strong || faulty > (limits.crashOnly ? n - next.strong : next.f)) return undefined;
+  // Joining replicas have no state yet, so the remaining replicas must form a quorum. Only a single replica, which
+  // tolerates no fault anyway, may take a second one.
+  const takesSecond = limits.largeSteps && now.n === 1 && n === 2;
+  if ((remaining.length < next.strong && !takesSecond) || faulty > (limits.crashOnly ? n - next.strong : next.f))
+    return undefined;
   return {
     kind,
     quorums: next,

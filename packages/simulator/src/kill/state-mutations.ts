@@ -1,26 +1,13 @@
-/** Mutants of the rules by which replicas share decoded values and hash their state. */
+/** Mutants of the rule that says which blocks hold a new state root. */
 import { edit, type Mutation } from "./mutation.ts";
-
-const STATE = { depth: "replica", faults: ["all"], seedsMax: 100 } as const;
-const options = { n: 4, parameters: { checkpointRoots: true } };
 
 export const STATE_MUTATIONS: readonly Mutation[] = [
   {
-    ...STATE,
-    name: "shared values outlive a state transfer",
-    options,
-    edits: [
-      edit(
-        "execution/src/executor/executor.ts",
-        "tools.table.reset();\n      tools.shared?.clear();",
-        "tools.table.reset();",
-      ),
-    ],
-  },
-  {
-    ...STATE,
     name: "a checkpoint repeats the previous state root",
-    options,
+    depth: "replica",
+    faults: ["all"],
+    seedsMax: 100,
+    options: { n: 4, parameters: { checkpointRoots: true } },
     edits: [edit("core/src/parameters.ts", " || seq % checkpointInterval === 0", "")],
   },
 ];

@@ -17,6 +17,7 @@ export const DOMAIN: {
   readonly recovery: Uint8Array;
   readonly access: Uint8Array;
   readonly archive: Uint8Array;
+  readonly member: Uint8Array;
 } = {
   /** A cluster id is the hash of tag ‖ canonical JSON of the cluster configuration. */
   cluster: domain("cluster"),
@@ -39,4 +40,6 @@ export const DOMAIN: {
   access: domain("access"),
   /** An archive reports its last block by signing tag ‖ cluster id ‖ slot. */
   archive: domain("archive"),
+  /** A replica's key signs tag ‖ canonical JSON of its member file without the signature. */
+  member: domain("member"),
 };

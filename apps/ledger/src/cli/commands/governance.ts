@@ -2,6 +2,7 @@
 import { createKeyFile } from "narses";
 import {
   addClusterOptions,
+  addMemberCommands,
   argument,
   collectReports,
   count,
@@ -18,6 +19,7 @@ import {
   type Exit,
   type Runner,
 } from "narses/cli";
+import { PRODUCT } from "../product.ts";
 import { formatForPeople, formatMinor } from "../../amount.ts";
 import { ROLES, type Role } from "../../state-machine/operations.ts";
 import { RULES } from "../../state-machine/rules.ts";
@@ -232,6 +234,7 @@ export function addAsset(asset: Command, runner: Runner): void {
 }
 
 export function addMember(member: Command, runner: Runner): void {
+  addMemberCommands(member, runner, PRODUCT);
   const set = member
     .command("set <PUBLIC_KEY>")
     .description("set the roles of a key (admins only); without --role, the key loses all its roles")

@@ -2,20 +2,23 @@
 import { clusterIdOf } from "narses";
 import {
   addClusterOptions,
+  addTlsOptions,
   examples,
   integerOption,
   readTokens,
+  tlsFilesOf,
   type ClientFlags,
   type Command,
   type CommandContext,
   type Runner,
+  type TlsFlags,
 } from "narses/cli";
 import { BLOCKS_REMEMBERED_MAX } from "../../gateway/history.ts";
 import { startGateway } from "../../gateway/server.ts";
 import { readSite } from "../../gateway/site.ts";
 import { withConnection } from "../connection.ts";
 
-interface ServeFlags extends ClientFlags {
+interface ServeFlags extends ClientFlags, TlsFlags {
   readonly port: number;
   readonly host: string;
   readonly tokens?: string;
@@ -38,12 +41,13 @@ async function serve(
 ): Promise<undefined> {
   const { note } = context.output;
   const tokens = flags.tokens === undefined ? undefined : readTokens(flags.tokens);
+  const tlsFiles = tlsFilesOf(flags);
   const site = await readSite();
   await withConnection(
     flags,
     { anonymous: true, replicasNeeded: 1, signal: context.signal, note },
     async (connection) => {
-      const gateway = await startGateway(connection, { ...flags, tokens, site, note });
+      const gateway = await startGateway(connection, { ...flags, tokens, tlsFiles, site, note });
       // The page checks the gateway's cluster file against the id in this URL. The terminal is a trusted source for it.
       const page = `${gateway.url}/#cluster=${clusterIdOf(connection.cluster)}`;
       context.output.result({ ready: true, url: gateway.url, page }, `ready ${page}`);
@@ -68,10 +72,11 @@ export function addServe(command: Command, runner: Runner): void {
       integerOption(1, BLOCKS_REMEMBERED_MAX),
       BLOCKS_DEFAULT,
     );
+  addTlsOptions(command);
   runner.run(
     examples(command, [
       "narses-ledger serve",
-      "narses-ledger serve --port 8080 --host 0.0.0.0 --tokens gateway.tokens",
+      "narses-ledger serve --port 8080 --host 0.0.0.0 --tokens gateway.tokens --tls-cert web.crt --tls-key web.key",
     ]),
     serve,
   );

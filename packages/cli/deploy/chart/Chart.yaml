@@ -1,0 +1,7 @@
+apiVersion: v2
+name: narses
+description: Replicas of a Narses cluster
+type: application
+version: 1.0.0
+# A pod's number is its replica id, which needs the field `ordinals` of a StatefulSet.
+kubeVersion: ">=1.27.0-0"

@@ -1,0 +1,29 @@
+{{- if .Values.monitoring.operator }}
+apiVersion: monitoring.coreos.com/v1
+kind: PodMonitor
+metadata:
+  name: {{ .Values.name }}
+  labels: {{ toJson .Values.monitoring.labels }}
+spec:
+  # The alerts expect one job for each cluster.
+  jobLabel: app.kubernetes.io/instance
+  selector:
+    matchLabels: {{- include "narses.labels" . | nindent 6 }}
+  podMetricsEndpoints:
+    - port: admin
+      scheme: {{ include "narses.scheme" . }}
+      {{- with .Values.monitoring.tlsConfig }}
+      tlsConfig: {{ toJson . }}
+      {{- end }}
+      {{- with .Values.admin.tokenSecret }}
+      authorization:
+        credentials: { name: {{ quote . }}, key: token }
+      {{- end }}
+---
+apiVersion: monitoring.coreos.com/v1
+kind: PrometheusRule
+metadata:
+  name: {{ .Values.name }}
+  labels: {{ toJson .Values.monitoring.labels }}
+spec: {{- .Files.Get "alerts.yml" | nindent 2 }}
+{{- end }}

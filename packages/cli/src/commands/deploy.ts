@@ -1,0 +1,50 @@
+/** `deploy` writes the files with which systemd, Docker Compose or Kubernetes runs a cluster's replicas. */
+import { Option, type Command } from "commander";
+import { argument, type Runner } from "../context.ts";
+import type { DeployFlags, Platform } from "../deploy/deployment.ts";
+import { examples, integerOption } from "../options.ts";
+import { addAppOption, appExample, type Product } from "../product.ts";
+
+/**
+ * Adds the command group `deploy`, with the commands `systemd`, `compose` and `kubernetes`.
+ * @example
+ * const commands: Register[] = [(program, runner) => registerDeploy(program, runner, product)];
+ */
+export function registerDeploy(program: Command, runner: Runner, product: Product): void {
+  const group = program
+    .command("deploy")
+    .description("write the files that run replicas under systemd, Docker Compose or Kubernetes");
+  const add = (platform: Platform, description: string): Command => {
+    const command = group
+      .command(`${platform} <OUT>`)
+      .description(description)
+      .addOption(
+        new Option("--dir <DIR>", "the home of one replica, or the directory of `init` with several")
+          .env("NARSES_DIR")
+          .makeOptionMandatory(),
+      )
+      .option(
+        "--admin-port <PORT>",
+        "port for probes and metrics; on a shared host, replica N uses PORT + N",
+        integerOption(1, 65_280),
+        9_100,
+      )
+      .option("--passphrase-file <FILE>", "file with the passphrase of the keys, if they are encrypted");
+    examples(addAppOption(command, product, true), [
+      `${product.name} deploy ${platform} ./deploy --dir ${product.directory}${appExample(product)}`,
+    ]);
+    runner.run(command, async (context, args, flags: DeployFlags) =>
+      (await import("../deploy/run.ts")).deploy(context, { platform, out: argument(args, 0), flags, product }),
+    );
+    return command;
+  };
+  add("systemd", "write a service unit for each home into OUT; run it on the machine that holds the homes").option(
+    "--user <NAME>",
+    "user that runs the replicas (default: the owner of each home)",
+  );
+  add("compose", "write compose.yaml and a Dockerfile for this project into OUT");
+  add("kubernetes", "write a Helm chart and a Dockerfile for this project into OUT; no key is written").option(
+    "--image <NAME:TAG>",
+    "the image that the pods run (default: the cluster's name, with the tag latest)",
+  );
+}

@@ -1,0 +1,68 @@
+/** Runs the checks of `doctor`, and prints what they found. */
+import type { SigningKey } from "@narses/core";
+import { loadHome, loadHomeFiles, type HomeFiles } from "@narses/replica";
+import type { CommandContext } from "../context.ts";
+import { EXIT, failureOf, type Exit } from "../failure.ts";
+import { readPassphrase } from "../options.ts";
+import { appOf, type AppFlags, type Product } from "../product.ts";
+import { plural } from "../table.ts";
+import { attempt, finding, type Finding } from "./finding.ts";
+import { checkHome } from "./home.ts";
+import { checkMachine } from "./machine.ts";
+import { checkPeers } from "./peers.ts";
+
+export interface DoctorFlags extends AppFlags {
+  readonly home?: string;
+  readonly passphraseFile?: string;
+  readonly timeout: number;
+}
+
+const COLOURS = { ok: "green", warning: "yellow", failure: "red" } as const;
+
+async function checkReplica(
+  { output, signal }: CommandContext,
+  home: HomeFiles,
+  flags: DoctorFlags,
+): Promise<readonly Finding[]> {
+  let key: SigningKey | undefined;
+  const keyFinding = await attempt("replica key", async () => {
+    key = (await loadHome(home.home, readPassphrase(flags.passphraseFile))).signingKey;
+    return finding(
+      "replica key",
+      "ok",
+      `it opens, and suits replica ${home.self} of ${JSON.stringify(home.cluster.name)}`,
+    );
+  });
+  const own = await checkHome(home);
+  output.progress(`asking the peers for up to ${flags.timeout} s`, false);
+  return [keyFinding, ...own, ...(await checkPeers(home, key, flags.timeout * 1_000, signal))];
+}
+
+export async function doctor(context: CommandContext, flags: DoctorFlags, product: Product): Promise<Exit> {
+  const { output } = context;
+  const findings: Finding[] = [];
+  const unreadable = (error: unknown): undefined =>
+    void findings.push(finding("home", "failure", failureOf(error).message));
+  const home = flags.home === undefined ? undefined : await loadHomeFiles(flags.home).catch(unreadable);
+  findings.unshift(...(await checkMachine(home?.dataDirectory ?? ".", home?.diskReserveBytes ?? 0)));
+  if (flags.app !== undefined)
+    findings.push(
+      await attempt("application", () =>
+        appOf(product, flags).then(() => finding("application", "ok", `${flags.app} loads`)),
+      ),
+    );
+  if (home !== undefined) findings.push(...(await checkReplica(context, home, flags)));
+  const [failures = 0, warnings = 0] = ["failure", "warning"].map(
+    (wanted) => findings.filter(({ level }) => level === wanted).length,
+  );
+  const width = Math.max(...findings.map(({ check }) => check.length));
+  const lines = findings.map(
+    ({ check, level, text }) => `${output.style(COLOURS[level], level.padEnd(7))}  ${check.padEnd(width)}  ${text}`,
+  );
+  const more = flags.home === undefined ? " Pass --home to check a replica's keys, ports, peers and clock too." : "";
+  output.result(
+    { failures, warnings, findings },
+    [...lines, "", `${plural(failures, "failure")} and ${plural(warnings, "warning")}.${more}`].join("\n"),
+  );
+  return failures === 0 ? EXIT.ok : EXIT.setup;
+}

@@ -1,0 +1,80 @@
+/** Describes a new cluster to the parties that found it. */
+import { clusterIdOf } from "@narses/client";
+import {
+  defaultParameters,
+  PARAMETER_DEFAULTS,
+  quorums,
+  traitsOf,
+  type ClusterConfig,
+  type Parameters,
+} from "@narses/core";
+import { fields } from "../table.ts";
+import type { Product } from "../product.ts";
+
+/** The longest genesis that a review prints. The fingerprint covers a longer one too. */
+const GENESIS_LENGTH_MAX = 4_000;
+
+/** Another party wrote the file, so control characters and invisible ones are shown as escapes. */
+const visible = (text: string): string =>
+  text.replace(/[\p{C}\p{Zl}\p{Zp}]/gu, (character) => `\\u{${character.codePointAt(0)?.toString(16)}}`);
+
+export function toleranceOf({ engine, f, replicas: { length: n } }: ClusterConfig): string {
+  const { faults, title } = traitsOf({ engine });
+  if (faults === "crash")
+    return (
+      `${title} on n = ${n} replicas is available while ${quorums(n, f).strong} are running. ` +
+      "It trusts every replica, so it tolerates crashes but no Byzantine faults."
+    );
+  return (
+    `n = ${n} replicas tolerate f = ${f}.` +
+    (f === 0 ? " Tolerating a Byzantine replica requires f = 1 and at least 4 replicas." : "")
+  );
+}
+
+function genesisLines({ genesis }: ClusterConfig): readonly string[] {
+  const text = JSON.stringify(genesis, undefined, 2);
+  const rest =
+    text.length > GENESIS_LENGTH_MAX ? ["… this is only the beginning: read the rest in the cluster file"] : [];
+  return [...text.slice(0, GENESIS_LENGTH_MAX).split("\n").map(visible), ...rest];
+}
+
+/** Lists everything that the fingerprint covers. `own` are the reviewer's public keys. */
+export function reviewText(cluster: ClusterConfig, own: readonly string[]): string {
+  const { replicas, f, engine, admins, parameters, clients, reads = "open", appVersion } = cluster;
+  const marked = (key: string): string => (own.includes(key) ? `${key} (yours)` : key);
+  const defaults = { ...PARAMETER_DEFAULTS, ...defaultParameters(quorums(replicas.length, f), engine) };
+  const changed = Object.entries(parameters).filter(([name, value]) => value !== defaults[name as keyof Parameters]);
+  const approvers =
+    admins === undefined
+      ? `${quorums(replicas.length, f).strong} of the replicas`
+      : `${admins.threshold} of ${admins.keys.map(marked).join(", ")}`;
+  const rows = [
+    ["name", visible(cluster.name)],
+    ["cluster id", clusterIdOf(cluster)],
+    ["faults", toleranceOf(cluster)],
+    ...replicas.map(
+      ({ id, publicKey, addresses }) =>
+        [`replica ${id}`, `${visible(addresses.join(", "))}  ${marked(publicKey)}`] as const,
+    ),
+    ["reconfiguration", `needs the signatures of ${approvers}`],
+    ["clients", clients],
+    ["reads", reads],
+    ...cluster.clientKeys.map((key) => ["listed client", marked(key)] as const),
+    ...(appVersion === undefined ? [] : [["application", `version ${appVersion}`] as const]),
+    ["parameters", changed.map(([name, value]) => `${name}=${String(value)}`).join(", ") || "the defaults"],
+    ...genesisLines(cluster).map((line, index) => [index === 0 ? "genesis" : "", line] as const),
+  ] as const;
+  return fields(rows);
+}
+
+/** Tells the assembler what each party does next. `more` holds further options of `member join`. */
+export const joiningSteps = (
+  { name }: Pick<Product, "name">,
+  clusterPath: string,
+  fingerprint: string,
+  more = "",
+): readonly string[] => [
+  `Its fingerprint is ${fingerprint}. Send ${clusterPath} to every party. Each of them runs:`,
+  `  ${name} member review HOME --cluster cluster.json    # and compares the fingerprint with all the others`,
+  `  ${name} member join HOME --cluster cluster.json --fingerprint FINGERPRINT${more}`,
+];

@@ -1,0 +1,101 @@
+/** Founds clusters from member files, and checks that each kind of bad input is refused before anything starts. */
+import { chmodSync, existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { fileURLToPath } from "node:url";
+import { DEFAULT_PARAMETERS } from "@narses/core";
+import { loadMember } from "@narses/replica";
+import { afterEach, beforeEach, expect, test } from "vitest";
+import { checkNode } from "../src/doctor/machine.ts";
+import { checkClock } from "../src/doctor/peers.ts";
+import { Site } from "./site.ts";
+
+let site: Site;
+beforeEach(async () => {
+  site = new Site();
+  const port = await site.port();
+  await site.ok(`member new @a --host 127.0.0.1:${port}`);
+  await site.ok(`member new @b --host 127.0.0.1:${port + 1}`);
+});
+afterEach(() => site.close());
+
+const BOTH = "--member @a/member.json --member @b/member.json";
+const edit = (from: string, to: string, change: (text: string) => string) =>
+  writeFileSync(site.path(to), change(readFileSync(site.path(from), "utf8")));
+
+async function found(flags = ""): Promise<void> {
+  const { fingerprint } = await site.ok(`init @all ${BOTH}${flags}`);
+  for (const home of ["a", "b"])
+    await site.ok(`member join @${home} --cluster @all/cluster.json --fingerprint ${String(fingerprint)}`);
+}
+
+test("init writes only the cluster file, and each party then uses the cluster with its own key", async () => {
+  edit("a/member.json", "a/member.json", (text) => `\uFEFF${text.replaceAll("\n", "\r\n")}`);
+  await found(" --clients listed");
+  await found(" --clients listed");
+  expect(readdirSync(site.path("all"))).toEqual(["cluster.json"]);
+  await site.start("a");
+  await site.start("b");
+  expect([(await site.submit("a", 1)).result, (await site.submit("b", 1)).result]).toEqual([1, 2]);
+});
+
+test("init refuses a shared key, a shared address and an edited member file", async () => {
+  await site.expectOutput("init @all --member @a/member.json --member @a/member.json", 3, /have the same key/);
+  for (const name of ["c", "d"]) await site.ok(`member new @${name} --host ${name === "c" ? "X" : "x"}.example`);
+  await site.expectOutput("init @all --member @c/member.json --member @d/member.json", 3, /have the same address/);
+  edit("b/member.json", "b/member.json", (text) => text.replace("127.0.0.1", "127.0.0.9"));
+  await site.expectOutput(`init @all ${BOTH}`, 3, /b.member\.json: its signature does not match/);
+  expect(existsSync(site.path("all"))).toBe(false);
+});
+
+test("a party refuses a file that lacks its key, moves its replica or differs from the one that it reviewed", async () => {
+  await site.ok("init @other --member @b/member.json");
+  await site.expectOutput("member review @a --cluster @other/cluster.json", 3, /lacks your replica's key/);
+  await site.ok(`init @all ${BOTH}`);
+  const { fingerprint } = await site.ok("member review @a --cluster @all/cluster.json");
+  const join = `member join @a --fingerprint ${String(fingerprint)} --cluster`;
+  edit("all/cluster.json", "renamed.json", (text) => text.replace('"all"', '"ill"'));
+  await site.expectOutput(`${join} @renamed.json`, 3, /not the file that you reviewed/);
+  edit("all/cluster.json", "moved.json", (text) => text.replace("{", '{"moved":{"1":["/dns/evil.example/tcp/1"]},'));
+  await site.expectOutput(`${join} @moved.json`, 3, /has "moved"/);
+  await site.expectOutput("start --home @a --app @app.mjs", 3, /not the home directory/);
+
+  await site.ok(`${join} @all/cluster.json`);
+  edit("renamed.json", "a/cluster.json", (text) => text);
+  await expect(site.start("a")).rejects.toThrow("is not the cluster file that this home has joined");
+});
+
+test("init warns if strangers on the network could use the cluster", async () => {
+  const hosts = "--host a.example,b.example,c.example,d.example";
+  await site.expectOutput(`init @open ${hosts}`, 0, /warning: anybody .* --clients listed/);
+  expect((await site.ok(`init @closed ${hosts} --clients listed`))["warning"]).toBeUndefined();
+  expect((await site.ok("init @local"))["warning"]).toBeUndefined();
+});
+
+test("a stored member file keeps its valid signature", async () => {
+  const member = await loadMember(fileURLToPath(new URL("stored/member-1.json", import.meta.url)));
+  expect(member).toMatchObject({ name: "acme", addresses: ["/dns/acme.example/tcp/7100"] });
+});
+
+test("doctor reaches a running peer, and fails for a readable key", async () => {
+  await found(" --clients listed");
+  await site.start("b");
+  const { findings } = await site.ok("doctor --home @a --app @app.mjs --timeout 60");
+  const fine = ["replica 1", "clock", "ports", "replica key"].map((check) =>
+    expect.objectContaining({ check, level: "ok" }),
+  );
+  expect(findings).toEqual(expect.arrayContaining(fine));
+  await site.stop();
+  chmodSync(site.path("a/admin.key"), 0o644);
+  await site.expectOutput("doctor --home @a --timeout 1", 3, /failure +key files .*admin\.key[^]*warning +replica 1/);
+});
+
+test("doctor judges the clock by most of the peers, and Node by the supported versions", () => {
+  const ready = { epoch: 0, wallMs: 0, versions: { oldest: 1, latest: 1 }, unreached: [] };
+  const levelOf = (...offsets: number[]) =>
+    checkClock(
+      offsets.map((ms, replica) => ({ replica, ready, aheadMs: [ms - 10, ms + 10] as const })),
+      { parameters: DEFAULT_PARAMETERS },
+    ).level;
+  expect([levelOf(0, 0, 60_000), levelOf(-9_000, -9_000, 0), levelOf()]).toEqual(["ok", "failure", "warning"]);
+  const levels = ["20.18.0", "20.19.0", "21.7.0", "22.11.0", "24.0.0"].map((version) => checkNode(version).level);
+  expect(levels).toEqual(["failure", "ok", "failure", "failure", "ok"]);
+});

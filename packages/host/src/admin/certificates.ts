@@ -1,0 +1,99 @@
+/** Reads TLS certificates, and gives a running server the new ones when their files change. */
+import { X509Certificate } from "node:crypto";
+import { readFileSync } from "node:fs";
+import { createSecureContext, type Server } from "node:tls";
+import { NarsesError } from "@narses/core";
+import { CREDENTIALS_POLL_MS } from "../limits.ts";
+
+/** The paths of a server's PEM files. */
+export interface CertificateFiles {
+  /** The certificate, followed by any intermediate ones. */
+  readonly cert: string;
+  /** Its private key. */
+  readonly key: string;
+  /** The authority that signs the certificates of clients. */
+  readonly ca?: string | undefined;
+}
+
+/** The contents of `CertificateFiles`, in the form that Node's servers take. */
+export interface Certificate {
+  readonly cert: string;
+  readonly key: string;
+  readonly ca?: string;
+}
+
+function checked<T>(file: string, advice: string, make: () => T): T {
+  try {
+    return make();
+  } catch (cause) {
+    const message = `${file}: ${advice} (${(cause as Error).message})`;
+    throw new NarsesError("CONFIG_INVALID", message, { field: "tls", file }, { cause });
+  }
+}
+
+const read = (file: string): string => checked(file, "cannot be read", () => readFileSync(file, "utf8"));
+const parse = (file: string, text: string): X509Certificate =>
+  checked(file, "pass a certificate in PEM", () => new X509Certificate(text));
+
+/** Returns the time at which a certificate expires. */
+export const expiryOf = ({ cert }: Certificate): Date => new Date(new X509Certificate(cert).validTo);
+
+/**
+ * Reads and checks a server's certificate.
+ * @throws NarsesError CONFIG_INVALID if a file holds something else, or if the certificate is not valid now.
+ * @example
+ * const files = { cert: "server.crt", key: "server.key" };
+ * const server = https.createServer(readCertificate(files), handler);
+ */
+export function readCertificate(files: CertificateFiles): Certificate {
+  const own = { cert: read(files.cert), key: read(files.key) };
+  const { validFrom, validTo } = parse(files.cert, own.cert);
+  checked(`${files.cert} and ${files.key}`, "pass a certificate and its key in PEM", () => createSecureContext(own));
+  const refuse = (problem: string, date: string): NarsesError => {
+    const advice = "so every client would refuse it; renew it, or correct this machine's clock";
+    const message = `${files.cert}: the certificate ${problem} ${new Date(date).toISOString()}, ${advice}`;
+    return new NarsesError("CONFIG_INVALID", message, { field: "tls", file: files.cert });
+  };
+  if (Date.parse(validTo) < Date.now()) throw refuse("expired at", validTo);
+  if (Date.parse(validFrom) > Date.now()) throw refuse("is not valid before", validFrom);
+  if (files.ca === undefined) return own;
+  // OpenSSL accepts a file without any certificate, and then refuses every client.
+  const ca = read(files.ca);
+  parse(files.ca, ca);
+  return { ...own, ca };
+}
+
+/**
+ * Checks the files every two seconds until the server closes, and uses a changed certificate for new connections. If
+ * the files are invalid, the server keeps its certificate. `report` is called once for each change and each problem.
+ * @example
+ * reloadCertificate(server, files, (text, isProblem) => (isProblem ? console.warn(text) : console.log(text)));
+ */
+export function reloadCertificate(
+  server: Pick<Server, "setSecureContext" | "once">,
+  files: CertificateFiles,
+  report: (text: string, isProblem: boolean) => void,
+): void {
+  // The files are compared by content, because Kubernetes renews them by swapping a link to their directory.
+  let inUse: string | undefined;
+  let problem: string | undefined;
+  const reload = (): void => {
+    try {
+      const certificate = readCertificate(files);
+      const contents = JSON.stringify(certificate);
+      problem = undefined;
+      if (contents === inUse) return;
+      server.setSecureContext(certificate);
+      if (inUse !== undefined)
+        report(`${files.cert} was reloaded; it expires at ${expiryOf(certificate).toISOString()}`, false);
+      inUse = contents;
+    } catch (error) {
+      const { message } = error as Error;
+      if (message !== problem) report(`${message}. The server keeps the certificate that it has`, true);
+      problem = message;
+    }
+  };
+  reload();
+  const timer = setInterval(reload, CREDENTIALS_POLL_MS).unref();
+  server.once("close", () => clearInterval(timer));
+}

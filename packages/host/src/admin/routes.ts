@@ -1,0 +1,54 @@
+/** The pages of the admin endpoint, for each phase in the life of a replica's process. */
+import type { Health, Metrics, ReplicaStatus, WhyReport } from "@narses/runtime";
+
+/** What a running replica instance reports. */
+export interface Observed {
+  health(): Health;
+  status(): ReplicaStatus;
+  why(): WhyReport;
+  metrics(): Metrics;
+}
+
+const REASONS = {
+  starting: "starting: the replica opens its stores, or moves to the next epoch",
+  joining: "joining: the replica waits until a reconfiguration admits it",
+  retired: "retired: the replica was removed from the cluster",
+} as const;
+
+/** The phases in which no replica instance runs. */
+export type IdlePhase = keyof typeof REASONS;
+
+export interface Answer {
+  readonly status: number;
+  readonly type: string;
+  readonly body: string;
+}
+
+export const json = (status: number, value: unknown): Answer => ({
+  status,
+  type: "application/json; charset=utf-8",
+  body: `${JSON.stringify(value)}\n`,
+});
+
+/** Probes cannot hold a secret, so these pages tell everybody their verdict. Only an admitted client gets the details. */
+export const PROBES: readonly string[] = ["/health", "/ready", "/live"];
+export const PAGES: readonly string[] = [...PROBES, "/status", "/why", "/metrics"];
+
+function probe(path: string, replica: Observed | IdlePhase, isAdmitted: boolean): Answer {
+  const isIdle = typeof replica === "string";
+  if (path === "/live") return json(200, { live: true, phase: isIdle ? replica : "running" });
+  const found = isIdle ? { healthy: false, ready: false, reasons: [REASONS[replica]] } : replica.health();
+  const { healthy, ready } = found;
+  return json((path === "/ready" ? ready : healthy) ? 200 : 503, isAdmitted ? found : { healthy, ready });
+}
+
+/** Answers for one of `PAGES`, or for "/". */
+export async function answer(path: string, replica: Observed | IdlePhase, isAdmitted: boolean): Promise<Answer> {
+  if (path === "/") return json(200, { endpoints: PAGES });
+  if (PROBES.includes(path)) return probe(path, replica, isAdmitted);
+  if (typeof replica === "string") return json(503, { error: REASONS[replica], phase: replica });
+  if (path === "/status") return json(200, replica.status());
+  if (path === "/why") return json(200, replica.why());
+  const metrics = replica.metrics();
+  return { status: 200, type: metrics.contentType, body: await metrics.render() };
+}

@@ -1,0 +1,89 @@
+/** Tests the admin endpoint's TLS and authentication with real certificates. */
+import { execFileSync } from "node:child_process";
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { get, type RequestOptions } from "node:https";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import type { TLSSocket } from "node:tls";
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
+import { recordingLogger } from "../../runtime/test/support/fakes.ts";
+import { startAdmin } from "../src/admin/admin.ts";
+import { readCertificate } from "../src/admin/certificates.ts";
+import { exposureOf, type AdminProtection } from "../src/admin/protection.ts";
+
+const directory = mkdtempSync(join(tmpdir(), "narses-admin-tls-"));
+const path = (name: string) => join(directory, name);
+const filesOf = (name: string) => ({ cert: path(`${name}.crt`), key: path(`${name}.key`) });
+const PATIENCE = { timeout: 60_000 };
+
+beforeAll(() => {
+  const signed = "-CA ca.crt -CAkey ca.key -addext subjectAltName=IP:127.0.0.1";
+  for (const [name, more] of Object.entries({ ca: "", first: signed, second: signed, stranger: "" })) {
+    const line = `req -x509 -newkey ed25519 -nodes -days 2 -subj /CN=${name} -keyout ${name}.key -out ${name}.crt ${more}`;
+    execFileSync("openssl", line.trim().split(" "), { cwd: directory, stdio: "pipe" });
+  }
+});
+afterAll(() => rmSync(directory, { recursive: true }));
+
+async function serve(protection: AdminProtection) {
+  const logger = recordingLogger();
+  const admin = await startAdmin({ host: "127.0.0.1", port: 0 }, { ...protection, logger, replica: () => "joining" });
+  onTestFinished(() => admin.close());
+  const ask = (page: string, options: RequestOptions = {}) =>
+    new Promise<{ status: number | undefined; server: unknown }>((resolve, reject) => {
+      get(admin.url + page, { ca: readFileSync(path("ca.crt")), agent: false, ...options }, (response) =>
+        resolve({
+          status: response.resume().statusCode,
+          server: (response.socket as TLSSocket).getPeerCertificate().subject.CN,
+        }),
+      ).on("error", reject);
+    });
+  return { ask, logger };
+}
+
+test("a token or a trusted certificate admits a client, probes need neither, and the token can change", async () => {
+  const bearer = (letter: string) => ({ headers: { authorization: `Bearer ${letter.repeat(24)}` } });
+  writeFileSync(path("token"), `${"a".repeat(24)}\n`);
+  const { ask } = await serve({ tls: { ...filesOf("first"), ca: path("ca.crt") }, tokenFile: path("token") });
+  const clients = [
+    {},
+    bearer("a"),
+    bearer("b"),
+    readCertificate(filesOf("second")),
+    readCertificate(filesOf("stranger")),
+  ];
+  const answers = await Promise.all(clients.map((client) => ask("/", client)));
+  expect(answers.map(({ status }) => status)).toEqual([401, 200, 401, 200, 401]);
+  expect([(await ask("/live")).status, (await ask("/ready")).status, (await ask("/metrics")).status]).toEqual([
+    200, 503, 401,
+  ]);
+  writeFileSync(path("token"), "b".repeat(24));
+  await vi.waitFor(async () => expect((await ask("/", bearer("b"))).status).toBe(200), PATIENCE);
+  expect((await ask("/", bearer("a"))).status).toBe(401);
+});
+
+test("a renewed certificate is used without a restart, and half a renewal leaves the old one in use", async () => {
+  for (const ending of ["crt", "key"]) cpSync(path(`first.${ending}`), path(`live.${ending}`));
+  const { ask, logger } = await serve({ tls: filesOf("live") });
+  cpSync(path("second.crt"), path("live.crt"));
+  await vi.waitFor(() => expect(JSON.stringify(logger.lines)).toContain("keeps the certificate"), PATIENCE);
+  expect((await ask("/live")).server).toBe("first");
+  cpSync(path("second.key"), path("live.key"));
+  await vi.waitFor(async () => expect((await ask("/live")).server).toBe("second"), PATIENCE);
+});
+
+test("an expired certificate is refused with its date", () => {
+  vi.useFakeTimers({ toFake: ["Date"], now: Date.now() + 3 * 86_400_000 });
+  onTestFinished(() => void vi.useRealTimers());
+  expect(() => readCertificate(filesOf("first"))).toThrow(/first\.crt: the certificate expired at 20/);
+});
+
+test("an endpoint beyond loopback counts as protected only with both TLS and authentication", () => {
+  const tls = filesOf("first");
+  expect([{}, { tls }, { tokenFile: "t" }, { tls, tokenFile: "t" }].map(exposureOf)).toEqual([
+    expect.stringContaining("no authentication"),
+    expect.stringContaining("no authentication"),
+    expect.stringContaining("no TLS"),
+    undefined,
+  ]);
+});

@@ -1,0 +1,170 @@
+/**
+ * Gives the files of `deploy` to the tools that read them. No container can run here, so the pods of the chart run as
+ * plain processes, with the chart's own command, environment, mounts and probes.
+ */
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { describe, expect, test } from "vitest";
+import { parseAllDocuments } from "yaml";
+import { ApiServer } from "../../apps/etcd/test/applications/kubernetes.ts";
+import { Child, eventually, run, temporaryDirectory } from "../../apps/etcd/test/support/processes.ts";
+import { hasPrograms } from "../../apps/etcd/test/support/programs.ts";
+import { startServer } from "../../apps/etcd/test/support/servers.ts";
+import { reservePorts } from "../ports.ts";
+
+const NARSES = fileURLToPath(new URL("../../packages/narses/bin/narses.js", import.meta.url));
+const HOSTS = [0, 1, 2, 3].map((id) => `bank-${id}.bank`).join(",");
+
+/** Makes a project in a folder whose name needs quoting everywhere, and returns a function that runs `narses` there. */
+function newProject() {
+  const cwd = join(temporaryDirectory(), "50% of $HOME's");
+  mkdirSync(cwd);
+  writeFileSync(join(cwd, "app.ts"), "export const app = { apply: (operation: unknown) => operation };\n");
+  const narses = (line: string) => run(process.execPath, [NARSES, ...line.split(" ")], { cwd });
+  return { cwd, narses };
+}
+
+async function render(cwd: string, chart: string, ...settings: string[]) {
+  const flags = settings.flatMap((setting) => ["--set", setting]);
+  await run("helm", ["lint", "--strict", chart, ...flags], { cwd });
+  return parseAllDocuments(await run("helm", ["template", chart, ...flags], { cwd })).map((one) => one.toJS());
+}
+
+describe.runIf(hasPrograms("systemd-analyze", "docker-compose", "helm", "kube-apiserver"))("deploy", () => {
+  test("systemd-analyze accepts the units without a remark, and docker-compose accepts both kinds of network", async () => {
+    const { cwd, narses } = newProject();
+    await narses("init local --name bank");
+    await narses(`init named --name bank --host ${HOSTS}`);
+    await narses("deploy systemd units --dir local --app app.ts --user nobody-else");
+    const units = [0, 1, 2, 3].map((id) => `units/bank-${id}.service`);
+    const verifying = new Child("systemd-analyze", ["verify", ...units], { cwd });
+    expect([await verifying.exited, verifying.stderr.match(/bank-.*/g)]).toEqual([0, null]);
+    expect(readFileSync(join(cwd, "units/bank-2.service"), "utf8")).toContain("50%% of $$HOME's/local/replica-2\"");
+
+    const serviceOf = async (directory: string) => {
+      await narses(`deploy compose ${directory}-out --dir ${directory} --app app.ts`);
+      const args = ["--file", join(cwd, `${directory}-out/compose.yaml`), "config", "--format", "json"];
+      return JSON.parse(await run("docker-compose", args)).services["bank-2"];
+    };
+    expect(await serviceOf("local")).toMatchObject({
+      network_mode: "host",
+      command: expect.arrayContaining(["/app/app.ts"]),
+    });
+    expect(await serviceOf("named")).toMatchObject({
+      networks: { default: { aliases: ["bank-2.bank"] } },
+      volumes: [{ source: expect.stringMatching(/\$HOME's.named.replica-2$/) }],
+    });
+    await expect(narses("deploy kubernetes out --dir local --app app.ts")).rejects.toThrow(`--host ${HOSTS}`);
+    await expect(narses("deploy compose local-out --dir named --app app.ts")).rejects.toThrow("FILE_EXISTS");
+  });
+
+  test("kube-apiserver accepts the chart, also with every option", async () => {
+    const { cwd, narses } = newProject();
+    await narses(`init cluster --name bank --host ${HOSTS}`);
+    await narses("deploy kubernetes out --dir cluster --app app.ts");
+    const api = await ApiServer.start(`--etcd-servers=http://${(await startServer()).address}`);
+    const options = [
+      "admin.tlsSecret=tls",
+      "admin.tokenSecret=token",
+      "passphraseSecret=words",
+      "storage.className=fast",
+    ];
+    const full = await render(
+      cwd,
+      "out/chart",
+      ...options,
+      "expose.type=LoadBalancer",
+      "antiAffinity.required=false",
+      "monitoring.operator=true",
+    );
+    const plain = await render(cwd, "out/chart");
+    expect(plain.map(({ kind }) => kind).sort()).toEqual([
+      "ConfigMap",
+      "PodDisruptionBudget",
+      "Service",
+      "StatefulSet",
+    ]);
+    expect(plain.find(({ kind }) => kind === "PodDisruptionBudget").spec.maxUnavailable).toBe(1);
+    expect(full.find(({ kind }) => kind === "PrometheusRule").spec.groups[0].rules[0].alert).toBe(
+      "NarsesNothingOrdered",
+    );
+    const create = async (object: { apiVersion: string; kind: string }) => {
+      const group = object.apiVersion === "v1" ? "api" : "apis";
+      const path = `/${group}/${object.apiVersion}/namespaces/default/${object.kind.toLowerCase()}s`;
+      const { status, body } = await api.call("POST", `${path}?dryRun=All&fieldValidation=Strict`, object);
+      expect(status, JSON.stringify(body)).toBe(201);
+    };
+    for (const object of [...plain, ...full]) if (!object.apiVersion.startsWith("monitoring.")) await create(object);
+  });
+
+  test("the chart's pods form a cluster, and their probes are right without a quorum, while joining and when retired", async () => {
+    const { cwd, narses } = newProject();
+    const [port = 0, ...ports] = await reservePorts(12);
+    // Linux leads 0.0.0.0 to this machine, so it stands in for the names of the pods.
+    await narses(
+      `init cluster --name bank --host 0.0.0.0 --port ${port} --set checkpointInterval=8 --set logWindow=16`,
+    );
+    await narses(`member new cluster/replica-4 --host 0.0.0.0:${port + 4} --cluster cluster/cluster.json --as 4`);
+    await narses("deploy kubernetes out --dir cluster --app app.ts");
+
+    const podOf = async (id: number) => {
+      const objects = await render(cwd, "out/chart", `adminPort=${ports[5 + id]}`);
+      const { spec } = objects.find(({ kind }) => kind === "StatefulSet");
+      expect(spec.podManagementPolicy).toBe("Parallel");
+      const [{ command, args, env, volumeMounts, ports: named, ...probes }] = spec.template.spec.containers;
+      expect([command, env[0].valueFrom.fieldRef.fieldPath]).toEqual([["narses"], "metadata.name"]);
+      const root = temporaryDirectory();
+      const inPod = (text: string) =>
+        text.replace(/(?<=^|["=])\/(config|secret|data|marker)\b/g, `${root}/$1`).replace(/^\/app/, () => cwd);
+      const volumes: Record<string, Record<string, string>> = {
+        config: objects.find(({ kind }) => kind === "ConfigMap").data,
+        keys: { [`bank-${id}.key`]: readFileSync(join(cwd, `cluster/replica-${id}/replica.key`), "utf8") },
+      };
+      for (const { name, mountPath, subPath, subPathExpr } of volumeMounts) {
+        const entry = subPath ?? subPathExpr?.replace(`$(${env[0].name})`, `bank-${id}`);
+        mkdirSync(entry === undefined ? inPod(mountPath) : dirname(inPod(mountPath)), { recursive: true });
+        if (entry !== undefined) writeFileSync(inPod(mountPath), inPod(volumes[name]?.[entry] ?? ""), { mode: 0o400 });
+      }
+      const probe = async (name: string) =>
+        (await fetch(`http://127.0.0.1:${named[0].containerPort}${probes[name].httpGet.path}`)).status;
+      const phase = async () =>
+        ((await (await fetch(`http://127.0.0.1:${named[0].containerPort}/live`)).json()) as { phase: string }).phase;
+      return {
+        start: () =>
+          new Child(process.execPath, [NARSES, ...args.map(inPod)], {
+            env: { [env[0].name]: `bank-${id}` },
+          }).logOnFailure(),
+        reaches: (wanted: string, readiness: number) =>
+          eventually(async () => {
+            const found = [phase(), ...["startupProbe", "livenessProbe", "readinessProbe"].map(probe)];
+            expect(await Promise.all(found)).toEqual([wanted, 200, 200, readiness]);
+          }),
+      };
+    };
+    const change = async (file: string, flags: string, signers: number[]) => {
+      await narses(`cluster plan ${file} --dir cluster ${flags}`);
+      for (const id of signers)
+        await narses(`cluster sign ${file} --home cluster/replica-${id} --cluster cluster/cluster.json`);
+      await narses(`cluster apply ${file} --dir cluster --timeout 120`);
+    };
+
+    const [first, fifth, ...others] = await Promise.all([podOf(0), podOf(4), podOf(1), podOf(2), podOf(3)]);
+    first.start();
+    await first.reaches("running", 503);
+    for (const pod of others) pod.start();
+    for (const pod of [first, ...others]) await pod.reaches("running", 200);
+    expect(await narses("submit 7 --dir cluster --json")).toContain('"result":7');
+
+    const joining = fifth.start();
+    await fifth.reaches("joining", 503);
+    await change("grow.json", "--member cluster/replica-4/member.json", [0, 1, 2, 4]);
+    await fifth.reaches("running", 200);
+    await change("shrink.json", "--replicas 4", [0, 1, 2, 3]);
+    await fifth.reaches("retired", 503);
+    await joining.kill("SIGTERM");
+    expect(await joining.exited).toBe(0);
+    fifth.start();
+    await fifth.reaches("retired", 503);
+  });
+});
