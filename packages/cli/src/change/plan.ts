@@ -73,7 +73,7 @@ export async function plan(
   const quorum = checkQuorum(reports, cluster, steps[0].next);
   writePlan(file, steps);
   const nextStep =
-    `${file}: send a copy to everyone who must approve it; each of them runs: ${name} cluster sign ${file} --home HOME\n` +
+    `${file}: send it to everyone who must approve it; each of them runs: ${name} cluster sign ${file} --home HOME\n` +
     `Then apply it with the copies that come back: ${name} cluster apply ${file} COPY…`;
   output.result(
     {
