@@ -42,6 +42,8 @@ interface Plan extends TurnPlan {
   readonly checks: number;
 }
 
+/** An import takes about this long before its first payment. */
+const IMPORT_SECONDS = 11;
 const RELEASE = "the earlier release";
 const WITHOUT_ADDON = "with the parameters";
 const WITH_ADDON = "with the addon";
@@ -76,7 +78,7 @@ function planOf({ quick, tiny }: Pick<BenchOptions, "quick" | "tiny">): Plan {
 /** Estimates the duration with five variants and both peers. */
 export function ratiosSeconds(options: Pick<BenchOptions, "quick" | "tiny">): number {
   const { warmUpMs, measureMs, repeats, months } = planOf(options);
-  return (50 * warmUpMs + 24 * repeats * measureMs) / 1_000 + 5 * (repeats + 1) * months + 100;
+  return (50 * warmUpMs + 24 * repeats * measureMs) / 1_000 + 5 * (repeats + 1) * (IMPORT_SECONDS + months) + 100;
 }
 
 /** `parameters` are the opt-in parameters that suit the load. */
