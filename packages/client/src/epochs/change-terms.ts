@@ -1,8 +1,8 @@
 /**
- * Defines the texts that limit a signed reconfiguration: its expiry, its predecessor, and the withdrawal of a signature. All travel in
- * the `config` field of a `ClusterChange`, which is what `signChange` signs. Nobody can therefore remove or alter an
- * expiry without voiding the signatures. No configuration begins like these texts, because a configuration is a JSON
- * object. The texts are stored in blocks, so their form must never change.
+ * Defines the texts that limit a signed reconfiguration: its expiry, its predecessor, and the withdrawal of a
+ * signature. All travel in the `config` field of a `ClusterChange`, which is what `signChange` signs. Nobody can
+ * therefore remove or alter them without voiding the signatures. No configuration begins like these texts, because a
+ * configuration is a JSON object. The texts are stored in blocks, so their form must never change.
  */
 import { toHex } from "@narses/core";
 import { sha256 } from "@narses/crypto";

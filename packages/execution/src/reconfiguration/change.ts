@@ -77,7 +77,8 @@ function firstViewAfter({ cluster, start }: EpochRules, { replicas }: ClusterCon
 }
 
 /**
- * What release 0.2 answers to a change with an expiry or a predecessor, a withdrawal, or a configuration with a newer setting.
+ * What release 0.2 answers to a change with an expiry or a predecessor, a withdrawal, or a configuration with a
+ * newer setting.
  * Anybody may submit such a text, so it keeps this result unless approvers have signed it. Otherwise a stranger could
  * make old and new replicas diverge during an upgrade, or could have left a block that this program replays to
  * another hash.

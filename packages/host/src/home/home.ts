@@ -153,10 +153,18 @@ function noHome(home: string, path: string): NarsesError {
 }
 
 /**
- * Like {@link loadHome}, but does not open the key file. `mayBeRetired` accepts a replica that has been removed.
+ * Like {@link loadHome}, but does not open the key file.
  * @throws NarsesError CONFIG_INVALID naming the file and the field.
  */
-export async function loadHomeFiles(home: string, options?: { readonly mayBeRetired?: boolean }): Promise<HomeFiles> {
+export function loadHomeFiles(home: string): Promise<HomeFiles> {
+  return readHomeFiles(home, { mayBeRetired: false });
+}
+
+/** With `mayBeRetired`, it also reads the home of a replica that has been removed from the cluster. */
+export async function readHomeFiles(
+  home: string,
+  { mayBeRetired }: { readonly mayBeRetired: boolean },
+): Promise<HomeFiles> {
   const path = join(home, "replica.json");
   const json = await readJson(path, REPLICA_FILE_BYTES_MAX).catch((error: unknown) => {
     // Only a missing file means that this is not a home. An unreadable file keeps its own error.
@@ -179,7 +187,7 @@ export async function loadHomeFiles(home: string, options?: { readonly mayBeReti
   const { adminTls: tls, adminTokenFile } = file;
   const { cluster } = epochs.current;
   const info = cluster.replicas[file.replica];
-  if (info === undefined && !file.joins && options?.mayBeRetired !== true) {
+  if (info === undefined && !file.joins && !mayBeRetired) {
     if (file.replica < epochs.first.cluster.replicas.length) throw retired("CONFIG_INVALID", home, file.replica);
     const listed = `${clusterPath} lists replicas 0 to ${cluster.replicas.length - 1}`;
     throw new NarsesError("CONFIG_INVALID", `${path}: replica: is ${file.replica}, but ${listed}`, {

@@ -239,7 +239,7 @@ export async function recoverCluster(directory: string, options: RecoverOptions)
     );
   const epochs = new Epochs(cluster);
   const homes = await Promise.all(
-    [...new Map(survivors.map((home) => [resolve(home), home])).values()].map((home) => loadHomeFiles(home)),
+    [...new Map(survivors.map((home) => [resolve(home), home])).values()].map(loadHomeFiles),
   );
   for (const { home, dataDirectory, epochs: own } of homes) {
     assertStopped(dataDirectory);

@@ -2,7 +2,7 @@
 import { once } from "node:events";
 import type { Logger } from "@narses/core";
 import { ProcessAdmin } from "../admin/process-admin.ts";
-import { loadHomeFiles } from "../home/home.ts";
+import { readHomeFiles } from "../home/home.ts";
 import type { ReplicaOptions } from "./replica-options.ts";
 
 /** The timer only keeps the process alive when it has no admin endpoint. */
@@ -14,7 +14,7 @@ export async function idleAsRetired(
   logger: Logger,
   signal: AbortSignal,
 ): Promise<void> {
-  const admin = new ProcessAdmin(await loadHomeFiles(options.home, { mayBeRetired: true }), options, logger);
+  const admin = new ProcessAdmin(await readHomeFiles(options.home, { mayBeRetired: true }), options, logger);
   admin.replica = "retired";
   await admin.open();
   logger.info({}, "this replica was removed from the cluster: its process idles until it is stopped");
