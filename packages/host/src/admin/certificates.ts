@@ -1,7 +1,7 @@
 /** Reads TLS certificates, and gives a running server the new ones when their files change. */
 import { X509Certificate } from "node:crypto";
 import { readFileSync } from "node:fs";
-import { createSecureContext, type Server } from "node:tls";
+import { createSecureContext } from "node:tls";
 import { NarsesError } from "@narses/core";
 import { CREDENTIALS_POLL_MS } from "../limits.ts";
 
@@ -20,6 +20,12 @@ export interface Certificate {
   readonly cert: string;
   readonly key: string;
   readonly ca?: string;
+}
+
+/** What a reload needs of an HTTPS or TLS server. Public declarations must compile without Node's types. */
+interface SecureServer {
+  setSecureContext(certificate: Certificate): void;
+  once(event: "close", listener: () => void): unknown;
 }
 
 function checked<T>(file: string, advice: string, make: () => T): T {
@@ -70,7 +76,7 @@ export function readCertificate(files: CertificateFiles): Certificate {
  * reloadCertificate(server, files, (text, isProblem) => (isProblem ? console.warn(text) : console.log(text)));
  */
 export function reloadCertificate(
-  server: Pick<Server, "setSecureContext" | "once">,
+  server: SecureServer,
   files: CertificateFiles,
   report: (text: string, isProblem: boolean) => void,
 ): void {
