@@ -3,7 +3,7 @@
  * one.
  */
 import type { Client } from "@narses/client";
-import type { StateMachine } from "@narses/core";
+import type { ClusterConfig, StateMachine } from "@narses/core";
 import type { Command } from "commander";
 
 /** Tells the generic commands, such as `registerStart`, about the program and its state machine. */
@@ -20,6 +20,14 @@ export interface Product {
   readonly keepBlocksByDefault?: number;
   /** The client keys that `member new` creates besides admin.key, as paths within the party's directory. */
   readonly clientKeyFiles?: readonly string[];
+  /**
+   * Checks what the genesis of a new cluster gives to a founding party. `member review` shows the findings.
+   * @throws when the party must not join.
+   */
+  readonly reviewGenesis?: (
+    cluster: ClusterConfig,
+    party: { readonly name: string; readonly adminKey: string },
+  ) => Promise<readonly (readonly [name: string, value: string])[]>;
   /**
    * Checks a restored state, and returns its findings as names and values for display.
    * @throws when the state is inconsistent.

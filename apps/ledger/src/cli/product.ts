@@ -13,5 +13,6 @@ export const PRODUCT: Product = {
     ]);
     return () => createLedger(hasher) as StateMachine;
   },
+  reviewGenesis: async (cluster, party) => (await import("./review-genesis.ts")).reviewGenesis(cluster, party),
   examine: async (client) => (await import("./examine.ts")).examineLedger(client),
 };

@@ -1,7 +1,7 @@
 /** Implements `member new`, `member review` and `member join`. */
 import { join as joinPath } from "node:path";
 import { clusterIdOf } from "@narses/client";
-import { originOf } from "@narses/core";
+import { originOf, type ClusterConfig } from "@narses/core";
 import {
   clientKeysOf,
   createParty,
@@ -11,13 +11,14 @@ import {
   openAccessOf,
   placeIn,
   restoreHome,
+  type MemberFile,
 } from "@narses/replica";
 import type { CommandContext } from "../context.ts";
 import { usage } from "../failure.ts";
 import { readPassphrase } from "../options.ts";
 import { appExample, type Product } from "../product.ts";
 import { originText, progressOf } from "../snapshot/format.ts";
-import { reviewText } from "./text.ts";
+import { reviewText, type GenesisFindings } from "./text.ts";
 
 /** Each command requires the options that it needs. */
 export interface PartyFlags {
@@ -54,7 +55,7 @@ export async function create(
     joins === undefined
       ? [`Whoever assembles the cluster runs: ${product.name} init DIR --member FILE --member FILE …`]
       : [
-          ...(joins.id < joins.cluster.replicas.length ? [`A plan with this file REPLACES replica ${joins.id}.`] : []),
+          `If the cluster already has a replica ${joins.id}, a plan with this file REPLACES it.`,
           `The cluster's fingerprint is ${fingerprintOf(joins.cluster)}; compare it with a party that you trust.`,
           `Start the replica, which waits until a plan admits it: ${startLine(product, home, flags)}`,
           `Whoever plans the change runs: ${product.name} cluster plan change.json --member FILE`,
@@ -68,14 +69,21 @@ export async function create(
   return undefined;
 }
 
+/** A cluster that continues another one takes its state from a snapshot, so it has no genesis to review. */
+async function reviewGenesis(product: Product, cluster: ClusterConfig, member: MemberFile): Promise<GenesisFindings> {
+  if (originOf(cluster) !== undefined) return [];
+  return (await product.reviewGenesis?.(cluster, member)) ?? [];
+}
+
 export async function review(
   { output }: CommandContext,
   home: string,
   flags: PartyFlags,
-  { name }: Product,
+  product: Product,
 ): Promise<undefined> {
   const cluster = await loadCluster(String(flags.cluster));
   const { member, id } = await placeIn(home, cluster);
+  const findings = await reviewGenesis(product, cluster, member);
   const fingerprint = fingerprintOf(cluster);
   const origin = originOf(cluster);
   const warning = openAccessOf(
@@ -84,16 +92,16 @@ export async function review(
   );
   const snapshot = origin === undefined ? "" : " --snapshot FILE";
   const lines = [
-    reviewText(cluster, [member.publicKey, ...clientKeysOf(member)]),
+    reviewText(cluster, [member.publicKey, ...clientKeysOf(member)], findings),
     "",
     ...(warning === undefined ? [] : [`warning: ${warning}`]),
     `fingerprint  ${output.style("bold", fingerprint)}`,
     "Compare it with EVERY other party, over a channel that the assembler does not control. Each must run one replica",
     "of this list, and no replica may be left over. If you all have the same fingerprint, run:",
-    `  ${name} member join ${home} --cluster ${flags.cluster} --fingerprint ${fingerprint}${snapshot}`,
+    `  ${product.name} member join ${home} --cluster ${flags.cluster} --fingerprint ${fingerprint}${snapshot}`,
   ];
   output.result(
-    { home, replica: id, fingerprint, clusterId: clusterIdOf(cluster), warning, cluster },
+    { home, replica: id, fingerprint, clusterId: clusterIdOf(cluster), warning, findings, cluster },
     lines.join("\n"),
   );
   return undefined;
@@ -114,6 +122,7 @@ export async function join(
     );
   if (origin === undefined && flags.snapshot !== undefined)
     throw usage("this cluster does not continue another one, so it begins with no snapshot", "snapshot");
+  await reviewGenesis(product, cluster, (await placeIn(home, cluster)).member);
   const replica = await joinCluster(home, cluster, {
     fingerprint: flags.fingerprint,
     clientKeyFiles: product.clientKeyFiles,

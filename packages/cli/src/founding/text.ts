@@ -38,8 +38,11 @@ function genesisLines({ genesis }: ClusterConfig): readonly string[] {
   return [...text.slice(0, GENESIS_LENGTH_MAX).split("\n").map(visible), ...rest];
 }
 
+/** What a program has found in the genesis, as names and values. */
+export type GenesisFindings = readonly (readonly [name: string, value: string])[];
+
 /** Lists everything that the fingerprint covers. `own` are the reviewer's public keys. */
-export function reviewText(cluster: ClusterConfig, own: readonly string[]): string {
+export function reviewText(cluster: ClusterConfig, own: readonly string[], findings: GenesisFindings): string {
   const { replicas, f, engine, admins, parameters, clients, reads = "open", appVersion } = cluster;
   const marked = (key: string): string => (own.includes(key) ? `${key} (yours)` : key);
   const defaults = { ...PARAMETER_DEFAULTS, ...defaultParameters(quorums(replicas.length, f), engine) };
@@ -63,6 +66,7 @@ export function reviewText(cluster: ClusterConfig, own: readonly string[]): stri
     ...(appVersion === undefined ? [] : [["application", `version ${appVersion}`] as const]),
     ["parameters", changed.map(([name, value]) => `${name}=${String(value)}`).join(", ") || "the defaults"],
     ...genesisLines(cluster).map((line, index) => [index === 0 ? "genesis" : "", line] as const),
+    ...findings.map(([name, value]) => [visible(name), visible(value)] as const),
   ] as const;
   return fields(rows);
 }

@@ -92,7 +92,7 @@ export const clientKeysOf = ({ adminKey, clientKeys }: MemberFile): readonly str
 const claimsOf = (member: MemberFile): readonly (readonly [string, string])[] => [
   ...[member.publicKey, member.networkKey, ...clientKeysOf(member)].map((own) => ["key", own] as const),
   ...member.addresses.map((address) => ["address", address.replace(/\/ws$/, "").toLowerCase()] as const),
-  ["name", JSON.stringify(member.name)],
+  ["name", JSON.stringify(member.name.normalize("NFKC").trim().toLowerCase())],
 ];
 
 /**

@@ -1,0 +1,58 @@
+/** A dishonest assembler changes the genesis before any party sees it, so all parties get the same fingerprint. */
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { runCommandLine } from "../src/cli/program.ts";
+import type { LedgerGenesis } from "../src/state-machine/genesis.ts";
+
+const directory = mkdtempSync(join(tmpdir(), "narses-review-"));
+const read = (file: string) => JSON.parse(readFileSync(join(directory, file), "utf8"));
+const NAMES = ["acme", "birch", "cobalt", "delta"];
+
+async function ledger(line: string) {
+  let text = "";
+  const stream = { write: (more: string) => void (text += more) };
+  const argv = line.split(" ").map((word) => (word.startsWith("@") ? join(directory, word.slice(1)) : word));
+  const { signal } = new AbortController();
+  const exit = await runCommandLine(argv, { stdout: stream, stderr: stream, env: {}, signal });
+  return { exit, text };
+}
+
+const stranger = (name: string) => ({ name, publicKey: read("elm/member.json").adminKey, roles: ["admin" as const] });
+
+function review(change: (genesis: LedgerGenesis) => Partial<LedgerGenesis>) {
+  const cluster = read("all/cluster.json");
+  const genesis = { ...cluster.genesis, ...change(cluster.genesis) };
+  writeFileSync(join(directory, "sent.json"), JSON.stringify({ ...cluster, genesis }));
+  return ledger("member review @acme --cluster @sent.json");
+}
+
+beforeAll(async () => {
+  for (const name of [...NAMES, "elm"]) await ledger(`member new @${name} --host ${name}.example`);
+  await ledger(`init @all ${NAMES.map((name) => `--member @${name}/member.json`).join(" ")}`);
+});
+afterAll(() => rmSync(directory, { recursive: true }));
+
+test("the review of an honest file names the approvals and the issuers, without a warning", async () => {
+  const { text } = await review(() => ({}));
+  expect(text).toMatch(/needs 2 of the 4 admins\nissuer of EUR +"acme" \w{64} \(yours\)/);
+  expect(text).not.toContain("WARNING");
+});
+
+test.each([
+  ["instead of", 1],
+  ["beside", 0],
+])("a party does not join if a stranger has its name %s its own key", async (_, dropped) => {
+  const refused = { exit: 3, text: expect.stringContaining('must give the name "acme" to your key') };
+  expect(await review(({ members }) => ({ members: [...members.slice(dropped), stranger("acme")] }))).toEqual(refused);
+  const { fingerprint } = JSON.parse((await ledger("member review @birch --cluster @sent.json --json")).text);
+  expect(await ledger(`member join @acme --cluster @sent.json --fingerprint ${fingerprint}`)).toEqual(refused);
+  expect(existsSync(join(directory, "acme/replica.json"))).toBe(false);
+});
+
+test("the review warns if one party could approve admin operations alone", async () => {
+  expect((await review(() => ({ approvals: undefined }))).text).toMatch(/WARNING .* approve any admin operation/);
+  const { text } = await review(({ members }) => ({ members: [...members, stranger("audit")] }));
+  expect(text).toMatch(/WARNING +there are more admins than replicas/);
+});
