@@ -1,5 +1,6 @@
 /** Generates the reference page of metrics from what a replica serves at `/metrics`. */
 import { DEFAULT_PARAMETERS } from "@narses/core";
+import { certificateMetric } from "../../packages/host/src/admin/certificate-metric.ts";
 import { createMetrics } from "../../packages/runtime/src/diagnostics/metrics.ts";
 import { newMeasures } from "../../packages/runtime/src/telemetry/distribution.ts";
 import { peer, replicaStatus } from "../../packages/runtime/test/support/status.ts";
@@ -11,12 +12,13 @@ function labelsOf(name: string, exposition: string): string {
 }
 
 export async function metricsPage(): Promise<string> {
-  const exposition = await createMetrics({
+  const ofReplica = await createMetrics({
     status: () => replicaStatus({ peers: [peer(1)] }),
     parameters: DEFAULT_PARAMETERS,
     measures: newMeasures(() => 0),
     logBytes: () => 4_096,
   }).render();
+  const exposition = ofReplica + certificateMetric(0);
   const rows = [...exposition.matchAll(/^# HELP (narses_\S+) (.*)\n# TYPE \S+ (\S+)$/gm)].map(
     ([, name = "", help = "", type = ""]) => [`\`${name}\``, type, labelsOf(name, exposition), help],
   );

@@ -4,11 +4,14 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:f
 import { get, type RequestOptions } from "node:https";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { text } from "node:stream/consumers";
 import type { TLSSocket } from "node:tls";
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
 import { recordingLogger } from "../../runtime/test/support/fakes.ts";
+import { reservePorts } from "../../../test/ports.ts";
+import { createCluster, startReplica } from "../src/index.ts";
 import { startAdmin } from "../src/admin/admin.ts";
-import { readCertificate } from "../src/admin/certificates.ts";
+import { expiryOf, readCertificate } from "../src/admin/certificates.ts";
 import { exposureOf, type AdminProtection } from "../src/admin/protection.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "narses-admin-tls-"));
@@ -70,6 +73,23 @@ test("a renewed certificate is used without a restart, and half a renewal leaves
   expect((await ask("/live")).server).toBe("first");
   cpSync(path("second.key"), path("live.key"));
   await vi.waitFor(async () => expect((await ask("/live")).server).toBe("second"), PATIENCE);
+});
+
+test("the metrics of a replica say when its certificate expires", async () => {
+  const [port = 0, admin = 0] = await reservePorts(2);
+  await createCluster(path("cluster"), { replicas: 1, port });
+  const home = path("cluster/replica-0");
+  const settings = { replica: 0, admin: String(admin), adminTls: filesOf("first") };
+  writeFileSync(join(home, "replica.json"), JSON.stringify(settings));
+  const replica = await startReplica({ home, app: { apply: () => null }, logger: recordingLogger() });
+  onTestFinished(() => replica.stop());
+  const metrics = await new Promise((resolve, reject) => {
+    const options = { ca: readFileSync(path("ca.crt")), agent: false };
+    get(`https://127.0.0.1:${admin}/metrics`, options, (response) => resolve(text(response))).on("error", reject);
+  });
+  const seconds = expiryOf(readCertificate(filesOf("first"))).getTime() / 1_000;
+  expect(metrics).toContain("\n# HELP narses_admin_certificate_expiry_timestamp_seconds ");
+  expect(metrics).toContain(`\nnarses_admin_certificate_expiry_timestamp_seconds ${seconds}\n`);
 });
 
 test("an expired certificate is refused with its date", () => {

@@ -183,3 +183,11 @@ groups:
           summary: "{{ $labels.instance }}: the disk takes {{ $value | humanizeDuration }} to sync a vote"
           description: Every operation waits for it. Something else may write to the same disk.
           runbook: apps/docs/runbooks/replica-behind.md
+
+      - alert: NarsesCertificateExpires
+        expr: narses_admin_certificate_expiry_timestamp_seconds - time() < 14 * 86400
+        labels: { severity: ticket }
+        annotations:
+          summary: "{{ $labels.instance }}: the certificate of the admin endpoint expires within 14 days"
+          description: A replica does not start with an expired certificate. Replace the files, which needs no restart.
+          runbook: apps/docs/runbooks/replica-down.md

@@ -9,6 +9,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { DEFAULT_PARAMETERS } from "@narses/core";
 import { expect, test } from "vitest";
+import { certificateMetric } from "../../host/src/admin/certificate-metric.ts";
 import { createMetrics } from "../../runtime/src/diagnostics/metrics.ts";
 import { newMeasures } from "../../runtime/src/telemetry/distribution.ts";
 import { replicaStatus } from "../../runtime/test/support/status.ts";
@@ -35,7 +36,8 @@ test("every metric that an alert or a panel asks for exists", async () => {
     measures: newMeasures(() => 0),
     logBytes: () => 1,
   });
-  const known = new Set([...(await metrics.render()).matchAll(/^# TYPE (\S+)/gm)].map(([, name]) => name));
+  const exposition = (await metrics.render()) + certificateMetric(0);
+  const known = new Set([...exposition.matchAll(/^# TYPE (\S+)/gm)].map(([, name]) => name));
   const expressions = [...alerts.matchAll(/^ +expr: (?:>-\n)?([^]*?)\n +(?:for|labels):/gm)].map(
     ([, expr = ""]) => expr,
   );

@@ -166,3 +166,14 @@ tests:
         eval_time: 25h
         exp_samples:
           - { labels: '{job="lasting",alertname="NarsesDiskDamaged"}', value: 1 }
+
+  - name: a certificate raises an alert from 14 days before it expires
+    interval: 1m
+    input_series:
+      - { series: 'narses_admin_certificate_expiry_timestamp_seconds{job="bank",instance="a"}', values: 1210200x20 }
+    promql_expr_test:
+      - { expr: *firing, eval_time: 5m }
+      - expr: *firing
+        eval_time: 15m
+        exp_samples:
+          - { labels: '{job="bank",alertname="NarsesCertificateExpires"}', value: 1 }

@@ -6,6 +6,7 @@ import { createServer, type IncomingMessage, type Server, type ServerResponse } 
 import { createServer as createTlsServer } from "node:https";
 import type { AddressInfo, Socket } from "node:net";
 import { setTimeout as delay } from "node:timers/promises";
+import { TLSSocket } from "node:tls";
 import { describeError, NarsesError, type Logger } from "@narses/core";
 import { createLogLimiter } from "@narses/runtime";
 import {
@@ -14,6 +15,7 @@ import {
   ADMIN_REQUEST_MS,
   ADMIN_REQUESTS_PER_CONNECTION_MAX,
 } from "../limits.ts";
+import { certificateMetric } from "./certificate-metric.ts";
 import { readCertificate, reloadCertificate } from "./certificates.ts";
 import { createAdmission, exposureOf, type AdminProtection } from "./protection.ts";
 import { answer, json, PAGES, PROBES, type Answer, type IdlePhase, type Observed } from "./routes.ts";
@@ -152,7 +154,15 @@ async function serve(
     return write(response, json(401, { error: `this page needs ${how}` }), { close: true });
   }
   const replica = isProbe ? sources.replica() : await settled(sources, request);
-  write(response, await answer(path, replica, isAdmitted), { bodyless: method === "HEAD" });
+  const page = await answer(path, replica, isAdmitted);
+  const more = path === "/metrics" && page.status === 200 ? ownMetrics(request) : "";
+  write(response, { ...page, body: page.body + more }, { bodyless: method === "HEAD" });
+}
+
+/** Reports the certificate that this connection really got. After a failed renewal, the files hold another one. */
+function ownMetrics({ socket }: IncomingMessage): string {
+  const certificate = socket instanceof TLSSocket ? socket.getX509Certificate() : undefined;
+  return certificate === undefined ? "" : certificateMetric(Date.parse(certificate.validTo));
 }
 
 interface WriteOptions {
