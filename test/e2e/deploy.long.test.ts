@@ -31,6 +31,34 @@ async function render(cwd: string, chart: string, ...settings: string[]) {
   return parseAllDocuments(await run("helm", ["template", chart, ...flags], { cwd })).map((one) => one.toJS());
 }
 
+test("deploy warns if the image could not install narses", async () => {
+  const { cwd, narses } = newProject();
+  await narses("init cluster");
+  const outputWith = (resolved: string) => {
+    const lock = { packages: { "node_modules/narses": { resolved } } };
+    writeFileSync(join(cwd, "package-lock.json"), JSON.stringify(lock));
+    return narses("deploy compose out --dir cluster --app app.ts --json");
+  };
+  expect(await outputWith("file:../narses-0.2.0.tgz")).toContain("the image will not build");
+  expect(await outputWith("git+file:///source#main")).toContain("the image will not build");
+  expect(await outputWith("file:narses-0.2.0.tgz")).not.toContain("the image");
+});
+
+test("deploy follows a replica.json that was edited on Windows, and refuses paths that a container lacks", async () => {
+  const { cwd, narses } = newProject();
+  await narses(`init cluster --name bank --host ${HOSTS}`);
+  const deployWith = (platform: string, settings: object) => {
+    const text = `\uFEFF${JSON.stringify({ replica: 0, ...settings })}\r\n`;
+    writeFileSync(join(cwd, "cluster/replica-0/replica.json"), text);
+    return narses(`deploy ${platform} ${platform} --dir cluster --app app.ts --json`);
+  };
+  for (const settings of [{ adminTls: { cert: "../a", key: "b" } }, { data: join(cwd, "cluster/replica-0/data") }])
+    await expect(deployWith("compose", settings)).rejects.toThrow("the container would not find");
+  await deployWith("compose", { admin: "[::1]:9999" });
+  expect(readFileSync(join(cwd, "compose/compose.yaml"), "utf8")).toContain("http://[::1]:9999/ready");
+  expect(await deployWith("kubernetes", { adminTokenFile: "token" })).toContain("the pods ignore adminTls");
+});
+
 describe.runIf(hasPrograms("systemd-analyze", "docker-compose", "helm", "kube-apiserver"))("deploy", () => {
   test("systemd-analyze accepts the units without a remark, and docker-compose accepts both kinds of network", async () => {
     const { cwd, narses } = newProject();
@@ -95,7 +123,15 @@ describe.runIf(hasPrograms("systemd-analyze", "docker-compose", "helm", "kube-ap
       const { status, body } = await api.call("POST", `${path}?dryRun=All&fieldValidation=Strict`, object);
       expect(status, JSON.stringify(body)).toBe(201);
     };
-    for (const object of [...plain, ...full]) if (!object.apiVersion.startsWith("monitoring.")) await create(object);
+    const nodePort = await render(
+      cwd,
+      "out/chart",
+      "expose.type=NodePort",
+      "replicas[0].id=0,replicas[0].ports={30100}",
+    );
+    expect(nodePort.find(({ spec }) => spec?.type === "NodePort").spec.ports).toMatchObject([{ nodePort: 30_100 }]);
+    for (const object of [...plain, ...full, ...nodePort])
+      if (!object.apiVersion.startsWith("monitoring.")) await create(object);
   });
 
   test("the chart's pods form a cluster, and their probes are right without a quorum, while joining and when retired", async () => {

@@ -1,8 +1,9 @@
 /** Locates cluster files and replica homes, and suggests nearby ones when the user names the wrong directory. */
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { existsSync, readdirSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import type { ClusterConfig } from "@narses/core";
 import { CommandError, EXIT } from "./failure.ts";
+import { readJsonFile } from "./json-file.ts";
 import { clusterPath, type ClientFlags } from "./options.ts";
 
 /** The most directory entries that are searched. */
@@ -36,7 +37,7 @@ export interface HomePaths {
 export function peekAtHome(home: string): HomePaths {
   let file: Readonly<Record<string, unknown>>;
   try {
-    file = (JSON.parse(readFileSync(join(home, "replica.json"), "utf8")) ?? {}) as typeof file;
+    file = (readJsonFile(join(home, "replica.json")) ?? {}) as typeof file;
   } catch {
     file = {};
   }
@@ -60,12 +61,14 @@ export function requireHome(home: string): void {
   const parent = dirname(home);
   const inside = holding(home, "replica.json");
   const beside = existsSync(join(parent, "replica.json")) ? [parent] : holding(parent, "replica.json");
-  const advice =
+  const elsewhere =
     inside.length > 0
       ? `it holds the homes ${listed(inside)}; pass one of them`
       : beside.length > 0
         ? `did you mean ${listed(beside)}?`
         : "a home directory contains a replica.json, and is created by `init`; correct the path";
+  const isParty = existsSync(join(home, "member.json"));
+  const advice = isParty ? "it has not joined a cluster yet; run `member join` first" : elsewhere;
   const homes = inside.length > 0 ? inside : beside;
   throw new CommandError(
     "CONFIG_INVALID",

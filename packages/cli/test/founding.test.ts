@@ -56,7 +56,7 @@ test("a party refuses a file that lacks its key, moves its replica or differs fr
   await site.expectOutput(`${join} @renamed.json`, 3, /not the file that you reviewed/);
   edit("all/cluster.json", "moved.json", (text) => text.replace("{", '{"moved":{"1":["/dns/evil.example/tcp/1"]},'));
   await site.expectOutput(`${join} @moved.json`, 3, /has "moved"/);
-  await site.expectOutput("start --home @a --app @app.mjs", 3, /not the home directory/);
+  await site.expectOutput("start --home @a --app @app.mjs", 3, /not the home directory.*member join/);
 
   await site.ok(`${join} @all/cluster.json`);
   edit("renamed.json", "a/cluster.json", (text) => text);
@@ -86,6 +86,14 @@ test("doctor reaches a running peer, and fails for a readable key", async () => 
   await site.stop();
   chmodSync(site.path("a/admin.key"), 0o644);
   await site.expectOutput("doctor --home @a --timeout 1", 3, /failure +key files .*admin\.key[^]*warning +replica 1/);
+});
+
+test("doctor does not blame the network when a listed cluster has not admitted a joining replica yet", async () => {
+  await found(" --clients listed");
+  await site.start("a");
+  await site.start("b");
+  await site.ok(`member new @c --host 127.0.0.1:${await site.port()} --cluster @all/cluster.json --as 2`);
+  await site.expectOutput("doctor --home @c --timeout 60", 0, /ok +replica 1 .*once a plan admits it/);
 });
 
 test("doctor judges the clock by most of the peers, and Node by the supported versions", () => {

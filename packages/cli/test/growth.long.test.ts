@@ -71,6 +71,14 @@ test.each([
   expect((await site.submit(homeOf(n - 1), 1)).result).toBe(results.length + 1);
 });
 
+test("the second replica of a listed cluster has the state before the step that depends on it", async () => {
+  await site.createCluster({ replicas: 1, clients: "listed" });
+  await site.submit("old", 20);
+  const { apply, started } = await planGrowth(1, 2);
+  await site.expectOutput(apply, 0, /run `snapshot save` first[^]*checked replica 1 .* it has (\d+) of \1 pages/);
+  await started;
+});
+
 test("apply refuses copies of another plan and missing signatures, and resumes after a step", async () => {
   await site.createCluster({ replicas: 1 });
   const { apply, started } = await planGrowth(1, 3);

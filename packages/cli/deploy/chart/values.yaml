@@ -39,6 +39,7 @@ antiAffinity:
 
 expose:
   # With LoadBalancer or NodePort, each replica gets a Service of its own, for peers and clients outside Kubernetes.
+  # NodePort uses the ports of the cluster file, which must then differ and lie between 30000 and 32767.
   type: ""
   annotations: {}
 

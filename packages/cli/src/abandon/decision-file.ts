@@ -1,5 +1,4 @@
 /** Reads and writes the file that carries a decision to abandon an operation from signer to signer. */
-import { readFileSync } from "node:fs";
 import type { ClusterChange } from "@narses/client";
 import { parseAbandonment, type Abandonment } from "@narses/client/internal";
 import { fromHex, toHex, type Digest } from "@narses/core";
@@ -7,6 +6,7 @@ import { writeSynced } from "@narses/storage";
 import * as z from "zod";
 import { signatureList } from "../change/plan-file.ts";
 import { CommandError, EXIT } from "../failure.ts";
+import { readJsonFile } from "../json-file.ts";
 
 const schema = z.strictObject({ clusterId: z.string(), decision: z.string(), signatures: signatureList });
 
@@ -26,7 +26,7 @@ export function readDecision(
     });
   let json: unknown;
   try {
-    json = JSON.parse(readFileSync(file, "utf8").replace(/^\uFEFF/, ""));
+    json = readJsonFile(file);
   } catch (error) {
     throw invalid(error instanceof Error ? error.message : String(error));
   }

@@ -4,7 +4,14 @@
  */
 import { setTimeout as delay } from "node:timers/promises";
 import { replicaId, type ClusterConfig, type ReplicaId, type SigningKey } from "@narses/core";
-import { AUTHENTICATE_CALL, challengeOf, proveAccess, type ClusterChange, type Epochs } from "@narses/client";
+import {
+  ACCESS_DENIED,
+  AUTHENTICATE_CALL,
+  challengeOf,
+  proveAccess,
+  type ClusterChange,
+  type Epochs,
+} from "@narses/client";
 import { createClientTransport, type Tunnels } from "@narses/network";
 import type { Readiness } from "@narses/replica";
 import { decodePayload, encodePayload } from "@narses/wire";
@@ -17,7 +24,12 @@ export type ReadyAnswer = { readonly replica: number } & (
       /** The bounds of how far the replica's clock is ahead of ours. */
       readonly aheadMs: readonly [number, number];
     }
-  | { readonly ready?: undefined; readonly problem: string }
+  | {
+      readonly ready?: undefined;
+      readonly problem: string;
+      /** True if the replica was reached, but does not let the asking key read. */
+      readonly isDenied?: boolean;
+    }
 );
 
 export interface Asker {
@@ -35,7 +47,7 @@ const POLL_MS = 20;
 export const displayText: z.ZodType<string> = z
   .string()
   .transform((text) => text.slice(0, 300).replace(/\p{Cc}.*/su, ""));
-const refusal = z.object({ message: displayText });
+const refusal = z.object({ message: displayText, code: z.unknown().optional() });
 const readiness: z.ZodType<Readiness> = z.object({
   epoch: z.int(),
   wallMs: z.number(),
@@ -108,8 +120,10 @@ export async function openAsker(
       }
       const { value, atMs = 0 } = answers.get(replica) ?? {};
       const { data: ready } = readiness.safeParse(value);
-      if (ready === undefined)
-        return { replica, problem: refusal.safeParse(value).data?.message ?? "its answer cannot be read" };
+      if (ready === undefined) {
+        const { message = "its answer cannot be read", code } = refusal.safeParse(value).data ?? {};
+        return { replica, problem: message, isDenied: code === ACCESS_DENIED || challengeOf(value) !== undefined };
+      }
       return { replica, ready, aheadMs: [ready.wallMs - atMs, ready.wallMs - (sentMs ?? atMs)] };
     },
   };

@@ -1,5 +1,4 @@
 /** Builds the complete next configuration from the options of `cluster plan`. */
-import { readFileSync } from "node:fs";
 import {
   DEFAULT_PARAMETERS,
   epoch,
@@ -12,6 +11,7 @@ import {
 } from "@narses/core";
 import { clientKeysOf, loadMember } from "@narses/replica";
 import { usage } from "../failure.ts";
+import { readJsonFile } from "../json-file.ts";
 import { pair, settingsOf } from "../parameter-settings.ts";
 
 export interface PlanFlags {
@@ -39,7 +39,7 @@ interface Joining {
 async function readJoining(file: string): Promise<Joining> {
   let json: ReplicaInfo;
   try {
-    json = (JSON.parse(readFileSync(file, "utf8").replace(/^\uFEFF/, "")) ?? {}) as ReplicaInfo;
+    json = (readJsonFile(file) ?? {}) as ReplicaInfo;
   } catch (error) {
     throw usage(
       `--member ${file}: ${error instanceof Error ? error.message : String(error)}; \`member new\` writes the file`,

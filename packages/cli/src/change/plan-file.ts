@@ -2,12 +2,12 @@
  * Reads and writes a plan file, which holds the steps of a reconfiguration and the signatures collected so far. The
  * file travels between the signers, and may be reformatted on the way.
  */
-import { readFileSync } from "node:fs";
 import { fromHex, REPLICAS_MAX, toHex, type ClusterConfig, type Digest } from "@narses/core";
 import { changeTo, termsOf, withExpiry, withPredecessor, type ClusterChange } from "@narses/client";
 import { writeSynced } from "@narses/storage";
 import * as z from "zod";
 import { CommandError, EXIT } from "../failure.ts";
+import { readJsonFile } from "../json-file.ts";
 
 export const signatureList: z.ZodType<{ key: string; signature: string }[]> = z.array(
   z.strictObject({ key: z.string().regex(/^[0-9a-f]{64}$/), signature: z.string().regex(/^[0-9a-f]{128}$/) }),
@@ -69,7 +69,7 @@ export async function readPlan(file: string): Promise<Steps> {
     });
   let json: unknown;
   try {
-    json = JSON.parse(readFileSync(file, "utf8").replace(/^\uFEFF/, ""));
+    json = readJsonFile(file);
   } catch (error) {
     throw invalid(error instanceof Error ? error.message : String(error));
   }

@@ -63,6 +63,19 @@ function otherLines(current: ClusterConfig, next: ClusterConfig): readonly strin
   ];
 }
 
+/** Names the consequences that a signer might not expect. */
+function cautionLines(current: ClusterConfig, next: ClusterConfig): readonly string[] {
+  if (current.replicas.length === 1 && next.replicas.length === 2)
+    return ["warning: if replica 1 is lost during this step, the cluster needs a recovery; run `snapshot save` first"];
+  const isLeaving = current.replicas.some(({ id, publicKey }) => next.replicas[id]?.publicKey !== publicKey);
+  if (!isLeaving) return [];
+  const keepsClients = next.clients === "listed" && current.clientKeys.every((key) => next.clientKeys.includes(key));
+  return [
+    "note: a party that leaves keeps its rights within the application, and a new party gets none",
+    ...(keepsClients ? ["note: this step expels no client key; `cluster plan --expel KEY` does that"] : []),
+  ];
+}
+
 /** Describes how many crashed and Byzantine replicas the cluster tolerates. */
 function toleranceText({ replicas: { length: n }, f }: ClusterConfig): string {
   const { strong } = quorums(n, f);
@@ -107,7 +120,7 @@ export const newAdminsText = (missing: number): string =>
 export function planText(current: ClusterConfig, plan: Plan): string {
   const { next } = plan;
   const { have, needed, newcomers, successors } = approvalsOf(current, plan);
-  const lines = [...replicaLines(current, next), ...otherLines(current, next)];
+  const lines = [...replicaLines(current, next), ...otherLines(current, next), ...cautionLines(current, next)];
   return [
     `epoch ${current.epoch} → ${next.epoch}`,
     ...(lines.length === 0 ? ["  nothing changes"] : lines.map((line) => `  ${line}`)),

@@ -71,6 +71,10 @@ export async function runPreflight({ next, preflight }: Plan, options: Preflight
   let answers: readonly ReadyAnswer[];
   try {
     const all = [...new Set([...members, ...unchecked])].sort((a, b) => a - b);
+    for (const replica of all.filter((id) => !members.includes(id)))
+      options.output.note(
+        `waiting up to ${timeoutMs / 1_000} s for replica ${replica} to answer, and then until it has the state`,
+      );
     answers = await Promise.all(all.map((replica) => askUntilFetched(asker, replica, options)));
     refuse(objections(next, answers));
     const timeouts = { connectMs: timeoutMs, answerMs: timeoutMs + DIALLING_MS };
@@ -109,10 +113,6 @@ async function askUntilFetched(
   replica: number,
   { output, timeoutMs, members }: PreflightOptions,
 ): Promise<ReadyAnswer> {
-  if (!members.includes(replica))
-    output.note(
-      `waiting up to ${timeoutMs / 1_000} s for replica ${replica} to answer, and then until it has the state`,
-    );
   const seenDetails = new Set<string>();
   for (let progressedMs = Date.now(); ; await delay(POLL_MS)) {
     const answer = await asker.ask(replica, { connectMs: timeoutMs, answerMs: timeoutMs });

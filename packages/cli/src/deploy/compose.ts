@@ -1,19 +1,11 @@
 /** Writes a Docker Compose file, in which each home is mounted into a container of its own. */
 import { existsSync, statSync } from "node:fs";
 import { isIP } from "node:net";
-import { join, relative, resolve } from "node:path";
+import { isAbsolute, join, resolve } from "node:path";
 import { isLoopbackAddress, type HomeFiles } from "@narses/replica";
 import { usage } from "../failure.ts";
-import {
-  addressesOf,
-  appInImage,
-  imageFiles,
-  imageWarnings,
-  shellWord,
-  socketOf,
-  type Deployment,
-  type Written,
-} from "./deployment.ts";
+import { addressesOf, isInside, settingsIn, shellWord, socketOf, type Deployment, type Written } from "./deployment.ts";
+import { appInImage, imageFiles, imageWarnings } from "./image.ts";
 
 const HOME = "/replica";
 const PASSPHRASE = "/run/secrets/passphrase";
@@ -35,28 +27,31 @@ function usesHostNetwork({ homes }: Deployment): boolean {
   return homes.length === 1 || !hasNames || addresses.some(isLoopbackAddress);
 }
 
+/** Only the home is mounted, and at another path than on the host. */
+function requireSelfContained(home: HomeFiles): void {
+  const { cluster, key, data, marker, adminTokenFile, adminTls = {} } = settingsIn(home);
+  const lost = [cluster, key, data, marker, adminTokenFile, ...Object.values(adminTls as Record<string, unknown>)]
+    .filter((path) => typeof path === "string")
+    .find((path) => isAbsolute(path) || !isInside(HOME, join(HOME, path)));
+  if (lost === undefined) return;
+  const problem = `${join(home.home, "replica.json")} names ${lost}, which the container would not find`;
+  throw usage(`${problem}; keep it inside the home, and name it by a relative path`, "dir");
+}
+
 function serviceOf(deployment: Deployment, home: HomeFiles): readonly string[] {
   const { name, flags, product } = deployment;
-  const outside = [home.keyPath, home.dataDirectory, home.markerDirectory].find((path) =>
-    relative(home.home, path).startsWith(".."),
-  );
-  if (outside !== undefined)
-    throw usage(`${home.home} keeps ${outside} outside itself, but only the home is mounted`, "dir");
+  requireSelfContained(home);
   const isOnHost = usesHostNetwork(deployment);
-  const adminPort = flags.adminPort + (isOnHost ? home.self : 0);
+  // A network of Compose publishes no port, so only its own containers, such as Prometheus, reach the endpoint.
+  const { host, port } =
+    home.admin ??
+    (isOnHost ? { host: "127.0.0.1", port: flags.adminPort + home.self } : { host: "0.0.0.0", port: flags.adminPort });
+  const admin = `${isIP(host) === 6 ? `[${host}]` : host}:${port}`;
   const unlock = flags.passphraseFile === undefined ? [] : ["--passphrase-file", PASSPHRASE];
-  const start = [
-    "start",
-    "--home",
-    HOME,
-    ...appInImage(flags),
-    "--admin",
-    `127.0.0.1:${adminPort}`,
-    "--idle-when-retired",
-  ];
-  // The check runs on loopback inside the container, where the certificate names another host.
+  const start = ["start", "--home", HOME, ...appInImage(flags), "--admin", admin, "--idle-when-retired"];
+  // The check runs inside the container, where the certificate names another host.
   const [scheme, options] = home.adminTls === undefined ? ["http", "{}"] : ["https", "{ rejectUnauthorized: false }"];
-  const probe = `require('${scheme}').get('${scheme}://127.0.0.1:${adminPort}/ready', ${options}, (r) => process.exit(r.statusCode === 200 ? 0 : 1))`;
+  const probe = `require('${scheme}').get('${scheme}://${admin}/ready', ${options}, (r) => process.exit(r.statusCode === 200 ? 0 : 1))`;
   const { uid, gid } = statSync(home.home);
   return [
     `  ${name}-${home.self}:`,
@@ -89,11 +84,12 @@ function clientOf(deployment: Deployment): readonly string[] {
     ...["cluster.json", "admin.key"]
       .filter((file) => existsSync(join(flags.dir, file)))
       .map((file) => bind(join(flags.dir, file), `/cluster/${file}`, true)),
+    ...(flags.passphraseFile === undefined ? [] : [bind(flags.passphraseFile, PASSPHRASE, true)]),
   ];
 }
 
 export function composeFiles(deployment: Deployment): Written {
-  const { name, out, homes, product } = deployment;
+  const { name, out, homes, flags, product } = deployment;
   const lines = [
     `# Written by \`${product.name} deploy compose\`. Never scale a service: two processes with one key can vote twice.`,
     `name: ${name}`,
@@ -108,9 +104,12 @@ export function composeFiles(deployment: Deployment): Written {
     ...clientOf(deployment),
   ];
   const compose = `docker compose --file ${shellWord(join(out, "compose.yaml"))}`;
+  const unlock = flags.passphraseFile === undefined ? "" : ` --passphrase-file ${PASSPHRASE}`;
+  const isRoot = homes.some(({ home }) => statSync(home).uid === 0);
+  const asRoot = "the containers would run as root; give the homes to another user, and run this command again";
   return {
     files: new Map([["compose.yaml", `${lines.join("\n")}\n`], ...imageFiles(deployment)]),
-    commands: [`${compose} up --build --detach`, `${compose} run --rm client status`],
-    warnings: imageWarnings(),
+    commands: [`${compose} up --build --detach`, `${compose} run --rm client status${unlock}`],
+    warnings: [...imageWarnings(), ...(isRoot ? [asRoot] : [])],
   };
 }

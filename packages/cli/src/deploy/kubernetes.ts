@@ -6,15 +6,14 @@ import { isLoopbackAddress, type HomeFiles } from "@narses/replica";
 import { usage } from "../failure.ts";
 import {
   addressesOf,
-  appInImage,
-  imageFiles,
-  imageWarnings,
+  settingsIn,
   shellWord,
   socketOf,
   TEMPLATES,
   type Deployment,
   type Written,
 } from "./deployment.ts";
+import { appInImage, imageFiles, imageWarnings } from "./image.ts";
 
 const CHART = new URL("chart/", TEMPLATES);
 const ALERTS = new URL("../../replica/monitoring/alerts.yml", TEMPLATES);
@@ -50,9 +49,8 @@ function checkHomes({ homes, name, product }: Deployment): void {
 }
 
 function settingsOf(home: HomeFiles): object {
-  const own = JSON.parse(readFileSync(join(home.home, "replica.json"), "utf8")) as object;
   return {
-    ...Object.fromEntries(Object.entries(own).filter(([field]) => !REPLACED.includes(field))),
+    ...Object.fromEntries(Object.entries(settingsIn(home)).filter(([field]) => !REPLACED.includes(field))),
     key: "/secret/replica.key",
     data: "/data",
     marker: "/marker",
@@ -97,8 +95,10 @@ export function kubernetesFiles(deployment: Deployment): Written {
     ...homes.map((home) => [`chart/config/${name}-${home.self}.json`, json(settingsOf(home))] as const),
     ...imageFiles(deployment),
   ]);
+  // Unlike `create` alone, this also updates a Secret when the cluster grows.
+  const apply = "--dry-run=client --output=yaml | kubectl apply --server-side --filename=-";
   const secret = (suffix: string, entries: readonly string[]): string =>
-    `kubectl create secret generic ${name}-${suffix} ${entries.map((entry) => shellWord(`--from-file=${entry}`)).join(" ")}`;
+    `kubectl create secret generic ${name}-${suffix} ${entries.map((entry) => shellWord(`--from-file=${entry}`)).join(" ")} ${apply}`;
   const image = shellWord(flags.image ?? `${name}:latest`);
   const outside = homes.filter(
     (home) => !socketOf(addressesOf(home)[0] ?? "").host.startsWith(`${name}-${home.self}.${name}`),
@@ -116,6 +116,10 @@ export function kubernetesFiles(deployment: Deployment): Written {
     ],
     warnings: [
       ...imageWarnings(),
+      ...(flags.image === undefined ? [`the image ${image} names no registry; pass --image REGISTRY/NAME:TAG`] : []),
+      ...(homes.some(({ adminTls, adminTokenFile }) => (adminTls ?? adminTokenFile) !== undefined)
+        ? ["the pods ignore adminTls and adminTokenFile of replica.json; set admin.tlsSecret and admin.tokenSecret"]
+        : []),
       ...outside.map((home) => {
         const advice = `set expose.type in values.yaml, and lead that address to the Service ${name}-${home.self}`;
         return `replica ${home.self} is reached at ${addressesOf(home)[0]}; ${advice}`;

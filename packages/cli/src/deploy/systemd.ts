@@ -3,7 +3,7 @@ import { realpathSync, statSync } from "node:fs";
 import { join, resolve } from "node:path";
 import type { HomeFiles } from "@narses/replica";
 import { usage } from "../failure.ts";
-import { shellWord, type Deployment, type Written } from "./deployment.ts";
+import { pathsOf, shellWord, type Deployment, type Written } from "./deployment.ts";
 
 /** In every setting, systemd expands what follows a percent sign. A line break cannot be written at all. */
 function setting(text: string): string {
@@ -12,11 +12,10 @@ function setting(text: string): string {
   return text.replaceAll("%", "%%");
 }
 
+const quoted = (text: string): string => `"${setting(text).replace(/["\\]/g, "\\$&")}"`;
+
 /** Quotes one word of a command line, in which systemd also expands variables. */
-const word = (text: string): string =>
-  `"${setting(text)
-    .replace(/["\\]/g, "\\$&")
-    .replaceAll("$", () => "$$")}"`;
+const word = (text: string): string => quoted(text).replaceAll("$", () => "$$");
 
 function commandOf(
   { flags: { app, adminPort, passphraseFile } }: Deployment,
@@ -39,6 +38,7 @@ function unitOf(deployment: Deployment, home: HomeFiles): string {
 Description=Replica ${home.self} of ${name}
 Wants=network-online.target
 After=network-online.target time-sync.target
+RequiresMountsFor=${[resolve(home.home), ...pathsOf(home)].map(quoted).join(" ")}
 StartLimitIntervalSec=0
 
 [Service]

@@ -14,12 +14,13 @@ function isExposed(path: string): boolean {
   return (mode & (uid === process.getuid?.() ? 0o077 : 0o037)) !== 0;
 }
 
-function checkPermissions({ home, keyPath }: HomeFiles): Finding {
+function checkPermissions({ home, keyPath, adminTls, adminTokenFile }: HomeFiles): Finding {
   if (process.platform === "win32") return finding("key files", "ok", "permissions are not checked on Windows");
   const beside = readdirSync(home)
     .filter((name) => name === "admin.key")
     .map((name) => join(home, name));
-  const exposed = [keyPath, ...beside].filter(isExposed);
+  const secrets = [keyPath, ...beside, adminTls?.key, adminTokenFile].filter((path) => path !== undefined);
+  const exposed = secrets.filter(isExposed);
   if (exposed.length === 0) return finding("key files", "ok", "no other user can read them");
   return finding("key files", "failure", `other users can read or change them; run: chmod 600 ${exposed.join(" ")}`);
 }

@@ -16,7 +16,11 @@ export function checkClock(
   const offsets = answers.flatMap((answer) => (answer.ready === undefined ? [] : [provenAheadMs(answer.aheadMs)]));
   const median = offsets.sort((a, b) => a - b)[offsets.length >> 1];
   if (median === undefined)
-    return finding("clock", "warning", "no peer answers, so the clock was not compared; run this again when one does");
+    return finding(
+      "clock",
+      "warning",
+      "no peer has reported its time; run this again when one runs and admits this replica",
+    );
   // Each clock gets half of the tolerance, because two clocks may err in opposite directions.
   const allowedMs = parameters.timestampPrecisionMs / 2;
   if (Math.abs(median) <= allowedMs)
@@ -51,6 +55,10 @@ export async function checkPeers(
   const reached = answers.map((answer) => {
     const check = `replica ${answer.replica}`;
     const at = cluster.replicas[answer.replica]?.addresses.join(", ");
+    if (answer.ready === undefined && answer.isDenied === true)
+      return home.joins && !isMember
+        ? finding(check, "ok", `answers at ${at}, and lets this replica read once a plan admits it`)
+        : finding(check, "warning", `answers at ${at}, but does not let this replica's key read`);
     return answer.ready === undefined
       ? finding(check, "warning", `gives no answer at ${at} (${answer.problem}); ${advice}`)
       : finding(check, "ok", `answers at ${at} with its own key`);

@@ -21,12 +21,15 @@ export const app = defineStateMachine<Add, number, "total", number>({
   },
   query: (_question, { store }) => Number(store.get("total") ?? 0),
 });
+
+/** Generates the operations for the simulator and for \`narses bench\`. */
+export const operation = (random: { int(min: number, max: number): number }): Add => ({ add: random.int(-5, 10) });
 `;
 
 export const TEST = `import assert from "node:assert/strict";
 import { test } from "node:test";
 import { assertSimulation, createTestBench } from "narses/testing";
-import { app } from "./app.ts";
+import { app, operation } from "./app.ts";
 
 // The bench runs the real executor, without a cluster.
 test("the total never falls below zero", async () => {
@@ -40,7 +43,7 @@ test("the total never falls below zero", async () => {
 test("the replicas agree under faults", async () => {
   await assertSimulation(app, {
     seeds: 3,
-    operation: (random) => ({ add: random.int(-5, 10) }),
+    operation,
     invariant: (store) => Number(store.get("total") ?? 0) >= 0,
   });
 });

@@ -1,8 +1,9 @@
 /** Reads and writes a state receipt as one small JSON document. Verification trusts only the `receipt` bytes. */
-import { readFileSync, statSync } from "node:fs";
+import { statSync } from "node:fs";
 import type { StaleAnswer } from "@narses/client";
 import type { ClusterConfig } from "@narses/core";
 import { CommandError, EXIT } from "../failure.ts";
+import { readJsonFile } from "../json-file.ts";
 import { writeNewFile } from "./new-file.ts";
 
 const TYPE = "narses-state-receipt";
@@ -31,7 +32,7 @@ export function readStateReceipt(file: string): Uint8Array {
   if (statSync(file).size > STATE_FILE_BYTES_MAX) throw unreadable(`is larger than ${STATE_FILE_BYTES_MAX} bytes`);
   let value: { type?: unknown; version?: unknown; receipt?: unknown };
   try {
-    value = (JSON.parse(readFileSync(file, "utf8")) ?? {}) as typeof value;
+    value = (readJsonFile(file) ?? {}) as typeof value;
   } catch {
     throw unreadable("is not JSON; the file is damaged or is not a state proof");
   }

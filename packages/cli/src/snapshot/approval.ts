@@ -2,17 +2,16 @@
  * Says what is known about the approval of a recovered cluster. Anybody can write a cluster file that names a
  * predecessor, and only the predecessor's file can show who may approve it. So nothing here ever reports an approval.
  */
-import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import type { Product } from "../product.ts";
+import { readJsonFile } from "../json-file.ts";
 
 /** "unsigned" means that the `recovery.json` beside the cluster file has no signature. */
 export type Approval = "unsigned" | "unchecked";
 
 export function approvalBeside(clusterFile: string): Approval {
   try {
-    const text = readFileSync(join(dirname(clusterFile), "recovery.json"), "utf8");
-    const { signatures } = JSON.parse(text) as { readonly signatures: object };
+    const { signatures } = readJsonFile(join(dirname(clusterFile), "recovery.json")) as { readonly signatures: object };
     return Object.keys(signatures).length === 0 ? "unsigned" : "unchecked";
   } catch {
     return "unchecked"; // `recover verify` explains a missing or damaged file.

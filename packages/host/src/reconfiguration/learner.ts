@@ -73,7 +73,7 @@ export class Learner {
       this.learning = refused
         ? {
             phase: "refused",
-            detail: "the replicas refuse to send it a snapshot, so it fetches the state when its epoch begins",
+            detail: "the replicas have no checkpoint yet or serve none, so it fetches the state when its epoch begins",
           }
         : { phase: "fetching", detail };
       await pause(LEARN_REST_MS, signal);

@@ -26,7 +26,7 @@ spec:
     statefulset.kubernetes.io/pod-name: {{ $.Values.name }}-{{ .id }}
   ports:
     {{- range .ports }}
-    - { name: tcp-{{ . }}, port: {{ . }} }
+    - { name: tcp-{{ . }}, port: {{ . }}{{ if eq $.Values.expose.type "NodePort" }}, nodePort: {{ . }}{{ end }} }
     {{- end }}
 {{- end }}
 {{- end }}
