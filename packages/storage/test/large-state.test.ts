@@ -65,6 +65,16 @@ describe("pages that are written early", () => {
     await expectDurable(await open(directory), root);
   });
 
+  test("do not occur while the whole state fits into the cache", async () => {
+    const backend = await openLevelBackend({ directory: temporaryDirectory() });
+    const state = await openStateOver(OPTIONS, backend);
+    onTestFinished(() => state.close());
+    const writes = vi.spyOn(backend, "write");
+    await write(state, 180, 3_000);
+    await state.checkpoint(seqNum(1));
+    expect(writes).toHaveBeenCalledOnce();
+  });
+
   test("are undone by a restart, even if that restart is interrupted", async () => {
     const { directory, root } = await withEarlyWrites();
     const backend = await openLevelBackend({ directory });

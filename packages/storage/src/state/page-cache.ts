@@ -46,6 +46,11 @@ export class PageCache {
     return this.#dirtyBytes;
   }
 
+  /** True if the clean and the dirty pages together take more than the limit. */
+  get isFull(): boolean {
+    return this.#cleanBytes + this.#dirtyBytes > this.#bytesMax;
+  }
+
   /** Returns whether the page is in memory, and marks it as used if so. */
   use(bucket: number): boolean {
     const marks = this.#marks[bucket] ?? 0;

@@ -36,7 +36,10 @@ import type { StateOptions } from "./options.ts";
 export const CACHE_BYTES_DEFAULT: number = 64 << 20;
 /** The smallest cache that a replica or a mirror accepts. It catches a size that was given in megabytes. */
 export const CACHE_BYTES_MIN: number = 1 << 20;
-/** Changed pages are written early once they take this share of the size of the cache. */
+/**
+ * Changed pages are written early once they take this share of a cache that is full. In a cache with room, an early
+ * write would free no memory, and the pages would only be hashed and written more often.
+ */
 const CHANGED_SHARE = 1 / 4;
 /** The most keys that one call of `keys` returns. */
 export const KEYS_LIMIT_MAX = 65_536;
@@ -214,7 +217,7 @@ class State implements AuthenticatedState {
 
   writeEarly(): Promise<void> | undefined {
     if (this.#backend.undoPages === undefined || this.#switching) return undefined;
-    if (this.#cache.dirtyBytes <= CHANGED_SHARE * this.#cacheBytes) return undefined;
+    if (!this.#cache.isFull || this.#cache.dirtyBytes <= CHANGED_SHARE * this.#cacheBytes) return undefined;
     if (this.#writer.isBusy) return this.#writer.idle();
     this.root();
     const changes = this.#takeChanges();
