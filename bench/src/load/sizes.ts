@@ -94,7 +94,7 @@ async function compare(stages: readonly (readonly [Row["mode"], Stage])[], optio
   return rows;
 }
 
-function tableOf(rows: readonly Row[]): Table {
+function tableOf(rows: readonly Row[], failures: readonly string[]): Table {
   const ratiosOf = ({ n, usages }: Row): number[] => {
     const plain = rows.find((row) => row.n === n && row.mode === "plain") as Row;
     return usages.map((usage, round) => replicasMs(usage) / replicasMs(plain.usages[round] as Usage));
@@ -123,7 +123,10 @@ function tableOf(rows: readonly Row[]): Table {
       const spread = [median(ratios), Math.min(...ratios), Math.max(...ratios)];
       return [n, mode, messages, cpuOf(row), cpuOf(row) / n, mainThreadMs, ...spread, viewChanges, pauseMs];
     }),
-    note: "Messages are per batch, with those that answer a STATUS. The pause follows kill -9 of the primary.",
+    note: [
+      "Messages are per batch, with those that answer a STATUS. The pause follows kill -9 of the primary.",
+      ...failures,
+    ].join(" "),
   };
 }
 
@@ -166,8 +169,24 @@ async function rowsOf(n: number, options: BenchOptions): Promise<readonly Row[]>
 
 export async function sizes(options: BenchOptions): Promise<Measured> {
   const rows: Row[] = [];
-  for (const n of planOf(options).sizes) rows.push(...(await rowsOf(n, options)));
+  const failures: string[] = [];
+  for (const n of planOf(options).sizes) {
+    try {
+      rows.push(...(await rowsOf(n, options)));
+    } catch (error) {
+      // A size that is too large for the machine must not cost the figures of the smaller ones.
+      if (rows.length === 0) throw error;
+      const failure = `The run with n = ${n} failed: ${String(error).slice(0, 300)}`;
+      failures.push(failure);
+      options.progress(failure);
+    }
+  }
   const cpu = (row: Row): Metric => ({ value: cpuOf(row), unit: "ms", kind: "cpu", better: "lower" });
   const metrics = Object.fromEntries(rows.map((row) => [`n = ${row.n}, ${row.mode}, CPU`, cpu(row)]));
-  return { summary: [tableOf(rows)], sections: [{ title: "Plot", plots: [plotOf(rows)] }], targets: [], metrics };
+  return {
+    summary: [tableOf(rows, failures)],
+    sections: [{ title: "Plot", plots: [plotOf(rows)] }],
+    targets: [],
+    metrics,
+  };
 }

@@ -4,6 +4,7 @@
  */
 import { rmSync } from "node:fs";
 import { join } from "node:path";
+import { setTimeout as delay } from "node:timers/promises";
 import type { EngineName, Parameters } from "@narses/core";
 import { createHomes, type Homes } from "./homes.ts";
 import { Child } from "./ipc.ts";
@@ -15,6 +16,9 @@ import { mainThreadUs, protocolMessages, type ReplicaSample, type Sample } from 
 import { REPLICA_BUNDLE, type Variant } from "./variant.ts";
 
 const WARM_UP_STEP_MS = 1_000;
+/** For each replica, the longest wait for all connections between replicas, and the pause between two looks. */
+const MESH_MS = 4_000;
+const MESH_POLL_MS = 25;
 
 export interface StageOptions {
   readonly program: Program;
@@ -98,6 +102,7 @@ export class Stage {
     const stage = new Stage(options, await createHomes(n, parameters, engine, options.relay));
     try {
       await Promise.all([stage.load, ...stage.replicas].map((child) => child.ready));
+      await stage.#untilMeshed();
       await stage.load.call("open", { cluster: stage.homes.cluster, clients, bundlesInFlight } satisfies OpenRequest);
       return stage;
     } catch (error) {
@@ -146,6 +151,18 @@ export class Stage {
 
   get #running(): readonly Child[] {
     return this.replicas.filter((replica) => replica.running);
+  }
+
+  /** A large cluster needs thousands of handshakes. They would make the client time out, and distort a measurement. */
+  async #untilMeshed(): Promise<void> {
+    const endMs = performance.now() + MESH_MS * this.n;
+    for (const replica of this.replicas) {
+      while (performance.now() < endMs) {
+        const { status } = await replica.call<ReplicaSample>("sample");
+        if (status.peers.every(({ connected }) => connected)) break;
+        await delay(MESH_POLL_MS * this.n);
+      }
+    }
   }
 
   async #sample(): Promise<Samples> {
