@@ -131,7 +131,7 @@ export const SECTIONS: readonly Section[] = [
   {
     title: "Performance",
     folder: "performance",
-    pages: ["figures", "your-application", "services", "method", "message-complexity"],
+    pages: ["figures", "speed-options", "your-application", "services", "method", "message-complexity"],
   },
   {
     title: "Reference",

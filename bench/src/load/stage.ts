@@ -153,7 +153,7 @@ export class Stage {
     return this.replicas.filter((replica) => replica.running);
   }
 
-  /** A large cluster needs thousands of handshakes. They would make the client time out, and distort a measurement. */
+  /** A large cluster needs thousands of handshakes, which would distort a measurement. */
   async #untilMeshed(): Promise<void> {
     const endMs = performance.now() + MESH_MS * this.n;
     for (const replica of this.replicas) {
