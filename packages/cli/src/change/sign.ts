@@ -79,7 +79,6 @@ export async function sign(
     return { ...step, change: signChange(clusterId, change, key), preflight: signChange(clusterId, preflight, key) };
   }) as [Plan, ...Plan[]];
   writePlan(file, signed);
-  context.output.note(`${file} now has the signature of your key ${signer}`);
   return report(context, file, openSteps(file, signed, epochs), product);
 }
 
