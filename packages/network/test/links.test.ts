@@ -288,7 +288,7 @@ it("flush writes what is queued at once, and what is sent after it follows", asy
 });
 
 it("an address that never answers leaves dial time for the later addresses", async () => {
-  const silent = createServer();
+  const silent = createServer((socket) => socket.on("error", () => undefined));
   await new Promise<void>((resolve) => silent.listen(0, "127.0.0.1", resolve));
   const { port } = silent.address() as { port: number };
   const cluster = await clusterOf(await reservePorts(4));

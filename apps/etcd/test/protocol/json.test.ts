@@ -10,8 +10,13 @@ import { bytes, stubServer } from "./stub-server.ts";
 
 async function ask(url: string, body?: string, headers: Record<string, string> = {}): Promise<[number, string]> {
   const sent = request(url, { method: body === undefined ? "GET" : "POST", headers }).end(body);
-  const [response] = (await once(sent, "response")) as [IncomingMessage];
-  return [response.statusCode ?? 0, await text(response)];
+  const answered = once(sent, "response").then(async (received): Promise<[number, string]> => {
+    const [response] = received as [IncomingMessage];
+    return [response.statusCode ?? 0, await text(response)];
+  });
+  // A refusal arrives before a large body has been sent. The upload must not outlive the test's server.
+  const [answer] = await Promise.all([answered, once(sent, "close")]);
+  return answer;
 }
 
 test("every method has a route of its own", () => {
