@@ -130,3 +130,48 @@ test.each([true, false])("a relayed certificate decides a slot only in linear mo
   stage.pass();
   expect(stage.executed(1)).toEqual(linear ? [1] : []);
 });
+
+describe("the slots that a new view carries over", () => {
+  /** Replaces the primary, and stops the clocks as soon as view 1 has begun. Returns the messages that were sent. */
+  function failOver(stage: Recorded, isLost: (envelope: Envelope) => boolean = () => false) {
+    const sent: Envelope["message"][] = [];
+    const backups = stage.ids.slice(1);
+    const bundle = stage.makeBundle();
+    stage.crash(0);
+    for (const id of backups) stage.request(id, bundle);
+    for (let tick = 0; tick < 1_000 && !sent.some(({ type }) => type === "new-view"); tick++) {
+      for (const id of backups) stage.tick(id);
+      stage.pass((envelope) => {
+        sent.push(envelope.message);
+        return !isLost(envelope);
+      });
+      stage.drop();
+    }
+    return sent;
+  }
+
+  test("need no relayed certificates, and the new primary is not blamed for that", () => {
+    const stage = stageOf(4);
+    orderSlowly(stage, 20, () => false);
+    const relayed = failOver(stage).flatMap((message) =>
+      message.type === "prepared" ? [message.certificate.prePrepare.body.seq] : [],
+    );
+    expect(new Set(relayed)).toEqual(new Set([21]));
+    for (let tick = 0; tick < 200; tick++) {
+      for (const id of [1, 2, 3]) stage.tick(id);
+      stage.pass();
+    }
+    expect([stage.executed(3).length, stage.shell(3).status().view]).toEqual([21, 1]);
+  });
+
+  test("are decided at once by the backups, even if the new primary had already decided them", () => {
+    const stage = stageOf(4);
+    stage.pass();
+    stage.request(0, stage.makeBundle());
+    stage.pass(({ to, message }) => message.type !== "committed" || to === 1);
+    stage.drop();
+    const isOldVote = ({ message }: Envelope) => message.type === "votes" && message.signed.body.votes[0]?.view === 0;
+    failOver(stage, (envelope) => envelope.message.type === "decision" || isOldVote(envelope));
+    expect(stage.executed(3)).toEqual([1, 2]);
+  });
+});

@@ -7,8 +7,11 @@
  * A primary may hold certificates back. The slot then still completes, because peers answer each STATUS with their own
  * votes. A backup that completes a phase in this way is owed the certificate. If too many never come, it suspects the
  * primary.
+ *
+ * The slots that a NEW-VIEW carries over are the exception: their votes go to everybody. One frame holds the votes for
+ * many of them, and a certificate for each slot would repeat those frames each time.
  */
-import type { CommitCertificate, PreparedCertificate, SeqNum, Vote } from "@narses/core";
+import type { CommitCertificate, PreparedCertificate, SeqNum, Signed, Vote, Votes } from "@narses/core";
 import type { Slot, Suspicion } from "./records.ts";
 import { emit, isPrimary, n, primary, type Replica } from "./state.ts";
 import { scaled } from "./synchroniser.ts";
@@ -23,6 +26,14 @@ const FORGIVE_TIMEOUTS = 4;
 type Phase = Vote["phase"];
 
 export const isLinear = (r: Replica): boolean => r.config.parameters.linear === true;
+
+const isCollected = (r: Replica, { seq }: Slot): boolean => isLinear(r) && n(r) > 1 && seq > r.newViewMaxSeq;
+
+/** Call this with each of this replica's own vote frames, which the runtime has sent only to the primary. */
+export function spreadCarriedVotes(r: Replica, signed: Signed<Votes>): void {
+  if (isLinear(r) && signed.body.votes.some(({ view, seq }) => view === r.view && seq <= r.newViewMaxSeq))
+    emit(r, { type: "send", to: "all", message: { type: "votes", signed } });
+}
 
 const nameOf = (phase: Phase, seq: SeqNum): string => `${phase} ${seq}`;
 
@@ -48,14 +59,14 @@ function expectRelay(r: Replica, phase: Phase, { seq, proposal }: Slot): void {
 
 /** Call this when a slot has become prepared in the current view. */
 export function afterPrepared(r: Replica, slot: Slot, certificate: PreparedCertificate): void {
-  if (!isLinear(r) || n(r) === 1) return;
+  if (!isCollected(r, slot)) return;
   if (isPrimary(r)) emit(r, { type: "send", to: "all", message: { type: "prepared", certificate } });
   else if (certificate.prepares !== slot.relayed?.prepares) expectRelay(r, "prepare", slot);
 }
 
 /** Call this when a slot has been decided by anything but a relayed certificate. */
 export function afterDecided(r: Replica, slot: Slot, certificate: CommitCertificate): void {
-  if (!isLinear(r) || n(r) === 1 || certificate.view !== r.view || slot.proposal?.view !== r.view) return;
+  if (!isCollected(r, slot) || certificate.view !== r.view || slot.proposal?.view !== r.view) return;
   if (isPrimary(r)) emit(r, { type: "send", to: "all", message: { type: "committed", certificate } });
   else expectRelay(r, "commit", slot);
 }

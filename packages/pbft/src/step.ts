@@ -20,6 +20,7 @@ import type {
 } from "@narses/core";
 import { assert, assertNever, view } from "@narses/core";
 import { onCheckpoint, onCheckpointed, onStableProof } from "./checkpoint.ts";
+import { spreadCarriedVotes } from "./collector.ts";
 import { describe } from "./describe.ts";
 import { onDue } from "./due.ts";
 import { onLastSlot } from "./epoch.ts";
@@ -159,8 +160,11 @@ function onOwn(r: Replica, signed: OwnMessage): void {
   switch (body.type) {
     case "pre-prepare":
       return onOwnPrePrepare(r, { body, bytes: signed.bytes });
-    case "votes":
-      return onVotes(r, r.self, { body, bytes: signed.bytes });
+    case "votes": {
+      const frame = { body, bytes: signed.bytes };
+      spreadCarriedVotes(r, frame);
+      return onVotes(r, r.self, frame);
+    }
     case "checkpoint":
       return onCheckpoint(r, r.self, { body, bytes: signed.bytes });
     case "view-change":
