@@ -107,6 +107,8 @@ export interface Peer {
   /** The tick at which the peer's last STATUS arrived. */
   claimedTick: number;
   lastAnswerTick: number;
+  /** How often the peer was answered while it lacked the current view (see view-answers.ts). */
+  viewAnswers: number;
   /**
    * The first decided slot in the last answer to this peer, and the tick of that answer. It keeps decisions that are
    * still in flight from being resent at once.

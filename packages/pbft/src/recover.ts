@@ -30,6 +30,7 @@ export function freshReplica(config: EngineConfig, tools: EngineTools, recovered
       claimedStable: seqNum(0),
       claimedTick: NEVER,
       lastAnswerTick: NEVER,
+      viewAnswers: 0,
       lastDecisions: undefined,
       lastStatusTick: NEVER,
       viewRequest: undefined,

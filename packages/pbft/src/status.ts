@@ -14,6 +14,7 @@ import { relayOldest } from "./request.ts";
 import { hasPayload, slotsAscending } from "./slots.ts";
 import { coveredSeq, emit, isPrimary, n, primary, type Replica, slotsOpen, weak } from "./state.ts";
 import { oldestPendingTick } from "./suspicion.ts";
+import { answerView } from "./view-answers.ts";
 
 /** The most decided slots sent in one answer. */
 export const DECISIONS_PER_ANSWER_MAX = 64;
@@ -189,7 +190,7 @@ export function onStatus(r: Replica, from: ReplicaId, status: Status): void {
   if (r.tick - peer.lastAnswerTick < r.config.parameters.statusIntervalTicks / 2) return;
   peer.lastAnswerTick = r.tick;
   const before = r.out.length;
-  answerView(r, from, status);
+  answerView(r, from, peer, status);
   answerCheckpoints(r, from, status);
   if (status.executedSeq < r.executed) answerDecisions(r, from, status);
   answerSlots(r, from, status);
@@ -203,25 +204,6 @@ export function onStatus(r: Replica, from: ReplicaId, status: Status): void {
 }
 
 const send = (r: Replica, to: ReplicaId, message: PeerMessage): void => emit(r, { type: "send", to, message });
-
-/**
- * Sends the NEW-VIEW to a peer that is waiting for it or is in an older view. While no NEW-VIEW is installed, it sends
- * the VIEW-CHANGEs that the peer lacks, including those of other replicas.
- */
-function answerView(r: Replica, from: ReplicaId, status: Status): void {
-  if (r.active) {
-    const lacks = status.view < r.view || (status.view === r.view && !status.active);
-    if (lacks && r.newView !== undefined) send(r, from, { type: "new-view", signed: r.newView });
-    return;
-  }
-  if (status.view > r.view || (status.view === r.view && status.active)) return;
-  for (const sender of [...r.viewChanges.keys()].sort((a, b) => a - b)) {
-    const vc = r.viewChanges.get(sender);
-    if (vc === undefined || vc.body.view < r.view) continue;
-    const held = status.view === r.view && ((status.viewChanges[sender >> 3] ?? 0) & (1 << (sender & 7))) !== 0;
-    if (!held && sender !== from) send(r, from, { type: "view-change", signed: vc });
-  }
-}
 
 /**
  * Sends the highest checkpoint proof and this replica's own CHECKPOINTs above it. Otherwise lost CHECKPOINTs could

@@ -313,7 +313,7 @@ export const PHASE_MUTATIONS: readonly Mutation[] = [
     name: "STATUS is not answered with VIEW-CHANGEs",
     seedsMax: 200,
     faults: ["network", "all"],
-    edits: [edit("pbft/src/status.ts", "if (!held && sender !== from) send", "if (!held && sender < 0) send")],
+    edits: [edit("pbft/src/view-answers.ts", "!isHeld && sender !== to", "!isHeld && sender < 0")],
   },
   {
     // With the smallest window and one replica that sends no CHECKPOINTs, a few lost messages fill every log.
