@@ -24,6 +24,7 @@ export interface Flags {
   readonly quick: boolean;
   readonly tiny: boolean;
   readonly orders?: string;
+  readonly n?: readonly number[];
   readonly baseline?: string;
   readonly baselineNode?: string;
 }

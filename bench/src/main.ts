@@ -6,6 +6,7 @@
  *   pnpm bench latency [--quick]        percentiles under fixed load, failures, start-up
  *   pnpm bench targets [--readme]       the target table in one run, beside etcd and CometBFT, about ten minutes
  *   pnpm bench ratios [--baseline DIR]  ratios to etcd, CometBFT and an earlier release, and what each change gains
+ *   pnpm bench sizes [--n 4,16,64]      plain PBFT and linear mode as the cluster grows
  *   pnpm bench ledger [--quick]         a bank's standing orders, imported into the ledger
  *   pnpm bench mirrors [--quick]        CPU per read from a mirror, and what mirrors cost a replica
  *   pnpm bench state [--quick]          CPU, memory, pauses and disk space of a replica whose state grows to 1 GB
@@ -15,6 +16,7 @@
  */
 import { cpSync, rmSync } from "node:fs";
 import { join, relative, resolve } from "node:path";
+import { REPLICAS_MAX } from "@narses/core";
 import { Command, InvalidArgumentError } from "commander";
 import { BENCHMARKS, RESULTS, runAll, runBenchmark, WHOLE, type Flags, type RunOptions } from "./benchmarks.ts";
 import { compare } from "./compare.ts";
@@ -41,6 +43,12 @@ function ordersFile(file: string): string {
   }
 }
 
+function clusterSizes(text: string): readonly number[] {
+  const sizes = text.split(",").map(Number);
+  if (sizes.every((n) => Number.isInteger(n) && n >= 4 && n <= REPLICAS_MAX)) return [...new Set(sizes)];
+  throw new InvalidArgumentError(`Give numbers from 4 to ${REPLICAS_MAX}, such as 4,16,64.`);
+}
+
 for (const benchmark of BENCHMARKS) {
   const command = lengths(program.command(benchmark.name).description(benchmark.title))
     .option("--out <directory>", "the directory for the report (default: bench/results/<time>-<name>)")
@@ -58,6 +66,8 @@ for (const benchmark of BENCHMARKS) {
     command
       .option("--baseline <directory>", "a checkout of the release to compare with", (path) => resolve(path))
       .option("--baseline-node <program>", "the Node program for that release (default: this one)");
+  if (benchmark.name === "sizes")
+    command.option("--n <sizes>", "the numbers of replicas (default: 4,7,16,31,64)", clusterSizes);
   if (benchmark.name === "targets") command.option("--readme", "write the result tables into bench/results/README.md");
 }
 lengths(program.command("all").description(`Runs ${WHOLE.map(({ name }) => name).join(", ")} in sequence`))

@@ -122,9 +122,9 @@ describe("benchmarks", () => {
   });
 
   test("sizes measures both modes of PBFT in real processes", async () => {
-    await bench("sizes", "--tiny", "--out", join(directory, "sizes"));
+    await bench("sizes", "--tiny", "--n", "5", "--out", join(directory, "sizes"));
     const { metrics } = stored("sizes");
-    for (const mode of ["plain", "linear"]) expect(metrics[`n = 4, ${mode}, CPU`]?.value).toBeGreaterThan(0);
+    for (const mode of ["plain", "linear"]) expect(metrics[`n = 5, ${mode}, CPU`]?.value).toBeGreaterThan(0);
   });
 
   test("ratios measures every load with and without the parameters", async () => {

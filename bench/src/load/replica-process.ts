@@ -6,10 +6,17 @@ import { createPinoLogger, startReplica, tuneProcess } from "@narses/replica";
 import { benchApp } from "../app.ts";
 import { serve } from "./ipc.ts";
 import { sampleProcess } from "./sample.ts";
+import { slowTimeDown } from "./slow-time.ts";
+import { SLOWDOWN } from "./variant.ts";
 
 tuneProcess(); // A daemon applies the same tuning.
 const [home = "."] = process.argv.slice(2);
-const replica = await startReplica({ home, app: benchApp, logger: createPinoLogger({ level: "error" }) });
+const replica = await startReplica({
+  home,
+  app: benchApp,
+  logger: createPinoLogger({ level: "error" }),
+  ...slowTimeDown(Number(process.env[SLOWDOWN] ?? 1)),
+});
 void replica.stopped.then((error) => {
   if (error !== undefined) process.exit(1);
 });

@@ -3,17 +3,18 @@
  * turns, so a change in the machine's load affects them alike. Large clusters run one after the other instead.
  */
 import { availableParallelism } from "node:os";
-import { setTimeout as delay } from "node:timers/promises";
-import { DEFAULT_PARAMETERS, NarsesError, type Parameters } from "@narses/core";
+import { DEFAULT_PARAMETERS, NarsesError } from "@narses/core";
 import { colour, lines, logAxis } from "../report/encodings.ts";
 import { figure, median, type Metric, type Plot, type Table } from "../result.ts";
 import { STAGE_SECONDS, withStage, type BenchOptions, type Measured } from "./shapes.ts";
 import { Stage, type Usage } from "./stage.ts";
+import { SLOWDOWN, type Variant } from "./variant.ts";
 
-const LOAD = { arrival: { type: "closed", inFlight: 1 }, unit: 1, payloadBytes: 128, timeoutMs: 120_000 } as const;
-const KILL_AFTER_MS = 500;
-/** Above this size, an idle cluster takes too much of the machine from the one that is measured. */
-const TURNS_REPLICAS_MAX = 16;
+const LOAD = { arrival: { type: "closed", inFlight: 1 }, unit: 1, payloadBytes: 128, timeoutMs: 300_000 } as const;
+/** Above this size, two clusters at once would need more than 12 GB of memory. */
+const TURNS_REPLICAS_MAX = 31;
+/** The estimated time of the failover test, divided by n². */
+const FAILOVER_SECONDS = 0.025;
 const MODES = ["plain", "linear"] as const;
 
 interface Plan {
@@ -21,7 +22,6 @@ interface Plan {
   readonly warmUpMs: number;
   readonly measureMs: number;
   readonly rounds: number;
-  readonly failoverMs: number;
 }
 
 interface Row {
@@ -31,49 +31,54 @@ interface Row {
   readonly pauseMs: number;
 }
 
-function planOf({ quick, tiny }: Pick<BenchOptions, "quick" | "tiny">): Plan {
-  if (tiny) return { sizes: [4], warmUpMs: 200, measureMs: 400, rounds: 1, failoverMs: 1_000 };
-  if (quick) return { sizes: [4, 7, 16], warmUpMs: 4_000, measureMs: 1_500, rounds: 3, failoverMs: 2_000 };
-  return { sizes: [4, 7, 16, 31, 64], warmUpMs: 12_000, measureMs: 3_000, rounds: 3, failoverMs: 3_000 };
+interface SizeFlags extends Pick<BenchOptions, "quick" | "tiny"> {
+  readonly n?: readonly number[];
 }
 
-export function sizesSeconds(options: Pick<BenchOptions, "quick" | "tiny">): number {
-  const { sizes, warmUpMs, measureMs, rounds, failoverMs } = planOf(options);
-  const loadSeconds = (warmUpMs + rounds * measureMs + failoverMs) / 1_000;
-  return sizes.reduce((sum, n) => sum + MODES.length * ((STAGE_SECONDS * n) / 4 + loadSeconds), 0);
+function planOf({ quick, tiny, n }: SizeFlags): Plan {
+  if (tiny) return { sizes: n ?? [4], warmUpMs: 200, measureMs: 400, rounds: 1 };
+  if (quick) return { sizes: n ?? [4, 7, 16], warmUpMs: 4_000, measureMs: 1_500, rounds: 3 };
+  return { sizes: n ?? [4, 7, 16, 31, 64], warmUpMs: 12_000, measureMs: 3_000, rounds: 5 };
+}
+
+export function sizesSeconds(options: SizeFlags): number {
+  const { sizes, warmUpMs, measureMs, rounds } = planOf(options);
+  const loadSeconds = (warmUpMs + rounds * measureMs) / 1_000;
+  return sizes.reduce(
+    (sum, n) => sum + MODES.length * ((STAGE_SECONDS * n) / 4 + loadSeconds + FAILOVER_SECONDS * n ** 2),
+    0,
+  );
 }
 
 /** One CPU second per 100,000 operations is 0.01 ms per operation. */
 const replicasMs = ({ cpuPer100k, clientCpuPer100k }: Usage): number => (cpuPer100k - clientCpuPer100k) / 100;
 const cpuOf = ({ usages }: Row): number => median(usages.map(replicasMs));
 
-/**
- * Stretches the timeouts by the number of replicas that share a core. With the defaults, a slot of a large cluster takes
- * longer than a request may, and the run would measure view changes. A lost connection is noticed as quickly as ever.
- */
-function timeoutsFor(n: number): Partial<Parameters> {
+/** Slows time down by the number of replicas that share a core. A lost connection is noticed about as soon as ever. */
+function variantOf(n: number, mode: Row["mode"]): Variant {
   const factor = Math.max(1, Math.floor(n / availableParallelism()));
-  const names = [
-    "requestTimeoutTicks",
-    "viewChangeTimeoutTicks",
-    "statusIntervalTicks",
-    "proposalDelayTicksMax",
-  ] as const;
-  return Object.fromEntries(names.map((name) => [name, factor * DEFAULT_PARAMETERS[name]]));
+  const disconnectTimeoutTicks = Math.ceil(DEFAULT_PARAMETERS.disconnectTimeoutTicks / factor);
+  return { env: { [SLOWDOWN]: String(factor) }, parameters: { disconnectTimeoutTicks, linear: mode === "linear" } };
 }
 
-/** Returns the longest time without an answer, or NaN if an answer never came. */
-async function pauseAfterKill(stage: Stage, durationMs: number): Promise<number> {
-  const primary = await stage.primary();
-  const running = stage.run({ ...LOAD, durationMs });
-  await delay(KILL_AFTER_MS);
-  await stage.replicas[primary]?.kill("SIGKILL");
-  const { failed, longestGapMs } = await running;
-  return failed > 0 ? NaN : longestGapMs;
+/** A view change grows with the slots since the last checkpoint, so every cluster fails halfway to its next one. */
+async function pauseAfterKill(stage: Stage): Promise<number> {
+  const { checkpointInterval } = DEFAULT_PARAMETERS;
+  const isHalfway = (slots: number): boolean => Math.abs((slots % checkpointInterval) - checkpointInterval / 2) <= 1;
+  while (!isHalfway(await stage.slotsExecuted())) await latencyOfOne(stage);
+  await stage.replicas[await stage.primary()]?.kill("SIGKILL");
+  return latencyOfOne(stage);
+}
+
+async function latencyOfOne(stage: Stage): Promise<number> {
+  const { operations, failed, firstFailure, longestGapMs } = await stage.run({ ...LOAD, durationMs: 1 });
+  if (failed > 0) throw new NarsesError("CALL_FAILED", `n = ${stage.n}: ${String(firstFailure)}`);
+  // So short a run may end before it has sent anything.
+  return operations === 0 ? latencyOfOne(stage) : longestGapMs;
 }
 
 async function compare(stages: readonly (readonly [Row["mode"], Stage])[], options: BenchOptions): Promise<Row[]> {
-  const { warmUpMs, measureMs, rounds, failoverMs } = planOf(options);
+  const { warmUpMs, measureMs, rounds } = planOf(options);
   const runs = stages.map(([mode, stage]) => ({ stage, mode, usages: [] as Usage[] }));
   for (let round = 0; round <= rounds; round++) {
     for (const { stage, mode, usages } of runs) {
@@ -88,7 +93,8 @@ async function compare(stages: readonly (readonly [Row["mode"], Stage])[], optio
   }
   const rows: Row[] = [];
   for (const { stage, mode, usages } of runs) {
-    rows.push({ n: stage.n, mode, usages, pauseMs: await pauseAfterKill(stage, failoverMs) });
+    options.progress(`n = ${stage.n}, ${mode}: replacing the primary`);
+    rows.push({ n: stage.n, mode, usages, pauseMs: await pauseAfterKill(stage) });
     await stage.close(); // Its survivors would otherwise compete with the next view change.
   }
   return rows;
@@ -124,7 +130,7 @@ function tableOf(rows: readonly Row[], failures: readonly string[]): Table {
       return [n, mode, messages, cpuOf(row), cpuOf(row) / n, mainThreadMs, ...spread, viewChanges, pauseMs];
     }),
     note: [
-      "Messages are per batch, with those that answer a STATUS. The pause follows kill -9 of the primary.",
+      "Messages are per batch, with those that answer a STATUS. The pause follows kill -9 of the primary, halfway between two checkpoints.",
       ...failures,
     ].join(" "),
   };
@@ -146,8 +152,8 @@ function plotOf(rows: readonly Row[]): Plot {
 
 async function rowsOf(n: number, options: BenchOptions): Promise<readonly Row[]> {
   const open = (mode: Row["mode"]): Promise<Stage> => {
-    const parameters = { ...timeoutsFor(n), linear: mode === "linear" };
-    return Stage.open({ program: options.program, n, parameters, clients: 1, bundlesInFlight: 1 });
+    options.progress(`n = ${n}, ${mode}: starting the replicas`);
+    return Stage.open({ program: options.program, n, variant: variantOf(n, mode), clients: 1, bundlesInFlight: 1 });
   };
   if (n <= TURNS_REPLICAS_MAX) {
     return withStage(open("plain"), (plain) =>
@@ -167,7 +173,7 @@ async function rowsOf(n: number, options: BenchOptions): Promise<readonly Row[]>
   return rows;
 }
 
-export async function sizes(options: BenchOptions): Promise<Measured> {
+export async function sizes(options: BenchOptions & SizeFlags): Promise<Measured> {
   const rows: Row[] = [];
   const failures: string[] = [];
   for (const n of planOf(options).sizes) {
@@ -178,6 +184,7 @@ export async function sizes(options: BenchOptions): Promise<Measured> {
       if (rows.length === 0) throw error;
       const failure = `The run with n = ${n} failed: ${String(error).slice(0, 300)}`;
       failures.push(failure);
+      process.exitCode = 1;
       options.progress(failure);
     }
   }

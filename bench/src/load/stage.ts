@@ -138,6 +138,11 @@ export class Stage {
     return sample?.status.engine.primary ?? 0;
   }
 
+  async slotsExecuted(): Promise<number> {
+    const sample = await this.#running[0]?.call<ReplicaSample>("sample");
+    return sample?.status.counters.slotsExecuted ?? 0;
+  }
+
   /** Kills, with SIGKILL, the backup that would be the last to become primary. */
   async killBackup(): Promise<void> {
     const primary = await this.primary();
