@@ -23,3 +23,5 @@ export {
   type Abandonment,
   type OperationPlace,
 } from "./epochs/abandonment.ts";
+export { configTextOf } from "./epochs/change.ts";
+export { expiryNoteOf } from "./epochs/change-terms.ts";

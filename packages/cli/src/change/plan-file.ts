@@ -4,6 +4,7 @@
  */
 import { fromHex, REPLICAS_MAX, toHex, type ClusterConfig, type Digest } from "@narses/core";
 import { changeTo, termsOf, withExpiry, withPredecessor, type ClusterChange } from "@narses/client";
+import { expiryNoteOf } from "@narses/client/internal";
 import { writeSynced } from "@narses/storage";
 import * as z from "zod";
 import { CommandError, EXIT } from "../failure.ts";
@@ -48,14 +49,16 @@ export type Steps = readonly [Plan, ...Plan[]];
 export function writePlan(file: string, steps: Steps): void {
   const written = ({ signatures }: ClusterChange): unknown =>
     signatures.map(({ key, signature }) => ({ key, signature: toHex(signature) }));
-  const stored = steps.map(({ next: { genesis: _genesis, moved: _moved, ...next }, change, preflight }) => ({
+  const [{ clusterId, change: first }] = steps;
+  const { expiresAtMs, after } = termsOf(first);
+  // A program that reads a plan in steps adds the predecessor first, and the expiry after it.
+  const genesis = after === undefined ? expiryNoteOf(first) : undefined;
+  const stored = steps.map(({ next: { moved: _moved, ...next }, change, preflight }) => ({
     after: termsOf(change).after,
-    next,
+    next: { ...next, genesis },
     signatures: written(change),
     trial: written(preflight),
   }));
-  const [{ clusterId, change }] = steps;
-  const { expiresAtMs, after } = termsOf(change);
   const expires = expiresAtMs === undefined ? undefined : new Date(expiresAtMs).toISOString();
   const json = { clusterId, expires, ...(after === undefined ? stored[0] : { steps: stored }) };
   writeSynced(file, `${JSON.stringify(json, undefined, 2)}\n`);
@@ -80,7 +83,8 @@ export async function readPlan(file: string): Promise<Steps> {
     list.map(({ key, signature }) => ({ key, signature: fromHex(signature) }));
   const { clusterId, expires } = parsed.data;
   const steps = parsed.data.steps.map(({ after, signatures, trial, ...rest }): Plan => {
-    const next = parseCluster(rest.next, file);
+    // Signers are shown the field `expires`, so the note in `genesis` must not count here.
+    const next = parseCluster({ ...rest.next, genesis: null }, file);
     const plain = changeTo(next, read(signatures));
     const unlimited = after === undefined ? plain : withPredecessor(plain, after);
     const change = expires === undefined ? unlimited : withExpiry(unlimited, Date.parse(expires));

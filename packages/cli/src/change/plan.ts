@@ -1,6 +1,7 @@
 /** `cluster plan` writes the steps that lead to the configuration which the options describe. */
 import { existsSync } from "node:fs";
-import { changeTo, configDigestOf, withExpiry, withPredecessor, type Epochs } from "@narses/client";
+import { configDigestOf, withExpiry, withPredecessor, type Epochs } from "@narses/client";
+import { configTextOf } from "@narses/client/internal";
 import type { ClusterConfig } from "@narses/core";
 import { parseCluster, trialOf } from "@narses/replica";
 import { refuseMissingFeatures } from "../cluster/old-programs.ts";
@@ -32,7 +33,7 @@ function stepsAlong(
   const namesPredecessors = route.length > 1 || (cluster.replicas.length === 1 && route[0]?.replicas.length === 2);
   const nowMs = Date.now();
   return route.map((next, index): Plan => {
-    const plain = changeTo(next);
+    const plain = { config: configTextOf(next), signatures: [] };
     const unlimited = namesPredecessors ? withPredecessor(plain, configDigestOf(route[index - 1] ?? cluster)) : plain;
     const change = lifetime === "never" ? unlimited : withExpiry(unlimited, nowMs + lifetime);
     return { clusterId, next, change, preflight: trialOf(next) };
@@ -55,7 +56,7 @@ export async function plan(
   const epochs = await currentEpochs(flags, signal);
   const { cluster } = epochs.current;
   const goal = await nextConfig(cluster, flags);
-  parseCluster(JSON.parse(changeTo(goal).config), "the next configuration");
+  parseCluster(JSON.parse(configTextOf(goal)), "the next configuration");
   const opening = { cluster: epochs.file, anonymous: true, replicasNeeded: 1, signal };
   const reports = await withConnection(flags, opening, (connection) => collectReports(connection));
   const route = routeTo(cluster, goal, checkQuorum(reports, cluster, cluster).missing);

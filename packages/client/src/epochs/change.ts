@@ -19,7 +19,7 @@ import {
 import { verifyingKey } from "@narses/crypto";
 import { canonicalJson, DOMAIN } from "@narses/wire";
 import { parseClusterFile } from "../cluster/cluster-file.ts";
-import { changeIdOf, termsOf, type ClusterChange } from "./change-terms.ts";
+import { changeIdOf, termsOf, withNotedExpiry, type ClusterChange } from "./change-terms.ts";
 
 /** The reason why a reconfiguration is refused. */
 export type ChangeProblem =
@@ -38,19 +38,23 @@ export type JudgedChange =
 
 const refused = (code: ChangeProblem, message: string): JudgedChange => ({ ok: false, code, message });
 
+/** Returns the canonical JSON of the agreed part of a configuration. */
+export const configTextOf = ({ genesis: _genesis, moved: _moved, links: _links, ...agreed }: ClusterConfig): string =>
+  canonicalJson(agreed);
+
 /**
  * Returns a reconfiguration to the given configuration, whose `epoch` must be the current epoch plus one. It omits
  * `genesis`, which never changes, and `moved` and `links`, which are not part of the agreed configuration.
+ *
+ * If the configuration is the field `next` of a plan file, the reconfiguration has that plan's expiry. The plan's
+ * signatures are then valid for it.
  *
  * @example
  * const unsigned = changeTo(parseClusterFile(nextText));
  * const signed = signChange(client.epochs.clusterId, unsigned, adminKey);
  */
-export function changeTo(
-  { genesis: _genesis, moved: _moved, links: _links, ...next }: ClusterConfig,
-  signatures: ClusterChange["signatures"] = [],
-): ClusterChange {
-  return { config: canonicalJson(next), signatures };
+export function changeTo(next: ClusterConfig, signatures: ClusterChange["signatures"] = []): ClusterChange {
+  return withNotedExpiry({ config: configTextOf(next), signatures }, next.genesis);
 }
 
 /** Returns the digest by which `withPredecessor` names a configuration. */
@@ -141,7 +145,7 @@ export function judgeChange(context: ChangeContext, change: ClusterChange): Judg
   let next: ClusterConfig;
   try {
     next = parseClusterFile(config);
-    if (changeTo(next).config !== config)
+    if (configTextOf(next) !== config)
       return refused("CHANGE_INVALID", "the next configuration is not written in its canonical form");
   } catch {
     return refused("CHANGE_INVALID", "the next configuration is not a valid one");

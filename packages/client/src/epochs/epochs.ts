@@ -19,7 +19,7 @@ import { describe, invalid } from "../verify/invalid.ts";
 import { createMembership, type EpochStart, type Membership } from "../cluster/membership.ts";
 import { checkWitnesses, provenValue } from "../verify/witnesses.ts";
 import { parseClusterFile } from "../cluster/cluster-file.ts";
-import { changeTo } from "./change.ts";
+import { configTextOf } from "./change.ts";
 
 /** The number of views reserved for each epoch. The next epoch starts above them, so view numbers never repeat. */
 export const VIEWS_PER_EPOCH: number = 2 ** 20;
@@ -36,7 +36,7 @@ export interface NextEpoch {
 
 /** Encodes the record of the next epoch as it is stored in the replicated state. */
 export const encodeNextEpoch = ({ from, firstView, config }: NextEpoch): Uint8Array =>
-  new TextEncoder().encode(canonicalJson({ from, firstView, config: changeTo(config).config }));
+  new TextEncoder().encode(canonicalJson({ from, firstView, config: configTextOf(config) }));
 
 /** Decodes the record of the next epoch. The bytes must be trusted: written by this program, or signed by a quorum. */
 export function decodeNextEpoch(bytes: Uint8Array): NextEpoch {

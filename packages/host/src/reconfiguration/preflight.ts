@@ -4,14 +4,8 @@
  * signatures cannot use them to order the reconfiguration itself.
  */
 import type { ClusterConfig } from "@narses/core";
-import {
-  approversOf,
-  changeTo,
-  parseClusterFile,
-  signersOf,
-  type ClusterChange,
-  type Membership,
-} from "@narses/client";
+import { approversOf, parseClusterFile, signersOf, type ClusterChange, type Membership } from "@narses/client";
+import { configTextOf } from "@narses/client/internal";
 import { CallError } from "@narses/runtime";
 
 /** The prefix of the signed text. No valid configuration begins with it. */
@@ -22,7 +16,7 @@ const MARK = "trial of ";
  * because the list may be too long for a control call.
  */
 export const trialOf = (next: ClusterConfig, signatures: ClusterChange["signatures"] = []): ClusterChange => ({
-  config: MARK + changeTo({ ...next, clientKeys: [] }).config,
+  config: MARK + configTextOf({ ...next, clientKeys: [] }),
   signatures,
 });
 
