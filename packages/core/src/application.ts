@@ -57,8 +57,26 @@ export interface AppEntry {
   readonly value: unknown;
 }
 
+type ListKeys = (range?: KeyRange) => readonly string[];
+
+interface OptionalKeys {
+  /**
+   * Returns the keys of a range, in key order. It reads no values, so it is much cheaper than `range`. Every store that
+   * Narses provides has this method. A test double may omit it if the code under test does not call it.
+   *
+   * @throws the errors of `range`.
+   * @example
+   * for (const key of store.keys({ prefix: "expired/", limit: 100 })) store.delete(key);
+   */
+  keys?: ListKeys;
+}
+
+// Stores written for release 0.2 lack `keys`, and programs of release 0.3 call it without a check. Both compile,
+// because a mapped type keeps the member optional, but adds no `undefined` to a type that mentions `void`.
+type CallableKeys = { [Name in keyof OptionalKeys]: ListKeys | (ListKeys & void) };
+
 /** A reader that can also list keys in order. */
-export interface OrderedReader extends AppReader {
+export interface OrderedReader extends AppReader, CallableKeys {
   /**
    * Returns the entries of a range, in key order. Use `allEntries` for ranges of any length.
    *
@@ -69,14 +87,6 @@ export interface OrderedReader extends AppReader {
    * const accounts = store.range({ prefix: "account/", limit: 20 }).map(({ value }) => value);
    */
   range(range?: KeyRange): readonly AppEntry[];
-  /**
-   * Returns the keys of a range, in key order. It reads no values, so it is much cheaper than `range`.
-   *
-   * @throws the errors of `range`.
-   * @example
-   * for (const key of store.keys({ prefix: "expired/", limit: 100 })) store.delete(key);
-   */
-  keys(range?: KeyRange): readonly string[];
 }
 /** A store that can also list keys in order. */
 export interface OrderedStore extends AppStore, OrderedReader {}
