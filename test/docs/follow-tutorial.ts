@@ -44,7 +44,7 @@ async function createProject(reader: Follower, tarball: string): Promise<void> {
   await reader.follow("mkdir auction").ends();
   reader.directory = join(reader.directory, "auction");
   await reader.follow("npm init").ends();
-  await reader.follow("npm install", ["/path/to/narses-0.2.0.tgz", tarball]).ends(/added \d+ packages/);
+  await reader.follow("npm install", ["/path/to/narses-VERSION.tgz", tarball]).ends(/added \d+ packages/);
   cpSync(join(reader.directory, "node_modules/narses/apps/docs/examples/auction"), reader.directory, {
     recursive: true,
   });

@@ -1,4 +1,5 @@
 /** The command line `narses`: every command that needs no application of its own. */
+import { VERSION } from "@narses/core";
 import type { Exit } from "./failure.ts";
 import { registerCluster } from "./change/register.ts";
 import { registerArchive } from "./commands/archive.ts";
@@ -23,7 +24,7 @@ import { registerVerify } from "./commands/verify.ts";
 import { registerWal } from "./commands/wal.ts";
 import { registerWhy } from "./commands/why.ts";
 import type { Product } from "./product.ts";
-import { lazily, runProgram, VERSION, type Register, type Surroundings } from "./program.ts";
+import { lazily, runProgram, type Register, type Surroundings } from "./program.ts";
 
 const PRODUCT: Product = { name: "narses", operation: "operation", directory: "./cluster" };
 

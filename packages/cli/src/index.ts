@@ -1,7 +1,8 @@
 /**
  * @narses/cli provides the commands that every Narses application has, and helpers for an application's own commands.
  */
-export { lazily, runProgram, VERSION, type Program, type Register, type Surroundings } from "./program.ts";
+export { VERSION } from "@narses/core";
+export { lazily, runProgram, type Program, type Register, type Surroundings } from "./program.ts";
 export { runProcess } from "./process.ts";
 export type { AppFlags, Product } from "./product.ts";
 export { argument, createRunner, type CommandContext, type OpenContext, type Runner } from "./context.ts";

@@ -33,9 +33,6 @@ export const lazily =
     });
   };
 
-/** The version of the `narses` package. */
-export const VERSION = "0.2.0";
-
 /** Describes a command-line program for `runProgram`: its name, its help text and its commands. */
 export interface Program {
   readonly name: string;

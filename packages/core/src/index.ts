@@ -209,3 +209,4 @@ export type { Evidence } from "./evidence.ts";
 export type { RangeReceipt, Receipt, SnapshotHead, StateProof, StateReceipt } from "./receipt.ts";
 export { piece, pieceOf } from "./slab.ts";
 export { ENGINE_TITLES, isEngineName, traitsOf, type EngineName, type EngineTraits } from "./engines.ts";
+export { VERSION } from "./version.ts";

@@ -109,7 +109,8 @@ async function newBundle() {
     Object.fromEntries(packages.map(([name, file]) => [name, `./${file}.js`])),
   );
   const sources = Object.keys(metafile.inputs).filter((path) => !path.includes("node_modules/"));
-  const manifests = new Set(sources.map((path) => `${path.split("/", 2).join("/")}/package.json`));
+  const inPackages = sources.filter((path) => path.includes("/"));
+  const manifests = new Set(inPackages.map((path) => `${path.split("/", 2).join("/")}/package.json`));
   // A file saved while it was read may be in the bundle as it was before: its state is not known.
   const savedMeanwhile = (path) => (statSync(join(root, path), { throwIfNoEntry: false })?.mtimeMs ?? 0) >= startedMs;
   const inputs = Object.fromEntries(

@@ -33,6 +33,8 @@ export interface ReplicaState {
   readonly appVersion: number | undefined;
   /** The features that its program lists. Releases up to 0.2 list none. */
   readonly features?: readonly string[] | undefined;
+  /** The release of Narses that it runs. Releases up to 0.3 name none. */
+  readonly release?: string | undefined;
   /** The replicas that vote, as far as this replica knows. */
   readonly voters: readonly number[] | undefined;
   /** True while the replica neither votes nor executes, because its disk is full. */
@@ -97,6 +99,10 @@ const SCHEMA = z.object({
   appVersions: z.object({ latest: number }).optional(),
   voters: z.array(number).optional(),
   features: z.array(z.string()).optional(),
+  release: z
+    .string()
+    .regex(/^[\w.+-]{1,40}$/)
+    .optional(),
   disk: z.object({ frozenMs: z.number().nullable() }).nullish(),
   damage: z.object({ what: z.string(), repaired: z.boolean() }).optional(),
   pendingOldestMs: z.number().nullish(),
@@ -122,6 +128,7 @@ export async function replicaState(client: Client, replica: number): Promise<Rep
     appVersion: appVersions?.latest,
     voters,
     features,
+    release: status.release,
     frozen: typeof status.disk?.frozenMs === "number",
     damage: status.damage,
     pendingOldestMs: status.pendingOldestMs ?? undefined,

@@ -60,6 +60,7 @@ function row(report: ReplicaReport, head: number, cluster: ClusterConfig, output
       "",
       "",
       "",
+      "",
       report.problem ?? "does not answer",
     ];
   const lag = head - status.seq;
@@ -73,6 +74,7 @@ function row(report: ReplicaReport, head: number, cluster: ClusterConfig, output
     String(status.stableSeq),
     lag === 0 ? "–" : String(lag),
     shortHash(status.stateRoot),
+    status.release ?? "<0.4",
     obstacle?.detail ?? remark(status),
   ];
 }
@@ -114,6 +116,7 @@ async function status(context: CommandContext, flags: ClientFlags, product: Prod
     { title: "stable", right: true },
     { title: "lag", right: true },
     { title: "state root" },
+    { title: "release" },
     { title: "" },
   ];
   const origin = originOf(cluster);

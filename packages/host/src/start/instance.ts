@@ -6,6 +6,7 @@ import { join } from "node:path";
 import {
   quorums,
   traitsOf,
+  VERSION,
   view,
   type ClusterConfig,
   type Logger,
@@ -228,7 +229,7 @@ export async function startInstance(
     const scrubber = startScrubber({ directory, state, blocks, damage, onDamage, logger, status: () => core.status() });
     resources.add(scrubber, () => scrubber.stop());
     logger.info(
-      { cluster: cluster.name, clusterId, home: options.home, epoch: cluster.epoch },
+      { cluster: cluster.name, clusterId, home: options.home, epoch: cluster.epoch, release: VERSION },
       `replica ${self} of ${cluster.replicas.length} runs, ${survives(cluster)}`,
     );
     admin.replica = resources.add(core, async () => void (admin.replica = "starting"));

@@ -5,7 +5,7 @@
  * Process metrics are shared by all replicas in the process.
  */
 import { collectDefaultMetrics, Counter, Gauge, Registry } from "prom-client";
-import { REJECTION_CODES, type Parameters } from "@narses/core";
+import { REJECTION_CODES, VERSION, type Parameters } from "@narses/core";
 import type { Counters } from "../telemetry/counters.ts";
 import type { Distribution, Measures } from "../telemetry/distribution.ts";
 import { healthOf } from "./health.ts";
@@ -102,6 +102,13 @@ const gauges = ({ parameters, logBytes }: MetricsSources): readonly Family[] => 
     help: "Identifies the replica in its labels. The value is always 1.",
     labels: ["replica", "cluster", "cluster_id", "engine"],
     read: (s) => [[{ replica: s.replica, cluster: s.cluster, cluster_id: s.clusterId, engine: s.engine.name }, 1]],
+  },
+  {
+    // As a label of `narses_info`, the release would start a second series at each upgrade, and double its alert.
+    name: "narses_build_info",
+    help: "Names the release of Narses in its label. The value is always 1.",
+    labels: ["version"],
+    read: () => [[{ version: VERSION }, 1]],
   },
   {
     name: "narses_healthy",

@@ -6,6 +6,7 @@ import {
   originOf,
   quorums,
   traitsOf,
+  VERSION,
   type Application,
   type BlockGap,
   type BlockStore,
@@ -77,6 +78,8 @@ export interface ReplicaStatus extends IntegrityStatus {
   readonly appVersions?: { readonly oldest: number; readonly latest: number };
   /** The features of this replica's program (see `FEATURES`). Releases up to 0.2 omit this field. */
   readonly features?: readonly string[];
+  /** The release of Narses that this replica runs. Releases up to 0.3 omit this field. */
+  readonly release?: string;
   /** The cluster from whose state this cluster was restored. Absent if this cluster began with its own genesis. */
   readonly restoredFrom?: Origin;
   /** `n` is the number of replicas, and `f` is the number of faults that the cluster tolerates. */
@@ -229,6 +232,7 @@ export function statusOf(sources: StatusSources): ReplicaStatus {
     clusterId,
     epoch: cluster.epoch,
     features: featuresOf(app),
+    release: VERSION,
     appVersions: { oldest: oldestVersionOf(app), latest: versionOf(app) },
     n,
     f,

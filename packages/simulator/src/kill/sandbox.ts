@@ -142,6 +142,7 @@ export function createSandbox(root: string): Sandbox {
     if (existsSync(join(from, "node_modules")))
       cpSync(join(from, "node_modules"), join(to, "node_modules"), { recursive: true, verbatimSymlinks: true });
   }
+  cpSync(join(root, "package.json"), join(dir, "package.json"));
   symlinkSync(join(root, "node_modules"), join(dir, "node_modules"), "dir");
   let undo: readonly (readonly [string, string])[] = [];
   return {
