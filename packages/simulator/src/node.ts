@@ -33,6 +33,8 @@ export interface WatchedDisk extends WatchedLog {
   readonly records: readonly LogRecord[];
   /** The epoch in which the replica started. The default is 0. */
   readonly epoch?: number;
+  /** True if damage has removed the last sync from the vote log, which the replica cannot notice. */
+  readonly lostLastSync?: boolean;
   /** The durable state. */
   readonly snapshot: { readonly seq: SeqNum };
 }

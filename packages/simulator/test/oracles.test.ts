@@ -89,6 +89,44 @@ const batch = ring.toolkit.tools.makeBatch(e, 1, [bundle]);
 const blockOf = (): ReturnType<typeof execute> =>
   execute(GENESIS_STATE, seqNum(1), batch, certificate(batch.digest, [0, 1, 2]));
 
+describe("a replica that lost its last sync", () => {
+  /** The replica prepares A in slots 1 and 2, and then loses the record of slot 2. */
+  function afterLoss(lostLastSync = true): { prepare(seq: number, digest: typeof A): string; rejoin(): void } {
+    const oracle = nonEquivocationOracle();
+    const prepare = (seq: number, digest: typeof A): string => {
+      const votes = [{ phase: "prepare", view: view(0), seq: seqNum(seq), digest }] as const;
+      const signed = ring.signer(r1.id).sign<Votes>({ type: "votes", epoch: e, sender: r1.id, votes });
+      return fires(() => oracle.onSigned?.(r1, signed));
+    };
+    prepare(1, A);
+    prepare(2, A);
+    const kept = { type: "pre-prepared", view: view(0), seq: seqNum(1), digest: A } as const;
+    oracle.onStart?.(r1, { records: [kept], snapshot: { seq: seqNum(0) }, lostLastSync });
+    return { prepare, rejoin: () => oracle.onEffect?.(r1, { type: "memory", state: "lost" } as Effect) };
+  }
+
+  test("may contradict a lost vote once", () => {
+    const replica = afterLoss();
+    expect([replica.prepare(2, B), replica.prepare(2, A)]).toEqual(["silent", "safety non-equivocation"]);
+  });
+
+  test("may not contradict a vote that it kept, or one that it casts later", () => {
+    const replica = afterLoss();
+    expect(replica.prepare(1, B)).toBe("safety non-equivocation");
+    expect([replica.prepare(3, A), replica.prepare(3, B)]).toEqual(["silent", "safety non-equivocation"]);
+  });
+
+  test("has no excuse once it rejoins with an empty disk", () => {
+    const replica = afterLoss();
+    replica.rejoin();
+    expect(replica.prepare(2, B)).toBe("safety non-equivocation");
+  });
+
+  test("is the only kind of replica that is excused for a missing record", () => {
+    expect(afterLoss(false).prepare(2, B)).toBe("safety non-equivocation");
+  });
+});
+
 describe("oracles fire", () => {
   test("agreement fires on two digests for one slot, whether executed or only decided", () => {
     const oracle = agreementOracle();

@@ -1,8 +1,11 @@
 /**
  * Checks that a correct replica never equivocates, even across restarts. It never signs two values for one key. After
  * VIEW-CHANGE(v′) it neither proposes nor votes in any view below v′.
+ *
+ * A replica that lost the last sync of its vote log may contradict the statements that it lost, and no others. That
+ * excuse ends for a statement when the replica signs it again, and for all of them when it rejoins with an empty disk.
  */
-import type { SignedBody } from "@narses/core";
+import type { LogRecord, SignedBody } from "@narses/core";
 import { bodyText } from "../engine/content.ts";
 import { fail, type Oracle, type Watched } from "./oracle.ts";
 
@@ -24,28 +27,88 @@ export function statements(body: SignedBody): readonly (readonly [string, string
   }
 }
 
+/** Returns the keys of the statements that a replica remembers through this record. */
+function rememberedBy(record: LogRecord): readonly string[] {
+  switch (record.type) {
+    case "pre-prepared":
+      return [`PP v${record.view} n${record.seq}`, `prepare v${record.view} n${record.seq}`];
+    case "prepared": {
+      const { view, seq } = record.certificate.prePrepare.body;
+      return [`commit v${view} n${seq}`];
+    }
+    case "view-left":
+      return [`VC v${record.view}`];
+    case "new-view":
+      return [`NV v${record.view}`];
+    default:
+      return [];
+  }
+}
+
+/** Checkpoints and outcomes follow from the agreed log, so no lost record can change them. */
+const followsFromLog = (key: string): boolean => /^(?:CP|outcome) /.test(key);
+
+/** What one replica has signed. */
+interface Statements {
+  readonly values: Map<string, string>;
+  /** The highest view for which it has sent a VIEW-CHANGE. */
+  leftView: number;
+  /** The highest such view that it has not lost. */
+  bindingView: number;
+  /** The keys of the statements that it has lost. */
+  readonly lost: Set<string>;
+}
+
+function excuseLost(signed: Statements, records: readonly LogRecord[]): void {
+  const remembered = new Set(records.flatMap(rememberedBy));
+  for (const key of signed.values.keys()) if (!remembered.has(key) && !followsFromLog(key)) signed.lost.add(key);
+  const views = records.map((record) => (record.type === "view-left" || record.type === "new-view" ? record.view : 0));
+  signed.bindingView = Math.min(signed.bindingView, Math.max(0, ...views));
+}
+
 export function nonEquivocationOracle(): Oracle {
-  const signedValues = new Map<string, string>();
-  const left = new Map<string, number>();
+  const byReplica = new Map<string, Statements>();
+  const of = ({ name }: Watched): Statements => {
+    const signed: Statements = byReplica.get(name) ?? {
+      values: new Map(),
+      leftView: 0,
+      bindingView: 0,
+      lost: new Set(),
+    };
+    byReplica.set(name, signed);
+    return signed;
+  };
   const checkView = (replica: Watched, what: string, view: number): void => {
-    const leftView = left.get(replica.name) ?? 0;
+    const leftView = of(replica).bindingView;
     if (view < leftView)
       fail("non-equivocation", `${replica.name} ${what} in view ${view} after its view-change to view ${leftView}`);
   };
   return {
     name: "non-equivocation",
+    onStart: (replica, { records, lostLastSync }) => {
+      if (lostLastSync === true) excuseLost(of(replica), records);
+    },
     onSigned: (replica, { body }) => {
+      const { values, lost } = of(replica);
       for (const [key, value] of statements(body)) {
         const full = `${replica.name} ${key}`;
-        const held = signedValues.get(full);
-        if (held === undefined) signedValues.set(full, value);
+        const held = values.get(key);
+        const wasLost = lost.delete(key);
+        if (held === undefined || wasLost) values.set(key, value);
         else if (held !== value)
           fail("non-equivocation", `${full}: the replica signed both ${held.slice(0, 60)} and ${value.slice(0, 60)}`);
       }
     },
     onEffect: (replica, effect) => {
-      if (effect.type === "view-change") left.set(replica.name, Math.max(left.get(replica.name) ?? 0, effect.view));
-      else if (effect.type === "vote") checkView(replica, `sends a ${effect.vote.phase} vote`, effect.vote.view);
+      if (effect.type === "view-change") {
+        const signed = of(replica);
+        signed.leftView = Math.max(signed.leftView, effect.view);
+        signed.bindingView = Math.max(signed.bindingView, effect.view);
+      } else if (effect.type === "memory" && effect.state === "lost") {
+        const signed = of(replica);
+        signed.lost.clear();
+        signed.bindingView = signed.leftView;
+      } else if (effect.type === "vote") checkView(replica, `sends a ${effect.vote.phase} vote`, effect.vote.view);
       else if (effect.type === "pre-prepare" || effect.type === "new-view")
         checkView(replica, `sends ${effect.type}`, effect.view);
     },

@@ -66,7 +66,7 @@ export class ReplicaNode implements SimNode {
   private lastLog: { readonly epoch: number; readonly log: LogWatch } | undefined;
   /**
    * After a crash, damage to the last sync of the vote log looks like a torn write, so the replica forgets those votes
-   * without noticing. It counts against f already, and the oracles stop checking it.
+   * without noticing. It counts against f already, and its next start reports the loss to the oracles.
    */
   private lostLastSync = false;
   /** The number of starts that failed on corrupt data. */
@@ -97,7 +97,7 @@ export class ReplicaNode implements SimNode {
   }
 
   get byzantine(): boolean {
-    return this.options.byzantine || this.lostLastSync;
+    return this.options.byzantine;
   }
 
   get machine(): Machine {
@@ -193,6 +193,7 @@ export class ReplicaNode implements SimNode {
   wipe(): void {
     this.epochs.recordDiskLoss();
     this.lastLog = undefined;
+    this.lostLastSync = false;
     this.disk.wipe();
   }
 
@@ -394,7 +395,11 @@ export class ReplicaNode implements SimNode {
       made: (engine, genesisRoot, seq) => {
         instance.head = { seq, head: genesisRoot };
         instance.engine = engine;
-        this.observe(instance, () => this.world.onStart(this, { records, snapshot: { seq }, epoch: instance.epoch }));
+        this.observe(instance, () => {
+          const { lostLastSync } = this;
+          this.lostLastSync = false;
+          this.world.onStart(this, { records, snapshot: { seq }, epoch: instance.epoch, lostLastSync });
+        });
       },
       hides: (input) =>
         input.type === "message" &&
