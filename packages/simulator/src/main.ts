@@ -18,6 +18,7 @@ import { ToolError } from "./cli/tool-error.ts";
 import { twins } from "./cli/twins.ts";
 import { depth, engine, faultKind, integer, leaders, oracles, policies } from "./cli/values.ts";
 import { serve } from "./cli/worker.ts";
+import type { FeatureOptions } from "./features/draw.ts";
 import { FAULT_KINDS, type FaultKind, type SimOptions } from "./options.ts";
 import type { Leaders } from "./twins/enumerate.ts";
 import type { Depth } from "./base/depth.ts";
@@ -47,6 +48,7 @@ interface RunCommand {
   readonly chaos?: number;
   readonly changes?: number;
   readonly mirrors?: number;
+  readonly features: boolean;
   readonly upgrade?: boolean;
   readonly linear?: boolean;
   readonly checkpointRoots?: boolean;
@@ -100,6 +102,7 @@ function addRun(program: Command, done: (code: ExitCode) => void): Command {
       "how many reconfigurations of members, keys or parameters to attempt (default: random)",
       checked(integer("--changes", 0)),
     )
+    .option("--no-features", "do not draw features such as linear mode or mirrors; runs with --app never draw them")
     .option("--linear", "run PBFT in linear mode, in which the primary relays the votes")
     .option("--checkpoint-roots", "hash the state only at checkpoints, and vary the sizes of the page caches")
     .option("--upgrade", "upgrade the rules of --app from its oldestVersion to its version during each run")
@@ -142,6 +145,7 @@ function addRun(program: Command, done: (code: ExitCode) => void): Command {
         upgrade: o.upgrade,
         linear: o.linear,
         "checkpoint-roots": o.checkpointRoots,
+        "no-features": o.features ? undefined : true,
         depth: o.depth,
         app: o.app,
       };
@@ -277,6 +281,7 @@ function addScenarios(program: Command, done: (code: ExitCode) => void): void {
     .option("--oracles <names>", "the same value as in the failing run", checked(oracles))
     .option("--chaos <ms>", "the same value as in the failing run", checked(integer("--chaos", 1)))
     .option("--changes <C>", "the same value as in the failing run", checked(integer("--changes", 0)))
+    .option("--no-features", "as in the failing run")
     .option("--upgrade", "as in the failing run")
     .option("--linear", "as in the failing run")
     .option("--checkpoint-roots", "as in the failing run")
@@ -295,7 +300,8 @@ function addScenarios(program: Command, done: (code: ExitCode) => void): void {
     });
 }
 
-const simOptions = (o: Partial<RunCommand>): Omit<SimOptions, "seed"> => ({
+const simOptions = (o: Partial<RunCommand>): Omit<FeatureOptions, "seed"> => ({
+  drawsFeatures: o.features !== false && o.app === undefined,
   ...(o.engine !== undefined && o.engine !== "pbft" && { engine: o.engine }),
   ...(o.faults !== undefined && { faults: o.faults }),
   ...(o.n !== undefined && { n: o.n }),

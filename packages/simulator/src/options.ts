@@ -13,6 +13,7 @@ import type { Fault } from "./faults/budget.ts";
 import { type Habit, HABITS } from "./clients/habits.ts";
 import { LINEAR_POLICY_NAMES, POLICY_NAMES, type PolicyName } from "./adversaries/index.ts";
 import type { OracleName } from "./oracles/index.ts";
+import { CLOCK_SKEW_MS_MAX, describeFeatures, type FeaturePlan } from "./features/features.ts";
 import { Random } from "./base/random.ts";
 
 export const FAULT_KINDS = ["none", "crash", "network", "disk", "clock", "byzantine", "all"] as const;
@@ -82,6 +83,8 @@ export interface RunPlan {
   readonly upgrade?: true;
   /** The number of mirrors. It is absent if there are none. */
   readonly mirrors?: number;
+  /** The features that the command line drew for each epoch. It is absent from the plans of `planRun`. */
+  readonly features?: FeaturePlan;
   readonly chaosMs: number;
   readonly clients: number;
   /** One misbehaving client per entry, on top of `clients`. */
@@ -225,9 +228,6 @@ export function withByzantineReplicas(options: SimOptions): SimOptions {
 /** Draws the misbehaving clients. Half of the runs have none, and the others have one or two. */
 const drawHabits = (random: Random): readonly Habit[] =>
   Array.from({ length: random.pick([0, 0, 0, 1, 1, 2]) }, () => random.pick(HABITS));
-
-/** The maximum difference between the clocks of two replicas. */
-const CLOCK_SKEW_MS_MAX = 50_000;
 
 /**
  * Draws the parameters of the next epoch. Parameters that affect the meaning of operations, or that clients rely on,
@@ -408,6 +408,7 @@ export function describePlan(plan: RunPlan): readonly string[] {
     ...(p.linear === true ? ["linear mode: the primary collects the votes and relays certificates"] : []),
     ...(p.checkpointRoots === true ? ["the state is hashed only at checkpoints"] : []),
     ...(p.fastReads ? ["fast reads: clients wait for a quorum of answers, and replicas forward decisions"] : []),
+    ...(plan.features === undefined ? [] : describeFeatures(plan.features)),
     ...(plan.oracles === undefined ? [] : [`only these oracles check the run: ${plan.oracles.join(", ")}`]),
     `the cluster must converge within ${livenessBudgetMs(plan)} ms after the faults end`,
   ];

@@ -180,6 +180,8 @@ export async function runPlan(
 }
 
 function runEngines(plan: RunPlan): SimResult {
+  if (plan.engine !== undefined)
+    throw new RangeError(`the engine-only simulation supports only PBFT: run ${plan.engine} with whole replicas`);
   const run = new Run(new EngineWorld(plan));
   for (const step of run.steps()) void step;
   return run.result();
@@ -192,8 +194,6 @@ function runEngines(plan: RunPlan): SimResult {
  * @throws RangeError if an option is out of range, or if `options.engine` is set.
  */
 export function simulateEngine(options: SimOptions): SimResult {
-  if (options.engine !== undefined)
-    throw new RangeError(`the engine-only simulation supports only PBFT: run ${options.engine} with whole replicas`);
   return runEngines(planRun(options));
 }
 

@@ -14,6 +14,8 @@ import { HostileClient } from "./clients/hostile.ts";
 import { linkId, policyId } from "./coverage/catalogue.ts";
 import { Coverage } from "./coverage/coverage.ts";
 import { twinWatch } from "./coverage/twin-watch.ts";
+import { readsIn } from "./features/features.ts";
+import { FeatureWatch } from "./features/watch.ts";
 import { formatEffect, formatInput } from "./format/format.ts";
 import { Administrator } from "./epochs/administrator.ts";
 import { firstKey } from "./epochs/changes.ts";
@@ -73,6 +75,8 @@ export abstract class World {
   readonly report: ApplicationReport = { results: {} };
   readonly budget: FaultBudget;
   readonly book: EpochBook;
+  /** Counts the features that occur. It is undefined if the run draws none. */
+  readonly features: FeatureWatch | undefined;
   readonly nodes: SimNode[] = [];
   readonly clients: SimClient[] = [];
   readonly counters: Counters = {
@@ -120,13 +124,12 @@ export abstract class World {
     this.trace = new Trace(plan.traceLines);
     this.budget = new FaultBudget(plan.byzantine + plan.wipes);
     this.noticeRandom = this.random.split("notice");
-    this.book = new EpochBook(
-      firstEpoch(
-        plan.quorums,
-        plan.parameters,
-        Array.from({ length: plan.quorums.n }, (_, id) => firstKey(id)),
-      ),
-    );
+    const founders = Array.from({ length: plan.quorums.n }, (_, id) => firstKey(id));
+    this.book = new EpochBook({
+      ...firstEpoch(plan.quorums, plan.parameters, founders),
+      reads: readsIn(plan.features, 0),
+    });
+    this.features = plan.features && new FeatureWatch(plan.features, this.coverage, this.book);
     const allCorrect = plan.byzantine === 0 && plan.habits.length === 0;
     const isCorrect = (id: ReplicaId, inView: number): boolean => {
       const key = this.book.ofView(inView).members[id];
@@ -145,7 +148,7 @@ export abstract class World {
       application,
       report: this.report,
       selected: oracles,
-    });
+    }).concat(this.features ?? []);
   }
 
   protected abstract makeNode(seat: Seat): SimNode;

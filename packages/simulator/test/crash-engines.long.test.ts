@@ -13,7 +13,7 @@ async function failures(
     const { plan, outcome, oracle, detail } = await simulate({ seed, engine, ...options });
     if (outcome !== "ok")
       failed.push(
-        `${describePlan(plan)[0] ?? ""}: ${outcome} (${oracle}): ${detail}. Repeat: pnpm sim ${seed} --engine ${engine}`,
+        `${describePlan(plan)[0] ?? ""}: ${outcome} (${oracle}): ${detail}. Repeat: pnpm sim ${seed} --no-features --engine ${engine}`,
       );
   }
   return failed;

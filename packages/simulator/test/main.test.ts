@@ -53,6 +53,12 @@ describe("narses-sim", () => {
     expect(lines.at(-1)).toMatch(/^6 seeds, [1-6] failed, \d+ events, [\d.]+ ms of CPU per 1,000 events, \d+ s$/);
   });
 
+  test("a campaign prints the table of features, unless --no-features leaves them out", () => {
+    const args = ["--seeds", "2", "--depth", "engine", "--chaos", "100", "--workers", "1"];
+    expect(sim(...args).lines.join("\n")).toMatch(/^runs with a feature .*\n {2}linear mode( +\d){5}$/m);
+    expect(sim(...args, "--no-features").lines.join("\n")).not.toContain("runs with a feature");
+  });
+
   test("wrong usage is explained, and exits with code 64", () => {
     const { status, lines } = sim("--faults", "gremlins");
     expect(status).toBe(64);

@@ -11,7 +11,7 @@ const failure = (result: SimResult): string | undefined =>
         ...describePlan(result.plan),
         ...result.cast,
         `${result.outcome} (${result.oracle}): ${result.detail}`,
-        `repeat: pnpm sim ${result.plan.seed} --faults ${result.plan.faults} --chaos ${result.plan.chaosMs}`,
+        `repeat: pnpm sim ${result.plan.seed} --no-features --faults ${result.plan.faults} --chaos ${result.plan.chaosMs}`,
       ].join("\n");
 
 describe("whole replicas", () => {

@@ -9,7 +9,7 @@ const failure = (result: SimResult): string | undefined =>
         ...describePlan(result.plan),
         ...result.cast,
         `${result.outcome} (${result.oracle}): ${result.detail}`,
-        `repeat: pnpm sim ${result.plan.seed} --n ${result.plan.quorums.n} --faults ${result.plan.faults} --chaos ${result.plan.chaosMs}`,
+        `repeat: pnpm sim ${result.plan.seed} --no-features --n ${result.plan.quorums.n} --faults ${result.plan.faults} --chaos ${result.plan.chaosMs}`,
       ].join("\n");
 
 /** The runs are short so that more seeds fit. `pnpm sim` runs longer ones. */
@@ -168,7 +168,7 @@ test.each([
 
 test.each([
   ["a client gets its answer although a reconfiguration has lowered the batch size since its block", 9820154],
-  ["a replica whose last sync is damaged after a crash counts as faulty", 9820253],
+  ["a replica whose last sync is damaged after a crash may contradict the votes that it lost", 9820253],
 ])("%s", async (_, seed) => {
   expect(failure(await simulate({ seed, chaosMs: 1_000, changes: 3 }))).toBeUndefined();
 });

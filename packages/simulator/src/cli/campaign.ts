@@ -8,7 +8,8 @@ import process from "node:process";
 import { catalogueOf } from "../coverage/catalogue.ts";
 import { neverHappened } from "../coverage/coverage.ts";
 import { SEARCHED } from "../oracles/linearizability-search.ts";
-import type { SimOptions } from "../options.ts";
+import type { FeatureOptions } from "../features/draw.ts";
+import { featureTable, missingFeatures } from "../features/report.ts";
 import { EXIT } from "./exit.ts";
 import { writeWhole } from "./files.ts";
 import { killsRow, sourcesHere } from "./kills-row.ts";
@@ -44,7 +45,7 @@ export interface CampaignOptions {
   readonly seeds: number;
   readonly depth: Depth;
   readonly appPath: string | undefined;
-  readonly options: Omit<SimOptions, "seed">;
+  readonly options: Omit<FeatureOptions, "seed">;
   /** The flags as typed. A state file is valid only for the same flags, and repeat commands show them. */
   readonly flags: string;
   readonly workers: number | undefined;
@@ -68,7 +69,7 @@ interface State {
 export interface CampaignResult {
   readonly totals: Totals;
   readonly failures: readonly Failure[];
-  /** The catalogue entries that never happened. It is empty unless the campaign is large enough to tell. */
+  /** The catalogue entries and features that never happened. It is empty unless the campaign is large enough to tell. */
   readonly holes: readonly string[];
 }
 
@@ -172,12 +173,13 @@ export async function runCampaign(campaign: CampaignOptions): Promise<CampaignRe
   const judged =
     seeds >= COVERAGE_SEEDS_MIN &&
     appPath === undefined &&
-    Object.values(options).every((choice) => choice === undefined);
-  const holes = judged ? neverHappened(state.totals.coverage, depth) : [];
+    Object.entries(options).every(([name, choice]) => name === "drawsFeatures" || choice === undefined);
+  const { coverage } = state.totals;
+  const holes = [...(judged ? neverHappened(coverage, depth) : []), ...missingFeatures(coverage, campaign)];
   // Delete the state file after a clean campaign, and keep it if any seed failed.
   if (state.failed === 0 && statePath !== undefined) rmSync(statePath, { force: true });
   else save(statePath, state);
-  summarise(state, depth, holes, print);
+  summarise(state, campaign, holes);
   return { totals: state.totals, failures: state.failures, holes };
 }
 
@@ -192,12 +194,8 @@ function searched({ coverage, seeds }: Totals): string {
 
 const number = (value: number): string => Math.round(value).toLocaleString("en");
 
-function summarise(
-  { totals: t, failed, failures }: State,
-  depth: Depth,
-  holes: readonly string[],
-  print: (line: string) => void,
-): void {
+function summarise({ totals: t, failed, failures }: State, campaign: CampaignOptions, holes: readonly string[]): void {
+  const { depth, print } = campaign;
   const ids = catalogueOf(depth);
   const covered = ids.length - neverHappened(t.coverage, depth).length;
   const rows: readonly (readonly [string, string])[] = [
@@ -222,6 +220,7 @@ function summarise(
   const missing = neverHappened(t.coverage, depth);
   if (holes.length === 0 && missing.length > 0 && missing.length <= MISSING_NAMED_MAX)
     print(`${"not exercised".padEnd(22)} ${missing.join(", ")}`);
+  for (const line of featureTable(t.coverage, campaign)) print(line);
   for (const id of holes) print(`never happened         ${id}`);
   // The reports of the failures may have scrolled away, or belong to the run before an interruption.
   if (failed > 0) print(`${"failing seeds".padEnd(22)} ${failures.map(({ seed }) => seed).join(", ")}`);

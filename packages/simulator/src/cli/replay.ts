@@ -4,7 +4,8 @@ import { drawChart } from "../chart/chart.ts";
 import { LEGEND } from "../format/format.ts";
 import { minimise } from "../minimise/minimise.ts";
 import { parseScenario, replay } from "../minimise/scenario.ts";
-import { describePlan, type SimOptions } from "../options.ts";
+import type { FeatureOptions } from "../features/draw.ts";
+import { describePlan } from "../options.ts";
 import type { SimResult } from "../simulate.ts";
 import { loadApplication } from "./app-module.ts";
 import { EXIT, type ExitCode } from "./exit.ts";
@@ -46,7 +47,7 @@ export async function replayFile({ file, appPath, lines, chart, print }: ReplayF
 }
 
 export interface MinimiseFlags {
-  readonly options: SimOptions;
+  readonly options: FeatureOptions;
   readonly depth: Depth;
   readonly appPath: string | undefined;
   readonly out: string;

@@ -7,7 +7,8 @@ import { LEGEND } from "../format/format.ts";
 import type { Counts } from "../coverage/coverage.ts";
 import { nothingSucceeded, resultsText } from "../history/results.ts";
 import { SEARCHED } from "../oracles/linearizability-search.ts";
-import { describePlan, type SimOptions } from "../options.ts";
+import type { FeatureOptions } from "../features/draw.ts";
+import { describePlan } from "../options.ts";
 import type { SimResult } from "../simulate.ts";
 import { runCampaign } from "./campaign.ts";
 import { EXIT, type ExitCode } from "./exit.ts";
@@ -37,7 +38,7 @@ export interface RunFlags {
   readonly depth: Depth;
   readonly appPath: string | undefined;
   readonly chart: ChartFlags | undefined;
-  readonly options: Omit<SimOptions, "seed">;
+  readonly options: Omit<FeatureOptions, "seed">;
   /** The flags as typed, for the repeat command. */
   readonly flags: string;
   readonly print: (line: string) => void;

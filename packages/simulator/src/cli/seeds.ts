@@ -2,13 +2,18 @@
 import process from "node:process";
 import { addCounts, type Counts } from "../coverage/coverage.ts";
 import { loadApplication } from "./app-module.ts";
-import type { FaultKind, SimOptions } from "../options.ts";
-import { simulate, simulateEngine, simulateQuietly, type SimResult } from "../simulate.ts";
+import { planWithFeatures, type FeatureOptions } from "../features/draw.ts";
+import type { FaultKind } from "../options.ts";
+import { runPlan, simulateQuietly, type SimResult } from "../simulate.ts";
 import type { Depth } from "../base/depth.ts";
 
 /** Runs one seed for the command line. A user's application always runs in whole replicas. */
-export async function simulateAt(depth: Depth, appPath: string | undefined, options: SimOptions): Promise<SimResult> {
-  if (appPath === undefined) return depth === "engine" ? simulateEngine(options) : simulate(options);
+export async function simulateAt(
+  depth: Depth,
+  appPath: string | undefined,
+  options: FeatureOptions,
+): Promise<SimResult> {
+  if (appPath === undefined) return runPlan(planWithFeatures(options, depth), depth);
   const { app, ...rest } = await loadApplication(appPath);
   return simulateQuietly(app, { ...options, ...rest });
 }
@@ -19,7 +24,7 @@ export interface SeedsJob {
   readonly appPath: string | undefined;
   readonly first: number;
   readonly count: number;
-  readonly options: Omit<SimOptions, "seed">;
+  readonly options: Omit<FeatureOptions, "seed">;
   /** Fault kinds to cycle through, one per seed. If the list is empty, the options or the seed decide. */
   readonly faultsInTurn: readonly FaultKind[];
   /** Whether to stop at the first failure. */

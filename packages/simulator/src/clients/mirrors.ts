@@ -24,6 +24,7 @@ export interface SimMirrorOptions {
   readonly connect: () => Promise<AppClient>;
   readonly sleep: (us: number) => Promise<void>;
   readonly isHealed: () => boolean;
+  readonly onRead: (seq: number) => void;
   readonly onReset: () => void;
   readonly fail: (error: unknown) => void;
 }
@@ -73,6 +74,7 @@ export class SimMirror {
     judge(result, `a linearizable read of ${name} after slot ${seq}`);
     history.judgeProven(result, seq);
     this.reads++;
+    this.#options.onRead(seq);
   }
 
   async #start(): Promise<RunningMirror> {

@@ -21,6 +21,7 @@ import {
 } from "@narses/replica/core";
 import type { Codec } from "@narses/wire";
 import type { Answer } from "../engine/app.ts";
+import { UPGRADED_EVENT } from "../replica/counter-app.ts";
 import { resultLine } from "../replica/executed-block.ts";
 import { Process } from "../base/process.ts";
 import type { Random } from "../base/random.ts";
@@ -48,6 +49,9 @@ export interface RealClientsOptions {
   readonly random: Random;
   readonly mirrors: number;
   readonly bucketBits: number;
+  /** Whether the clients may use only the keys of `realClientKeyNames`. */
+  readonly hasListedKeys: boolean;
+  readonly onMirrorRead: (seq: number) => void;
 }
 
 /** The indexes of the two clients, which lie above those of the scripted clients. */
@@ -59,6 +63,12 @@ const READ_MEAN_US = 80_000;
 /** The reader gives up after this long, which is no failure while the network is broken. */
 const READ_TIMEOUT_MS = 500;
 const GAVE_UP: ReadonlySet<string> = new Set(["TIMEOUT", "UNAVAILABLE", "OVERLOADED"]);
+
+const keyNameOf = (index: number): string => `real client ${index}`;
+
+/** Returns the names of the keys of the writer, the reader and the mirrors. */
+export const realClientKeyNames = (mirrors: number): readonly string[] =>
+  [WRITER, READER, ...Array.from({ length: mirrors }, (_, index) => FIRST_MIRROR + index)].map(keyNameOf);
 
 export class RealClients {
   /** The acknowledged and executed counts, against which reads are checked. */
@@ -143,6 +153,7 @@ export class RealClients {
 
   private async follow(client: AppClient): Promise<void> {
     for await (const { event } of await client.subscribe({ from: 1 })) {
+      if (event === UPGRADED_EVENT) continue;
       this.events.push(event);
       this.compareEvents();
     }
@@ -202,6 +213,7 @@ export class RealClients {
   private mirror(index: number): SimMirror {
     const { world, options } = this;
     const name = `mirror ${index}`;
+    const client = FIRST_MIRROR + index;
     let starts = 0;
     return new SimMirror({
       name,
@@ -209,8 +221,12 @@ export class RealClients {
       history: this.history,
       random: options.random.split(name),
       timers: this.timers(),
-      // Every client uses session 0, so each start needs a key of its own.
-      connect: () => this.connect(FIRST_MIRROR + index, `${name}, start ${++starts}`),
+      // Each start begins with the first request id, so it needs a session or a key of its own.
+      connect: () =>
+        options.hasListedKeys
+          ? this.connect(client, keyNameOf(client), ++starts)
+          : this.connect(client, `${name}, start ${++starts}`),
+      onRead: options.onMirrorRead,
       sleep: (us) => this.sleep(us),
       isHealed: () => world.healed,
       onReset: () => world.onMirrorReset(),
@@ -218,7 +234,7 @@ export class RealClients {
     });
   }
 
-  private connect(index: number, keyName = `real client ${index}`): Promise<AppClient> {
+  private connect(index: number, keyName = keyNameOf(index), session = 0): Promise<AppClient> {
     const { world, options } = this;
     const inner = world.clientTransport(index, this.process);
     const transport: ClientTransport = {
@@ -236,7 +252,7 @@ export class RealClients {
       transport,
       timers: this.timers(),
       // The client would draw its session from the machine's randomness.
-      session: 0,
+      session,
       timeouts: { connectMs: Infinity, operationMs: Infinity, retransmitMs: 200, retransmitMaxMs: 400 },
     });
   }

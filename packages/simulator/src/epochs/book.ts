@@ -10,6 +10,7 @@ import {
   type Epoch,
   type Parameters,
   type Quorums,
+  type ReadRestriction,
   type SeqNum,
   type View,
 } from "@narses/core";
@@ -25,6 +26,8 @@ export interface EpochRules {
   readonly parameters: Parameters;
   /** The version of the application's rules that this epoch switches to. */
   readonly appVersion?: number | undefined;
+  /** Who may read. It is undefined if anybody may. */
+  readonly reads?: ReadRestriction | undefined;
   /** The names of the members' keys, by replica id. */
   readonly members: readonly string[];
 }

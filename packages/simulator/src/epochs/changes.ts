@@ -16,6 +16,7 @@ import {
 import { changeTo, configDigestOf, signChange, withPredecessor, type ClusterChange } from "@narses/replica/core";
 import { encodePayload } from "@narses/wire";
 import type { Cryptography } from "../replica/cryptography.ts";
+import { isOn, parametersIn, readsIn } from "../features/features.ts";
 import type { SimNode } from "../node.ts";
 import type { RunPlan } from "../options.ts";
 import type { Random } from "../base/random.ts";
@@ -46,8 +47,8 @@ export interface ChangesOptions {
   readonly clusterId: Digest;
   readonly cryptography: Cryptography;
   readonly rosters: Rosters;
-  /** The version of the application's rules that every reconfiguration asks for. */
-  readonly appVersion: number | undefined;
+  /** The version of the application's rules that an upgrade asks for. */
+  readonly appVersion: number;
   readonly drawParameters: (random: Random, current: Parameters) => Parameters;
 }
 
@@ -107,9 +108,11 @@ export class Changes {
       options: { rosters, clusterId, cryptography, appVersion },
     } = this;
     const { current } = world.book;
+    const { features, upgrade } = world.plan;
+    const upgrades = upgrade === true || isOn(features, "upgrade", current.number + 1);
     const drawn = drawAgain(() => drawChange(random, current, draftLimits(world, this.options.drawParameters, true)));
     const unchanged: Draft = { ...current, kind: "other parameters", newMemberIds: [] };
-    const draft = drawn ?? (appVersion === undefined ? undefined : unchanged);
+    const draft = drawn ?? (upgrades ? unchanged : undefined);
     if (draft === undefined) return;
     const keys = new Map(draft.newMemberIds.map((memberId) => [memberId, `replica ${memberId}.${++this.keysIssued}`]));
     const now = rosters.of(current.number).cluster;
@@ -121,9 +124,10 @@ export class Changes {
       ...now,
       epoch: epoch(now.epoch + 1),
       f: draft.quorums.f,
-      parameters: draft.parameters,
+      parameters: parametersIn(features, now.epoch + 1, draft.parameters),
+      reads: readsIn(features, now.epoch + 1),
       replicas,
-      ...(appVersion !== undefined && { appVersion }),
+      ...(upgrades && { appVersion }),
     };
     const signers = [...random.shuffle([...current.members]).slice(0, current.quorums.strong), ...keys.values()];
     const change = signers.reduce<ClusterChange>(

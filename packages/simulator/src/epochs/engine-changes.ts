@@ -5,6 +5,7 @@
 import { epoch, replicaId, seqNum, view, type Digest, type Parameters } from "@narses/core";
 import { VIEWS_PER_EPOCH } from "@narses/replica/core";
 import type { State } from "../engine/app.ts";
+import { parametersIn } from "../features/features.ts";
 import type { Random } from "../base/random.ts";
 import type { EpochRules } from "./book.ts";
 import { type ChangesWorld, draftLimits, startLater } from "./changes.ts";
@@ -31,7 +32,8 @@ export class EngineChanges {
       { length: draft.quorums.n },
       (_, memberId) => keys.get(memberId) ?? (current.members[memberId] as string),
     );
-    drafts.push({ quorums: draft.quorums, parameters: draft.parameters, members });
+    const parameters = parametersIn(world.plan.features, current.number + 1, draft.parameters);
+    drafts.push({ quorums: draft.quorums, parameters, members });
     const { checkpointInterval: a, logWindow } = current.parameters;
     const { checkpointInterval: b } = draft.parameters;
     world.note(undefined, `# an administrator asks for epoch ${current.number + 1}: ${draft.kind}`);

@@ -3,7 +3,8 @@
  * unneeded faults, Byzantine actions, client actions, network decisions and timings, in that order.
  */
 import type { Application } from "../application.ts";
-import { planRun, withByzantineReplicas, type SimOptions } from "../options.ts";
+import { planWithFeatures, type FeatureOptions } from "../features/draw.ts";
+import { withByzantineReplicas } from "../options.ts";
 import { runPlan, type SimResult } from "../simulate.ts";
 import { ddmin } from "./ddmin.ts";
 import { packTapes, replayTapes, type Scenario, SCENARIO_FORMAT } from "./scenario.ts";
@@ -88,13 +89,14 @@ export interface NamedApplication extends Application {
  * @returns undefined if the seed does not fail.
  */
 export async function minimise(
-  options: SimOptions,
+  options: FeatureOptions,
   depth: Depth,
   report: (line: string) => void,
   application?: NamedApplication,
 ): Promise<Minimised | Unrepeatable | undefined> {
   const recorded = new Map<string, number[]>();
-  const plan = planRun({ ...(application === undefined ? options : withByzantineReplicas(options)), traceLines: 0 });
+  const asked = application === undefined ? options : withByzantineReplicas(options);
+  const plan = planWithFeatures({ ...asked, traceLines: 0 }, depth);
   const failure = await runPlan(
     { ...plan, randomOf: (path) => new RecordingRandom(path, recorded) },
     depth,

@@ -2,8 +2,10 @@
 import { epoch, replicaId, toHex, type ClusterConfig, type Digest } from "@narses/core";
 import { Epochs } from "@narses/replica/core";
 import { type Application, COUNTER, genesisFor } from "../application.ts";
+import { realClientKeyNames } from "../clients/real-clients.ts";
 import { firstKey, memberOf } from "../epochs/changes.ts";
 import { Rosters } from "../epochs/rosters.ts";
+import { isEverOn, readsIn } from "../features/features.ts";
 import type { RunPlan } from "../options.ts";
 import { fakeCryptography, realCryptography, type Cryptography } from "./cryptography.ts";
 import { createWireKeyring, type WireKeyring } from "./wire-keyring.ts";
@@ -28,11 +30,30 @@ export function hasRealClients(plan: RunPlan, application: Application | undefin
   return isUseful && application === undefined && plan.oracles === undefined && plan.byzantine <= plan.quorums.f;
 }
 
+/** The index of the client that may not read. It lies below those of the real clients. */
+export const OUTSIDER = 89;
+
+export const restrictsReading = (plan: RunPlan): boolean => isEverOn(plan.features, "restricted reading");
+
+function cryptographyOf(name: string, plan: RunPlan, application: Application | undefined): Cryptography {
+  if (plan.realCrypto) return realCryptography(name);
+  const fake = fakeCryptography(name, hasRealClients(plan, application));
+  // A configuration may list only valid Ed25519 keys. A replica's kind of key is valid, and still signs cheaply.
+  return restrictsReading(plan) ? { ...fake, signingKey: (key) => fake.replicaKey(key) } : fake;
+}
+
+/** Returns the settings with which both the list and the counter admit every client except the outsider. */
+function readersOf(plan: RunPlan, cryptography: Cryptography): Pick<ClusterConfig, "reads" | "clientKeys" | "genesis"> {
+  const scriptedKey = (index: number): string => toHex(cryptography.signingKey(`client ${index}`).publicKey);
+  // The administrator follows the other scripted clients.
+  const scripted = Array.from({ length: plan.clients + plan.habits.length + 1 }, (_, index) => scriptedKey(index));
+  const real = realClientKeyNames(plan.mirrors ?? 0).map((name) => toHex(cryptography.realKey(name).publicKey));
+  return { reads: readsIn(plan.features, 0), clientKeys: [...scripted, ...real], genesis: scriptedKey(OUTSIDER) };
+}
+
 export function clusterSetupOf(plan: RunPlan, application: Application | undefined): ClusterSetup {
   const name = `seed ${plan.seed}`;
-  const cryptography = plan.realCrypto
-    ? realCryptography(name)
-    : fakeCryptography(name, hasRealClients(plan, application));
+  const cryptography = cryptographyOf(name, plan, application);
   const clientKeys = Array.from({ length: plan.clients + plan.habits.length }, (_, index) =>
     toHex(cryptography.signingKey(`client ${index}`).publicKey),
   );
@@ -48,6 +69,7 @@ export function clusterSetupOf(plan: RunPlan, application: Application | undefin
     clientKeys: [],
     parameters: plan.parameters,
     genesis,
+    ...(restrictsReading(plan) && readersOf(plan, cryptography)),
     replicas: Array.from({ length: plan.quorums.n }, (_, id) => memberOf(cryptography, replicaId(id), firstKey(id))),
   };
   const founded = new Epochs(cluster);

@@ -27,7 +27,7 @@ import type { Answer } from "../engine/app.ts";
 import type { ClientBytes, SimClient, Submitter } from "../clients/client.ts";
 import { Reader } from "../clients/reader.ts";
 import { READER, RealClients } from "../clients/real-clients.ts";
-import { hasRealClients, type ClusterSetup, clusterSetupOf } from "./cluster-setup.ts";
+import { hasRealClients, type ClusterSetup, clusterSetupOf, restrictsReading } from "./cluster-setup.ts";
 import type { EpochRules } from "../epochs/book.ts";
 import { Changes } from "../epochs/changes.ts";
 import { liveConfig } from "../epochs/live-config.ts";
@@ -41,6 +41,7 @@ import type { Process } from "../base/process.ts";
 import { ReplicaNode } from "./replica-node.ts";
 import type { OutgoingFrame, ReplicaNodeWorld } from "./replica-node-world.ts";
 import { answerOf, errorCodeOf, falsifyReply } from "./replies.ts";
+import { RestrictedReading } from "./restricted-reading.ts";
 import type { Random } from "../base/random.ts";
 import { Violation } from "../base/violation.ts";
 import type { WireKeyring } from "./wire-keyring.ts";
@@ -72,6 +73,7 @@ export class ReplicaWorld extends World implements ReplicaNodeWorld<ReplicaNode>
   /** The client that checks lease reads. It exists only if leaders have leases. */
   private readonly leaseReader: Reader | undefined;
   private readonly realClients: RealClients | undefined;
+  private readonly restricted: RestrictedReading | undefined;
   private transports = 0;
   readonly clientBytes: ClientBytes = {
     send: (client, to, frame) => {
@@ -125,9 +127,10 @@ export class ReplicaWorld extends World implements ReplicaNodeWorld<ReplicaNode>
           );
     this.changes = new Changes(this, {
       ...setup,
-      appVersion: plan.upgrade === true ? versionOf(this.application.app) : undefined,
+      appVersion: versionOf(this.application.app),
       drawParameters: (random, current) => drawNextParameters(random, current, plan),
     });
+    this.restricted = restrictsReading(plan) ? new RestrictedReading(this, setup) : undefined;
     this.realClients = !hasRealClients(plan, application)
       ? undefined
       : new RealClients(this, {
@@ -135,6 +138,8 @@ export class ReplicaWorld extends World implements ReplicaNodeWorld<ReplicaNode>
           keyOf: (name) => setup.cryptography.realKey(name),
           random: this.random.split("real clients"),
           mirrors: plan.mirrors ?? 0,
+          hasListedKeys: restrictsReading(plan),
+          onMirrorRead: (seq) => this.features?.occurred("mirrors", this.book.at(seq)),
           bucketBits: plan.parameters.stateBits ?? BUCKET_BITS,
         });
   }
@@ -319,14 +324,15 @@ export class ReplicaWorld extends World implements ReplicaNodeWorld<ReplicaNode>
         // A true reply gets a write acknowledged that only one correct replica has executed, which tests mirrors most.
         const isHelping = this.plan.mirrors !== undefined && this.garbage.chance(0.7);
         const sent = node.byzantine && node.policies.length > 0 && !isHelping ? falsifyReply(frame, forger) : frame;
-        this.network.send(node.options.index, CLIENT_ENDPOINT + index, sent.length, () =>
-          this.toClient(client, node, codec.decodeToClient(sent)),
-        );
+        this.network.send(node.options.index, CLIENT_ENDPOINT + index, sent.length, () => {
+          const decoded = codec.decodeToClient(sent);
+          prover?.(decoded);
+          this.toClient(client, node, decoded);
+        });
       };
-      this.clientLinks.set(
-        `${index} ${node.name}`,
-        node.accept(`client ${index}`, { deliver, closed: () => undefined }),
-      );
+      const link = node.accept(`client ${index}`, { deliver, closed: () => undefined });
+      const prover = this.restricted?.proverFor(index, node, link);
+      this.clientLinks.set(`${index} ${node.name}`, link);
       const params = encodePayload({ client: key.id });
       this.sendToNode(
         client,
@@ -457,6 +463,7 @@ export class ReplicaWorld extends World implements ReplicaNodeWorld<ReplicaNode>
       quorums: quorums(cluster.replicas.length, cluster.f),
       parameters: cluster.parameters,
       appVersion: cluster.appVersion,
+      reads: cluster.reads,
       members: cluster.replicas.map(({ publicKey }) => nameOf(publicKey)),
     });
     if (isFirst) splitAtNewEpoch(this, this.random.split(`split ${cluster.epoch}`), entering, CLIENT_ENDPOINT + READER);
@@ -471,6 +478,7 @@ export class ReplicaWorld extends World implements ReplicaNodeWorld<ReplicaNode>
 
   onListening(node: ReplicaNode): void {
     this.connectClients(node);
+    this.restricted?.connectOutsider(node);
   }
 
   onTurn(node: ReplicaNode, log: WatchedLog): void {

@@ -1,0 +1,84 @@
+/**
+ * Draws the features of a run on top of its plan. Only the command line asks for them, and only for the built-in
+ * counter. The seeds that tests, mutants and users' applications rely on therefore keep their runs.
+ */
+import type { EngineName } from "@narses/core";
+import { LINEAR_POLICY_NAMES } from "../adversaries/index.ts";
+import type { Depth } from "../base/depth.ts";
+import { Random } from "../base/random.ts";
+import { planRun, type RunPlan, type SimOptions } from "../options.ts";
+import { FEATURES, isEverOn, ONE_SECOND_MS, parametersIn, type Feature, type FeaturePlan } from "./features.ts";
+
+export interface FeatureOptions extends SimOptions {
+  /** Whether the seed also draws features. */
+  readonly drawsFeatures?: boolean;
+}
+
+/** Each run picks one of these as the probability of every feature, so some runs have none and some have most. */
+const DENSITIES = [0, 0.3, 0.5, 0.8] as const;
+/** The probability that a reconfiguration switches a feature that the run has drawn. */
+const SWITCH_PROBABILITY = 0.7;
+
+const PBFT_ONLY: ReadonlySet<Feature> = new Set(["linear mode", "rotation"]);
+const PART_OF_ENGINE: ReadonlySet<Feature> = new Set([...PBFT_ONLY, "one-second precision"]);
+
+/** Returns the features that exist at this depth and with this engine. */
+export const featuresOf = (depth: Depth, engine: EngineName | undefined): readonly Feature[] =>
+  FEATURES.filter(
+    (feature) =>
+      (depth === "replica" || PART_OF_ENGINE.has(feature)) && (engine === undefined || !PBFT_ONLY.has(feature)),
+  );
+
+/** Returns the plan of a run, with features if the options ask for them. A negative control never has any. */
+export function planWithFeatures(options: FeatureOptions, depth: Depth): RunPlan {
+  const plan = planRun(options);
+  const isControl = plan.oracles !== undefined || plan.byzantine > plan.quorums.f;
+  if (options.drawsFeatures !== true || isControl) return plan;
+  const features = drawFeatures(plan, options, depth);
+  const addsPolicies = options.policies === undefined && isEverOn(features, "linear mode");
+  return {
+    ...plan,
+    features,
+    parameters: parametersIn(features, 0, plan.parameters),
+    ...(addsPolicies && { policies: [...new Set([...plan.policies, ...LINEAR_POLICY_NAMES])] }),
+    ...(isEverOn(features, "mirrors") && { mirrors: plan.mirrors ?? 1 }),
+    // The clocks of correct replicas must agree within the precision of every epoch.
+    ...(isEverOn(features, "one-second precision") && { clockSkewMaxMs: Math.min(plan.clockSkewMaxMs, ONE_SECOND_MS) }),
+  };
+}
+
+function drawFeatures(plan: RunPlan, options: SimOptions, depth: Depth): FeaturePlan {
+  const random = new Random(`seed ${plan.seed}`).split("features");
+  const density = random.pick(DENSITIES);
+  const given: Partial<Record<Feature, boolean | undefined>> = {
+    "linear mode": options.parameters?.linear,
+    "checkpoint roots": options.parameters?.checkpointRoots,
+    upgrade: options.upgrade,
+    mirrors: options.mirrors === undefined ? undefined : options.mirrors > 0,
+  };
+  const changes = plan.changes ?? 0;
+  const epochs = Array.from({ length: changes + 1 }, (): Feature[] => []);
+  for (const feature of featuresOf(depth, plan.engine)) {
+    const own = random.split(feature);
+    if (!(given[feature] ?? own.chance(density))) continue;
+    const states = drawStates(own, feature, changes, given[feature] === true);
+    for (const [epoch, features] of epochs.entries()) if (states[epoch] === true) features.push(feature);
+  }
+  return { epochs, rotationCheckpoints: random.int(1, 3), reads: random.pick(["listed", "application"] as const) };
+}
+
+/** Draws whether a feature is on in each epoch. A feature that an option names is on as early as possible. */
+function drawStates(random: Random, feature: Feature, changes: number, isGiven: boolean): readonly boolean[] {
+  if (feature === "mirrors") return Array.from({ length: changes + 1 }, () => true);
+  if (feature === "upgrade") {
+    const first = isGiven || changes < 2 || random.chance(SWITCH_PROBABILITY) ? 1 : 2;
+    return Array.from({ length: changes + 1 }, (_, epoch) => epoch >= first);
+  }
+  let state = isGiven || changes === 0 || random.chance(0.5);
+  const states = [state];
+  while (states.length <= changes) {
+    if (random.chance(SWITCH_PROBABILITY)) state = !state;
+    states.push(state);
+  }
+  return states;
+}

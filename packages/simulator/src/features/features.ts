@@ -1,0 +1,70 @@
+/** Names the optional features of a cluster that a seed can draw, and applies them to the configuration of an epoch. */
+import type { Parameters, ReadRestriction } from "@narses/core";
+
+export const FEATURES = [
+  "linear mode",
+  "checkpoint roots",
+  "rotation",
+  "one-second precision",
+  "restricted reading",
+  "upgrade",
+  "mirrors",
+] as const;
+export type Feature = (typeof FEATURES)[number];
+
+/** The features of one run. */
+export interface FeaturePlan {
+  /** The features that are on, by epoch. A run may end before it reaches the last of these epochs. */
+  readonly epochs: readonly (readonly Feature[])[];
+  /** The number of checkpoints that a view lasts while rotation is on. */
+  readonly rotationCheckpoints: number;
+  /** Who may read while reading is restricted. */
+  readonly reads: ReadRestriction;
+}
+
+export const ONE_SECOND_MS = 1_000;
+/** The maximum difference between the clocks of two replicas. The usual precision of timestamps covers it. */
+export const CLOCK_SKEW_MS_MAX = 50_000;
+
+/** Mirrors are not part of the configuration, so no reconfiguration starts or stops them. */
+export const canSwitchOn = (feature: Feature): boolean => feature !== "mirrors";
+/** A cluster never returns to older rules. */
+export const canSwitchOff = (feature: Feature): boolean => canSwitchOn(feature) && feature !== "upgrade";
+
+export const isOn = (plan: FeaturePlan | undefined, feature: Feature, epoch: number): boolean =>
+  plan?.epochs[epoch]?.includes(feature) === true;
+
+export const isEverOn = (plan: FeaturePlan | undefined, feature: Feature): boolean =>
+  plan?.epochs.some((features) => features.includes(feature)) === true;
+
+/** Returns the parameters with the features of this epoch switched on, and all other features switched off. */
+export function parametersIn(plan: FeaturePlan | undefined, epoch: number, parameters: Parameters): Parameters {
+  if (plan === undefined) return parameters;
+  const next = {
+    ...parameters,
+    rotationCheckpoints: isOn(plan, "rotation", epoch) ? plan.rotationCheckpoints : 0,
+    timestampPrecisionMs: isOn(plan, "one-second precision", epoch) ? ONE_SECOND_MS : CLOCK_SKEW_MS_MAX,
+  };
+  // A configuration leaves out these two parameters while they are off.
+  delete next.linear;
+  delete next.checkpointRoots;
+  return {
+    ...next,
+    ...(isOn(plan, "linear mode", epoch) && { linear: true, fastReads: false }),
+    ...(isOn(plan, "checkpoint roots", epoch) && { checkpointRoots: true }),
+  };
+}
+
+/** Returns who may read in this epoch, or undefined if anybody may. */
+export const readsIn = (plan: FeaturePlan | undefined, epoch: number): ReadRestriction | undefined =>
+  isOn(plan, "restricted reading", epoch) ? plan?.reads : undefined;
+
+/** Returns one line of text for each epoch. */
+export function describeFeatures({ epochs, reads, rotationCheckpoints }: FeaturePlan): readonly string[] {
+  const details: Partial<Record<Feature, string>> = {
+    rotation: ` (every ${rotationCheckpoints} checkpoints)`,
+    "restricted reading": ` (${reads})`,
+  };
+  const describe = (feature: Feature): string => feature + (details[feature] ?? "");
+  return epochs.map((features, epoch) => `features of epoch ${epoch}: ${features.map(describe).join(", ") || "none"}`);
+}

@@ -1,0 +1,81 @@
+/**
+ * Counts the features that really occurred in a run, judging by what correct replicas did and by the configurations
+ * that they reached. Each counter rises at most once, so the sum over a campaign is a number of runs.
+ */
+import type { Digest, Effect } from "@narses/core";
+import type { Coverage } from "../coverage/coverage.ts";
+import type { SimBlock } from "../engine/app.ts";
+import type { EpochBook, EpochRules } from "../epochs/book.ts";
+import type { Oracle, Watched } from "../oracles/oracle.ts";
+import { UPGRADED_EVENT } from "../replica/counter-app.ts";
+import { FEATURES, isEverOn, ONE_SECOND_MS, type Feature, type FeaturePlan } from "./features.ts";
+
+export const MEASURES = ["drawn", "occurred", "combined", "switched on", "switched off"] as const;
+export type Measure = (typeof MEASURES)[number];
+
+export const featureId = (feature: Feature, measure: Measure): string => `feature: ${feature}, ${measure}`;
+
+/** Each function returns whether the configuration of an epoch allows the feature. */
+const IS_ALLOWED: Readonly<Record<Feature, (rules: EpochRules) => boolean>> = {
+  "linear mode": ({ parameters }) => parameters.linear === true,
+  "checkpoint roots": ({ parameters }) => parameters.checkpointRoots === true,
+  rotation: ({ parameters }) => parameters.rotationCheckpoints > 0,
+  "one-second precision": ({ parameters }) => parameters.timestampPrecisionMs === ONE_SECOND_MS,
+  "restricted reading": ({ reads }) => reads !== undefined,
+  upgrade: ({ appVersion = 1 }) => appVersion > 1,
+  mirrors: () => true,
+};
+
+export class FeatureWatch implements Oracle {
+  readonly name: string = "features";
+  private readonly coverage: Coverage;
+  private readonly book: EpochBook;
+  private readonly counted = new Set<string>();
+  /** The features that have occurred, by epoch. */
+  private readonly seen = new Map<number, Set<Feature>>();
+  private lastBlock: { readonly seq: number; readonly stateRoot: Digest } | undefined;
+
+  constructor(plan: FeaturePlan, coverage: Coverage, book: EpochBook) {
+    this.coverage = coverage;
+    this.book = book;
+    for (const feature of FEATURES) if (isEverOn(plan, feature)) this.count(feature, "drawn");
+  }
+
+  /** Records the effect of a feature. It counts only if the configuration of that epoch allows the feature. */
+  occurred(feature: Feature, rules: EpochRules): void {
+    const seen = this.seen.get(rules.number) ?? new Set<Feature>();
+    if (seen.has(feature) || !IS_ALLOWED[feature](rules)) return;
+    this.seen.set(rules.number, seen.add(feature));
+    this.count(feature, "occurred");
+    if (seen.size > 1) for (const each of seen) this.count(each, "combined");
+    const before = this.book.of(rules.number - 1);
+    if (before !== undefined && !IS_ALLOWED[feature](before)) this.count(feature, "switched on");
+  }
+
+  onEffect(_replica: Watched, effect: Effect): void {
+    if (effect.type === "view-left" && effect.reason.includes("rotation:"))
+      this.occurred("rotation", this.book.ofView(effect.view));
+    if (effect.type === "send" && effect.message.type === "prepared")
+      this.occurred("linear mode", this.book.ofView(effect.message.certificate.prePrepare.body.view));
+  }
+
+  onExecuted(_replica: Watched, { header, results }: SimBlock): void {
+    const { lastBlock } = this;
+    if (header.seq <= (lastBlock?.seq ?? 0)) return;
+    this.lastBlock = header;
+    const hasRaisedCounter = results.some((line) => /:\d/.test(line));
+    if (!hasRaisedCounter) return;
+    const rules = this.book.at(header.seq);
+    this.occurred("one-second precision", rules);
+    if (header.stateRoot === lastBlock?.stateRoot) this.occurred("checkpoint roots", rules);
+    if (results.some((line) => line.includes(UPGRADED_EVENT))) this.occurred("upgrade", rules);
+    for (const feature of this.seen.get(rules.number - 1) ?? [])
+      if (!IS_ALLOWED[feature](rules)) this.count(feature, "switched off");
+  }
+
+  private count(feature: Feature, measure: Measure): void {
+    const id = featureId(feature, measure);
+    if (!this.counted.has(id)) this.coverage.sometimes(id);
+    this.counted.add(id);
+  }
+}

@@ -1,0 +1,97 @@
+/** Tests that seeds draw the optional features, that a run counts those that occur, and that a campaign needs them. */
+import { describe, expect, test } from "vitest";
+import { planWithFeatures, type FeatureOptions } from "../src/features/draw.ts";
+import { canSwitchOff, canSwitchOn, FEATURES, isEverOn, isOn, type Feature } from "../src/features/features.ts";
+import { missingFeatures } from "../src/features/report.ts";
+import { featureId } from "../src/features/watch.ts";
+import { planRun, type RunPlan } from "../src/options.ts";
+import { runPlan } from "../src/simulate.ts";
+
+const plansOf = (options: Omit<FeatureOptions, "seed">): readonly RunPlan[] =>
+  Array.from({ length: 200 }, (_, seed) => planWithFeatures({ seed, drawsFeatures: true, ...options }, "replica"));
+
+describe("drawing features", () => {
+  test("every feature is drawn with and without every other one", () => {
+    const epochs = plansOf({}).flatMap(({ features }) => features?.epochs ?? []);
+    for (const one of FEATURES) {
+      for (const other of FEATURES.filter((feature) => feature !== one)) {
+        const cases = new Set(epochs.filter((on) => on.includes(one)).map((on) => on.includes(other)));
+        expect(cases.size, `${one} and ${other}`).toBe(2);
+      }
+    }
+  });
+
+  test.each(FEATURES)("reconfigurations switch %s in the directions that a cluster allows", (feature) => {
+    const steps = plansOf({ changes: 2 }).map(
+      ({ features }) => Number(isOn(features, feature, 2)) - Number(isOn(features, feature, 1)),
+    );
+    expect([steps.includes(1), steps.includes(-1)]).toEqual([canSwitchOn(feature), canSwitchOff(feature)]);
+  });
+
+  test("the options win over the seed", () => {
+    for (const plan of plansOf({ mirrors: 0, parameters: { linear: true } }))
+      expect([plan.mirrors, plan.parameters.linear]).toEqual([undefined, true]);
+    for (const { features } of plansOf({ engine: "raft" })) expect(isEverOn(features, "linear mode")).toBe(false);
+  });
+
+  test("a plan stays as it is in a negative control, and when nobody asks for features", () => {
+    for (const options of [{ drawsFeatures: false }, { n: 4, byzantine: 2 }])
+      for (const plan of plansOf(options)) expect(plan).toEqual(planRun({ ...options, seed: plan.seed }));
+  });
+});
+
+describe("a run with features", () => {
+  const planOf = (epochs: readonly (readonly Feature[])[], reads: "listed" | "application"): RunPlan => ({
+    ...planRun({
+      seed: 1,
+      n: 4,
+      faults: "none",
+      clients: 1,
+      changes: 2,
+      mirrors: 1,
+      chaosMs: 1_000,
+      parameters: { checkpointInterval: 2, logWindow: 4, pipelineDepth: 1 },
+    }),
+    clockSkewMaxMs: 1_000,
+    features: { epochs, reads, rotationCheckpoints: 1 },
+  });
+
+  test.each(["listed", "application"] as const)("switches all of them on and off, with reads: %s", async (reads) => {
+    const { outcome, detail, coverage } = await runPlan(
+      planOf([["mirrors"], FEATURES, ["mirrors", "upgrade"]], reads),
+      "replica",
+    );
+    expect(outcome, detail).toBe("ok");
+    expect(missingFeatures(coverage, { seeds: Infinity, depth: "replica", options: { drawsFeatures: true } })).toEqual(
+      [],
+    );
+  });
+
+  test("has the same trace each time, although the challenges for readers are random", async () => {
+    const plan = { ...planOf([["restricted reading"]], "listed"), changes: 0, chaosMs: 200 };
+    expect((await runPlan(plan, "replica")).traceHash).toBe((await runPlan(plan, "replica")).traceHash);
+  });
+
+  test("does not count the features of an epoch that it never reaches", async () => {
+    const plan = { ...planOf([[], FEATURES], "listed"), changes: 0, mirrors: 0, chaosMs: 200 };
+    const counted = Object.keys((await runPlan(plan, "replica")).coverage).filter((id) => id.startsWith("feature:"));
+    expect(counted).toEqual(FEATURES.map((feature) => featureId(feature, "drawn")).sort());
+  });
+});
+
+describe("a campaign in which rotation never occurred", () => {
+  const fails = (seeds: number, options: Omit<FeatureOptions, "seed">): boolean =>
+    missingFeatures(
+      { [featureId("rotation", "drawn")]: 50 },
+      { seeds, depth: "replica", options: { drawsFeatures: true, ...options } },
+    ).includes(featureId("rotation", "occurred"));
+
+  test("fails only if it is large enough to rule out bad luck", () => {
+    expect([fails(299, {}), fails(300, {})]).toEqual([false, true]);
+  });
+
+  test("passes if its options exclude rotation or may make it rare", () => {
+    for (const options of [{ engine: "raft" }, { drawsFeatures: false }, { chaosMs: 1 }] as const)
+      expect(fails(10_000, options)).toBe(false);
+  });
+});
