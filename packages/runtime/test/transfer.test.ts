@@ -1,5 +1,5 @@
 /** Tests state transfer among full replicas, with empty disks, Byzantine and silent donors, crashes and divergence. */
-import { seqNum, type StateMachine } from "@narses/core";
+import { seqNum, type LogFields, type StateMachine } from "@narses/core";
 import { STATE_VALUE_BYTES_MAX } from "@narses/storage";
 import { TAG } from "@narses/wire";
 import { afterEach, describe, expect, test } from "vitest";
@@ -51,6 +51,13 @@ const logged = (c: InProcess, id: number, part: string): boolean =>
 const isAnswer = (frame: Uint8Array): boolean =>
   [TAG.STATE_HEADER, TAG.STATE_NODES, TAG.STATE_PAGES].some((tag) => tag === frame[1]);
 
+/** Waits for a replica's first transfer and returns its log fields. A later transfer overwrites `lastTransfer`. */
+async function firstTransfer(c: InProcess, id: number): Promise<LogFields> {
+  const find = () => c.member(id).logger.lines.find(({ message }) => message.startsWith("state transfer done"));
+  await until(`replica ${id} has taken over a state`, () => find() !== undefined);
+  return find()?.fields ?? {};
+}
+
 describe("a replica with an empty disk", () => {
   test("fetches the state while batches keep committing, despite a Byzantine donor and a silent one", async () => {
     const c = cluster();
@@ -68,13 +75,13 @@ describe("a replica with an empty disk", () => {
     };
     await c.start(3);
     const more = order(client, "meanwhile", 12);
-    await until("replica 3 has taken over a state", () => status(c, 3).lastTransfer !== null);
+    const { bytes } = await firstTransfer(c, 3);
     await more;
     await until("all agree", () => agreed(c, 29));
     const { counters, lastTransfer, transfer, halted } = status(c, 3);
     expect(lastTransfer).toMatchObject({ reason: "behind", difference: null });
     expect(lastTransfer?.seq).toBeGreaterThanOrEqual(16);
-    expect(lastTransfer?.bytes).toBeGreaterThan(1 << 20);
+    expect(bytes).toBeGreaterThan(1 << 20);
     expect([transfer, halted]).toEqual([null, null]);
     expect(counters.rejected.STATE_INVALID).toBeGreaterThanOrEqual(1); // There is one rejection per target.
     expect(logged(c, 3, "replica 0 sent wrong data")).toBe(true);
@@ -155,9 +162,9 @@ test.each(["kill", "power-cut"] as const)(
     expect(stores.state.durableSeq).toBe(0);
     c.tamper = undefined;
     await c.start(3, { stores, mustExist: true });
-    await until("replica 3 has taken over the state", () => status(c, 3).lastTransfer !== null);
+    const { bytes } = await firstTransfer(c, 3);
     expect(logged(c, 3, "reusing the pages of an earlier state transfer")).toBe(true);
-    expect(status(c, 3).lastTransfer?.bytes).toBeLessThan(16 * 20 * 40 - 60 * 30);
+    expect(bytes).toBeLessThan(16 * 20 * 40 - 60 * 30);
     await until("all agree", () => agreed(c, 16));
   },
 );
@@ -188,8 +195,7 @@ test("a disk that fills up freezes a transfer, which then finishes its checkpoin
     ) as string,
   ]);
   disk.free = 1 << 20;
-  await until("replica 3 has taken over a state", () => status(c, 3).lastTransfer !== null);
-  expect(status(c, 3).lastTransfer?.seq).toBe(seq);
+  expect(await firstTransfer(c, 3)).toMatchObject({ seq });
   await until("all agree", () => agreed(c, 32));
   expect(status(c, 3).counters.diskFreezes).toBe(1);
 });
@@ -208,8 +214,8 @@ test("a transfer switches to a later checkpoint when the donors have dropped its
   // A donor holds the target only until it restarts.
   for (const id of [0, 1, 2]) await c.start(id, { stores: await c.crash(id, "kill"), mustExist: true });
   open = true;
-  await until("replica 3 has taken over a state", () => status(c, 3).lastTransfer !== null);
-  expect(status(c, 3).lastTransfer?.seq).toBeGreaterThan(first);
+  const { seq } = await firstTransfer(c, 3);
+  expect(seq).toBeGreaterThan(first);
   expect(logged(c, 3, "goes on for checkpoint")).toBe(true);
   await until("all agree", () => agreed(c, 28));
 });
