@@ -111,6 +111,8 @@ class Scene {
     // Others may relay what it signed before.
     this.seats.onMessage = (message, from) =>
       void (from === this.victim && received.push(...signedSlotsOf(message, this.victim)));
+    // The others soon end the amnesia with a view change. It has to wait until `expectAmnesiaDetected` has looked.
+    this.seats.delivers = ({ type }) => type !== "view-change";
     await this.run();
   }
 
@@ -134,6 +136,7 @@ class Scene {
       `votes again in a view after ${floor.view}, or in view ${floor.view} when its stable checkpoint is at ${floor.seq} or above`,
     );
     expect(this.sentSinceRestore).toEqual([]);
+    this.seats.delivers = () => true;
     return floor;
   }
 

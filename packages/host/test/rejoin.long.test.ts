@@ -58,8 +58,8 @@ class Cluster {
   }
 }
 
-async function cluster(): Promise<Cluster> {
-  const tools = testCluster(4, { parameters: { checkpointInterval: K, logWindow: L, pipelineDepth: 2 } });
+async function cluster(timeouts: { readonly requestTimeoutTicks?: number } = {}): Promise<Cluster> {
+  const tools = testCluster(4, { parameters: { checkpointInterval: K, logWindow: L, pipelineDepth: 2, ...timeouts } });
   const c = new Cluster();
   const { homes, remove } = await makeHomes(tools);
   cleanups.push(remove);
@@ -83,7 +83,8 @@ async function damage(home: string): Promise<void> {
 
 describe("a damaged vote log", () => {
   test("is set aside, and the replica reports its amnesia and votes again in its old view once its window has passed", async () => {
-    const c = await cluster();
+    // After two request timeouts, the others would end the amnesia with a view change.
+    const c = await cluster({ requestTimeoutTicks: 6_000 });
     await c.order(5);
     await c.replica(3).stop();
     const home = c.homes[3] ?? "";
