@@ -1,11 +1,13 @@
 /** Tests stale reads end to end, with four replicas and a client that trusts only the proof. */
 import {
   connect,
+  systemTimers,
   verifyRangeReceipt,
   verifyStateReceipt,
   type AppClient,
   type Client,
   type FailedCheck,
+  type Timers,
 } from "@narses/client";
 import { NarsesError, type RangeReceipt, type ReplicaId, type StateMachine, type StateReceipt } from "@narses/core";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
@@ -89,11 +91,21 @@ describe("a replica that accepts connections but never answers", () => {
       asked.push(to);
       return silent.has(to) || transport.send(to, frame);
     };
+    // Only the silent replica may run out of time. On a busy machine, the others would also count as slow.
+    const fastReadMs = 25;
+    const timers: Timers = {
+      ...systemTimers,
+      set: (ms, callback) =>
+        systemTimers.set(ms, () => {
+          if (ms !== fastReadMs || silent.has(asked.at(-1) ?? -1)) callback();
+        }),
+    };
     const reader = await connect({
       cluster: tools.cluster,
       key: clientKey("patient reader"),
       replicasNeeded: 4,
-      timeouts: { callMs: Number.POSITIVE_INFINITY },
+      timeouts: { callMs: Number.POSITIVE_INFINITY, fastReadMs },
+      timers,
       transport: { start: (handlers) => transport.start(handlers), send, stop: () => transport.stop() },
     });
     await reader.call(0, "head"); // Every earlier request is answered before this one.

@@ -61,7 +61,10 @@ async function untilReady(started: { readonly done: Promise<Ran>; out(): string 
 
 beforeAll(async () => {
   const [base] = await reservePorts(4);
-  expect((await run("init", bank, "--base-port", String(base), "--asset", "EUR:2", "--asset", "CZK:2")).exit).toBe(0);
+  // The tests expect view 0, so a primary that starts late or runs slowly must not be replaced.
+  const patience = ["--set", "requestTimeoutTicks=6000", "--set", "disconnectTimeoutTicks=6000"];
+  const assets = ["--asset", "EUR:2", "--asset", "CZK:2"];
+  expect((await run("init", bank, "--base-port", String(base), ...assets, ...patience)).exit).toBe(0);
   const started = [0, 1, 2, 3].map((i) =>
     begin(["start", "--home", join(bank, `replica-${i}`), "--log-level", "silent"], stop.signal),
   );

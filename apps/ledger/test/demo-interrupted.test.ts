@@ -38,7 +38,8 @@ test.each([1, 2])("the demo cleans up when Ctrl-C is pressed %i times while repl
     );
   while (!isStarting()) await new Promise((resolve) => setTimeout(resolve, 20));
   const pressedMs = performance.now();
-  for (let i = 0; i < times; i++) {
+  // The demo may be gone before the second press, and signalling an empty group throws.
+  for (let i = 0; i < times && demo.exitCode === null; i++) {
     process.kill(-group, "SIGINT"); // A terminal signals the whole group.
     await new Promise((resolve) => setTimeout(resolve, 50));
   }

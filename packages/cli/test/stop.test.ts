@@ -7,7 +7,7 @@ import { once } from "node:events";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, describe, expect, it } from "vitest";
+import { afterAll, describe, expect, it, vi } from "vitest";
 import { runCommandLine } from "../src/command-line.ts";
 
 const root = mkdtempSync(join(tmpdir(), "narses-stop-"));
@@ -101,9 +101,12 @@ describe("stop", () => {
   });
 
   it("treats a zombie process as stopped", async () => {
-    const parent = spawn("sh", ["-c", "sleep 1 & echo $!; exec sleep 60"], { stdio: ["ignore", "pipe", "inherit"] });
+    const parent = spawn("sh", ["-c", "sleep 120 & echo $!; exec sleep 120"], { stdio: ["ignore", "pipe", "inherit"] });
     children.push(parent);
     const pid = Number(String((await once(parent.stdout, "data"))[0]));
+    // The shell would reap its child, so the child must end only after `sleep` has replaced the shell.
+    await vi.waitUntil(() => readFileSync(`/proc/${parent.pid}/comm`, "utf8") === "sleep\n", { timeout: 60_000 });
+    process.kill(pid, "SIGKILL");
     while (statOf(pid)[0] !== "Z") await new Promise((resolve) => setTimeout(resolve, 10));
     home("zombie", 0, { pid, startTime: statOf(pid)[19] });
     expect(await run("stop", "--dir", join(root, "zombie"), "--json")).toMatchObject({

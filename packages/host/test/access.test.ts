@@ -40,6 +40,7 @@ import {
 
 const LISTED = { clients: "listed", clientKeys: [hex(alice), hex(bob)], reads: "listed" } as const;
 const QUICK = { timeouts: { retransmitMs: 50 } };
+const PATIENCE = { timeout: 60_000 };
 
 function temporaryDirectory(): string {
   const directory = mkdtempSync(join(tmpdir(), "narses-access-"));
@@ -286,7 +287,7 @@ describe("a reconfiguration", () => {
     await site.reconfigure(admin, { reads: "listed" });
     await until("the stranger's connection has ended", () => stranger.disconnections > 0);
     expect(await stranger.codeOf(0, "head")).toBe("PROOF_REQUIRED");
-    await vi.waitFor(() => admin.call(0, "head"), { timeout: 10_000 });
+    await vi.waitFor(() => admin.call(0, "head"), PATIENCE);
     const late = await site.client(bob);
     expect(late.epochs.current.cluster.reads).toBe("listed");
     await expect(late.call(1, "block", { seq: 1 })).resolves.toBeInstanceOf(Uint8Array);
@@ -332,7 +333,7 @@ describe("an application that decides who may read", () => {
     expect(await events.next()).toMatchObject({ value: { event: true } });
     const raw = await site.raw();
     await raw.prove(bob, 0);
-    await vi.waitFor(async () => expect(await raw.codeOf(0, "session", { client: member.id })).toBe("ok"));
+    await vi.waitFor(async () => expect(await raw.codeOf(0, "session", { client: member.id })).toBe("ok"), PATIENCE);
     const poll = raw.codeOf(0, "events", { after: 1, full: true, waitMs: 20_000 });
 
     await admin.submitMany([setReader(hex(bob), null), { keys: ["secret"], value: SECRET }]);

@@ -118,7 +118,7 @@ describe("a replica whose disk is full", () => {
     const { turns, fsyncs, signaturesMade } = core.status().counters;
     const before = sent;
     for (let i = 0; i < 5; i++) await client.submit([apply({ add: 1 })]);
-    expect(cluster.member(0).core.status().head.seq).toBe(6);
+    await until("replica 0 has executed", () => cluster?.member(0).core.status().head.seq === 6);
     expect(core.status()).toMatchObject({
       head: { seq: 1 },
       counters: { turns, fsyncs, signaturesMade, diskFreezes: 1 },
@@ -149,6 +149,7 @@ describe("a replica whose disk is full", () => {
     await until("replica 3 has caught up", () => core.status().head.seq === 6);
     await client.submit([apply({ add: 1 })]);
     await until("replica 3 takes part", () => core.status().head.seq === 7);
+    await until("replica 0 has the same slot", () => cluster?.member(0).core.status().head.seq === 7);
     expect(sent).toBeGreaterThan(before);
     expect(core.status().head.stateRoot).toBe(cluster.member(0).core.status().head.stateRoot);
     expect(core.status().disk?.frozenMs).toBeNull();

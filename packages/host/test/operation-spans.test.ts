@@ -69,7 +69,10 @@ async function open({ cluster, homes }: Made, tracer?: OperationTracer): Promise
   };
 }
 
-async function newCluster(options: CreateClusterOptions = { replicas: 4 }): Promise<Made> {
+/** The tests expect view 0, so a primary that waits for a busy disk must not be replaced. */
+const PATIENT = { requestTimeoutTicks: 6_000, disconnectTimeoutTicks: 6_000 };
+
+async function newCluster(options: CreateClusterOptions = { replicas: 4, parameters: PATIENT }): Promise<Made> {
   const directory = await mkdtemp(join(tmpdir(), "narses-spans-"));
   cleanups.push(() => rm(directory, { recursive: true }));
   return createCluster(join(directory, "cluster"), options);

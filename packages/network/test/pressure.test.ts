@@ -133,11 +133,13 @@ describe("a peer that does not read", () => {
       silenceMs: 1_500,
     };
     const { transport, probe, log } = await net.replica(cluster, 0, { limits });
-    const peers = [await rawClient(cluster, 1), await rawClient(cluster, 2)];
+    // The first client must already ping while the second one connects, or it may be dropped for its silence.
+    const peers: RawPeer[] = [];
     const pings = setInterval(
       () => peers.forEach(({ stream }) => stream.status === "open" && stream.send(new Uint8Array(4))),
       100,
     );
+    for (const n of [1, 2]) peers.push(await rawClient(cluster, n));
     for (const { stream } of peers) stream.send(framed(numbered(1)));
     await probe.until("two frames", () => probe.clientFrames.length === 2);
     const gone = peers.map(({ connection }) => closed(connection));

@@ -95,7 +95,15 @@ test("the deadline of a call aborts its signal", async () => {
   const Range = (_request: object, { signal }: Call): Promise<object> => new Promise(() => signals.push(signal));
   const client = grpcClient(await stubServer({ KV: { Range, Put: async () => ({}) } }));
   await client.call(PUT, {});
-  await expect(client.call(RANGE, {}, {}, Date.now() + 1_000)).rejects.toMatchObject({ code: 4 });
+  // The deadline must not pass before the call has reached the server.
+  vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
+  onTestFinished(() => void vi.useRealTimers());
+  const deadlineMs = 3_600_000;
+  const call = client.call(RANGE, {}, {}, Date.now() + deadlineMs);
+  await vi.waitFor(() => expect(signals[0]?.aborted).toBe(false), PATIENCE);
+  vi.advanceTimersByTime(deadlineMs);
+  vi.useRealTimers();
+  await expect(call).rejects.toMatchObject({ code: 4 });
   await vi.waitFor(() => expect(signals[0]?.aborted).toBe(true), PATIENCE);
 });
 
