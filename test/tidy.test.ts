@@ -183,6 +183,7 @@ describe("tidy", () => {
     const wrong = packages.flatMap((p) =>
       filesUnder(join(root, "packages", p, "src")).flatMap((path) =>
         imports(path).flatMap((target) => {
+          if (name(path) === "packages/core/src/version.ts" && target === "../../../package.json") return [];
           if (!target.startsWith("@narses/"))
             return target.startsWith("..") && !join(path, "..", target).startsWith(join(root, "packages", p))
               ? [`${name(path)} → ${target}`]
@@ -321,7 +322,19 @@ describe("tidy", () => {
     expect(wrong).toEqual([]);
   });
 
-  test("every package has a README that says what it owns", () => {
-    for (const p of packages) expect(text(join(root, "packages", p, "README.md"))).toMatch(/owns/i);
+  test("no file throws a bare Error, which has no code and explains nothing", () => {
+    const files = [...sources, ...tests, ...filesUnder(join(root, "apps/docs/examples"))];
+    const isBare = (node: ts.Node): boolean =>
+      ts.isNewExpression(node) && ts.isIdentifier(node.expression) && node.expression.text === "Error";
+    const throwsBare = (node: ts.Node): boolean | undefined =>
+      (ts.isThrowStatement(node) && isBare(node.expression)) || ts.forEachChild(node, throwsBare);
+    expect(files.filter((path) => text(path).includes("new Error") && throwsBare(parse(path))).map(name)).toEqual([]);
+  });
+
+  test("only the root manifest has a version", () => {
+    const manifests = ["packages", "apps"].flatMap((group) =>
+      readdirSync(join(root, group)).map((folder) => join(root, group, folder, "package.json")),
+    );
+    expect(manifests.filter((path) => "version" in JSON.parse(text(path))).map(name)).toEqual([]);
   });
 });

@@ -1,5 +1,5 @@
 /** Tests state transfer among full replicas, with empty disks, Byzantine and silent donors, crashes and divergence. */
-import { seqNum, type LogFields, type StateMachine } from "@narses/core";
+import { seqNum, type StateMachine } from "@narses/core";
 import { STATE_VALUE_BYTES_MAX } from "@narses/storage";
 import { TAG } from "@narses/wire";
 import { afterEach, describe, expect, test } from "vitest";
@@ -52,7 +52,7 @@ const isAnswer = (frame: Uint8Array): boolean =>
   [TAG.STATE_HEADER, TAG.STATE_NODES, TAG.STATE_PAGES].some((tag) => tag === frame[1]);
 
 /** Waits for a replica's first transfer and returns its log fields. A later transfer overwrites `lastTransfer`. */
-async function firstTransfer(c: InProcess, id: number): Promise<LogFields> {
+async function firstTransfer(c: InProcess, id: number) {
   const find = () => c.member(id).logger.lines.find(({ message }) => message.startsWith("state transfer done"));
   await until(`replica ${id} has taken over a state`, () => find() !== undefined);
   return find()?.fields ?? {};

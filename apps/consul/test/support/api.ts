@@ -12,7 +12,7 @@ export interface Response {
   readonly headers: IncomingHttpHeaders;
   readonly text: string;
   readonly index: number;
-  // eslint-disable-next-line @typescript-eslint/no-explicit-any
+  // oxlint-disable-next-line typescript/no-explicit-any
   readonly json: any;
 }
 
