@@ -7,7 +7,7 @@ import { createContext, runInContext } from "node:vm";
 import { connect, encodeReceipt, type FailedCheck } from "@narses/client";
 import { toHex, type Receipt } from "@narses/core";
 import type { Browser } from "playwright-core";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { InProcess } from "../../packages/runtime/test/support/cluster-in-process.ts";
 import { clientKey, testCluster, type TestCluster } from "../../packages/execution/test/support/cluster.ts";
 import { BUNDLE_GZIP_BYTES_MAX, buildBrowserBundle, type BrowserBundle } from "./bundle.ts";
@@ -134,13 +134,16 @@ async function judgeInChromium(): Promise<Judge> {
 
 const HOSTS: Readonly<Record<string, () => Judge | Promise<Judge>>> = {
   "a bare context": judgeInBareContext,
-  ...(chromium === undefined ? {} : { Chromium: judgeInChromium }),
+  Chromium: judgeInChromium,
 };
 
 describe.each(Object.keys(HOSTS))("in %s", (host) => {
   let judge: Judge;
   let clusterText: string;
+  const isMissing = host === "Chromium" && chromium === undefined;
+  beforeEach(({ skip }) => skip(isMissing));
   beforeAll(async () => {
+    if (isMissing) return;
     judge = await (HOSTS[host] as () => Judge | Promise<Judge>)();
     clusterText = JSON.stringify(tools.cluster);
   });

@@ -29,10 +29,6 @@ const USER = 1_000;
 const isRoot = process.getuid?.() === 0;
 const AS_FIRST = ["unshare", "--pid", "--fork", "setpriv", `--reuid=${USER}`, `--regid=${USER}`, "--clear-groups"];
 const canBeFirst = isRoot && spawnSync(AS_FIRST[0] ?? "", [...AS_FIRST.slice(1), "true"]).status === 0;
-if (!canBeFirst)
-  process.stderr.write(
-    "cannot create a PID namespace here, so the container test runs its replica as an ordinary process\n",
-  );
 
 const recipe = readFileSync(new URL("../../apps/docs/operate/containers.md", import.meta.url), "utf8");
 const [, command = "[]"] = /^ENTRYPOINT (.*)$/m.exec(recipe) ?? [];
@@ -117,7 +113,9 @@ function stop({ pid = 0 }: ChildProcess): void {
   process.kill(canBeFirst ? Number(readFileSync(`/proc/${pid}/task/${pid}/children`, "utf8")) : pid, "SIGTERM");
 }
 
-test("a replica in a container runs with a mounted key and a read-only home, stops on SIGTERM, and starts again", async () => {
+test("a replica in a container runs with a mounted key and a read-only home, stops on SIGTERM, and starts again", async ({
+  skip,
+}) => {
   for (const _ of ["new", "again"]) {
     const { child, ready } = await run();
     expect(ready).toMatch(canBeFirst ? /^ready replica 0 pid 1 / : /^ready replica 0 /);
@@ -126,4 +124,5 @@ test("a replica in a container runs with a mounted key and a read-only home, sto
     expect(await ended).toEqual([0, null]);
   }
   expect(readdirSync(join(root, "marker"))).toEqual(["replica.voted"]);
+  skip(!canBeFirst, "this machine allows no PID namespace, so the replica ran only as an ordinary process");
 }, 120_000);

@@ -7,9 +7,9 @@ import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { describe, expect, test } from "vitest";
 import { parseAllDocuments } from "yaml";
+import { hasPrograms } from "../support/programs.ts";
 import { ApiServer } from "../../apps/etcd/test/applications/kubernetes.ts";
 import { Child, eventually, run, temporaryDirectory } from "../../apps/etcd/test/support/processes.ts";
-import { hasPrograms } from "../../apps/etcd/test/support/programs.ts";
 import { startServer } from "../../apps/etcd/test/support/servers.ts";
 import { reservePorts } from "../ports.ts";
 

@@ -55,10 +55,10 @@ async function rig(reserveBytes: number): Promise<Rig | undefined> {
 
 const getJson = async (url: string): Promise<unknown> => (await fetch(url)).json();
 
-test("a replica with a full disk stops voting and reports why, the others continue, and it resumes once there is space", async () => {
-  const made = await rig(RESERVE);
-  if (made === undefined) return;
-  const { seats, data, admin } = made;
+test("a replica with a full disk stops voting and reports why, the others continue, and it resumes once there is space", async ({
+  skip,
+}) => {
+  const { seats, data, admin } = (await rig(RESERVE)) ?? skip();
   const health = async (): Promise<Health> => (await getJson(`${admin}/health`)) as Health;
   const child = seats.spawn(FULL);
   await child.ready;
@@ -94,10 +94,10 @@ test("a replica with a full disk stops voting and reports why, the others contin
   expect(seats.contradictions).toEqual([]);
 }, 600_000);
 
-test("without a disk reserve, the first failed write stops the replica with advice, and it restarts once there is space", async () => {
-  const made = await rig(0);
-  if (made === undefined) return;
-  const { seats, data } = made;
+test("without a disk reserve, the first failed write stops the replica with advice, and it restarts once there is space", async ({
+  skip,
+}) => {
+  const { seats, data } = (await rig(0)) ?? skip();
   const child = seats.spawn(FULL);
   await child.ready;
   for (let i = 0; i < 5; i++) await seats.add();

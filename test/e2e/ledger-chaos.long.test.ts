@@ -1,13 +1,10 @@
-/**
- * Kills real processes that are 10 to 50 ms apart with SIGKILL. The payments are real standing orders if that data lies
- * beside the checkout, and otherwise the shipped sample.
- */
-import { existsSync, readFileSync, writeFileSync } from "node:fs";
+/** Kills real processes that are 10 to 50 ms apart with SIGKILL, while they pay standing orders. */
+import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { Cluster } from "./cluster.ts";
 import { CONTINENTAL } from "./fault-proxy.ts";
+import { standingOrders } from "./standing-orders.ts";
 
 interface Imported {
   readonly payments: number;
@@ -17,18 +14,12 @@ interface Imported {
   readonly sums: readonly { readonly before: string; readonly after: string; readonly unchanged: boolean }[];
 }
 
-const REAL = fileURLToPath(new URL("../../../shared/data/pkdd99/orders.csv", import.meta.url));
-const SAMPLE = fileURLToPath(new URL("../../apps/ledger/samples/payment-day.csv", import.meta.url));
 const CHAOS_PAYMENTS = 1_500;
 const CHAOS_BATCH = ["--batch-id", "chaos"];
 const KILLS = 5;
 /** A long timeout, because killed replicas must execute slots again, which is slow on a busy machine. */
 const PATIENCE = ["--timeout", "500"];
-
-const data = existsSync(REAL)
-  ? { file: REAL, options: ["--asset", "EUR", "--opening-balance", "100000.00"] }
-  : { file: SAMPLE, options: ["--opening-balance", "60000.00"] };
-if (!existsSync(REAL)) process.stdout.write("real payment orders skipped: no data; using the shipped sample\n");
+const OPENING = ["--asset", "EUR", "--opening-balance", "100000.00"];
 
 function expectOneState(states: Awaited<ReturnType<Cluster["settled"]>>): void {
   expect(states.filter((s) => s.reachable).length).toBe(4);
@@ -38,24 +29,26 @@ function expectOneState(states: Awaited<ReturnType<Cluster["settled"]>>): void {
 describe("a ledger on four real replicas", () => {
   let cluster: Cluster;
   let chaosFile: string;
+  const lines = standingOrders();
   beforeAll(async () => {
     cluster = await Cluster.create(4, {}, CONTINENTAL);
-    const lines = readFileSync(data.file, "utf8").trimEnd().split("\n");
     chaosFile = join(cluster.dir, "chaos.csv");
     writeFileSync(chaosFile, `${lines.slice(0, CHAOS_PAYMENTS + 1).join("\n")}\n`);
   }, 600_000);
   afterAll(() => cluster.destroy(), 600_000);
 
   const importFile = (file: string, batch: readonly string[] = []): Promise<Imported> =>
-    cluster.json<Imported>(["import", file, ...data.options, ...batch, ...PATIENCE]);
+    cluster.json<Imported>(["import", file, ...OPENING, ...batch, ...PATIENCE]);
 
   test("imports every payment once, keeps the sum, agrees on one state, and its chain verifies", async () => {
-    const total = readFileSync(data.file, "utf8").trimEnd().split("\n").length - 1;
-    const first = await importFile(data.file);
+    const total = lines.length - 1;
+    const file = join(cluster.dir, "orders.csv");
+    writeFileSync(file, `${lines.join("\n")}\n`);
+    const first = await importFile(file);
     expect(first).toMatchObject({ payments: total, applied: total, replayed: 0, refused: 0 });
     expect(first.sums.every((sum) => sum.unchanged)).toBe(true);
     expectOneState(await cluster.settled());
-    const again = await importFile(data.file);
+    const again = await importFile(file);
     expect(again).toMatchObject({ applied: 0, replayed: total, refused: 0 });
     const verified = await cluster.run(["verify", "chain", ...PATIENCE]);
     expect(verified.status, verified.stderr).toBe(0);

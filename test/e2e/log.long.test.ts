@@ -68,9 +68,11 @@ describe("a replica", () => {
     expect(await cluster.stop(0)).toBe(0);
   }
 
-  test("whose log is on a full disk keeps serving, logs again when there is space, and stops on SIGTERM", async () => {
+  test("whose log is on a full disk keeps serving, logs again when there is space, and stops on SIGTERM", async ({
+    skip,
+  }) => {
     const disk = join(directory, "disk");
-    if (!mountSmall(disk, "1m")) return;
+    skip(!mountSmall(disk, "1m"));
     onTestFinished(() => void unmount(disk));
     fill(disk, 0);
     const log = join(disk, "log");

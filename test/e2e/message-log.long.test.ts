@@ -1,5 +1,5 @@
 /** Runs the manual's examples for the message log, while the primary, the gateway and the consumer are killed. */
-import { execFile, spawn, spawnSync, type ChildProcess } from "node:child_process";
+import { execFile, spawn, type ChildProcess } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -8,6 +8,7 @@ import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { createCluster } from "narses";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
+import { hasPrograms } from "../support/programs.ts";
 import { JsonProgram } from "../json-program.ts";
 import { reservePorts } from "../ports.ts";
 
@@ -16,12 +17,6 @@ const example = (name: string) => at(`apps/docs/examples/log/${name}`);
 const root = mkdtempSync(join(tmpdir(), "narses-log-"));
 const env = { ...process.env, no_proxy: "127.0.0.1", NO_PROXY: "127.0.0.1" };
 const MESSAGES = 40;
-
-function has(...programs: string[]): boolean {
-  const missing = programs.filter((program) => spawnSync("which", [program]).status !== 0);
-  if (missing.length > 0) console.warn(`skipping examples of the message log: ${missing.join(", ")} is not installed`);
-  return missing.length === 0;
-}
 
 const programs: JsonProgram[] = [];
 const scripts: ChildProcess[] = [];
@@ -128,15 +123,15 @@ async function expectExactlyOnce(interpreter: string, extension: string, lineOf:
   await killGroup(consumer);
 }
 
-test.runIf(has("python3", "sqlite3"))("with Python, each message reaches SQLite once and in order", () =>
+test.runIf(hasPrograms("python3", "sqlite3"))("with Python, each message reaches SQLite once and in order", () =>
   expectExactlyOnce("python3", "py", (message) => message),
 );
 
-test.runIf(has("curl", "sqlite3"))("with curl alone, each message reaches SQLite once and in order", () =>
+test.runIf(hasPrograms("curl", "sqlite3"))("with curl alone, each message reaches SQLite once and in order", () =>
   expectExactlyOnce("sh", "sh", (message) => JSON.stringify(message)),
 );
 
-test.runIf(has("go"))("the Go example appends its message once, and prints the log up to it", async () => {
+test.runIf(hasPrograms("go"))("the Go example appends its message once, and prints the log up to it", async () => {
   const printed = await run("go", "run", example("main.go"), url, "go-1", "from Go");
   expect(printed).toMatch(/"event":"from Go"}\n$/);
   expect(await run("go", "run", example("main.go"), url, "go-1", "from Go")).toBe(printed);

@@ -1,21 +1,18 @@
 /**
  * Imports a bank's standing orders month by month on four real replicas, and prints what that cost. NARSES_E2E=full
- * runs a whole year of 77,652 payments. The test checks that every payment is made once, that no money appears or
+ * runs a whole year of 78,000 payments. The test checks that every payment is made once, that no money appears or
  * disappears, and that a fresh process verifies the whole chain from one disk in under a minute.
  */
-import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { afterAll, expect, test } from "vitest";
 import { FULL } from "../size.ts";
 import { Cluster, ledger } from "./cluster.ts";
+import { standingOrders } from "./standing-orders.ts";
 
-const ORDERS = fileURLToPath(new URL("../../../shared/data/pkdd99/orders.csv", import.meta.url));
-const FILE = [process.env["NARSES_ORDERS"] ?? ORDERS].find((file) => existsSync(file));
-if (FILE === undefined) process.stdout.write("a year of standing orders is skipped: no data\n");
-
+const LINES = standingOrders();
 const MONTHS = FULL ? 12 : 2;
-const ORDERS_A_MONTH = 6_471;
+const ORDERS_A_MONTH = LINES.length - 1;
 
 interface Imported {
   readonly applied: number;
@@ -62,65 +59,57 @@ function bytesUnder(path: string): number {
 let cluster: Cluster | undefined;
 afterAll(() => cluster?.destroy());
 
-test.runIf(FILE !== undefined)(
-  `${MONTHS} months of standing orders are paid exactly once, and their chain verifies in under a minute`,
-  { timeout: 1_800_000 },
-  async () => {
-    const year = (cluster = await Cluster.create(4));
-    const cpuBefore = cpuSeconds(year.dir);
-    const diskBefore = bytesUnder(year.home(0));
-    let ms = 0;
-    for (let month = 1; month <= MONTHS; month++) {
-      const options = [
-        "--asset",
-        "EUR",
-        "--opening-balance",
-        "200000.00",
-        "--new-accounts",
-        "any",
-        "--batch-id",
-        `month-${month}`,
-      ];
-      const { applied, refused, sums, paymentsMs } = await year.json<Imported>(["import", FILE ?? "", ...options]);
-      expect({ applied, refused, sums }).toMatchObject({
-        applied: ORDERS_A_MONTH,
-        refused: 0,
-        sums: [{ unchanged: true }],
-      });
-      ms += paymentsMs;
-      process.stdout.write(`month ${month}: ${Math.round((applied * 1_000) / paymentsMs)} payments/s\n`);
-    }
-    expect(await year.json(["totals"])).toMatchObject({ balanced: true, transfers: MONTHS * ORDERS_A_MONTH });
-    const states = await year.settled();
-    expect(new Set(states.map(({ seq, stateRoot }) => `${seq} ${stateRoot}`)).size).toBe(1);
+test(`${MONTHS} months of standing orders are paid exactly once, and their chain verifies in under a minute`, {
+  timeout: 1_800_000,
+}, async () => {
+  const year = (cluster = await Cluster.create(4));
+  const file = join(year.dir, "orders.csv");
+  writeFileSync(file, `${LINES.join("\n")}\n`);
+  const cpuBefore = cpuSeconds(year.dir);
+  const diskBefore = bytesUnder(year.home(0));
+  let ms = 0;
+  for (let month = 1; month <= MONTHS; month++) {
+    const options = [
+      "--asset",
+      "EUR",
+      "--opening-balance",
+      "200000.00",
+      "--new-accounts",
+      "any",
+      "--batch-id",
+      `month-${month}`,
+    ];
+    const { applied, refused, sums, paymentsMs } = await year.json<Imported>(["import", file, ...options]);
+    expect({ applied, refused, sums }).toMatchObject({
+      applied: ORDERS_A_MONTH,
+      refused: 0,
+      sums: [{ unchanged: true }],
+    });
+    ms += paymentsMs;
+    process.stdout.write(`month ${month}: ${Math.round((applied * 1_000) / paymentsMs)} payments/s\n`);
+  }
+  expect(await year.json(["totals"])).toMatchObject({ balanced: true, transfers: MONTHS * ORDERS_A_MONTH });
+  const states = await year.settled();
+  expect(new Set(states.map(({ seq, stateRoot }) => `${seq} ${stateRoot}`)).size).toBe(1);
 
-    const cpu = cpuSeconds(year.dir) - cpuBefore;
-    await Promise.all(year.ids.map((id) => year.stop(id)));
-    const disk = bytesUnder(year.home(0)) - diskBefore;
-    const payments = MONTHS * ORDERS_A_MONTH;
-    process.stdout.write(
-      `${payments} payments in ${(ms / 1_000).toFixed(1)} s: ${Math.round((payments * 1_000) / ms)}/s, ` +
-        `${((cpu * 1_000) / payments / 4).toFixed(2)} ms of CPU and ${Math.round(disk / payments)} bytes of disk per payment and replica\n`,
-    );
-    const started = performance.now();
-    const cpuOfChildren = childrenSeconds();
-    const verified = await ledger([
-      "verify",
-      "chain",
-      "--data",
-      join(year.home(1), "data"),
-      "--dir",
-      year.dir,
-      "--json",
-    ]);
-    const verifyMs = performance.now() - started;
-    const verifyCpu = childrenSeconds() - cpuOfChildren;
-    process.stdout.write(
-      `the chain was verified from one disk in ${(verifyMs / 1_000).toFixed(1)} s, with ${verifyCpu.toFixed(1)} s of CPU\n`,
-    );
-    expect(verified.status, verified.stderr).toBe(0);
-    expect(JSON.parse(verified.stdout)).toMatchObject({ valid: true, head: { stateRoot: states[0]?.stateRoot } });
-    // On a busy machine only the CPU time is a fair measure.
-    expect(Math.min(verifyMs / 1_000, verifyCpu || Infinity)).toBeLessThan(60);
-  },
-);
+  const cpu = cpuSeconds(year.dir) - cpuBefore;
+  await Promise.all(year.ids.map((id) => year.stop(id)));
+  const disk = bytesUnder(year.home(0)) - diskBefore;
+  const payments = MONTHS * ORDERS_A_MONTH;
+  process.stdout.write(
+    `${payments} payments in ${(ms / 1_000).toFixed(1)} s: ${Math.round((payments * 1_000) / ms)}/s, ` +
+      `${((cpu * 1_000) / payments / 4).toFixed(2)} ms of CPU and ${Math.round(disk / payments)} bytes of disk per payment and replica\n`,
+  );
+  const started = performance.now();
+  const cpuOfChildren = childrenSeconds();
+  const verified = await ledger(["verify", "chain", "--data", join(year.home(1), "data"), "--dir", year.dir, "--json"]);
+  const verifyMs = performance.now() - started;
+  const verifyCpu = childrenSeconds() - cpuOfChildren;
+  process.stdout.write(
+    `the chain was verified from one disk in ${(verifyMs / 1_000).toFixed(1)} s, with ${verifyCpu.toFixed(1)} s of CPU\n`,
+  );
+  expect(verified.status, verified.stderr).toBe(0);
+  expect(JSON.parse(verified.stdout)).toMatchObject({ valid: true, head: { stateRoot: states[0]?.stateRoot } });
+  // On a busy machine only the CPU time is a fair measure.
+  expect(Math.min(verifyMs / 1_000, verifyCpu || Infinity)).toBeLessThan(60);
+});

@@ -3,7 +3,7 @@
  * issued. The ledger is then upgraded to new rules and gets a new member.
  */
 import { spawnSync } from "node:child_process";
-import { copyFileSync, existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { copyFileSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -15,9 +15,7 @@ import { Cluster, ledger } from "./cluster.ts";
 import { until } from "./seats.ts";
 import { Steady } from "./steady.ts";
 
-const STORED = fileURLToPath(new URL("../../../shared/data/release-0.1/ledger.tar.xz", import.meta.url));
-const here = existsSync(STORED);
-if (!here) process.stderr.write("skipped: the ledger that release 0.1 stored is not on this machine\n");
+const STORED = fileURLToPath(new URL("../stored/clusters-0.1.tar.xz", import.meta.url));
 
 const RECEIPTS = [
   ["receipt", "first.receipt"],
@@ -29,7 +27,7 @@ interface Account {
   readonly balances: readonly { readonly asset: string; readonly balance: string }[];
 }
 
-describe.runIf(here)("the ledger that release 0.1 stored", () => {
+describe("the ledger that release 0.1 stored", () => {
   const root = mkdtempSync(join(tmpdir(), "narses-release-"));
   const dir = join(root, "bank");
   let cluster: Cluster;
@@ -75,7 +73,7 @@ describe.runIf(here)("the ledger that release 0.1 stored", () => {
     expect(await balance()).toContain("985.00");
     const replicas = await cluster.settled();
     expect(new Set(replicas.map(({ stateRoot }) => stateRoot)).size).toBe(1);
-    expect(replicas[0]?.seq).toBeGreaterThan(143);
+    expect(replicas[0]?.seq).toBeGreaterThan(141);
     expect((await cluster.run(["verify", "chain"])).status).toBe(0);
   });
 

@@ -4,12 +4,10 @@
  */
 import { spawnSync } from "node:child_process";
 import { expect, it } from "vitest";
+import { hasPrograms } from "../../../test/support/programs.ts";
 import type { Payment } from "../src/csv/formats.ts";
 import { readPaymentFile } from "../src/files/payment-file.ts";
 import { ACCOUNTS, ASSETS, RandomJournal } from "./random-journal.ts";
-
-const hasHledger = spawnSync("hledger", ["--version"]).status === 0;
-if (!hasHledger) process.stdout.write("random journals are not compared with hledger: it is not on this machine\n");
 
 const SEEDS = process.env["NARSES_E2E"] === "full" ? 10_000 : 600;
 const PLACES = 3;
@@ -64,7 +62,9 @@ function hledger(journal: string): Readonly<Record<string, number>> | string {
   );
 }
 
-it("reads random journals exactly as hledger does, or refuses them, and accepts every everyday one", () => {
+const withHledger = it.runIf(hasPrograms("hledger"));
+
+withHledger("reads random journals exactly as hledger does, or refuses them, and accepts every everyday one", () => {
   const seen = { everyday: 0, odd: 0, failedAssertions: 0, refused: 0 };
   for (let seed = 0; seed < SEEDS; seed++) {
     const { text, isOdd } = new RandomJournal(seed);
@@ -74,11 +74,11 @@ it("reads random journals exactly as hledger does, or refuses them, and accepts 
     if (!isOdd) expect(reasons, where).toEqual([]);
     if (reasons.length === 0) {
       seen[isOdd ? "odd" : "everyday"]++;
-      if (hasHledger) expect(netOf(payments.flatMap(movementsOf)), where).toEqual(hledger(text));
+      expect(netOf(payments.flatMap(movementsOf)), where).toEqual(hledger(text));
     } else if (reasons.every((reason) => reason.startsWith("asserts") && !reason.includes("subaccounts has only"))) {
       // Versions of hledger differ on whether `==*` forbids other commodities in subaccounts. The import forbids them.
       seen.failedAssertions++;
-      if (hasHledger) expect(hledger(text), where).toMatch(/balance assertion/i);
+      expect(hledger(text), where).toMatch(/balance assertion/i);
     } else {
       seen.refused++;
     }

@@ -2,10 +2,8 @@
 import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, it } from "vitest";
+import { hasPrograms } from "../../../test/support/programs.ts";
 import { RunningBank } from "./running-bank.ts";
-
-const hasHledger = spawnSync("hledger", ["--version"]).status === 0;
-if (!hasHledger) process.stdout.write("journals are not compared with hledger: it is not on this machine\n");
 
 const [old, fresh] = await Promise.all([RunningBank.start(), RunningBank.start()]);
 afterAll(() => Promise.all([old.stop(), fresh.stop()]));
@@ -68,14 +66,17 @@ beforeAll(async () => {
   });
 });
 
-it("the journal contains every movement, and hledger agrees with the ledger on every balance", async () => {
+it("the journal contains every movement, and replaces no file", async () => {
   const journal = old.path("out.journal");
   expect(await old.ledger("journal", "export", journal)).toMatchObject({
     exit: 0,
     transactions: 5 + REFERENCES.length,
   });
   expect(await old.ledger("journal", "export", journal)).toMatchObject({ exit: 2, code: "FILE_EXISTS" });
-  if (!hasHledger) return;
+});
+
+it.runIf(hasPrograms("hledger"))("hledger agrees with the ledger on every balance", async () => {
+  const journal = old.path("out.journal");
   // hledger also checks the balance assertions at the end, and fails if one is wrong.
   const { status, stdout, stderr } = spawnSync("hledger", ["-f", journal, "balance", "--flat", "-N", "-O", "csv"], {
     encoding: "utf8",

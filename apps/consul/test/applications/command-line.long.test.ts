@@ -2,8 +2,8 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { hasPrograms } from "../../../../test/support/programs.ts";
 import { Child, run, temporaryDirectory } from "../../../etcd/test/support/processes.ts";
-import { hasPrograms } from "../../../etcd/test/support/programs.ts";
 import type { Api } from "../support/api.ts";
 import { startConsul, startDev } from "../support/servers.ts";
 

@@ -3,8 +3,8 @@ import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { expect, onTestFinished, test } from "vitest";
+import { hasPrograms } from "../../../../test/support/programs.ts";
 import { Child, eventually } from "../../../etcd/test/support/processes.ts";
-import { hasPrograms } from "../../../etcd/test/support/programs.ts";
 import { reserveAddress } from "../../../etcd/test/support/servers.ts";
 import { startDev } from "../support/servers.ts";
 

@@ -1,6 +1,6 @@
 /** Sends the same random calls to a real Consul 1.7.3 and to `narses-consul dev`, and compares the answers. */
 import { expect, test } from "vitest";
-import { hasPrograms } from "../../../etcd/test/support/programs.ts";
+import { hasPrograms } from "../../../../test/support/programs.ts";
 import type { Api } from "../support/api.ts";
 import { startConsul, startDev } from "../support/servers.ts";
 import { Ids, withoutIndexes } from "./comparable.ts";

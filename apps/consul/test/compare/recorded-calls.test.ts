@@ -1,5 +1,5 @@
 /** Sends the recorded calls of Consul 1.14.11 to a gateway, and compares statuses, headers and bodies. */
-import { existsSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import type { Answer } from "dns-packet";
 import { expect, test } from "vitest";
 import { eventually } from "../../../etcd/test/support/processes.ts";
@@ -7,8 +7,7 @@ import { ask, type Api } from "../support/api.ts";
 import { startInProcess } from "../support/in-process.ts";
 import { Ids, withoutIndexes } from "./comparable.ts";
 
-const RECORDS = new URL("../../../../../shared/data/consul/consul-1.14.11.jsonl", import.meta.url);
-if (!existsSync(RECORDS)) process.stderr.write("skipped: the recorded calls of Consul are not on this machine\n");
+const RECORDS = new URL("consul-1.14.11.jsonl", import.meta.url);
 
 /** Patroni needs the text to begin with "invalid session", as it does in Consul 1.7. */
 const REWORDED = "raft apply failed: ";
@@ -51,7 +50,7 @@ const comparableHeaders = (headers: object) =>
     .map(([name, value]) => `${name}: ${name === "x-consul-index" ? Number(value) > 0 : value}`)
     .sort();
 
-test.runIf(existsSync(RECORDS))("the 67 recorded calls get the same answers, except for ids and indexes", async () => {
+test("the 67 recorded calls get the same answers, except for ids and indexes", async () => {
   const api = await startInProcess({ node: "n1" });
   const records = readFileSync(RECORDS, "utf8")
     .trim()

@@ -1,9 +1,9 @@
 /** Runs the control plane of Kubernetes on four PBFT replicas with faults. It runs only with NARSES_E2E=full. */
 import { expect, test } from "vitest";
+import { hasPrograms } from "../../../../test/support/programs.ts";
 import { FULL } from "../../../../test/size.ts";
 import { Cluster } from "../support/cluster.ts";
 import { Child, eventually } from "../support/processes.ts";
-import { hasPrograms } from "../support/programs.ts";
 import { ApiServer } from "./kubernetes.ts";
 
 const DEPLOYMENTS = "/apis/apps/v1/namespaces/default/deployments";
@@ -19,7 +19,7 @@ const DEPLOYMENT = {
 };
 
 test.runIf(FULL && hasPrograms("kube-apiserver", "kube-controller-manager"))(
-  "the controller manager turns a Deployment into pods, while a replica is killed and later one lies",
+  "the controller manager turns a Deployment into pods, while a replica is killed and later one lies (at full size)",
   async () => {
     const cluster = await Cluster.start("pbft");
     const first = await ApiServer.start(`--etcd-servers=http://${cluster.addressOfGateway(0)}`);

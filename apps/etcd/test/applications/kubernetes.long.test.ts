@@ -1,9 +1,9 @@
 /** Tests an unchanged kube-apiserver that keeps its objects in `narses-etcd dev`. */
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
+import { hasPrograms } from "../../../../test/support/programs.ts";
 import { EtcdClient, prefix } from "../support/client.ts";
 import { eventually, run, temporaryDirectory } from "../support/processes.ts";
-import { hasPrograms } from "../support/programs.ts";
 import { startServer } from "../support/servers.ts";
 import { ApiServer } from "./kubernetes.ts";
 

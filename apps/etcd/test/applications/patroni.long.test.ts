@@ -3,9 +3,9 @@ import { execFileSync, spawnSync } from "node:child_process";
 import { chownSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
+import { hasPrograms } from "../../../../test/support/programs.ts";
 import { EtcdClient, type KeyValue } from "../support/client.ts";
 import { Child, eventually, run, temporaryDirectory } from "../support/processes.ts";
-import { hasPrograms } from "../support/programs.ts";
 import { reserveAddress, startServer } from "../support/servers.ts";
 
 /** The shortest lease that Patroni allows, in seconds. */

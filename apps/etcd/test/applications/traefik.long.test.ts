@@ -3,9 +3,9 @@ import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { expect, onTestFinished, test } from "vitest";
+import { hasPrograms } from "../../../../test/support/programs.ts";
 import { EtcdClient, prefix } from "../support/client.ts";
 import { Child, eventually } from "../support/processes.ts";
-import { hasPrograms } from "../support/programs.ts";
 import { reserveAddress, startServer } from "../support/servers.ts";
 
 /** Starts a web server that always answers with `text`, and returns its URL. */

@@ -3,11 +3,11 @@
  * and NARSES_E2E_SEED chooses the first.
  */
 import { describe, expect, test } from "vitest";
+import { hasPrograms } from "../../../../test/support/programs.ts";
 import { Random } from "../../../../test/histories.ts";
 import { FULL } from "../../../../test/size.ts";
 import { EtcdClient, eventsUpTo, type Outcome, outcomeOf, type Request, type WatchStream } from "../support/client.ts";
 import { methodOf } from "../support/plain.ts";
-import { hasPrograms } from "../support/programs.ts";
 import { startEtcd, startServer } from "../support/servers.ts";
 import { brief, comparable } from "./comparable.ts";
 import { type Call, RandomCalls, USERS } from "./random-calls.ts";

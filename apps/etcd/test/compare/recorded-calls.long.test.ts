@@ -146,7 +146,7 @@ function recordedAnswer({ response, error, stream }: Recorded): Answer {
   return error === undefined ? { response: response ?? {} } : { error };
 }
 
-test.runIf(RECORDS.length > 0)("the recorded calls get the recorded answers", async () => {
+test("the recorded calls get the recorded answers", async () => {
   const { address } = await startServer();
   const replay = new Replay(new EtcdClient(address));
   expect(RECORDS).toHaveLength(108);

@@ -1,9 +1,9 @@
 /** Repeats 43 commands of etcdctl that were recorded with etcd 3.7.4, and expects the recorded output. */
 import { expect, test } from "vitest";
+import { hasPrograms } from "../../../../test/support/programs.ts";
 import { FULL } from "../../../../test/size.ts";
 import { EtcdClient } from "../support/client.ts";
 import { Child, temporaryDirectory } from "../support/processes.ts";
-import { hasPrograms } from "../support/programs.ts";
 import { startServer } from "../support/servers.ts";
 import { readRecords } from "./records.ts";
 
@@ -75,7 +75,7 @@ async function resultOf(address: string, { n, args, stdin = "", exit, stdout }: 
   return { exit: status, stdout: child.stdout.replace(/^.*\r[^\n]*\n/gm, ""), ...(status !== 0 && { stderr }) };
 }
 
-test.runIf(RECORDS.length > 0 && hasPrograms(ETCDCTL))("the recorded commands print the recorded output", async () => {
+test.runIf(hasPrograms(ETCDCTL))("the recorded commands print the recorded output", async () => {
   const { address } = await startServer();
   const scratch = temporaryDirectory();
   const client = new EtcdClient(address);

@@ -1,8 +1,8 @@
 /** Tests the recipes of Curator 5.9 against `narses-zookeeper dev`. */
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
+import { hasPrograms } from "../../../../test/support/programs.ts";
 import { run } from "../../../etcd/test/support/processes.ts";
-import { hasPrograms } from "../../../etcd/test/support/programs.ts";
 import { LEAN_JAVA, startDev } from "../support/servers.ts";
 
 const RECIPES = fileURLToPath(new URL("Recipes.java", import.meta.url));

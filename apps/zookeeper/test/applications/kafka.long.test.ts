@@ -3,9 +3,9 @@ import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
+import { hasPrograms } from "../../../../test/support/programs.ts";
 import { reservePorts } from "../../../../test/ports.ts";
 import { Child, eventually, temporaryDirectory } from "../../../etcd/test/support/processes.ts";
-import { hasPrograms } from "../../../etcd/test/support/programs.ts";
 import { create, getData, SYNC } from "../support/calls.ts";
 import { Client } from "../support/client.ts";
 import { IS_FULL, LEAN_JAVA, startCluster, startDev, writeProperties } from "../support/servers.ts";
@@ -77,7 +77,7 @@ test.skipIf(!hasKafka)("Kafka keeps its records while its controller fails over"
 });
 
 test.runIf(hasKafka && IS_FULL)(
-  "it also does while connections are cut, a replica dies and later one lies",
+  "it also does while connections are cut, a replica dies and later one lies (at full size)",
   { timeout: 1_200_000 },
   async () => {
     const { cluster, ports } = await startCluster("pbft");

@@ -5,7 +5,7 @@ import { createServer, type AddressInfo } from "node:net";
 import { join } from "node:path";
 import { interrupted } from "narses/cli";
 import { expect, onTestFinished, test } from "vitest";
-import { hasPrograms } from "../../../etcd/test/support/programs.ts";
+import { hasPrograms } from "../../../../test/support/programs.ts";
 import { runCommandLine } from "../../src/cli/program.ts";
 import { OP } from "../../src/protocol/requests.ts";
 import { OPEN_ACL } from "../../src/state-machine/acl.ts";

@@ -1,7 +1,7 @@
 /** Sends the same random calls from four sessions to a real ZooKeeper and to ours. Even the zxids must be equal. */
 import { expect, test } from "vitest";
+import { hasPrograms } from "../../../../test/support/programs.ts";
 import { Random } from "../../../../test/histories.ts";
-import { hasPrograms } from "../../../etcd/test/support/programs.ts";
 import { OP } from "../../src/protocol/requests.ts";
 import { CLOSE, create, logIn, PING, type Call } from "../support/calls.ts";
 import { Client, type Reply } from "../support/client.ts";

@@ -1,5 +1,5 @@
-/** Sends the bytes of calls that were recorded with ZooKeeper 3.8.0. The records are not part of the repository. */
-import { existsSync, readFileSync } from "node:fs";
+/** Sends the bytes of calls that were recorded with ZooKeeper 3.8.0. */
+import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { expect, onTestFinished, test } from "vitest";
 import { FrameSplitter } from "../../src/protocol/frames.ts";
@@ -9,9 +9,7 @@ import { create, readBody, writeBody, type Fields } from "../support/calls.ts";
 import { Client, dial } from "../support/client.ts";
 import { startInProcess } from "../support/in-process.ts";
 
-const FILE = fileURLToPath(new URL("../../../../../shared/data/zookeeper/zookeeper-3.8.0.jsonl", import.meta.url));
-const hasRecords = existsSync(FILE);
-if (!hasRecords) process.stderr.write("skipped: the recorded calls of ZooKeeper are not on this machine\n");
+const FILE = fileURLToPath(new URL("zookeeper-3.8.0.jsonl", import.meta.url));
 
 /** These answers list children. ZooKeeper lists them in the order of a hash table, and we by name. */
 const IN_ANOTHER_ORDER = [18, 19, 27, 39];
@@ -103,36 +101,33 @@ class Replay {
   }
 }
 
-test.skipIf(!hasRecords)(
-  "the recorded calls get the same bytes, except for ids, times and the order of children",
-  async () => {
-    const lines = readFileSync(FILE, "utf8").trim().split("\n");
-    const wires = lines.map((line) => (JSON.parse(line) as { wire: Frame[] }).wire);
-    const frames = (n: number, ...indexes: number[]): Frame[] => indexes.map((index) => wires[n - 1]?.[index] as Frame);
-    const { port } = await startInProcess();
-    const names = new Map<string, string>();
-    const first = new Replay(port, names);
-    const reordered: number[] = [];
-    for (let n = 1; n <= 40; n++) {
-      // The records skip one zxid here, and show a second session at their end.
-      if (n === 29) await Client.connect(port);
-      if (await first.play(wires[n - 1] as Frame[])) reordered.push(n);
-    }
-    expect(reordered).toEqual(IN_ANOTHER_ORDER);
+test("the recorded calls get the same bytes, except for ids, times and the order of children", async () => {
+  const lines = readFileSync(FILE, "utf8").trim().split("\n");
+  const wires = lines.map((line) => (JSON.parse(line) as { wire: Frame[] }).wire);
+  const frames = (n: number, ...indexes: number[]): Frame[] => indexes.map((index) => wires[n - 1]?.[index] as Frame);
+  const { port } = await startInProcess();
+  const names = new Map<string, string>();
+  const first = new Replay(port, names);
+  const reordered: number[] = [];
+  for (let n = 1; n <= 40; n++) {
+    // The records skip one zxid here, and show a second session at their end.
+    if (n === 29) await Client.connect(port);
+    if (await first.play(wires[n - 1] as Frame[])) reordered.push(n);
+  }
+  expect(reordered).toEqual(IN_ANOTHER_ORDER);
 
-    // The records leave out the bytes of call 41, which is too large, and the reconnect after it.
-    first.socket.write(
-      writeBody(new JuteWriter().int(45).int(OP.CREATE), create("/g/big", "x".repeat(1_100_000))).finish(),
-    );
-    await first.closed;
-    const second = new Replay(port, names);
-    await second.play([...frames(45, 3, 4), ...frames(42, 0, 1)]);
-    // Call 43 moves the session, and call 44 has no bytes.
-    await new Replay(port, names).play(frames(43, 0, 1));
-    await second.closed;
-    // The frames of call 45 belong to three connections.
-    await new Replay(port, names).play(frames(45, 0, 1));
-    await new Replay(port, names).play(frames(45, 3, 4, 5, 6));
-    await new Replay(port, names).play(frames(45, 2, 7, 8, 9));
-  },
-);
+  // The records leave out the bytes of call 41, which is too large, and the reconnect after it.
+  first.socket.write(
+    writeBody(new JuteWriter().int(45).int(OP.CREATE), create("/g/big", "x".repeat(1_100_000))).finish(),
+  );
+  await first.closed;
+  const second = new Replay(port, names);
+  await second.play([...frames(45, 3, 4), ...frames(42, 0, 1)]);
+  // Call 43 moves the session, and call 44 has no bytes.
+  await new Replay(port, names).play(frames(43, 0, 1));
+  await second.closed;
+  // The frames of call 45 belong to three connections.
+  await new Replay(port, names).play(frames(45, 0, 1));
+  await new Replay(port, names).play(frames(45, 3, 4, 5, 6));
+  await new Replay(port, names).play(frames(45, 2, 7, 8, 9));
+});

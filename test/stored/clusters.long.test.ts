@@ -1,0 +1,147 @@
+/**
+ * Opens the clusters that releases 0.2 and 0.3 stored, and writes to each. A cluster's ports are part of its id, and the
+ * two samples use the same ports, so their tests share this file and never run at the same time.
+ */
+import { join } from "node:path";
+import { follow, logApp } from "narses";
+import { describe, expect, onTestFinished, test } from "vitest";
+import { create, getData, logIn, MODE } from "../../apps/zookeeper/test/support/calls.ts";
+import { Client } from "../../apps/zookeeper/test/support/client.ts";
+import manifest from "../../package.json" with { type: "json" };
+import { reservePorts } from "../ports.ts";
+import { Sample } from "./sample.ts";
+
+const NO_AUTH = -102;
+const base64 = (text: string) => Buffer.from(text).toString("base64");
+const balance = (sample: Sample, account: string) => sample.run(`narses-ledger account show ${account} --dir bank`);
+
+/** Verifies the stored proofs, pays 1.00 from Alice's account, and verifies the whole chain. */
+async function expectLedger(sample: Sample, receipts: string[], before: string, after: string) {
+  for (const file of receipts) await sample.run(`narses-ledger verify receipt ${file} --dir bank`);
+  await sample.run("narses-ledger snapshot verify bank.snapshot --dir bank");
+  await sample.startReplicas("narses-ledger start", "bank");
+  expect(await balance(sample, "alice")).toContain(before);
+  await sample.run("narses-ledger transfer alice bob 1.00 EUR --dir bank");
+  expect(await balance(sample, "alice")).toContain(after);
+  await sample.run("narses-ledger audit --dir bank");
+  expect(await sample.json("narses-ledger verify chain --dir bank")).toMatchObject({ valid: true });
+}
+
+async function startService(name: string, flags = "") {
+  const [port = 0] = await reservePorts(1);
+  await new Sample("0.3").start(`narses-${name} dev --data-dir ${name} --listen 127.0.0.1:${port}${flags}`);
+  return port;
+}
+
+describe("the data of release 0.2", () => {
+  test("a ledger in its second epoch keeps its balances, proofs and archive", async () => {
+    const sample = new Sample("0.2");
+    expect(await sample.json("narses-ledger verify chain --archive history --dir bank")).toMatchObject({ valid: true });
+    await expectLedger(sample, ["first.receipt", "epoch1.receipt", "import.receipts"], "981.00", "980.00");
+  });
+
+  test.each(["raft", "paxos"])("a %s cluster keeps its keys and its receipt", async (engine) => {
+    const sample = new Sample("0.2");
+    await sample.run(`narses verify receipt ${engine}.receipt --dir ${engine}`);
+    await sample.startReplicas("narses start --app app.mjs", engine);
+    await sample.run(`narses submit {"key":"c","value":3} --dir ${engine}`);
+    expect(await sample.json(`narses query {"prefix":""} --dir ${engine}`)).toMatchObject({
+      result: [{ key: "a" }, { key: "b" }, { key: "c", value: 3 }],
+    });
+  });
+});
+
+describe("the data of release 0.3", () => {
+  test("a ledger in linear mode with checkpoint roots keeps its balances and proofs", async () => {
+    const sample = new Sample("0.3");
+    await expectLedger(sample, ["first.receipt", "late.receipt"], "982.25", "981.25");
+    expect(await balance(sample, "bob")).toContain("18.75");
+  });
+
+  test("a log keeps its events, its gateway's idempotency keys and its mirror", async () => {
+    const sample = new Sample("0.3");
+    const order = { order: 17, item: "Grüße" };
+    await sample.run("narses verify receipt message.receipt --dir log");
+    await sample.startReplicas("narses start --app narses:log", "log");
+
+    const seen: (number | "reset")[] = [];
+    const mirror = await follow({
+      cluster: join(sample.directory, "log/cluster.json"),
+      dir: join(sample.directory, "mirror"),
+      app: logApp,
+      onBlock: ({ seq }) => seen.push(seq),
+      onReset: () => seen.push("reset"),
+    });
+    onTestFinished(() => mirror.close());
+    expect(await mirror.query(null)).toMatchObject({ result: 4 });
+    expect(seen[0]).toBe(4);
+
+    const [port] = await reservePorts(1);
+    await sample.start(`narses serve --dir log --port ${port}`);
+    const submit = (key: string, message: unknown) =>
+      fetch(`http://127.0.0.1:${port}/submit`, {
+        method: "POST",
+        headers: { "content-type": "application/json", "idempotency-key": key },
+        body: JSON.stringify(message),
+      });
+    expect(await (await submit("order-17", order)).json()).toEqual({ result: 2, seq: 2 });
+    expect((await submit("order-17", "another")).status).toBe(409);
+    const lines = (await sample.run("narses events --dir log --json")).trimEnd().split("\n");
+    expect(lines.map((line) => JSON.parse(line))).toMatchObject(
+      ["one", order, [3, null, true], "four"].map((event, index) => ({ id: `${index + 1}:0`, event })),
+    );
+    expect(await (await submit("order-18", "five")).json()).toMatchObject({ result: 5 });
+  });
+
+  test("etcd keeps its revisions, history and lease", async () => {
+    const port = await startService("etcd");
+    const call = async (method: string, key: string, more = {}) => {
+      const body = JSON.stringify({ key: base64(key), ...more });
+      return (await fetch(`http://127.0.0.1:${port}/v3/kv/${method}`, { method: "POST", body })).json();
+    };
+    expect(await call("range", "/", { range_end: base64("0") })).toMatchObject({
+      header: { revision: "6" },
+      kvs: [
+        { key: base64("/a"), value: base64("two"), version: "2" },
+        { key: base64("/leased"), value: base64("three"), lease: "1613920178394317991" },
+      ],
+    });
+    expect(await call("range", "/a", { revision: 2 })).toMatchObject({ kvs: [{ value: base64("one") }] });
+    expect(await call("put", "/new")).toMatchObject({ header: { revision: "7" } });
+  });
+
+  test("ZooKeeper keeps its nodes, counters and ACLs", async () => {
+    const client = await Client.connect(await startService("zookeeper"));
+    expect(await client.send(getData("/a"))).toMatchObject({ data: "two", stat: { version: 1, czxid: 2, mzxid: 3 } });
+    expect(await client.send(create("/queue/job-", "", MODE.SEQUENTIAL))).toMatchObject({
+      path: "/queue/job-0000000002",
+    });
+    expect(await client.send(getData("/private"))).toMatchObject({ error: NO_AUTH });
+    await client.send(logIn("alice:example"));
+    expect(await client.send(getData("/private"))).toMatchObject({ data: "three" });
+  });
+
+  test("Consul keeps its keys, lock and service", async () => {
+    const port = await startService("consul", " --no-dns");
+    const call = async (path: string, init = {}) => (await fetch(`http://127.0.0.1:${port}/v1/${path}`, init)).json();
+    expect(await call("kv/app/a")).toMatchObject([{ Value: base64("two"), Flags: 42, ModifyIndex: 5 }]);
+    const [session] = (await call("session/list")) as [{ ID: string }];
+    expect(session).toMatchObject({ Name: "keeper" });
+    expect(await call("kv/app/lock")).toMatchObject([{ Value: base64("three"), Session: session.ID }]);
+    expect(await call("agent/services")).toMatchObject({ web: { Port: 8080 } });
+    expect(await call("catalog/service/web")).toMatchObject([{ ServicePort: 8080 }]);
+    expect(await call("kv/app/new", { method: "PUT", body: "four" })).toBe(true);
+  });
+
+  test("an upgraded replica names its new release in its log, its status and its metrics", async () => {
+    const { version } = manifest;
+    const sample = new Sample("0.3");
+    const [port] = await reservePorts(1);
+    const replica = await sample.start(`narses-etcd start --home etcd/replica-0 --admin ${port}`);
+    expect(await sample.json("narses status --dir etcd")).toMatchObject({ replicas: [{ release: version }] });
+    expect(await sample.run("narses status --dir etcd")).toContain(version);
+    const metrics = await (await fetch(`http://127.0.0.1:${port}/metrics`)).text();
+    expect(metrics).toContain(`narses_build_info{version="${version}"} 1`);
+    expect(replica.stderr).toContain(`"release":"${version}"`);
+  });
+});

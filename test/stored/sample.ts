@@ -1,0 +1,43 @@
+/** Unpacks the clusters that a release stored, and runs today's programs on them until the current test ends. */
+import { execFileSync } from "node:child_process";
+import { readdirSync } from "node:fs";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { Child, run, temporaryDirectory } from "../../apps/etcd/test/support/processes.ts";
+import manifest from "../../package.json" with { type: "json" };
+
+const at = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
+
+function argumentsOf(command: string): readonly string[] {
+  const [program, ...words] = command.split(" ");
+  return [at(`../../${manifest.bin[program as keyof typeof manifest.bin]}`), ...words];
+}
+
+export class Sample {
+  readonly directory = temporaryDirectory();
+
+  constructor(release: string) {
+    execFileSync("tar", ["xJf", at(`clusters-${release}.tar.xz`), "-C", this.directory]);
+  }
+
+  /** Runs a command and returns its output. It throws if the command fails. */
+  run(command: string): Promise<string> {
+    return run(process.execPath, argumentsOf(command), { cwd: this.directory });
+  }
+
+  async json(command: string): Promise<unknown> {
+    return JSON.parse(await this.run(`${command} --json`));
+  }
+
+  /** Starts a server, and waits until it is ready. */
+  async start(command: string): Promise<Child> {
+    const child = new Child(process.execPath, argumentsOf(command), { cwd: this.directory }).logOnFailure();
+    await child.printed(/^ready /m);
+    return child;
+  }
+
+  startReplicas(command: string, cluster: string): Promise<readonly Child[]> {
+    const homes = readdirSync(join(this.directory, cluster)).filter((name) => /^replica-\d$/.test(name));
+    return Promise.all(homes.map((home) => this.start(`${command} --home ${cluster}/${home}`)));
+  }
+}
