@@ -1,12 +1,8 @@
-/**
- * Lists every command of the programs with its flags, as their help shows them.
- * `tsx command-flags.ts ROOT FILE` writes the list of the checkout ROOT to FILE.
- */
+/** Lists every command of the programs with its flags, as their help shows them. */
 import { execFile } from "node:child_process";
-import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { pathToFileURL } from "node:url";
 import { promisify } from "node:util";
+import { manifestsOf } from "./exported-names.ts";
 
 /** The flags by command: "narses cluster plan". */
 export type CommandFlags = Readonly<Record<string, readonly string[]>>;
@@ -25,7 +21,6 @@ export type CommandHelps = Readonly<Record<string, string>>;
 
 /** `helpOf` saves starting a process for each of about a hundred commands. */
 export async function commandHelps(root: string, helpOf?: HelpOf): Promise<CommandHelps> {
-  const { bin } = JSON.parse(readFileSync(join(root, "package.json"), "utf8")) as { bin: Record<string, string> };
   const found: Record<string, string> = {};
 
   async function visit(name: string, script: string, words: readonly string[]): Promise<void> {
@@ -36,7 +31,11 @@ export async function commandHelps(root: string, helpOf?: HelpOf): Promise<Comma
     for (const command of commands) if (command !== "help") await visit(name, script, [...words, command]);
   }
 
-  for (const [name, script] of Object.entries(bin)) await visit(name, join(root, script), []);
+  // In release 0.1, only the workspace's packages had programs.
+  const manifests = manifestsOf(root);
+  for (const { bin = {}, home } of manifests[0]?.bin === undefined ? manifests : manifests.slice(0, 1)) {
+    for (const [name, script] of Object.entries(bin)) await visit(name, join(home, script), []);
+  }
   return found;
 }
 
@@ -48,9 +47,4 @@ function flagsIn(help: string): readonly string[] {
 export async function commandFlags(root: string, helpOf?: HelpOf): Promise<CommandFlags> {
   const helps = Object.entries(await commandHelps(root, helpOf));
   return Object.fromEntries(helps.map(([command, help]) => [command, flagsIn(help)]));
-}
-
-const [, self, root, file] = process.argv;
-if (self !== undefined && root !== undefined && file !== undefined && import.meta.url === pathToFileURL(self).href) {
-  writeFileSync(file, `${JSON.stringify(await commandFlags(root), null, 1)}\n`);
 }

@@ -1,10 +1,6 @@
-/**
- * Lists the names that the entries of all packages export, types included.
- * `tsx exported-names.ts ROOT FILE` writes the list of the checkout ROOT to FILE.
- */
-import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+/** Lists the names that the entries of all packages export, types included. */
+import { readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { pathToFileURL } from "node:url";
 import ts from "typescript";
 
 /** The names by entry, as it is imported: "@narses/replica/core". */
@@ -12,23 +8,34 @@ export type ExportedNames = Readonly<Record<string, readonly string[]>>;
 
 interface Manifest {
   readonly name: string;
+  readonly bin?: Readonly<Record<string, string>>;
   readonly exports?: Readonly<Record<string, { readonly "@narses/source"?: string }>>;
 }
 
+/** Returns the manifests of a checkout with their folders. That of the root comes first. */
+export function manifestsOf(root: string): readonly (Manifest & { readonly home: string })[] {
+  const homes = ["packages", "apps"].flatMap((group) =>
+    readdirSync(join(root, group)).map((directory) => join(root, group, directory)),
+  );
+  return [root, ...homes].map((home) => ({
+    ...(JSON.parse(readFileSync(join(home, "package.json"), "utf8")) as Manifest),
+    home,
+  }));
+}
+
 /** Returns the source file of each entry. */
-function entriesOf(root: string): ReadonlyMap<string, string> {
+export function entriesOf(root: string): ReadonlyMap<string, string> {
   const entries = new Map<string, string>();
-  for (const group of ["packages", "apps"]) {
-    for (const directory of readdirSync(join(root, group))) {
-      const home = join(root, group, directory);
-      const { name, exports = {} } = JSON.parse(readFileSync(join(home, "package.json"), "utf8")) as Manifest;
-      for (const [entry, target] of Object.entries(exports)) {
-        entries.set(name + entry.slice(1), join(home, target["@narses/source"] ?? ""));
-      }
+  for (const { name, home, exports = {} } of manifestsOf(root)) {
+    for (const [entry, { "@narses/source": source }] of Object.entries(exports)) {
+      if (source !== undefined) entries.set(name + entry.slice(1), join(home, source));
     }
   }
   return entries;
 }
+
+/** No release promises the names of an internal entry. */
+export const isPromised = (entry: string): boolean => !entry.endsWith("/internal");
 
 /** An entry only passes names on, so its export statements are enough. No type checker is needed. */
 function namesIn(path: string, entries: ReadonlyMap<string, string>): readonly string[] {
@@ -44,10 +51,6 @@ function namesIn(path: string, entries: ReadonlyMap<string, string>): readonly s
 
 export function exportedNames(root: string): ExportedNames {
   const entries = entriesOf(root);
-  return Object.fromEntries([...entries].map(([name, path]) => [name, [...new Set(namesIn(path, entries))].sort()]));
-}
-
-const [, self, root, file] = process.argv;
-if (self !== undefined && root !== undefined && file !== undefined && import.meta.url === pathToFileURL(self).href) {
-  writeFileSync(file, `${JSON.stringify(exportedNames(root), null, 1)}\n`);
+  const promised = [...entries].filter(([name]) => isPromised(name));
+  return Object.fromEntries(promised.map(([name, path]) => [name, [...new Set(namesIn(path, entries))].sort()]));
 }

@@ -3,7 +3,7 @@
  * the package registry for what it depends on. Builds what it installs, so it takes minutes.
  */
 import { spawnSync } from "node:child_process";
-import { copyFileSync, existsSync, readdirSync, readFileSync } from "node:fs";
+import { copyFileSync, cpSync, existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { build, transform } from "esbuild";
@@ -54,16 +54,24 @@ function expectCounts(project: Project): void {
 describe("from the tarball", () => {
   const project = newProject();
   const { version } = JSON.parse(readFileSync(join(root, "package.json"), "utf8")) as { readonly version: string };
-  const tarball = join(root, `artifacts/narses-${version}.tgz`);
+  // Packing builds the addon, which other tests would find in this checkout, so it happens in a copy.
+  const copy = newProject();
+  const tarball = copy.path(`artifacts/narses-${version}.tgz`);
 
   beforeAll(() => {
-    const { status, stdout, stderr } = spawnSync("npm", ["run", "pack"], { cwd: root, encoding: "utf8" });
-    expect([status, stdout + stderr]).toEqual([0, expect.any(String)]);
+    const { said } = new Project(root).run("git", "ls-files", "-z", "--cached", "--others", "--exclude-standard");
+    const files = said.split("\0").filter((file) => file !== "" && existsSync(join(root, file)));
+    for (const file of files) cpSync(join(root, file), copy.path(file));
+    // Cargo reuses the crates that it has compiled for this checkout.
+    const crates = "packages/crypto/addon/target";
+    if (existsSync(join(root, crates)))
+      cpSync(join(root, crates), copy.path(crates), { recursive: true, preserveTimestamps: true });
+    expect(copy.run("npm", "run", "pack")).toEqual({ status: 0, said: expect.any(String) });
     expectInstalled(project.install(tarball));
   }, LONG_MS);
 
   test("no file of the package names the directory in which it was built", () => {
-    expect(project.run("grep", "-rlF", join(root, "packages"), "node_modules/narses")).toEqual({ status: 1, said: "" });
+    expect(project.run("grep", "-rlF", copy.directory, "node_modules/narses")).toEqual({ status: 1, said: "" });
   });
 
   test("the package contains every page and picture of the manual", () => {
@@ -149,7 +157,7 @@ describe("from the tarball", () => {
   test.each(["nodenext", "bundler"])(
     "its types check, themselves included, with module resolution %s",
     (moduleResolution) => {
-      const files = ["typed.ts", "tally.ts"];
+      const files = ["typed.ts", "tally.ts", "store-doubles.ts"];
       for (const file of files) copyFileSync(here(file), project.path(file));
       const compilerOptions = {
         strict: true,

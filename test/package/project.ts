@@ -15,7 +15,9 @@ export const userEnvironment = (): NodeJS.ProcessEnv =>
   Object.fromEntries(
     Object.entries(process.env).filter(
       ([name]) =>
-        !/^(?:npm_(?!config_registry|config_userconfig)|pnpm_|vitest|node_options|node_env|init_cwd)/i.test(name),
+        !/^(?:npm_(?!config_registry|config_userconfig)|pnpm_|vitest|node_options|node_env|init_cwd|narses_addon)/i.test(
+          name,
+        ),
     ),
   );
 

@@ -11,7 +11,7 @@ import { SESSION_ROUTES } from "./sessions.ts";
 import { TXN_ROUTES } from "./txn.ts";
 
 /** The longest path comes first, so that the most specific route matches. */
-const ROUTES = [
+export const ROUTES: readonly (readonly [path: string, route: Routes[string]])[] = [
   KV_ROUTES,
   TXN_ROUTES,
   SESSION_ROUTES,

@@ -49,6 +49,7 @@ function notFound(app: Pick<Hono, "routes">, method: string, path: string): Http
 
 export interface GatewayApp {
   readonly fetch: (request: Request, env: unknown) => Response | Promise<Response>;
+  readonly routes: Hono["routes"];
   /** Ends the event streams. */
   readonly close: () => void;
 }
@@ -85,5 +86,5 @@ export function createApp(options: GatewayOptions): GatewayApp {
     if (response === undefined) throw notFound(app, req.method, req.path);
     return response;
   });
-  return { fetch: (request, env) => app.fetch(request, env), close: () => streams.close() };
+  return { fetch: (request, env) => app.fetch(request, env), routes: app.routes, close: () => streams.close() };
 }
