@@ -1,11 +1,12 @@
 import { availableParallelism } from "node:os";
 import { configDefaults, defineConfig, type TestProjectInlineConfiguration } from "vitest/config";
+import { LongestFirst } from "./test/gate/longest-first.ts";
 
 const conditions = ["@narses/source"];
 const FOLDERS = ["packages/*/test", "apps/*/test", "test", "bench"];
 /**
- * Each of these files runs in a process of its own. They either mock modules, or decode so much that the state left by
- * other files would slow them down by minutes.
+ * Each of these files runs in a process of its own. They mock modules, keep a whole compiler in memory, or decode so
+ * much that the state left by other files would slow them down by minutes.
  */
 const ALONE = [
   "packages/crypto/test/without-sodium.test.ts",
@@ -16,6 +17,7 @@ const ALONE = [
   "packages/wire/test/fuzz.test.ts",
   "packages/wire/test/invalid.test.ts",
   "packages/wire/test/round-trip.test.ts",
+  "test/package/promise.test.ts",
 ];
 
 /** `--mode long` runs only the files named `*.long.test.ts`. */
@@ -34,6 +36,8 @@ export default defineConfig(({ mode }) => {
     test: {
       name,
       isolate,
+      // The gate selects some long tests by their line.
+      includeTaskLocation: mode === "long",
       testTimeout: timeout,
       hookTimeout: timeout,
       include: [...include],
@@ -56,6 +60,7 @@ export default defineConfig(({ mode }) => {
               ),
               project("alone", true, ALONE, []),
             ],
+      ...(mode === "long" && { sequence: { sequencer: LongestFirst } }),
       reporters: ["default", "./test/summary-reporter.ts"],
       pool: "forks",
       // Simulations and fuzzers allocate fast. A larger young generation saves them about a tenth of their time.

@@ -1,19 +1,52 @@
-/** Prints a final, machine-readable line: `N passed, N failed`. */
+/**
+ * Prints the number of skipped tests, and a final line for machines: `N passed, N failed`. If NARSES_TEST_REPORT names
+ * a file, the details go there for the gate.
+ */
+import { writeFileSync } from "node:fs";
 import type { Reporter, TestModule } from "vitest/node";
 
+export interface Skipped {
+  readonly file: string;
+  readonly name: string;
+}
+
+export interface Report {
+  passed: number;
+  readonly failures: string[];
+  readonly skipped: Skipped[];
+  /** The duration of each file in which every test passed. */
+  readonly seconds: Record<string, number>;
+}
+
+type Errors = readonly { readonly message: string }[];
+
+const MESSAGE_LENGTH_MAX = 1_000;
+const failure = (where: string, [first]: Errors): string => `${where}: ${first?.message?.slice(0, MESSAGE_LENGTH_MAX)}`;
+
+function addModule(report: Report, module: TestModule): void {
+  const file = module.relativeModuleId;
+  const tests = [...module.children.allTests()];
+  for (const test of tests) {
+    const result = test.result();
+    if (result.state === "passed") report.passed++;
+    else if (result.state === "failed") report.failures.push(failure(`${file} > ${test.fullName}`, result.errors));
+    else report.skipped.push({ file, name: test.fullName });
+  }
+  if (module.state() === "failed" && tests.every((test) => test.ok())) {
+    const errors = [module, ...module.children.allSuites()].flatMap((suite) => suite.errors());
+    report.failures.push(failure(`${file} failed outside its tests`, errors));
+  } else if (tests.every((test) => test.result().state === "passed")) {
+    report.seconds[file] = Math.ceil(module.diagnostic().duration / 1_000);
+  }
+}
+
 export default class SummaryReporter implements Reporter {
-  onTestRunEnd(modules: readonly TestModule[], errors: readonly unknown[]): void {
-    let passed = 0;
-    let failed = errors.length;
-    for (const module of modules) {
-      const before = failed;
-      for (const test of module.children.allTests()) {
-        const { state } = test.result();
-        if (state === "passed") passed++;
-        else if (state === "failed") failed++;
-      }
-      if (module.state() === "failed" && failed === before) failed++; // The file failed to load or to set up.
-    }
-    process.stdout.write(`\n${passed} passed, ${failed} failed\n`);
+  onTestRunEnd(modules: readonly TestModule[], errors: Errors): void {
+    const failures = errors.map((error) => failure("an error was not caught", [error]));
+    const report: Report = { passed: 0, failures, skipped: [], seconds: {} };
+    for (const module of modules) addModule(report, module);
+    const file = process.env["NARSES_TEST_REPORT"];
+    if (file !== undefined) writeFileSync(file, JSON.stringify(report));
+    process.stdout.write(`\n${report.skipped.length} skipped\n${report.passed} passed, ${failures.length} failed\n`);
   }
 }

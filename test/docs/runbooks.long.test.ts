@@ -65,8 +65,9 @@ async function writeEvidence(file: string): Promise<void> {
   writeFileSync(file, codec.encodeEvidence({ type: "pair", first: proposal("aa"), second: proposal("bb") }));
 }
 
-test("the commands of every runbook do what the page says", { timeout: 1_800_000 }, async () => {
-  const [port = 0, , , , newPort = 0, recoveredPort = 0] = await reservePorts(9);
+const [port = 0, , , , newPort = 0, recoveredPort = 0] = await reservePorts(9);
+
+test("the commands of the first runbooks do what their pages say", async () => {
   project.write("app.ts", COUNTER);
   const small = "--set checkpointInterval=4 --set logWindow=32";
   await operator.shell(`npx narses init cluster --clients listed --port ${port} ${small}; ln -s cluster/* .`).ends();
@@ -98,7 +99,9 @@ test("the commands of every runbook do what the page says", { timeout: 1_800_000
   await operator.follow("rm -r replica-3/data/state").ends();
   await operator.follow("start --home replica-3 --app app.ts --rejoin").prints(READY);
   await expectHealthy();
+});
 
+test("the commands of all other runbooks do so too", { timeout: 1_800_000 }, async () => {
   // A replica loses its disk, and is restored from a backup.
   await operator.follow("snapshot save").ends(/The snapshot was verified while it was written/);
   await operator.shell("mv ./????-??-??.snapshot monday.snapshot").ends();
