@@ -28,11 +28,13 @@ function licences() {
 }
 
 // The binary may be shipped, so its error messages must not name this machine's folders.
-const flags = [homedir(), here].map((folder) => `--remap-path-prefix=${folder}=.`).join("\x1f");
-const { status, error } = spawnSync("cargo", ["build", "--release", "--locked", "--target-dir", "target"], {
+// Only our own crate gets the flag for this folder, so the compiled dependencies stay valid in a copy of the checkout.
+const hide = (folder) => `--remap-path-prefix=${folder}=.`;
+const command = ["rustc", "--lib", "--release", "--locked", "--target-dir", "target", "--", hide(here)];
+const { status, error } = spawnSync("cargo", command, {
   cwd: here,
   stdio: "inherit",
-  env: { ...process.env, CARGO_ENCODED_RUSTFLAGS: flags },
+  env: { ...process.env, CARGO_ENCODED_RUSTFLAGS: hide(homedir()) },
 });
 
 if (status === 0) {
