@@ -14,7 +14,7 @@ export interface Report {
   passed: number;
   readonly failures: string[];
   readonly skipped: Skipped[];
-  /** The duration of each file in which every test passed. */
+  /** The duration of each file that ran. */
   readonly seconds: Record<string, number>;
 }
 
@@ -35,9 +35,8 @@ function addModule(report: Report, module: TestModule): void {
   if (module.state() === "failed" && tests.every((test) => test.ok())) {
     const errors = [module, ...module.children.allSuites()].flatMap((suite) => suite.errors());
     report.failures.push(failure(`${file} failed outside its tests`, errors));
-  } else if (tests.every((test) => test.result().state === "passed")) {
-    report.seconds[file] = Math.ceil(module.diagnostic().duration / 1_000);
   }
+  report.seconds[file] = Math.ceil(module.diagnostic().duration / 1_000);
 }
 
 export default class SummaryReporter implements Reporter {

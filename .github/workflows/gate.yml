@@ -10,10 +10,11 @@ permissions:
 jobs:
   run:
     runs-on: ubuntu-latest
+    timeout-minutes: 180
     container:
       image: rust:1-bookworm
-      # Some tests mount a small disk or create namespaces.
-      options: --privileged --init
+      # Some tests mount a small disk, create namespaces or listen on IPv6.
+      options: --privileged --init --sysctl net.ipv6.conf.all.disable_ipv6=0
     steps:
       - uses: actions/checkout@v4
         with: { fetch-depth: 0, persist-credentials: false }

@@ -21,10 +21,10 @@ function commitBy(...args: readonly string[]): string | undefined {
 /** Returns the hash of a commit, or undefined if the checkout lacks it. */
 export const commitOf = (name: string): string | undefined => commitBy("rev-parse", "--verify", `${name}^{commit}`);
 
-/** The change consists of the commits that `origin/main` lacks. If there are none, it is the last commit. */
+/** The change consists of the commits that the main branch lacks. If there are none, it is the last commit. */
 export function defaultBase(): string | undefined {
-  const fork = commitBy("merge-base", "HEAD", "origin/main");
-  return fork === undefined || fork === commitOf("HEAD") ? commitOf("HEAD~1") : fork;
+  const fork = commitBy("merge-base", "HEAD", "origin/main") ?? commitBy("merge-base", "HEAD", "main");
+  return fork === undefined || fork === commitOf("HEAD") ? (commitOf("HEAD~1") ?? commitOf("HEAD")) : fork;
 }
 
 export const changedSince = (base: string): readonly string[] => [

@@ -57,14 +57,19 @@ test("a skip is not expected in the run that is meant to have the test", () => {
   expect([large.name, "other"].map((title) => wasChosen(large, [{ file: "a", title }]))).toEqual([true, false]);
 });
 
-test("a stage fails if Vitest skips a test unexpectedly, or if no tests are reported", async () => {
+test("a stage fails if Vitest skips a test unexpectedly, misses a file or reports nothing", async () => {
   const at = (path: string) => fileURLToPath(new URL(path, import.meta.url));
   const directory = temporaryDirectory();
   symlinkSync(at("../../node_modules"), join(directory, "node_modules"));
   writeFileSync(join(directory, "a.test.js"), 'test("runs", () => {}); test.runIf(false)("vanishes", () => {});');
   const vitest = 'cd "$0" && node_modules/.bin/vitest run --globals --no-cache --reporter "$1" > output';
   const stages = new Stages();
-  await stages.tests("skipping", ["sh", "-c", vitest, directory, at("../summary-reporter.ts")], {});
+  await stages.tests("skipping", ["sh", "-c", vitest, directory, at("../summary-reporter.ts")], {}, [
+    { file: "a.test.js" },
+    { file: "b.test.js" },
+  ]);
   await stages.tests("silent", ["true"], {});
-  expect(stages.summary()).toMatch(/vanishes: it was skipped.*\n.*"silent" reported no tests\n.*\n1 passed, 2 failed$/);
+  expect(stages.summary()).toMatch(
+    /vanishes: it was skipped.*\n.*b.test.js did not run\n.*"silent" reported no tests\n.*\n1 passed, 3 failed$/,
+  );
 });

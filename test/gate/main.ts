@@ -45,7 +45,8 @@ async function runLongTests({ cases, seed }: Plan): Promise<void> {
     { ...NO_ADDON, ...size },
     cases,
   );
-  if (process.env["DURATIONS_REWRITE"] !== "1") return;
+  if (process.env["DURATIONS_REWRITE"] !== "1" || stages.failures.length > 0) return;
+  for (const { file, title } of cases) if (title !== undefined) delete seconds[file];
   const sorted = Object.fromEntries(Object.entries({ ...durations, ...seconds }).sort());
   writeFileSync(new URL("durations.json", import.meta.url), `${JSON.stringify(sorted, null, 2)}\n`);
 }

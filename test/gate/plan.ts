@@ -12,7 +12,7 @@ export const HELP = `Usage: .ci/run [--since COMMIT] [--share K] [--list]
   --all           run all long tests at full size, all mutants, and fresh seeds
   --part K/N      run one of N parts, such as 2/8; only part 1 has the static checks and npm test
   --seed SEED     repeat the seeds of an earlier run
-  --list          print the plan and run nothing`;
+  --list          print the plan and run no check`;
 
 export interface Plan {
   /** Whether the run has the static checks, `npm test` and the addon. */

@@ -59,6 +59,7 @@ export class Stages {
       else
         this.failures.push(`${test.file} > ${test.name}: it was skipped, and test/gate/skips.ts does not expect that`);
     }
+    for (const chosen of cases) if (!(chosen.file in report.seconds)) this.failures.push(`${chosen.file} did not run`);
     return report.seconds;
   }
 
