@@ -18,10 +18,15 @@ export interface Report {
   readonly seconds: Record<string, number>;
 }
 
-type Errors = readonly { readonly message: string }[];
+type Errors = readonly { readonly message: string; readonly actual?: string }[];
 
 const MESSAGE_LENGTH_MAX = 1_000;
-const failure = (where: string, [first]: Errors): string => `${where}: ${first?.message?.slice(0, MESSAGE_LENGTH_MAX)}`;
+
+/** Vitest shortens the values in a message, so the whole received value follows it. */
+function failure(where: string, [first]: Errors): string {
+  const received = first?.actual === undefined ? "" : `; it received ${first.actual.replaceAll(/\s+/g, " ")}`;
+  return `${where}: ${`${first?.message}${received}`.slice(0, MESSAGE_LENGTH_MAX)}`;
+}
 
 function addModule(report: Report, module: TestModule): void {
   const file = module.relativeModuleId;

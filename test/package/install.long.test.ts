@@ -42,8 +42,12 @@ function counterOfReadme(): string {
 }
 
 /** It runs, ends by itself, and goes on with its total when it is run again. */
-function expectCounts(project: Project): void {
-  project.write("counter.mjs", counterOfReadme());
+async function expectCounts(project: Project): Promise<void> {
+  // The stored clusters of earlier releases listen on the default ports, and their test may run at the same time.
+  const [port] = await reservePorts(4);
+  const code = counterOfReadme().replace('createCluster("./counter"', `$&, { port: ${port} }`);
+  expect(code).toContain(`port: ${port}`);
+  project.write("counter.mjs", code);
   for (const total of [5, 10])
     expect(project.run("node", "counter.mjs")).toEqual({
       status: 0,
@@ -217,12 +221,12 @@ describe("from the tarball", () => {
 describe("from a git URL", () => {
   test(
     "the last commit installs, and a counter runs",
-    () => {
+    async () => {
       const source = newProject();
       expect(source.run("git", "clone", "--quiet", root, "clone")).toEqual({ status: 0, said: "" });
       const project = newProject();
       expectInstalled(project.install(`git+${pathToFileURL(source.path("clone")).href}`));
-      expectCounts(project);
+      await expectCounts(project);
     },
     LONG_MS,
   );
