@@ -121,6 +121,30 @@ export interface ApplyContext {
   readonly random: () => number;
 }
 
+/** The part of an epoch's configuration on which an application may base rights. */
+export interface AppMembership {
+  /** The number of replicas. */
+  readonly n: number;
+  /** The number of replicas that may be Byzantine. */
+  readonly f: number;
+  /** The public keys (in hex) that approve a reconfiguration, and how many of them must. */
+  readonly approvers: { readonly keys: readonly string[]; readonly needed: number };
+}
+
+/** Something in the application's state that the operators of all parties should know. */
+export interface Notice {
+  /**
+   * - "pending": a decision is open, or takes effect later. It raises the alert `NarsesDecisionPending`.
+   * - "warning": the operators should change something.
+   * - "power": some parties can do this without the others.
+   */
+  readonly kind: "pending" | "warning" | "power";
+  /** What is the case, and what to do about it. Text beyond 1,000 characters is cut. */
+  readonly text: string;
+  /** For a power, the number of parties that it takes. The default is 1. */
+  readonly parties?: number | undefined;
+}
+
 /** The context that `apply` receives. {@link ApplyContext} is the subset that a plain `StateMachine` declares. */
 export interface OperationContext<Op = unknown> extends ApplyContext {
   /** The application's state, with ordered ranges. */
@@ -155,6 +179,8 @@ export interface OperationContext<Op = unknown> extends ApplyContext {
   readonly previousTime: number;
   /** The version of the rules in force. It is below {@link Application.version} until the cluster upgrades. */
   readonly version: number;
+  /** The membership in the current epoch. It is absent for a timer, and in tests that run without a cluster. */
+  readonly membership?: AppMembership | undefined;
 }
 
 /** The context that `query` receives. */
@@ -263,6 +289,20 @@ export interface Application<
    * mayRead: (publicKey, { store }) => store.get(`member/${toHex(publicKey)}`) !== undefined
    */
   mayRead?(publicKey: Uint8Array, context: QueryContext): boolean;
+  /**
+   * Lists what operators should know about the state, most important first. `status` shows up to 200 notices, and so
+   * do the commands with which a party founds or joins the cluster. Notices are no part of any block, so they may
+   * change without a new version. `time` follows the replica's clock while no blocks are made.
+   *
+   * @example
+   * notices: ({ store }) => [{ kind: "power", text: `key ${String(store.get("owner"))} can delete everything` }]
+   */
+  notices?(context: {
+    readonly store: AppReader;
+    readonly time: number;
+    readonly version: number;
+    readonly membership: AppMembership;
+  }): readonly Notice[];
   /**
    * Lets `store.get` in `apply` return frozen values that are shared between operations, which saves decoding them.
    * `apply` must then never change a value that it has read, and never compare two such values by identity. Whether

@@ -152,6 +152,8 @@ export {
   type AppStore,
   type ApplyContext,
   type KeyRange,
+  type AppMembership,
+  type Notice,
   type OperationContext,
   type OrderedReader,
   type OrderedStore,

@@ -26,6 +26,7 @@ export { guardDeterminism, type GuardOptions } from "./guard/guard.ts";
 export { DeterminismViolation, type Hazard } from "./guard/violation.ts";
 export { REJECTION_CODE_LENGTH_MAX, RESULT_BYTES_MAX, TIMERS_PER_SLOT_MAX } from "./limits.ts";
 export { changeSchema, nextEpochOf } from "./reconfiguration/change.ts";
+export { membershipOf } from "./reconfiguration/membership.ts";
 export { DecodedSessions } from "./sessions/decoded-sessions.ts";
 export { blocksOfReplies, type KeptReply } from "./sessions/reply-record.ts";
 export { findSession, type SessionAccess } from "./sessions/session-table.ts";

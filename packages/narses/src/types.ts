@@ -39,6 +39,8 @@ export type {
   LogRecord,
   Memory,
   Operation,
+  AppMembership,
+  Notice,
   OperationContext,
   OperationSpan,
   OperationStep,

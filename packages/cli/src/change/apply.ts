@@ -3,6 +3,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import type { AppClient, Epochs } from "@narses/client";
 import type { ReplicaStatus } from "@narses/replica";
 import { replaceFile } from "@narses/storage";
+import { bringsReplica, confirmedNotices, noticeLines } from "../cluster/notices.ts";
 import { refuseMissingFeatures, refuseOldPrograms } from "../cluster/old-programs.ts";
 import { collectReports } from "../cluster/replica-report.ts";
 import { withConnection, type Connection } from "../connection.ts";
@@ -107,7 +108,12 @@ async function check(
     without,
     timeoutMs: flags.timeout * 1_000,
   });
-  return { members: quorum.staying, lines: [quorumText(quorum), ...findings.map((line) => `  checked ${line}`)] };
+  const completesGrowth = plan === steps.at(-1) && bringsReplica(planned, plan.next);
+  const rights = completesGrowth ? noticeLines(confirmedNotices(reports, cluster), plan.next) : [];
+  return {
+    members: quorum.staying,
+    lines: [quorumText(quorum), ...findings.map((line) => `  checked ${line}`), ...rights],
+  };
 }
 
 /** Returns undefined if a change is already decided, which after an interruption may be this very step. */

@@ -4,6 +4,7 @@ import { configDigestOf, withExpiry, withPredecessor, type Epochs } from "@narse
 import { configTextOf } from "@narses/client/internal";
 import type { ClusterConfig } from "@narses/core";
 import { parseCluster, trialOf } from "@narses/replica";
+import { bringsReplica, confirmedNotices, noticeLines } from "../cluster/notices.ts";
 import { refuseMissingFeatures } from "../cluster/old-programs.ts";
 import { collectReports } from "../cluster/replica-report.ts";
 import { withConnection } from "../connection.ts";
@@ -73,6 +74,7 @@ export async function plan(
     output.note("warning: an expelled key can still submit, because the cluster takes any key; add --clients listed");
   const quorum = checkQuorum(reports, cluster, steps[0].next);
   writePlan(file, steps);
+  const notices = bringsReplica(cluster, goal) ? confirmedNotices(reports, cluster) : [];
   const nextStep =
     `${file}: send it to everyone who must approve it; each of them runs: ${name} cluster sign ${file} --home HOME\n` +
     `Then apply it with the copies that come back: ${name} cluster apply ${file} COPY…`;
@@ -84,8 +86,9 @@ export async function plan(
       next: route.at(-1),
       steps: steps.length,
       expires: expiryText(steps[0]),
+      ...(notices.length > 0 && { notices }),
     },
-    `${stepsText(open)}\n${quorumText(quorum)}\n${nextStep}`,
+    [stepsText(open), quorumText(quorum), ...noticeLines(notices, goal), nextStep].join("\n"),
   );
   return undefined;
 }

@@ -1,7 +1,10 @@
 /** `cluster sign` adds one approver's signatures to a plan, and `cluster merge` adds those of other copies. */
 import { Epochs, signChange } from "@narses/client";
-import { toHex } from "@narses/core";
+import { toHex, type Notice } from "@narses/core";
 import { loadHomeFiles } from "@narses/replica";
+import { bringsReplica, confirmedNotices, noticeLines, noticesAsFounded } from "../cluster/notices.ts";
+import { collectReports } from "../cluster/replica-report.ts";
+import { withConnection } from "../connection.ts";
 import type { CommandContext } from "../context.ts";
 import { CommandError, EXIT } from "../failure.ts";
 import { readCluster } from "../locations.ts";
@@ -41,6 +44,24 @@ async function review({ signal }: CommandContext, file: string, steps: Steps, fl
   return epochs;
 }
 
+/** A signer may be offline, or not yet admitted as a reader. It is then shown the rights at the founding. */
+async function noticesFor(
+  epochs: Epochs,
+  flags: SignFlags,
+  product: Product,
+  signal: AbortSignal,
+): Promise<readonly Notice[]> {
+  const founded = await noticesAsFounded(product, epochs.file);
+  if (founded === undefined) return [];
+  const reader = { ...flags, ...(flags.home !== undefined && { dir: flags.home }), timeout: 2 };
+  const opening = { cluster: epochs.file, anonymous: true, replicasNeeded: 1, signal };
+  const reports = await withConnection(reader, opening, (connection) => collectReports(connection)).catch(() => []);
+  signal.throwIfAborted();
+  const { cluster } = epochs.current;
+  const reporting = reports.filter(({ status }) => status?.notices !== undefined);
+  return reporting.length > cluster.f ? confirmedNotices(reports, cluster) : founded;
+}
+
 function report({ output }: CommandContext, file: string, open: readonly OpenStep[], { name }: Product): undefined {
   const { have, ...approvals } = approvalsOfSteps(open);
   const next = approvals.complete
@@ -59,8 +80,13 @@ export async function sign(
   const steps = await readPlan(file);
   const epochs = await review(context, file, steps, flags);
   const open = openSteps(file, steps, epochs);
+  const goal = (steps.at(-1) ?? steps[0]).next;
+  if (bringsReplica(epochs.current.cluster, goal)) {
+    const notices = await noticesFor(epochs, flags, product, context.signal);
+    for (const line of noticeLines(notices, goal)) context.output.note(line);
+  }
   if (flags.dryRun === true) {
-    const value = { file, ...approvalsOfSteps(open), next: steps.at(-1)?.next };
+    const value = { file, ...approvalsOfSteps(open), next: goal };
     context.output.result(value, `${stepsText(open)}\nnothing was signed`);
     return undefined;
   }

@@ -1,6 +1,6 @@
 /** Collects the replicas' status reports. They are not certified, so they are only displayed and compared. */
 import type { Client } from "@narses/client";
-import { NarsesError } from "@narses/core";
+import { NarsesError, type Notice } from "@narses/core";
 import type { NetworkClientTransport } from "@narses/network";
 import * as z from "zod";
 
@@ -45,6 +45,8 @@ export interface ReplicaState {
   readonly pendingOldestMs?: number | undefined;
   /** How far the agreed time is ahead of the replica's clock, if that is more than clocks may differ. */
   readonly timeAheadMs?: number | undefined;
+  /** What its state machine tells operators. Releases up to 0.3 report none. */
+  readonly notices?: readonly Notice[] | undefined;
 }
 
 export interface ReplicaTransfer {
@@ -72,6 +74,11 @@ export interface ReplicaReport {
 
 const number = z.int().min(0);
 const hash = z.string().regex(/^[0-9a-f]{64}$/);
+const notice = z.object({
+  kind: z.enum(["pending", "warning", "power"]),
+  text: z.string().max(1_000),
+  parties: number.optional(),
+});
 // The schema is not strict, because a newer replica may send more fields.
 const SCHEMA = z.object({
   uptimeMs: z.number(),
@@ -107,6 +114,7 @@ const SCHEMA = z.object({
   damage: z.object({ what: z.string(), repaired: z.boolean() }).optional(),
   pendingOldestMs: z.number().nullish(),
   timeAheadMs: z.number().optional(),
+  notices: z.array(notice).max(200).optional().catch(undefined),
 });
 
 /**
@@ -133,6 +141,7 @@ export async function replicaState(client: Client, replica: number): Promise<Rep
     damage: status.damage,
     pendingOldestMs: status.pendingOldestMs ?? undefined,
     timeAheadMs: status.timeAheadMs,
+    notices: status.notices,
   };
 }
 

@@ -2,6 +2,7 @@
 import type { Command } from "commander";
 import type { ReplicaReport, ReplicaState } from "../cluster/replica-report.ts";
 import { leaseMs, originOf, quorums, traitsOf, type ClusterConfig } from "@narses/core";
+import { confirmedNotices } from "../cluster/notices.ts";
 import { maySettle, obstacleOf, SETTLE_MS, verdictOf } from "../cluster/verdict.ts";
 import { withConnection } from "../connection.ts";
 import { failureOf, EXIT, type Exit } from "../failure.ts";
@@ -12,7 +13,7 @@ import type { Product } from "../product.ts";
 import type { Runner, CommandContext } from "../context.ts";
 import { approvalBeside, approvalText } from "../snapshot/approval.ts";
 import { originText } from "../snapshot/format.ts";
-import { shortHash, table } from "../table.ts";
+import { shortHash, table, visible } from "../table.ts";
 
 interface Reports {
   readonly reports: readonly ReplicaReport[];
@@ -132,10 +133,14 @@ async function status(context: CommandContext, flags: ClientFlags, product: Prod
         "which is safe as long as no clock runs 10% faster than another";
   const warning = accessWarning(cluster, product);
   const warned = warning === undefined ? "" : `\n${context.output.style("yellow", "warning")}: ${warning}`;
+  const notices = confirmedNotices(reports, cluster);
+  const noticed = notices
+    .filter(({ kind, parties = 1 }) => kind !== "power" || parties <= f)
+    .map((notice) => `\n${context.output.style("yellow", notice.kind)}: ${visible(notice.text)}`);
   const human = `cluster ${cluster.name}: n = ${n}, ${tolerance}${reads}${history}\n\n${table(
     columns,
     reports.map((report) => row(report, head, cluster, context.output)),
-  )}\n\n${text}${warned}`;
+  )}\n\n${text}${warned}${noticed.join("")}`;
   context.output.result(
     {
       cluster: cluster.name,
@@ -146,6 +151,7 @@ async function status(context: CommandContext, flags: ClientFlags, product: Prod
       summary: text,
       reads: cluster.reads ?? "open",
       ...(warning !== undefined && { warning }),
+      ...(notices.length > 0 && { notices }),
       ...(origin !== undefined && { restoredFrom: origin, approval: approvalBeside(clusterPath(flags)) }),
       replicas: reports.map(({ replica, status: state, problem }) => ({
         replica,

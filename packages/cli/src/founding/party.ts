@@ -13,6 +13,7 @@ import {
   restoreHome,
   type MemberFile,
 } from "@narses/replica";
+import { genesisNotices, noticeLines, noticesAsFounded } from "../cluster/notices.ts";
 import type { CommandContext } from "../context.ts";
 import { usage } from "../failure.ts";
 import { readPassphrase } from "../options.ts";
@@ -51,6 +52,7 @@ export async function create(
   const passphrase = readPassphrase(flags.passphraseFile);
   const member = createParty(home, { host, websocketPort, name, passphrase, clientKeyFiles, joins });
   const file = joinPath(home, "member.json");
+  const notices = joins && (await noticesAsFounded(product, joins.cluster));
   const next =
     joins === undefined
       ? [`Whoever assembles the cluster runs: ${product.name} init DIR --member FILE --member FILE …`]
@@ -59,13 +61,14 @@ export async function create(
           `The cluster's fingerprint is ${fingerprintOf(joins.cluster)}; compare it with a party that you trust.`,
           `Start the replica, which waits until a plan admits it: ${startLine(product, home, flags)}`,
           `Whoever plans the change runs: ${product.name} cluster plan change.json --member FILE`,
+          ...noticeLines(notices ?? [], joins.cluster),
         ];
   const lines = [
     `${home}/ holds the keys of ${member.name}, whose replica is reached at ${member.addresses.join(", ")}`,
     `  secret, and never sent to anybody: ${["replica.key", "admin.key", ...clientKeyFiles].join(", ")}`,
     `  public, and the only file to send: ${file}`,
   ];
-  output.result({ home, file, ...member }, [...lines, ...next].join("\n"));
+  output.result({ home, file, ...member, notices }, [...lines, ...next].join("\n"));
   return undefined;
 }
 
@@ -84,6 +87,7 @@ export async function review(
   const cluster = await loadCluster(String(flags.cluster));
   const { member, id } = await placeIn(home, cluster);
   const findings = await reviewGenesis(product, cluster, member);
+  const notices = await genesisNotices(product, cluster);
   const fingerprint = fingerprintOf(cluster);
   const origin = originOf(cluster);
   const warning = openAccessOf(
@@ -95,13 +99,14 @@ export async function review(
     reviewText(cluster, [member.publicKey, ...clientKeysOf(member)], findings),
     "",
     ...(warning === undefined ? [] : [`warning: ${warning}`]),
+    ...noticeLines(notices ?? [], cluster),
     `fingerprint  ${output.style("bold", fingerprint)}`,
     "Compare it with EVERY other party, over a channel that the assembler does not control. Each must run one replica",
     "of this list, and no replica may be left over. If you all have the same fingerprint, run:",
     `  ${product.name} member join ${home} --cluster ${flags.cluster} --fingerprint ${fingerprint}${snapshot}`,
   ];
   output.result(
-    { home, replica: id, fingerprint, clusterId: clusterIdOf(cluster), warning, findings, cluster },
+    { home, replica: id, fingerprint, clusterId: clusterIdOf(cluster), warning, findings, notices, cluster },
     lines.join("\n"),
   );
   return undefined;
@@ -123,6 +128,7 @@ export async function join(
   if (origin === undefined && flags.snapshot !== undefined)
     throw usage("this cluster does not continue another one, so it begins with no snapshot", "snapshot");
   await reviewGenesis(product, cluster, (await placeIn(home, cluster)).member);
+  const notices = await genesisNotices(product, cluster);
   const replica = await joinCluster(home, cluster, {
     fingerprint: flags.fingerprint,
     clientKeyFiles: product.clientKeyFiles,
@@ -134,7 +140,8 @@ export async function join(
     `  check the machine:  ${product.name} doctor --home ${home}`,
     `  start the replica:  ${startLine(product, home, flags)}`,
     `  use the cluster:    ${product.name} status --dir ${home}`,
+    ...noticeLines(notices ?? [], cluster),
   ];
-  output.result({ home, replica, clusterId: clusterIdOf(cluster) }, lines.join("\n"));
+  output.result({ home, replica, clusterId: clusterIdOf(cluster), notices }, lines.join("\n"));
   return undefined;
 }

@@ -8,15 +8,11 @@ import {
   type ClusterConfig,
   type Parameters,
 } from "@narses/core";
-import { fields } from "../table.ts";
+import { fields, visible } from "../table.ts";
 import type { Product } from "../product.ts";
 
 /** The longest genesis that a review prints. The fingerprint covers a longer one too. */
 const GENESIS_LENGTH_MAX = 4_000;
-
-/** Another party wrote the file, so control characters and invisible ones are shown as escapes. */
-const visible = (text: string): string =>
-  text.replace(/[\p{C}\p{Zl}\p{Zp}]/gu, (character) => `\\u{${character.codePointAt(0)?.toString(16)}}`);
 
 export function toleranceOf({ engine, f, replicas: { length: n } }: ClusterConfig): string {
   const { faults, title } = traitsOf({ engine });

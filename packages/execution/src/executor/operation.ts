@@ -23,6 +23,7 @@ import {
 } from "@narses/core";
 import { decodePart, decodePayload, encodePayload, encodeResult, withEvents, type OperationResult } from "@narses/wire";
 import { runChange, type EpochRules } from "../reconfiguration/change.ts";
+import { membershipOf } from "../reconfiguration/membership.ts";
 import { endLease, leaseReader, leaseStore, useLease, type StoreLease } from "../state/app-store.ts";
 import { appVersionIn } from "./app-version.ts";
 import type { ValueCache } from "../state/value-cache.ts";
@@ -148,6 +149,7 @@ function operationContext(
     previousTime,
     timer,
     version,
+    membership: common.epoch && membershipOf(common.epoch.cluster),
     emit(event) {
       const bytes = encodePayload(event);
       useLease(store, () => void events.push(bytes));

@@ -65,13 +65,14 @@ export function guardDeterminism<Op, Result, Question, Answer>(
 ): StateMachine<Op, Result, Question, Answer> {
   const first = app as StateMachine;
   const second = (): StateMachine => options.fresh?.() ?? first;
-  const { version, oldestVersion, sharesValues, operation, question } = app as Application;
+  const { version, oldestVersion, sharesValues, operation, question, notices } = app as Application;
   const guarded: Application = {
     ...(version !== undefined && { version }),
     ...(oldestVersion !== undefined && { oldestVersion }),
     ...(sharesValues !== undefined && { sharesValues }),
     ...(operation !== undefined && { operation }),
     ...(question !== undefined && { question }),
+    ...(typeof notices === "function" && { notices: notices.bind(app) }),
     apply: (op, context) => apply(first, second(), op, context),
     ...(first.genesis !== undefined && {
       genesis: (data: unknown, store: AppStore): void => {

@@ -147,6 +147,11 @@ const gauges = ({ parameters, logBytes }: MetricsSources): readonly Family[] => 
     read: (s) => (s.timeAheadMs ?? 0) / 1_000,
   },
   {
+    name: "narses_decisions_pending",
+    help: "Decisions in the application that are open or take effect later, such as a ledger's approvals.",
+    read: (s) => s.notices?.filter(({ kind }) => kind === "pending").length ?? 0,
+  },
+  {
     name: "narses_disk_frozen",
     help: "1 while the disk is full, so that the replica neither votes nor executes.",
     read: (s) => bit(s.disk !== null && s.disk.frozenMs !== null),

@@ -5,6 +5,7 @@ import type { Measures } from "../telemetry/distribution.ts";
 import { healthOf, type Health } from "./health.ts";
 import type { Incidents } from "../telemetry/incidents.ts";
 import type { Metrics, MetricsSources } from "./metrics.ts";
+import { createNotices } from "./notices.ts";
 import { statusOf, type ReplicaStatus, type StatusSources } from "./status.ts";
 import { whyOf, type WhyReport } from "./why.ts";
 
@@ -23,7 +24,7 @@ export interface ObserverInputs {
   peer(replica: ReplicaId, connected: boolean): void;
 }
 
-export interface ObserverOptions extends Omit<StatusSources, "connected" | "heardMs" | "startedMs"> {
+export interface ObserverOptions extends Omit<StatusSources, "connected" | "heardMs" | "startedMs" | "notices"> {
   readonly parameters: Parameters;
   readonly incidents: Incidents;
   readonly measures: Measures;
@@ -37,7 +38,13 @@ export function createObserver(options: ObserverOptions): Observer & ObserverInp
   const { incidents, measures, parameters, pending, logBytes, nowMs } = options;
   const connected = new Set<ReplicaId>();
   const heardMs = new Map<ReplicaId, number>();
-  const sources: StatusSources = { ...options, connected, heardMs, startedMs: nowMs() };
+  const sources: StatusSources = {
+    ...options,
+    connected,
+    heardMs,
+    startedMs: nowMs(),
+    notices: createNotices(options),
+  };
   const status = (): ReplicaStatus => statusOf(sources);
   let metrics: Metrics | undefined;
   return {

@@ -13,6 +13,7 @@ import {
   type ClusterConfig,
   type Digest,
   type EngineStatus,
+  type Notice,
   type Origin,
   type ReplicaId,
   type SeqNum,
@@ -142,6 +143,8 @@ export interface ReplicaStatus extends IntegrityStatus {
   readonly clocksOff?: ClocksOff;
   /** How far the agreed time is ahead of this replica's clock. Absent unless that is more than clocks may differ. */
   readonly timeAheadMs?: number;
+  /** What the state machine tells operators. Absent if it has no `notices`, and while execution is halted. */
+  readonly notices?: readonly Notice[];
   /** The number of client connections that have sent a request. */
   readonly clients: number;
   /** The number of client bundles that wait to be executed. `pendingBytes` is their size. */
@@ -169,7 +172,8 @@ export interface StatusSources {
   readonly transfer: Pick<Transfer, "status" | "last">;
   readonly backfill: Pick<Backfill, "status">;
   readonly blocks: Pick<BlockStore, "gaps" | "head" | "pruned">;
-  readonly state: Pick<StateStore, "durableSeq">;
+  readonly state: Pick<StateStore, "durableSeq" | "get">;
+  readonly notices: () => readonly Notice[] | undefined;
   readonly diskSpace: Pick<DiskSpace, "status">;
   readonly connections: ClientConnections;
   readonly pending: PendingBundles;
@@ -223,6 +227,7 @@ export function statusOf(sources: StatusSources): ReplicaStatus {
   const uptimeMs = Math.round(nowMs() - startedMs);
   const listener = { replica: self, engine: { name: engine.name, ...engineStatus }, uptimeMs };
   const aheadMs = timeAheadMs(header, sources.wallMs(), cluster.parameters);
+  const notices = execution.halted === undefined ? sources.notices() : undefined;
   const archivedSeq = sources.archiveMark.seq;
   const lease = leaseMs(cluster.parameters);
   const stopped = execution.halted !== undefined || typeof diskSpace.status?.frozenMs === "number";
@@ -260,6 +265,7 @@ export function statusOf(sources: StatusSources): ReplicaStatus {
     peers,
     ...(clocks !== undefined && { clocksOff: clocks }),
     ...(aheadMs !== undefined && { timeAheadMs: aheadMs }),
+    ...(notices !== undefined && { notices }),
     clients: connections.size,
     pendingBundles: pending.size,
     pendingBytes: pending.bytes,

@@ -1,0 +1,54 @@
+/** Asks the state machine what operators should know. A failure here must never cost a replica its status. */
+import { describeError, type Application, type ClusterConfig, type Notice, type StateReader } from "@narses/core";
+import { membershipOf, readInPlace, type Executor } from "@narses/execution";
+
+const NOTICES_MAX = 200;
+const TEXT_LENGTH_MAX = 1_000;
+
+interface NoticeSources {
+  readonly app: Application;
+  readonly cluster: ClusterConfig;
+  readonly state: StateReader;
+  readonly executor: Pick<Executor, "head">;
+  readonly wallMs: () => number;
+}
+
+function ask({ app, cluster, state, executor, wallMs }: NoticeSources): readonly Notice[] {
+  const { seq, timestampMs } = executor.head.header;
+  // The agreed time stands still in an idle cluster, where a notice would otherwise never lapse.
+  const place = { seq, time: Math.max(timestampMs, wallMs()) };
+  const membership = membershipOf(cluster);
+  try {
+    const all = readInPlace((context) => app.notices?.({ ...context, membership }), { state, ordered: false, place });
+    return bounded(all ?? []);
+  } catch (error) {
+    return bounded([
+      { kind: "warning", text: `the state machine failed to list its notices: ${describeError(error)}` },
+    ]);
+  }
+}
+
+function bounded(all: readonly Notice[]): readonly Notice[] {
+  const kept = all.slice(0, all.length > NOTICES_MAX ? NOTICES_MAX - 1 : NOTICES_MAX);
+  const rest = all.slice(kept.length);
+  if (rest.length > 0) {
+    const kind = rest.some((notice) => notice.kind === "pending") ? "pending" : "warning";
+    kept.push({ kind, text: `${rest.length} more notices are not shown` });
+  }
+  return kept.map(({ kind, text, parties }) => ({
+    kind,
+    text: text.length > TEXT_LENGTH_MAX ? `${text.slice(0, TEXT_LENGTH_MAX - 1).replace(/\p{Cs}$/u, "")}…` : text,
+    ...(parties !== undefined && { parties }),
+  }));
+}
+
+/** Any reader may ask for the status, so the notices are computed at most once per block and second. */
+export function createNotices(sources: NoticeSources): () => readonly Notice[] | undefined {
+  if (typeof sources.app.notices !== "function") return () => undefined;
+  let cached: { readonly moment: string; readonly notices: readonly Notice[] } | undefined;
+  return () => {
+    const moment = `${sources.executor.head.hash} ${Math.floor(sources.wallMs() / 1_000)}`;
+    if (cached?.moment !== moment) cached = { moment, notices: ask(sources) };
+    return cached.notices;
+  };
+}
