@@ -1,7 +1,7 @@
 /** Tests the admin endpoint's TLS and authentication with real certificates. */
 import { execFileSync } from "node:child_process";
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { get, type RequestOptions } from "node:https";
+import { Agent, get, type RequestOptions } from "node:https";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
@@ -33,11 +33,12 @@ async function serve(protection: AdminProtection) {
   const admin = await startAdmin({ host: "127.0.0.1", port: 0 }, { ...protection, logger, replica: () => "joining" });
   onTestFinished(() => admin.close());
   const ask = (page: string, options: RequestOptions = {}) =>
-    new Promise<{ status: number | undefined; server: unknown }>((resolve, reject) => {
+    new Promise<{ status: number | undefined; server: unknown; isResumed: boolean }>((resolve, reject) => {
       get(admin.url + page, { ca: readFileSync(path("ca.crt")), agent: false, ...options }, (response) =>
         resolve({
           status: response.resume().statusCode,
-          server: (response.socket as TLSSocket).getPeerCertificate().subject.CN,
+          server: (response.socket as TLSSocket).getPeerCertificate().subject?.CN,
+          isResumed: (response.socket as TLSSocket).isSessionReused(),
         }),
       ).on("error", reject);
     });
@@ -64,6 +65,22 @@ test("a token or a trusted certificate admits a client, probes need neither, and
   await vi.waitFor(async () => expect((await ask("/", bearer("b"))).status).toBe(200), PATIENCE);
   expect((await ask("/", bearer("a"))).status).toBe(401);
 });
+
+test.each(["TLSv1.2", "TLSv1.3"] as const)(
+  "a resumed session of %s admits only a client with a trusted certificate",
+  async (maxVersion) => {
+    const { ask } = await serve({ tls: { ...filesOf("first"), ca: path("ca.crt") } });
+    for (const [name, status] of [
+      [undefined, 401],
+      ["stranger", 401],
+      ["second", 200],
+    ] as const) {
+      const client = { agent: new Agent(), maxVersion, ...(name && readCertificate(filesOf(name))) };
+      expect(await ask("/", client)).toMatchObject({ status, isResumed: false });
+      expect(await ask("/", client)).toMatchObject({ status, isResumed: true });
+    }
+  },
+);
 
 test("a renewed certificate is used without a restart, and half a renewal leaves the old one in use", async () => {
   for (const ending of ["crt", "key"]) cpSync(path(`first.${ending}`), path(`live.${ending}`));

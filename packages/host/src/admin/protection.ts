@@ -47,6 +47,10 @@ export function exposureOf({ tls, tokenFile }: AdminProtection): string | undefi
     : undefined;
 }
 
+/** Node calls a resumed TLS 1.3 session authorized even if its client never showed a certificate. */
+const hasTrustedCertificate = (socket: unknown): boolean =>
+  socket instanceof TLSSocket && socket.authorized && socket.getPeerX509Certificate() !== undefined;
+
 /**
  * Returns the check for a request. The token is read again when it is needed, so it can change without a restart. While
  * its file is unusable, no token is accepted.
@@ -66,7 +70,7 @@ export function createAdmission({ tls, tokenFile }: AdminProtection): (request: 
     return known;
   };
   return ({ socket, headers }) => {
-    if (tls?.ca !== undefined && socket instanceof TLSSocket && socket.authorized) return true;
+    if (tls?.ca !== undefined && hasTrustedCertificate(socket)) return true;
     const given = /^Bearer (\S+)$/i.exec(headers.authorization ?? "")?.[1];
     const token = currentToken();
     return given !== undefined && token !== undefined && timingSafeEqual(hashOf(given), token);
