@@ -16,6 +16,7 @@ import { reservePorts } from "../../../test/ports.ts";
 import { runCommandLine } from "../src/command-line.ts";
 import { withConnection } from "../src/connection.ts";
 import { homesIn } from "../src/locations.ts";
+import { withoutWaitingNote } from "./waiting-note.ts";
 
 /** Counts operations. An operation that is a number also stores that many incompressible records of 16 KiB. */
 const APP = `import { createHash } from "node:crypto";
@@ -60,7 +61,7 @@ export class Site {
       env: {},
       signal: new AbortController().signal,
     });
-    return { exit, text };
+    return { exit, text: withoutWaitingNote(text) };
   }
 
   async ok(line: string): Promise<Readonly<Record<string, unknown>>> {

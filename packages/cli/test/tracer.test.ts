@@ -66,7 +66,7 @@ test("start and submit share one trace, and flush their spans before they exit",
   };
   expect([await runCommandLine(["submit", "7", "--dir", join(root, "cluster")], surroundings), printed]).toEqual([
     0,
-    expect.stringMatching(/^7 /),
+    expect.stringMatching(/^7 /m),
   ]);
   expect(collector.spans.map(({ name }) => name)).toContain("submit");
   replica.kill("SIGTERM");
