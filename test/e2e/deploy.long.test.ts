@@ -106,6 +106,8 @@ describe.runIf(hasPrograms("systemd-analyze", "docker-compose", "helm", "kube-ap
       "antiAffinity.required=false",
       "monitoring.operator=true",
     );
+    const { volumes } = full.find(({ kind }) => kind === "StatefulSet").spec.template.spec;
+    expect(volumes.at(-1).secret).toMatchObject({ secretName: "token", items: [{ key: "token", path: "token" }] });
     const plain = await render(cwd, "out/chart");
     expect(plain.map(({ kind }) => kind).sort()).toEqual([
       "ConfigMap",

@@ -30,6 +30,13 @@ export function registerDeploy(program: Command, runner: Runner, product: Produc
         9_100,
       )
       .option("--passphrase-file <FILE>", "file with the passphrase of the keys, if they are encrypted");
+    if (platform !== "systemd") {
+      command.option(
+        "--include <PATH>",
+        "a file or folder that the image needs besides the application and its imports; may be repeated",
+        (path: string, earlier: readonly string[] = []) => [...earlier, path],
+      );
+    }
     examples(addAppOption(command, product, true), [
       `${product.name} deploy ${platform} ./deploy --dir ${product.directory}${appExample(product)}`,
     ]);

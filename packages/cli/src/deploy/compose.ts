@@ -1,10 +1,11 @@
 /** Writes a Docker Compose file, in which each home is mounted into a container of its own. */
 import { existsSync, statSync } from "node:fs";
 import { isIP } from "node:net";
-import { isAbsolute, join, resolve } from "node:path";
+import { isAbsolute, join, posix, relative, resolve, sep } from "node:path";
 import { isLoopbackAddress, type HomeFiles } from "@narses/replica";
 import { usage } from "../failure.ts";
 import { addressesOf, isInside, settingsIn, shellWord, socketOf, type Deployment, type Written } from "./deployment.ts";
+import { foreignSecretsIn } from "./image-contents.ts";
 import { appInImage, imageFiles, imageWarnings } from "./image.ts";
 
 const HOME = "/replica";
@@ -15,6 +16,10 @@ const yaml = (value: unknown): string => JSON.stringify(value).replaceAll("$", (
 
 const bind = (source: string, target: string, isReadOnly = false): string =>
   `      - { type: bind, source: ${yaml(resolve(source))}, target: ${target}${isReadOnly ? ", read_only: true" : ""} }`;
+
+/** The replica replaces its vote marker within the home, so it needs the folder itself. This covers one file in it. */
+const hide = (file: string): string =>
+  `      - { type: bind, source: /dev/null, target: ${yaml(posix.join(HOME, ...file.split(sep)))}, read_only: true }`;
 
 /**
  * Containers find each other by the host names of the cluster file, if each replica has its own name. In every other
@@ -63,6 +68,7 @@ function serviceOf(deployment: Deployment, home: HomeFiles): readonly string[] {
       : `    networks: { default: { aliases: ${yaml([socketOf(addressesOf(home)[0] ?? "").host])} } }`,
     "    volumes:",
     bind(home.home, HOME),
+    ...foreignSecretsIn(home).map((file) => hide(relative(home.home, file))),
     ...(flags.passphraseFile === undefined ? [] : [bind(flags.passphraseFile, PASSPHRASE, true)]),
     `    healthcheck: { test: ${yaml(["CMD", "node", "-e", probe])}, interval: 10s, timeout: 5s, start_period: 1m }`,
   ];

@@ -15,6 +15,7 @@ export interface DeployFlags extends AppFlags {
   readonly passphraseFile?: string;
   readonly user?: string;
   readonly image?: string;
+  readonly include?: readonly string[];
 }
 
 export interface Deployment {
@@ -25,6 +26,8 @@ export interface Deployment {
   readonly name: string;
   /** The homes of one cluster, in order of replica id. */
   readonly homes: readonly [HomeFiles, ...HomeFiles[]];
+  /** The files of the project that go into the image. */
+  readonly contents: readonly string[];
 }
 
 /** What a platform makes of a deployment. */

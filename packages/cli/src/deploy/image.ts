@@ -2,13 +2,9 @@
 import { readFileSync } from "node:fs";
 import { posix, relative, sep } from "node:path";
 import { usage } from "../failure.ts";
-import { readJsonFile } from "../json-file.ts";
 import type { AppFlags } from "../product.ts";
-import { isInside, pathsOf, TEMPLATES, type Deployment } from "./deployment.ts";
-
-interface Lock {
-  readonly packages?: Readonly<Record<string, { readonly resolved?: string }>>;
-}
+import { isInside, TEMPLATES, type Deployment } from "./deployment.ts";
+import { lockedPackages } from "./image-contents.ts";
 
 /** Returns the `--app` option inside the image, which holds the working directory as /app. */
 export function appInImage({ app }: AppFlags): readonly string[] {
@@ -21,18 +17,9 @@ export function appInImage({ app }: AppFlags): readonly string[] {
   return ["--app", posix.join("/app", ...relative(".", app).split(sep))];
 }
 
-/** Returns how npm has installed narses here, or undefined if no readable lock file says so. */
-function installedNarses(): { readonly resolved?: string } | undefined {
-  try {
-    return (readJsonFile("package-lock.json") as Lock).packages?.["node_modules/narses"];
-  } catch {
-    return undefined;
-  }
-}
-
 /** Warns if `npm ci` would fail in the image, which has only the project's own files, and no git. */
 export function imageWarnings(): readonly string[] {
-  const installed = installedNarses();
+  const installed = lockedPackages()["node_modules/narses"];
   if (installed === undefined)
     return [
       "the image needs a package-lock.json with narses in this directory; run npm init --yes, and install narses with npm",
@@ -44,23 +31,17 @@ export function imageWarnings(): readonly string[] {
   return [`the image will not build, because it cannot install narses from ${source}; ${advice}`];
 }
 
-/** Returns the Dockerfile for the user's project. Docker takes the list of ignored files from beside it. */
-export function imageFiles({ out, flags, homes }: Deployment): readonly (readonly [string, string])[] {
-  const own = [flags.dir, out, flags.passphraseFile, ...homes.flatMap(pathsOf)];
-  const inProject = own.flatMap((path) => (path === undefined ? [] : [relative(".", path).split(sep).join("/")]));
-  const patterns = inProject
-    .filter((path) => path !== "" && !path.startsWith(".."))
-    .map((path) => path.replace(/[\\*?[\]!#]/g, "\\$&"));
-  const ignored = [
-    "# Everything else in the project ends up in the image, so add your other secrets here.",
-    ...["key", "pem", "token", "tokens", "snapshot"].map((ending) => `**/*.${ending}`),
-    "**/.env*",
-    "**/node_modules",
-    ".git",
-    ...new Set(patterns),
-  ];
+/** Builders differ in the ignore file that they read, so the Dockerfile itself names every file. */
+export function imageFiles({ contents }: Deployment): readonly (readonly [string, string])[] {
+  // Each COPY is a layer, and an image has room for only about a hundred.
+  const copies = [...new Set(contents.map((file) => posix.dirname(file)))].map((folder) => {
+    const files = contents.filter((file) => posix.dirname(file) === folder);
+    return `COPY ${JSON.stringify([...files, posix.join("/app", folder, "/")])}`;
+  });
+  const template = readFileSync(new URL("project.Dockerfile", TEMPLATES), "utf8");
+  const ignored = ["# BuildKit sends only these files to the builder.", "*", ...contents.map((file) => `!${file}`)];
   return [
-    ["Dockerfile", readFileSync(new URL("project.Dockerfile", TEMPLATES), "utf8")],
+    ["Dockerfile", template.replace(/^COPY .*$/m, () => copies.join("\n"))],
     ["Dockerfile.dockerignore", `${ignored.join("\n")}\n`],
   ];
 }

@@ -9,6 +9,7 @@ import { appOf } from "../product.ts";
 import { plural } from "../table.ts";
 import { composeFiles } from "./compose.ts";
 import { labelOf, type Deployment, type Platform } from "./deployment.ts";
+import { imageContents } from "./image-contents.ts";
 import { kubernetesFiles } from "./kubernetes.ts";
 import { systemdFiles } from "./systemd.ts";
 
@@ -44,11 +45,12 @@ export async function deploy(
   const isEncrypted = homes.some(({ keyPath }) => readFileSync(keyPath, "utf8").includes('"scrypt"'));
   if (isEncrypted && flags.passphraseFile === undefined)
     throw usage("the keys are encrypted, so the replicas need --passphrase-file to start", "passphrase-file");
+  const contents = platform === "systemd" ? [] : await imageContents({ flags, homes });
   const {
     files,
     commands,
     warnings = [],
-  } = PLATFORMS[platform]({ ...given, homes, name: labelOf(homes[0].cluster.name) });
+  } = PLATFORMS[platform]({ ...given, homes, contents, name: labelOf(homes[0].cluster.name) });
   const paths = [...files].map(([file, text]) => ({ path: join(out, file), text }));
   const edited = paths.find(({ path, text }) => existsSync(path) && readFileSync(path, "utf8") !== text);
   if (edited !== undefined) {

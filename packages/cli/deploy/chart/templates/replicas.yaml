@@ -115,11 +115,21 @@ spec:
         - name: config
           configMap: { name: {{ .Values.name }} }
         {{- $secrets := dict "keys" (print .Values.name "-keys") "passphrase" .Values.passphraseSecret "tls" .Values.admin.tlsSecret "token" .Values.admin.tokenSecret }}
+        {{- $entries := dict "passphrase" (list "passphrase") "tls" (list "tls.crt" "tls.key") "token" (list "token") }}
         {{- range $volume, $secret := $secrets }}
         {{- if $secret }}
         - name: {{ $volume }}
-          # 288 is the mode 0440.
-          secret: { secretName: {{ quote $secret }}, defaultMode: 288 }
+          secret:
+            secretName: {{ quote $secret }}
+            # 288 is the mode 0440.
+            defaultMode: 288
+            {{- with get $entries $volume }}
+            # The Secret may hold other entries, which the container must not see.
+            items:
+              {{- range . }}
+              - { key: {{ . }}, path: {{ . }} }
+              {{- end }}
+            {{- end }}
         {{- end }}
         {{- end }}
   volumeClaimTemplates:
