@@ -129,6 +129,11 @@ export interface AppMembership {
   readonly f: number;
   /** The public keys (in hex) that approve a reconfiguration, and how many of them must. */
   readonly approvers: { readonly keys: readonly string[]; readonly needed: number };
+  /**
+   * The cluster's id, which only a restore changes, and the public keys (in hex) of its replicas. It is absent while a
+   * founder reviews the genesis.
+   */
+  readonly cluster?: { readonly id: string; readonly replicaKeys: readonly string[] };
 }
 
 /** Something in the application's state that the operators of all parties should know. */

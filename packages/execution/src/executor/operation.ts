@@ -149,7 +149,7 @@ function operationContext(
     previousTime,
     timer,
     version,
-    membership: common.epoch && membershipOf(common.epoch.cluster),
+    membership: common.epoch && membershipOf(common.epoch.cluster, common.epoch.clusterId),
     emit(event) {
       const bytes = encodePayload(event);
       useLease(store, () => void events.push(bytes));

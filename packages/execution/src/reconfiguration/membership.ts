@@ -5,12 +5,14 @@ import type { ClusterConfig, AppMembership } from "@narses/core";
 const known = new WeakMap<ClusterConfig, AppMembership>();
 
 /** All operations of an epoch share the result, so it is frozen. */
-export function membershipOf(cluster: ClusterConfig): AppMembership {
+export function membershipOf(cluster: ClusterConfig, id: string): AppMembership {
   let membership = known.get(cluster);
-  if (membership === undefined) {
+  if (membership === undefined || membership.cluster?.id !== id) {
     const { keys, needed } = approversOf(cluster);
     const approvers = Object.freeze({ keys: Object.freeze([...keys]), needed });
-    membership = Object.freeze({ n: cluster.replicas.length, f: cluster.f, approvers });
+    const replicaKeys = Object.freeze(cluster.replicas.map(({ publicKey }) => publicKey));
+    const identity = Object.freeze({ id, replicaKeys });
+    membership = Object.freeze({ n: cluster.replicas.length, f: cluster.f, approvers, cluster: identity });
     known.set(cluster, membership);
   }
   return membership;

@@ -8,16 +8,17 @@ const TEXT_LENGTH_MAX = 1_000;
 interface NoticeSources {
   readonly app: Application;
   readonly cluster: ClusterConfig;
+  readonly clusterId: string;
   readonly state: StateReader;
   readonly executor: Pick<Executor, "head">;
   readonly wallMs: () => number;
 }
 
-function ask({ app, cluster, state, executor, wallMs }: NoticeSources): readonly Notice[] {
+function ask({ app, cluster, clusterId, state, executor, wallMs }: NoticeSources): readonly Notice[] {
   const { seq, timestampMs } = executor.head.header;
   // The agreed time stands still in an idle cluster, where a notice would otherwise never lapse.
   const place = { seq, time: Math.max(timestampMs, wallMs()) };
-  const membership = membershipOf(cluster);
+  const membership = membershipOf(cluster, clusterId);
   try {
     const all = readInPlace((context) => app.notices?.({ ...context, membership }), { state, ordered: false, place });
     return bounded(all ?? []);
