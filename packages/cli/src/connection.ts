@@ -1,7 +1,7 @@
 /** A client of the cluster, opened from command line options. */
 import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { NarsesError, toHex, type ClusterConfig, type SigningKey } from "@narses/core";
+import { NarsesError, toHex, type ClusterConfig, type Logger, type SigningKey } from "@narses/core";
 import type { Client, ConnectOptions, Epochs, Timeouts } from "@narses/client";
 import type { NetworkClientTransport } from "@narses/network";
 import { CommandError, EXIT } from "./failure.ts";
@@ -66,6 +66,8 @@ export interface Opening {
   readonly anonymous?: boolean;
   /** Submits with a throw-away key, if the cluster admits any key. */
   readonly throwawayKey?: boolean;
+  /** Also submits with the key of a replica, for an operation that the approvers of a reconfiguration decide. */
+  readonly acceptsReplicaKey?: boolean;
   /** The application, whose schemas explain a refusal before the operation is sent. */
   readonly app?: ConnectOptions["app"];
   /** How many replicas must be connected before the connection counts as open. */
@@ -76,7 +78,7 @@ export interface Opening {
   readonly limits?: ConnectOptions["limits"];
   /** Aborts the attempt to connect. */
   readonly signal?: AbortSignal;
-  /** Receives notes for the user: one if connecting takes long, and any problem with tracing. */
+  /** Receives notes for the user: one if connecting takes long, invalid answers, and any problem with tracing. */
   readonly note?: (text: string) => void;
 }
 
@@ -88,6 +90,8 @@ async function keyFor(cluster: ClusterConfig, flags: ClientFlags, opening: Openi
     const { generateSeed, signingKeyFromSeed } = await import("@narses/crypto");
     return { key: signingKeyFromSeed(generateSeed()), isReplica: false };
   }
+  // A key that submits must be admitted like any client's, so it does not count as a replica's here.
+  if (opening.acceptsReplicaKey === true) return { ...(await loadReaderKey(flags)), isReplica: false };
   return anonymous ? loadReaderKey(flags) : { key: await loadClientKey(flags), isReplica: false };
 }
 
@@ -123,6 +127,16 @@ function waitingText(transport: NetworkClientTransport, connectMs: number): stri
   const more = others.length === 0 ? "" : ` (and ${others.length} more)`;
   const advice = problems.every(isRefused) ? ". None is listening; run `start` for each of them" : "";
   return `${waiting}: ${first}${more}${advice}`;
+}
+
+/** Names a replica that has sent an invalid answer. The client limits how often it reports one replica. */
+function invalidAnswersTo(note: (text: string) => void): Logger {
+  const ignore = (): void => undefined;
+  const warn: Logger["warn"] = ({ replica, detail }) => {
+    if (typeof replica === "number")
+      note(`warning: replica ${replica} sent an invalid answer: ${JSON.stringify(detail)}`);
+  };
+  return { debug: ignore, info: ignore, warn, error: ignore };
 }
 
 /**
@@ -162,6 +176,7 @@ export async function openConnection(flags: ClientFlags, opening: Opening = {}):
     ...(opening.limits === undefined ? {} : { limits: opening.limits }),
     ...(opening.app === undefined ? {} : { app: opening.app }),
     ...(opening.signal === undefined ? {} : { signal: opening.signal }),
+    ...(opening.note === undefined ? {} : { logger: invalidAnswersTo(opening.note) }),
     ...(tracer === undefined ? {} : { tracer }),
   };
   const waiting = setTimeout(

@@ -226,7 +226,10 @@ export class ConnectedClient implements AppClient {
     const { timers, timeouts } = this.#options;
     const ask = (replica: ReplicaId, params: unknown): Promise<unknown> =>
       this.#calls.ask(replica, ATTEST_CALL, params, {});
-    return fetchReceipt({ epochs: this.epochs, timers, timeoutMs: timeouts.callMs, ask }, place);
+    const onAhead = (replica: ReplicaId): void => this.#follower.suspects(replica);
+    const onInvalid = (replica: ReplicaId, problem: string): void =>
+      this.#reject(replica, { code: "CERTIFICATE_INVALID", detail: `receipt: ${problem}` });
+    return fetchReceipt({ epochs: this.epochs, timers, timeoutMs: timeouts.callMs, ask, onAhead, onInvalid }, place);
   }
 
   verify(receipt: Receipt | Uint8Array): Promise<VerifiedReceipt> {

@@ -1,7 +1,8 @@
 /** The entry `@narses/client/internal`. Other packages of Narses use these names, and no release promises them. */
 export { requestCheckpoint, type CheckpointOutcome } from "./reads/checkpoint.ts";
 export { ARCHIVED_CALL, archiveSigningInput } from "./verify/archive-report.ts";
-export { BlockFeed, type AgreedBlock } from "./blocks/block-feed.ts";
+export { acceptBlock, acceptSnapshotHead, acceptState, type AgreedBlock } from "./verify/verifier.ts";
+export { BlockFeed } from "./blocks/block-feed.ts";
 export { decodeAgreedBlock } from "./blocks/decode-block.ts";
 export {
   FOLLOW_BLOCKS_MAX,
@@ -23,5 +24,22 @@ export {
   type Abandonment,
   type OperationPlace,
 } from "./epochs/abandonment.ts";
+export {
+  acceptanceOf,
+  approvedOverride,
+  missingPledges,
+  overrideOf,
+  pledgeOf,
+  type AbandonRequest,
+} from "./epochs/abandon-rule.ts";
+export {
+  deliverAbandonment,
+  holdersOf,
+  obstacleTo,
+  stuckAt,
+  type AbandonAnswer,
+  type AbandonSurvey,
+  type AskReplicas,
+} from "./epochs/abandon-survey.ts";
 export { configTextOf } from "./epochs/change.ts";
 export { expiryNoteOf } from "./epochs/change-terms.ts";

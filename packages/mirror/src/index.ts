@@ -1,4 +1,5 @@
 /** @narses/mirror fetches the blocks of a cluster, verifies them and executes them again, without voting. */
+export { fetchAgreedBlock } from "./fetch/agreed-block.ts";
 export { codecOf } from "./fetch/codec.ts";
 export { fetchBlock, fetchBlocks, fetchHead, isBlockUnavailable, type Head } from "./fetch/fetch-blocks.ts";
 export type { Mirror, MirrorAnswer, MirrorListeners, MirrorQueryOptions } from "./follow/mirror-api.ts";

@@ -56,6 +56,7 @@ export {
 } from "@narses/network";
 export {
   codecOf,
+  fetchAgreedBlock,
   fetchBlock,
   fetchBlocks,
   fetchHead,

@@ -12,8 +12,8 @@ async function direct() {
 }
 
 async function throughGateway() {
-  const { url, clusterId } = JSON.parse(await load("gateway.json")) as { url: string; clusterId: string };
-  const client = await connectGateway({ url, clusterId, key, app: logApp });
+  const { url } = JSON.parse(await load("gateway.json")) as { url: string };
+  const client = await connectGateway({ url, cluster: parseClusterFile(await load("cluster.json")), key, app: logApp });
   return { client, events: client.events({ from: 1 }) };
 }
 

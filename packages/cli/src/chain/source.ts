@@ -5,7 +5,8 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { setImmediate as yieldToEventLoop } from "node:timers/promises";
-import { verifyStateReceipt, type Client } from "@narses/client";
+import type { Client, Epochs } from "@narses/client";
+import { acceptState } from "@narses/client/internal";
 import { NarsesError, NULL_DIGEST, seqNum, type ClusterConfig, type Digest } from "@narses/core";
 import { openBlockStore } from "@narses/storage";
 import type { BlockArchive } from "@narses/replica";
@@ -41,34 +42,35 @@ export interface ChainSource {
 }
 
 /**
- * Reads the chain of a running replica, from genesis or, with `rest`, from its first unpruned block.
+ * Reads the chain of a running replica, from genesis or, with `rest`, from its first unpruned block. The
+ * replica must supply the blocks up to `atLeast`, so that it cannot hide the end of the chain.
  * @throws NarsesError BLOCKS_MISSING or BLOCKS_PRUNED while `blocks` is read, and any error of the client.
  */
 export async function runningChain(
-  client: Client,
+  { client, epochs }: { readonly client: Client; readonly epochs: Epochs },
   replica: number,
-  cluster: ClusterConfig,
-  rest: boolean,
+  { rest, atLeast }: { readonly rest: boolean; readonly atLeast: number },
 ): Promise<ChainSource> {
   const name = `replica ${replica}`;
+  const lastSeq = async (): Promise<number> => Math.max(atLeast, (await fetchHead(client, replica)).seq);
   if (!rest) {
-    const { seq } = await fetchHead(client, replica);
     return {
       name,
       pruned: undefined,
       parent: NULL_DIGEST,
       certified: undefined,
-      blocks: fetchBlocks(client, { replica, first: 0, last: seq }),
+      blocks: fetchBlocks(client, { replica, first: 0, last: await lastSeq() }),
     };
   }
   const { prunedSeq: pruned = 0 } = await replicaState(client, replica);
   // Any key will do, because only the certified block in the proof is needed.
   const receipt = await client.call(replica, "prove", { key: "-" });
   if (!(receipt instanceof Uint8Array)) throw new TypeError(`${name} answered "prove" with something other than bytes`);
-  const certified = verifyStateReceipt(receipt, cluster);
-  const { seq: last } = await fetchHead(client, replica);
+  const certified = acceptState(epochs, receipt, "-");
+  const last = await lastSeq();
   const first = pruned + 1;
-  const { header } = codecOf(cluster).decodeBlock((await fetchBlock(client, replica, first, codecOf(cluster))).bytes);
+  const { codec } = epochs.at(first);
+  const { header } = codec.decodeBlock((await fetchBlock(client, replica, first, codec)).bytes);
   return { name, pruned, parent: header.parent, certified, blocks: fetchBlocks(client, { replica, first, last }) };
 }
 

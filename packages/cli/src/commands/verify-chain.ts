@@ -6,14 +6,15 @@ import { verifyReceiptBytes, type VerifiedReceipt } from "@narses/client";
 import { placeText } from "@narses/client/internal";
 import { NarsesError, originOf, traitsOf, type ClusterConfig } from "@narses/core";
 import { readArchive } from "../archive/files.ts";
-import { archivedChain, runningChain, storedChain, type CertifiedBlock, type ChainSource } from "../chain/source.ts";
-import { isBlockUnavailable, verifyChain, type ChainReport } from "@narses/mirror";
-import { replicaToAsk } from "../cluster/choice.ts";
+import { chainFromCluster } from "../chain/from-cluster.ts";
+import { archivedChain, storedChain, type CertifiedBlock, type ChainSource } from "../chain/source.ts";
+import { verifyChain, type ChainReport } from "@narses/mirror";
 import { withConnection } from "../connection.ts";
 import { CommandError, EXIT, usage, type Exit } from "../failure.ts";
 import type { ClientFlags } from "../options.ts";
 import { readCluster } from "../locations.ts";
 import { appOf, type AppFlags, type Product } from "../product.ts";
+import { endedEpochFields } from "../receipts/attestation.ts";
 import { readReceiptFile } from "../receipts/receipt-file.ts";
 import type { CommandContext } from "../context.ts";
 import { count, fields, plural, seconds } from "../table.ts";
@@ -24,9 +25,6 @@ export interface ChainFlags extends ClientFlags, AppFlags {
   readonly archive?: string;
   readonly receipt?: string;
 }
-
-/** How long to wait for another replica to connect after one has turned out to have pruned old blocks. */
-const STRAGGLERS_MS = 1_500;
 
 /** Checks that the receipt's block is in the chain, which ties the chain to the history that a client saw. */
 function requireReceiptInChain(verified: VerifiedReceipt, report: ChainReport, { pruned, name }: ChainSource): void {
@@ -78,6 +76,8 @@ interface Verified {
   readonly report: ChainReport;
   readonly source: ChainSource;
   readonly executed: boolean;
+  /** Whether f + 1 running replicas confirm the last block. It is absent for a chain in files. */
+  readonly confirmed?: boolean;
 }
 
 async function verifySource(
@@ -100,46 +100,23 @@ async function verifySource(
 
 async function verifyFrom(context: CommandContext, clusterFile: ClusterConfig, wanted: Wanted): Promise<Verified> {
   const { flags, product } = wanted;
+  await appOf(product, flags); // Report a broken application before anything is opened.
   if (flags.data !== undefined) {
-    await appOf(product, flags); // Report a broken application before anything is opened.
     const { readEpochs } = await import("@narses/replica");
     const { file } = readEpochs(clusterFile, flags.data);
     return verifySource(context, await storedChain(flags.data, file), file, wanted);
   }
-  return withConnection(
-    flags,
-    { anonymous: true, replicasNeeded: 1, signal: context.signal, note: context.output.note },
-    async ({ client, cluster, epochs }) => {
-      const { length: members } = epochs.current.replicas;
-      const untilMs = Date.now() + flags.timeout * 1_000;
-      const asked: number[] = [];
-      /** The first replica that has pruned old blocks. Its remaining blocks are used if no replica has them all. */
-      let pruned: number | undefined;
-      for (;;) {
-        const waitUntilMs = pruned === undefined ? untilMs : Math.min(untilMs, Date.now() + STRAGGLERS_MS);
-        const isAlone = asked.length === members || (asked.length > 0 && flags.fromReplica !== undefined);
-        const choice = { wanted: flags.fromReplica, asked, untilMs: waitUntilMs };
-        const replica =
-          isAlone && pruned !== undefined
-            ? undefined
-            : await replicaToAsk(client, choice).catch((error: unknown) => {
-                if (pruned === undefined) throw error;
-                return undefined;
-              });
-        if (replica === undefined)
-          return verifySource(context, await runningChain(client, pruned ?? 0, cluster, true), cluster, wanted);
-        asked.push(replica);
-        try {
-          return await verifySource(context, await runningChain(client, replica, cluster, false), cluster, wanted);
-        } catch (error) {
-          if (!isBlockUnavailable(error)) throw error;
-          if (error.code === "BLOCKS_PRUNED") pruned ??= replica;
-          // Try another replica, unless the user chose this one.
-          else if (flags.fromReplica !== undefined || (asked.length === members && pruned === undefined)) throw error;
-          context.output.progress(error.message, true);
-        }
-      }
-    },
+  const { output, signal } = context;
+  return withConnection(flags, { anonymous: true, replicasNeeded: 1, signal, note: output.note }, (connection) =>
+    chainFromCluster({
+      connection,
+      output,
+      signal,
+      wanted: flags.fromReplica,
+      timeoutMs: flags.timeout * 1_000,
+      verify: (source, keep) =>
+        verifySource(context, source, connection.epochs.file, { ...wanted, keep: [...wanted.keep, ...keep] }),
+    }),
   );
 }
 
@@ -168,7 +145,7 @@ export async function chain(context: CommandContext, flags: ChainFlags, product:
   const anchors = stored.map(({ bytes }) => verifyReceiptBytes(bytes, cluster));
   const started = performance.now();
   const wanted = { keep: anchors.map(({ seq }) => seq), flags, product };
-  const { report, source, executed } = await (archive === undefined
+  const { report, source, executed, confirmed } = await (archive === undefined
     ? verifyFrom(context, cluster, wanted)
     : verifySource(context, archivedChain(archive), cluster, wanted));
   for (const anchor of anchors) requireReceiptInChain(anchor, report, source);
@@ -217,7 +194,7 @@ export async function chain(context: CommandContext, flags: ChainFlags, product:
       executed
         ? `${plural(report.operations, "operation")} in ${plural(report.bundles, "signed bundle")}: ` +
           "every result and state root is the same"
-        : `no: the results and state roots in the headers are taken on trust; ${whyNot}`,
+        : `no: the results and state roots in the headers are ${confirmed === true ? "confirmed by f + 1 replicas" : "taken on trust"}; ${whyNot}`,
     ],
     ...(report.abandoned ?? []).map((place) => ["abandoned", `${placeText(place)}, by a signed decision`] as const),
     ...(absent === false
@@ -226,6 +203,10 @@ export async function chain(context: CommandContext, flags: ChainFlags, product:
     ...(unread === undefined
       ? []
       : [["NOT COMPARED", `with the replica's vote log, so later blocks may be missing: ${unread}`] as const]),
+    ...(confirmed === false
+      ? [["NOT CONFIRMED", "too few other replicas have answered with the last block of this chain"] as const]
+      : []),
+    ...(confirmed === true ? [] : endedEpochFields(report)),
     ["head", head.hash],
     ["state root", head.stateRoot],
     ...(anchors.length === 0 ? [] : [["receipt", matchText(anchors)] as const]),
@@ -239,6 +220,7 @@ export async function chain(context: CommandContext, flags: ChainFlags, product:
     ...((product.loadApp === undefined || !executed) && { executed }),
     ...rest,
     ...absent,
+    ...(confirmed !== undefined && { confirmed }),
     ...(unread !== undefined && { notCompared: unread }),
   };
   context.output.result({ valid: true, source: source.name, ...numbers, ...caveats }, text);

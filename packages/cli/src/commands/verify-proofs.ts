@@ -6,7 +6,7 @@ import { EXIT, type Exit } from "../failure.ts";
 import type { ClientFlags } from "../options.ts";
 import { readCluster } from "../locations.ts";
 import { readStateReceipt } from "../receipts/state-file.ts";
-import { attestationText } from "../receipts/attestation.ts";
+import { attestationText, endedEpochFields } from "../receipts/attestation.ts";
 import { argument, type CommandContext } from "../context.ts";
 import { fields } from "../table.ts";
 
@@ -42,14 +42,15 @@ export async function state({ output }: CommandContext, args: Args, flags: Clien
   const file = argument(args, 0);
   const cluster = await readCluster(flags);
   const verified = verifyStateReceipt(readStateReceipt(file), cluster);
-  const { key, present, value, seq, block, timestampMs, signers } = verified;
+  const { key, present, value, seq, block, timestampMs } = verified;
   const text = fields([
     ["proof", output.style("green", "valid")],
     ["key", key],
     ["value", present ? JSON.stringify(value) : "none: proven absent"],
     ["after block", `${seq} ${block}`],
     ["time", new Date(timestampMs).toISOString()],
-    ["attested by", attestationText(signers, cluster)],
+    ["attested by", attestationText(verified, cluster)],
+    ...endedEpochFields(verified),
   ]);
   output.result({ valid: true, ...verified }, text);
   return EXIT.ok;

@@ -6,7 +6,7 @@ import { clusterPath, type ClientFlags } from "../options.ts";
 import type { Output } from "../output.ts";
 import { readCluster } from "../locations.ts";
 import type { Product } from "../product.ts";
-import { attestationText } from "../receipts/attestation.ts";
+import { attestationText, endedEpochFields } from "../receipts/attestation.ts";
 import { readReceiptFile, type StoredReceipt } from "../receipts/receipt-file.ts";
 import { approvalBeside, approvalText } from "../snapshot/approval.ts";
 import { originText } from "../snapshot/format.ts";
@@ -78,7 +78,8 @@ function receiptText(
     ["signed by", `client key ${Buffer.from(receipt.publicKey).toString("hex")}`],
     ["block", `${receipt.seq} ${receipt.block}`],
     ["time", new Date(receipt.timestampMs).toISOString()],
-    ["attested by", attestationText(receipt.signers, cluster)],
+    ["attested by", attestationText(receipt, cluster)],
+    ...endedEpochFields(receipt),
     ...(origin === undefined ? [] : [["cluster", originText(origin)] as const, ["recovery", approval] as const]),
   ]);
 }
@@ -97,6 +98,7 @@ export async function receipt(
   let refused = 0;
   let queries = 0;
   const blocks = new Set<number>();
+  const ended = new Map<number, NonNullable<VerifiedReceipt["endedEpoch"]>>();
   let only: VerifiedReceipt | undefined;
   for (const entry of stored) {
     for (const verified of verifyStored(entry, cluster, file, vocabulary)) {
@@ -104,6 +106,7 @@ export async function receipt(
       if (verified.kind === "query") queries++;
       else operations++;
       if (verified.kind !== "query" && verified.result.status !== "ok") refused++;
+      if (verified.endedEpoch !== undefined) ended.set(verified.endedEpoch.epoch, verified.endedEpoch);
       only = verified;
     }
   }
@@ -123,6 +126,7 @@ export async function receipt(
       ...(refused === 0 ? [] : [`NOT APPLIED: ${plural(refused, vocabulary.operation)}, which the cluster refused`]),
       ...(queries === 0 ? [] : [`not counted: ${plural(queries, "query", "queries")}`]),
       ...(origin === undefined ? [] : [`the cluster ${originText(origin)}`, approval]),
+      ...[...ended.values()].flatMap((endedEpoch) => endedEpochFields({ endedEpoch }).map((row) => row.join(": "))),
       ...problems,
     ];
     output.result(
@@ -133,6 +137,7 @@ export async function receipt(
         blocks: blocks.size,
         ...(refused > 0 && { refused }),
         ...(queries > 0 && { queries }),
+        ...(ended.size > 0 && { endedEpochs: [...ended.values()] }),
         ...recovery,
         ...(problems.length > 0 && { problems }),
       },

@@ -1,11 +1,25 @@
 /** Describes who signed an answer, and what that proves under the cluster's fault model. */
+import type { VerifiedReceipt } from "@narses/client";
 import { traitsOf, type ClusterConfig } from "@narses/core";
+import { plural } from "../table.ts";
 
-export function attestationText(signers: readonly number[], { engine }: Pick<ClusterConfig, "engine">): string {
+type Attested = Pick<VerifiedReceipt, "signers" | "endedEpoch">;
+
+export function attestationText({ signers, endedEpoch }: Attested, { engine }: Pick<ClusterConfig, "engine">): string {
+  if (endedEpoch !== undefined) return `replicas ${signers.join(", ")} of epoch ${endedEpoch.epoch}`;
   if (traitsOf({ engine }).faults === "byzantine")
     return `replicas ${signers.join(", ")}: at least one of them is correct`;
   return (
     `replica ${signers.join(", ")} alone, as in every cluster that runs ${traitsOf({ engine }).title}: ` +
     "this is proof only if you trust that replica"
   );
+}
+
+/** Returns the row that warns of a proof from an ended epoch, or no row. */
+export function endedEpochFields({ endedEpoch }: Pick<Attested, "endedEpoch">): readonly (readonly [string, string])[] {
+  if (endedEpoch === undefined) return [];
+  const warning =
+    `epoch ${endedEpoch.epoch} has ended, and ${plural(endedEpoch.keysToForge, "key")} of it could have forged this. ` +
+    "Compare the block with the cluster's chain; `verify chain --receipt FILE` does that for a receipt";
+  return [["ENDED EPOCH", warning]];
 }

@@ -2,6 +2,7 @@
 import type { Origin } from "@narses/core";
 import type { SnapshotInfo, SnapshotProgress } from "@narses/replica";
 import type { Output } from "../output.ts";
+import { endedEpochFields } from "../receipts/attestation.ts";
 import { count } from "../table.ts";
 
 /** The interval between progress lines when there is no terminal. */
@@ -32,11 +33,13 @@ export const snapshotFields = ({
   stateRoot,
   pages,
   bytes,
+  ...rest
 }: SnapshotInfo): readonly (readonly [string, string])[] => [
   ["state after", `block ${seq} ${block}`],
   ["time", new Date(timestampMs).toISOString()],
   ["state root", stateRoot],
   ["attested by", `replica${signers.length === 1 ? "" : "s"} ${signers.join(", ")}`],
+  ...endedEpochFields(rest),
   ["size", `${megabytes(bytes)}, ${count(pages)} pages`],
 ];
 

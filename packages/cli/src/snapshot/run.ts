@@ -51,7 +51,7 @@ async function saveFromCluster({ output, signal }: CommandContext, file: string,
     flags,
     { anonymous: true, replicasNeeded: 1, signal, note: output.note },
     async (connection) => {
-      const { client, cluster, epochs } = connection;
+      const { client, epochs } = connection;
       const checkpoint = await checkpointFor(connection, flags, signal);
       const cause = `no newer checkpoint could be made: ${checkpoint.problem ?? "it did not become stable in time"}`;
       const untilMs = Date.now() + flags.timeout * 1_000;
@@ -68,7 +68,7 @@ async function saveFromCluster({ output, signal }: CommandContext, file: string,
           const source = await runningSource(client, replica, signal);
           let saved = false;
           try {
-            const latest = await fileOf(client, replica, cluster);
+            const latest = await fileOf(client, replica, epochs.file);
             const info = await saveSnapshot(file, source, latest, { onProgress: progressOf(output, "saving"), signal });
             saved = true;
             return { info, cluster: latest, source: source.name, head: checkpoint.seq, cause };
@@ -79,7 +79,7 @@ async function saveFromCluster({ output, signal }: CommandContext, file: string,
           const isLast = flags.fromReplica !== undefined || asked.length === epochs.current.replicas.length;
           if (!(error instanceof NarsesError && RETRY_CODES.has(error.code)) || isLast) throw error;
           refusal = error;
-          output.progress(`${error.message}. Trying another replica`, true);
+          output.note(`replica ${replica} gave no snapshot: ${error.message}. Trying another replica`);
         }
       }
     },

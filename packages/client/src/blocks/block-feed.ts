@@ -3,13 +3,12 @@
  * block counts once enough replicas have named its hash. A commit certificate would not be enough, because it covers
  * neither the results nor the state root.
  */
-import { NarsesError, NULL_DIGEST, toHex, type Block, type Digest } from "@narses/core";
-import { hasher, merkleRoot } from "@narses/crypto";
-import { blockHash, hasResultsOf, resultLeaves } from "@narses/wire";
+import { NarsesError, type Block } from "@narses/core";
 import type { CallOptions } from "../connection/calls.ts";
 import type { Epochs } from "../epochs/epochs.ts";
 import { Signal } from "../support/signal.ts";
 import type { Timers } from "../support/timers.ts";
+import { acceptBlock, type AgreedBlock } from "../verify/verifier.ts";
 import { FOLLOW_CALL, followAnswerOf, refusalCodeOf, type FollowQuestion } from "./follow-call.ts";
 import { RETRY_MS, Tips, WAIT_MS } from "./tips.ts";
 
@@ -25,11 +24,6 @@ export interface BlockFeedOptions {
   readonly timers: Timers;
   /** Called when a source is replaced because it sent a wrong block. */
   readonly onInvalid?: (replica: number, problem: string) => void;
-}
-
-export interface AgreedBlock {
-  readonly block: Block;
-  readonly hash: Digest;
 }
 
 /** What the current source has sent. The blocks are not verified yet. */
@@ -93,8 +87,8 @@ export class BlockFeed {
       const hash = this.#tips.agreed(seq);
       const bytes = this.#delivery?.blocks?.[seq - this.#delivery.first];
       if (hash !== undefined && bytes !== undefined) {
-        const block = this.#verified(bytes, seq, hash);
-        if (block !== undefined) return { block, hash: hash as Digest };
+        const agreed = this.#verified(bytes, seq, hash);
+        if (agreed !== undefined) return agreed;
         agreedMs = undefined;
       } else if (hash !== undefined) {
         // Replicas remember the hashes of blocks that they have pruned.
@@ -174,21 +168,20 @@ export class BlockFeed {
   }
 
   /** Returns the block if it is the agreed one, and otherwise replaces the source. */
-  #verified(bytes: Uint8Array, seq: number, hash: string): Block | undefined {
-    const block = this.#decoded(bytes, seq);
-    if (
-      block !== undefined &&
-      block.header.seq === seq &&
-      blockHash(hasher, block.header) === hash &&
-      fitsHeader(block)
-    ) {
+  #verified(bytes: Uint8Array, seq: number, hash: string): AgreedBlock | undefined {
+    const { codec } = this.#options.epochs.at(seq);
+    let block: Block | undefined;
+    try {
+      block = codec.decodeBlock(bytes);
+      const agreed = acceptBlock(block, { seq, hash });
       this.#patienceMs = Math.max(PATIENCE_MS_MIN, 0.99 * this.#patienceMs);
       this.#reportUndecodable(seq);
-      return block;
+      return agreed;
+    } catch {
+      if (block !== undefined) this.#options.onInvalid?.(this.#source, `its block ${seq} is not the agreed one`);
+      else this.#undecodable = { source: this.#source, seq, codec };
     }
     // The block may belong to an epoch whose link has not arrived yet, so the next source is not asked at once.
-    if (block !== undefined) this.#options.onInvalid?.(this.#source, `its block ${seq} is not the agreed one`);
-    else this.#undecodable = { source: this.#source, seq, codec: this.#options.epochs.at(seq).codec };
     this.#pausedUntilMs = this.#options.timers.now() + RETRY_MS / 10;
     this.#replaceSource();
     return undefined;
@@ -201,21 +194,4 @@ export class BlockFeed {
     if (earlier?.seq === seq && earlier.codec === this.#options.epochs.at(seq).codec)
       this.#options.onInvalid?.(earlier.source, `its block ${seq} cannot be decoded`);
   }
-
-  #decoded(bytes: Uint8Array, seq: number): Block | undefined {
-    try {
-      return this.#options.epochs.at(seq).codec.decodeBlock(bytes);
-    } catch {
-      return undefined;
-    }
-  }
-}
-
-/** The batch's digest covers its bundles. Correct replicas have checked their signatures. */
-function fitsHeader({ header, batch, results }: Block): boolean {
-  return (
-    (batch?.digest ?? NULL_DIGEST) === header.batchDigest &&
-    hasResultsOf(batch, results) &&
-    toHex(merkleRoot(resultLeaves(hasher, batch, results))) === header.resultRoot
-  );
 }

@@ -36,7 +36,7 @@ export async function* streamBlocks(
           { seq },
         );
       }
-      yield decodeAgreedBlock(agreed.block, agreed.hash);
+      yield decodeAgreedBlock(agreed);
     }
   } finally {
     signal?.removeEventListener("abort", abort);

@@ -1,6 +1,7 @@
 /** Turns a block into plain values: its operations, their results and their events. */
-import { toHex, type Block, type ClientId, type Digest, type Operation } from "@narses/core";
+import { toHex, type ClientId, type Digest, type Operation } from "@narses/core";
 import { decodePayload, decodeResult, eventsOf, type OperationResult } from "@narses/wire";
+import type { AgreedBlock } from "../verify/verifier.ts";
 
 /** One operation of a block, decoded. */
 export interface BlockOperation<Op = unknown> {
@@ -44,7 +45,7 @@ function resultOf(bytes: Uint8Array = new Uint8Array(0)): OperationResult {
   return decoded.ok ? decoded.value : { status: "not-executed", code: "UNREADABLE", message: decoded.rejection.detail };
 }
 
-export function decodeAgreedBlock({ header, batch, results }: Block, hash: Digest): DecodedBlock {
+export function decodeAgreedBlock({ block: { header, batch, results }, hash }: AgreedBlock): DecodedBlock {
   const bundles = batch?.bundles ?? [];
   const operations = bundles.flatMap(({ client, publicKey, session, ridFirst, operations: own }, i) =>
     own.map(({ kind, payload }, j) => ({

@@ -66,3 +66,16 @@ export function checkEpoch(subject: string, signers: Membership, kind: Signature
   if (violation === undefined) return;
   throw invalid(subject, "epoch", violation, { epoch: signers.cluster.epoch, seq: block.seq });
 }
+
+/** Marks the result of an offline check whose signers are no longer in charge of the cluster. */
+export interface FromEpoch {
+  /**
+   * Present if the keys of an ended epoch signed the proof. Anybody who holds `keysToForge` keys of that epoch could
+   * have made the proof later. It is absent for an epoch's last block, which the link to the next epoch fixes.
+   */
+  readonly endedEpoch?: { readonly epoch: number; readonly keysToForge: number };
+}
+
+export function fromEpoch({ cluster, end }: Membership, block: Digest, keysToForge: number): FromEpoch {
+  return end === undefined || end.root === block ? {} : { endedEpoch: { epoch: cluster.epoch, keysToForge } };
+}

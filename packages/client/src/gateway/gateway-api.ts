@@ -1,5 +1,5 @@
 /** The interface of a client that reaches the cluster through an HTTP gateway. */
-import type { Application, AppTypes, EventOf, ResultOf, SigningKey } from "@narses/core";
+import type { Application, AppTypes, ClusterConfig, EventOf, ResultOf, SigningKey } from "@narses/core";
 import type { With } from "../app-client.ts";
 import type { EventCursor } from "../events/cursor.ts";
 import type { SubmitOptions } from "../submit/submit-options.ts";
@@ -10,8 +10,13 @@ import type { VerifiedReceipt } from "../verify/receipt.ts";
 export interface GatewayClientOptions<Op, Result, Question, Answer, Types extends AppTypes> {
   /** The address of the gateway, such as "http://127.0.0.1:7070". */
   readonly url: string;
-  /** The id of the cluster, from a source that you trust. All receipts are verified against it. */
+  /** The id of the cluster, from a source that you trust. It is not needed together with `cluster`. */
   readonly clusterId: string;
+  /**
+   * The newest cluster file, from a source that you trust. With only the id, a gateway can hide reconfigurations, and
+   * the keys of the first epoch can then forge results.
+   */
+  readonly cluster?: ClusterConfig;
   /** The key that signs the operations. The gateway never sees its secret half. */
   readonly key: SigningKey;
   /** The access token, if the gateway has tokens. */

@@ -1,6 +1,5 @@
 /** Implements a client that trusts only receipts, and hands its signed bundles to an HTTP gateway. */
 import {
-  bytesEqual,
   conforming,
   NarsesError,
   requestId,
@@ -10,6 +9,7 @@ import {
   type Application,
   type AppTypes,
   type Bundle,
+  type ClusterConfig,
   type Operation,
 } from "@narses/core";
 import { clusterIdOf, parseClusterFile } from "../cluster/cluster-file.ts";
@@ -23,6 +23,7 @@ import type { Submitted } from "../submit/unit.ts";
 import { Signal } from "../support/signal.ts";
 import { systemTimers } from "../support/timers.ts";
 import { verifyInEpochs, type VerifiedReceipt } from "../verify/receipt.ts";
+import { acceptReceipt } from "../verify/verifier.ts";
 import type { GatewayClient, GatewayClientOptions, GatewayEvent } from "./gateway-api.ts";
 import { isTransient, request, serverSentEvents } from "./requests.ts";
 
@@ -31,6 +32,8 @@ const TIMEOUT_MS_DEFAULT = 30_000;
 const RETRY_MS = 500;
 /** A session that was idle for this long may be evicted, so the client takes a new one. */
 const SESSION_IDLE_MS = 60_000;
+/** A correct gateway can answer in an epoch that has just ended. The client then asks again, at most this often. */
+const LATE_ANSWERS_MAX = 2;
 
 type Options = GatewayClientOptions<unknown, unknown, unknown, unknown, AppTypes>;
 
@@ -50,17 +53,22 @@ async function fetchEpochs(options: Options, signal: AbortSignal): Promise<Epoch
   throw new NarsesError("CONFIG_INVALID", `${problem}; check \`url\` and \`clusterId\``, { field: "clusterId" });
 }
 
+/** Adds the links that the gateway knows. A gateway can neither take back nor replace a link that the client has. */
+function learn(epochs: Epochs, offered: Epochs): void {
+  for (const link of offered.linksAfter(0)) epochs.adopt(link);
+}
+
 class HttpClient implements GatewayClient {
+  readonly epochs: Epochs;
   readonly #options: Options;
   readonly #closing = new AbortController();
-  readonly #epochs: Epochs;
   #session: { readonly number: number; nextRid: number; usedMs: number } | undefined;
   /** Operations are sent one at a time, so each acknowledges the one before it. */
   #turn: Promise<unknown> = Promise.resolve();
 
   constructor(options: Options, epochs: Epochs) {
     this.#options = options;
-    this.#epochs = epochs;
+    this.epochs = epochs;
   }
 
   async submit(operation: unknown, options: SubmitOptions = {}): Promise<Submitted> {
@@ -93,11 +101,13 @@ class HttpClient implements GatewayClient {
 
   async verify(what: Submitted["receipt"] | Uint8Array | GatewayEvent): Promise<VerifiedReceipt> {
     const signal = this.#signal(undefined, TIMEOUT_MS_DEFAULT);
-    if (!("event" in what)) return this.#verified(what, signal);
+    if (!("event" in what)) return verifyInEpochs(what, this.epochs, () => this.#fetchLinks(signal));
     const response = await request(this.#options, `/receipts/${cursorText(what)}`, { signal });
-    const verified = await this.#verified(fromBase64(((await response.json()) as { receipt: string }).receipt), signal);
-    const events = verified.result.status === "ok" ? (verified.result.events ?? []) : [];
-    if (verified.seq === what.seq && events.some((event) => asJson(event) === asJson(what.event))) return verified;
+    const bytes = fromBase64(((await response.json()) as { receipt: string }).receipt);
+    if (this.epochs.isAhead(bytes)) await this.#fetchLinks(signal);
+    const { facts } = acceptReceipt(this.epochs, bytes, { seq: what.seq });
+    const events = facts.result.status === "ok" ? (facts.result.events ?? []) : [];
+    if (events.some((event) => asJson(event) === asJson(what.event))) return facts;
     throw forged(`does not contain the event ${cursorText(what)}`);
   }
 
@@ -110,13 +120,8 @@ class HttpClient implements GatewayClient {
     return AbortSignal.any([this.#closing.signal, ...(given === undefined ? [] : [given]), ...timeout]);
   }
 
-  #verified(receipt: Submitted["receipt"] | Uint8Array, signal: AbortSignal): Promise<VerifiedReceipt> {
-    return verifyInEpochs(receipt, this.#epochs, async () => {
-      const newer = await fetchEpochs(this.#options, signal);
-      // A gateway could otherwise roll the client back to keys that were retired.
-      const known = this.#epochs.first.cluster.epoch;
-      this.#epochs.follow(newer.linksAfter(known), known);
-    });
+  async #fetchLinks(signal: AbortSignal): Promise<void> {
+    learn(this.epochs, await fetchEpochs(this.#options, signal));
   }
 
   #inTurn(operation: Operation, { signal: given, timeoutMs = TIMEOUT_MS_DEFAULT }: SubmitOptions): Promise<Submitted> {
@@ -134,18 +139,19 @@ class HttpClient implements GatewayClient {
   async #sign(operation: Operation, signal: AbortSignal): Promise<Bundle> {
     const nowMs = systemTimers.now();
     if (this.#session === undefined || nowMs - this.#session.usedMs > SESSION_IDLE_MS) {
-      // A false head is harmless: the session does not open, and nothing is executed.
+      // A false head can only keep the session from opening, which `#settle` reports as IN_DOUBT.
       const { head } = (await (await request(this.#options, "/status", { signal })).json()) as { head: number };
       this.#session = { number: sessionNumber(seqNum(head), randomPart()), nextRid: 1, usedMs: nowMs };
     }
     this.#session.usedMs = nowMs;
     const rid = this.#session.nextRid++;
     const parts = { session: this.#session.number, ridFirst: requestId(rid), ackLow: rid - 1 };
-    return this.#epochs.current.codec.makeBundle({ ...parts, key: this.#options.key, operations: [operation] });
+    return this.epochs.current.codec.makeBundle({ ...parts, key: this.#options.key, operations: [operation] });
   }
 
   async #send(operation: Operation, signal: AbortSignal): Promise<Submitted> {
     let bundle: Bundle | undefined;
+    let lateAnswers = 0;
     for (;;) {
       signal.throwIfAborted();
       try {
@@ -160,17 +166,23 @@ class HttpClient implements GatewayClient {
         if (code !== "TIMEOUT")
           throw new NarsesError("IN_DOUBT", `the gateway has no receipt, and reports ${code}: ${message}`);
       } catch (error) {
-        if (!isTransient(error)) throw error;
+        const isLate = error instanceof NarsesError && error.data["check"] === "epoch";
+        if (isLate ? ++lateAnswers > LATE_ANSWERS_MAX : !isTransient(error)) throw error;
       }
       await pause();
     }
   }
 
   async #settle(bundle: Bundle, bytes: Uint8Array, signal: AbortSignal): Promise<Submitted> {
-    const { seq, block } = await this.#verified(bytes, signal);
-    const decoded = this.#epochs.in(bytes).codec.decodeReceipt(bytes);
-    if (!decoded.ok || !bytesEqual(decoded.value.bundle, bundle.bytes)) throw forged("is about another operation");
-    const receipt = decoded.value;
+    if (this.epochs.isAhead(bytes)) await this.#fetchLinks(signal);
+    const { receipt, facts } = acceptReceipt(this.epochs, bytes, { bundle: bundle.bytes });
+    const { seq, block, result } = facts;
+    // The gateway holds the signed bundle. Unless this block used up its request id, another block may execute it.
+    if (result.status === "not-executed" && result.code !== "STATE_FULL") {
+      const message = `block ${seq} did not execute the operation (${result.code}), but another block may have`;
+      const data = { code: result.code, session: bundle.session, seq, block, receipt };
+      throw new NarsesError("IN_DOUBT", `${message} or may yet; submit it again only if it is idempotent`, data);
+    }
     return new Promise((resolve, reject) =>
       settleWithResult({ resolve, reject }, receipt.results[0] ?? bytes, { seq, block, receipt }, bundle.session),
     );
@@ -179,11 +191,13 @@ class HttpClient implements GatewayClient {
 
 /**
  * Connects to a cluster through a gateway (`narses serve` or `narses dev`), with plain HTTP requests. It suits a
- * browser that cannot reach the replicas, and it loads no libp2p.
+ * browser that cannot reach the replicas, and it loads no libp2p. The client never goes back to an earlier epoch.
+ * To keep that knowledge, store `client.epochs.file`, and pass it as `cluster` next time.
  *
  * @throws NarsesError NOT_CONNECTED if the gateway cannot be reached, and CONFIG_INVALID if it serves another cluster.
+ * @throws NarsesError RECEIPT_INVALID if the gateway's reconfigurations contradict those in `cluster`.
  * @example
- * const client = await connectGateway({ url: "http://127.0.0.1:7070", clusterId, key });
+ * const client = await connectGateway({ url: "http://127.0.0.1:7070", cluster, key });
  * const { result } = await client.submit({ add: 1 });
  */
 export async function connectGateway<
@@ -193,9 +207,23 @@ export async function connectGateway<
   Answer = unknown,
   Types extends AppTypes = AppTypes,
 >(
-  options: GatewayClientOptions<Op, Result, Question, Answer, Types>,
-): Promise<GatewayClient<Op, Result, Question, Answer, Types>> {
-  const own = { ...options, app: options.app as Application } satisfies Options;
-  const epochs = await fetchEpochs(own, AbortSignal.timeout(TIMEOUT_MS_DEFAULT));
-  return new HttpClient(own, epochs) as GatewayClient<Op, Result, Question, Answer, Types>;
+  options:
+    | GatewayClientOptions<Op, Result, Question, Answer, Types>
+    | (Omit<GatewayClientOptions<Op, Result, Question, Answer, Types>, "clusterId"> & {
+        readonly cluster: ClusterConfig;
+        readonly clusterId?: undefined;
+      }),
+): Promise<GatewayClient<Op, Result, Question, Answer, Types> & { readonly epochs: Epochs }> {
+  if (options.cluster !== undefined && !Array.isArray(options.cluster.replicas))
+    throw new TypeError("connectGateway: `cluster` must be the result of parseClusterFile or loadCluster");
+  const trusted = options.cluster && new Epochs(options.cluster);
+  const clusterId = options.clusterId ?? trusted?.clusterId;
+  if (clusterId === undefined || clusterId !== (trusted?.clusterId ?? clusterId)) {
+    const message = "connectGateway needs `cluster` or `clusterId`, and if it gets both, they must name one cluster";
+    throw new NarsesError("CONFIG_INVALID", message, { field: "clusterId" });
+  }
+  const own = { ...options, clusterId, app: options.app as Application } satisfies Options;
+  const offered = await fetchEpochs(own, AbortSignal.timeout(TIMEOUT_MS_DEFAULT));
+  if (trusted !== undefined) learn(trusted, offered);
+  return new HttpClient(own, trusted ?? offered) as HttpClient & GatewayClient<Op, Result, Question, Answer, Types>;
 }

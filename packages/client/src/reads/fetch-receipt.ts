@@ -6,7 +6,7 @@ import { isSignedBy } from "../cluster/membership.ts";
 import type { Epochs } from "../epochs/epochs.ts";
 import { Signal } from "../support/signal.ts";
 import type { Timers } from "../support/timers.ts";
-import { checkReceipt } from "../verify/receipt.ts";
+import { acceptReceipt } from "../verify/verifier.ts";
 
 export const ATTEST_CALL = "attest";
 /** A replica that is behind is asked this many times. */
@@ -22,31 +22,40 @@ export interface ReceiptSource {
   readonly timers: Timers;
   readonly timeoutMs: number;
   readonly ask: (replica: ReplicaId, params: unknown) => Promise<unknown>;
+  /** A replica has answered with the keys of an epoch that the client does not know yet. */
+  readonly onAhead: (replica: ReplicaId) => void;
+  readonly onInvalid: (replica: ReplicaId, problem: string) => void;
 }
 
-/** The signed outcomes so far, by the epoch, block and position that they are about. */
-type Signatures = Map<string, Signed<Outcome>[]>;
+interface Round {
+  readonly epochs: Epochs;
+  readonly seq: number;
+  /** The signed outcomes so far, by the epoch, block and position that they are about. */
+  readonly signatures: Map<string, Signed<Outcome>[]>;
+}
 
 /** Counts one answer, and returns the receipt once it is complete. @throws if the answer is invalid. */
-function take(epochs: Epochs, signatures: Signatures, replica: ReplicaId, bytes: Uint8Array): Receipt | undefined {
-  const membership = epochs.in(bytes);
+function take({ epochs, signatures, seq }: Round, replica: ReplicaId, bytes: unknown): Receipt | undefined {
+  if (!(bytes instanceof Uint8Array)) throw new TypeError("its answer is not a receipt");
+  // A position in a block has no proof, so f + 1 replicas of the current epoch must agree on it.
+  const membership = epochs.current;
   const decoded = membership.codec.decodeReceipt(bytes);
   const outcome = decoded.ok ? decoded.value.outcomes[0] : undefined;
-  if (!decoded.ok || outcome?.body.sender !== replica) throw new TypeError("its answer is not a receipt");
-  const { header, leafIndex, operation } = decoded.value;
+  if (!decoded.ok || outcome?.body.sender !== replica)
+    throw new TypeError(`its answer is not a receipt of epoch ${membership.cluster.epoch}`);
+  const { header, leafIndex, leafCount, operation } = decoded.value;
+  if (header.seq !== seq) throw new TypeError(`its answer is about block ${header.seq}`);
   const hash = blockHash(hasher, header);
   const isSigned = isSignedBy(membership.codec, membership.keyOf(replica), outcome.bytes);
   if (!isSigned || outcome.body.block !== hash || outcome.body.seq !== header.seq)
     throw new TypeError("it did not sign the block");
-  const about = `${membership.cluster.epoch} ${hash} ${leafIndex} ${operation}`;
+  const about = `${membership.cluster.epoch} ${hash} ${leafIndex} ${leafCount} ${operation}`;
   const others = signatures.get(about)?.filter(({ body }) => body.sender !== replica) ?? [];
   signatures.set(about, [...others, outcome]);
   const { weak } = membership.quorums;
   if (others.length + 1 < weak) return undefined;
   const outcomes = [...others.slice(0, weak - 1), outcome].sort((a, b) => a.body.sender - b.body.sender);
-  const receipt = { ...decoded.value, outcomes };
-  checkReceipt(receipt, membership);
-  return receipt;
+  return acceptReceipt(epochs, membership.codec.encodeReceipt({ ...decoded.value, outcomes }), { seq }).receipt;
 }
 
 const answerOf = (error: unknown): { readonly code?: unknown; readonly message?: unknown } | undefined =>
@@ -60,7 +69,7 @@ export async function fetchReceipt(source: ReceiptSource, place: ReceiptPlace): 
   const params =
     "index" in place ? { seq, of: "event", index: place.index } : { seq, of: "operation", index: place.operation };
   const { replicas, quorums } = epochs.current;
-  const signatures: Signatures = new Map();
+  const round: Round = { epochs, seq, signatures: new Map() };
   const failures = new Map<ReplicaId, unknown>();
   const changed = new Signal(timers);
   const state: { receipt: Receipt | undefined; open: number; isOver: boolean } = {
@@ -70,14 +79,19 @@ export async function fetchReceipt(source: ReceiptSource, place: ReceiptPlace): 
   };
   const askOne = async (replica: ReplicaId): Promise<void> => {
     for (let tries = 0; tries < TRIES && !state.isOver; tries++) {
+      let answer: unknown;
       try {
-        const answer = (await ask(replica, params)) as Uint8Array;
-        state.receipt ??= take(epochs, signatures, replica, answer);
+        answer = await ask(replica, params);
+        state.receipt ??= take(round, replica, answer);
         failures.delete(replica);
         return;
       } catch (error) {
         failures.set(replica, error);
-        if (codeOf(error) !== "NOT_FOUND" && codeOf(error) !== "OVERLOADED") return;
+        if (answer instanceof Uint8Array && epochs.isAhead(answer)) source.onAhead(replica);
+        else if (answer !== undefined) source.onInvalid(replica, (error as Error).message);
+        // A correct replica answers in another epoch while one of the two sides is behind.
+        const mayPass = answer !== undefined || codeOf(error) === "NOT_FOUND" || codeOf(error) === "OVERLOADED";
+        if (!mayPass) return;
         await new Signal(timers).wait(RETRY_MS);
       }
     }

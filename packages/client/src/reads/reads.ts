@@ -12,10 +12,9 @@ import { fastRead, type Agreed, type FastReadOptions } from "./fast-read.ts";
 import type { Links } from "../connection/links.ts";
 import type { Membership } from "../cluster/membership.ts";
 import { checkFromZero, type ResolvedOptions } from "../options.ts";
-import { checkRangeReceiptBytes, isSameRange, notCutShort } from "../verify/range-receipt.ts";
+import { notCutShort } from "../verify/range-receipt.ts";
 import { staleRead, type ReadOptions, type StaleAnswer, type StaleRange, type StaleSource } from "./stale-read.ts";
-import { checkStateReceiptBytes } from "../verify/state-receipt.ts";
-import { checkLiveProof } from "../epochs/live-proof.ts";
+import { acceptRange, acceptState } from "../verify/verifier.ts";
 
 export interface ReadsOptions {
   readonly membership: Membership;
@@ -52,8 +51,7 @@ export class Reads {
     return this.#withCheckpoint(options, () =>
       staleRead({
         what: JSON.stringify(key),
-        check: (bytes) => checkLiveProof(this.#options.epochs, bytes, checkStateReceiptBytes),
-        answers: (state) => state.key === key,
+        check: (bytes) => acceptState(this.#options.epochs, bytes, key),
         ...this.#staleSource("prove", { key }, options),
       }),
     );
@@ -68,8 +66,7 @@ export class Reads {
       await this.#withCheckpoint(options, () =>
         staleRead({
           what: `the range ${JSON.stringify(range)}`,
-          check: (bytes) => checkLiveProof(this.#options.epochs, bytes, checkRangeReceiptBytes),
-          answers: (state) => isSameRange(state.range, range),
+          check: (bytes) => acceptRange(this.#options.epochs, bytes, range),
           ...this.#staleSource("prove-range", { ...range }, options),
         }),
       ),

@@ -6,6 +6,7 @@ import { NarsesError, type ReplicaId } from "@narses/core";
 import type { VerifiedRange } from "../verify/range-receipt.ts";
 import type { VerifiedState } from "../verify/state-receipt.ts";
 import type { Timers } from "../support/timers.ts";
+import type { Accepted } from "../verify/verifier.ts";
 import type { VerifiedBlockState } from "../verify/witnesses.ts";
 
 /** The options of `read` and `readRange`. */
@@ -34,9 +35,7 @@ export interface StaleReadOptions<State extends VerifiedBlockState> {
   /** A description of the requested data, for error messages. */
   readonly what: string;
   /** Verifies a proof and returns what it proves. It throws RECEIPT_INVALID if the proof is invalid. */
-  readonly check: (bytes: Uint8Array) => State;
-  /** Returns whether the proof is about the requested key or range. */
-  readonly answers: (state: State) => boolean;
+  readonly check: (bytes: Uint8Array) => Accepted<State>;
   readonly wanted: ReadOptions;
   /** The replicas, in the order in which they are asked. */
   readonly replicas: readonly ReplicaId[];
@@ -80,7 +79,7 @@ async function proofOf<State extends VerifiedBlockState>(
   replica: ReplicaId,
   signal: AbortSignal,
 ): Promise<(State & Stale) | string> {
-  const { check, answers, wanted, ask, timers, onInvalid } = options;
+  const { check, wanted, ask, timers, onInvalid } = options;
   try {
     const bytes = await ask(replica, signal);
     if (!(bytes instanceof Uint8Array)) {
@@ -88,7 +87,7 @@ async function proofOf<State extends VerifiedBlockState>(
       return `replica ${replica}: its answer is not a proof`;
     }
     const state = check(bytes);
-    const problem = answers(state) ? lacks(state, wanted, timers.now()) : "its proof is for another key or range";
+    const problem = lacks(state, wanted, timers.now());
     return problem === undefined
       ? { ...state, consistency: "stale", receipt: bytes }
       : `replica ${replica}: ${problem}`;

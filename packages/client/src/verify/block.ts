@@ -22,13 +22,13 @@ import {
 } from "@narses/core";
 import { hasher, merkleRoot } from "@narses/crypto";
 import { blockHash, hasResultsOf, resultLeaves } from "@narses/wire";
-import { checkEpoch } from "../epochs/bounds.ts";
+import { checkEpoch, fromEpoch, type FromEpoch } from "../epochs/bounds.ts";
 import { Epochs, membershipOf } from "../epochs/epochs.ts";
 import { checkClientSignature, invalid } from "./invalid.ts";
 import { isSignedBy, type Membership } from "../cluster/membership.ts";
 
 /** A block that has passed verification. */
-export interface VerifiedBlock {
+export interface VerifiedBlock extends FromEpoch {
   /** The block's header. */
   readonly header: BlockHeader;
   /** The hash of the header, which the next block names as its parent. */
@@ -82,10 +82,9 @@ export function checkBlockBytes(
     );
   checkTime(header, block.batch, parent?.header);
   checkContent(block, membership);
-  const signers = traitsOf(membership.cluster).certifiesBlocks
-    ? checkCertificate(header, block.certificate, membership)
-    : [];
-  return { header, hash, signers };
+  if (!traitsOf(membership.cluster).certifiesBlocks) return { header, hash, signers: [] };
+  const signers = checkCertificate(header, block.certificate, membership);
+  return { header, hash, signers, ...fromEpoch(membership, hash, membership.quorums.strong) };
 }
 
 export function checkBlock(block: Block, parent: ParentBlock | undefined, membership: Membership): VerifiedBlock {

@@ -18,7 +18,7 @@ import {
 } from "@narses/core";
 import { hasher, merkleVerify } from "@narses/crypto";
 import { blockHash, decodePayload, decodeResult, resultLeaf, type OperationResult } from "@narses/wire";
-import { checkEpoch } from "../epochs/bounds.ts";
+import { checkEpoch, fromEpoch, type FromEpoch } from "../epochs/bounds.ts";
 import { membershipOf, type Epochs } from "../epochs/epochs.ts";
 import { checkClientSignature, describe, invalid } from "./invalid.ts";
 import { isSignedBy, type Membership } from "../cluster/membership.ts";
@@ -29,7 +29,7 @@ import { isSignedBy, type Membership } from "../cluster/membership.ts";
  *
  * The bundle's position in the block is not proven, because an RFC 6962 root does not fix the number of leaves.
  */
-export interface VerifiedReceipt {
+export interface VerifiedReceipt extends FromEpoch {
   /** The slot whose block holds the result. */
   readonly seq: SeqNum;
   /** Hash of block `seq`. */
@@ -60,7 +60,7 @@ export interface VerifiedReceipt {
 
 const SUBJECT = "the receipt";
 
-interface Proven {
+interface Proven extends FromEpoch {
   readonly receipt: Receipt;
   readonly bundle: Bundle;
   /** All operations of the bundle. */
@@ -110,12 +110,13 @@ function checkProof(bytes: Uint8Array, membership: Membership): Proven {
     block,
     signers,
     faults: traitsOf(membership.cluster).faults,
+    ...fromEpoch(membership, block, weak),
   };
 }
 
 /** Decodes operation `index` of a verified bundle, and its result. */
 function describeProven(
-  { receipt, bundle, operations, block, signers, faults }: Proven,
+  { receipt, bundle, operations, block, signers, faults, endedEpoch }: Proven,
   index: number,
 ): VerifiedReceipt {
   const { header, results } = receipt;
@@ -141,13 +142,21 @@ function describeProven(
     timestampMs: header.timestampMs,
     signers,
     faults,
+    ...(endedEpoch !== undefined && { endedEpoch }),
   };
 }
 
-export function checkReceiptBytes(bytes: Uint8Array, membership: Membership): VerifiedReceipt {
+/** Verifies an encoded receipt, and returns it decoded, together with the facts that it proves. */
+export function openReceipt(
+  bytes: Uint8Array,
+  membership: Membership,
+): { readonly receipt: Receipt; readonly facts: VerifiedReceipt } {
   const proven = checkProof(bytes, membership);
-  return describeProven(proven, proven.receipt.operation);
+  return { receipt: proven.receipt, facts: describeProven(proven, proven.receipt.operation) };
 }
+
+export const checkReceiptBytes = (bytes: Uint8Array, membership: Membership): VerifiedReceipt =>
+  openReceipt(bytes, membership).facts;
 
 /** Checks that distinct replicas, in ascending order, signed outcomes for this block. Returns the signers. */
 function checkOutcomes(

@@ -6,6 +6,8 @@ import { NarsesError, traitsOf, type BlockHeader, type ClusterConfig } from "@na
 import { hasher } from "@narses/crypto";
 import { blockHash } from "@narses/wire";
 import { describe } from "./invalid.ts";
+import type { Membership } from "../cluster/membership.ts";
+import { fromEpoch } from "../epochs/bounds.ts";
 import { membershipOf } from "../epochs/epochs.ts";
 import { checkCheckpoints, type VerifiedBlockState } from "./witnesses.ts";
 
@@ -32,7 +34,10 @@ const invalidHead = (message: string, data: Readonly<Record<string, unknown>>): 
  * console.log(seq, header.stateRoot);
  */
 export function verifySnapshotHead(bytes: Uint8Array, cluster: ClusterConfig): VerifiedSnapshotHead {
-  const membership = membershipOf(cluster, bytes);
+  return checkSnapshotHead(bytes, membershipOf(cluster, bytes));
+}
+
+export function checkSnapshotHead(bytes: Uint8Array, membership: Membership): VerifiedSnapshotHead {
   const decoded = membership.codec.decodeSnapshotHead(bytes);
   if (!decoded.ok)
     throw invalidHead(
@@ -42,7 +47,7 @@ export function verifySnapshotHead(bytes: Uint8Array, cluster: ClusterConfig): V
     );
   const { header, checkpoints, bits } = decoded.value;
   const { strong, weak } = membership.quorums;
-  const needed = traitsOf(cluster).certifiesCheckpoints ? strong : weak;
+  const needed = traitsOf(membership.cluster).certifiesCheckpoints ? strong : weak;
   if (checkpoints.length === 0) {
     throw invalidHead(
       "no replica has signed the snapshot. If `recover plan` made it, it is the first " +
@@ -59,7 +64,8 @@ export function verifySnapshotHead(bytes: Uint8Array, cluster: ClusterConfig): V
   const block = blockHash(hasher, header);
   try {
     const signers = checkCheckpoints(checkpoints, { ...header, hash: block }, membership, "the snapshot's certificate");
-    return { seq: header.seq, block, timestampMs: header.timestampMs, signers, header, bits };
+    const { seq, timestampMs } = header;
+    return { seq, block, timestampMs, signers, header, bits, ...fromEpoch(membership, block, needed) };
   } catch (error) {
     if (!(error instanceof NarsesError) || error.code !== "RECEIPT_INVALID") throw error;
     throw invalidHead(error.message, error.data);

@@ -13,14 +13,14 @@ import type {
 } from "@narses/core";
 import { hasher, verifyStateProof } from "@narses/crypto";
 import { APP_STATE_PREFIX, blockHash } from "@narses/wire";
-import { checkEpoch } from "../epochs/bounds.ts";
+import { checkEpoch, fromEpoch, type FromEpoch } from "../epochs/bounds.ts";
 import { invalid } from "./invalid.ts";
 import { isSignedBy, type Membership } from "../cluster/membership.ts";
 
 const SUBJECT = "the receipt";
 
 /** Identifies the state that a proof is about. */
-export interface VerifiedBlockState {
+export interface VerifiedBlockState extends FromEpoch {
   /** The slot of the block. */
   readonly seq: SeqNum;
   /** The hash of block `seq`. The proof is about the state after this block. */
@@ -50,7 +50,7 @@ export function checkWitnesses(
   }
   const block = blockHash(hasher, header);
   const signers = checkCheckpoints(checkpoints, { ...header, hash: block }, membership);
-  return { seq: header.seq, block, timestampMs: header.timestampMs, signers };
+  return { seq: header.seq, block, timestampMs: header.timestampMs, signers, ...fromEpoch(membership, block, needed) };
 }
 
 /**

@@ -1,8 +1,9 @@
 /**
  * Saves a snapshot. Everything is verified against the cluster file as it is written, so a saved file is always valid.
  */
-import type { ClusterConfig, Digest, SeqNum } from "@narses/core";
-import { verifySnapshotHead, type VerifiedSnapshotHead } from "@narses/client";
+import { NarsesError, type ClusterConfig, type Digest, type SeqNum } from "@narses/core";
+import { Epochs, verifySnapshotHead, type VerifiedSnapshotHead } from "@narses/client";
+import { acceptSnapshotHead } from "@narses/client/internal";
 import { hasher } from "@narses/crypto";
 import { createSnapshotFile, treeOf } from "@narses/storage";
 import { clusterId as clusterIdOf } from "@narses/wire";
@@ -41,7 +42,10 @@ export async function saveSnapshot(
   cluster: ClusterConfig,
   { onProgress, signal }: SnapshotOptions = {},
 ): Promise<SnapshotInfo> {
-  const { header, bits, ...of } = verifySnapshotHead(source.head, cluster);
+  const { header, bits, ...of } =
+    source.isLocal === true
+      ? verifySnapshotHead(source.head, cluster)
+      : acceptSnapshotHead(new Epochs(cluster), source.head);
   const tree = treeOf(await source.table(), { hasher, bits, root: header.stateRoot }, `from ${source.name}`);
   const buckets: number[] = [];
   for (let bucket = 0; bucket < 2 ** bits; bucket++) if (tree.hasPage(bucket)) buckets.push(bucket);
@@ -56,7 +60,10 @@ export async function saveSnapshot(
       onProgress?.({ seq: of.seq, pages, pagesTotal: buckets.length });
     }
     if (pages !== buckets.length)
-      throw new RangeError(`${source.name} sent ${pages} pages, but the state has ${buckets.length}`);
+      throw new NarsesError(
+        "SNAPSHOT_INVALID",
+        `${source.name} sent ${pages} pages, but the state has ${buckets.length}`,
+      );
     return { ...of, clusterId, stateRoot: header.stateRoot, pages, bytes: await writer.finish() };
   } finally {
     await writer.discard();

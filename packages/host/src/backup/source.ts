@@ -14,7 +14,14 @@ import {
   type SeqNum,
   type StableCheckpoint,
 } from "@narses/core";
-import { verifySnapshotHead, type Client, type Epochs, type VerifiedSnapshotHead } from "@narses/client";
+import {
+  verifySnapshotHead,
+  type AppClient,
+  type Client,
+  type Epochs,
+  type VerifiedSnapshotHead,
+} from "@narses/client";
+import { acceptSnapshotHead } from "@narses/client/internal";
 import { hasher } from "@narses/crypto";
 import {
   openBlockStore,
@@ -35,6 +42,8 @@ export interface StateSource {
   readonly name: string;
   /** The block header and the signatures that certify it, as encoded by `encodeSnapshotHead`. */
   readonly head: Uint8Array;
+  /** True for the caller's own disk, which may hold the state of an ended epoch. Other sources must not. */
+  readonly isLocal?: boolean;
   /** Returns the page table, which holds the bucket and the hash of each page. */
   table(): Promise<Uint8Array>;
   /** Yields every page that the table lists, in the table's order. */
@@ -69,7 +78,7 @@ const noProgress = (replica: number): NarsesError =>
 
 /**
  * Opens the newest certified state of a running replica.
- * @throws NarsesError CALL_FAILED, NOT_CONNECTED or TIMEOUT.
+ * @throws NarsesError CALL_FAILED, NOT_CONNECTED, TIMEOUT or SNAPSHOT_INVALID.
  */
 export async function runningSource(client: Client, replica: number, signal?: AbortSignal): Promise<StateSource> {
   const ask = async <T>(shape: z.ZodType<T>, question: object): Promise<T> => {
@@ -90,6 +99,9 @@ export async function runningSource(client: Client, replica: number, signal?: Ab
     }
   };
   const { seq, head } = await ask(headAnswer, { part: "head" });
+  // The client may know that an epoch has ended, although the caller's cluster file does not.
+  const { epochs } = client as Partial<AppClient>;
+  if (epochs?.isAhead(head) === false) acceptSnapshotHead(epochs, head);
   const pagesFrom = (from: number): Promise<z.infer<typeof pagesAnswer>> =>
     ask(pagesAnswer, { part: "pages", seq, from });
   return {
@@ -240,6 +252,7 @@ export async function stoppedSource(home: string): Promise<StoppedSource> {
       cluster,
       lastBlock: (await lastLogged(dataDirectory, cluster)).seq,
       name: home,
+      isLocal: true,
       head: epochs.at(header.seq).codec.encodeSnapshotHead({ header, checkpoints, bits: checkpoint.nodes.bits }),
       table: () => Promise.resolve(tableEntries(checkpoint.nodes).entries),
       async *pages(tree) {

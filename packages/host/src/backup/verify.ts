@@ -82,6 +82,7 @@ export const infoOf = ({
   header,
   bytes,
   pagesTotal,
+  endedEpoch,
 }: OpenSnapshot): SnapshotInfo => ({
   seq,
   block,
@@ -91,6 +92,7 @@ export const infoOf = ({
   stateRoot: header.stateRoot,
   pages: pagesTotal,
   bytes,
+  ...(endedEpoch !== undefined && { endedEpoch }),
 });
 
 /**

@@ -4,7 +4,8 @@
  * the cluster tolerates one fault fewer.
  */
 import { bytesEqual, NarsesError, type Logger } from "@narses/core";
-import { ACCESS_DENIED, verifySnapshotHead, type Client, type Epochs } from "@narses/client";
+import { ACCESS_DENIED, type Client, type Epochs } from "@narses/client";
+import { acceptSnapshotHead } from "@narses/client/internal";
 import { hasher } from "@narses/crypto";
 import { treeOf, type SnapshotPage, type StateStaging } from "@narses/storage";
 import { LEARN_REST_MS } from "../limits.ts";
@@ -65,6 +66,8 @@ export class Learner {
           )
             refusals++;
           detail = error instanceof Error ? error.message : String(error);
+          if (error instanceof NarsesError && error.code === "SNAPSHOT_INVALID")
+            this.#logger.warn({ donor: replica }, `replica ${replica} sent an invalid snapshot: ${detail}`);
         }
       }
       const { quorums, cluster } = this.#epochs.current;
@@ -95,7 +98,7 @@ export class Learner {
     const {
       header: { seq, stateRoot: root },
       bits,
-    } = verifySnapshotHead(source.head, this.#epochs.file);
+    } = acceptSnapshotHead(this.#epochs, source.head);
     const tree = treeOf(await source.table(), { hasher, bits, root }, `from ${source.name}`);
     const buckets = Array.from({ length: 2 ** bits }, (_, bucket) => bucket).filter((bucket) => tree.hasPage(bucket));
     let pages = 0;

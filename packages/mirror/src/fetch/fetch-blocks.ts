@@ -27,7 +27,7 @@ const HEAD: z.ZodType<Head> = z.object({
 });
 
 /** Returns the last block that a replica claims to have. */
-export const fetchHead = async (client: Client, replica: number): Promise<Head> =>
+export const fetchHead = async (client: Pick<Client, "call">, replica: number): Promise<Head> =>
   HEAD.parse(await client.call(replica, "head"));
 
 /** Returns true if `error` says that a replica has not fetched a block yet, or has pruned it. Another may have it. */
@@ -47,7 +47,7 @@ function withOwnCode(error: unknown, replica: number, seq: number): unknown {
   return new NarsesError(prunedSeq === undefined ? code : "BLOCKS_PRUNED", why, { replica, seq });
 }
 
-async function ask(client: Client, replica: number, seq: number): Promise<unknown> {
+async function ask(client: Pick<Client, "call">, replica: number, seq: number): Promise<unknown> {
   for (let tries = 1; ; tries++) {
     try {
       return await client.call(replica, "block", { seq });
@@ -61,7 +61,7 @@ async function ask(client: Client, replica: number, seq: number): Promise<unknow
  * @throws NarsesError BLOCKS_MISSING when the replica has not yet fetched the blocks before a state transfer, or
  * BLOCKS_PRUNED when it has pruned them.
  */
-async function blockBytes(client: Client, replica: number, seq: number): Promise<Uint8Array> {
+async function blockBytes(client: Pick<Client, "call">, replica: number, seq: number): Promise<Uint8Array> {
   const answer = await ask(client, replica, seq).catch((error: unknown) => {
     throw withOwnCode(error, replica, seq);
   });
@@ -75,7 +75,7 @@ async function blockBytes(client: Client, replica: number, seq: number): Promise
  * @throws NarsesError BLOCKS_MISSING or BLOCKS_PRUNED when this replica lacks the block.
  */
 export async function fetchBlock(
-  client: Client,
+  client: Pick<Client, "call">,
   replica: number,
   seq: number,
   codec: Codec,

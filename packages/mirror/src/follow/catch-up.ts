@@ -3,7 +3,8 @@
  * the pages that differ. Verified pages stay staged, so another donor can continue where one has failed.
  */
 import { bytesEqual, NarsesError, type BlockHeader } from "@narses/core";
-import { verifySnapshotHead, type AppClient } from "@narses/client";
+import type { AppClient } from "@narses/client";
+import { acceptSnapshotHead } from "@narses/client/internal";
 import { hasher } from "@narses/crypto";
 import { SNAPSHOT_BUCKETS_MAX, SNAPSHOT_CHUNK_BYTES_MAX, SNAPSHOT_TABLE_ENTRIES_MAX } from "@narses/runtime";
 import { treeOf, type AuthenticatedState, type HashTree, type StateStaging } from "@narses/storage/portable";
@@ -85,8 +86,9 @@ export async function catchUpFrom(
   const { seq, head } = headAnswer.parse(await client.call(donor, "snapshot", { part: "head" }));
   const ask: Ask = (question) => client.call(donor, "snapshot", { ...question, seq });
   try {
-    const { header, bits } = verifySnapshotHead(head, client.epochs.file);
-    if (header.seq <= after) throw invalid(`its newest certified state is that of block ${header.seq}`);
+    const { header, bits } = acceptSnapshotHead(client.epochs, head);
+    if (header.seq <= after)
+      throw new NarsesError("UNAVAILABLE", `its newest certified state is that of block ${header.seq}`);
     if (bits !== state.bucketBits) throw invalid(`its state has 2^${bits} pages, and not 2^${state.bucketBits}`);
     const tree = treeOf(await tableOf(ask, bits), { hasher, bits, root: header.stateRoot }, `from replica ${donor}`);
     const staging = await state.stage();

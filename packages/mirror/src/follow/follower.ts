@@ -40,6 +40,8 @@ export class Follower {
   readonly #options: FollowerOptions;
   readonly #feed: BlockFeed;
   readonly #stopping: Signal;
+  /** The donors that the log has named. Each is named once, so that none can flood the log. */
+  readonly #blamed = new Set<number>();
   #stopped: Error | undefined;
   #donor: number;
 
@@ -162,6 +164,10 @@ export class Follower {
         const isLocal = error instanceof NarsesError && ["DISK_FAILED", "DATA_CORRUPT"].includes(error.code);
         if (this.isInstalling || isLocal) throw error;
         this.obstacle = `it needs a snapshot, but replica ${donor} gave none: ${(error as Error).message}`;
+        if (error instanceof NarsesError && error.code === "SNAPSHOT_INVALID" && !this.#blamed.has(donor)) {
+          this.#blamed.add(donor);
+          logger.warn({ replica: donor }, `replica ${donor} sent an invalid snapshot: ${error.message}`);
+        }
         continue;
       }
       logger.info({ seq: header.seq, donor }, `the mirror has installed the state after block ${header.seq}`);

@@ -66,9 +66,9 @@ export class RunningMirror implements Mirror {
     });
     this.#follower = new Follower({
       ...parts,
-      onBlock: ({ block, hash }) => {
-        this.#seq = block.header.seq;
-        const decoded = this.#blockListeners.size === 0 ? undefined : decodeAgreedBlock(block, hash);
+      onBlock: (agreed) => {
+        this.#seq = agreed.block.header.seq;
+        const decoded = this.#blockListeners.size === 0 ? undefined : decodeAgreedBlock(agreed);
         if (decoded !== undefined) for (const listener of [...this.#blockListeners]) listener(decoded);
       },
       onReset: (seq) => {

@@ -2,14 +2,14 @@
  * Verifies a whole chain offline: hashes, roots, commit certificates, client signatures, and the execution of every
  * operation.
  */
-import { verifyBlockChain } from "@narses/client";
+import { verifyBlockChain, type VerifiedBlock } from "@narses/client";
 import type { OperationPlace } from "@narses/client/internal";
 import { NULL_DIGEST, type ClusterConfig, type Digest, type SeqNum, type StateMachine } from "@narses/core";
 import { codecOf } from "../fetch/codec.ts";
 import { openReplay } from "../replay/replay.ts";
 
-/** Describes a chain that `verifyChain` has verified. */
-export interface ChainReport {
+/** Describes a chain that `verifyChain` has verified. `endedEpoch` is about its last block. */
+export interface ChainReport extends Pick<VerifiedBlock, "endedEpoch"> {
   /** The number of blocks, including genesis. */
   readonly blocks: number;
   readonly bundles: number;
@@ -89,6 +89,7 @@ export async function verifyChain(
     head: { seq, hash: head.hash, stateRoot, timestampMs },
     views,
     kept,
+    ...(head.endedEpoch !== undefined && { endedEpoch: head.endedEpoch }),
     ...(abandoned.length > 0 && { abandoned }),
   };
 }

@@ -1,0 +1,110 @@
+/**
+ * The verifier of proofs and blocks that arrive from a replica or a gateway. An offline check shows only who signed.
+ * This module also checks that the answer is for the question asked, and that the signing epoch may still speak.
+ * Every function throws if it does not accept the answer.
+ */
+import {
+  bytesEqual,
+  NarsesError,
+  NULL_DIGEST,
+  toHex,
+  type Block,
+  type Digest,
+  type KeyRange,
+  type Receipt,
+} from "@narses/core";
+import { hasher, merkleRoot } from "@narses/crypto";
+import { blockHash, hasResultsOf, resultLeaves } from "@narses/wire";
+import type { Epochs } from "../epochs/epochs.ts";
+import { invalid } from "./invalid.ts";
+import { checkRangeReceiptBytes, isSameRange, type VerifiedRange } from "./range-receipt.ts";
+import { openReceipt, type VerifiedReceipt } from "./receipt.ts";
+import { checkSnapshotHead, type VerifiedSnapshotHead } from "./snapshot.ts";
+import { checkStateReceiptBytes, type VerifiedState } from "./state-receipt.ts";
+
+/** The private member keeps an object literal, and a changed copy, from having this type. */
+declare class Seal {
+  private readonly isAccepted: true;
+}
+
+/** An answer that the verifier has accepted. No other code can construct a value of this type. */
+export type Accepted<Answer> = Answer & Seal;
+
+const accepted = <Answer>(answer: Answer): Accepted<Answer> => answer as Accepted<Answer>;
+const SUBJECT = "the answer";
+
+/**
+ * The keys of an ended epoch count only for the block at which the current epoch starts. The link fixes that block's
+ * hash, and those keys could forge any other.
+ */
+function whyNotLive(epochs: Epochs, bytes: Uint8Array, block: Digest): string | undefined {
+  const { current } = epochs;
+  const signers = epochs.in(bytes);
+  if (signers === current || block === current.start.root) return undefined;
+  return (
+    `it is signed with the keys of epoch ${signers.cluster.epoch}, which has ended; ` +
+    `those keys now count only for block ${current.start.seq}, where epoch ${current.cluster.epoch} starts`
+  );
+}
+
+function requireLive(epochs: Epochs, bytes: Uint8Array, { seq, block }: Pick<VerifiedState, "seq" | "block">): void {
+  const problem = whyNotLive(epochs, bytes, block);
+  if (problem !== undefined) throw invalid(SUBJECT, "epoch", problem, { epoch: epochs.in(bytes).cluster.epoch, seq });
+}
+
+/** Accepts the receipt of a bundle that the caller has signed, or a receipt from the block that the caller named. */
+export function acceptReceipt(
+  epochs: Epochs,
+  bytes: Uint8Array,
+  asked: { readonly bundle: Uint8Array } | { readonly seq: number },
+): Accepted<{ readonly receipt: Receipt; readonly facts: VerifiedReceipt }> {
+  const { receipt, facts } = openReceipt(bytes, epochs.in(bytes));
+  requireLive(epochs, bytes, facts);
+  if ("seq" in asked && facts.seq !== asked.seq)
+    throw invalid(SUBJECT, "sequence", `it is about block ${facts.seq}, and not about block ${asked.seq}`);
+  if ("bundle" in asked && !bytesEqual(receipt.bundle, asked.bundle))
+    throw invalid(SUBJECT, "result-path", "it is about another operation");
+  return accepted({ receipt, facts });
+}
+
+export function acceptState(epochs: Epochs, bytes: Uint8Array, key: string): Accepted<VerifiedState> {
+  const state = checkStateReceiptBytes(bytes, epochs.in(bytes));
+  requireLive(epochs, bytes, state);
+  if (state.key !== key) throw invalid(SUBJECT, "state-path", "its proof is for another key");
+  return accepted(state);
+}
+
+export function acceptRange(epochs: Epochs, bytes: Uint8Array, range: KeyRange): Accepted<VerifiedRange> {
+  const state = checkRangeReceiptBytes(bytes, epochs.in(bytes));
+  requireLive(epochs, bytes, state);
+  if (!isSameRange(state.range, range)) throw invalid(SUBJECT, "range-path", "its proof is for another range");
+  return accepted(state);
+}
+
+/** @throws NarsesError SNAPSHOT_INVALID, where the other functions throw RECEIPT_INVALID. */
+export function acceptSnapshotHead(epochs: Epochs, bytes: Uint8Array): Accepted<VerifiedSnapshotHead> {
+  const head = checkSnapshotHead(bytes, epochs.in(bytes));
+  const problem = whyNotLive(epochs, bytes, head.block);
+  if (problem === undefined) return accepted(head);
+  const data = { part: "certificate", check: "epoch", seq: head.seq };
+  throw new NarsesError("SNAPSHOT_INVALID", `the snapshot of block ${head.seq} is refused, because ${problem}`, data);
+}
+
+export type AgreedBlock = Accepted<{ readonly block: Block; readonly hash: Digest }>;
+
+/**
+ * Accepts the block whose hash at least f + 1 replicas of the current epoch have reported. The batch's digest covers
+ * its bundles, and correct replicas have checked their signatures.
+ */
+export function acceptBlock(block: Block, agreed: { readonly seq: number; readonly hash: string }): AgreedBlock {
+  const { header, batch, results } = block;
+  const hash = blockHash(hasher, header);
+  const isAgreed =
+    header.seq === agreed.seq &&
+    hash === agreed.hash &&
+    (batch?.digest ?? NULL_DIGEST) === header.batchDigest &&
+    hasResultsOf(batch, results) &&
+    toHex(merkleRoot(resultLeaves(hasher, batch, results))) === header.resultRoot;
+  if (isAgreed) return accepted({ block, hash });
+  throw invalid(SUBJECT, "contradiction", `its block ${agreed.seq} is not the agreed one`, { seq: agreed.seq });
+}
