@@ -6,7 +6,7 @@ import { computed, signal, type ReadonlySignal, type Signal } from "@preact/sign
 import type { Arrow, BlockSummary, ClusterView, DemoView } from "../src/gateway/api.ts";
 import type { Digest } from "narses/client";
 import { events, get, Refused } from "./gateway.ts";
-import { epochsOf, proveBlock, toBytes, type Proof, type ProvenBlock } from "./proofs.ts";
+import { epochsOf, proveBlock, proveResults, toBytes, type Proof, type ProvenBlock } from "./proofs.ts";
 import { impostor, judgeCluster, trusted } from "./trust.ts";
 
 export const view: Signal<ClusterView | undefined> = signal(undefined);
@@ -184,10 +184,11 @@ export function provenBlock(seq: number): Promise<Proof<ProvenBlock>> {
   if (held !== undefined) return held;
   const { cluster } = trusted.value ?? {};
   if (cluster === undefined) return Promise.reject(new TypeError("no cluster is trusted yet"));
-  const proof = get<{ readonly block: string }>(`blocks/${seq}`).then(({ block }) =>
+  const proof = get<{ readonly block: string; readonly receipt?: string }>(`blocks/${seq}`).then(({ block, receipt }) =>
     inTurn(() => {
-      const judged = proveBlock(toBytes(block), cluster, hashes.get(seq - 1));
+      const judged = proveResults(proveBlock(toBytes(block), cluster, hashes.get(seq - 1)), cluster, { seq, receipt });
       if (judged.value !== undefined) hashes.set(seq, judged.value.hash);
+      else proven.delete(seq); // The replicas may be able to sign a receipt next time.
       return judged;
     }),
   );

@@ -14,6 +14,7 @@ import {
   type VerifiedReceipt,
 } from "narses/client";
 import { NULL_DIGEST } from "narses/protocol";
+import type { Outcome } from "../src/gateway/api.ts";
 
 export interface Check {
   readonly text: string;
@@ -61,6 +62,18 @@ function prove<T>(steps: readonly Step[], verify: () => T): Proof<T> {
   }
 }
 
+/** Adds one more check to a proof. `problemOf` returns undefined if the check holds. */
+function andThen<T>({ value, checks }: Proof<T>, text: string, problemOf: (value: T) => string | undefined): Proof<T> {
+  if (value === undefined) return { value, checks: [...checks, { text, holds: undefined }] };
+  const problem = problemOf(value);
+  if (problem === undefined) return { value, checks: [...checks, { text, holds: true }] };
+  return { value: undefined, checks: [...checks, { text, holds: false, problem }] };
+}
+
+const CURRENT_EPOCH = "Those replicas are the current ones";
+const whyEnded = ({ endedEpoch }: VerifiedReceipt): string | undefined =>
+  endedEpoch && `the keys of epoch ${endedEpoch.epoch} signed it, and that epoch has ended`;
+
 const sameQuestion = (a: unknown, b: unknown): boolean => {
   const sorted = (value: unknown): string =>
     JSON.stringify(value, (_, item: unknown) =>
@@ -71,7 +84,7 @@ const sameQuestion = (a: unknown, b: unknown): boolean => {
   return sorted(a) === sorted(b);
 };
 
-/** Verifies a receipt. If `asked` is given, the receipt must be for that question or operation. */
+/** Verifies a receipt. If `asked` is given, the current epoch must have answered that question or operation. */
 export function proveReceipt(
   receipt: string | Uint8Array,
   cluster: ClusterConfig,
@@ -93,16 +106,27 @@ export function proveReceipt(
   ];
   const proof = prove(steps, () => verifyReceiptBytes(bytes, cluster));
   if (asked === undefined) return proof;
-  const text = "It answers the request that this page sent";
-  if (proof.value === undefined) return { ...proof, checks: [...proof.checks, { text, holds: undefined }] };
-  const holds = sameQuestion(proof.value.operation, asked);
-  return {
-    value: holds ? proof.value : undefined,
-    checks: [
-      ...proof.checks,
-      holds ? { text, holds } : { text, holds, problem: "the gateway returned the receipt of a different request" },
-    ],
-  };
+  return andThen(
+    andThen(proof, CURRENT_EPOCH, whyEnded),
+    "It answers the request that this page sent",
+    ({ operation }) =>
+      sameQuestion(operation, asked) ? undefined : "the gateway returned the receipt of a different request",
+  );
+}
+
+/**
+ * Takes the outcome of an operation from its receipt, and not from the gateway's JSON.
+ * @throws TypeError if the gateway reports a success or a refusal that no receipt proves.
+ */
+export function provenOutcome(outcome: Outcome, cluster: ClusterConfig, operation: unknown): Outcome {
+  if (outcome.status !== "ok" && outcome.status !== "refused") return outcome;
+  const { value } = proveReceipt(outcome.receipt ?? "", cluster, operation);
+  if (value?.kind !== "apply")
+    throw new TypeError("the gateway's answer does not verify, so the outcome is unknown; try again");
+  const { seq, result } = value;
+  if (result.status === "ok") return { ...outcome, status: "ok", seq, result: result.value };
+  const status = result.status === "rejected" ? "refused" : "not-executed";
+  return { ...outcome, status, seq, code: result.code, message: result.message };
 }
 
 export interface ProvenBlock {
@@ -145,6 +169,25 @@ export function proveBlock(bytes: Uint8Array, cluster: ClusterConfig, parent: Di
       cluster,
     );
     return { block, hash, signers };
+  });
+}
+
+/**
+ * Checks that a block is the one asked for, and that a receipt of the current epoch names its hash. A commit
+ * certificate does not cover the results. A block without operations has no results and no receipt.
+ */
+export function proveResults(
+  proof: Proof<ProvenBlock>,
+  cluster: ClusterConfig,
+  { seq, receipt }: { readonly seq: number; readonly receipt: string | undefined },
+): Proof<ProvenBlock> {
+  const isAsked = andThen(proof, "It is the block that this page asked for", ({ block: { header } }) =>
+    header.seq === seq ? undefined : `the gateway returned block ${header.seq}`,
+  );
+  if ((proof.value?.block.batch?.bundles.length ?? 0) === 0) return isAsked;
+  return andThen(isAsked, "Enough of the current replicas signed its results", ({ hash }) => {
+    const { value } = proveReceipt(receipt ?? "", cluster);
+    return value?.block === hash ? whyEnded(value) : "the gateway returned no valid receipt from this block";
   });
 }
 

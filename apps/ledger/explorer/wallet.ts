@@ -5,7 +5,7 @@ import { encodePayload, requestId, seqNum, sessionNumber, SESSIONS_PER_ANCHOR } 
 import type { LedgerOperation } from "../src/state-machine/operations.ts";
 import type { ClusterView, Outcome } from "../src/gateway/api.ts";
 import { get, post, Refused } from "./gateway.ts";
-import { epochsOf, toBase64 } from "./proofs.ts";
+import { epochsOf, provenOutcome, toBase64 } from "./proofs.ts";
 
 const STORED = "narses.key";
 
@@ -96,7 +96,8 @@ async function submitNow(operation: LedgerOperation, signer: SigningKey, cluster
         bundle: toBase64(bundle.bytes),
       });
       const [outcome] = outcomes;
-      if (outcome !== undefined && !(AGAIN.has(outcome.status) && tried < TRIES)) return outcome;
+      if (outcome !== undefined && !(AGAIN.has(outcome.status) && tried < TRIES))
+        return provenOutcome(outcome, cluster, operation);
       session = undefined;
     } catch (error) {
       session = undefined;
@@ -107,7 +108,7 @@ async function submitNow(operation: LedgerOperation, signer: SigningKey, cluster
 }
 
 /**
- * Signs the operation and submits it through the gateway. The caller must verify the outcome.
+ * Signs the operation and submits it through the gateway. A success or a refusal is taken from its receipt.
  * @throws Refused.
  */
 export function submit(operation: LedgerOperation, signer: SigningKey, cluster: ClusterConfig): Promise<Outcome> {

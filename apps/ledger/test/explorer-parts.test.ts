@@ -105,12 +105,6 @@ describe("the history", () => {
     expect(history.blocks({ before: history.since + 1, limit: 5 }).map(({ seq }) => seq)).toEqual([history.since]);
   });
 
-  test("removes the last block and its movements on dropLast", () => {
-    const history = filled(3);
-    history.dropLast();
-    expect([history.last?.seq, history.movements({ limit: 9 }).movements.length]).toEqual([2, 2]);
-  });
-
   test("finds blocks, accounts and references in any letter case", () => {
     const history = filled(9, (seq) => (seq === 4 ? { reference: "Invoice ÄÖ 7", from: "Carol" } : {}));
     expect(history.search("ACCOUNT-5")).toEqual([{ kind: "account", account: "account-5", text: "account-5" }]);

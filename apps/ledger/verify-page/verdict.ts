@@ -60,8 +60,17 @@ function outcomeRows({ kind, result }: VerifiedReceipt): readonly Row[] {
   ];
 }
 
+function endedEpochRows({ endedEpoch }: Pick<VerifiedReceipt, "endedEpoch">): readonly Row[] {
+  if (endedEpoch === undefined) return [];
+  const value =
+    `Epoch ${endedEpoch.epoch} has ended, and ${endedEpoch.keysToForge} of its keys could have forged this proof. ` +
+    "Compare the block hash with the cluster's chain.";
+  return [{ name: "warning", value }];
+}
+
 function valid(receipt: VerifiedReceipt, from: string): Verdict {
   const rows: readonly Row[] = [
+    ...endedEpochRows(receipt),
     ...rowsOf("operation", receipt.operation),
     ...outcomeRows(receipt),
     { name: "signed by", value: toHex(receipt.publicKey), hex: true },
@@ -110,8 +119,10 @@ function judgePayments(
 }
 
 function judgeState(line: ReceiptLine, cluster: ClusterConfig, from: string): Verdict {
-  const { key, present, value, seq, block, timestampMs, signers } = verifyStateReceipt(line.bytes, cluster);
+  const state = verifyStateReceipt(line.bytes, cluster);
+  const { key, present, value, seq, block, timestampMs, signers } = state;
   const rows: readonly Row[] = [
+    ...endedEpochRows(state),
     ...(present ? rowsOf("value", value) : [{ name: "value", value: "none: proven absent" }]),
     { name: "after block", value: String(seq) },
     { name: "block hash", value: block, hex: true },

@@ -2,7 +2,7 @@
  * The types of the gateway's responses, shared with the explorer page that verifies them. Amounts are decimal text,
  * bytes are base64 and hashes are hex.
  */
-import type { EngineName } from "narses/client";
+import type { EngineName, Notice } from "narses/client";
 
 /** A replica's report about itself, or the reason why it does not answer. The report is not verified. */
 export interface ReplicaView {
@@ -85,6 +85,8 @@ export interface ClusterView {
   readonly agreement: Agreement;
   readonly distrust: readonly Distrust[];
   readonly evidence: readonly EvidenceView[];
+  /** The pending decisions, warnings and powers that f + 1 replicas report. */
+  readonly notices?: readonly Notice[] | undefined;
 }
 
 export interface BlockSummary {

@@ -2,7 +2,7 @@
  * Decodes the operations and results of a block in the ledger's terms. The code is pure and also runs in browsers,
  * where the page uses it to read verified blocks.
  */
-import { toHex, type Block, type Operation } from "narses/client";
+import { toHex, type Block, type BlockOperation, type DecodedBlock, type Operation } from "narses/client";
 import { decodePayload, decodeResult, type OperationResult } from "narses/protocol";
 import { describeOperation, type LedgerOperation } from "../state-machine/operations.ts";
 import type { LegsPosted } from "../state-machine/legs.ts";
@@ -72,13 +72,12 @@ const textsOf = ({ reference, memo }: Pick<Movement, "reference" | "memo">): Pic
  * that opens with several assets or a transfer with legs.
  */
 function movementsOf(
-  { operation, position, result, kind }: OperationView,
-  { seq, timestampMs }: Pick<BlockSummary, "seq" | "timestampMs">,
+  { operation, result, kind }: BlockOperation,
+  at: Pick<Movement, "seq" | "position" | "timestampMs">,
 ): readonly Movement[] {
-  if (kind !== "apply" || result?.status !== "ok" || (result.value as Partial<Posted> | null)?.replayed !== false)
+  if (kind !== "apply" || result.status !== "ok" || (result.value as Partial<Posted> | null)?.replayed !== false)
     return [];
   const op = operation as LedgerOperation; // The ledger applied it, so it is valid.
-  const at = { seq, position, timestampMs };
   switch (op.type) {
     case "transfer":
     case "issue":
@@ -139,14 +138,20 @@ export interface Contents {
   readonly opened: readonly string[];
 }
 
-export function contentsOf(block: Block, hash: string): Contents {
-  const { seq, timestampMs } = block.header;
-  const operations = operationsOf(block);
-  const movements = operations.flatMap((operation) => movementsOf(operation, { seq, timestampMs }));
-  const count = (holds: (operation: OperationView) => boolean): number => operations.filter(holds).length;
+/** `isFirst` returns false for a request that an earlier position has executed. */
+export function contentsOf(
+  { seq, hash, time: timestampMs, operations }: DecodedBlock,
+  isFirst: (request: string) => boolean,
+): Contents {
+  const movements = operations.flatMap((operation, position) => {
+    const moved = movementsOf(operation, { seq, position, timestampMs });
+    // A primary can order a bundle twice. The second block repeats its results, but moves nothing.
+    return moved.length > 0 && isFirst(`${operation.client} ${operation.session} ${operation.rid}`) ? moved : [];
+  });
+  const count = (holds: (operation: BlockOperation) => boolean): number => operations.filter(holds).length;
   const opened = operations.flatMap(({ kind, operation, result }) => {
     const { type, id } = (operation ?? {}) as { readonly type?: unknown; readonly id?: unknown };
-    return kind === "apply" && result?.status === "ok" && type === "account.create" && typeof id === "string"
+    return kind === "apply" && result.status === "ok" && type === "account.create" && typeof id === "string"
       ? [id]
       : [];
   });
@@ -158,7 +163,7 @@ export function contentsOf(block: Block, hash: string): Contents {
       operations: operations.length,
       payments: new Set(movements.flatMap(({ kind, position }) => (kind === "opening" ? [] : [position]))).size,
       questions: count(({ kind }) => kind === "query"),
-      refused: count(({ result }) => result?.status !== "ok"),
+      refused: count(({ result }) => result.status !== "ok"),
     },
     movements,
     opened,

@@ -1,85 +1,46 @@
-/**
- * Reads every new block into the history from any replica that has it. The hash chain reveals when one replica supplies
- * a different block from the others.
- */
-import { fetchBlocks } from "narses";
-import type { Connection } from "narses/cli";
-import { blockHash, hasher } from "narses/protocol";
+/** Reads the client's stream of verified blocks into the history. */
+import { setTimeout as pause } from "node:timers/promises";
+import { NarsesError, type AppClient } from "narses";
 import { contentsOf } from "./contents.ts";
 import type { History } from "./history.ts";
 import type { ClusterWatch } from "./watch.ts";
 
-/** The number of blocks that are read between two notifications of the listeners. */
+/** While the history is behind, the listeners are notified once in this many blocks. */
 const NOTIFY_EVERY = 50;
-/** The delay before the next attempt after fetching blocks has failed. */
-const RETRY_MS = 500;
+const RETRY_MS = 100;
+const RETRY_AFTER_FAILURE_MS = 5_000;
 
 export interface FollowerOptions {
-  readonly connection: Connection;
-  readonly watch: Pick<ClusterWatch, "having" | "head">;
+  readonly client: Pick<AppClient, "blocks">;
+  readonly watch: Pick<ClusterWatch, "head">;
   readonly history: History;
   /** The maximum number of past blocks to read at start-up. */
   readonly blocks: number;
+  readonly signal: AbortSignal;
   readonly onBlocks: () => void;
-  /** Called with the reason when a replica's blocks are not accepted. */
-  readonly onProblem: (replica: number, problem: string) => void;
+  readonly note: (text: string) => void;
 }
 
-export class Follower {
-  readonly #options: FollowerOptions;
-  #reading: Promise<void> | undefined;
-  #retry: NodeJS.Timeout | undefined;
-  #closed = false;
-
-  constructor(options: FollowerOptions) {
-    this.#options = options;
-  }
-
-  /** Starts reading. Call it whenever a replica may have executed more blocks. */
-  wake(): void {
-    if (this.#closed || this.#reading !== undefined) return;
-    this.#reading = this.#read().finally(() => (this.#reading = undefined));
-  }
-
-  async close(): Promise<void> {
-    this.#closed = true;
-    clearTimeout(this.#retry);
-    await this.#reading;
-  }
-
-  async #read(): Promise<void> {
-    const { watch, history, blocks, onProblem } = this.#options;
-    const { head } = watch;
-    const next = history.last === undefined ? Math.max(1, head + 1 - blocks) : history.last.seq + 1;
-    if (next > head) return;
-    for (const replica of watch.having(head)) {
-      try {
-        return await this.#readFrom(replica, next, head);
-      } catch (error) {
-        if (this.#closed) return;
-        onProblem(replica, error instanceof Error ? error.message : String(error));
-        if (history.last !== undefined && history.last.seq >= next) break; // Some blocks arrived, so resume after them.
+/** Resolves when the signal is aborted. */
+export async function followBlocks(options: FollowerOptions): Promise<void> {
+  const { client, watch, history, signal, onBlocks, note } = options;
+  const wait = (ms: number): Promise<void> => pause(ms, undefined, { signal }).catch(() => undefined);
+  while (watch.head === 0 && !signal.aborted) await wait(RETRY_MS);
+  let from = Math.max(1, watch.head + 1 - options.blocks);
+  while (!signal.aborted) {
+    try {
+      for await (const block of client.blocks({ from, signal })) {
+        history.add(contentsOf(block, (request) => history.isFirst(request)));
+        from = block.seq + 1;
+        if (block.seq >= watch.head || block.seq % NOTIFY_EVERY === 0) onBlocks();
       }
+    } catch (error) {
+      if (signal.aborted) return;
+      const isPruned = error instanceof NarsesError && error.code === "BLOCKS_PRUNED";
+      note(`the gateway cannot read block ${from}: ${(error as Error).message}`);
+      // No single replica can be believed about the oldest block that it keeps, so the distance is halved.
+      if (isPruned && from < watch.head) from = Math.ceil((from + watch.head) / 2);
+      else await wait(RETRY_AFTER_FAILURE_MS);
     }
-    this.#retry = setTimeout(() => this.wake(), RETRY_MS);
-  }
-
-  async #readFrom(replica: number, first: number, last: number): Promise<void> {
-    const { connection, history, onBlocks } = this.#options;
-    let read = 0;
-    for await (const bytes of fetchBlocks(connection.client, { replica, first, last })) {
-      if (this.#closed) return;
-      const block = connection.epochs.in(bytes).codec.decodeBlock(bytes);
-      const before = history.last;
-      if (before !== undefined && block.header.parent !== before.hash) {
-        history.dropLast(); // One of the two replicas is faulty, so both blocks are fetched again.
-        throw new TypeError(
-          `its block ${block.header.seq} does not link to block ${before.seq}, which was fetched earlier`,
-        );
-      }
-      history.add(contentsOf(block, blockHash(hasher, block.header)));
-      if (++read % NOTIFY_EVERY === 0) onBlocks();
-    }
-    onBlocks();
   }
 }

@@ -35,6 +35,8 @@ export class History {
   readonly #blocks: BlockSummary[] = [];
   readonly #movements: Movement[] = [];
   readonly #accounts = new Set<string>();
+  #requests = new Set<string>();
+  #olderRequests = new Set<string>();
   #since = 0;
   #changed = 0;
 
@@ -52,9 +54,14 @@ export class History {
     return this.#changed;
   }
 
-  /** Adds a block. Blocks must be added in order. */
+  /** Adds a block. Blocks must be added in order. After a gap, the history begins anew. */
   add({ summary, movements, opened }: Contents): void {
-    if (this.#blocks.length === 0) this.#since = summary.seq;
+    if (this.last?.seq !== summary.seq - 1) {
+      this.#blocks.length = 0;
+      this.#movements.length = 0;
+      this.#since = summary.seq;
+      this.#changed = summary.seq - 1;
+    }
     this.#blocks.push(summary);
     this.#movements.push(...movements);
     if (summary.operations > summary.questions) this.#changed = summary.seq;
@@ -62,10 +69,13 @@ export class History {
     this.#forget();
   }
 
-  /** Removes the last block, after it turned out to conflict with another replica's chain. */
-  dropLast(): void {
-    const dropped = this.#blocks.pop();
-    while (dropped !== undefined && this.#movements.at(-1)?.seq === dropped.seq) this.#movements.pop();
+  /** Returns true only the first time that it sees a request. It remembers at least as many requests as movements. */
+  isFirst(request: string): boolean {
+    if (this.#requests.has(request) || this.#olderRequests.has(request)) return false;
+    if (this.#requests.size >= MOVEMENTS_REMEMBERED_MAX)
+      [this.#olderRequests, this.#requests] = [this.#requests, new Set()];
+    this.#requests.add(request);
+    return true;
   }
 
   /** Returns the hash of a block, or undefined if the block is too old or has not arrived yet. */

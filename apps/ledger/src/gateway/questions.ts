@@ -22,7 +22,7 @@ interface Answers {
 type Asked = keyof Answers;
 
 export interface QuestionsOptions {
-  readonly epochs: Pick<Epochs, "file">;
+  readonly epochs: Pick<Epochs, "file" | "count">;
   readonly ledger: LedgerClient;
   readonly history: Pick<History, "changed">;
   /** Throws when too few replicas are reachable to answer. */
@@ -46,7 +46,8 @@ export class Questions {
     atLeast: number,
   ): Promise<Proven<Answers[T]>> {
     const { epochs, ledger, history, requireCluster } = this.#options;
-    const key = JSON.stringify(question);
+    // Pages refuse the receipts of an ended epoch.
+    const key = JSON.stringify([epochs.count, question]);
     const held = this.#answers.get(key);
     if (held !== undefined && held.seq >= Math.max(atLeast, history.changed)) return held as Proven<Answers[T]>;
     requireCluster();

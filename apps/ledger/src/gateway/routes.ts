@@ -86,7 +86,7 @@ const ROUTES = {
   block: createRoute({
     method: "get",
     path: "/api/v1/blocks/{seq}",
-    summary: "a block as bytes, which its commit certificate proves",
+    summary: "a block as bytes, and the receipt of its first operation, which proves its hash",
     request: { params: z.object({ seq }) },
     responses: { 200: json(BLOCK, "bytes to verify with verifyBlockBytes from narses/client"), default: FAILURE },
   }),
@@ -286,8 +286,7 @@ function addQuestions(app: OpenAPIHono, source: Source, guard: GatewayGuard): vo
   });
   app.openapi(ROUTES.block, async (context) => {
     read(context);
-    const { seq: number } = context.req.valid("param");
-    return context.json({ seq: number, block: toBase64(await source.block(number)) }, 200);
+    return context.json(await source.block(context.req.valid("param").seq), 200);
   });
   app.openapi(ROUTES.transfers, (context) => {
     read(context);

@@ -58,6 +58,10 @@ export const CLUSTER: z.ZodType<ClusterView> = z
     }),
     distrust: z.array(z.object({ replica: count, code: z.string(), count })).readonly(),
     evidence: z.array(z.object({ name: z.string(), heldBy: z.array(count).readonly() })).readonly(),
+    notices: z
+      .array(z.object({ kind: z.enum(["pending", "warning", "power"]), text: z.string(), parties: count.optional() }))
+      .readonly()
+      .optional(),
   })
   .openapi("Cluster");
 
@@ -81,8 +85,11 @@ export const BLOCKS: z.ZodType<BlockPage> = z
 export interface BlockBytes {
   readonly seq: number;
   readonly block: string;
+  readonly receipt?: string | undefined;
 }
-export const BLOCK: z.ZodType<BlockBytes> = z.object({ seq: count, block: bytes }).openapi("Block");
+export const BLOCK: z.ZodType<BlockBytes> = z
+  .object({ seq: count, block: bytes, receipt: bytes.optional() })
+  .openapi("Block");
 
 const movement = z.object({
   seq: count,

@@ -72,10 +72,7 @@ const isOwnPage = ({ url, headers }: Request): boolean =>
  */
 export async function startGateway(connection: Connection, options: GatewayOptions): Promise<Gateway> {
   const { host, port, tokens, tlsFiles, site, note, extend } = options;
-  const source = new Source(connection, {
-    blocks: options.blocks,
-    onProblem: (replica, problem) => note(`cannot use the blocks of replica ${replica}: ${problem}`),
-  });
+  const source = new Source(connection, { blocks: options.blocks, note });
   const gateway = await startWith({
     host,
     port,

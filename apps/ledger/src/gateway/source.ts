@@ -1,12 +1,14 @@
 /** The source of the gateway's data. It combines a cluster client, the status of the replicas and the recent blocks. */
-import { NarsesError, type AppClient, type ClusterConfig, type Epochs } from "narses";
-import { forwardBundle, HttpError, requireQuorum, type Connection } from "narses/cli";
+import { fetchAgreedBlock, NarsesError, verifyEvidence, type AppClient, type ClusterConfig, type Epochs } from "narses";
+import { forwardBundle, HttpError, receiptText, requireQuorum, type Connection } from "narses/cli";
 import { LedgerClient } from "../client/ledger-client.ts";
 import type { ClusterView, Outcome } from "./api.ts";
+import { toBase64 } from "./base64.ts";
 import { Feed, type EventProducer } from "./feed.ts";
-import { Follower } from "./follower.ts";
+import { followBlocks } from "./follower.ts";
 import { History } from "./history.ts";
 import { Questions } from "./questions.ts";
+import type { BlockBytes } from "./schemas.ts";
 import { ClusterWatch } from "./watch.ts";
 
 /** The maximum number of blocks in one feed event. */
@@ -15,7 +17,8 @@ const BLOCKS_PER_EVENT_MAX = 50;
 export interface SourceOptions {
   /** The maximum number of past blocks to read at start-up. */
   readonly blocks: number;
-  readonly onProblem: (replica: number, problem: string) => void;
+  /** Logs a line for the operator. */
+  readonly note: (text: string) => void;
 }
 
 export class Source {
@@ -26,10 +29,13 @@ export class Source {
   readonly #client: AppClient;
   readonly #connection: Connection;
   readonly #watch: ClusterWatch;
-  readonly #follower: Follower;
+  readonly #following: Promise<void>;
+  readonly #closing = new AbortController();
+  readonly #note: SourceOptions["note"];
   readonly #more = new Map<string, EventProducer>();
 
-  constructor(connection: Connection, { blocks, onProblem }: SourceOptions) {
+  constructor(connection: Connection, { blocks, note }: SourceOptions) {
+    this.#note = note;
     this.#epochs = connection.epochs;
     this.#client = connection.client as AppClient;
     this.#connection = connection;
@@ -43,13 +49,11 @@ export class Source {
     this.#watch = new ClusterWatch(connection, {
       watched: () => this.feed.watched,
       hashOf: (seq) => this.history.hashOf(seq),
-      onChange: (what) => {
-        this.feed.notify(what);
-        this.#follower.wake();
-      },
+      onChange: (what) => this.feed.notify(what),
     });
-    this.#follower = new Follower({
-      connection,
+    this.#following = followBlocks({
+      client: this.#client,
+      signal: this.#closing.signal,
       watch: this.#watch,
       history: this.history,
       blocks,
@@ -57,7 +61,7 @@ export class Source {
         this.feed.notify("blocks");
         this.feed.notify("cluster"); // The replicas can now be compared at a later block.
       },
-      onProblem,
+      note,
     });
     this.#watch.start();
   }
@@ -69,7 +73,8 @@ export class Source {
 
   async close(): Promise<void> {
     this.feed.close();
-    await Promise.all([this.#watch.close(), this.#follower.close()]);
+    this.#closing.abort();
+    await Promise.all([this.#watch.close(), this.#following]);
   }
 
   view(): ClusterView {
@@ -106,14 +111,18 @@ export class Source {
   }
 
   /**
-   * Returns the bytes of a block.
-   * @throws HttpError when the block does not exist, or the last failure when no replica supplies it.
+   * Returns an agreed block, with the receipt that proves its results to a browser.
+   * @throws HttpError when the block does not exist, and the errors of `fetchAgreedBlock`.
    */
-  async block(seq: number): Promise<Uint8Array> {
-    const known = this.#watch.having(seq);
+  async block(seq: number): Promise<BlockBytes> {
     try {
-      // The block may be so new that no replica has reported it yet.
-      return await this.#fromAny(known.length > 0 ? known : this.#client.status().connected, "block", { seq });
+      const { bytes } = await fetchAgreedBlock(this.#connection, seq, (replica, problem) =>
+        this.#note(`warning: replica ${replica} sent an invalid block: ${problem}`),
+      );
+      const block = toBase64(bytes);
+      if ((this.#epochs.at(seq).codec.decodeBlock(bytes).batch?.bundles.length ?? 0) === 0) return { seq, block };
+      const receipt = await this.#client.receipt({ seq, operation: 0 }).catch(() => undefined);
+      return { seq, block, ...(receipt !== undefined && { receipt: receiptText(receipt, this.cluster) }) };
     } catch (error) {
       const { code } = ((error as Partial<NarsesError>).data?.["answer"] ?? {}) as { readonly code?: unknown };
       if (code !== "NOT_FOUND") throw error;
@@ -126,30 +135,21 @@ export class Source {
     }
   }
 
-  /** Returns the bytes of a proof of misbehaviour. It throws in the same way as `block`. */
+  /** Returns the bytes of a verified proof of misbehaviour. */
   async evidence(name: string): Promise<Uint8Array> {
     const holders = this.view().evidence.find((proof) => proof.name === name)?.heldBy;
     if (holders === undefined)
       throw new HttpError(404, "EVIDENCE_UNKNOWN", `no replica has evidence ${JSON.stringify(name)}`, "name");
-    return this.#fromAny(holders, "evidence", { name });
-  }
-
-  async #fromAny(replicas: readonly number[], method: string, params: unknown): Promise<Uint8Array> {
-    let failure: unknown = new NarsesError("NOT_CONNECTED", "no replica is reachable", { method });
-    for (const replica of replicas) {
+    for (const replica of holders) {
       try {
-        const answer = await this.#client.call(replica, method, params);
-        if (answer instanceof Uint8Array) return answer;
-        failure = new NarsesError(
-          "CALL_FAILED",
-          `replica ${replica} answered "${method}" with something other than bytes`,
-          { replica },
-        );
+        const bytes = (await this.#client.call(replica, "evidence", { name })) as Uint8Array;
+        verifyEvidence(bytes, this.cluster);
+        return bytes;
       } catch (error) {
-        failure = error;
+        this.#note(`warning: replica ${replica} sent no valid evidence: ${(error as Error).message}`);
       }
     }
-    throw failure;
+    throw new NarsesError("UNAVAILABLE", `no replica has sent valid evidence ${JSON.stringify(name)}`);
   }
 
   /**

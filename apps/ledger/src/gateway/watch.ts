@@ -2,13 +2,14 @@
  * Polls every replica for its status and its view of its peers. Each replica has its own loop, so a hung replica delays
  * no other. The reports are not verified. They are shown to people and compared across replicas.
  */
-import { NarsesError, quorums, type ClusterConfig, type RejectionCode } from "narses";
+import { NarsesError, quorums, type ClusterConfig, type Notice, type RejectionCode } from "narses";
 import { whyUnanswered, type Connection } from "narses/cli";
 import { verdict } from "narses/protocol";
 import * as z from "zod";
 import { agreementOf, withHead, type Head } from "./agreement.ts";
 import type { Arrow, ClusterView, EvidenceView, RejectionView, ReplicaView } from "./api.ts";
 import { Arrows } from "./arrows.ts";
+import { confirmedNotices, NOTICES } from "./notices.ts";
 import { isCutOff, summaryOf } from "./voting.ts";
 
 /** The polling intervals while somebody is watching the feed, and while nobody is. */
@@ -17,6 +18,8 @@ const IDLE_MS = 1_000;
 /** Rejections and evidence are fetched once in this many polls. */
 const DETAILS_EVERY = 4;
 const CALL_MS = 1_500;
+/** One poll asks a replica for its trace at most this often, even if the replica always claims to have more. */
+const TRACE_CALLS_MAX = 16;
 const REJECTIONS_SHOWN_MAX = 8;
 
 const whole = z.int().min(0);
@@ -27,6 +30,7 @@ const STATUS = z.object({
   behind: whole,
   halted: z.string().nullable(),
   voters: z.array(whole),
+  notices: NOTICES,
   engine: z.object({
     view: whole,
     active: z.boolean(),
@@ -60,6 +64,7 @@ interface Known extends Omit<ReplicaView, "lag"> {
   readonly misses: readonly number[];
   /** The replica's recent reports of its last block, latest first. */
   readonly heads: readonly Head[];
+  readonly notices?: readonly Notice[];
 }
 
 const unanswered = (replica: number): Known => ({ replica, answers: false, rejections: [], misses: [], heads: [] });
@@ -110,14 +115,6 @@ export class ClusterWatch {
     await Promise.all(this.#loops.values());
   }
 
-  /** Returns the replicas that claim to have executed block `seq`, with voting replicas first. */
-  having(seq: number): readonly number[] {
-    const all = [...this.#known.values()].filter((known) => known.answers && (known.seq ?? -1) >= seq);
-    return [...all.filter(({ votes }) => votes === true), ...all.filter(({ votes }) => votes !== true)].map(
-      ({ replica }) => replica,
-    );
-  }
-
   /** Returns the highest value that f + 1 replicas have reached. At least one of them is correct. */
   #reached(of: (known: Known) => number | undefined): number {
     const values = [...this.#known.values()]
@@ -163,18 +160,17 @@ export class ClusterWatch {
   view(): ClusterView {
     const { name, epoch, engine, replicas: members, f } = this.#cluster;
     const { n, strong, weak } = quorums(members.length, f);
-    const furthest = Math.max(0, ...[...this.#known.values()].map(({ seq }) => seq ?? 0));
     const answering = members.flatMap(({ id }) => this.#known.get(id) ?? []).filter(({ answers }) => answers);
     const replicas = members.map(({ id }): ReplicaView => {
-      const { misses: _misses, heads: _heads, ...known } = this.#known.get(id) ?? unanswered(id);
+      const { misses: _misses, heads: _heads, notices: _notices, ...known } = this.#known.get(id) ?? unanswered(id);
       const unheard = known.answers &&
         isCutOff(id, answering, { n, weak }) && { votes: false, remark: "it has lost contact with other replicas" };
-      return { ...known, ...(known.seq !== undefined && { lag: furthest - known.seq }), ...unheard };
+      return { ...known, ...(known.seq !== undefined && { lag: Math.max(0, this.head - known.seq) }), ...unheard };
     });
     const view = this.#reached((known) => known.view);
     const votes = replicas.filter((replica) => replica.votes === true).length;
-    const primary =
-      replicas.find((replica) => replica.view === view && replica.primary !== undefined)?.primary ?? view % n;
+    const primaries = replicas.flatMap((replica) => (replica.view === view ? (replica.primary ?? []) : []));
+    const primary = primaries.find((one) => primaries.filter((other) => other === one).length >= weak) ?? view % n;
     const rejected = Object.entries(this.#connection.client.status().rejected);
     return {
       name,
@@ -191,6 +187,10 @@ export class ClusterWatch {
       summary: summaryOf(replicas, strong),
       replicas,
       agreement: agreementOf(answering, this.#options.hashOf),
+      notices: confirmedNotices(
+        answering.map(({ notices = [] }) => notices),
+        f,
+      ),
       distrust: rejected.flatMap(([replica, codes]) =>
         Object.entries(codes).flatMap(([code, count]) =>
           verdict({ code: code as RejectionCode, detail: "" }) === "misbehaviour"
@@ -226,7 +226,7 @@ export class ClusterWatch {
   async #look(replica: number, turn: number): Promise<Known> {
     const former = this.#known.get(replica);
     try {
-      const { engine, head, transfer, halted, uptimeMs, voters, peers } = STATUS.parse(
+      const { engine, head, transfer, halted, uptimeMs, voters, peers, notices } = STATUS.parse(
         await this.#ask(replica, "status"),
       );
       const fetching =
@@ -242,6 +242,7 @@ export class ClusterWatch {
         replica,
         answers: true,
         misses,
+        notices,
         heads: withHead(former?.heads ?? [], head),
         view: engine.view,
         primary: engine.primary,
@@ -267,7 +268,7 @@ export class ClusterWatch {
   async #trace(replica: number, traced: boolean | undefined): Promise<boolean> {
     if (traced !== undefined && !(traced && this.#options.watched())) return traced;
     try {
-      for (let more = true; more; ) {
+      for (let more = true, calls = 0; more && calls < TRACE_CALLS_MAX; calls++) {
         const taken = this.#arrows.take(
           replica,
           await this.#ask(replica, "trace", { after: this.#arrows.after(replica) }),
@@ -288,8 +289,11 @@ export class ClusterWatch {
       if (isUnknownCall(error)) return [];
       throw error;
     });
-    for (const name of NAMES.parse(names))
-      this.#evidence.set(name, (this.#evidence.get(name) ?? new Set()).add(replica));
+    const held = new Set(NAMES.parse(names));
+    // Only the latest list of each replica is kept, so that invented names cannot pile up.
+    for (const [name, holders] of this.#evidence)
+      if (!held.has(name) && holders.delete(replica) && holders.size === 0) this.#evidence.delete(name);
+    for (const name of held) this.#evidence.set(name, (this.#evidence.get(name) ?? new Set()).add(replica));
     const { rejections } = WHY.parse(await this.#ask(replica, "why"));
     return rejections
       .flatMap(({ verdict, ...rejection }) => (verdict === "misbehaviour" ? [rejection] : []))

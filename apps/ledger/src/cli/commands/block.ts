@@ -1,5 +1,13 @@
 /** `block show` prints one block with its operations and their results. */
-import { codecOf, fetchBlock, fetchHead, type Block, type Operation } from "narses";
+import {
+  fetchAgreedBlock,
+  fetchBlock,
+  fetchHead,
+  NarsesError,
+  verifyBlockBytes,
+  type Block,
+  type Operation,
+} from "narses";
 import {
   addClusterOptions,
   examples,
@@ -66,14 +74,26 @@ const signersOf = (block: Block): readonly number[] =>
     (a, b) => a - b,
   );
 
-/**
- * Picks the replica to ask. Any connected one will do, because a block's validity comes from `verify`, not from its
- * sender.
- */
-function replicaFor(connection: Connection, wanted: number | undefined): number {
-  const replica = wanted ?? connection.client.status().connected[0];
-  if (replica === undefined) throw usage("no replica is connected", "from-replica");
-  return replica;
+interface Found {
+  readonly bytes: Uint8Array;
+  readonly hash: string;
+  readonly replica: number;
+  /** Whether f + 1 replicas agree on the block. */
+  readonly confirmed: boolean;
+}
+
+/** Fetches a block from a replica that the user has chosen, which may be the only one that still has it. */
+async function blockOfReplica(connection: Connection, replica: number, wanted: number | "latest"): Promise<Found> {
+  const { client, epochs } = connection;
+  const seq = wanted === "latest" ? (await fetchHead(client, replica)).seq : wanted;
+  const agreed = await fetchAgreedBlock(connection, seq).catch(() => undefined);
+  const { codec } = epochs.at(seq);
+  const { bytes } = await fetchBlock(client, replica, seq, codec);
+  const { header, hash } = verifyBlockBytes(bytes, codec.decodeBlock(bytes).header.parent, epochs.file);
+  if (header.seq === seq && hash === (agreed?.hash ?? hash))
+    return { bytes, hash, replica, confirmed: agreed !== undefined };
+  const message = `replica ${replica} sent another block ${seq} than the cluster has; ask without --from-replica`;
+  throw new NarsesError("RECEIPT_INVALID", message, { check: "contradiction", replica, seq });
 }
 
 async function show(
@@ -88,12 +108,14 @@ async function show(
     flags,
     { anonymous: true, replicasNeeded: 1, signal: context.signal, note: context.output.note },
     async (connection) => {
-      const { client, cluster } = connection;
-      const replica = replicaFor(connection, flags.fromReplica);
-      const seq = which === "latest" ? (await fetchHead(client, replica)).seq : Number(which);
-      const codec = codecOf(cluster);
-      const { bytes, hash } = await fetchBlock(client, replica, seq, codec);
-      const block = codec.decodeBlock(bytes);
+      const wanted = which === "latest" ? which : Number(which);
+      const onInvalid = (liar: number, problem: string): void =>
+        context.output.note(`warning: replica ${liar} sent an invalid block: ${problem}`);
+      const { bytes, hash, replica, confirmed } =
+        flags.fromReplica === undefined
+          ? { ...(await fetchAgreedBlock(connection, wanted, onInvalid)), confirmed: true }
+          : await blockOfReplica(connection, flags.fromReplica, wanted);
+      const block = connection.epochs.in(bytes).codec.decodeBlock(bytes);
       const { header, certificate } = block;
       const operations = operationsOf(block);
       const rows: (readonly [string, string])[] = [
@@ -115,7 +137,9 @@ async function show(
           "committed by",
           certificate === undefined ? "–" : `replicas ${signersOf(block).join(", ")} in view ${certificate.view}`,
         ],
-        ["source", `replica ${replica}, taken on trust; \`verify chain\` checks the signatures`],
+        confirmed
+          ? ["source", `replica ${replica}, confirmed by f + 1 replicas`]
+          : ["NOT CONFIRMED", `too few replicas have this block, so it is only the word of replica ${replica}`],
       ];
       const shown = operations
         .slice(0, flags.limit)
@@ -132,6 +156,7 @@ async function show(
         operations: operations.slice(0, flags.limit),
         operationCount: operations.length,
         fromReplica: replica,
+        confirmed,
       };
       context.output.result(value, [fields(rows), ...(shown.length > 0 ? ["", ...shown, ...more] : [])].join("\n"));
     },
@@ -143,7 +168,11 @@ export function addBlock(block: Command, runner: Runner): void {
   const command = block
     .command("show [SEQ]")
     .description("show the header, commit certificate and operations of a block (default: the latest)")
-    .option("--from-replica <N>", "replica to ask (default: any)", integerOption(0, 255))
+    .option(
+      "--from-replica <N>",
+      "show the block of this replica, even if too few others have it",
+      integerOption(0, 255),
+    )
     .option("--limit <N>", "show at most this many operations", integerOption(0, 100_000), 20);
   runner.run(
     examples(addClusterOptions(command, { signs: true }), [
