@@ -29,6 +29,7 @@ export const KINDS: readonly Kind[] = [
     short: "test/docs/runbooks",
     title: "the commands of the first runbooks do what their pages say",
   },
+  { name: "a lying party", files: /^test\/liar\//, short: "test/liar/readers" },
   { name: "browser", files: /^test\/browser\//, short: "test/browser/explorer" },
   { name: "benchmarks", files: /^bench\/|\/bench-load\./, short: "packages/cli/test/bench-load" },
   {

@@ -1,0 +1,64 @@
+/** Runs the ledger's commands, its routes and the explorer's checks against a founder that lies. */
+import { hasher } from "@narses/crypto";
+import { createLedger } from "@narses/ledger";
+import type { Application } from "narses";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { proveBlock, provenOutcome, proveResults, toBase64, toBytes } from "../../apps/ledger/explorer/proofs.ts";
+import { runCommandLine } from "../../apps/ledger/src/cli/program.ts";
+import { contentsOf } from "../../apps/ledger/src/gateway/contents.ts";
+import { History } from "../../apps/ledger/src/gateway/history.ts";
+import { LIES, TRUE } from "./forgeries.ts";
+import { GrownCluster, PARAMETERS } from "./grown-cluster.ts";
+import { ledger, LEDGER_READERS } from "./ledger-readers.ts";
+import { get, type Scene } from "./readers.ts";
+
+const app = createLedger(hasher) as Application;
+const payment = (left: string) => ({
+  type: "transfer",
+  from: "alice",
+  to: "bob",
+  asset: "EUR",
+  amount: (100 - Number(left)).toFixed(2),
+  idempotencyKey: "first",
+});
+
+const site = new GrownCluster();
+let scene: Scene;
+beforeAll(async () => {
+  const settings = Object.entries(PARAMETERS).map(([name, value]) => `--set ${name}=${value}`);
+  await ledger(site, `init @old --replicas 1 --base-port ${await site.port()} --asset EUR:2 ${settings.join(" ")}`);
+  await site.grow(app, async (client, amount) => {
+    await client.submit({ type: "account.create", id: "alice", opening: [{ asset: "EUR", amount: "100.00" }] });
+    await client.submit({ type: "account.create", id: "bob" });
+    await client.submit(payment(amount));
+    await client.query({ type: "summary" });
+  });
+  scene = { site, app, url: await site.serve(runCommandLine) };
+});
+afterAll(() => site.close());
+
+describe.each(Object.entries(LEDGER_READERS))("%s", (_name, [calls, check]) => {
+  test.each(LIES)("is not deceived by %s", (lie) => site.deceive(lie, calls.split(" "), () => check(scene)));
+});
+
+test("a statement shows a payment once, although the primary has ordered its bundle twice", async () => {
+  const history = new History();
+  for await (const block of site.client.blocks({ from: 3, to: 3 }))
+    for (const seq of [3, 4]) history.add(contentsOf({ ...block, seq }, (request) => history.isFirst(request)));
+  expect(history.movements({ limit: 9 }).movements).toMatchObject([{ seq: 3, balance: TRUE }]);
+});
+
+test("the explorer refuses a gateway's forged block and forged outcome", async () => {
+  const { file, first } = site.client.epochs;
+  const { block, receipt } = (await get(`${scene.url}/api/v1/blocks/3`)) as { block: string; receipt: string };
+  const forgedBlock = site.forger.block(toBytes(block));
+  const forgedReceipt = toBase64(site.forger.receipt(toBytes(receipt), first));
+  const isShown = (bytes: Uint8Array, seq: number, proof?: string) =>
+    proveResults(proveBlock(bytes, file, undefined), file, { seq, receipt: proof }).value !== undefined;
+  expect([3, 2].map((seq) => isShown(toBytes(block), seq, receipt))).toEqual([true, false]);
+  expect([receipt, forgedReceipt, undefined].filter((proof) => isShown(forgedBlock, 3, proof))).toEqual([]);
+
+  expect(provenOutcome({ status: "refused", receipt }, file, payment(TRUE))).toMatchObject({ status: "ok" });
+  for (const proof of [{ receipt: forgedReceipt }, {}])
+    expect(() => provenOutcome({ status: "ok", ...proof }, file, payment(TRUE))).toThrow(/does not verify/);
+});
