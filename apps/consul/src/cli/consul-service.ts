@@ -5,6 +5,7 @@ import type { StateMachine } from "narses";
 import { integerOption } from "narses/cli";
 import { NOT_READY_ANSWER } from "../http/server.ts";
 import { createConsulApp, DATACENTER_DEFAULT, type ConsulGenesis } from "../state-machine/app.ts";
+import { TERMS } from "../state-machine/grants.ts";
 import { QUOTA_BYTES_DEFAULT } from "../state-machine/work.ts";
 import { addServeOptions, datacenterOption, type ServeFlags } from "./options.ts";
 import { serve } from "./serve.ts";
@@ -25,6 +26,7 @@ export const CONSUL: Service<GenesisFlags, ServeFlags> = {
   protocols: ["http/1.1"],
   notReadyAnswer: NOT_READY_ANSWER,
   loadApp: () => Promise.resolve(createConsulApp as () => StateMachine),
+  terms: TERMS,
   addGenesisOptions: (command) => {
     const quota = "size of the data at which writes are refused (default: 2 GiB)";
     command

@@ -12,6 +12,7 @@ import { ConsulError, refusalIn, translate } from "../protocol/errors.ts";
 import { Datacenter, type ConsulMirror } from "../service/datacenter.ts";
 import { Datacenters } from "../service/datacenters.ts";
 import type { ConsulApp } from "../state-machine/app.ts";
+import { nodeOf } from "../state-machine/catalog-records.ts";
 import { DNS_ADDRESS_DEFAULT, type ServeFlags } from "./options.ts";
 
 type Flags = Partial<ServeFlags>;
@@ -30,9 +31,9 @@ async function startAgent(
     if (error instanceof ConsulError)
       throw new NarsesError("CONFIG_INVALID", `--services: ${error.message}`, { field: "services" });
     if (refusalIn(error) !== "FORBIDDEN") throw error;
-    throw new NarsesError("CONFIG_INVALID", `pass another name to --node. ${translate(error)?.message}`, {
-      field: "node",
-    });
+    const isTaken = datacenter.read(({ store }) => nodeOf(store, nodeName)) !== undefined;
+    const advice = isTaken ? "pass another name to --node. " : "";
+    throw new NarsesError("CONFIG_INVALID", `${advice}${translate(error)?.message}`, { field: "node" });
   }
 }
 

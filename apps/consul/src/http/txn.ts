@@ -79,6 +79,8 @@ function sentenceOf(failure: StepFailure, { verb, key: plainKey, index, session 
         : `failed to unlock ${key}, lock isn't held, or is held by another session`;
     case "delayed":
       return `failed to lock ${key} due to lock delay`;
+    case "denied":
+      return "Permission denied";
     case "no-session":
       return session === "" ? "missing session" : `invalid session ${JSON.stringify(session)}`;
     case "other-index":

@@ -1,15 +1,29 @@
 /** The replicated state machine of the Consul service. It writes, and gateways read from their mirrors. */
-import { budgetOf, counterAfterRestore, expireLeases } from "@narses/coordination/machine";
-import { defineStateMachine, type Application, type AppStore } from "narses";
+import {
+  budgetOf,
+  counterAfterRestore,
+  defineServiceMachine,
+  expireLeases,
+  type Signer,
+} from "@narses/coordination/machine";
+import type { Application, AppStore } from "narses";
 import { allow, deregister, register, report } from "./catalog.ts";
 import { continueSweeps } from "./entries.ts";
+import { TERMS } from "./grants.ts";
 import { heartbeat, join, markDead } from "./heartbeats.ts";
 import { purposes, type Purpose } from "./leases.ts";
 import { operationSchema, type Context, type Operation, type Outcome } from "./operations.ts";
 import { deleteQuery, putQuery } from "./queries.ts";
-import { continueCleanUp, createSession, endLockDelay, endSession, renewSessions } from "./sessions.ts";
+import {
+  continueCleanUp,
+  createSession,
+  endLockDelay,
+  endSession,
+  isForeignSession,
+  renewSessions,
+} from "./sessions.ts";
 import { transact, write, type Collector } from "./steps.ts";
-import { metaOf, QUOTA_BYTES_DEFAULT, saveMeta, type Meta, type Work } from "./work.ts";
+import { denial, metaOf, QUOTA_BYTES_DEFAULT, saveMeta, type Meta, type Work } from "./work.ts";
 
 export const DATACENTER_DEFAULT = "dc1";
 
@@ -72,6 +86,7 @@ function dispatch(operation: Operation, work: Work, listener: Listener | undefin
       createSession(work, operation);
       break;
     case "destroy-session":
+      if (isForeignSession(work, operation.id)) throw denial("the session belongs to another party");
       endSession(work, operation.id);
       break;
     case "join":
@@ -113,20 +128,40 @@ function dispatch(operation: Operation, work: Work, listener: Listener | undefin
 
 export function createConsulApp(): ConsulApp {
   let listener: Listener | undefined;
-  const app = defineStateMachine({
+  const app = defineServiceMachine({
     operation: operationSchema,
+    terms: TERMS,
+    senders: {
+      write: "party",
+      txn: "party",
+      "create-session": "party",
+      "destroy-session": "party",
+      renew: "party",
+      join: "party",
+      heartbeat: "party",
+      register: "party",
+      report: "party",
+      deregister: "party",
+      "put-query": { right: "queries" },
+      "delete-query": { right: "queries" },
+      allow: "nobody",
+      "lease-tick": "nobody",
+      "clean-up": "nobody",
+      sweep: "nobody",
+    },
+    deny: denial,
     genesis,
-    apply(operation: Operation, context: Context): Outcome {
+    apply(operation: Operation, context: Context, signer: Signer): Outcome {
       const { store } = context;
       const meta = metaOf(store);
-      const work: Work = { context, store, meta, index: meta.index + 1, topics: [] };
+      const work: Work = { context, signer, store, meta, index: meta.index + 1, topics: [] };
       const outcome = dispatch(operation, work, listener);
       saveMeta(store, meta);
       listener?.onChange(work.topics);
       return outcome;
     },
-    /** Every question gets the counters. */
-    query: (_question: unknown, { store }) => metaOf(store),
+    metaOf,
+    setQuota: (store, quotaBytes) => saveMeta(store, { ...metaOf(store), quotaBytes }),
   });
   return {
     ...app,

@@ -17,6 +17,8 @@ export interface Registered<Spec> extends Indexes {
 export interface NodeRecord extends Registered<NodeSpec> {
   /** The public key, in hex, that registered the node. */
   readonly owner: string;
+  /** The party of that key, if there were grants. The party keeps the node when it replaces the key. */
+  readonly party?: string;
   /** The lease of the last gateway that was the node's agent, which may have ended. */
   readonly lease: string | null;
   /** The ids of the checks of the node itself. */
@@ -40,6 +42,8 @@ export const services: Table<ServiceRecord> = defineTable(SERVICES);
 export const checks: Table<CheckRecord> = defineTable(CHECKS);
 
 export const nodeOf = (store: AppReader, name: string): NodeRecord | undefined => nodes.get(store, partOf(name));
+
+export const ownerOfNode = (node: NodeRecord | undefined): string | undefined => node?.party ?? node?.owner;
 
 export const serviceOf = (store: AppReader, node: string, id: string): ServiceRecord | undefined =>
   services.get(store, pathOf(node, id));

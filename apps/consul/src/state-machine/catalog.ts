@@ -1,5 +1,6 @@
-/** Changes the catalog. Only the key that registered a node, or a manager, may change what is on that node. */
+/** Changes the catalog. `nodeToChange` decides who may change what is on a node. */
 import { isDeepStrictEqual } from "node:util";
+import { getLease } from "@narses/coordination/machine";
 import { toHex } from "narses";
 import {
   checkOf,
@@ -9,6 +10,7 @@ import {
   instanceKey,
   nodeOf,
   nodes,
+  ownerOfNode,
   serviceOf,
   services,
   servicesOn,
@@ -28,19 +30,33 @@ import {
 } from "./operations.ts";
 import { endSessionsOf } from "./sessions.ts";
 import { retire, TOPIC, touch } from "./topics.ts";
-import { checkQuota, indexesAfter, refusal, save, type Work } from "./work.ts";
+import { checkQuota, denial, indexesAfter, refusal, save, type Work } from "./work.ts";
 
 /** The most services and checks of one node together. A further one gets status 400. */
 export const NODE_ITEMS_MAX = 1_024;
 
-/** Returns the node if it exists. */
-export function nodeToChange({ store, meta, context }: Work, name: string): NodeRecord | undefined {
+/** Returns the node if it exists. Its party may change it, or without grants, its key and the managers. */
+export function nodeToChange({ store, meta, context, signer }: Work, name: string): NodeRecord | undefined {
   const node = nodeOf(store, name);
+  if (node === undefined) return undefined;
+  if (!signer.owns(ownerOfNode(node))) throw denial(`node "${name}" belongs to another party`);
   const sender = toHex(context.publicKey);
-  if (node === undefined || node.owner === sender || meta.managers.includes(sender)) return node;
+  if (node.owner === sender) return node;
+  if (signer.isBound) {
+    // Two gateways of one party with the same name would remove each other's services.
+    if (node.lease === null || getLease(store, node.lease) === undefined) return node;
+    throw denial(`node "${name}" belongs to another gateway; stop that one, and wait until its serfHealth fails`);
+  }
+  if (meta.managers.includes(sender)) return node;
   const advice = `to let this one change all nodes, run: narses-consul allow ${sender} --dir DIR`;
-  throw refusal("FORBIDDEN", `Permission denied: node "${name}" belongs to another gateway; ${advice}`);
+  throw denial(`node "${name}" belongs to another gateway; ${advice}`);
 }
+
+/** Returns the fields that make a node the sender's. */
+export const claimOf = ({ context, signer: { party } }: Work): Pick<NodeRecord, "owner" | "party"> => ({
+  owner: toHex(context.publicKey),
+  ...(party !== undefined && { party }),
+});
 
 /** Changes the fields of an existing node that clients do not see. */
 export function amendNode(work: Work, name: string, amend: (node: NodeRecord) => Partial<NodeRecord>): void {
@@ -63,7 +79,7 @@ function touchServicesOn(work: Work, node: string): void {
 
 export function putNode(work: Work, spec: NodeSpec, old: NodeRecord | undefined): void {
   if (isDeepStrictEqual(old?.spec, spec)) return;
-  const hidden = old ?? { owner: toHex(work.context.publicKey), lease: null, checks: [], items: 0 };
+  const hidden = old ?? { ...claimOf(work), lease: null, checks: [], items: 0 };
   save(work, nodes, partOf(spec.name), { ...hidden, spec, ...indexesAfter(work, old) });
   touch(work, TOPIC.nodes, TOPIC.services, TOPIC.checks, TOPIC.node(spec.name));
   touchServicesOn(work, spec.name);

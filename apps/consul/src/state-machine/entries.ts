@@ -66,9 +66,12 @@ export const entryOf = (view: View, key: string): Entry | undefined => entryName
 export const valueOf = ({ store }: View, { key, value }: Entry): Uint8Array =>
   typeof value === "number" ? getBytes(store, nameOfKey(key), value) : value;
 
+export const storedNamesUnder = ({ store }: View, prefix: string): Iterable<string> =>
+  namesIn(store, KEYS, namesUnder(prefix));
+
 /** Long keys that begin alike are not in order. */
 export function* entriesUnder(view: View, prefix: string): Generator<Entry, void, undefined> {
-  for (const name of namesIn(view.store, KEYS, namesUnder(prefix))) {
+  for (const name of storedNamesUnder(view, prefix)) {
     const entry = entryNamed(view, name);
     if (entry?.key.startsWith(prefix)) yield entry;
   }

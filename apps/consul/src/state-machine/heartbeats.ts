@@ -1,8 +1,7 @@
 /** Decides which gateways live. Each renews a lease, and the check serfHealth of its node fails when that lease ends. */
 import { renewLeases } from "@narses/coordination/machine";
-import { toHex } from "narses";
-import { HEARTBEAT_CHECK } from "./catalog-records.ts";
-import { amendNode, nodeToChange, putCheck, putNode } from "./catalog.ts";
+import { checkOf, HEARTBEAT_CHECK } from "./catalog-records.ts";
+import { amendNode, claimOf, nodeToChange, putCheck, putNode } from "./catalog.ts";
 import { endLease, newLeaseId, startLease } from "./leases.ts";
 import type { CheckSpec, OperationOf } from "./operations.ts";
 import type { Work } from "./work.ts";
@@ -27,7 +26,7 @@ export function join(work: Work, { node, sentAt }: OperationOf<"join">): void {
   putNode(work, node, old);
   const lease = newLeaseId(work);
   startLease(work, lease, { kind: "node", subject: node.name }, HEARTBEAT_TTL_MS, sentAt);
-  amendNode(work, node.name, () => ({ lease, owner: toHex(work.context.publicKey) }));
+  amendNode(work, node.name, () => ({ lease, ...claimOf(work) }));
   putCheck(work, node.name, ALIVE);
 }
 
@@ -39,5 +38,13 @@ export function heartbeat(work: Work, { node, sentAt }: OperationOf<"heartbeat">
 
 export function markDead(work: Work, node: string, lease: string): void {
   endLease(work, lease);
-  putCheck(work, node, { ...ALIVE, status: "critical", output: "Agent not live or unreachable" });
+  // Listing the check anew can exceed a limit. That refusal would end the timer, and no party's session would expire.
+  const listed = work.context.version === 1 ? ALIVE : checkOf(work.store, node, HEARTBEAT_CHECK)?.spec;
+  if (listed === undefined) return;
+  putCheck(work, node, {
+    ...ALIVE,
+    serviceId: listed.serviceId,
+    status: "critical",
+    output: "Agent not live or unreachable",
+  });
 }

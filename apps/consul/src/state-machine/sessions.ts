@@ -15,13 +15,13 @@ import {
   type Spend,
 } from "@narses/coordination/machine";
 import { defineTable, type AppReader, type Table } from "narses";
-import { checkOf, nodeOf } from "./catalog-records.ts";
+import { checkOf, nodeOf, ownerOfNode } from "./catalog-records.ts";
 import { deleteEntry, entryNamed, nameOfKey, putEntry, valueOf } from "./entries.ts";
 import { endLease, newLeaseId, startLease } from "./leases.ts";
 import { partOf, pathOf } from "./names.ts";
 import type { Operation, OperationOf, SessionSpec } from "./operations.ts";
 import { TOPIC, touch } from "./topics.ts";
-import { checkQuota, refusal, save, type Work } from "./work.ts";
+import { checkQuota, denial, refusal, save, type Work } from "./work.ts";
 
 /** A session lives for this many times its TTL, as in Consul. Patroni relies on it. */
 const TTL_FACTOR = 2;
@@ -40,6 +40,15 @@ export interface Session {
 export const sessions: Table<Session> = defineTable("session/");
 
 export const sessionOf = (store: AppReader, id: string): Session | undefined => sessions.get(store, partOf(id));
+
+/** A session belongs to the party of its node, which can end it through the node's checks anyway. */
+export function ownerOfSession(store: AppReader, id: string): string | undefined {
+  const session = sessionOf(store, id);
+  return session === undefined ? undefined : ownerOfNode(nodeOf(store, session.spec.node));
+}
+
+export const isForeignSession = ({ store, signer }: Work, id: string): boolean =>
+  signer.isBound && sessionOf(store, id) !== undefined && !signer.owns(ownerOfSession(store, id));
 
 type Job =
   /** Frees the keys of an ended session. `delay` is the lease of their lock delay. */
@@ -63,7 +72,9 @@ export function createSession(work: Work, { session: spec, sentAt }: OperationOf
   const { store } = work;
   checkQuota(work);
   if (sessionOf(store, spec.id) !== undefined) throw refusal("FAILED", "a session has this id already");
-  if (nodeOf(store, spec.node) === undefined) throw refusal("FAILED", "Missing node registration");
+  const node = nodeOf(store, spec.node);
+  if (node === undefined) throw refusal("FAILED", "Missing node registration");
+  if (!work.signer.owns(ownerOfNode(node))) throw denial(`node "${spec.node}" belongs to another party`);
   for (const id of checksOf(spec)) {
     const status = checkOf(store, spec.node, id)?.spec.status;
     if (status === undefined) throw refusal("FAILED", `Missing check '${id}' registration`);
@@ -77,11 +88,13 @@ export function createSession(work: Work, { session: spec, sentAt }: OperationOf
   touch(work, TOPIC.sessions);
 }
 
-/** Returns for each session whether it exists. */
-export function renewSessions({ store, context }: Work, operation: OperationOf<"renew">): boolean[] {
-  const leases = operation.sessions.map((id) => sessionOf(store, id)?.lease);
+/** Returns for each session whether the signer's party has it. */
+export function renewSessions(work: Work, operation: OperationOf<"renew">): boolean[] {
+  const leases = operation.sessions.map((id) =>
+    isForeignSession(work, id) ? undefined : sessionOf(work.store, id)?.lease,
+  );
   const known = leases.filter((lease) => lease !== undefined);
-  renewLeases(context, known, operation.sentAt);
+  renewLeases(work.context, known, operation.sentAt);
   return leases.map((lease) => lease !== undefined);
 }
 

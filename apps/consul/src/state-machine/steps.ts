@@ -1,13 +1,14 @@
 /** The verbs on keys. A request of its own has one step, and a transaction has several. */
 import { AppRejection } from "narses";
 import { deleteEntry, deleteTree, entriesUnder, entryOf, putEntry, valueOf, type Entry } from "./entries.ts";
+import { isGranted } from "./grants.ts";
 import type { Step } from "./operations.ts";
 import { isLockDelayed, sessionOf } from "./sessions.ts";
-import { checkQuota, refusal, type View, type Work } from "./work.ts";
+import { checkQuota, denial, refusal, type View, type Work } from "./work.ts";
 
 /** Why a step failed. The gateway makes Consul's sentence from it, because that repeats the whole key. */
 export type Failure =
-  | { readonly reason: "missing" | "exists" | "stale" | "held" | "not-held" | "delayed" | "no-session" }
+  | { readonly reason: "missing" | "exists" | "stale" | "held" | "not-held" | "delayed" | "no-session" | "denied" }
   | { readonly reason: "other-index"; readonly index: number }
   | { readonly reason: "other-session"; readonly session: string };
 
@@ -41,6 +42,7 @@ function check({ verb, index, session }: Step, entry: Entry | undefined): Failur
 function execute(work: Work, step: Step): Failure | undefined {
   const { verb, key, value, flags, index, session } = step;
   const old = entryOf(work, key);
+  if (!isGranted(work, step, old)) return { reason: "denied" };
   switch (verb) {
     case "set":
     case "cas":
@@ -72,6 +74,8 @@ function execute(work: Work, step: Step): Failure | undefined {
 /** Returns whether the step took effect. */
 export function write(work: Work, step: Step): boolean {
   const failure = execute(work, step);
+  if (failure?.reason === "denied")
+    throw denial("this party has no grant for the key, or the session or lock is another party's; see `grants show`");
   if (failure?.reason === "no-session") throw refusal("FAILED", `invalid session ${JSON.stringify(step.session)}`);
   return failure === undefined;
 }

@@ -1,4 +1,5 @@
 /** What one operation works on: the store, the counters, and the list of what it has changed. */
+import type { Signer } from "@narses/coordination/machine";
 import { AppRejection, type AppReader, type AppStore, type OrderedReader, type OrderedStore, type Table } from "narses";
 import type { Context } from "./operations.ts";
 
@@ -20,7 +21,7 @@ export interface Sweep {
 export interface Meta {
   readonly datacenter: string;
   readonly quotaBytes: number;
-  /** The public keys, in hex, that may change the registrations of every node. */
+  /** The public keys, in hex, that may change the registrations of every node, unless there are grants. */
   managers: readonly string[];
   /** The index of the last change. */
   index: number;
@@ -49,6 +50,7 @@ export interface View {
 export interface Work extends View {
   readonly store: OrderedStore;
   readonly context: Context;
+  readonly signer: Signer;
   /** The index that all changes of this operation get. */
   readonly index: number;
   /** The topics whose waiting queries a gateway must look at. They are neither hashed nor stored. */
@@ -59,6 +61,8 @@ export interface Work extends View {
 export type RefusalCode = "INVALID" | "FORBIDDEN" | "BUSY" | "FAILED";
 
 export const refusal = (code: RefusalCode, message: string): AppRejection => new AppRejection(code, message);
+
+export const denial = (reason: string): AppRejection => refusal("FORBIDDEN", `Permission denied: ${reason}`);
 
 export function checkQuota({ meta }: Work): void {
   if (meta.bytes < meta.quotaBytes) return;

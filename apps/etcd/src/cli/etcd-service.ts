@@ -4,6 +4,7 @@ import { formatAddress, type GatewayParts, type Listener, type Service } from "@
 import type { StateMachine } from "narses";
 import { integerOption } from "narses/cli";
 import type { EtcdMirror } from "../service/index.ts";
+import { TERMS } from "../state-machine/grants.ts";
 import { etcdApp, QUOTA_BYTES_DEFAULT, type EtcdGenesis } from "../state-machine/index.ts";
 import { durationOption, urlsOption } from "./options.ts";
 
@@ -53,6 +54,7 @@ export const ETCD: Service<GenesisFlags, ServeFlags> = {
   // A client that can speak both, such as curl, wants JSON. gRPC clients offer only HTTP/2.
   protocols: ["http/1.1", "h2"],
   loadApp: () => Promise.resolve(() => etcdApp as StateMachine),
+  terms: TERMS,
   addGenesisOptions: (command) => {
     const text = "size of the data at which writes are refused (default: 2 GiB)";
     command.option("--quota-backend-bytes <BYTES>", text, integerOption(1, Number.MAX_SAFE_INTEGER));

@@ -1,9 +1,10 @@
 /** The replicated state machine of the etcd service. It writes, and gateways read from their mirrors. */
-import { renewLeases } from "@narses/coordination/machine";
-import { defineStateMachine, type Application } from "narses";
+import { defineServiceMachine, renewLeases, type Signer } from "@narses/coordination/machine";
+import type { Application } from "narses";
 import { changeAuth } from "./auth.ts";
 import { compact, sweep } from "./compaction.ts";
 import { continueDeletion } from "./deletion.ts";
+import { TERMS } from "./grants.ts";
 import { expire, grant, revoke } from "./leases.ts";
 import { emptyMeta, metaOf, QUOTA_BYTES_DEFAULT, saveMeta, type Meta } from "./meta.ts";
 import { adopt, importPart } from "./moving-in.ts";
@@ -23,21 +24,21 @@ const WAITS_FOR_DELETION: ReadonlySet<Operation["type"]> = new Set(["write", "gr
 const WAITS_FOR_IMPORT: ReadonlySet<Operation["type"]> = new Set([...WAITS_FOR_DELETION, "compact"]);
 
 /** Returns undefined if the store's revision is the whole outcome. */
-function dispatch(operation: Operation, context: Context, meta: Meta): Outcome | undefined {
+function dispatch(operation: Operation, context: Context, meta: Meta, signer: Signer): Outcome | undefined {
   switch (operation.type) {
     case "write":
-      return write(context, meta, operation);
+      return write(context, meta, operation, signer);
     case "grant":
-      return grant(context, meta, operation);
+      return grant(context, meta, operation, signer);
     case "revoke":
-      return revoke(context, meta, operation);
+      return revoke(context, meta, operation, signer);
     case "renew":
-      return { revision: meta.revision, lifetimes: renewLeases(context, operation.ids, operation.sentAt) };
+      return { revision: meta.revision, lifetimes: renewLeases(context, operation.ids, operation.sentAt, signer) };
     case "import-begin":
     case "import-leases":
     case "import-keys":
     case "import-end":
-      return importPart(context, meta, operation);
+      return importPart(context, meta, operation, signer.owner);
     case "compact":
       checkRoot(context.store, operation.caller);
       compact(context, meta, operation.revision);
@@ -65,19 +66,41 @@ function dispatch(operation: Operation, context: Context, meta: Meta): Outcome |
   return undefined;
 }
 
-export const etcdApp: Application<Operation, Outcome, unknown, Meta> = defineStateMachine({
+export const etcdApp: Application<Operation, Outcome, unknown, Meta> = defineServiceMachine({
   operation: operationSchema,
+  terms: TERMS,
+  senders: {
+    write: "party",
+    grant: "party",
+    revoke: "party",
+    renew: "party",
+    auth: { right: "users" },
+    compact: { right: "compact" },
+    alarm: { right: "alarm" },
+    "import-begin": { right: "import" },
+    "import-leases": { right: "import" },
+    "import-keys": { right: "import" },
+    "import-end": { right: "import" },
+    "lease-tick": "nobody",
+    "continue-deletion": "nobody",
+    sweep: "nobody",
+  },
+  // Clients match on etcd's exact text, so it cannot give the reason.
+  deny: () => refusal("PERMISSION_DENIED"),
   genesis(data, store) {
     saveMeta(store, emptyMeta((data as EtcdGenesis | null | undefined)?.quotaBytes ?? QUOTA_BYTES_DEFAULT));
   },
-  apply(operation: Operation, context: Context): Outcome {
+  apply(operation: Operation, context: Context, signer: Signer): Outcome {
     const meta = metaOf(context.store);
     if (meta.importing !== null && WAITS_FOR_IMPORT.has(operation.type)) throw refusal("IMPORTING");
     if (meta.isDeleting && WAITS_FOR_DELETION.has(operation.type)) throw refusal("BUSY");
-    const outcome = dispatch(operation, context, meta);
+    const outcome = dispatch(operation, context, meta, signer);
     saveMeta(context.store, meta);
     return outcome ?? { revision: meta.revision };
   },
-  /** Every question gets the store's counters. */
-  query: (_question: unknown, { store }) => metaOf(store),
+  metaOf,
+  setQuota(store, quotaBytes) {
+    const meta = metaOf(store);
+    saveMeta(store, { ...meta, quotaBytes, hasNoSpace: meta.hasNoSpace && meta.bytes >= quotaBytes });
+  },
 });

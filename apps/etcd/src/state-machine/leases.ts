@@ -1,23 +1,30 @@
 /** Grants, revokes and expires leases. The keys of one lease are deleted in one revision. */
-import { expireLeases, getLease, grantLease } from "@narses/coordination/machine";
+import { expireLeases, getLease, grantLease, type Signer } from "@narses/coordination/machine";
 import { closeRevision, deletionBudget, endLease } from "./deletion.ts";
 import type { Meta } from "./meta.ts";
 import type { Context, OperationOf, Outcome } from "./operations.ts";
 import { checkLeaseKeys, rightsOf } from "./permissions.ts";
 import { refusal } from "./refusals.ts";
 
-export function grant(context: Context, meta: Meta, { caller, id, ttl, sentAt }: OperationOf<"grant">): Outcome {
+export function grant(
+  context: Context,
+  meta: Meta,
+  { caller, id, ttl, sentAt }: OperationOf<"grant">,
+  signer: Signer,
+): Outcome {
   rightsOf(context.store, caller);
   if (meta.hasNoSpace) return { revision: meta.revision, noSpace: true };
   if (getLease(context.store, id) !== undefined) throw refusal("LEASE_EXISTS");
-  grantLease(context, id, ttl * 1_000, sentAt);
+  grantLease(context, id, ttl * 1_000, sentAt, signer.owner);
   return { revision: meta.revision };
 }
 
-export function revoke(context: Context, meta: Meta, { caller, id }: OperationOf<"revoke">): Outcome {
+export function revoke(context: Context, meta: Meta, { caller, id }: OperationOf<"revoke">, signer: Signer): Outcome {
   const { store } = context;
   checkLeaseKeys(store, rightsOf(store, caller), id, "WRITE");
-  if (getLease(store, id) === undefined) throw refusal("LEASE_NOT_FOUND");
+  const lease = getLease(store, id);
+  if (lease === undefined) throw refusal("LEASE_NOT_FOUND");
+  if (!signer.owns(lease.owner)) throw refusal("PERMISSION_DENIED");
   return closeRevision(meta, endLease(context, meta, id));
 }
 

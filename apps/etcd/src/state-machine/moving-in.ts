@@ -37,13 +37,19 @@ function importKeys({ store }: Context, meta: Meta, { keys }: OperationOf<"impor
 type ImportOperation = OperationOf<"import-begin" | "import-leases" | "import-keys" | "import-end">;
 
 /** Executes one operation of an import. Repeating an operation changes nothing. */
-export function importPart(context: Context, meta: Meta, operation: ImportOperation): Outcome {
+export function importPart(
+  context: Context,
+  meta: Meta,
+  operation: ImportOperation,
+  owner: string | undefined,
+): Outcome {
   if (operation.type === "import-begin") begin(context, meta, operation.snapshot ?? "");
   else if (meta.importing === null) throw refusal("NOT_IMPORTING");
   if (operation.type === "import-keys") importKeys(context, meta, operation);
   if (operation.type === "import-leases") {
     for (const { id, ttl } of operation.leases)
-      if (getLease(context.store, toHex(id)) === undefined) grantLease(context, toHex(id), ttl * 1_000, context.time);
+      if (getLease(context.store, toHex(id)) === undefined)
+        grantLease(context, toHex(id), ttl * 1_000, context.time, owner);
   }
   if (operation.type === "import-end") {
     // The snapshot's last revision may have had deletions, which no watcher could get here. So it is compacted too.

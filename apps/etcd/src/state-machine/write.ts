@@ -1,9 +1,10 @@
 /** Executes a transaction that may write. A lone put or delete is a transaction of one step. */
-import { getLease, nameOf } from "@narses/coordination/machine";
+import { getLease, nameOf, type Signer } from "@narses/coordination/machine";
 import type { OrderedStore } from "narses";
 import { checkRevision } from "./compaction.ts";
 import { newestHeads, planOf } from "./comparisons.ts";
 import { closeRevision, deleteSpan } from "./deletion.ts";
+import { isGranted } from "./grants.ts";
 import type { Meta } from "./meta.ts";
 import type { Context, OperationOf, Outcome, PutStep, Step } from "./operations.ts";
 import { checkTxn, rightsOf } from "./permissions.ts";
@@ -34,13 +35,15 @@ function put(store: OrderedStore, meta: Meta, { key, value, lease }: PutStep, st
   putKey(store, meta, { key, value: value ?? valueIn(store, recordOf(store, old as Head)), head, old });
 }
 
-export function write(context: Context, meta: Meta, { caller, txn }: OperationOf<"write">): Outcome {
+export function write(context: Context, meta: Meta, { caller, txn }: OperationOf<"write">, signer: Signer): Outcome {
   const { store } = context;
   checkTxn(store, rightsOf(store, caller), txn);
   const { path, steps } = planOf(store, txn, newestHeads(store));
+  if (!steps.every((step) => isGranted(store, signer, step))) throw refusal("PERMISSION_DENIED");
   const added = steps.reduce((sum, step) => sum + checkStep(store, meta, step), 0);
   if (added > 0 && (meta.hasNoSpace || meta.bytes + added > meta.quotaBytes)) {
-    meta.hasNoSpace = true;
+    // The alarm stops every party, so one oversized transaction must not raise it.
+    if (signer.has("alarm")) meta.hasNoSpace = true;
     return { revision: meta.revision, noSpace: true };
   }
   let wrote = added > 0;

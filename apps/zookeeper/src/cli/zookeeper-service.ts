@@ -5,6 +5,7 @@ import type { StateMachine } from "narses";
 import { integerOption } from "narses/cli";
 import { openService, type ZooKeeperMirror } from "../service/index.ts";
 import { createZooKeeperApp, type ZooKeeperApp, type ZooKeeperGenesis } from "../state-machine/app.ts";
+import { TERMS } from "../state-machine/grants.ts";
 import { QUOTA_BYTES_DEFAULT } from "../state-machine/work.ts";
 
 /** ZooKeeper's default tick in milliseconds. */
@@ -40,6 +41,7 @@ export const ZOOKEEPER: Service<GenesisFlags, ServeFlags> = {
   port: 2181,
   protocols: [],
   loadApp: () => Promise.resolve(createZooKeeperApp as () => StateMachine),
+  terms: TERMS,
   addGenesisOptions: (command) => {
     const text = "size of the tree at which writes are refused (default: 2 GiB)";
     command.option("--quota-bytes <BYTES>", text, integerOption(1, Number.MAX_SAFE_INTEGER));

@@ -1,6 +1,7 @@
 /** The replicated state machine of the ZooKeeper service. */
-import { renewLeases } from "@narses/coordination/machine";
-import { AppRejection, defineStateMachine, type Application } from "narses";
+import { defineServiceMachine, renewLeases, type Signer } from "@narses/coordination/machine";
+import { AppRejection, type Application } from "narses";
+import { TERMS } from "./grants.ts";
 import { adopt, beginImport, importNode, plantTree } from "./moving-in.ts";
 import { operationSchema, type Context, type Operation, type OperationOf, type Outcome } from "./operations.ts";
 import { planReaping, reap } from "./reaper.ts";
@@ -26,11 +27,11 @@ export interface ZooKeeperApp extends Application<Operation, Outcome, unknown, M
   listen(listener: NoteListener): void;
 }
 
-function write(work: Work, operation: OperationOf<"write">): void {
-  const { session, generation } = operation;
-  checkAttachment(work, operation);
+function write(work: Work, operation: OperationOf<"write">, signer: Signer): void {
+  const { session, generation, identities } = operation;
+  checkAttachment(work, operation, signer);
   for (const own of operation.writes) {
-    const answer = execute(work, operation, own);
+    const answer = execute(work, { session, identities, signer }, own);
     work.notes.push({ type: "answer", session, generation, zxid: work.meta.zxid, answer });
   }
 }
@@ -41,17 +42,22 @@ function checkImporting({ meta }: Work, isExpected: boolean): void {
   throw new AppRejection("IMPORTING", "an import is in progress; finish it with narses-zookeeper import");
 }
 
-function dispatch(operation: Operation, context: Context, work: Work): Omit<Outcome, "zxid"> | undefined {
+function dispatch(
+  operation: Operation,
+  context: Context,
+  work: Work,
+  signer: Signer,
+): Omit<Outcome, "zxid"> | undefined {
   switch (operation.type) {
     case "open":
       checkImporting(work, false);
-      return { generation: open(context, work, operation) };
+      return { generation: open(context, work, operation, signer) };
     case "resume": {
-      const generation = resume(context, work, operation);
+      const generation = resume(context, work, operation, signer);
       return generation === undefined ? undefined : { generation };
     }
     case "renew":
-      return { lifetimes: renewLeases(context, operation.ids, operation.sentAt) };
+      return { lifetimes: renewLeases(context, operation.ids, operation.sentAt, signer) };
     case "import-nodes": {
       checkImporting(work, true);
       const errors = operation.nodes.map((node, index) => [index, importNode(work, node)] as const);
@@ -66,10 +72,10 @@ function dispatch(operation: Operation, context: Context, work: Work): Omit<Outc
       work.meta.zxid = Math.max(work.meta.zxid, operation.zxid) + 1;
       break;
     case "write":
-      write(work, operation);
+      write(work, operation, signer);
       break;
     case "close":
-      checkAttachment(work, operation);
+      checkAttachment(work, operation, signer);
       end(context, work, operation.session);
       break;
     case "adopt":
@@ -90,22 +96,37 @@ function dispatch(operation: Operation, context: Context, work: Work): Omit<Outc
 
 export function createZooKeeperApp(): ZooKeeperApp {
   let listener: NoteListener | undefined;
-  const app = defineStateMachine({
+  const app = defineServiceMachine({
     operation: operationSchema,
+    terms: TERMS,
+    senders: {
+      open: "party",
+      resume: "party",
+      renew: "party",
+      close: "party",
+      write: "party",
+      "import-begin": { right: "import" },
+      "import-nodes": { right: "import" },
+      "import-end": { right: "import" },
+      "lease-tick": "nobody",
+      "clean-up": "nobody",
+      reap: "nobody",
+    },
+    deny: (reason) => new AppRejection("NO_AUTH", reason),
     genesis: (data, store) =>
       plantTree(store, (data as ZooKeeperGenesis | null | undefined)?.quotaBytes ?? QUOTA_BYTES_DEFAULT),
-    apply(operation: Operation, context: Context): Outcome {
+    apply(operation: Operation, context: Context, signer: Signer): Outcome {
       const { store, time } = context;
       const work: Work = { store, meta: metaOf(store), notes: [], time };
-      const outcome = dispatch(operation, context, work);
+      const outcome = dispatch(operation, context, work, signer);
       planReaping(context, work);
       work.meta.operations++;
       saveMeta(store, work.meta);
       listener?.(work.meta.operations, work.notes);
       return { ...outcome, zxid: work.meta.zxid };
     },
-    /** Every question gets the tree's counters. */
-    query: (_question: unknown, { store }) => metaOf(store),
+    metaOf,
+    setQuota: (store, quotaBytes) => saveMeta(store, { ...metaOf(store), quotaBytes }),
   });
   return {
     ...app,

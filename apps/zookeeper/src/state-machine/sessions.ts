@@ -1,6 +1,7 @@
 /**
  * Sessions. Each is a lease, and its ephemeral nodes are attached to that lease. The state holds only the hash of a
- * session's password, which has 128 random bits. So a replica, which sees the state, cannot take a session over.
+ * session's password, which has 128 random bits. Gateways check it, so only grants keep another party's gateway
+ * from taking a session over.
  */
 import {
   attachedNames,
@@ -10,9 +11,11 @@ import {
   grantLease,
   removeLease,
   renewLeases,
+  type Signer,
   type Spend,
 } from "@narses/coordination/machine";
 import { AppRejection, defineTable, type Table } from "narses";
+import { ownsSession } from "./grants.ts";
 import { nodeNamed, removeNode, type TreeNode } from "./nodes.ts";
 import type { Attachment, Context, Operation, OperationOf } from "./operations.ts";
 import type { Work } from "./work.ts";
@@ -36,21 +39,27 @@ export const sessions: Table<Session> = defineTable("session/");
 /** The ended sessions whose ephemeral nodes did not fit into one slot. */
 const cleanUps = defineJobQueue<string, Operation>("clean-up", { type: "clean-up" });
 
-export function open(context: Context, { meta }: Work, operation: OperationOf<"open">): number {
+export function open(context: Context, { meta }: Work, operation: OperationOf<"open">, signer: Signer): number {
   const { session, passwordHash, timeoutMs, sentAt } = operation;
   if (sessions.get(context.store, session) !== undefined)
     throw new AppRejection("SESSION_EXISTS", "a session has this id already");
   sessions.put(context.store, session, { passwordHash, timeoutMs, generation: 0, cluster: meta.cluster });
-  grantLease(context, session, timeoutMs + SESSION_GRACE_MS, sentAt);
+  grantLease(context, session, timeoutMs + SESSION_GRACE_MS, sentAt, signer.owner);
   meta.sessions++;
   meta.zxid++;
   return 0;
 }
 
 /** Gives the session to a new connection, and returns that one's number. The gateway has checked the password. */
-export function resume(context: Context, work: Work, { session, sentAt }: OperationOf<"resume">): number | undefined {
+export function resume(
+  context: Context,
+  work: Work,
+  { session, sentAt }: OperationOf<"resume">,
+  signer: Signer,
+): number | undefined {
   const old = sessions.get(context.store, session);
-  if (old === undefined || old.cluster !== work.meta.cluster) return undefined;
+  if (old === undefined || old.cluster !== work.meta.cluster || !ownsSession(work.store, signer, session))
+    return undefined;
   const generation = old.generation + 1;
   sessions.put(context.store, session, { ...old, generation });
   renewLeases(context, [session], sentAt);
@@ -59,8 +68,8 @@ export function resume(context: Context, work: Work, { session, sentAt }: Operat
 }
 
 /** An operation of an earlier connection may still be on its way. It must not run after those of the new one. */
-export function checkAttachment({ store }: Work, { session, generation }: Attachment): void {
-  if (sessions.get(store, session)?.generation !== generation)
+export function checkAttachment({ store }: Work, { session, generation }: Attachment, signer: Signer): void {
+  if (sessions.get(store, session)?.generation !== generation || !ownsSession(store, signer, session))
     throw new AppRejection("SESSION_GONE", "the session has ended, or has moved to another connection");
 }
 

@@ -1,5 +1,7 @@
 /** Executes the writes of a session. The checks run in ZooKeeper's order, so the same error wins. */
+import type { Signer } from "@narses/coordination/machine";
 import { storedAcl, allows } from "./acl.ts";
+import { mayChange, mayCreate } from "./grants.ts";
 import { addNode, blankNode, nodeAt, removeNode, saveNode, sizeOf, statOf, storeData, type TreeNode } from "./nodes.ts";
 import type { Create, Part, Write } from "./operations.ts";
 import { isValidPath, parentOf } from "./paths.ts";
@@ -15,6 +17,7 @@ export const BUILT_IN: readonly string[] = ["/", "/zookeeper", "/zookeeper/confi
 export interface Writer {
   readonly session: string;
   readonly identities: readonly Identity[];
+  readonly signer: Signer;
 }
 
 /** The kinds of nodes, by the flags of a create. */
@@ -66,6 +69,8 @@ function create(work: Work, writer: Writer, request: Create): Answer {
   const path = request.path + (mode.isSequential === true ? sequenceNumber(parent.creates) : "");
   if (!isValidPath(path)) return failure(ERROR.BAD_ARGUMENTS);
   if (nodeAt(store, path) !== undefined) return failure(ERROR.NODE_EXISTS);
+  // This comes late, because clients create every ancestor of their path and expect "node exists".
+  if (!mayCreate(writer.signer, path, request)) return failure(ERROR.NO_AUTH);
   if (parent.owner !== "") return failure(ERROR.NO_CHILDREN_FOR_EPHEMERALS);
   if (exceedsQuota(work, sizeOf({ path, data, acl }))) return failure(ERROR.QUOTA_EXCEEDED);
   const blank = blankNode(path, acl, meta.zxid, time);
@@ -82,6 +87,7 @@ function remove(work: Work, writer: Writer, path: string, version: number): Answ
   if (typeof parent === "number") return failure(parent);
   const node = nodeAt(work.store, path);
   if (node === undefined) return failure(ERROR.NO_NODE);
+  if (!mayChange(work.store, writer.signer, node)) return failure(ERROR.NO_AUTH);
   if (version !== -1 && version !== node.version) return failure(ERROR.BAD_VERSION);
   if (node.children > 0) return failure(ERROR.NOT_EMPTY);
   removeNode(work, node);
@@ -92,6 +98,7 @@ function setData(work: Work, writer: Writer, { path, data, version }: Part & { t
   const { store, meta, time, notes } = work;
   const old = reach(nodeAt(store, path), writer, { permission: PERMISSION.WRITE, version });
   if (typeof old === "number") return failure(old);
+  if (!mayChange(store, writer.signer, old)) return failure(ERROR.NO_AUTH);
   if (exceedsQuota(work, sizeOf({ ...old, data }) - sizeOf(old))) return failure(ERROR.QUOTA_EXCEEDED);
   const changes = { data: storeData(store, old, data), version: (old.version + 1) | 0, mzxid: meta.zxid, mtime: time };
   const node = { ...old, ...changes };
@@ -105,6 +112,7 @@ function setAcl(work: Work, writer: Writer, { path, version, acl: requested }: P
   if (acl === undefined) return failure(ERROR.INVALID_ACL);
   const old = reach(nodeAt(work.store, path), writer, { permission: PERMISSION.ADMIN, version, field: "aversion" });
   if (typeof old === "number") return failure(old);
+  if (!mayChange(work.store, writer.signer, old)) return failure(ERROR.NO_AUTH);
   if (exceedsQuota(work, sizeOf({ ...old, acl }) - sizeOf(old))) return failure(ERROR.QUOTA_EXCEEDED);
   const node = { ...old, acl, aversion: (old.aversion + 1) | 0 };
   saveNode(work, node, old);

@@ -27,7 +27,12 @@ export async function startLoneReplica(): Promise<string> {
   const directory = mkdtempSync(join(tmpdir(), "narses-zookeeper-"));
   onTestFinished(() => rmSync(directory, { recursive: true, force: true }));
   const [port = 0] = await reservePorts(1);
-  const { homes } = await createServiceCluster(directory, 1, { replicas: 1, port, genesis: ZOOKEEPER.genesisOf({}) });
+  const { homes } = await createServiceCluster(directory, 1, {
+    replicas: 1,
+    port,
+    appVersion: 2,
+    genesis: ZOOKEEPER.genesisOf({}),
+  });
   const replica = await startReplica({ home: homes[0] as string, app: createZooKeeperApp(), logger: silentLogger });
   onTestFinished(() => replica.stop());
   return directory;

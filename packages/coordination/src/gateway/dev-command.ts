@@ -19,7 +19,7 @@ import {
 import { untilStopped } from "./lifetime.ts";
 import { forkReplica } from "./replica-process.ts";
 import { addGatewayOptions, listenFor, loggerOf, startServiceGateway, type GatewayFlags } from "./run-gateway.ts";
-import { createServiceCluster, describeTolerance, gatewayHome, KEEP_BLOCKS } from "./service-cluster.ts";
+import { createServiceCluster, describeTolerance, gatewayHome, KEEP_BLOCKS, rulesFor } from "./service-cluster.ts";
 import type { Service } from "./service.ts";
 
 /** The most replicas that `dev` runs on one machine. A larger number is refused. */
@@ -44,7 +44,14 @@ async function clusterIn(directory: string, flags: Flags, service: Service): Pro
   const genesis = (admin?: string): object => service.genesisOf(flags, admin);
   if (!existsSync(path)) {
     const { replicas = 1, engine = "pbft" } = flags;
-    const options = { name: "dev", replicas, engine, genesis, port: await freePorts(replicas) };
+    const options = {
+      name: "dev",
+      replicas,
+      engine,
+      genesis,
+      port: await freePorts(replicas),
+      ...(await rulesFor(directory, service)),
+    };
     return (await createServiceCluster(directory, 1, options)).cluster;
   }
   const cluster = await loadCluster(path);

@@ -1,4 +1,5 @@
 /** `init`: the cluster file, and a home directory for each replica and each gateway. */
+import type { MemberFile } from "narses";
 import {
   addInitOptions,
   argument,
@@ -11,14 +12,22 @@ import {
   type InitFlags,
   type Runner,
 } from "narses/cli";
-import { createServiceCluster, describeTolerance, type ServiceCluster } from "./service-cluster.ts";
+import type { Party } from "../machine/grants.ts";
+import { NO_GRANTS } from "../machine/notices.ts";
+import { addGrantOptions, extendParties, type GrantFlags } from "./grant-options.ts";
+import { createServiceCluster, describeTolerance, rulesFor, type ServiceCluster } from "./service-cluster.ts";
 import type { Service } from "./service.ts";
 
 /** The most gateways that `init` creates. Each is a mirror, and the cost of more than these is not measured. */
 const GATEWAYS_MAX = 16;
 
-interface Flags extends InitFlags {
+interface Flags extends InitFlags, GrantFlags {
   readonly gateways: number;
+}
+
+function foundersOf(members: readonly MemberFile[], flags: Flags, { terms }: Service): readonly Party[] {
+  const hasGrants = terms !== undefined && (flags.grant ?? flags.right) !== undefined;
+  return hasGrants ? extendParties([], members, flags, terms) : [];
 }
 
 function explain(directory: string, made: ServiceCluster, flags: Flags, name: string): string {
@@ -46,9 +55,10 @@ function explain(directory: string, made: ServiceCluster, flags: Flags, name: st
  * addInit(program.command("init <DIR>"), runner, service);
  */
 export function addInit(command: Command, runner: Runner, service: Service): void {
-  const { name } = service;
+  const { name, terms } = service;
   addInitOptions(command).option("--gateways <N>", "number of gateways", integerOption(1, GATEWAYS_MAX), 1);
   service.addGenesisOptions(command);
+  if (terms !== undefined) addGrantOptions(command, terms);
   examples(command, [
     `${name} init ${service.directory}`,
     `${name} init ${service.directory} --host a.example,b.example,c.example,d.example --gateways 2`,
@@ -60,8 +70,16 @@ export function addInit(command: Command, runner: Runner, service: Service): voi
         "--gateways cannot be combined with --member, because each member brings its own gateway",
         "gateways",
       );
-    const options = { ...(await readInitOptions(flags)), genesis: (admin: string) => service.genesisOf(flags, admin) };
+    const given = await readInitOptions(flags);
+    const { members = [] } = given;
+    const parties = foundersOf(members, flags, service);
+    const genesis = (admin: string): object => {
+      const own = service.genesisOf(flags, admin);
+      return parties.length === 0 ? own : { ...own, parties };
+    };
+    const options = { ...given, ...(await rulesFor(directory, service)), genesis };
     const made = await createServiceCluster(directory, flags.member === undefined ? flags.gateways : 0, options);
+    if (terms !== undefined && members.length > 1 && parties.length === 0) context.output.note(`warning: ${NO_GRANTS}`);
     const { created, clusterPath, adminKeyPath, adminPublicKey, homes, gateways } = made;
     const paths = { cluster: clusterPath, adminKey: adminKeyPath, replicas: homes, gateways };
     const value = { directory, created, ...paths, adminPublicKey, f: made.cluster.f };

@@ -20,7 +20,9 @@ import {
 } from "narses/cli";
 import { addDev } from "./dev-command.ts";
 import { addGateway } from "./gateway-command.ts";
+import { addGrants } from "./grants-command.ts";
 import { addInit } from "./init-command.ts";
+import { reviewGrants } from "./review-grants.ts";
 import { gatewayFiles, gatewayHome, KEEP_BLOCKS } from "./service-cluster.ts";
 import type { Service } from "./service.ts";
 
@@ -30,10 +32,18 @@ import type { Service } from "./service.ts";
  * runProgram(argv, surroundings, { name, description, version, commands: serviceCommands(service, [importCommand]) });
  */
 export function serviceCommands(service: Service, own: readonly Register[]): readonly Register[] {
+  const { terms } = service;
+  const grants: Register = (program, runner) => {
+    const description = "show or change what each party may do, and the quota";
+    if (terms !== undefined) addGrants(program.command("grants").description(description), runner, service, terms);
+  };
   const generic =
     (register: typeof registerStart): Register =>
     (program, runner) =>
       register(program, runner, {
+        ...(terms !== undefined && {
+          reviewGenesis: (cluster, party) => Promise.resolve(reviewGrants(cluster, party, terms)),
+        }),
         ...service,
         keepBlocksByDefault: KEEP_BLOCKS,
         clientKeyFiles: [gatewayFiles(gatewayHome(".", 0)).key],
@@ -49,6 +59,7 @@ export function serviceCommands(service: Service, own: readonly Register[]): rea
     shared("gateway", "serve clients from a verified copy of the state; it prints `ready` when it serves", addGateway),
     generic(registerStop),
     ...own,
+    grants,
     generic(registerStatus),
     generic(registerWhy),
     shared("verify", VERIFY_DESCRIPTION, addVerifyCommands),

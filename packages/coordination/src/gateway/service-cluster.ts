@@ -5,6 +5,7 @@ import {
   createCluster,
   createKeyFile,
   generateSeed,
+  loadCluster,
   loadKeyFile,
   quorums,
   signingKeyFromSeed,
@@ -14,6 +15,8 @@ import {
   type CreatedCluster,
 } from "narses";
 import { plural } from "narses/cli";
+import { GRANTS_VERSION } from "../machine/grants.ts";
+import type { Service } from "./service.ts";
 
 const PARAMETERS: CreateClusterOptions["parameters"] = {
   orderedKeys: true,
@@ -78,6 +81,17 @@ export async function createServiceCluster(
     writeJson(files.cluster, made.cluster);
   }
   return cluster;
+}
+
+/** Returns the option that selects the rules. An existing cluster keeps its own, so that `init` can be repeated. */
+export async function rulesFor(
+  directory: string,
+  { terms }: Service,
+): Promise<Pick<CreateClusterOptions, "appVersion">> {
+  if (terms === undefined) return {};
+  const path = join(directory, "cluster.json");
+  const appVersion = existsSync(path) ? (await loadCluster(path)).appVersion : GRANTS_VERSION;
+  return appVersion === undefined ? {} : { appVersion };
 }
 
 /** Returns a sentence that says which faults the cluster survives. */

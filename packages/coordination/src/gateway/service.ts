@@ -1,6 +1,7 @@
 /** What a service tells the commands `init`, `gateway` and `dev`, which all services share. */
 import type { Logger, Mirror, StateMachine } from "narses";
 import type { Command, Product } from "narses/cli";
+import type { GrantTerms } from "../machine/grants.ts";
 import type { Listener } from "./listener.ts";
 
 /** The parts that a running gateway gives to the service's protocol. */
@@ -29,6 +30,8 @@ export interface Service<GenesisFlags extends object = object, ServeFlags extend
   readonly protocols: readonly string[];
   /** The bytes that tell a client that the gateway has not started yet. Without them, its connection is only closed. */
   readonly notReadyAnswer?: string;
+  /** The terms of a state machine from `defineServiceMachine`. With them, the commands offer grants. */
+  readonly terms?: GrantTerms;
   /** Adds the options that `genesisOf` reads. */
   addGenesisOptions(command: Command): void;
   /** `admin` is the public key of the cluster's admin, in hex. */

@@ -13,6 +13,7 @@ export {
   type ByteRange,
   type NameRange,
 } from "./byte-keys.ts";
+export type { GrantTerms } from "./grants.ts";
 export { budgetOf, defineJobQueue, SLOT_WORK_MAX, type JobQueue, type Spend } from "./jobs.ts";
 export { deleteBytes, getBytes, isStoredWhole, lengthOf, putBytes, type StoredBytes } from "./large-values.ts";
 export { leaseTimeAt, pauseLeaseClock } from "./lease-clock.ts";
@@ -30,3 +31,5 @@ export {
   type LeaseTick,
 } from "./leases.ts";
 export { counterAfterRestore } from "./restore.ts";
+export { defineServiceMachine } from "./service-machine.ts";
+export type { Signer } from "./signer.ts";

@@ -3,6 +3,7 @@ import type { AppReader, AppStore, OperationContext, OrderedReader } from "narse
 import { ALL_NAMES, namesIn, sortable } from "./byte-keys.ts";
 import type { Spend } from "./jobs.ts";
 import { advanceLeaseClock, LEASE_TICK_MS } from "./lease-clock.ts";
+import type { Signer } from "./signer.ts";
 
 /** The most by which a sender's clock can extend a lease. It exceeds the time that a primary can hold back. */
 export const LEASE_LAG_MS_MAX = 30_000;
@@ -19,6 +20,8 @@ export interface Lease {
   readonly deadline: number;
   /** The deadline under which the lease is listed for the timer. It is never above `deadline`. */
   readonly listedAt: number;
+  /** The `owner` of the signer that created the lease. */
+  readonly owner?: string;
 }
 
 /** The operation of the timer. The state machine must answer it by calling `expireLeases`. */
@@ -47,20 +50,23 @@ export const getLease = (store: AppReader, id: string): Lease | undefined =>
 export const leaseIds = (store: OrderedReader): Iterable<string> => namesIn(store, LEASES, ALL_NAMES);
 
 /** Creates a lease. The id must be unused, and have at most 24 ASCII characters without a slash. */
-export function grantLease(context: Context, id: string, ttlMs: number, sentAt: number): void {
+export function grantLease(context: Context, id: string, ttlMs: number, sentAt: number, owner?: string): void {
   const { store, time } = context;
   if (!hasLeases(store)) context.schedule(TIMER, time + LEASE_TICK_MS, TICK);
   const deadline = startOf(context, sentAt) + ttlMs;
-  store.put(LEASES + id, { ttlMs, deadline, listedAt: deadline });
+  store.put(LEASES + id, { ttlMs, deadline, listedAt: deadline, ...(owner !== undefined && { owner }) });
   store.put(dueKey(id, deadline), true);
 }
 
-/** Starts the lifetime of each lease again. Returns each lifetime in milliseconds, or 0 if there is no such lease. */
-export function renewLeases(context: Context, ids: readonly string[], sentAt: number): number[] {
+/**
+ * Starts the lifetime of each lease again. Returns each lifetime in milliseconds, or 0 if the signer's party has no such
+ * lease. One operation renews for many clients, so a foreign lease must not fail it.
+ */
+export function renewLeases(context: Context, ids: readonly string[], sentAt: number, signer?: Signer): number[] {
   const start = startOf(context, sentAt);
   return ids.map((id) => {
     const lease = getLease(context.store, id);
-    if (lease === undefined) return 0;
+    if (lease === undefined || signer?.owns(lease.owner) === false) return 0;
     context.store.put(LEASES + id, { ...lease, deadline: Math.max(lease.deadline, start + lease.ttlMs) });
     return lease.ttlMs;
   });

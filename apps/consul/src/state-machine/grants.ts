@@ -1,0 +1,32 @@
+/** Applies the parties' grants to Consul's keys. */
+import { prefixRange, type GrantTerms } from "@narses/coordination/machine";
+import { entryNamed, nameOfKey, storedNamesUnder, type Entry } from "./entries.ts";
+import { WRITE_VERBS, type Step } from "./operations.ts";
+import { isForeignSession, ownerOfSession } from "./sessions.ts";
+import type { Work } from "./work.ts";
+
+export const TERMS: GrantTerms = {
+  rights: { queries: "create, change and delete all prepared queries" },
+  remaining: "take any free name for a node, and register an instance of any service on its own nodes",
+};
+
+function holderOf({ store }: Work, entry: Entry | undefined): string | undefined {
+  const session = entry?.holder?.session;
+  return session === undefined ? undefined : ownerOfSession(store, session);
+}
+
+/** Hidden entries are listed too, so that they count against the limit on this work. */
+function* holdingsUnder(work: Work, prefix: string): Generator<[string, string | undefined]> {
+  for (const name of storedNamesUnder(work, prefix)) yield [name, holderOf(work, entryNamed(work, name))];
+}
+
+export function isGranted(work: Work, { verb, key, session }: Step, old: Entry | undefined): boolean {
+  const { signer } = work;
+  if (!signer.isBound || !WRITE_VERBS.some((write) => write === verb)) return true;
+  // These two verbs fail by themselves on a key that another session holds.
+  if (verb === "lock" || verb === "unlock") return signer.mayWrite(nameOfKey(key)) && !isForeignSession(work, session);
+  if (verb !== "delete-tree") return signer.mayWrite(nameOfKey(key), holderOf(work, old));
+  const prefix = Buffer.from(key);
+  // A prefix that ends in half a character would hide keys outside the range of its bytes.
+  return prefix.toString() === key && signer.mayClear(prefixRange(prefix), holdingsUnder(work, key));
+}

@@ -1,0 +1,119 @@
+/** Follows the manual's recipes for grants with real replicas. All services share these commands. */
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { createServiceCluster } from "@narses/coordination/gateway";
+import { silentLogger, startReplica } from "narses";
+import { expect, onTestFinished, test } from "vitest";
+import { reservePorts } from "../../../../test/ports.ts";
+import { temporaryDirectory } from "../../../etcd/test/support/processes.ts";
+import { CONSUL } from "../../src/cli/consul-service.ts";
+import { runCommandLine } from "../../src/cli/program.ts";
+import { createConsulApp } from "../../src/state-machine/app.ts";
+import { startGateway } from "../support/in-process.ts";
+
+const NAMES = ["a", "b", "c", "d"];
+const MEMBERS = NAMES.map((name) => `--member @${name}/member.json`).join(" ");
+
+/** In a command line, @ stands for the test's directory. */
+function workplace() {
+  const root = temporaryDirectory();
+  const at = (name: string) => join(root, name);
+  const attempt = async (line: string) => {
+    let printed = "";
+    const stream = { write: (text: string) => (printed += text) !== "" };
+    const argv = line.split(" ").map((word) => word.replace(/^@/, `${root}/`));
+    const exit = await runCommandLine(argv, {
+      stdout: stream,
+      stderr: stream,
+      env: {},
+      signal: new AbortController().signal,
+    });
+    return { exit, printed };
+  };
+  const run = async (line: string, expected = 0) => {
+    const { exit, printed } = await attempt(line);
+    expect(exit, `${line}: ${printed}`).toBe(expected);
+    return printed;
+  };
+  const start = async (home: string) => {
+    const replica = await startReplica({ home: at(home), app: createConsulApp(), logger: silentLogger });
+    onTestFinished(() => replica.stop());
+  };
+  const makeMembers = async () => {
+    for (const [id, port] of (await reservePorts(4)).entries())
+      await run(`member new @${NAMES[id]} --host 127.0.0.1:${port}`);
+  };
+  const read = (name: string) => JSON.parse(readFileSync(at(name), "utf8"));
+  const write = (name: string, value: object) => writeFileSync(at(name), JSON.stringify(value));
+  return { at, attempt, run, start, makeMembers, read, write };
+}
+
+test("founders are warned without grants, and refuse grants that give their place to another key", async () => {
+  const { run, makeMembers, read, write } = workplace();
+  await makeMembers();
+  expect(await run(`init @open ${MEMBERS}`)).toContain("warning: the cluster has no grants");
+  expect(await run("member review @b --cluster @open/cluster.json")).toContain("warning: the cluster has no grants");
+  expect(await run("init @own")).not.toContain("warning");
+  expect(await run("init @wrong --grant a=a/", 2)).toContain("--member");
+  for (const flag of ["--grant e=e/", "--grant a=", "--right a=users"]) await run(`init @wrong ${MEMBERS} ${flag}`, 2);
+  expect(await run(`init @good ${MEMBERS} --grant b=b/ --right a=queries`)).not.toContain("no grants");
+  expect(await run("member review @b --cluster @good/cluster.json")).toContain(
+    "warning: a can create, change and delete",
+  );
+  const cluster = read("good/cluster.json");
+  write("old.json", { ...cluster, appVersion: undefined });
+  expect(await run("member review @b --cluster @old.json", 3)).toContain("rules that ignore them");
+  cluster.genesis.parties[1].keys.push(cluster.genesis.parties[0].keys.pop());
+  write("forged.json", cluster);
+  expect(await run("member review @b --cluster @forged.json", 3)).toContain("exactly your keys");
+});
+
+test("a gateway gets Consul's permission error until two of four parties have granted the prefix", async () => {
+  const { at, attempt, run, start, makeMembers } = workplace();
+  await makeMembers();
+  const { fingerprint } = JSON.parse(await run(`init @founding ${MEMBERS} --grant a=a/ --json`));
+  for (const name of NAMES)
+    await run(`member join @${name} --cluster @founding/cluster.json --fingerprint ${fingerprint}`);
+  await Promise.all(NAMES.map(start));
+  const api = await startGateway(at("a/gateway-0"));
+  expect(await api.put("kv/a/k", "v")).toBe(true);
+  await run("grants plan @grants.json --grant a=new/ --quota-bytes 99999 --dir @a");
+  await run("grants approve @grants.json --home @b --dir @b");
+  await run("grants withdraw --home @b --dir @b");
+  await run("grants approve @grants.json --home @a --dir @a");
+  expect((await attempt("status --dir @c")).printed).toContain("pending: replica 0 approves");
+  expect(await api.call("PUT", "kv/new/k", "v")).toMatchObject({
+    status: 403,
+    text: expect.stringMatching(/^Permission denied/),
+  });
+  const { status, json } = await api.call("PUT", "txn", [{ KV: { Verb: "delete", Key: "new/k" } }]);
+  expect([status, json.Errors]).toEqual([409, [{ OpIndex: 0, What: "Permission denied" }]]);
+  for (const late of ["c", "d"])
+    expect(await run(`grants approve @grants.json --home @${late} --dir @${late}`)).toContain("are in force");
+  expect(await api.put("kv/new/k", "v")).toBe(true);
+  expect(await run("grants show --dir @d")).toContain("the quota is 99999 bytes");
+});
+
+test("an old cluster is told to upgrade, and switches grants on while its gateway runs", async () => {
+  const { at, attempt, run, start, read, write } = workplace();
+  const [port = 0] = await reservePorts(1);
+  const genesis = (admin: string) => CONSUL.genesisOf({}, admin);
+  const { cluster } = await createServiceCluster(at("old"), 1, { replicas: 1, port, genesis });
+  expect(await run(`init @old --replicas 1 --port ${port}`)).toContain("nothing was changed");
+  await start("old/replica-0");
+  const api = await startGateway(at("old/gateway-0"));
+  const session = (await api.put("session/create", { Checks: [] })).ID;
+  expect((await attempt("status --dir @old")).printed).toContain("--app-version 2");
+  expect(await run("grants show --dir @old", 3)).toContain("--app-version 2");
+  await run("cluster plan @rules.json --app-version 2 --dir @old");
+  await run("cluster sign @rules.json --home @old/replica-0");
+  await run("cluster apply @rules.json --dir @old");
+  await run("grants plan @grants.json --dir @old");
+  write("grants.json", {
+    ...read("grants.json"),
+    parties: [{ name: "a", keys: cluster.clientKeys, prefixes: ["a/"], rights: [] }],
+  });
+  await run("grants approve @grants.json --home @old/replica-0 --dir @old");
+  expect(await api.put(`kv/a/k?acquire=${session}`, "v")).toBe(true);
+  expect((await api.call("PUT", "kv/b/k", "v")).status).toBe(403);
+});

@@ -1,0 +1,26 @@
+/** Applies the parties' grants to the tree. They bind a gateway's key, whereas ACLs bind only its clients. */
+import { getLease, textOf, type GrantTerms, type Signer } from "@narses/coordination/machine";
+import type { AppReader } from "narses";
+import type { TreeNode } from "./nodes.ts";
+import type { Create } from "./operations.ts";
+import { PERMISSION } from "./vocabulary.ts";
+
+export const TERMS: GrantTerms = {
+  hasPaths: true,
+  rights: { import: "import any nodes while the tree is unused" },
+};
+
+const bytesOf = (path: string): string => textOf(Buffer.from(path));
+
+export const ownsSession = (store: AppReader, signer: Signer, session: string): boolean =>
+  !signer.isBound || signer.owns(getLease(store, session)?.owner);
+
+export const mayChange = (store: AppReader, signer: Signer, { path, owner }: TreeNode): boolean =>
+  !signer.isBound || signer.mayWrite(bytesOf(path), owner === "" ? undefined : getLease(store, owner)?.owner);
+
+/** Other parties may need an ancestor of a granted path too, so it must be persistent, empty and open to all. */
+export function mayCreate(signer: Signer, path: string, { flags, data, acl }: Create): boolean {
+  if (!signer.isBound || signer.mayWrite(bytesOf(path))) return true;
+  const isOpen = acl.every(([permissions, scheme]) => permissions === PERMISSION.ALL && scheme === "world");
+  return flags === 0 && (data?.length ?? 0) === 0 && isOpen && signer.leadsToGrant(bytesOf(path));
+}

@@ -1,0 +1,165 @@
+/** `grants`: shows the parties' rights and the quota, and changes them with the approval of f + 1 replicas. */
+import { readFileSync, writeFileSync } from "node:fs";
+import { loadHome, loadMember, toHex } from "narses";
+import {
+  addClusterOptions,
+  argument,
+  CommandError,
+  examples,
+  EXIT,
+  integerOption,
+  readPassphrase,
+  requireNewFile,
+  usage,
+  withConnection,
+  type ClientFlags,
+  type Command,
+  type CommandContext,
+  type Connection,
+  type Runner,
+} from "narses/cli";
+import { fingerprintOf, signingInput, type Approval, type Electorate } from "../machine/approvals.ts";
+import { parseGrants, type Grants, type GrantTerms } from "../machine/grants.ts";
+import { OLD_RULES, pendingIn, powersOf } from "../machine/notices.ts";
+import { GRANTS_QUESTION, type GrantsAnswer } from "../machine/service-machine.ts";
+import { addGrantOptions, checked, extendParties, repeated, type GrantFlags } from "./grant-options.ts";
+import type { Service } from "./service.ts";
+
+interface Flags extends ClientFlags, GrantFlags {
+  readonly member?: readonly string[];
+  readonly quotaBytes?: number;
+  readonly home: string;
+}
+
+/** One run of a subcommand, with the grants in force. */
+interface Run extends CommandContext, GrantsAnswer {
+  readonly connection: Connection;
+  readonly flags: Flags;
+  readonly program: string;
+  readonly terms: GrantTerms;
+}
+
+type Args = readonly (string | undefined)[];
+
+function electorateOf({ epochs }: Connection): Electorate {
+  const { f, replicas } = epochs.current.cluster;
+  return { id: epochs.clusterId, f, replicaKeys: replicas.map(({ publicKey }) => publicKey) };
+}
+
+/** Another party wrote the proposal, so control characters and invisible ones are shown as escapes. */
+const visible = (text: string): string =>
+  text.replace(/[\p{C}\p{Zl}\p{Zp}]/gu, (character) => `\\u{${character.codePointAt(0)?.toString(16)}}`);
+
+function grantsText(grants: Grants, terms: GrantTerms): string {
+  const lines = [
+    `Change ${grants.number} has the fingerprint ${fingerprintOf(grants)}.`,
+    `  the quota is ${grants.quotaBytes} bytes`,
+    ...grants.parties.flatMap(({ name, keys }) => keys.map((key) => `  ${name} has the key ${key}`)),
+    ...powersOf(grants.parties, terms).map(({ text }) => `  ${text}`),
+  ];
+  return lines.map(visible).join("\n");
+}
+
+function readProposal(file: string, terms: GrantTerms): Grants {
+  const text = readFileSync(file, "utf8").replace(/^\uFEFF/, "");
+  return checked(file, () => parseGrants(JSON.parse(text), terms));
+}
+
+function show({ output, connection, grants, ballot, terms }: Run, [file]: Args): void {
+  const shown = file === undefined ? grants : readProposal(file, terms);
+  const pending = pendingIn(ballot, electorateOf(connection));
+  const lines = [grantsText(shown, terms), ...pending.map(({ text }) => `pending: ${text}`)];
+  output.result({ ...shown, fingerprint: fingerprintOf(shown), pending }, lines.join("\n"));
+}
+
+async function plan({ output, flags, grants, program, terms }: Run, args: Args): Promise<void> {
+  const file = argument(args, 0);
+  const members = await Promise.all((flags.member ?? []).map(loadMember));
+  const proposal: Grants = {
+    number: grants.number + 1,
+    quotaBytes: flags.quotaBytes ?? grants.quotaBytes,
+    parties: extendParties(grants.parties, members, flags, terms),
+  };
+  for (const { name } of members)
+    if (grants.parties.some((party) => party.name === name))
+      output.note(
+        `warning: the party ${name} exists, so this proposal REPLACES its keys with those of the member file`,
+      );
+  requireNewFile(file);
+  writeFileSync(file, `${JSON.stringify(proposal, undefined, 2)}\n`, { flag: "wx", flush: true });
+  const lines = [
+    grantsText(proposal, terms),
+    `${file} is written, and you may edit it. Send it to the parties. Each of them runs:`,
+    `  ${program} grants show ${file}`,
+    `  ${program} grants approve ${file} --home HOME`,
+  ];
+  output.result({ file, ...proposal, fingerprint: fingerprintOf(proposal) }, lines.join("\n"));
+}
+
+/** Returns whether the proposal has taken effect. */
+async function vote({ connection, ballot, flags, signal }: Run, proposal: Grants | null): Promise<boolean> {
+  const { signingKey } = await loadHome(flags.home, readPassphrase(flags.passphraseFile));
+  const choice = { replica: toHex(signingKey.publicKey), proposal };
+  const signature = signingKey.sign(signingInput(ballot, electorateOf(connection), choice));
+  const approval: Approval = { type: "approve-grants", ...choice, signature };
+  return (await connection.client.submit(approval, { signal })).result === true;
+}
+
+async function approve(run: Run, args: Args): Promise<void> {
+  const { output, grants, terms } = run;
+  const file = argument(args, 0);
+  const proposal = readProposal(file, terms);
+  const fingerprint = fingerprintOf(proposal);
+  const wasInForce = fingerprint === fingerprintOf(grants);
+  if (!wasInForce && proposal.number !== grants.number + 1)
+    throw usage(
+      `${file} is change ${proposal.number}, but the next is ${grants.number + 1}; run \`grants plan\` again`,
+      "file",
+    );
+  const isInForce = wasInForce || (await vote(run, proposal));
+  const outcome = isInForce
+    ? "These grants are in force."
+    : "Your approval is recorded, and more replicas must approve. `grants withdraw` takes it back.";
+  output.result({ fingerprint, isInForce }, `${grantsText(proposal, terms)}\n${outcome}`);
+}
+
+async function withdraw(run: Run): Promise<void> {
+  await vote(run, null);
+  const { number } = run.grants;
+  run.output.result({ number }, `This replica now approves no proposal. Change ${number} stays in force.`);
+}
+
+export function addGrants(parent: Command, runner: Runner, { name: program }: Service, terms: GrantTerms): void {
+  const add = (syntax: string, text: string, example: string, act: (run: Run, args: Args) => unknown): Command => {
+    const command = addClusterOptions(parent.command(syntax).description(text), { signs: true });
+    examples(command, [`${program} grants ${example} --dir ./acme`]);
+    runner.run(command, (context, args, flags: Flags) =>
+      withConnection(flags, { signal: context.signal, note: context.output.note }, async (connection) => {
+        const { result } = await connection.client.query(GRANTS_QUESTION, { signal: context.signal });
+        const { grants, ballot } = result as Partial<GrantsAnswer>;
+        if (grants === undefined || ballot === undefined) throw new CommandError("APP_VERSION", EXIT.setup, OLD_RULES);
+        await act({ ...context, grants, ballot, connection, flags, program, terms }, args);
+        return undefined;
+      }),
+    );
+    return command;
+  };
+  add("show [FILE]", "show the grants in force or those of a proposal, and the pending approvals", "show", show);
+  const planning = add(
+    "plan <FILE>",
+    "write a proposal that extends the grants in force",
+    `plan grants.json --right acme=${Object.keys(terms.rights)[0]}`,
+    plan,
+  );
+  addGrantOptions(planning, terms)
+    .option("--member <FILE>", "add the party of this member.json, or replace its keys; may be repeated", repeated)
+    .option("--quota-bytes <BYTES>", "set the quota", integerOption(1, Number.MAX_SAFE_INTEGER));
+  const home = ["--home <DIR>", "home directory of your replica, whose key signs"] as const;
+  add(
+    "approve <FILE>",
+    "approve a proposal; f + 1 replicas put it in force",
+    "approve grants.json --home ./acme",
+    approve,
+  ).requiredOption(...home);
+  add("withdraw", "take back your pending approval", "withdraw --home ./acme", withdraw).requiredOption(...home);
+}

@@ -1,0 +1,34 @@
+/** Tells operators and founders what one party can do alone, and what is being decided. */
+import type { Notice } from "narses";
+import { approvalsNeeded, votesOf, type Ballot, type Electorate } from "./approvals.ts";
+import { GRANTS_VERSION, type GrantTerms, type Party } from "./grants.ts";
+
+export const OLD_RULES: string =
+  "the service runs version 1 of its rules, in which any gateway or admin key can change all data and feign a restore. " +
+  `Upgrade all replicas and gateways, and apply \`cluster plan FILE --app-version ${GRANTS_VERSION}\`. ` +
+  "If several parties run the cluster, then give each its rights with `grants plan`";
+
+export const NO_GRANTS: string =
+  "the cluster has no grants, so any one gateway or admin key can change all data, act as any user, and end " +
+  "anybody's session or lease. If several parties run it, name their rights with `init --grant` or `grants plan`";
+
+/** Each prefix has a notice of its own, because a long notice is cut. */
+export function powersOf(parties: readonly Party[], { rights, remaining }: GrantTerms): Notice[] {
+  if (parties.length === 0) return [{ kind: "power", text: NO_GRANTS }];
+  const placeOf = (prefix: string): string => (prefix === "" ? "every key" : `under ${JSON.stringify(prefix)}`);
+  return [
+    "any party can read all data, and use up the quota that all parties share",
+    ...(remaining === undefined ? [] : [`any party can ${remaining}`]),
+    ...parties.flatMap((party) => party.rights.map((right) => `${party.name} can ${rights[right]}`)),
+    ...parties.flatMap(({ name, prefixes }) => prefixes.map((prefix) => `${name} can write ${placeOf(prefix)}`)),
+  ].map((text) => ({ kind: "power", text }));
+}
+
+export function pendingIn(ballot: Ballot, cluster: Electorate): Notice[] {
+  return votesOf(ballot, cluster).flatMap(({ replica, fingerprint }) => {
+    if (fingerprint === null) return [];
+    const approval = `replica ${cluster.replicaKeys.indexOf(replica)} approves the grants ${fingerprint}`;
+    const advice = "ask its party for the proposal, and read it with `grants show FILE`";
+    return { kind: "pending", text: `${approval}, which need ${approvalsNeeded(cluster)} approvals; ${advice}` };
+  });
+}

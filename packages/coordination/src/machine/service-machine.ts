@@ -1,0 +1,122 @@
+/** Defines the state machine of a service, and enforces the rules about rights that all services share. */
+import {
+  AppRejection,
+  defineStateMachine,
+  type Application,
+  type AppReader,
+  type AppStore,
+  type OperationContext,
+  type StandardSchema,
+} from "narses";
+import { approve, ballotIn, type Approval, type Ballot, type Electorate } from "./approvals.ts";
+import { foundersIn, GRANTS_VERSION, partiesIn, saveParties, type Grants, type GrantTerms } from "./grants.ts";
+import { OLD_RULES, pendingIn, powersOf } from "./notices.ts";
+import { Signer } from "./signer.ts";
+
+/** Under version 1 of the rules, this question gets the counters like any other. */
+export const GRANTS_QUESTION = "grants";
+
+export interface GrantsAnswer {
+  readonly grants: Grants;
+  readonly ballot: Ballot;
+}
+
+/** Who may submit an operation in a cluster with grants. Timers may apply every operation. */
+type Sender = "party" | "nobody" | { readonly right: string };
+
+interface Typed {
+  readonly type: string;
+  /** The cluster that an operation of the type "adopt" names. */
+  readonly cluster?: string;
+}
+
+interface ServiceDefinition<Op extends Typed, Result, Meta> {
+  readonly operation: StandardSchema<Op, Op>;
+  readonly terms: GrantTerms;
+  readonly senders: Readonly<Record<Exclude<Op["type"], "adopt">, Sender>>;
+  /** Returns the refusal that becomes the protocol's permission error. */
+  deny(reason: string): AppRejection;
+  genesis(data: unknown, store: AppStore): void;
+  /** It must ask `signer` about each key, session and lease that the operation changes. */
+  apply(operation: Op, context: OperationContext<Op>, signer: Signer): Result;
+  /** Returns the counters, which answer every question but the one for the grants. */
+  metaOf(store: AppReader): Meta;
+  setQuota(store: AppStore, quotaBytes: number): void;
+}
+
+function clusterOf({ membership }: Pick<OperationContext, "membership">): Electorate {
+  if (membership?.cluster === undefined) throw new AppRejection("NO_CLUSTER", "this operation needs a running cluster");
+  return { ...membership.cluster, f: membership.f };
+}
+
+function whyDenied(sender: Sender, signer: Signer): string | undefined {
+  if (!signer.isBound) return undefined;
+  if (signer.party === undefined) return `the key ${signer.owner} belongs to no party; add it with \`grants plan\``;
+  if (sender === "nobody") return "a cluster with grants lets no key do this; change rights with `grants plan`";
+  if (sender === "party" || signer.has(sender.right)) return undefined;
+  return `the party ${signer.party} lacks the right "${sender.right}"; grant it with \`grants plan\``;
+}
+
+/**
+ * Defines a service whose version 1 lets every key do everything, and whose version 2 knows grants.
+ * @example
+ * const app = defineServiceMachine({ operation, terms, senders, deny, genesis, apply, metaOf, setQuota });
+ */
+export function defineServiceMachine<Op extends Typed, Result, Meta extends { readonly quotaBytes: number }>(
+  service: ServiceDefinition<Op, Result, Meta>,
+): Application<Op, Result, unknown, Meta> {
+  const { terms } = service;
+
+  function check({ type, cluster }: Op, context: OperationContext<Op>, signer: Signer): void {
+    if (type === "adopt") {
+      // Only a restore gives a state another cluster id.
+      if (cluster !== clusterOf(context).id)
+        throw service.deny("a state can be adopted only by the cluster that holds it");
+      return;
+    }
+    const reason = whyDenied(service.senders[type as keyof typeof service.senders], signer);
+    if (reason !== undefined) throw service.deny(reason);
+  }
+
+  function answerOf(store: AppReader): GrantsAnswer {
+    const ballot = ballotIn(store);
+    const { quotaBytes } = service.metaOf(store);
+    return { grants: { number: ballot.number, quotaBytes, parties: partiesIn(store) }, ballot };
+  }
+
+  const app = defineStateMachine({
+    version: GRANTS_VERSION,
+    oldestVersion: 1,
+    operation: service.operation,
+    genesis(data, store) {
+      service.genesis(data, store);
+      const parties = foundersIn(data, terms);
+      if (parties.length > 0) saveParties(store, parties);
+    },
+    apply(operation: Op, context: OperationContext<Op>): Result {
+      const signer = new Signer(context, terms);
+      if (context.version >= GRANTS_VERSION) check(operation, context, signer);
+      return service.apply(operation, context, signer);
+    },
+    notices({ store, version, membership }) {
+      if (version < GRANTS_VERSION) return [{ kind: "warning", text: OLD_RULES }];
+      const pending = membership.cluster === undefined ? [] : pendingIn(ballotIn(store), clusterOf({ membership }));
+      return [...pending, ...powersOf(partiesIn(store), terms)];
+    },
+    query: (question: unknown, { store, version }) =>
+      question === GRANTS_QUESTION && version >= GRANTS_VERSION ? answerOf(store) : service.metaOf(store),
+  });
+
+  /** Approvals stay out of the service's schema, so that version 1 refuses them with the result that it always gave. */
+  function apply(operation: unknown, context: OperationContext): unknown {
+    if (context.version < GRANTS_VERSION || (operation as Approval | null)?.type !== "approve-grants")
+      return app.apply(operation as Op, context);
+    const decided = approve(context, clusterOf(context), operation as Approval, terms);
+    if (decided === undefined) return false;
+    saveParties(context.store, decided.parties);
+    service.setQuota(context.store, decided.quotaBytes);
+    return true;
+  }
+
+  return { ...app, apply } as Application<Op, Result, unknown, Meta>;
+}
