@@ -124,8 +124,11 @@ test("a wrong password looks like an expired session and disturbs nobody, and a 
   expect(log.at(-1)).toContain("it comes from another cluster");
 });
 
+/** A client that does not read cannot renew its session, which must outlast the test on a slow machine too. */
+const LONG_SESSIONS = { tickTime: 60_000 };
+
 test("a client that stops reading is neither answered nor read any further, and continues later", async () => {
-  const { port } = await startInProcess();
+  const { port } = await startInProcess({}, LONG_SESSIONS);
   const [slow, other] = [await Client.connect(port), await Client.connect(port)];
   await other.must(create("/large", "x".repeat(1_000_000)));
   slow.socket.pause();
@@ -141,7 +144,7 @@ test("a client that stops reading is neither answered nor read any further, and 
 });
 
 test("a client that does not read its events loses its connection", async () => {
-  const { port, log } = await startInProcess();
+  const { port, log } = await startInProcess({}, LONG_SESSIONS);
   const [slow, writer] = [await Client.connect(port), await Client.connect(port)];
   const path = `/${"p".repeat(16_000)}`;
   await slow.must(create(path), call(OP.ADD_WATCH, path, 0));

@@ -38,16 +38,17 @@ export async function startLoneReplica(): Promise<string> {
   return directory;
 }
 
-export async function startGateway(directory: string, tls: Tls = {}): Promise<Gateway> {
+export async function startGateway(directory: string, tls: Tls = {}, flags = {}): Promise<Gateway> {
   const log: string[] = [];
   const logger = recordingLogger(log);
   const address = { host: "127.0.0.1", port: 0 };
   const listener = await openListener({ address, tls, protocols: ZOOKEEPER.protocols, logger });
   onTestFinished(() => listener.close());
   const [home, { signal }] = [join(directory, "gateway-0"), new AbortController()];
-  const gateway = await startServiceGateway(ZOOKEEPER, { home, listener, flags: {}, logger, signal });
+  const gateway = await startServiceGateway(ZOOKEEPER, { home, listener, flags, logger, signal });
   onTestFinished(() => gateway.stop());
   return { port: listener.address.port, log };
 }
 
-export const startInProcess = async (tls: Tls = {}): Promise<Gateway> => startGateway(await startLoneReplica(), tls);
+export const startInProcess = async (tls: Tls = {}, flags = {}): Promise<Gateway> =>
+  startGateway(await startLoneReplica(), tls, flags);
