@@ -145,7 +145,10 @@ describe("a snapshot is not saved", () => {
           })(),
       }),
     ).rejects.toThrow(/does not match the certified hash/);
-    await expect(refused({ pages: () => (async function* () {})() })).rejects.toThrow(RangeError);
+    await expect(refused({ pages: () => (async function* () {})() })).rejects.toHaveProperty(
+      "code",
+      "SNAPSHOT_INVALID",
+    );
     // nothing of the others is left in its way
     await expect(saveSnapshot(join(root, "none.snapshot"), source, tools.cluster)).resolves.toMatchObject({ seq: 5 });
   });
