@@ -2,6 +2,7 @@
 import { ALL_NAMES, attachedNames, getLease, namesIn } from "@narses/coordination/machine";
 import { testKey } from "narses/testing";
 import { expect, test } from "vitest";
+import { translate } from "../../src/service/errors.ts";
 import { authStatusOf } from "../../src/state-machine/accounts.ts";
 import { etcdApp, type Operation } from "../../src/state-machine/index.ts";
 import { metaOf } from "../../src/state-machine/meta.ts";
@@ -127,6 +128,14 @@ test("a write beyond the quota raises no alarm for the others, and fits once the
   expect([send(large, "mallory"), send(write(put("/a/k")))]).toMatchObject([{ noSpace: true }, { wrote: true }]);
   decide({ quotaBytes: 1_000 });
   expect(send(large, "mallory")).toMatchObject({ wrote: true });
+});
+
+test("a put without a grant gets etcd's own permission error", async () => {
+  const etcd = await serve((await foundService(etcdApp, { parties })).bench);
+  expect(await etcd.put("/m/k", "v").catch(translate)).toMatchObject({
+    code: 7,
+    message: "etcdserver: permission denied",
+  });
 });
 
 test("a deletion by range is limited only where several parties write", async () => {

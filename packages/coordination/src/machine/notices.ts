@@ -9,7 +9,7 @@ export const OLD_RULES: string =
   "If several parties run the cluster, then give each its rights with `grants plan`";
 
 export const NO_GRANTS: string =
-  "the cluster has no grants, so any one gateway or admin key can change all data, act as any user, and end " +
+  "the cluster has no grants, so any one gateway or admin key can change all data, pose as every user, and end " +
   "anybody's session or lease. If several parties run it, name their rights with `init --grant` or `grants plan`";
 
 /** Each prefix has a notice of its own, because a long notice is cut. */
