@@ -119,6 +119,15 @@ groups:
           description: Either this clock is behind, or the agreed time stands still and no timer fires.
           runbook: apps/docs/runbooks/wrong-clock.md
 
+      - alert: NarsesDecisionPending
+        expr: max by (job) (narses_decisions_pending) > 0
+        for: 5m
+        labels: { severity: ticket }
+        annotations:
+          summary: "{{ $labels.job }}: {{ $value }} decisions about rights are pending in the application"
+          description: Run `status` to see them. A delayed takeover takes effect unless somebody objects in time.
+          runbook: apps/docs/runbooks/pending-decision.md
+
       - alert: NarsesViewChanges
         expr: increase(narses_view_changes_total[10m]) > 3.5
         labels: { severity: ticket }

@@ -134,6 +134,18 @@ tests:
         exp_samples:
           - { labels: '{job="bank",alertname="NarsesTimeAhead"}', value: 1 }
 
+  - name: a party that scrapes only its own replica learns of a pending decision
+    interval: 1m
+    input_series:
+      - { series: 'narses_decisions_pending{job="bank",instance="a"}', values: 0x5 1x10 0x5 }
+    promql_expr_test:
+      - { expr: *firing, eval_time: 5m }
+      - expr: *firing
+        eval_time: 14m
+        exp_samples:
+          - { labels: '{job="bank",alertname="NarsesDecisionPending"}', value: 1 }
+      - { expr: *firing, eval_time: 20m }
+
   - name: one repair and three view changes are tolerated, and one more of each is not
     interval: 1m
     input_series:

@@ -74,7 +74,8 @@ export async function plan(
     output.note("warning: an expelled key can still submit, because the cluster takes any key; add --clients listed");
   const quorum = checkQuorum(reports, cluster, steps[0].next);
   writePlan(file, steps);
-  const notices = bringsReplica(cluster, goal) ? confirmedNotices(reports, cluster) : [];
+  const isJoined = bringsReplica(cluster, goal);
+  const notices = isJoined ? confirmedNotices(reports, cluster) : [];
   const nextStep =
     `${file}: send it to everyone who must approve it; each of them runs: ${name} cluster sign ${file} --home HOME\n` +
     `Then apply it with the copies that come back: ${name} cluster apply ${file} COPY…`;
@@ -88,7 +89,7 @@ export async function plan(
       expires: expiryText(steps[0]),
       ...(notices.length > 0 && { notices }),
     },
-    [stepsText(open), quorumText(quorum), ...noticeLines(notices, goal), nextStep].join("\n"),
+    [stepsText(open), quorumText(quorum), ...(isJoined ? noticeLines(notices, goal) : []), nextStep].join("\n"),
   );
   return undefined;
 }

@@ -56,9 +56,18 @@ export async function noticesAsFounded(product: Product, file: ClusterConfig): P
   return notices && [...notices, warning(caveat)];
 }
 
+/** Lists what the configuration itself lets too few parties do, in any application. */
+function* powersIn({ f, admins }: ClusterConfig): Generator<Notice> {
+  if (f === 0) yield { kind: "power", text: "f is 0, so any one replica can forge results" };
+  if (admins === undefined) return;
+  const text = `${admins.threshold} of the cluster's ${admins.keys.length} administrators can reconfigure it, and so replace every replica`;
+  yield { kind: "power", text, parties: admins.threshold };
+}
+
 /** Formats notices for a party that founds or joins. A power is a warning if one party has it, or f parties do. */
-export function noticeLines(notices: readonly Notice[], { f }: Pick<ClusterConfig, "f">): readonly string[] {
-  return notices.map(({ kind, text, parties = 1 }) => {
+export function noticeLines(notices: readonly Notice[], cluster: ClusterConfig): readonly string[] {
+  const { f } = cluster;
+  return [...powersIn(cluster), ...notices].map(({ kind, text, parties = 1 }) => {
     const ofPower = parties <= Math.max(1, f) ? "warning" : "note";
     return `${kind === "power" ? ofPower : kind}: ${visible(text)}`;
   });

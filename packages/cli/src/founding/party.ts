@@ -1,6 +1,6 @@
 /** Implements `member new`, `member review` and `member join`. */
 import { join as joinPath } from "node:path";
-import { clusterIdOf } from "@narses/client";
+import { clusterIdOf, Epochs } from "@narses/client";
 import { originOf, type ClusterConfig } from "@narses/core";
 import {
   clientKeysOf,
@@ -19,6 +19,7 @@ import { usage } from "../failure.ts";
 import { readPassphrase } from "../options.ts";
 import { appExample, type Product } from "../product.ts";
 import { originText, progressOf } from "../snapshot/format.ts";
+import { visible } from "../table.ts";
 import { reviewText, type GenesisFindings } from "./text.ts";
 
 /** Each command requires the options that it needs. */
@@ -61,7 +62,7 @@ export async function create(
           `The cluster's fingerprint is ${fingerprintOf(joins.cluster)}; compare it with a party that you trust.`,
           `Start the replica, which waits until a plan admits it: ${startLine(product, home, flags)}`,
           `Whoever plans the change runs: ${product.name} cluster plan change.json --member FILE`,
-          ...noticeLines(notices ?? [], joins.cluster),
+          ...noticeLines(notices ?? [], new Epochs(joins.cluster).current.cluster),
         ];
   const lines = [
     `${home}/ holds the keys of ${member.name}, whose replica is reached at ${member.addresses.join(", ")}`,
@@ -127,7 +128,7 @@ export async function join(
     );
   if (origin === undefined && flags.snapshot !== undefined)
     throw usage("this cluster does not continue another one, so it begins with no snapshot", "snapshot");
-  await reviewGenesis(product, cluster, (await placeIn(home, cluster)).member);
+  const findings = await reviewGenesis(product, cluster, (await placeIn(home, cluster)).member);
   const notices = await genesisNotices(product, cluster);
   const replica = await joinCluster(home, cluster, {
     fingerprint: flags.fingerprint,
@@ -140,6 +141,7 @@ export async function join(
     `  check the machine:  ${product.name} doctor --home ${home}`,
     `  start the replica:  ${startLine(product, home, flags)}`,
     `  use the cluster:    ${product.name} status --dir ${home}`,
+    ...findings.flatMap(([name, text]) => (name === "WARNING" ? [`warning: ${visible(text)}`] : [])),
     ...noticeLines(notices ?? [], cluster),
   ];
   output.result({ home, replica, clusterId: clusterIdOf(cluster), notices }, lines.join("\n"));

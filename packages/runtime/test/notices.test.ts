@@ -1,0 +1,28 @@
+/** A replica passes on the notices of its state machine, within bounds. */
+import type { Application, Notice } from "@narses/core";
+import { expect, onTestFinished, test } from "vitest";
+import { testCluster } from "../../execution/test/support/cluster.ts";
+import { InProcess } from "./support/cluster-in-process.ts";
+
+async function replicaWith(notices: () => readonly Notice[]) {
+  const app: Application = { apply: () => null, notices };
+  const cluster = new InProcess(testCluster(4), app);
+  onTestFinished(() => cluster.stop());
+  await cluster.startAll();
+  return cluster.member(1).core;
+}
+
+test("a pending decision reaches the metric even behind a flood of other notices", async () => {
+  const flood = Array.from({ length: 300 }, (): Notice => ({ kind: "power", text: "x".repeat(5_000) }));
+  const core = await replicaWith(() => [...flood, { kind: "pending", text: "a takeover" }]);
+  const { notices = [] } = core.status();
+  expect([notices.length, notices[0]?.text.length]).toEqual([200, 1_000]);
+  expect(await core.metrics().render()).toMatch(/^narses_decisions_pending 1$/m);
+});
+
+test("a state machine that fails to list its notices does not cost the replica its status", async () => {
+  const core = await replicaWith(() => {
+    throw new TypeError("a bug");
+  });
+  expect(core.status().notices).toEqual([{ kind: "warning", text: expect.stringContaining("a bug") }]);
+});
