@@ -9,6 +9,7 @@ import { Check } from "./check.tsx";
 import { Cluster } from "./cluster.tsx";
 import { setToken, wantsToken } from "./gateway.ts";
 import { follow, lost, view } from "./live.ts";
+import { Notices } from "./notices.tsx";
 import { Pay } from "./pay.tsx";
 import { Found, SearchBox } from "./search.tsx";
 import { nextTheme, theme } from "./theme.ts";
@@ -157,6 +158,7 @@ const Page = (): JSX.Element => (
     </header>
     <Token />
     <Trust />
+    {impostor.value === undefined && <Notices />}
     {lost.value !== undefined && !wantsToken.value && (
       <p class="banner bad" role="alert">
         Live updates have stopped: {lost.value}.

@@ -1,7 +1,7 @@
 /** Tests that admin operations can require several approvals, and that this never locks the admins out. */
 import { describe, expect, it } from "vitest";
 import { APPROVAL_MS, APPROVALS_NOTICE_MS, APPROVALS_OPEN_MAX } from "../src/state-machine/limits.ts";
-import { applied, openBench, openNewBench, publicKeyOf, refused, type LedgerOnABench } from "./bench-ledger.ts";
+import { applied, GENESIS, LedgerOnABench, openBench, openNewBench, publicKeyOf, refused } from "./bench-ledger.ts";
 
 type Fields = Record<string, unknown>;
 const FREEZE = { type: "account.freeze", id: "a", frozen: true };
@@ -16,14 +16,16 @@ const isFrozen = (ledger: LedgerOnABench): boolean =>
   (ledger.ask({ type: "account", id: "a" }) as { frozen?: true }).frozen === true;
 
 /** Opens a ledger with the admins bank, carol and dan, two of whom must approve. */
-function openBoard(): LedgerOnABench {
-  const ledger = openNewBench();
+function openBoardUnder(rules: number): LedgerOnABench {
+  const ledger = new LedgerOnABench({ ...GENESIS, ledger: rules });
   for (const who of ["carol", "dan"]) applied(ledger.apply("bank", member(who, "admin")));
   applied(ledger.apply("bank", need(2)));
   return ledger;
 }
 
-describe("when two admins must approve", () => {
+describe.each([2, 3])("when two admins must approve under rules %i", (rules) => {
+  const openBoard = (): LedgerOnABench => openBoardUnder(rules);
+
   it("an operation is refused from one admin and applied on the second approval", () => {
     const ledger = openBoard();
     const refusal = refused(ledger.apply("bank", FREEZE));
@@ -111,7 +113,9 @@ describe("when two admins must approve", () => {
   });
 });
 
-describe("protection against lockout", () => {
+describe("protection against lockout under rules 2", () => {
+  const openBoard = (): LedgerOnABench => openBoardUnder(2);
+
   it("the ledger keeps at least as many admins as must approve", () => {
     expect(refused(openNewBench().apply("bank", need(2))).code).toBe("ADMINS_TOO_FEW");
     const ledger = openBoard();

@@ -3,7 +3,14 @@
  * back, and timers fire when they are due.
  */
 import { createHash } from "node:crypto";
-import { AppRejection, guardDeterminism, type OperationContext, type OrderedStore, type StateMachine } from "narses";
+import {
+  AppRejection,
+  guardDeterminism,
+  type AppMembership,
+  type OperationContext,
+  type OrderedStore,
+  type StateMachine,
+} from "narses";
 import { clientId, requestId, seqNum, type Hasher } from "narses/protocol";
 import { createLedger, type Ledger } from "../src/state-machine/machine.ts";
 import { RULES } from "../src/state-machine/rules.ts";
@@ -30,18 +37,21 @@ interface Timer {
   readonly operation: unknown;
 }
 
+/** The determinism guard wraps the ledger by default, so a test also checks that it is deterministic. */
+const guardedLedger = (): Ledger =>
+  guardDeterminism(createLedger(hasher), { fresh: () => createLedger(hasher) as StateMachine }) as Ledger;
+
 export class LedgerOnABench {
-  /** The determinism guard wraps the ledger, so every test also checks that it is deterministic. */
-  readonly machine = guardDeterminism(createLedger(hasher), {
-    fresh: () => createLedger(hasher) as StateMachine,
-  }) as Ledger;
+  readonly machine: Ledger;
   state = new Map<string, unknown>();
   seq = 0;
   /** The agreed time. It grows by one millisecond per block, and `advance` moves it further. */
   time = 1_700_000_000_000;
   timers = new Map<string, Timer>();
+  membership: AppMembership | undefined;
 
-  constructor(genesis: unknown) {
+  constructor(genesis: unknown, machine: Ledger = guardedLedger()) {
+    this.machine = machine;
     this.machine.genesis(genesis, this.store());
   }
 
@@ -71,6 +81,7 @@ export class LedgerOnABench {
       random: () => 0.5,
       timer,
       version: 1,
+      membership: this.membership,
       emit: () => undefined,
       schedule: (id, at, operation) => void this.timers.set(id, { at, who, operation: structuredClone(operation) }),
       cancel: (id) => this.timers.delete(id),

@@ -51,6 +51,19 @@ test.each([
   expect(existsSync(join(directory, "acme/replica.json"))).toBe(false);
 });
 
+test("a founder is warned of the issuer when it reviews and when it joins", async () => {
+  const { fingerprint } = JSON.parse((await ledger("member review @delta --cluster @all/cluster.json --json")).text);
+  for (const command of ["review", `join --fingerprint ${fingerprint}`]) {
+    const { text } = await ledger(`member ${command} @delta --cluster @all/cluster.json`);
+    expect(text).toMatch(/^warning: the issuer "acme" .* alone can create any amount of EUR, CZK/m);
+    expect(text).toMatch(/^note: any 2 of the 4 admins can take/m);
+  }
+});
+
+test("a party does not join a ledger that could never leave rules 2", async () => {
+  expect(await review(() => ({ ledger: 2 }))).toEqual({ exit: 3, text: expect.stringContaining("names rules 2") });
+});
+
 test("the review warns if one party could approve admin operations alone", async () => {
   expect((await review(() => ({ approvals: undefined }))).text).toMatch(/WARNING .* approve any admin operation/);
   const { text } = await review(({ members }) => ({ members: [...members, stranger("audit")] }));

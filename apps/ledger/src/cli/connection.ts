@@ -9,6 +9,8 @@ import {
   type Opening,
 } from "narses/cli";
 import { LedgerClient } from "../client/ledger-client.ts";
+import { SWITCH_RULES } from "../state-machine/notices.ts";
+import type { ApprovalsAnswer } from "../state-machine/questions.ts";
 
 export interface Connection extends ClusterConnection {
   readonly ledger: LedgerClient;
@@ -34,6 +36,15 @@ function explainRules(error: unknown): unknown {
     "this ledger still follows the rules of release 0.1, which do not support this request. " +
     "Once every replica runs this release, an admin can upgrade the rules with: narses-ledger upgrade";
   return new CommandError("RULES_OLD", EXIT.refused, text, { seq: refusal.seq, ...refusal.data });
+}
+
+/** @throws CommandError RULES_OLD unless the ledger follows rules 3. */
+export async function requireThirdRules(ledger: LedgerClient): Promise<ApprovalsAnswer> {
+  const { result } = await ledger.ask({ type: "approvals" });
+  if (result.rules !== undefined) return result;
+  const problem = "this ledger still follows rules 2, which do not support this request";
+  const advice = `Once every replica runs this release, plan, sign and apply: ${SWITCH_RULES}`;
+  throw new CommandError("RULES_OLD", EXIT.refused, `${problem}. ${advice}`, {});
 }
 
 /** Opens a connection, runs `use` and always closes the connection. */

@@ -95,8 +95,13 @@ const COMMANDS: readonly Register[] = [
   ),
   lazily(
     "approvals",
-    "show and set how many admins must approve an admin operation",
+    "show and withdraw approvals, and set how many an admin operation needs",
     async () => (await import("./commands/approvals.ts")).addApprovals,
+  ),
+  lazily(
+    "admins",
+    "share the admin rights, or replace lost admin keys",
+    async () => (await import("./commands/admins.ts")).addAdmins,
   ),
   lazily("key", "create client key files", async () => (await import("./commands/governance.ts")).addKey),
   lazily(
@@ -111,7 +116,7 @@ const COMMANDS: readonly Register[] = [
   ),
   lazily(
     "upgrade",
-    "switch the ledger to the latest rules, once every replica runs this release (admins only)",
+    "switch a ledger of release 0.1 to rules 2, once every replica runs a later release (admins only)",
     async () => (await import("./commands/governance.ts")).addUpgrade,
   ),
   (program, runner) => registerWhy(program, runner, PRODUCT),

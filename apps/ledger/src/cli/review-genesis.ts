@@ -19,6 +19,12 @@ function requireOwnName({ members }: LedgerGenesis, { name, adminKey }: Party): 
 export function reviewGenesis(cluster: ClusterConfig, party: Party): readonly Finding[] {
   const genesis = readGenesis(cluster.genesis);
   requireOwnName(genesis, party);
+  if (genesis.ledger < 3 && (cluster.appVersion ?? 1) >= 3) {
+    const problem = `the genesis names rules ${genesis.ledger}, which this appVersion would keep in force for ever`;
+    throw new NarsesError("CONFIG_INVALID", `${problem}. Do not join this cluster file; ask for a new one`, {
+      field: "genesis.ledger",
+    });
+  }
   const { members, assets, approvals = 1, accounts = [] } = genesis;
   const admins = members.filter(({ roles }) => roles.includes("admin")).map(({ publicKey }) => publicKey);
   const describe = (key: string): string => {

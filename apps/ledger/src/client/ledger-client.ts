@@ -1,7 +1,9 @@
 /** A typed API for the ledger's operations and questions, on top of a cluster client. */
 import { NarsesError, type Client, type QueryOptions, type SeqNum, type SubmitOptions, type Submitted } from "narses";
 import type { AccountCreated, AccountFrozen, OverdraftSet } from "../state-machine/accounts.ts";
+import type { AdminsSet } from "../state-machine/admins.ts";
 import type { ApprovalsSet, Approved } from "../state-machine/approvals.ts";
+import type { ApprovalWithdrawn } from "../state-machine/decisions.ts";
 import type { AssetCreated, MemberSet } from "../state-machine/governance.ts";
 import type { IssuerSet, OwnerSet } from "../state-machine/keys.ts";
 import type { LegsPosted } from "../state-machine/legs.ts";
@@ -55,6 +57,8 @@ export interface Results {
   readonly "member.set": MemberSet;
   readonly approve: Approved;
   readonly "approvals.set": ApprovalsSet;
+  readonly "approval.withdraw": ApprovalWithdrawn;
+  readonly "admins.set": AdminsSet;
   readonly "rules.set": RulesSet;
 }
 interface Answers {

@@ -31,6 +31,7 @@ class Watched {
   entries: Entry[] = [];
 
   readonly app: Application = {
+    ...this.#ledger,
     genesis: (data, store) =>
       this.#watch(store, { seq: 0, timeMs: 0, reference: "" }, (watched) => this.#ledger.genesis(data, watched)),
     apply: (operation, given) => {

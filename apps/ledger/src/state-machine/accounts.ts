@@ -4,6 +4,7 @@ import { formatMinor } from "../amount.ts";
 import { isAdmin, requireAdmin, requireIssuer, type Caller } from "./caller.ts";
 import type { PayloadDigest } from "./digest.ts";
 import { ACCOUNTS_MAX } from "./limits.ts";
+import { dropApprovals } from "./matters.ts";
 import type { CreateAccount, FreezeAccount, SetOverdraft } from "./operations.ts";
 import { availableOf, balanceOf, issuanceOf, post, requireAmount, reservedOf } from "./posting.ts";
 import {
@@ -90,6 +91,8 @@ export function createAccount(
     );
   }
   addAccount(store, { id: op.id, owner, name: op.name ?? "", kind: "customer", balances: {}, overdrafts: {}, origin });
+  // Whoever takes a name first must not inherit what the admins meant for another owner.
+  if (caller.approved !== true) dropApprovals(store, (pending) => "id" in pending && pending.id === op.id);
   for (const { asset, minor } of openings) {
     requireIssuer(caller, asset, "give an opening balance in it");
     post(store, { debit: issuanceOf(store, asset), credit: requireAccount(store, op.id, "id"), asset, minor });

@@ -1,15 +1,15 @@
 /**
- * Approval of admin operations by k admins. Each admin submits the same operation wrapped in "approve", and the k-th
- * approval applies it.
+ * Approvals under rules 2, which old ledgers follow and old blocks need. `decisions.ts` has those of rules 3.
  *
- * The ledger always keeps at least k admins. If keys are lost, a single admin may lower k after a notice period, so
- * nobody is locked out. Any other admin can object by setting k to its current value.
+ * Each admin submits the same operation wrapped in "approve", and the k-th approval applies it. A single admin may
+ * lower k after a notice period, unless another admin objects by setting k to its current value.
  */
-import type { AppReader, AppStore, OperationContext } from "narses/client";
+import type { AppStore, OperationContext } from "narses/client";
 import { requireAdmin, requireAdminRole, type Caller } from "./caller.ts";
 import { APPROVAL_MS, APPROVALS_OPEN_MAX, APPROVALS_NOTICE_MS } from "./limits.ts";
-import type { AdminOperation, Approve, SetApprovals } from "./operations.ts";
-import { approvalsOf, countersOf, memberOf, putApprovals, type Lowered, type PendingApproval } from "./records.ts";
+import { textOf } from "./matters.ts";
+import type { Approve, SetApprovals } from "./operations.ts";
+import { approvalsOf, countersOf, hasAdminRole, putApprovals, type Lowered, type PendingApproval } from "./records.ts";
 import { refuse } from "./refuse.ts";
 
 export interface Approved {
@@ -36,12 +36,6 @@ export interface ApprovalsDue {
 
 const TIMER = "approvals";
 
-/** Returns a canonical text of the operation that does not depend on the order of its fields. */
-const textOf = (op: AdminOperation): string => JSON.stringify(Object.entries(op).sort(([a], [b]) => (a < b ? -1 : 1)));
-
-const isStillAdmin = (store: AppReader, publicKey: string): boolean =>
-  memberOf(store, publicKey)?.roles.includes("admin") === true;
-
 /**
  * Records the caller's approval. Once enough admins approve, `apply` runs the operation with the rights of the caller
  * that is passed to it.
@@ -61,7 +55,7 @@ export function approve(
   const found = open.find((pending) => textOf(pending.operation) === textOf(operation));
   const others = open.filter((pending) => pending !== found);
   const by = [
-    ...(found?.by ?? []).filter((key) => key !== caller.publicKey && isStillAdmin(store, key)),
+    ...(found?.by ?? []).filter((key) => key !== caller.publicKey && hasAdminRole(store, key)),
     caller.publicKey,
   ];
   if (by.length >= needed) {

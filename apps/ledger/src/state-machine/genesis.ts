@@ -8,7 +8,7 @@ import { accountId, assetCode, decimals, name, opening, publicKey } from "./fiel
 import { ASSETS_MAX } from "./limits.ts";
 import { ROLES, type Opening, type Role } from "./operations.ts";
 import { issuanceOf, post, requireAmount } from "./posting.ts";
-import { accountOf, assetOf, memberOf, putApprovals, requireAccount, requireAsset } from "./records.ts";
+import { accountOf, assetOf, memberOf, putAdminList, putApprovals, requireAccount, requireAsset } from "./records.ts";
 import { RULES, setRules, type Rules } from "./rules.ts";
 import { firstProblem } from "./schemas.ts";
 
@@ -46,7 +46,7 @@ const roles = z.array(z.enum(ROLES, { error: `must be one of ${ROLES.join(", ")}
 });
 
 const SCHEMA: z.ZodType<LedgerGenesis> = z.strictObject({
-  ledger: z.literal([1, RULES], { error: `must be 1 or ${RULES}, the rules that this ledger begins with` }),
+  ledger: z.literal([1, 2, RULES], { error: `must be 1, 2 or ${RULES}, the rules that this ledger begins with` }),
   members: z
     .array(z.strictObject({ publicKey, name: name.optional(), roles }), { error: "must be a list" })
     .min(1, { error: "must name at least one admin" }),
@@ -84,7 +84,7 @@ export function readGenesis(data: unknown): LedgerGenesis {
   if (admins === 0) throw invalid("members", "must name at least one admin");
   const { approvals = 1 } = genesis;
   if (approvals > admins) throw invalid("approvals", `must be at most ${admins}, the number of admins`);
-  if (approvals > 1 && genesis.ledger === 1) throw invalid("approvals", `needs the rules ${RULES}`);
+  if (approvals > 1 && genesis.ledger === 1) throw invalid("approvals", "needs the rules 2 or later");
   return genesis;
 }
 
@@ -104,6 +104,10 @@ function fill(genesis: LedgerGenesis, store: AppStore, digestOf: PayloadDigest):
     });
   }
   if (genesis.approvals !== undefined) putApprovals(store, { needed: genesis.approvals, pending: [] });
+  if (genesis.ledger >= 3 && (genesis.approvals ?? 1) > 1) {
+    const keys = members.filter(({ roles }) => roles.includes("admin")).map((member) => member.publicKey);
+    putAdminList(store, { keys, named: keys.length });
+  }
   for (const asset of genesis.assets) {
     if (assetOf(store, asset.code) !== undefined) throw invalid("assets", `names ${asset.code} twice`);
     addAsset(

@@ -6,11 +6,13 @@ import type { PayloadDigest } from "./digest.ts";
 import { ASSETS_MAX, MEMBERS_MAX } from "./limits.ts";
 import { ROLES, type CreateAsset, type SetMember } from "./operations.ts";
 import {
+  adminListOf,
   approvalsOf,
   assetCodes,
   assetOf,
   countersOf,
   memberOf,
+  putAdminList,
   putCounters,
   putMember,
   putNewAsset,
@@ -96,7 +98,7 @@ export function addMember(
   const members = counters.members + (before === undefined ? 1 : 0);
   const admins =
     counters.admins + Number(member.roles.includes("admin")) - Number(before?.roles.includes("admin") ?? false);
-  if (members > MEMBERS_MAX)
+  if (before === undefined && members > MEMBERS_MAX)
     refuse("LIMIT_REACHED", `the ledger has its ${MEMBERS_MAX} members`, { field: "publicKey" });
   if (admins === 0)
     refuse("LAST_ADMIN", "roles: this key is the last admin; make another one first", { field: "roles" });
@@ -109,6 +111,10 @@ export function addMember(
     );
   putMember(store, { publicKey: member.publicKey, name: member.name ?? before?.name ?? "", roles: member.roles });
   putCounters(store, { ...counters, members, admins });
+  const list = adminListOf(store);
+  if (list === undefined || admins === counters.admins) return;
+  const others = list.keys.filter((key) => key !== member.publicKey);
+  putAdminList(store, { ...list, keys: admins > counters.admins ? [...others, member.publicKey] : others });
 }
 
 type MemberRoles = readonly (typeof ROLES)[number][];

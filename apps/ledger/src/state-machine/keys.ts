@@ -7,9 +7,19 @@
 import type { AppStore, OperationContext } from "narses/client";
 import { isAdmin, requireAdmin, requireOwner, requireNotFrozen, type Caller } from "./caller.ts";
 import { ISSUER_NOTICE_MS } from "./limits.ts";
+import { dropApprovals } from "./matters.ts";
 import type { SetIssuer, SetOwner } from "./operations.ts";
 import { issuanceOf } from "./posting.ts";
-import { putAccount, putAsset, requireAccount, requireAsset, type Asset, type Successor } from "./records.ts";
+import {
+  assetCodes,
+  putAccount,
+  putAsset,
+  requireAccount,
+  requireAsset,
+  type Asset,
+  type Successor,
+} from "./records.ts";
+import { rulesOf } from "./rules.ts";
 
 export interface OwnerSet {
   readonly replayed: boolean;
@@ -44,6 +54,7 @@ export function setOwner(op: SetOwner, caller: Caller, store: AppStore): OwnerSe
   }
   if (!mayHandOn) requireAdmin(store, caller, "give an account to another key");
   putAccount(store, { ...account, owner: op.owner });
+  dropApprovals(store, (pending) => pending.type === op.type && pending.id === op.id && pending.owner === op.owner);
   return { replayed: false, id: op.id, owner: op.owner };
 }
 
@@ -52,6 +63,16 @@ const timerOf = (code: string): string => `issuer/${code}`;
 function replaceIssuer(store: AppStore, { successor: _, ...asset }: Asset, issuer: string): void {
   putAsset(store, { ...asset, issuer });
   putAccount(store, { ...issuanceOf(store, asset), owner: issuer });
+  const holders = [asset.issuer, issuer];
+  dropApprovals(store, (op) => op.type === "asset.issuer" && op.code === asset.code && holders.includes(op.issuer));
+}
+
+/** Ends every notice period, so that no choice of fewer or other admins takes effect later. The timers do nothing. */
+export function dropSuccessors(store: AppStore): void {
+  for (const code of assetCodes(store)) {
+    const { successor, ...asset } = requireAsset(store, code);
+    if (successor !== undefined) putAsset(store, asset);
+  }
 }
 
 export function setIssuer(op: SetIssuer, caller: Caller, context: OperationContext): IssuerSet {
@@ -60,6 +81,8 @@ export function setIssuer(op: SetIssuer, caller: Caller, context: OperationConte
   const { code, issuer, successor } = asset;
   if (issuer === op.issuer && successor === undefined) return { replayed: true, code, issuer };
   if (issuer === caller.publicKey || (issuer === op.issuer && isAdmin(caller))) {
+    if (issuer !== caller.publicKey && rulesOf(store) >= 3)
+      requireAdmin(store, caller, `call off the replacement of the issuer of ${code}`);
     context.cancel(timerOf(code));
     replaceIssuer(store, asset, op.issuer);
     return { replayed: false, code, issuer: op.issuer };

@@ -21,9 +21,11 @@ export const LEGS_MAX = 100;
 export const ISSUER_NOTICE_MS: number = 7 * 24 * 60 * 60 * 1_000;
 /** How long an operation waits for the approval of further admins. */
 export const APPROVAL_MS: number = 7 * 24 * 60 * 60 * 1_000;
-/** How long other admins may object before a single admin's request lowers the number of required approvals. */
+/** Under rules 2, how long other admins may object before a single admin lowers the number of approvals. */
 export const APPROVALS_NOTICE_MS: number = 7 * 24 * 60 * 60 * 1_000;
 /** The maximum number of pending operations that one admin was the first to approve. */
 export const APPROVALS_OPEN_MAX = 8;
+/** The maximum number of admins that one `admins.set` names. */
+export const ADMINS_NAMED_MAX = 64;
 /** How long a reservation may last: 366 days. */
 export const RESERVATION_SECONDS_MAX: number = 366 * 24 * 60 * 60;

@@ -3,7 +3,14 @@
  * either applied completely or refused with a code from {@link LEDGER_CODES}. The key that signed it determines what it
  * may do.
  */
-import { assertNever, toHex, type AppStore, type OperationContext, type QueryContext } from "narses/client";
+import {
+  assertNever,
+  toHex,
+  type AppStore,
+  type Notice,
+  type OperationContext,
+  type QueryContext,
+} from "narses/client";
 import type { Hasher } from "narses/protocol";
 import {
   createAccount,
@@ -13,6 +20,7 @@ import {
   type AccountFrozen,
   type OverdraftSet,
 } from "./accounts.ts";
+import { beginThirdRules, setAdmins, setNeeded, type AdminsSet } from "./admins.ts";
 import {
   approvalsDue,
   approve,
@@ -22,14 +30,16 @@ import {
   type Approved,
 } from "./approvals.ts";
 import { callerOf, requireAdminRole, type Caller } from "./caller.ts";
+import { decide, withdrawApproval, type ApprovalWithdrawn } from "./decisions.ts";
 import { payloadDigest, type PayloadDigest } from "./digest.ts";
 import { applyGenesis } from "./genesis.ts";
 import { createAsset, setMember, type AssetCreated, type MemberSet } from "./governance.ts";
 import { issuerDue, setIssuer, setOwner, type IssuerDue, type IssuerSet, type OwnerSet } from "./keys.ts";
 import { applyLegs, type LegsPosted } from "./legs.ts";
-import type { LedgerOperation, LedgerQuestion } from "./operations.ts";
+import { noticesOf, type NoticeContext } from "./notices.ts";
+import type { Approve, LedgerOperation, LedgerQuestion, WithdrawApproval } from "./operations.ts";
 import { answer, type LedgerAnswer } from "./questions.ts";
-import { memberOf } from "./records.ts";
+import { hasAdminRole, memberOf } from "./records.ts";
 import { within } from "./refuse.ts";
 import {
   postReservation,
@@ -60,6 +70,8 @@ export type LedgerResult =
   | MemberSet
   | Approved
   | ApprovalsSet
+  | ApprovalWithdrawn
+  | AdminsSet
   | RulesSet;
 
 /** The operations that only timers apply. Clients cannot submit them. */
@@ -69,6 +81,11 @@ type DueOperation = ApprovalsDue | IssuerDue | ReservationDue;
 export interface Ledger {
   /** The ledger makes new records instead of changing the ones that it reads. */
   readonly sharesValues?: boolean;
+  /** Application version 3 begins rules 3. Under the earlier versions, the state names the rules. */
+  readonly version?: number;
+  readonly oldestVersion?: number;
+  upgrade?(store: AppStore, version: number): void;
+  notices?(context: NoticeContext): readonly Notice[];
   genesis(data: unknown, store: AppStore): void;
   apply(op: LedgerOperation, context: OperationContext): LedgerResult;
   query(question: LedgerQuestion, context: QueryContext): LedgerAnswer;
@@ -77,7 +94,7 @@ export interface Ledger {
 }
 
 function applyOperation(
-  op: LedgerOperation,
+  op: Exclude<LedgerOperation, Approve | WithdrawApproval>,
   caller: Caller,
   context: OperationContext,
   digestOf: PayloadDigest,
@@ -110,18 +127,22 @@ function applyOperation(
       return setIssuer(op, caller, context);
     case "member.set":
       return setMember(op, caller, store);
-    case "approve":
-      return approve(op, caller, context, (approved) =>
-        within("operation", () => applyOperation(op.operation, approved, context, digestOf)),
-      );
+    case "admins.set":
+      return setAdmins(op, caller, context);
     case "approvals.set":
-      return setApprovals(op, caller, context);
+      return rulesOf(store) >= 3 ? setNeeded(op, caller, store) : setApprovals(op, caller, context);
     case "rules.set":
       requireAdminRole(caller, "change the rules");
       return setRules(store, op.rules);
     default:
       return assertNever(op);
   }
+}
+
+function applyApproval(op: Approve, context: OperationContext, digestOf: PayloadDigest): Approved {
+  const apply = (caller: Caller, given: OperationContext = context): LedgerResult =>
+    within("operation", () => applyOperation(op.operation, caller, given, digestOf));
+  return rulesOf(context.store) >= 3 ? decide(op, context, apply) : approve(op, callerOf(context), context, apply);
 }
 
 function applyDue(op: DueOperation, context: OperationContext): LedgerResult {
@@ -143,9 +164,7 @@ function applyDue(op: DueOperation, context: OperationContext): LedgerResult {
  */
 function rulesFor(op: unknown, { store, publicKey }: OperationContext): Rules {
   const rules = rulesOf(store);
-  return rules === 1 && isSetRules(op) && memberOf(store, toHex(publicKey))?.roles.includes("admin") === true
-    ? RULES
-    : rules;
+  return rules === 1 && isSetRules(op) && hasAdminRole(store, toHex(publicKey)) ? 2 : rules;
 }
 
 /**
@@ -156,10 +175,19 @@ export function createLedger(hasher: Hasher): Ledger {
   const digestOf = payloadDigest(hasher);
   return {
     sharesValues: true,
+    version: RULES,
+    oldestVersion: 1,
+    upgrade(store, version) {
+      if (version === 3) beginThirdRules(store);
+    },
+    notices: (context) => noticesOf(context, digestOf),
     genesis: (data, store) => applyGenesis(data, store, digestOf),
     apply(op, context) {
       if (context.timer !== undefined) return applyDue(op as unknown as DueOperation, context);
       const operation = readOperation(op, () => rulesFor(op, context));
+      // The approvers of a reconfiguration may send these two without being members.
+      if (operation.type === "approve") return applyApproval(operation, context, digestOf);
+      if (operation.type === "approval.withdraw") return withdrawApproval(operation, context);
       return applyOperation(operation, callerOf(context), context, digestOf);
     },
     query: (question, context) =>

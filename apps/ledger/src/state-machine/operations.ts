@@ -160,10 +160,27 @@ export type AdminOperation =
   | SetOwner
   | SetIssuer
   | SetMember
-  | SetApprovals;
+  | SetApprovals
+  | SetAdmins;
+/**
+ * Rules 3: names all admins and the number that must approve, in one step. Every other key stops being an admin. The
+ * approvers of a reconfiguration may approve it instead of the admins, which replaces lost admin keys.
+ */
+export interface SetAdmins {
+  readonly type: "admins.set";
+  readonly admins: readonly { readonly publicKey: string; readonly name?: string | undefined }[];
+  readonly needed: number;
+}
 /** Rules 2: an admin approves an operation. It is applied once enough admins have approved (see `SetApprovals`). */
 export interface Approve {
   readonly type: "approve";
+  readonly operation: AdminOperation;
+  /** Rules 3: the block in which the admin last looked. A decision on the same matter since then voids the approval. */
+  readonly seen?: number | undefined;
+}
+/** Rules 3: takes back the caller's approval of an operation that is still pending. */
+export interface WithdrawApproval {
+  readonly type: "approval.withdraw";
   readonly operation: AdminOperation;
 }
 /** Rules 2: sets how many admins must approve an admin operation. The initial number is 1. */
@@ -193,6 +210,8 @@ export type LedgerOperation =
   | SetIssuer
   | Approve
   | SetApprovals
+  | SetAdmins
+  | WithdrawApproval
   | SetRules;
 
 export type LedgerQuestion =
@@ -250,6 +269,10 @@ export function describeOperation(op: LedgerOperation): string {
       return `approve: ${describeOperation(op.operation)}`;
     case "approvals.set":
       return `have ${op.needed} ${op.needed === 1 ? "admin" : "admins"} approve what admins do`;
+    case "approval.withdraw":
+      return `withdraw the approval: ${describeOperation(op.operation)}`;
+    case "admins.set":
+      return `replace all admins, so that ${op.needed} of these keys must approve: ${op.admins.map(({ publicKey }) => publicKey.slice(0, 16)).join(", ")}`;
     case "rules.set":
       return `follow rules ${op.rules} from now on`;
   }

@@ -10,6 +10,7 @@ import { balanceOf, overdraftOf, reservedOf } from "./posting.ts";
 import {
   accountIds,
   accountOf,
+  adminListOf,
   approvalsOf,
   assetCodes,
   countersOf,
@@ -24,6 +25,7 @@ import {
   type Member,
   type Successor,
 } from "./records.ts";
+import { rulesOf } from "./rules.ts";
 
 export interface Holding {
   readonly asset: string;
@@ -96,6 +98,10 @@ export interface ReservationsAnswer {
 }
 export interface ApprovalsAnswer extends Approvals {
   readonly admins: number;
+  /** The version of the rules. It is absent under rules 2. */
+  readonly rules?: number;
+  /** The public keys of all admins, once they have been named together. */
+  readonly keys?: readonly string[];
 }
 export type LedgerAnswer =
   | AccountAnswer
@@ -190,6 +196,17 @@ function describeReservations(
   return { reservations: numbers.map((reservation) => describeReservation(store, reservation)), total };
 }
 
+function describeApprovals(store: AppReader): ApprovalsAnswer {
+  const rules = rulesOf(store);
+  const list = adminListOf(store);
+  return {
+    ...approvalsOf(store),
+    admins: countersOf(store).admins,
+    ...(rules >= 3 && { rules }),
+    ...(list !== undefined && { keys: list.keys }),
+  };
+}
+
 export function answer(question: LedgerQuestion, store: AppReader): LedgerAnswer {
   switch (question.type) {
     case "account":
@@ -212,7 +229,7 @@ export function answer(question: LedgerQuestion, store: AppReader): LedgerAnswer
     case "audit":
       return audit(store, question);
     case "approvals":
-      return { ...approvalsOf(store), admins: countersOf(store).admins };
+      return describeApprovals(store);
     case "reservation":
       return describeReservation(store, question.reservation);
     case "reservations":

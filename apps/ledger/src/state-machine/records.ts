@@ -7,6 +7,7 @@
  *   key/<client>/<idempotency>  UsedKey            counters          Counters
  *   reservation/<number>        Reservation        reservations      the number of reservations ever made
  *   approvals                   Approvals (absent when one admin is enough)
+ *   admins                      AdminList          decided/<matter>  the block of the last decision on that matter
  *   rules                       see rules.ts
  *
  * Minor units are stored as decimal text, which is exact in msgpack at any size. A field that release 0.1 does not know
@@ -17,6 +18,7 @@ import type { AppReader, AppStore } from "narses/client";
 import { INDEX_PAGE_SIZE } from "./limits.ts";
 import type { AdminOperation, Role } from "./operations.ts";
 import { refuse } from "./refuse.ts";
+import { rulesOf } from "./rules.ts";
 
 export interface Member {
   readonly publicKey: string;
@@ -115,6 +117,14 @@ export interface Approvals {
   readonly lowered?: Lowered;
 }
 
+/** Rules 3: all admins, once the founders or `admins.set` have named them. The ledger cannot list its members. */
+export interface AdminList {
+  /** The public keys, in the order in which they became admins. */
+  readonly keys: readonly string[];
+  /** How many admins were named together. */
+  readonly named: number;
+}
+
 export interface Counters {
   readonly members: number;
   readonly admins: number;
@@ -125,8 +135,17 @@ export interface Counters {
 const NO_COUNTERS: Counters = { members: 0, admins: 0, accounts: 0, transfers: 0 };
 
 // Only this module writes these keys, so what is read back has the type it was written with.
-export const memberOf = (store: AppReader, publicKey: string): Member | undefined =>
-  store.get(`member/${publicKey}`) as Member | undefined;
+export const adminListOf = (store: AppReader): AdminList | undefined => store.get("admins") as AdminList | undefined;
+export const putAdminList = (store: AppStore, list: AdminList): void => store.put("admins", list);
+
+/** The list of admins overrides a stored role, because `admins.set` cannot find the records of all former admins. */
+export function memberOf(store: AppReader, publicKey: string): Member | undefined {
+  const member = store.get(`member/${publicKey}`) as Member | undefined;
+  const isFormerAdmin = member?.roles.includes("admin") && adminListOf(store)?.keys.includes(publicKey) === false;
+  return member && isFormerAdmin ? { ...member, roles: member.roles.filter((role) => role !== "admin") } : member;
+}
+export const hasAdminRole = (store: AppReader, publicKey: string): boolean =>
+  memberOf(store, publicKey)?.roles.includes("admin") === true;
 export const putMember = (store: AppStore, member: Member): void => store.put(`member/${member.publicKey}`, member);
 
 export const assetOf = (store: AppReader, code: string): Asset | undefined =>
@@ -162,9 +181,15 @@ export const putReservationCount = (store: AppStore, count: number): void => sto
 const ONE_ADMIN: Approvals = { needed: 1, pending: [] };
 export const approvalsOf = (store: AppReader): Approvals =>
   (store.get("approvals") as Approvals | undefined) ?? ONE_ADMIN;
-/** Stores the approvals. When one admin is enough, nothing can be pending, so the record is deleted. */
-export const putApprovals = (store: AppStore, approvals: Approvals): void =>
-  approvals.needed === 1 ? store.delete("approvals") : store.put("approvals", approvals);
+/** When one admin is enough, the record stays only for a pending replacement of the admins, which needs rules 3. */
+export function putApprovals(store: AppStore, approvals: Approvals): void {
+  if (approvals.needed > 1 || (approvals.pending.length > 0 && rulesOf(store) >= 3)) store.put("approvals", approvals);
+  else store.delete("approvals");
+}
+
+export const decidedIn = (store: AppReader, matter: string): number | undefined =>
+  store.get(`decided/${matter}`) as number | undefined;
+export const putDecided = (store: AppStore, matter: string, seq: number): void => store.put(`decided/${matter}`, seq);
 
 /** Appends to the index of accounts; `position` is the number of accounts so far. */
 export function indexAccount(store: AppStore, id: string, position: number): void {

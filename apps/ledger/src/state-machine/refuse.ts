@@ -19,6 +19,7 @@ export const LEDGER_CODES = {
   BALANCE_LIMIT: "a balance or the supply would leave the range of the ledger",
   IDEMPOTENCY_CONFLICT: "the idempotency key was used with another payload",
   APPROVAL_NEEDED: "several admins must approve this operation",
+  APPROVAL_STALE: "the admins decided on the same matter while this approval was on its way",
   ADMINS_TOO_FEW: "the ledger would have fewer admins than must approve",
   LAST_ADMIN: "the ledger must keep at least one admin",
   INVARIANT_BROKEN: "the state is not what it must be; the data names the invariant",

@@ -4,12 +4,16 @@
  *
  *   1  The rules of release 0.1. This version is not written to the state.
  *   2  Adds transfers with legs, reservations, memos, frozen accounts, key replacement and approvals.
+ *   3  Gives no power to a single admin who waits, and binds each approval to one decision (see `decisions.ts`).
+ *
+ * One admin may switch from 1 to 2. Version 3 begins with a reconfiguration to that application version, because one
+ * party must not be able to split replicas that run different releases.
  */
 import type { AppReader, AppStore } from "narses/client";
 
 /** The latest version, which new ledgers start with. */
-export const RULES = 2;
-export type Rules = 1 | typeof RULES;
+export const RULES = 3;
+export type Rules = 1 | 2 | typeof RULES;
 
 const KEY = "rules";
 
@@ -20,8 +24,10 @@ export interface RulesSet {
   readonly rules: number;
 }
 
+/** A ledger never returns to older rules. */
 export function setRules(store: AppStore, rules: Rules): RulesSet {
-  const replayed = rulesOf(store) === rules;
-  if (!replayed) store.put(KEY, rules);
-  return { replayed, rules };
+  const current = rulesOf(store);
+  if (current >= rules) return { replayed: true, rules: current };
+  store.put(KEY, rules);
+  return { replayed: false, rules };
 }

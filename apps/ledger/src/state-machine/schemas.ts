@@ -3,6 +3,7 @@
  * error.
  */
 import * as z from "zod";
+import { AMOUNT_TEXT_MAX } from "../amount.ts";
 import {
   accountId,
   amount,
@@ -17,7 +18,15 @@ import {
   publicKey,
   reference,
 } from "./fields.ts";
-import { LEGS_MAX, LIST_MAX, MEMBERS_MAX, OPENING_MAX, RESERVATION_SECONDS_MAX, SUM_MAX } from "./limits.ts";
+import {
+  ADMINS_NAMED_MAX,
+  LEGS_MAX,
+  LIST_MAX,
+  MEMBERS_MAX,
+  OPENING_MAX,
+  RESERVATION_SECONDS_MAX,
+  SUM_MAX,
+} from "./limits.ts";
 import { ROLES, type AdminOperation, type LedgerOperation, type LedgerQuestion } from "./operations.ts";
 import { refuse, within } from "./refuse.ts";
 import { RULES, type Rules } from "./rules.ts";
@@ -70,7 +79,7 @@ const leg = z.strictObject(
 );
 const SET_RULES = z.strictObject({
   type: z.literal("rules.set"),
-  rules: z.literal(RULES, { error: `must be ${RULES}` }),
+  rules: z.literal(2, { error: "must be 2" }),
 });
 
 const FREEZE = z.strictObject({
@@ -87,7 +96,7 @@ const SET_APPROVALS = z.strictObject({ type: z.literal("approvals.set"), needed:
  * The operations that can be wrapped in "approve". Several admins submit the same operation, so no field may default to
  * the submitting key. An opening balance is not allowed and must be issued after the account exists.
  */
-const ADMIN_OPERATIONS = {
+const SECOND_ADMIN_OPERATIONS = {
   "account.create": z.strictObject({
     type: z.literal("account.create"),
     id: accountId,
@@ -109,8 +118,9 @@ const ADMIN_OPERATIONS = {
   "approvals.set": SET_APPROVALS,
 } as Schemas<AdminOperation>;
 
-const OPERATIONS: Readonly<Record<LedgerOperation["type"], z.ZodType<LedgerOperation>>> = {
-  ...(FIRST_OPERATIONS as Record<LedgerOperation["type"], z.ZodType<LedgerOperation>>),
+/** The operations of rules 2. Like `FIRST_OPERATIONS`, they must not change. */
+const SECOND_OPERATIONS: Schemas<LedgerOperation> = {
+  ...FIRST_OPERATIONS,
   transfer: z.strictObject({ type: z.literal("transfer"), from: accountId, to: accountId, ...posting, ...texts }),
   issue: z.strictObject({ type: z.literal("issue"), to: accountId, ...posting, ...texts }),
   redeem: z.strictObject({ type: z.literal("redeem"), from: accountId, ...posting, ...texts }),
@@ -141,6 +151,38 @@ const OPERATIONS: Readonly<Record<LedgerOperation["type"], z.ZodType<LedgerOpera
   "approvals.set": SET_APPROVALS,
   "rules.set": SET_RULES,
 };
+
+const admin = z.strictObject({ publicKey, name: name.optional() }, { error: "must be an admin: publicKey, name" });
+const SET_ADMINS = z.strictObject({
+  type: z.literal("admins.set"),
+  admins: listOf(admin, ADMINS_NAMED_MAX),
+  needed: integer(1, ADMINS_NAMED_MAX),
+});
+
+const ADMIN_OPERATIONS: Schemas<AdminOperation> = {
+  ...SECOND_ADMIN_OPERATIONS,
+  // All pending operations share one record, which a long text could fill.
+  "account.overdraft": z.strictObject({
+    type: z.literal("account.overdraft"),
+    id: accountId,
+    asset: assetCode,
+    limit: amount.max(AMOUNT_TEXT_MAX, { error: `must have at most ${AMOUNT_TEXT_MAX} characters` }),
+  }),
+  "admins.set": SET_ADMINS,
+};
+
+const OPERATIONS = {
+  ...SECOND_OPERATIONS,
+  approve: z.strictObject({
+    type: z.literal("approve"),
+    operation: z.unknown(),
+    seen: integer(0, Number.MAX_SAFE_INTEGER).optional(),
+  }),
+  "approval.withdraw": z.strictObject({ type: z.literal("approval.withdraw"), operation: z.unknown() }),
+  "admins.set": SET_ADMINS,
+} as Schemas<LedgerOperation>;
+
+const OPERATIONS_BY_RULES = { 1: FIRST_OPERATIONS, 2: SECOND_OPERATIONS, 3: OPERATIONS };
 
 const page = (max: number): { offset: z.ZodNumber; limit: z.ZodNumber } => ({
   offset: integer(0, Number.MAX_SAFE_INTEGER),
@@ -198,10 +240,11 @@ function read<T>(what: "operation" | "question", schemas: Schemas<T>, value: unk
 export function readOperation(value: unknown, rules: () => Rules = () => RULES): LedgerOperation {
   const first = schemaFor(FIRST_OPERATIONS, value)?.safeParse(value);
   if (first?.success === true) return first.data;
-  const op = read("operation", rules() === 1 ? FIRST_OPERATIONS : OPERATIONS, value);
-  return op.type === "approve"
-    ? { type: op.type, operation: within("operation", () => read("operation", ADMIN_OPERATIONS, op.operation)) }
-    : op;
+  const inForce = rules();
+  const op = read("operation", OPERATIONS_BY_RULES[inForce], value);
+  if (op.type !== "approve" && op.type !== "approval.withdraw") return op;
+  const wrapped = inForce === 2 ? SECOND_ADMIN_OPERATIONS : ADMIN_OPERATIONS;
+  return { ...op, operation: within("operation", () => read("operation", wrapped, op.operation)) };
 }
 
 /** Returns whether the value is `rules.set`, the only newer operation that a ledger on rules 1 accepts. */

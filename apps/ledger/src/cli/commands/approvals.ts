@@ -1,8 +1,10 @@
-/** `approvals show | set` manages how many admins must approve an admin operation. */
+/** `approvals show | set | withdraw` manages the approvals that admin operations need. */
 import {
   addClusterOptions,
   argument,
+  CommandError,
   examples,
+  EXIT,
   plural,
   usage,
   type ClientFlags,
@@ -11,32 +13,38 @@ import {
   type Runner,
 } from "narses/cli";
 import { describeOperation } from "../../state-machine/operations.ts";
-import { administer } from "../administer.ts";
-import { withConnection } from "../connection.ts";
+import { administer, approvalId } from "../administer.ts";
+import { requireThirdRules, withConnection } from "../connection.ts";
 
 type Args = readonly (string | undefined)[];
 
 async function show(context: CommandContext, _args: Args, flags: ClientFlags): Promise<undefined> {
-  await withConnection(flags, { signal: context.signal, note: context.output.note }, async ({ ledger }) => {
-    const { result } = await ledger.ask({ type: "approvals" });
-    const { needed, admins, pending, lowered } = result;
-    const known = (keys: readonly string[]): string => keys.map((key) => `${key.slice(0, 16)}…`).join(", ");
-    const lines = [
-      `${needed} of ${plural(admins, "admin")} must approve each admin operation`,
-      ...(lowered === undefined
-        ? []
-        : [
-            `the number drops to ${lowered.needed} at ${new Date(lowered.at).toISOString()}, ` +
-              `unless an admin objects with: narses-ledger approvals set ${needed}`,
-          ]),
-      // The full JSON is shown, because another admin must approve exactly this operation, including its memo.
-      ...pending.flatMap(({ operation, by, expires }) => [
-        `  ${describeOperation(operation)}: approved by ${known(by)}, until ${new Date(expires).toISOString()}`,
-        `    ${JSON.stringify(operation)}`,
-      ]),
-    ];
-    context.output.result(result, lines.join("\n"));
-  });
+  await withConnection(
+    flags,
+    { signal: context.signal, note: context.output.note, acceptsReplicaKey: true },
+    async ({ ledger }) => {
+      const { result } = await ledger.ask({ type: "approvals" });
+      const { needed, admins, lowered } = result;
+      const pending = result.pending.map((one) => ({ id: approvalId(one.operation), ...one }));
+      const known = (keys: readonly string[]): string => keys.map((key) => `${key.slice(0, 16)}…`).join(", ");
+      const lines = [
+        `${needed} of ${plural(admins, "admin")} must approve each admin operation`,
+        ...(result.keys ?? []).map((key) => `  admin ${key}`),
+        ...(lowered === undefined
+          ? []
+          : [
+              `the number drops to ${lowered.needed} at ${new Date(lowered.at).toISOString()}, ` +
+                `unless an admin objects with: narses-ledger approvals set ${needed}`,
+            ]),
+        // The full JSON is shown, because another admin must approve exactly this operation, including its memo.
+        ...pending.flatMap(({ id, operation, by, expires }) => [
+          `  ${id}  ${describeOperation(operation)}: approved by ${known(by)}, until ${new Date(expires).toISOString()}`,
+          `    ${JSON.stringify(operation)}`,
+        ]),
+      ];
+      context.output.result({ ...result, pending }, lines.join("\n"));
+    },
+  );
   return undefined;
 }
 
@@ -60,6 +68,25 @@ async function set(context: CommandContext, args: Args, flags: ClientFlags): Pro
   return undefined;
 }
 
+async function withdraw({ output, signal }: CommandContext, args: Args, flags: ClientFlags): Promise<undefined> {
+  const id = argument(args, 0);
+  await withConnection(flags, { signal, note: output.note, acceptsReplicaKey: true }, async ({ ledger, publicKey }) => {
+    const { pending } = await requireThirdRules(ledger);
+    const own = pending.find(({ operation, by }) => approvalId(operation) === id && by.includes(publicKey));
+    const submitted = own && (await ledger.submit({ type: "approval.withdraw", operation: own.operation }));
+    if (submitted?.result.withdrawn !== true) {
+      const problem = `this key has no pending approval ${JSON.stringify(id.slice(0, 40))}`;
+      const advice = "The operation may have been applied already. See: narses-ledger approvals show";
+      throw new CommandError("APPROVAL_UNKNOWN", EXIT.refused, `${problem}. ${advice}`, { field: "id" });
+    }
+    output.result(
+      { id, withdrawn: true, block: submitted.seq },
+      `your approval ${id} is withdrawn (block ${submitted.seq})`,
+    );
+  });
+  return undefined;
+}
+
 export function addApprovals(approvals: Command, runner: Runner): void {
   const showing = approvals
     .command("show")
@@ -67,6 +94,13 @@ export function addApprovals(approvals: Command, runner: Runner): void {
   runner.run(examples(addClusterOptions(showing, { signs: true }), ["narses-ledger approvals show"]), show);
   const setting = approvals
     .command("set <NUMBER>")
-    .description("set how many admins must approve; a single admin can lower the number with 7 days' notice");
+    .description("set how many admins must approve, which is itself an admin operation");
   runner.run(examples(addClusterOptions(setting, { signs: true }), ["narses-ledger approvals set 2"]), set);
+  const withdrawing = approvals
+    .command("withdraw <ID>")
+    .description("take back your approval of a pending operation; `approvals show` lists the ids");
+  runner.run(
+    examples(addClusterOptions(withdrawing, { signs: true }), ["narses-ledger approvals withdraw 3f9c1a7be204"]),
+    withdraw,
+  );
 }

@@ -21,6 +21,7 @@ import {
 } from "narses/cli";
 import { PRODUCT } from "../product.ts";
 import { formatForPeople, formatMinor } from "../../amount.ts";
+import { SWITCH_RULES } from "../../state-machine/notices.ts";
 import { ROLES, type Role } from "../../state-machine/operations.ts";
 import { RULES } from "../../state-machine/rules.ts";
 import { administer } from "../administer.ts";
@@ -190,7 +191,8 @@ async function createKey(
 async function upgrade(context: CommandContext, _args: Args, flags: ClientFlags): Promise<undefined> {
   await withConnection(flags, { signal: context.signal, note: context.output.note }, async (connection) => {
     refuseOldPrograms(await collectReports(connection));
-    const { result, seq } = await connection.ledger.submit({ type: "rules.set", rules: RULES });
+    const { result, seq } = await connection.ledger.submit({ type: "rules.set", rules: 2 });
+    if (result.rules < RULES) context.output.note(`rules ${RULES} begin with a reconfiguration: ${SWITCH_RULES}`);
     const text = result.replayed
       ? `the ledger already follows version ${result.rules} of its rules`
       : `the ledger follows version ${result.rules} of its rules from block ${seq} on`;

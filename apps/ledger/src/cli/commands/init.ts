@@ -125,6 +125,7 @@ export function initialize(directory: string, given: InitOptions): Promise<Creat
   const needed = approvals ?? (members === undefined ? 0 : (options.f ?? faultsTolerated(members.length))) + 1;
   return createCluster(directory, {
     name: "ledger",
+    appVersion: RULES,
     ...options,
     genesis: (adminKey: string) => genesisOf(members ?? [{ name: "admin", adminKey }], assets, needed),
     // The ledger makes no range queries, and the key index would cost extra writes.

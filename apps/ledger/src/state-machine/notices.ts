@@ -1,0 +1,96 @@
+/** Tells all parties what is pending in the ledger, and what some of them can do without the others. */
+import type { AppMembership, AppReader, Notice } from "narses/client";
+import { surplusAdmins } from "./admins.ts";
+import { openApprovals } from "./decisions.ts";
+import type { PayloadDigest } from "./digest.ts";
+import { idOf } from "./matters.ts";
+import { describeOperation } from "./operations.ts";
+import { adminListOf, approvalsOf, assetCodes, countersOf, memberOf, requireAsset, type Asset } from "./records.ts";
+import { RULES, rulesOf } from "./rules.ts";
+
+export interface NoticeContext {
+  readonly store: AppReader;
+  readonly time: number;
+  readonly membership: AppMembership;
+}
+
+export const SWITCH_RULES: string = `narses-ledger cluster plan rules.json --app-version ${RULES}`;
+const NAME_ADMINS = "narses-ledger admins set, with one key or member.json for each party";
+
+const timeText = (ms: number): string => `${new Date(ms).toISOString().slice(0, 16).replace("T", " ")} UTC`;
+const assetsOf = (store: AppReader): readonly Asset[] => assetCodes(store).map((code) => requireAsset(store, code));
+
+function keysText(store: AppReader, ...keys: readonly string[]): string {
+  const texts = keys.map((key) => {
+    const name = memberOf(store, key)?.name ?? "";
+    return name === "" ? `key ${key.slice(0, 16)}…` : `${JSON.stringify(name)} (${key.slice(0, 16)}…)`;
+  });
+  return texts.join(", ");
+}
+
+function* pending(context: NoticeContext, digestOf: PayloadDigest): Generator<string> {
+  const { store } = context;
+  const { needed, lowered } = approvalsOf(store);
+  if (lowered !== undefined)
+    yield `the number of approvals drops to ${lowered.needed} at ${timeText(lowered.at)}, because one admin asked. ` +
+      `Any admin can object with: narses-ledger approvals set ${needed}`;
+  for (const { code, issuer, successor } of assetsOf(store)) {
+    if (successor === undefined) continue;
+    yield `${keysText(store, successor.issuer)} becomes the issuer of ${code} at ${timeText(successor.at)}. ` +
+      `The issuer can object with: narses-ledger asset issuer ${code} ${issuer}`;
+  }
+  for (const { operation, by, expires } of openApprovals(context))
+    yield `${keysText(store, ...by)} approved: ${describeOperation(operation)}. ` +
+      `Approval ${idOf(operation, digestOf)} waits for others until ${timeText(expires)}`;
+}
+
+function* warnings({ store, membership }: NoticeContext): Generator<string> {
+  const rules = rulesOf(store);
+  if (rules < RULES)
+    yield `the ledger follows rules ${rules}, under which one admin can take control alone, at the latest after 7 days. ` +
+      `Once every replica runs this release, plan, sign and apply: ${SWITCH_RULES}`;
+  else if (approvalsOf(store).needed > 1 && adminListOf(store) === undefined)
+    yield `the admins were never named together, so one party may hold several admin keys. Run ${NAME_ADMINS}`;
+  const surplus = surplusAdmins(store, membership);
+  if (surplus.length > 0)
+    yield `the approvals of ${keysText(store, ...surplus)} do not count, because there are more admins than replicas. ` +
+      `Remove the keys that they replace, or run ${NAME_ADMINS}`;
+}
+
+function* powers({ store, membership }: NoticeContext): Generator<Omit<Notice, "kind">> {
+  const { needed } = approvalsOf(store);
+  const { admins } = countersOf(store);
+  const list = adminListOf(store);
+  const who = admins === 1 ? "the only admin" : `any ${needed} of the ${admins} admins`;
+  const secondKeys = Math.max(0, admins - surplusAdmins(store, membership).length - membership.n);
+  const sentences = [
+    `${who} can take or freeze any account, grant any overdraft, change members and admins, and replace an issuer`,
+    ...(secondKeys > 0 && needed > 1
+      ? ["There are more admins than replicas, so one party may hold several keys"]
+      : []),
+    `To share these rights when parties join or leave, run ${NAME_ADMINS}`,
+    ...(list === undefined ? [] : [`The admins are ${keysText(store, ...list.keys.slice(0, 64))}`]),
+  ];
+  yield { text: sentences.join(". "), parties: Math.max(1, needed - secondKeys) };
+
+  const { keys, needed: signers } = membership.approvers;
+  yield {
+    text: `at present, ${signers} of the ${keys.length} keys that approve a reconfiguration can replace all admins`,
+    parties: signers,
+  };
+  const assets = assetsOf(store);
+  for (const issuer of new Set(assets.map((asset) => asset.issuer))) {
+    const codes = assets.filter((asset) => asset.issuer === issuer).map(({ code }) => code);
+    yield {
+      text: `the issuer ${keysText(store, issuer)} alone can create any amount of ${codes.join(", ")}, or hand that right on`,
+    };
+  }
+}
+
+export function noticesOf(context: NoticeContext, digestOf: PayloadDigest): readonly Notice[] {
+  return [
+    ...[...warnings(context)].map((text): Notice => ({ kind: "warning", text })),
+    ...[...powers(context)].map((power): Notice => ({ kind: "power", ...power })),
+    ...[...pending(context, digestOf)].map((text): Notice => ({ kind: "pending", text })),
+  ];
+}
