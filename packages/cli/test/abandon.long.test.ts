@@ -1,7 +1,7 @@
 /** An operation that never ends, or that uses up the memory, is named, and the operators have a safe way out. */
 import { spawn, type ChildProcess } from "node:child_process";
 import { once } from "node:events";
-import { writeFileSync } from "node:fs";
+import { rmSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import type { StateMachine } from "@narses/core";
 import { silentLogger, startReplica } from "@narses/replica";
@@ -54,7 +54,7 @@ async function planAndSign(file: string, signers: number, flags = ""): Promise<v
 
 test.each([
   ["PBFT", {}, 3],
-  ["Raft", { engine: "raft", replicas: 1 }, 1],
+  ["Raft", { engine: "raft", replicas: 3 }, 2],
 ] as const)("%s: a quorum abandons an endless operation, and the chain still verifies", async (_, options, quorum) => {
   await site.createCluster(options, LIMIT);
   await site.submit("old", 2);
@@ -113,6 +113,60 @@ test("an operation that the other replicas have executed cannot be abandoned, an
   const home = site.path("old/replica-3");
   site.replicas.push(await startReplica({ home, app, logger: silentLogger, retryOperation: true }));
   expect((await site.submit("old", 1)).result).toBe(2);
+});
+
+/** On replicas that run this, the operation "spin" ends in time. */
+const FAST: StateMachine = { apply: () => "done" };
+
+test("an operation that two replicas answered cannot be abandoned after one of them loses its disk", async () => {
+  await site.createCluster({}, LIMIT);
+  await site.stop();
+  for (const id of [2, 3, 0, 1]) await site.start(`old/replica-${id}`, id < 2 ? { app: FAST } : {});
+  expect(await submitMany("spin")).toEqual(["done"]);
+  await site.replicas.pop()?.stop();
+  rmSync(site.path("old/replica-1/data"), { recursive: true });
+  await site.start("old/replica-1", { rejoin: true });
+  await until(() => site.replicas.filter((replica) => !replica.status().halted?.includes("does not end")).length === 1);
+  await site.expectOutput(
+    "cluster abandon plan @no.json --dir @old",
+    4,
+    /replica 0 has executed it, and replica 1 may have executed it/,
+  );
+});
+
+test("an answered operation that exceeds the limit only in a replay cannot be abandoned", async () => {
+  await site.createCluster({ engine: "raft", replicas: 1 }, LIMIT);
+  await site.stop();
+  await site.start("old", { app: FAST });
+  expect(await submitMany("spin")).toEqual(["done"]);
+  await site.stop();
+  await site.start("old");
+  await allStuck(/does not end/);
+  await site.expectOutput("cluster abandon plan @no.json --dir @old", 4, /replica 0 may have executed it/);
+});
+
+test("an unreachable replica needs an override that each approver accepts, and it follows later", async () => {
+  await site.createCluster({}, LIMIT);
+  await site.replicas.pop()?.stop();
+  const results = submitMany("spin");
+  await allStuck(/does not end/);
+  const plan = "cluster abandon plan @stuck.json --dir @old";
+  await site.expectOutput(plan, 4, /replica 3 does not answer.*--override 3/);
+  await site.expectOutput(`${plan} --override 4`, 2, /ids from 0 to 3/);
+  await site.expectOutput(`${plan} --override 3`, 0, /may contradict a receipt from replicas 3/);
+  const sign = "cluster abandon sign @stuck.json --home @old/replica-";
+  await site.expectOutput(`${sign}0`, 4, /Nothing was signed. If you accept that risk, pass --override 3/);
+  for (const id of [0, 1, 2]) await site.ok(`${sign}${id} --override 3`);
+  await site.ok("cluster abandon apply @stuck.json --dir @old");
+  expect(await results).toEqual(["ABANDONED"]);
+  // One block records the decision, and the next one records the override.
+  expect((await site.submit("old", 1)).seq).toBe(4);
+
+  await site.start("old/replica-3");
+  await until(() => site.replicas[3]?.status().halted?.includes("does not end"));
+  expect(await site.ok("cluster abandon apply @stuck.json --dir @old")).toMatchObject({ replicas: [0, 1, 2, 3] });
+  expect((await site.submit("old", 1)).result).toBe(2);
+  expect(await site.ok("verify chain --dir @old --app @app.mjs")).toMatchObject({ valid: true });
 });
 
 test("a block that is slow only as a whole is executed, and an endless query costs one restart", async () => {

@@ -1,5 +1,5 @@
 /** The files that supervise the state machine keep opening, and damage in them is ignored. */
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
@@ -18,7 +18,7 @@ afterEach(() => rmSync(directory, { recursive: true }));
 function open(executing: string, abandoned: string, retry = false): ReturnType<typeof openSupervision> {
   writeFileSync(join(directory, "executing"), executing);
   writeFileSync(join(directory, "abandoned.json"), abandoned);
-  return openSupervision(directory, { limitMs: 20, retry });
+  return openSupervision(directory, { markerDirectory: directory, isNew: false, limitMs: 20, retry });
 }
 
 test("the stored samples open, and a retry forgets only the operation", () => {
@@ -27,6 +27,36 @@ test("the stored samples open, and a retry forgets only the operation", () => {
     decisions: [{ config: "abandon …", signatures: [{ key: "0a", signature: Uint8Array.of(1, 2) }] }],
   });
   expect(open(EXECUTING, ABANDONED, true).earlier).toEqual({ seq: 7 });
+});
+
+function reopen(): ReturnType<typeof openSupervision> {
+  const data = join(directory, "data");
+  mkdirSync(data, { recursive: true });
+  return openSupervision(data, { markerDirectory: directory, isNew: false, limitMs: 20, retry: false });
+}
+
+test("the note of finished slots is complete after a kill or a stop, but not after a power cut or release 0.3", () => {
+  expect(open(EXECUTING, "").finished.isComplete).toBe(false);
+  const path = join(directory, "data/executing");
+  const reboot = (): void => writeFileSync(path, readFileSync(path, "utf8").replace(/"boot":"(?!closed)/, "$&earlier"));
+  const running = reopen();
+  running.noteFinished(6);
+  running.note({ seq: 7 });
+  expect(reopen().finished).toEqual({ seq: 6, isComplete: true });
+  reboot();
+  expect(reopen().finished).toEqual({ seq: 6, isComplete: false });
+  running.close();
+  reboot();
+  expect(reopen()).toMatchObject({ earlier: { seq: 7 }, finished: { seq: 6, isComplete: true } });
+});
+
+test("a pledge and a decision outlive the data directory", () => {
+  const pledge = { operation: JSON.parse(EXECUTING).operation, decision: "abandon …" };
+  const decisions = [{ config: "abandon …", signatures: [] }];
+  reopen().storePledge(pledge);
+  reopen().store(decisions);
+  rmSync(join(directory, "data"), { recursive: true });
+  expect(reopen()).toMatchObject({ pledge, decisions, finished: { isComplete: false } });
 });
 
 test("damaged files count as absent", () => {

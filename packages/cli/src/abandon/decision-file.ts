@@ -1,6 +1,6 @@
 /** Reads and writes the file that carries a decision to abandon an operation from signer to signer. */
 import type { ClusterChange } from "@narses/client";
-import { parseAbandonment, type Abandonment } from "@narses/client/internal";
+import { parseAbandonment, type Abandonment, type AbandonRequest } from "@narses/client/internal";
 import { fromHex, toHex, type Digest } from "@narses/core";
 import { writeSynced } from "@narses/storage";
 import * as z from "zod";
@@ -8,18 +8,35 @@ import { signatureList } from "../change/plan-file.ts";
 import { CommandError, EXIT } from "../failure.ts";
 import { readJsonFile } from "../json-file.ts";
 
-const schema = z.strictObject({ clusterId: z.string(), decision: z.string(), signatures: signatureList });
+const schema = z.strictObject({
+  clusterId: z.string(),
+  decision: z.string(),
+  signatures: signatureList,
+  override: z.strictObject({ replicas: z.array(z.int().min(0)).min(1), signatures: signatureList }).optional(),
+});
 
-export function writeDecision(file: string, clusterId: Digest, { config, signatures }: ClusterChange): void {
-  const written = signatures.map(({ key, signature }) => ({ key, signature: toHex(signature) }));
-  writeSynced(file, `${JSON.stringify({ clusterId, decision: config, signatures: written }, undefined, 2)}\n`);
+type Written = z.infer<typeof signatureList>;
+
+const encode = (signatures: ClusterChange["signatures"]): Written =>
+  signatures.map(({ key, signature }) => ({ key, signature: toHex(signature) }));
+const decode = (signatures: Written): ClusterChange["signatures"] =>
+  signatures.map(({ key, signature }) => ({ key, signature: fromHex(signature) }));
+
+export function writeDecision(file: string, clusterId: Digest, { decision, override }: AbandonRequest): void {
+  const json = {
+    clusterId,
+    decision: decision.config,
+    signatures: encode(decision.signatures),
+    override: override && { ...override, signatures: encode(override.signatures) },
+  };
+  writeSynced(file, `${JSON.stringify(json, undefined, 2)}\n`);
 }
 
 /** @throws CommandError PLAN_INVALID if the file holds no decision for this cluster. */
 export function readDecision(
   file: string,
   clusterId: Digest,
-): { readonly change: ClusterChange; readonly abandonment: Abandonment } {
+): { readonly request: AbandonRequest; readonly abandonment: Abandonment } {
   const invalid = (problem: string): CommandError =>
     new CommandError("PLAN_INVALID", EXIT.setup, `${file}: ${problem}; create it with \`cluster abandon plan\``, {
       file,
@@ -34,6 +51,7 @@ export function readDecision(
   const abandonment = data && parseAbandonment({ config: data.decision });
   if (data === undefined || abandonment === undefined) throw invalid("this is not a decision to abandon an operation");
   if (data.clusterId !== clusterId) throw invalid(`it is for cluster ${data.clusterId}, but yours is ${clusterId}`);
-  const signatures = data.signatures.map(({ key, signature }) => ({ key, signature: fromHex(signature) }));
-  return { change: { config: data.decision, signatures }, abandonment };
+  const decision = { config: data.decision, signatures: decode(data.signatures) };
+  const override = data.override && { ...data.override, signatures: decode(data.override.signatures) };
+  return { request: { decision, ...(override && { override }) }, abandonment };
 }

@@ -21,7 +21,11 @@ export function addAbandonCommands(
   const plan = group
     .command("plan <FILE>")
     .description("find the operation at which the replicas are stuck, and write the decision to abandon it to FILE")
-    .option("--rest", "also abandon the later operations of the same block");
+    .option("--rest", "also abandon the later operations of the same block")
+    .option(
+      "--override <IDS>",
+      "do without the pledges of these replicas, although that may undo an acknowledged operation",
+    );
   runner.run(
     examples(addClusterOptions(plan, { signs: true }), [`${name} cluster abandon plan stuck.json --dir ${directory}`]),
     async (context, args, flags: AbandonFlags) => (await load()).plan(context, argument(args, 0), flags, product),
@@ -29,7 +33,8 @@ export function addAbandonCommands(
   const sign = group
     .command("sign <FILE>")
     .description("sign the decision; it needs the same approvers as a reconfiguration")
-    .option("--home <DIR>", "home directory of the replica whose key signs");
+    .option("--home <DIR>", "home directory of the replica whose key signs")
+    .option("--override <IDS>", "also sign the override in FILE, which must name exactly these replicas");
   runner.run(
     examples(addClusterOptions(sign, { signs: true }), [`${name} cluster abandon sign stuck.json --home replica-0`]),
     async (context, args, flags: AbandonFlags) =>
@@ -37,7 +42,7 @@ export function addAbandonCommands(
   );
   const apply = group
     .command("apply <FILE>")
-    .description("give the signed decision to the stuck replicas, and record it in the chain");
+    .description("collect the replicas' pledges, give them the signed decision, and record it in the chain");
   runner.run(
     examples(addClusterOptions(apply, { signs: true }), [
       `${name} cluster abandon apply stuck.json --dir ${directory}`,

@@ -1,10 +1,13 @@
 /**
- * Supplies the time limit and the two files with which a replica survives an operation that does not end.
+ * Supplies the time limit and the files with which a replica survives an operation that does not end.
  *
- * `executing` holds one padded line of JSON that names the slot under way. It is never synced, because it has to
- * survive only the death of the process. `abandoned.json` holds the signed decisions, which a replay needs again.
+ * `executing` holds one padded line of JSON that names the slot under way and the highest finished slot. Syncing it for
+ * every slot would be slow, so the line also names the boot of the machine, which reveals a power cut.
+ * `abandoned.json` holds the signed decisions, which a replay needs again. A copy of it and `pledge.json` lie beside
+ * the vote marker, because they must bind a replica that has lost its data directory too.
  */
-import { closeSync, constants, openSync, readFileSync, writeSync } from "node:fs";
+import { closeSync, constants, fdatasyncSync, openSync, readFileSync, unlinkSync, writeSync } from "node:fs";
+import { uptime } from "node:os";
 import { join } from "node:path";
 import { createContext, Script, type Context } from "node:vm";
 import { fromHex, NarsesError, toHex, type ClientId } from "@narses/core";
@@ -12,27 +15,30 @@ import type { Attempt, Supervision } from "@narses/runtime";
 import { replaceFile } from "@narses/storage";
 import * as z from "zod";
 
-const LINE_BYTES = 512;
+const LINE_BYTES = 640;
+/** Replaces the boot in the last line of an instance, after which no note can have been lost. */
+const CLOSED = "closed";
 const TIMER_ID_LENGTH_SHOWN = 32;
 
 const count = z.int().min(0);
 const hex = z.string().regex(/^(?:[0-9a-f]{2})+$/);
+const operationSchema = z.object({
+  seq: count,
+  batch: hex,
+  bundle: count.nullable(),
+  index: count,
+  client: hex.transform((id) => id as ClientId),
+  rid: count,
+  timer: z.string().optional(),
+});
 const attemptSchema = z.object({
   seq: count,
-  operation: z
-    .object({
-      seq: count,
-      batch: hex,
-      bundle: count.nullable(),
-      index: count,
-      client: hex.transform((id) => id as ClientId),
-      rid: count,
-      timer: z.string().optional(),
-    })
-    .optional(),
+  operation: operationSchema.optional(),
   begun: count.optional(),
   timedOut: z.boolean().optional(),
 });
+const finishedSchema = z.object({ finished: count, boot: z.string() });
+const pledgeSchema = z.object({ operation: operationSchema, decision: z.string() });
 const decisionsSchema = z.array(
   z.object({ config: z.string(), signatures: z.array(z.object({ key: hex, signature: hex.transform(fromHex) })) }),
 );
@@ -46,7 +52,25 @@ function readFile<T>(path: string, schema: z.ZodType<T>): T | undefined {
   }
 }
 
-function lineOf({ operation, ...attempt }: Attempt): Buffer {
+function writeFile(path: string, json: unknown): void {
+  try {
+    replaceFile(path, `${JSON.stringify(json, undefined, 2)}\n`);
+  } catch (cause) {
+    const message = `cannot write ${path}: ${String(cause)}; free some space, and apply the decision again`;
+    throw new NarsesError("DISK_FAILED", message, { path }, { cause });
+  }
+}
+
+/** Without Linux's id, the time of the boot serves. If it seems to change, the replica only becomes more careful. */
+function bootId(): string {
+  try {
+    return readFileSync("/proc/sys/kernel/random/boot_id", "utf8").trim();
+  } catch {
+    return String(Math.round((Date.now() / 1_000 - uptime()) / 30));
+  }
+}
+
+function lineOf({ operation, ...attempt }: Attempt & z.infer<typeof finishedSchema>): Buffer {
   const timer = operation?.timer?.slice(0, TIMER_ID_LENGTH_SHOWN);
   const line = Buffer.alloc(LINE_BYTES, " ");
   line.write(JSON.stringify({ ...attempt, operation: operation && { ...operation, timer } }));
@@ -72,6 +96,9 @@ function within<T>(limitMs: number, run: () => T): { readonly value: T } | undef
 }
 
 export interface SupervisionOptions {
+  readonly markerDirectory: string;
+  /** True if the replica has never run in this epoch. */
+  readonly isNew: boolean;
   readonly limitMs: number;
   /** If true, an operation that did not end before is run again. */
   readonly retry: boolean;
@@ -79,40 +106,70 @@ export interface SupervisionOptions {
 
 export function openSupervision(
   directory: string,
-  { limitMs, retry }: SupervisionOptions,
+  { markerDirectory, isNew, limitMs, retry }: SupervisionOptions,
 ): Supervision & { close(): void } {
   const attemptPath = join(directory, "executing");
-  const decisionsPath = join(directory, "abandoned.json");
-  const earlier = readFile(attemptPath, attemptSchema);
+  const pledgePath = join(markerDirectory, "pledge.json");
+  const decisionsPaths = [markerDirectory, directory].map((folder) => join(folder, "abandoned.json"));
+  const decisions = decisionsPaths.flatMap((path) => readFile(path, decisionsSchema) ?? []);
+  const found = readFile(attemptPath, attemptSchema);
+  const earlier = retry && found !== undefined ? { seq: found.seq } : found;
+  const noted = readFile(attemptPath, finishedSchema);
+  const thisBoot = bootId();
+  let attempt: Attempt = found ?? { seq: 0 };
+  let finished = isNew ? 0 : (noted?.finished ?? 0);
+  let mustSync = noted?.boot === CLOSED;
   let file: number | undefined;
+  const write = (boot: string): void => {
+    try {
+      file ??= openSync(attemptPath, constants.O_WRONLY | constants.O_CREAT, 0o600);
+      writeSync(file, lineOf({ ...attempt, finished, boot }), 0, LINE_BYTES, 0);
+      if (mustSync) fdatasyncSync(file);
+      mustSync = boot === CLOSED;
+    } catch {
+      discard();
+    }
+  };
+  const closeFile = (): void => {
+    const open = file;
+    file = undefined;
+    if (open !== undefined) closeSync(open);
+  };
+  /** An outdated line must not pass for a complete one. */
+  const discard = (): void => {
+    try {
+      closeFile();
+      unlinkSync(attemptPath);
+    } catch {
+      // A disk that fails here also fails the vote log, which reports it.
+    }
+  };
   return {
     limitMs,
     within: (run) => within(limitMs, run),
-    earlier: retry && earlier !== undefined ? { seq: earlier.seq } : earlier,
-    note(attempt) {
-      try {
-        file ??= openSync(attemptPath, constants.O_WRONLY | constants.O_CREAT, 0o600);
-        writeSync(file, lineOf(attempt), 0, LINE_BYTES, 0);
-      } catch {
-        // A disk that fails here also fails the vote log, which reports it.
-      }
+    earlier,
+    note(next) {
+      attempt = next;
+      write(thisBoot);
     },
-    decisions: readFile(decisionsPath, decisionsSchema) ?? [],
-    store(decisions) {
-      const json = decisions.map(({ config, signatures }) => ({
+    finished: { seq: finished, isComplete: isNew || noted?.boot === thisBoot || noted?.boot === CLOSED },
+    noteFinished(seq) {
+      finished = seq;
+      write(thisBoot);
+    },
+    pledge: readFile(pledgePath, pledgeSchema),
+    storePledge: (pledge) => writeFile(pledgePath, pledge),
+    decisions: [...new Map(decisions.map((decision) => [decision.config, decision])).values()],
+    store(accepted) {
+      const json = accepted.map(({ config, signatures }) => ({
         config,
         signatures: signatures.map(({ key, signature }) => ({ key, signature: toHex(signature) })),
       }));
-      try {
-        replaceFile(decisionsPath, `${JSON.stringify(json, undefined, 2)}\n`);
-      } catch (cause) {
-        const message = `cannot write ${decisionsPath}: ${String(cause)}; free some space, and apply the decision again`;
-        throw new NarsesError("DISK_FAILED", message, { path: decisionsPath }, { cause });
-      }
+      for (const path of decisionsPaths) writeFile(path, json);
     },
     close() {
-      if (file !== undefined) closeSync(file);
-      file = undefined;
+      if (file !== undefined) write(CLOSED);
+      closeFile();
     },
   };
 }

@@ -79,7 +79,11 @@ export async function openVoteMemory(options: VoteMemoryOptions): Promise<VoteMe
  * only views of earlier epochs, whose lost votes no longer matter. The marker alone suffices if a loss has left the
  * superblock without a view.
  */
-function isNewEpoch({ directory, mark, firstView = view(0) }: VoteMemoryOptions): boolean {
+export function isNewEpoch({
+  directory,
+  mark,
+  firstView = view(0),
+}: Pick<VoteMemoryOptions, "directory" | "mark" | "firstView">): boolean {
   return (
     Math.max(directory.view ?? 0, mark?.view ?? 0) < firstView &&
     (directory.view !== undefined || mark?.view !== undefined)

@@ -41,7 +41,7 @@ import { openRecentBlocks } from "../home/recent-blocks.ts";
 import { openSupervision } from "../home/supervision.ts";
 import { openFilesLimit, shareOpenFiles } from "../home/open-files.ts";
 import { evidenceDirectory } from "../telemetry/evidence-directory.ts";
-import { openVoteMemory, type VoteMemory } from "../home/vote-memory.ts";
+import { isNewEpoch, openVoteMemory, type VoteMemory } from "../home/vote-memory.ts";
 import { markVoted, readMark, refuseLostData, viewMarker, type Mark, type Voter } from "../home/voted-marker.ts";
 import { openRepairedStores } from "../repair/open-stores.ts";
 import { startScrubber } from "../repair/scrubber.ts";
@@ -93,6 +93,9 @@ export async function startInstance(
     keepLinks(home);
     // Without a marker this key has never sent anything, so it cannot have been in a view after the first.
     const firstView = rejoin || mark !== undefined ? undefined : start.firstView;
+    const isNew =
+      (firstView !== undefined && !directory.initialized) ||
+      isNewEpoch({ directory, mark, firstView: start.firstView });
     const votes = await openVotes(directory, {
       codec,
       resources,
@@ -129,7 +132,7 @@ export async function startInstance(
     // An interruption would leave the traps of the determinism guard in place, so a guarded replica has no time limit.
     const limitMs = (options.guard ?? false) === false ? home.operationTimeoutMs : 0;
     const supervision = resources.add(
-      openSupervision(dataDirectory, { limitMs, retry: options.retryOperation === true }),
+      openSupervision(dataDirectory, { markerDirectory, isNew, limitMs, retry: options.retryOperation === true }),
       async (files) => files.close(),
     );
     const lastView = view(Math.max(mark?.view ?? directory.view ?? 0, start.firstView));

@@ -65,6 +65,8 @@ export interface TurnOptions {
    * Called when the engine reports at which slot a read may be answered locally, or that only the leader can answer.
    */
   readonly onRead?: (answer: ReadAt) => void;
+  /** Called before the vote log records that the replica votes again. */
+  readonly onAmnesiaEnded?: () => void;
   readonly probe: Probe | undefined;
 }
 
@@ -92,6 +94,7 @@ export function createTurn(options: TurnOptions): () => void {
       outbox.sendAll(early);
       // The fsync and execution block this thread. Flush first, so that the peers can work in the meantime.
       if (early.length > 0) outbox.flush();
+      if (rest.some((effect) => effect.type === "memory" && effect.state === "sound")) options.onAmnesiaEnded?.();
       journal.persist(rest);
       options.probe?.effects(effects);
       const outgoing = perform(options, rest);

@@ -13,6 +13,13 @@ export interface Attempt {
   readonly timedOut?: boolean | undefined;
 }
 
+/** A replica's promise to run an operation never again. */
+export interface Pledge {
+  readonly operation: RunningOperation;
+  /** The text of the decision that it waits for. */
+  readonly decision: string;
+}
+
 export interface Supervision {
   /** The time that one slot, one watched operation or one group of queries may take. Zero means no limit. */
   readonly limitMs: number;
@@ -22,6 +29,13 @@ export interface Supervision {
   readonly earlier: Attempt | undefined;
   /** Notes an attempt where it survives the death of the process. */
   note(attempt: Attempt): void;
+  /** The last slot given to `noteFinished` before this start. Unless `isComplete`, later notes may have been lost. */
+  readonly finished: { readonly seq: number; readonly isComplete: boolean };
+  /** Notes the highest slot that the replica may have finished, where it survives the death of the process. */
+  noteFinished(seq: number): void;
+  readonly pledge: Pledge | undefined;
+  /** Replaces the stored pledge. It is durable on return. */
+  storePledge(pledge: Pledge): void;
   /** The signed decisions to abandon operations that this replica has accepted. */
   readonly decisions: readonly ClusterChange[];
   /** Replaces the stored decisions. They are durable on return. */

@@ -6,19 +6,43 @@
  * that is stuck: it stops before the slot and stays reachable. Only a signed decision lets it skip the operation,
  * because a time limit is not the same on every replica.
  */
-import { NULL_DIGEST, type Batch, type ClusterConfig, type Digest, type Logger, type SeqNum } from "@narses/core";
-import type { ClusterChange } from "@narses/client";
-import { abandons, approvalsFor, parseAbandonment, placeText, type OperationPlace } from "@narses/client/internal";
+import {
+  NULL_DIGEST,
+  type Batch,
+  type ClusterConfig,
+  type Digest,
+  type Logger,
+  type SeqNum,
+  type SigningKey,
+} from "@narses/core";
+import { signChange, type ClusterChange } from "@narses/client";
+import {
+  abandons,
+  acceptanceOf,
+  approvalsFor,
+  approvedOverride,
+  missingPledges,
+  overrideOf,
+  parseAbandonment,
+  placeText,
+  pledgeOf,
+  type AbandonAnswer,
+  type AbandonRequest,
+  type OperationPlace,
+} from "@narses/client/internal";
 import { ABANDONED, type Intercept, type RunningOperation } from "@narses/execution";
 import { CallError } from "../base/call-error.ts";
 import { seconds } from "../diagnostics/words.ts";
 import { ABANDONMENTS_KEPT_MAX, OPERATION_DEATHS_MAX } from "../limits.ts";
-import { Interrupted, type Attempt, type Supervision } from "./ports.ts";
+import type { FinishedSlots } from "./finished-slots.ts";
+import { Interrupted, type Attempt, type Pledge, type Supervision } from "./ports.ts";
 
 export interface SupervisorOptions {
   readonly supervision: Supervision;
   readonly clusterId: Digest;
   readonly cluster: ClusterConfig;
+  readonly signingKey: SigningKey;
+  readonly finished: FinishedSlots;
   readonly logger: Logger;
   readonly nowMs: () => number;
   readonly fatal: (error: unknown) => void;
@@ -42,6 +66,7 @@ const isAt = (one: OperationPlace | undefined, other: OperationPlace): boolean =
 export class Supervisor {
   readonly #options: SupervisorOptions;
   #decisions: readonly ClusterChange[];
+  #pledge: Pledge | undefined;
   #stuck: Stuck | undefined;
   /** True once a slot has exceeded the limit although each of its operations ended. Every slot is watched from then on. */
   #hasSlowSlots = false;
@@ -49,6 +74,7 @@ export class Supervisor {
 
   constructor(options: SupervisorOptions) {
     this.#options = options;
+    this.#pledge = options.supervision.pledge;
     this.#decisions = options.supervision.decisions.filter((change) => this.#isApproved(change));
   }
 
@@ -56,13 +82,18 @@ export class Supervisor {
     return this.#stuck;
   }
 
-  get decisions(): readonly ClusterChange[] {
-    return this.#decisions;
+  amnesiaEnded(): void {
+    this.#options.finished.amnesiaEnded();
   }
 
   /** Returns why this slot must not be executed, or undefined if it may. */
   check(seq: SeqNum, batch: Batch | undefined): string | undefined {
     const { supervision, logger } = this.#options;
+    const pledged = this.#openPledge(seq, batch?.digest ?? NULL_DIGEST)?.operation;
+    if (pledged !== undefined) {
+      const advice = "Finish that with `cluster abandon apply`, or see runbooks/endless-operation.md";
+      return this.#stop(pledged, `this replica has pledged to abandon ${operationText(pledged)}. ${advice}`);
+    }
     const { earlier } = supervision;
     if (earlier?.seq !== seq || earlier.operation === undefined) return undefined;
     const { operation, timedOut = false, begun = 0 } = earlier;
@@ -77,7 +108,12 @@ export class Supervisor {
       `${operationText(operation)} ${cause}, so this replica does not execute that block. ` +
       "Either fix the state machine and start every replica with --retry-operation, " +
       "or have the operation count as failed with `cluster abandon`";
-    logger.error(fields, `STUCK: ${reason}`);
+    return this.#stop(operation, reason);
+  }
+
+  #stop(operation: RunningOperation, reason: string): string {
+    const { seq, client, rid } = operation;
+    this.#options.logger.error({ seq, client, rid }, `STUCK: ${reason}`);
     this.#stuck = { operation, reason };
     return reason;
   }
@@ -92,6 +128,12 @@ export class Supervisor {
    * @throws Interrupted if it exceeds the time limit.
    */
   slot<T>(seq: SeqNum, execute: () => T): T {
+    const result = this.#runSlot(seq, execute);
+    this.#options.finished.add(seq);
+    return result;
+  }
+
+  #runSlot<T>(seq: SeqNum, execute: () => T): T {
     const { supervision, nowMs } = this.#options;
     if (this.#interrupted !== undefined) throw this.#interrupted;
     // A replay of earlier slots must not overwrite what the previous instance found.
@@ -127,24 +169,72 @@ export class Supervisor {
   };
 
   /**
-   * Stores a decision to abandon the operation at which this replica is stuck. Returns false if it was stored before.
+   * Pledges to abandon the operation at which this replica is stuck, if it can. Returns true if it also accepts the
+   * decision now, because no pledge is missing.
    * @throws CallError if the decision is not approved, or concerns another operation.
    */
-  abandon(change: ClusterChange): boolean {
+  abandon(request: AbandonRequest): boolean {
+    const { supervision, finished, logger } = this.#options;
+    const change = request.decision;
     const decision = parseAbandonment(change);
     if (decision === undefined || !this.#isApproved(change)) {
       throw new CallError("CHANGE_UNSIGNED", "too few approvers have signed the decision to abandon this operation");
     }
-    if (this.#decisions.some(({ config }) => config === change.config)) return false;
+    if (this.#holds(change)) return false;
+    const operation = this.#stuck?.operation;
     // A replica that can execute the operation must not skip it, because the others may have executed it too.
-    if (!isAt(this.#stuck?.operation, decision)) {
+    if (operation === undefined || !isAt(operation, decision)) {
       throw new CallError("NOT_ALLOWED", `this replica is not stuck at ${placeText(decision)}`);
     }
-    const decisions = [...this.#decisions, change].slice(-ABANDONMENTS_KEPT_MAX);
-    this.#options.supervision.store(decisions);
+    if (this.#openPledge(operation.seq, operation.batch) === undefined && !finished.mayInclude(operation.seq)) {
+      const pledge = { operation, decision: change.config };
+      supervision.storePledge(pledge);
+      this.#pledge = pledge;
+    }
+    const pledges = [...this.#ownPledge(change), ...(request.pledges ?? [])];
+    if (missingPledges({ ...request, pledges }, this.#options).length > 0) return false;
+    const override = approvedOverride(request, this.#options);
+    const accepted = override === undefined ? [change] : [change, overrideOf(change, override)];
+    const decisions = [...this.#decisions, ...accepted].slice(-ABANDONMENTS_KEPT_MAX);
+    supervision.store(decisions);
     this.#decisions = decisions;
-    this.#options.logger.warn({ seq: decision.seq }, `the approvers have decided to ${change.config}`);
+    logger.warn({ seq: decision.seq }, `the approvers have decided to ${accepted.at(-1)?.config}`);
     return true;
+  }
+
+  /** Describes this replica to an operator, with its signatures for `decision`. */
+  answer(decision?: ClusterChange): Omit<AbandonAnswer, "seq"> {
+    const at = this.#stuck?.operation;
+    const open = at && this.#openPledge(at.seq, at.batch);
+    const [pledge] = decision === undefined ? [] : this.#ownPledge(decision);
+    const [acceptance] = decision !== undefined && this.#holds(decision) ? this.#sign(acceptanceOf(decision)) : [];
+    return {
+      stuck: this.#stuck ?? null,
+      decisions: this.#decisions,
+      isSure: at !== undefined && !this.#options.finished.mayInclude(at.seq),
+      ...(open && { pledgedTo: open.decision }),
+      ...(pledge && { pledge: pledge.signature }),
+      ...(acceptance && { acceptance: acceptance.signature }),
+    };
+  }
+
+  /** A replica that has accepted the decision signs too, so that an interrupted delivery can be repeated. */
+  #ownPledge(decision: ClusterChange): ClusterChange["signatures"] {
+    return this.#pledge?.decision === decision.config || this.#holds(decision) ? this.#sign(pledgeOf(decision)) : [];
+  }
+
+  #sign(statement: ClusterChange): ClusterChange["signatures"] {
+    return signChange(this.#options.clusterId, statement, this.#options.signingKey).signatures;
+  }
+
+  /** Returns the pledge that keeps this replica from executing the slot. */
+  #openPledge(seq: number, batch: string): Pledge | undefined {
+    const at = this.#pledge?.operation;
+    return at?.seq === seq && at.batch === batch && !this.#isAbandoned(at) ? this.#pledge : undefined;
+  }
+
+  #holds(change: ClusterChange): boolean {
+    return this.#decisions.some(({ config }) => config === change.config);
   }
 
   #isApproved(change: ClusterChange): boolean {

@@ -15,6 +15,7 @@ import { createAnswers, type Answers } from "../replies/answers.ts";
 import { ClientConnections } from "../replies/client-connections.ts";
 import { recoveryHorizon } from "../startup/recovery.ts";
 import { createBoundedQueries } from "../supervision/bounded-queries.ts";
+import { FinishedSlots } from "../supervision/finished-slots.ts";
 import { Supervisor } from "../supervision/supervisor.ts";
 import { createStateTransfer, type StateTransfer } from "../transfer/state-transfer.ts";
 import type { Ordering } from "./ordering.ts";
@@ -46,12 +47,12 @@ export function createExecuting(ordering: Ordering): Executing {
   const { cluster, state, blocks, hasher, logger, probe } = parts;
   const { parameters } = cluster;
 
-  const supervisor = supervisorOf(ordering);
+  const horizon = recoveryHorizon(ordering.records, blocks);
+  const supervisor = supervisorOf(ordering, horizon);
   const intercept = supervisor?.intercept ?? parts.intercept;
   const { executor, writes, sessions } = executorOf({ ...parts, intercept }, ordering.heads.durable);
   const executedSeq = (): Executor["head"]["header"]["seq"] => executor.head.header.seq;
   const halt: HaltCell = { current: ordering.heads.isPlaceholder === true ? STATE_LOST : undefined };
-  const horizon = recoveryHorizon(ordering.records, blocks);
 
   const pending = new PendingBundles(parameters, ordering.nowMs);
   const connections = new ClientConnections((connection) => ordering.inbox.penalise(connection));
@@ -171,9 +172,19 @@ export function createExecuting(ordering: Ordering): Executing {
   };
 }
 
-function supervisorOf({ parts, nowMs, loop }: Ordering): Supervisor | undefined {
-  const { supervision, cluster, clusterId, logger } = parts;
-  return supervision && new Supervisor({ supervision, cluster, clusterId, logger, nowMs, fatal: loop.fatal });
+function supervisorOf({ parts, engine, heads, nowMs, loop }: Ordering, horizon: number): Supervisor | undefined {
+  const { supervision, cluster, clusterId, signingKey, logger } = parts;
+  if (supervision === undefined) return undefined;
+  const storedSeq = Math.max(parts.blocks.head ?? 0, heads.durable.header.seq);
+  const finished = new FinishedSlots({
+    supervision,
+    engine,
+    storedSeq,
+    // Execution waits at a checkpoint until the one before it is durable.
+    reachableSeq: Math.max(horizon, storedSeq + 2 * cluster.parameters.checkpointInterval),
+    trustsSurvivors: parts.memory?.trustSurvivors === true,
+  });
+  return new Supervisor({ supervision, finished, cluster, clusterId, signingKey, logger, nowMs, fatal: loop.fatal });
 }
 
 function endSignaturesOf({ parts, config, send }: Ordering, end: EpochEnd): EndSignatures | undefined {

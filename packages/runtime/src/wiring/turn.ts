@@ -54,6 +54,7 @@ export function turnOf(wired: Wired): () => void {
     sendsEarly: traitsOf(parts.cluster).sendsBeforeSync,
     onCertified: wired.onCertified,
     onRead: wired.reads.onRead,
+    onAmnesiaEnded: () => wired.supervisor?.amnesiaEnded(),
     onView(view) {
       wired.view.current = view;
     },
