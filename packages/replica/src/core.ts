@@ -18,7 +18,20 @@ export {
   type Membership,
   type Timers,
 } from "@narses/client";
-export type { FollowAnswer } from "@narses/client/internal";
+export {
+  ABANDON_CALL,
+  abandonmentOf,
+  acceptanceOf,
+  ATTEST_CALL,
+  deliverAbandonment,
+  overrideOf,
+  pledgeOf,
+  type AbandonAnswer,
+  type AbandonRequest,
+  type AskReplicas,
+  type FollowAnswer,
+  type OperationPlace,
+} from "@narses/client/internal";
 export { defineStateMachine } from "@narses/core";
 export {
   DeterminismViolation,
@@ -47,5 +60,6 @@ export {
   type ReplicaTransport,
   type RunningCore,
   type Scheduler,
+  type Supervision,
   type Timer,
 } from "@narses/runtime";

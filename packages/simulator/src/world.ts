@@ -2,7 +2,7 @@
  * The base class of a simulated cluster: nodes, links, clients, oracles and the trace, all on one virtual clock in one
  * thread. A subclass defines what runs in a node and how messages travel between nodes.
  */
-import type { Bundle, ClientId, Effect, Input, ReplicaId, Signed, SignedBody } from "@narses/core";
+import type { Bundle, ClientId, Effect, Input, Receipt, ReplicaId, Signed, SignedBody } from "@narses/core";
 import { replicaId } from "@narses/core";
 import type { Powers } from "./adversaries/policy.ts";
 import type { Application } from "./application.ts";
@@ -320,6 +320,10 @@ export abstract class World {
     );
     if (!isServed(client.options.habit)) return;
     for (const oracle of this.oracles) oracle.onAccepted?.(bundle, answer);
+  }
+
+  onReceipt(receipt: Receipt): void {
+    for (const oracle of this.oracles) oracle.onReceipt?.(receipt);
   }
 
   /** Counts a fault that the nemesis injected. */

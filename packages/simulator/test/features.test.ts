@@ -10,6 +10,8 @@ import { runPlan } from "../src/simulate.ts";
 const plansOf = (options: Omit<FeatureOptions, "seed">): readonly RunPlan[] =>
   Array.from({ length: 200 }, (_, seed) => planWithFeatures({ seed, drawsFeatures: true, ...options }, "replica"));
 
+const AUDITED = ["receipts", "time limit", "abandon"] as const;
+
 describe("drawing features", () => {
   test("every feature is drawn with and without every other one", () => {
     const epochs = plansOf({}).flatMap(({ features }) => features?.epochs ?? []);
@@ -62,10 +64,34 @@ describe("a run with features", () => {
       "replica",
     );
     expect(outcome, detail).toBe("ok");
-    expect(missingFeatures(coverage, { seeds: Infinity, depth: "replica", options: { drawsFeatures: true } })).toEqual(
-      [],
-    );
+    const missing = missingFeatures(coverage, { seeds: Infinity, depth: "replica", options: { drawsFeatures: true } });
+    expect(missing.filter((id) => !AUDITED.some((feature) => id.includes(feature)))).toEqual([]);
   });
+
+  test.each(["pbft", "raft"] as const)(
+    "fetches receipts, and abandons some slow operations but not others, with engine %s",
+    async (engine) => {
+      const occurred = new Set<string>();
+      for (let seed = 1; seed <= 20 && occurred.size < 4; seed++) {
+        const plan = planRun({
+          seed,
+          n: 4,
+          faults: "none",
+          clients: 1,
+          changes: 0,
+          chaosMs: 300,
+          ...(engine === "raft" && { engine }),
+        });
+        const features = { epochs: [AUDITED], reads: "listed", rotationCheckpoints: 1 } as const;
+        const { outcome, detail, coverage } = await runPlan({ ...plan, features }, "replica");
+        expect(outcome, detail).toBe("ok");
+        const seen = AUDITED.filter((feature) => featureId(feature, "occurred") in coverage);
+        for (const feature of seen) occurred.add(feature);
+        if (!seen.includes("abandon")) occurred.add("retry");
+      }
+      expect([...occurred].sort()).toEqual(["abandon", "receipts", "retry", "time limit"]);
+    },
+  );
 
   test("has the same trace each time, although the challenges for readers are random", async () => {
     const plan = { ...planOf([["restricted reading"]], "listed"), changes: 0, chaosMs: 200 };

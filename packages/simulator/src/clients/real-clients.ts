@@ -9,6 +9,7 @@ import {
   type Bundle,
   type ClientTransport,
   type ClusterConfig,
+  type Receipt,
   type SigningKey,
 } from "@narses/core";
 import {
@@ -39,11 +40,16 @@ export interface RealClientsWorld {
   clientTransport(index: number, process: Process): ClientTransport;
   onSubmitted(client: Submitter, bundle: Bundle): void;
   onAccepted(client: Submitter, bundle: Bundle, answer: Answer): void;
+  onReceipt(receipt: Receipt): void;
   onMirrorReset(): void;
   fail(violation: Violation): void;
 }
 
+/** Work for one further client. The run lasts until it is done. */
+export type ClientTask = (client: AppClient, sleep: (us: number) => Promise<void>) => Promise<void>;
+
 export interface RealClientsOptions {
+  readonly tasks: readonly ClientTask[];
   readonly codec: Codec;
   readonly keyOf: (name: string) => SigningKey;
   readonly random: Random;
@@ -54,7 +60,8 @@ export interface RealClientsOptions {
   readonly onMirrorRead: (seq: number) => void;
 }
 
-/** The indexes of the two clients, which lie above those of the scripted clients. */
+/** The indexes of the clients, which lie above those of the scripted clients. */
+const AUDITOR = 88;
 const WRITER = 90;
 export const READER = 91;
 const FIRST_MIRROR = 92;
@@ -66,9 +73,14 @@ const GAVE_UP: ReadonlySet<string> = new Set(["TIMEOUT", "UNAVAILABLE", "OVERLOA
 
 const keyNameOf = (index: number): string => `real client ${index}`;
 
-/** Returns the names of the keys of the writer, the reader and the mirrors. */
-export const realClientKeyNames = (mirrors: number): readonly string[] =>
-  [WRITER, READER, ...Array.from({ length: mirrors }, (_, index) => FIRST_MIRROR + index)].map(keyNameOf);
+/** Returns the names of the keys of the writer, the reader, the auditor and the mirrors. */
+export const realClientKeyNames = (mirrors: number, isAudited: boolean): readonly string[] =>
+  [
+    WRITER,
+    READER,
+    ...(isAudited ? [AUDITOR] : []),
+    ...Array.from({ length: mirrors }, (_, index) => FIRST_MIRROR + index),
+  ].map(keyNameOf);
 
 export class RealClients {
   /** The acknowledged and executed counts, against which reads are checked. */
@@ -85,6 +97,7 @@ export class RealClients {
   /** Each verifies one proof against a cluster file, and is run again at the end with the newest file. */
   private readonly proofs: ((file: ClusterConfig) => unknown)[] = [];
   private writing = true;
+  private auditing = false;
   private epochs: Epochs | undefined;
 
   constructor(world: RealClientsWorld, options: RealClientsOptions) {
@@ -96,6 +109,7 @@ export class RealClients {
       for (const mirror of this.mirrors) mirror.run().catch((error: unknown) => this.fail(error));
       this.write().catch((error: unknown) => this.fail(error));
       this.read().catch((error: unknown) => this.fail(error));
+      if (options.tasks.length > 0) this.runTasks().catch((error: unknown) => this.fail(error));
     });
   }
 
@@ -107,6 +121,7 @@ export class RealClients {
   /** Describes the answers and events that these clients still wait for. */
   get pending(): readonly string[] {
     if (this.writing) return [`the real client waits for write ${this.written.length + 1}`];
+    if (this.auditing) return ["the auditor waits for a receipt or for the slow operation"];
     const behind = this.mirrors.findIndex(({ isDone }) => !isDone);
     if (behind >= 0) return [`mirror ${behind} waits for a linearizable read`];
     const missing = this.mirrors.length === 0 ? this.written.length - this.events.length : 0;
@@ -125,6 +140,13 @@ export class RealClients {
     for (const verify of this.proofs) this.verify(verify, file);
   }
 
+  private async runTasks(): Promise<void> {
+    this.auditing = true;
+    const client = await this.connect(AUDITOR);
+    await Promise.all(this.options.tasks.map((task) => task(client, (us) => this.sleep(us))));
+    this.auditing = false;
+  }
+
   private async write(): Promise<void> {
     const random = this.options.random.split("writer");
     const client = await this.connect(WRITER);
@@ -137,6 +159,7 @@ export class RealClients {
       isLast = this.world.healed;
       const { result, seq, block, receipt } = await client.submit({ announce: true });
       this.keep((file) => verifyReceipt(receipt, file), client);
+      this.world.onReceipt(receipt);
       const decoded = this.options.codec.decodeExecutedBundle(receipt.bundle);
       assert(decoded.ok, "a verified receipt must contain a decodable bundle");
       const bundle = decoded.value;

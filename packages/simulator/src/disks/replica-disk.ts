@@ -1,4 +1,5 @@
 /** The data of one replica that outlives its process: the files of the vote log, the state and the blocks. */
+import type { Supervision } from "@narses/replica/core";
 import { MemoryBackend, MemoryFileSystem, memoryBlockStore, type MemoryBlockStore } from "@narses/storage/portable";
 import type { CrashKind } from "../engine/disk.ts";
 import type { Random } from "../base/random.ts";
@@ -39,6 +40,10 @@ export class ReplicaDisk {
   readonly rottenBlocks: Set<number> = new Set<number>();
   /** The bytes that a read of a page returns regardless of later writes: an old version, or another page. */
   readonly misreadPages: Map<number, Uint8Array> = new Map<number, Uint8Array>();
+  /** The file `executing`, which is not synced. */
+  executing: { attempt?: Supervision["earlier"]; finished?: number } = { finished: 0 };
+  /** The files that lie beside the vote marker, and so survive a wipe. */
+  besideMarker: { pledge?: Supervision["pledge"]; decisions: Supervision["decisions"] } = { decisions: [] };
   private backup: Backup | undefined;
   private readonly random: Random;
 
@@ -49,6 +54,7 @@ export class ReplicaDisk {
 
   /** Erases the disk. */
   wipe(): void {
+    this.executing = {};
     this.files = new MemoryFileSystem();
     this.state = new MemoryBackend();
     this.blocks = memoryBlockStore();
@@ -78,6 +84,8 @@ export class ReplicaDisk {
    */
   crash(kind: CrashKind | "error"): void {
     const { random } = this;
+    this.executing = kind === "kill" ? { ...this.executing } : {};
+    this.besideMarker = { ...this.besideMarker };
     if (kind !== "kill") {
       const survival = random.pick([0, 0.5, 0.9]);
       this.files = this.files.crash(() => random.chance(survival));

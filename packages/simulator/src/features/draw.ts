@@ -7,7 +7,15 @@ import { LINEAR_POLICY_NAMES } from "../adversaries/index.ts";
 import type { Depth } from "../base/depth.ts";
 import { Random } from "../base/random.ts";
 import { planRun, type RunPlan, type SimOptions } from "../options.ts";
-import { FEATURES, isEverOn, ONE_SECOND_MS, parametersIn, type Feature, type FeaturePlan } from "./features.ts";
+import {
+  canSwitchOn,
+  FEATURES,
+  isEverOn,
+  ONE_SECOND_MS,
+  parametersIn,
+  type Feature,
+  type FeaturePlan,
+} from "./features.ts";
 
 export interface FeatureOptions extends SimOptions {
   /** Whether the seed also draws features. */
@@ -32,7 +40,7 @@ export const featuresOf = (depth: Depth, engine: EngineName | undefined): readon
 /** Returns the plan of a run, with features if the options ask for them. A negative control never has any. */
 export function planWithFeatures(options: FeatureOptions, depth: Depth): RunPlan {
   const plan = planRun(options);
-  const isControl = plan.oracles !== undefined || plan.byzantine > plan.quorums.f;
+  const isControl = plan.oracles?.includes("receipts") === false || plan.byzantine > plan.quorums.f;
   if (options.drawsFeatures !== true || isControl) return plan;
   const features = drawFeatures(plan, options, depth);
   const addsPolicies = options.policies === undefined && isEverOn(features, "linear mode");
@@ -53,6 +61,7 @@ function drawFeatures(plan: RunPlan, options: SimOptions, depth: Depth): Feature
   const given: Partial<Record<Feature, boolean | undefined>> = {
     "linear mode": options.parameters?.linear,
     "checkpoint roots": options.parameters?.checkpointRoots,
+    abandon: plan.oracles?.includes("receipts"),
     upgrade: options.upgrade,
     mirrors: options.mirrors === undefined ? undefined : options.mirrors > 0,
   };
@@ -69,7 +78,7 @@ function drawFeatures(plan: RunPlan, options: SimOptions, depth: Depth): Feature
 
 /** Draws whether a feature is on in each epoch. A feature that an option names is on as early as possible. */
 function drawStates(random: Random, feature: Feature, changes: number, isGiven: boolean): readonly boolean[] {
-  if (feature === "mirrors") return Array.from({ length: changes + 1 }, () => true);
+  if (!canSwitchOn(feature)) return Array.from({ length: changes + 1 }, () => true);
   if (feature === "upgrade") {
     const first = isGiven || changes < 2 || random.chance(SWITCH_PROBABILITY) ? 1 : 2;
     return Array.from({ length: changes + 1 }, (_, epoch) => epoch >= first);

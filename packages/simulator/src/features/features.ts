@@ -9,6 +9,9 @@ export const FEATURES = [
   "restricted reading",
   "upgrade",
   "mirrors",
+  "receipts",
+  "time limit",
+  "abandon",
 ] as const;
 export type Feature = (typeof FEATURES)[number];
 
@@ -26,8 +29,10 @@ export const ONE_SECOND_MS = 1_000;
 /** The maximum difference between the clocks of two replicas. The usual precision of timestamps covers it. */
 export const CLOCK_SKEW_MS_MAX = 50_000;
 
-/** Mirrors are not part of the configuration, so no reconfiguration starts or stops them. */
-export const canSwitchOn = (feature: Feature): boolean => feature !== "mirrors";
+/** These are not part of the configuration, so no reconfiguration starts or stops them. */
+const FOR_THE_WHOLE_RUN: ReadonlySet<Feature> = new Set(["mirrors", "receipts", "time limit", "abandon"]);
+
+export const canSwitchOn = (feature: Feature): boolean => !FOR_THE_WHOLE_RUN.has(feature);
 /** A cluster never returns to older rules. */
 export const canSwitchOff = (feature: Feature): boolean => canSwitchOn(feature) && feature !== "upgrade";
 
@@ -36,6 +41,13 @@ export const isOn = (plan: FeaturePlan | undefined, feature: Feature, epoch: num
 
 export const isEverOn = (plan: FeaturePlan | undefined, feature: Feature): boolean =>
   plan?.epochs.some((features) => features.includes(feature)) === true;
+
+export const hasSlowOperation = (plan: FeaturePlan | undefined): boolean =>
+  isOn(plan, "time limit", 0) || isOn(plan, "abandon", 0);
+
+/** Returns whether a further production client collects receipts. */
+export const isAudited = (plan: FeaturePlan | undefined): boolean =>
+  isOn(plan, "receipts", 0) || hasSlowOperation(plan);
 
 /** Returns the parameters with the features of this epoch switched on, and all other features switched off. */
 export function parametersIn(plan: FeaturePlan | undefined, epoch: number, parameters: Parameters): Parameters {

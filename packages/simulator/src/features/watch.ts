@@ -24,6 +24,9 @@ const IS_ALLOWED: Readonly<Record<Feature, (rules: EpochRules) => boolean>> = {
   "restricted reading": ({ reads }) => reads !== undefined,
   upgrade: ({ appVersion = 1 }) => appVersion > 1,
   mirrors: () => true,
+  receipts: () => true,
+  "time limit": () => true,
+  abandon: () => true,
 };
 
 export class FeatureWatch implements Oracle {

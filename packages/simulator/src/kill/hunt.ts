@@ -48,13 +48,9 @@ export async function hunt(sandbox: Sandbox, mutation: Mutation, recordedSeed?: 
       const { seed, outcome, oracle, detail } = failure;
       const found: Kill = { seed, kind: outcome, oracle, detail };
       requireWorkingCode(mutation, failure);
-      if (mutation.edits.length === 0) {
-        // A negative control counts only if its own oracle fires. An engine that crashes first proves nothing about
-        // that oracle.
-        if (mutation.oracle === undefined || mutation.oracle === oracle) return found;
-      } else if (await passesUnmutated(mutation, seed)) {
-        return found;
-      } else {
+      // An engine that crashes first proves nothing about the oracle that the mutation names.
+      if (mutation.oracle === undefined || mutation.oracle === oracle) {
+        if (mutation.edits.length === 0 || (await passesUnmutated(mutation, seed))) return found;
         unsound.add(seed);
       }
       next = seed + 1;

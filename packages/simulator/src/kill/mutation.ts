@@ -1,5 +1,6 @@
 /** Describes a mutant: text to replace in a copy of the sources, and the number of seeds allowed for detecting it. */
-import type { FaultKind, SimOptions } from "../options.ts";
+import type { FeatureOptions } from "../features/draw.ts";
+import type { FaultKind } from "../options.ts";
 import type { OracleName } from "../oracles/index.ts";
 import type { Depth } from "../base/depth.ts";
 
@@ -20,9 +21,9 @@ export interface Mutation {
   readonly depth?: Depth;
   /** Fault kinds to cycle through, one per seed. */
   readonly faults?: readonly FaultKind[];
-  /** For a negative control, the only oracle whose violation counts. If it is absent, any failure counts. */
+  /** The only oracle whose violation counts. If it is absent, any failure counts. */
   readonly oracle?: OracleName;
-  readonly options?: Omit<SimOptions, "seed" | "faults">;
+  readonly options?: Omit<FeatureOptions, "seed" | "faults">;
 }
 
 export const FAULTS_IN_TURN: readonly FaultKind[] = ["crash", "network", "byzantine", "all"];

@@ -1,4 +1,5 @@
 /** The list of all mutants. */
+import { ABANDON_MUTATIONS } from "./abandon-mutations.ts";
 import { EPOCH_MUTATIONS } from "./epoch-mutations.ts";
 import { LEASE_MUTATIONS } from "./lease-mutations.ts";
 import { LINEAR_MUTATIONS } from "./linear-mutations.ts";
@@ -16,4 +17,5 @@ export const MUTATIONS: readonly Mutation[] = [
   ...MIRROR_MUTATIONS,
   ...LINEAR_MUTATIONS,
   ...STATE_MUTATIONS,
+  ...ABANDON_MUTATIONS,
 ];

@@ -17,6 +17,7 @@ import { linearizabilityOracle, type ApplicationReport } from "./linearizability
 import { linearizabilitySearchOracle } from "./linearizability-search.ts";
 import { nonEquivocationOracle } from "./non-equivocation.ts";
 import type { Oracle } from "./oracle.ts";
+import { receiptsOracle } from "./receipts.ts";
 import { stateOracle } from "./state.ts";
 import { validityOracle } from "./validity.ts";
 import { viewsOracle } from "./views.ts";
@@ -35,6 +36,7 @@ export const ORACLE_NAMES = [
   "linearizability-search",
   "accusation",
   "epochs",
+  "receipts",
 ] as const;
 export type OracleName = (typeof ORACLE_NAMES)[number];
 
@@ -71,6 +73,7 @@ const FACTORIES: Readonly<Record<OracleName, (o: OracleOptions) => Oracle>> = {
   linearizability: ({ now, application, parameters, book, report }) =>
     linearizabilityOracle(now, application, parameters, { book, report }),
   "linearizability-search": ({ now, coverage }) => linearizabilitySearchOracle(now, coverage),
+  receipts: receiptsOracle,
   accusation: accusationOracle,
 };
 
@@ -87,6 +90,7 @@ const OF_EVERY_ENGINE: ReadonlySet<OracleName> = new Set<OracleName>([
   "state",
   "linearizability",
   "linearizability-search",
+  "receipts",
 ]);
 
 export const createOracles = (o: OracleOptions): readonly Oracle[] => [

@@ -4,6 +4,7 @@ import type {
   Effect,
   EngineStatus,
   Input,
+  Receipt,
   ReplicaId,
   Signed,
   SignedBody,
@@ -35,6 +36,8 @@ export interface Oracle {
   onTurn?(replica: Watched, status: EngineStatus, disk: WatchedLog): void;
   onSubmitted?(bundle: Bundle): void;
   onAccepted?(bundle: Bundle, answer: Answer): void;
+  /** Called for each receipt that has passed the verification of a production client. */
+  onReceipt?(receipt: Receipt): void;
   /** Called for each trace line that starts with "#", such as a fault, a repair, a start or a stop. */
   onNote?(text: string, who: string | undefined): void;
   /** Called once at the end of the run, unless the run has already failed. */

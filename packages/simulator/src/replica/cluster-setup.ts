@@ -5,7 +5,7 @@ import { type Application, COUNTER, genesisFor } from "../application.ts";
 import { realClientKeyNames } from "../clients/real-clients.ts";
 import { firstKey, memberOf } from "../epochs/changes.ts";
 import { Rosters } from "../epochs/rosters.ts";
-import { isEverOn, readsIn } from "../features/features.ts";
+import { isAudited, isEverOn, readsIn } from "../features/features.ts";
 import type { RunPlan } from "../options.ts";
 import { fakeCryptography, realCryptography, type Cryptography } from "./cryptography.ts";
 import { createWireKeyring, type WireKeyring } from "./wire-keyring.ts";
@@ -22,10 +22,11 @@ export interface ClusterSetup {
 
 /**
  * Returns whether the run includes production clients. They need real signatures, which are slow, so they take part
- * only in what the scripted clients cannot check: reconfigurations, fast reads and mirrors. They also need the built-in
- * application and a run within the fault budget.
+ * only in what the scripted clients cannot check: reconfigurations, fast reads, mirrors and receipts. They also need the
+ * built-in application and a run within the fault budget.
  */
 export function hasRealClients(plan: RunPlan, application: Application | undefined): boolean {
+  if (isAudited(plan.features)) return application === undefined;
   const isUseful = plan.changes !== undefined || plan.mirrors !== undefined || plan.parameters.fastReads;
   return isUseful && application === undefined && plan.oracles === undefined && plan.byzantine <= plan.quorums.f;
 }
@@ -47,7 +48,9 @@ function readersOf(plan: RunPlan, cryptography: Cryptography): Pick<ClusterConfi
   const scriptedKey = (index: number): string => toHex(cryptography.signingKey(`client ${index}`).publicKey);
   // The administrator follows the other scripted clients.
   const scripted = Array.from({ length: plan.clients + plan.habits.length + 1 }, (_, index) => scriptedKey(index));
-  const real = realClientKeyNames(plan.mirrors ?? 0).map((name) => toHex(cryptography.realKey(name).publicKey));
+  const real = realClientKeyNames(plan.mirrors ?? 0, isAudited(plan.features)).map((name) =>
+    toHex(cryptography.realKey(name).publicKey),
+  );
   return { reads: readsIn(plan.features, 0), clientKeys: [...scripted, ...real], genesis: scriptedKey(OUTSIDER) };
 }
 

@@ -17,13 +17,14 @@ import type { Process } from "../base/process.ts";
 import type { Scheduler } from "../base/scheduler.ts";
 import type { Violation } from "../base/violation.ts";
 
-/** The parts that are the same for every replica of an epoch. */
+/** The parts of a replica that the world supplies. */
 type SharedParts = Pick<
   ReplicaParts,
   | "clusterId"
   | "cluster"
   | "hasher"
   | "app"
+  | "supervision"
   | "localQueries"
   | "logger"
   | "verifyingKey"
@@ -36,8 +37,8 @@ export interface ReplicaNodeWorld<Node> {
   readonly scheduler: Scheduler;
   /** The configuration that founded the cluster. */
   readonly founded: ClusterConfig;
-  /** Returns the shared parts for the latest epoch in `epochs`. */
-  partsOf(epochs: Epochs): SharedParts;
+  /** Returns the parts for the latest epoch in `epochs`. */
+  partsOf(epochs: Epochs, node: Node): SharedParts;
   /** Whether a handshake would show this node a peer that is in a later epoch. */
   meetsLaterEpoch(node: Node): boolean;
   /** Returns a client transport from this node to the members of an epoch. Its handlers run in `process`. */

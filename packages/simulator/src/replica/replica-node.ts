@@ -273,7 +273,7 @@ export class ReplicaNode implements SimNode {
   private async boot(instance: InstanceState, { onEpochEnd, onAhead }: InstanceEvents): Promise<ReplicaInstance> {
     const { options, disk, world, epochs } = this;
     const { known } = epochs;
-    const parts = world.partsOf(known);
+    const parts = world.partsOf(known, this);
     const latency = this.latency(instance.process);
     const files = new ProcessFiles(disk.files, disk.health, (operation, _path, bytes) =>
       this.gate(instance, operation, bytes),
@@ -354,7 +354,8 @@ export class ReplicaNode implements SimNode {
     });
     if (!instance.process.alive) return never();
     instance.core = core;
-    void core.ended.then((error) => error !== undefined && this.exit(instance.process, error));
+    // The epoch manager opens an interrupted instance again.
+    void core.ended.then((error) => error && error.name !== "Interrupted" && this.exit(instance.process, error));
     world.onListening(this);
     this.everyTick(instance);
     this.shakeHands(instance, onAhead);

@@ -32,6 +32,9 @@ import type { EpochRules } from "../epochs/book.ts";
 import { Changes } from "../epochs/changes.ts";
 import { liveConfig } from "../epochs/live-config.ts";
 import { splitAtNewEpoch } from "../epochs/split.ts";
+import { hasSlowOperation } from "../features/features.ts";
+import { tasksOf } from "../supervision/tasks.ts";
+import { TimeLimit } from "../supervision/time-limit.ts";
 import { BlockReader } from "./executed-block.ts";
 import { SimClientTransport, type Accepted, type Listener } from "../links/client-transport.ts";
 import { Connections } from "../links/connections.ts";
@@ -74,6 +77,7 @@ export class ReplicaWorld extends World implements ReplicaNodeWorld<ReplicaNode>
   private readonly leaseReader: Reader | undefined;
   private readonly realClients: RealClients | undefined;
   private readonly restricted: RestrictedReading | undefined;
+  private readonly timeLimit = hasSlowOperation(this.plan.features) ? new TimeLimit() : undefined;
   private transports = 0;
   readonly clientBytes: ClientBytes = {
     send: (client, to, frame) => {
@@ -135,6 +139,7 @@ export class ReplicaWorld extends World implements ReplicaNodeWorld<ReplicaNode>
       ? undefined
       : new RealClients(this, {
           codec: setup.rosters.of(0).codec,
+          tasks: tasksOf(this, this.timeLimit),
           keyOf: (name) => setup.cryptography.realKey(name),
           random: this.random.split("real clients"),
           mirrors: plan.mirrors ?? 0,
@@ -148,7 +153,7 @@ export class ReplicaWorld extends World implements ReplicaNodeWorld<ReplicaNode>
     this.changes.propose(random);
   }
 
-  partsOf(epochs: Epochs): ReturnType<ReplicaNodeWorld<ReplicaNode>["partsOf"]> {
+  partsOf(epochs: Epochs, node: ReplicaNode): ReturnType<ReplicaNodeWorld<ReplicaNode>["partsOf"]> {
     const { clusterId, cryptography, rosters } = this.setup;
     const { cluster, codec, keys } = rosters.enter(epochs);
     return {
@@ -157,6 +162,7 @@ export class ReplicaWorld extends World implements ReplicaNodeWorld<ReplicaNode>
       hasher,
       clusterId,
       app: this.application.app,
+      ...this.timeLimit?.partsFor(node, this.application.app),
       localQueries: true,
       ...(this.plan.mirrors !== undefined && { keepBlocks: { blocks: 1 }, pruneIntervals: 1 }),
       logger: silentLogger,

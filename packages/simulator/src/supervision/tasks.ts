@@ -1,0 +1,31 @@
+/** Lists what a further production client does for the features "receipts", "time limit" and "abandon". */
+import type { ClientTask } from "../clients/real-clients.ts";
+import { isOn } from "../features/features.ts";
+import type { World } from "../world.ts";
+import { audit, ignoreFailure } from "./auditor.ts";
+import { Operator } from "./operator.ts";
+import type { TimeLimit } from "./time-limit.ts";
+
+const AUDIT_MEAN_US = 200_000;
+
+const fetchReceipts =
+  (world: World): ClientTask =>
+  async (client, sleep) => {
+    const random = world.random.split("auditor");
+    while (!world.healed) {
+      await sleep(random.exponential(AUDIT_MEAN_US));
+      const seq = random.int(1, Math.max(1, ...world.correct.map(({ head }) => head?.seq ?? 0)));
+      await audit(world, client, seq);
+      const fetching = client.receipt({ seq, operation: 0 }).catch(ignoreFailure);
+      const receipt = await Promise.race([fetching, sleep(AUDIT_MEAN_US)]);
+      if (receipt === undefined) continue;
+      world.onReceipt(receipt);
+      world.features?.occurred("receipts", world.book.at(seq));
+    }
+  };
+
+export function tasksOf(world: World, limit: TimeLimit | undefined): readonly ClientTask[] {
+  const tasks = isOn(world.plan.features, "receipts", 0) ? [fetchReceipts(world)] : [];
+  if (limit !== undefined) tasks.push((client, sleep) => new Operator(world, limit, client).run(sleep));
+  return tasks;
+}
