@@ -24,7 +24,7 @@ const ALONE = [
 export default defineConfig(({ mode }) => {
   const long = FOLDERS.map((folder) => `${folder}/**/*.long.test.ts`);
   // Only a failing test takes this long, even on a busy machine. Projects do not inherit the mode, so each gets it.
-  const timeout = mode === "long" ? 600_000 : 120_000;
+  const timeout = mode === "long" ? 600_000 : 300_000;
   // Most files share their workers, because loading the sources for each file takes as long as the tests.
   const project = (
     name: string,

@@ -149,9 +149,9 @@ test("a client that does not read its events loses its connection", async () => 
   const path = `/${"p".repeat(16_000)}`;
   await slow.must(create(path), call(OP.ADD_WATCH, path, 0));
   slow.socket.pause();
-  // Each call makes 1 MB of events, and the system's buffers take some of them.
-  for (let calls = 0; calls < 100 && log.length === 0; calls++)
-    await writer.must(multi(Array(64).fill(setData(path, ""))));
+  // Each call makes 128 kB of events. A larger call could stall the gateway, which shares this process with the replica.
+  for (let calls = 0; calls < 800 && log.length === 0; calls++)
+    await writer.must(multi(Array(8).fill(setData(path, ""))));
   expect(log).toEqual([expect.stringContaining("does not read its watch events")]);
   await once(slow.socket.resume(), "close");
   expect(await metric(port, "watch_count")).toBe(0);
