@@ -107,7 +107,7 @@ export interface SupervisionOptions {
 export function openSupervision(
   directory: string,
   { markerDirectory, isNew, limitMs, retry }: SupervisionOptions,
-): Supervision & { close(): void } {
+): Required<Supervision> & { close(): void } {
   const attemptPath = join(directory, "executing");
   const pledgePath = join(markerDirectory, "pledge.json");
   const decisionsPaths = [markerDirectory, directory].map((folder) => join(folder, "abandoned.json"));

@@ -2,7 +2,9 @@
 import { describeError, type Application, type ClusterConfig, type Notice, type StateReader } from "@narses/core";
 import { membershipOf, readInPlace, type Executor } from "@narses/execution";
 
+/** The most notices in a status. The last one then counts those that are left out. */
 const NOTICES_MAX = 200;
+/** The most characters of a notice. A longer text is cut. */
 const TEXT_LENGTH_MAX = 1_000;
 
 interface NoticeSources {

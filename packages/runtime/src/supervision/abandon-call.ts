@@ -5,6 +5,7 @@ import type { Executor } from "@narses/execution";
 import type { Execution } from "../loop/execution-queue.ts";
 import type { Supervisor } from "./supervisor.ts";
 
+/** The most signatures or replicas in one list of the call `abandon`. A longer list is refused. */
 const LIST_MAX = 512;
 
 /** Only one signature of each key is kept, so that the size of the cluster bounds the work of verifying. */

@@ -21,7 +21,7 @@ export class FinishedSlots {
 
   constructor(options: FinishedSlotsOptions) {
     this.#options = options;
-    const { seq, isComplete } = options.supervision.finished;
+    const { seq, isComplete } = options.supervision.finished ?? { seq: 0, isComplete: false };
     this.add(Math.max(seq, options.storedSeq, isComplete ? 0 : options.reachableSeq));
   }
 
@@ -29,7 +29,7 @@ export class FinishedSlots {
   add(seq: number): void {
     if (seq <= this.#highest) return;
     this.#highest = seq;
-    this.#options.supervision.noteFinished(seq);
+    this.#options.supervision.noteFinished?.(seq);
   }
 
   /**

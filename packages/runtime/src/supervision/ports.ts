@@ -30,12 +30,12 @@ export interface Supervision {
   /** Notes an attempt where it survives the death of the process. */
   note(attempt: Attempt): void;
   /** The last slot given to `noteFinished` before this start. Unless `isComplete`, later notes may have been lost. */
-  readonly finished: { readonly seq: number; readonly isComplete: boolean };
+  readonly finished?: { readonly seq: number; readonly isComplete: boolean };
   /** Notes the highest slot that the replica may have finished, where it survives the death of the process. */
-  noteFinished(seq: number): void;
-  readonly pledge: Pledge | undefined;
-  /** Replaces the stored pledge. It is durable on return. */
-  storePledge(pledge: Pledge): void;
+  noteFinished?(seq: number): void;
+  readonly pledge?: Pledge | undefined;
+  /** Replaces the stored pledge. It is durable on return. Without this method, the replica never pledges. */
+  storePledge?(pledge: Pledge): void;
   /** The signed decisions to abandon operations that this replica has accepted. */
   readonly decisions: readonly ClusterChange[];
   /** Replaces the stored decisions. They are durable on return. */

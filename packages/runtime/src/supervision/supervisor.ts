@@ -174,7 +174,7 @@ export class Supervisor {
    * @throws CallError if the decision is not approved, or concerns another operation.
    */
   abandon(request: AbandonRequest): boolean {
-    const { supervision, finished, logger } = this.#options;
+    const { supervision, logger } = this.#options;
     const change = request.decision;
     const decision = parseAbandonment(change);
     if (decision === undefined || !this.#isApproved(change)) {
@@ -186,9 +186,9 @@ export class Supervisor {
     if (operation === undefined || !isAt(operation, decision)) {
       throw new CallError("NOT_ALLOWED", `this replica is not stuck at ${placeText(decision)}`);
     }
-    if (this.#openPledge(operation.seq, operation.batch) === undefined && !finished.mayInclude(operation.seq)) {
+    if (this.#openPledge(operation.seq, operation.batch) === undefined && this.#mayPledge(operation.seq)) {
       const pledge = { operation, decision: change.config };
-      supervision.storePledge(pledge);
+      supervision.storePledge?.(pledge);
       this.#pledge = pledge;
     }
     const pledges = [...this.#ownPledge(change), ...(request.pledges ?? [])];
@@ -211,7 +211,7 @@ export class Supervisor {
     return {
       stuck: this.#stuck ?? null,
       decisions: this.#decisions,
-      isSure: at !== undefined && !this.#options.finished.mayInclude(at.seq),
+      isSure: at !== undefined && this.#mayPledge(at.seq),
       ...(open && { pledgedTo: open.decision }),
       ...(pledge && { pledge: pledge.signature }),
       ...(acceptance && { acceptance: acceptance.signature }),
@@ -231,6 +231,11 @@ export class Supervisor {
   #openPledge(seq: number, batch: string): Pledge | undefined {
     const at = this.#pledge?.operation;
     return at?.seq === seq && at.batch === batch && !this.#isAbandoned(at) ? this.#pledge : undefined;
+  }
+
+  #mayPledge(seq: number): boolean {
+    const { supervision, finished } = this.#options;
+    return supervision.storePledge !== undefined && !finished.mayInclude(seq);
   }
 
   #holds(change: ClusterChange): boolean {
