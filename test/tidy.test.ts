@@ -311,6 +311,11 @@ describe("tidy", () => {
     expect(wrong).toEqual([]);
   });
 
+  test("only the verifier casts a value to an accepted answer", () => {
+    const casting = sources.filter((path) => /\bas (Accepted<|AgreedBlock\b)/.test(text(path)));
+    expect(casting.map(name)).toEqual(["packages/client/src/verify/verifier.ts"]);
+  });
+
   test("quorums come from the formula: no literal 2f+1 in code", () => {
     const wrong = sources.flatMap((path) =>
       text(path)

@@ -67,6 +67,16 @@ export const LEDGER_READERS: Record<string, Reader> = {
     }
     return results;
   }),
+  [named("admins set", "approvals withdraw")]: [
+    "reply",
+    async ({ site }) => {
+      const asReplica = "--key @p1/replica.key";
+      const proposing = ledger(site, `admins set --admin @p1/member.json --admin @p2/member.json ${asReplica}`);
+      await expect(proposing).rejects.toThrow(/APPROVAL_PENDING/);
+      const { pending } = (await ledger(site, "approvals show")) as { pending: { id: string }[] };
+      expect(await ledger(site, `approvals withdraw ${pending[0]?.id} ${asReplica}`)).toHaveProperty("withdrawn", true);
+    },
+  ],
   [named("block show")]: [
     "block",
     async ({ site }) => {
