@@ -152,3 +152,21 @@ test.each([
 ])("the same search finds the fault of rules 2 after %s", (history, means) => {
   expect(SEEDS.some((seed) => gainOf(2, history, seed)?.includes(means))).toBe(true);
 });
+
+test("rules 2 give the results, answers and state that release 0.3 gave", () => {
+  const trace: unknown[] = [];
+  for (const seed of SEEDS) {
+    const ledger = found(2, 1 + (seed % 3), createLedger(hasher));
+    const pick = pickerOf(seed);
+    for (let step = 0; step < STEPS; step++) {
+      const op = drawOperation(pick, `k${step}`);
+      for (const keys of [HONEST, ["a", "b", "d", "replica d"]]) trace.push(ledger.apply(pick(keys), op));
+      if (step % 10 === 9) trace.push(ledger.advance(3 * DAY_MS), ledger.ask({ type: "approvals" }));
+    }
+    trace.push([...ledger.state], [...ledger.timers]);
+  }
+  // The digest comes from running this test with the state machine of release 0.3.
+  expect(Buffer.from(hasher.sha256(Buffer.from(JSON.stringify(trace)))).toString("hex")).toBe(
+    "290c4aedb7c99fe6880163d22f6b23ec17b72052476dd6e7789e032a17d7d06b",
+  );
+});
