@@ -12,7 +12,7 @@ export function missingNames(released: Lists, today: Lists): readonly string[] {
   });
 }
 
-/** Who creates the values of a type. The other side provides the arguments of its functions. */
+/** The side that creates the values of a type. The other side provides the arguments of its functions. */
 type Maker = "users" | "narses" | "both";
 const CALLER = { users: "narses", narses: "users", both: "both" } as const;
 

@@ -26,7 +26,7 @@ export interface EpochRules {
   readonly parameters: Parameters;
   /** The version of the application's rules that this epoch switches to. */
   readonly appVersion?: number | undefined;
-  /** Who may read. It is undefined if anybody may. */
+  /** The keys that may read. It is undefined if anybody may. */
   readonly reads?: ReadRestriction | undefined;
   /** The names of the members' keys, by replica id. */
   readonly members: readonly string[];

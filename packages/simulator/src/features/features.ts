@@ -21,7 +21,7 @@ export interface FeaturePlan {
   readonly epochs: readonly (readonly Feature[])[];
   /** The number of checkpoints that a view lasts while rotation is on. */
   readonly rotationCheckpoints: number;
-  /** Who may read while reading is restricted. */
+  /** The keys that may read while reading is restricted. */
   readonly reads: ReadRestriction;
 }
 

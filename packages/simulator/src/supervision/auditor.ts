@@ -1,5 +1,5 @@
 /** Collects every receipt that a client can get when the Byzantine replicas help it, and gives them to the oracles. */
-import { NarsesError, type Outcome, type Receipt, type Signed } from "@narses/core";
+import { NarsesError, toHex, type Outcome, type Receipt, type Signed } from "@narses/core";
 import { ATTEST_CALL, verifyReceipt, type AppClient } from "@narses/replica/core";
 import type { SimNode } from "../node.ts";
 
@@ -22,7 +22,7 @@ export const tryCall = (client: AppClient, replica: number, method: string, para
 
 /** Asks each replica to attest the first operation of a block. The Byzantine replicas sign whatever any other did. */
 export async function audit(world: AuditedWorld, client: AppClient, seq: number): Promise<void> {
-  const { replicas, codec, quorums } = client.epochs.current;
+  const { cluster, replicas, codec, quorums } = client.epochs.current;
   const params = { seq, of: "operation", index: 0 };
   const answers = await Promise.all(replicas.map((replica) => tryCall(client, replica, ATTEST_CALL, params)));
   const attested = answers.flatMap((bytes) => {
@@ -30,9 +30,13 @@ export async function audit(world: AuditedWorld, client: AppClient, seq: number)
     return decoded?.ok === true ? [decoded.value] : [];
   });
   const given = attested.flatMap(({ outcomes }) => outcomes);
+  // A machine of another epoch can have the same id, but its key does not sign in this one.
+  const liars = world.nodes.filter(
+    ({ id, options }) =>
+      options.fault === "liar" && cluster.replicas[id]?.publicKey === toHex(options.signingKey.publicKey),
+  );
   for (const receipt of new Map(attested.map((one) => [one.outcomes[0]?.body.block, one])).values()) {
     const { body } = receipt.outcomes[0] as Signed<Outcome>;
-    const liars = world.nodes.filter(({ id, options }) => options.fault === "liar" && replicas.includes(id));
     const lies = liars.map(({ id, options }) => options.signer.sign({ ...body, sender: id }));
     const all = [...given.filter((outcome) => outcome.body.block === body.block), ...lies];
     const outcomes = all
