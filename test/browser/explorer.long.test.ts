@@ -133,7 +133,7 @@ describe.runIf(chromium !== undefined)("the explorer page", () => {
       `Paid: 12.50 EUR from you.`,
     );
     const checks = await page.locator("#receipt .checks li").allInnerTexts();
-    expect(checks).toHaveLength(8);
+    expect(checks).toHaveLength(9);
     expect(checks.every((check) => check.startsWith("✓"))).toBe(true);
     await picture("pay");
     await page.locator("#receipt").getByRole("link", { name: /^\d+$/ }).click();
