@@ -132,8 +132,9 @@ function waitingText(transport: NetworkClientTransport, connectMs: number): stri
 /** Names a replica that has sent an invalid answer. The client limits how often it reports one replica. */
 function invalidAnswersTo(note: (text: string) => void): Logger {
   const ignore = (): void => undefined;
-  const warn: Logger["warn"] = ({ replica, detail }) => {
-    if (typeof replica === "number")
+  const warn: Logger["warn"] = ({ replica, code, detail }) => {
+    // The reply of a correct replica looks malformed until the client has learnt of its epoch.
+    if (typeof replica === "number" && code !== "FRAME_MALFORMED")
       note(`warning: replica ${replica} sent an invalid answer: ${JSON.stringify(detail)}`);
   };
   return { debug: ignore, info: ignore, warn, error: ignore };

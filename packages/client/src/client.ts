@@ -365,7 +365,8 @@ export class ConnectedClient implements AppClient {
     if (this.#session?.isLate(from, frame) === true) return;
     const decoded = this.#membership.codec.decodeToClient(frame);
     if (!decoded.ok) {
-      if (decoded.rejection.code === "EPOCH_FOREIGN") this.#follower.suspects(from);
+      // A reply of a later epoch looks malformed. It is the only sign of that epoch if the replica refused `session`.
+      this.#follower.suspects(from);
       this.#reject(from, decoded.rejection);
       return;
     }
