@@ -71,7 +71,7 @@ export class ReplicaNode implements SimNode {
   private lostLastSync = false;
   /** The number of starts that failed on corrupt data. */
   refusals = 0;
-  private readonly epochs: NodeEpochs;
+  readonly epochs: NodeEpochs;
   private starts = 0;
   private armedKind: CrashKind | undefined;
 

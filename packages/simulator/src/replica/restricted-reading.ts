@@ -83,6 +83,8 @@ export class RestrictedReading {
 
   private judge(node: ReplicaNode, epoch: number, decoded: Parameters<KeyProver>[0]): void {
     if (!decoded.ok || !this.isRestricted(epoch)) return;
+    // The first replica to complete a link knows the next configuration before the world's book does.
+    if (node.epochs.known.current.cluster.reads === undefined) return;
     const { world } = this;
     const message = decoded.value;
     if (message.type === "refused" || (message.type === "call-result" && message.id === PROOF_CALL_ID)) return;

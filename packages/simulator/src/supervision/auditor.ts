@@ -2,6 +2,7 @@
 import { NarsesError, toHex, type Outcome, type Receipt, type Signed } from "@narses/core";
 import { ATTEST_CALL, verifyReceipt, type AppClient } from "@narses/replica/core";
 import type { SimNode } from "../node.ts";
+import type { ReplicaNode } from "../replica/replica-node.ts";
 
 export interface AuditedWorld {
   readonly nodes: readonly SimNode[];
@@ -31,7 +32,7 @@ export async function audit(world: AuditedWorld, client: AppClient, seq: number)
   });
   const given = attested.flatMap(({ outcomes }) => outcomes);
   // A machine of another epoch can have the same id, but its key does not sign in this one.
-  const liars = world.nodes.filter(
+  const liars = (world.nodes as readonly ReplicaNode[]).filter(
     ({ id, options }) =>
       options.fault === "liar" && cluster.replicas[id]?.publicKey === toHex(options.signingKey.publicKey),
   );
