@@ -21,7 +21,7 @@ export interface GrantsAnswer {
   readonly ballot: Ballot;
 }
 
-/** Who may submit an operation in a cluster with grants. Timers may apply every operation. */
+/** The keys that may submit an operation in a cluster with grants. Timers may apply every operation. */
 type Sender = "party" | "nobody" | { readonly right: string };
 
 interface Typed {
