@@ -126,6 +126,6 @@ test.each([
   ["a client learns of a later epoch from a reply, after a stuck replica refused its first call", 382438061],
   ["a replica serves a stranger once it holds the link to an epoch with open reading", 382437357],
 ])("%s", async (_, seed) => {
-  const { verdict } = await runPlan(planWithFeatures({ seed, drawsFeatures: true }, "replica"), "replica");
-  expect(verdict).toBe("ok");
+  const { outcome } = await runPlan(planWithFeatures({ seed, drawsFeatures: true }, "replica"), "replica");
+  expect(outcome).toBe("ok");
 });
