@@ -61,7 +61,7 @@ export class Site {
       env: {},
       signal: new AbortController().signal,
     });
-    return { exit, text: withoutWaitingNote(text) };
+    return { exit, text };
   }
 
   async ok(line: string): Promise<Readonly<Record<string, unknown>>> {
@@ -72,7 +72,8 @@ export class Site {
 
   /** Runs a command line, and checks its exit status and its output. */
   async expectOutput(line: string, exit: number, text: RegExp): Promise<void> {
-    expect(await this.run(line)).toEqual({ exit, text: expect.stringMatching(text) as string });
+    const ran = await this.run(line);
+    expect([ran.exit, withoutWaitingNote(ran.text)]).toEqual([exit, expect.stringMatching(text)]);
   }
 
   async port(): Promise<number> {
