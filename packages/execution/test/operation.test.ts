@@ -43,6 +43,7 @@ test("a composed state machine can pass the context on with another store withou
       "cancel",
       "client",
       "emit",
+      "membership",
       "previousTime",
       "publicKey",
       "random",
