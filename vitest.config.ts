@@ -9,6 +9,7 @@ const FOLDERS = ["packages/*/test", "apps/*/test", "test", "bench"];
  * much that the state left by other files would slow them down by minutes.
  */
 const ALONE = [
+  "packages/cli/test/deploy-image.test.ts", // It changes the working directory, which esbuild remembers.
   "packages/crypto/test/without-sodium.test.ts",
   "packages/host/test/log.test.ts",
   "packages/host/test/synced-files.test.ts",

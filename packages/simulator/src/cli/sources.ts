@@ -45,6 +45,8 @@ export async function readSources(path: string): Promise<Sources | SourceProblem
   try {
     const { metafile, outputFiles } = await build({
       entryPoints: [path],
+      // The default is the directory in which esbuild was loaded, and the process may have left it.
+      absWorkingDir: process.cwd(),
       bundle: true,
       packages: "external",
       platform: "node",
