@@ -131,6 +131,28 @@ test.each([true, false])("a relayed certificate decides a slot only in linear mo
   expect(stage.executed(1)).toEqual(linear ? [1] : []);
 });
 
+test.each(["committed", "decision"] as const)("a primary relays what it learns from a backup's %s message", (type) => {
+  const stage = stageOf(4);
+  const isCommit = ({ message }: Envelope) =>
+    message.type === "votes" && message.signed.body.votes[0]?.phase === "commit";
+  run(stage, 1, () => false);
+  for (let slot = 1; slot <= 6; slot++) {
+    stage.request(0, stage.makeBundle());
+    const [batch] = stage.inFlight.flatMap(({ message }) => (message.type === "pre-prepare" ? [message.batch] : []));
+    stage.pass((envelope) => !isCommit(envelope));
+    // A backup can collect these votes before the primary does, because its peers answer a STATUS with them.
+    const commits = stage.inFlight
+      .flatMap(({ message }) => (message.type === "votes" ? [{ frame: message.signed, index: 0 }] : []))
+      .sort((a, b) => a.frame.body.sender - b.frame.body.sender);
+    const certificate = { view: view(0), seq: seqNum(slot), digest: batch?.digest ?? NULL_DIGEST, commits };
+    stage.inject(3, 0, type === "decision" ? { type, certificate, batch } : { type, certificate });
+    stage.pass((envelope) => !isCommit(envelope));
+    expect(stage.ids.map((id) => stage.executed(id).length)).toEqual([slot, slot, slot, slot]);
+    run(stage, 40, () => false);
+  }
+  expect(viewsOf(stage)).toEqual(new Set([0]));
+});
+
 describe("the slots that a new view carries over", () => {
   /** Replaces the primary, and stops the clocks as soon as view 1 has begun. Returns the messages that were sent. */
   function failOver(stage: Recorded, isLost: (envelope: Envelope) => boolean = () => false) {

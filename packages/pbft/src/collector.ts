@@ -64,11 +64,14 @@ export function afterPrepared(r: Replica, slot: Slot, certificate: PreparedCerti
   else if (certificate.prepares !== slot.relayed?.prepares) expectRelay(r, "prepare", slot);
 }
 
-/** Call this when a slot has been decided by anything but a relayed certificate. */
-export function afterDecided(r: Replica, slot: Slot, certificate: CommitCertificate): void {
+/**
+ * Call this when a slot has been decided. The primary relays the certificate even if a backup relayed it first, because
+ * the other backups still expect it.
+ */
+export function afterDecided(r: Replica, slot: Slot, certificate: CommitCertificate, wasRelayed: boolean): void {
   if (!isCollected(r, slot) || certificate.view !== r.view || slot.proposal?.view !== r.view) return;
   if (isPrimary(r)) emit(r, { type: "send", to: "all", message: { type: "committed", certificate } });
-  else expectRelay(r, "commit", slot);
+  else if (!wasRelayed) expectRelay(r, "commit", slot);
 }
 
 /** Counts the owed certificates whose time is over. The primary may delay them as long as it may delay a proposal. */

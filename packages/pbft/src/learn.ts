@@ -1,7 +1,6 @@
 /** Learns decided slots and payloads from peers. A certificate or a digest proves each one, so no peer is trusted. */
 import type { Batch, CommitCertificate, ReplicaId } from "@narses/core";
 import { checkCommitted } from "./certificate.ts";
-import { afterDecided } from "./collector.ts";
 import { onPayload } from "./pre-prepare.ts";
 import { addPayload, slotAt } from "./slots.ts";
 import { reject, type Replica, storeLimit } from "./state.ts";
@@ -22,9 +21,7 @@ export function onDecision(
   if (problem !== undefined) return reject(r, from, "decision", "CERTIFICATE_INVALID", problem);
   const slot = slotAt(r, seq);
   if (batch !== undefined) addPayload(slot, batch);
-  const isNew = slot.committed === undefined;
   decide(r, slot, certificate);
-  if (isNew) afterDecided(r, slot, certificate);
 }
 
 /**

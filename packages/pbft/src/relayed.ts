@@ -43,7 +43,7 @@ export function onRelay(r: Replica, from: ReplicaId, message: Relay): void {
   if (message.type === "committed") {
     const { view, seq } = message.certificate;
     if (view === r.view) noteRelayed(r, "commit", seq);
-    if (seq > Math.max(r.handed, lowWatermark(r))) decide(r, slotAt(r, seq), message.certificate);
+    if (seq > Math.max(r.handed, lowWatermark(r))) decide(r, slotAt(r, seq), message.certificate, true);
     return;
   }
   const { seq } = message.certificate.prePrepare.body;

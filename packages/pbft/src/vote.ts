@@ -97,7 +97,6 @@ export function decideReady(r: Replica): void {
     const commits = matchingVotes(slot.commits, decided.view, decided.digest).slice(0, strong(r));
     const certificate = { ...decided, seq: slot.seq, commits };
     decide(r, slot, certificate);
-    afterDecided(r, slot, certificate);
     rememberToForward(r, slot.seq);
   }
   r.touched = [];
@@ -114,10 +113,10 @@ function decidedBy(r: Replica, slot: Slot): { readonly view: View; readonly dige
 }
 
 /**
- * Marks the slot as decided.
+ * Marks the slot as decided. `wasRelayed` is true if the certificate came as a relay of linear mode.
  * @throws InvariantViolation when the slot was decided with another digest, so more than f replicas are faulty.
  */
-export function decide(r: Replica, slot: Slot, certificate: CommitCertificate): void {
+export function decide(r: Replica, slot: Slot, certificate: CommitCertificate, wasRelayed = false): void {
   assert(
     slot.committed === undefined || slot.committed.digest === certificate.digest,
     `seq ${slot.seq} has commit certificates for two digests, ${slot.committed?.digest} and ${certificate.digest}: more than f = ${r.config.quorums.f} replicas are faulty`,
@@ -126,6 +125,11 @@ export function decide(r: Replica, slot: Slot, certificate: CommitCertificate): 
   slot.committed = certificate;
   noteDecided(r);
   considerClock(r, slot);
+  persistIfNeeded(r, slot, certificate);
+  afterDecided(r, slot, certificate, wasRelayed);
+}
+
+function persistIfNeeded(r: Replica, slot: Slot, certificate: CommitCertificate): void {
   // During a state transfer nothing is executed or shown to clients, and the log must not grow for as long as the
   // transfer takes. `onTransferred` persists the decisions that are needed afterwards.
   if (r.transfer !== undefined) return;
