@@ -143,6 +143,8 @@ export interface Watch {
   enteredTick: number;
   /** The tick at which this replica last executed a slot decided in this view, or else entered the view. */
   progressTick: number;
+  /** The latest tick at which a slot was proposed that has since let time pass with room to spare (`isSpare`). */
+  spareTick: number;
   /** Whether this view has executed a slot that it proposed itself. */
   progressed: boolean;
   /**

@@ -8,6 +8,8 @@
  * - is unreachable while something waits, or while the others make progress: after `disconnectTimeoutTicks`·2^k.
  * - starves a bundle while it serves others: after T and `overtakenBundlesMax` bundles of other clients, or after 8·T
  *   at most.
+ * - lets time pass while a bundle starves: with the first slot that it proposes after T and that had room for the
+ *   bundle, if that slot is empty or the application has a timer.
  * - skips a slot and proposes half a window further: after 4·2^k status intervals.
  * - delays bundles by more than d = `proposalDelayTicksMax`·2^k, averaged over 8 proposals, with room in its pipeline:
  *   after those 8 proposals. That is at most 8·T for a primary that stays just under the timeout. If commits are slow
@@ -57,6 +59,7 @@ export const freshWatch = (at: {
 }): Watch => ({
   enteredTick: at.tick,
   progressTick: at.tick,
+  spareTick: at.tick,
   progressed: false,
   overtaken: { order: 0, count: 0 },
   delays: [],
@@ -146,7 +149,10 @@ function overdue(r: Replica): Suspicion | undefined {
   if (age >= timeout) {
     const reason = `primary ${primary(r)} left a request unexecuted for ${age} ticks`;
     if (r.tick - r.watch.progressTick >= timeout) return { reason, wasted: true, slow: false };
-    const relayedAge = r.tick - Math.max(oldestRelayedTick(r) ?? r.tick, r.behindTick);
+    const relayedTick = Math.max(oldestRelayedTick(r) ?? r.tick, r.behindTick);
+    if (r.watch.spareTick - relayedTick >= timeout * 2 ** r.watch.lenience)
+      return { reason: `${reason} although its batches had room`, wasted: true, slow: true };
+    const relayedAge = r.tick - relayedTick;
     if (relayedAge >= PATIENCE_FACTOR * timeout * 2 ** r.watch.lenience) return { reason, wasted: true, slow: true };
     if (relayedAge >= timeout && isOvertaken(r))
       return {
@@ -309,9 +315,24 @@ export function noteExecuted(r: Replica, slot: Slot | undefined, bundles: readon
   // NEW-VIEW carried this slot over, so the backups could finish it without the primary.
   if (slot.seq <= r.newViewMaxSeq) return;
   watch.progressed = true;
+  if (slot.proposal?.view === r.view && isSpare(r, bundles))
+    watch.spareTick = Math.max(watch.spareTick, slot.proposal.sinceTick);
   const took = slot.proposal?.view === r.view ? r.tick - slot.proposal.sinceTick : 0;
   watch.commitTicks += (took - watch.commitTicks) / 4;
   shorten(r, r.config, took);
+}
+
+/**
+ * Returns whether a slot is no excuse for keeping a bundle waiting. Every slot advances the application's timers, which
+ * may end the lease that the bundle renews. While a timer is set, only a batch that may have been full is an excuse.
+ */
+function isSpare(r: Replica, bundles: readonly Bundle[]): boolean {
+  if (bundles.length === 0) return true;
+  if (r.due === undefined) return false;
+  const p = r.config.parameters;
+  const operations = bundles.reduce((sum, bundle) => sum + bundle.operationCount, 0);
+  const bytes = bundles.reduce((sum, bundle) => sum + bundle.bytes.length, 0);
+  return operations + p.bundleOperationsMax <= p.batchOperationsMax && bytes + p.bundleBytesMax <= p.batchBytesMax;
 }
 
 /**
