@@ -26,6 +26,8 @@ import {
 } from "@narses/execution";
 import type { AuthenticatedState } from "@narses/storage/portable";
 import { blockHash } from "@narses/wire";
+import { HeldStates } from "./held-states.ts";
+import type { Mirror } from "./mirror-api.ts";
 
 export interface LocalChainOptions {
   readonly state: AuthenticatedState;
@@ -37,6 +39,7 @@ export interface LocalChainOptions {
 export class LocalChain {
   readonly #options: LocalChainOptions;
   readonly #abandoned: AbandonedInChain;
+  readonly #held: HeldStates;
   #head: Head;
   #executing: { readonly epoch: Membership; readonly executor: Executor } | undefined;
   #checkpoint: Promise<unknown> = Promise.resolve();
@@ -45,6 +48,7 @@ export class LocalChain {
   /** `header` belongs to the block after which the state is the given one. */
   constructor(options: LocalChainOptions, header: BlockHeader) {
     this.#options = options;
+    this.#held = new HeldStates(options.state);
     this.#abandoned = new AbandonedInChain(options.epochs);
     this.#head = { header, hash: blockHash(hasher, header) };
     this.#checkpointSeq = header.seq;
@@ -86,6 +90,12 @@ export class LocalChain {
     return readInPlace(read, this.#reading());
   }
 
+  hold(): ReturnType<Required<Mirror>["hold"]> {
+    const state = this.#held.hold();
+    const reading = { ...this.#reading(), state };
+    return { read: (read) => readInPlace(read, reading), release: () => state.release() };
+  }
+
   #reading(): Parameters<typeof readInPlace>[1] {
     const { state, epochs } = this.#options;
     const { seq, timestampMs: time } = this.#head.header;
@@ -122,7 +132,8 @@ export class LocalChain {
   }
 
   #executorFor(seq: number): Executor {
-    const { state, app, epochs, logger } = this.#options;
+    const { app, epochs, logger } = this.#options;
+    const state = this.#held.store;
     const epoch = epochs.at(seq);
     if (this.#executing?.epoch !== epoch) {
       checkAppVersion(state, app, epoch.cluster);

@@ -72,6 +72,18 @@ export interface Mirror<
    */
   read<T>(read: (context: QueryContext) => T): T;
   /**
+   * Keeps the present state readable while the mirror goes on, so that a long read can yield to the event loop. Every
+   * mirror from `follow` has this method. Call `release` soon, because the mirror keeps each value that it overwrites.
+   * The returned `read` throws UNAVAILABLE after a snapshot, and OVERLOADED once the kept values exceed 128 MiB.
+   *
+   * @example
+   * const held = mirror.hold?.();
+   * await mirror.submit({ add: 1 });
+   * const before = held?.read(({ store }) => store.get("total"));
+   * held?.release();
+   */
+  hold?(): { read<T>(read: (context: QueryContext) => T): T; release(): void };
+  /**
    * Submits an operation, and resolves once this mirror has executed it. Even a "local" query then shows it.
    *
    * @throws the errors of the client's `submit`, and the error that has stopped the mirror.

@@ -98,6 +98,18 @@ export class RunningMirror implements Mirror {
     return this.#use((chain) => chain.read(read));
   }
 
+  hold(): ReturnType<LocalChain["hold"]> {
+    const [own, held] = this.#use((chain) => [chain, chain.hold()] as const);
+    return {
+      ...held,
+      read: (read) =>
+        this.#use((chain) => {
+          if (chain === own) return held.read(read);
+          throw new NarsesError("UNAVAILABLE", "a snapshot has replaced the state of this read; read again");
+        }),
+    };
+  }
+
   /** Reads the state, and stops the mirror if the state turns out to be damaged. */
   #use<T>(use: (chain: LocalChain) => T): T {
     if (this.#failure !== undefined) throw this.#failure;
