@@ -1,10 +1,22 @@
 /** Converts between protobuf bytes and messages. It drives protobufjs's reader and writer, so no object is made twice. */
+import type { Steps } from "@narses/coordination/gateway";
 import protobuf from "protobufjs";
-import { assign, checkDepth, clamp, enumName, isOmitted, type Field, type Message, type Schema } from "./schema.ts";
+import {
+  assign,
+  checkDepth,
+  clamp,
+  enumName,
+  isFlat,
+  isOmitted,
+  type Field,
+  type Message,
+  type Schema,
+} from "./schema.ts";
 import { EtcdError } from "./service.ts";
 
 const VARINT = 0;
 const DELIMITED = 2;
+const PART_BYTES: number = 64 << 10;
 
 const wireTypeOf = ({ kind }: Field): number =>
   kind === "bytes" || kind === "string" || kind === "message" ? DELIMITED : VARINT;
@@ -122,3 +134,30 @@ function writeMessage(writer: protobuf.Writer, schema: Schema, message: Message)
 
 export const encode = (schema: Schema, message: object): Buffer =>
   writeMessage(protobuf.Writer.create(), schema, message as Message).finish() as Buffer;
+
+/** Returns the bytes of `encode` in parts. */
+export function* encodeInSteps(schema: Schema, message: object): Steps<Uint8Array[]> {
+  const parts: Uint8Array[] = [];
+  let writer = protobuf.Writer.create();
+  const flush = (): void => {
+    parts.push(writer.finish());
+    writer = protobuf.Writer.create();
+  };
+  for (const field of schema.fields) {
+    const value = (message as Message)[field.name];
+    if (isOmitted(field, value)) continue;
+    for (const item of field.isRepeated ? (value as readonly unknown[]) : [value]) {
+      if (isFlat(field)) writeValue(writer, field, item);
+      else {
+        const inner = yield* encodeInSteps(field.schema as Schema, item as Message);
+        writer.uint32((field.id << 3) | DELIMITED).uint32(inner.reduce((sum, { length }) => sum + length, 0));
+        flush();
+        for (const part of inner) parts.push(part);
+      }
+      if (writer.len > PART_BYTES) flush();
+      yield 0;
+    }
+  }
+  flush();
+  return parts;
+}

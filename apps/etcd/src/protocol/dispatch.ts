@@ -1,4 +1,5 @@
 /** Runs calls on the service, in the same way for gRPC and for JSON. It bounds them and applies backpressure. */
+import { AnswerBuilder } from "@narses/coordination/gateway";
 import type { Logger } from "narses";
 import { checkSize, type Method, type StreamMethod, type UnaryMethod } from "./methods.ts";
 import { EtcdError, type Call, type Outlet } from "./service.ts";
@@ -13,6 +14,7 @@ export class OpenCall implements Call {
   readonly token: string | undefined;
   readonly commonName: string | undefined;
   readonly requireLeader: boolean;
+  readonly answer: AnswerBuilder = new AnswerBuilder();
   #controller: AbortController | undefined;
   #isOver = false;
 
@@ -30,6 +32,11 @@ export class OpenCall implements Call {
 
   get isOver(): boolean {
     return this.#isOver;
+  }
+
+  /** Such an answer is encoded in turns. */
+  get hasLargeAnswer(): boolean {
+    return this.answer.bytes > 2 ** 20;
   }
 
   abort(): void {

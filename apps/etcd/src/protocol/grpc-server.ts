@@ -8,7 +8,7 @@ import {
   type ServerUnaryCall,
   type ServerWritableStream,
 } from "@grpc/grpc-js";
-import { decode, encode } from "./binary-codec.ts";
+import { decode, encode, encodeInSteps } from "./binary-codec.ts";
 import { OpenCall, type Dispatcher, type Received } from "./dispatch.ts";
 import { REQUEST_BYTES_MAX, type Method, type StreamMethod, type UnaryMethod } from "./methods.ts";
 import { EtcdError } from "./service.ts";
@@ -91,11 +91,16 @@ export class GrpcServer {
     const open = this.#open(call);
     let isAnswered = false;
     // The event also follows a call that has ended normally.
-    call.on("cancelled", () => isAnswered || open.abort());
+    call.on("cancelled", () => {
+      if (!isAnswered) open.abort();
+      open.answer.release();
+    });
     try {
       const response = await this.#dispatcher.unary(method, open, received(method, call.request));
       if (open.isOver) return;
-      const bytes = encode(method.response, response);
+      const bytes = open.hasLargeAnswer
+        ? Buffer.concat(await open.answer.run(encodeInSteps(method.response, response)))
+        : encode(method.response, response);
       if (bytes.length >= LARGE_ANSWER_BYTES) this.#countUnread(call, bytes.length);
       respond(null, bytes);
     } catch (error) {

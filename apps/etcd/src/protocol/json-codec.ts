@@ -1,5 +1,16 @@
 /** Converts between messages and the JSON of etcd's gateway: bytes are base64, and 64-bit numbers are strings. */
-import { assign, checkDepth, clamp, enumName, isOmitted, type Field, type Message, type Schema } from "./schema.ts";
+import type { Steps } from "@narses/coordination/gateway";
+import {
+  assign,
+  checkDepth,
+  clamp,
+  enumName,
+  isFlat,
+  isOmitted,
+  type Field,
+  type Message,
+  type Schema,
+} from "./schema.ts";
 import { EtcdError } from "./service.ts";
 
 const BASE64 = /^[\w+/-]*={0,2}$/;
@@ -103,6 +114,35 @@ export function toJson(schema: Schema, message: object): Message {
       : writeValue(field, value);
   }
   return json;
+}
+
+function* textsOf(schema: Schema, message: Message): Generator<string> {
+  yield "{";
+  for (const [position, field] of schema.fields.filter((own) => !isOmitted(own, message[own.name])).entries()) {
+    const value = message[field.name];
+    yield `${position > 0 ? "," : ""}"${field.name}":${field.isRepeated ? "[" : ""}`;
+    for (const [index, item] of (field.isRepeated ? (value as readonly unknown[]) : [value]).entries()) {
+      if (index > 0) yield ",";
+      if (isFlat(field)) yield JSON.stringify(writeValue(field, item));
+      else yield* textsOf(field.schema as Schema, item as Message);
+    }
+    if (field.isRepeated) yield "]";
+  }
+  yield "}";
+}
+
+/** Returns the text of `toJson` in parts. */
+export function* toJsonInSteps(schema: Schema, message: object): Steps<Buffer[]> {
+  const parts: Buffer[] = [];
+  let rest = "";
+  for (const text of textsOf(schema, message as Message)) {
+    rest += text;
+    if (rest.length < 2 ** 16) continue;
+    parts.push(Buffer.from(rest));
+    rest = "";
+    yield 0;
+  }
+  return [...parts, Buffer.from(rest)];
 }
 
 const [QUOTE, BACKSLASH, OPEN, CLOSE] = Buffer.from('"\\{}');

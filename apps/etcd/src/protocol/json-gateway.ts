@@ -2,7 +2,7 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { encode } from "./binary-codec.ts";
 import { OpenCall, type Dispatcher, type Received, type Sink } from "./dispatch.ts";
-import { fromJson, splitObjects, toJson } from "./json-codec.ts";
+import { fromJson, splitObjects, toJson, toJsonInSteps } from "./json-codec.ts";
 import type { Method } from "./methods.ts";
 import { EtcdError } from "./service.ts";
 
@@ -85,11 +85,22 @@ export async function serveJson(dispatcher: Dispatcher, method: Method, json: Js
   // Patroni reads its state from a watch without a time limit, so the watch must end when the gateway is cut off.
   const requireLeader = method.name === "Watch.Watch" || request.headers["grpc-metadata-hasleader"] === "true";
   const call = new OpenCall(request.headers.authorization, commonName, requireLeader);
-  response.once("close", () => response.writableEnded || call.abort());
+  // An answer that waits behind another one on its connection gets no event "close" of its own.
+  const emitters = response.socket === null ? [response, request.socket.setMaxListeners(0)] : [response];
+  const onClose = (): void => {
+    for (const emitter of emitters) emitter.off("close", onClose);
+    if (!response.writableEnded) call.abort();
+    call.answer.release();
+  };
+  for (const emitter of emitters) emitter.on("close", onClose);
   try {
     if (method.kind === "unary") {
       const answer = await dispatcher.unary(method, call, await onlyRequestOf(method, request));
-      sendJson(response, 200, toJson(method.response, answer));
+      if (!call.hasLargeAnswer) return sendJson(response, 200, toJson(method.response, answer));
+      const parts = await call.answer.run(toJsonInSteps(method.response, answer));
+      response.writeHead(200, { ...HEADERS, "content-length": parts.reduce((sum, { length }) => sum + length, 0) });
+      for (const part of parts) response.write(part);
+      response.end();
     } else {
       const requests = method.kind === "bidi" ? requestsOf(method, request) : [await onlyRequestOf(method, request)];
       await dispatcher.stream(method, call, requests, sinkOf(method, response));

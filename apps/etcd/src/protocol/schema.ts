@@ -99,6 +99,9 @@ export function isOmitted(field: Field, value: unknown): boolean {
   return field.kind === "enum" ? value === field.names[0] : !value;
 }
 
+/** Returns whether a value of the field holds no further messages, and is therefore small. */
+export const isFlat = ({ schema }: Field): boolean => schema?.fields.every(({ kind }) => kind !== "message") ?? true;
+
 /** Stores a decoded value in its message. The last member of a oneof wins. */
 export function assign(message: Message, field: Field, value: unknown): void {
   if (field.isRepeated) {

@@ -1,4 +1,5 @@
 /** The contract between the network servers and the code that answers etcd's calls. */
+import type { AnswerBuilder } from "@narses/coordination/gateway";
 import type * as pb from "./messages.ts";
 
 /** The version that the service reports. Clients choose features by it. */
@@ -25,6 +26,8 @@ export interface Call {
   readonly requireLeader: boolean;
   /** Aborts when the call is cancelled, passes its deadline or loses its connection, and when a stream has ended. */
   readonly signal: AbortSignal;
+  /** Counts the memory of the answer until the server has sent it. */
+  readonly answer?: AnswerBuilder;
 }
 
 /** The stream of messages to the client. After the stream has ended, `send` and `end` do nothing. */

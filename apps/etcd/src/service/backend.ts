@@ -1,10 +1,9 @@
 /** What all calls share: reading from the mirror, ordering operations, and the identity of this gateway. */
-import { setImmediate as nextTurn } from "node:timers/promises";
-import { Conditions, QuorumMonitor } from "@narses/coordination/gateway";
+import { AnswerBuilder, Conditions, QuorumMonitor, type Steps } from "@narses/coordination/gateway";
 import { toHex, type Logger, type Mirror, type NarsesError, type OrderedReader } from "narses";
 import type * as pb from "../protocol/messages.ts";
 import type { Call, Unary } from "../protocol/service.ts";
-import { metaOf, type Meta } from "../state-machine/meta.ts";
+import { metaOf, recordedRevision, type Meta } from "../state-machine/meta.ts";
 import type { Operation, Outcome } from "../state-machine/operations.ts";
 import { refusal } from "../state-machine/refusals.ts";
 import { noLeader, noSpace, refusalIn, translate } from "./errors.ts";
@@ -14,8 +13,6 @@ import { Tokens } from "./tokens.ts";
 const REQUEST_TIMEOUT_MS = 7_000;
 /** The longest that a call waits for a large deletion or a compaction. It then fails with "request timed out". */
 export const JOB_TIMEOUT_MS = 600_000;
-/** A long read lets other calls run after records of this many bytes. */
-export const TURN_BYTES: number = 256 << 10;
 /** Clients only check that the term never falls, and no term of a single server would mean anything here. */
 export const RAFT_TERM = 1;
 
@@ -23,6 +20,14 @@ export type EtcdMirror = Mirror<Operation, Outcome, unknown, Meta>;
 
 /** Makes a positive 63-bit id from the beginning of a hash or key. */
 const idOf = (hex: string): bigint => BigInt.asUintN(63, BigInt(`0x${hex.slice(0, 16)}`));
+
+function servedMeta(store: OrderedReader): Meta {
+  const meta = metaOf(store);
+  if (meta.importing !== null) throw refusal("IMPORTING");
+  return meta;
+}
+
+export type LongRead<T> = (store: OrderedReader, meta: Meta) => Steps<T>;
 
 export class Backend {
   readonly mirror: EtcdMirror;
@@ -60,11 +65,7 @@ export class Backend {
 
   /** Reads the mirror's state as it is. */
   readLocal<T>(read: (store: OrderedReader, meta: Meta) => T): T {
-    return this.mirror.read(({ store }) => {
-      const meta = metaOf(store);
-      if (meta.importing !== null) throw refusal("IMPORTING");
-      return read(store, meta);
-    });
+    return this.mirror.read(({ store }) => read(store, servedMeta(store)));
   }
 
   /** Reads a state that includes every write that was answered before this call, by any gateway. */
@@ -73,19 +74,20 @@ export class Backend {
     return this.readLocal(read);
   }
 
-  /**
-   * Calls `read` until it returns true, and lets other calls run in between.
-   * @throws AppRejection COMPACTED if the history of `revision` is removed meanwhile.
-   */
-  async readInTurns(revision: number, { signal }: Call, read: (store: OrderedReader) => boolean): Promise<void> {
-    for (let isDone = false; !isDone; ) {
-      await nextTurn();
-      signal.throwIfAborted();
-      isDone = this.readLocal((store, { keptRevision }) => {
-        if (revision < keptRevision) throw refusal("COMPACTED");
-        return read(store);
-      });
+  /** Like `readLocal`, but other calls run in between. Without `answer`, the memory counts only during the read. */
+  async readLocalInTurns<T>({ answer }: Pick<Call, "answer">, read: LongRead<T>): Promise<T> {
+    const builder = answer ?? new AnswerBuilder();
+    try {
+      return await builder.read(this.mirror, (store) => read(store, servedMeta(store)));
+    } finally {
+      if (answer === undefined) builder.release();
     }
+  }
+
+  /** Like `read`, but other calls run in between. */
+  async readInTurns<T>(call: Call, read: LongRead<T>): Promise<T> {
+    await this.mirror.sync({ timeoutMs: REQUEST_TIMEOUT_MS });
+    return this.readLocalInTurns(call, read);
   }
 
   /** Orders an operation, and resolves once its whole effect is visible on the mirror. */
@@ -106,7 +108,7 @@ export class Backend {
         continue;
       }
       if (outcome.noSpace === true) throw noSpace();
-      if (outcome.isPending === true) await waitFor((meta) => meta.revision >= outcome.revision, 0);
+      if (outcome.isPending === true) await waitFor((meta) => recordedRevision(meta) >= outcome.revision, 0);
       return outcome;
     }
   }

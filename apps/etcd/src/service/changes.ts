@@ -3,18 +3,33 @@ import { WatchHub, type Change, type ChangeBatch } from "@narses/coordination/ga
 import { namesIn, textOf } from "@narses/coordination/machine";
 import { NarsesError, type Logger, type OrderedReader } from "narses";
 import type * as pb from "../protocol/messages.ts";
-import { metaOf, type Meta } from "../state-machine/meta.ts";
-import { recordId, recordOf, RECORDS, revisionOf, sizeOf, stepOf, type RecordId } from "../state-machine/records.ts";
+import { metaOf, recordedRevision } from "../state-machine/meta.ts";
+import {
+  keyIn,
+  recordId,
+  recordOf,
+  RECORDS,
+  revisionOf,
+  sizeOf,
+  stepOf,
+  type RecordId,
+} from "../state-machine/records.ts";
 import type { Backend } from "./backend.ts";
 import { keyValueOf } from "./history.ts";
 
 /** A batch of changes for watchers ends with the revision that takes it past this size. */
 const BATCH_BYTES_MAX: number = 256 << 10;
+/** A larger revision is read in parts of this size. Its further changes keep no values in memory. */
+const PART_BYTES: number = 2 * BATCH_BYTES_MAX;
+/** A partly read revision is forgotten if no stream has asked for it for this long. */
+const PARTIAL_MS = 60_000;
 
 export interface KeyChange extends Change {
   readonly step: string;
   readonly type: pb.EventType;
-  readonly kv: pb.KeyValue;
+  readonly id: RecordId;
+  /** Undefined if the reader must fetch the record. */
+  readonly kv: pb.KeyValue | undefined;
   readonly previous: RecordId | null;
 }
 
@@ -24,44 +39,51 @@ const compareText = (a: string, b: string): number => Number(a > b) - Number(a <
 const inOrder = (changes: KeyChange[]): KeyChange[] =>
   changes.sort((a, b) => compareText(a.step, b.step) || compareText(a.key, b.key));
 
-function changesFrom(store: OrderedReader, meta: Meta, first: number): ChangeBatch<KeyChange> {
-  const changes: KeyChange[] = [];
+/** Reads further changes from the revision `first` on into `changes`. Returns undefined if it must be called again. */
+function readOn(store: OrderedReader, first: number, changes: KeyChange[]): ChangeBatch<KeyChange> | undefined {
+  const newest = recordedRevision(metaOf(store));
+  const last = changes.at(-1);
+  const from = last === undefined ? recordId(first) : `${last.id}0`;
   let bytes = 0;
-  for (const id of namesIn(store, RECORDS, { from: recordId(first), to: recordId(meta.revision + 1) })) {
+  for (const id of namesIn(store, RECORDS, { from, to: recordId(newest + 1) })) {
     const revision = revisionOf(id);
-    if (bytes > BATCH_BYTES_MAX && revision !== changes.at(-1)?.revision)
+    if ((last !== undefined || bytes > BATCH_BYTES_MAX) && revision !== changes.at(-1)?.revision)
       return { changes: inOrder(changes), through: revision - 1 };
+    if (bytes > PART_BYTES) return undefined;
     const record = recordOf(store, { id });
-    const kv = keyValueOf(store, record);
+    const kv = last === undefined ? keyValueOf(store, record) : undefined;
     const type = record.value === null ? "DELETE" : "PUT";
-    changes.push({
-      revision,
-      step: stepOf(id),
-      key: textOf(kv.key as Uint8Array),
-      type,
-      kv,
-      previous: record.previous,
-    });
+    const key = textOf(kv?.key ?? keyIn(store, record));
+    changes.push({ revision, step: stepOf(id), id, key, type, kv, previous: record.previous });
     bytes += sizeOf(record);
   }
-  return { changes: inOrder(changes), through: meta.revision };
+  return { changes: inOrder(changes), through: newest };
 }
 
 /** Returns a hub that follows the backend's mirror. */
 export function openHub({ mirror }: Backend, logger: Logger): WatchHub<KeyChange> {
   const bounds = (): { oldest: number; newest: number } | undefined => {
     try {
-      const { keptRevision, revision, importing } = mirror.read(({ store }) => metaOf(store));
-      return importing === null ? { oldest: keptRevision, newest: revision } : undefined;
+      const meta = mirror.read(({ store }) => metaOf(store));
+      return meta.importing === null ? { oldest: meta.keptRevision, newest: recordedRevision(meta) } : undefined;
     } catch (error) {
       // The mirror is installing a snapshot, or it has stopped and the gateway ends.
       if (error instanceof NarsesError) return undefined;
       throw error;
     }
   };
-  const hub = new WatchHub<KeyChange>(
-    { bounds, changesFrom: (first) => mirror.read(({ store }) => changesFrom(store, metaOf(store), first)) },
-    (error) => logger.error({}, `the gateway could not serve a watch: ${(error as Error).message}`),
+  const partial = new Map<number, { readonly changes: KeyChange[]; readonly askedAtMs: number }>();
+  const changesFrom = (first: number): ChangeBatch<KeyChange> => {
+    const askedAtMs = performance.now();
+    const changes = partial.get(first)?.changes ?? [];
+    for (const [from, old] of partial)
+      if (from === first || askedAtMs - old.askedAtMs > PARTIAL_MS) partial.delete(from);
+    const batch = mirror.read(({ store }) => readOn(store, first, changes));
+    if (batch === undefined) partial.set(first, { changes, askedAtMs });
+    return batch ?? { changes: [], through: first - 1 };
+  };
+  const hub = new WatchHub<KeyChange>({ bounds, changesFrom }, (error) =>
+    logger.error({}, `the gateway could not serve a watch: ${(error as Error).message}`),
   );
   mirror.onBlock(() => hub.notify());
   mirror.onReset(() => hub.notify());

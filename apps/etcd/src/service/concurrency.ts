@@ -1,5 +1,6 @@
 /** The Lock and Election services. */
-import type { WatchHub } from "@narses/coordination/gateway";
+import { setImmediate as nextTurn } from "node:timers/promises";
+import type { Steps, WatchHub } from "@narses/coordination/gateway";
 import type { OrderedReader } from "narses";
 import type * as pb from "../protocol/messages.ts";
 import { EtcdError, type Call, type EtcdService, type Outlet, type Unary } from "../protocol/service.ts";
@@ -13,7 +14,7 @@ import { STATUS, streamError } from "./errors.ts";
 import { Flow } from "./flow.ts";
 import { keyValueOf } from "./history.ts";
 import { transact } from "./kv.ts";
-import { acquire, contenders, deleteOf, putOf, spanOf, whileOwn } from "./queue.ts";
+import { acquire, contender, deleteOf, putOf, spanOf, whileOwn } from "./queue.ts";
 
 const plain = (text: string): EtcdError => new EtcdError(STATUS.UNKNOWN, text);
 
@@ -31,8 +32,8 @@ function given(leader: pb.LeaderKey | undefined): pb.LeaderKey {
   return leader;
 }
 
-function leaderAt(store: OrderedReader, span: Span, revision: number): pb.KeyValue | undefined {
-  const [leader] = contenders(store, span, revision);
+function* leaderAt(store: OrderedReader, span: Span, revision: number): Steps<pb.KeyValue | undefined> {
+  const leader = yield* contender(store, span, revision);
   return leader && keyValueOf(store, leader);
 }
 
@@ -44,28 +45,37 @@ async function observe(
 ): Promise<void> {
   const flow = new Flow(backend, call, outlet);
   let sent: pb.KeyValue | undefined;
-  const report = (store: OrderedReader, revision: number): void => {
-    const kv = leaderAt(store, span, revision);
-    if (kv === undefined || kv.mod_revision === sent?.mod_revision) return;
-    sent = kv;
-    flow.send({ header: backend.header(revision), kv });
+  let isReporting = false;
+  const report = async (revisions: Iterable<number>): Promise<void> => {
+    isReporting = true;
+    for (const revision of revisions) {
+      call.signal.throwIfAborted();
+      const kv = await backend.readLocalInTurns({}, (store, { keptRevision }) => {
+        if (revision < keptRevision) throw refusal("COMPACTED");
+        return leaderAt(store, span, revision);
+      });
+      if (kv !== undefined && kv.mod_revision !== sent?.mod_revision)
+        flow.send({ header: backend.header(revision), kv });
+      sent = kv ?? sent;
+      await nextTurn();
+    }
+    isReporting = false;
   };
-  await backend.read((store, { revision }) => {
+  const first = await backend.read((store, { revision }) => {
     checkSpan(rightsOf(store, backend.tokens.callerOf(call)), span, "READ");
-    if (call.signal.aborted) return;
-    report(store, revision);
-    const stream = hub.open({ isBlocked: () => flow.drained !== undefined });
-    outlet.onDrain(stream.wake);
-    call.signal.addEventListener("abort", stream.close);
-    stream.add({
-      range: rangeOf(span),
-      start: revision + 1,
-      deliver(changes) {
-        for (const own of new Set(changes.map((change) => change.revision)))
-          backend.readLocal((later) => report(later, own));
-      },
-      lost: () => outlet.end(streamError(refusal("COMPACTED"))),
-    });
+    return revision;
+  });
+  await report([first]);
+  if (call.signal.aborted) return;
+  const fail = (error: unknown): void => outlet.end(streamError(error));
+  const stream = hub.open({ isBlocked: () => isReporting || flow.drained !== undefined });
+  outlet.onDrain(stream.wake);
+  call.signal.addEventListener("abort", stream.close);
+  stream.add({
+    range: rangeOf(span),
+    start: first + 1,
+    deliver: (changes) => void report(new Set(changes.map(({ revision }) => revision))).then(stream.wake, fail),
+    lost: () => fail(refusal("COMPACTED")),
   });
 }
 
@@ -92,9 +102,9 @@ export const electionService = (backend: Backend, hub: WatchHub<KeyChange>): Etc
     return { header };
   }),
   Leader: unary(backend, ({ name }, call) =>
-    backend.read((store, { revision }) => {
+    backend.readInTurns(call, function* (store, { revision }) {
       checkSpan(rightsOf(store, backend.tokens.callerOf(call)), spanOf(name), "READ");
-      const kv = leaderAt(store, spanOf(name), revision);
+      const kv = yield* leaderAt(store, spanOf(name), revision);
       if (kv === undefined) throw plain("election: no leader");
       return { header: backend.header(revision), kv };
     }),

@@ -75,7 +75,7 @@ export function translate(error: unknown): unknown {
     case "UNAVAILABLE":
       return timedOut();
     case "OVERLOADED":
-      return tooManyRequests();
+      return "answerBytesMax" in error.data ? etcdError("RESOURCE_EXHAUSTED", error.message) : tooManyRequests();
     case "REQUEST_TOO_LARGE":
       return etcdError("INVALID_ARGUMENT", "request is too large");
     case "CLOSED":

@@ -1,72 +1,83 @@
 /** The KV service. Reads run on the mirror, and everything that may write is ordered. */
-import type { OrderedReader } from "narses";
+import type { Steps } from "@narses/coordination/gateway";
+import { NarsesError, type OrderedReader } from "narses";
 import type * as pb from "../protocol/messages.ts";
 import type { Call, EtcdService } from "../protocol/service.ts";
 import { checkRevision } from "../state-machine/compaction.ts";
-import { planOf } from "../state-machine/comparisons.ts";
+import { holdsFor } from "../state-machine/comparisons.ts";
 import { metaOf, type Meta } from "../state-machine/meta.ts";
-import type { Caller, Outcome, Txn } from "../state-machine/operations.ts";
+import type { Comparison, Outcome, Txn } from "../state-machine/operations.ts";
 import { checkSpan, checkTxn, rightsOf } from "../state-machine/permissions.ts";
 import { recordId } from "../state-machine/records.ts";
-import { JOB_TIMEOUT_MS, TURN_BYTES, type Backend } from "./backend.ts";
-import { refusalIn } from "./errors.ts";
-import { recordsOf } from "./history.ts";
-import { RangeReader } from "./range.ts";
+import { JOB_TIMEOUT_MS, type Backend, type LongRead } from "./backend.ts";
+import { etcdError, refusalIn } from "./errors.ts";
+import { find } from "./history.ts";
+import { readRange } from "./range.ts";
 import { checkKey, txnOf } from "./txn-request.ts";
 import { responseOf } from "./txn-response.ts";
 
-type Read<T> = (store: OrderedReader, meta: Meta) => T;
-
-/** Reads without asking the cluster. But a revision that this mirror has not reached may exist already. */
-async function readSerializable<T>(backend: Backend, read: Read<T>): Promise<T> {
+/** A serializable read asks no replica. But a revision that this mirror has not reached may exist already. */
+async function readAs<T>(backend: Backend, call: Call, isSerializable: boolean, read: LongRead<T>): Promise<T> {
   try {
-    return backend.readLocal(read);
+    if (isSerializable) return await backend.readLocalInTurns(call, read);
   } catch (error) {
     if (refusalIn(error)?.code !== "FUTURE_REVISION") throw error;
-    return backend.read(read);
   }
+  return backend.readInTurns(call, read);
 }
 
-const readAs = <T>(backend: Backend, isSerializable: boolean, read: Read<T>): Promise<T> =>
-  isSerializable ? readSerializable(backend, read) : backend.read(read);
-
-async function range(backend: Backend, request: pb.RangeRequest, call: Call): Promise<pb.RangeResponse> {
+function range(backend: Backend, request: pb.RangeRequest, call: Call): Promise<pb.RangeResponse> {
   checkKey(request.key);
   const caller = backend.tokens.callerOf(call);
-  const { reader, revision, isComplete } = await readAs(backend, request.serializable, (store, meta) => {
+  return readAs(backend, call, request.serializable, (store, meta) => {
     checkSpan(rightsOf(store, caller), { key: request.key, end: request.range_end }, "READ");
     checkRevision(meta, request.revision);
-    const own = new RangeReader(store, request, recordId(meta.revision + 1));
-    return { reader: own, revision: meta.revision, isComplete: own.read(store, TURN_BYTES) };
+    return readRange(store, request, recordId(meta.revision + 1), backend.header(meta.revision));
   });
-  if (!isComplete) {
-    const readAt = request.revision > 0 ? request.revision : revision;
-    await backend.readInTurns(readAt, call, (store) => reader.read(store, TURN_BYTES));
-  }
-  return reader.response(backend.header(revision));
 }
 
-/** Does on the mirror what the replicas would do with a transaction that cannot write. */
-function evaluate(store: OrderedReader, meta: Meta, txn: Txn, caller: Caller): Outcome {
-  checkTxn(store, rightsOf(store, caller), txn);
-  const now = recordId(meta.revision + 1);
-  const { path, steps } = planOf(store, txn, (comparison) => recordsOf(store, comparison, now));
-  for (const step of steps) if (step.type === "range") checkRevision(meta, step.revision);
-  return { revision: meta.revision, path };
+function* allHold(store: OrderedReader, meta: Meta, comparisons: readonly Comparison[]): Steps<boolean> {
+  for (const comparison of comparisons) {
+    const found = yield* find(store, comparison, recordId(meta.revision + 1));
+    if (found.count === 0 && !holdsFor(store, comparison, undefined)) return false;
+    for (let next = 0; next < found.count; next++)
+      if (!holdsFor(store, comparison, yield* found.at(next))) return false;
+  }
+  return true;
+}
+
+/** Does on the mirror what the replicas would do with a transaction that cannot write, and returns its path. */
+function* evaluate(store: OrderedReader, meta: Meta, txn: Txn, path: boolean[] = []): Steps<boolean[]> {
+  const succeeded = yield* allHold(store, meta, txn.compare);
+  path.push(succeeded);
+  for (const step of succeeded ? txn.success : txn.failure) {
+    if (step.type === "txn") yield* evaluate(store, meta, step, path);
+    if (step.type === "range") checkRevision(meta, step.revision);
+  }
+  return path;
+}
+
+function failAfterWrite(error: unknown): never {
+  if (!(error instanceof NarsesError) || error.code !== "OVERLOADED") throw error;
+  // This status tells clients that they must not simply repeat the write.
+  throw etcdError("UNAVAILABLE", `the transaction took effect, but ${error.message}`);
 }
 
 export async function transact(backend: Backend, request: pb.TxnRequest, call: Call): Promise<pb.TxnResponse> {
   const { txn, mayWrite } = txnOf(request);
   const caller = backend.tokens.callerOf(call);
-  const respond = (store: OrderedReader, meta: Meta, outcome: Outcome): pb.TxnResponse =>
+  const respond = (store: OrderedReader, meta: Meta, outcome: Outcome): Steps<pb.TxnResponse> =>
     responseOf(store, meta, { request, outcome, header: backend.header(outcome.revision) });
   if (mayWrite) {
     const outcome = await backend.submit({ type: "write", caller, txn }, call);
-    return backend.readLocal((store, meta) => respond(store, meta, outcome));
+    return backend.readLocalInTurns(call, (store, meta) => respond(store, meta, outcome)).catch(failAfterWrite);
   }
   const operations = [...request.success, ...request.failure];
   const isSerializable = operations.length > 0 && operations.every(({ request_range }) => request_range?.serializable);
-  return readAs(backend, isSerializable, (store, meta) => respond(store, meta, evaluate(store, meta, txn, caller)));
+  return readAs(backend, call, isSerializable, function* (store, meta) {
+    checkTxn(store, rightsOf(store, caller), txn);
+    return yield* respond(store, meta, { revision: meta.revision, path: yield* evaluate(store, meta, txn) });
+  });
 }
 
 /** Runs one operation as a transaction, and returns its answer with the full header. */

@@ -1,16 +1,17 @@
 /** The Lease service. A gateway confirms only lifetimes that the cluster has agreed on. */
 import { randomBytes } from "node:crypto";
-import { Renewals } from "@narses/coordination/gateway";
+import { AnswerBuilder, Renewals } from "@narses/coordination/gateway";
 import { attachedNames, getLease, leaseIds, leaseTimeAt, type Lease } from "@narses/coordination/machine";
 import type * as pb from "../protocol/messages.ts";
 import type { Call, EtcdService, Inlet, Outlet } from "../protocol/service.ts";
 import { LEASE_TTL_MAX, RENEWALS_MAX } from "../state-machine/operations.ts";
-import { checkLeaseKeys, rightsOf } from "../state-machine/permissions.ts";
+import { checkSpan, rightsOf } from "../state-machine/permissions.ts";
 import { keyNamed } from "../state-machine/records.ts";
+import { NO_BYTES } from "../state-machine/spans.ts";
 import type { Backend } from "./backend.ts";
 import { etcdError, streamError, translate } from "./errors.ts";
 import { Flow } from "./flow.ts";
-import { leaseIdOf, leaseNumberOf } from "./history.ts";
+import { leaseIdOf, leaseNumberOf, memoryOf } from "./history.ts";
 
 /** A shorter lifetime is raised to this many seconds, as etcd does with its default election timeout. */
 const LEASE_TTL_MIN = 2;
@@ -37,29 +38,39 @@ function timeToLive(
   call: Call,
 ): Promise<pb.LeaseTimeToLiveResponse> {
   const id = leaseIdOf(ID);
-  return backend.read((store, meta) => {
+  return backend.readInTurns(call, function* (store, meta) {
     const rights = rightsOf(store, backend.tokens.callerOf(call));
-    if (keys) checkLeaseKeys(store, rights, id, "READ");
     const header = backend.header(meta.revision);
     const lease = getLease(store, id);
     if (lease === undefined) return { header, ID, TTL: -1 };
+    const attached: Uint8Array[] = [];
+    for (const name of keys ? attachedNames(store, id) : []) {
+      const key = keyNamed(store, name);
+      checkSpan(rights, { key, end: NO_BYTES }, "READ");
+      attached.push(key);
+      yield memoryOf({ key });
+    }
     const leftMs = Math.min(lease.ttlMs - 1, lease.deadline - leaseTimeAt(store, Date.now()));
     return {
       header,
       ID,
       TTL: Math.max(0, Math.floor(leftMs / 1_000)),
       grantedTTL: lease.ttlMs / 1_000,
-      keys: keys ? Array.from(attachedNames(store, id), (name) => keyNamed(store, name)) : [],
+      keys: attached,
     };
   });
 }
 
 function list(backend: Backend, call: Call): Promise<pb.LeaseLeasesResponse> {
-  return backend.read((store, meta) => {
+  return backend.readInTurns(call, function* (store, meta) {
     rightsOf(store, backend.tokens.callerOf(call));
-    const leases = Array.from(leaseIds(store), (id) => ({ id, deadline: (getLease(store, id) as Lease).deadline }));
-    leases.sort((a, b) => a.deadline - b.deadline);
-    return { header: backend.header(meta.revision), leases: leases.map(({ id }) => ({ ID: leaseNumberOf(id) })) };
+    const all: { readonly ID: bigint; readonly deadline: number }[] = [];
+    for (const id of leaseIds(store)) {
+      all.push({ ID: leaseNumberOf(id), deadline: (getLease(store, id) as Lease).deadline });
+      yield 128;
+    }
+    const leases = yield* AnswerBuilder.sorted(all, (a, b) => a.deadline - b.deadline);
+    return { header: backend.header(meta.revision), leases: leases.map(({ ID }) => ({ ID })) };
   });
 }
 

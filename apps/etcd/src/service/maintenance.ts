@@ -4,8 +4,8 @@ import type * as pb from "../protocol/messages.ts";
 import { ETCD_VERSION, type Call, type EtcdError, type EtcdService } from "../protocol/service.ts";
 import { checkRevision } from "../state-machine/compaction.ts";
 import { checkRoot } from "../state-machine/permissions.ts";
-import { keyIn, recordId, revisionOf, sizeOf, valueIn } from "../state-machine/records.ts";
-import { RAFT_TERM, TURN_BYTES, type Backend } from "./backend.ts";
+import { keyIn, recordId, revisionOf, valueIn } from "../state-machine/records.ts";
+import { RAFT_TERM, type Backend } from "./backend.ts";
 import { etcdError, noLeader } from "./errors.ts";
 import { find } from "./history.ts";
 
@@ -19,28 +19,23 @@ const notHere = (what: string, command: string): EtcdError =>
   etcdError("UNIMPLEMENTED", `this service runs on Narses, where ${what}; use \`narses-etcd ${command}\``);
 
 /** Hashes the keys that exist at a revision. Unlike the history, they do not depend on how far a sweep has come. */
-async function hashKv(backend: Backend, asked: number, call: Call): Promise<pb.HashKVResponse> {
+function hashKv(backend: Backend, asked: number, call: Call): Promise<pb.HashKVResponse> {
   const everything = { key: Uint8Array.of(0), end: Uint8Array.of(0) };
-  const { found, revision, meta } = await backend.read((store, now) => {
+  return backend.readInTurns(call, function* (store, meta) {
     checkRoot(store, backend.tokens.callerOf(call));
-    checkRevision(now, asked);
-    const at = asked > 0 ? asked : now.revision;
-    return { found: find(store, everything, recordId(at + 1)), revision: at, meta: now };
-  });
-  let hash = 0;
-  let next = 0;
-  await backend.readInTurns(revision, call, (store) => {
-    for (let bytes = 0; next < found.count && bytes < TURN_BYTES; next++) {
-      const record = found.at(store, next);
+    checkRevision(meta, asked);
+    const revision = asked > 0 ? asked : meta.revision;
+    const found = yield* find(store, everything, recordId(revision + 1));
+    let hash = 0;
+    for (let next = 0; next < found.count; next++) {
+      const record = yield* found.at(next);
       const key = keyIn(store, record);
       const fields = [key.length, record.createRevision, revisionOf(record.id), record.version, record.lease].join();
       for (const part of [fields, key, valueIn(store, record)]) hash = crc32(part, hash);
-      bytes += sizeOf(record);
     }
-    return next === found.count;
+    const header = backend.header(meta.revision);
+    return { header, hash, compact_revision: meta.compactRevision, hash_revision: revision };
   });
-  const header = backend.header(meta.revision);
-  return { header, hash, compact_revision: meta.compactRevision, hash_revision: revision };
 }
 
 async function alarm(backend: Backend, request: pb.AlarmRequest, call: Call): Promise<pb.AlarmResponse> {

@@ -2,6 +2,7 @@
  * The queue behind locks and elections, as etcd's own clients build it. Each contender puts the key NAME/LEASE with its
  * lease. The key that was created first holds the lock or leads.
  */
+import type { Steps } from "@narses/coordination/gateway";
 import { nameOf, prefixRange } from "@narses/coordination/machine";
 import type { OrderedReader } from "narses";
 import type * as pb from "../protocol/messages.ts";
@@ -13,7 +14,7 @@ import { keyIn, recordId, type KeyRecord } from "../state-machine/records.ts";
 import { NO_BYTES } from "../state-machine/spans.ts";
 import type { Backend } from "./backend.ts";
 import { STATUS } from "./errors.ts";
-import { recordsOf, versionOf } from "./history.ts";
+import { find, goneAt, versionOf } from "./history.ts";
 import { transact } from "./kv.ts";
 import { grant } from "./lease.ts";
 
@@ -32,9 +33,23 @@ export function spanOf(name: Uint8Array): Span {
   return { key: from, end: to ?? Uint8Array.of(0) };
 }
 
-/** Returns the contenders at a revision, with the holder first. */
-export const contenders = (store: OrderedReader, span: Span, revision: number): KeyRecord[] =>
-  [...recordsOf(store, span, recordId(revision + 1))].sort((a, b) => a.createRevision - b.createRevision);
+/** Returns the holder at a revision, or with `rev`, the last contender that came before that revision. */
+export function* contender(
+  store: OrderedReader,
+  span: Span,
+  revision: number,
+  rev?: number,
+): Steps<KeyRecord | undefined> {
+  const found = yield* find(store, span, recordId(revision + 1));
+  let best: KeyRecord | undefined;
+  for (let next = 0; next < found.count; next++) {
+    const record = yield* found.at(next);
+    if (rev !== undefined && record.createRevision >= rev) continue;
+    const isOlder = best !== undefined && record.createRevision < best.createRevision;
+    if (best === undefined || isOlder === (rev === undefined)) best = record;
+  }
+  return best;
+}
 
 export const putOf = (key: Uint8Array, value: Uint8Array, lease: bigint): pb.RequestOp => ({
   request_put: { key, value, lease, prev_kv: false, ignore_value: false, ignore_lease: false },
@@ -52,7 +67,13 @@ export const whileOwn = ({ key, rev }: Omit<Place, "lease">, operation: pb.Reque
 });
 
 function createdAt(store: OrderedReader, name: string): number | undefined {
-  return versionOf(store, name, recordId(metaOf(store).revision + 1))?.createRevision;
+  const now = recordId(metaOf(store).revision + 1);
+  if (goneAt(store, now)?.(name) === true) return undefined;
+  // The present version is one of the newest two, so this needs no turns.
+  const steps = versionOf(store, name, now);
+  let step = steps.next();
+  while (!step.done) step = steps.next();
+  return step.value?.createRevision;
 }
 
 /** Puts the contender's key, unless it is there with this value. A contender that asks again keeps its place. */
@@ -69,9 +90,9 @@ async function enter(backend: Backend, request: pb.CampaignRequest, call: Call):
 async function waitForTurn(backend: Backend, span: Span, place: Place, call: Call): Promise<number> {
   const own = nameOf(place.key);
   for (;;) {
-    const { revision, ahead } = backend.readLocal((store, meta) => {
+    const { revision, ahead } = await backend.readLocalInTurns({}, function* (store, meta) {
       if (createdAt(store, own) !== place.rev) throw new EtcdError(STATUS.UNKNOWN, "mutex: session is expired");
-      const last = contenders(store, span, meta.revision).findLast((other) => other.createRevision < place.rev);
+      const last = yield* contender(store, span, meta.revision, place.rev);
       return { revision: meta.revision, ahead: last && { name: nameOf(keyIn(store, last)), rev: last.createRevision } };
     });
     if (ahead === undefined) return revision;

@@ -1,9 +1,10 @@
 /** Answers a range request, with etcd's order of filtering, sorting and limiting. */
+import { AnswerBuilder, type Steps } from "@narses/coordination/gateway";
 import type { OrderedReader } from "narses";
 import type * as pb from "../protocol/messages.ts";
-import { recordId, revisionOf, sizeOf, type KeyRecord, type RecordId } from "../state-machine/records.ts";
+import { recordId, revisionOf, type KeyRecord, type RecordId } from "../state-machine/records.ts";
 import { NO_BYTES } from "../state-machine/spans.ts";
-import { find, keyValueOf, type Found } from "./history.ts";
+import { find, keyValueOf, memoryOf } from "./history.ts";
 
 type Order = (a: pb.KeyValue, b: pb.KeyValue) => number;
 
@@ -33,45 +34,30 @@ function stopsEarly(request: pb.RangeRequest): boolean {
   return sort_order === "NONE" && bounds.every((bound) => bound === 0);
 }
 
-/** Collects the answer to one request. A large answer can be read in several turns, while the history stays. */
-export class RangeReader {
-  readonly #request: pb.RangeRequest;
-  readonly #found: Found;
-  readonly #withValues: boolean;
-  readonly #kvs: pb.KeyValue[] = [];
-  #next = 0;
-
-  /** Reads at the request's revision, or else just before the record `now`. The caller has checked the revision. */
-  constructor(store: OrderedReader, request: pb.RangeRequest, now: RecordId) {
-    const before = request.revision > 0 ? recordId(request.revision + 1) : now;
-    this.#request = request;
-    this.#found = find(store, { key: request.key, end: request.range_end }, before);
-    this.#withValues = !request.keys_only || request.sort_target === "VALUE";
+/** Reads at the request's revision, or else just before the record `now`. The caller has checked the revision. */
+export function* readRange(
+  store: OrderedReader,
+  request: pb.RangeRequest,
+  now: RecordId,
+  header: pb.ResponseHeader,
+): Steps<pb.RangeResponse> {
+  const { limit, sort_order, sort_target, keys_only, count_only } = request;
+  const before = request.revision > 0 ? recordId(request.revision + 1) : now;
+  const found = yield* find(store, { key: request.key, end: request.range_end }, before);
+  const withValues = !keys_only || sort_target === "VALUE";
+  const enough = stopsEarly(request) ? limit + 1 : Infinity;
+  let kvs: pb.KeyValue[] = [];
+  for (let next = 0; !count_only && next < found.count && kvs.length < enough; next++) {
+    const record = yield* found.at(next);
+    if (!passes(request, record)) continue;
+    kvs.push(keyValueOf(store, record, withValues));
+    yield memoryOf(kvs.at(-1));
   }
-
-  /** Reads records of about `bytesMax` bytes, and returns whether the answer is complete. */
-  read(store: OrderedReader, bytesMax: number): boolean {
-    const request = this.#request;
-    if (request.count_only) return true;
-    const enough = stopsEarly(request) ? request.limit + 1 : Infinity;
-    for (let bytes = 0; this.#next < this.#found.count && this.#kvs.length < enough; this.#next++) {
-      if (bytes > bytesMax) return false;
-      const record = this.#found.at(store, this.#next);
-      if (passes(request, record)) this.#kvs.push(keyValueOf(store, record, this.#withValues));
-      bytes += sizeOf(record);
-    }
-    return true;
-  }
-
-  response(header: pb.ResponseHeader): pb.RangeResponse {
-    const { limit, sort_order, sort_target, keys_only } = this.#request;
-    const order = ORDERS[sort_target];
-    let kvs = this.#kvs;
-    if (sort_order === "DESCEND") kvs.sort((a, b) => order(b, a));
-    else if (sort_target !== "KEY") kvs.sort(order);
-    const more = limit > 0 && kvs.length > limit;
-    if (more) kvs = kvs.slice(0, limit);
-    if (keys_only && this.#withValues) kvs = kvs.map((kv) => ({ ...kv, value: undefined }));
-    return { header, kvs, more, count: this.#found.count };
-  }
+  const order = ORDERS[sort_target];
+  if (sort_order === "DESCEND") kvs = yield* AnswerBuilder.sorted(kvs, (a, b) => order(b, a));
+  else if (sort_target !== "KEY") kvs = yield* AnswerBuilder.sorted(kvs, order);
+  const more = limit > 0 && kvs.length > limit;
+  if (more) kvs = kvs.slice(0, limit);
+  if (keys_only && withValues) kvs = kvs.map((kv) => ({ ...kv, value: undefined }));
+  return { header, kvs, more, count: found.count };
 }

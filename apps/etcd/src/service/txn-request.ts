@@ -1,13 +1,15 @@
 /** Checks a transaction as etcd does before it orders one, and converts it into the state machine's form. */
-import { contains } from "@narses/coordination/machine";
+import { textOf } from "@narses/coordination/machine";
 import type * as pb from "../protocol/messages.ts";
-import { TXN_OPERATIONS_MAX, type Comparison, type Span, type Step, type Txn } from "../state-machine/operations.ts";
-import { NO_BYTES, rangeOf } from "../state-machine/spans.ts";
+import { TXN_OPERATIONS_MAX, type Comparison, type Step, type Txn } from "../state-machine/operations.ts";
+import { firstWhere, NO_BYTES, rangeOf } from "../state-machine/spans.ts";
 import { etcdError } from "./errors.ts";
 import { leaseOrNone } from "./history.ts";
 
 /** The deepest nesting of transactions. A deeper one gets "too many operations in txn request". */
 const TXN_DEPTH_MAX = 16;
+/** The most operations and comparisons of a transaction and all those within it. More are refused. */
+const TXN_TOTAL_MAX = 16_384;
 
 export function checkKey(key: Uint8Array): void {
   if (key.length === 0) throw etcdError("INVALID_ARGUMENT", "key is not provided");
@@ -59,39 +61,57 @@ function convert({ compare, success, failure }: pb.TxnRequest, room: number, dep
   };
 }
 
-/** The keys that a list of steps may put, and the spans that it may delete. */
+/** The keys that a list of steps may put, and the ranges that it may delete, as `textOf` gives them. */
 interface Writes {
-  readonly puts: Uint8Array[];
-  readonly deletes: Span[];
+  readonly puts: readonly string[];
+  readonly deletes: readonly { readonly from: string; readonly to: string | undefined }[];
 }
 
-function clash(a: Writes, b: Writes): boolean {
-  const isDeleted = (deletes: Span[], puts: Uint8Array[]): boolean =>
-    deletes.map(rangeOf).some((range) => puts.some((key) => contains(range, key)));
-  const isPutTwice = a.puts.some((key) => b.puts.some((other) => Buffer.compare(key, other) === 0));
-  return isPutTwice || isDeleted(a.deletes, b.puts) || isDeleted(b.deletes, a.puts);
+/** Returns whether one step puts a key that another puts or deletes. Sorting keeps the cost far below that of all pairs. */
+function clash(steps: readonly Writes[]): boolean {
+  const owners = new Map<string, Writes>();
+  for (const step of steps) {
+    if (step.puts.some((key) => owners.has(key))) return true;
+    for (const key of step.puts) owners.set(key, step);
+  }
+  const keys = [...owners.keys()].sort();
+  return steps.some(({ puts, deletes }) => {
+    const own = [...new Set(puts)].sort();
+    return deletes.some(({ from, to }) => {
+      const countIn = (sorted: readonly string[]): number =>
+        firstWhere(sorted, (key) => to !== undefined && key >= to) - firstWhere(sorted, (key) => key >= from);
+      return countIn(keys) > countIn(own);
+    });
+  });
 }
 
 /** Only one branch of a transaction runs, so its two branches may write the same key. */
 function writesOf(step: Step | Txn): Writes {
-  if (step.type !== "txn")
-    return { puts: step.type === "put" ? [step.key] : [], deletes: step.type === "delete" ? [step] : [] };
-  const [success, failure] = [writesOfBranch(step.success), writesOfBranch(step.failure)];
-  return { puts: [...success.puts, ...failure.puts], deletes: [...success.deletes, ...failure.deletes] };
+  if (step.type === "delete") {
+    const { from, to } = rangeOf(step);
+    return { puts: [], deletes: [{ from: textOf(from), to: to && textOf(to) }] };
+  }
+  if (step.type !== "txn") return { puts: step.type === "put" ? [textOf(step.key)] : [], deletes: [] };
+  const branches = [step.success.map(writesOf), step.failure.map(writesOf)];
+  if (branches.some((steps) => steps.length > 1 && clash(steps)))
+    throw etcdError("INVALID_ARGUMENT", "duplicate key given in txn request");
+  const all = branches.flat();
+  return { puts: all.flatMap(({ puts }) => puts), deletes: all.flatMap(({ deletes }) => deletes) };
 }
 
-function writesOfBranch(steps: Txn["success"]): Writes {
-  const all: Writes = { puts: [], deletes: [] };
-  for (const own of steps.map(writesOf)) {
-    if (clash(all, own)) throw etcdError("INVALID_ARGUMENT", "duplicate key given in txn request");
-    all.puts.push(...own.puts);
-    all.deletes.push(...own.deletes);
-  }
-  return all;
-}
+const sizeOf = ({ compare, success, failure }: pb.TxnRequest): number =>
+  [...success, ...failure].reduce(
+    (sum, { request_txn }) => sum + 1 + (request_txn ? sizeOf(request_txn) : 0),
+    compare.length,
+  );
 
 /** @throws EtcdError if the request is invalid, or could write one key twice. */
 export function txnOf(request: pb.TxnRequest): { readonly txn: Txn; readonly mayWrite: boolean } {
+  if (sizeOf(request) > TXN_TOTAL_MAX)
+    throw etcdError(
+      "INVALID_ARGUMENT",
+      `too many operations in txn request: all levels together may have ${TXN_TOTAL_MAX}; split the transaction`,
+    );
   const txn = convert(request, TXN_OPERATIONS_MAX, 0);
   const { puts, deletes } = writesOf(txn);
   return { txn, mayWrite: puts.length + deletes.length > 0 };

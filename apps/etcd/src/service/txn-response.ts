@@ -1,13 +1,13 @@
 /** Builds the answer to a transaction from the history, so that no large answer has to pass through the log. */
-import { namesIn } from "@narses/coordination/machine";
+import { AnswerBuilder, type Steps } from "@narses/coordination/gateway";
 import type { OrderedReader } from "narses";
 import type * as pb from "../protocol/messages.ts";
 import type { Meta } from "../state-machine/meta.ts";
 import type { Outcome } from "../state-machine/operations.ts";
 import { recordId, recordOf, RECORDS, type RecordId } from "../state-machine/records.ts";
 import { timedOut } from "./errors.ts";
-import { replacedBy } from "./history.ts";
-import { RangeReader } from "./range.ts";
+import { listNames, memoryOf, replacedBy } from "./history.ts";
+import { readRange } from "./range.ts";
 
 /** Walks through the steps that ran, in the order in which the state machine numbered them. */
 class Walk {
@@ -30,18 +30,19 @@ class Walk {
     this.#revision = this.#start;
   }
 
-  txn({ success, failure }: pb.TxnRequest, header: pb.ResponseHeader): pb.TxnResponse {
+  *txn({ success, failure }: pb.TxnRequest, header: pb.ResponseHeader): Steps<pb.TxnResponse> {
     const succeeded = this.#path.shift() === true;
-    const responses = (succeeded ? success : failure).map((operation) => this.#operation(operation));
+    const responses: pb.ResponseOp[] = [];
+    for (const operation of succeeded ? success : failure) responses.push(yield* this.#operation(operation));
     return { header, succeeded, responses };
   }
 
-  #operation({ request_txn, request_put, request_range, request_delete_range }: pb.RequestOp): pb.ResponseOp {
-    if (request_txn !== undefined) return { response_txn: this.txn(request_txn, {}) };
+  *#operation({ request_txn, request_put, request_range, request_delete_range }: pb.RequestOp): Steps<pb.ResponseOp> {
+    if (request_txn !== undefined) return { response_txn: yield* this.txn(request_txn, {}) };
     const step = this.#step++;
-    if (request_put !== undefined) return { response_put: this.#put(request_put, step) };
-    if (request_range !== undefined) return { response_range: this.#range(request_range, step) };
-    return { response_delete_range: this.#delete(request_delete_range?.prev_kv === true, step) };
+    if (request_put !== undefined) return { response_put: yield* this.#put(request_put, step) };
+    if (request_range !== undefined) return { response_range: yield* this.#range(request_range, step) };
+    return { response_delete_range: yield* this.#delete(request_delete_range?.prev_kv === true, step) };
   }
 
   /** Returns the id of a step's first record. Without a write, the next revision belongs to another transaction. */
@@ -54,31 +55,38 @@ class Walk {
     if (revision < this.#meta.keptRevision) throw timedOut();
   }
 
-  #put({ prev_kv }: pb.PutRequest, step: number): pb.PutResponse {
+  *#put({ prev_kv }: pb.PutRequest, step: number): Steps<pb.PutResponse> {
     this.#revision = this.#start + 1;
     const header = { revision: this.#revision };
     if (!prev_kv) return { header };
     this.#needs(this.#start);
-    return { header, prev_kv: replacedBy(this.#store, recordOf(this.#store, { id: this.#first(step) })) };
+    return { header, prev_kv: yield* this.#replacedBy(this.#first(step)) };
   }
 
-  #range(request: pb.RangeRequest, step: number): pb.RangeResponse {
+  *#replacedBy(id: RecordId): Steps<pb.KeyValue | undefined> {
+    const kv = replacedBy(this.#store, recordOf(this.#store, { id }));
+    yield memoryOf(kv);
+    return kv;
+  }
+
+  #range(request: pb.RangeRequest, step: number): Steps<pb.RangeResponse> {
     this.#needs(request.revision > 0 ? request.revision : this.#start);
-    const reader = new RangeReader(this.#store, request, this.#first(step));
-    reader.read(this.#store, Infinity);
-    return reader.response({ revision: this.#revision });
+    return readRange(this.#store, request, this.#first(step), { revision: this.#revision });
   }
 
-  #delete(withPrevious: boolean, step: number): pb.DeleteRangeResponse {
+  *#delete(withPrevious: boolean, step: number): Steps<pb.DeleteRangeResponse> {
     const store = this.#store;
     if (!this.#wrote) return { header: { revision: this.#revision } };
     this.#needs(this.#start);
-    const ids = [...namesIn(store, RECORDS, { from: this.#first(step), to: this.#first(step + 1) })];
+    const ids = yield* listNames(store, RECORDS, { from: this.#first(step), to: this.#first(step + 1) });
     if (ids.length > 0) this.#revision = this.#start + 1;
-    const previous = withPrevious ? ids.map((id) => replacedBy(store, recordOf(store, { id })) as pb.KeyValue) : [];
+    const previous: pb.KeyValue[] = [];
+    for (const id of withPrevious ? ids : []) previous.push((yield* this.#replacedBy(id)) as pb.KeyValue);
     // Long keys with a common beginning are deleted in the order of their hashes.
-    previous.sort((a, b) => Buffer.compare(a.key as Uint8Array, b.key as Uint8Array));
-    return { header: { revision: this.#revision }, deleted: ids.length, prev_kvs: previous };
+    const prev_kvs = yield* AnswerBuilder.sorted(previous, (a, b) =>
+      Buffer.compare(a.key as Uint8Array, b.key as Uint8Array),
+    );
+    return { header: { revision: this.#revision }, deleted: ids.length, prev_kvs };
   }
 }
 
@@ -86,4 +94,4 @@ export const responseOf = (
   store: OrderedReader,
   meta: Meta,
   { request, outcome, header }: { request: pb.TxnRequest; outcome: Outcome; header: pb.ResponseHeader },
-): pb.TxnResponse => new Walk(store, meta, outcome).txn(request, header);
+): Steps<pb.TxnResponse> => new Walk(store, meta, outcome).txn(request, header);

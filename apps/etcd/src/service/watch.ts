@@ -1,4 +1,5 @@
 /** The Watch service. Each gRPC stream is one stream of the hub. */
+import { setImmediate as nextTurn } from "node:timers/promises";
 import type { Watcher, WatchHub, WatchStream } from "@narses/coordination/gateway";
 import type { OrderedReader } from "narses";
 import type * as pb from "../protocol/messages.ts";
@@ -6,18 +7,21 @@ import type { Call, EtcdError, Inlet, Outlet } from "../protocol/service.ts";
 import type { Meta } from "../state-machine/meta.ts";
 import type { Span } from "../state-machine/operations.ts";
 import { checkSpan, rightsOf } from "../state-machine/permissions.ts";
+import { recordOf } from "../state-machine/records.ts";
 import { refusal } from "../state-machine/refusals.ts";
 import { isEmpty, rangeOf } from "../state-machine/spans.ts";
 import type { Backend } from "./backend.ts";
 import type { KeyChange } from "./changes.ts";
-import { refusalIn, STATUS, streamError, translate } from "./errors.ts";
+import { etcdError, refusalIn, STATUS, streamError, translate } from "./errors.ts";
 import { Flow } from "./flow.ts";
-import { replacedBy } from "./history.ts";
+import { keyValueOf, memoryOf, replacedBy } from "./history.ts";
 
 /** The most watches of one gateway. A further one is refused. */
 const WATCHES_MAX = 100_000;
 /** A watch that asks for fragments gets responses of about this size. */
 const FRAGMENT_BYTES: number = 1.5 * 2 ** 20;
+/** The most memory for the events of one response. A larger revision comes in fragments, even if nobody asked. */
+const EVENTS_BYTES_MAX: number = 16 << 20;
 /** The id of a response that belongs to no single watch. */
 const NO_WATCH = -1n;
 
@@ -27,21 +31,31 @@ interface Watch extends Watcher<KeyChange> {
   isQuiet: boolean;
 }
 
-const bytesOf = (kv: pb.KeyValue | undefined): number => (kv?.key?.length ?? 0) + (kv?.value?.length ?? 0) + 32;
-
-function fragmentsOf(events: readonly pb.Event[]): pb.Event[][] {
-  const fragments: pb.Event[][] = [];
-  let bytes = Infinity;
-  for (const event of events) {
-    const own = bytesOf(event.kv) + bytesOf(event.prev_kv);
-    if (bytes + own > FRAGMENT_BYTES) {
-      fragments.push([]);
-      bytes = 0;
+/** Returns the events of one response, beginning with the change at `first`. It splits a revision only if it must. */
+function eventsOf(
+  store: OrderedReader,
+  meta: Meta,
+  { request, start }: Watch,
+  changes: readonly KeyChange[],
+  first: number,
+): pb.Event[] {
+  const events: pb.Event[] = [];
+  let room = request.fragment ? FRAGMENT_BYTES : EVENTS_BYTES_MAX;
+  for (let index = first; index < changes.length; index++) {
+    const change = changes[index] as KeyChange;
+    if (change.revision < meta.keptRevision) throw refusal("COMPACTED");
+    const kv = change.kv ?? keyValueOf(store, recordOf(store, change));
+    // A watch that starts at the compaction bound gets no older value, whether or not the sweep has run yet.
+    const isCompacted = change.revision === start && start === meta.compactRevision;
+    const prev_kv = request.prev_kv && !isCompacted ? replacedBy(store, change) : undefined;
+    room -= memoryOf(kv) + memoryOf(prev_kv);
+    if (room < 0 && index > first) {
+      const whole = events.filter((event) => event.kv?.mod_revision !== change.revision);
+      return whole.length > 0 ? whole : events;
     }
-    fragments.at(-1)?.push(event);
-    bytes += own;
+    events.push({ type: change.type, kv, prev_kv });
   }
-  return fragments;
+  return events;
 }
 
 /** Words an error as Go prints a gRPC status. The Go client recognizes a void token by this text. */
@@ -58,6 +72,9 @@ class Session implements Inlet<pb.WatchRequest> {
   readonly #flow: Flow<pb.WatchResponse>;
   readonly #stream: WatchStream<KeyChange>;
   readonly #watches = new Map<bigint, Watch>();
+  readonly #outlet: Outlet<pb.WatchResponse>;
+  /** Defined while a batch goes out in several responses. No other response may come between fragments. */
+  #sending: Promise<void> | undefined;
   #nextId = 0n;
   #wantsProgress = false;
   #isNoticeDue = false;
@@ -66,15 +83,17 @@ class Session implements Inlet<pb.WatchRequest> {
     this.#service = service;
     this.#backend = service.backend;
     this.#call = call;
+    this.#outlet = outlet;
     this.#flow = new Flow(service.backend, call, outlet);
     this.#stream = service.hub.open({
-      isBlocked: () => this.#flow.drained !== undefined,
+      isBlocked: () => this.#sending !== undefined || this.#flow.drained !== undefined,
       onCaughtUp: (revision) => this.#reportProgress(revision),
     });
     outlet.onDrain(this.#stream.wake);
   }
 
   async receive({ create_request, cancel_request, progress_request }: pb.WatchRequest): Promise<void> {
+    while (this.#sending !== undefined) await this.#sending;
     if (this.#call.signal.aborted) return;
     try {
       if (create_request !== undefined)
@@ -178,30 +197,43 @@ class Session implements Inlet<pb.WatchRequest> {
   }
 
   #deliver(watch_id: bigint, watch: Watch, changes: readonly KeyChange[], through: number): void {
-    const { filters, prev_kv, fragment } = watch.request;
-    const wanted = changes.filter(({ type }) => !filters.includes(type === "PUT" ? "NOPUT" : "NODELETE"));
+    const { filters } = watch.request;
+    const hides = { PUT: filters.includes("NOPUT"), DELETE: filters.includes("NODELETE") };
+    const wanted = changes.filter(({ type }) => !hides[type]);
     if (wanted.length === 0) return;
     watch.isQuiet = false;
-    const events = prev_kv ? this.#withPrevious(wanted, watch) : wanted.map(({ type, kv }) => ({ type, kv }));
-    const header = this.#backend.header(through);
-    const parts = fragment ? fragmentsOf(events) : [events];
-    for (const [index, part] of parts.entries())
-      this.#flow.send({ header, watch_id, events: part, fragment: index < parts.length - 1 });
-  }
-
-  #withPrevious(changes: readonly KeyChange[], { start }: Watch): pb.Event[] {
-    return this.#backend.readLocal((store, { compactRevision }) =>
-      changes.map((change) => {
-        // A watch that starts at the compaction bound gets no older value, whether or not the sweep has run yet.
-        const isCompacted = change.revision === start && start === compactRevision;
-        return { type: change.type, kv: change.kv, prev_kv: isCompacted ? undefined : replacedBy(store, change) };
-      }),
-    );
+    let sent = 0;
+    const sendNext = (): void => {
+      const events = this.#backend.readLocal((store, meta) => eventsOf(store, meta, watch, wanted, sent));
+      sent += events.length;
+      const next = wanted[sent]?.revision;
+      const fragment = next !== undefined && next === wanted[sent - 1]?.revision;
+      const header = this.#backend.header(next === undefined ? through : wanted[sent - 1]?.revision);
+      this.#flow.send({ header, watch_id, events, fragment });
+    };
+    const sendRest = async (): Promise<void> => {
+      while (sent < wanted.length && !this.#call.signal.aborted) {
+        await this.#flow.drained;
+        await nextTurn();
+        sendNext();
+      }
+    };
+    sendNext();
+    if (sent === wanted.length) return;
+    this.#sending = sendRest()
+      // A client opens its stream again after this status, and then learns of a compaction.
+      .catch((error: unknown) => this.#outlet.end(etcdError("UNAVAILABLE", (error as Error).message)))
+      .finally(() => {
+        this.#sending = undefined;
+        this.#stream.wake();
+      });
   }
 
   /** Every event up to `revision` has been sent. A watch that starts later must not hear of an earlier revision. */
   #reportProgress(revision: number): void {
-    if (!this.#wantsProgress && !this.#isNoticeDue) return;
+    if (this.#sending !== undefined || (!this.#wantsProgress && !this.#isNoticeDue)) return;
+    // The events of a long deletion and of the writes after it are still to come, and the report follows them.
+    if (this.#backend.readLocal((_store, meta) => meta.revision) > revision) return;
     const header = this.#backend.header(revision);
     const hasStarted = ({ request }: Watch): boolean => request.start_revision <= revision;
     if (this.#wantsProgress && this.#watches.size > 0 && [...this.#watches.values()].every(hasStarted))

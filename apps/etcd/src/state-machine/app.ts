@@ -3,7 +3,7 @@ import { defineServiceMachine, renewLeases, type Signer } from "@narses/coordina
 import type { Application } from "narses";
 import { changeAuth } from "./auth.ts";
 import { compact, sweep } from "./compaction.ts";
-import { continueDeletion } from "./deletion.ts";
+import { continueDeletion, mustWait } from "./deletion.ts";
 import { TERMS } from "./grants.ts";
 import { expire, grant, revoke } from "./leases.ts";
 import { emptyMeta, metaOf, QUOTA_BYTES_DEFAULT, saveMeta, type Meta } from "./meta.ts";
@@ -19,9 +19,7 @@ export interface EtcdGenesis {
   readonly quotaBytes?: number;
 }
 
-/** These operations wait for a long deletion. The others, renewals above all, go on. */
-const WAITS_FOR_DELETION: ReadonlySet<Operation["type"]> = new Set(["write", "grant", "revoke", "adopt"]);
-const WAITS_FOR_IMPORT: ReadonlySet<Operation["type"]> = new Set([...WAITS_FOR_DELETION, "compact"]);
+const WAITS_FOR_IMPORT: ReadonlySet<Operation["type"]> = new Set(["write", "grant", "revoke", "adopt", "compact"]);
 
 /** Returns undefined if the store's revision is the whole outcome. */
 function dispatch(operation: Operation, context: Context, meta: Meta, signer: Signer): Outcome | undefined {
@@ -93,7 +91,7 @@ export const etcdApp: Application<Operation, Outcome, unknown, Meta> = defineSer
   apply(operation: Operation, context: Context, signer: Signer): Outcome {
     const meta = metaOf(context.store);
     if (meta.importing !== null && WAITS_FOR_IMPORT.has(operation.type)) throw refusal("IMPORTING");
-    if (meta.isDeleting && WAITS_FOR_DELETION.has(operation.type)) throw refusal("BUSY");
+    if (mustWait(context.store, meta, operation)) throw refusal("BUSY");
     const outcome = dispatch(operation, context, meta, signer);
     saveMeta(context.store, meta);
     return outcome ?? { revision: meta.revision };

@@ -16,7 +16,7 @@ export interface Plan {
 }
 
 /** Returns the heads of the keys that a comparison covers. */
-export type HeadsOf = (comparison: Comparison) => Iterable<Head>;
+type HeadsOf = (comparison: Comparison) => Iterable<Head>;
 
 const leaseNumber = (lease: string): bigint => BigInt.asIntN(64, BigInt(`0x0${lease}`));
 
@@ -36,7 +36,7 @@ function differenceOf(store: OrderedReader, comparison: Comparison, head: Head |
   }
 }
 
-function holdsFor(store: OrderedReader, comparison: Comparison, head: Head | undefined): boolean {
+export function holdsFor(store: OrderedReader, comparison: Comparison, head: Head | undefined): boolean {
   if (head === undefined && comparison.target === "VALUE") return false;
   const difference = differenceOf(store, comparison, head);
   switch (comparison.result) {
@@ -60,7 +60,8 @@ function holds(store: OrderedReader, comparison: Comparison, heads: Iterable<Hea
   return !isEmpty || holdsFor(store, comparison, undefined);
 }
 
-export function planOf(store: OrderedReader, txn: Txn, headsOf: HeadsOf): Plan {
+export function planOf(store: OrderedReader, txn: Txn): Plan {
+  const headsOf = newestHeads(store);
   const path: boolean[] = [];
   const steps: Step[] = [];
   const visit = ({ compare, success, failure }: Txn): void => {
@@ -76,7 +77,7 @@ export function planOf(store: OrderedReader, txn: Txn, headsOf: HeadsOf): Plan {
 }
 
 /** Returns the newest heads, for the comparisons of one transaction on a replica. The work is bounded. */
-export function newestHeads(store: OrderedReader): HeadsOf {
+function newestHeads(store: OrderedReader): HeadsOf {
   let work = 0;
   return function* (comparison) {
     const range = isSingle(comparison) ? undefined : rangeOf(comparison);

@@ -1,6 +1,7 @@
 /**
- * Deletes ranges of keys and the keys of leases. A deletion that exceeds the slot's budget goes on as a job. Its
- * revision becomes visible when the last job is done, so readers see all of it or nothing.
+ * Deletes ranges of keys and the keys of leases. A deletion that exceeds the slot's budget goes on as a job. Readers see
+ * all of it or nothing. Under version 1 of the rules, its revision becomes visible when the last job is done. From
+ * version 2 on, it is visible at once, and the keys that the jobs have yet to reach count as gone.
  */
 import {
   attachedNames,
@@ -17,10 +18,14 @@ import {
   type Spend,
   type StoredBytes,
 } from "@narses/coordination/machine";
+import type { OrderedReader } from "narses";
 import type { Meta } from "./meta.ts";
-import type { Context, Operation, Outcome, Span } from "./operations.ts";
+import type { Context, Operation, Outcome, Span, Txn } from "./operations.ts";
 import { deleteKey, headOf, keyNamed, LIVE, recordId, workFor } from "./records.ts";
-import { isSingle, rangeOf } from "./spans.ts";
+import { coverOf, isSingle, NO_BYTES, rangeOf } from "./spans.ts";
+
+/** No lease expires for this long after a long deletion. All replicas must use the same value. */
+const EXPIRY_REST_MS = 100;
 
 interface Progress {
   readonly step: number;
@@ -35,6 +40,50 @@ type Job = Progress & ({ readonly lease: string } | { readonly key: StoredBytes;
 const jobs = defineJobQueue<Job, Operation>("deletion", { type: "continue-deletion" });
 
 export const deletionBudget = (context: Context): Spend => budgetOf(context, "deletion");
+
+const hasOwnJob = ({ isDeleting, deletingAt }: Meta): boolean => isDeleting && deletingAt === undefined;
+
+const subjectOf = (store: OrderedReader, job: Job): Span | string =>
+  "lease" in job
+    ? job.lease
+    : { key: getBytes(store, `job${job.step}k`, job.key), end: getBytes(store, `job${job.step}e`, job.end) };
+
+/** Returns a test of whether an unfinished job would delete a key. */
+export function doomedIn(store: OrderedReader): (key: Uint8Array) => boolean {
+  const subjects = jobs.all(store).map((job) => subjectOf(store, job));
+  const [first] = subjects;
+  // The end of a lease is the only job of its revision.
+  if (typeof first === "string") return (key) => headOf(store, nameOf(key))?.lease === first;
+  const covers = coverOf((subjects as Span[]).map(rangeOf));
+  return (key) => covers(rangeOf({ key, end: NO_BYTES }));
+}
+
+/** Returns whether a transaction compares and writes only single keys that no job would delete. */
+function avoids({ compare, success, failure }: Txn, isDoomed: (key: Uint8Array) => boolean): boolean {
+  const isClear = (span: Span): boolean => isSingle(span) && !isDoomed(span.key);
+  return (
+    compare.every(isClear) &&
+    [...success, ...failure].every((step) => {
+      if (step.type === "txn") return avoids(step, isDoomed);
+      return step.type === "put" ? !isDoomed(step.key) : step.type === "range" || isClear(step);
+    })
+  );
+}
+
+/** Returns whether an operation must wait for a long deletion. Renewals never do. */
+export function mustWait(store: OrderedReader, { isDeleting, deletingAt }: Meta, operation: Operation): boolean {
+  if (!isDeleting) return false;
+  switch (operation.type) {
+    case "write":
+      return deletingAt === undefined || !avoids(operation.txn, doomedIn(store));
+    case "grant":
+      return deletingAt === undefined || jobs.all(store).some((job) => "lease" in job && job.lease === operation.id);
+    case "compact":
+      return deletingAt !== undefined && operation.revision >= deletingAt;
+    default:
+      return operation.type === "revoke" || operation.type === "adopt";
+  }
+}
 
 /** Returns the progress if the budget ran out, or else the number of deleted keys. */
 function deleteSome(context: Context, meta: Meta, what: Span | string, progress: Progress): Progress | number {
@@ -51,7 +100,7 @@ function deleteSome(context: Context, meta: Meta, what: Span | string, progress:
     const key = keyNamed(store, name);
     if (!spend(workFor(key.length))) return { step, deleted, from: name };
     if (range !== undefined && !contains(range, key)) continue;
-    deleteKey(store, meta, key, recordId(meta.revision + 1, step, deleted++));
+    deleteKey(store, meta, key, recordId(meta.deletingAt ?? meta.revision + 1, step, deleted++));
   }
   return deleted;
 }
@@ -60,7 +109,7 @@ function deleteSome(context: Context, meta: Meta, what: Span | string, progress:
 export function deleteSpan(context: Context, meta: Meta, span: Span, step: number): boolean {
   const { store } = context;
   const start: Progress = { step, deleted: 0, from: "" };
-  if (isSingle(span) && !meta.isDeleting) {
+  if (isSingle(span) && !hasOwnJob(meta)) {
     const exists = headOf(store, nameOf(span.key)) !== undefined;
     if (exists) deleteKey(store, meta, span.key, recordId(meta.revision + 1, step));
     return exists;
@@ -85,28 +134,28 @@ export function endLease(context: Context, meta: Meta, lease: string): boolean {
 }
 
 /** Ends an operation that may have written the next revision. A job may still have to finish that revision. */
-export function closeRevision(meta: Meta, wrote: boolean): Outcome {
+export function closeRevision({ version }: Context, meta: Meta, wrote: boolean): Outcome {
   if (!wrote) return { revision: meta.revision };
-  if (meta.isDeleting) return { revision: meta.revision + 1, wrote, isPending: true };
-  meta.revision++;
-  return { revision: meta.revision, wrote };
+  if (!hasOwnJob(meta)) return { revision: ++meta.revision, wrote };
+  const revision = meta.revision + 1;
+  if (version > 1) Object.assign(meta, { revision, deletingAt: revision });
+  return { revision, wrote, isPending: true };
 }
 
 export function continueDeletion(context: Context, meta: Meta): void {
   if (!meta.isDeleting) return;
   const { store } = context;
   const isDone = jobs.run(context, (job) => {
-    const [keyOwner, endOwner] = [`job${job.step}k`, `job${job.step}e`];
-    const what =
-      "lease" in job ? job.lease : { key: getBytes(store, keyOwner, job.key), end: getBytes(store, endOwner, job.end) };
-    const rest = deleteSome(context, meta, what, job);
+    const rest = deleteSome(context, meta, subjectOf(store, job), job);
     if (typeof rest !== "number") return { ...job, ...rest };
     if ("lease" in job) return undefined;
-    deleteBytes(store, keyOwner, job.key);
-    deleteBytes(store, endOwner, job.end);
+    deleteBytes(store, `job${job.step}k`, job.key);
+    deleteBytes(store, `job${job.step}e`, job.end);
     return undefined;
   });
   if (!isDone) return;
   meta.isDeleting = false;
-  meta.revision++;
+  if (meta.deletingAt === undefined) meta.revision++;
+  else meta.expiryRestsUntil = context.time + EXPIRY_REST_MS;
+  delete meta.deletingAt;
 }

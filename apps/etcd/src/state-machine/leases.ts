@@ -21,18 +21,20 @@ export function grant(
 
 export function revoke(context: Context, meta: Meta, { caller, id }: OperationOf<"revoke">, signer: Signer): Outcome {
   const { store } = context;
-  checkLeaseKeys(store, rightsOf(store, caller), id, "WRITE");
+  checkLeaseKeys(store, rightsOf(store, caller), id);
   const lease = getLease(store, id);
   if (lease === undefined) throw refusal("LEASE_NOT_FOUND");
   if (!signer.owns(lease.owner)) throw refusal("PERMISSION_DENIED");
-  return closeRevision(meta, endLease(context, meta, id));
+  return closeRevision(context, meta, endLease(context, meta, id));
 }
 
 export function expire(context: Context, meta: Meta): void {
+  const { expiryRestsUntil = 0 } = meta;
+  if (context.time < expiryRestsUntil) return context.schedule("leases", expiryRestsUntil, { type: "lease-tick" });
   const spend = deletionBudget(context);
   expireLeases(
     context,
     () => !meta.isDeleting && spend(),
-    (id) => closeRevision(meta, endLease(context, meta, id)),
+    (id) => closeRevision(context, meta, endLease(context, meta, id)),
   );
 }

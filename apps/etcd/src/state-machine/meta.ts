@@ -8,10 +8,14 @@ export const QUOTA_BYTES_DEFAULT: number = 2 ** 31;
 
 /** Invariant: sweptRevision ≤ keptRevision ≤ compactRevision ≤ revision. */
 export interface Meta {
-  /** The newest complete revision. */
+  /** The newest revision that readers see. */
   revision: number;
-  /** A job is still writing the next revision. Readers do not see it yet, and other writers must wait. */
+  /** A job is still recording a deletion. Without `deletingAt`, that is the next revision, and all writers wait. */
   isDeleting: boolean;
+  /** The revision of that deletion, from version 2 of the rules on. Its keys count as gone, and other writes go on. */
+  deletingAt?: number;
+  /** No lease expires before this agreed time, so that the writes that waited for a long deletion get their turn. */
+  expiryRestsUntil?: number;
   /** Clients may not read below this revision. It is −1 before the first compaction, as in etcd. */
   compactRevision: number;
   /** The history is still complete from this revision on. */
@@ -51,3 +55,7 @@ export const emptyMeta = (quotaBytes: number): Meta => ({
 
 export const metaOf = (store: AppReader): Meta => store.get(META_KEY) as Meta;
 export const saveMeta = (store: AppStore, meta: Meta): void => store.put(META_KEY, meta);
+
+/** Returns the newest revision up to which all records are written. */
+export const recordedRevision = ({ revision, deletingAt }: Meta): number =>
+  deletingAt === undefined ? revision : deletingAt - 1;

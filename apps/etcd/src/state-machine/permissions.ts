@@ -2,16 +2,16 @@
 import { attachedNames, type ByteRange } from "@narses/coordination/machine";
 import type { OrderedReader } from "narses";
 import { authStatusOf, roles, ROOT, users } from "./accounts.ts";
-import { NAME_LENGTH_MAX, type Caller, type Permission, type Span, type Txn } from "./operations.ts";
+import { NAME_LENGTH_MAX, type Caller, type Span, type Txn } from "./operations.ts";
 import { keyNamed } from "./records.ts";
 import { refusal } from "./refusals.ts";
-import { NO_BYTES, rangeOf } from "./spans.ts";
+import { coverOf, NO_BYTES, rangeOf } from "./spans.ts";
 
 /** The most keys of a lease whose permissions are checked. Only the role root may revoke a lease with more keys. */
 const LEASE_KEYS_CHECKED_MAX = 10_000;
 
 /** A caller may do everything if authentication is off, or if the caller has the role root. */
-export type Rights = "everything" | readonly Permission[];
+export type Rights = "everything" | ((range: ByteRange, access: Access) => boolean);
 type Access = "READ" | "WRITE";
 
 /** @throws AppRejection if authentication is on, and the caller is missing or has a void token. */
@@ -23,31 +23,23 @@ export function rightsOf(store: OrderedReader, caller: Caller): Rights {
   const user = name.length > NAME_LENGTH_MAX ? undefined : users.get(store, name);
   if (loginRevision !== null && (user === undefined || loginRevision < Math.max(user.since, status.since)))
     throw refusal("INVALID_TOKEN");
-  if (user === undefined) return [];
-  return user.roles.includes(ROOT) ? "everything" : user.roles.flatMap((role) => roles.get(store, role) ?? []);
+  if (user?.roles.includes(ROOT)) return "everything";
+  const permissions = user?.roles.flatMap((role) => roles.get(store, role) ?? []) ?? [];
+  const covers: Partial<Record<Access, (range: ByteRange) => boolean>> = {};
+  return (range, access) => {
+    covers[access] ??= coverOf(
+      permissions.filter((own) => own.access === access || own.access === "READWRITE").map(rangeOf),
+    );
+    return covers[access](range);
+  };
 }
 
 export function checkRoot(store: OrderedReader, caller: Caller): void {
   if (rightsOf(store, caller) !== "everything") throw refusal("PERMISSION_DENIED");
 }
 
-/** Returns whether the ranges together cover `wanted` without a gap. */
-function covers(ranges: ByteRange[], wanted: ByteRange): boolean {
-  let reached = wanted.from;
-  for (const { from, to } of ranges.sort((a, b) => Buffer.compare(a.from, b.from))) {
-    if (Buffer.compare(from, reached) > 0) return false;
-    if (to === undefined) return true;
-    if (Buffer.compare(to, reached) <= 0) continue;
-    reached = to;
-    if (wanted.to !== undefined && Buffer.compare(reached, wanted.to) >= 0) return true;
-  }
-  return false;
-}
-
 export function checkSpan(rights: Rights, span: Span, access: Access): void {
-  if (rights === "everything") return;
-  const granted = rights.filter((permission) => permission.access === access || permission.access === "READWRITE");
-  if (!covers(granted.map(rangeOf), rangeOf(span))) throw refusal("PERMISSION_DENIED");
+  if (rights !== "everything" && !rights(rangeOf(span), access)) throw refusal("PERMISSION_DENIED");
 }
 
 /** Checks the comparisons and both branches, whichever of them would run. */
@@ -72,12 +64,12 @@ function checkSharing(store: OrderedReader, rights: Rights, lease: string): void
   if (first !== undefined) checkSpan(rights, { key: keyNamed(store, first), end: NO_BYTES }, "WRITE");
 }
 
-/** Checks that the caller has this access to every key of a lease. */
-export function checkLeaseKeys(store: OrderedReader, rights: Rights, lease: string, access: Access): void {
+/** Checks that the caller may write every key of a lease. */
+export function checkLeaseKeys(store: OrderedReader, rights: Rights, lease: string): void {
   if (rights === "everything") return;
   let checked = 0;
   for (const name of attachedNames(store, lease)) {
     if (++checked > LEASE_KEYS_CHECKED_MAX) throw refusal("PERMISSION_DENIED");
-    checkSpan(rights, { key: keyNamed(store, name), end: NO_BYTES }, access);
+    checkSpan(rights, { key: keyNamed(store, name), end: NO_BYTES }, "WRITE");
   }
 }

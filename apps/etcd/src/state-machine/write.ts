@@ -2,7 +2,7 @@
 import { getLease, nameOf, type Signer } from "@narses/coordination/machine";
 import type { OrderedStore } from "narses";
 import { checkRevision } from "./compaction.ts";
-import { newestHeads, planOf } from "./comparisons.ts";
+import { planOf } from "./comparisons.ts";
 import { closeRevision, deleteSpan } from "./deletion.ts";
 import { isGranted } from "./grants.ts";
 import type { Meta } from "./meta.ts";
@@ -38,7 +38,7 @@ function put(store: OrderedStore, meta: Meta, { key, value, lease }: PutStep, st
 export function write(context: Context, meta: Meta, { caller, txn }: OperationOf<"write">, signer: Signer): Outcome {
   const { store } = context;
   checkTxn(store, rightsOf(store, caller), txn);
-  const { path, steps } = planOf(store, txn, newestHeads(store));
+  const { path, steps } = planOf(store, txn);
   if (!steps.every((step) => isGranted(store, signer, step))) throw refusal("PERMISSION_DENIED");
   const added = steps.reduce((sum, step) => sum + checkStep(store, meta, step), 0);
   if (added > 0 && (meta.hasNoSpace || meta.bytes + added > meta.quotaBytes)) {
@@ -51,5 +51,5 @@ export function write(context: Context, meta: Meta, { caller, txn }: OperationOf
     if (step.type === "put") put(store, meta, step, index);
     if (step.type === "delete" && deleteSpan(context, meta, step, index)) wrote = true;
   }
-  return { ...closeRevision(meta, wrote), path };
+  return { ...closeRevision(context, meta, wrote), path };
 }

@@ -51,6 +51,11 @@ export const callOf = (more = {}): Call => ({
   ...more,
 });
 
+function* allKeys(store: Bench["store"]) {
+  for (let page = store.keys({ limit: 500 }); page.length > 0; page = store.keys({ after: page.at(-1)!, limit: 500 }))
+    yield* page;
+}
+
 /** Gives a bench the part of a mirror's interface that the service uses. */
 function mirrorOf(bench: Bench, clusterId: string) {
   const listeners = new Set<() => void>();
@@ -60,6 +65,16 @@ function mirrorOf(bench: Bench, clusterId: string) {
     sync: () => Promise.resolve(),
     read: (read: (context: object) => unknown): unknown =>
       read({ store: bench.store, time: bench.time, seq: mirror.seq }),
+    hold() {
+      const names = [...allKeys(bench.store)];
+      const values = new Map(names.map((key) => [key, bench.store.get(key)]));
+      const store = {
+        get: (key: string) => values.get(key),
+        keys: ({ from = "", to = "\uffff", after = "", limit = Infinity }) =>
+          names.filter((key) => key >= from && key > after && key < to).slice(0, limit),
+      };
+      return { read: (read: (context: object) => unknown) => read({ store }), release: () => undefined };
+    },
     onBlock(listener: () => void) {
       listeners.add(listener);
       return () => listeners.delete(listener);
@@ -84,7 +99,8 @@ function mirrorOf(bench: Bench, clusterId: string) {
   return mirror;
 }
 
-export const newBench = (genesis: unknown = null, guard = false) => createTestBench(etcdApp, { genesis, guard });
+export const newBench = (genesis: unknown = null, guard = false, version = 1) =>
+  createTestBench(etcdApp, { genesis, guard, version });
 
 export async function serve(bench: Bench, clusterId = "ab".repeat(32)) {
   // The gateway's clock is the bench's, unless a test says otherwise.

@@ -1,5 +1,6 @@
 /** The parts of a gateway that do not depend on the service's protocol. */
 export { addressOption, formatAddress, isLoopback, type Address } from "./address.ts";
+export { AnswerBuilder, type Steps } from "./answer-builder.ts";
 export { Conditions, type WaitOptions } from "./conditions.ts";
 export { requireGatewayHome } from "./gateway-command.ts";
 export { endWithParent } from "./lifetime.ts";

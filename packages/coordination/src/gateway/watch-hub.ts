@@ -1,11 +1,14 @@
 /**
- * Sends changes to watchers. A stream of watchers is a cursor over the history. The cursor moves while the stream's
- * socket takes data, and otherwise stays where it is. So a slow client needs no queue, and delays nobody else.
+ * Sends changes to watchers. A stream of watchers has cursors over the history. They move while the stream's socket
+ * takes data, and otherwise stay where they are. So a slow client needs no queue, and delays nobody else. A watcher that
+ * starts in the past has a cursor of its own until it has caught up, so it holds up no live one.
  */
 import { textOf, type ByteRange } from "../machine/index.ts";
 
 /** The hub yields to the event loop after working this long. */
 const TURN_MS = 10;
+/** The number of recent batches that the streams share. */
+const SHARED_BATCHES = 4;
 
 export interface Change {
   readonly revision: number;
@@ -22,7 +25,7 @@ export interface ChangeBatch<C> {
 export interface History<C> {
   /** Returns the revisions that can be read, or undefined while none can. */
   bounds(): { readonly oldest: number; readonly newest: number } | undefined;
-  /** Returns at least one whole revision, beginning with `revision`. */
+  /** Returns whole revisions from `revision` on. It may return none, and go on reading at the next call. */
   changesFrom(revision: number): ChangeBatch<C>;
 }
 
@@ -47,11 +50,18 @@ interface Entry<C> {
   readonly watcher: Watcher<C>;
   readonly from: string;
   readonly to: string | undefined;
-  /** The watcher has everything below this revision, and everything below the stream's cursor. */
+  /** The watcher has everything below this revision, and everything below its cursor. */
   next: number;
+  cursor: Cursor<C>;
 }
 
-const isSingle = ({ from, to }: Entry<unknown>): boolean => to === `${from}\0`;
+interface Cursor<C> {
+  /** The next revision to read. */
+  at: number;
+  readonly entries: Set<Entry<C>>;
+}
+
+const isSingle = ({ from, to }: Pick<Entry<unknown>, "from" | "to">): boolean => to === `${from}\0`;
 
 /** The watchers that share one socket. */
 export class WatchStream<C extends Change> {
@@ -59,9 +69,9 @@ export class WatchStream<C extends Change> {
   readonly #entries = new Map<Watcher<C>, Entry<C>>();
   readonly #ofKeys = new Map<string, Set<Entry<C>>>();
   readonly #ofRanges = new Set<Entry<C>>();
-  /** The next revision to read. */
-  #cursor = Infinity;
-  /** Asks the hub to move the cursor soon. */
+  readonly #cursors = new Map<number, Cursor<C>>();
+  #servesOldest = false;
+  /** Asks the hub to move the cursors soon. */
   readonly wake: () => void;
   readonly close: () => void;
 
@@ -77,11 +87,16 @@ export class WatchStream<C extends Change> {
 
   add(watcher: Watcher<C>): void {
     const { range, start } = watcher;
-    const entry: Entry<C> = { watcher, from: textOf(range.from), to: range.to && textOf(range.to), next: start };
-    if (start < this.#cursor) {
-      for (const other of this.#entries.values()) other.next = Math.max(other.next, this.#cursor);
-      this.#cursor = start;
-    }
+    const cursor = this.#cursors.get(start) ?? { at: start, entries: new Set() };
+    const entry: Entry<C> = {
+      watcher,
+      from: textOf(range.from),
+      to: range.to && textOf(range.to),
+      next: start,
+      cursor,
+    };
+    this.#cursors.set(start, cursor);
+    cursor.entries.add(entry);
     this.#entries.set(watcher, entry);
     if (isSingle(entry)) this.#ofKeys.set(entry.from, (this.#ofKeys.get(entry.from) ?? new Set()).add(entry));
     else this.#ofRanges.add(entry);
@@ -95,33 +110,56 @@ export class WatchStream<C extends Change> {
     this.#ofRanges.delete(entry);
     const same = this.#ofKeys.get(entry.from);
     if (same?.delete(entry) === true && same.size === 0) this.#ofKeys.delete(entry.from);
-    if (this.#entries.size === 0) this.#cursor = Infinity;
+    entry.cursor.entries.delete(entry);
+    if (entry.cursor.entries.size === 0) this.#cursors.delete(entry.cursor.at);
   }
 
   /** Delivers one batch at most. Returns whether the stream could go on at once. Only the hub calls this. */
   step(history: History<C>, oldest: number, newest: number): boolean {
     if (this.#listeners.isBlocked()) return false;
-    if (this.#cursor < oldest) this.#dropBelow(oldest);
-    if (this.#cursor <= newest && !this.#deliver(history.changesFrom(this.#cursor))) return false;
-    if (this.#cursor <= newest) return true;
+    this.#dropBelow(oldest);
+    const behind = (): number[] => [...this.#cursors.keys()].filter((at) => at <= newest);
+    // The newest cursor serves the live watchers, and the oldest takes along all those that it passes.
+    this.#servesOldest = !this.#servesOldest;
+    const from = behind()
+      .sort((a, b) => a - b)
+      .at(this.#servesOldest ? 0 : -1);
+    if (from !== undefined && !this.#deliver(from, history.changesFrom(from))) return false;
+    if (behind().length > 0) return true;
     this.#listeners.onCaughtUp?.(newest);
     return false;
   }
 
   #dropBelow(oldest: number): void {
-    this.#cursor = oldest;
-    for (const { watcher, next } of this.#entries.values()) {
-      if (next >= oldest) continue;
-      this.remove(watcher);
-      watcher.lost();
+    for (const { at, entries } of this.#cursors.values()) {
+      for (const { watcher, next } of at < oldest ? entries : []) {
+        if (next >= oldest) continue;
+        this.remove(watcher);
+        watcher.lost();
+      }
     }
+    this.#merge(-Infinity, oldest);
+  }
+
+  /** Makes one cursor at `to` of all those from `from` up to there. */
+  #merge(from: number, to: number): void {
+    const passed = [...this.#cursors.values()].filter(({ at }) => from <= at && at <= to);
+    const [largest, ...others] = passed.sort((a, b) => b.entries.size - a.entries.size);
+    if (largest === undefined) return;
+    for (const { at } of passed) this.#cursors.delete(at);
+    for (const entry of others.flatMap(({ entries }) => [...entries])) {
+      entry.cursor = largest;
+      largest.entries.add(entry);
+    }
+    largest.at = to;
+    this.#cursors.set(to, largest);
   }
 
   /** Returns false if the socket filled up before every watcher was served. */
-  #deliver({ changes, through }: ChangeBatch<C>): boolean {
+  #deliver(from: number, { changes, through }: ChangeBatch<C>): boolean {
     const matches = new Map<Entry<C>, C[]>();
     const match = (entry: Entry<C>, change: C): void => {
-      if (change.revision < entry.next) return;
+      if (entry.cursor.at < from || change.revision < Math.max(entry.next, entry.cursor.at)) return;
       const own = matches.get(entry);
       if (own === undefined) matches.set(entry, [change]);
       else own.push(change);
@@ -137,7 +175,7 @@ export class WatchStream<C extends Change> {
       entry.next = through + 1;
       entry.watcher.deliver(own, through);
     }
-    if (this.#entries.size > 0) this.#cursor = through + 1;
+    this.#merge(from, through + 1);
     return true;
   }
 }
@@ -149,7 +187,7 @@ export class WatchHub<C extends Change> {
   /** The streams that may have something to send, in the order of their turns. */
   readonly #awake = new Set<WatchStream<C>>();
   /** Streams that are up to date all ask for the same batch. */
-  #shared: { readonly from: number; readonly batch: ChangeBatch<C> } | undefined;
+  readonly #shared = new Map<number, ChangeBatch<C>>();
   #newest = -1;
   #isScheduled = false;
 
@@ -158,8 +196,11 @@ export class WatchHub<C extends Change> {
     this.#history = {
       bounds: () => history.bounds(),
       changesFrom: (from) => {
-        if (this.#shared?.from !== from) this.#shared = { from, batch: history.changesFrom(from) };
-        return this.#shared.batch;
+        const batch = this.#shared.get(from) ?? history.changesFrom(from);
+        this.#shared.delete(from);
+        if (batch.through >= from) this.#shared.set(from, batch);
+        for (const old of this.#shared.keys()) if (this.#shared.size > SHARED_BATCHES) this.#shared.delete(old);
+        return batch;
       },
     };
   }
@@ -217,7 +258,7 @@ export class WatchHub<C extends Change> {
       if (stream.step(this.#history, bounds.oldest, bounds.newest)) this.#awake.add(stream);
       if (performance.now() > until) break;
     }
-    if (this.#awake.size === 0) this.#shared = undefined;
+    if (this.#awake.size === 0) this.#shared.clear();
     this.#schedule();
   }
 }

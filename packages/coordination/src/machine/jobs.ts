@@ -35,13 +35,20 @@ export interface JobQueue<Job, Op> {
 }
 
 /** Defines a queue whose timer has the id `name` and applies `operation`. */
-export function defineJobQueue<Job, Op>(name: string, operation: Op): JobQueue<Job, Op> {
+export function defineJobQueue<Job, Op>(
+  name: string,
+  operation: Op,
+): JobQueue<Job, Op> & { all(store: OrderedReader): Job[] } {
   const boundsKey = `jobs/${name}`;
   const jobKey = (index: number): string => `jobs/${name}/${index}`;
   const boundsIn = (store: OrderedReader): [first: number, end: number] =>
     (store.get(boundsKey) ?? [0, 0]) as [number, number];
   return {
     isEmpty: (store) => store.get(boundsKey) === undefined,
+    all(store) {
+      const [first, end] = boundsIn(store);
+      return Array.from({ length: end - first }, (_, index) => store.get(jobKey(first + index)) as Job);
+    },
     add({ store, time, schedule }, job) {
       const [first, end] = boundsIn(store);
       store.put(jobKey(end), job);
