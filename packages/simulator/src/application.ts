@@ -33,6 +33,9 @@ export const COUNTER: Application = {
   genesis: null,
 };
 
+/** The counter of the feature "leases", in which every operation of a scripted client renews a lease. */
+export const RENEWING_COUNTER: Application = { ...COUNTER, operation: (_random, client) => ({ client, renew: true }) };
+
 /** Returns whether a value is a state machine. The `apply` method that every function inherits does not count. */
 export function isStateMachine(value: unknown): value is StateMachine {
   const apply: unknown = (value as Partial<StateMachine> | null | undefined)?.apply;

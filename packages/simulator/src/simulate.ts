@@ -14,6 +14,7 @@ import { watchPolicy } from "./coverage/watch-policy.ts";
 import { isServed } from "./clients/habits.ts";
 import type { DiskHealth } from "./disks/disk-health.ts";
 import { EngineWorld } from "./engine/engine-world.ts";
+import { isOn } from "./features/features.ts";
 import { nothingSucceeded } from "./history/results.ts";
 import { Nemesis, TROUBLES, type Trouble } from "./faults/nemesis.ts";
 import {
@@ -265,7 +266,7 @@ function assemble(world: World): readonly string[] {
   const random = world.random.split("cast");
   const ids = Array.from({ length: n }, (_, id) => replicaId(id));
   // Half of the runs make the first primaries faulty, because a faulty primary does the most harm.
-  const order = random.chance(0.5) ? ids : random.shuffle(ids);
+  const order = random.chance(0.5) || isOn(plan.features, "leases", 0) ? ids : random.shuffle(ids);
   const villains = new Set(order.slice(0, plan.byzantine));
   const conspiracy = new Conspiracy(
     random,

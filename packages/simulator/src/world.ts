@@ -14,7 +14,7 @@ import { HostileClient } from "./clients/hostile.ts";
 import { linkId, policyId } from "./coverage/catalogue.ts";
 import { Coverage } from "./coverage/coverage.ts";
 import { twinWatch } from "./coverage/twin-watch.ts";
-import { readsIn } from "./features/features.ts";
+import { isOn, readsIn } from "./features/features.ts";
 import { FeatureWatch } from "./features/watch.ts";
 import { formatEffect, formatInput } from "./format/format.ts";
 import { Administrator } from "./epochs/administrator.ts";
@@ -143,6 +143,7 @@ export abstract class World {
       toolkit,
       allCorrect,
       isCorrect,
+      hasLeases: isOn(plan.features, "leases", 0),
       now: () => this.scheduler.now,
       coverage: this.coverage,
       application,

@@ -2,6 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { planWithFeatures, type FeatureOptions } from "../src/features/draw.ts";
 import { canSwitchOff, canSwitchOn, FEATURES, isEverOn, isOn, type Feature } from "../src/features/features.ts";
+import { WITH_LEASES } from "../src/features/leases.ts";
 import { missingFeatures } from "../src/features/report.ts";
 import { featureId } from "../src/features/watch.ts";
 import { planRun, type RunPlan } from "../src/options.ts";
@@ -13,12 +14,13 @@ const plansOf = (options: Omit<FeatureOptions, "seed">): readonly RunPlan[] =>
 const AUDITED = ["receipts", "time limit", "abandon"] as const;
 
 describe("drawing features", () => {
-  test("every feature is drawn with and without every other one", () => {
+  test("every feature is drawn with and without every other one that it allows", () => {
     const epochs = plansOf({}).flatMap(({ features }) => features?.epochs ?? []);
     for (const one of FEATURES) {
       for (const other of FEATURES.filter((feature) => feature !== one)) {
         const cases = new Set(epochs.filter((on) => on.includes(one)).map((on) => on.includes(other)));
-        expect(cases.size, `${one} and ${other}`).toBe(2);
+        const isExcluded = [one, other].includes("leases") && !(WITH_LEASES.has(one) && WITH_LEASES.has(other));
+        expect(cases.size, `${one} and ${other}`).toBe(isExcluded ? 1 : 2);
       }
     }
   });
@@ -65,7 +67,7 @@ describe("a run with features", () => {
     );
     expect(outcome, detail).toBe("ok");
     const missing = missingFeatures(coverage, { seeds: Infinity, depth: "replica", options: { drawsFeatures: true } });
-    expect(missing.filter((id) => !AUDITED.some((feature) => id.includes(feature)))).toEqual([]);
+    expect(missing.filter((id) => ![...AUDITED, "leases"].some((feature) => id.includes(feature)))).toEqual([]);
   });
 
   test.each(["pbft", "raft"] as const)(
@@ -92,6 +94,15 @@ describe("a run with features", () => {
       expect([...occurred].sort()).toEqual(["abandon", "receipts", "retry", "time limit"]);
     },
   );
+
+  test("replaces a primary that ignores renewals within the bound of the leases", async () => {
+    const options = { seed: 1, n: 4, faults: "none", chaosMs: 500, drawsFeatures: true, oracles: ["leases"] } as const;
+    const plan = planWithFeatures({ ...options, traceLines: 100_000 }, "replica");
+    const { outcome, detail, coverage, trace } = await runPlan({ ...plan, policies: ["deaf-primary"] }, "replica");
+    expect(outcome, detail).toBe("ok");
+    expect(coverage[featureId("leases", "occurred")]).toBe(1);
+    expect(trace.some((line) => line.includes("although its batches had room"))).toBe(true);
+  });
 
   test("has the same trace each time, although the challenges for readers are random", async () => {
     const plan = { ...planOf([["restricted reading"]], "listed"), changes: 0, chaosMs: 200 };

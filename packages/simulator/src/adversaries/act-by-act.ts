@@ -14,7 +14,7 @@ export function actByAct(policy: Policy, random: Random): Policy {
     return random.within(`${what} ${count}`, run);
   };
   return {
-    name: policy.name,
+    ...policy,
     ...(outgoing && { outgoing: (out) => within(`${out.message.type} to r${out.to}`, () => outgoing(out)) }),
     ...(incoming && {
       incoming: (from, message) => within(`${message.type} from r${from}`, () => incoming(from, message)),

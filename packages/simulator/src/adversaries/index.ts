@@ -7,6 +7,7 @@ import { bombDonor, boastfulDonor, stallingDonor, wrongDonor } from "./donors.ts
 import { emptyBatches } from "./empty-batches.ts";
 import { doubleVotes, equivocate, equivocateThenStarve, prematureVotes, wrongDigests } from "./equivocation.ts";
 import { anyMutations, foreignEpoch, forger, timeShift } from "./forgery.ts";
+import { deafPrimary, misdatingPrimary } from "./lease-primary.ts";
 import {
   complainer,
   earlyCheckpoints,
@@ -100,7 +101,10 @@ export const POLICY_NAMES = [
 /** These join the default policies only in linear mode, so that other runs keep their seeds. */
 export const LINEAR_POLICY_NAMES = ["hoarding-collector", "false-collector"] as const;
 
-export type PolicyName = (typeof POLICY_NAMES)[number] | (typeof LINEAR_POLICY_NAMES)[number];
+/** Only the runs of the feature "leases" use these. */
+export const LEASE_POLICY_NAMES = ["deaf-primary", "misdating-primary"] as const;
+
+export type PolicyName = (typeof POLICY_NAMES | typeof LINEAR_POLICY_NAMES | typeof LEASE_POLICY_NAMES)[number];
 
 export const POLICIES: Readonly<Record<PolicyName, PolicyFactory>> = {
   silent,
@@ -157,6 +161,8 @@ export const POLICIES: Readonly<Record<PolicyName, PolicyFactory>> = {
   complainer,
   "hoarding-collector": hoardingCollector,
   "false-collector": falseCollector,
+  "deaf-primary": deafPrimary,
+  "misdating-primary": misdatingPrimary,
 };
 
 /**
@@ -179,6 +185,7 @@ const POLICY_WEIGHTS: Readonly<Partial<Record<PolicyName, number>>> = {
   "empty-batches": 3,
   "hoarding-collector": 6,
   "false-collector": 3,
+  "deaf-primary": 2,
   phantom: 2,
   "new-view-liar": 2,
   "two-new-views": 2,

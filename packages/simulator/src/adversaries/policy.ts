@@ -3,7 +3,16 @@
  * each of which may drop, alter, redirect or add messages. A policy can sign only with its own key, but may replay
  * anything that it has seen.
  */
-import type { Bundle, EngineConfig, EngineStatus, PeerMessage, ReplicaId, Signer, StateMessage } from "@narses/core";
+import type {
+  Bundle,
+  EngineConfig,
+  EngineStatus,
+  Input,
+  PeerMessage,
+  ReplicaId,
+  Signer,
+  StateMessage,
+} from "@narses/core";
 import { replicaId } from "@narses/core";
 import type { Toolkit } from "../engine/keyring.ts";
 import type { Random } from "../base/random.ts";
@@ -35,6 +44,8 @@ export interface Policy {
   outgoing?(out: Outgoing): readonly Outgoing[];
   /** Sees every verified incoming message. Returning false hides the message from the engine. */
   incoming?(from: ReplicaId, message: PeerMessage): boolean;
+  /** Returning false hides a client's bundle from the engine. It must draw nothing. Only whole replicas call it. */
+  request?(bundle: Bundle): boolean;
   /** Returns the state-transfer messages to send instead of `message`. Only whole replicas call it. */
   state?(to: ReplicaId, message: StateMessage): readonly StateMessage[];
   /** Returns unsolicited messages, once per tick. They also pass through every policy's `outgoing`. */
@@ -44,6 +55,12 @@ export interface Policy {
 }
 
 export type PolicyFactory = (powers: Powers) => Policy;
+
+/** Returns whether the policy keeps an input from its own engine. */
+export function hides(policy: Policy, input: Input): boolean {
+  if (input.type === "request") return policy.request?.(input.bundle) === false;
+  return input.type === "message" && policy.incoming?.(input.from, input.message) === false;
+}
 
 export const othersOf = ({ self, config }: Powers): readonly ReplicaId[] =>
   Array.from({ length: config.quorums.n }, (_, id) => replicaId(id)).filter((id) => id !== self);

@@ -18,7 +18,7 @@ const bodiesDiffer = (before: Signed<SignedBody>, after: Signed<SignedBody>): bo
 export function watchPolicy(policy: Policy, effective: () => void): Policy {
   const { outgoing, incoming, state, tick, ticked } = policy;
   return {
-    name: policy.name,
+    ...policy,
     ...(outgoing && {
       outgoing: (out) => {
         const sent = outgoing(out);

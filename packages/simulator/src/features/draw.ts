@@ -16,6 +16,7 @@ import {
   type Feature,
   type FeaturePlan,
 } from "./features.ts";
+import { drawsLeases, WITH_LEASES, withFaultyPrimary } from "./leases.ts";
 
 export interface FeatureOptions extends SimOptions {
   /** Whether the seed also draws features. */
@@ -27,8 +28,8 @@ const DENSITIES = [0, 0.3, 0.5, 0.8] as const;
 /** The probability that a reconfiguration switches a feature that the run has drawn. */
 const SWITCH_PROBABILITY = 0.7;
 
-const PBFT_ONLY: ReadonlySet<Feature> = new Set(["linear mode", "rotation"]);
-const PART_OF_ENGINE: ReadonlySet<Feature> = new Set([...PBFT_ONLY, "one-second precision"]);
+const PBFT_ONLY: ReadonlySet<Feature> = new Set(["linear mode", "rotation", "leases"]);
+const PART_OF_ENGINE: ReadonlySet<Feature> = new Set(["linear mode", "rotation", "one-second precision"]);
 
 /** Returns the features that exist at this depth and with this engine. */
 export const featuresOf = (depth: Depth, engine: EngineName | undefined): readonly Feature[] =>
@@ -39,11 +40,13 @@ export const featuresOf = (depth: Depth, engine: EngineName | undefined): readon
 
 /** Returns the plan of a run, with features if the options ask for them. A negative control never has any. */
 export function planWithFeatures(options: FeatureOptions, depth: Depth): RunPlan {
-  const plan = planRun(options);
-  const isControl = plan.oracles?.includes("receipts") === false || plan.byzantine > plan.quorums.f;
-  if (options.drawsFeatures !== true || isControl) return plan;
-  const features = drawFeatures(plan, options, depth);
-  const addsPolicies = options.policies === undefined && isEverOn(features, "linear mode");
+  const plain = planRun(options);
+  const hasLeases = depth === "replica" && drawsLeases(plain, options);
+  const isControl = (plain.oracles?.includes("receipts") === false && !hasLeases) || plain.byzantine > plain.quorums.f;
+  if (options.drawsFeatures !== true || isControl) return plain;
+  const plan = hasLeases ? withFaultyPrimary(plain) : plain;
+  const features = drawFeatures(plan, options, depth, hasLeases);
+  const addsPolicies = !hasLeases && options.policies === undefined && isEverOn(features, "linear mode");
   return {
     ...plan,
     features,
@@ -55,19 +58,21 @@ export function planWithFeatures(options: FeatureOptions, depth: Depth): RunPlan
   };
 }
 
-function drawFeatures(plan: RunPlan, options: SimOptions, depth: Depth): FeaturePlan {
+function drawFeatures(plan: RunPlan, options: SimOptions, depth: Depth, hasLeases: boolean): FeaturePlan {
   const random = new Random(`seed ${plan.seed}`).split("features");
   const density = random.pick(DENSITIES);
   const given: Partial<Record<Feature, boolean | undefined>> = {
     "linear mode": options.parameters?.linear,
     "checkpoint roots": options.parameters?.checkpointRoots,
     abandon: plan.oracles?.includes("receipts"),
+    leases: hasLeases,
     upgrade: options.upgrade,
     mirrors: options.mirrors === undefined ? undefined : options.mirrors > 0,
   };
   const changes = plan.changes ?? 0;
   const epochs = Array.from({ length: changes + 1 }, (): Feature[] => []);
   for (const feature of featuresOf(depth, plan.engine)) {
+    if (hasLeases && !WITH_LEASES.has(feature)) continue;
     const own = random.split(feature);
     if (!(given[feature] ?? own.chance(density))) continue;
     const states = drawStates(own, feature, changes, given[feature] === true);

@@ -12,6 +12,7 @@ export const FEATURES = [
   "receipts",
   "time limit",
   "abandon",
+  "leases",
 ] as const;
 export type Feature = (typeof FEATURES)[number];
 
@@ -30,7 +31,7 @@ export const ONE_SECOND_MS = 1_000;
 export const CLOCK_SKEW_MS_MAX = 50_000;
 
 /** These are not part of the configuration, so no reconfiguration starts or stops them. */
-const FOR_THE_WHOLE_RUN: ReadonlySet<Feature> = new Set(["mirrors", "receipts", "time limit", "abandon"]);
+const FOR_THE_WHOLE_RUN: ReadonlySet<Feature> = new Set(["mirrors", "receipts", "time limit", "abandon", "leases"]);
 
 export const canSwitchOn = (feature: Feature): boolean => !FOR_THE_WHOLE_RUN.has(feature);
 /** A cluster never returns to older rules. */

@@ -12,8 +12,8 @@ export interface FeatureCampaign {
 }
 
 /**
- * The number of seeds from which a count of 0 fails a campaign. Each feature occurs in more than 7% of the runs, and
- * each combination or switch in more than 1%. A count then stays at 0 by chance about once in a billion campaigns.
+ * The number of seeds from which a count of 0 fails a campaign. Each feature occurs in more than 4% of the runs, and
+ * each combination or switch in more than 1%. A count then stays at 0 by chance less than once in 100,000 campaigns.
  */
 const SEEDS_MIN: Readonly<Record<Measure, number>> = {
   drawn: 300,

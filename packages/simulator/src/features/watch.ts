@@ -8,7 +8,7 @@ import type { SimBlock } from "../engine/app.ts";
 import type { EpochBook, EpochRules } from "../epochs/book.ts";
 import type { Oracle, Watched } from "../oracles/oracle.ts";
 import { UPGRADED_EVENT } from "../replica/counter-app.ts";
-import { FEATURES, isEverOn, ONE_SECOND_MS, type Feature, type FeaturePlan } from "./features.ts";
+import { FEATURES, isEverOn, isOn, ONE_SECOND_MS, type Feature, type FeaturePlan } from "./features.ts";
 
 export const MEASURES = ["drawn", "occurred", "combined", "switched on", "switched off"] as const;
 export type Measure = (typeof MEASURES)[number];
@@ -27,12 +27,14 @@ const IS_ALLOWED: Readonly<Record<Feature, (rules: EpochRules) => boolean>> = {
   receipts: () => true,
   "time limit": () => true,
   abandon: () => true,
+  leases: () => true,
 };
 
 export class FeatureWatch implements Oracle {
   readonly name: string = "features";
   private readonly coverage: Coverage;
   private readonly book: EpochBook;
+  private readonly hasLeases: boolean;
   private readonly counted = new Set<string>();
   /** The features that have occurred, by epoch. */
   private readonly seen = new Map<number, Set<Feature>>();
@@ -41,6 +43,7 @@ export class FeatureWatch implements Oracle {
   constructor(plan: FeaturePlan, coverage: Coverage, book: EpochBook) {
     this.coverage = coverage;
     this.book = book;
+    this.hasLeases = isOn(plan, "leases", 0);
     for (const feature of FEATURES) if (isEverOn(plan, feature)) this.count(feature, "drawn");
   }
 
@@ -58,6 +61,7 @@ export class FeatureWatch implements Oracle {
   onEffect(_replica: Watched, effect: Effect): void {
     if (effect.type === "view-left" && effect.reason.includes("rotation:"))
       this.occurred("rotation", this.book.ofView(effect.view));
+    if (effect.type === "view-left" && this.hasLeases) this.occurred("leases", this.book.ofView(effect.view));
     if (effect.type === "send" && effect.message.type === "prepared")
       this.occurred("linear mode", this.book.ofView(effect.message.certificate.prePrepare.body.view));
   }

@@ -13,6 +13,7 @@ import { certificateOracle } from "./certificate.ts";
 import { durabilityOracle } from "./durability.ts";
 import { epochsOracle } from "./epochs.ts";
 import { executionOracle } from "./execution.ts";
+import { leasesOracle } from "./leases.ts";
 import { linearizabilityOracle, type ApplicationReport } from "./linearizability.ts";
 import { linearizabilitySearchOracle } from "./linearizability-search.ts";
 import { nonEquivocationOracle } from "./non-equivocation.ts";
@@ -37,6 +38,7 @@ export const ORACLE_NAMES = [
   "accusation",
   "epochs",
   "receipts",
+  "leases",
 ] as const;
 export type OracleName = (typeof ORACLE_NAMES)[number];
 
@@ -48,6 +50,8 @@ export interface OracleOptions {
   /** True if no replica is faulty and no client misbehaves. Then no replica may be accused. */
   readonly allCorrect: boolean;
   readonly isCorrect: (id: ReplicaId, view: number) => boolean;
+  /** True in a run of the feature "leases", whose links and disks are quick. */
+  readonly hasLeases?: boolean;
   /** Returns the virtual time. */
   readonly now: () => number;
   readonly coverage: Coverage;
@@ -74,11 +78,13 @@ const FACTORIES: Readonly<Record<OracleName, (o: OracleOptions) => Oracle>> = {
     linearizabilityOracle(now, application, parameters, { book, report }),
   "linearizability-search": ({ now, coverage }) => linearizabilitySearchOracle(now, coverage),
   receipts: receiptsOracle,
+  leases: ({ now, parameters }) => leasesOracle(now, parameters),
   accusation: accusationOracle,
 };
 
 /** Returns whether an oracle fits the run. The search needs a model of the application, which only the counter has. */
-const applies = (name: OracleName, { application, engine }: OracleOptions): boolean =>
+const applies = (name: OracleName, { application, engine, hasLeases }: OracleOptions): boolean =>
+  (name !== "leases" || hasLeases === true) &&
   (engine === undefined || OF_EVERY_ENGINE.has(name)) &&
   (name !== "linearizability-search" || application === undefined || application === COUNTER);
 

@@ -2,10 +2,26 @@
  * The default application. Every operation adds one to a counter and returns the new count, so any repeated, lost or
  * reordered operation is visible.
  */
-import { defineStateMachine, toHex, type StateMachine } from "@narses/core";
+import { defineStateMachine, toHex, type OperationContext, type StateMachine } from "@narses/core";
 
 /** The first operation after an upgrade emits this event, so the answers show where the new rules began. */
 export const UPGRADED_EVENT = "upgraded";
+
+/** While the lease lasts, a timer runs at this interval, like the lease clock of the services. */
+export const LEASE_TICK_MS = 100;
+const LEASE_MS = 5_000;
+const LEASE = "lease";
+
+function renewLease({ store, time, schedule }: OperationContext): void {
+  if (store.get(LEASE) === undefined) schedule(LEASE, time + LEASE_TICK_MS, null);
+  store.put(LEASE, time + LEASE_MS);
+}
+
+function tickLease({ store, time, schedule }: OperationContext): null {
+  if (time < (store.get(LEASE) as number)) schedule(LEASE, time + LEASE_TICK_MS, null);
+  else store.delete(LEASE);
+  return null;
+}
 
 export const counterApp: StateMachine = defineStateMachine({
   sharesValues: true,
@@ -18,7 +34,10 @@ export const counterApp: StateMachine = defineStateMachine({
   },
   upgrade: (store) => store.put("just upgraded", true),
   mayRead: (publicKey, { store }) => toHex(publicKey) !== store.get("outsider"),
-  apply(operation, { store, client, rid, emit, version }) {
+  apply(operation, context) {
+    const { store, client, rid, emit, version, timer } = context;
+    if (timer === LEASE) return tickLease(context);
+    if ((operation as { readonly renew?: unknown } | null)?.renew === true) renewLease(context);
     const count = (store.get("count") as number) + 1;
     store.put("count", count);
     // Give each client its own keys, so that the state spans several pages.

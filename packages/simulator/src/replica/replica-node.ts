@@ -21,7 +21,7 @@ import {
   type ReplicaInstance,
 } from "@narses/replica/core";
 import { openStateOver, openVoteLog, SEGMENT_BYTES_MIN, type DiskOperation } from "@narses/storage/portable";
-import type { Policy } from "../adversaries/policy.ts";
+import { hides, type Policy } from "../adversaries/policy.ts";
 import { MachineClock } from "../clocks/machine-clock.ts";
 import { processTimers } from "../clocks/process-timers.ts";
 import type { CrashKind } from "../engine/disk.ts";
@@ -402,9 +402,7 @@ export class ReplicaNode implements SimNode {
           this.world.onStart(this, { records, snapshot: { seq }, epoch: instance.epoch, lostLastSync });
         });
       },
-      hides: (input) =>
-        input.type === "message" &&
-        this.policies.some((policy) => policy.incoming?.(input.from, input.message) === false),
+      hides: (input) => this.policies.some((policy) => hides(policy, input)),
       takes: (input) =>
         this.observe(instance, () => {
           if (input.type === "checkpointed" && input.seq === instance.head?.seq)

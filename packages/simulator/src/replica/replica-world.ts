@@ -21,7 +21,7 @@ import { type Epochs, silentLogger } from "@narses/replica/core";
 import { encodePayload, type Codec } from "@narses/wire";
 import { CallForger } from "../adversaries/call-forger.ts";
 import type { Outgoing } from "../adversaries/policy.ts";
-import { type Application, COUNTER } from "../application.ts";
+import { type Application, COUNTER, RENEWING_COUNTER } from "../application.ts";
 import { isAwaited, isChecked } from "../faults/budget.ts";
 import type { Answer } from "../engine/app.ts";
 import type { ClientBytes, SimClient, Submitter } from "../clients/client.ts";
@@ -32,7 +32,7 @@ import type { EpochRules } from "../epochs/book.ts";
 import { Changes } from "../epochs/changes.ts";
 import { liveConfig } from "../epochs/live-config.ts";
 import { splitAtNewEpoch } from "../epochs/split.ts";
-import { hasSlowOperation } from "../features/features.ts";
+import { hasSlowOperation, isOn } from "../features/features.ts";
 import { tasksOf } from "../supervision/tasks.ts";
 import { TimeLimit } from "../supervision/time-limit.ts";
 import { BlockReader } from "./executed-block.ts";
@@ -101,7 +101,7 @@ export class ReplicaWorld extends World implements ReplicaNodeWorld<ReplicaNode>
       setup.keyring.toolkit,
       application === undefined ? COUNTER : { ...application, genesis: setup.cluster.genesis },
     );
-    this.application = application ?? COUNTER;
+    this.application = application ?? (isOn(plan.features, "leases", 0) ? RENEWING_COUNTER : COUNTER);
     this.setup = setup;
     this.keyring = setup.keyring;
     this.garbage = this.random.split("garbage");
