@@ -176,6 +176,15 @@ export interface OperationContext<Op = unknown> extends ApplyContext {
   readonly schedule: (id: string, at: number, operation: Op) => void;
   /** Cancels the timer with this id, and returns whether it existed. */
   readonly cancel: (id: string) => boolean;
+  /**
+   * Charges for the application's own work, before it is done. A unit is roughly a microsecond, and the store charges
+   * for its calls itself. Past `parameters.workMax` it throws, and the operation is refused with WORK_EXCEEDED even if
+   * the error is caught. Every context that Narses provides has this function.
+   *
+   * @example
+   * context.charge?.(200 * signatures.length);
+   */
+  readonly charge?: (units: number) => void;
   /** The id of the timer that applies this operation, or undefined if a client submitted it. */
   readonly timer: string | undefined;
   /**
@@ -216,6 +225,8 @@ export interface QuestionContext extends QueryContext {
    * query: (_question, { store, caller }) => store.get(`balance/${toHex(caller().publicKey)}`) ?? 0
    */
   readonly caller: () => Caller;
+  /** Charges for the application's own work, as in {@link OperationContext}. */
+  readonly charge?: (units: number) => void;
 }
 
 /** The types that `defineApplication` knows beyond operations, results, questions and answers. */

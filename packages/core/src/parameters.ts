@@ -138,6 +138,11 @@ export interface Parameters {
    * 20 for a state that may exceed about 100 MB. It can be chosen only when the cluster is created.
    */
   readonly stateBits?: number;
+  /**
+   * The units of work that one operation, timer or question may use, at least 10,000. A unit is roughly a microsecond.
+   * A request that needs more is refused with WORK_EXCEEDED. New clusters have 250,000. With 0, work has no bound.
+   */
+  readonly workMax?: number;
 }
 
 export const TICK_MS = 10;
@@ -181,7 +186,12 @@ export const DEFAULT_PARAMETERS: Parameters = {
  * an existing cluster.
  */
 export const LATER_PARAMETERS: Readonly<
-  Required<Pick<Parameters, "orderedKeys" | "leaseTicks" | "eventsOnce" | "stateBits" | "linear" | "checkpointRoots">>
+  Required<
+    Pick<
+      Parameters,
+      "orderedKeys" | "leaseTicks" | "eventsOnce" | "stateBits" | "linear" | "checkpointRoots" | "workMax"
+    >
+  >
 > = {
   orderedKeys: false,
   leaseTicks: 0,
@@ -189,6 +199,7 @@ export const LATER_PARAMETERS: Readonly<
   stateBits: 16,
   linear: false,
   checkpointRoots: false,
+  workMax: 0,
 };
 
 /** Every parameter that a cluster file may name, with its default for small clusters. */
@@ -283,6 +294,8 @@ export function checkParameters(p: Parameters): void {
   if (p.linear === true && p.fastReads)
     throw invalid("parameters.linear", "cannot be combined with parameters.fastReads; switch one of them off");
   if (p.stateBits !== undefined) range("parameters.stateBits", p.stateBits, 12, STATE_BITS_MAX);
+  if (p.workMax !== undefined && p.workMax !== 0)
+    range("parameters.workMax", p.workMax, 10_000, 2 ** 40, " (or 0, for no bound)");
   // Heartbeats are at most `statusIntervalTicks` apart, and one must be answered before the previous lease ends.
   const { leaseTicks = 0 } = p;
   if (leaseTicks !== 0)

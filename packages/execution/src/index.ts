@@ -34,3 +34,5 @@ export { allExecuted } from "./sessions/session.ts";
 export { endLease, leaseReader, leaseStore } from "./state/app-store.ts";
 export { appKey, CONFIG_KEY, type SessionName } from "./state/state-keys.ts";
 export { nextTimer } from "./timers/timers.ts";
+export type { FailedTimer } from "./executor/due.ts";
+export { chargeOf, meterFor, workExceeded } from "./work/meter.ts";

@@ -41,6 +41,7 @@ test("a composed state machine can pass the context on with another store withou
   const value = [
     [
       "cancel",
+      "charge",
       "client",
       "emit",
       "membership",

@@ -13,6 +13,7 @@ const FEATURES: readonly string[] = [
   "linear",
   "checkpoint-roots",
   "plan-steps",
+  "work-budget",
 ];
 
 /** Adds "may-read" if the state machine can decide who reads. Without that, `reads: "application"` admits no client. */

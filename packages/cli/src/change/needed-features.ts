@@ -35,6 +35,11 @@ const REQUIREMENTS: readonly Requirement[] = [
     description: "the parameter checkpointRoots",
     isUsedBy: ({ next }) => next.parameters.checkpointRoots === true,
   },
+  {
+    name: "work-budget",
+    description: "the parameter workMax",
+    isUsedBy: ({ next }) => (next.parameters.workMax ?? 0) > 0,
+  },
 ];
 
 export function featuresNeededBy(plan: Plan): readonly NeededFeature[] {

@@ -137,10 +137,15 @@ async function status(context: CommandContext, flags: ClientFlags, product: Prod
   const noticed = notices
     .filter(({ kind, parties = 1 }) => kind !== "power" || parties <= f)
     .map((notice) => `\n${context.output.style("yellow", notice.kind)}: ${visible(notice.text)}`);
+  const unbounded =
+    cluster.parameters.workMax === undefined
+      ? `\n${context.output.style("yellow", "note")}: the work of a request has no bound, so one client can stall the cluster. ` +
+        "Set one with `cluster plan change.json --set workMax=250000`"
+      : "";
   const human = `cluster ${cluster.name}: n = ${n}, ${tolerance}${reads}${history}\n\n${table(
     columns,
     reports.map((report) => row(report, head, cluster, context.output)),
-  )}\n\n${text}${warned}${noticed.join("")}`;
+  )}\n\n${text}${warned}${unbounded}${noticed.join("")}`;
   context.output.result(
     {
       cluster: cluster.name,

@@ -17,8 +17,10 @@ import { executedSeq, requireQuorum } from "./quorum.ts";
 
 /** A session that was idle for this long may be evicted, so the gateway takes a new one. */
 const SESSION_IDLE_MS = 60_000;
-/** The most bundles that one request signs. */
+/** The most bundles that one request signs, apart from those that a block defers. It then gets status 503. */
 const SIGNINGS_MAX = 3;
+/** The most times that blocks may defer the work of one request. It then gets status 503. */
+const DEFERRALS_MAX = 100;
 /** Every release rejects this text as an invalid reconfiguration, without calling the state machine. */
 const EMPTY_OPERATION = { config: "gateway", signatures: [] };
 
@@ -96,8 +98,10 @@ export class KeyedSubmits {
     if (held !== undefined && "receipt" in held) return held.receipt;
     requireQuorum(this.#connection);
     let receipt = held === undefined ? undefined : await this.#send(held);
-    for (let signings = 0; receipt === undefined; signings++) {
-      if (signings === SIGNINGS_MAX)
+    let deferrals = 0;
+    for (let signings = 0; typeof receipt !== "object"; signings++) {
+      if (receipt === "deferred") deferrals++;
+      if (signings - deferrals === SIGNINGS_MAX || deferrals === DEFERRALS_MAX)
         throw new HttpError(
           503,
           "NOT_EXECUTED",
@@ -125,7 +129,7 @@ export class KeyedSubmits {
   async #signAndSend(
     payload: Uint8Array,
     store: (signed: Omit<Signed, "operation">) => Promise<void>,
-  ): Promise<Receipt | undefined> {
+  ): Promise<Receipt | "deferred" | undefined> {
     const session = await this.#currentSession();
     const rid = session.nextRid++;
     const [oldest = rid] = session.open.add(rid);
@@ -136,21 +140,22 @@ export class KeyedSubmits {
       const signed = { bundle: Buffer.from(bytes).toString("base64"), since: session.seq };
       await store(signed);
       const receipt = await this.#send(signed);
-      if (receipt !== undefined) session.seq = Math.max(session.seq, receipt.header.seq);
-      else session.usedMs = -Infinity;
+      if (typeof receipt === "object") session.seq = Math.max(session.seq, receipt.header.seq);
+      else if (receipt === undefined) session.usedMs = -Infinity;
       return receipt;
     } finally {
       session.open.delete(rid);
     }
   }
 
-  /** Returns the receipt of the bundle's execution, or undefined if it has not executed and never will. */
-  async #send({ bundle, since }: Omit<Signed, "operation">): Promise<Receipt | undefined> {
+  /** Returns the receipt of the bundle's execution. Anything else means that it has not executed and never will. */
+  async #send({ bundle, since }: Omit<Signed, "operation">): Promise<Receipt | "deferred" | undefined> {
     const bytes = Buffer.from(bundle, "base64");
     const [outcome] = await this.#client.forward(bytes);
     if (outcome?.status === "fulfilled") return outcome.value.receipt;
     const error: unknown = outcome?.reason;
     if (error instanceof NarsesError && error.code === "APP_REJECTED") return error.data["receipt"] as Receipt;
+    if (error instanceof NarsesError && error.data["code"] === "WORK_DEFERRED") return "deferred";
     if (error instanceof NarsesError && isUsedUp(error)) return this.#findInBlocks(bytes, since);
     throw error;
   }

@@ -17,6 +17,7 @@ import { Epochs } from "../epochs/epochs.ts";
 import { cursorText } from "../events/cursor.ts";
 import { randomPart } from "../sessions/session-choice.ts";
 import { encodeOperation } from "../submit/bundle-size.ts";
+import { WORK_DEFERRED } from "../submit/flight.ts";
 import { settleWithResult } from "../submit/result.ts";
 import type { SubmitOptions } from "../submit/submit-options.ts";
 import type { Submitted } from "../submit/unit.ts";
@@ -161,7 +162,12 @@ class HttpClient implements GatewayClient {
           outcomes: { code?: string; message?: string; receipt?: string }[];
         };
         const [{ code, message, receipt } = {}] = outcomes;
-        if (receipt !== undefined) return await this.#settle(bundle, fromBase64(receipt), signal);
+        if (receipt !== undefined) {
+          const submitted = await this.#settle(bundle, fromBase64(receipt), signal);
+          if (submitted !== undefined) return submitted;
+          bundle = undefined;
+          continue;
+        }
         // Without a receipt, nothing proves that the operation did not execute.
         if (code !== "TIMEOUT")
           throw new NarsesError("IN_DOUBT", `the gateway has no receipt, and reports ${code}: ${message}`);
@@ -173,10 +179,12 @@ class HttpClient implements GatewayClient {
     }
   }
 
-  async #settle(bundle: Bundle, bytes: Uint8Array, signal: AbortSignal): Promise<Submitted> {
+  /** Returns undefined if the receipt proves that the operation was deferred, so that it is safe to sign it again. */
+  async #settle(bundle: Bundle, bytes: Uint8Array, signal: AbortSignal): Promise<Submitted | undefined> {
     if (this.epochs.isAhead(bytes)) await this.#fetchLinks(signal);
     const { receipt, facts } = acceptReceipt(this.epochs, bytes, { bundle: bundle.bytes });
     const { seq, block, result } = facts;
+    if (result.status === "not-executed" && result.code === WORK_DEFERRED) return undefined;
     // The gateway holds the signed bundle. Unless this block used up its request id, another block may execute it.
     if (result.status === "not-executed" && result.code !== "STATE_FULL") {
       const message = `block ${seq} did not execute the operation (${result.code}), but another block may have`;

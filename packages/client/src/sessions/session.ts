@@ -15,6 +15,7 @@ import {
   type SeqNum,
 } from "@narses/core";
 import { BUNDLE_OVERHEAD_BYTES, fitsOneBundle, loweredLimitsText, operationBytes } from "../submit/bundle-size.ts";
+import { DeferredOperations } from "../submit/deferred.ts";
 import { Dispatcher } from "../submit/dispatcher.ts";
 import { answerMissing } from "../submit/flight.ts";
 import { Forwarding } from "../submit/forwarding.ts";
@@ -77,6 +78,7 @@ export class Session {
   readonly #options: ResolvedOptions;
   readonly #ask: SessionOptions["ask"];
   readonly #outbox = new Outbox();
+  readonly #deferred = new DeferredOperations();
   readonly #dispatcher: Dispatcher;
   readonly #forwarding: Forwarding;
   #session: number;
@@ -100,6 +102,7 @@ export class Session {
       links,
       options,
       onForged,
+      onDeferred: ({ ridFirst }, submissions) => this.#deferred.add(ridFirst, submissions),
       onCompleted: ({ session: of, ridFirst, operationCount }, evicted) => {
         this.#lastUseMs = options.timers.now();
         if (of === this.#session) {
@@ -180,7 +183,9 @@ export class Session {
     // A unit that no longer fits a bundle would block the queue.
     const { parameters } = this.#membership.cluster;
     const text = `the operation was not sent, because ${loweredLimitsText(parameters)}; submit it again in smaller parts`;
-    for (const submission of this.#outbox.removeUnless((operations) => fitsOneBundle(operations, parameters)))
+    const fits = (operations: readonly Operation[]): boolean => fitsOneBundle(operations, parameters);
+    const deferred = this.#deferred.groups.filter((group) => !fits(group.map(({ operation }) => operation)));
+    for (const submission of [...deferred.flat(), ...this.#outbox.removeUnless(fits)])
       submission.reject(new NarsesError("REQUEST_TOO_LARGE", text, { sent: false }));
     this.#dispatcher.onEpoch();
     this.#forwarding.onEpoch();
@@ -189,7 +194,7 @@ export class Session {
 
   close(reason: Error): void {
     this.#closed ??= reason;
-    for (const submission of this.#outbox.drain()) submission.reject(reason);
+    for (const submission of [...this.#deferred.groups.flat(), ...this.#outbox.drain()]) submission.reject(reason);
     this.#dispatcher.close(reason);
     this.#forwarding.close(reason);
   }
@@ -285,7 +290,12 @@ export class Session {
   }
 
   #flush(): void {
-    if (this.#asking || this.#closed !== undefined || this.#outbox.operations === 0) return;
+    if (this.#asking || this.#closed !== undefined) return;
+    if (this.#outbox.operations === 0 && this.#deferred.isEmpty) return;
+    if (this.#deferred.isCollecting) {
+      if (this.#dispatcher.size > 0) return;
+      this.#deferred.release();
+    }
     if (
       this.#dispatcher.size === 0 &&
       this.#options.timers.now() - this.#lastUseMs > this.#options.timeouts.sessionIdleMs
@@ -298,11 +308,12 @@ export class Session {
     const { parameters } = this.#membership.cluster;
     const { bundlesInFlight, outstanding } = this.#options.limits;
     while (this.#dispatcher.size < bundlesInFlight) {
-      const submissions = this.#outbox.take({
+      const limits = {
         operationsMax: Math.min(parameters.bundleOperationsMax, outstanding - this.#ids.outstanding),
         bytesMax: parameters.bundleBytesMax - BUNDLE_OVERHEAD_BYTES,
         bytesOf: operationBytes,
-      });
+      };
+      const submissions = this.#deferred.take(limits) ?? this.#outbox.take(limits);
       if (submissions.length === 0) return;
       const bundle = this.#sign(submissions);
       if (bundle === undefined) continue;

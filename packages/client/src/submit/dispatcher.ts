@@ -30,6 +30,7 @@ import {
   OUT_OF_ORDER,
   refusedForGood,
   waitsFor,
+  WORK_DEFERRED,
   type InFlight,
 } from "./flight.ts";
 import { beginSpan } from "./flight-span.ts";
@@ -56,6 +57,8 @@ export interface DispatcherOptions {
   readonly onForged: (from: ReplicaId, reason: Rejection) => void;
   /** Called when a bundle is settled. `evicted` is true if the cluster has evicted its session. */
   readonly onCompleted: (bundle: Bundle, evicted: boolean) => void;
+  /** Takes over the operations that a block has deferred. Without it, they fail with NOT_EXECUTED. */
+  readonly onDeferred?: (bundle: Bundle, submissions: readonly Submission[]) => void;
 }
 
 export class Dispatcher {
@@ -64,6 +67,7 @@ export class Dispatcher {
   readonly #options: ResolvedOptions;
   readonly #onForged: DispatcherOptions["onForged"];
   readonly #onCompleted: DispatcherOptions["onCompleted"];
+  readonly #onDeferred: DispatcherOptions["onDeferred"];
   readonly #random: () => number;
   readonly #inFlight = new Map<Digest, InFlight>();
   /** The digest prefixes of settled bundles. The prefix of a bundle is removed when that bundle is sent. */
@@ -75,12 +79,13 @@ export class Dispatcher {
   readonly #latency = new LatencyEstimate();
   #retransmissions = 0;
 
-  constructor({ membership, links, options, onForged, onCompleted }: DispatcherOptions) {
+  constructor({ membership, links, options, onForged, onCompleted, onDeferred }: DispatcherOptions) {
     this.#membership = membership;
     this.#links = links;
     this.#options = options;
     this.#onForged = onForged;
     this.#onCompleted = onCompleted;
+    this.#onDeferred = onDeferred;
     this.#random = seededRandom(options.jitterSeed);
     this.#viewHint = createViewHint(membership.quorums.n);
   }
@@ -287,7 +292,13 @@ export class Dispatcher {
       ...(refusal !== undefined && { error: refusal }),
     });
     this.#complete(flight, refusal);
-    for (const [operation, submission] of flight.submissions.entries()) {
+    // Deferred operations are always the last ones of their bundle.
+    let answered = results.length;
+    if (this.#onDeferred !== undefined) {
+      while (refusalOfBundle(results[answered - 1]) === WORK_DEFERRED) answered--;
+      if (answered < results.length) this.#onDeferred(flight.bundle, flight.submissions.slice(answered));
+    }
+    for (const [operation, submission] of flight.submissions.slice(0, answered).entries()) {
       const bytes = results[operation];
       if (bytes === undefined) return; // Unreachable, because `checkReply` requires one result per operation.
       const receipt: Receipt = {

@@ -39,6 +39,9 @@ export const EVICTED = "EVICTED";
 /** The code of a result which means that the bundle was ordered before its predecessor, and was not executed. */
 export const OUT_OF_ORDER = "OUT_OF_ORDER";
 
+/** The code of a result which means that the block had no room for the work. The request id is used up. */
+export const WORK_DEFERRED = "WORK_DEFERRED";
+
 /**
  * Builds the IN_DOUBT error. An evicted session executes nothing more, but the cluster has forgotten what it executed
  * before. `detail` names the source of the report.

@@ -56,6 +56,7 @@ export type BuiltInRefusalCode =
   | "VALUE_INVALID"
   | "RANGE_TOO_LONG"
   | "RESULT_TOO_LARGE"
+  | "WORK_EXCEEDED"
   | "BAD_OPERATION"
   | "ABANDONED"
   | "INTERNAL";

@@ -9,6 +9,7 @@ import {
   type StateMachine,
   type StateStore,
 } from "@narses/core";
+import { decodeResult } from "@narses/wire";
 import { BUNDLE_RESULT_BYTES_MAX, RESULT_BYTES_MAX, TIMERS_PER_SLOT_MAX } from "../limits.ts";
 import { appVersionIn } from "./app-version.ts";
 import type { Interceptor } from "./intercept.ts";
@@ -17,6 +18,8 @@ import { Overlay } from "../state/overlay.ts";
 import type { SharedValues } from "../state/shared-values.ts";
 import { randomNumbers, TIMERS_PLACE } from "./random.ts";
 import { dueTimers, removeTimer, type Timer } from "../timers/timers.ts";
+import type { Meter } from "../work/meter.ts";
+import { MINOR_SHARE } from "../work/slot-work.ts";
 
 export interface DueOptions {
   readonly state: StateStore;
@@ -25,6 +28,16 @@ export interface DueOptions {
   readonly logger: Logger;
   readonly parameters: Parameters;
   readonly shared: SharedValues | undefined;
+  readonly meter: Meter | undefined;
+  readonly onWork?: ((units: number) => void) | undefined;
+}
+
+/** A timer whose operation was refused or has failed. No client sees that result, so the replica reports it. */
+export interface FailedTimer {
+  readonly id: string;
+  readonly seq: SeqNum;
+  readonly code: string;
+  readonly message: string;
 }
 
 export interface SlotTime {
@@ -38,25 +51,38 @@ export interface SlotTime {
 }
 
 /** Runs the due timers in order and returns their encoded results. Timers beyond the slot's limits stay due. */
-export function runDue(options: DueOptions, slot: SlotTime): readonly Uint8Array[] {
+export function runDue(
+  options: DueOptions,
+  slot: SlotTime,
+): { readonly results: readonly Uint8Array[]; readonly failed: readonly FailedTimer[] } {
+  const { meter, onWork } = options;
   const timers = dueTimers(
     options.state,
     slot.time,
     Math.min(TIMERS_PER_SLOT_MAX, options.parameters.bundleOperationsMax),
   );
   const results: Uint8Array[] = [];
+  const failed: FailedTimer[] = [];
+  // Each timer has a whole budget, but clients come first: no timer starts once the others have used a part of one.
+  let workLeft = (meter?.workMax ?? Infinity) * MINOR_SHARE;
   let left = BUNDLE_RESULT_BYTES_MAX;
   for (const timer of timers) {
-    if (left < RESULT_BYTES_MAX) break;
+    if (left < RESULT_BYTES_MAX || workLeft <= 0) break;
+    meter?.begin(meter.workMax);
     const result = runTimer(options, slot, timer, results.length);
     left -= result.length;
+    workLeft -= meter?.used ?? 0;
+    onWork?.(meter?.used ?? 0);
     results.push(result);
+    const decoded = decodeResult(result);
+    if (decoded.ok && decoded.value.status !== "ok")
+      failed.push({ id: timer.id, seq: slot.seq, code: decoded.value.code, message: decoded.value.message });
   }
-  return results;
+  return { results, failed };
 }
 
 function runTimer(
-  { state, app, hasher, logger, parameters, shared }: DueOptions,
+  { state, app, hasher, logger, parameters, shared, meter }: DueOptions,
   { seq, batchDigest: batch, time, previousTime, seed, interceptor }: SlotTime,
   timer: Timer,
   index: number,
@@ -77,6 +103,7 @@ function runTimer(
     bundle: { client, publicKey, ridFirst: rid },
     timer: id,
     known: shared,
+    meter,
     random: () => randomNumbers(hasher, seed, TIMERS_PLACE, index),
   };
   const run = (): Uint8Array =>

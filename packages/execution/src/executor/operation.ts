@@ -31,12 +31,16 @@ import { DeterminismViolation } from "../guard/violation.ts";
 import { REJECTION_CODE_LENGTH_MAX, REJECTION_MESSAGE_LENGTH_MAX, RESULT_BYTES_MAX } from "../limits.ts";
 import type { Overlay } from "../state/overlay.ts";
 import { checkTimerId, checkTimerTime, removeTimer, setTimer } from "../timers/timers.ts";
+import { chargeOf, workExceeded, type Meter } from "../work/meter.ts";
+import { changePrice, TIMER_PRICE, valuePrice, writePrice } from "../work/prices.ts";
 
 /** The context that all operations of a bundle share. */
 export interface BundleContext {
   readonly state: Overlay;
   /** The cache of decoded values. Without it, every read decodes. */
   readonly known?: ValueCache | undefined;
+  /** Counts the work, if the cluster has a budget. The caller begins it for each operation. */
+  readonly meter?: Meter | undefined;
   /** True if the cluster keeps an index of the application's keys. */
   readonly ordered: boolean;
   readonly app: StateMachine;
@@ -78,7 +82,7 @@ const rejected = (code: string, message: string): Uint8Array =>
 
 /** The encoded results of operations that were ordered but not executed. */
 export const NOT_EXECUTED: Readonly<
-  Record<"already" | "window" | "order" | "unknown" | "evicted" | "full" | "session", Uint8Array>
+  Record<"already" | "window" | "order" | "unknown" | "evicted" | "full" | "session" | "deferred", Uint8Array>
 > = {
   already: notExecuted(
     "ALREADY_EXECUTED",
@@ -94,6 +98,7 @@ export const NOT_EXECUTED: Readonly<
     "SESSION_FULL",
     "the replicated state has no room for this session; nothing of the bundle was executed, and its request ids are not used up",
   ),
+  deferred: notExecuted("WORK_DEFERRED", "the block had no room for this work; submit it again"),
   unknown: notExecuted("SESSION_UNKNOWN", "this session is anchored at a slot of the future"),
   evicted: notExecuted("EVICTED", "this session is not open any more; open another one"),
 };
@@ -105,6 +110,13 @@ const TOO_LARGE = rejected(
   "RESULT_TOO_LARGE",
   "the result is larger than the cluster allows; the operation was undone",
 );
+
+/** Returns the result of an operation that has passed its limit. It is refused only if it had the whole budget. */
+function outOfWork(meter: Meter): Uint8Array {
+  const { workMax, limit } = meter;
+  if (limit < workMax) return NOT_EXECUTED.deferred;
+  return encodeResult({ status: "rejected", ...workExceeded(meter), data: { workMax } });
+}
 
 /**
  * Copies all payloads of a bundle into one buffer, which is the same on every replica. The copy is needed because the
@@ -134,7 +146,7 @@ function operationContext(
   index: number,
   events: Uint8Array[],
 ): OperationContext & { readonly store: OrderedStore } {
-  const { time, previousTime, seq, bundle, random, timer, version } = common;
+  const { time, previousTime, seq, bundle, random, timer, version, meter } = common;
   const { client, ridFirst } = bundle;
   const rid = requestId(ridFirst + index);
   const publicKey = bundle.publicKey.slice();
@@ -150,9 +162,11 @@ function operationContext(
     timer,
     version,
     membership: common.epoch && membershipOf(common.epoch.cluster, common.epoch.clusterId),
+    charge: chargeOf(meter),
     emit(event) {
       const bytes = encodePayload(event);
       useLease(store, () => void events.push(bytes));
+      meter?.spend(valuePrice(bytes));
     },
     schedule(id, at, operation) {
       const timer = {
@@ -164,9 +178,11 @@ function operationContext(
         payload: encodePayload(operation),
       };
       useLease(store, (state) => setTimer(state, timer));
+      meter?.spend(TIMER_PRICE + writePrice(undefined, timer.payload));
     },
     cancel(id) {
       const checked = checkTimerId(id);
+      meter?.spend(TIMER_PRICE);
       return useLease(store, (state) => removeTimer(state, checked));
     },
   };
@@ -180,30 +196,35 @@ export function runOperation(
   common: BundleContext,
   { kind, payloads, from, to, index, bytesMax }: OperationPosition,
 ): Uint8Array {
+  const { app, state, time, seq, meter } = common;
+  if (meter?.allows(valuePrice(payloads, from, to)) === false) return outOfWork(meter);
   const payload = decodePart(payloads, from, to);
   if (!payload.ok) return BAD_OPERATION;
-  const { app, state, time, seq } = common;
   if (kind === "query")
     return query(
       payload.value,
-      { app, state, ordered: common.ordered, place: { time, seq }, caller: () => callerOf(common) },
+      { app, state, meter, ordered: common.ordered, place: { time, seq }, caller: () => callerOf(common) },
       infoOf(common, index, bytesMax),
     );
-  state.begin();
   if (kind === "change") {
+    // The price is capped, so that no budget can be too small for the reconfiguration that raises it.
+    if (meter?.allows(Math.min(changePrice(payload.value), meter.workMax - meter.used)) === false)
+      return outOfWork(meter);
+    state.begin();
     const decided = runChange(state, seq, payload.value, common.epoch, time);
     state.commit();
     return decided;
   }
-  const store = leaseStore(state, common.ordered, common.known);
+  state.begin();
+  const store = leaseStore(state, common.ordered, common.known, meter);
   const events: Uint8Array[] = [];
   let bytes: Uint8Array;
   let ok = true;
   try {
-    bytes = resultOf(app.apply(payload.value, operationContext(store, common, index, events)));
+    bytes = resultOf(app.apply(payload.value, operationContext(store, common, index, events)), meter);
     if (events.length > 0) bytes = withEvents(bytes, events);
   } catch (error) {
-    bytes = encodeFailure(infoOf(common, index, bytesMax), error);
+    bytes = encodeFailure(infoOf(common, index, bytesMax), error, meter);
     ok = false;
   }
   endLease(store); // This throws if the store itself failed, because such a failure must not become a result.
@@ -211,7 +232,7 @@ export function runOperation(
   if (ok && fits) state.commit();
   else state.rollback();
   common.known?.endOperation(ok && fits);
-  return fits ? bytes : TOO_LARGE;
+  return fits || meter?.isExceeded === true ? bytes : TOO_LARGE;
 }
 
 const callerOf = ({ bundle }: BundleContext): Caller => ({
@@ -232,6 +253,8 @@ export interface QueryContext {
   readonly app: StateMachine;
   readonly state: StateReader;
   readonly ordered: boolean;
+  /** Counts the work, if the cluster has a budget. */
+  readonly meter?: Meter | undefined;
   /** The time and slot of the state. Each property is read only if the state machine asks for it. */
   readonly place: { readonly time: number; readonly seq: SeqNum };
   /** Returns the client that asks, or throws if the question is not signed. */
@@ -253,20 +276,22 @@ export interface OperationInfo {
  * @throws a failure of the state store.
  */
 export function runQuery(payload: Uint8Array, context: QueryContext, info: OperationInfo): Uint8Array {
+  if (context.meter?.allows(valuePrice(payload)) === false) return outOfWork(context.meter);
   const question = decodePayload(payload);
   return question.ok ? query(question.value, context, info) : BAD_OPERATION;
 }
 
 function query(
   question: unknown,
-  { app, state, ordered, place, caller }: QueryContext,
+  { app, state, ordered, place, caller, meter }: QueryContext,
   info: OperationInfo,
 ): Uint8Array {
   if (app.query === undefined) return NO_QUERY;
-  const store = leaseReader(state, ordered);
+  const store = leaseReader(state, ordered, meter);
   const queryContext = {
     store,
     caller,
+    charge: chargeOf(meter),
     get time() {
       return place.time;
     },
@@ -279,19 +304,22 @@ function query(
   };
   let bytes: Uint8Array;
   try {
-    bytes = resultOf(app.query(question, queryContext));
+    bytes = resultOf(app.query(question, queryContext), meter);
   } catch (error) {
-    bytes = encodeFailure(info, error);
+    bytes = encodeFailure(info, error, meter);
   }
   endLease(store); // This throws if the store itself failed.
-  return bytes.length <= info.bytesMax ? bytes : TOO_LARGE;
+  return bytes.length <= info.bytesMax || meter?.isExceeded === true ? bytes : TOO_LARGE;
 }
 
 /** The error message for a state machine that is not synchronous. */
 export const RETURNED_PROMISE = "the state machine returned a promise: apply and query must be synchronous";
 
-function resultOf(value: unknown): Uint8Array {
-  return encodeResult({ status: "ok", value: atOnce(value, RETURNED_PROMISE) ?? null });
+/** @throws OutOfWork also if the application has caught that error and returned. */
+function resultOf(value: unknown, meter: Meter | undefined): Uint8Array {
+  const bytes = encodeResult({ status: "ok", value: atOnce(value, RETURNED_PROMISE) ?? null });
+  meter?.spend(valuePrice(bytes));
+  return bytes;
 }
 
 /**
@@ -308,10 +336,15 @@ export function logLater(logger: Logger, fields: LogFields, error: unknown): voi
   );
 }
 
-function encodeFailure({ logger, seq, rid, client }: OperationInfo, error: unknown): Uint8Array {
+function encodeFailure(
+  { logger, seq, rid, client }: OperationInfo,
+  error: unknown,
+  meter: Meter | undefined,
+): Uint8Array {
   // Only the determinism guard throws this error, and other replicas may run without the guard. The error therefore
   // stops the replica instead of becoming a result.
   if (error instanceof DeterminismViolation) throw error;
+  if (meter?.isExceeded === true) return outOfWork(meter);
   const refusal = refusalOf(error);
   if (refusal !== undefined) {
     try {

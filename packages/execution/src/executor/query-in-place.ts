@@ -1,6 +1,7 @@
 /** Answers a query for a caller in the same process. Nothing is encoded, so neither ranges nor the answer have a limit. */
 import { atOnce, NarsesError, type QueryContext as Reading } from "@narses/core";
 import { endLease, leaseUnlimitedReader } from "../state/app-store.ts";
+import { chargeOf } from "../work/meter.ts";
 import { appVersionIn } from "./app-version.ts";
 import { refusalOf, RETURNED_PROMISE, type QueryContext } from "./operation.ts";
 
@@ -22,7 +23,10 @@ export function queryInPlace(question: unknown, context: QueryContext): unknown 
   const { app, place, caller } = context;
   if (app.query === undefined) throw new TypeError("this state machine answers no queries");
   try {
-    const answer = readInPlace((reading) => app.query?.(question, Object.assign(reading, { caller })), context);
+    const answer = readInPlace(
+      (reading) => app.query?.(question, Object.assign(reading, { caller, charge: chargeOf(undefined) })),
+      context,
+    );
     return atOnce(answer, RETURNED_PROMISE) ?? null;
   } catch (error) {
     const refusal = refusalOf(error);

@@ -16,6 +16,7 @@ import type {
 } from "@narses/core";
 import { AnswersLater, bytesEqual, disown } from "@narses/core";
 import { encodePayload } from "@narses/wire";
+import { meterIn, type Meter } from "../work/meter.ts";
 import { ShadowEffects, type Cancelled } from "./shadow-effects.ts";
 import { decode, ShadowStore, type Sharing, type Written } from "./shadow-store.ts";
 import { A_PROMISE, trapped, type Note, type Outside } from "./traps.ts";
@@ -36,6 +37,7 @@ interface Run {
     | { readonly type: "returned"; readonly value: unknown }
     | { readonly type: "threw"; readonly error: unknown };
   readonly store: ShadowStore;
+  readonly work: number;
   /** The events and timers of the run. Only `apply` has them. */
   readonly effects: ShadowEffects | undefined;
 }
@@ -108,8 +110,12 @@ export function guardDeterminism<Op, Result, Question, Answer>(
         question: unknown,
         context: { readonly store: AppReader; readonly time: number; readonly seq: ApplyContext["seq"] },
       ): unknown =>
-        twice(named("query", question, context.seq), context.store, (run, shadow) =>
-          (run === 1 ? first : second()).query?.(structuredClone(question), { ...context, store: shadow.reader }),
+        twice(
+          named("query", question, context.seq),
+          context.store,
+          (run, shadow) =>
+            (run === 1 ? first : second()).query?.(structuredClone(question), { ...context, store: shadow.reader }),
+          { meter: meterIn(context) },
         ),
     }),
   };
@@ -118,13 +124,14 @@ export function guardDeterminism<Op, Result, Question, Answer>(
 
 function apply(first: StateMachine, second: StateMachine, op: unknown, given: ApplyContext): unknown {
   const context = given as OperationContext;
+  const meter = meterIn(context);
   const draws: number[] = [];
   const cancelled: Cancelled = new Map();
   const make: Make = (run, store, outside, effects) => {
     let drawn = 0;
     // The second run replays the random numbers that the first run drew.
     const random = (): number => (draws[drawn++] ??= outside(() => context.random()));
-    const { emit, schedule, cancel } = effects(new ShadowEffects(context, outside, cancelled));
+    const { emit, schedule, cancel } = effects(new ShadowEffects(context, outside, cancelled, meter));
     const own: OperationContext = {
       ...context,
       publicKey: context.publicKey.slice(),
@@ -137,7 +144,12 @@ function apply(first: StateMachine, second: StateMachine, op: unknown, given: Ap
     return (run === 1 ? first : second).apply(structuredClone(op), own);
   };
   const { sharesValues = false } = first as Application;
-  return twice(named("apply", op, context.seq), context.store, make, { store: context.store, context, sharesValues });
+  return twice(named("apply", op, context.seq), context.store, make, {
+    store: context.store,
+    context,
+    sharesValues,
+    meter,
+  });
 }
 
 /** Performs one run of a call. The run passes its `ShadowEffects` to `effects`, so that they can be compared. */
@@ -153,32 +165,48 @@ interface Target {
   readonly store?: AppStore;
   readonly context?: OperationContext;
   readonly sharesValues?: boolean;
+  readonly meter?: Meter | undefined;
 }
 
-function twice(call: string, base: AppReader, make: Make, { store, context, sharesValues }: Target = {}): unknown {
+function twice(
+  call: string,
+  base: AppReader,
+  make: Make,
+  { store, context, sharesValues, meter }: Target = {},
+): unknown {
   const hazards: Hazard[] = [];
   const note = (api: string, why: string): void => {
     if (hazards.length < HAZARDS_MAX && !hazards.some((other) => other.kind === "api" && other.api === api))
       hazards.push({ kind: "api", api, why });
   };
-  const one = runOnce(note, base, sharesValues === true ? "cached" : undefined, (...parts) => make(1, ...parts));
-  const two = runOnce(note, base, sharesValues === true ? "uncached" : undefined, (...parts) =>
+  const workBefore = meter?.used ?? 0;
+  const one = runOnce({ note, base, meter }, sharesValues === true ? "cached" : undefined, (...parts) =>
+    make(1, ...parts),
+  );
+  if (meter !== undefined) meter.used = workBefore;
+  const two = runOnce({ note, base, meter }, sharesValues === true ? "uncached" : undefined, (...parts) =>
     deeper(() => make(2, ...parts)),
   );
   const found = [
     ...hazards.filter((hazard) => !isOfSchema(hazard, one, two)),
-    ...differences(one, two).slice(0, HAZARDS_MAX),
+    ...differences(one, two, Number.isFinite(meter?.workMax)).slice(0, HAZARDS_MAX),
   ];
   for (const { outcome } of [one, two]) if (outcome.type === "returned") disown(outcome.value);
   if (found.length > 0) throw new DeterminismViolation(call, found);
   if (one.outcome.type === "threw") throw one.outcome.error;
-  for (const [key, value] of one.store.writes) {
-    if (value === null) store?.delete(key);
-    else store?.put(key, decode(value));
-  }
-  if (context !== undefined) one.effects?.replay(context);
+  meter?.spend(0); // The application may have caught the error at its limit.
+  unmetered(meter, () => {
+    for (const [key, value] of one.store.writes) {
+      if (value === null) store?.delete(key);
+      else store?.put(key, decode(value));
+    }
+    if (context !== undefined) one.effects?.replay(context);
+  });
   return one.outcome.value;
 }
+
+/** The shadows charge for each call, so the real store must not charge again. */
+const unmetered = <T>(meter: Meter | undefined, run: () => T): T => (meter === undefined ? run() : meter.paused(run));
 
 /**
  * Returns whether a promise hazard came from a schema. A schema returns a promise when one of its checks throws. The
@@ -193,8 +221,7 @@ function isOfSchema(hazard: Hazard, ...runs: readonly Run[]): boolean {
 }
 
 function runOnce(
-  note: Note,
-  base: AppReader,
+  { note, base, meter }: { readonly note: Note; readonly base: AppReader; readonly meter: Meter | undefined },
   sharing: Sharing | undefined,
   call: (store: ShadowStore, outside: Outside, effects: (made: ShadowEffects) => ShadowEffects) => unknown,
 ): Run {
@@ -204,16 +231,23 @@ function runOnce(
     try {
       return {
         type: "returned",
-        value: trapped(note, (outside) =>
-          call((store = new ShadowStore(base, outside, sharing)), outside, (made) => (effects = made)),
-        ),
+        value: trapped(note, (untrapped) => {
+          const outside: Outside = (framework) => untrapped(() => unmetered(meter, framework));
+          store = new ShadowStore(base, outside, sharing, meter);
+          return call(store, outside, (made) => (effects = made));
+        }),
       };
     } catch (error) {
       return { type: "threw", error };
     }
   };
   const outcome = ran();
-  return { outcome, store: store ?? new ShadowStore(base, (framework) => framework()), effects };
+  return {
+    outcome,
+    store: store ?? new ShadowStore(base, (framework) => framework()),
+    effects,
+    work: meter?.used ?? 0,
+  };
 }
 
 /** Adds stack frames, so that any use of `new Error().stack` differs between the two runs. */
@@ -224,7 +258,7 @@ function deeper<T>(call: () => T): T {
 
 // ── comparing two runs ───────────────────────────────────────────────────────────────────────────────────────────
 
-function differences(one: Run, two: Run): readonly Hazard[] {
+function differences(one: Run, two: Run, hasBudget: boolean): readonly Hazard[] {
   const found: Hazard[] = [];
   const first = outcomeOf(one);
   const second = outcomeOf(two);
@@ -252,6 +286,12 @@ function differences(one: Run, two: Run): readonly Hazard[] {
       key: one.store.order[at] ?? "",
     });
   }
+  // The bench always counts, but only a budget makes results depend on the count.
+  if (found.length === 0 && one.work !== two.work && hasBudget)
+    found.push({
+      kind: "outcome",
+      detail: `it used ${one.work} units of work the first time, and ${two.work} the second`,
+    });
   return found;
 }
 

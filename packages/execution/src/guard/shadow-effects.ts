@@ -1,6 +1,9 @@
 /** Records the events and timers of one run of an operation, and holds them back until both runs are known to match. */
 import type { OperationContext } from "@narses/core";
 import { encodePayload } from "@narses/wire";
+import type { Meter } from "../work/meter.ts";
+import { TIMER_PRICE, valuePrice, writePrice } from "../work/prices.ts";
+import { checkTimerId, checkTimerTime } from "../timers/timers.ts";
 import { decode } from "./shadow-store.ts";
 import type { Outside } from "./traps.ts";
 
@@ -22,11 +25,22 @@ export class ShadowEffects implements Effects {
   readonly schedule: Effects["schedule"];
   readonly cancel: Effects["cancel"];
 
-  constructor(real: Effects, outside: Outside, cancelled: Cancelled) {
-    this.emit = (event) => void this.events.push(outside(() => encodePayload(event)));
-    this.schedule = (id, at, operation) =>
-      void this.timers.set(id, { at, operation: outside(() => encodePayload(operation)) });
+  constructor(real: Effects, outside: Outside, cancelled: Cancelled, meter: Meter | undefined) {
+    this.emit = (event) => {
+      const bytes = outside(() => encodePayload(event));
+      this.events.push(bytes);
+      meter?.spend(valuePrice(bytes));
+    };
+    this.schedule = (id, at, operation) => {
+      // An invalid timer must fail at the same call as without the guard, or the two would charge differently.
+      if (meter !== undefined) outside(() => [checkTimerId(id), checkTimerTime(at)]);
+      const bytes = outside(() => encodePayload(operation));
+      this.timers.set(id, { at, operation: bytes });
+      meter?.spend(TIMER_PRICE + writePrice(undefined, bytes));
+    };
     this.cancel = (id) => {
+      if (meter !== undefined) outside(() => checkTimerId(id));
+      meter?.spend(TIMER_PRICE);
       const own = this.timers.get(id);
       this.timers.set(id, null);
       if (own !== undefined) return own !== null;

@@ -1,10 +1,12 @@
 /**
  * The store for one guarded run. It reads from the real store, but keeps its writes to itself and records their order.
+ * It charges exactly what the real store would, because other replicas may run without the guard.
  */
 import {
   keyBounds,
   keysInRange,
   keysOfStore,
+  notCut,
   RANGE_LIMIT_MAX,
   type AppEntry,
   type AppReader,
@@ -13,7 +15,11 @@ import {
   type OrderedReader,
   type OrderedStore,
 } from "@narses/core";
+import { STATE_VALUE_BYTES_MAX } from "@narses/storage/portable";
 import { decodePayload, encodePayload } from "@narses/wire";
+import type { Meter } from "../work/meter.ts";
+import { listPrice, readPrice, writePrice } from "../work/prices.ts";
+import { valueTooLarge } from "../state/app-store.ts";
 import { freezeDecoded } from "../state/frozen.ts";
 import type { Outside } from "./traps.ts";
 
@@ -32,8 +38,10 @@ export class ShadowStore implements OrderedStore {
   readonly #outside: Outside;
   readonly #sharing: Sharing | undefined;
   readonly #cached = new Map<string, unknown>();
+  readonly #meter: Meter | undefined;
 
-  constructor(base: AppReader, outside: Outside, sharing?: Sharing) {
+  constructor(base: AppReader, outside: Outside, sharing?: Sharing, meter?: Meter) {
+    this.#meter = meter;
     this.#sharing = sharing;
     this.#base = base;
     this.#outside = outside;
@@ -49,11 +57,17 @@ export class ShadowStore implements OrderedStore {
   }
 
   get(key: string): unknown {
+    this.#meter?.spend(readPrice(this.#bytesOf(key)));
     if (this.#sharing === undefined) return this.#read(key);
     if (this.#cached.has(key)) return this.#cached.get(key);
     const value = this.#ownCopy(key);
     if (freezeDecoded(value) && this.#sharing === "cached") this.#cached.set(key, value);
     return value;
+  }
+
+  #bytesOf(key: string): Uint8Array | undefined {
+    const value = this.#read(key);
+    return value === undefined ? undefined : this.#outside(() => encodePayload(value));
   }
 
   #ownCopy(key: string): unknown {
@@ -69,24 +83,31 @@ export class ShadowStore implements OrderedStore {
   }
 
   range(range?: KeyRange): readonly AppEntry[] {
-    return this.keys(range).map((key) => ({ key, value: this.#ownCopy(key) }));
+    return this.keys(range).map((key) => {
+      this.#meter?.spend(readPrice(this.#bytesOf(key)));
+      return { key, value: this.#ownCopy(key) };
+    });
   }
 
   keys(range: KeyRange = {}): readonly string[] {
-    return this.#outside(() => {
-      const bounds = keyBounds(range);
+    const bounds = this.#outside(() => keyBounds(range));
+    const found = this.#outside(() => {
       const keys = new Set(unwritten(this.#base as OrderedReader, this.#writes, range, bounds));
       for (const [key, written] of this.#writes) if (written !== null) keys.add(key);
-      return keysInRange(keys, bounds);
+      return keysInRange(keys, { ...bounds, whole: false });
     });
+    this.#meter?.spend(listPrice(found));
+    return this.#outside(() => notCut(found, bounds));
   }
 
   put(key: string, value: unknown): void {
     // Like the real store, this stores the encoded bytes and not the object.
-    this.#set(
-      key,
-      this.#outside(() => encodePayload(value)),
-    );
+    const bytes = this.#outside(() => encodePayload(value));
+    if (this.#meter !== undefined && bytes.length > STATE_VALUE_BYTES_MAX) {
+      this.#meter.spend(readPrice(bytes));
+      throw valueTooLarge(key, bytes);
+    }
+    this.#set(key, bytes);
   }
 
   delete(key: string): void {
@@ -94,6 +115,7 @@ export class ShadowStore implements OrderedStore {
   }
 
   #set(key: string, value: Written): void {
+    this.#meter?.spend(writePrice(this.#bytesOf(key), value ?? undefined));
     if (!this.#writes.has(key)) this.order.push(key);
     this.#writes.set(key, value);
     this.#cached.delete(key);

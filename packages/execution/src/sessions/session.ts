@@ -38,6 +38,8 @@ export interface Session {
    * the smallest pair identifies the least recently used session.
    */
   active: { readonly seq: number; readonly leafIndex: number };
+  /** The slot since which the session waits for its turn, and its last deferred id. See `work/slot-work.ts`. */
+  deferral?: { readonly sinceSeq: number; readonly ridLast: number } | undefined;
 }
 
 export const newSession = (window: number): Session => ({
@@ -49,6 +51,7 @@ export const newSession = (window: number): Session => ({
   kept: [],
   position: 0,
   active: { seq: 0, leafIndex: 0 },
+  deferral: undefined,
 });
 
 const ringBytes = (window: number): number => Math.ceil(window / 8);
@@ -203,6 +206,8 @@ function dropKept(session: Session, drops: (reply: KeptReplies) => boolean): rea
 // ── bytes in the state: version, then unsigned LEB128 integers, then the ring ────────────────────────────────────
 
 const VERSION = 3;
+/** A record of this version also holds a deferral, after `active`. */
+const VERSION_DEFERRED = 4;
 
 /** The maximum size of an encoded integer, in bytes. */
 const VARINT_BYTES_MAX = 8;
@@ -210,17 +215,21 @@ let scratch = new Uint8Array(1 << 10);
 
 /** Encodes a session canonically, so that equal sessions give equal bytes. */
 export function encodeSession(session: Session): Uint8Array {
-  const { low, highest, ackLow, position, active, kept } = session;
+  const { low, highest, ackLow, position, active, kept, deferral } = session;
   const ring = session.executed?.some((byte) => byte !== 0) === true ? session.executed : NO_RING;
-  const bytesMax = 1 + (7 + 3 * kept.length) * VARINT_BYTES_MAX + ring.length;
+  const bytesMax = 1 + (9 + 3 * kept.length) * VARINT_BYTES_MAX + ring.length;
   if (scratch.length < bytesMax) scratch = new Uint8Array(2 * bytesMax);
-  scratch[0] = VERSION;
+  scratch[0] = deferral === undefined ? VERSION : VERSION_DEFERRED;
   let at = putVarint(scratch, 1, low);
   at = putVarint(scratch, at, highest - low);
   at = putVarint(scratch, at, low - ackLow);
   at = putVarint(scratch, at, position);
   at = putVarint(scratch, at, active.seq);
   at = putVarint(scratch, at, active.leafIndex);
+  if (deferral !== undefined) {
+    at = putVarint(scratch, at, deferral.sinceSeq);
+    at = putVarint(scratch, at, deferral.ridLast);
+  }
   at = putVarint(scratch, at, kept.length);
   let previous = 0;
   for (const { ridFirst, count, bytes } of kept) {
@@ -241,13 +250,14 @@ const NO_RING = new Uint8Array(0);
  * is then damaged.
  */
 export function decodeSession(bytes: Uint8Array, window: number): Session {
-  if (bytes[0] !== VERSION) throw corrupt();
+  if (bytes[0] !== VERSION && bytes[0] !== VERSION_DEFERRED) throw corrupt();
   const { next, at } = varints(bytes, 1, corrupt);
   const low = next();
   const highest = low + next();
   const ackLow = low - next();
   const position = next();
   const active = { seq: next(), leafIndex: next() };
+  const deferral = bytes[0] === VERSION_DEFERRED ? { sinceSeq: next(), ridLast: next() } : undefined;
   const kept: KeptReplies[] = [];
   let previous = 0;
   for (let left = next(); left > 0; left--) {
@@ -267,6 +277,7 @@ export function decodeSession(bytes: Uint8Array, window: number): Session {
     kept,
     position,
     active,
+    deferral,
   };
   return ring.length === 0 || ring.length === ringBytes(window) ? session : widened(session);
 }

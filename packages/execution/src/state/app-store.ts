@@ -16,11 +16,14 @@ import {
 } from "@narses/core";
 import { STATE_VALUE_BYTES_MAX } from "@narses/storage/portable";
 import { addKey, APP_INDEX, encodePayload, indexedKeys, removeKey } from "@narses/wire";
+import { OutOfWork, type Meter } from "../work/meter.ts";
+import { listPrice, readPrice, writePrice } from "../work/prices.ts";
 import { appKey } from "./state-keys.ts";
 import { decodeValue, type ValueCache } from "./value-cache.ts";
 
-function read(state: StateReader, key: string): unknown {
+function read(state: StateReader, key: string, meter: Meter | undefined): unknown {
   const bytes = state.get(key);
+  meter?.spend(readPrice(bytes));
   return bytes === undefined ? undefined : decodeValue(key, bytes);
 }
 
@@ -32,6 +35,7 @@ let inUse: <State extends StateReader>(lease: LeasedReader<State>) => State;
 /** Records that the underlying state failed, and returns the error for the caller to throw. */
 let failed: (lease: Lease, error: unknown) => unknown;
 let isOrdered: (lease: Lease) => boolean;
+let meterOf: (lease: Lease) => Meter | undefined;
 let cacheOf: (lease: Lease) => ValueCache | undefined;
 /**
  * Ends the lease. Every later use of the store throws a TypeError.
@@ -47,10 +51,12 @@ class LeasedReader<State extends StateReader> implements OrderedReader {
   readonly #known: ValueCache | undefined;
   /** The most entries of one range, if that is not the usual limit. */
   readonly #rangeMax: number | undefined;
+  readonly #meter: Meter | undefined;
   #ended = false;
   #failure: { readonly error: unknown } | undefined;
 
-  constructor(state: State, ordered: boolean, known?: ValueCache, rangeMax?: number) {
+  constructor(state: State, ordered: boolean, known?: ValueCache, meter?: Meter, rangeMax?: number) {
+    this.#meter = meter;
     this.#rangeMax = rangeMax;
     this.#state = state;
     this.#ordered = ordered;
@@ -61,7 +67,7 @@ class LeasedReader<State extends StateReader> implements OrderedReader {
     const full = appKey(key);
     const state = inUse(this);
     try {
-      return this.#known === undefined ? read(state, full) : this.#known.read(state, full);
+      return this.#known === undefined ? read(state, full, this.#meter) : this.#known.read(state, full, this.#meter);
     } catch (error) {
       throw failed(this, error);
     }
@@ -69,7 +75,7 @@ class LeasedReader<State extends StateReader> implements OrderedReader {
 
   range(range?: KeyRange): readonly AppEntry[] {
     const keys = this.keys(range);
-    return useLease(this, (state) => keys.map((key) => ({ key, value: read(state, appKey(key)) })));
+    return useLease(this, (state) => keys.map((key) => ({ key, value: read(state, appKey(key), this.#meter) })));
   }
 
   keys(range: KeyRange = {}): readonly string[] {
@@ -77,6 +83,7 @@ class LeasedReader<State extends StateReader> implements OrderedReader {
     inUse(this);
     if (!this.#ordered) throw notOrdered();
     const found = useLease(this, (state) => indexedKeys(state, APP_INDEX, bounds));
+    this.#meter?.spend(listPrice(found));
     return notCut(found, bounds);
   }
 
@@ -90,9 +97,10 @@ class LeasedReader<State extends StateReader> implements OrderedReader {
       return lease.#state as never;
     };
     isOrdered = (lease) => lease.#ordered;
+    meterOf = (lease) => lease.#meter;
     cacheOf = (lease) => lease.#known;
     failed = (lease, error) => {
-      lease.#failure ??= { error };
+      if (!(error instanceof OutOfWork)) lease.#failure ??= { error };
       return error;
     };
     endLease = (lease) => {
@@ -108,6 +116,9 @@ function notOrdered(): NarsesError {
   return new NarsesError("CONFIG_INVALID", text, { field: "parameters.orderedKeys" });
 }
 
+export const valueTooLarge = (key: string, { length }: Uint8Array): TypeError =>
+  new TypeError(`the value for ${JSON.stringify(key)} has ${length} bytes, at most ${STATE_VALUE_BYTES_MAX}`);
+
 type Writable = StateReader & Pick<StateStore, "put" | "delete">;
 
 class LeasedStore extends LeasedReader<Writable> implements OrderedStore {
@@ -120,12 +131,11 @@ class LeasedStore extends LeasedReader<Writable> implements OrderedStore {
     const bytes = cache === undefined ? encodePayload(value) : cache.encode(full, value);
     if (bytes.length > STATE_VALUE_BYTES_MAX) {
       cache?.forget(full);
-      throw new TypeError(
-        `the value for ${JSON.stringify(key)} has ${bytes.length} bytes, at most ${STATE_VALUE_BYTES_MAX}`,
-      );
+      meterOf(this)?.spend(readPrice(bytes));
+      throw valueTooLarge(key, bytes);
     }
     try {
-      if (isOrdered(this) && state.get(full) === undefined) addKey(state, APP_INDEX, key);
+      if (this.#changesIndex(state, full, bytes)) addKey(state, APP_INDEX, key);
       state.put(full, bytes);
     } catch (error) {
       throw failed(this, error);
@@ -136,12 +146,21 @@ class LeasedStore extends LeasedReader<Writable> implements OrderedStore {
     const full = appKey(key);
     const state = inUse(this);
     try {
-      if (isOrdered(this) && state.get(full) !== undefined) removeKey(state, APP_INDEX, key);
+      if (this.#changesIndex(state, full, undefined)) removeKey(state, APP_INDEX, key);
       cacheOf(this)?.forget(full);
       state.delete(full);
     } catch (error) {
       throw failed(this, error);
     }
+  }
+
+  /** Charges for a write, and returns whether it adds a key to the index or removes one. */
+  #changesIndex(state: StateReader, key: string, after: Uint8Array | undefined): boolean {
+    const meter = meterOf(this);
+    if (meter === undefined && !isOrdered(this)) return false;
+    const before = state.get(key);
+    meter?.spend(writePrice(before, after));
+    return isOrdered(this) && (before === undefined) !== (after === undefined);
   }
 }
 
@@ -162,12 +181,13 @@ export function useLease<State extends StateReader, T>(lease: LeasedReader<State
   }
 }
 
-export const leaseReader = (state: StateReader, ordered: boolean): Lease => new LeasedReader(state, ordered);
+export const leaseReader = (state: StateReader, ordered: boolean, meter?: Meter): Lease =>
+  new LeasedReader(state, ordered, undefined, meter);
 /** Creates a reader whose ranges have no limit, for answers that never leave the process. */
 export const leaseUnlimitedReader = (state: StateReader, ordered: boolean): Lease =>
-  new LeasedReader(state, ordered, undefined, Number.MAX_SAFE_INTEGER);
+  new LeasedReader(state, ordered, undefined, undefined, Number.MAX_SAFE_INTEGER);
 /** Creates the writable store for one operation. */
-export const leaseStore = (state: Writable, ordered: boolean, known?: ValueCache): StoreLease =>
-  new LeasedStore(state, ordered, known);
+export const leaseStore = (state: Writable, ordered: boolean, known?: ValueCache, meter?: Meter): StoreLease =>
+  new LeasedStore(state, ordered, known, meter);
 
 export { endLease };

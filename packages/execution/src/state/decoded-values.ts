@@ -6,6 +6,8 @@
 import type { StateReader } from "@narses/core";
 import { encodePayload } from "@narses/wire";
 import { DECODED_VALUE_BYTES_MAX, DECODED_VALUES_MAX } from "../limits.ts";
+import type { Meter } from "../work/meter.ts";
+import { readPrice } from "../work/prices.ts";
 import { decodeValue, type ValueCache } from "./value-cache.ts";
 
 export class DecodedValues implements ValueCache {
@@ -13,17 +15,22 @@ export class DecodedValues implements ValueCache {
    * An undefined entry marks a key that the bundle wrote, which is never cached again. No cached value was written by
    * the bundle, so rolling back an operation needs no invalidation.
    */
-  readonly #values: Map<string, unknown> = new Map();
+  readonly #values: Map<string, { readonly value: unknown; readonly price: number } | undefined> = new Map();
 
   /** Only the first keys that a bundle touches get an entry, since a key that every operation reads is among them. */
-  read(state: StateReader, key: string): unknown {
+  read(state: StateReader, key: string, meter?: Meter): unknown {
     const kept = this.#values.get(key);
-    if (kept !== undefined) return copyOf(kept);
+    if (kept !== undefined) {
+      meter?.spend(kept.price);
+      return copyOf(kept.value);
+    }
     const bytes = state.get(key);
+    const price = readPrice(bytes);
+    meter?.spend(price);
     if (bytes === undefined) return undefined;
     const value = decodeValue(key, bytes);
     if (this.#values.size < DECODED_VALUES_MAX && bytes.length <= DECODED_VALUE_BYTES_MAX && !this.#values.has(key))
-      this.#values.set(key, copyOf(value));
+      this.#values.set(key, { value: copyOf(value), price });
     return value;
   }
 

@@ -8,6 +8,8 @@
 import type { StateReader } from "@narses/core";
 import { encodePayload } from "@narses/wire";
 import { SHARED_VALUES_BYTES_MAX } from "../limits.ts";
+import type { Meter } from "../work/meter.ts";
+import { readPrice } from "../work/prices.ts";
 import { freezeDecoded, frozenCopy } from "./frozen.ts";
 import { decodeValue, type ValueCache } from "./value-cache.ts";
 
@@ -17,6 +19,12 @@ const ENTRY_BYTES = 64;
 interface Entry {
   readonly value: unknown;
   readonly bytes: number;
+  readonly price: number;
+}
+
+/** A value of many small parts takes far more memory than its encoding, so it counts by its price. */
+function entryOf(key: string, value: unknown, { length }: Uint8Array, price: number): Entry {
+  return { value, price, bytes: ENTRY_BYTES + key.length + Math.max(length, 8 * price) };
 }
 
 export class SharedValues implements ValueCache {
@@ -32,18 +40,20 @@ export class SharedValues implements ValueCache {
     this.#generationBytes = bytesMax / 2;
   }
 
-  read(state: StateReader, key: string): unknown {
+  read(state: StateReader, key: string, meter?: Meter): unknown {
     const young = this.#young.get(key);
-    if (young !== undefined) return young.value;
-    const old = this.#old.get(key);
-    if (old !== undefined) {
-      this.#keep(key, old);
-      return old.value;
+    const entry = young ?? this.#old.get(key);
+    if (entry !== undefined) {
+      meter?.spend(entry.price);
+      if (young === undefined) this.#keep(key, entry);
+      return entry.value;
     }
     const bytes = state.get(key);
+    const price = readPrice(bytes);
+    meter?.spend(price);
     if (bytes === undefined) return undefined;
     const value = decodeValue(key, bytes);
-    if (freezeDecoded(value)) this.#keep(key, { value, bytes: ENTRY_BYTES + key.length + bytes.length });
+    if (freezeDecoded(value)) this.#keep(key, entryOf(key, value, bytes, price));
     return value;
   }
 
@@ -53,7 +63,7 @@ export class SharedValues implements ValueCache {
     const bytes = encodePayload(copy === undefined ? value : copy);
     this.#written.add(key);
     if (copy === undefined) this.forget(key);
-    else this.#keep(key, { value: copy, bytes: ENTRY_BYTES + key.length + bytes.length });
+    else this.#keep(key, entryOf(key, copy, bytes, readPrice(bytes)));
     return bytes;
   }
 

@@ -1,11 +1,12 @@
 /** Defines how an operation's store reads and encodes the application's values. */
 import { NarsesError, type StateReader } from "@narses/core";
 import { decodeOwnPayload } from "@narses/wire";
+import type { Meter } from "../work/meter.ts";
 
 /** Saves decoding a value on every read. While a cache is in use, it must see every write to the application's keys. */
 export interface ValueCache {
-  /** Returns the value of a state key, or undefined if it has none. */
-  read(state: StateReader, key: string): unknown;
+  /** Returns the value of a state key, or undefined if it has none. A cached value costs as much as any other. */
+  read(state: StateReader, key: string, meter?: Meter): unknown;
   /**
    * Encodes a value that is about to be stored under `key`.
    * @throws the errors of `encodePayload`.

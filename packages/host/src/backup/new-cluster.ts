@@ -123,7 +123,7 @@ export async function createSuccessor(
     // new cluster starts at that number, so it cannot mistake any of those records for its own next epoch.
     epoch: old.epoch + 1,
     // The state keeps its layout, so `orderedKeys` must keep its value.
-    parameters: { ...old.parameters, orderedKeys: old.parameters.orderedKeys === true },
+    parameters: { workMax: 0, ...old.parameters, orderedKeys: old.parameters.orderedKeys === true },
   });
   beginApproval(directory, made.cluster, epochs);
   return { ...made, origin };

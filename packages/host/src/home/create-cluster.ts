@@ -102,7 +102,7 @@ export interface CreatedCluster {
 }
 
 /** The parameters that new clusters turn on unless the options say otherwise. */
-const NEW_CLUSTERS: Partial<Parameters> = { orderedKeys: true, eventsOnce: true };
+const NEW_CLUSTERS: Partial<Parameters> = { orderedKeys: true, eventsOnce: true, workMax: 250_000 };
 export const IGNORED = "# Keys and data stay out of commits. cluster.json is public.\n*.key\ndata/\n*.log\n";
 
 const invalid = (message: string, data: Readonly<Record<string, unknown>>): NarsesError =>
@@ -144,7 +144,14 @@ function refuseForeign(directory: string, replicas: number): void {
 }
 
 /** Returns a readable description of each difference between the existing cluster and the requested one. */
-function differences(found: ClusterConfig, wanted: ClusterConfig): readonly string[] {
+function differences(
+  found: ClusterConfig,
+  wanted: ClusterConfig,
+  { parameters }: CreateClusterOptions,
+): readonly string[] {
+  // An earlier release made its clusters without these, and the options that made them must still match.
+  const isCompared = (name: keyof Parameters): boolean =>
+    (name !== "workMax" && name !== "eventsOnce") || parameters?.[name] !== undefined;
   const show = (value: unknown): string => {
     const text = value === undefined ? "none" : JSON.stringify(value);
     return text.length > 80 ? `${text.slice(0, 80)}…` : text;
@@ -160,14 +167,16 @@ function differences(found: ClusterConfig, wanted: ClusterConfig): readonly stri
     ...(["name", "f", "clients", "clientKeys", "admins", "appVersion", "genesis"] as const).map(
       (field) => [field, found[field], wanted[field]] as const,
     ),
-    ...(Object.keys({ ...found.parameters, ...wanted.parameters }) as (keyof Parameters)[]).map(
-      (name) =>
-        [
-          `parameters.${name}`,
-          found.parameters[name] ?? PARAMETER_DEFAULTS[name],
-          wanted.parameters[name] ?? PARAMETER_DEFAULTS[name],
-        ] as const,
-    ),
+    ...(Object.keys({ ...found.parameters, ...wanted.parameters }) as (keyof Parameters)[])
+      .filter(isCompared)
+      .map(
+        (name) =>
+          [
+            `parameters.${name}`,
+            found.parameters[name] ?? PARAMETER_DEFAULTS[name],
+            wanted.parameters[name] ?? PARAMETER_DEFAULTS[name],
+          ] as const,
+      ),
   ];
   return pairs
     .filter(([, is, asked]) => !isDeepStrictEqual(is, asked))
@@ -230,7 +239,7 @@ async function existing(
   const replicas = cluster.replicas.map((replica, i) => ({ ...replica, addresses: addressesOf(endpoints[i]) }));
   // Release 0.2 made clusters with listed clients and open reads. The options that made them must still match.
   const reads = options.reads ?? cluster.reads ?? "open";
-  const differing = differences(cluster, configOf(directory, { ...options, reads }, admin, replicas));
+  const differing = differences(cluster, configOf(directory, { ...options, reads }, admin, replicas), options);
   if (differing.length > 0) throw another(directory, differing);
   return { cluster, ...paths, adminPublicKey: admin, created: false };
 }
@@ -278,7 +287,8 @@ async function assemble(
   } else {
     const found = await loadCluster(clusterPath);
     const keysOf = (of: ClusterConfig): string => of.replicas.map(({ publicKey }) => publicKey).join();
-    const differing = keysOf(found) === keysOf(cluster) ? differences(found, cluster) : ["it has other members"];
+    const differing =
+      keysOf(found) === keysOf(cluster) ? differences(found, cluster, options) : ["it has other members"];
     if (differing.length > 0) throw another(directory, differing);
   }
   return { cluster, clusterPath, homes: [], adminKeyPath: "", adminPublicKey: adminKey, created };

@@ -25,7 +25,17 @@ import {
   FOLLOW_WAIT_MS_MAX,
   MARK_CALL,
 } from "@narses/client/internal";
-import { appVersionIn, endLease, leaseReader, logLater, RETURNED_PROMISE, type Executor } from "@narses/execution";
+import {
+  appVersionIn,
+  endLease,
+  chargeOf,
+  leaseReader,
+  meterFor,
+  workExceeded,
+  logLater,
+  RETURNED_PROMISE,
+  type Executor,
+} from "@narses/execution";
 import type { Codec } from "../base/port.ts";
 import type { AdmissionControl } from "../intake/admission.ts";
 import type { Access } from "./access.ts";
@@ -55,6 +65,7 @@ export interface ControlOptions extends WitnessOptions, ServingOptions {
   readonly app: StateMachine;
   /** True if the cluster keeps an ordered index of the application's keys. */
   readonly ordered: boolean;
+  readonly workMax?: number | undefined;
   /** Whether `app-query` and `snapshot` are answered: they show the state to every connection that may read. */
   readonly localQueries: boolean;
   /** Returns why this replica must not answer questions about its state, or undefined if it may. */
@@ -304,10 +315,12 @@ function runLocalQuery(options: ControlOptions, question: unknown): unknown {
   if (app.query === undefined) throw new CallError("METHOD_UNKNOWN", "this state machine answers no queries");
   requireState(options);
   const { header } = executor.head;
-  const store = leaseReader(state, options.ordered);
+  const meter = meterFor(options.workMax);
+  const store = leaseReader(state, options.ordered, meter);
   const asked: QuestionContext = {
     store,
     caller: noCaller,
+    charge: chargeOf(meter),
     time: header.timestampMs,
     seq: header.seq,
     version: appVersionIn(state),
@@ -315,7 +328,12 @@ function runLocalQuery(options: ControlOptions, question: unknown): unknown {
   let value: unknown;
   try {
     value = atOnce(app.query(question, asked), RETURNED_PROMISE) ?? null;
+    meter?.spend(0); // The application may have caught the error at its limit.
   } catch (error) {
+    if (meter?.isExceeded === true) {
+      const refusal = workExceeded(meter);
+      throw new CallError(refusal.code, refusal.message);
+    }
     const { name, code, message } = error as { name?: unknown; code?: unknown; message?: unknown };
     if (name === "AppRejection" && typeof code === "string" && typeof message === "string")
       throw new CallError(code, message);

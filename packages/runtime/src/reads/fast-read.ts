@@ -20,7 +20,7 @@ import {
   type StateMachine,
   type StateReader,
 } from "@narses/core";
-import { RESULT_BYTES_MAX, runQuery } from "@narses/execution";
+import { meterFor, RESULT_BYTES_MAX, runQuery } from "@narses/execution";
 import { CallError } from "../base/call-error.ts";
 import { READ_BUSY_SHARE, READ_DEBT_MS_MAX } from "../limits.ts";
 import { createTimeShare } from "../base/time-share.ts";
@@ -43,6 +43,7 @@ export interface FastReadsOptions {
   readonly app: StateMachine;
   /** True if the cluster keeps an ordered index of the application's keys. */
   readonly ordered: boolean;
+  readonly workMax?: number | undefined;
   readonly hasher: Hasher;
   readonly head: () => BlockHeader;
   readonly halted: () => Halt | undefined;
@@ -125,7 +126,7 @@ interface Evaluated {
 }
 
 function evaluate(
-  { state, app, ordered, logger }: FastReadsOptions,
+  { state, app, ordered, workMax, logger }: FastReadsOptions,
   question: Uint8Array,
   header: BlockHeader,
 ): Evaluated {
@@ -154,7 +155,7 @@ function evaluate(
   };
   const result = runQuery(
     question,
-    { app, state: reader, ordered, place, caller },
+    { app, state: reader, ordered, place, caller, meter: meterFor(workMax) },
     { logger, bytesMax: RESULT_BYTES_MAX, seq: header.seq },
   );
   // The state machine may have caught the refusal, and its answer would then differ from that of an ordered query.

@@ -75,6 +75,7 @@ export function createReads(
     logger,
     app,
     ordered,
+    workMax: cluster.parameters.workMax,
     halted,
     nowMs,
     head: () => executor.head.header,

@@ -98,6 +98,7 @@ function controlOf(lower: Ordering & Executing, observer: Observer): Control {
     evidence,
     calls,
     ordered: cluster.parameters.orderedKeys === true,
+    workMax: cluster.parameters.workMax,
     halted: () => lower.execution.halted,
     status: () => observer.status(),
     why: () => observer.why(),

@@ -56,6 +56,8 @@ export interface TestBenchOptions {
   readonly version?: number;
   /** Whether the determinism guard runs each call twice. The default is true. */
   readonly guard?: boolean;
+  /** Refuses calls that need more work than this, as the cluster parameter does. By default the bench only counts. */
+  readonly workMax?: number;
 }
 
 /** Says who signs. `testKey` returns the public key that belongs to a name. The default is "alice". */
@@ -100,6 +102,13 @@ export interface TestBench<
    * @throws AssertionError with the cause if `upgrade` fails.
    */
   upgrade(version?: number): void;
+  /**
+   * The units of work of the last operation or question. After `advance`, it is that of the most expensive timer.
+   *
+   * @example
+   * assert.ok(bench.work < 1_000);
+   */
+  readonly work: number;
   /** All events so far, in order. */
   readonly events: readonly EventOf<Types>[];
   /** Read access to the state. */
@@ -122,6 +131,9 @@ class Bench implements TestBench {
   readonly events: unknown[] = [];
   readonly store: OrderedReader;
   time: number;
+  work = 0;
+  /** The most work of one call since `advance` began. */
+  #workPeak = 0;
   readonly #app: Application;
   readonly #state: AuthenticatedState;
   readonly #executor: Executor;
@@ -140,14 +152,19 @@ class Bench implements TestBench {
     error: ({ stack, reason }) => void this.#failures.push(String(stack ?? reason)),
   };
 
-  constructor(app: Application, state: AuthenticatedState, time: number) {
+  constructor(app: Application, state: AuthenticatedState, time: number, workMax: number) {
     this.#app = app;
     this.#state = state;
     this.time = time;
     this.store = leaseReader(state, true);
     const header = genesisHeader(state.root());
     const head = { header, hash: blockHash(hasher, header) };
-    this.#executor = createExecutor({ state, app, hasher, head, parameters: PARAMETERS, logger: this.#logger });
+    const onWork = (units: number): void => {
+      this.work = units;
+      this.#workPeak = Math.max(this.#workPeak, units);
+    };
+    const parameters = { ...PARAMETERS, workMax: workMax === 0 ? Infinity : workMax };
+    this.#executor = createExecutor({ state, app, hasher, head, parameters, onWork, logger: this.#logger });
   }
 
   get version(): number {
@@ -166,12 +183,14 @@ class Bench implements TestBench {
 
   advance(ms: number): void {
     const end = this.#timeAfter(ms);
+    this.#workPeak = 0;
     for (let blocks = 0; (nextTimer(this.#state) ?? Infinity) <= end; blocks++) {
       if (blocks === TIMER_BLOCKS_MAX) throw new RangeError(`timers are still due after ${TIMER_BLOCKS_MAX} blocks`);
       this.time = Math.max(this.time, nextTimer(this.#state) ?? 0);
       this.#execute([]);
     }
     this.time = end;
+    this.work = this.#workPeak;
   }
 
   outage(ms: number): void {
@@ -251,5 +270,5 @@ export async function createTestBench<Op, Result, Question, Answer, Types extend
   const store = leaseStore(state, true);
   running.genesis?.(structuredClone(genesisFor(genesis, ["alice", "bob", "carol"].map(testKey))), store);
   endLease(store);
-  return new Bench(running, state, time) as TestBench<Op, Result, Question, Answer, Types>;
+  return new Bench(running, state, time, options.workMax ?? 0) as TestBench<Op, Result, Question, Answer, Types>;
 }

@@ -1,0 +1,304 @@
+/** Executes one bundle of a slot: each of its operations at most once, and then the bookkeeping of its session. */
+import type { Bundle, ClientId, Digest, Operation, Parameters, SeqNum } from "@narses/core";
+import { asRepeated } from "@narses/wire";
+import { appVersionIn } from "./app-version.ts";
+import type { EpochRules } from "../reconfiguration/change.ts";
+import type { DecodedSessions } from "../sessions/decoded-sessions.ts";
+import { DecodedValues } from "../state/decoded-values.ts";
+import { BUNDLE_RESULT_BYTES_MAX, KEPT_RESULT_BYTES_MAX, RESULT_BYTES_MAX } from "../limits.ts";
+import type { DueOptions } from "./due.ts";
+import type { Interceptor } from "./intercept.ts";
+import { NOT_EXECUTED, ownPayloads, runOperation, type BundleContext } from "./operation.ts";
+import { Overlay } from "../state/overlay.ts";
+import { randomNumbers } from "./random.ts";
+import { replyBytes, type KeptReply } from "../sessions/reply-record.ts";
+import { acknowledge, growRecord, keepReply, markExecuted, ridState, type Session } from "../sessions/session.ts";
+import { findSession, putSession, type SessionTable } from "../sessions/session-table.ts";
+import type { SlotReplies, Keeping } from "../sessions/slot-replies.ts";
+import { replyKey, type SessionName } from "../state/state-keys.ts";
+import { noteDeferral, wouldOvertake, type SlotWork } from "../work/slot-work.ts";
+
+export interface ExecutedBundle {
+  readonly bundle: Bundle;
+  readonly results: readonly Uint8Array[];
+  /** True when an earlier block holds the same results. The client is then answered from that earlier block. */
+  readonly repeated: boolean;
+  /** The client whose session was evicted to make room for this bundle's session. */
+  readonly evicted?: ClientId | undefined;
+}
+
+/**
+ * Divides a slot's budget of result bytes evenly among its bundles. A bundle may use its own share plus whatever
+ * earlier bundles left unused, so it can never take from a later bundle.
+ */
+export interface SlotBudget {
+  readonly share: number;
+  used: number;
+}
+
+interface OrderedBundle {
+  readonly seq: SeqNum;
+  readonly batchDigest: Digest;
+  readonly interceptor: Interceptor | undefined;
+  readonly time: number;
+  readonly previousTime: number;
+  readonly bundle: Bundle;
+  readonly leafIndex: number;
+  readonly budget: SlotBudget;
+  readonly work: SlotWork | undefined;
+  /** Returns the slot's random seed. */
+  readonly seed: () => Uint8Array;
+  readonly replies: SlotReplies;
+}
+
+export interface Tools extends DueOptions {
+  readonly epoch?: EpochRules | undefined;
+  readonly table: SessionTable;
+  readonly sessions: DecodedSessions;
+}
+
+/**
+ * Executes one bundle. The bookkeeping (the session, its table entry, dropped replies) is written once per bundle,
+ * whatever the number of operations. Kept results are written at the end of the slot.
+ */
+export function executeBundle(tools: Tools, orderedBundle: OrderedBundle): ExecutedBundle {
+  const { state, parameters, sessions, table } = tools;
+  const { bundle, replies } = orderedBundle;
+  const none = (code: keyof typeof NOT_EXECUTED): ExecutedBundle => {
+    return {
+      bundle,
+      results: Array.from({ length: bundle.operationCount }, () => NOT_EXECUTED[code]),
+      repeated: false,
+    };
+  };
+  const { sessionWindow } = parameters;
+  const access = findSession(
+    state,
+    bundle,
+    orderedBundle.seq,
+    sessionWindow,
+    sessions.take(state, bundle, sessionWindow),
+  );
+  if (access.type !== "session") return none(access.type);
+  const { session, isNew } = access;
+  const writes = new Overlay(state);
+  // If an earlier slot executed this bundle, `kept` holds its results, which are repeated.
+  const kept = asRepeatedReply(replies.find(session, bundle), parameters);
+  const { low, ackLow } = session;
+  const dropped = acknowledge(session, Math.min(bundle.ackLow, bundle.ridFirst - 1)).map(({ ridFirst }) =>
+    replyKey(bundle, ridFirst),
+  );
+  const acknowledged = session.low !== low || session.ackLow !== ackLow;
+  const { results, ran } = comesTooEarly(session, bundle)
+    ? { results: Array.from({ length: bundle.operationCount }, () => NOT_EXECUTED.order), ran: false }
+    : executeOperations(tools, { writes, orderedBundle, session, kept });
+  // A bundle that changes nothing writes nothing and does not count as use, so repeating it cannot keep a session
+  // alive.
+  if (!ran && !acknowledged) return { bundle, results, repeated: kept !== undefined };
+  const newRecord = ran ? recordReply(orderedBundle, session, results, dropped) : undefined;
+  for (const key of dropped) writes.delete(key);
+  const evicted = isNew ? table.enter(writes, bundle, session) : undefined;
+  putSession(writes, bundle, session, { seq: orderedBundle.seq, leafIndex: orderedBundle.leafIndex });
+  if (writes.flush(state))
+    return finish(tools, {
+      orderedBundle,
+      session,
+      evicted,
+      dropped,
+      newRecord,
+      results,
+      repeated: !ran && kept !== undefined,
+    });
+  // The state is full. If the bundle only acknowledged replies, the acknowledgement is ignored.
+  tools.shared?.clear();
+  if (newRecord === undefined) return { bundle, results, repeated: kept !== undefined };
+  const refused = refuseNew(results, kept, NOT_EXECUTED.full);
+  const refusalRecord = replaceResults(session, bundle, newRecord, refused);
+  const bookkeepingFits = storeBookkeepingOnly(tools, writes, orderedBundle, session);
+  if (!bookkeepingFits) return { bundle, results: refuseNew(results, kept, NOT_EXECUTED.session), repeated: false };
+  return finish(tools, {
+    orderedBundle,
+    session,
+    evicted,
+    dropped,
+    newRecord: refusalRecord,
+    results: refused,
+    repeated: false,
+  });
+}
+
+/** Returns kept results as a block repeats them. Their events belong to the block in which they were executed. */
+function asRepeatedReply(kept: KeptReply | undefined, { eventsOnce }: Parameters): KeptReply | undefined {
+  return kept !== undefined && eventsOnce === true ? { ...kept, results: kept.results.map(asRepeated) } : kept;
+}
+
+interface Done {
+  readonly orderedBundle: OrderedBundle;
+  readonly session: Session;
+  readonly evicted: SessionName | undefined;
+  /** The keys of the reply records that the session no longer keeps. */
+  readonly dropped: readonly string[];
+  readonly newRecord: Keeping | undefined;
+  readonly results: readonly Uint8Array[];
+  readonly repeated: boolean;
+}
+
+/** Updates the pending replies and the session caches once the bundle's writes are in the state. */
+function finish(
+  { state, sessions, table }: Tools,
+  { orderedBundle: { bundle, replies }, session, evicted, dropped, newRecord, results, repeated }: Done,
+): ExecutedBundle {
+  for (const key of dropped) replies.drop(key);
+  if (evicted !== undefined) replies.dropAll(evicted);
+  if (newRecord !== undefined) replies.keep(newRecord);
+  sessions.keep(state, bundle, session);
+  table.used(bundle, evicted);
+  return { bundle, results, repeated, evicted: evicted?.client };
+}
+
+/** Replaces with `refusal` the result of each operation that this bundle executed and must now undo. */
+const refuseNew = (
+  results: readonly Uint8Array[],
+  kept: KeptReply | undefined,
+  refusal: Uint8Array,
+): readonly Uint8Array[] =>
+  results.map((result, i) =>
+    result === NOT_EXECUTED.window || result === NOT_EXECUTED.already || result === kept?.results[i] ? result : refusal,
+  );
+
+/**
+ * Discards the application's writes when the state has no room for them, and stores only the bookkeeping. Returns false
+ * if even that does not fit.
+ * The request ids are still used up. Otherwise anyone who holds the bundle could have it executed after its client was
+ * told that it was not executed, and later `fifo` bundles would wait forever.
+ */
+function storeBookkeepingOnly(
+  { state }: Tools,
+  writes: Overlay,
+  orderedBundle: OrderedBundle,
+  session: Session,
+): boolean {
+  writes.forgetApplication();
+  putSession(writes, orderedBundle.bundle, session, { seq: orderedBundle.seq, leafIndex: orderedBundle.leafIndex });
+  return writes.flush(state);
+}
+
+/**
+ * Returns whether a `fifo` bundle was ordered before its predecessor. Such a bundle is refused as a whole and its
+ * results are not kept, so it can still execute when it is ordered again.
+ */
+const comesTooEarly = (session: Session, { fifo, ridFirst }: Bundle): boolean =>
+  fifo && ridFirst > 1 && ridState(session, ridFirst - 1) !== "executed" && ridState(session, ridFirst) === "new";
+
+/**
+ * Records in the session where the results are kept. Appends to `dropped` the keys of the records that this displaces.
+ */
+function recordReply(
+  { bundle, seq, leafIndex }: OrderedBundle,
+  session: Session,
+  executed: readonly Uint8Array[],
+  dropped: string[],
+): Keeping {
+  const results = keepable(executed);
+  const kept = keepReply(session, { ridFirst: bundle.ridFirst, count: executed.length, bytes: replyBytes(results) });
+  for (const { ridFirst } of kept.dropped) dropped.push(replyKey(bundle, ridFirst));
+  return {
+    key: replyKey(bundle, kept.ridFirst),
+    follows: kept.ridFirst !== bundle.ridFirst,
+    reply: { bundleDigest: bundle.digest, seq, leafIndex, results },
+  };
+}
+
+/** Replaces the results of a reply that `recordReply` has already placed. The reply stays in the same record. */
+function replaceResults(
+  session: Session,
+  { ridFirst }: Bundle,
+  { reply, ...record }: Keeping,
+  executed: readonly Uint8Array[],
+): Keeping {
+  const results = keepable(executed);
+  growRecord(session, ridFirst, replyBytes(results) - replyBytes(reply.results));
+  return { ...record, reply: { ...reply, results } };
+}
+
+function keepable(results: readonly Uint8Array[]): readonly Uint8Array[] {
+  let bytes = 0;
+  for (const { length } of results) bytes += length;
+  return bytes <= KEPT_RESULT_BYTES_MAX ? results : [];
+}
+
+interface BundleRun {
+  readonly writes: Overlay;
+  readonly orderedBundle: OrderedBundle;
+  readonly session: Session;
+  readonly kept: KeptReply | undefined;
+}
+
+interface BundleResults {
+  readonly results: readonly Uint8Array[];
+  /** True if at least one operation was executed, rather than refused or repeated. */
+  readonly ran: boolean;
+}
+
+function executeOperations(
+  { app, logger, hasher, parameters, epoch, shared, meter, onWork }: Tools,
+  { writes, orderedBundle, session, kept }: BundleRun,
+): BundleResults {
+  const { bundle, time, previousTime, seq, seed } = orderedBundle;
+  const { budget, work, leafIndex, batchDigest: batch, interceptor } = orderedBundle;
+  let left = Math.min(BUNDLE_RESULT_BYTES_MAX, budget.share * (leafIndex + 1) - budget.used);
+  let ran = false;
+  let isDeferred = wouldOvertake(session, bundle);
+  const { operations } = bundle;
+  const payloads = ownPayloads(operations);
+  const common: BundleContext = {
+    state: writes,
+    ordered: parameters.orderedKeys === true,
+    app,
+    logger,
+    time,
+    previousTime,
+    version: appVersionIn(writes),
+    seq,
+    bundle,
+    epoch,
+    meter,
+    known: shared ?? (operations.length > 1 ? new DecodedValues() : undefined),
+    random: (operation) => randomNumbers(hasher, seed, leafIndex, operation),
+  };
+  const results: Uint8Array[] = [];
+  let to = 0;
+  for (let index = 0; index < operations.length; index++) {
+    const { kind, payload } = operations[index] as Operation; // The index is in range.
+    const from = to;
+    to += payload.length;
+    const rid = bundle.ridFirst + index;
+    const status = ridState(session, rid);
+    if (status !== "new") {
+      results.push(status === "out-of-window" ? NOT_EXECUTED.window : (kept?.results[index] ?? NOT_EXECUTED.already));
+      continue;
+    }
+    markExecuted(session, rid);
+    ran = true;
+    if (isDeferred) {
+      results.push(NOT_EXECUTED.deferred);
+      continue;
+    }
+    work?.begin(leafIndex);
+    const position = { kind, payloads, from, to, index, bytesMax: Math.min(RESULT_BYTES_MAX, left) };
+    const result =
+      interceptor === undefined
+        ? runOperation(common, position)
+        : interceptor({ seq, batch, bundle: leafIndex, index, client: bundle.client, rid }, () =>
+            runOperation(common, position),
+          );
+    left -= result.length;
+    budget.used += result.length;
+    work?.end(leafIndex);
+    onWork?.(meter?.used ?? 0);
+    isDeferred = result === NOT_EXECUTED.deferred;
+    results.push(result);
+  }
+  if (ran) noteDeferral(session, bundle, { seq, isDeferred, hadTurn: work?.turn === leafIndex });
+  return { results, ran };
+}
