@@ -128,6 +128,14 @@ groups:
           description: Run `status` to see them. A delayed takeover takes effect unless somebody objects in time.
           runbook: apps/docs/runbooks/pending-decision.md
 
+      - alert: NarsesTimerFailed
+        expr: max by (job) (increase(narses_timers_failed_total[1h])) > 0
+        labels: { severity: ticket }
+        annotations:
+          summary: "{{ $labels.job }}: a timer of the application has failed"
+          description: Run `status` to see which one. Its work stays undone until an operation sets the timer again.
+          runbook: apps/docs/runbooks/failed-timer.md
+
       - alert: NarsesViewChanges
         expr: increase(narses_view_changes_total[10m]) > 3.5
         labels: { severity: ticket }

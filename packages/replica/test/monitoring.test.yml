@@ -146,6 +146,18 @@ tests:
           - { labels: '{job="bank",alertname="NarsesDecisionPending"}', value: 1 }
       - { expr: *firing, eval_time: 20m }
 
+  - name: one failed timer raises an alert for an hour
+    interval: 1m
+    input_series:
+      - { series: 'narses_timers_failed_total{job="bank",instance="a"}', values: 0x5 1x70 }
+    promql_expr_test:
+      - { expr: *firing, eval_time: 5m }
+      - expr: *firing
+        eval_time: 8m
+        exp_samples:
+          - { labels: '{job="bank",alertname="NarsesTimerFailed"}', value: 1 }
+      - { expr: *firing, eval_time: 70m }
+
   - name: one repair and three view changes are tolerated, and one more of each is not
     interval: 1m
     input_series:

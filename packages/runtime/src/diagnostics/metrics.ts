@@ -348,6 +348,11 @@ const COUNTERS: readonly Family[] = [
     "Signature checks skipped because the same bytes were verified before.",
   ),
   plain("narses_wal_records_total", "records", "Records written to the vote log."),
+  plain(
+    "narses_timers_failed_total",
+    "timersFailed",
+    "Timers of the application whose operation was refused or has failed.",
+  ),
   plain("narses_slots_executed_total", "slotsExecuted", "Slots executed, replays after a restart included."),
   plain("narses_operations_executed_total", "operationsExecuted", "Operations executed."),
   plain("narses_bundles_admitted_total", "bundlesAdmitted", "Client bundles admitted for ordering."),

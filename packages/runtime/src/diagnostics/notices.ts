@@ -1,6 +1,7 @@
 /** Asks the state machine what operators should know. A failure here must never cost a replica its status. */
 import { describeError, type Application, type ClusterConfig, type Notice, type StateReader } from "@narses/core";
-import { membershipOf, readInPlace, type Executor } from "@narses/execution";
+import { membershipOf, readInPlace, type Executor, type FailedTimer } from "@narses/execution";
+import { failedTimerText } from "../base/failed-timer.ts";
 
 /** The most notices in a status. The last one then counts those that are left out. */
 const NOTICES_MAX = 200;
@@ -13,19 +14,24 @@ interface NoticeSources {
   readonly clusterId: string;
   readonly state: StateReader;
   readonly executor: Pick<Executor, "head">;
+  readonly execution?: { readonly lastFailedTimer?: FailedTimer | undefined };
   readonly wallMs: () => number;
 }
 
-function ask({ app, cluster, clusterId, state, executor, wallMs }: NoticeSources): readonly Notice[] {
+function ask({ app, cluster, clusterId, state, executor, execution, wallMs }: NoticeSources): readonly Notice[] {
+  const timer = execution?.lastFailedTimer;
+  const own: readonly Notice[] = timer === undefined ? [] : [{ kind: "warning", text: failedTimerText(timer) }];
+  if (typeof app.notices !== "function") return bounded(own);
   const { seq, timestampMs } = executor.head.header;
   // The agreed time stands still in an idle cluster, where a notice would otherwise never lapse.
   const place = { seq, time: Math.max(timestampMs, wallMs()) };
   const membership = membershipOf(cluster, clusterId);
   try {
     const all = readInPlace((context) => app.notices?.({ ...context, membership }), { state, ordered: false, place });
-    return bounded(all ?? []);
+    return bounded([...own, ...(all ?? [])]);
   } catch (error) {
     return bounded([
+      ...own,
       { kind: "warning", text: `the state machine failed to list its notices: ${describeError(error)}` },
     ]);
   }
@@ -47,9 +53,9 @@ function bounded(all: readonly Notice[]): readonly Notice[] {
 
 /** Any reader may ask for the status, so the notices are computed at most once per block and second. */
 export function createNotices(sources: NoticeSources): () => readonly Notice[] | undefined {
-  if (typeof sources.app.notices !== "function") return () => undefined;
   let cached: { readonly moment: string; readonly notices: readonly Notice[] } | undefined;
   return () => {
+    if (typeof sources.app.notices !== "function" && sources.execution?.lastFailedTimer === undefined) return undefined;
     const moment = `${sources.executor.head.hash} ${Math.floor(sources.wallMs() / 1_000)}`;
     if (cached?.moment !== moment) cached = { moment, notices: ask(sources) };
     return cached.notices;

@@ -143,7 +143,7 @@ export interface ReplicaStatus extends IntegrityStatus {
   readonly clocksOff?: ClocksOff;
   /** How far the agreed time is ahead of this replica's clock. Absent unless that is more than clocks may differ. */
   readonly timeAheadMs?: number;
-  /** What the state machine tells operators. Absent if it has no `notices`, and while execution is halted. */
+  /** The last failed timer, and the state machine's `notices`. Absent without either, and while execution is halted. */
   readonly notices?: readonly Notice[];
   /** The number of client connections that have sent a request. */
   readonly clients: number;
@@ -168,7 +168,7 @@ export interface StatusSources {
   readonly clusterId: Digest;
   readonly engine: OrderingEngine;
   readonly executor: Executor;
-  readonly execution: Pick<Execution, "halted">;
+  readonly execution: Pick<Execution, "halted" | "lastFailedTimer">;
   readonly transfer: Pick<Transfer, "status" | "last">;
   readonly backfill: Pick<Backfill, "status">;
   readonly blocks: Pick<BlockStore, "gaps" | "head" | "pruned">;

@@ -17,8 +17,9 @@ import {
   type StateStore,
 } from "@narses/core";
 import { blockHash } from "@narses/wire";
-import type { ExecutedSlot, Executor } from "@narses/execution";
+import type { ExecutedSlot, Executor, FailedTimer } from "@narses/execution";
 import type { Effect, Input } from "../base/port.ts";
+import { failedTimerText } from "../base/failed-timer.ts";
 import type { AdmissionControl } from "../intake/admission.ts";
 import type { Counters } from "../telemetry/counters.ts";
 import type { Measures } from "../telemetry/distribution.ts";
@@ -92,6 +93,7 @@ export interface Execution {
   /** Tries the slot again before which the supervisor has stopped execution. */
   retry(): void;
   readonly halted: Halt | undefined;
+  readonly lastFailedTimer?: FailedTimer | undefined;
   /** Notifies the engine of the next due time, if that time has changed. */
   tellDue(): void;
   /**
@@ -108,6 +110,7 @@ export function createExecution(options: ExecutionOptions): Execution {
 }
 
 class ExecutionQueue implements Execution {
+  lastFailedTimer: FailedTimer | undefined;
   readonly #options: ExecutionOptions;
   /** The last block that was stored before a restart. Re-executing a slot up to this one must give the same block. */
   #storedSeq: number;
@@ -258,6 +261,11 @@ class ExecutionQueue implements Execution {
     probe?.executed(slot.block, slot.hash);
     counters.slotsExecuted++;
     counters.operationsExecuted += slot.operations;
+    for (const timer of slot.failedTimers ?? []) {
+      counters.timersFailed++;
+      this.lastFailedTimer = timer;
+      this.#options.logger.warn({ seq, code: timer.code }, failedTimerText(timer));
+    }
     const obsolete = pending.executed(
       slot.bundles.map(({ bundle }) => bundle),
       admission.doneNow(),

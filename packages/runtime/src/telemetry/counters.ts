@@ -75,6 +75,8 @@ export interface Counters {
   signaturesCached: number;
   slotsExecuted: number;
   operationsExecuted: number;
+  /** Timers whose operation was refused or has failed. */
+  timersFailed: number;
   bundlesAdmitted: number;
   /** Large bundles that a proposal named and that had to be fetched from another replica. */
   bundlesFetched: number;
@@ -119,6 +121,7 @@ export function newCounters(): Counters {
     signaturesCached: 0,
     slotsExecuted: 0,
     operationsExecuted: 0,
+    timersFailed: 0,
     bundlesAdmitted: 0,
     bundlesFetched: 0,
     repliesSent: 0,
