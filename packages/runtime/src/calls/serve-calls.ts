@@ -53,6 +53,8 @@ export interface ServingOptions {
   /** Absent only on a joining replica, which serves no data. */
   readonly access?: Pick<Access, "admit" | "refusal" | "onRevoked">;
   readonly scheduler: Pick<Scheduler, "after">;
+  /** Returns whether the replica instance has stopped. */
+  readonly stopped?: () => boolean;
   /** Returns monotonic time in milliseconds. */
   readonly nowMs: () => number;
   readonly counters: Counters;
@@ -170,8 +172,9 @@ class CallServer implements Control {
   async #serve(connection: ClientConnection, call: OpenCall, budget: Budget): Promise<void> {
     try {
       if (!UNPACED.has(call.method) && budget.mustWait) await budget.untilTime();
-      if (!this.#mayAnswer(connection, call)) return;
+      if (!this.#mayAnswer(connection, call) || this.#hasStopped()) return;
       const value = await this.#run(connection, call, budget);
+      if (this.#hasStopped()) return;
       if (this.#mayAnswer(connection, call)) budget.time.run(() => this.#send(connection, call.id, true, value));
     } catch (error) {
       // An error can carry data too, for example the refusal of a query.
@@ -183,6 +186,14 @@ class CallServer implements Control {
     const method = this.#methodOf(call);
     const params = paramsOf(call);
     return UNPACED.has(call.method) ? method(params, connection) : time.run(() => method(params, connection));
+  }
+
+  /**
+   * An instance may stop in the middle of a slot, so its state and its head may be wrong. Its open calls end when their
+   * connections close.
+   */
+  #hasStopped(): boolean {
+    return this.#options.stopped?.() === true;
   }
 
   /** When this returns false, the connection has been sent a refusal of the call. */

@@ -100,6 +100,7 @@ function controlOf(lower: Ordering & Executing, observer: Observer): Control {
     ordered: cluster.parameters.orderedKeys === true,
     workMax: cluster.parameters.workMax,
     halted: () => lower.execution.halted,
+    stopped: lower.loop.isStopped,
     status: () => observer.status(),
     why: () => observer.why(),
     recovered: () => untilRecovered(lower.horizon, () => executor.head.header.seq, scheduler),

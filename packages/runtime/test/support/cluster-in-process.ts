@@ -71,6 +71,8 @@ export class InProcess {
   readonly disks = new Map<number, Disk>();
   bucketBits = 4;
   clock: Clock = systemClock;
+  /** These replace the usual parts of each replica that starts. */
+  parts: Partial<Parameters<typeof runReplica>[0]> = {};
   readonly tools: TestCluster;
   readonly network: MemoryNetwork;
   readonly members = new Map<number, Member>();
@@ -113,6 +115,7 @@ export class InProcess {
       mustExist: from?.mustExist ?? false,
       logger,
       ...(disk !== undefined && { disk }),
+      ...this.parts,
     });
     const member = { core, stores, logger };
     this.members.set(id, member);
