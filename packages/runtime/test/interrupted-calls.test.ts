@@ -1,5 +1,6 @@
 /** The time limit can interrupt a slot at any point. What the slot leaves behind must reach no caller. */
 import { setImmediate as nextTurn } from "node:timers/promises";
+import { defineStateMachine } from "@narses/core";
 import { encodePayload } from "@narses/wire";
 import { expect, onTestFinished, test } from "vitest";
 import { apply, testCluster } from "../../execution/test/support/cluster.ts";
@@ -12,7 +13,7 @@ const WAIT_MS = 12_345;
 
 test("a replica does not report an interrupted slot as one without events", async () => {
   const tools = testCluster(1);
-  const cluster = new InProcess(tools, { apply: (_, { emit }) => emit("paid") });
+  const cluster = new InProcess(tools, defineStateMachine({ apply: (_, { emit }) => emit("paid") }));
   const waits: (() => void)[] = [];
   let handlers: Parameters<ReplicaTransport["start"]>[0] | undefined;
   cluster.parts = {
