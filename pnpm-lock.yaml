@@ -77,9 +77,6 @@ importers:
       '@narses/coordination':
         specifier: workspace:*
         version: link:../../packages/coordination
-      '@noble/hashes':
-        specifier: 2.4.0
-        version: 2.4.0
       dns-packet:
         specifier: 5.6.1
         version: 5.6.1
@@ -197,9 +194,6 @@ importers:
       '@narses/coordination':
         specifier: workspace:*
         version: link:../../packages/coordination
-      '@noble/hashes':
-        specifier: 2.4.0
-        version: 2.4.0
       narses:
         specifier: workspace:*
         version: link:../..

@@ -19,8 +19,8 @@ const isSameButForStatus = (check: CheckSpec, listed: CheckSpec | undefined): bo
   listed !== undefined && isDeepStrictEqual(check, { ...listed, status: check.status, output: check.output });
 
 export function differences({ store }: View, node: NodeSpec, held: Holdings): Operation[] {
-  const listedServices = byId(servicesOn(store, node.name).map(({ spec }) => spec));
-  const listedChecks = byId(checksOn(store, node.name).map(({ spec }) => spec));
+  const listedServices = byId(Array.from(servicesOn(store, node.name), ({ spec }) => spec));
+  const listedChecks = byId(Array.from(checksOn(store, node.name), ({ spec }) => spec));
   const [heldServices, heldChecks] = [byId(held.services), byId(held.checks)];
   const operations: Operation[] = [];
   const register = (service: ServiceSpec | null, checks: readonly CheckSpec[]): void =>

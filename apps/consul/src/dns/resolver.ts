@@ -2,7 +2,7 @@
 import { parseDuration } from "../protocol/durations.ts";
 import type { Datacenter } from "../service/datacenter.ts";
 import type { Datacenters } from "../service/datacenters.ts";
-import { hasTag, healthOf, shuffled } from "../service/instances.ts";
+import { healthOf, shuffled, tagsOf } from "../service/instances.ts";
 import { execute } from "../service/prepared-queries.ts";
 import { nodeOf } from "../state-machine/catalog-records.ts";
 import { fold } from "../state-machine/names.ts";
@@ -44,13 +44,12 @@ function parseName(labels: readonly string[]): Name | undefined {
 const isServiceForm = (labels: readonly string[]): boolean =>
   labels.length === 2 && labels.every((label) => label.startsWith("_"));
 
-function resolveService(asked: Asked, labels: readonly string[], datacenter: Datacenter): Resolution {
+async function resolveService(asked: Asked, labels: readonly string[], datacenter: Datacenter): Promise<Resolution> {
   const [name = "", tag = ""] = isServiceForm(labels)
     ? labels.map((label, position) => (position === 1 && label === "_tcp" ? "" : label.slice(1)))
     : [labels.at(-1), labels.slice(0, -1).join(".")];
-  const { instances } = datacenter.read((view) => datacenter.instancesOf(view, name));
-  const healthy = instances.filter(
-    (instance) => healthOf(instance) !== "critical" && (tag === "" || hasTag(instance, tag)),
+  const healthy = await datacenter.readInTurns((view) =>
+    datacenter.instancesOf(view, name, (own) => healthOf(own) !== "critical" && (tag === "" || tagsOf(own)(tag))),
   );
   return healthy.length === 0 ? "NXDOMAIN" : serviceItems(asked, shuffled(healthy), datacenter.name);
 }

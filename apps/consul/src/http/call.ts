@@ -1,4 +1,5 @@
 /** What the handler of an HTTP endpoint receives and returns. */
+import type { AnswerBuilder } from "@narses/coordination/gateway";
 import type { Agent } from "../agent/agent.ts";
 import { badRequest } from "../protocol/errors.ts";
 import { Fields, parseJson } from "../protocol/fields.ts";
@@ -23,6 +24,8 @@ export interface Call {
   readonly rest: string;
   readonly query: URLSearchParams;
   readonly body: Buffer;
+  /** Counts the memory of the answer until it is sent. */
+  readonly answer: AnswerBuilder;
   /** @throws ConsulError with status 403 if the client's token may only read. */
   requireWriter(): void;
   /** Calls the listener when the answer has been sent, or the client has gone. */
@@ -47,7 +50,7 @@ export type Routes = Readonly<
 
 export const EMPTY: Reply = { status: 200, headers: {}, body: "" };
 
-export const jsonText = (body: string, status = 200): Reply => ({
+export const jsonText = (body: Reply["body"], status = 200): Reply => ({
   status,
   headers: { "content-type": JSON_TYPE },
   body,

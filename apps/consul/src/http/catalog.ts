@@ -1,15 +1,17 @@
 /** The endpoints under /v1/catalog/. */
+import { AnswerBuilder, type Steps } from "@narses/coordination/gateway";
 import { badRequest, ConsulError, unsupported } from "../protocol/errors.ts";
 import type { Fields } from "../protocol/fields.ts";
 import { checkMeta, checkSize, cutOutput, readService, readStatus } from "../protocol/registrations.ts";
 import { catalogServiceShape, nodeShape, serviceShape, type Instance } from "../protocol/shapes.ts";
-import { hasPairs, hasTag } from "../service/instances.ts";
-import { nodeOf, nodes, services, servicesOn, type NodeRecord } from "../state-machine/catalog-records.ts";
+import { hasPairs, tagsOf } from "../service/instances.ts";
+import { allNodes, nodeOf, servicesOn, type NodeRecord } from "../state-machine/catalog-records.ts";
 import { compareText, fold } from "../state-machine/names.ts";
 import { CHECKS_MAX, type CheckSpec, type Registration, type ServiceSpec } from "../state-machine/operations.ts";
 import { TOPIC } from "../state-machine/topics.ts";
 import type { View } from "../state-machine/work.ts";
 import { datacenterOf, json, nodeMetaOf, readBody, subjectOf, type Call, type Reply, type Routes } from "./call.ts";
+import { joined, listOf, objectOf, textsOf } from "./json-steps.ts";
 import { answerTopic } from "./reads.ts";
 
 function readCheck(fields: Fields, node: string): CheckSpec {
@@ -70,64 +72,71 @@ async function deregister(call: Call): Promise<Reply> {
     const [service, check] = [fields.text("ServiceID"), fields.text("CheckID")];
     return { node: nodeNameIn(fields), service, check, datacenter: fields.text("Datacenter") };
   });
-  return json(await datacenterOf(call, datacenter).submit({ type: "deregister", ...subject }));
+  return json(await datacenterOf(call, datacenter).deregister(subject));
 }
 
-/** Returns the nodes that have the metadata of the query, by their stored ids. */
-export function selectNodes(call: Call, { store }: View): Map<string, NodeRecord> {
+/** Visits the nodes that have the metadata of the query. */
+export function* forNodes(call: Call, { store }: View, visit: (node: NodeRecord) => Steps<unknown>): Steps<void> {
   const wanted = nodeMetaOf(call);
-  const rows = nodes.all(store).filter(({ value }) => hasPairs(value.spec.meta, wanted));
-  return new Map(rows.map(({ id, value }) => [id, value]));
+  for (const node of allNodes(store)) {
+    if (hasPairs(node.spec.meta, wanted)) yield* visit(node);
+    yield 0;
+  }
 }
 
-/** Answers with the instances of a service that have the tags and the metadata of the query. */
+/** Answers with the shapes of those instances of a service that have the tags and the metadata of the query. */
 export function answerInstances(
   call: Call,
-  shape: (instances: readonly Instance[], datacenter: string) => unknown,
+  shapesOf: (instance: Instance, datacenter: string) => object[],
 ): Promise<Reply> {
   const name = subjectOf(call, "service name");
   const [tags, meta] = [call.query.getAll("tag"), nodeMetaOf(call)];
-  const matches = (instance: Instance): boolean =>
-    tags.every((tag) => hasTag(instance, tag)) && hasPairs(instance.node.spec.meta, meta);
-  return answerTopic(call, TOPIC.service(name), (view, datacenter) =>
-    shape(datacenter.instancesOf(view, name).instances.filter(matches), datacenter.name),
-  );
+  return answerTopic(call, TOPIC.service(name), function* (view, datacenter) {
+    const texts: string[] = [];
+    const matches = (instance: Instance): boolean =>
+      tags.every(tagsOf(instance)) && hasPairs(instance.node.spec.meta, meta);
+    for (const instance of yield* datacenter.instancesOf(view, name, matches))
+      yield* textsOf(shapesOf(instance, datacenter.name), (shape) => shape, texts);
+    return yield* joined(texts);
+  });
 }
 
-function tagsByService(call: Call, view: View): object {
-  const selected = selectNodes(call, view);
+function* tagsByService(call: Call, view: View): Steps<Reply["body"]> {
   const tags = new Map<string, Set<string>>();
-  for (const { id, value } of services.all(view.store)) {
-    if (!selected.has(id.slice(0, id.indexOf("/")))) continue;
-    const known = tags.get(value.spec.name) ?? new Set();
-    for (const tag of value.spec.tags) known.add(tag);
-    tags.set(value.spec.name, known);
-  }
-  const names = [...tags.keys()].sort(compareText);
-  return Object.fromEntries(names.map((name) => [name, [...(tags.get(name) ?? [])]]));
+  yield* forNodes(call, view, function* (node) {
+    for (const { spec } of servicesOn(view.store, node.spec.name)) {
+      const known = tags.get(spec.name) ?? new Set();
+      const added = spec.tags.filter((tag) => !known.has(tag));
+      for (const tag of added) known.add(tag);
+      yield added.reduce((sum, { length }) => sum + 64 + length, tags.has(spec.name) ? 0 : 256 + spec.name.length);
+      tags.set(spec.name, known);
+    }
+  });
+  const names = yield* AnswerBuilder.sorted([...tags.keys()], compareText);
+  return yield* objectOf(names, (name) => [name, [...(tags.get(name) ?? [])]]);
 }
 
 function answerNode(call: Call, asMap: boolean): Promise<Reply> {
   const name = subjectOf(call, "node name");
-  return answerTopic(call, TOPIC.node(name), ({ store }, datacenter) => {
+  return answerTopic(call, TOPIC.node(name), function* ({ store }, datacenter) {
     const node = nodeOf(store, name);
-    if (node === undefined) return null;
-    const shapes = servicesOn(store, name).map((service) => [service.spec.id, serviceShape(service)] as const);
-    const Services = asMap ? Object.fromEntries(shapes) : shapes.map(([, shape]) => shape);
-    return { Node: nodeShape(node, datacenter.name), Services };
+    if (node === undefined) return "null";
+    const before = `{"Node":${JSON.stringify(nodeShape(node, datacenter.name))},"Services":`;
+    const own = servicesOn(store, name);
+    if (asMap) return yield* objectOf(own, (service) => [service.spec.id, serviceShape(service)], before, "}");
+    return yield* joined(yield* textsOf(own, serviceShape), `${before}[`, "]}");
   });
 }
 
 function listNodes(call: Call): Promise<Reply> {
-  return answerTopic(call, TOPIC.nodes, (view, { name }) =>
-    Array.from(selectNodes(call, view).values(), (node) => nodeShape(node, name)),
+  const wanted = nodeMetaOf(call);
+  return answerTopic(call, TOPIC.nodes, ({ store }, { name }) =>
+    listOf(allNodes(store), (node) => (hasPairs(node.spec.meta, wanted) ? nodeShape(node, name) : undefined)),
   );
 }
 
 function listInstances(call: Call): Promise<Reply> {
-  return answerInstances(call, (instances, datacenter) =>
-    instances.map(({ node, service }) => catalogServiceShape(node, service, datacenter)),
-  );
+  return answerInstances(call, ({ node, service }, datacenter) => [catalogServiceShape(node, service, datacenter)]);
 }
 
 export const CATALOG_ROUTES: Routes = {

@@ -1,26 +1,33 @@
 /** The endpoints under /v1/health/. */
+import type { Steps } from "@narses/coordination/gateway";
 import { checkShape, instanceShape, type Instance } from "../protocol/shapes.ts";
 import { healthOf } from "../service/instances.ts";
-import { checksOn, nodeOf, serviceOf, type NodeRecord } from "../state-machine/catalog-records.ts";
+import { checksOn, nodeOf, serviceOf, type CheckRecord, type NodeRecord } from "../state-machine/catalog-records.ts";
 import { TOPIC } from "../state-machine/topics.ts";
 import type { View } from "../state-machine/work.ts";
 import { subjectOf, switchOf, type Call, type Reply, type Routes } from "./call.ts";
-import { answerInstances, selectNodes } from "./catalog.ts";
+import { answerInstances, forNodes } from "./catalog.ts";
+import { joined, textsOf } from "./json-steps.ts";
 import { answerTopic } from "./reads.ts";
 
 /** `state` is a status, or "any". */
-function checksOfNode({ store }: View, { spec: { name } }: NodeRecord, state: string): object[] {
-  return checksOn(store, name)
-    .filter(({ spec }) => state === "any" || spec.status === state)
-    .map((check) => checkShape(name, check, serviceOf(store, name, check.spec.serviceId)?.spec));
+function checksOfNode(
+  { store }: View,
+  { spec: { name } }: NodeRecord,
+  state: string,
+  texts?: string[],
+): Steps<string[]> {
+  const shapeOf = (check: CheckRecord): object | undefined =>
+    state === "any" || check.spec.status === state
+      ? checkShape(name, check, serviceOf(store, name, check.spec.serviceId)?.spec)
+      : undefined;
+  return textsOf(checksOn(store, name), shapeOf, texts);
 }
 
 function ofService(call: Call): Promise<Reply> {
   const onlyPassing = switchOf(call, "passing");
-  return answerInstances(call, (instances, datacenter) =>
-    instances
-      .filter((instance) => !onlyPassing || healthOf(instance) === "passing")
-      .map((instance) => instanceShape(instance, datacenter, [])),
+  return answerInstances(call, (instance, datacenter) =>
+    !onlyPassing || healthOf(instance) === "passing" ? [instanceShape(instance, datacenter, [])] : [],
   );
 }
 
@@ -32,22 +39,24 @@ function ownChecksOf({ node, service, checks }: Instance): object[] {
 
 function ofNode(call: Call): Promise<Reply> {
   const name = subjectOf(call, "node name");
-  return answerTopic(call, TOPIC.node(name), (view) => {
+  return answerTopic(call, TOPIC.node(name), function* (view) {
     const node = nodeOf(view.store, name);
-    return node === undefined ? [] : checksOfNode(view, node, "any");
+    return node === undefined ? "[]" : yield* joined(yield* checksOfNode(view, node, "any"));
   });
 }
 
 function inState(call: Call): Promise<Reply> {
   const state = subjectOf(call, "check state");
-  return answerTopic(call, TOPIC.checks, (view) =>
-    [...selectNodes(call, view).values()].flatMap((node) => checksOfNode(view, node, state)),
-  );
+  return answerTopic(call, TOPIC.checks, function* (view) {
+    const texts: string[] = [];
+    yield* forNodes(call, view, (node) => checksOfNode(view, node, state, texts));
+    return yield* joined(texts);
+  });
 }
 
 export const HEALTH_ROUTES: Routes = {
   "/v1/health/service/": { GET: ofService },
-  "/v1/health/checks/": { GET: (call) => answerInstances(call, (instances) => instances.flatMap(ownChecksOf)) },
+  "/v1/health/checks/": { GET: (call) => answerInstances(call, ownChecksOf) },
   "/v1/health/node/": { GET: ofNode },
   "/v1/health/state/": { GET: inState },
 };

@@ -1,4 +1,5 @@
 /** The endpoints under /v1/kv/. */
+import { AnswerBuilder, type Steps } from "@narses/coordination/gateway";
 import { badRequest, ConsulError } from "../protocol/errors.ts";
 import { parseUint64 } from "../protocol/fields.ts";
 import { entryJson } from "../protocol/shapes.ts";
@@ -15,10 +16,13 @@ import {
 import { KEY_LENGTH_MAX, type Step } from "../state-machine/operations.ts";
 import type { View } from "../state-machine/work.ts";
 import { datacenterOf, json, subjectOf, type Call, type Reply, type Routes } from "./call.ts";
+import { joined } from "./json-steps.ts";
 import { answerRead } from "./reads.ts";
 
 /** The largest answer about a prefix. A larger one gets status 500. */
 const ANSWER_BYTES_MAX: number = 128 << 20;
+/** The memory that a listed entry takes besides its text. */
+const ITEM_BYTES = 256;
 const NO_BYTES = new Uint8Array();
 /** A browser must show a raw value as text, whatever it holds. */
 const RAW_HEADERS = {
@@ -50,27 +54,30 @@ interface Listed {
   readonly text: string;
 }
 
-function inKeyOrder(items: Listed[]): string[] {
-  if (items.some(({ key }) => key.length > ORDERED_KEY_LENGTH))
-    items.sort((a, b) => Buffer.compare(Buffer.from(a.key), Buffer.from(b.key)));
-  return items.map(({ text }) => text);
+function* inKeyOrder(items: Listed[]): Steps<string[]> {
+  const sorted = items.some(({ key }) => key.length > ORDERED_KEY_LENGTH)
+    ? yield* AnswerBuilder.sorted(items, (a, b) => Buffer.compare(Buffer.from(a.key), Buffer.from(b.key)))
+    : items;
+  return sorted.map(({ text }) => text);
 }
 
-function readOne(view: View, key: string, isRaw: boolean): Result {
+function* readOne(view: View, key: string, isRaw: boolean): Steps<Result> {
   const entry = entryOf(view, key);
   if (entry === undefined) return { index: indexOfAbsence(view, key), body: undefined };
   const value = valueOf(view, entry);
+  yield value.length;
   return { index: entry.modifyIndex, body: isRaw ? value : `[${entryJson(entry, value)}]` };
 }
 
 /** `list` returns undefined for an entry that the answer leaves out. */
-function readMany(view: View, prefix: string, list: (entry: Entry) => Listed | undefined): Result {
+function* readMany(view: View, prefix: string, list: (entry: Entry) => Listed | undefined): Steps<Result> {
   let index = indexOfDeletions(view, prefix);
   const items: Listed[] = [];
   let bytes = 0;
   for (const entry of entriesUnder(view, prefix)) {
-    index = Math.max(index, entry.modifyIndex);
-    const item = list(entry);
+    index = Math.max(index, entry?.modifyIndex ?? 0);
+    const item = entry && list(entry);
+    yield item === undefined ? 0 : ITEM_BYTES + item.text.length;
     if (item === undefined) continue;
     bytes += item.text.length;
     if (bytes > ANSWER_BYTES_MAX)
@@ -80,12 +87,12 @@ function readMany(view: View, prefix: string, list: (entry: Entry) => Listed | u
       );
     items.push(item);
   }
-  return { index, body: items.length === 0 ? undefined : `[${inKeyOrder(items).join(",")}]` };
+  return { index, body: items.length === 0 ? undefined : yield* joined(yield* inKeyOrder(items)) };
 }
 
-function readKeys(view: View, prefix: string, separator: string): Result {
+function* readKeys(view: View, prefix: string, separator: string): Steps<Result> {
   const seen = new Set<string>();
-  const { index, body } = readMany(view, prefix, (entry) => {
+  const { index, body } = yield* readMany(view, prefix, (entry) => {
     const at = separator === "" ? -1 : entry.key.indexOf(separator, prefix.length);
     const key = at < 0 ? entry.key : entry.key.slice(0, at + separator.length);
     if (seen.has(key)) return undefined;
@@ -105,7 +112,7 @@ function get(call: Call): Promise<Reply> {
     return answerRead(call, { topic, isPrefix: true, read: (view) => readKeys(view, key, separator) });
   }
   if (query.has("recurse")) {
-    const read = (view: View): Result =>
+    const read = (view: View): Steps<Result> =>
       readMany(view, key, (entry) => ({ key: entry.key, text: entryJson(entry, valueOf(view, entry)) }));
     return answerRead(call, { topic, isPrefix: true, read });
   }

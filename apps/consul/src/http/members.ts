@@ -4,7 +4,8 @@ import { toHex } from "narses";
 import { ConsulError } from "../protocol/errors.ts";
 import { checkOf, GATEWAY_SERVICE, HEARTBEAT_CHECK, nodeOf } from "../state-machine/catalog-records.ts";
 import type { NodeSpec } from "../state-machine/operations.ts";
-import { datacenterOf, EMPTY, json, subjectOf, type Call, type Reply, type Routes } from "./call.ts";
+import { datacenterOf, EMPTY, json, jsonText, subjectOf, type Call, type Reply, type Routes } from "./call.ts";
+import { listOf } from "./json-steps.ts";
 
 /** The release of Consul whose answers the gateway gives. Some clients choose their calls by it. */
 const CONSUL_VERSION = "1.14.11";
@@ -43,14 +44,14 @@ function self({ gateway: { agent, datacenters, port, dnsAddress } }: Call): Repl
   });
 }
 
-function members({ gateway: { datacenters } }: Call): Reply {
+async function members({ gateway: { datacenters }, answer }: Call): Promise<Reply> {
   const { local } = datacenters;
-  const { instances } = local.read((view) => local.instancesOf(view, GATEWAY_SERVICE));
-  const shapes = instances.map(({ node, service, checks }) => {
+  const instances = await local.readInTurns((view) => local.instancesOf(view, GATEWAY_SERVICE), answer);
+  const shapes = listOf(instances, ({ node, service, checks }) => {
     const isAlive = checks.some(({ spec }) => spec.id === HEARTBEAT_CHECK && spec.status === "passing");
     return memberShape(node.spec, service.spec.port, local.name, isAlive);
   });
-  return json(shapes);
+  return jsonText(await answer.run(shapes));
 }
 
 /** Removes the node of a dead gateway. */
@@ -63,7 +64,7 @@ async function forceLeave(call: Call): Promise<Reply> {
     if (checkOf(store, node, HEARTBEAT_CHECK)?.spec.status === "passing")
       throw new ConsulError(500, `the gateway of node '${node}' is alive; stop it, and wait ten seconds`);
   });
-  await local.submit({ type: "deregister", node, service: "", check: "" });
+  await local.deregister({ node, service: "", check: "" });
   return EMPTY;
 }
 

@@ -7,9 +7,20 @@ import { checkSize } from "../protocol/registrations.ts";
 import { instanceShape, queryShape } from "../protocol/shapes.ts";
 import { execute, render, TEMPLATE_VARIABLE } from "../service/prepared-queries.ts";
 import type { QuerySpec } from "../state-machine/operations.ts";
-import { findQuery, queries, queryOf } from "../state-machine/queries.ts";
+import { findQuery, allQueries, queryOf } from "../state-machine/queries.ts";
 import { indexOfTopic, TOPIC } from "../state-machine/topics.ts";
-import { datacenterOf, EMPTY, json, readBody, subjectOf, type Call, type Reply, type Routes } from "./call.ts";
+import {
+  datacenterOf,
+  EMPTY,
+  json,
+  jsonText,
+  readBody,
+  subjectOf,
+  type Call,
+  type Reply,
+  type Routes,
+} from "./call.ts";
+import { joined, listOf, textsOf } from "./json-steps.ts";
 import { answerTopic, freshnessHeaders, modeOf } from "./reads.ts";
 
 const notFound = (): ConsulError => new ConsulError(404, "Query not found");
@@ -82,9 +93,9 @@ async function run(call: Call, idOrName: string): Promise<Reply> {
   const { query, datacenter, instances, failovers } = execution;
   const index = home.read((view) => indexOfTopic(view, TOPIC.service(query.service)));
   const headers = freshnessHeaders(call, home, mode, index);
-  const reply = json({
-    Service: query.service,
-    Nodes: instances.slice(0, Number(limit) || undefined).map((instance) => instanceShape(instance, datacenter, null)),
+  const chosen = instances.slice(0, Number(limit) || undefined);
+  const nodes = await call.answer.run(textsOf(chosen, (instance) => instanceShape(instance, datacenter, null)));
+  const rest = JSON.stringify({
     DNS: { TTL: query.dnsTtl },
     Datacenter: datacenter,
     PeerName: "",
@@ -97,27 +108,26 @@ async function run(call: Call, idOrName: string): Promise<Reply> {
     Backend: 0,
     ResultsFilteredByACLs: false,
   });
+  const before = `{"Service":${JSON.stringify(query.service)},"Nodes":[`;
+  const reply = jsonText(await call.answer.run(joined(nodes, before, `],${rest.slice(1)}`)));
   return { ...reply, headers: { ...reply.headers, ...headers } };
 }
 
 async function get(call: Call): Promise<Reply> {
   const [, subject = "", action] = /^(.*?)(?:\/(execute|explain))?$/s.exec(subjectOf(call, "query ID")) ?? [];
   if (action === "execute") return run(call, subject);
-  const reply = await answerTopic(call, TOPIC.queries, ({ store }) => {
+  const reply = await answerTopic(call, TOPIC.queries, function* ({ store }) {
     const query = action === "explain" ? findQuery(store, subject) : queryOf(store, subject);
-    return (
-      query &&
-      (action === "explain"
-        ? { Query: queryShape({ ...query, spec: render(query.spec, subject) }) }
-        : [queryShape(query)])
-    );
+    if (query === undefined) return undefined;
+    if (action !== "explain") return yield* listOf([query], queryShape);
+    return JSON.stringify({ Query: queryShape({ ...query, spec: render(query.spec, subject) }) });
   });
   if (reply.status === 404) throw notFound();
   return reply;
 }
 
 const list = (call: Call): Promise<Reply> =>
-  answerTopic(call, TOPIC.queries, ({ store }) => queries.all(store).map(({ value }) => queryShape(value)));
+  answerTopic(call, TOPIC.queries, ({ store }) => listOf(allQueries(store), queryShape));
 
 export const QUERY_ROUTES: Routes = {
   "/v1/query": { GET: list, POST: create },

@@ -1,4 +1,5 @@
 /** Answers reads: their three modes, their waiting, and the headers that say how fresh the answer is. */
+import type { Steps } from "@narses/coordination/gateway";
 import { NS_PER_MS, parseDuration } from "../protocol/durations.ts";
 import { badRequest } from "../protocol/errors.ts";
 import { parseUint64 } from "../protocol/fields.ts";
@@ -60,7 +61,7 @@ function idOf({ path, query }: Call): string {
 }
 
 export type Reader = Omit<Query, "id" | "read"> & {
-  read(view: View, datacenter: Datacenter): Result;
+  read(view: View, datacenter: Datacenter): Steps<Result>;
   /** The headers of an answer with a body. The default says that it is JSON. */
   readonly headers?: Reply["headers"];
 };
@@ -73,7 +74,7 @@ export async function answerRead(call: Call, reader: Reader): Promise<Reply> {
   const mode = modeOf(call, datacenter);
   const startMs = performance.now();
   if (mode !== "stale") await datacenter.sync();
-  const read = (view: View): Result => reader.read(view, datacenter);
+  const read = (view: View): Steps<Result> => reader.read(view, datacenter);
   let result: Result | undefined;
   if (index !== "0") {
     const jitterMs = Math.random() * Math.min(JITTER_MS_MAX, waitMs / 16);
@@ -81,7 +82,7 @@ export async function answerRead(call: Call, reader: Reader): Promise<Reply> {
     const wait = { index: Number(index), timeoutMs, allowsStale: mode === "stale", onClose: call.onClose };
     result = await datacenter.waiting.wait({ ...reader, id: idOf(call), read }, wait);
   }
-  result ??= datacenter.read(read);
+  result ??= await datacenter.readInTurns(read, call.answer);
   const headers = freshnessHeaders(call, datacenter, mode, result.index);
   if (result.body === undefined) return { status: 404, headers, body: "" };
   return {
@@ -95,10 +96,12 @@ export async function answerRead(call: Call, reader: Reader): Promise<Reply> {
 export function answerTopic(
   call: Call,
   topic: string,
-  read: (view: View, datacenter: Datacenter) => unknown,
+  read: (view: View, datacenter: Datacenter) => Steps<Result["body"]>,
 ): Promise<Reply> {
   return answerRead(call, {
     topic,
-    read: (view, datacenter) => ({ index: indexOfTopic(view, topic), body: JSON.stringify(read(view, datacenter)) }),
+    *read(view, datacenter) {
+      return { index: indexOfTopic(view, topic), body: yield* read(view, datacenter) };
+    },
   });
 }

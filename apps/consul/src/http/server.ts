@@ -1,20 +1,17 @@
 /** Serves the HTTP API: it checks who asks, reads the body within its limits, and sends the handler's answer. */
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
-import { whyPageIsRefused, type Listener } from "@narses/coordination/gateway";
-import { parse, stringify } from "lossless-json";
+import { AnswerBuilder, whyPageIsRefused, type Listener } from "@narses/coordination/gateway";
 import type { Logger } from "narses";
 import type { Tokens } from "narses/cli";
 import { badRequest, ConsulError, translate } from "../protocol/errors.ts";
 import { VALUE_BYTES_MAX } from "../state-machine/operations.ts";
 import { JSON_TYPE, type Call, type Gateway, type Reply } from "./call.ts";
+import { indented } from "./json-steps.ts";
 import { checkOptions, routeOf } from "./router.ts";
 import { TXN_BYTES_MAX } from "./txn.ts";
 
 /** The most bytes of all request bodies that a gateway holds at once. A further request gets status 429. */
 const BODIES_BYTES_MAX: number = 128 << 20;
-/** The most bytes of large answers that clients have not read yet. A further large one gets status 429. */
-const UNSENT_BYTES_MAX: number = 512 << 20;
-const LARGE_ANSWER_BYTES: number = 64 << 10;
 /** The time in which a client must send its whole request. */
 const REQUEST_MS = 60_000;
 /** A connection is closed if nothing moves on it for this long, which is more than the longest wait of a query. */
@@ -71,17 +68,11 @@ function whenDone({ socket }: IncomingMessage, response: ServerResponse, listene
   for (const emitter of emitters) emitter.on("close", done);
 }
 
-function indented(reply: Reply): Reply {
-  if (reply.headers["content-type"] !== JSON_TYPE) return reply;
-  return { ...reply, body: `${stringify(parse(Buffer.from(reply.body).toString()), undefined, 4)}\n` };
-}
-
 class Server {
   readonly #gateway: Gateway;
   readonly #tokens: Tokens | undefined;
   readonly #logger: Logger;
   #bodiesBytes = 0;
-  #unsentBytes = 0;
 
   constructor(gateway: Gateway, tokens: Tokens | undefined, logger: Logger) {
     this.#gateway = gateway;
@@ -137,19 +128,11 @@ class Server {
     const limit = path === "/v1/txn" ? TXN_BYTES_MAX : VALUE_BYTES_MAX;
     const body = method === "PUT" || method === "POST" ? await this.#readBody(request, limit, held) : NO_BODY;
     const onClose: Call["onClose"] = (listener) => whenDone(request, response, listener);
-    const reply = await handler({ gateway: this.#gateway, path, rest, query, body, requireWriter, onClose });
-    if (method === "GET") this.#countUnsent(reply, onClose);
-    return query.has("pretty") ? indented(reply) : reply;
-  }
-
-  /** Only texts count. Other bodies are single values, or are shared by the queries that one change has woken. */
-  #countUnsent({ body }: Reply, onClose: Call["onClose"]): void {
-    if (typeof body !== "string" || body.length < LARGE_ANSWER_BYTES) return;
-    const { length } = body;
-    if (this.#unsentBytes + length > UNSENT_BYTES_MAX)
-      throw new ConsulError(429, "other clients have not read their large answers yet; try again later");
-    this.#unsentBytes += length;
-    onClose(() => (this.#unsentBytes -= length));
+    const answer = new AnswerBuilder();
+    onClose(() => answer.release());
+    const reply = await handler({ gateway: this.#gateway, path, rest, query, body, answer, requireWriter, onClose });
+    if (!query.has("pretty") || reply.headers["content-type"] !== JSON_TYPE) return reply;
+    return { ...reply, body: await answer.run(indented(reply.body)) };
   }
 
   /** After a refusal, the rest of the body is read and dropped, so that the client gets to see the answer. */

@@ -8,10 +8,10 @@ import { sessionShape } from "../protocol/shapes.ts";
 import { HEARTBEAT_CHECK } from "../state-machine/catalog-records.ts";
 import { fold } from "../state-machine/names.ts";
 import { CHECKS_MAX, type SessionSpec } from "../state-machine/operations.ts";
-import { sessionOf, sessions, type Session } from "../state-machine/sessions.ts";
+import { allSessions, sessionOf, type Session } from "../state-machine/sessions.ts";
 import { TOPIC } from "../state-machine/topics.ts";
-import type { View } from "../state-machine/work.ts";
 import { datacenterOf, json, readBody, subjectOf, type Call, type Reply, type Routes } from "./call.ts";
+import { listOf } from "./json-steps.ts";
 import { sessionFrom } from "./kv.ts";
 import { answerTopic } from "./reads.ts";
 
@@ -82,19 +82,19 @@ async function renew(call: Call): Promise<Reply> {
   return json([sessionShape(session)]);
 }
 
-const list = (call: Call, select: (view: View) => readonly Session[]): Promise<Reply> =>
-  answerTopic(call, TOPIC.sessions, (view) => select(view).map(sessionShape));
-
-const allSessions = ({ store }: View): Session[] => sessions.all(store).map(({ value }) => value);
+const list = (call: Call, selects: (session: Session) => boolean): Promise<Reply> =>
+  answerTopic(call, TOPIC.sessions, ({ store }) =>
+    listOf(allSessions(store), (session) => (selects(session) ? sessionShape(session) : undefined)),
+  );
 
 function info(call: Call): Promise<Reply> {
   const id = idOf(call);
-  return list(call, ({ store }) => [sessionOf(store, id) ?? []].flat());
+  return answerTopic(call, TOPIC.sessions, ({ store }) => listOf([sessionOf(store, id) ?? []].flat(), sessionShape));
 }
 
 function ofNode(call: Call): Promise<Reply> {
   const node = fold(subjectOf(call, "node name"));
-  return list(call, (view) => allSessions(view).filter(({ spec }) => fold(spec.node) === node));
+  return list(call, ({ spec }) => fold(spec.node) === node);
 }
 
 export const SESSION_ROUTES: Routes = {
@@ -103,5 +103,5 @@ export const SESSION_ROUTES: Routes = {
   "/v1/session/renew/": { PUT: renew },
   "/v1/session/info/": { GET: info },
   "/v1/session/node/": { GET: ofNode },
-  "/v1/session/list": { GET: (call) => list(call, allSessions) },
+  "/v1/session/list": { GET: (call) => list(call, () => true) },
 };

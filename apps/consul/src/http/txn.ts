@@ -1,9 +1,11 @@
 /** The endpoint /v1/txn, for operations on keys. */
+import type { Steps } from "@narses/coordination/gateway";
 import { parse as parseWithoutLoss } from "lossless-json";
-import type { NarsesError } from "narses";
+import { NarsesError } from "narses";
 import { badRequest, ConsulError, refusalIn, unsupported } from "../protocol/errors.ts";
 import { Fields, parseJson, undecodable } from "../protocol/fields.ts";
 import { entryJson } from "../protocol/shapes.ts";
+import { entryOf } from "../state-machine/entries.ts";
 import {
   READ_VERBS,
   TXN_STEPS_MAX,
@@ -12,15 +14,14 @@ import {
   type Step,
   type Verb,
 } from "../state-machine/operations.ts";
-import { readTransaction, type Collector, type StepFailure } from "../state-machine/steps.ts";
+import { check, RESULTS_BYTES_MAX, resultsOf, type Collector, type StepFailure } from "../state-machine/steps.ts";
 import { datacenterOf, jsonText, type Call, type Reply, type Routes } from "./call.ts";
+import { joined } from "./json-steps.ts";
 import { checkKey, indexFrom, sessionFrom } from "./kv.ts";
 import { freshnessHeaders, modeOf } from "./reads.ts";
 
 /** The largest body of a transaction. It has room for the largest value in base64. A larger one gets status 413. */
 export const TXN_BYTES_MAX: number = 1 << 20;
-/** The largest answer to a transaction. A larger one gets status 500, which says whether the writes took effect. */
-const RESULTS_BYTES_MAX: number = 16 << 20;
 
 const VERBS: readonly Verb[] = [...READ_VERBS, ...WRITE_VERBS];
 const isWrite = ({ verb }: Step): boolean => WRITE_VERBS.some((known) => known === verb);
@@ -103,28 +104,42 @@ class Results {
   /** Undefined until the mirror executes the transaction. */
   #texts: string[] | undefined;
   #bytes = 0;
+  #countedBytes = 0;
+
+  get isFull(): boolean {
+    return this.#bytes > RESULTS_BYTES_MAX;
+  }
 
   start(): Collector {
     const texts: string[] = [];
     this.#texts = texts;
     this.#bytes = 0;
-    return (entry, value) => {
-      const text = `{"KV":${entryJson(entry, value)}}`;
+    return (result) => {
+      if (result === undefined) this.#bytes = Infinity;
+      if (result === undefined || this.isFull) return;
+      const text = `{"KV":${entryJson(...result)}}`;
       this.#bytes += text.length;
-      if (this.#bytes <= RESULTS_BYTES_MAX) texts.push(text);
-      return this.#bytes <= RESULTS_BYTES_MAX;
+      texts.push(text);
     };
   }
 
-  reply(): Reply {
+  /** Returns the bytes that were gathered since the last call. */
+  newBytes(): number {
+    const added = this.#bytes - this.#countedBytes;
+    this.#countedBytes = this.#bytes;
+    return added;
+  }
+
+  *reply(): Steps<Reply> {
     if (this.#texts === undefined)
       throw new ConsulError(500, "the transaction succeeded, but the gateway fell behind and has missed its results");
-    if (this.#bytes > RESULTS_BYTES_MAX)
+    if (this.isFull)
       throw new ConsulError(
         500,
         `the transaction succeeded, but its results have more than ${RESULTS_BYTES_MAX} bytes`,
       );
-    return jsonText(`{"Results":[${this.#texts.join(",")}],"Errors":null}`);
+    yield this.newBytes();
+    return jsonText(yield* joined(this.#texts, '{"Results":[', '],"Errors":null}'));
   }
 }
 
@@ -132,12 +147,23 @@ async function runReads(call: Call, steps: readonly Step[]): Promise<Reply> {
   const datacenter = datacenterOf(call);
   const mode = modeOf(call, datacenter);
   if (mode !== "stale") await datacenter.sync();
-  return datacenter.read((view) => {
+  return datacenter.readInTurns(function* (view) {
     const results = new Results();
-    const failures = readTransaction(view, steps, results.start());
-    const reply = failures.length > 0 ? rolledBack(steps, failures) : results.reply();
+    const collect = results.start();
+    const failures = steps.flatMap((step, position) => {
+      const failure = check(step, entryOf(view, step.key));
+      return failure === undefined ? [] : { ...failure, step: position };
+    });
+    for (const step of failures.length > 0 ? [] : steps) {
+      for (const result of resultsOf(view, step)) {
+        if (result !== undefined) collect(result);
+        yield results.newBytes();
+        if (results.isFull) break;
+      }
+    }
+    const reply = failures.length > 0 ? rolledBack(steps, failures) : yield* results.reply();
     return { ...reply, headers: { ...reply.headers, ...freshnessHeaders(call, datacenter, mode, view.meta.index) } };
-  });
+  }, call.answer);
 }
 
 async function run(call: Call): Promise<Reply> {
@@ -152,7 +178,14 @@ async function run(call: Call): Promise<Reply> {
     const { failures } = (error as NarsesError).data["data"] as { readonly failures: readonly StepFailure[] };
     return rolledBack(steps, failures);
   }
-  return results.reply();
+  try {
+    return await call.answer.run(results.reply());
+  } catch (error) {
+    // Status 429 would invite the client to repeat the writes.
+    throw error instanceof NarsesError
+      ? new ConsulError(500, `the transaction succeeded, but ${error.message}`)
+      : error;
+  }
 }
 
 export const TXN_ROUTES: Routes = { "/v1/txn": { PUT: run, mayOnlyRead: true } };

@@ -20,7 +20,8 @@ export const unsupported = (what: string, advice?: string): ConsulError =>
 /** Clients look for this beginning, and then try again. */
 export const noLeader = (detail: string): ConsulError => new ConsulError(500, `No cluster leader: ${detail}`);
 
-const STATUS_OF_REFUSAL: Readonly<Record<RefusalCode, number>> = {
+const STATUS_OF_REFUSAL: Readonly<Record<RefusalCode | "WORK_EXCEEDED", number>> = {
+  WORK_EXCEEDED: 413,
   INVALID: 400,
   FORBIDDEN: 403,
   BUSY: 429,

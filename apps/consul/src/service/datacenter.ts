@@ -1,13 +1,21 @@
 /** One datacenter as a gateway sees it: a verified mirror of its cluster, and the queries that wait for it. */
 import { randomUUID } from "node:crypto";
-import { QuorumMonitor, Renewals } from "@narses/coordination/gateway";
+import { AnswerBuilder, QuorumMonitor, Renewals, type Steps } from "@narses/coordination/gateway";
 import { NarsesError, type Logger, type Mirror } from "narses";
-import { noLeader } from "../protocol/errors.ts";
+import { noLeader, refusalIn } from "../protocol/errors.ts";
+import type { Instance } from "../protocol/shapes.ts";
 import type { ConsulApp } from "../state-machine/app.ts";
-import { RENEWALS_MAX, type Operation, type Outcome, type Step } from "../state-machine/operations.ts";
+import { servicesOn } from "../state-machine/catalog-records.ts";
+import {
+  RENEWALS_MAX,
+  type Operation,
+  type OperationOf,
+  type Outcome,
+  type Step,
+} from "../state-machine/operations.ts";
 import type { Collector } from "../state-machine/steps.ts";
 import { metaOf, type Meta, type View } from "../state-machine/work.ts";
-import { InstanceCache, type Instances } from "./instances.ts";
+import { InstanceCache } from "./instances.ts";
 import { WaitingQueries } from "./waiting-queries.ts";
 
 /** A call that the cluster has not answered after this long gets status 500. A write may still take effect. */
@@ -19,7 +27,7 @@ export class Datacenter {
   readonly name: string;
   readonly mirror: ConsulMirror;
   readonly quorum: QuorumMonitor;
-  readonly waiting: WaitingQueries = new WaitingQueries((query) => this.read(query.read));
+  readonly waiting: WaitingQueries = new WaitingQueries((read, answer) => this.#read(read, answer));
   readonly #renewals: Renewals;
   readonly #instances = new InstanceCache();
   /** Each of the gateway's own transactions makes a collector when the mirror executes it. */
@@ -72,13 +80,54 @@ export class Datacenter {
     return this.mirror.read(({ store }) => read({ store, meta: metaOf(store) }));
   }
 
+  /** Like `read`, but other calls run in between. Without `answer`, the memory counts only during the read. */
+  async readInTurns<T>(read: (view: View) => Steps<T>, answer?: AnswerBuilder): Promise<T> {
+    const builder = answer ?? new AnswerBuilder();
+    try {
+      return await this.#read(read, builder);
+    } finally {
+      if (answer === undefined) builder.release();
+    }
+  }
+
+  #read<T>(read: (view: View) => Steps<T>, answer: AnswerBuilder): T | Promise<T> {
+    return answer.read(this.mirror, (store) => read({ store, meta: metaOf(store) }));
+  }
+
   /** A read after this includes every write that was answered before this call, by any gateway. */
   sync(): Promise<void> {
     return this.mirror.sync({ timeoutMs: REQUEST_TIMEOUT_MS });
   }
 
-  instancesOf(view: View, service: string): Instances {
-    return this.#instances.of(view, service);
+  *instancesOf(view: View, service: string, selects?: (instance: Instance) => boolean): Steps<Instance[]> {
+    const selected: Instance[] = [];
+    for (const instance of yield* this.#instances.of(view, service)) {
+      if (selects?.(instance) !== false) selected.push(instance);
+      yield 0;
+    }
+    return selected;
+  }
+
+  /** A node that is too large for one operation loses its services first. */
+  async deregister(subject: Omit<OperationOf<"deregister">, "type">): Promise<Outcome> {
+    const operation = { type: "deregister", ...subject } as const;
+    try {
+      return await this.submit(operation);
+    } catch (error) {
+      if (refusalIn(error) !== "WORK_EXCEEDED" || subject.service !== "" || subject.check !== "") throw error;
+    }
+    await this.sync();
+    const ids = await this.readInTurns(function* ({ store }) {
+      const found: string[] = [];
+      for (const { spec } of servicesOn(store, subject.node)) {
+        found.push(spec.id);
+        yield spec.id.length;
+      }
+      return found;
+    });
+    while (ids.length > 0)
+      await Promise.all(ids.splice(0, 16).map((service) => this.submit({ ...operation, service })));
+    return this.submit(operation);
   }
 
   /** Resolves once the mirror shows the operation. */

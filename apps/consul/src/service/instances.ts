@@ -1,4 +1,5 @@
 /** Finds the instances of a service, and selects among them. */
+import type { Steps } from "@narses/coordination/gateway";
 import type { Instance } from "../protocol/shapes.ts";
 import {
   checkOf,
@@ -12,45 +13,70 @@ import {
 import { fold } from "../state-machine/names.ts";
 import type { Pairs, Status } from "../state-machine/operations.ts";
 import { indexOfTopic, TOPIC } from "../state-machine/topics.ts";
-import type { View } from "../state-machine/work.ts";
+import { sizeOf, type View } from "../state-machine/work.ts";
 
-/** The most instances that a gateway keeps decoded for each datacenter. It forgets all of them when there are more. */
-const CACHED_INSTANCES_MAX = 8_192;
+/** The most memory for the decoded instances of each datacenter. A gateway forgets all of them when they take more. */
+const CACHED_BYTES_MAX: number = 64 << 20;
+/** A decoded record takes up to about this many bytes for each character of its JSON. */
+const BYTES_PER_CHARACTER = 4;
 
-export interface Instances {
+/** The instances of a service at one index. Readers that come while it is incomplete go on with it together. */
+interface Listing {
   readonly index: number;
-  readonly instances: readonly Instance[];
+  readonly instances: Instance[];
+  lastId: string;
+  isComplete: boolean;
+  bytes: number;
 }
 
-function readInstances({ store }: View, name: string): Instance[] {
-  return Array.from(instanceIds(store, name), (id) => {
-    const node = nodes.get(store, id.slice(0, id.indexOf("/"))) as NodeRecord;
-    const service = services.get(store, id) as ServiceRecord;
-    const checks = [...node.checks, ...service.checks].map(
-      (check) => checkOf(store, node.spec.name, check) as CheckRecord,
-    );
-    return { node, service, checks };
-  });
+/** Returns an instance, and the records that it does not share with the `previous` one on the same node. */
+function readInstance({ store }: View, id: string, previous: Instance | undefined): [Instance, unknown] {
+  const node = previous?.node ?? (nodes.get(store, nodeIdOf(id)) as NodeRecord);
+  const read = (check: string): CheckRecord => checkOf(store, node.spec.name, check) as CheckRecord;
+  const service = services.get(store, id) as ServiceRecord;
+  const own = service.checks.map(read);
+  const checks = [...(previous?.checks.slice(0, node.checks.length) ?? node.checks.map(read)), ...own];
+  return [{ node, service, checks }, previous === undefined ? [node, service, checks] : [service, own]];
 }
+
+const nodeIdOf = (id: string): string => id.slice(0, id.indexOf("/"));
 
 /** An entry is valid while the index of its service stays the same. */
 export class InstanceCache {
-  readonly #byTopic = new Map<string, Instances>();
-  #size = 0;
+  readonly #byTopic = new Map<string, Listing>();
+  #bytes = 0;
 
-  of(view: View, service: string): Instances {
+  *of(view: View, service: string): Steps<readonly Instance[]> {
     const topic = TOPIC.service(service);
     const index = indexOfTopic(view, topic);
-    const cached = this.#byTopic.get(topic);
-    if (cached?.index === index) return cached;
-    const fresh = { index, instances: readInstances(view, service) };
-    this.#size += fresh.instances.length - (cached?.instances.length ?? -1);
-    if (this.#size > CACHED_INSTANCES_MAX) {
-      this.#byTopic.clear();
-      this.#size = fresh.instances.length + 1;
+    let listing = this.#byTopic.get(topic);
+    if (listing?.index !== index) {
+      this.#bytes -= listing?.bytes ?? 0;
+      listing = { index, instances: [], lastId: "", isComplete: false, bytes: 0 };
+      this.#byTopic.set(topic, listing);
+      this.#count(topic, listing, 512);
     }
-    this.#byTopic.set(topic, fresh);
-    return fresh;
+    for (const id of listing.isComplete ? [] : instanceIds(view.store, service, listing.lastId)) {
+      if (id <= listing.lastId) continue;
+      const isSameNode = nodeIdOf(id) === nodeIdOf(listing.lastId);
+      const [instance, fresh] = readInstance(view, id, isSameNode ? listing.instances.at(-1) : undefined);
+      const bytes = BYTES_PER_CHARACTER * sizeOf(fresh);
+      listing.instances.push(instance);
+      listing.lastId = id;
+      this.#count(topic, listing, bytes);
+      yield bytes;
+    }
+    listing.isComplete = true;
+    return listing.instances;
+  }
+
+  #count(topic: string, listing: Listing, bytes: number): void {
+    if (this.#byTopic.get(topic) !== listing) return;
+    listing.bytes += bytes;
+    this.#bytes += bytes;
+    if (this.#bytes <= CACHED_BYTES_MAX) return;
+    this.#byTopic.clear();
+    this.#bytes = 0;
   }
 }
 
@@ -62,8 +88,14 @@ export function healthOf({ checks }: Instance, ignored: readonly string[] = []):
   return has("warning") ? "warning" : "passing";
 }
 
-export const hasTag = ({ service }: Instance, tag: string): boolean =>
-  service.spec.tags.some((own) => fold(own) === fold(tag));
+/** Returns a test of whether the instance has a tag. */
+export function tagsOf({ service }: Instance): (tag: string) => boolean {
+  let own: Set<string> | undefined;
+  return (tag) => {
+    own ??= new Set(service.spec.tags.map(fold));
+    return own.has(fold(tag));
+  };
+}
 
 export const hasPairs = (held: Pairs, wanted: Pairs): boolean =>
   wanted.every(([key, value]) => held.some(([ownKey, ownValue]) => ownKey === key && ownValue === value));

@@ -6,7 +6,7 @@ import type { QuerySpec } from "../state-machine/operations.ts";
 import { findQuery } from "../state-machine/queries.ts";
 import type { Datacenter } from "./datacenter.ts";
 import type { Datacenters } from "./datacenters.ts";
-import { hasPairs, hasTag, healthOf, shuffled } from "./instances.ts";
+import { hasPairs, healthOf, shuffled, tagsOf } from "./instances.ts";
 
 export interface Execution {
   readonly query: QuerySpec;
@@ -20,28 +20,40 @@ export interface Execution {
 /** The variables that the service and the tags of a template may hold. */
 export const TEMPLATE_VARIABLE: RegExp = /\$\{name\.(full|prefix|suffix)\}/g;
 
+/** The most characters that the variables of a template fill in together. A query with more gets status 500. */
+const FILLED_LENGTH_MAX = 65_536;
+
 /** Fills in the variables of a template for the name under which it was asked. */
 export function render(query: QuerySpec, full: string): QuerySpec {
   if (query.isTemplate !== true) return query;
   const values = { full, prefix: query.name, suffix: full.slice(query.name.length) };
+  let room = FILLED_LENGTH_MAX;
   const fill = (text: string): string =>
-    text.replace(TEMPLATE_VARIABLE, (_, name: keyof typeof values) => values[name]);
+    text.replace(TEMPLATE_VARIABLE, (_, name: keyof typeof values) => {
+      room -= values[name].length;
+      if (room >= 0) return values[name];
+      throw new NarsesError(
+        "REQUEST_TOO_LARGE",
+        `a template's variables may fill in ${FILLED_LENGTH_MAX} characters; use a shorter name`,
+      );
+    });
   return { ...query, service: fill(query.service), tags: query.tags.map(fill) };
 }
 
 function matches(query: QuerySpec, instance: Instance): boolean {
+  const hasTag = tagsOf(instance);
   const health = healthOf(instance, query.ignoredChecks);
   return (
     (query.onlyPassing ? health === "passing" : health !== "critical") &&
-    query.tags.every((tag) => (tag.startsWith("!") ? !hasTag(instance, tag.slice(1)) : hasTag(instance, tag))) &&
+    query.tags.every((tag) => (tag.startsWith("!") ? !hasTag(tag.slice(1)) : hasTag(tag))) &&
     hasPairs(instance.node.spec.meta, query.nodeMeta) &&
     hasPairs(instance.service.spec.meta, query.serviceMeta)
   );
 }
 
-function instancesIn(datacenter: Datacenter, query: QuerySpec): Instance[] {
-  const { instances } = datacenter.read((view) => datacenter.instancesOf(view, query.service));
-  return shuffled(instances.filter((instance) => matches(query, instance)));
+async function instancesIn(datacenter: Datacenter, query: QuerySpec): Promise<Instance[]> {
+  const selects = (instance: Instance): boolean => matches(query, instance);
+  return shuffled(await datacenter.readInTurns((view) => datacenter.instancesOf(view, query.service, selects)));
 }
 
 /** The gateway measures no distances, so the "nearest" datacenters are the first ones in its options. */
@@ -54,7 +66,7 @@ function failoverOrder(all: Datacenters, home: Datacenter, { nearestN, datacente
 async function askOther(other: Datacenter, query: QuerySpec, allowsStale: boolean): Promise<Instance[] | undefined> {
   try {
     if (!allowsStale) await other.sync();
-    return instancesIn(other, query);
+    return await instancesIn(other, query);
   } catch (error) {
     if (error instanceof NarsesError) return undefined;
     throw error;
@@ -71,7 +83,7 @@ export async function execute(
   const stored = home.read(({ store }) => findQuery(store, idOrName))?.spec;
   if (stored === undefined) return undefined;
   const query = render(stored, fold(idOrName) === stored.id ? stored.name : idOrName);
-  let found = { datacenter: home.name, instances: instancesIn(home, query) };
+  let found = { datacenter: home.name, instances: await instancesIn(home, query) };
   let failovers = 0;
   for (const name of failoverOrder(all, home, query)) {
     if (found.instances.length > 0) break;

@@ -3,8 +3,10 @@
  * block that touches its topic. A query wakes only if the answer differs from the one that it would have got at first.
  */
 import { createHash } from "node:crypto";
+import { AnswerBuilder, type Steps } from "@narses/coordination/gateway";
 import { NarsesError } from "narses";
 import { KEYS, TREES } from "../state-machine/entries.ts";
+import { SERVICE_TOPICS, TOPIC } from "../state-machine/topics.ts";
 import type { View } from "../state-machine/work.ts";
 
 /** The groups are read for this long before other clients get a turn. */
@@ -24,7 +26,7 @@ export interface Query {
   readonly topic: string;
   /** Whether the query also depends on all topics that begin with its own. */
   readonly isPrefix?: boolean;
-  read(view: View): Result;
+  read(view: View): Steps<Result>;
 }
 
 export interface Wait {
@@ -53,25 +55,40 @@ interface Summary {
 interface Group {
   readonly query: Query;
   readonly waiters: Set<Waiter>;
-  last: Summary;
+  /** Undefined if the result may have changed since it was read. */
+  last: Summary | undefined;
+  /** A read is under way, and whether the topic has changed since it began. */
+  reading: { isOutdated: boolean } | undefined;
 }
 
-const summaryOf = ({ index, body }: Result): Summary => ({
-  index,
-  digest: body === undefined ? "" : createHash("sha256").update(body).digest("base64"),
-});
+type Summarized = Result & Summary;
+type Read = <T>(read: (view: View) => Steps<T>, answer: AnswerBuilder) => T | Promise<T>;
+
+function* summarize(query: Query, view: View): Steps<Summarized> {
+  const { index, body: given } = yield* query.read(view);
+  if (given === undefined) return { index, body: undefined, digest: "" };
+  // All woken queries share these bytes.
+  const body = typeof given === "string" ? Buffer.from(given) : given;
+  const hash = createHash("sha256");
+  for (let at = 0; at < body.length; at += 2 ** 20) {
+    hash.update(body.subarray(at, at + 2 ** 20));
+    yield 0;
+  }
+  return { index, body, digest: hash.digest("base64") };
+}
 
 export class WaitingQueries {
-  readonly #read: (query: Query) => Result;
+  readonly #read: Read;
   readonly #groups = new Map<string, Group>();
   readonly #byTopic = new Map<string, Set<Group>>();
   /** How many groups wait for a prefix of each length. */
   readonly #prefixLengths = new Map<number, number>();
   readonly #outdated = new Set<Group>();
   #size = 0;
+  #changes = 0;
   #turn: NodeJS.Immediate | undefined;
 
-  constructor(read: (query: Query) => Result) {
+  constructor(read: Read) {
     this.#read = read;
   }
 
@@ -81,18 +98,24 @@ export class WaitingQueries {
   }
 
   /** Resolves with the changed result, or with undefined when the time is over. */
-  wait(query: Query, wait: Wait): Promise<Result | undefined> {
-    const known = this.#groups.get(query.id);
-    let last = known === undefined || this.#outdated.has(known) ? undefined : known.last;
+  async wait(query: Query, wait: Wait): Promise<Result | undefined> {
+    let last = this.#groups.get(query.id)?.last;
+    const changesBefore = this.#changes;
     if (last === undefined || last.index > wait.index) {
-      const result = this.#read(query);
-      if (result.index > wait.index) return Promise.resolve(result);
-      last = summaryOf(result);
+      const answer = new AnswerBuilder();
+      wait.onClose(() => answer.release());
+      const reading = this.#read((view) => summarize(query, view), answer);
+      const result = reading instanceof Promise ? await reading : reading;
+      if (result.index > wait.index) return result;
+      answer.release();
+      last = { index: result.index, digest: result.digest };
     }
     if (this.#size >= WAITING_QUERIES_MAX)
       throw new NarsesError("OVERLOADED", `${WAITING_QUERIES_MAX} queries are waiting in the gateway; try again later`);
     const { digest } = last;
-    const group = known ?? this.#open({ query, waiters: new Set(), last });
+    const group = this.#groups.get(query.id) ?? this.#open({ query, waiters: new Set(), last, reading: undefined });
+    // A long read has not seen the blocks since its first turn.
+    if (this.#changes !== changesBefore) this.#outdate(group);
     return new Promise((resolve, reject) => {
       const settle: Waiter["settle"] = (outcome) => {
         if (!group.waiters.delete(waiter)) return;
@@ -112,8 +135,10 @@ export class WaitingQueries {
 
   /** Call this once the state shows the changes of these topics. */
   notify(topics: Iterable<string>): void {
-    if (this.#groups.size === 0) return;
     for (const topic of topics) {
+      this.#changes++;
+      if (this.#groups.size === 0) return;
+      if (topic === TOPIC.everyService) this.#outdateTree(SERVICE_TOPICS);
       if (topic.startsWith(TREES)) this.#outdateTree(KEYS + topic.slice(TREES.length));
       for (const group of this.#byTopic.get(topic) ?? []) this.#outdate(group);
       for (const length of this.#prefixLengths.keys())
@@ -123,6 +148,7 @@ export class WaitingQueries {
   }
 
   notifyAll(): void {
+    this.#changes++;
     for (const group of this.#groups.values()) this.#outdate(group);
   }
 
@@ -164,7 +190,9 @@ export class WaitingQueries {
   }
 
   #outdate(group: Group): void {
-    this.#outdated.add(group);
+    group.last = undefined;
+    if (group.reading === undefined) this.#outdated.add(group);
+    else group.reading.isOutdated = true;
     this.#turn ??= setImmediate(() => this.#takeTurn());
   }
 
@@ -173,22 +201,35 @@ export class WaitingQueries {
     const endMs = performance.now() + TURN_MS;
     for (const group of this.#outdated) {
       if (performance.now() > endMs) return this.#outdate(group);
-      try {
-        this.#refresh(group);
-      } catch (error) {
-        // The mirror is installing a snapshot, after which all groups are read again.
-        if (error instanceof NarsesError && error.code === "UNAVAILABLE") return;
-        for (const waiter of group.waiters) waiter.settle(error as Error);
-      }
+      this.#outdated.delete(group);
+      void this.#refresh(group);
     }
   }
 
-  #refresh(group: Group): void {
-    const { index, body } = this.#read(group.query);
-    const result = { index, body: typeof body === "string" ? Buffer.from(body) : body };
-    group.last = summaryOf(result);
-    this.#outdated.delete(group);
-    for (const { wait, digest, settle } of group.waiters)
-      if (index > wait.index && digest !== group.last.digest) settle(result);
+  async #refresh(group: Group): Promise<void> {
+    const answer = new AnswerBuilder();
+    const reading = { isOutdated: false };
+    group.reading = reading;
+    let users = 1;
+    const leave = (): void => {
+      if (--users === 0) answer.release();
+    };
+    try {
+      const result = await this.#read((view) => summarize(group.query, view), answer);
+      group.last = { index: result.index, digest: result.digest };
+      for (const { wait, digest, settle } of group.waiters) {
+        if (result.index <= wait.index || digest === result.digest) continue;
+        users++;
+        wait.onClose(leave);
+        settle(result);
+      }
+    } catch (error) {
+      // The mirror is installing a snapshot, after which all groups are read again.
+      const isPassing = error instanceof NarsesError && error.code === "UNAVAILABLE";
+      if (!isPassing) for (const waiter of group.waiters) waiter.settle(error as Error);
+    }
+    leave();
+    group.reading = undefined;
+    if (reading.isOutdated && group.waiters.size > 0) this.#outdate(group);
   }
 }

@@ -8,7 +8,7 @@ import {
 } from "@narses/coordination/machine";
 import type { Application, AppStore } from "narses";
 import { allow, deregister, register, report } from "./catalog.ts";
-import { continueSweeps } from "./entries.ts";
+import { continueSweeps, rotateSweeps } from "./entries.ts";
 import { TERMS } from "./grants.ts";
 import { heartbeat, join, markDead } from "./heartbeats.ts";
 import { purposes, type Purpose } from "./leases.ts";
@@ -20,6 +20,7 @@ import {
   endLockDelay,
   endSession,
   isForeignSession,
+  jobs,
   renewSessions,
 } from "./sessions.ts";
 import { transact, write, type Collector } from "./steps.ts";
@@ -128,7 +129,7 @@ function dispatch(operation: Operation, work: Work, listener: Listener | undefin
 
 export function createConsulApp(): ConsulApp {
   let listener: Listener | undefined;
-  const app = defineServiceMachine({
+  const app = defineServiceMachine<Operation, Outcome, Meta>({
     operation: operationSchema,
     terms: TERMS,
     senders: {
@@ -149,12 +150,13 @@ export function createConsulApp(): ConsulApp {
       "clean-up": "nobody",
       sweep: "nobody",
     },
+    timers: { "clean-up": jobs, sweep: { operation: { type: "sweep" }, setAside: rotateSweeps } },
     deny: denial,
     genesis,
     apply(operation: Operation, context: Context, signer: Signer): Outcome {
       const { store } = context;
       const meta = metaOf(store);
-      const work: Work = { context, signer, store, meta, index: meta.index + 1, topics: [] };
+      const work: Work = { context, signer, store, meta, index: meta.index + 1, topics: [], serviceBytes: 0 };
       const outcome = dispatch(operation, work, listener);
       saveMeta(store, meta);
       listener?.onChange(work.topics);

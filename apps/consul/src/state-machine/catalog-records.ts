@@ -33,11 +33,12 @@ export interface ServiceRecord extends Registered<ServiceSpec> {
 
 export type CheckRecord = Registered<CheckSpec>;
 
+const NODES = "node/";
 const SERVICES = "service/";
 const CHECKS = "check/";
 
 /** The id of a node is its name. Services and checks are stored under their node and their own id. */
-export const nodes: Table<NodeRecord> = defineTable("node/");
+export const nodes: Table<NodeRecord> = defineTable(NODES);
 export const services: Table<ServiceRecord> = defineTable(SERVICES);
 export const checks: Table<CheckRecord> = defineTable(CHECKS);
 
@@ -51,13 +52,16 @@ export const serviceOf = (store: AppReader, node: string, id: string): ServiceRe
 export const checkOf = (store: AppReader, node: string, id: string): CheckRecord | undefined =>
   checks.get(store, pathOf(node, id));
 
-function recordsOn<Value>(store: OrderedReader, table: string, node: string): Value[] {
-  const prefix = `${table}${partOf(node)}/`;
-  return Array.from(namesIn(store, prefix, ALL_NAMES), (id) => store.get(prefix + id) as Value);
+/** Reads each record only when it is asked for, so that the caller can pause or stop. */
+export function* recordsUnder<Value>(store: OrderedReader, prefix: string): Generator<Value> {
+  for (const id of namesIn(store, prefix, ALL_NAMES)) yield store.get(prefix + id) as Value;
 }
 
-export const servicesOn = (store: OrderedReader, node: string): ServiceRecord[] => recordsOn(store, SERVICES, node);
-export const checksOn = (store: OrderedReader, node: string): CheckRecord[] => recordsOn(store, CHECKS, node);
+export const allNodes = (store: OrderedReader): Iterable<NodeRecord> => recordsUnder(store, NODES);
+export const servicesOn = (store: OrderedReader, node: string): Iterable<ServiceRecord> =>
+  recordsUnder(store, `${SERVICES}${partOf(node)}/`);
+export const checksOn = (store: OrderedReader, node: string): Iterable<CheckRecord> =>
+  recordsUnder(store, `${CHECKS}${partOf(node)}/`);
 
 const instancesPrefix = (service: string): string => `instance/${partOf(service)}/`;
 
@@ -66,5 +70,5 @@ export const instanceKey = (node: string, { id, name }: ServiceSpec): string =>
   instancesPrefix(name) + pathOf(node, id);
 
 /** Iterates over the ids in the table `services` of all instances of a service. */
-export const instanceIds = (store: OrderedReader, service: string): Generator<string, void, undefined> =>
-  namesIn(store, instancesPrefix(service), ALL_NAMES);
+export const instanceIds = (store: OrderedReader, service: string, from = ""): Generator<string, void, undefined> =>
+  namesIn(store, instancesPrefix(service), { from, to: null });

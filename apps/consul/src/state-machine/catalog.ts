@@ -30,10 +30,14 @@ import {
 } from "./operations.ts";
 import { endSessionsOf } from "./sessions.ts";
 import { retire, TOPIC, touch } from "./topics.ts";
-import { checkQuota, denial, indexesAfter, refusal, save, type Work } from "./work.ts";
+import { checkQuota, checkSpecs, denial, fitsReserve, indexesAfter, refusal, save, sizeOf, type Work } from "./work.ts";
 
 /** The most services and checks of one node together. A further one gets status 400. */
 export const NODE_ITEMS_MAX = 1_024;
+/** After reading this many bytes of a node's services, an operation raises the index of every service instead. */
+const SERVICE_BYTES_MAX: number = 64 << 10;
+/** The most keys that may change all nodes. Every operation reads their list, so a further one is refused. */
+const MANAGERS_MAX = 256;
 
 /** Returns the node if it exists. Its party may change it, or without grants, its key and the managers. */
 export function nodeToChange({ store, meta, context, signer }: Work, name: string): NodeRecord | undefined {
@@ -74,7 +78,13 @@ function countItem(work: Work, node: string, change: 1 | -1): void {
 
 /** The answers about each service of a node include the node and its own checks. */
 function touchServicesOn(work: Work, node: string): void {
-  touch(work, ...new Set(servicesOn(work.store, node).map(({ spec }) => TOPIC.service(spec.name))));
+  const topics = new Set<string>();
+  for (const { spec } of servicesOn(work.store, node)) {
+    work.serviceBytes += sizeOf(spec);
+    if (work.context.version > 1 && work.serviceBytes > SERVICE_BYTES_MAX) return touch(work, TOPIC.everyService);
+    topics.add(TOPIC.service(spec.name));
+  }
+  touch(work, ...topics);
 }
 
 export function putNode(work: Work, spec: NodeSpec, old: NodeRecord | undefined): void {
@@ -165,17 +175,25 @@ function removeNode(work: Work, { spec: { name }, lease }: NodeRecord): void {
 export function register(work: Work, registration: Registration): void {
   const { node, keepsNode, service } = registration;
   checkQuota(work);
+  checkSpecs(work, node, service, ...registration.checks);
   const old = nodeToChange(work, node.name);
   if (old === undefined || !keepsNode) putNode(work, node, old);
   if (service !== null) putService(work, node.name, service);
   for (const check of registration.checks) putCheck(work, node.name, check);
 }
 
-/** Changes the status of a check. The quota never refuses this, so that a failure is always published. */
+/** Changes the status of a check. A full quota can only drop the output, so that a failure is always published. */
 export function report(work: Work, { node, check, status, output }: OperationOf<"report">): void {
   nodeToChange(work, node);
   const old = checkOf(work.store, node, check);
-  if (old !== undefined) putCheck(work, node, { ...old.spec, status, output });
+  if (old === undefined) return;
+  const spec = {
+    ...old.spec,
+    status,
+    output: fitsReserve(work, sizeOf(output) - sizeOf(old.spec.output)) ? output : "",
+  };
+  checkSpecs(work, spec);
+  putCheck(work, node, spec);
 }
 
 export function deregister(work: Work, operation: OperationOf<"deregister">): void {
@@ -201,5 +219,7 @@ export function allow({ meta, context }: Work, { key, isAllowed }: OperationOf<"
       "only a key that may change all nodes can allow another one; pass --key with the admin.key that `init` made",
     );
   if (key === sender && !isAllowed) throw refusal("INVALID", "a key cannot revoke itself; use another allowed key");
+  if (context.version > 1 && isAllowed && meta.managers.length >= MANAGERS_MAX)
+    throw refusal("INVALID", `${MANAGERS_MAX} keys may change all nodes, which is the most; revoke one`);
   meta.managers = [...meta.managers.filter((other) => other !== key), ...(isAllowed ? [key] : [])];
 }

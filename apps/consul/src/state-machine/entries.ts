@@ -17,11 +17,14 @@ import {
   type NameRange,
   type StoredBytes,
 } from "@narses/coordination/machine";
+import type { Context } from "./operations.ts";
 import { announce, indexOfTopic, retire, TOPIC_INDEXES } from "./topics.ts";
-import { indexesAfter, refusal, type Indexes, type Sweep, type View, type Work } from "./work.ts";
+import { indexesAfter, metaOf, refusal, saveMeta, type Indexes, type Sweep, type View, type Work } from "./work.ts";
 
 /** The most deleted prefixes whose entries are still being removed. A further deletion gets status 429. */
 const SWEEPS_MAX = 128;
+/** The most characters of those prefixes together. Every operation reads them, so a further deletion gets status 429. */
+const SWEEPS_LENGTH_MAX = 16_384;
 /** The quota counts this many bytes for an entry besides its key and value. */
 const ENTRY_BYTES = 100;
 
@@ -69,16 +72,16 @@ export const valueOf = ({ store }: View, { key, value }: Entry): Uint8Array =>
 export const storedNamesUnder = ({ store }: View, prefix: string): Iterable<string> =>
   namesIn(store, KEYS, namesUnder(prefix));
 
-/** Long keys that begin alike are not in order. */
-export function* entriesUnder(view: View, prefix: string): Generator<Entry, void, undefined> {
+/** Long keys that begin alike are not in order. Each skipped entry gives undefined, so that the caller can pause. */
+export function* entriesUnder(view: View, prefix: string): Generator<Entry | undefined, void, undefined> {
   for (const name of storedNamesUnder(view, prefix)) {
     const entry = entryNamed(view, name);
-    if (entry?.key.startsWith(prefix)) yield entry;
+    yield entry?.key.startsWith(prefix) ? entry : undefined;
   }
 }
 
 function lastSweepOver({ meta }: View, overlaps: (prefix: string) => boolean): number {
-  return meta.sweeps.findLast(({ prefix }) => overlaps(prefix))?.index ?? 0;
+  return Math.max(0, ...meta.sweeps.filter(({ prefix }) => overlaps(prefix)).map(({ index }) => index));
 }
 
 /** Returns the index of a key that does not exist. */
@@ -160,10 +163,21 @@ export function deleteTree(work: Work, prefix: string): void {
   if (rest === undefined) return;
   if (work.meta.sweeps.length >= SWEEPS_MAX)
     throw refusal("BUSY", `${SWEEPS_MAX} deleted prefixes are still being removed; try again later`);
+  const length = work.meta.sweeps.reduce((sum, sweep) => sum + sweep.prefix.length, prefix.length);
+  if (work.context.version > 1 && length > SWEEPS_LENGTH_MAX)
+    throw refusal(
+      "BUSY",
+      `deleted prefixes of ${SWEEPS_LENGTH_MAX} characters are still being removed; try again later`,
+    );
   keepSweeps(work, [...work.meta.sweeps, rest]);
 }
 
 export function continueSweeps(work: Work): void {
   const unfinished = work.meta.sweeps.flatMap((sweep) => advance(work, sweep, "sweeps") ?? []);
   keepSweeps(work, unfinished);
+}
+
+export function rotateSweeps({ store }: Context): void {
+  const meta = metaOf(store);
+  saveMeta(store, { ...meta, sweeps: [...meta.sweeps.slice(1), ...meta.sweeps.slice(0, 1)] });
 }

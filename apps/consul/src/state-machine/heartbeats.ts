@@ -4,7 +4,7 @@ import { checkOf, HEARTBEAT_CHECK } from "./catalog-records.ts";
 import { amendNode, claimOf, nodeToChange, putCheck, putNode } from "./catalog.ts";
 import { endLease, newLeaseId, startLease } from "./leases.ts";
 import type { CheckSpec, OperationOf } from "./operations.ts";
-import type { Work } from "./work.ts";
+import { checkReserve, checkSpecs, sizeOf, type Work } from "./work.ts";
 
 /** A node counts as dead after this long without a heartbeat. All replicas must use the same value. */
 export const HEARTBEAT_TTL_MS = 10_000;
@@ -22,6 +22,8 @@ const ALIVE: CheckSpec = {
 /** The sender becomes the node's owner, which matters if a manager takes over the node of a lost gateway. */
 export function join(work: Work, { node, sentAt }: OperationOf<"join">): void {
   const old = nodeToChange(work, node.name);
+  checkSpecs(work, node);
+  checkReserve(work, sizeOf(node) - sizeOf(old?.spec));
   if (typeof old?.lease === "string") endLease(work, old.lease);
   putNode(work, node, old);
   const lease = newLeaseId(work);

@@ -1,16 +1,18 @@
 /** Stores prepared queries. Gateways execute them on their mirrors. */
-import { defineTable, type AppReader, type Table } from "narses";
-import type { Registered } from "./catalog-records.ts";
+import { defineTable, type AppReader, type OrderedReader } from "narses";
+import { recordsUnder, type Registered } from "./catalog-records.ts";
 import { partOf } from "./names.ts";
 import type { OperationOf, QuerySpec } from "./operations.ts";
 import { TOPIC, touch } from "./topics.ts";
-import { checkQuota, indexesAfter, refusal, save, type Work } from "./work.ts";
+import { checkQuota, checkSpecs, indexesAfter, refusal, save, type Work } from "./work.ts";
 
 export type QueryRecord = Registered<QuerySpec>;
 
-export const queries: Table<QueryRecord> = defineTable("query/");
+const QUERIES = "query/";
+const queries = defineTable<QueryRecord>(QUERIES);
 const idsByName = defineTable<string>("query-name/");
 
+export const allQueries = (store: OrderedReader): Iterable<QueryRecord> => recordsUnder(store, QUERIES);
 export const queryOf = (store: AppReader, id: string): QueryRecord | undefined => queries.get(store, partOf(id));
 
 /** No name in DNS is longer, so a longer beginning of a name is not looked up. */
@@ -36,6 +38,7 @@ export function findQuery(store: AppReader, idOrName: string): QueryRecord | und
 export function putQuery(work: Work, { query: spec, isNew }: OperationOf<"put-query">): void {
   const { store } = work;
   checkQuota(work);
+  checkSpecs(work, spec);
   const old = queryOf(store, spec.id);
   if (!isNew && old === undefined) throw refusal("FAILED", `Cannot modify non-existent prepared query: '${spec.id}'`);
   if (old !== undefined && hasName(old.spec)) idsByName.delete(store, partOf(old.spec.name));

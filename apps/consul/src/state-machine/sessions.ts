@@ -14,20 +14,21 @@ import {
   renewLeases,
   type Spend,
 } from "@narses/coordination/machine";
-import { defineTable, type AppReader, type Table } from "narses";
-import { checkOf, nodeOf, ownerOfNode } from "./catalog-records.ts";
+import { defineTable, type AppReader, type OrderedReader, type Table } from "narses";
+import { checkOf, nodeOf, ownerOfNode, recordsUnder } from "./catalog-records.ts";
 import { deleteEntry, entryNamed, nameOfKey, putEntry, valueOf } from "./entries.ts";
 import { endLease, newLeaseId, startLease } from "./leases.ts";
 import { partOf, pathOf } from "./names.ts";
 import type { Operation, OperationOf, SessionSpec } from "./operations.ts";
 import { TOPIC, touch } from "./topics.ts";
-import { checkQuota, denial, refusal, save, type Work } from "./work.ts";
+import { checkQuota, checkSpecs, denial, refusal, save, type Work } from "./work.ts";
 
 /** A session lives for this many times its TTL, as in Consul. Patroni relies on it. */
 const TTL_FACTOR = 2;
 /** A longer lock delay counts as this one, as in Consul. All replicas must use the same value. */
 const LOCK_DELAY_MS_MAX = 60_000;
 
+const SESSIONS = "session/";
 const DELAYS = "lock-delay/";
 
 export interface Session {
@@ -37,7 +38,9 @@ export interface Session {
   readonly lease: string;
 }
 
-export const sessions: Table<Session> = defineTable("session/");
+export const sessions: Table<Session> = defineTable(SESSIONS);
+
+export const allSessions = (store: OrderedReader): Iterable<Session> => recordsUnder(store, SESSIONS);
 
 export const sessionOf = (store: AppReader, id: string): Session | undefined => sessions.get(store, partOf(id));
 
@@ -58,7 +61,7 @@ type Job =
   /** Ends the sessions that are tied to a node or a check, if their lease ids are below `before`. */
   | { readonly type: "end"; readonly ties: string; readonly before: string };
 
-const jobs = defineJobQueue<Job, Operation>("clean-up", { type: "clean-up" });
+export const jobs: ReturnType<typeof defineJobQueue<Job, Operation>> = defineJobQueue("clean-up", { type: "clean-up" });
 
 /** Returns the prefix under which the sessions are listed that end with a check, or with "", with the node. */
 const tiesOf = (node: string, check: string): string => `session-tie/${pathOf(node, check)}/`;
@@ -71,6 +74,7 @@ const tieKeysOf = ({ spec, lease }: Session): string[] =>
 export function createSession(work: Work, { session: spec, sentAt }: OperationOf<"create-session">): void {
   const { store } = work;
   checkQuota(work);
+  checkSpecs(work, spec);
   if (sessionOf(store, spec.id) !== undefined) throw refusal("FAILED", "a session has this id already");
   const node = nodeOf(store, spec.node);
   if (node === undefined) throw refusal("FAILED", "Missing node registration");

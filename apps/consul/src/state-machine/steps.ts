@@ -1,10 +1,11 @@
 /** The verbs on keys. A request of its own has one step, and a transaction has several. */
+import { lengthOf } from "@narses/coordination/machine";
 import { AppRejection } from "narses";
 import { deleteEntry, deleteTree, entriesUnder, entryOf, putEntry, valueOf, type Entry } from "./entries.ts";
 import { isGranted } from "./grants.ts";
 import type { Step } from "./operations.ts";
 import { isLockDelayed, sessionOf } from "./sessions.ts";
-import { checkQuota, denial, refusal, type View, type Work } from "./work.ts";
+import { checkQuota, checkReserve, denial, refusal, type View, type Work } from "./work.ts";
 
 /** Why a step failed. The gateway makes Consul's sentence from it, because that repeats the whole key. */
 export type Failure =
@@ -14,8 +15,14 @@ export type Failure =
 
 export type StepFailure = Failure & { readonly step: number };
 
-/** Receives the entries that a transaction answers with, and returns false once it wants no more. It must not throw. */
-export type Collector = (entry: Entry, value: Uint8Array | undefined) => boolean;
+/** The largest answer to a transaction. A larger one gets status 500, which says whether the writes took effect. */
+export const RESULTS_BYTES_MAX: number = 16 << 20;
+const RESULT_OVERHEAD_BYTES = 256;
+
+export type StepResult = readonly [entry: Entry, value: Uint8Array | undefined];
+
+/** Receives the entries that a transaction answers with, or undefined if there are too many. It must not throw. */
+export type Collector = (result: StepResult | undefined) => void;
 
 function lock(work: Work, { key, value, flags, session }: Step, old: Entry | undefined): Failure | undefined {
   if (isLockDelayed(work, key)) return { reason: "delayed" };
@@ -24,13 +31,14 @@ function lock(work: Work, { key, value, flags, session }: Step, old: Entry | und
   const holder = old?.holder?.session;
   if (holder !== undefined && holder !== session) return { reason: "held" };
   const lockIndex = (old?.lockIndex ?? 0) + (holder === undefined ? 1 : 0);
-  // A holder may always write its key, so that it can keep its lock when the quota is used up.
+  // A holder may write into the reserve, so that it can keep its lock when the quota is used up.
   if (holder === undefined) checkQuota(work);
+  checkReserve(work, value.length - lengthOf(old?.value ?? 0));
   putEntry(work, key, value, { flags, lockIndex, holder: { session, lease } });
   return undefined;
 }
 
-function check({ verb, index, session }: Step, entry: Entry | undefined): Failure | undefined {
+export function check({ verb, index, session }: Step, entry: Entry | undefined): Failure | undefined {
   if (verb === "get-tree") return undefined;
   if (verb === "check-not-exists") return entry === undefined ? undefined : { reason: "exists" };
   if (entry === undefined) return { reason: "missing" };
@@ -55,6 +63,7 @@ function execute(work: Work, step: Step): Failure | undefined {
       return lock(work, step, old);
     case "unlock":
       if (old?.holder?.session !== session) return { reason: "not-held" };
+      checkReserve(work, value.length - lengthOf(old.value));
       putEntry(work, key, value, { flags, lockIndex: old.lockIndex, holder: null });
       return undefined;
     case "delete":
@@ -80,36 +89,29 @@ export function write(work: Work, step: Step): boolean {
   return failure === undefined;
 }
 
-function collectResults(view: View, { verb, key }: Step, collect: Collector): void {
-  if (verb === "get-tree") {
-    for (const entry of entriesUnder(view, key)) if (!collect(entry, valueOf(view, entry))) return;
-    return;
-  }
-  const entry = verb.startsWith("delete") ? undefined : entryOf(view, key);
-  if (entry !== undefined) collect(entry, verb === "get" ? valueOf(view, entry) : undefined);
+/** Each entry that is read but left out gives undefined. */
+export function* resultsOf(view: View, { verb, key }: Step): Generator<StepResult | undefined> {
+  if (verb.startsWith("delete")) return;
+  for (const entry of verb === "get-tree" ? entriesUnder(view, key) : [entryOf(view, key)])
+    yield entry && [entry, verb.startsWith("get") ? valueOf(view, entry) : undefined];
 }
-
-/** As in Consul, the steps after a failed one still run, so that all failures are reported. */
-function runAll(
-  view: View,
-  steps: readonly Step[],
-  run: (step: Step) => Failure | undefined,
-  collect: Collector | undefined,
-): StepFailure[] {
-  return steps.flatMap((step, position) => {
-    const failure = run(step);
-    if (failure !== undefined) return { ...failure, step: position };
-    if (collect !== undefined) collectResults(view, step, collect);
-    return [];
-  });
-}
-
-/** Runs a transaction without writes. */
-export const readTransaction = (view: View, steps: readonly Step[], collect: Collector): StepFailure[] =>
-  runAll(view, steps, (step) => check(step, entryOf(view, step.key)), collect);
 
 /** @throws AppRejection ROLLED_BACK with the failures, which undoes all steps. */
 export function transact(work: Work, steps: readonly Step[], collect: Collector | undefined): void {
-  const failures = runAll(work, steps, (step) => execute(work, step), collect);
+  const failures: StepFailure[] = [];
+  let room = RESULTS_BYTES_MAX;
+  // As in Consul, the steps after a failed one still run, so that all failures are reported.
+  for (const [position, step] of steps.entries()) {
+    const failure = execute(work, step);
+    if (failure !== undefined) failures.push({ ...failure, step: position });
+    if (failures.length > 0 || room < 0) continue;
+    // Reads count against the budget of work. A mirror would diverge if it read more than the replicas do.
+    for (const result of resultsOf(work, step)) {
+      room -= RESULT_OVERHEAD_BYTES + (result?.[0].key.length ?? 0) + (result?.[1]?.length ?? 0);
+      if (room < 0) break;
+      if (result !== undefined) collect?.(result);
+    }
+  }
+  if (room < 0) collect?.(undefined);
   if (failures.length > 0) throw new AppRejection("ROLLED_BACK", "a step of the transaction failed", { failures });
 }

@@ -12,19 +12,25 @@ import type { View, Work } from "./work.ts";
 const RETIRED_TOPICS_MAX = 4_096;
 
 export const TOPIC_INDEXES = "index/";
+export const SERVICE_TOPICS = "service/";
 
 export const TOPIC = {
   nodes: "nodes",
   services: "services",
+  /** A change of this topic counts as a change of each service. */
+  everyService: "every-service",
   checks: "checks",
   sessions: "sessions",
   queries: "queries",
   node: (name: string): string => `node/${partOf(name)}`,
-  service: (name: string): string => `service/${partOf(name)}`,
+  service: (name: string): string => SERVICE_TOPICS + partOf(name),
 } as const;
 
-export const indexOfTopic = ({ store, meta }: View, topic: string): number =>
-  (store.get(TOPIC_INDEXES + topic) as number | undefined) ?? meta.floor;
+export function indexOfTopic({ store, meta }: View, topic: string): number {
+  const stored = (name: string): number | undefined => store.get(TOPIC_INDEXES + name) as number | undefined;
+  const own = stored(topic) ?? meta.floor;
+  return topic.startsWith(SERVICE_TOPICS) ? Math.max(own, stored(TOPIC.everyService) ?? 0) : own;
+}
 
 /** Makes the operation count as a change, and tells the gateways to look at a topic. */
 export function announce(work: Work, topic: string): void {

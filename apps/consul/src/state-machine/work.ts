@@ -8,6 +8,11 @@ const META_KEY = "meta";
 /** The quota of a cluster whose genesis names none. */
 export const QUOTA_BYTES_DEFAULT: number = 2 ** 31;
 
+/** Locks, gateways and the outputs of checks may pass the quota by this much. All replicas must use the same value. */
+const RESERVE_BYTES_MAX: number = 16 << 20;
+/** The most characters of a registration as JSON. Gateways refuse less, so this limit stops only a faulty one. */
+const SPEC_LENGTH_MAX: number = 80 << 10;
+
 /** A deletion of a whole prefix whose keys are hidden, but not all removed yet. */
 export interface Sweep {
   readonly prefix: string;
@@ -55,6 +60,8 @@ export interface Work extends View {
   readonly index: number;
   /** The topics whose waiting queries a gateway must look at. They are neither hashed nor stored. */
   readonly topics: string[];
+  /** The size of the services that this operation has read only for their names. */
+  serviceBytes: number;
 }
 
 /** The gateway turns each code into an HTTP status, and sends the message as the body. */
@@ -69,7 +76,24 @@ export function checkQuota({ meta }: Work): void {
   throw refusal("FAILED", `the datacenter has used its quota of ${meta.quotaBytes} bytes; delete keys or services`);
 }
 
-const sizeOf = (record: unknown): number => (record === undefined ? 0 : JSON.stringify(record).length);
+/** Returns whether a write that the quota lets pass may add this many bytes. */
+export const fitsReserve = ({ meta, context }: Work, added: number): boolean =>
+  context.version === 1 || added <= 0 || meta.bytes + added <= meta.quotaBytes + RESERVE_BYTES_MAX;
+
+export function checkReserve(work: Work, added: number): void {
+  if (!fitsReserve(work, added)) checkQuota(work);
+}
+
+/** Timers must read these records later, so none may be too large for the budget of work. */
+export function checkSpecs({ context }: Work, ...specs: readonly unknown[]): void {
+  if (context.version > 1 && specs.some((spec) => sizeOf(spec) > SPEC_LENGTH_MAX))
+    throw refusal(
+      "INVALID",
+      `a node, service, check, session or query has at most ${SPEC_LENGTH_MAX} characters as JSON`,
+    );
+}
+
+export const sizeOf = (record: unknown): number => (record === undefined ? 0 : JSON.stringify(record).length);
 
 /** Stores a record, or deletes it if it is undefined, and counts its size. */
 export function save<Value>({ store, meta }: Work, table: Table<Value>, id: string, record: Value | undefined): void {

@@ -10,7 +10,7 @@ test("a large prefix vanishes at once, and keys that are written afterwards surv
   const steps = [stepOf("set", "tree/998", { flags: "1" }), stepOf("delete-tree", "tree/"), stepOf("set", "tree/999")];
   bench.apply({ type: "txn", ticket: "", steps });
   const { index, sweeps } = view().meta;
-  const visible = () => Array.from(entriesUnder(view(), ""), ({ key }) => key);
+  const visible = () => [...entriesUnder(view(), "")].flatMap((own) => own?.key ?? []);
   expect(sweeps).toHaveLength(1);
   expect(visible()).toEqual(["tree/999"]);
   expect(entry("tree/999")?.createIndex).toBe(index);

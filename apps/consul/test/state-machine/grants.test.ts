@@ -7,7 +7,7 @@ import { createConsulApp } from "../../src/state-machine/app.ts";
 import { checksOn, nodeOf, servicesOn } from "../../src/state-machine/catalog-records.ts";
 import { entriesUnder } from "../../src/state-machine/entries.ts";
 import { CHECKS_MAX, WRITE_VERBS, type Operation, type QuerySpec } from "../../src/state-machine/operations.ts";
-import { queries } from "../../src/state-machine/queries.ts";
+import { allQueries } from "../../src/state-machine/queries.ts";
 import { sessionOf, sessions } from "../../src/state-machine/sessions.ts";
 import { checkNamed, helpersOf, nodeNamed, serviceNamed, stepOf } from "./bench.ts";
 
@@ -60,11 +60,11 @@ async function play(seed: number, genesis: object): Promise<void> {
     sweep: () => ({}),
   };
   const observe = () => [
-    [...entriesUnder(view(), "")].filter((entry) => entry.key !== "m/k" && entry.key !== "shared/"),
+    [...entriesUnder(view(), "")].filter((entry) => entry?.key !== "m/k" && entry?.key !== "shared/"),
     [...sessions.all(store)].filter(({ value }) => value.spec.node !== "own"),
     [getLease(store, lease), ...attachedNames(store, lease)],
-    [nodeOf(store, "n1"), servicesOn(store, "n1"), checksOn(store, "n1")],
-    [view().meta.managers, view().meta.cluster, ...queries.all(store)],
+    [nodeOf(store, "n1"), ...servicesOn(store, "n1"), ...checksOn(store, "n1")],
+    [view().meta.managers, view().meta.cluster, ...allQueries(store)],
   ];
   misbehave(service, { choose, draws, frequent: ["write", "txn"], observe });
 }

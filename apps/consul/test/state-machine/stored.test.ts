@@ -1,4 +1,5 @@
 /** Opens the first format of the service's state. Never write the sample again: a new format gets a new one. */
+import { AnswerBuilder } from "@narses/coordination/gateway";
 import { expect, test } from "vitest";
 import { benchWith } from "../../../etcd/test/support/stored-state.ts";
 import { InstanceCache } from "../../src/service/instances.ts";
@@ -17,7 +18,7 @@ test("a state of format 1 keeps its keys, lock, catalog, query and unfinished de
   expect(entry("lock")).toMatchObject({ lockIndex: 1, holder: { session: "00000000-0000-0000-0000-000000000001" } });
   expect([entry("tree/99"), indexOfAbsence(view(), "tree/99")]).toEqual([undefined, view().meta.index]);
   expect(findQuery(bench.store, "near")?.spec.datacenters).toEqual(["dc2"]);
-  const [web] = new InstanceCache().of(view(), "web").instances;
+  const [web] = await new AnswerBuilder().run(new InstanceCache().of(view(), "web"));
   expect(web?.checks.map(({ spec }) => spec.id)).toEqual(["serfHealth", "alive"]);
 
   for (const type of ["lease-tick", "sweep"] as const) bench.apply({ type });

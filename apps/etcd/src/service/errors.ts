@@ -33,6 +33,7 @@ const REFUSALS: Readonly<Record<RefusalCode, Status>> = {
   NOT_IMPORTING: "FAILED_PRECONDITION",
   NOT_EMPTY: "FAILED_PRECONDITION",
   OTHER_SNAPSHOT: "FAILED_PRECONDITION",
+  IMPORT_TOO_LARGE: "RESOURCE_EXHAUSTED",
   COMPARISON_TOO_WIDE: "INVALID_ARGUMENT",
   AUTH_TOO_LARGE: "RESOURCE_EXHAUSTED",
   KEY_NOT_FOUND: "INVALID_ARGUMENT",
@@ -65,7 +66,8 @@ export function refusalIn(error: unknown): { readonly code: string; readonly mes
 /** Returns etcd's error for a failure. An unexpected failure is returned as it is, and the server logs it. */
 export function translate(error: unknown): unknown {
   const refused = refusalIn(error);
-  if (refused?.code === "OPERATION_INVALID") return etcdError("INVALID_ARGUMENT", refused.message);
+  if (refused?.code === "OPERATION_INVALID" || refused?.code === "WORK_EXCEEDED")
+    return etcdError("INVALID_ARGUMENT", refused.message);
   if (refused !== undefined && Object.hasOwn(REFUSALS, refused.code))
     return etcdError(REFUSALS[refused.code as RefusalCode], refused.message);
   if (!(error instanceof NarsesError)) return error;

@@ -2,7 +2,7 @@
 import { defineServiceMachine, renewLeases, type Signer } from "@narses/coordination/machine";
 import type { Application } from "narses";
 import { changeAuth } from "./auth.ts";
-import { compact, sweep } from "./compaction.ts";
+import { compact, skipRecord, sweep } from "./compaction.ts";
 import { continueDeletion, mustWait } from "./deletion.ts";
 import { TERMS } from "./grants.ts";
 import { expire, grant, revoke } from "./leases.ts";
@@ -64,7 +64,7 @@ function dispatch(operation: Operation, context: Context, meta: Meta, signer: Si
   return undefined;
 }
 
-export const etcdApp: Application<Operation, Outcome, unknown, Meta> = defineServiceMachine({
+export const etcdApp: Application<Operation, Outcome, unknown, Meta> = defineServiceMachine<Operation, Outcome, Meta>({
   operation: operationSchema,
   terms: TERMS,
   senders: {
@@ -82,6 +82,11 @@ export const etcdApp: Application<Operation, Outcome, unknown, Meta> = defineSer
     "lease-tick": "nobody",
     "continue-deletion": "nobody",
     sweep: "nobody",
+  },
+  timers: {
+    // A revision is whole or nothing, so no key of a deletion can be set aside.
+    deletion: { operation: { type: "continue-deletion" } },
+    sweep: { operation: { type: "sweep" }, setAside: skipRecord },
   },
   // Clients match on etcd's exact text, so it cannot give the reason.
   deny: () => refusal("PERMISSION_DENIED"),

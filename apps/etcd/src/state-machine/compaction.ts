@@ -3,7 +3,7 @@
  * the version that each one replaced. The sweep holds up no other operation.
  */
 import { budgetOf, namesIn } from "@narses/coordination/machine";
-import type { Meta } from "./meta.ts";
+import { metaOf, saveMeta, type Meta } from "./meta.ts";
 import type { Context } from "./operations.ts";
 import { getRecord, recordId, RECORDS, removeRecord, revisionOf, sizeOf, workFor } from "./records.ts";
 import { refusal } from "./refusals.ts";
@@ -64,4 +64,11 @@ export function sweep(context: Context, meta: Meta): void {
   meta.sweptRevision = target;
   meta.sweepTarget = null;
   if (meta.compactRevision > target) planSweep(context, meta);
+}
+
+/** Moves the sweep past its next record. The version that this record replaced then stays stored. */
+export function skipRecord({ store }: Context): void {
+  const meta = metaOf(store);
+  const [id] = namesIn(store, RECORDS, { from: meta.sweepFrom, to: null });
+  if (id !== undefined) saveMeta(store, { ...meta, sweepFrom: `${id}0` });
 }

@@ -10,6 +10,7 @@ import {
   defineJobQueue,
   deleteBytes,
   getBytes,
+  getLease,
   nameOf,
   nameRangeOf,
   namesIn,
@@ -19,7 +20,7 @@ import {
   type StoredBytes,
 } from "@narses/coordination/machine";
 import type { OrderedReader } from "narses";
-import type { Meta } from "./meta.ts";
+import { leaseBytes, type Meta } from "./meta.ts";
 import type { Context, Operation, Outcome, Span, Txn } from "./operations.ts";
 import { deleteKey, headOf, keyNamed, LIVE, recordId, workFor } from "./records.ts";
 import { coverOf, isSingle, NO_BYTES, rangeOf } from "./spans.ts";
@@ -125,6 +126,7 @@ export function deleteSpan(context: Context, meta: Meta, span: Span, step: numbe
 
 /** Removes a lease and deletes its keys in the next revision. Returns whether it has any. */
 export function endLease(context: Context, meta: Meta, lease: string): boolean {
+  meta.bytes -= leaseBytes(getLease(context.store, lease)?.owner);
   removeLease(context.store, lease);
   const rest = deleteSome(context, meta, lease, { step: 0, deleted: 0, from: "" });
   if (typeof rest === "number") return rest > 0;

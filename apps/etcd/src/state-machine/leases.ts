@@ -1,7 +1,7 @@
 /** Grants, revokes and expires leases. The keys of one lease are deleted in one revision. */
 import { expireLeases, getLease, grantLease, type Signer } from "@narses/coordination/machine";
 import { closeRevision, deletionBudget, endLease } from "./deletion.ts";
-import type { Meta } from "./meta.ts";
+import { leaseBytes, type Meta } from "./meta.ts";
 import type { Context, OperationOf, Outcome } from "./operations.ts";
 import { checkLeaseKeys, rightsOf } from "./permissions.ts";
 import { refusal } from "./refusals.ts";
@@ -13,8 +13,11 @@ export function grant(
   signer: Signer,
 ): Outcome {
   rightsOf(context.store, caller);
-  if (meta.hasNoSpace) return { revision: meta.revision, noSpace: true };
+  const added = leaseBytes(signer.owner);
+  if (meta.hasNoSpace || (added > 0 && meta.bytes + added > meta.quotaBytes))
+    return { revision: meta.revision, noSpace: true };
   if (getLease(context.store, id) !== undefined) throw refusal("LEASE_EXISTS");
+  meta.bytes += added;
   grantLease(context, id, ttl * 1_000, sentAt, signer.owner);
   return { revision: meta.revision };
 }

@@ -6,6 +6,9 @@ const META_KEY = "meta";
 /** The quota of a cluster whose genesis names none. etcd has the same default. */
 export const QUOTA_BYTES_DEFAULT: number = 2 ** 31;
 
+/** The quota counts this many bytes for each lease that has an owner, as all have from version 2 of the rules on. */
+export const leaseBytes = (owner: string | undefined): number => (owner === undefined ? 0 : 256);
+
 /** Invariant: sweptRevision ≤ keptRevision ≤ compactRevision ≤ revision. */
 export interface Meta {
   /** The newest revision that readers see. */
@@ -27,7 +30,7 @@ export interface Meta {
   /** The id of the next record that the sweep visits. */
   sweepFrom: string;
   keys: number;
-  /** The size of all records, which the quota limits. */
+  /** The size of all records and leases, which the quota limits. */
   bytes: number;
   quotaBytes: number;
   hasNoSpace: boolean;

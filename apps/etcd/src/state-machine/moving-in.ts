@@ -2,7 +2,7 @@
 import { counterAfterRestore, getLease, grantLease, nameOf, pauseLeaseClock } from "@narses/coordination/machine";
 import { toHex } from "narses";
 import { skipTo } from "./compaction.ts";
-import type { Meta } from "./meta.ts";
+import { leaseBytes, type Meta } from "./meta.ts";
 import type { Context, OperationOf, Outcome } from "./operations.ts";
 import { headOf, putKey, recordId } from "./records.ts";
 import { refusal } from "./refusals.ts";
@@ -30,7 +30,7 @@ function importKeys({ store }: Context, meta: Meta, { keys }: OperationOf<"impor
     putKey(store, meta, { key, value, head, old: undefined });
     meta.revision = Math.max(meta.revision, modRevision);
   }
-  // A refusal would undo only this operation, and the import could never end. So the data stays and the alarm is raised.
+  // An import may pass the quota, so that it can end. The operator then deletes keys or raises the quota.
   if (meta.bytes > meta.quotaBytes) meta.hasNoSpace = true;
 }
 
@@ -45,12 +45,16 @@ export function importPart(
 ): Outcome {
   if (operation.type === "import-begin") begin(context, meta, operation.snapshot ?? "");
   else if (meta.importing === null) throw refusal("NOT_IMPORTING");
+  const bytesBefore = meta.bytes;
   if (operation.type === "import-keys") importKeys(context, meta, operation);
   if (operation.type === "import-leases") {
-    for (const { id, ttl } of operation.leases)
-      if (getLease(context.store, toHex(id)) === undefined)
-        grantLease(context, toHex(id), ttl * 1_000, context.time, owner);
+    for (const { id, ttl } of operation.leases) {
+      if (getLease(context.store, toHex(id)) !== undefined) continue;
+      grantLease(context, toHex(id), ttl * 1_000, context.time, owner);
+      meta.bytes += leaseBytes(owner);
+    }
   }
+  if (context.version > 1 && meta.bytes > Math.max(bytesBefore, 2 * meta.quotaBytes)) throw refusal("IMPORT_TOO_LARGE");
   if (operation.type === "import-end") {
     // The snapshot's last revision may have had deletions, which no watcher could get here. So it is compacted too.
     skipTo(context, meta, Math.max(meta.revision, operation.revision) + 1);

@@ -7,6 +7,7 @@ const TEXTS = {
   NOT_IMPORTING: "no import is in progress",
   NOT_EMPTY: "the store has been written to, and an import needs a new cluster",
   OTHER_SNAPSHOT: "the import of another snapshot was interrupted; import that snapshot again, or make a new cluster",
+  IMPORT_TOO_LARGE: "the import exceeds twice the quota; raise that with `grants plan --quota-bytes`, and import again",
   COMPARISON_TOO_WIDE: "the comparisons of a transaction that writes may cover at most 10000 keys",
   AUTH_TOO_LARGE: "there may be at most 1000 users, 1000 roles, 256 roles per user and 64 KiB of permissions per role",
   KEY_NOT_FOUND: "key not found",

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { decode, encode } from "../../src/protocol/binary-codec.ts";
-import { fromJson, splitObjects, toJson } from "../../src/protocol/json-codec.ts";
+import { decode, encode, encodeInSteps } from "../../src/protocol/binary-codec.ts";
+import { fromJson, splitObjects, toJson, toJsonInSteps } from "../../src/protocol/json-codec.ts";
 import { DEFINITIONS, schemaOf, type Field, type Message, type Schema } from "../../src/protocol/schema.ts";
 import { EtcdError } from "../../src/protocol/service.ts";
 
@@ -37,6 +37,10 @@ function messageOf(schema: Schema, depth: number): fc.Arbitrary<Message> {
   });
 }
 
+function bytesOf(steps: Generator<number, Uint8Array[]>): Buffer {
+  for (let step = steps.next(); ; step = steps.next()) if (step.done) return Buffer.concat(step.value);
+}
+
 test("both codecs agree with protobufjs's own encoder for every message", () => {
   const types = DEFINITIONS.nestedArray
     .flatMap((space) => Object.keys(space.toJSON()["nested"] as object).map((name) => `${space.name}.${name}`))
@@ -52,6 +56,8 @@ test("both codecs agree with protobufjs's own encoder for every message", () => 
         enums: String,
       });
       expect(json).toEqual(theirs);
+      expect(bytesOf(toJsonInSteps(schema, message)).toString()).toBe(JSON.stringify(json));
+      expect(bytesOf(encodeInSteps(schema, message)).equals(encode(schema, message))).toBe(true);
       expect(decode(schema, type.encode(type.fromObject(json)).finish())).toEqual(message);
       expect(fromJson(schema, JSON.stringify(json))).toEqual(message);
     };

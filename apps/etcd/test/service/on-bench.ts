@@ -99,8 +99,7 @@ function mirrorOf(bench: Bench, clusterId: string) {
   return mirror;
 }
 
-export const newBench = (genesis: unknown = null, guard = false, version = 1) =>
-  createTestBench(etcdApp, { genesis, guard, version });
+export const newBench = (genesis: unknown = null, guard = false) => createTestBench(etcdApp, { genesis, guard });
 
 export async function serve(bench: Bench, clusterId = "ab".repeat(32)) {
   // The gateway's clock is the bench's, unless a test says otherwise.

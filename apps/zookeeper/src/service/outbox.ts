@@ -10,6 +10,9 @@ export class Outbox {
   readonly #socket: Socket;
   #frames: Buffer[] = [];
   #bytes = 0;
+  /** The events that must follow the answer to a long read, because that shows the state before them. */
+  #later: Buffer[] | undefined;
+  #laterBytes = 0;
 
   constructor(socket: Socket) {
     this.#socket = socket;
@@ -20,12 +23,26 @@ export class Outbox {
   }
 
   get isOverflowing(): boolean {
-    return this.#bytes + this.#socket.writableLength >= UNSENT_BYTES_MAX;
+    return this.#bytes + this.#laterBytes + this.#socket.writableLength >= UNSENT_BYTES_MAX;
+  }
+
+  /** Keeps events back until the next answer has been added. */
+  holdEvents(): void {
+    this.#later = [];
+  }
+
+  addEvent(frame: Buffer): void {
+    if (this.#later === undefined) return this.add(frame);
+    this.#later.push(frame);
+    this.#laterBytes += frame.length;
   }
 
   add(frame: Buffer): void {
     this.#frames.push(frame);
-    this.#bytes += frame.length;
+    for (const event of this.#later ?? []) this.#frames.push(event);
+    this.#bytes += frame.length + this.#laterBytes;
+    this.#later = undefined;
+    this.#laterBytes = 0;
   }
 
   flush(): void {

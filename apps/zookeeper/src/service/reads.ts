@@ -1,5 +1,6 @@
 /** Answers the requests that need only the mirror's state: reads, and everything about watches. */
-import { attachedNames, namesIn } from "@narses/coordination/machine";
+import type { Steps } from "@narses/coordination/gateway";
+import { attachedNames, lengthOf, namesIn } from "@narses/coordination/machine";
 import type { OrderedReader } from "narses";
 import type { JuteWriter } from "../protocol/jute.ts";
 import { OP, type Local, type PathRead, type WatchLists } from "../protocol/requests.ts";
@@ -23,6 +24,8 @@ export interface Reader {
 
 export interface Reading {
   readonly store: OrderedReader;
+  /** Unlike `store`, this shows the changes since the first turn of the read. */
+  readonly newestNode: (path: string) => TreeNode | undefined;
   readonly zxid: number;
   readonly reader: Reader;
   readonly watches: Watches<Reader>;
@@ -34,10 +37,27 @@ const NAMED: readonly (number | undefined)[] = [undefined, WATCH.CHILDREN, WATCH
 
 const pathNamed = (store: OrderedReader, name: string): string => (nodeNamed(store, name) as TreeNode).path;
 
-const childrenOf = (store: OrderedReader, { path }: TreeNode): string[] =>
-  Array.from(namesIn(store, NODES, childrenRange(path)), (name) => childIn(name) ?? childOf(pathNamed(store, name)));
+/** Writes a list of texts. `textOf` returns undefined for a name that the list leaves out. */
+function* writeList(
+  writer: JuteWriter,
+  names: Iterable<string>,
+  textOf: (name: string) => string | undefined,
+): Steps<JuteWriter> {
+  const texts: string[] = [];
+  for (const name of names) {
+    const text = textOf(name);
+    if (text !== undefined) texts.push(text);
+    yield text === undefined ? 0 : 32 + name.length + 2 * text.length;
+  }
+  writer.int(texts.length);
+  for (const [index, text] of texts.entries()) {
+    writer.string(text);
+    if (index % 64 === 0) yield 0;
+  }
+  return writer;
+}
 
-function descendantsOf(store: OrderedReader, top: TreeNode): number {
+function* descendantsOf(store: OrderedReader, top: TreeNode): Steps<number> {
   if (top.path === "/") return metaOf(store).nodes - 1;
   let count = 0;
   const parents = [top.path];
@@ -46,6 +66,7 @@ function descendantsOf(store: OrderedReader, top: TreeNode): number {
       const child = nodeNamed(store, name) as TreeNode;
       count++;
       if (child.children > 0) parents.push(child.path);
+      yield child.children > 0 ? child.path.length : 0;
     }
   }
   return count;
@@ -76,39 +97,56 @@ function lookUp({ store, reader, watches }: Reading, { op, path, watch }: PathRe
   return node;
 }
 
-function writeNode(writer: JuteWriter, { store, reader }: Reading, op: number, node: TreeNode): JuteWriter {
-  if (op === OP.GET_ALL_CHILDREN_NUMBER) return writer.int(descendantsOf(store, node));
-  if (op === OP.GET_DATA) writer.buffer(dataOf(store, node));
+function* writeNode(writer: JuteWriter, { store, reader }: Reading, op: number, node: TreeNode): Steps<JuteWriter> {
+  if (op === OP.GET_ALL_CHILDREN_NUMBER) return writer.int(yield* descendantsOf(store, node));
+  if (op === OP.GET_DATA) {
+    yield lengthOf(node.data ?? 0);
+    writer.buffer(dataOf(store, node));
+  }
   if (op === OP.GET_ACL) writer.acl(shownAcl(node, reader.identities));
-  if (op === OP.GET_CHILDREN || op === OP.GET_CHILDREN2) writer.strings(childrenOf(store, node));
+  if (op === OP.GET_CHILDREN || op === OP.GET_CHILDREN2)
+    yield* writeList(
+      writer,
+      namesIn(store, NODES, childrenRange(node.path)),
+      (name) => childIn(name) ?? childOf(pathNamed(store, name)),
+    );
   return op === OP.GET_CHILDREN ? writer : writer.stat(statOf(node));
 }
 
-function multiRead(writer: JuteWriter, reading: Reading, parts: readonly PathRead[]): JuteWriter {
+function* multiRead(writer: JuteWriter, reading: Reading, parts: readonly PathRead[]): Steps<JuteWriter> {
   for (const part of parts) {
     const found = writer.length > MULTI_READ_BYTES_MAX ? ERROR.MARSHALLING_ERROR : lookUp(reading, part);
     if (typeof found === "number") failedPart(writer, found);
-    else writeNode(beginPart(writer, part.op), reading, part.op, found);
+    else yield* writeNode(beginPart(writer, part.op), reading, part.op, found);
+    yield 0;
   }
   return endParts(writer);
 }
 
 /** Sets the watches of a client that has reconnected. Those whose change it has missed fire at once. */
-function restoreWatches({ store, reader, watches }: Reading, seenZxid: number, lists: WatchLists): void {
-  const restore = (paths: readonly string[], kind: number, missed: (node?: TreeNode) => EventType | false): void => {
-    for (const path of paths) {
-      const event = missed(nodeAt(store, path));
-      if (event === false) watches.add(reader, path, kind);
-      else reader.notify(event, path);
-    }
-  };
-  restore(lists.data, WATCH.DATA, (node) => (node ? node.mzxid > seenZxid && EVENT.DATA_CHANGED : EVENT.DELETED));
-  restore(lists.exists, WATCH.DATA, (node) => node !== undefined && EVENT.CREATED);
-  restore(lists.children, WATCH.CHILDREN, (node) =>
-    node ? node.pzxid > seenZxid && EVENT.CHILDREN_CHANGED : EVENT.DELETED,
-  );
+function* restoreWatches({ newestNode, reader, watches }: Reading, seenZxid: number, lists: WatchLists): Steps<void> {
+  // These come first, because they cannot make up for a change between two turns.
   for (const path of lists.lasting) watches.add(reader, path, WATCH.LASTING);
   for (const path of lists.recursive) watches.add(reader, path, WATCH.RECURSIVE);
+  function* restore(
+    paths: readonly string[],
+    kind: number,
+    missed: (node?: TreeNode) => EventType | false,
+  ): Steps<void> {
+    for (const path of paths) {
+      const event = missed(newestNode(path));
+      if (event === false) watches.add(reader, path, kind);
+      else reader.notify(event, path);
+      yield 0;
+    }
+  }
+  yield* restore(lists.data, WATCH.DATA, (node) =>
+    node ? node.mzxid > seenZxid && EVENT.DATA_CHANGED : EVENT.DELETED,
+  );
+  yield* restore(lists.exists, WATCH.DATA, (node) => node !== undefined && EVENT.CREATED);
+  yield* restore(lists.children, WATCH.CHILDREN, (node) =>
+    node ? node.pzxid > seenZxid && EVENT.CHILDREN_CHANGED : EVENT.DELETED,
+  );
 }
 
 function writeIdentities(writer: JuteWriter, identities: readonly Identity[]): JuteWriter {
@@ -119,15 +157,17 @@ function writeIdentities(writer: JuteWriter, identities: readonly Identity[]): J
 }
 
 /** @throws RangeError if the gateway has no room for a watch. */
-export function answerLocally(reading: Reading, xid: number, body: Local): JuteWriter {
+export function* answerLocally(reading: Reading, xid: number, body: Local): Steps<JuteWriter> {
   const { store, zxid, reader, watches } = reading;
   switch (body.kind) {
     case "read": {
       const found = lookUp(reading, body);
-      return typeof found === "number" ? reply(xid, zxid, found) : writeNode(reply(xid, zxid), reading, body.op, found);
+      return typeof found === "number"
+        ? reply(xid, zxid, found)
+        : yield* writeNode(reply(xid, zxid), reading, body.op, found);
     }
     case "multi-read":
-      return multiRead(reply(xid, zxid), reading, body.parts);
+      return yield* multiRead(reply(xid, zxid), reading, body.parts);
     case "add-watch": {
       const kind = ADDED[body.mode];
       if (kind === undefined) return reply(xid, zxid, ERROR.MARSHALLING_ERROR);
@@ -143,11 +183,14 @@ export function answerLocally(reading: Reading, xid: number, body: Local): JuteW
       return reply(xid, zxid);
     }
     case "set-watches":
-      restoreWatches(reading, body.zxid, body.lists);
+      yield* restoreWatches(reading, body.zxid, body.lists);
       return reply(xid, zxid);
     case "ephemerals": {
-      const paths = Array.from(attachedNames(store, reader.session), (name) => pathNamed(store, name));
-      return reply(xid, zxid).strings(paths.filter((path) => path.startsWith(body.prefix.trim())));
+      const prefix = body.prefix.trim();
+      return yield* writeList(reply(xid, zxid), attachedNames(store, reader.session), (name) => {
+        const path = pathNamed(store, name);
+        return path.startsWith(prefix) ? path : undefined;
+      });
     }
     case "who-am-i":
       return writeIdentities(reply(xid, zxid), reader.identities);

@@ -6,15 +6,18 @@
  */
 import { createHash } from "node:crypto";
 import type { Socket } from "node:net";
-import type { Body, Request, WriteBody } from "../protocol/requests.ts";
+import { AnswerBuilder } from "@narses/coordination/gateway";
+import { NarsesError } from "narses";
+import type { Body, Local, Request, WriteBody } from "../protocol/requests.ts";
 import { answerFrame, eventFrame, reply } from "../protocol/responses.ts";
+import { nodeAt } from "../state-machine/nodes.ts";
 import { IDENTITIES_MAX, WRITES_MAX, type Attachment, type Operation } from "../state-machine/operations.ts";
 import { ERROR, type EventType, type Identity } from "../state-machine/vocabulary.ts";
 import type { Answer } from "../state-machine/work.ts";
 import type { Backend } from "./backend.ts";
 import { Liveness } from "./liveness.ts";
 import { Outbox } from "./outbox.ts";
-import { answerLocally, type Reader } from "./reads.ts";
+import { answerLocally, type Reader, type Reading } from "./reads.ts";
 
 /** A connection is not read while this many of its requests wait, or while they have this many bytes. */
 const QUEUED_REQUESTS_MAX = 4_096;
@@ -53,9 +56,13 @@ export class Session implements Reader {
   readonly #socket: Socket;
   readonly #liveness: Liveness;
   readonly #outbox: Outbox;
-  /** The requests that have no answer yet. The first `#underWay` of them wait for the cluster. */
+  /** The requests that have no answer yet. The first `#underWay` of them wait for the cluster or for a turn. */
   readonly #queue: Queued[] = [];
   #underWay = 0;
+  /** The most writes of the next operation. It falls while operations exceed the budget of work. */
+  #batchSize = WRITES_MAX;
+  /** The last read. Its memory counts until the socket has taken the answer. */
+  #read: AnswerBuilder | undefined;
   #queuedBytes = 0;
   #isRenewing = false;
   /** The client was heard, and no renewal has been sent for that yet. */
@@ -112,6 +119,7 @@ export class Session implements Reader {
     }
     if (this.#isEnded || !this.#liveness.maySend(performance.now())) return this.#regulate();
     this.#outbox.flush();
+    if (this.#underWay === 0 && !this.#outbox.isCongested) this.#read?.release();
     if (this.#underWay === 0 && this.#queue.length > 0 && !this.#outbox.isCongested) this.wake();
     this.#regulate();
   }
@@ -128,7 +136,8 @@ export class Session implements Reader {
 
   notify(event: EventType, path: string): void {
     if (this.#outbox.isOverflowing) return this.close("the client does not read its watch events");
-    this.#send(eventFrame(event, path));
+    this.#outbox.addEvent(eventFrame(event, path));
+    this.#backend.packets.sent++;
     this.wake();
   }
 
@@ -137,6 +146,7 @@ export class Session implements Reader {
     const { xid, body } = this.#queue[0] as Request;
     this.#finish(answerFrame(xid, zxid, body as WriteBody, answer));
     this.#underWay--;
+    this.#batchSize = Math.min(WRITES_MAX, this.#batchSize + 1);
     this.wake();
   }
 
@@ -160,6 +170,7 @@ export class Session implements Reader {
   /** Frees everything. The connection calls this when it has closed. */
   end(): void {
     this.#isEnded = true;
+    this.#read?.release();
     this.#count(-this.#queuedBytes);
     this.#backend.watches.removeAll(this);
   }
@@ -230,7 +241,7 @@ export class Session implements Reader {
   }
 
   #begin({ xid, body }: Request): void {
-    const { mirror, watches, zxid, logger } = this.#backend;
+    const { zxid, logger } = this.#backend;
     switch (body.kind) {
       case "write":
         return this.#beginWrites();
@@ -245,17 +256,40 @@ export class Session implements Reader {
         logger.warn({ session: this.session }, `a request was refused: ${body.reason}`);
         return this.#finish(reply(xid, zxid, body.error).finish());
       default:
-        return this.#finish(
-          mirror.read(({ store }) => answerLocally({ store, zxid, reader: this, watches }, xid, body)).finish(),
-        );
+        return this.#beginRead(xid, body);
     }
+  }
+
+  #beginRead(xid: number, body: Local): void {
+    const { mirror, watches, zxid } = this.#backend;
+    const newestNode: Reading["newestNode"] = (path) => mirror.read(({ store }) => nodeAt(store, path));
+    this.#read?.release();
+    this.#read = new AnswerBuilder();
+    const answer = this.#read.read(mirror, (store) =>
+      answerLocally({ store, newestNode, zxid, reader: this, watches }, xid, body),
+    );
+    if (!(answer instanceof Promise)) return this.#finish(answer.finish());
+    this.#underWay = 1;
+    // A missed event must precede the answer to setWatches, whose zxid tells the client that it has missed nothing.
+    if (body.kind !== "set-watches") this.#outbox.holdEvents();
+    answer.then(
+      (writer) => this.#resume(writer.finish()),
+      (error: unknown) => this.#fail(error),
+    );
+  }
+
+  /** Answers the one request that was under way, and goes on with the next. */
+  #resume(frame: Buffer): void {
+    this.#underWay = 0;
+    this.#finish(frame);
+    this.proceed();
   }
 
   #beginWrites(): void {
     const writes: WriteBody["write"][] = [];
     let [parts, bytes] = [0, 0];
     for (const request of this.#queue) {
-      if (request.body.kind !== "write") break;
+      if (request.body.kind !== "write" || writes.length === this.#batchSize) break;
       parts += Math.max(1, request.body.partOps?.length ?? 1);
       bytes += request.bytes;
       if (writes.length > 0 && (parts > WRITES_MAX || bytes > BATCH_BYTES_MAX)) break;
@@ -268,19 +302,29 @@ export class Session implements Reader {
   /** The answers come from the mirror's notes. The submission matters only if it fails. */
   #order(operation: Operation, requests: number): void {
     this.#underWay = requests;
-    this.#backend.mirror.client
-      .submit(operation, { timeoutMs: this.timeoutMs })
-      .catch((error: unknown) => this.#fail(error));
+    this.#backend.mirror.client.submit(operation, { timeoutMs: this.timeoutMs }).catch((error: unknown) => {
+      const isTooMuch = error instanceof NarsesError && error.data["code"] === "WORK_EXCEEDED";
+      if (isTooMuch && operation.type === "write") this.#splitOrRefuse(String(error.data["message"]));
+      else this.#fail(error);
+    });
+  }
+
+  /** The writes changed nothing. Only one that exceeds the budget alone fails, and ZooKeeper's errors carry no text. */
+  #splitOrRefuse(reason: string): void {
+    if (this.#underWay > 1) {
+      this.#batchSize = this.#underWay >> 1;
+      this.#underWay = 0;
+      return this.proceed();
+    }
+    const { logger, zxid } = this.#backend;
+    logger.warn({ session: this.session }, `a request was refused: ${reason}`);
+    this.#resume(reply((this.#queue[0] as Request).xid, zxid, ERROR.BAD_ARGUMENTS).finish());
   }
 
   #sync(xid: number, path: string): void {
     this.#underWay = 1;
     this.#backend.mirror.sync({ timeoutMs: this.timeoutMs }).then(
-      () => {
-        this.#underWay = 0;
-        this.#finish(reply(xid, this.#backend.zxid).string(path).finish());
-        this.proceed();
-      },
+      () => this.#resume(reply(xid, this.#backend.zxid).string(path).finish()),
       (error: unknown) => this.#fail(error),
     );
   }

@@ -4,8 +4,8 @@ import { AppRejection, type Application } from "narses";
 import { TERMS } from "./grants.ts";
 import { adopt, beginImport, importNode, plantTree } from "./moving-in.ts";
 import { operationSchema, type Context, type Operation, type OperationOf, type Outcome } from "./operations.ts";
-import { planReaping, reap } from "./reaper.ts";
-import { checkAttachment, continueCleanUp, end, expire, open, resume } from "./sessions.ts";
+import { planReaping, postponeReaping, reap } from "./reaper.ts";
+import { checkAttachment, cleanUps, continueCleanUp, end, expire, open, resume } from "./sessions.ts";
 import { ERROR } from "./vocabulary.ts";
 import { metaOf, QUOTA_BYTES_DEFAULT, saveMeta, type Meta, type Note, type Work } from "./work.ts";
 import { execute } from "./writes.ts";
@@ -27,11 +27,11 @@ export interface ZooKeeperApp extends Application<Operation, Outcome, unknown, M
   listen(listener: NoteListener): void;
 }
 
-function write(work: Work, operation: OperationOf<"write">, signer: Signer): void {
+function write({ charge }: Context, work: Work, operation: OperationOf<"write">, signer: Signer): void {
   const { session, generation, identities } = operation;
   checkAttachment(work, operation, signer);
   for (const own of operation.writes) {
-    const answer = execute(work, { session, identities, signer }, own);
+    const answer = execute(work, { session, identities, signer, charge }, own);
     work.notes.push({ type: "answer", session, generation, zxid: work.meta.zxid, answer });
   }
 }
@@ -60,7 +60,7 @@ function dispatch(
       return { lifetimes: renewLeases(context, operation.ids, operation.sentAt, signer) };
     case "import-nodes": {
       checkImporting(work, true);
-      const errors = operation.nodes.map((node, index) => [index, importNode(work, node)] as const);
+      const errors = operation.nodes.map((node, index) => [index, importNode(work, node, context.version)] as const);
       return { skipped: errors.filter(([, error]) => error !== ERROR.OK) };
     }
     case "import-begin":
@@ -72,7 +72,7 @@ function dispatch(
       work.meta.zxid = Math.max(work.meta.zxid, operation.zxid) + 1;
       break;
     case "write":
-      write(work, operation, signer);
+      write(context, work, operation, signer);
       break;
     case "close":
       checkAttachment(work, operation, signer);
@@ -96,7 +96,7 @@ function dispatch(
 
 export function createZooKeeperApp(): ZooKeeperApp {
   let listener: NoteListener | undefined;
-  const app = defineServiceMachine({
+  const app = defineServiceMachine<Operation, Outcome, Meta>({
     operation: operationSchema,
     terms: TERMS,
     senders: {
@@ -112,6 +112,7 @@ export function createZooKeeperApp(): ZooKeeperApp {
       "clean-up": "nobody",
       reap: "nobody",
     },
+    timers: { "clean-up": cleanUps, reap: { operation: { type: "reap" }, setAside: postponeReaping } },
     deny: (reason) => new AppRejection("NO_AUTH", reason),
     genesis: (data, store) =>
       plantTree(store, (data as ZooKeeperGenesis | null | undefined)?.quotaBytes ?? QUOTA_BYTES_DEFAULT),

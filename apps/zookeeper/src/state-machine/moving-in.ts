@@ -35,7 +35,7 @@ export function beginImport({ meta }: Work): void {
 }
 
 /** Stores a node with the fields that it had, and returns an error code. Its parent must have been imported. */
-export function importNode(work: Work, { path, data, acl: given, stat }: ImportedNode): number {
+export function importNode(work: Work, { path, data, acl: given, stat }: ImportedNode, rules: number): number {
   const { store, meta } = work;
   if (!isValidPath(path)) return ERROR.BAD_ARGUMENTS;
   const acl = storedAcl(given, []);
@@ -43,7 +43,9 @@ export function importNode(work: Work, { path, data, acl: given, stat }: Importe
   const old = nodeAt(store, path);
   if (acl === undefined) return ERROR.INVALID_ACL;
   if (parent === undefined) return ERROR.NO_NODE;
-  if (old === undefined && meta.bytes + sizeOf({ path, data, acl }) > meta.quotaBytes) return ERROR.QUOTA_EXCEEDED;
+  const added = sizeOf({ path, data, acl }) - (old === undefined ? 0 : sizeOf(old));
+  if ((old === undefined || rules > 1) && added > 0 && meta.bytes + added > meta.quotaBytes)
+    return ERROR.QUOTA_EXCEEDED;
   const { czxid, mzxid, pzxid, ctime, mtime, version, aversion } = stat;
   const before = old ?? blankNode(path, acl, 0, 0);
   const creates = Math.floor((stat.cversion + stat.numChildren) / 2);

@@ -111,6 +111,17 @@ function relist({ store, meta }: Work, name: string, from: number | null, to: nu
   if (to !== null) store.put(DUE + sortable(to, DUE_DIGITS) + name, true);
 }
 
+/** Lists a due node for a later time. If the node is missing, its entry goes. */
+export function postponeNode(work: Work, name: string, from: number, to: number): void {
+  const node = nodeNamed(work.store, name);
+  relist(work, name, from, node === undefined ? null : to);
+  if (node !== undefined)
+    work.store.put(
+      NODES + name,
+      FIELDS.map((field) => (field === "dueAt" ? to : node[field])),
+    );
+}
+
 /** Stores a node in place of `old`, and keeps the counters and the list of due nodes in step. */
 export function saveNode(work: Work, node: TreeNode, old: TreeNode | undefined): void {
   const { store, meta, time } = work;

@@ -1,7 +1,6 @@
 /** Checks paths, and gives each node a name under which the children of one parent are neighbours. */
+import { createHash } from "node:crypto";
 import type { NameRange } from "@narses/coordination/machine";
-import { sha256 } from "@noble/hashes/sha2.js";
-import { toHex } from "narses";
 
 /** A longer path fails with "bad arguments". All replicas must use the same value. */
 export const PATH_LENGTH_MAX = 16_384;
@@ -24,7 +23,7 @@ export const parentOf = (path: string): string => path.slice(0, path.lastIndexOf
 export const childOf = (path: string): string => path.slice(path.lastIndexOf("/") + 1);
 export const joined = (parent: string, child: string): string => (parent === "/" ? `/${child}` : `${parent}/${child}`);
 
-export const hashOf = (text: string): string => toHex(sha256(Buffer.from(text)));
+export const hashOf = (text: string): string => createHash("sha256").update(text).digest("hex");
 
 /** No valid path has this character, so it marks a hash. */
 const HASHED = "\u0001";

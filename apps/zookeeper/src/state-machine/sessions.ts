@@ -26,6 +26,10 @@ import type { Work } from "./work.ts";
  */
 export const SESSION_GRACE_MS = 2_000;
 
+/** The most sessions of a cluster. They are outside the quota, so that clients can connect and delete. One more is refused. */
+const SESSIONS_MAX = 262_144;
+const PASSWORD_HASH_BYTES = 32;
+
 export interface Session {
   readonly passwordHash: Uint8Array;
   readonly timeoutMs: number;
@@ -37,12 +41,21 @@ export interface Session {
 export const sessions: Table<Session> = defineTable("session/");
 
 /** The ended sessions whose ephemeral nodes did not fit into one slot. */
-const cleanUps = defineJobQueue<string, Operation>("clean-up", { type: "clean-up" });
+export const cleanUps: ReturnType<typeof defineJobQueue<string, Operation>> = defineJobQueue("clean-up", {
+  type: "clean-up",
+});
 
 export function open(context: Context, { meta }: Work, operation: OperationOf<"open">, signer: Signer): number {
   const { session, passwordHash, timeoutMs, sentAt } = operation;
   if (sessions.get(context.store, session) !== undefined)
     throw new AppRejection("SESSION_EXISTS", "a session has this id already");
+  if (context.version > 1 && passwordHash.length > PASSWORD_HASH_BYTES)
+    throw new AppRejection("OPERATION_INVALID", `the hash of a password has ${PASSWORD_HASH_BYTES} bytes`);
+  if (context.version > 1 && meta.sessions >= SESSIONS_MAX)
+    throw new AppRejection(
+      "TOO_MANY_SESSIONS",
+      `the cluster has ${SESSIONS_MAX} sessions, which is the most; close some`,
+    );
   sessions.put(context.store, session, { passwordHash, timeoutMs, generation: 0, cluster: meta.cluster });
   grantLease(context, session, timeoutMs + SESSION_GRACE_MS, sentAt, signer.owner);
   meta.sessions++;

@@ -3,7 +3,7 @@ import type { Signer } from "@narses/coordination/machine";
 import { storedAcl, allows } from "./acl.ts";
 import { mayChange, mayCreate } from "./grants.ts";
 import { addNode, blankNode, nodeAt, removeNode, saveNode, sizeOf, statOf, storeData, type TreeNode } from "./nodes.ts";
-import type { Create, Part, Write } from "./operations.ts";
+import type { Context, Create, Part, Write } from "./operations.ts";
 import { isValidPath, parentOf } from "./paths.ts";
 import { ERROR, EVENT, PERMISSION, type Identity } from "./vocabulary.ts";
 import { allOrNothing, type Answer, type Work } from "./work.ts";
@@ -18,6 +18,7 @@ export interface Writer {
   readonly session: string;
   readonly identities: readonly Identity[];
   readonly signer: Signer;
+  readonly charge: Context["charge"];
 }
 
 /** The kinds of nodes, by the flags of a create. */
@@ -38,7 +39,7 @@ const exceedsQuota = ({ meta }: Work, added: number): boolean => added > 0 && me
 /** Returns the node, or the error if it is missing, forbidden or has another version. */
 function reach(
   node: TreeNode | undefined,
-  { identities }: Writer,
+  { identities, charge }: Writer,
   {
     permission,
     version = -1,
@@ -46,6 +47,8 @@ function reach(
   }: { permission: number; version?: number; field?: "version" | "aversion" },
 ): TreeNode | number {
   if (node === undefined) return ERROR.NO_NODE;
+  // The store does not see this work, and in a multi it does not even see most reads.
+  charge?.(node.acl.length * (1 + identities.length));
   if (!allows(node.acl, identities, permission)) return ERROR.NO_AUTH;
   return version === -1 || version === node[field] ? node : ERROR.BAD_VERSION;
 }
@@ -121,6 +124,7 @@ function setAcl(work: Work, writer: Writer, { path, version, acl: requested }: P
 
 /** A part that fails has written nothing. */
 function executePart(work: Work, writer: Writer, part: Part): Answer {
+  if ("acl" in part) writer.charge?.(part.acl.length * (1 + writer.identities.length));
   if (part.type === "create") return create(work, writer, part);
   if (part.type === "delete") return remove(work, writer, part.path, part.version);
   if (!isValidPath(part.path)) return failure(ERROR.BAD_ARGUMENTS);

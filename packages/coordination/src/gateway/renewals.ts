@@ -1,4 +1,5 @@
 /** Renews all leases of a gateway together. One operation is under way at a time, and the next takes whatever waits. */
+import { NarsesError } from "narses";
 
 interface Waiting {
   readonly id: string;
@@ -28,13 +29,19 @@ export class Renewals {
 
   async #run(): Promise<void> {
     this.#isRunning = true;
+    let size = this.#batchMax;
     while (this.#waiting.length > 0) {
-      const batch = this.#waiting.splice(0, this.#batchMax);
+      const batch = this.#waiting.splice(0, size);
       try {
         const lifetimes = await this.#renew(batch.map(({ id }) => id));
         for (const [index, { resolve }] of batch.entries()) resolve(lifetimes[index] ?? 0);
+        size = Math.min(this.#batchMax, 2 * size);
       } catch (error) {
-        for (const { reject } of batch) reject(error);
+        // One client's expensive renewals must not fail those of the others.
+        if (batch.length > 1 && error instanceof NarsesError && error.data["code"] === "WORK_EXCEEDED") {
+          size = batch.length >> 1;
+          this.#waiting.unshift(...batch);
+        } else for (const { reject } of batch) reject(error);
       }
     }
     this.#isRunning = false;

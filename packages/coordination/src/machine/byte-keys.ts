@@ -4,8 +4,8 @@
  * A key's name has one Latin-1 character for each byte, so names sort like the bytes. A long key is abbreviated to its
  * beginning and its hash. Abbreviated names with the same beginning are neighbours, but in the order of their hashes.
  */
-import { sha256 } from "@noble/hashes/sha2.js";
-import { RANGE_LIMIT_MAX, toHex, type KeyRange, type OrderedReader } from "narses";
+import { createHash } from "node:crypto";
+import { RANGE_LIMIT_MAX, type KeyRange, type OrderedReader } from "narses";
 
 /** A longer key is stored under this many of its bytes and its hash. All replicas must use the same value. */
 const PLAIN_KEY_BYTES_MAX = 200;
@@ -26,7 +26,7 @@ const beginningOf = (key: Uint8Array): string => textOf(key.subarray(0, PLAIN_KE
 
 /** Returns the name under which a key is stored. It leaves room for a prefix of 40 bytes. */
 export const nameOf = (key: Uint8Array): string =>
-  key.length <= PLAIN_KEY_BYTES_MAX ? textOf(key) : beginningOf(key) + toHex(sha256(key));
+  key.length <= PLAIN_KEY_BYTES_MAX ? textOf(key) : beginningOf(key) + createHash("sha256").update(key).digest("hex");
 
 export const isAbbreviated = (name: string): boolean => name.length > PLAIN_KEY_BYTES_MAX;
 

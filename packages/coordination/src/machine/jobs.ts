@@ -3,6 +3,7 @@
  * What is left becomes a job, which a timer continues in the following slots.
  */
 import type { OperationContext, OrderedReader } from "narses";
+import { WeighingStore } from "./effort.ts";
 
 /** The units of work, such as deleted keys, that one budget allows in a slot. All replicas must use the same value. */
 export const SLOT_WORK_MAX = 128;
@@ -16,7 +17,7 @@ export function budgetOf({ store, seq }: Pick<OperationContext, "store" | "seq">
   return (units = 1) => {
     const [slot, used] = (store.get(key) ?? [seq, 0]) as [number, number];
     const spent = slot === seq ? used : 0;
-    if (spent >= SLOT_WORK_MAX) return false;
+    if (spent >= SLOT_WORK_MAX || (store instanceof WeighingStore && !store.mayStep())) return false;
     store.put(key, [seq, spent + units]);
     return true;
   };
@@ -34,16 +35,28 @@ export interface JobQueue<Job, Op> {
   run(context: OperationContext<Op>, work: (job: Job) => Job | undefined): boolean;
 }
 
+interface TimedQueue<Job, Op> extends JobQueue<Job, Op> {
+  readonly operation: Op;
+  all(store: OrderedReader): Job[];
+  /** Moves the first job to the end. */
+  setAside(context: OperationContext<Op>): void;
+}
+
 /** Defines a queue whose timer has the id `name` and applies `operation`. */
-export function defineJobQueue<Job, Op>(
-  name: string,
-  operation: Op,
-): JobQueue<Job, Op> & { all(store: OrderedReader): Job[] } {
+export function defineJobQueue<Job, Op>(name: string, operation: Op): TimedQueue<Job, Op> {
   const boundsKey = `jobs/${name}`;
   const jobKey = (index: number): string => `jobs/${name}/${index}`;
   const boundsIn = (store: OrderedReader): [first: number, end: number] =>
     (store.get(boundsKey) ?? [0, 0]) as [number, number];
   return {
+    operation,
+    setAside({ store }) {
+      const [first, end] = boundsIn(store);
+      if (first === end) return;
+      store.put(jobKey(end), store.get(jobKey(first)));
+      store.delete(jobKey(first));
+      store.put(boundsKey, [first + 1, end + 1]);
+    },
     isEmpty: (store) => store.get(boundsKey) === undefined,
     all(store) {
       const [first, end] = boundsIn(store);
@@ -55,13 +68,17 @@ export function defineJobQueue<Job, Op>(
       store.put(boundsKey, [first, end + 1]);
       schedule(name, time, operation);
     },
-    run({ store, time, schedule }, work) {
-      const [first, end] = boundsIn(store);
-      for (let index = first; index < end; index++) {
-        const rest = work(store.get(jobKey(index)) as Job);
+    run({ store, time, schedule, version }, work) {
+      const [first, oldEnd] = boundsIn(store);
+      // Version 1 of the rules loses the jobs that `work` adds, and its blocks must replay unchanged.
+      const end = (): number => (version === 1 ? oldEnd : boundsIn(store)[1]);
+      for (let index = first; index < end(); index++) {
+        const isTired = store instanceof WeighingStore && store.isTired();
+        const job = store.get(jobKey(index)) as Job;
+        const rest = isTired ? job : work(job);
         if (rest !== undefined) {
           store.put(jobKey(index), rest);
-          store.put(boundsKey, [index, end]);
+          store.put(boundsKey, [index, end()]);
           schedule(name, time, operation);
           return false;
         }

@@ -1,24 +1,33 @@
 /** Leases, and the names that are attached to them. One timer serves all leases. */
-import type { AppReader, AppStore, OperationContext, OrderedReader } from "narses";
+import { AppRejection, type AppReader, type AppStore, type OperationContext, type OrderedReader } from "narses";
 import { ALL_NAMES, namesIn, sortable } from "./byte-keys.ts";
+import { GRANTS_VERSION } from "./grants.ts";
 import type { Spend } from "./jobs.ts";
 import { advanceLeaseClock, LEASE_TICK_MS } from "./lease-clock.ts";
+import type { LastingTimers } from "./lasting-timers.ts";
 import type { Signer } from "./signer.ts";
 
-/** The most by which a sender's clock can extend a lease. It exceeds the time that a primary can hold back. */
-export const LEASE_LAG_MS_MAX = 30_000;
+/**
+ * A grant or renewal is refused if its sender's clock is further ahead of the agreed time. By default, backups let a
+ * primary date a slot back by a little less once their timeouts have doubled eight times.
+ */
+export const LEASE_LAG_MS_MAX = 3_900_000;
+/** Version 1 of the rules adds no more lag than this, and refuses nothing. */
+const VERSION_1_LAG_MS = 30_000;
 
 const LEASES = "lease/";
 /** The leases in order of `listedAt`. A renewal leaves this list alone, and the timer moves the entry when it is due. */
 const DUE = "lease-due/";
 const DEADLINE_DIGITS = 12;
 const TIMER = "leases";
+/** A lease whose expiry fails is tried again after this long. All replicas must use the same value. */
+const SET_ASIDE_MS = 60_000;
 
 export interface Lease {
   readonly ttlMs: number;
   /** The reading of the lease clock at which the lease ends. */
   readonly deadline: number;
-  /** The deadline under which the lease is listed for the timer. It is never above `deadline`. */
+  /** The deadline under which the lease is listed for the timer. It is above `deadline` only after a failed expiry. */
   readonly listedAt: number;
   /** The `owner` of the signer that created the lease. */
   readonly owner?: string;
@@ -29,7 +38,7 @@ export interface LeaseTick {
   readonly type: "lease-tick";
 }
 
-type Context = Pick<OperationContext<LeaseTick>, "store" | "time" | "schedule">;
+type Context = Pick<OperationContext<LeaseTick>, "store" | "time" | "schedule"> & { readonly version?: number };
 
 const TICK: LeaseTick = { type: "lease-tick" };
 const dueKey = (id: string, listedAt: number): string => `${DUE}${sortable(listedAt, DEADLINE_DIGITS)}${id}`;
@@ -39,9 +48,18 @@ const hasLeases = (store: OrderedReader): boolean => store.keys({ prefix: DUE, l
 /**
  * Returns the reading of the lease clock from which a lifetime counts. A faulty primary can hold the agreed time back
  * and later let it catch up. The lifetime therefore begins no earlier than `sentAt`, by the sender's clock.
+ * @throws AppRejection if the lag is too large to add, because the sender would rely on a lease that may end at once.
  */
 function startOf(context: Context, sentAt: number): number {
-  return advanceLeaseClock(context) + Math.min(LEASE_LAG_MS_MAX, Math.max(0, sentAt - context.time));
+  const lagMs = Math.max(0, sentAt - context.time);
+  if ((context.version ?? 1) < GRANTS_VERSION) return advanceLeaseClock(context) + Math.min(VERSION_1_LAG_MS, lagMs);
+  if (lagMs > LEASE_LAG_MS_MAX)
+    throw new AppRejection(
+      "CLOCK_AHEAD",
+      `the gateway's clock is ${lagMs} ms ahead of the agreed time, and a lease allows ${LEASE_LAG_MS_MAX} ms; ` +
+        "set the clocks of the gateway and the replicas",
+    );
+  return advanceLeaseClock(context) + lagMs;
 }
 
 export const getLease = (store: AppReader, id: string): Lease | undefined =>
@@ -106,3 +124,19 @@ export function expireLeases(context: Context, spend: Spend, expire: (id: string
   }
   if (hasLeases(store)) context.schedule(TIMER, time + LEASE_TICK_MS, TICK);
 }
+
+/** Lists the first due lease for a later time. */
+function setAside(context: Context): void {
+  const { store } = context;
+  const now = advanceLeaseClock(context);
+  const [entry] = namesIn(store, DUE, { from: "", to: sortable(now + 1, DEADLINE_DIGITS) });
+  if (entry === undefined) return;
+  store.delete(DUE + entry);
+  const id = entry.slice(DEADLINE_DIGITS);
+  const lease = getLease(store, id);
+  if (lease === undefined) return;
+  store.put(dueKey(id, now + SET_ASIDE_MS), true);
+  store.put(LEASES + id, { ...lease, listedAt: now + SET_ASIDE_MS });
+}
+
+export const LEASE_TIMERS: LastingTimers<LeaseTick> = { [TIMER]: { operation: TICK, setAside } };

@@ -9,12 +9,17 @@ import {
   type StandardSchema,
 } from "narses";
 import { approve, ballotIn, type Approval, type Ballot, type Electorate } from "./approvals.ts";
+import { weightOf } from "./effort.ts";
 import { foundersIn, GRANTS_VERSION, partiesIn, saveParties, type Grants, type GrantTerms } from "./grants.ts";
+import { planRevival, withLastingTimers, type LastingTimers } from "./lasting-timers.ts";
+import { LEASE_TIMERS } from "./leases.ts";
 import { OLD_RULES, pendingIn, powersOf } from "./notices.ts";
 import { Signer } from "./signer.ts";
 
 /** Under version 1 of the rules, this question gets the counters like any other. */
 export const GRANTS_QUESTION = "grants";
+
+const SIGNATURE_WORK = 2_000;
 
 export interface GrantsAnswer {
   readonly grants: Grants;
@@ -34,6 +39,8 @@ interface ServiceDefinition<Op extends Typed, Result, Meta> {
   readonly operation: StandardSchema<Op, Op>;
   readonly terms: GrantTerms;
   readonly senders: Readonly<Record<Exclude<Op["type"], "adopt">, Sender>>;
+  /** All timers of the service by their ids, except that of the leases. */
+  readonly timers: LastingTimers<Op>;
   /** Returns the refusal that becomes the protocol's permission error. */
   deny(reason: string): AppRejection;
   genesis(data: unknown, store: AppStore): void;
@@ -60,12 +67,13 @@ function whyDenied(sender: Sender, signer: Signer): string | undefined {
 /**
  * Defines a service whose version 1 lets every key do everything, and whose version 2 knows grants.
  * @example
- * const app = defineServiceMachine({ operation, terms, senders, deny, genesis, apply, metaOf, setQuota });
+ * const app = defineServiceMachine({ operation, terms, senders, timers, deny, genesis, apply, metaOf, setQuota });
  */
 export function defineServiceMachine<Op extends Typed, Result, Meta extends { readonly quotaBytes: number }>(
   service: ServiceDefinition<Op, Result, Meta>,
 ): Application<Op, Result, unknown, Meta> {
   const { terms } = service;
+  const timers = { ...LEASE_TIMERS, ...service.timers } as LastingTimers<Op>;
 
   function check({ type, cluster }: Op, context: OperationContext<Op>, signer: Signer): void {
     if (type === "adopt") {
@@ -88,6 +96,7 @@ export function defineServiceMachine<Op extends Typed, Result, Meta extends { re
     version: GRANTS_VERSION,
     oldestVersion: 1,
     operation: service.operation,
+    upgrade: planRevival,
     genesis(data, store) {
       service.genesis(data, store);
       const parties = foundersIn(data, terms);
@@ -109,8 +118,12 @@ export function defineServiceMachine<Op extends Typed, Result, Meta extends { re
 
   /** Approvals stay out of the service's schema, so that version 1 refuses them with the result that it always gave. */
   function apply(operation: unknown, context: OperationContext): unknown {
-    if (context.version < GRANTS_VERSION || (operation as Approval | null)?.type !== "approve-grants")
-      return app.apply(operation as Op, context);
+    // The schema visits every part.
+    context.charge?.(weightOf(operation, Infinity));
+    if (context.version < GRANTS_VERSION) return app.apply(operation as Op, context);
+    if ((operation as Approval | null)?.type !== "approve-grants")
+      return withLastingTimers(timers, context, (lasting) => app.apply(operation as Op, lasting));
+    context.charge?.(SIGNATURE_WORK);
     const decided = approve(context, clusterOf(context), operation as Approval, terms);
     if (decided === undefined) return false;
     saveParties(context.store, decided.parties);
