@@ -121,7 +121,7 @@ export class RealClients {
   /** Describes the answers and events that these clients still wait for. */
   get pending(): readonly string[] {
     if (this.writing) return [`the real client waits for write ${this.written.length + 1}`];
-    if (this.auditing) return ["the auditor waits for a receipt or for the slow operation"];
+    if (this.auditing) return ["the auditor waits for a receipt, or for a slow or expensive operation"];
     const behind = this.mirrors.findIndex(({ isDone }) => !isDone);
     if (behind >= 0) return [`mirror ${behind} waits for a linearizable read`];
     const missing = this.mirrors.length === 0 ? this.written.length - this.events.length : 0;
@@ -276,6 +276,7 @@ export class RealClients {
       timers: this.timers(),
       // The client would draw its session from the machine's randomness.
       session,
+      order: index === AUDITOR ? "fifo" : "any",
       timeouts: { connectMs: Infinity, operationMs: Infinity, retransmitMs: 200, retransmitMaxMs: 400 },
     });
   }

@@ -25,6 +25,8 @@ export interface FeatureOptions extends SimOptions {
 
 /** Each run picks one of these as the probability of every feature, so some runs have none and some have most. */
 const DENSITIES = [0, 0.3, 0.5, 0.8] as const;
+/** New clusters have a budget of work, so most runs have one too. */
+const BUDGET_PROBABILITY = 0.9;
 /** The probability that a reconfiguration switches a feature that the run has drawn. */
 const SWITCH_PROBABILITY = 0.7;
 
@@ -66,6 +68,7 @@ function drawFeatures(plan: RunPlan, options: SimOptions, depth: Depth, hasLease
     "checkpoint roots": options.parameters?.checkpointRoots,
     abandon: plan.oracles?.includes("receipts"),
     leases: hasLeases,
+    "work budget": plan.oracles === undefined ? undefined : false,
     upgrade: options.upgrade,
     mirrors: options.mirrors === undefined ? undefined : options.mirrors > 0,
   };
@@ -74,7 +77,7 @@ function drawFeatures(plan: RunPlan, options: SimOptions, depth: Depth, hasLease
   for (const feature of featuresOf(depth, plan.engine)) {
     if (hasLeases && !WITH_LEASES.has(feature)) continue;
     const own = random.split(feature);
-    if (!(given[feature] ?? own.chance(density))) continue;
+    if (!(given[feature] ?? own.chance(feature === "work budget" ? BUDGET_PROBABILITY : density))) continue;
     const states = drawStates(own, feature, changes, given[feature] === true);
     for (const [epoch, features] of epochs.entries()) if (states[epoch] === true) features.push(feature);
   }
@@ -88,7 +91,7 @@ function drawStates(random: Random, feature: Feature, changes: number, isGiven: 
     const first = isGiven || changes < 2 || random.chance(SWITCH_PROBABILITY) ? 1 : 2;
     return Array.from({ length: changes + 1 }, (_, epoch) => epoch >= first);
   }
-  let state = isGiven || changes === 0 || random.chance(0.5);
+  let state = isGiven || changes === 0 || random.chance(feature === "work budget" ? BUDGET_PROBABILITY : 0.5);
   const states = [state];
   while (states.length <= changes) {
     if (random.chance(SWITCH_PROBABILITY)) state = !state;

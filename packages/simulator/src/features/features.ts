@@ -13,6 +13,7 @@ export const FEATURES = [
   "time limit",
   "abandon",
   "leases",
+  "work budget",
 ] as const;
 export type Feature = (typeof FEATURES)[number];
 
@@ -26,6 +27,8 @@ export interface FeaturePlan {
   readonly reads: ReadRestriction;
 }
 
+/** The budget of the feature "work budget". It is so large that only operations that charge on purpose reach it. */
+export const WORK_BUDGET: number = 2 ** 30;
 export const ONE_SECOND_MS = 1_000;
 /** The maximum difference between the clocks of two replicas. The usual precision of timestamps covers it. */
 export const CLOCK_SKEW_MS_MAX = 50_000;
@@ -46,9 +49,9 @@ export const isEverOn = (plan: FeaturePlan | undefined, feature: Feature): boole
 export const hasSlowOperation = (plan: FeaturePlan | undefined): boolean =>
   isOn(plan, "time limit", 0) || isOn(plan, "abandon", 0);
 
-/** Returns whether a further production client collects receipts. */
+/** Returns whether a further production client collects receipts, or submits expensive operations. */
 export const isAudited = (plan: FeaturePlan | undefined): boolean =>
-  isOn(plan, "receipts", 0) || hasSlowOperation(plan);
+  isOn(plan, "receipts", 0) || hasSlowOperation(plan) || isEverOn(plan, "work budget");
 
 /** Returns the parameters with the features of this epoch switched on, and all other features switched off. */
 export function parametersIn(plan: FeaturePlan | undefined, epoch: number, parameters: Parameters): Parameters {
@@ -58,11 +61,13 @@ export function parametersIn(plan: FeaturePlan | undefined, epoch: number, param
     rotationCheckpoints: isOn(plan, "rotation", epoch) ? plan.rotationCheckpoints : 0,
     timestampPrecisionMs: isOn(plan, "one-second precision", epoch) ? ONE_SECOND_MS : CLOCK_SKEW_MS_MAX,
   };
-  // A configuration leaves out these two parameters while they are off.
+  // A configuration leaves out these parameters while they are off.
+  delete next.workMax;
   delete next.linear;
   delete next.checkpointRoots;
   return {
     ...next,
+    ...(isOn(plan, "work budget", epoch) && { workMax: WORK_BUDGET }),
     ...(isOn(plan, "linear mode", epoch) && { linear: true, fastReads: false }),
     ...(isOn(plan, "checkpoint roots", epoch) && { checkpointRoots: true }),
   };

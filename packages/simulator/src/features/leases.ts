@@ -17,6 +17,7 @@ export const WITH_LEASES: ReadonlySet<Feature> = new Set([
   "restricted reading",
   "mirrors",
   "receipts",
+  "work budget",
 ]);
 
 const LEASES_PROBABILITY = 0.6;

@@ -28,6 +28,7 @@ const IS_ALLOWED: Readonly<Record<Feature, (rules: EpochRules) => boolean>> = {
   "time limit": () => true,
   abandon: () => true,
   leases: () => true,
+  "work budget": ({ parameters }) => parameters.workMax !== undefined,
 };
 
 export class FeatureWatch implements Oracle {

@@ -96,6 +96,7 @@ export class PlainState implements OrderedStore {
       previousTime,
       timer,
       version: this.version,
+      charge: () => undefined,
       emit: (event) => void this.events.push(decoded(encodePayload(event))),
       schedule: (id, at, operation) =>
         this.timers.set(id, { id, at: Math.ceil(at), client, publicKey, rid, payload: encodePayload(operation) }),

@@ -3,6 +3,7 @@ import { ABANDON_MUTATIONS } from "./abandon-mutations.ts";
 import { EPOCH_MUTATIONS } from "./epoch-mutations.ts";
 import { LEASE_MUTATIONS } from "./lease-mutations.ts";
 import { LINEAR_MUTATIONS } from "./linear-mutations.ts";
+import { WORK_MUTATIONS } from "./work-mutations.ts";
 import { MIRROR_MUTATIONS } from "./mirror-mutations.ts";
 import type { Mutation } from "./mutation.ts";
 import { PHASE_MUTATIONS } from "./phase-mutations.ts";
@@ -15,6 +16,7 @@ export const MUTATIONS: readonly Mutation[] = [
   ...EPOCH_MUTATIONS,
   ...LEASE_MUTATIONS,
   ...MIRROR_MUTATIONS,
+  ...WORK_MUTATIONS,
   ...LINEAR_MUTATIONS,
   ...STATE_MUTATIONS,
   ...ABANDON_MUTATIONS,

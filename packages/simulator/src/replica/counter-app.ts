@@ -23,6 +23,24 @@ function tickLease({ store, time, schedule }: OperationContext): null {
   return null;
 }
 
+/** The operations of one client that use a given amount of work, numbered in the order of their submission. */
+export interface Spending {
+  readonly number: number;
+  readonly units: number;
+}
+
+/** Reads a value that some replicas have cached, writes, and then tries to catch the end of its budget away. */
+function spend({ number, units }: Spending, { store, charge }: OperationContext): void {
+  for (let i = 0; i < 20; i++)
+    if (number <= Number(store.get("spent") ?? 0)) throw new RangeError(`operation ${number} is repeated or late`);
+  store.put("spent", number);
+  try {
+    charge?.(units);
+  } catch {
+    // The operation must fail all the same.
+  }
+}
+
 export const counterApp: StateMachine = defineStateMachine({
   sharesValues: true,
   version: 2,
@@ -47,6 +65,7 @@ export const counterApp: StateMachine = defineStateMachine({
       store.delete("just upgraded");
       emit(UPGRADED_EVENT);
     }
+    if ((operation as Partial<Spending> | null)?.units !== undefined) spend(operation as Spending, context);
     return count;
   },
   query: (_question, { store }) => store.get("count"),

@@ -20,7 +20,8 @@ export function resultText(result: Uint8Array): string {
         ? valueText(value.value)
         : `${valueText(value.value)}+${valueText(value.events)}`;
     case "rejected":
-      return `!${value.code}`;
+      // The reference executor counts no work, so it skips an operation that was over its budget.
+      return value.code === "WORK_EXCEEDED" ? "duplicate" : `!${value.code}`;
     case "not-executed":
       return "duplicate";
   }

@@ -1,6 +1,7 @@
-/** Lists what a further production client does for the features "receipts", "time limit" and "abandon". */
+/** Lists what a further production client does for the features "receipts", "time limit", "abandon" and "work budget". */
 import type { ClientTask } from "../clients/real-clients.ts";
-import { isOn } from "../features/features.ts";
+import { spendWork } from "../clients/spender.ts";
+import { isEverOn, isOn } from "../features/features.ts";
 import type { World } from "../world.ts";
 import { audit, ignoreFailure } from "./auditor.ts";
 import { Operator } from "./operator.ts";
@@ -27,5 +28,15 @@ const fetchReceipts =
 export function tasksOf(world: World, limit: TimeLimit | undefined): readonly ClientTask[] {
   const tasks = isOn(world.plan.features, "receipts", 0) ? [fetchReceipts(world)] : [];
   if (limit !== undefined) tasks.push((client, sleep) => new Operator(world, limit, client).run(sleep));
+  if (isEverOn(world.plan.features, "work budget")) {
+    tasks.push(
+      spendWork({
+        random: world.random.split("spender"),
+        isHealed: () => world.healed,
+        hasBudget: (seq) => world.book.at(seq).parameters.workMax !== undefined,
+        onRefused: (seq) => world.features?.occurred("work budget", world.book.at(seq)),
+      }),
+    );
+  }
   return tasks;
 }
