@@ -17,6 +17,7 @@ import { throughput, throughputSeconds } from "./load/throughput.ts";
 import { zooKeeperService, zooKeeperServiceSeconds } from "./load/zookeeper-service.ts";
 import { writeResult } from "./report/write.ts";
 import type { BenchResult } from "./result.ts";
+import { worstRequests } from "./worst/worst-requests.ts";
 
 export const RESULTS: string = fileURLToPath(new URL("../results", import.meta.url));
 
@@ -25,6 +26,7 @@ export interface Flags {
   readonly tiny: boolean;
   readonly orders?: string;
   readonly n?: readonly number[];
+  readonly only?: readonly string[];
   readonly baseline?: string;
   readonly baselineNode?: string;
 }
@@ -109,6 +111,12 @@ const SIZES: Benchmark = {
   run: onProgram(sizes),
 };
 const STATE: Benchmark = { name: "state", title: "A large state", seconds: stateSeconds, run: onProgram(state) };
+const WORST: Benchmark = {
+  name: "worst",
+  title: "The most expensive valid requests",
+  seconds: ({ tiny }) => (tiny ? 90 : 360),
+  run: worstRequests,
+};
 
 export const BENCHMARKS: readonly Benchmark[] = [
   COMPLEXITY,
@@ -123,6 +131,7 @@ export const BENCHMARKS: readonly Benchmark[] = [
   ZOOKEEPER_SERVICE,
   CONSUL_SERVICE,
   STATE,
+  WORST,
 ];
 /** The benchmarks that `bench all` and `bench reference` run. */
 export const WHOLE: readonly Benchmark[] = [COMPLEXITY, THROUGHPUT, LATENCY];

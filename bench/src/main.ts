@@ -10,6 +10,7 @@
  *   pnpm bench ledger [--quick]         a bank's standing orders, imported into the ledger
  *   pnpm bench mirrors [--quick]        CPU per read from a mirror, and what mirrors cost a replica
  *   pnpm bench state [--quick]          CPU, memory, pauses and disk space of a replica whose state grows to 1 GB
+ *   pnpm bench worst [--only kv]        how long the most expensive valid requests keep a second client waiting
  *   pnpm bench all [--quick]            the first three, one after the other
  *   pnpm bench reference                the first three into results/reference, and their tables into results/README.md
  *   pnpm bench compare A B              two results side by side
@@ -17,11 +18,12 @@
 import { cpSync, rmSync } from "node:fs";
 import { join, relative, resolve } from "node:path";
 import { REPLICAS_MAX } from "@narses/core";
-import { Command, InvalidArgumentError } from "commander";
+import { Command, InvalidArgumentError, Option } from "commander";
 import { BENCHMARKS, RESULTS, runAll, runBenchmark, WHOLE, type Flags, type RunOptions } from "./benchmarks.ts";
 import { compare } from "./compare.ts";
 import { readOrders } from "./load/standing-orders.ts";
 import { REFERENCE, writeReadme, writeTargets } from "./reference.ts";
+import { SUBJECTS } from "./worst/worst-requests.ts";
 
 const program = new Command("bench")
   .description(
@@ -66,6 +68,10 @@ for (const benchmark of BENCHMARKS) {
     command
       .option("--baseline <directory>", "a checkout of the release to compare with", (path) => resolve(path))
       .option("--baseline-node <program>", "the Node program for that release (default: this one)");
+  if (benchmark.name === "worst")
+    command.addOption(
+      new Option("--only <products...>", "measure only these").choices(SUBJECTS.map(({ name }) => name)),
+    );
   if (benchmark.name === "sizes")
     command.option("--n <sizes>", "the numbers of replicas (default: 4,7,16,31,64)", clusterSizes);
   if (benchmark.name === "targets") command.option("--readme", "write the result tables into bench/results/README.md");
