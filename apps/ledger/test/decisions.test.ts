@@ -110,6 +110,14 @@ describe("an approval", () => {
     expect(refused(ledger.apply("c", held)).code).toBe("APPROVAL_STALE");
   });
 
+  test("counts in a restored cluster, whose blocks begin below those of the old decisions", () => {
+    const ledger = found();
+    ledger.seq = 1_000;
+    passes(ledger, overdraft("500"), "a", "b");
+    ledger.seq = 1;
+    expect(applied(ledger.apply("c", { ...approve(overdraft("0")), seen: 1 }))).toMatchObject({ approvals: 1 });
+  });
+
   test("can be withdrawn by its giver and by nobody else", () => {
     const ledger = found();
     passes(ledger, overdraft("500"), "c");

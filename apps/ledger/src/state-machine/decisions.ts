@@ -88,9 +88,10 @@ function requireVoter(operation: AdminOperation, context: OperationContext): Cal
   });
 }
 
-function refuseStale(store: AppReader, matter: string, seen: number | undefined): void {
+function refuseStale({ store, seq: now }: OperationContext, matter: string, seen: number | undefined): void {
   const seq = decidedIn(store, matter);
-  if (seen === undefined || seq === undefined || seq < seen) return;
+  // A restored cluster counts its blocks from 1 again, so a block beyond the current one belongs to the old cluster.
+  if (seen === undefined || seq === undefined || seq < seen || seq > now) return;
   const text = `seen: this matter was decided in block ${seq}; look at the result, and approve again if you still want to`;
   refuse("APPROVAL_STALE", text, { field: "seen", seq });
 }
@@ -144,7 +145,7 @@ export function decide(
     const result = apply({ ...caller, approved: true }, withoutEffects(context));
     return { approvals: count.needed, needed: count.needed, result };
   }
-  refuseStale(store, isApprover(context, operation, own) ? RECOVERY : matter, seen);
+  refuseStale(context, isApprover(context, operation, own) ? RECOVERY : matter, seen);
   if (isReached(count)) {
     const result = apply({ ...caller, approved: true }, context);
     conclude(operation, isReached(approvers), context);
