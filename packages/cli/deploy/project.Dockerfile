@@ -1,7 +1,7 @@
 # The image of a project that has `narses` among its dependencies. Build it with the project as the context.
 FROM node:24-slim
 WORKDIR /app
-# Only named files are copied, so that no key or other secret reaches the image.
+# Only named files are copied, so that no secret reaches the image by accident.
 COPY package.json package-lock.json ./
 RUN npm ci --omit=dev
 # The programs run without npx, which would not pass SIGTERM on.

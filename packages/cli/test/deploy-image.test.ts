@@ -1,6 +1,7 @@
 /** An image gets only named files, whichever ignore file its builder reads. */
 import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
+import { createKeyFile } from "@narses/crypto";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { Site } from "./site.ts";
 
@@ -55,6 +56,15 @@ test("a replica's container does not see the other keys in its home", async () =
   await site.ok("deploy compose founder --dir cluster/replica-0 --app @app.mjs");
   const hidden = readFileSync("founder/compose.yaml", "utf8").match(/(?<=source: \/dev\/null, target: ")[^"]+/g);
   expect(hidden).toEqual(["/replica/admin.key", "/replica/gateways/0.key"]);
+});
+
+test.each([
+  ["backup.json", (file: string) => createKeyFile(file, { kind: "client" })],
+  ["locked.json", (file: string) => createKeyFile(file, { kind: "client", passphrase: "words" })],
+  ["passphrase.txt", (file: string) => writeFileSync(file, "words")],
+])("deploy finds the secret in %s", async (file, write) => {
+  write(file);
+  await site.expectOutput(`deploy compose refused --dir cluster --app @app.mjs --include ${file}`, 2, /like a secret/);
 });
 
 test.each([

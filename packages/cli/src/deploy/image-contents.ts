@@ -1,5 +1,5 @@
 /** Names the files of the user's project that its image needs. No other file is copied, so no secret is by accident. */
-import { existsSync, readdirSync, realpathSync, statSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from "node:fs";
 import { dirname, join, relative, resolve, sep } from "node:path";
 import type { HomeFiles } from "@narses/replica";
 import { readSources } from "@narses/simulator/loader";
@@ -9,7 +9,11 @@ import { isInside, pathsOf, type Deployment } from "./deployment.ts";
 
 type Packages = Readonly<Record<string, { readonly resolved?: string; readonly link?: boolean }>>;
 
-const SECRET_NAME = /\.(key|pem|tokens?|snapshot)$|(^|\/)\.(env[^/]*|npmrc)$/;
+const SECRET_NAME = /\.(key|pem|tokens?|snapshot)$|(^|\/)\.(env[^/]*|npmrc)$|(^|\/)pass(phrase|word)?(\.txt)?$/;
+/** Matches the secret of a Narses key file, plain or encrypted, and a private key in PEM. */
+const SECRET_TEXT = /"seed": ?"[0-9a-f]{64}"|"encrypted": ?\{\s{0,16}"kdf"|PRIVATE KEY-----\r?\n[A-Za-z0-9]/;
+/** The largest file that is searched for a key. A larger one is judged by its name alone. */
+const SEARCHED_BYTES_MAX = 64 << 10;
 /** Docker reads these characters as patterns, quotes or variables, so such a name could match other files. */
 const SPECIAL = /[\\*?[\]$"'\p{Cc}]/u;
 const CODE = /\.[cm]?[jt]sx?$|\.(node|wasm)$|(^|[\\/])package\.json$/;
@@ -31,11 +35,17 @@ function filesIn(path: string, skipped?: string): readonly string[] {
     .flatMap(({ name }) => filesIn(join(path, name), skipped));
 }
 
+function looksSecret(file: string): boolean {
+  if (SECRET_NAME.test(file)) return true;
+  const stats = statSync(file);
+  return stats.isFile() && stats.size <= SEARCHED_BYTES_MAX && SECRET_TEXT.test(readFileSync(file, "latin1"));
+}
+
 /** Returns the secrets in a home that its replica does not use, such as a founder's admin key and gateway keys. */
 export function foreignSecretsIn(home: HomeFiles): readonly string[] {
   const own = pathsOf(home).map((path) => resolve(path));
   return filesIn(resolve(home.home), resolve(home.dataDirectory)).filter(
-    (file) => SECRET_NAME.test(file) && !own.includes(file),
+    (file) => !own.includes(file) && looksSecret(file),
   );
 }
 
@@ -82,7 +92,7 @@ export async function imageContents({ flags, homes }: Pick<Deployment, "flags" |
     .map((path) => realpathSync(path));
   for (const file of files) {
     const real = realpathSync(file);
-    if (SECRET_NAME.test(file) || SECRET_NAME.test(real) || secrets.some((secret) => isInside(secret, real)))
+    if (SECRET_NAME.test(file) || looksSecret(real) || secrets.some((secret) => isInside(secret, real)))
       throw usage(
         `${file} looks like a secret, which must not be in an image; mount it into the container instead`,
         "include",
