@@ -50,12 +50,20 @@ function electorateOf({ epochs }: Connection): Electorate {
 const visible = (text: string): string =>
   text.replace(/[\p{C}\p{Zl}\p{Zp}]/gu, (character) => `\\u{${character.codePointAt(0)?.toString(16)}}`);
 
-function grantsText(grants: Grants, terms: GrantTerms): string {
+const linesOf = (grants: Grants, terms: GrantTerms): readonly string[] => [
+  `the quota is ${grants.quotaBytes} bytes`,
+  ...grants.parties.flatMap(({ name, keys }) => keys.map((key) => `${name} has the key ${key}`)),
+  ...powersOf(grants.parties, terms).map(({ text }) => text),
+];
+
+/** Marks what differs from the grants in force, because a swapped key is easy to miss. */
+function grantsText(grants: Grants, inForce: Grants, terms: GrantTerms): string {
+  const before = new Set(linesOf(inForce, terms));
+  const after = new Set(linesOf(grants, terms));
   const lines = [
     `Change ${grants.number} has the fingerprint ${fingerprintOf(grants)}.`,
-    `  the quota is ${grants.quotaBytes} bytes`,
-    ...grants.parties.flatMap(({ name, keys }) => keys.map((key) => `  ${name} has the key ${key}`)),
-    ...powersOf(grants.parties, terms).map(({ text }) => `  ${text}`),
+    ...[...after].map((line) => `${before.has(line) ? " " : "+"} ${line}`),
+    ...[...before].filter((line) => !after.has(line)).map((line) => `- ${line}`),
   ];
   return lines.map(visible).join("\n");
 }
@@ -68,7 +76,7 @@ function readProposal(file: string, terms: GrantTerms): Grants {
 function show({ output, connection, grants, ballot, terms }: Run, [file]: Args): void {
   const shown = file === undefined ? grants : readProposal(file, terms);
   const pending = pendingIn(ballot, electorateOf(connection));
-  const lines = [grantsText(shown, terms), ...pending.map(({ text }) => `pending: ${text}`)];
+  const lines = [grantsText(shown, grants, terms), ...pending.map(({ text }) => `pending: ${text}`)];
   output.result({ ...shown, fingerprint: fingerprintOf(shown), pending }, lines.join("\n"));
 }
 
@@ -88,7 +96,7 @@ async function plan({ output, flags, grants, program, terms }: Run, args: Args):
   requireNewFile(file);
   writeFileSync(file, `${JSON.stringify(proposal, undefined, 2)}\n`, { flag: "wx", flush: true });
   const lines = [
-    grantsText(proposal, terms),
+    grantsText(proposal, grants, terms),
     `${file} is written, and you may edit it. Send it to the parties. Each of them runs:`,
     `  ${program} grants show ${file}`,
     `  ${program} grants approve ${file} --home HOME`,
@@ -120,7 +128,7 @@ async function approve(run: Run, args: Args): Promise<void> {
   const outcome = isInForce
     ? "These grants are in force."
     : "Your approval is recorded, and more replicas must approve. `grants withdraw` takes it back.";
-  output.result({ fingerprint, isInForce }, `${grantsText(proposal, terms)}\n${outcome}`);
+  output.result({ fingerprint, isInForce }, `${grantsText(proposal, grants, terms)}\n${outcome}`);
 }
 
 async function withdraw(run: Run): Promise<void> {
