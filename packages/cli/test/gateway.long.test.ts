@@ -308,3 +308,19 @@ describe("a client that signs by itself", () => {
     expect((await events.next()).done).toBe(true);
   });
 });
+
+test("messages that no single block has room for all execute once, with idempotency keys and with own keys", async () => {
+  const cluster = await loadCluster(site.path("log/cluster.json"));
+  const keys = ["alice", "bob", "carol", "dave"];
+  const clients = await Promise.all(
+    keys.map((name) => connectGateway({ url: gateway.url, cluster, key: namedTestKey(name) })),
+  );
+  const message = Array.from({ length: 130_000 }, () => []);
+  const before = await count();
+  const done = await Promise.all([
+    ...keys.map((name) => submit(message, `expensive-${name}`)),
+    ...clients.map((client) => client.submit(message)),
+  ]);
+  expect(new Set(done.map(({ seq }) => seq)).size).toBe(8);
+  expect(await count()).toBe(before + 8);
+});

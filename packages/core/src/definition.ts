@@ -99,9 +99,15 @@ export function defineStateMachine(
   const { query } = machine;
   return {
     ...machine,
-    apply: (op, context) => machine.apply(agreed("operation", operation, op), context as OperationContext),
+    apply: (op, context) =>
+      machine.apply(agreed("operation", operation, op, context as OperationContext), context as OperationContext),
     ...(query !== undefined && {
-      query: (asked, context) => query.call(machine, agreed("question", question, asked), context as QuestionContext),
+      query: (asked, context) =>
+        query.call(
+          machine,
+          agreed("question", question, asked, context as QuestionContext),
+          context as QuestionContext,
+        ),
     }),
   } as Application;
 }
@@ -159,7 +165,13 @@ export class SchemaMismatch extends AppRejection {
  * block, and a validator's messages can change with its version and locale. A client that has the application still
  * gets the detailed reason.
  */
-function agreed(what: "operation" | "question", schema: StandardSchema | undefined, value: unknown): unknown {
+function agreed(
+  what: "operation" | "question",
+  schema: StandardSchema | undefined,
+  value: unknown,
+  context: Pick<OperationContext, "charge"> | undefined,
+): unknown {
+  if (schema !== undefined) context?.charge?.(schemaPrice(value));
   try {
     return conforming(what, schema, value);
   } catch (error) {
@@ -169,6 +181,17 @@ function agreed(what: "operation" | "question", schema: StandardSchema | undefin
       error.issues.slice(0, 1).map(({ field }) => ({ field, reason: `does not fit the schema of ${what}s` })),
     );
   }
+}
+
+/**
+ * Returns the units of work for checking a value. A schema describes every invalid entry of a list, even of a list that
+ * is too long, and one byte can be such an entry. Results depend on this price, so it must never change.
+ */
+function schemaPrice(value: unknown): number {
+  if (typeof value !== "object" || value === null || value instanceof Uint8Array) return 2;
+  let price = 8;
+  for (const part of Array.isArray(value) ? value : Object.values(value)) price += schemaPrice(part);
+  return price;
 }
 
 /**

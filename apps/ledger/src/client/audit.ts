@@ -3,6 +3,7 @@ import { parseAmount } from "../amount.ts";
 import type { Broken } from "../state-machine/invariants.ts";
 import { LIST_MAX, SUM_MAX } from "../state-machine/limits.ts";
 import type { LedgerClient } from "./ledger-client.ts";
+import { inParts } from "./pages.ts";
 
 export interface Audit {
   readonly accounts: number;
@@ -18,11 +19,13 @@ const pages = (total: number, size: number): readonly number[] =>
 export async function auditLedger(ledger: LedgerClient): Promise<Audit> {
   const { result: summary } = await ledger.ask({ type: "summary" });
   const { result: first } = await ledger.ask({ type: "reservations", offset: 0, limit: 1 });
-  // These questions are sent in one turn of the event loop, so they share bundles and are answered from one state.
+  // These questions are sent in one turn of the event loop, so they span as few blocks as their work allows.
   const [accounts, reservations] = await Promise.all([
     Promise.all(
-      pages(summary.accounts, SUM_MAX).map((offset) => ledger.ask({ type: "audit", offset, limit: SUM_MAX })),
-    ),
+      pages(summary.accounts, SUM_MAX).map((offset) =>
+        inParts((page) => ledger.ask({ type: "audit", ...page }), { offset, limit: SUM_MAX }),
+      ),
+    ).then((parts) => parts.flat()),
     Promise.all(
       pages(first.total, LIST_MAX).map((offset) => ledger.ask({ type: "reservations", offset, limit: LIST_MAX })),
     ),

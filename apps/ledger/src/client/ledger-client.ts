@@ -9,6 +9,7 @@ import type { IssuerSet, OwnerSet } from "../state-machine/keys.ts";
 import type { LegsPosted } from "../state-machine/legs.ts";
 import type { AuditAnswer } from "../state-machine/invariants.ts";
 import { LIST_MAX, SUM_MAX } from "../state-machine/limits.ts";
+import { inParts } from "./pages.ts";
 import type { LedgerOperation, LedgerQuestion } from "../state-machine/operations.ts";
 import type {
   AccountAnswer,
@@ -174,12 +175,17 @@ export class LedgerClient {
    * It is exact only if no payments are made during the call.
    */
   async sum(asset: string): Promise<AssetSum> {
-    const first = await this.ask({ type: "sum", asset, offset: 0, limit: SUM_MAX });
+    const [first, ...more] = await inParts((page) => this.ask({ type: "sum", asset, ...page }), {
+      offset: 0,
+      limit: SUM_MAX,
+    });
     const offsets: number[] = [];
     for (let offset = SUM_MAX; offset < first.result.total; offset += SUM_MAX) offsets.push(offset);
-    // These questions are sent in one turn of the event loop, so they share a bundle and are answered from one state.
-    const rest = await Promise.all(offsets.map((offset) => this.ask({ type: "sum", asset, offset, limit: SUM_MAX })));
-    const parts = [first, ...rest].map((part) => part.result);
+    // These questions are sent in one turn of the event loop, so they span as few blocks as their work allows.
+    const rest = await Promise.all(
+      offsets.map((offset) => inParts((page) => this.ask({ type: "sum", asset, ...page }), { offset, limit: SUM_MAX })),
+    );
+    const parts = [first, ...more, ...rest.flat()].map((part) => part.result);
     return {
       asset,
       decimals: first.result.decimals,

@@ -38,6 +38,19 @@ export const integer = (min: number, max: number): z.ZodNumber => {
   return z.number({ error }).int({ error }).min(min, { error }).max(max, { error });
 };
 export const decimals: z.ZodNumber = integer(0, DECIMALS_MAX);
-export const listOf = <T extends z.ZodType>(item: T, max: number): z.ZodArray<T> =>
-  z.array(item, { error: "must be a list" }).max(max, { error: `must have at most ${max} entries` });
+
+/**
+ * The schema of a list. `ifEmpty` is the error for an empty one. A refusal names only the first problem, so a long
+ * list is cut behind it: describing 250,000 invalid entries would take seconds.
+ */
+export function listOf<T extends z.ZodType>(item: T, max: number, ifEmpty?: string): z.ZodType<z.output<T>[]> {
+  const list = z.array(item, { error: "must be a list" }).max(max, { error: `must have at most ${max} entries` });
+  const cut = (value: unknown): unknown => {
+    if (!Array.isArray(value) || value.length <= max) return value;
+    const invalid = value.findIndex((entry) => !item.safeParse(entry).success);
+    return value.slice(0, Math.max(max, invalid) + 1);
+  };
+  return z.preprocess(cut, ifEmpty === undefined ? list : list.min(1, { error: ifEmpty }));
+}
+
 export const opening: z.ZodType<Opening> = z.strictObject({ asset: assetCode, amount });

@@ -126,7 +126,7 @@ const SECOND_OPERATIONS: Schemas<LedgerOperation> = {
   redeem: z.strictObject({ type: z.literal("redeem"), from: accountId, ...posting, ...texts }),
   "transfer.legs": z.strictObject({
     type: z.literal("transfer.legs"),
-    legs: listOf(leg, LEGS_MAX).min(1, { error: "must have at least one leg" }),
+    legs: listOf(leg, LEGS_MAX, "must have at least one leg"),
     ...texts,
     idempotencyKey,
   }),

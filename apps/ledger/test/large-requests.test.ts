@@ -1,0 +1,26 @@
+/** Requests at and beyond the ledger's limits. */
+import { NarsesError } from "narses/client";
+import { expect, test } from "vitest";
+import * as z from "zod";
+import { inParts } from "../src/client/pages.ts";
+import { listOf } from "../src/state-machine/fields.ts";
+
+test.each([0, 3, 4, 500, 1_000])(
+  "a long list that is invalid from entry %i on has the first problem of the whole list",
+  (valid) => {
+    const item = z.strictObject({ id: z.number() });
+    const entries = Array.from({ length: 1_000 }, (_, id) => (id < valid ? { id } : {}));
+    const whole = z.array(item).max(3, { error: "must have at most 3 entries" }).safeParse(entries);
+    const issues = listOf(item, 3).safeParse(entries).error?.issues;
+    expect(issues?.[0]).toEqual(whole.error?.issues[0]);
+    expect(issues?.length).toBeLessThan(6);
+  },
+);
+
+test("a page that exceeds the budget of work is read in parts that cover each account once", async () => {
+  const ask = async ({ offset, limit }: { offset: number; limit: number }) => {
+    if (limit > 2) throw new NarsesError("APP_REJECTED", "too much", { code: "WORK_EXCEEDED" });
+    return Array.from({ length: limit }, (_, i) => offset + i);
+  };
+  expect((await inParts(ask, { offset: 10, limit: 7 })).flat()).toEqual([10, 11, 12, 13, 14, 15, 16]);
+});
