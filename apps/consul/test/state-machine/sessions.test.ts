@@ -15,6 +15,19 @@ test("a session lives for twice its TTL after each renewal", async () => {
   expect(sessionOf(bench.store, id)).toBeUndefined();
 });
 
+test("a session and its node last although the primary dates their renewals back by 50 seconds", async () => {
+  const { bench, session } = await newBench();
+  bench.upgrade();
+  const sentAt = bench.time + 50_000;
+  bench.apply({ type: "join", node: nodeNamed("n1"), sentAt });
+  const id = session({ ttlMs: 10_000, nodeChecks: ["serfHealth"] });
+  bench.apply({ type: "renew", sessions: [id], sentAt });
+  bench.advance(59_999);
+  expect(sessionOf(bench.store, id)).toBeDefined();
+  bench.advance(501);
+  expect(sessionOf(bench.store, id)).toBeUndefined();
+});
+
 test("an outage of the cluster ends neither a session, a node nor a lock delay", async () => {
   const { bench, session, write } = await newBench();
   bench.apply({ type: "join", node: nodeNamed("n1"), sentAt: bench.time });

@@ -1,10 +1,13 @@
 /** Tests leases against the agreed time: expiry, outages, and a primary that holds the time back. */
+import { getLease } from "@narses/coordination/machine";
+import { DEFAULT_PARAMETERS } from "narses";
 import { expect, test } from "vitest";
 import { bytes, callOf, newBench, serve } from "./on-bench.ts";
 
-async function withLease(TTL: number) {
+async function withLease(TTL: number, version = 1) {
   const bench = await newBench();
   const etcd = await serve(bench);
+  if (version > 1) bench.upgrade();
   await etcd.Lease.LeaseGrant({ ID: 1n, TTL }, callOf());
   await etcd.put("held", "v", { lease: 1n });
   const renew = () => bench.apply({ type: "renew", ids: ["0000000000000001"], sentAt: Date.now() }).lifetimes?.[0];
@@ -43,6 +46,32 @@ test("a primary that holds the time back and then lets it race ends no lease ear
   expect(await isHeld()).toBe(true);
   await etcd.advance(501);
   expect(await isHeld()).toBe(false);
+});
+
+test.each([
+  [1, 40_000],
+  [2, 60_000],
+])("under version %i, a grant of ten seconds that is dated back by 50 ends after %i ms", async (version, ms) => {
+  const { bench, etcd, isHeld } = await withLease(5, version);
+  etcd.clock.mockReturnValue(bench.time + 50_000);
+  await etcd.Lease.LeaseGrant({ ID: 2n, TTL: 10 }, callOf());
+  await etcd.put("held", "v", { lease: 2n });
+  await etcd.advance(ms - 1);
+  expect(await isHeld()).toBe(true);
+  await etcd.advance(1);
+  expect(await isHeld()).toBe(false);
+});
+
+test("a renewal gets the largest lag that backups allow by default, and is refused far beyond it", async () => {
+  const { bench, etcd, renew } = await withLease(5, 2);
+  const { timestampDelayMs, backoffExponentMax, timestampPrecisionMs } = DEFAULT_PARAMETERS;
+  const lagMs = timestampDelayMs * 2 ** backoffExponentMax + timestampPrecisionMs;
+  etcd.clock.mockReturnValue(bench.time + lagMs);
+  expect(renew()).toBe(5_000);
+  etcd.clock.mockReturnValue(bench.time + 2 * lagMs);
+  expect(renew).toThrow(/ahead of the agreed time/);
+  await expect(etcd.Lease.LeaseGrant({ ID: 2n, TTL: 10 }, callOf())).rejects.toThrow(/ahead of the agreed time/);
+  expect(getLease(bench.store, "0000000000000001")?.deadline).toBe(lagMs + 5_000);
 });
 
 test("the keys of a large lease go in one revision, and 300 leases that end together all end", async () => {

@@ -36,6 +36,16 @@ test("an outage of an hour costs a session one second", async () => {
   expect(tree.meta().sessions).toBe(0);
 });
 
+test("a session lasts its whole timeout although the primary dates its renewal back by 50 seconds", async () => {
+  const { bench, ...tree } = await newTree();
+  bench.upgrade();
+  bench.apply({ type: "renew", ids: [tree.open(4_000).session], sentAt: bench.time + 50_000 });
+  bench.advance(53_999 + SESSION_GRACE_MS);
+  expect(tree.meta().sessions).toBe(1);
+  bench.advance(1);
+  expect(tree.meta().sessions).toBe(0);
+});
+
 test("after a reconnect, the earlier connection can neither write nor close the session", async () => {
   const { bench, ...tree } = await newTree();
   const old = tree.open();
