@@ -14,9 +14,9 @@ const EVENT_XID = -1;
 const ANY_VERSION = -1;
 const WATCHED = "/watched";
 
-type Field = number | string | Uint8Array | Buffer[];
+export type Field = number | string | Uint8Array | Buffer[];
 
-function encoded(field: Field): Buffer[] {
+export function encoded(field: Field): Buffer[] {
   if (Array.isArray(field)) return field;
   if (typeof field !== "number") return [...encoded(Buffer.byteLength(field)), Buffer.from(field)];
   const bytes = Buffer.allocUnsafe(4);
@@ -40,7 +40,7 @@ export async function takesWrites(address: string): Promise<boolean> {
   return /^Mode: (leader|standalone)$/m.test(await text(socket));
 }
 
-class Session {
+export class Session {
   readonly opened: Promise<void>;
   onEvent: () => void = () => undefined;
   readonly #socket: Socket;

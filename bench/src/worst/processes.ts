@@ -31,7 +31,7 @@ export class Processes {
   async startReplicas(script: string, initFlags: readonly string[], startFlags: readonly string[] = []): Promise<void> {
     const port = await freePorts(2 * REPLICAS);
     this.#adminPort = port + REPLICAS;
-    const init = [shipped(script), "init", this.cluster, "--base-port", String(port), ...initFlags];
+    const init = [shipped(script), "init", this.cluster, "--port", String(port), ...initFlags];
     await promisify(execFile)(process.execPath, init);
     const start = (id: number): Promise<void> => {
       const own = ["--home", join(this.cluster, `replica-${id}`), "--admin", String(this.#adminPort + id)];

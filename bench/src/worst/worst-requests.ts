@@ -3,9 +3,10 @@ import { setTimeout as delay } from "node:timers/promises";
 import type { BenchResult, Cell } from "../result.ts";
 import { KEY_VALUE_STORE, LEDGER, LOG } from "./applications.ts";
 import { HEAP_MB, Processes, REPLICAS } from "./processes.ts";
+import { CONSUL, ETCD, ZOOKEEPER } from "./services.ts";
 import type { RunningSubject, Subject, WorstRequest } from "./subject.ts";
 
-export const SUBJECTS: readonly Subject[] = [LOG, KEY_VALUE_STORE, LEDGER];
+export const SUBJECTS: readonly Subject[] = [LOG, KEY_VALUE_STORE, LEDGER, ETCD, ZOOKEEPER, CONSUL];
 
 const WAIT_MS_TARGET = 1_000;
 const BYSTANDER_PAUSE_MS = 20;

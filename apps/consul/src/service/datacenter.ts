@@ -125,8 +125,7 @@ export class Datacenter {
       }
       return found;
     });
-    while (ids.length > 0)
-      await Promise.all(ids.splice(0, 16).map((service) => this.submit({ ...operation, service })));
+    for (const service of ids) await this.submit({ ...operation, service });
     return this.submit(operation);
   }
 

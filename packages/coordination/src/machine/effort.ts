@@ -6,6 +6,8 @@ import type { KeyRange, OrderedStore } from "narses";
 
 /** An operation begins no further background step after this much work. All replicas must use the same value. */
 const EFFORT_MAX = 50_000;
+/** The same for a job. It runs in slot after slot, and a client's write waits for about three of them. */
+const JOB_EFFORT_MAX = 10_000;
 const WRITE_WEIGHT = 40;
 const CHUNK_WEIGHT = 200;
 
@@ -22,7 +24,7 @@ export function weightOf(value: unknown, bytesPerUnit: number): number {
 /** The store of an operation from version 2 of a service's rules on. */
 export class WeighingStore implements OrderedStore {
   readonly #store: OrderedStore;
-  readonly #limit: number;
+  #limit: number;
   /** Undefined until background work begins, so that other operations pay nothing for the weighing. */
   #effort: number | undefined;
   #hasStepped = false;
@@ -33,15 +35,20 @@ export class WeighingStore implements OrderedStore {
     this.#limit = isCareful ? 0 : EFFORT_MAX;
   }
 
-  /** Returns whether background work should go on in a later slot. The first call starts the weighing. */
-  isTired(): boolean {
+  /** Returns whether a job should wait for a later slot. From the first call on, the limit for jobs applies. */
+  isTooTiredForJob(): boolean {
+    this.#limit = Math.min(this.#limit, JOB_EFFORT_MAX);
+    return this.#isTired();
+  }
+
+  #isTired(): boolean {
     this.#effort ??= 0;
     return this.#effort > this.#limit;
   }
 
   /** The first step is always allowed, so that every run makes progress. */
   mayStep(): boolean {
-    const isAllowed = !this.isTired() || !this.#hasStepped;
+    const isAllowed = !this.#isTired() || !this.#hasStepped;
     this.#hasStepped = true;
     return isAllowed;
   }
