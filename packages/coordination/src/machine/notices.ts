@@ -5,7 +5,7 @@ import { GRANTS_VERSION, type GrantTerms, type Party } from "./grants.ts";
 
 export const OLD_RULES: string =
   "the service runs version 1 of its rules, in which any gateway or admin key can change all data and feign a restore, " +
-  "and a timer that fails stays dead. " +
+  "a timer that fails stays dead, and a faulty primary can cut a lease short. " +
   `Upgrade all replicas and gateways, and apply \`cluster plan FILE --app-version ${GRANTS_VERSION}\`. ` +
   "If several parties run the cluster, then give each its rights with `grants plan`";
 
