@@ -1,9 +1,12 @@
 /** An operation that never ends, or that uses up the memory, is named, and the operators have a safe way out. */
 import { spawn, type ChildProcess } from "node:child_process";
 import { once } from "node:events";
-import { rmSync, writeFileSync } from "node:fs";
+import { cpSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import type { StateMachine } from "@narses/core";
+import { signChange } from "@narses/client";
+import { abandonmentOf } from "@narses/client/internal";
+import { toHex, type StateMachine } from "@narses/core";
+import { deriveReplicaSeeds, loadKeyFile, signingKeyFromSeed } from "@narses/crypto";
 import { silentLogger, startReplica } from "@narses/replica";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { withConnection } from "../src/connection.ts";
@@ -16,7 +19,7 @@ const APP = `export const app = {
     if (op === "later") schedule("spin", time + 1, "spin");
     if (op === "slow") for (const end = performance.now() + 300; performance.now() < end; );
     for (const heap = []; op === "eat"; ) heap.push(new Array(1e6).fill(heap.length));
-    while (op === "spin") store.get("count");
+    while (op === "spin");
     return store.get("count");
   },
   query(question, { store }) {
@@ -134,15 +137,70 @@ test("an operation that two replicas answered cannot be abandoned after one of t
   );
 });
 
-test("an answered operation that exceeds the limit only in a replay cannot be abandoned", async () => {
-  await site.createCluster({ engine: "raft", replicas: 1 }, LIMIT);
-  await site.stop();
+/** This gives the results of `FAST` on a machine that is too slow for the time limit. */
+const SLOWER: StateMachine = {
+  apply(operation) {
+    if (operation === "spin") for (const end = performance.now() + 1_200; performance.now() < end; );
+    return "done";
+  },
+};
+
+async function answerAndStop(): Promise<void> {
   await site.start("old", { app: FAST });
   expect(await submitMany("spin")).toEqual(["done"]);
   await site.stop();
-  await site.start("old");
-  await allStuck(/does not end/);
-  await site.expectOutput("cluster abandon plan @no.json --dir @old", 4, /replica 0 may have executed it/);
+}
+
+async function expectReplay(app: StateMachine): Promise<void> {
+  await site.start("old", { app });
+  await until(() => site.replicas.every((replica) => replica.status().halted || replica.status().head.seq > 0));
+  expect(site.replicas[0]?.status().halted).toBeFalsy();
+  expect((await site.submit("old", 1)).seq).toBe(2);
+}
+
+test.each(["is stored", "was lost in a crash"])("a slower machine replays an answered block that %s", async (fate) => {
+  await site.createCluster({ replicas: 1 }, LIMIT);
+  await site.stop();
+  const blocks = site.path("old/replica-0/data/blocks");
+  cpSync(blocks, site.path("no-blocks"), { recursive: true });
+  await answerAndStop();
+  if (fate === "is stored") rmSync(site.path("old/replica-0/data/recent-blocks"));
+  else {
+    rmSync(blocks, { recursive: true });
+    cpSync(site.path("no-blocks"), blocks, { recursive: true });
+  }
+  await expectReplay(SLOWER);
+});
+
+test("a replica replays a stored block of which release 0.3 has abandoned an operation", async () => {
+  await site.createCluster({ replicas: 1 }, LIMIT);
+  await site.stop();
+  await site.start("old", { app: FAST });
+  const { clusterId, batch } = await withConnection({ dir: site.path("old"), timeout: 120 }, {}, async ({ client }) => {
+    const { receipt } = await client.submit("spin");
+    return { clusterId: client.epochs.clusterId, batch: receipt.header.batchDigest };
+  });
+  await site.stop();
+  const place = { seq: 1, batch, bundle: 0, index: 0 };
+  const key = signingKeyFromSeed(deriveReplicaSeeds(loadKeyFile(site.path("old/replica-0/replica.key")).seed).signing);
+  const { config, signatures } = signChange(clusterId, abandonmentOf({ ...place, rest: false }), key);
+  const decision = { config, signatures: signatures.map((one) => ({ ...one, signature: toHex(one.signature) })) };
+  const attempt = { seq: 1, timedOut: true, operation: { ...place, client: "cd", rid: 1 } };
+  const decisions = site.path("old/replica-0/data/abandoned.json");
+  writeFileSync(decisions, JSON.stringify([decision]));
+  writeFileSync(site.path("old/replica-0/data/executing"), JSON.stringify(attempt));
+  await expectReplay(FAST);
+  expect(readFileSync(decisions, "utf8")).toBe("[]\n");
+});
+
+test("an endless operation is named although the replica replays a slow block before it", async () => {
+  await site.createCluster({ replicas: 1 }, LIMIT);
+  await submitMany("slow", "slow", "slow", "slow");
+  const results = submitMany("spin");
+  await allStuck(/^operation 0 of bundle 0 in block 2 /);
+  await planAndSign("stuck.json", 1);
+  await site.ok("cluster abandon apply @stuck.json --dir @old");
+  expect(await results).toEqual(["ABANDONED"]);
 });
 
 test("an unreachable replica needs an override that each approver accepts, and it follows later", async () => {

@@ -22,7 +22,7 @@ const LINE_BYTES = 64;
 const CAUSE_DIGITS = 16;
 const BLOCK_DIGITS = 20;
 
-const causeOf = ({ parent, batchDigest }: BlockHeader): string =>
+const causeOf = ({ parent, batchDigest }: Pick<BlockHeader, "parent" | "batchDigest">): string =>
   `${parent.slice(0, CAUSE_DIGITS)} ${batchDigest.slice(0, CAUSE_DIGITS)}`;
 const sealed = (text: string): string => `${text} ${crc32(text).toString(16).padStart(8, "0")}\n`;
 
@@ -72,6 +72,7 @@ export function openRecentBlocks(directory: string, lines: number, logger: Logge
     path,
     close,
     forget: () => before.clear(),
+    has: (parent, batchDigest) => before.has(causeOf({ parent, batchDigest })),
     note(header: BlockHeader, hash: Digest): string | undefined {
       const cause = causeOf(header);
       const earlier = before.get(cause);

@@ -7,6 +7,7 @@
  */
 import {
   InvariantViolation,
+  NULL_DIGEST,
   type Block,
   type BlockHeader,
   type BlockStore,
@@ -42,6 +43,8 @@ export interface RecentBlocks {
    * returns a prefix of the earlier block's hash.
    */
   note(header: BlockHeader, hash: Digest): string | undefined;
+  /** Returns whether this batch gave a block after this parent before the restart. */
+  has?(parent: Digest, batchDigest: Digest): boolean;
   /** Discards the recorded hashes. Called when the state is replaced, because they may have been wrong. */
   forget(): void;
 }
@@ -50,7 +53,7 @@ export interface ExecutionOptions {
   /** The cell in which the queue records why it has halted. It makes one of its own by default. */
   readonly halt?: HaltCell;
   readonly executor: Executor;
-  readonly supervisor?: Pick<Supervisor, "check" | "slot" | "stuck" | "forget"> | undefined;
+  readonly supervisor?: Pick<Supervisor, "check" | "slot" | "replay" | "stuck" | "forget"> | undefined;
   readonly state: StateStore;
   readonly blocks: BlockStore;
   readonly recent?: RecentBlocks | undefined;
@@ -189,19 +192,29 @@ class ExecutionQueue implements Execution {
     while (this.ready && operations < TURN_OPERATIONS_MAX) {
       const [effect] = this.#queue;
       if (effect === undefined) return;
-      const reason = this.#options.supervisor?.check(effect.seq, effect.batch);
-      if (reason !== undefined) {
-        this.#halt.current = { code: "UNAVAILABLE", reason };
-        return;
-      }
       this.#queue.shift();
       if (effect.seq <= this.#storedSeq) {
         this.#waitFor(this.#replay(effect));
         return;
       }
+      if (this.#stopsBefore(effect)) return;
       operations += 1 + this.#execute(effect).operations;
       this.#pause();
     }
+  }
+
+  /** Halts and puts the slot back if the supervisor forbids it. */
+  #stopsBefore(effect: ExecuteEffect): boolean {
+    const reason = this.#isRecent(effect) ? undefined : this.#options.supervisor?.check(effect.seq, effect.batch);
+    if (reason === undefined) return false;
+    this.#halt.current = { code: "UNAVAILABLE", reason };
+    this.#queue.unshift(effect);
+    return true;
+  }
+
+  #isRecent({ batch }: ExecuteEffect): boolean {
+    const { recent, executor } = this.#options;
+    return recent?.has?.(executor.head.hash, batch?.digest ?? NULL_DIGEST) === true;
   }
 
   /** Yields to the event loop if execution has run for `EXECUTION_MS_MAX` and more slots are queued. */
@@ -217,22 +230,25 @@ class ExecutionQueue implements Execution {
     await this.#checkpoint;
   }
 
-  #execute({ seq, batch, certificate, checkpoint }: ExecuteEffect): ExecutedSlot {
+  #execute(effect: ExecuteEffect): ExecutedSlot {
     const { blocks, recent } = this.#options;
-    const slot = this.#apply({ seq, batch, certificate });
+    const slot = this.#apply(effect);
     const earlier = recent?.note(slot.block.header, slot.hash);
     if (earlier !== undefined) throw anotherBlock(slot, `${recent?.path ?? ""} records ${earlier}…`);
     blocks.put(slot.block);
     this.#unsyncedBytes += blockBytes(slot);
-    this.#finish(slot, checkpoint);
+    this.#finish(slot, effect.checkpoint);
     return slot;
   }
 
-  #apply({ seq, batch, certificate }: Pick<ExecuteEffect, "seq" | "batch" | "certificate">): ExecutedSlot {
+  #apply(effect: ExecuteEffect, stored?: Block): ExecutedSlot {
+    const { seq, batch, certificate } = effect;
     const { executor, supervisor, measures } = this.#options;
     const startedMs = measures.nowMs();
     const execute = (): ExecutedSlot => executor.execute(seq, batch, certificate);
-    const slot = supervisor === undefined ? execute() : supervisor.slot(seq, execute);
+    const hasEndedBefore = stored !== undefined || this.#isRecent(effect);
+    const slot =
+      (hasEndedBefore ? supervisor?.replay(seq, execute, stored) : supervisor?.slot(seq, execute)) ?? execute();
     const tookMs = measures.nowMs() - startedMs;
     this.#busyMs += tookMs;
     measures.executionSeconds.observe(tookMs / 1_000);
@@ -241,10 +257,13 @@ class ExecutionQueue implements Execution {
   }
 
   /** Re-executes a slot after a restart. The result must match the stored block, which this replica may have signed. */
-  async #replay({ seq, batch, certificate, checkpoint }: ExecuteEffect): Promise<void> {
+  async #replay(effect: ExecuteEffect): Promise<void> {
+    const { seq, checkpoint } = effect;
     const { blocks, hasher, logger } = this.#options;
     const stored = await blocks.get(seq);
-    const slot = this.#apply({ seq, batch, certificate });
+    // An interrupted state transfer leaves a gap of slots that this replica may never have finished.
+    if (stored === undefined && (this.#halt.current !== undefined || this.#stopsBefore(effect))) return;
+    const slot = this.#apply(effect, stored);
     if (stored === undefined) blocks.put(slot.block);
     else if (blockHash(hasher, stored.header) !== slot.hash) {
       const headers = { stored: JSON.stringify(stored.header), executed: JSON.stringify(slot.block.header) };

@@ -1,6 +1,6 @@
 /**
  * Bounds the slots that this replica has ever finished, and whose results it may therefore have signed. Being stuck
- * proves nothing about that, because a slow operation can end once and exceed the time limit in a replay.
+ * proves nothing about that, because a slow operation can end once and exceed the time limit after a power cut.
  */
 import type { EngineStatus } from "@narses/core";
 import type { Supervision } from "./ports.ts";

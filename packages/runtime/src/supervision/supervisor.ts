@@ -5,10 +5,14 @@
  * operations on its own. When one of them exceeds the limit, or the process has died in it twice, the instance after
  * that is stuck: it stops before the slot and stays reachable. Only a signed decision lets it skip the operation,
  * because a time limit is not the same on every replica.
+ *
+ * A slot that has ended before is known to end, so its replay has no limit.
  */
 import {
+  bytesEqual,
   NULL_DIGEST,
   type Batch,
+  type Block,
   type ClusterConfig,
   type Digest,
   type Logger,
@@ -63,6 +67,12 @@ const operationText = (operation: RunningOperation): string => {
 const isAt = (one: OperationPlace | undefined, other: OperationPlace): boolean =>
   one !== undefined && abandons({ ...one, rest: false }, other);
 
+/** The results of the timers follow those of the bundles. */
+function isAbandonedIn({ results }: Block, { bundle, index }: OperationPlace): boolean {
+  const result = results.at(bundle ?? -1)?.[index];
+  return result !== undefined && bytesEqual(result, ABANDONED);
+}
+
 export class Supervisor {
   readonly #options: SupervisorOptions;
   #decisions: readonly ClusterChange[];
@@ -71,6 +81,8 @@ export class Supervisor {
   /** True once a slot has exceeded the limit although each of its operations ended. Every slot is watched from then on. */
   #hasSlowSlots = false;
   #interrupted: Interrupted | undefined;
+  /** Decides during a replay which operations it skips. */
+  #replaySkips: ((place: OperationPlace) => boolean) | undefined;
 
   constructor(options: SupervisorOptions) {
     this.#options = options;
@@ -128,16 +140,47 @@ export class Supervisor {
    * @throws Interrupted if it exceeds the time limit.
    */
   slot<T>(seq: SeqNum, execute: () => T): T {
+    // The previous instance got past this slot, and what it found later must not be overwritten.
+    if (seq < (this.#options.supervision.earlier?.seq ?? 0)) return this.replay(seq, execute);
     const result = this.#runSlot(seq, execute);
     this.#options.finished.add(seq);
     return result;
   }
 
+  /** Runs a slot that has ended before. A stored block decides which operations are skipped, because it may be signed. */
+  replay<T>(seq: SeqNum, execute: () => T, stored?: Block): T {
+    if (this.#interrupted !== undefined) throw this.#interrupted;
+    if (stored !== undefined) this.#dropDecisionsAgainst(stored);
+    this.#options.finished.add(seq);
+    this.#replaySkips = (place) => (stored === undefined ? this.#isAbandoned(place) : isAbandonedIn(stored, place));
+    try {
+      return execute();
+    } finally {
+      this.#replaySkips = undefined;
+    }
+  }
+
+  /** Release 0.3 accepted decisions about stored blocks. A replica that kept one would confirm it to the others. */
+  #dropDecisionsAgainst(stored: Block): void {
+    const { seq } = stored.header;
+    for (const change of this.#decisions) {
+      const place = parseAbandonment(change);
+      if (place?.seq !== seq || isAbandonedIn(stored, place)) continue;
+      // The text of an override begins with that of its decision.
+      this.#decisions = this.#decisions.filter(({ config }) => !config.startsWith(change.config));
+      this.#options.supervision.store(this.#decisions);
+      this.#options.logger.error(
+        { seq },
+        `this replica has stored a result for ${placeText(place)}, so it drops the decision to abandon it. ` +
+          "If other replicas have skipped the operation, see runbooks/endless-operation.md",
+      );
+    }
+  }
+
   #runSlot<T>(seq: SeqNum, execute: () => T): T {
     const { supervision, nowMs } = this.#options;
     if (this.#interrupted !== undefined) throw this.#interrupted;
-    // A replay of earlier slots must not overwrite what the previous instance found.
-    if (seq >= (supervision.earlier?.seq ?? 0)) supervision.note({ seq });
+    supervision.note({ seq });
     if (!this.#isWatched(seq)) return this.#bounded(execute, () => `block ${seq}`, { seq });
     const startedMs = nowMs();
     const result = execute();
@@ -155,6 +198,8 @@ export class Supervisor {
   }
 
   readonly intercept: Intercept = (seq) => {
+    const skips = this.#replaySkips;
+    if (skips !== undefined) return (operation, run) => (skips(operation) ? ABANDONED : run());
     if (!this.#isWatched(seq)) return undefined;
     const { supervision } = this.#options;
     const { earlier } = supervision;
