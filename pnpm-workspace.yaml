@@ -8,3 +8,5 @@ pmOnFail: ignore
 allowBuilds: { esbuild: false, msgpackr-extract: false, classic-level: false, protobufjs: false }
 # The newest releases of these need Node 22.
 overrides: { p-retry: 7.1.1, strip-json-comments: 5.0.3 }
+# Where recheck has no native build, it uses JavaScript instead of Java.
+ignoredOptionalDependencies: [recheck-jar]
