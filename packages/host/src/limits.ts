@@ -16,10 +16,12 @@ export const EVIDENCE_FILES_MAX = 64;
 /** The maximum total size of the evidence files. Later evidence is only reported and counted. */
 export const EVIDENCE_BYTES_MAX: number = 64 << 20;
 
-/** The most connections to the admin endpoint. Further connections are dropped. */
+/** The most connections to the admin endpoint. A further connection closes the oldest one. */
 export const ADMIN_CONNECTIONS_MAX = 64;
 /** The maximum size of a request's headers at the admin endpoint. A larger request gets status 431. */
 export const ADMIN_HEADER_BYTES_MAX: number = 8 << 10;
+/** The largest request body that the admin endpoint ignores. A larger one gets status 413. */
+export const ADMIN_BODY_BYTES_MAX: number = 1 << 20;
 /** How long the admin endpoint waits for a request, or keeps an idle connection, before it closes the connection. */
 export const ADMIN_REQUEST_MS = 5_000;
 /** The most requests over one connection to the admin endpoint. The connection is then closed. */

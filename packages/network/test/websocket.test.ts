@@ -1,5 +1,7 @@
 /** A replica that also listens for websockets, as browsers need, and a client that dials nothing else. */
+import { once } from "node:events";
 import { createRequire } from "node:module";
+import { connect } from "node:net";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { clusterOf } from "./cluster.ts";
 import { id, numbered, numberOf } from "./frames.ts";
@@ -28,6 +30,22 @@ describe("websockets", () => {
     const cluster = await clusterOf([port]);
     const { transport } = await net.replica(cluster, 0, { listen: [`/dns4/localhost/tcp/${port}`] });
     expect(transport.addresses().some((address) => address.includes(`/tcp/${port}`))).toBe(true);
+  });
+
+  it("a connection that never asks for a websocket is closed, and an older websocket stays", async () => {
+    const [port = 0] = await reservePorts(1);
+    const listen = [`/ip4/127.0.0.1/tcp/${port}/ws`];
+    const cluster = await clusterOf([port]);
+    const { probe } = await net.replica(cluster, 0, { listen, limits: { dialMs: 3_000 } });
+    const replicas = cluster.replicas.map((replica) => ({ ...replica, addresses: listen }));
+    const browser = await net.client({ ...cluster, replicas });
+    await browser.probe.untilConnected(id(0));
+    const [silent, slow] = [connect(port, "127.0.0.1"), connect(port, "127.0.0.1")];
+    slow.write("GET /");
+    await Promise.all([silent, slow].map((socket) => once(socket.resume(), "close")));
+    browser.transport.send(id(0), numbered(1, 100));
+    await probe.until("a frame", () => probe.clientFrames.length === 1);
+    expect(probe.gone).toEqual([]);
   });
 
   it("carry a client's frames both ways, large ones too, beside TCP", async () => {

@@ -1,5 +1,6 @@
 /** Serves the HTTP API: it checks who asks, reads the body within its limits, and sends the handler's answer. */
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
+import { finished } from "node:stream";
 import { AnswerBuilder, whyPageIsRefused, type Listener } from "@narses/coordination/gateway";
 import type { Logger } from "narses";
 import type { Tokens } from "narses/cli";
@@ -92,7 +93,10 @@ class Server {
       "x-consul-default-acl-policy": policy,
       "content-length": Buffer.byteLength(body),
     });
-    response.end(body);
+    if (status < 400 || request.complete) return void response.end(body);
+    // To close during an upload would reset the connection, and the client would lose the refusal.
+    response.write(body);
+    finished(request.resume(), () => response.end());
   }
 
   #explain(error: unknown): Reply {

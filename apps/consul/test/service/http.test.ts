@@ -3,6 +3,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { readTokens } from "narses/cli";
 import { expect, test } from "vitest";
+import { upload, UPLOADS } from "../../../../test/support/upload.ts";
 import { temporaryDirectory } from "../../../etcd/test/support/processes.ts";
 import { parseDuration } from "../../src/protocol/durations.ts";
 import { startInProcess } from "../support/in-process.ts";
@@ -70,8 +71,8 @@ test("bad input is refused with its cause, and changes nothing", async () => {
       text: expect.stringContaining(text),
     });
   }
-  const chunked = await api.call("PUT", "kv/k", Buffer.alloc(4 << 20), { "transfer-encoding": "chunked" });
-  expect(chunked.status).toBe(413);
+  for (const how of UPLOADS)
+    expect(await upload("PUT", `http://${api.address}/v1/kv/k`, how)).toMatch(/^HTTP\/1.1 413 .*max size: 524288/s);
   expect((await api.call("GET", "kv/k", undefined, { origin: "https://example.com" })).status).toBe(403);
   expect((await api.get("agent/self")).json).toEqual(before.json);
 });

@@ -14,8 +14,14 @@ import {
 import { EtcdError } from "./service.ts";
 
 const BASE64 = /^[\w+/-]*={0,2}$/;
-const STRING_OR_NUMBER = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g;
+const STRING_OR_NUMBER = /"[^"\\]*(?:\\.[^"\\]*)*"?|-?\d[\d.eE+-]*/g;
 const LONG_INTEGER = /^-?\d{16,}$/;
+
+export class JsonTooLarge extends EtcdError {
+  constructor(bytesMax: number) {
+    super(8, `the JSON message is larger than ${bytesMax} bytes; split the work into several requests`);
+  }
+}
 
 function invalid(field: Field, expected: string): EtcdError {
   return new EtcdError(3, `the field ${field.name} must be ${expected}`);
@@ -162,7 +168,7 @@ export async function* splitObjects(body: AsyncIterable<Buffer>, bytesMax: numbe
     let start = 0;
     for (let at = 0; at < chunk.length; at++) {
       const byte = chunk[at] as number;
-      if (++size > bytesMax) throw new EtcdError(8, `the JSON message is larger than ${bytesMax} bytes`);
+      if (++size > bytesMax) throw new JsonTooLarge(bytesMax);
       if (depth === 0 && byte !== OPEN && !SPACE.has(byte)) throw new EtcdError(3, "the body is not a JSON object");
       if (isEscaped) isEscaped = false;
       else if (byte === QUOTE) isInString = !isInString;

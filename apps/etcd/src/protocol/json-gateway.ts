@@ -1,8 +1,9 @@
 /** Serves etcd's methods as JSON over HTTP/1.1, below /v3/. */
 import type { IncomingMessage, ServerResponse } from "node:http";
+import { finished } from "node:stream";
 import { encode } from "./binary-codec.ts";
 import { OpenCall, type Dispatcher, type Received, type Sink } from "./dispatch.ts";
-import { fromJson, splitObjects, toJson, toJsonInSteps } from "./json-codec.ts";
+import { fromJson, JsonTooLarge, splitObjects, toJson, toJsonInSteps } from "./json-codec.ts";
 import type { Method } from "./methods.ts";
 import { EtcdError } from "./service.ts";
 
@@ -15,11 +16,25 @@ const BODY_MS = 60_000;
 const HTTP_STATUS = [200, 499, 500, 400, 504, 404, 409, 403, 429, 400, 409, 400, 501, 500, 503, 500, 401];
 const HEADERS = { "content-type": "application/json", "x-content-type-options": "nosniff" };
 
-const httpStatusOf = ({ code }: EtcdError): number => HTTP_STATUS[code] ?? 500;
+const httpStatusOf = (error: EtcdError): number =>
+  error instanceof JsonTooLarge ? 413 : (HTTP_STATUS[error.code] ?? 500);
+
+function sendText(response: ServerResponse, status: number, text: string): void {
+  const { req: request } = response;
+  const body = Buffer.from(text);
+  response.writeHead(status, { ...HEADERS, "content-length": body.length });
+  if (status < 400 || request.complete) return void response.end(body);
+  // To close during an upload would reset the connection, and the client would lose the refusal.
+  response.write(body);
+  const timer = setTimeout(() => request.destroy(), BODY_MS);
+  finished(request.resume(), () => {
+    clearTimeout(timer);
+    response.end();
+  });
+}
 
 export function sendJson(response: ServerResponse, status: number, value: unknown): void {
-  const body = Buffer.from(JSON.stringify(value));
-  response.writeHead(status, { ...HEADERS, "content-length": body.length }).end(body);
+  sendText(response, status, JSON.stringify(value));
 }
 
 /** Clients of etcd 3.4 read the text from `error`, and later ones from `message`. */
@@ -46,6 +61,7 @@ async function* requestsOf(method: Method, body: IncomingMessage): AsyncGenerato
 
 /** An empty body is a request without fields. */
 async function onlyRequestOf(method: Method, body: IncomingMessage): Promise<Received> {
+  if (Number(body.headers["content-length"]) > JSON_BYTES_MAX) throw new JsonTooLarge(JSON_BYTES_MAX);
   const timer = setTimeout(() => body.destroy(), BODY_MS);
   try {
     for await (const request of requestsOf(method, body)) return request;
@@ -65,10 +81,10 @@ function sinkOf(method: Method, response: ServerResponse): Sink {
     },
     end: (error) => {
       const status = error === undefined ? 200 : httpStatusOf(error);
-      if (!response.headersSent) response.writeHead(status, HEADERS);
-      if (error === undefined) return void response.end();
-      const { code, message } = error;
-      response.end(`${JSON.stringify({ error: { code, message, grpc_code: code, http_code: status } })}\n`);
+      const fields = error && { code: error.code, message: error.message, grpc_code: error.code, http_code: status };
+      const line = fields === undefined ? "" : `${JSON.stringify({ error: fields })}\n`;
+      if (response.headersSent) response.end(line);
+      else sendText(response, status, line);
     },
   };
 }

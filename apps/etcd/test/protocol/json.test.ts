@@ -4,6 +4,7 @@ import { connect } from "node:net";
 import { createInterface } from "node:readline";
 import { text } from "node:stream/consumers";
 import { expect, test, vi } from "vitest";
+import { upload, UPLOADS } from "../../../../test/support/upload.ts";
 import { methodsOf } from "../../src/protocol/methods.ts";
 import { EtcdError, type Call, type EtcdService } from "../../src/protocol/service.ts";
 import { bytes, stubServer } from "./stub-server.ts";
@@ -43,12 +44,18 @@ test("an error has the HTTP status of its code", async () => {
   expect(await ask(put, "{}")).toEqual([404, JSON.stringify({ error: lost, code: 5, message: lost })]);
   expect(await ask(put, sized(1.75))).toEqual([400, expect.stringContaining("etcdserver: request is too large")]);
   expect(await ask(put, sized(2.5))).toEqual([429, expect.stringContaining('"code":8')]);
-  expect(await ask(put, sized(20))).toEqual([429, expect.stringContaining('"code":8')]);
+  expect(await ask(put, sized(20))).toEqual([413, expect.stringContaining('"code":8')]);
   expect(await ask(put, "key=a")).toEqual([400, expect.stringContaining("not a JSON object")]);
   expect(await ask(put, '{"key":')).toEqual([400, expect.stringContaining("ends inside")]);
   expect((await ask(put))[0]).toBe(405);
   expect((await ask(`${url}/v2/keys`))[0]).toBe(404);
   expect(errors).toEqual([]);
+});
+
+test.each(UPLOADS)("a client that reads late is told the limit of a body: %o", async (how) => {
+  const { url } = await stubServer({ Watch: { Watch: () => ({ receive: vi.fn(), halfClose: vi.fn() }) } });
+  for (const path of ["/v3/kv/put", "/v3/watch"])
+    expect(await upload("POST", url + path, how)).toMatch(/^HTTP\/1.1 413 .*larger than 4194304 bytes/s);
 });
 
 test("a renewal answers with one line and ends, and a lost lease has no TTL", async () => {

@@ -1,4 +1,6 @@
 /** Assembles the gateway's routes, and applies the checks, headers and error format that all of them share. */
+import type { IncomingMessage } from "node:http";
+import { finished } from "node:stream/promises";
 import type { HttpBindings } from "@hono/node-server";
 import type { ClusterConfig } from "@narses/core";
 import { Hono, type MiddlewareHandler } from "hono";
@@ -47,6 +49,23 @@ function notFound(app: Pick<Hono, "routes">, method: string, path: string): Http
   return new HttpError(404, "NOT_FOUND", `there is no ${method} ${path.slice(0, 200)}; /openapi.json lists the routes`);
 }
 
+/**
+ * Sends a refusal at once, but ends it only after the rest of the upload has been discarded. To close earlier would
+ * reset the connection, and the client would lose the answer. The server's time limit for a request bounds the wait.
+ */
+async function outlastingUpload(refusal: Response, incoming: IncomingMessage): Promise<Response> {
+  const bytes = new Uint8Array(await refusal.arrayBuffer());
+  // A reader that has given up would pause the upload again.
+  const discarded = finished(incoming.removeAllListeners("data").resume()).catch(() => undefined);
+  const body = new ReadableStream({
+    start: (controller) => controller.enqueue(bytes),
+    pull: (controller) => discarded.then(() => controller.close()),
+  });
+  const { status, headers } = refusal;
+  headers.set("content-length", String(bytes.length));
+  return new Response(body, { status, headers });
+}
+
 export interface GatewayApp {
   readonly fetch: (request: Request, env: unknown) => Response | Promise<Response>;
   readonly routes: Hono["routes"];
@@ -60,10 +79,12 @@ export function createApp(options: GatewayOptions): GatewayApp {
   const guard = createGuard(options);
   const streams = new EventStreams();
   const further = options.routes?.(guard);
-  app.onError(async (thrown) => {
+  app.onError(async (thrown, { env }) => {
     const cluster = async (): Promise<ClusterConfig> => (await connection()).epochs.file;
     const { status, error } = await answerTo(thrown, { cluster, refusalStatus, note });
-    return jsonResponse({ error }, status, thrown instanceof HttpError ? thrown.headers : {});
+    const refusal = jsonResponse({ error }, status, thrown instanceof HttpError ? thrown.headers : {});
+    const { incoming } = env as HttpBindings;
+    return incoming.complete ? refusal : outlastingUpload(refusal, incoming);
   });
   app.use(withHeaders(options), admitting(options));
   app.use(
@@ -71,7 +92,8 @@ export function createApp(options: GatewayOptions): GatewayApp {
       maxSize: bodyBytesMax,
       onError: ({ req }) => {
         const field = req.path === "/submit" || req.path === "/query" ? undefined : "bundle";
-        throw new HttpError(413, "BODY_TOO_LARGE", `the body may have at most ${bodyBytesMax} bytes`, field);
+        const message = `the body may have at most ${bodyBytesMax} bytes; split the work into several requests`;
+        throw new HttpError(413, "BODY_TOO_LARGE", message, field);
       },
     }),
   );

@@ -1,13 +1,18 @@
 /** Runs the gateway's HTTP server, and refuses to expose it without tokens or encryption. */
 import { createServer, type RequestListener, type Server } from "node:http";
 import { createServer as createTlsServer } from "node:https";
-import type { AddressInfo } from "node:net";
+import type { AddressInfo, Socket } from "node:net";
 import { CommandError, EXIT } from "../failure.ts";
 import { isLoopback } from "./guard.ts";
 import type { GatewayOptions } from "./options.ts";
 
-/** The time limits for receiving a request's headers and the whole request, in milliseconds. */
-const LIMITS = { headersTimeout: 10_000, requestTimeout: 30_000 };
+/** The time limits for the TLS handshake, a request's headers and the whole request, in milliseconds. */
+const LIMITS = {
+  handshakeTimeout: 10_000,
+  headersTimeout: 10_000,
+  requestTimeout: 30_000,
+  connectionsCheckingInterval: 1_000,
+};
 /** The most open connections of a gateway. Further ones are closed at once. */
 export const GATEWAY_CONNECTIONS_MAX = 500;
 
@@ -80,6 +85,12 @@ export async function startGateway(options: GatewayOptions): Promise<Gateway> {
   const listener = getRequestListener(fetch);
   const server = await serverOf(options, (request, response) => void listener(request, response));
   server.maxConnections = GATEWAY_CONNECTIONS_MAX;
+  // `closeAllConnections` would miss those that have not finished their handshake.
+  const sockets = new Set<Socket>();
+  server.on("connection", (socket) => {
+    sockets.add(socket);
+    socket.once("close", () => sockets.delete(socket));
+  });
   const { host, port, tls, tlsFiles } = options;
   await new Promise<void>((resolve, reject) => {
     server.once("error", (error) => reject(listenError(error, options)));
@@ -92,7 +103,7 @@ export async function startGateway(options: GatewayOptions): Promise<Gateway> {
       new Promise((resolve) => {
         server.close(() => resolve());
         close();
-        server.closeAllConnections();
+        for (const socket of sockets) socket.destroy();
       }),
   };
 }

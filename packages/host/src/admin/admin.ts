@@ -5,11 +5,13 @@
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
 import { createServer as createTlsServer } from "node:https";
 import type { AddressInfo, Socket } from "node:net";
+import { finished } from "node:stream";
 import { setTimeout as delay } from "node:timers/promises";
 import { TLSSocket } from "node:tls";
 import { describeError, NarsesError, type Logger } from "@narses/core";
 import { createLogLimiter } from "@narses/runtime";
 import {
+  ADMIN_BODY_BYTES_MAX,
   ADMIN_CONNECTIONS_MAX,
   ADMIN_HEADER_BYTES_MAX,
   ADMIN_REQUEST_MS,
@@ -101,7 +103,7 @@ export async function startAdmin(address: AdminAddress, sources: AdminSources): 
         });
     });
   });
-  server.maxConnections = ADMIN_CONNECTIONS_MAX;
+  const sockets = boundedSockets(server);
   server.maxRequestsPerSocket = ADMIN_REQUESTS_PER_CONNECTION_MAX;
   server.on("clientError", refuseGarbage);
   await listen(server, address);
@@ -115,9 +117,33 @@ export async function startAdmin(address: AdminAddress, sources: AdminSources): 
     close: () =>
       new Promise((resolve) => {
         server.close(() => resolve());
-        server.closeAllConnections();
+        for (const socket of sockets) socket.destroy();
       }),
   };
+}
+
+/** Tracks all connections, even before their handshake. The oldest makes room, so silent ones cannot shut out a probe. */
+function boundedSockets(server: Server): ReadonlySet<Socket> {
+  const sockets = new Set<Socket>();
+  server.on("connection", (socket) => {
+    const [oldest] = sockets;
+    if (oldest !== undefined && sockets.size >= ADMIN_CONNECTIONS_MAX) sockets.delete(oldest.destroy());
+    sockets.add(socket);
+    socket.once("close", () => sockets.delete(socket));
+  });
+  return sockets;
+}
+
+/** Discards the body, and resolves as soon as it has ended or exceeded the limit. */
+function isBodyTooLarge(request: IncomingMessage): Promise<boolean> {
+  return new Promise((resolve) => {
+    let bytes = 0;
+    request.on("data", (chunk: Buffer) => {
+      bytes += chunk.length;
+      if (bytes > ADMIN_BODY_BYTES_MAX) resolve(true);
+    });
+    finished(request, () => resolve(false));
+  });
 }
 
 /** Waits briefly for a replica that is starting, so that a scrape between two epochs does not fail. */
@@ -133,7 +159,10 @@ async function serve(
   request: IncomingMessage,
   response: ServerResponse,
 ): Promise<void> {
-  request.resume(); // Discard any request body.
+  if (await isBodyTooLarge(request)) {
+    const error = `the body may have at most ${ADMIN_BODY_BYTES_MAX} bytes; this endpoint needs none, so leave it out`;
+    return write(response, json(413, { error }), { close: true });
+  }
   const { method } = request;
   const path = (request.url ?? "/").split("?", 1)[0] ?? "/";
   if (path !== "/" && !PAGES.includes(path)) {
@@ -178,7 +207,9 @@ function write(response: ServerResponse, { status, type, body }: Answer, options
     "x-content-type-options": "nosniff",
     ...(options.close === true && { connection: "close" }),
   });
-  response.end(options.bodyless === true ? undefined : body);
+  if (options.bodyless !== true) response.write(body);
+  // To close during an upload would reset the connection, and the client would lose the answer.
+  finished(response.req, () => response.end());
 }
 
 function refuseGarbage(error: NodeJS.ErrnoException, socket: Socket): void {
@@ -190,7 +221,9 @@ function refuseGarbage(error: NodeJS.ErrnoException, socket: Socket): void {
     HPE_HEADER_OVERFLOW: "431 Request Header Fields Too Large",
     ERR_HTTP_REQUEST_TIMEOUT: "408 Request Timeout",
   }[error.code ?? ""];
-  socket.end(`HTTP/1.1 ${status ?? "400 Bad Request"}\r\nconnection: close\r\ncontent-length: 0\r\n\r\n`);
+  socket.write(`HTTP/1.1 ${status ?? "400 Bad Request"}\r\nconnection: close\r\ncontent-length: 0\r\n\r\n`);
+  // `end` would wait for the client, which may never finish its handshake or close its side.
+  socket.destroy();
 }
 
 function listen(server: Server, { host, port }: AdminAddress): Promise<void> {

@@ -10,6 +10,7 @@ import { noiseCrypto } from "#noise-crypto";
 import { tcpTransport } from "#tcp";
 import { describe, reset, settledWithin } from "../connections/describe.ts";
 import { guarded, joined, STREAMS_PER_CONNECTION_MAX } from "./guard.ts";
+import { withDeadline } from "./websocket-deadline.ts";
 import type { NetworkLimits } from "../limits.ts";
 
 /** `stopNode` waits up to `FLUSH_MS` for queues to empty, then up to `STOP_MS` for libp2p. */
@@ -47,7 +48,10 @@ export async function createNode(options: NodeOptions): Promise<Libp2p> {
   const node = await createLibp2p({
     privateKey: options.privateKey,
     addresses: { listen: [...options.listen] },
-    transports: [...(tcp === undefined ? [] : [noting(tcp, refused)]), noting(webSockets(), refused)],
+    transports: [
+      ...(tcp === undefined ? [] : [noting(tcp, refused)]),
+      noting(withDeadline(webSockets(), limits.dialMs), refused),
+    ],
     connectionEncrypters: [joined(noise({ crypto: noiseCrypto }))],
     streamMuxers: [guarded(yamux({ maxInboundStreams: streams, maxOutboundStreams: streams }), options.onMisbehaviour)],
     connectionGater: { denyDialMultiaddr: () => false, ...options.gater },
