@@ -44,7 +44,7 @@ test.each([
     expect(new Set(wholeFiles([path], share))).toEqual(new Set([...wholeFiles([], share), ...touched]));
 });
 
-test.each(["--share 0", "--share 9", "--part 1/2", "--all --part 3/2", "--all --share 1", "--since nowhere"])(
+test.each(["--share 0", "--share 17", "--part 1/2", "--all --part 3/2", "--all --share 1", "--since nowhere"])(
   "the gate refuses %s",
   (args) => expect(() => planOf(args.split(" "))).toThrow(RangeError),
 );

@@ -21,12 +21,13 @@ async function scripts(...lines: readonly string[]): Promise<void> {
   for (const line of lines) await stages.step(line, [...PNPM, ...line.split(" ")]);
 }
 
-async function checkAddon(): Promise<void> {
+async function checkAddon({ hasRustTests }: Plan): Promise<void> {
   await scripts("addon");
   const crate = "--manifest-path=packages/crypto/addon/Cargo.toml";
   // Other compiler flags would replace the compiled crates, which the installation test reuses.
   const target = "--target-dir=packages/crypto/addon/target/test";
-  await stages.step("the addon's own tests", ["cargo", "test", "--quiet", "--release", "--locked", crate, target]);
+  if (hasRustTests)
+    await stages.step("the addon's own tests", ["cargo", "test", "--quiet", "--release", "--locked", crate, target]);
   await stages.tests("tests with the addon", ["npx", "vitest", "run", "packages/crypto"], { NARSES_ADDON: "required" });
 }
 
@@ -64,7 +65,7 @@ async function run(plan: Plan): Promise<void> {
   );
   const fuzzing = plan.seed === undefined ? {} : { NARSES_FUZZ_SEED: String(plan.seed) };
   if (plan.hasBasics) await stages.tests("npm test", ["npm", "test"], { ...NO_ADDON, ...fuzzing });
-  await Promise.all([installed, simulate(plan), ...(plan.hasBasics ? [checkAddon()] : [])]);
+  await Promise.all([installed, simulate(plan), ...(plan.hasBasics ? [checkAddon(plan)] : [])]);
   await runLongTests(plan);
 }
 

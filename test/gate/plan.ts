@@ -17,6 +17,8 @@ export const HELP = `Usage: .ci/run [--since COMMIT] [--share K] [--list]
 export interface Plan {
   /** Whether the run has the static checks, `npm test` and the addon. */
   readonly hasBasics: boolean;
+  /** Whether the run has the Rust tests of the addon, which compile all its crates a second time. */
+  readonly hasRustTests: boolean;
   readonly cases: readonly Case[];
   /** The part of the mutants, as K/N. */
   readonly mutants: string;
@@ -26,7 +28,7 @@ export interface Plan {
   readonly repeat: string;
 }
 
-const MUTANT_PARTS = 4;
+const MUTANT_PARTS = 8;
 const PARTS_MAX = 32;
 const SEED_MAX = 2 ** 30;
 const OPTIONS = {
@@ -49,7 +51,14 @@ function everything(partText = "1/1", seedText = String(randomInt(1, SEED_MAX)))
   const part = integer("K in --part K/N", number, parts);
   const seed = integer("--seed", seedText, SEED_MAX);
   const cases = groupOf(longFiles(), part, parts).map((file) => ({ file }));
-  return { hasBasics: part === 1, cases, mutants: partText, seed, repeat: `--all --part ${partText} --seed ${seed}` };
+  return {
+    hasBasics: part === 1,
+    hasRustTests: part === 1,
+    cases,
+    mutants: partText,
+    seed,
+    repeat: `--all --part ${partText} --seed ${seed}`,
+  };
 }
 
 function quick(since: string | undefined, shareText: string | undefined): Plan {
@@ -57,9 +66,11 @@ function quick(since: string | undefined, shareText: string | undefined): Plan {
   if (since !== undefined && base === undefined) throw new RangeError(`--since: this checkout has no commit ${since}`);
   const turn = Number(process.env["GITHUB_RUN_NUMBER"] ?? `0x${commitOf("HEAD")?.slice(0, 6) ?? 0}`);
   const share = integer("--share", shareText ?? String((turn % SHARES) + 1), SHARES);
+  const changed = base === undefined ? [] : changedSince(base);
   return {
     hasBasics: true,
-    cases: select(longFiles(), base === undefined ? [] : changedSince(base), share),
+    hasRustTests: share === SHARES || changed.some((path) => path.startsWith("packages/crypto/addon/")),
+    cases: select(longFiles(), changed, share),
     mutants: `${(share % MUTANT_PARTS) + 1}/${MUTANT_PARTS}`,
     repeat: `--share ${share}${base === undefined ? "" : ` --since ${base.slice(0, 10)}`}`,
   };

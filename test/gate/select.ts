@@ -8,7 +8,7 @@ export interface Case {
   readonly title?: string | undefined;
 }
 
-export const SHARES = 8;
+export const SHARES = 16;
 /** The duration that is assumed for a file which has not been measured. */
 const UNMEASURED_SECONDS = 60;
 
