@@ -69,7 +69,7 @@ function replica({ sharesValues = false, sharedBytes = 1 << 20, guard = false, w
 
 function codeOf(bytes: Uint8Array) {
   const decoded = decodeResult(bytes);
-  if (!decoded.ok) throw new Error(decoded.rejection.detail);
+  if (!decoded.ok) throw new TypeError(decoded.rejection.detail);
   return decoded.value.status === "ok" ? "ok" : decoded.value.code.replace("WORK_", "");
 }
 

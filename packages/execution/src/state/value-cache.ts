@@ -5,7 +5,7 @@ import type { Meter } from "../work/meter.ts";
 
 /** Saves decoding a value on every read. While a cache is in use, it must see every write to the application's keys. */
 export interface ValueCache {
-  /** Returns the value of a state key, or undefined if it has none. A cached value costs as much as any other. */
+  /** Returns the value of a state key, or undefined if it has none. The price is the same if the value is cached. */
   read(state: StateReader, key: string, meter?: Meter): unknown;
   /**
    * Encodes a value that is about to be stored under `key`.
