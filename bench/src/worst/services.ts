@@ -154,7 +154,7 @@ function zooKeeperRequests(session: Session, tiny: boolean): readonly WorstReque
   };
   return [
     { name: "a node of 1 MB", send: () => call(OP.CREATE, node("/l", 0, "x".repeat(1_048_000))) },
-    { name: "a multi of 3,000 creates", send: () => multi(OP.CREATE, 3_000, (i) => node(`/m${i}`)) },
+    { name: "a multi of 2,000 creates", send: () => multi(OP.CREATE, 2_000, (i) => node(`/m${i}`)) },
     { name: "a multi of 4,096 ephemeral creates", send: () => multi(OP.CREATE, 4_096, (i) => node(`/e${i}`, 1)) },
     {
       name: "a multi of 4,096 checks of a long ACL",

@@ -113,7 +113,7 @@ export function putEntry(work: Work, key: string, value: Uint8Array, state: Entr
   const old = meta.sweeps.length === 0 ? stored : entryNamed(work, name);
   const isSameState =
     old?.flags === state.flags && old.lockIndex === state.lockIndex && old.holder?.session === state.holder?.session;
-  if (isSameState && Buffer.compare(valueOf(work, old), value) === 0) return;
+  if (isSameState && lengthOf(old.value) === value.length && Buffer.compare(valueOf(work, old), value) === 0) return;
   if (stored !== undefined) discard(work, name, stored);
   const entry: Entry = {
     key,

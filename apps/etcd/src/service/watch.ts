@@ -1,5 +1,5 @@
 /** The Watch service. Each gRPC stream is one stream of the hub. */
-import { setImmediate as nextTurn } from "node:timers/promises";
+import { setTimeout as delay } from "node:timers/promises";
 import type { Watcher, WatchHub, WatchStream } from "@narses/coordination/gateway";
 import type { OrderedReader } from "narses";
 import type * as pb from "../protocol/messages.ts";
@@ -21,7 +21,9 @@ const WATCHES_MAX = 100_000;
 /** A watch that asks for fragments gets responses of about this size. */
 const FRAGMENT_BYTES: number = 1.5 * 2 ** 20;
 /** The most memory for the events of one response. A larger revision comes in fragments, even if nobody asked. */
-const EVENTS_BYTES_MAX: number = 16 << 20;
+const EVENTS_BYTES_MAX: number = 8 << 20;
+/** The pause between such responses. A write takes many rounds of the event loop, and must not meet one in each. */
+const RESPONSE_PAUSE_MS = 25;
 /** The id of a response that belongs to no single watch. */
 const NO_WATCH = -1n;
 
@@ -214,7 +216,7 @@ class Session implements Inlet<pb.WatchRequest> {
     const sendRest = async (): Promise<void> => {
       while (sent < wanted.length && !this.#call.signal.aborted) {
         await this.#flow.drained;
-        await nextTurn();
+        await delay(RESPONSE_PAUSE_MS);
         sendNext();
       }
     };

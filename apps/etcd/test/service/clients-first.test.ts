@@ -63,13 +63,13 @@ test("a write that must wait for one expiring lease runs before the next lease e
 
 test("a revision that is too large for one response reaches a watch whole, in fragments", async () => {
   const { bench, etcd } = await start();
-  const keys = Array.from({ length: 44 }, (_, i) => `k${10 + i}${"k".repeat(200_000)}`);
+  const keys = Array.from({ length: 24 }, (_, i) => `k${10 + i}${"k".repeat(200_000)}`);
   for (const key of keys) await etcd.put(key, "v");
   const watch = etcd.watch();
   await watch.create("k", "l", { prev_kv: true });
   await etcd.finish(etcd.KV.DeleteRange(deleteRequest("k", "l"), callOf()));
   expect(bench.work).toBeLessThan(WORK_MAX / 2);
-  await eventually(() => expect(watch.events()).toHaveLength(44));
+  await eventually(() => expect(watch.events()).toHaveLength(24));
   expect(watch.events().every(({ prev_kv }, i) => text(prev_kv?.key) === keys[i])).toBe(true);
   expect(watch.responses.slice(1).map(({ fragment }) => fragment)).toEqual([true, false]);
 });

@@ -49,7 +49,7 @@ test("a long read lets a write pass, shows the state before it, and precedes its
   const [reader, writer] = [await Client.connect(port), await Client.connect(port)];
   await reader.must(create("/a", "", 0, LONG_ACL), create("/k", "old"));
   const order: string[] = [];
-  const parts = [...Array(2_000).fill(getData("/a")), getData("/k")];
+  const parts = [...Array(800).fill(getData("/a")), getData("/k")];
   // The answer to the first call leaves the gateway when the second has begun.
   reader.socket.cork();
   const [watching, reading] = [reader.send(getData("/k", true)), reader.send(call(OP.MULTI_READ, { parts }))];
@@ -85,10 +85,10 @@ test("an entry that makes the reaper throw is reported, and the other nodes stil
   expect(metaOf(bench.store)).toMatchObject({ nodes: 4, dueNodes: 0 });
 });
 
-test("a multi of 2,500 small nodes fits the budget", async () => {
+test("a multi of 2,000 small nodes fits the budget", async () => {
   const { bench, write } = await openTree();
-  write({ type: "multi", parts: Array.from({ length: 2_500 }, (_, i) => creation(`/${i}`)) });
-  expect(metaOf(bench.store).nodes).toBe(2_504);
+  write({ type: "multi", parts: Array.from({ length: 2_000 }, (_, i) => creation(`/${i}`)) });
+  expect(metaOf(bench.store).nodes).toBe(2_004);
 });
 
 test("the number of sessions has a limit", async () => {

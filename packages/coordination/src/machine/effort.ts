@@ -4,51 +4,43 @@
  */
 import type { KeyRange, OrderedStore } from "narses";
 
-/** An operation begins no further background step after this much work. All replicas must use the same value. */
-const EFFORT_MAX = 50_000;
-/** The same for a job. It runs in slot after slot, and a client's write waits for about three of them. */
-const JOB_EFFORT_MAX = 10_000;
+const BYTES_PER_UNIT = 40;
 const WRITE_WEIGHT = 40;
 const CHUNK_WEIGHT = 200;
 
-/** Counts the parts of a value, and one more for each `bytesPerUnit` bytes of its texts and byte strings. */
-export function weightOf(value: unknown, bytesPerUnit: number): number {
-  if (typeof value === "string") return 1 + Math.floor(Buffer.byteLength(value) / bytesPerUnit);
-  if (value instanceof Uint8Array) return 1 + Math.floor(value.length / bytesPerUnit);
+/** Counts the parts of a value, and one more for each `BYTES_PER_UNIT` bytes of its texts and byte strings. */
+function weightOf(value: unknown): number {
+  if (typeof value === "string") return 1 + Math.floor(Buffer.byteLength(value) / BYTES_PER_UNIT);
+  if (value instanceof Uint8Array) return 1 + Math.floor(value.length / BYTES_PER_UNIT);
   if (typeof value !== "object" || value === null) return 1;
   let weight = 1;
-  for (const part of Array.isArray(value) ? value : Object.values(value)) weight += weightOf(part, bytesPerUnit);
+  for (const part of Array.isArray(value) ? value : Object.values(value)) weight += weightOf(part);
   return weight;
 }
 
 /** The store of an operation from version 2 of a service's rules on. */
 export class WeighingStore implements OrderedStore {
   readonly #store: OrderedStore;
-  #limit: number;
+  readonly #limit: number;
   /** Undefined until background work begins, so that other operations pay nothing for the weighing. */
   #effort: number | undefined;
   #hasStepped = false;
 
-  /** A careful operation takes only one background step. */
-  constructor(store: OrderedStore, isCareful: boolean) {
+  /** The operation begins no further background step after `limit`. */
+  constructor(store: OrderedStore, limit: number) {
     this.#store = store;
-    this.#limit = isCareful ? 0 : EFFORT_MAX;
+    this.#limit = limit;
   }
 
-  /** Returns whether a job should wait for a later slot. From the first call on, the limit for jobs applies. */
-  isTooTiredForJob(): boolean {
-    this.#limit = Math.min(this.#limit, JOB_EFFORT_MAX);
-    return this.#isTired();
-  }
-
-  #isTired(): boolean {
+  /** Returns whether background work should go on in a later slot. The first call starts the weighing. */
+  isTired(): boolean {
     this.#effort ??= 0;
     return this.#effort > this.#limit;
   }
 
   /** The first step is always allowed, so that every run makes progress. */
   mayStep(): boolean {
-    const isAllowed = !this.#isTired() || !this.#hasStepped;
+    const isAllowed = !this.isTired() || !this.#hasStepped;
     this.#hasStepped = true;
     return isAllowed;
   }
@@ -74,7 +66,7 @@ export class WeighingStore implements OrderedStore {
   }
 
   #weighed<T>(value: T, base: number): T {
-    if (this.#effort !== undefined) this.#effort += base + weightOf(value, 40);
+    if (this.#effort !== undefined) this.#effort += base + weightOf(value);
     return value;
   }
 }

@@ -73,7 +73,7 @@ export function defineJobQueue<Job, Op>(name: string, operation: Op): TimedQueue
       // Version 1 of the rules loses the jobs that `work` adds, and its blocks must replay unchanged.
       const end = (): number => (version === 1 ? oldEnd : boundsIn(store)[1]);
       for (let index = first; index < end(); index++) {
-        const isTired = store instanceof WeighingStore && store.isTooTiredForJob();
+        const isTired = store instanceof WeighingStore && store.isTired();
         const job = store.get(jobKey(index)) as Job;
         const rest = isTired ? job : work(job);
         if (rest !== undefined) {

@@ -11,12 +11,18 @@ import { SLOT_WORK_MAX } from "./jobs.ts";
 
 /** A failed timer runs again after this long. All replicas must use the same value. */
 const RETRY_MS = 1_000;
+/** The most background work that an operation begins. It suffices for 128 small keys. All replicas must use the same value. */
+const EFFORT_MAX = 50_000;
+/** The same for a timer that goes on with long work. A client's write waits for about three of its runs. */
+const TIMER_EFFORT_MAX = 10_000;
 const CHECK = "check/";
 const PLANS = "timer/";
 const REVIVAL_KEY = "timer-revival";
 
 export interface LastingTimer<Op> {
   readonly operation: Op;
+  /** The timer may do as much at once as a client's operation. */
+  readonly isUrgent?: boolean;
   /** Moves the entry that the timer would handle first behind the others. Without it, that entry is tried again. */
   setAside?(context: OperationContext<Op>): void;
 }
@@ -73,10 +79,11 @@ export function withLastingTimers<Op>(
   }
 
   const carefulRuns = own?.carefulRuns ?? 0;
+  const effort = timer === undefined || timers[timer]?.isUrgent === true ? EFFORT_MAX : TIMER_EFFORT_MAX;
   let isSetAgain = false;
   const result = apply({
     ...context,
-    store: new WeighingStore(store, carefulRuns > 0),
+    store: new WeighingStore(store, carefulRuns > 0 ? 0 : effort),
     schedule(id, at) {
       isSetAgain ||= id === timer;
       if (id === timer) return set(id, { at, carefulRuns: Math.max(0, carefulRuns - 1) });

@@ -139,4 +139,4 @@ function setAside(context: Context): void {
   store.put(LEASES + id, { ...lease, listedAt: now + SET_ASIDE_MS });
 }
 
-export const LEASE_TIMERS: LastingTimers<LeaseTick> = { [TIMER]: { operation: TICK, setAside } };
+export const LEASE_TIMERS: LastingTimers<LeaseTick> = { [TIMER]: { operation: TICK, isUrgent: true, setAside } };

@@ -9,7 +9,6 @@ import {
   type StandardSchema,
 } from "narses";
 import { approve, ballotIn, type Approval, type Ballot, type Electorate } from "./approvals.ts";
-import { weightOf } from "./effort.ts";
 import { foundersIn, GRANTS_VERSION, partiesIn, saveParties, type Grants, type GrantTerms } from "./grants.ts";
 import { planRevival, withLastingTimers, type LastingTimers } from "./lasting-timers.ts";
 import { LEASE_TIMERS } from "./leases.ts";
@@ -118,8 +117,6 @@ export function defineServiceMachine<Op extends Typed, Result, Meta extends { re
 
   /** Approvals stay out of the service's schema, so that version 1 refuses them with the result that it always gave. */
   function apply(operation: unknown, context: OperationContext): unknown {
-    // The schema visits every part.
-    context.charge?.(weightOf(operation, Infinity));
     if (context.version < GRANTS_VERSION) return app.apply(operation as Op, context);
     if ((operation as Approval | null)?.type !== "approve-grants")
       return withLastingTimers(timers, context, (lasting) => app.apply(operation as Op, lasting));
