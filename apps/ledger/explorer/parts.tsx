@@ -16,7 +16,10 @@ export const whenOf = (ms: number): string =>
   DAY.format(ms) === DAY.format(Date.now()) ? timeOf(ms) : `${DAY.format(ms)} ${timeOf(ms)}`;
 /** 1234567.50 → 1,234,567.50 */
 export const grouped = (amount: string): string =>
-  amount.replace(/^(-?)(\d+)/, (_, sign: string, digits: string) => sign + digits.replace(/\B(?=(\d{3})+$)/g, ","));
+  amount.replace(
+    /^(-?)(\d+)/,
+    (_, sign: string, digits: string) => sign + digits.replace(/\B(?=(\d{3}){1,20}$)/g, ","),
+  );
 export const count = (n: number, one: string, many: string = `${one}s`): string => `${n} ${n === 1 ? one : many}`;
 
 export const Hash = ({ of }: { readonly of: string }): Node => (

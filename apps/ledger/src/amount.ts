@@ -69,6 +69,6 @@ export function formatMinor(minor: bigint, decimals: number): string {
 /** Like `formatMinor`, but with a comma between groups of three digits: "1,234,567.50". */
 export function formatForPeople(minor: bigint, decimals: number): string {
   const [whole = "", fraction] = formatMinor(minor, decimals).split(".");
-  const grouped = whole.replace(/\B(?=(\d{3})+$)/g, ",");
+  const grouped = whole.replace(/\B(?=(\d{3}){1,20}$)/g, ",");
   return fraction === undefined ? grouped : `${grouped}.${fraction}`;
 }

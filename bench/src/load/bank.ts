@@ -89,7 +89,7 @@ export class Bank {
       this.#replicas.map(async (_, id) => (await fetch(`http://127.0.0.1:${this.#adminPort + id}/metrics`)).text()),
     );
     const values = (name: string): readonly number[] =>
-      metrics.map((text) => Number(new RegExp(`^${name}(?:\\{[^}]*\\})? (\\S+)$`, "m").exec(text)?.[1]));
+      metrics.map((text) => Number(new RegExp(`^${name}(?:\\{[^}{]*\\})? (\\S+)$`, "m").exec(text)?.[1]));
     return {
       cpuSeconds: values("process_cpu_seconds_total").reduce((sum, value) => sum + value, 0),
       mainThreadsUs: this.#replicas.map(({ pid }) => mainThreadUs(pid)),

@@ -22,7 +22,7 @@ const inPlace: Plugin = {
       contents: readFileSync(path, "utf8").replaceAll("__dirname", JSON.stringify(dirname(path))),
       loader: "js",
     }));
-    bundler.onLoad({ filter: /[\\/]packages[\\/][^\\/]+[\\/]src[\\/].*\.ts$/ }, ({ path }) => ({
+    bundler.onLoad({ filter: /[\\/]packages[\\/][^\\/]+[\\/]src[\\/].{1,99}\.ts$/ }, ({ path }) => ({
       contents: readFileSync(path, "utf8").replaceAll("import.meta.url", JSON.stringify(pathToFileURL(path).href)),
       loader: "ts",
     }));

@@ -50,7 +50,7 @@ export function versionOf({
     return {
       absent: `\`${program}\` ${(error as { code?: unknown }).code === "ENOENT" ? "is not on PATH" : `failed: ${error.message}`}`,
     };
-  const version = /\d+\.\d+\S*/.exec(stdout)?.[0];
+  const version = /(?<!\d)\d+\.\d\S*/.exec(stdout)?.[0];
   return version === undefined
     ? { absent: `\`${program} ${versionArgument}\` ended with status ${String(status)} and printed no version` }
     : { version };

@@ -42,7 +42,7 @@ export const seconds = (ms: number): string =>
   ms < 10_000 ? `${(ms / 1000).toFixed(2)} s` : `${(ms / 1000).toFixed(1)} s`;
 
 /** Formats an integer with thousands separators, such as "1,234,567". */
-export const count = (n: number): string => String(n).replace(/\B(?=(\d{3})+$)/g, ",");
+export const count = (n: number): string => String(n).replace(/\B(?=(\d{3}){1,20}$)/g, ",");
 
 /** Formats a number with the singular or plural of a noun, such as "1 block" or "2,000 blocks". */
 export const plural = (n: number, one: string, many = `${one}s`): string => `${count(n)} ${n === 1 ? one : many}`;

@@ -90,7 +90,7 @@ const ours = (sources, outdir, modules) => ({
       contents: 'export { default as en } from "./en.js";',
     }));
     const imports = new DirectImports(root);
-    onLoad({ filter: /[\\/]src[\\/].*\.ts$/ }, ({ path }) => {
+    onLoad({ filter: /\.ts$/ }, ({ path }) => {
       const text = sources.get(path);
       return text === undefined
         ? undefined

@@ -13,7 +13,7 @@ const modules = join(root, "node_modules");
 
 // The inner install inherits only the registry settings. Options such as `--global` must not reach it.
 const PASSED =
-  /^npm_config_(?:registry|userconfig|globalconfig|cache|cafile|ca|strict_ssl|(?:https?_|no)?proxy|.*[/@].*)$/i;
+  /^npm_config_(?:registry|userconfig|globalconfig|cache|cafile|ca|strict_ssl|(?:https?_|no)?proxy|[^/@]*[/@].*)$/i;
 const env = Object.fromEntries(
   Object.entries(process.env).filter(([name]) => !/^(?:npm|pnpm)_/i.test(name) || PASSED.test(name)),
 );

@@ -2,7 +2,7 @@
 import { InvalidArgumentError } from "narses/cli";
 
 const UNIT_MS: Readonly<Record<string, number>> = { ms: 1, s: 1_000, m: 60_000, h: 3_600_000 };
-const DURATION_PART = /(\d+(?:\.\d+)?)(ms|s|m|h)/g;
+const DURATION_PART = /(\d+(?:\.\d+)?)(ms|s|m|h)/gy;
 const DURATION_MS_MIN = 100;
 const DURATION_MS_MAX = 24 * 3_600_000;
 

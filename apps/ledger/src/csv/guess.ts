@@ -31,7 +31,7 @@ const NAMES = {
   fromBank: /^((debtor|payer|from|sender)_(bank(_code)?|sort_code)|bank_from)$/,
   toBank: /^((creditor|payee|to|recipient|beneficiary)_(bank(_code)?|sort_code)|bank_to)$/,
   account:
-    /^(auftragskonto|eigene[sr]?_(konto|iban)|(own|my)_(account|iban)|iban_auftragskonto|rekening$|numer_rachunku)|(iban|kontonummer).*(inhaber|holder)|(inhaber|holder).*iban/,
+    /^(auftragskonto|eigene[sr]?_(konto|iban)|(own|my)_(account|iban)|iban_auftragskonto|rekening$|numer_rachunku)|(iban|kontonummer)((?!iban|kontonummer).)*(inhaber|holder)|(inhaber|holder)((?!inhaber|holder).)*iban/,
   other:
     /(gegenkonto|tegenrekening|counterparty_(account|iban)|counter_account|protistrany|contrapartida|other_account)/,
   // These names do not say whose account the column holds.
@@ -244,7 +244,9 @@ export function guessMapping(
   const { amount, debit, credit, id } = table.found;
   const reference = table.found.reference ?? table.found.text;
   const amounts = [amount, debit, credit].flatMap((column) => valuesIn(table, column));
-  const balances = titles.flatMap(({ cells }) => cells).filter((cell) => /^\D*[\d.,' ]*\d[.,]\d\d\D*$/.test(cell));
+  const balances = titles
+    .flatMap(({ cells }) => cells)
+    .filter((cell) => /^\D*\d(?:[\d.,' ]*\d)?[.,]\d\d\D*$/.test(cell));
   const decimal = decimalMarkOf(amounts) ?? decimalMarkOf(balances);
   const ids = valuesIn(table, id);
   const mapping = {

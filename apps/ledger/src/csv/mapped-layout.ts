@@ -52,7 +52,7 @@ interface Signed {
 function signed(row: Row, m: Mapping, column: string): Signed {
   const bare = withoutCurrency(row.cell(column), valueOf(row, m.asset, ""));
   const negative = /^[-−–(]|[-−]$/.test(bare);
-  return { column, negative, text: bare.replace(/^[-−–+(]\s*|\s*[-−+)]$/g, "").trim() };
+  return { column, negative, text: bare.replace(/^[-−–+(]|[-−+)]$/g, "").trim() };
 }
 
 /** An amount, and whether `account` pays it. */

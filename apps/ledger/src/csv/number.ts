@@ -31,7 +31,7 @@ export function decimalMarkOf(amounts: Iterable<string>): DecimalMark | undefine
 
 /** Normalises the numbers in a text by removing what spreadsheets add or drop. Both 007 and 7.0 become 7. */
 export const plainNumbers = (text: string): string =>
-  text.replace(/(?<![\p{L}\d._-])0*(\d+)(?:\.0+)?(?![\p{L}\d._-])/gu, "$1");
+  text.replace(/(?<![\p{L}\d._-])0*([1-9]\d*|0)(?:\.0+)?(?![\p{L}\d._-])/gu, "$1");
 
 export type PlainDecimal = { readonly text: string } | { readonly problem: string };
 
@@ -47,7 +47,7 @@ export function plainDecimal(
   { mark, pointIsPlain }: { readonly mark: DecimalMark | undefined; readonly pointIsPlain: boolean },
 ): PlainDecimal {
   const digits = text.replace(SPACES, "");
-  if (!/^[\d.,]*[.,][\d.,]*$/.test(digits)) return { text: digits };
+  if (!/^\d*[.,][\d.,]*$/.test(digits)) return { text: digits };
   const decimal = provenMark(digits) ?? mark;
   if (decimal === undefined) {
     const [, whole = "", own, rest = ""] = /^(\d+)([.,])(\d{3})$/.exec(digits) ?? [];

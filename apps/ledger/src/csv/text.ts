@@ -60,7 +60,7 @@ function damagedUtf8(bytes: Uint8Array): FileText | undefined {
   const text = new TextDecoder().decode(bytes);
   if (countOf(text, /[\u0080-\ufffc]/g) < countOf(text, /\ufffd/g)) return undefined;
   const at = text.indexOf("\ufffd");
-  const before = quoted(text.slice(Math.max(0, at - 20), at).replace(/.*[\r\n]/s, ""));
+  const before = quoted(text.slice(Math.max(0, at - 20), at).replace(/^.*[\r\n]/s, ""));
   return {
     line: lineAt(text, at),
     problem:

@@ -39,7 +39,7 @@ function idOf({ leaves }: Group): string {
 }
 
 /** Turns 12.50000 into 12.50. The format allows five decimals. */
-const withoutZeros = (amount: string): string => amount.replace(/^(\d+\.\d{2,}?)0+$/, "$1");
+const withoutZeros = (amount: string): string => amount.replace(/^(\d+\.\d\d(?:\d*[1-9])?)0+$/, "$1");
 
 /** The elements that make up the reference, in order. */
 const TEXTS = ["Strd/CdtrRefInf/Ref", "Strd/RfrdDocInf/Nb", "Strd/AddtlRmtInf", "Ustrd"] as const;
@@ -213,7 +213,7 @@ export function readCreditTransfers(text: string, options: FormatOptions): Payme
             .map((date) => quoted(date))
             .join(", ")}; the ledger pays at once`,
         ];
-  const createdMs = Date.parse((header.leaves.get("CreDtTm") ?? "").replace(/(?<=T[\d:.]+)$/, "Z"));
+  const createdMs = Date.parse((header.leaves.get("CreDtTm") ?? "").replace(/T[\d:.]+$/, "$&Z"));
   return {
     format: "pain.001",
     payments,

@@ -19,8 +19,8 @@ export interface JsonTable {
 export const isJson = (text: string): boolean => /^\s*(?:\{|\[\s*(?:[{\]]|$))/.test(text);
 
 /** Matches strings, brackets, braces and line breaks. */
-const TOKENS = /"[^"\\]*(?:\\[^][^"\\]*)*"|[[\]{}]|\n/g;
-const NUMBERS = /"[^"\\]*(?:\\[^][^"\\]*)*"|-?\d[\d.eE+-]*/g;
+const TOKENS = /"[^"\\]*(?:\\[^][^"\\]*)*"?|[[\]{}]|\n/g;
+const NUMBERS = /"[^"\\]*(?:\\[^][^"\\]*)*"?|-?\d[\d.eE+-]*/g;
 
 interface Slice {
   readonly line: number;
@@ -88,7 +88,9 @@ function linesOf(text: string): readonly Slice[] | undefined {
 
 /** Drops trailing zeros. In JSON 1.250 means 1.25, even if the file's strings use the point to separate thousands. */
 const withoutLastZeros = (number: string): string =>
-  number.replace(/^(-?\d+)\.(\d*?)0+$/, (_, whole: string, rest: string) => (rest === "" ? whole : `${whole}.${rest}`));
+  number.replace(/^(-?\d+)\.(\d*[1-9]|)0+$/, (_, whole: string, rest: string) =>
+    rest === "" ? whole : `${whole}.${rest}`,
+  );
 
 /** Parses JSON but keeps numbers as text, because JavaScript would round long ones. */
 function valueOf(text: string): unknown {
@@ -112,10 +114,7 @@ function* fieldsOf(value: object, before: string, depth: number): Generator<read
 
 /** Returns V8's error message without the position and the excerpt, because the line is reported separately. */
 const problemOf = (error: unknown): string =>
-  (error instanceof Error ? error.message : String(error)).replace(
-    / in JSON at position.*$|, "?\.{0,3}.*" is not valid JSON$/s,
-    "",
-  );
+  (error instanceof Error ? error.message : String(error)).replace(/(?: in JSON at position|, \.{0,3}").*/s, "");
 
 function readObject({ line, text }: Slice, columns: Map<string, number>): CsvRow | LineProblem {
   let value: unknown;

@@ -42,7 +42,7 @@ function read(text: string, options: PaymentFileOptions): PaymentFile {
   const { isNone, ...table } = readPaymentTable(csvSource(text, mapping), options);
   if (isNone !== true) return table;
   // This is JSON with stray text above the objects. The JSON reader will report that line.
-  if (/^\s*\{\s*"/m.test(text)) return readPaymentTable(jsonSource(text), options);
+  if (/^[^\S\r\n\u2028\u2029]*\{\s*"/m.test(text)) return readPaymentTable(jsonSource(text), options);
   return !isTable && isJournal(text) ? readJournalFile(text, options) : table;
 }
 

@@ -105,7 +105,7 @@ export const marksOf = (digits: string): readonly DecimalMark[] =>
 /** Removes the group marks and the zeros after the last decimal, and writes the decimal mark as a point. */
 function plain(digits: string, mark: DecimalMark): string {
   const [whole = "", fraction = ""] = digits.split(mark);
-  return `${whole.replace(/\D/g, "") || "0"}.${fraction}`.replace(/\.?0*$/, "");
+  return `${whole.replace(/\D/g, "") || "0"}.${fraction}`.replace(/(?:\.0*|(?<!0)0+)$/, "");
 }
 
 /**

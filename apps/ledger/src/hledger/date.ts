@@ -10,13 +10,13 @@ export function journalDate(text: string, year: string | undefined): string | un
 }
 
 /** A tag is the word before a colon. Its value ends at a comma, and holds no further tags. */
-const TAG = /(?<=^|[\s,:])([^\s:]+):([^,]*)/g;
+const TAG = /(?<=^|[\s,:])([^\s:]+)(?::([^,]*))?/g;
 /** `[2026-01-31]`, `[2026-01-31=2026-02-01]` or `[=2026-02-01]`. */
-const BRACKETS = /\[(?=[^\]]*\d)(?=[^\]]*[./-])([\d./=-]+)\]/g;
+const BRACKETS = /\[(?=[./=-]*\d)(?=[\d=]*[./-])([\d./=-]+)\]/g;
 
 /** Returns the primary dates in a posting's comment, as written. Secondary dates do not affect any balance. */
 export function datesIn(comment: string): readonly string[] {
-  const tags = [...comment.matchAll(TAG)].filter(([, name]) => name === "date");
+  const tags = [...comment.matchAll(TAG)].filter(([, name, value]) => name === "date" && value !== undefined);
   const tagged = tags.map(([, , value = ""]) => value.trim().split(/\s/)[0] ?? "");
   const bracketed = [...comment.matchAll(BRACKETS)].map(([, dates = ""]) => dates.split("=")[0] ?? "");
   return [...tagged, ...bracketed.filter((date) => date !== "")];

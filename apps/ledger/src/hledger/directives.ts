@@ -17,7 +17,7 @@ const UNKNOWN = "is not a valid journal line: expected a comment, or a transacti
 const NO_SAMPLE = "needs a sample amount with a decimal mark and its commodity, such as 1000.00 EUR or 1000. JPY";
 
 /** `P 2026-01-31 USD 0.90 EUR`, optionally with a time of day. */
-const PRICE = /^P\s*\d\S*\s+(?:\d\d:\S+\s+)?(?<priced>"[^"]+"|\S+)\s+(?<price>.+)$/;
+const PRICE = /^P\s*\d\S*\s+(?:\d\d:\S+\s+)?(?<priced>"[^"]+"|\S+)\s+(?<price>\S.*)$/;
 
 export class Directives {
   /** The year of the dates that have none. */
@@ -45,7 +45,7 @@ export class Directives {
   apply(text: string): string | undefined {
     const [, year] = /^(?:Y|(?:apply )?year )\s*(\d{4})$/.exec(text) ?? [];
     const [, mark] = /^decimal-mark\s+([.,])$/.exec(text) ?? [];
-    const [, name, sample = ""] = /^(D|commodity)\s+(.+)$/.exec(text) ?? [];
+    const [, name, sample = ""] = /^(D|commodity)\s+(\S.*)$/.exec(text) ?? [];
     const { priced, price = "" } = PRICE.exec(text)?.groups ?? {};
     if (name === "D") return this.#setDefault(sample);
     if (name === "commodity") return this.#declare(sample);

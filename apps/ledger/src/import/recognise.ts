@@ -65,7 +65,7 @@ export const foundAgain = (id: string): string =>
   dayOf(id) ??
   textOf(id)
     .toLowerCase()
-    .replace(/^(\d+\.\d*?)0+$/, "$1");
+    .replace(/^(\d+\.(?:\d*[1-9])?)0+$/, "$1");
 
 /** Returns whether one text is the other one saved in an encoding that lacks its letters, such as ????? for Рента. */
 const lostLetters = (a: string | undefined, b: string | undefined): boolean =>

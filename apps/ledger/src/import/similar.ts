@@ -12,7 +12,7 @@ export const folded = (id: string): string =>
   id
     .toLowerCase()
     .replace(/(?<=^|:)\d{1,3}(?:\.\d{3})+(?=:|$)/g, (number) => number.replaceAll(".", ""))
-    .replace(/(?<=^|:)0*(\d+)(?:\.0+)?(?=:|$)/g, "$1");
+    .replace(/(?<=^|:)0*([1-9]\d*|0)(?:\.0+)?(?=:|$)/g, "$1");
 
 /**
  * Returns whether the id contains a number that a spreadsheet reformatted, such as 1.0, 87.144.583, or 2-Jan for 1-2.
@@ -28,7 +28,7 @@ const WORD_LENGTH_MIN = 4;
 const CONFUSED: ReadonlySet<string> = new Set(["0o", "1i", "1l", "5s", "8b"]);
 
 function wordLength(text: string, at: number): number {
-  const before = /[a-z]*$/.exec(text.slice(0, at))?.[0].length ?? 0;
+  const before = /(?<![a-z])[a-z]*$/.exec(text.slice(0, at))?.[0].length ?? 0;
   return before + (/^[a-z]*/.exec(text.slice(at))?.[0].length ?? 0);
 }
 

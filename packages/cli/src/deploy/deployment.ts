@@ -44,7 +44,7 @@ export function labelOf(clusterName: string): string {
     .toLowerCase()
     .replace(/[^a-z0-9]+/g, "-")
     .slice(0, 40)
-    .replace(/^[^a-z]+|-+$/g, "");
+    .replace(/^[^a-z]+|-$/g, "");
   return label === "" ? "narses" : label;
 }
 

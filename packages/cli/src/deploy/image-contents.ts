@@ -70,7 +70,7 @@ async function sourcesOf(app: string | undefined): Promise<readonly string[]> {
   const sources = await readSources(realpathSync(app));
   if ("problem" in sources) throw usage(`the imports of --app ${app} cannot be listed: ${sources.problem}`, "app");
   // The bundler appends import attributes to a file's name.
-  const files = sources.files.map((file) => file.replace(/ with \{.*\}$/, "")).filter((file) => existsSync(file));
+  const files = sources.files.map((file) => file.replace(/ with \{[^{]*\}$/, "")).filter((file) => existsSync(file));
   return [app, ...files, ...files.flatMap(manifestsAbove)];
 }
 

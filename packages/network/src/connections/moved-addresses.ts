@@ -29,7 +29,7 @@ const ADDRESS = /^\/(?:ip4|ip6|dns|dns4|dns6)\/[^/]{1,253}(\/tcp\/\d{1,5}(?:\/ws
 
 const hostOf = (address: string): string => /^\/[^/]+\/[^/]+/.exec(address)?.[0] ?? "";
 
-export const withoutKey = (address: Multiaddr | string): string => String(address).replace(/\/p2p\/.*$/, "");
+export const withoutKey = (address: Multiaddr | string): string => String(address).replace(/\/p2p\/.*/, "");
 
 /** Encodes as many entries as fit into `ADDRESS_BYTES_MAX`. */
 export function encodeAddresses(byReplica: AddressMap): Uint8Array {

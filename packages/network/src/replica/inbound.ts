@@ -316,4 +316,4 @@ export class Inbound {
 
 const shortId = (peer: PeerId): string => peer.toString().slice(-8);
 
-const hostOf = (connection: Connection): string => connection.remoteAddr.toString().replace(/\/p2p\/.*$/, "");
+const hostOf = (connection: Connection): string => connection.remoteAddr.toString().replace(/\/p2p\/.*/, "");

@@ -38,7 +38,7 @@ export function createLogLimiter(nowMs: () => number): LogLimiter {
 }
 
 /** Reduces a message to its kind by masking the variable parts: quoted text, words with digits, and camelCase words. */
-const kindOf = (message: string): string => message.replace(/"[^"]*"|\w*\d\w*|\w*[a-z][A-Z]\w*/g, "#").slice(0, 200);
+const kindOf = (message: string): string => message.replace(/"[^"]*"|\b\w*?(?:\d|[a-z][A-Z])\w*/g, "#").slice(0, 200);
 
 interface Kind {
   /** The start of the current interval. `lines` counts the lines logged in it. */

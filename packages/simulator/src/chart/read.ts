@@ -25,14 +25,14 @@ export interface ParsedTrace {
   readonly marks: readonly Mark[];
 }
 
-const LINE = /^\s*([\d.]+) (\S+)\s+(.*)$/;
+const LINE = /^\s*([\d.]+) (\S+)\s+(.*)/;
 /** The longest time between a send and the arrival that is matched to it, in milliseconds. */
 const FLIGHT_MS_MAX = 2_500;
 
 /** Strips the parts that only the sender or the receiver logs, such as counts in brackets and merged votes. */
 const matchKey = (text: string): string =>
   text
-    .replace(/ \(.*?\)/g, "")
+    .replace(/ \([^)]*\)?/g, "")
     .replace(/, .*/, "")
     .replace(/ by r\d+$/, "")
     .trim();

@@ -66,7 +66,7 @@ export const joinPath = (directory: string, name: string): string => `${director
 
 /** Makes the name of `path` durable by syncing its parent directory. */
 export function syncParent(files: FileSystem, path: string): void {
-  const cut = path.replace(/\/+$/, "").lastIndexOf("/");
+  const cut = path.replace(/(?<!\/)\/+$/, "").lastIndexOf("/");
   files.syncDirectory(cut < 0 ? "." : path.slice(0, cut) || "/");
 }
 
