@@ -32,20 +32,31 @@ const SCHEME_BYTES = 6;
 interface Frame {
   readonly start: number;
   readonly end: number;
-  readonly type: number;
-  readonly flags: number;
 }
 
-/** Returns the complete frames at the start of a connection. */
-function framesOf(opening: Buffer): readonly Frame[] {
-  const frames: Frame[] = [];
-  for (let start = PREFACE_BYTES; start + FRAME_HEADER_BYTES <= opening.length; ) {
-    const end = start + FRAME_HEADER_BYTES + opening.readUIntBE(start, 3);
-    if (end > opening.length) break;
-    frames.push({ start, end, type: opening.readUInt8(start + 3), flags: opening.readUInt8(start + 4) });
-    start = end;
+/** The first bytes of a connection. Each frame is read once, however small the pieces are in which it arrives. */
+class Opening {
+  ack: Frame | undefined;
+  headers: Frame | undefined;
+  bytes: Buffer = Buffer.alloc(0);
+  #space = Buffer.alloc(0);
+  #nextFrame = PREFACE_BYTES;
+
+  add(chunk: Buffer): void {
+    const length = this.bytes.length + chunk.length;
+    if (length > this.#space.length) this.#space = Buffer.concat([this.bytes, chunk], 2 * length);
+    else chunk.copy(this.#space, this.bytes.length);
+    this.bytes = this.#space.subarray(0, length);
+    while (this.#nextFrame + FRAME_HEADER_BYTES <= length) {
+      const start = this.#nextFrame;
+      const end = start + FRAME_HEADER_BYTES + this.bytes.readUIntBE(start, 3);
+      if (end > length) return;
+      const [type, flags] = [this.bytes[start + 3], this.bytes[start + 4]];
+      if (type === SETTINGS && flags === ACK) this.ack ??= { start, end };
+      if (type === HEADERS) this.headers ??= { start, end };
+      this.#nextFrame = end;
+    }
   }
-  return frames;
 }
 
 function replaceSlashes(headers: Buffer): void {
@@ -64,7 +75,7 @@ function replaceSlashes(headers: Buffer): void {
  * the server's settings, so this sends empty ones. It removes their acknowledgement, which Node would not expect.
  */
 export function repairAuthority(socket: Socket, onRepaired: () => void): void {
-  let opening = Buffer.alloc(0);
+  const opening = new Opening();
   let isPatient = true;
   const patience = setTimeout(() => {
     isPatient = false;
@@ -80,17 +91,15 @@ export function repairAuthority(socket: Socket, onRepaired: () => void): void {
 
   function onReadable(): void {
     const chunk = socket.read() as Buffer | null;
-    if (chunk !== null) opening = Buffer.concat([opening, chunk]);
-    const frames = framesOf(opening);
-    const ack = frames.find(({ type, flags }) => type === SETTINGS && flags === ACK);
-    const headers = frames.find(({ type }) => type === HEADERS);
+    if (chunk !== null) opening.add(chunk);
+    const { bytes, ack, headers } = opening;
     if (ack === undefined || (headers === undefined && isPatient)) {
-      if (opening.length > OPENING_BYTES_MAX) socket.destroy();
+      if (bytes.length > OPENING_BYTES_MAX) socket.destroy();
       return;
     }
     stop();
-    if (headers !== undefined) replaceSlashes(opening.subarray(headers.start + FRAME_HEADER_BYTES, headers.end));
-    socket.unshift(Buffer.concat([opening.subarray(0, ack.start), opening.subarray(ack.end)]));
+    if (headers !== undefined) replaceSlashes(bytes.subarray(headers.start + FRAME_HEADER_BYTES, headers.end));
+    socket.unshift(Buffer.concat([bytes.subarray(0, ack.start), bytes.subarray(ack.end)]));
     onRepaired();
   }
 
