@@ -176,10 +176,14 @@ test("a replica replays a stored block of which release 0.3 has abandoned an ope
   await site.createCluster({ replicas: 1 }, LIMIT);
   await site.stop();
   await site.start("old", { app: FAST });
-  const { clusterId, batch } = await withConnection({ dir: site.path("old"), timeout: 120 }, {}, async ({ client }) => {
-    const { receipt } = await client.submit("spin");
-    return { clusterId: client.epochs.clusterId, batch: receipt.header.batchDigest };
-  });
+  const { clusterId, batch } = await withConnection(
+    { dir: site.path("old"), timeout: 120 },
+    {},
+    async ({ client, epochs }) => {
+      const { receipt } = await client.submit("spin");
+      return { clusterId: epochs.clusterId, batch: receipt.header.batchDigest };
+    },
+  );
   await site.stop();
   const place = { seq: 1, batch, bundle: 0, index: 0 };
   const key = signingKeyFromSeed(deriveReplicaSeeds(loadKeyFile(site.path("old/replica-0/replica.key")).seed).signing);
