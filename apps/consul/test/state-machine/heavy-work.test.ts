@@ -119,7 +119,7 @@ test("a mirror that collects the results of a transaction does the same work as 
   for (const app of [mirror, createConsulApp()]) {
     const { bench } = await start({ app });
     bench.apply({ type: "txn", ticket: "", steps: [stepOf("set", "k"), stepOf("get-tree", "")] });
-    used.push(bench.work);
+    used.push(bench.work ?? Infinity);
   }
   expect([keys, used[0]]).toEqual([["k", "k"], used[1]]);
 });

@@ -104,11 +104,12 @@ export interface TestBench<
   upgrade(version?: number): void;
   /**
    * The units of work of the last operation or question. After `advance`, it is that of the most expensive timer.
+   * Every bench from `createTestBench` has it.
    *
    * @example
    * assert.ok(bench.work < 1_000);
    */
-  readonly work: number;
+  readonly work?: number;
   /** All events so far, in order. */
   readonly events: readonly EventOf<Types>[];
   /** Read access to the state. */
@@ -261,7 +262,7 @@ class Bench implements TestBench {
 export async function createTestBench<Op, Result, Question, Answer, Types extends AppTypes = AppTypes>(
   app: Application<Op, Result, Question, Answer, Types>,
   options: TestBenchOptions = {},
-): Promise<TestBench<Op, Result, Question, Answer, Types>> {
+): Promise<TestBench<Op, Result, Question, Answer, Types> & { readonly work: number }> {
   const { genesis = null, time = START_MS, version: appVersion = oldestVersionOf(app), guard = true } = options;
   const running: Application = guard ? guardDeterminism(app) : app;
   const state = await openStateOver({ hasher, bucketBits: 10 }, new MemoryBackend());
@@ -270,5 +271,6 @@ export async function createTestBench<Op, Result, Question, Answer, Types extend
   const store = leaseStore(state, true);
   running.genesis?.(structuredClone(genesisFor(genesis, ["alice", "bob", "carol"].map(testKey))), store);
   endLease(store);
-  return new Bench(running, state, time, options.workMax ?? 0) as TestBench<Op, Result, Question, Answer, Types>;
+  return new Bench(running, state, time, options.workMax ?? 0) as Bench &
+    TestBench<Op, Result, Question, Answer, Types>;
 }
