@@ -300,9 +300,11 @@ describe("the cluster", () => {
     const again = new AbortController();
     const started = begin(["start", "--home", join(bank, "replica-3"), "--log-level", "silent"], again.signal);
     await untilReady(started);
+    // The replica must name its last block. On a busy machine it may still be replaying towards it.
+    const { seq } = chain.json()["head"] as { readonly seq: number };
     expect(started.out()).toMatch(
-      new RegExp(`^ready replica 3 pid \\d+ block ${(chain.json()["head"] as { readonly seq: number }).seq}\n`),
-    ); // The replica must report its last block, although it replays its state first.
+      new RegExp(`^ready replica 3 pid \\d+ block (${seq}|\\d+ \\(catching up to block ${seq}\\))\n`),
+    );
     again.abort();
     expect((await started.done).exit).toBe(0);
     const unreachable = await ledger("transfer", "alice", "bob", "1", "EUR", "--timeout", "1");

@@ -125,7 +125,7 @@ test("a wrong password looks like an expired session and disturbs nobody, and a 
 });
 
 /** A client that does not read cannot renew its session, which must outlast the test on a slow machine too. */
-const LONG_SESSIONS = { tickTime: 60_000 };
+const LONG_SESSIONS = { tickTime: 300_000 };
 
 test("a client that stops reading is neither answered nor read any further, and continues later", async () => {
   const { port } = await startInProcess({}, LONG_SESSIONS);
