@@ -121,6 +121,13 @@ describe("benchmarks", () => {
     expect(targets).toHaveLength(6);
   });
 
+  test("worst gets a refusal for a range over many large values, and measures the second client", async () => {
+    await bench("worst", "--tiny", "--only", "kv", "--out", join(directory, "worst"));
+    const { metrics, summary } = stored("worst");
+    expect(summary[0]?.rows.find(([, request]) => String(request).startsWith("a range"))?.[2]).toBe("WORK_EXCEEDED");
+    expect(metrics["longest wait"]?.value).toBeGreaterThan(0);
+  });
+
   test("sizes measures both modes of PBFT in real processes", async () => {
     await bench("sizes", "--tiny", "--n", "5", "--out", join(directory, "sizes"));
     const { metrics } = stored("sizes");
