@@ -1,6 +1,8 @@
 /** Tests reads that take several turns, and requests that exceed the budget of work. */
+import { once } from "node:events";
+import { connect } from "node:net";
 import { AnswerBuilder } from "@narses/coordination/gateway";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 import { indented } from "../../src/http/json-steps.ts";
 import { WaitingQueries, type Query } from "../../src/service/waiting-queries.ts";
 import { startInProcess } from "../support/in-process.ts";
@@ -61,4 +63,23 @@ test("a node that is too large for one operation can still be removed", async ()
     await api.put("catalog/register", { Node: "large", Address: "10.0.0.1", Service: { Service: `s${i}`, Tags } });
   await api.put("catalog/deregister", { Node: "large" });
   expect((await api.get("catalog/node/large")).json).toBeNull();
+});
+
+test("a small read overtakes a large one that has begun", async () => {
+  const api = await startInProcess();
+  for (let i = 0; i < 16; i++) await api.put(`kv/big/${i}`, "x".repeat(500_000));
+  const [large, small] = [0, 1].map(() => {
+    const socket = connect(Number(api.address.split(":")[1]), "127.0.0.1");
+    onTestFinished(() => void socket.destroy());
+    return async (path: string) => {
+      socket.write(`GET /v1/kv/${path} HTTP/1.1\r\nHost: localhost\r\n\r\n`);
+      await once(socket, "data");
+      return path;
+    };
+  });
+  for (const ask of [large!, small!]) await ask("none?stale");
+  const reading = large!("big?recurse&stale");
+  await small!("none?stale");
+  expect(await Promise.race([reading, small!("none?stale")])).toBe("none?stale");
+  await reading;
 });
