@@ -1,7 +1,16 @@
 /** Tests that seeds draw the optional features, that a run counts those that occur, and that a campaign needs them. */
 import { describe, expect, test } from "vitest";
 import { planWithFeatures, type FeatureOptions } from "../src/features/draw.ts";
-import { canSwitchOff, canSwitchOn, FEATURES, isEverOn, isOn, type Feature } from "../src/features/features.ts";
+import {
+  canSwitchOff,
+  canSwitchOn,
+  FEATURES,
+  isEverOn,
+  isOn,
+  parametersIn,
+  WORK_BUDGET,
+  type Feature,
+} from "../src/features/features.ts";
 import { WITH_LEASES } from "../src/features/leases.ts";
 import { missingFeatures } from "../src/features/report.ts";
 import { featureId } from "../src/features/watch.ts";
@@ -9,7 +18,7 @@ import { planRun, type RunPlan } from "../src/options.ts";
 import { runPlan } from "../src/simulate.ts";
 
 const plansOf = (options: Omit<FeatureOptions, "seed">): readonly RunPlan[] =>
-  Array.from({ length: 200 }, (_, seed) => planWithFeatures({ seed, drawsFeatures: true, ...options }, "replica"));
+  Array.from({ length: 1_000 }, (_, seed) => planWithFeatures({ seed, drawsFeatures: true, ...options }, "replica"));
 
 const AUDITED = ["receipts", "time limit", "abandon"] as const;
 
@@ -67,7 +76,9 @@ describe("a run with features", () => {
     );
     expect(outcome, detail).toBe("ok");
     const missing = missingFeatures(coverage, { seeds: Infinity, depth: "replica", options: { drawsFeatures: true } });
-    expect(missing.filter((id) => ![...AUDITED, "leases"].some((feature) => id.includes(feature)))).toEqual([]);
+    expect(
+      missing.filter((id) => ![...AUDITED, "leases", "work budget"].some((feature) => id.includes(feature))),
+    ).toEqual([]);
   });
 
   test.each(["pbft", "raft"] as const)(
@@ -94,6 +105,14 @@ describe("a run with features", () => {
       expect([...occurred].sort()).toEqual(["abandon", "receipts", "retry", "time limit"]);
     },
   );
+
+  test("refuses operations that exceed the budget of work", async () => {
+    const plan = { ...planOf([["work budget"]], "listed"), changes: 0, chaosMs: 200 };
+    const parameters = { ...plan.parameters, workMax: WORK_BUDGET };
+    const { outcome, detail, coverage } = await runPlan({ ...plan, parameters }, "replica");
+    expect(outcome, detail).toBe("ok");
+    expect(coverage[featureId("work budget", "occurred")]).toBe(1);
+  });
 
   test("replaces a primary that ignores renewals within the bound of the leases", async () => {
     const options = { seed: 1, n: 4, faults: "none", chaosMs: 500, drawsFeatures: true, oracles: ["leases"] } as const;
@@ -137,6 +156,13 @@ test.each([
   ["a client learns of a later epoch from a reply, after a stuck replica refused its first call", 382438061],
   ["a replica serves a stranger once it holds the link to an epoch with open reading", 382437357],
 ])("%s", async (_, seed) => {
-  const { outcome } = await runPlan(planWithFeatures({ seed, drawsFeatures: true }, "replica"), "replica");
+  const plan = planWithFeatures({ seed, drawsFeatures: true }, "replica");
+  // These runs failed without a budget of work.
+  const drawn = plan.features as NonNullable<RunPlan["features"]>;
+  const features = { ...drawn, epochs: drawn.epochs.map((on) => on.filter((feature) => feature !== "work budget")) };
+  const { outcome } = await runPlan(
+    { ...plan, features, parameters: parametersIn(features, 0, plan.parameters) },
+    "replica",
+  );
   expect(outcome).toBe("ok");
 });
