@@ -123,8 +123,9 @@ export function restartWaiting(r: Replica): void {
  * At the primary, dequeues the bundles that a proposal of this view already carries, so they are not proposed again. It
  * also runs when the payload of a carried-over proposal arrives late.
  */
-export function dequeueProposed(r: Replica, { proposal, payloads }: Slot): void {
-  if (proposal?.view !== r.view || !isPrimary(r)) return;
+export function dequeueProposed(r: Replica, { seq, proposal, payloads }: Slot): void {
+  // A bundle that waits although its slot is executed had no effect there, like a FIFO bundle that came too early.
+  if (proposal?.view !== r.view || !isPrimary(r) || seq <= r.executed) return;
   for (const { digest } of payloads.get(proposal.digest)?.bundles ?? []) dequeue(r, digest);
 }
 

@@ -166,3 +166,9 @@ test.each([
   );
   expect(outcome).toBe("ok");
 });
+
+test("a new primary proposes a FIFO bundle again that came too early in a slot which it carries over", async () => {
+  const plan = planWithFeatures({ seed: 571903956, drawsFeatures: true }, "replica");
+  const { outcome, detail } = await runPlan(plan, "replica");
+  expect(outcome, detail).toBe("ok");
+});
