@@ -224,6 +224,9 @@ importers:
       '@narses/etcd':
         specifier: workspace:*
         version: link:../apps/etcd
+      '@narses/host':
+        specifier: workspace:*
+        version: link:../packages/host
       '@narses/ledger':
         specifier: workspace:*
         version: link:../apps/ledger
@@ -242,9 +245,9 @@ importers:
       '@narses/raft':
         specifier: workspace:*
         version: link:../packages/raft
-      '@narses/replica':
+      '@narses/runtime':
         specifier: workspace:*
-        version: link:../packages/replica
+        version: link:../packages/runtime
       '@narses/simulator':
         specifier: workspace:*
         version: link:../packages/simulator
@@ -291,15 +294,21 @@ importers:
       '@narses/crypto':
         specifier: workspace:*
         version: link:../crypto
+      '@narses/execution':
+        specifier: workspace:*
+        version: link:../execution
+      '@narses/host':
+        specifier: workspace:*
+        version: link:../host
       '@narses/mirror':
         specifier: workspace:*
         version: link:../mirror
       '@narses/network':
         specifier: workspace:*
         version: link:../network
-      '@narses/replica':
+      '@narses/runtime':
         specifier: workspace:*
-        version: link:../replica
+        version: link:../runtime
       '@narses/scenarios':
         specifier: workspace:*
         version: link:../scenarios
@@ -482,9 +491,6 @@ importers:
       '@narses/execution':
         specifier: workspace:*
         version: link:../execution
-      '@narses/replica':
-        specifier: workspace:*
-        version: link:../replica
       '@narses/runtime':
         specifier: workspace:*
         version: link:../runtime
@@ -498,6 +504,9 @@ importers:
         specifier: 4.6.7
         version: 4.6.7
     devDependencies:
+      '@narses/host':
+        specifier: workspace:*
+        version: link:../host
       '@narses/network':
         specifier: workspace:*
         version: link:../network
@@ -516,15 +525,21 @@ importers:
       '@narses/crypto':
         specifier: workspace:*
         version: link:../crypto
+      '@narses/execution':
+        specifier: workspace:*
+        version: link:../execution
+      '@narses/host':
+        specifier: workspace:*
+        version: link:../host
       '@narses/mirror':
         specifier: workspace:*
         version: link:../mirror
       '@narses/network':
         specifier: workspace:*
         version: link:../network
-      '@narses/replica':
+      '@narses/runtime':
         specifier: workspace:*
-        version: link:../replica
+        version: link:../runtime
       '@narses/simulator':
         specifier: workspace:*
         version: link:../simulator
@@ -684,6 +699,9 @@ importers:
 
   packages/simulator:
     dependencies:
+      '@narses/client':
+        specifier: workspace:*
+        version: link:../client
       '@narses/core':
         specifier: workspace:*
         version: link:../core
@@ -708,9 +726,9 @@ importers:
       '@narses/raft':
         specifier: workspace:*
         version: link:../raft
-      '@narses/replica':
+      '@narses/runtime':
         specifier: workspace:*
-        version: link:../replica
+        version: link:../runtime
       '@narses/storage':
         specifier: workspace:*
         version: link:../storage
@@ -763,6 +781,9 @@ importers:
       '@narses/crypto':
         specifier: workspace:*
         version: link:../packages/crypto
+      '@narses/host':
+        specifier: workspace:*
+        version: link:../packages/host
       '@narses/ledger':
         specifier: workspace:*
         version: link:../apps/ledger
@@ -775,9 +796,9 @@ importers:
       '@narses/pbft':
         specifier: workspace:*
         version: link:../packages/pbft
-      '@narses/replica':
+      '@narses/runtime':
         specifier: workspace:*
-        version: link:../packages/replica
+        version: link:../packages/runtime
       '@narses/simulator':
         specifier: workspace:*
         version: link:../packages/simulator

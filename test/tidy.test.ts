@@ -25,7 +25,7 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   host: ["core", "crypto", "wire", "storage", "network", "client", "execution", "runtime"],
   // It only re-exports, so that programs written against release 0.2 keep their imports.
   replica: ["core", "client", "execution", "runtime", "host"],
-  mirror: ["core", "crypto", "wire", "storage", "client", "execution", "runtime", "replica"],
+  mirror: ["core", "crypto", "wire", "storage", "client", "execution", "runtime"],
   // The simulator runs a replica as it ships, so it stands above it; only by the entries that load no LevelDB, libp2p,
   // pino or prom-client.
   simulator: [
@@ -38,7 +38,8 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     "storage/portable",
     "network/frames",
     "execution",
-    "replica/core",
+    "client",
+    "runtime",
     "mirror/core",
   ],
   // The command kit stands above everything that its commands run.
@@ -48,14 +49,16 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     "wire",
     "storage",
     "network",
-    "replica",
+    "execution",
+    "runtime",
+    "host",
     "client",
     "mirror",
     "simulator",
     "scenarios",
     "complexity",
   ],
-  narses: ["core", "crypto", "wire", "network", "replica", "client", "mirror", "simulator", "cli"],
+  narses: ["core", "crypto", "wire", "network", "execution", "runtime", "host", "client", "mirror", "simulator", "cli"],
   // Like an application, it imports only the public package `narses`.
   coordination: [],
 };
@@ -63,7 +66,6 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
 const SECOND_ENTRIES: ReadonlySet<string> = new Set([
   "storage/portable",
   "network/frames",
-  "replica/core",
   "client/internal",
   "mirror/core",
   "simulator/loader",

@@ -1,7 +1,7 @@
 /**
  * The application that the benchmarks replicate. It does as little as possible, so the framework is what gets measured.
  */
-import { defineStateMachine } from "@narses/replica";
+import { defineStateMachine } from "@narses/core";
 
 /**
  * An operation is opaque bytes. The state has one key per client, with the count and total length of its operations.

@@ -3,7 +3,7 @@
  */
 import { parseClusterFile } from "@narses/client";
 import { DEFAULT_PARAMETERS, NarsesError, type ClusterConfig } from "@narses/core";
-import { parseCluster } from "@narses/replica";
+import { parseCluster } from "@narses/host";
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { testCluster } from "../../packages/execution/test/support/cluster.ts";

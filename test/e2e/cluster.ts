@@ -8,7 +8,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { Parameters } from "@narses/core";
-import type { Health } from "@narses/replica";
+import type { Health } from "@narses/runtime";
 import { bundleProgram, type Program } from "./bundle.ts";
 import { FaultProxy, type Latency } from "./fault-proxy.ts";
 import { reservePorts } from "../ports.ts";

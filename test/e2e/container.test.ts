@@ -20,7 +20,7 @@ import {
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { createCluster } from "@narses/replica";
+import { createCluster } from "@narses/host";
 import { bundleProgram, type Program } from "./bundle.ts";
 import { reservePorts } from "../ports.ts";
 

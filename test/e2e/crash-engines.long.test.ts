@@ -5,7 +5,7 @@
  */
 import { expect, test } from "vitest";
 import type { EngineName } from "@narses/core";
-import type { ReplicaStatus } from "@narses/replica";
+import type { ReplicaStatus } from "@narses/runtime";
 import { FaultProxy, REGIONAL } from "./fault-proxy.ts";
 import { makeHomes } from "./homes.ts";
 import { Seats, until } from "./seats.ts";

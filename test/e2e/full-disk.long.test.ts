@@ -6,7 +6,7 @@
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, expect, test } from "vitest";
-import type { Health } from "@narses/replica";
+import type { Health } from "@narses/runtime";
 import { makeHomes } from "./homes.ts";
 import { Seats, until } from "./seats.ts";
 import { fill, mountSmall, unmount } from "./small-disk.ts";

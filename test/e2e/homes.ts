@@ -4,6 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import {
   DEFAULT_PARAMETERS,
+  defineStateMachine,
   epoch,
   quorums,
   replicaId,
@@ -14,7 +15,6 @@ import {
   type Parameters,
 } from "@narses/core";
 import { createKeyFile, deriveReplicaSeeds, sha256, signingKeyFromSeed } from "@narses/crypto";
-import { defineStateMachine } from "@narses/replica";
 import { loopback } from "./fault-proxy.ts";
 
 export interface Counting {

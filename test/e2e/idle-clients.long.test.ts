@@ -11,7 +11,7 @@ import { connect } from "@narses/client";
 import { clusterId as clusterIdOf } from "@narses/wire";
 import { hasher, loadKeyFile, signingKeyFromSeed } from "@narses/crypto";
 import { createClientTransport } from "@narses/network";
-import { createCluster } from "@narses/replica";
+import { createCluster } from "@narses/host";
 import { bundleProgram } from "./bundle.ts";
 import { reservePorts } from "../ports.ts";
 

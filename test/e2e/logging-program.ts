@@ -2,7 +2,8 @@
  * An ordinary replica: `logging-program.ts HOME`. It logs to standard output, which is the default. Its application is
  * written like those in the READMEs, so it destructures operations and queries without validating them.
  */
-import { defineStateMachine, startReplica } from "@narses/replica";
+import { defineStateMachine } from "@narses/core";
+import { startReplica } from "@narses/host";
 
 const app = defineStateMachine<{ readonly add: number }, number, { readonly of: string }>({
   genesis: (_data, store) => store.put("total", 0),

@@ -6,7 +6,7 @@
 import { cp, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { parseWhyReport, type WhyReport } from "@narses/replica";
+import { parseWhyReport, type WhyReport } from "@narses/runtime";
 import type { EngineSilence } from "@narses/core";
 import { makeHomes, type HomesOptions } from "./homes.ts";
 import { Seats, until, type Message } from "./seats.ts";

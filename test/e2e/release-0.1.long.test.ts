@@ -8,7 +8,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import type { ReplicaStatus } from "@narses/replica";
+import type { ReplicaStatus } from "@narses/runtime";
 import { openConnection } from "../../apps/ledger/src/cli/connection.ts";
 import { reservePorts } from "../ports.ts";
 import { Cluster, ledger } from "./cluster.ts";

@@ -14,13 +14,8 @@ import {
 } from "@narses/core";
 import { hasher } from "@narses/crypto";
 import { createTransport } from "@narses/network";
-import {
-  loadHomeFiles,
-  silentLogger,
-  startReplica,
-  type ReplicaTransport,
-  type TransportContext,
-} from "@narses/replica";
+import { loadHomeFiles, startReplica, type TransportContext } from "@narses/host";
+import { silentLogger, type ReplicaTransport } from "@narses/runtime";
 import { nodeFileSystem, openVoteLog, type File, type FileSystem, type VoteLogOptions } from "@narses/storage";
 import { clusterId as clusterIdOf, createCodec } from "@narses/wire";
 import type { CrashSpec, ProgramOptions } from "./program-options.ts";

@@ -9,14 +9,8 @@ import { connect, verifyBlockBytes, type Client } from "@narses/client";
 import { NULL_DIGEST, replicaId, type Digest, type Logger, type PeerMessage, type StateMessage } from "@narses/core";
 import { hasher, sha256, signingKeyFromSeed } from "@narses/crypto";
 import { createClientTransport, createTransport } from "@narses/network";
-import {
-  silentLogger,
-  startReplica,
-  type ReplicaStatus,
-  type ReplicaTransport,
-  type RunningReplica,
-  type TransportContext,
-} from "@narses/replica";
+import { startReplica, type RunningReplica, type TransportContext } from "@narses/host";
+import { silentLogger, type ReplicaStatus, type ReplicaTransport } from "@narses/runtime";
 import { clusterId as clusterIdOf, createCodec, type Codec } from "@narses/wire";
 import { Statements } from "../../packages/runtime/test/support/statements.ts";
 import { bundleProgram, type Program } from "./bundle.ts";

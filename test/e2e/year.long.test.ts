@@ -8,7 +8,8 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { hasher } from "@narses/crypto";
-import { silentLogger, startReplica, systemClock, type RunningReplica } from "@narses/replica";
+import { startReplica, type RunningReplica } from "@narses/host";
+import { silentLogger, systemClock } from "@narses/runtime";
 import { afterAll, expect, test } from "vitest";
 import { openConnection } from "../../apps/ledger/src/cli/connection.ts";
 import { createLedger } from "../../apps/ledger/src/index.ts";

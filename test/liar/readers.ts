@@ -1,7 +1,7 @@
 /** Every reader of a cluster, with the calls in which it is lied to and the result that it must still give. */
 import { randomUUID } from "node:crypto";
 import { hasher } from "@narses/crypto";
-import { runningSource, saveSnapshot } from "@narses/replica";
+import { runningSource, saveSnapshot } from "@narses/host";
 import { connect, fetchAgreedBlock, follow, signingKeyFromSeed, silentLogger, type Application } from "narses";
 import { expect } from "vitest";
 import { Learner } from "../../packages/host/src/reconfiguration/learner.ts";

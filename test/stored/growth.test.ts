@@ -4,7 +4,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { verifySnapshot } from "@narses/replica";
+import { verifySnapshot } from "@narses/host";
 import { loadCluster, loadKeyFile, signingKeyFromSeed, silentLogger, startReplica } from "narses";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { reservePorts } from "../ports.ts";

@@ -7,7 +7,7 @@ import { spawnSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
-import { runningSource, saveSnapshot } from "@narses/replica";
+import { runningSource, saveSnapshot } from "@narses/host";
 import { createCluster, loadKeyFile, signingKeyFromSeed, silentLogger, startReplica } from "narses";
 import { reservePorts } from "../ports.ts";
 import { rules } from "./rules.ts";

@@ -8,7 +8,7 @@ import { cpSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { runCommandLine } from "@narses/cli";
-import { recoverCluster } from "@narses/replica";
+import { recoverCluster } from "@narses/host";
 import { createCluster, silentLogger, startReplica, type StateMachine } from "narses";
 import { reservePorts } from "../ports.ts";
 import { rules } from "./rules.ts";

@@ -1,7 +1,7 @@
 /** A cluster file with `reads`, and its link that proves the copy of an epoch's record, must keep opening. */
 import { readFileSync } from "node:fs";
 import { Epochs, parseClusterFile } from "@narses/client";
-import { parseCluster } from "@narses/replica";
+import { parseCluster } from "@narses/host";
 import { expect, test } from "vitest";
 
 const text = readFileSync(new URL("restricted-reads-1.json", import.meta.url), "utf8");

@@ -1,7 +1,7 @@
 /**
  * Counts the cost of a state transfer. A replica with empty disks joins replicas that are more than a log window ahead.
  */
-import { defineStateMachine } from "@narses/replica/core";
+import { defineStateMachine } from "@narses/core";
 import type { StateCheckpoint } from "@narses/storage";
 import { TAG } from "@narses/wire";
 import { transferCase, type StateShape } from "@narses/complexity";

@@ -23,7 +23,7 @@ import {
 } from "@narses/core";
 import { hasher } from "@narses/crypto";
 import { createEngine } from "@narses/pbft";
-import { runReplica, silentLogger, type RunningCore, type Scheduler, type Timer } from "@narses/replica/core";
+import { runReplica, silentLogger, type RunningCore, type Scheduler, type Timer } from "@narses/runtime";
 import { memoryBlockStore, memoryStateStore, memoryVoteLog, type MemoryState } from "@narses/storage";
 import { clusterId, createCodec, encodePayload, type Codec } from "@narses/wire";
 

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { freePorts } from "@narses/cli";
 import { faultsTolerated, type ClusterConfig, type EngineName, type Parameters } from "@narses/core";
 import { createKeyFile } from "@narses/crypto";
-import { loadCluster } from "@narses/replica";
+import { loadCluster } from "@narses/host";
 import { RELAYED_HOST, type Relay } from "./relay.ts";
 
 export interface Homes {

@@ -2,7 +2,7 @@
  * The child process that runs one replica of the benchmark's application. Its argument is the replica's home directory.
  */
 import "./not-durable.ts";
-import { createPinoLogger, startReplica, tuneProcess } from "@narses/replica";
+import { createPinoLogger, startReplica, tuneProcess } from "@narses/host";
 import { benchApp } from "../app.ts";
 import { serve } from "./ipc.ts";
 import { sampleProcess } from "./sample.ts";

@@ -1,6 +1,6 @@
 /** Samples a process's own resource use, before and after a measurement. */
 import { readFileSync } from "node:fs";
-import type { Counters, ReplicaStatus } from "@narses/replica";
+import type { Counters, ReplicaStatus } from "@narses/runtime";
 
 export interface Sample {
   /** The user and system time since the process started, in microseconds. */

@@ -3,7 +3,8 @@
  * Otherwise the ticks of 64 idle replicas fill two cores, and their handshakes and slots outlast the timeouts.
  */
 import { createTransport, DEFAULT_LIMITS } from "@narses/network";
-import { systemScheduler, type ReplicaOptions } from "@narses/replica";
+import type { ReplicaOptions } from "@narses/host";
+import { systemScheduler } from "@narses/runtime";
 
 /** Stretches the periodic timers of this process, and returns the options that stretch the rest. */
 export function slowTimeDown(factor: number): Pick<ReplicaOptions, "clock" | "transport"> {

@@ -5,7 +5,7 @@
 import { monitorEventLoopDelay } from "node:perf_hooks";
 import { etcdApp } from "@narses/etcd/state-machine";
 import { follow, startReplica } from "narses";
-import { createPinoLogger, tuneProcess } from "@narses/replica";
+import { createPinoLogger, tuneProcess } from "@narses/host";
 import { serve } from "./ipc.ts";
 import { sampleProcess, type Sample } from "./sample.ts";
 

@@ -75,7 +75,7 @@ export { reportInit } from "./founding/report.ts";
 export { addMemberCommands, registerMember } from "./commands/member.ts";
 export { registerDeploy } from "./commands/deploy.ts";
 export { registerDoctor } from "./commands/doctor.ts";
-export { readCertificate, reloadCertificate, type Certificate, type CertificateFiles } from "@narses/replica";
+export { readCertificate, reloadCertificate, type Certificate, type CertificateFiles } from "@narses/host";
 export { registerKey } from "./commands/key.ts";
 export { registerDrill } from "./commands/drill.ts";
 export { registerSnapshot } from "./commands/snapshot.ts";

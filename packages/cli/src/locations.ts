@@ -101,7 +101,7 @@ export async function readCluster(flags: Pick<ClientFlags, "dir" | "cluster">): 
       { source: path, field: "cluster", nearby },
     );
   }
-  const { loadCluster, readEpochs } = await import("@narses/replica");
+  const { loadCluster, readEpochs } = await import("@narses/host");
   const cluster = await loadCluster(path);
   const home = dirname(path);
   // A party's replica stores the links to later epochs, which may be the first to admit the party's client key.

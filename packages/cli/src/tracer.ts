@@ -1,7 +1,7 @@
 /**
  * Traces operations when the OpenTelemetry environment variables name a collector. Otherwise no tracing code is loaded.
  */
-import type { OpenTelemetryTracer } from "@narses/replica";
+import type { OpenTelemetryTracer } from "@narses/host";
 import { failureOf } from "./failure.ts";
 
 /**
@@ -13,7 +13,7 @@ export async function tracerFromEnvironment(
 ): Promise<OpenTelemetryTracer | undefined> {
   const endpoints = [env["OTEL_EXPORTER_OTLP_TRACES_ENDPOINT"], env["OTEL_EXPORTER_OTLP_ENDPOINT"]];
   if (endpoints.every((endpoint = "") => endpoint.trim() === "")) return undefined;
-  const { isTracingOff, openTelemetryTracer } = await import("@narses/replica");
+  const { isTracingOff, openTelemetryTracer } = await import("@narses/host");
   if (isTracingOff(env)) return undefined;
   try {
     return await openTelemetryTracer({ onProblem });

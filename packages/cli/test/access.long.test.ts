@@ -2,7 +2,8 @@
 import { readFileSync } from "node:fs";
 import type { StateMachine } from "@narses/core";
 import type { AppClient } from "@narses/client";
-import { loadCluster, silentLogger, startReplica } from "@narses/replica";
+import { loadCluster, startReplica } from "@narses/host";
+import { silentLogger } from "@narses/runtime";
 import { expect, onTestFinished, test } from "vitest";
 import { withConnection } from "../src/connection.ts";
 import { Site, until } from "./site.ts";

@@ -8,7 +8,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { createCluster } from "@narses/replica";
+import { createCluster } from "@narses/host";
 import { JsonProgram } from "../../../test/json-program.ts";
 import { freePorts } from "../src/ports.ts";
 

@@ -4,7 +4,7 @@ import { once } from "node:events";
 import { mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import type { Client } from "@narses/client";
-import { loadCluster } from "@narses/replica";
+import { loadCluster } from "@narses/host";
 import { afterEach, beforeEach, expect, onTestFinished, test } from "vitest";
 import { fetchNew } from "../src/archive/fetch.ts";
 import { ArchiveWriter, readArchive } from "../src/archive/files.ts";

@@ -2,7 +2,7 @@
 import { chmodSync, existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { DEFAULT_PARAMETERS } from "@narses/core";
-import { loadMember } from "@narses/replica";
+import { loadMember } from "@narses/host";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { checkNode } from "../src/doctor/machine.ts";
 import { checkClock } from "../src/doctor/peers.ts";

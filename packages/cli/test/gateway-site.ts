@@ -1,6 +1,7 @@
 /** A cluster of the built-in log in this process, and gateways in front of it. */
 import { logApp } from "@narses/core";
-import { createCluster, silentLogger, startReplica, type CreateClusterOptions } from "@narses/replica";
+import { createCluster, startReplica, type CreateClusterOptions } from "@narses/host";
+import { silentLogger } from "@narses/runtime";
 import { runCommandLine } from "../src/command-line.ts";
 import { homesIn } from "../src/locations.ts";
 import { Site } from "./site.ts";

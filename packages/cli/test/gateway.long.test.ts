@@ -8,7 +8,7 @@ import SwaggerParser from "@apidevtools/swagger-parser";
 import { connectGateway, verifyReceiptBytes, type AppClient } from "@narses/client";
 import { requestId, seqNum, sessionNumber, toHex } from "@narses/core";
 import { namedTestKey, sha256 } from "@narses/crypto";
-import { loadCluster } from "@narses/replica";
+import { loadCluster } from "@narses/host";
 import { encodePayload } from "@narses/wire";
 import { ClassicLevel } from "classic-level";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";

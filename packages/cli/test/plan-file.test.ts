@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { changeTo, parseClusterFile, signersOf, termsOf, withExpiry } from "@narses/client";
-import { trialOf } from "@narses/replica";
+import { trialOf } from "@narses/host";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { readPlan, writePlan } from "../src/change/plan-file.ts";
 

@@ -10,13 +10,12 @@ import { defineStateMachine, type Application, type EngineName } from "@narses/c
 import { createKeyFile, loadKeyFile, signingKeyFromSeed } from "@narses/crypto";
 import {
   createCluster,
-  silentLogger,
   startReplica,
-  systemClock,
   type CreatedCluster,
   type ReplicaOptions,
   type RunningReplica,
-} from "@narses/replica";
+} from "@narses/host";
+import { silentLogger, systemClock } from "@narses/runtime";
 import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
 import { reservePorts } from "../../../test/ports.ts";
 import { readPlan } from "../src/change/plan-file.ts";

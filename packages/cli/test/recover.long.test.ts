@@ -5,7 +5,7 @@
 import { cpSync, readdirSync, readFileSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { seqNum, type Block } from "@narses/core";
 import { createKeyFile, generateSeed } from "@narses/crypto";
-import { loadCluster } from "@narses/replica";
+import { loadCluster } from "@narses/host";
 import { openBlockStore } from "@narses/storage";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { codecOf } from "@narses/mirror";

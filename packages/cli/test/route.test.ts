@@ -1,7 +1,7 @@
 import { changeTo, configDigestOf, judgeChange, signersOf, termsOf, withPredecessor } from "@narses/client";
 import { NULL_DIGEST, type ClusterConfig } from "@narses/core";
 import { namedTestKey } from "@narses/crypto";
-import { parseCluster } from "@narses/replica";
+import { parseCluster } from "@narses/host";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import { readPlan } from "../src/change/plan-file.ts";

@@ -4,7 +4,7 @@ import { once } from "node:events";
 import { readFileSync, writeFileSync } from "node:fs";
 import { text as textOf } from "node:stream/consumers";
 import { fileURLToPath } from "node:url";
-import type { RunningReplica } from "@narses/replica";
+import type { RunningReplica } from "@narses/host";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { Site, until } from "./site.ts";
 

@@ -5,12 +5,12 @@ import { join, resolve } from "node:path";
 import type { StateMachine } from "@narses/core";
 import {
   createCluster,
-  silentLogger,
   startReplica,
   type CreateClusterOptions,
   type ReplicaOptions,
   type RunningReplica,
-} from "@narses/replica";
+} from "@narses/host";
+import { silentLogger } from "@narses/runtime";
 import { expect, vi } from "vitest";
 import { reservePorts } from "../../../test/ports.ts";
 import { runCommandLine } from "../src/command-line.ts";

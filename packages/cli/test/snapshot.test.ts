@@ -10,12 +10,12 @@ import { loadKeyFile, signingKeyFromSeed } from "@narses/crypto";
 import {
   createCluster,
   loadCluster,
-  silentLogger,
   startReplica,
   verifySnapshot,
   type CreatedCluster,
   type RunningReplica,
-} from "@narses/replica";
+} from "@narses/host";
+import { silentLogger } from "@narses/runtime";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { reservePorts } from "../../../test/ports.ts";
 import { runCommandLine } from "../src/command-line.ts";

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { createCluster } from "@narses/replica";
+import { createCluster } from "@narses/host";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { JsonProgram } from "../../../test/json-program.ts";
 import { startCollector } from "../../../test/otlp-collector.ts";

@@ -57,7 +57,7 @@ export class DirectImports {
     return from === undefined ? source : this.#moduleOf(from, name);
   }
 
-  /** Returns the source file of an entry, such as "@narses/replica/core" or "narses/cli". */
+  /** Returns the source file of an entry, such as "@narses/mirror/core" or "narses/cli". */
   #sourceOf(entry) {
     const [directory, ...rest] = entry.replace(/^@narses\//, "").split("/");
     const home = join(this.#root, "packages", directory);

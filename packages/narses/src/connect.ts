@@ -2,7 +2,7 @@
 import type { AppClient, ConnectOptions as ClientOptions } from "@narses/client";
 import { NarsesError, type Application, type AppTypes, type ClusterConfig, type SigningKey } from "@narses/core";
 import { loadKeyFile, signingKeyFromSeed } from "@narses/crypto";
-import { loadCluster } from "@narses/replica";
+import { loadCluster } from "@narses/host";
 import { connect as connectAnywhere } from "./connect-anywhere.ts";
 
 /** The options of `connect`. Only `cluster` is required. */

@@ -18,20 +18,7 @@ export {
   type Membership,
   type Timers,
 } from "@narses/client";
-export {
-  ABANDON_CALL,
-  abandonmentOf,
-  acceptanceOf,
-  ATTEST_CALL,
-  deliverAbandonment,
-  overrideOf,
-  pledgeOf,
-  type AbandonAnswer,
-  type AbandonRequest,
-  type AskReplicas,
-  type FollowAnswer,
-  type OperationPlace,
-} from "@narses/client/internal";
+export { type FollowAnswer } from "@narses/client/internal";
 export { defineStateMachine } from "@narses/core";
 export {
   DeterminismViolation,
@@ -60,6 +47,5 @@ export {
   type ReplicaTransport,
   type RunningCore,
   type Scheduler,
-  type Supervision,
   type Timer,
 } from "@narses/runtime";

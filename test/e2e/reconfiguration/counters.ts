@@ -1,5 +1,5 @@
 /** The application of the reconfiguration tests: named counters, with one event for each increment. */
-import { defineStateMachine } from "@narses/replica";
+import { defineStateMachine } from "@narses/core";
 
 export interface Increment {
   readonly key: string;

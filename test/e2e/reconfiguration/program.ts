@@ -4,7 +4,8 @@
  */
 import { join } from "node:path";
 import { NarsesError } from "@narses/core";
-import { createPinoLogger, openLogDestination, startReplica, type ReplicaStatus } from "@narses/replica";
+import { createPinoLogger, openLogDestination, startReplica } from "@narses/host";
+import type { ReplicaStatus } from "@narses/runtime";
 import { counters } from "./counters.ts";
 
 export interface Report {

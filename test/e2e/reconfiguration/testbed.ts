@@ -7,7 +7,7 @@ import { changeTo, clusterIdOf, connect, signChange, type ClusterChange } from "
 import { epoch, type ClusterConfig, type Parameters, type ReplicaInfo } from "@narses/core";
 import { generateSeed, signingKeyFromSeed } from "@narses/crypto";
 import { createClientTransport } from "@narses/network";
-import { createCluster, createMember, trialOf } from "@narses/replica";
+import { createCluster, createMember, trialOf } from "@narses/host";
 import { openAsker } from "../../../packages/cli/src/change/ask-ready.ts";
 import { Random } from "../../../packages/simulator/src/base/random.ts";
 import { reservePorts } from "../../ports.ts";

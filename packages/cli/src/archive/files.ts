@@ -11,7 +11,7 @@ import { join } from "node:path";
 import { crc32 } from "node:zlib";
 import { checkBlockBytes, Epochs, type VerifiedBlock } from "@narses/client";
 import { NarsesError, type ClusterConfig } from "@narses/core";
-import { followFile, loadCluster, type BlockArchive } from "@narses/replica";
+import { followFile, loadCluster, type BlockArchive } from "@narses/host";
 import { nodeFileSystem } from "@narses/storage";
 import { CALL_RESULT_BYTES_MAX } from "@narses/wire";
 import { CommandError, EXIT } from "../failure.ts";

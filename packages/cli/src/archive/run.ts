@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import type { Epochs } from "@narses/client";
 import { NarsesError, replicaId, toHex } from "@narses/core";
-import { followFile } from "@narses/replica";
+import { followFile } from "@narses/host";
 import { lockDataDirectory, type DataDirectory } from "@narses/storage";
 import { replicaToAsk } from "../cluster/choice.ts";
 import { withConnection } from "../connection.ts";

@@ -19,7 +19,7 @@ export interface ReplicaProcess {
 /** The child's side. It answers every message with its CPU time, and sends that once unasked when it is ready. */
 export async function runReplica(home: string, appPath: string): Promise<void> {
   process.once("disconnect", () => process.exit(0));
-  const { createPinoLogger, startReplica, tuneProcess } = await import("@narses/replica");
+  const { createPinoLogger, startReplica, tuneProcess } = await import("@narses/host");
   tuneProcess();
   const { app } = await loadAppModule(appPath);
   const replica = await startReplica({ home, app, logger: createPinoLogger({ level: "error" }) });

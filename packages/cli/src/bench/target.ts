@@ -6,7 +6,7 @@ import { connect, Epochs, type Client } from "@narses/client";
 import { toHex, type EngineName } from "@narses/core";
 import { generateSeed, signingKeyFromSeed } from "@narses/crypto";
 import { createClientTransport } from "@narses/network";
-import { createCluster } from "@narses/replica";
+import { createCluster } from "@narses/host";
 import { genesisFor } from "@narses/simulator/loader";
 import { openConnection } from "../connection.ts";
 import type { CommandContext } from "../context.ts";

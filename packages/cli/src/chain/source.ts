@@ -9,7 +9,7 @@ import type { Client, Epochs } from "@narses/client";
 import { acceptState } from "@narses/client/internal";
 import { NarsesError, NULL_DIGEST, seqNum, type ClusterConfig, type Digest } from "@narses/core";
 import { openBlockStore } from "@narses/storage";
-import type { BlockArchive } from "@narses/replica";
+import type { BlockArchive } from "@narses/host";
 import { codecOf, fetchBlock, fetchBlocks, fetchHead } from "@narses/mirror";
 import { replicaState } from "../cluster/replica-report.ts";
 import { CommandError, EXIT } from "../failure.ts";
@@ -103,7 +103,7 @@ export async function storedChain(directory: string, cluster: ClusterConfig): Pr
     const { pruned } = store;
     const first = pruned === undefined ? 0 : pruned + 1;
     const parent = (await store.get(seqNum(first)))?.header.parent ?? NULL_DIGEST;
-    const { certifiedBlock, lastLogged } = await import("@narses/replica");
+    const { certifiedBlock, lastLogged } = await import("@narses/host");
     const certified =
       pruned === undefined
         ? undefined

@@ -1,7 +1,7 @@
 /** `cluster apply` checks a fully signed plan, submits its steps, and waits for each new epoch. */
 import { setTimeout as delay } from "node:timers/promises";
 import type { AppClient, Epochs } from "@narses/client";
-import type { ReplicaStatus } from "@narses/replica";
+import type { ReplicaStatus } from "@narses/runtime";
 import { replaceFile } from "@narses/storage";
 import { bringsReplica, confirmedNotices, noticeLines } from "../cluster/notices.ts";
 import { refuseMissingFeatures, refuseOldPrograms } from "../cluster/old-programs.ts";

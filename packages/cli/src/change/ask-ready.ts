@@ -13,7 +13,7 @@ import {
   type Epochs,
 } from "@narses/client";
 import { createClientTransport, type Tunnels } from "@narses/network";
-import type { Readiness } from "@narses/replica";
+import type { Readiness } from "@narses/host";
 import { decodePayload, encodePayload } from "@narses/wire";
 import * as z from "zod";
 

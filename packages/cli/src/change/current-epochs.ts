@@ -17,7 +17,7 @@ async function askReplicas(flags: ClientFlags, signal: AbortSignal, known?: Epoc
   const epochs = known ?? new Epochs(await readCluster(flags));
   const [{ createClientTransport }, { within }] = await Promise.all([
     import("@narses/network"),
-    import("@narses/replica"),
+    import("@narses/host"),
   ]);
   const clientEpoch = epochs.first.cluster.epoch;
   const confirming = await within(flags.timeout * 1_000, signal, async (late) => {

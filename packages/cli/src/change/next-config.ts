@@ -9,7 +9,7 @@ import {
   type ClusterConfig,
   type ReplicaInfo,
 } from "@narses/core";
-import { clientKeysOf, loadMember } from "@narses/replica";
+import { clientKeysOf, loadMember } from "@narses/host";
 import { usage } from "../failure.ts";
 import { readJsonFile } from "../json-file.ts";
 import { pair, settingsOf } from "../parameter-settings.ts";

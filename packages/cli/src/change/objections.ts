@@ -1,6 +1,6 @@
 /** Derives objections to a reconfiguration from the replicas' preflight answers. These functions are pure. */
 import type { ClusterConfig } from "@narses/core";
-import type { Rehearsal } from "@narses/replica";
+import type { Rehearsal } from "@narses/host";
 import { seconds } from "../table.ts";
 import type { ReadyAnswer } from "./ask-ready.ts";
 

@@ -40,7 +40,7 @@ export function openSteps(file: string, steps: Steps, epochs: Epochs): readonly 
 
 /** Refuses a plan that would be invalid even with every signature. */
 export async function refuseInvalidSteps(epochs: Epochs, steps: readonly OpenStep[]): Promise<void> {
-  const { parseCluster } = await import("@narses/replica");
+  const { parseCluster } = await import("@narses/host");
   for (const { plan, current } of steps) {
     parseCluster(JSON.parse(termsOf(plan.change).config), "the next configuration"); // Its error names the wrong field.
     await refuseBadAddresses(plan.next);

@@ -78,7 +78,7 @@ export async function readPlan(file: string): Promise<Steps> {
   }
   const parsed = (Object.hasOwn(json ?? {}, "steps") ? several : single).safeParse(json);
   if (!parsed.success) throw invalid(z.prettifyError(parsed.error));
-  const { parseCluster, trialOf } = await import("@narses/replica");
+  const { parseCluster, trialOf } = await import("@narses/host");
   const read = (list: z.infer<typeof signatureList>): ClusterChange["signatures"] =>
     list.map(({ key, signature }) => ({ key, signature: fromHex(signature) }));
   const { clusterId, expires } = parsed.data;

@@ -3,7 +3,7 @@ import { existsSync } from "node:fs";
 import { configDigestOf, withExpiry, withPredecessor, type Epochs } from "@narses/client";
 import { configTextOf } from "@narses/client/internal";
 import type { ClusterConfig } from "@narses/core";
-import { parseCluster, trialOf } from "@narses/replica";
+import { parseCluster, trialOf } from "@narses/host";
 import { bringsReplica, confirmedNotices, noticeLines } from "../cluster/notices.ts";
 import { refuseMissingFeatures } from "../cluster/old-programs.ts";
 import { collectReports } from "../cluster/replica-report.ts";

@@ -5,7 +5,7 @@
 import { randomUUID } from "node:crypto";
 import { setTimeout as delay } from "node:timers/promises";
 import type { AppClient, ClusterChange } from "@narses/client";
-import { untried, type Rehearsal } from "@narses/replica";
+import { untried, type Rehearsal } from "@narses/host";
 import * as z from "zod";
 import type { Connection } from "../connection.ts";
 import { CommandError, EXIT, refusalOf } from "../failure.ts";

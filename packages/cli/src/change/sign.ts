@@ -1,7 +1,7 @@
 /** `cluster sign` adds one approver's signatures to a plan, and `cluster merge` adds those of other copies. */
 import { Epochs, signChange } from "@narses/client";
 import { toHex, type Notice } from "@narses/core";
-import { loadHomeFiles } from "@narses/replica";
+import { loadHomeFiles } from "@narses/host";
 import { bringsReplica, confirmedNotices, noticeLines, noticesAsFounded } from "../cluster/notices.ts";
 import { collectReports } from "../cluster/replica-report.ts";
 import { withConnection } from "../connection.ts";

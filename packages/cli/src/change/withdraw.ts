@@ -1,7 +1,7 @@
 /** `cluster withdraw`: a signer takes its signature back, and the cluster records that. */
 import { approversOf, Epochs, signChange, withdrawalOf, type AppClient } from "@narses/client";
 import { toHex, type ClusterConfig, type SigningKey } from "@narses/core";
-import { loadHomeFiles } from "@narses/replica";
+import { loadHomeFiles } from "@narses/host";
 import { refuseMissingFeatures } from "../cluster/old-programs.ts";
 import { collectReports } from "../cluster/replica-report.ts";
 import { withConnection, type Connection } from "../connection.ts";

@@ -3,7 +3,8 @@
  * whether its program still has the rules that made them.
  */
 import { setTimeout as delay } from "node:timers/promises";
-import type { ReplicaStatus, RunningReplica } from "@narses/replica";
+import type { RunningReplica } from "@narses/host";
+import type { ReplicaStatus } from "@narses/runtime";
 
 /** The wait ends after this long without progress, because the replica may need peers that are started after it. */
 const PATIENCE_MS = 2_000;

@@ -86,7 +86,7 @@ export function maySettle(reports: readonly ReplicaReport[], cluster: ClusterCon
 
 /** Returns advice on how to restore a quorum when enough replicas answer but too few vote. */
 async function quorumAdvice(reports: readonly ReplicaReport[], cluster: ClusterConfig, name: string): Promise<string> {
-  const { wayOut } = await import("@narses/replica");
+  const { wayOut } = await import("@narses/runtime");
   const members = reports.map(({ replica, status }) => ({
     replica,
     forgot: status?.silence?.cause === "amnesia",

@@ -62,7 +62,7 @@ async function member(
 ): Promise<undefined> {
   const { name } = product;
   const home = argument(args, 0);
-  const { createMember } = await import("@narses/replica");
+  const { createMember } = await import("@narses/host");
   const passphrase = readPassphrase(flags.passphraseFile);
   const info = createMember(home, {
     cluster: await readCluster(flags),

@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { Option, type Command } from "commander";
 import { READS_CHOICES, REPLICAS_MAX, type ClusterConfig, type EngineName } from "@narses/core";
-import type { CreateClusterOptions } from "@narses/replica";
+import type { CreateClusterOptions } from "@narses/host";
 import { parseExactJson } from "../exact-json.ts";
 import { CommandError, EXIT } from "../failure.ts";
 import { reportInit } from "../founding/report.ts";
@@ -99,7 +99,7 @@ function explain(
  * await createCluster(directory, { ...(await readInitOptions(flags)), clients: "listed" });
  */
 export async function readInitOptions(flags: InitFlags): Promise<CreateClusterOptions> {
-  const { loadMember } = await import("@narses/replica");
+  const { loadMember } = await import("@narses/host");
   const { engine, replicas, f, host, port, name } = flags;
   const passphrase = readPassphrase(flags.passphraseFile);
   return {
@@ -124,7 +124,7 @@ async function init(
 ): Promise<undefined> {
   const directory = argument(args, 0);
   const { host, clients, reads, genesis } = flags;
-  const { createCluster } = await import("@narses/replica");
+  const { createCluster } = await import("@narses/host");
   const made = await createCluster(directory, {
     ...(await readInitOptions(flags)),
     clients,

@@ -2,7 +2,8 @@
 import { once } from "node:events";
 import { Option, type Command } from "commander";
 import { assert, NarsesError } from "@narses/core";
-import type { ReplicaOptions, ReplicaStatus, RunningReplica } from "@narses/replica";
+import type { ReplicaOptions, RunningReplica } from "@narses/host";
+import type { ReplicaStatus } from "@narses/runtime";
 import { untilCaughtUp } from "../cluster/catch-up.ts";
 import { EXIT, usage, type Exit } from "../failure.ts";
 import { examples, integerOption, readPassphrase } from "../options.ts";
@@ -74,7 +75,7 @@ async function start(context: CommandContext, flags: StartFlags, product: Produc
   if (product.loadApp === undefined) process.setSourceMapsEnabled(true);
   const passphrase = readPassphrase(flags.passphraseFile);
   const [{ createPinoLogger, idleAsRetired, openLogDestination, startReplica, tuneProcess }, app] = await Promise.all([
-    import("@narses/replica"),
+    import("@narses/host"),
     appOf(product, flags),
   ]);
   assert(app !== undefined, "a program has a state machine or takes --app");

@@ -1,7 +1,7 @@
 /** `stop`: ends the replicas of this machine, however they were started. */
 import { setTimeout as delay } from "node:timers/promises";
 import { Option, type Command } from "commander";
-import type { Holder } from "@narses/replica";
+import type { Holder } from "@narses/host";
 import { findStarting } from "../cluster/starting.ts";
 import { CommandError, EXIT } from "../failure.ts";
 import { examples, integerOption } from "../options.ts";
@@ -47,7 +47,7 @@ interface Waiting {
  * @throws CommandError TIMEOUT if that replica does not open its data directory in time.
  */
 async function runningIn(home: string, { timeout, deadline, signal }: Waiting): Promise<Running | undefined> {
-  const { findHolder } = await import("@narses/replica");
+  const { findHolder } = await import("@narses/host");
   const { replica, data } = peekAtHome(home);
   for (;;) {
     const pid = findStarting(home);

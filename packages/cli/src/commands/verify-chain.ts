@@ -102,7 +102,7 @@ async function verifyFrom(context: CommandContext, clusterFile: ClusterConfig, w
   const { flags, product } = wanted;
   await appOf(product, flags); // Report a broken application before anything is opened.
   if (flags.data !== undefined) {
-    const { readEpochs } = await import("@narses/replica");
+    const { readEpochs } = await import("@narses/host");
     const { file } = readEpochs(clusterFile, flags.data);
     return verifySource(context, await storedChain(flags.data, file), file, wanted);
   }

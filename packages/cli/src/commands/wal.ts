@@ -1,6 +1,6 @@
 /** `wal inspect`: the vote log of a stopped replica, record by record. Reads only. */
 import type { Command } from "commander";
-import type { InspectedRecord, LogInspection } from "@narses/replica";
+import type { InspectedRecord, LogInspection } from "@narses/host";
 import { EXIT, type Exit } from "../failure.ts";
 import { examples, integerOption } from "../options.ts";
 import { requireHome } from "../locations.ts";
@@ -75,7 +75,7 @@ async function inspect(
   flags: InspectFlags,
 ): Promise<Exit> {
   requireHome(flags.home);
-  const { inspectHome } = await import("@narses/replica");
+  const { inspectHome } = await import("@narses/host");
   const { replica, log } = await inspectHome(flags.home);
   const shown = select(log.records, flags);
   const { directory, segments, closedCleanly, damage } = log;

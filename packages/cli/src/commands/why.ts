@@ -4,7 +4,7 @@
  */
 import type { Command } from "commander";
 import { quorums, type ClusterConfig } from "@narses/core";
-import type { WhyReport } from "@narses/replica";
+import type { WhyReport } from "@narses/runtime";
 import { openConnection, type Connection } from "../connection.ts";
 import { CommandError, EXIT, failureOf, usage, type Exit } from "../failure.ts";
 import { addClusterOptions, examples, integerOption, type ClientFlags } from "../options.ts";
@@ -32,7 +32,7 @@ const delay = (ms: number): Promise<void> => new Promise((resolve) => setTimeout
 
 async function ask({ client, transport }: Connection, replicas: readonly number[]): Promise<readonly Answer[]> {
   const [{ parseWhyReport }, { whyUnanswered }] = await Promise.all([
-    import("@narses/replica"),
+    import("@narses/runtime"),
     import("../cluster/replica-report.ts"),
   ]);
   const deadline = Date.now() + STRAGGLERS_MS;
@@ -98,7 +98,7 @@ const unanswered = ({ replica, problem }: Answer): string =>
   `Replica ${replica} does not answer: ${problem ?? "unknown"}.`;
 
 async function why(context: CommandContext, flags: WhyFlags, name: string): Promise<Exit> {
-  const { renderWhy, whyStopped } = await import("@narses/replica");
+  const [{ whyStopped }, { renderWhy }] = await Promise.all([import("@narses/host"), import("@narses/runtime")]);
   if (flags.home !== undefined) {
     if (flags.replica !== undefined)
       throw usage("--home names a stopped replica and --replica a running one; pass only one of them", "home");

@@ -2,7 +2,7 @@
 import { existsSync, statSync } from "node:fs";
 import { isIP } from "node:net";
 import { isAbsolute, join, posix, relative, resolve, sep } from "node:path";
-import { isLoopbackAddress, type HomeFiles } from "@narses/replica";
+import { isLoopbackAddress, type HomeFiles } from "@narses/host";
 import { usage } from "../failure.ts";
 import { addressesOf, isInside, settingsIn, shellWord, socketOf, type Deployment, type Written } from "./deployment.ts";
 import { foreignSecretsIn } from "./image-contents.ts";

@@ -1,6 +1,6 @@
 /** Describes what is to be deployed, for the three platforms alike. */
 import { isAbsolute, relative, resolve, sep } from "node:path";
-import type { HomeFiles } from "@narses/replica";
+import type { HomeFiles } from "@narses/host";
 import type { AppFlags, Product } from "../product.ts";
 import { readJsonFile } from "../json-file.ts";
 

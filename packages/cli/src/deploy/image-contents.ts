@@ -1,7 +1,7 @@
 /** Names the files of the user's project that its image needs. No other file is copied, so no secret is by accident. */
 import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from "node:fs";
 import { dirname, join, relative, resolve, sep } from "node:path";
-import type { HomeFiles } from "@narses/replica";
+import type { HomeFiles } from "@narses/host";
 import { readSources } from "@narses/simulator/loader";
 import { usage } from "../failure.ts";
 import { readJsonFile } from "../json-file.ts";

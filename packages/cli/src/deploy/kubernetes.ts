@@ -2,7 +2,7 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { originOf, quorums } from "@narses/core";
-import { isLoopbackAddress, type HomeFiles } from "@narses/replica";
+import { isLoopbackAddress, type HomeFiles } from "@narses/host";
 import { usage } from "../failure.ts";
 import {
   addressesOf,

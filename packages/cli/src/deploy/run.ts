@@ -1,7 +1,7 @@
 /** Reads the homes, lets a platform describe its files, and writes them. */
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { loadHomeFiles, type HomeFiles } from "@narses/replica";
+import { loadHomeFiles, type HomeFiles } from "@narses/host";
 import type { CommandContext } from "../context.ts";
 import { CommandError, EXIT, usage } from "../failure.ts";
 import { homesIn } from "../locations.ts";

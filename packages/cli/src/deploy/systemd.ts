@@ -1,7 +1,7 @@
 /** Writes a systemd service unit for each home. */
 import { realpathSync, statSync } from "node:fs";
 import { join, resolve } from "node:path";
-import type { HomeFiles } from "@narses/replica";
+import type { HomeFiles } from "@narses/host";
 import { usage } from "../failure.ts";
 import { pathsOf, shellWord, type Deployment, type Written } from "./deployment.ts";
 

@@ -5,8 +5,7 @@
  */
 import process from "node:process";
 import type { StateMachine } from "@narses/core";
-import { DeterminismViolation, guardDeterminism } from "@narses/replica";
-import { REJECTION_CODE_LENGTH_MAX } from "@narses/replica/core";
+import { DeterminismViolation, guardDeterminism, REJECTION_CODE_LENGTH_MAX } from "@narses/execution";
 import { encodePayload } from "@narses/wire";
 import { toJson } from "../output.ts";
 

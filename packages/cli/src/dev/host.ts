@@ -14,7 +14,7 @@ import {
   startReplica,
   type CreatedCluster,
   type RunningReplica,
-} from "@narses/replica";
+} from "@narses/host";
 import { genesisFor, type AppModule } from "@narses/simulator/loader";
 import { CommandError, EXIT, failureOf, type Exit, type Failure } from "../failure.ts";
 import { freePorts } from "../ports.ts";

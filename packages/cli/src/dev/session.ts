@@ -57,7 +57,7 @@ const REPLAYED_OPERATION_MS_MAX = 10_000;
 async function assertAlone(directory: string): Promise<void> {
   const folders = generationFoldersIn(directory);
   if (folders.length === 0) return;
-  const { holderOf } = await import("@narses/replica");
+  const { holderOf } = await import("@narses/host");
   const pid = folders
     .flatMap((folder) => readdirSync(folder).map((home) => holderOf(join(folder, home, "data"))))
     .find((holder) => holder !== undefined);

@@ -2,7 +2,7 @@
 import { closeSync, existsSync, fdatasyncSync, mkdtempSync, openSync, rmSync, writeSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { backends } from "@narses/crypto";
-import { freeBytesOf, openFilesLimit, shareOpenFiles } from "@narses/replica";
+import { freeBytesOf, openFilesLimit, shareOpenFiles } from "@narses/host";
 import { count } from "../table.ts";
 import { attempt, finding, type Finding } from "./finding.ts";
 

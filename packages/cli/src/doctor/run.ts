@@ -1,6 +1,6 @@
 /** Runs the checks of `doctor`, and prints what they found. */
 import type { SigningKey } from "@narses/core";
-import { loadHome, loadHomeFiles, type HomeFiles } from "@narses/replica";
+import { loadHome, loadHomeFiles, type HomeFiles } from "@narses/host";
 import type { CommandContext } from "../context.ts";
 import { EXIT, failureOf, type Exit } from "../failure.ts";
 import { readPassphrase } from "../options.ts";

@@ -12,7 +12,7 @@ import {
   placeIn,
   restoreHome,
   type MemberFile,
-} from "@narses/replica";
+} from "@narses/host";
 import { genesisNotices, noticeLines, noticesAsFounded } from "../cluster/notices.ts";
 import type { CommandContext } from "../context.ts";
 import { usage } from "../failure.ts";

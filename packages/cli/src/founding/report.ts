@@ -1,5 +1,5 @@
 /** Reports the outcome of `init`, in the same way for every program. */
-import type { CreatedCluster } from "@narses/replica";
+import type { CreatedCluster } from "@narses/host";
 import type { CommandContext } from "../context.ts";
 import type { Product } from "../product.ts";
 
@@ -17,7 +17,7 @@ export async function reportInit(
   own: { readonly value: object; readonly text: string },
 ): Promise<undefined> {
   const [{ fingerprintOf, openAccessOf }, { joiningSteps, toleranceOf }] = await Promise.all([
-    import("@narses/replica"),
+    import("@narses/host"),
     import("./text.ts"),
   ]);
   const warning = openAccessOf(

@@ -46,7 +46,7 @@ async function serverOf({ tls, tlsFiles, host, note }: GatewayOptions, listener:
     if (!isLoopback(host)) note(`warning: ${host} is served without TLS, so let only your TLS proxy reach this port`);
     return createServer(LIMITS, listener);
   }
-  const { readCertificate, reloadCertificate } = await import("@narses/replica");
+  const { readCertificate, reloadCertificate } = await import("@narses/host");
   try {
     const server = createTlsServer(
       { ...LIMITS, ...(tlsFiles === undefined ? tls : readCertificate(tlsFiles)) },

@@ -1,6 +1,6 @@
 /** Formats messages about snapshots. */
 import type { Origin } from "@narses/core";
-import type { SnapshotInfo, SnapshotProgress } from "@narses/replica";
+import type { SnapshotInfo, SnapshotProgress } from "@narses/host";
 import type { Output } from "../output.ts";
 import { endedEpochFields } from "../receipts/attestation.ts";
 import { count } from "../table.ts";

@@ -10,7 +10,7 @@ import {
   signRecovery,
   type RecoveredCluster,
   type RecoveryApproval,
-} from "@narses/replica";
+} from "@narses/host";
 import { readArchive } from "../archive/files.ts";
 import { keyOf } from "../change/signer-key.ts";
 import { EXIT, usage, type Exit } from "../failure.ts";

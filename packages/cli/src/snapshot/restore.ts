@@ -7,7 +7,7 @@ import {
   restoreHome,
   type NewClusterOptions,
   type RestoredHome,
-} from "@narses/replica";
+} from "@narses/host";
 import { CommandError, EXIT, usage } from "../failure.ts";
 import { clusterPath as oldPath, readPassphrase } from "../options.ts";
 import { readCluster, requireHome } from "../locations.ts";

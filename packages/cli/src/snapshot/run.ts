@@ -1,7 +1,7 @@
 /** Implements `snapshot save` and `snapshot verify`. */
 import { Epochs, EPOCHS_CALL, linksOf, type Client } from "@narses/client";
 import { NarsesError, type ClusterConfig } from "@narses/core";
-import { runningSource, saveSnapshot, stoppedSource, verifySnapshot, type SnapshotInfo } from "@narses/replica";
+import { runningSource, saveSnapshot, stoppedSource, verifySnapshot, type SnapshotInfo } from "@narses/host";
 import { writeSynced } from "@narses/storage";
 import { replicaToAsk } from "../cluster/choice.ts";
 import { withConnection } from "../connection.ts";

@@ -17,7 +17,7 @@ import { Epochs, type Membership } from "@narses/client";
 import type { OperationPlace } from "@narses/client/internal";
 import { generateSeed, hasher, signingKeyFromSeed, verifyingKey } from "@narses/crypto";
 import { AbandonedInChain } from "@narses/execution";
-import { runReplica, silentLogger, systemClock, type ReplicaParts, type RunningCore } from "@narses/replica";
+import { runReplica, silentLogger, systemClock, type ReplicaParts, type RunningCore } from "@narses/runtime";
 import { memoryStateStore, memoryVoteLog } from "@narses/storage";
 import { ChainReader } from "./chain-reader.ts";
 

@@ -2,7 +2,8 @@
 import { NarsesError, type Application } from "@narses/core";
 import { hasher } from "@narses/crypto";
 import { RunningMirror } from "@narses/mirror/core";
-import { silentLogger, type AppClient, type Timers } from "@narses/replica/core";
+import type { AppClient, Timers } from "@narses/client";
+import { silentLogger } from "@narses/runtime";
 import { MemoryBackend, openStateOver } from "@narses/storage/portable";
 import type { Random } from "../base/random.ts";
 import { Violation } from "../base/violation.ts";

@@ -12,14 +12,7 @@ import {
   type Receipt,
   type SigningKey,
 } from "@narses/core";
-import {
-  connect,
-  verifyReceipt,
-  verifyStateReceipt,
-  type AppClient,
-  type Epochs,
-  type Timers,
-} from "@narses/replica/core";
+import { connect, verifyReceipt, verifyStateReceipt, type AppClient, type Epochs, type Timers } from "@narses/client";
 import type { Codec } from "@narses/wire";
 import type { Answer } from "../engine/app.ts";
 import { UPGRADED_EVENT } from "../replica/counter-app.ts";

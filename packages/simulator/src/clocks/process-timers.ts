@@ -2,7 +2,7 @@
  * The timers of one process. A timer fires when the thread is free, and never after the process has died. A periodic
  * timer does not make up for missed periods.
  */
-import type { Scheduler as ReplicaScheduler, Timer } from "@narses/replica/core";
+import type { Scheduler as ReplicaScheduler, Timer } from "@narses/runtime";
 import type { Process } from "../base/process.ts";
 import type { MachineClock } from "./machine-clock.ts";
 import type { Random } from "../base/random.ts";

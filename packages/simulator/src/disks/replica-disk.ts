@@ -1,5 +1,5 @@
 /** The data of one replica that outlives its process: the files of the vote log, the state and the blocks. */
-import type { Supervision } from "@narses/replica/core";
+import type { Supervision } from "@narses/runtime";
 import { MemoryBackend, MemoryFileSystem, memoryBlockStore, type MemoryBlockStore } from "@narses/storage/portable";
 import type { CrashKind } from "../engine/disk.ts";
 import type { Random } from "../base/random.ts";

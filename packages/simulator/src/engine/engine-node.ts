@@ -15,7 +15,7 @@ import type {
   StableCheckpoint,
 } from "@narses/core";
 import { InvariantViolation, TICK_MS } from "@narses/core";
-import { EPOCH_GRACE_MS } from "@narses/replica/core";
+import { EPOCH_GRACE_MS } from "@narses/runtime";
 import type { Policy } from "../adversaries/policy.ts";
 import type { SimBlock, State } from "./app.ts";
 import { type CrashKind, Disk } from "./disk.ts";

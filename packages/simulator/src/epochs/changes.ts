@@ -13,7 +13,7 @@ import {
   type ReplicaInfo,
   type SigningKey,
 } from "@narses/core";
-import { changeTo, configDigestOf, signChange, withPredecessor, type ClusterChange } from "@narses/replica/core";
+import { changeTo, configDigestOf, signChange, withPredecessor, type ClusterChange } from "@narses/client";
 import { encodePayload } from "@narses/wire";
 import type { Cryptography } from "../replica/cryptography.ts";
 import { isOn, parametersIn, readsIn } from "../features/features.ts";

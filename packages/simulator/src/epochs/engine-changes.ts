@@ -3,7 +3,7 @@
  * class holds the members and parameters of each draft.
  */
 import { epoch, replicaId, seqNum, view, type Digest, type Parameters } from "@narses/core";
-import { VIEWS_PER_EPOCH } from "@narses/replica/core";
+import { VIEWS_PER_EPOCH } from "@narses/client";
 import type { State } from "../engine/app.ts";
 import { parametersIn } from "../features/features.ts";
 import type { Random } from "../base/random.ts";

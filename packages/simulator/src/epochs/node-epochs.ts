@@ -3,7 +3,7 @@
  * information in files.
  */
 import { toHex, type ClusterConfig, type ReplicaId } from "@narses/core";
-import { Epochs } from "@narses/replica/core";
+import { Epochs } from "@narses/client";
 import type { ReplicaDisk } from "../disks/replica-disk.ts";
 
 export interface EpochsOwner {

@@ -1,6 +1,7 @@
 /** Holds the configuration, codec and keys of each epoch that a cluster of whole replicas has reached. */
 import { fromHex, type ClusterConfig, type VerifyingKey } from "@narses/core";
-import { codecOf, type Epochs } from "@narses/replica/core";
+import type { Epochs } from "@narses/client";
+import { codecOf } from "@narses/runtime";
 import type { Codec } from "@narses/wire";
 
 export interface Roster {

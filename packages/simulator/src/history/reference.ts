@@ -11,7 +11,7 @@ import {
   slotSeed,
   TIMERS_PER_SLOT_MAX,
   TIMERS_PLACE,
-} from "@narses/replica/core";
+} from "@narses/execution";
 import { decodePayload, encodeResult } from "@narses/wire";
 import type { Application, Invariant } from "../application.ts";
 import { resultText } from "../replica/executed-block.ts";

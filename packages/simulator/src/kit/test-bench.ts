@@ -35,7 +35,7 @@ import {
   upgradeApp,
   type Executor,
 } from "@narses/execution";
-import { genesisHeader, silentLogger } from "@narses/replica/core";
+import { genesisHeader, silentLogger } from "@narses/runtime";
 import { MemoryBackend, openStateOver, type AuthenticatedState } from "@narses/storage/portable";
 import { blockHash, createCodec, decodeResult, encodePayload, type OperationResult } from "@narses/wire";
 import { genesisFor } from "../application.ts";

@@ -1,6 +1,6 @@
 /** The in-memory state of a replica instance for one epoch. All of it is lost when the instance ends. */
 import type { OrderingEngine, ReplicaId, TransportHandlers } from "@narses/core";
-import type { RunningCore } from "@narses/replica/core";
+import type { RunningCore } from "@narses/runtime";
 import type { LogWatch } from "../disks/log-watch.ts";
 import type { ProcessBackend } from "../disks/process-stores.ts";
 import type { Head } from "../node.ts";

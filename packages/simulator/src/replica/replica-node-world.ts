@@ -10,7 +10,8 @@ import type {
   Signed,
   SignedBody,
 } from "@narses/core";
-import type { Epochs, ReplicaParts } from "@narses/replica/core";
+import type { Epochs } from "@narses/client";
+import type { ReplicaParts } from "@narses/runtime";
 import type { Codec } from "@narses/wire";
 import type { Head, NodeIdentity, SimNode, WatchedDisk, WatchedLog } from "../node.ts";
 import type { Process } from "../base/process.ts";

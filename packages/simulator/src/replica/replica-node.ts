@@ -13,13 +13,7 @@ import {
   type SignedBody,
 } from "@narses/core";
 import { hasher } from "@narses/crypto";
-import {
-  EpochManager,
-  runReplica,
-  silentLogger,
-  type InstanceEvents,
-  type ReplicaInstance,
-} from "@narses/replica/core";
+import { EpochManager, runReplica, silentLogger, type InstanceEvents, type ReplicaInstance } from "@narses/runtime";
 import { openStateOver, openVoteLog, SEGMENT_BYTES_MIN, type DiskOperation } from "@narses/storage/portable";
 import { hides, type Policy } from "../adversaries/policy.ts";
 import { MachineClock } from "../clocks/machine-clock.ts";

@@ -17,7 +17,8 @@ import {
   type StateMessage,
 } from "@narses/core";
 import { hasher } from "@narses/crypto";
-import { type Epochs, silentLogger } from "@narses/replica/core";
+import type { Epochs } from "@narses/client";
+import { silentLogger } from "@narses/runtime";
 import { encodePayload, type Codec } from "@narses/wire";
 import { CallForger } from "../adversaries/call-forger.ts";
 import type { Outgoing } from "../adversaries/policy.ts";

@@ -3,7 +3,7 @@ import type { Digest, EngineName, Input, OrderingEngine, SeqNum } from "@narses/
 import { createEngine as createPaxos } from "@narses/paxos";
 import { createEngine as createPbft } from "@narses/pbft";
 import { createEngine as createRaft } from "@narses/raft";
-import type { EngineFactory } from "@narses/replica/core";
+import type { EngineFactory } from "@narses/runtime";
 
 export interface EngineWatch {
   /** Called when the engine has been created, before its first input. */

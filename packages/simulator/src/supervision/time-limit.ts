@@ -1,6 +1,7 @@
 /** Simulates the time limit of operations, and the files that a host keeps for it. */
 import type { StateMachine } from "@narses/core";
-import type { ClusterChange, ReplicaParts } from "@narses/replica/core";
+import type { ClusterChange } from "@narses/client";
+import type { ReplicaParts } from "@narses/runtime";
 import type { ReplicaNode } from "../replica/replica-node.ts";
 
 /** The operation that exceeds the time limit on the slow replicas. */
