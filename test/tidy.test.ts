@@ -1,5 +1,5 @@
 /** House rules as a test: import direction, one entry per package, banned words and globals. */
-import { readdirSync, readFileSync, statSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { join, relative, sep } from "node:path";
 import ts from "typescript";
 import { describe, expect, test } from "vitest";
@@ -19,8 +19,9 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   complexity: ["core", "crypto", "wire", "pbft", "paxos", "raft"],
   storage: ["core", "crypto", "wire"],
   network: ["core"],
-  client: ["core", "crypto", "wire"],
-  execution: ["core", "crypto", "wire", "storage/portable", "client"],
+  membership: ["core", "crypto", "wire"],
+  client: ["core", "crypto", "wire", "membership"],
+  execution: ["core", "crypto", "wire", "storage/portable", "membership"],
   runtime: ["core", "crypto", "wire", "pbft", "paxos", "raft", "storage", "network", "client", "execution"],
   host: ["core", "crypto", "wire", "storage", "network", "client", "execution", "runtime"],
   // It only re-exports, so that programs written against release 0.2 keep their imports.
@@ -67,10 +68,36 @@ const SECOND_ENTRIES: ReadonlySet<string> = new Set([
   "storage/portable",
   "network/frames",
   "client/internal",
+  "membership/internal",
   "mirror/core",
   "simulator/loader",
   "simulator/testing",
 ]);
+
+/** The folders and files of `runtime/src`, lowest first. Each imports only from those before it. */
+const RUNTIME_LAYERS = [
+  "limits.ts",
+  "features.ts",
+  "base",
+  "telemetry",
+  "parts.ts",
+  "supervision",
+  "replies",
+  "access",
+  "intake",
+  "loop",
+  "transfer",
+  "diagnostics",
+  "epochs",
+  "reads",
+  "calls",
+  "startup",
+  "resign.ts",
+  "wiring",
+  "engine.ts",
+  "replica.ts",
+  "index.ts",
+];
 
 const LINE_COLUMNS = 120;
 
@@ -95,7 +122,7 @@ const sources = [
   ...filesUnder(join(root, "apps/ledger/explorer")),
 ];
 const tests = [
-  ...packages.flatMap((p) => filesUnder(join(root, "packages", p, "test"))),
+  ...packages.flatMap((p) => [join(root, "packages", p, "test")].filter(existsSync).flatMap(filesUnder)),
   ...filesUnder(join(root, "apps/ledger/test")),
   ...filesUnder(join(root, "apps/kv/test")),
   ...filesUnder(join(root, "apps/etcd/test")),
@@ -216,6 +243,18 @@ describe("tidy", () => {
     expect(wrong).toEqual([]);
     for (const app of readdirSync(apps))
       expect(text(join(apps, app, "package.json"))).not.toMatch(/"@narses\/(?!coordination").*": "workspace/);
+  });
+
+  test("imports between the folders of the runtime point down", () => {
+    const home = join(root, "packages/runtime/src");
+    expect(readdirSync(home).sort()).toEqual([...RUNTIME_LAYERS].sort());
+    const layerOf = (path: string): number => RUNTIME_LAYERS.indexOf(relative(home, path).split(sep)[0] ?? "");
+    const wrong = filesUnder(home).flatMap((path) =>
+      imports(path)
+        .filter((target) => target.startsWith(".") && layerOf(join(path, "..", target)) > layerOf(path))
+        .map((target) => `${name(path)} → ${target}`),
+    );
+    expect(wrong).toEqual([]);
   });
 
   test("no source file imports itself through others, not even for types", () => {

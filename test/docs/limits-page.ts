@@ -26,6 +26,7 @@ const PACKAGES = [
   "raft",
   "storage",
   "network",
+  "membership",
   "execution",
   "runtime",
   "host",

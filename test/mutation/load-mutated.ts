@@ -57,7 +57,8 @@ export function mutatedSources(
     loaded.set(path, exports);
     const require = (target: string): unknown => {
       if (target.startsWith(".")) return load(join(dirname(path), target));
-      return real[target] ?? load(join(PACKAGES, target.replace("@narses/", ""), "src/index.ts"));
+      const [, home = "", entry = "index"] = target.split("/");
+      return real[target] ?? load(join(PACKAGES, home, "src", `${entry}.ts`));
     };
     const text = changed.get(path);
     new Function("exports", "require", text === undefined ? compileUnchanged(path) : compile(text))(exports, require);

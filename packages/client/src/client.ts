@@ -42,7 +42,7 @@ import { Session } from "./sessions/session.ts";
 import { ReplicaEvents, type SubscribeOptions, type Subscription } from "./events/subscription.ts";
 import type { SubmitOptions } from "./submit/submit-options.ts";
 import type { ClientStatus } from "./client-api.ts";
-import type { ClusterChange } from "./epochs/change-terms.ts";
+import type { ClusterChange } from "@narses/membership/internal";
 
 const FINAL_CODES: ReadonlySet<string> = new Set(["APP_REJECTED", "NOT_EXECUTED", "IN_DOUBT"]);
 

@@ -53,33 +53,37 @@ export { verifyRangeReceipt, type VerifiedRange } from "./verify/range-receipt.t
 export { verifyStateReceipt, type VerifiedState } from "./verify/state-receipt.ts";
 export {
   approversOf,
+  changeIdOf,
   changeTo,
+  clusterIdOf,
   configDigestOf,
+  decodeNextEpoch,
+  encodeNextEpoch,
   judgeChange,
   lastSlotFor,
+  parseClusterFile,
+  parseWithdrawal,
   signChange,
   signersOf,
-  type ChangeContext,
-  type ChangeProblem,
-  type JudgedChange,
-} from "./epochs/change.ts";
-export type { ClusterChange } from "./epochs/change-terms.ts";
-export {
-  changeIdOf,
-  parseWithdrawal,
   termsOf,
+  VIEWS_PER_EPOCH,
   withdrawalOf,
   withExpiry,
   withPredecessor,
+  type ChangeContext,
   type ChangeId,
+  type ChangeProblem,
   type ChangeTerms,
+  type ClusterChange,
+  type EpochStart,
+  type JudgedChange,
+  type NextEpoch,
   type Withdrawal,
-} from "./epochs/change-terms.ts";
-export { decodeNextEpoch, encodeNextEpoch, Epochs, VIEWS_PER_EPOCH, type NextEpoch } from "./epochs/epochs.ts";
+} from "@narses/membership/internal";
+export { Epochs } from "./epochs/epochs.ts";
 export { followByAsking, type AskingOptions } from "./epochs/fetch-links.ts";
 export { EPOCHS_CALL, linksOf, pollEpochs, type EpochPoll } from "./epochs/poll-epochs.ts";
-export { isSignedBy, type EpochStart, type Membership } from "./cluster/membership.ts";
+export { isSignedBy, type Membership } from "./cluster/membership.ts";
 export { verifySnapshotHead, type VerifiedSnapshotHead } from "./verify/snapshot.ts";
-export { clusterIdOf, parseClusterFile } from "./cluster/cluster-file.ts";
 export { verifyEvidence, type VerifiedEvidence } from "./verify/evidence.ts";
 export type { FailedCheck } from "./verify/invalid.ts";

@@ -19,11 +19,13 @@ export {
   abandonmentOf,
   abandons,
   approvalsFor,
+  configTextOf,
+  expiryNoteOf,
   parseAbandonment,
   placeText,
   type Abandonment,
   type OperationPlace,
-} from "./epochs/abandonment.ts";
+} from "@narses/membership/internal";
 export {
   acceptanceOf,
   approvedOverride,
@@ -41,5 +43,3 @@ export {
   type AbandonSurvey,
   type AskReplicas,
 } from "./epochs/abandon-survey.ts";
-export { configTextOf } from "./epochs/change.ts";
-export { expiryNoteOf } from "./epochs/change-terms.ts";

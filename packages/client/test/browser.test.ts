@@ -2,19 +2,25 @@
 import { readFileSync, readdirSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 
-const directory = new URL("../src/", import.meta.url);
-const files = readdirSync(directory, { recursive: true, encoding: "utf8" }).filter((file) => file.endsWith(".ts"));
+const directory = new URL("../../", import.meta.url);
+const files = ["client/src/", "membership/src/"]
+  .flatMap((home) =>
+    readdirSync(new URL(home, directory), { recursive: true, encoding: "utf8" }).map((file) => home + file),
+  )
+  .filter((file) => file.endsWith(".ts"));
 /** Returns a file's source without comments, because comments may mention Node's globals. */
 const source = (file: string): string =>
   readFileSync(new URL(file, directory), "utf8").replaceAll(/\/\*[\s\S]*?\*\/|^\s*\/\/.*$/gm, "");
 
-describe.each(files)("src/%s", (file) => {
-  it("imports only core, crypto, wire and its neighbours", () => {
+describe.each(files)("%s", (file) => {
+  it("imports only core, crypto, wire, membership and its neighbours", () => {
     const imports = [...source(file).matchAll(/(?<!")\b(?:from|import)\s*\(?\s*"([^"]+)"/g)].map(
       ([, specifier]) => specifier ?? "",
     );
     for (const specifier of imports)
-      expect(specifier).toMatch(/^(@narses\/(core|crypto|wire)|\.{1,2}\/[a-z-]+(\/[a-z-]+)?\.ts)$/);
+      expect(specifier).toMatch(
+        /^(@narses\/(core|crypto|wire|membership\/internal)|\.{1,2}\/[a-z-]+(\/[a-z-]+)?\.ts)$/,
+      );
   });
 
   it("uses no global that browsers lack", () => {
@@ -25,6 +31,6 @@ describe.each(files)("src/%s", (file) => {
 });
 
 it("finds the sources", () => {
-  expect(files).toContain("connect.ts");
+  expect(files).toContain("client/src/connect.ts");
   expect(files.length).toBeGreaterThan(15);
 });

@@ -10,7 +10,7 @@ import { linkOf, own } from "./support/links.ts";
 import { clusterOf, keyOf, member, members, names } from "./support/members.ts";
 import { without, type Edit, type Rules } from "./support/without-rule.ts";
 
-const CHANGE = "client/src/epochs/change.ts";
+const CHANGE = "membership/src/change.ts";
 const EPOCHS = "client/src/epochs/epochs.ts";
 const RUN = "execution/src/reconfiguration/change.ts";
 

@@ -5,11 +5,12 @@ export { systemScheduler, type Scheduler, type Timer } from "./base/scheduler.ts
 export { systemClock, type Clock } from "./base/ticker.ts";
 export { createTimeShare } from "./base/time-share.ts";
 export { serveCalls } from "./calls/serve-calls.ts";
-export type { Disk, DiskStatus } from "./diagnostics/disk-space.ts";
+export type { DamageStatus, Disk, IntegrityStatus, KeepBlocks, RecentBlocks } from "./base/stores.ts";
+export type { DiskStatus } from "./telemetry/disk-space.ts";
 export type { Health } from "./diagnostics/health.ts";
 export type { Metrics } from "./diagnostics/metrics.ts";
 export type { Observer } from "./diagnostics/observer.ts";
-export { blockNobodyHas, type DamageStatus, type IntegrityStatus } from "./diagnostics/damage.ts";
+export { blockNobodyHas } from "./diagnostics/damage.ts";
 export type { PeerStatus, ReplicaStatus } from "./diagnostics/status.ts";
 export { wayOut, type Member } from "./diagnostics/voters.ts";
 export { parseWhyReport, renderWhy } from "./diagnostics/why-page.ts";
@@ -21,7 +22,7 @@ export {
   type WaitingClient,
   type WhyReport,
 } from "./diagnostics/why.ts";
-export { counted } from "./diagnostics/words.ts";
+export { counted } from "./base/words.ts";
 export { codecOf, engineOf } from "./engine.ts";
 export {
   EpochManager,
@@ -37,7 +38,6 @@ export {
   SNAPSHOT_CHUNK_BYTES_MAX,
   SNAPSHOT_TABLE_ENTRIES_MAX,
 } from "./limits.ts";
-export type { RecentBlocks } from "./loop/execution-queue.ts";
 export { viewNoted } from "./loop/noted-view.ts";
 export type { EngineFactory, ReplicaParts } from "./parts.ts";
 export type { ReplicaTransport } from "./base/port.ts";
@@ -45,7 +45,7 @@ export { epochStart } from "./reads/epoch-start.ts";
 export { runReplica, type RunningCore } from "./replica.ts";
 export { genesisHeader, openHeads } from "./startup/genesis.ts";
 export { recoveryHorizon } from "./startup/recovery.ts";
-export type { Attempt, Supervision } from "./supervision/ports.ts";
+export type { Attempt, Supervision } from "./base/supervision.ts";
 export { newCounters, type Counters } from "./telemetry/counters.ts";
 export type { EvidenceStore } from "./telemetry/evidence.ts";
 export { Incidents, rememberProblems, type ProblemIncident, type RejectionIncident } from "./telemetry/incidents.ts";
@@ -53,4 +53,3 @@ export { createLogLimiter, pacedLogger, silentLogger, withFields } from "./telem
 export { OperationSpans } from "./telemetry/operation-spans.ts";
 export type { Probe } from "./telemetry/probe.ts";
 export { Trace } from "./telemetry/trace.ts";
-export type { KeepBlocks } from "./transfer/pruner.ts";

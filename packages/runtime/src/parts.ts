@@ -22,16 +22,13 @@ import type { Epochs } from "@narses/client";
 import type { Intercept } from "@narses/execution";
 import type { AuthenticatedState } from "@narses/storage";
 import type { Codec, OrderingEngine, Recovered, ReplicaTransport } from "./base/port.ts";
-import type { IntegrityStatus } from "./diagnostics/damage.ts";
-import type { Disk } from "./diagnostics/disk-space.ts";
-import type { KeepBlocks } from "./transfer/pruner.ts";
+import type { Disk, IntegrityStatus, KeepBlocks, RecentBlocks } from "./base/stores.ts";
 import type { Scheduler } from "./base/scheduler.ts";
-import type { Supervision } from "./supervision/ports.ts";
+import type { Supervision } from "./base/supervision.ts";
 import type { EvidenceStore } from "./telemetry/evidence.ts";
 import type { Incidents } from "./telemetry/incidents.ts";
 import type { Probe } from "./telemetry/probe.ts";
 import type { Trace } from "./telemetry/trace.ts";
-import type { RecentBlocks } from "./loop/execution-queue.ts";
 import type { Clock } from "./base/ticker.ts";
 
 /** Creates an engine that uses PBFT's messages and records. */

@@ -24,7 +24,7 @@ import { encodePayload } from "@narses/wire";
 import { expect, test } from "vitest";
 import { testCluster } from "../../execution/test/support/cluster.ts";
 import { FinishedSlots } from "../src/supervision/finished-slots.ts";
-import type { Pledge, Supervision } from "../src/supervision/ports.ts";
+import type { Pledge, Supervision } from "../src/base/supervision.ts";
 import { Supervisor } from "../src/supervision/supervisor.ts";
 import { recordingLogger } from "./support/fakes.ts";
 

@@ -2,11 +2,11 @@ import { replicaId, seqNum, type CommitCertificate, type StateMachine } from "@n
 import { hasher, verifyingKey } from "@narses/crypto";
 import { blockHash, decodePayload, encodePayload } from "@narses/wire";
 import { describe, expect, test } from "vitest";
-import { Access } from "../src/calls/access.ts";
+import { Access } from "../src/access/access.ts";
 import { ClientConnections } from "../src/replies/client-connections.ts";
 import { Epochs } from "@narses/client";
 import { createControl } from "../src/calls/control.ts";
-import type { Control } from "../src/calls/serve-calls.ts";
+import type { Control } from "../src/base/port.ts";
 import { newCounters } from "../src/telemetry/counters.ts";
 import { createExecutor } from "../../execution/src/executor/executor.ts";
 import { genesisHeader } from "../src/startup/genesis.ts";

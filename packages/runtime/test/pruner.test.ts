@@ -6,7 +6,8 @@ import { describe, expect, test } from "vitest";
 import { putReply, replyBytes } from "../../execution/src/sessions/reply-record.ts";
 import { genesisHeader } from "../src/startup/genesis.ts";
 import { PRUNE_BLOCKS_MAX, PRUNE_BYTES, PRUNE_INTERVALS } from "../src/limits.ts";
-import { createPruner, type KeepBlocks, type Pruner } from "../src/transfer/pruner.ts";
+import type { KeepBlocks } from "../src/base/stores.ts";
+import { createPruner, type Pruner } from "../src/transfer/pruner.ts";
 import { newCounters } from "../src/telemetry/counters.ts";
 import { recordingLogger } from "./support/fakes.ts";
 

@@ -5,29 +5,15 @@ import {
   replicaId,
   seqNum,
   view,
-  type BlockHeader,
   type ClusterConfig,
   type Digest,
   type Quorums,
   type ReplicaId,
-  type SeqNum,
   type VerifyingKey,
-  type View,
 } from "@narses/core";
 import { hasher, verifyingKey } from "@narses/crypto";
 import { clusterId, createCodec, type Codec } from "@narses/wire";
-
-/** The block after which an epoch starts. */
-export interface EpochStart {
-  /** The slot of that block. */
-  readonly seq: SeqNum;
-  /** The hash of that block. It is undefined for genesis, which the first replicas compute themselves. */
-  readonly root: Digest | undefined;
-  /** The first view of the epoch, above all views of earlier epochs. */
-  readonly firstView: View;
-  /** The header of that block, from the epoch link. It is absent for genesis. */
-  readonly header?: BlockHeader;
-}
+import type { EpochStart } from "@narses/membership/internal";
 
 /** The replicas of one epoch, with everything that is needed to verify their signatures. */
 export interface Membership {

@@ -6,9 +6,7 @@
  * finished the block and never will.
  */
 import type { ClusterConfig, Digest } from "@narses/core";
-import { approvalsFor } from "./abandonment.ts";
-import type { ClusterChange } from "./change-terms.ts";
-import { signersOf } from "./change.ts";
+import { approvalsFor, signersOf, type ClusterChange } from "@narses/membership/internal";
 
 type Signatures = ClusterChange["signatures"];
 

@@ -5,7 +5,8 @@
  */
 import type { BlockHeader, Digest } from "@narses/core";
 import { invalid } from "../verify/invalid.ts";
-import type { EpochStart, Membership } from "../cluster/membership.ts";
+import type { Membership } from "../cluster/membership.ts";
+import type { EpochStart } from "@narses/membership/internal";
 
 /** The block that a proof is about. Every proof names a slot, and most name more. */
 export interface ClaimedBlock extends Partial<Pick<BlockHeader, "timestampMs" | "parent" | "batchDigest">> {

@@ -2,51 +2,13 @@
  * Tracks the epochs of a cluster, starting from its first cluster file. The replicas of each epoch sign a link that
  * proves the next configuration. Anyone who holds the first file can verify the links without trusting their source.
  */
-import {
-  bytesEqual,
-  InvariantViolation,
-  NarsesError,
-  seqNum,
-  view,
-  type ClusterConfig,
-  type Digest,
-  type SeqNum,
-  type View,
-} from "@narses/core";
-import { blockHash, canonicalJson, epochKey, restrictedEpochKey } from "@narses/wire";
+import { bytesEqual, InvariantViolation, NarsesError, type ClusterConfig, type Digest } from "@narses/core";
+import { blockHash, epochKey, restrictedEpochKey } from "@narses/wire";
 import { hasher, verifyStateProof } from "@narses/crypto";
 import { describe, invalid } from "../verify/invalid.ts";
-import { createMembership, type EpochStart, type Membership } from "../cluster/membership.ts";
+import { createMembership, type Membership } from "../cluster/membership.ts";
+import { decodeNextEpoch, type EpochStart, type NextEpoch } from "@narses/membership/internal";
 import { checkWitnesses, provenValue } from "../verify/witnesses.ts";
-import { parseClusterFile } from "../cluster/cluster-file.ts";
-import { configTextOf } from "./change.ts";
-
-/** The number of views reserved for each epoch. The next epoch starts above them, so view numbers never repeat. */
-export const VIEWS_PER_EPOCH: number = 2 ** 20;
-
-/** The record of the next epoch in the replicated state. It is stored as canonical JSON. */
-export interface NextEpoch {
-  /** The last slot of the epoch before. */
-  readonly from: SeqNum;
-  /** The first view of the next epoch. */
-  readonly firstView: View;
-  /** The next configuration, without the fields that `changeTo` omits. */
-  readonly config: ClusterConfig;
-}
-
-/** Encodes the record of the next epoch as it is stored in the replicated state. */
-export const encodeNextEpoch = ({ from, firstView, config }: NextEpoch): Uint8Array =>
-  new TextEncoder().encode(canonicalJson({ from, firstView, config: configTextOf(config) }));
-
-/** Decodes the record of the next epoch. The bytes must be trusted: written by this program, or signed by a quorum. */
-export function decodeNextEpoch(bytes: Uint8Array): NextEpoch {
-  const { from, firstView, config } = JSON.parse(new TextDecoder().decode(bytes)) as {
-    readonly from: number;
-    readonly firstView: number;
-    readonly config: string;
-  };
-  return { from: seqNum(from), firstView: view(firstView), config: parseClusterFile(config) };
-}
 
 const toBase64 = (bytes: Uint8Array): string => btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(""));
 const fromBase64 = (text: string): Uint8Array => Uint8Array.from(atob(text), (character) => character.charCodeAt(0));

@@ -12,7 +12,7 @@ import {
   type ClusterConfig,
   type Operation,
 } from "@narses/core";
-import { clusterIdOf, parseClusterFile } from "../cluster/cluster-file.ts";
+import { clusterIdOf, parseClusterFile } from "@narses/membership/internal";
 import { Epochs } from "../epochs/epochs.ts";
 import { cursorText } from "../events/cursor.ts";
 import { randomPart } from "../sessions/session-choice.ts";

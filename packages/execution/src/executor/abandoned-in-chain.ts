@@ -2,21 +2,24 @@
  * Lets a replay skip the operations that its blocks mark as abandoned. A forged block could mark any operation, so each
  * mark must be covered by a signed decision, which a later block of the chain records.
  */
-import { bytesEqual, NarsesError, type Block } from "@narses/core";
-import type { Epochs } from "@narses/client";
-import { abandons, approvalsFor, parseAbandonment, placeText, type OperationPlace } from "@narses/client/internal";
+import { bytesEqual, NarsesError, type Block, type ClusterConfig, type Digest } from "@narses/core";
+import { abandons, approvalsFor, parseAbandonment, placeText, type OperationPlace } from "@narses/membership/internal";
 import { decodePayload } from "@narses/wire";
 import { changeSchema } from "../reconfiguration/change.ts";
 import { ABANDONED, type Intercept } from "./intercept.ts";
 
+interface EpochsBySlot {
+  at(seq: number): { readonly cluster: ClusterConfig; readonly clusterId: Digest };
+}
+
 export class AbandonedInChain {
   /** The operations that were skipped so far. */
   readonly skipped: OperationPlace[] = [];
-  readonly #epochs: Pick<Epochs, "at">;
+  readonly #epochs: EpochsBySlot;
   #unapproved: OperationPlace[] = [];
   #results: Block["results"] = [];
 
-  constructor(epochs: Pick<Epochs, "at">) {
+  constructor(epochs: EpochsBySlot) {
     this.#epochs = epochs;
   }
 

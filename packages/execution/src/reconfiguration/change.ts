@@ -28,7 +28,7 @@ import {
   type EpochStart,
   type NextEpoch,
   type Withdrawal,
-} from "@narses/client";
+} from "@narses/membership/internal";
 import { encodeResult, epochKey, restrictedEpochKey } from "@narses/wire";
 import * as z from "zod";
 import { WITHDRAWALS_MAX } from "../limits.ts";

@@ -1,5 +1,5 @@
 /** Tells the application who runs the cluster. */
-import { approversOf } from "@narses/client";
+import { approversOf } from "@narses/membership/internal";
 import type { ClusterConfig, AppMembership } from "@narses/core";
 
 const known = new WeakMap<ClusterConfig, AppMembership>();

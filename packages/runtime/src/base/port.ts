@@ -4,6 +4,7 @@
  */
 import type {
   AnyProtocol,
+  ClientConnection,
   Effect as EffectOf,
   Input as InputOf,
   OrderingEngine as EngineOf,
@@ -26,3 +27,14 @@ export type Codec = CodecOf<AnyProtocol>;
 
 /** A transport that may also report its addresses and the state of its peers. */
 export type ReplicaTransport = Transport & { addresses?(): readonly string[]; peers?(): readonly PeerState[] };
+
+export interface Call {
+  readonly id: number;
+  readonly method: string;
+  readonly params: Uint8Array;
+}
+
+export interface Control {
+  /** Answers the call, either at once or later. Never throws. */
+  call(connection: ClientConnection, call: Call): void;
+}

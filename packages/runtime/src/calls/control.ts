@@ -36,9 +36,9 @@ import {
   RETURNED_PROMISE,
   type Executor,
 } from "@narses/execution";
-import type { Codec } from "../base/port.ts";
+import type { Codec, Control } from "../base/port.ts";
 import type { AdmissionControl } from "../intake/admission.ts";
-import type { Access } from "./access.ts";
+import type { Access } from "../access/access.ts";
 import { CallError } from "../base/call-error.ts";
 import type { ClientConnections } from "../replies/client-connections.ts";
 import { witnessMethods, type WitnessOptions } from "./witness.ts";
@@ -50,7 +50,7 @@ import type { ProvenReads } from "../reads/proven-read.ts";
 import { noCaller } from "../reads/fast-read.ts";
 import type { Reads } from "../reads/reads.ts";
 import type { Snapshots } from "../reads/snapshots.ts";
-import { serveCalls, type Control, type Method, type ServingOptions } from "./serve-calls.ts";
+import { serveCalls, type Method, type ServingOptions } from "./serve-calls.ts";
 import type { Supervisor } from "../supervision/supervisor.ts";
 import type { Halt } from "../base/halt.ts";
 

@@ -6,9 +6,8 @@
  */
 import type { ClientConnection } from "@narses/core";
 import { AUTHENTICATE_CALL } from "@narses/client";
-import type { Codec } from "../base/port.ts";
-import type { Access } from "./access.ts";
-import type { Control } from "./serve-calls.ts";
+import type { Codec, Control } from "../base/port.ts";
+import type { Access } from "../access/access.ts";
 import { FROZEN_CALLS_PER_TICK, FROZEN_CALL_BYTES_MAX } from "../limits.ts";
 
 export interface FrozenCalls {

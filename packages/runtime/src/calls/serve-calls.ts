@@ -15,11 +15,11 @@ import {
   PUBLIC_CALL_BUSY_SHARE,
   PUBLIC_CALLS_MAX,
 } from "../limits.ts";
-import type { Codec } from "../base/port.ts";
+import type { Call, Codec, Control } from "../base/port.ts";
 import type { Scheduler } from "../base/scheduler.ts";
 import type { Counters } from "../telemetry/counters.ts";
 import { createTimeShare, type TimeShare } from "../base/time-share.ts";
-import type { Access } from "./access.ts";
+import type { Access } from "../access/access.ts";
 import { CallError } from "../base/call-error.ts";
 
 /** The only calls that a connection may make without read access. Every other name is refused, also one added later. */
@@ -34,17 +34,6 @@ const PUBLIC_CALLS: ReadonlySet<string> = new Set([
 const LONG_POLL = "events";
 /** These calls bypass the time budget. Reads have their own budget, marks are cheap, and nobody can submit without a session. */
 const UNPACED: ReadonlySet<string> = new Set(["read", MARK_CALL, "session"]);
-
-export interface Call {
-  readonly id: number;
-  readonly method: string;
-  readonly params: Uint8Array;
-}
-
-export interface Control {
-  /** Answers the call, either at once or later. Never throws. */
-  call(connection: ClientConnection, call: Call): void;
-}
 
 export type Method = (params: unknown, connection: ClientConnection) => unknown;
 

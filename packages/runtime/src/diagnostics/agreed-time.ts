@@ -1,6 +1,6 @@
 /** Raises an alarm when the agreed time is ahead of the local clock. That time never goes back, so it stands still. */
 import type { BlockHeader, Logger, Parameters } from "@narses/core";
-import { seconds } from "./words.ts";
+import { seconds } from "../base/words.ts";
 
 /**
  * Returns how far the time of the last block is ahead of the clock, or undefined if correct clocks explain it. Both the

@@ -5,7 +5,7 @@
  * misreports its clock accuses only itself.
  */
 import type { Parameters, ReplicaId } from "@narses/core";
-import { listed, seconds } from "./words.ts";
+import { listed, seconds } from "../base/words.ts";
 
 export interface ClockAhead {
   readonly replica: ReplicaId;

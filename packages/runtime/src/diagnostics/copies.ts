@@ -1,6 +1,6 @@
 /** Reports that two running processes use the same replica key, and tells the operator what to do. */
 import type { ReplicaStatus } from "./status.ts";
-import { replicas } from "./words.ts";
+import { replicas } from "../base/words.ts";
 
 const REMEDY = "Stop one of them. Never run a copied or restored home directory while the original is running";
 

@@ -1,9 +1,9 @@
 /** Decides from a status whether a replica is healthy and ready. */
 import { TICK_MS, type Parameters } from "@narses/core";
-import { spaceNeededText } from "./disk-space.ts";
+import { spaceNeededText } from "../telemetry/disk-space.ts";
 import { STALLED_MS } from "../limits.ts";
 import { shortageOf, votesOf, wayOutOf } from "./voters.ts";
-import { seconds } from "./words.ts";
+import { seconds } from "../base/words.ts";
 import type { ReplicaStatus } from "./status.ts";
 
 /** Reports whether a replica takes part in ordering (`healthy`), and whether clients may be sent to it (`ready`). */

@@ -1,7 +1,7 @@
 /** Detects peers that keep their connection but send nothing. */
 import type { EngineStatus, ReplicaId } from "@narses/core";
 import { PEER_SILENT_MS } from "../limits.ts";
-import { seconds } from "./words.ts";
+import { seconds } from "../base/words.ts";
 
 /** The replica that listens to its peers. */
 export interface Listener {

@@ -29,12 +29,11 @@ import { clocksOff, refusingFor, type ClockAhead, type ClocksOff } from "./clock
 import type { Assembly } from "../intake/assembly.ts";
 import type { ClientConnections } from "../replies/client-connections.ts";
 import type { Counters } from "../telemetry/counters.ts";
-import type { IntegrityStatus } from "./damage.ts";
-import type { DiskSpace, DiskStatus } from "./disk-space.ts";
+import type { IntegrityStatus, SavedSnapshot } from "../base/stores.ts";
+import type { DiskSpace, DiskStatus } from "../telemetry/disk-space.ts";
 import type { Execution } from "../loop/execution-queue.ts";
 import type { PendingBundles } from "../intake/pending.ts";
 import type { Backfill, BackfillStatus } from "../transfer/backfill.ts";
-import type { SavedSnapshot } from "../reads/snapshots.ts";
 import type { Transfer, TransferReport, TransferStatus } from "../transfer/transfer.ts";
 import { isSilent, type Listener } from "./silent-peers.ts";
 

@@ -4,7 +4,7 @@
  */
 import { isSilent, silenceText } from "./silent-peers.ts";
 import type { ReplicaStatus } from "./status.ts";
-import { counted, replicas } from "./words.ts";
+import { counted, replicas } from "../base/words.ts";
 
 /** Describes a replica's reported reason for not voting. The text follows a subject such as "replica 3". */
 export const muteText = (mute: string): string =>

@@ -3,7 +3,7 @@ import * as z from "zod";
 import { NarsesError } from "@narses/core";
 import { muteText } from "./voters.ts";
 import type { WhyReport } from "./why.ts";
-import { bytesText, counted, listed, printable, seconds } from "./words.ts";
+import { bytesText, counted, listed, printable, seconds } from "../base/words.ts";
 
 /** The longest text and the longest list accepted in a report, because the replica may be Byzantine. */
 const TEXT_MAX = 4_096;

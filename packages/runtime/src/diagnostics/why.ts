@@ -9,13 +9,13 @@ import { timeAheadText } from "./agreed-time.ts";
 import { clockFindings } from "./clocks.ts";
 import { copyFindings } from "./copies.ts";
 import { damageFindings } from "./damage.ts";
-import { spaceNeededText } from "./disk-space.ts";
+import { spaceNeededText } from "../telemetry/disk-space.ts";
 import type { ProblemIncident, RejectionIncident } from "../telemetry/incidents.ts";
 import type { TransferStatus } from "../transfer/transfer.ts";
 import type { PeerStatus, ReplicaStatus } from "./status.ts";
 import { isSilent, silenceText } from "./silent-peers.ts";
 import { muteText, shortageOf, wayOutOf } from "./voters.ts";
-import { counted, listed, seconds } from "./words.ts";
+import { counted, listed, seconds } from "../base/words.ts";
 
 /** A replica whose vote is missing, and why, as far as this replica can tell. */
 export interface MissingVote {

@@ -4,15 +4,14 @@
  */
 import type { ClientTransport, Logger } from "@narses/core";
 import { followByAsking, type Epochs, type Timers } from "@narses/client";
-import type { RunningCore } from "../replica.ts";
 import type { Scheduler, Timer } from "../base/scheduler.ts";
-import { Interrupted } from "../supervision/ports.ts";
+import { Interrupted } from "../base/supervision.ts";
 import { untilHandedOver } from "./hand-over.ts";
 import { NextEpochWatch } from "./next-epoch-watch.ts";
 
 /** A replica that runs in one epoch. */
 export interface ReplicaInstance {
-  readonly core: Pick<RunningCore, "ended" | "resign" | "stop">;
+  readonly core: { readonly ended: Promise<Error | undefined>; resign(): Promise<void>; stop(): Promise<void> };
   /** Closes its stores. The instance of the next epoch opens them again, as after a restart. */
   close(): Promise<void>;
 }

@@ -18,17 +18,16 @@ import {
   type StateMessage,
 } from "@narses/core";
 import type { Decoded } from "@narses/wire";
-import type { Codec, EngineMessage, Input } from "../base/port.ts";
+import type { Codec, Control, EngineMessage, Input } from "../base/port.ts";
 import type { AdmissionControl } from "./admission.ts";
 import type { Assembly, Completed, Refused } from "./assembly.ts";
 import type { ClientConnections } from "../replies/client-connections.ts";
-import type { Access } from "../calls/access.ts";
-import type { Control } from "../calls/serve-calls.ts";
+import type { Access } from "../access/access.ts";
 import { count, type Counters } from "../telemetry/counters.ts";
 import type { EvidenceKeeper } from "../telemetry/evidence.ts";
 import type { EarlierLimitsDecoder } from "./earlier-limits.ts";
 import type { Item } from "./inbox.ts";
-import { type LogLimiter } from "../telemetry/log.ts";
+import type { LogLimiter } from "../telemetry/log.ts";
 import type { Incidents } from "../telemetry/incidents.ts";
 import type { Replies } from "../replies/replies.ts";
 import type { Verifier } from "./verify.ts";

@@ -9,7 +9,6 @@ import {
   InvariantViolation,
   NULL_DIGEST,
   type Block,
-  type BlockHeader,
   type BlockStore,
   type Digest,
   type Hasher,
@@ -31,23 +30,9 @@ import type { Replies } from "../replies/replies.ts";
 import type { Supervisor } from "../supervision/supervisor.ts";
 import { yieldToEventLoop } from "./yield.ts";
 import type { Halt, HaltCell } from "../base/halt.ts";
+import type { RecentBlocks } from "../base/stores.ts";
 
 export type ExecuteEffect = Extract<Effect, { type: "execute" }>;
-
-/** Remembers the hashes of the latest blocks across restarts, even if those blocks never reached the disk. */
-export interface RecentBlocks {
-  /** The file's path, for error messages. */
-  readonly path: string;
-  /**
-   * Records a block before anybody learns of it. If the slot produced a different block earlier, records nothing and
-   * returns a prefix of the earlier block's hash.
-   */
-  note(header: BlockHeader, hash: Digest): string | undefined;
-  /** Returns whether this batch gave a block after this parent before the restart. */
-  has?(parent: Digest, batchDigest: Digest): boolean;
-  /** Discards the recorded hashes. Called when the state is replaced, because they may have been wrong. */
-  forget(): void;
-}
 
 export interface ExecutionOptions {
   /** The cell in which the queue records why it has halted. It makes one of its own by default. */

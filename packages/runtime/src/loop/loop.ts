@@ -31,7 +31,6 @@ import type { LoopControl } from "./loop-control.ts";
 import type { Journal } from "./journal.ts";
 import type { LogLimiter } from "../telemetry/log.ts";
 import type { Incidents } from "../telemetry/incidents.ts";
-import type { Transfer } from "../transfer/transfer.ts";
 import { isOutgoing, type Outbox, type OutgoingEffect } from "./outbox.ts";
 import type { Probe } from "../telemetry/probe.ts";
 
@@ -52,7 +51,7 @@ export interface TurnOptions {
   readonly outbox: Pick<Outbox, "sendAll" | "flush">;
   readonly execution: Execution;
   readonly decisions: Pick<Decisions, "send">;
-  readonly transfer: Pick<Transfer, "start">;
+  readonly transfer: { start(target: StableCheckpoint, reason: "behind" | "diverged"): void };
   readonly counters: Counters;
   readonly incidents: Incidents;
   readonly evidence: Pick<EvidenceKeeper, "keep">;

@@ -4,7 +4,7 @@
  * The clients share one bounded rate, so that voting is not delayed. A client need not trust the replica, because
  * it verifies everything against the certificate.
  */
-import type { ClientConnection, SeqNum, SnapshotHead } from "@narses/core";
+import type { ClientConnection, SnapshotHead } from "@narses/core";
 import { tableEntries, type StateCheckpoint } from "@narses/storage/portable";
 import * as z from "zod";
 import {
@@ -22,6 +22,7 @@ import type { Codec } from "../base/port.ts";
 import type { ProvenReads } from "./proven-read.ts";
 import type { Scheduler } from "../base/scheduler.ts";
 import { CallError } from "../base/call-error.ts";
+import type { SavedSnapshot } from "../base/stores.ts";
 
 export interface SnapshotsOptions {
   readonly codec: Pick<Codec, "encodeSnapshotHead">;
@@ -42,12 +43,6 @@ export interface Snapshots {
   release(taker: ClientConnection): void;
   /** The last snapshot that a client reported as saved and verified. The replica cannot check that claim. */
   readonly last: SavedSnapshot | undefined;
-}
-
-export interface SavedSnapshot {
-  readonly seq: SeqNum;
-  /** The time at which the snapshot was saved, in Unix milliseconds. */
-  readonly savedMs: number;
 }
 
 const seq = z.int().min(0);

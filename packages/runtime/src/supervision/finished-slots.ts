@@ -3,7 +3,7 @@
  * proves nothing about that, because a slow operation can end once and exceed the time limit after a power cut.
  */
 import type { EngineStatus } from "@narses/core";
-import type { Supervision } from "./ports.ts";
+import type { Supervision } from "../base/supervision.ts";
 
 export interface FinishedSlotsOptions {
   readonly supervision: Pick<Supervision, "finished" | "noteFinished">;

@@ -36,10 +36,10 @@ import {
 } from "@narses/client/internal";
 import { ABANDONED, type Intercept, type RunningOperation } from "@narses/execution";
 import { CallError } from "../base/call-error.ts";
-import { seconds } from "../diagnostics/words.ts";
+import { seconds } from "../base/words.ts";
 import { ABANDONMENTS_KEPT_MAX, OPERATION_DEATHS_MAX } from "../limits.ts";
 import type { FinishedSlots } from "./finished-slots.ts";
-import { Interrupted, type Attempt, type Pledge, type Supervision } from "./ports.ts";
+import { Interrupted, type Attempt, type Pledge, type Supervision } from "../base/supervision.ts";
 
 export interface SupervisorOptions {
   readonly supervision: Supervision;

@@ -12,19 +12,12 @@
 import { seqNum, type BlockStore, type Logger, type SeqNum } from "@narses/core";
 import { entriesOf, type AuthenticatedState } from "@narses/storage/portable";
 import { blocksOfReplies } from "@narses/execution";
-import type { DiskSpace } from "../diagnostics/disk-space.ts";
+import type { DiskSpace } from "../telemetry/disk-space.ts";
 import { PRUNE_BLOCKS_MAX, PRUNE_BYTES, PRUNE_INTERVALS, PRUNE_RESERVE_SHARE } from "../limits.ts";
 import type { Counters } from "../telemetry/counters.ts";
 import type { ArchiveMark } from "./archive-mark.ts";
 import type { Settled } from "./settled.ts";
-
-/**
- * The retention policy: keep the blocks of the last `days` days, or the last `blocks` blocks. With `archive`, the public
- * key of an archive, older blocks are also kept until that archive has them.
- */
-export type KeepBlocks = ({ readonly days: number } | { readonly blocks: number }) & {
-  readonly archive?: string | undefined;
-};
+import type { KeepBlocks } from "../base/stores.ts";
 
 export interface PrunerOptions {
   /** The retention policy. Undefined keeps every block. */

@@ -11,7 +11,7 @@ import { createCheckpointSigner } from "../loop/checkpoint-signer.ts";
 import { createExecution, type Execution } from "../loop/execution-queue.ts";
 import { executorOf } from "../reads/executor-with-writes.ts";
 import { createReads, type Reads } from "../reads/reads.ts";
-import { createAnswers, type Answers } from "../replies/answers.ts";
+import { createAnswers, type Answers } from "./answers.ts";
 import { ClientConnections } from "../replies/client-connections.ts";
 import { recoveryHorizon } from "../startup/recovery.ts";
 import { createBoundedQueries } from "../supervision/bounded-queries.ts";

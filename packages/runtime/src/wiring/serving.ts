@@ -1,11 +1,11 @@
 /** Creates the last layer of a replica: its status, its control calls, and what it sends to peers on request. */
 import { createControl } from "../calls/control.ts";
-import type { Control } from "../calls/serve-calls.ts";
+import type { Control } from "../base/port.ts";
 import { createObserver, type Observer, type ObserverInputs } from "../diagnostics/observer.ts";
 import { createAssembly, type Assembly } from "../intake/assembly.ts";
 import { createDecisions, type Decisions } from "../loop/decisions.ts";
 import { untilRecovered } from "../startup/recovery.ts";
-import { abandonCall } from "../supervision/abandon-call.ts";
+import { abandonCall } from "../calls/abandon-call.ts";
 import type { Executing } from "./executing.ts";
 import type { Ordering } from "./ordering.ts";
 

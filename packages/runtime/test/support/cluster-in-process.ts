@@ -27,7 +27,7 @@ import {
   type MemoryVoteLog,
 } from "@narses/storage";
 import { decodePayload, decodeResult, encodePayload } from "@narses/wire";
-import type { Disk } from "../../src/diagnostics/disk-space.ts";
+import type { Disk } from "../../src/base/stores.ts";
 import { runReplica, type RunningCore } from "../../src/replica.ts";
 import { systemClock, type Clock } from "../../src/base/ticker.ts";
 import { clientKey, type TestCluster } from "../../../execution/test/support/cluster.ts";

@@ -23,7 +23,7 @@ export const EPOCH_MUTATIONS: readonly Mutation[] = [
     options: CHANGES,
     edits: [
       edit(
-        "client/src/epochs/change.ts",
+        "membership/src/change.ts",
         "Math.ceil((decided + current.logWindow) / step)",
         "Math.ceil((decided + 1) / step)",
       ),

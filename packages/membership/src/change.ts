@@ -18,7 +18,7 @@ import {
 } from "@narses/core";
 import { verifyingKey } from "@narses/crypto";
 import { canonicalJson, DOMAIN } from "@narses/wire";
-import { parseClusterFile } from "../cluster/cluster-file.ts";
+import { parseClusterFile } from "./cluster-file.ts";
 import { changeIdOf, termsOf, withNotedExpiry, type ClusterChange } from "./change-terms.ts";
 
 /** The reason why a reconfiguration is refused. */

@@ -6,19 +6,10 @@
  * turns. A turn that has begun completes, using the reserve.
  */
 import type { Logger } from "@narses/core";
-import type { Counters } from "../telemetry/counters.ts";
+import type { Counters } from "./counters.ts";
 import { DISK_CHECK_MS, DISK_RESERVE_BYTES_DEFAULT, DISK_RESUME_FACTOR } from "../limits.ts";
-import { bytesText, seconds } from "./words.ts";
-
-/** The disk that votes, state and blocks are written to. */
-export interface Disk {
-  /** The data directory's path, as shown to the operator. */
-  readonly directory: string;
-  /** The replica freezes when fewer bytes are free. Zero disables freezing. Default: `DISK_RESERVE_BYTES_DEFAULT`. */
-  readonly reserveBytes?: number;
-  /** Returns the bytes that this process may still write, or undefined if that is unknown. */
-  freeBytes(): number | undefined;
-}
+import { bytesText, seconds } from "../base/words.ts";
+import type { Disk } from "../base/stores.ts";
 
 export interface DiskStatus {
   readonly directory: string;

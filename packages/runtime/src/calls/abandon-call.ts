@@ -3,7 +3,7 @@ import * as z from "zod";
 import type { AbandonAnswer } from "@narses/client/internal";
 import type { Executor } from "@narses/execution";
 import type { Execution } from "../loop/execution-queue.ts";
-import type { Supervisor } from "./supervisor.ts";
+import type { Supervisor } from "../supervision/supervisor.ts";
 
 /** The most signatures or replicas in one list of the call `abandon`. A longer list is refused. */
 const LIST_MAX = 512;

@@ -4,14 +4,14 @@ import type { Executor } from "@narses/execution";
 import type { ReplicaParts } from "../parts.ts";
 import type { Scheduler } from "../base/scheduler.ts";
 import type { Counters } from "../telemetry/counters.ts";
-import { Access } from "../calls/access.ts";
-import { attestCall } from "./attest.ts";
-import type { ClientConnections } from "./client-connections.ts";
+import { Access } from "../access/access.ts";
+import { attestCall } from "../replies/attest.ts";
+import type { ClientConnections } from "../replies/client-connections.ts";
 import { notHere } from "../calls/control.ts";
-import { createEvents, type Events } from "./events.ts";
-import { Followers } from "./followers.ts";
-import { Readers, type ReaderSources } from "../calls/readers.ts";
-import { createReplies, type Replies } from "./replies.ts";
+import { createEvents, type Events } from "../replies/events.ts";
+import { Followers } from "../replies/followers.ts";
+import { Readers, type ReaderSources } from "../access/readers.ts";
+import { createReplies, type Replies } from "../replies/replies.ts";
 
 export interface AnswerParts extends ReaderSources {
   readonly signer: Signer;
