@@ -346,6 +346,9 @@ importers:
       '@narses/crypto':
         specifier: workspace:*
         version: link:../crypto
+      '@narses/membership':
+        specifier: workspace:*
+        version: link:../membership
       '@narses/wire':
         specifier: workspace:*
         version: link:../wire
@@ -406,15 +409,15 @@ importers:
 
   packages/execution:
     dependencies:
-      '@narses/client':
-        specifier: workspace:*
-        version: link:../client
       '@narses/core':
         specifier: workspace:*
         version: link:../core
       '@narses/crypto':
         specifier: workspace:*
         version: link:../crypto
+      '@narses/membership':
+        specifier: workspace:*
+        version: link:../membership
       '@narses/storage':
         specifier: workspace:*
         version: link:../storage
@@ -424,6 +427,10 @@ importers:
       zod:
         specifier: 4.6.7
         version: 4.6.7
+    devDependencies:
+      '@narses/client':
+        specifier: workspace:*
+        version: link:../client
 
   packages/host:
     dependencies:
@@ -476,6 +483,18 @@ importers:
       '@opentelemetry/sdk-trace-base':
         specifier: 2.12.2
         version: 2.12.2(@opentelemetry/api@1.9.1)
+
+  packages/membership:
+    dependencies:
+      '@narses/core':
+        specifier: workspace:*
+        version: link:../core
+      '@narses/crypto':
+        specifier: workspace:*
+        version: link:../crypto
+      '@narses/wire':
+        specifier: workspace:*
+        version: link:../wire
 
   packages/mirror:
     dependencies:
@@ -559,6 +578,9 @@ importers:
       typescript:
         specifier: 6.0.3
         version: 6.0.3
+      zod:
+        specifier: 4.6.7
+        version: 4.6.7
 
   packages/network:
     dependencies:

@@ -245,6 +245,11 @@ describe("tidy", () => {
       expect(text(join(apps, app, "package.json"))).not.toMatch(/"@narses\/(?!coordination").*": "workspace/);
   });
 
+  test("the public package lists each name that it exports from another package", () => {
+    const entries = filesUnder(join(root, "packages/narses/src"));
+    expect(entries.filter((path) => /^export (type )?\* from "[^.]/m.test(text(path))).map(name)).toEqual([]);
+  });
+
   test("imports between the folders of the runtime point down", () => {
     const home = join(root, "packages/runtime/src");
     expect(readdirSync(home).sort()).toEqual([...RUNTIME_LAYERS].sort());

@@ -35,11 +35,11 @@ export async function walk(installed: Project): Promise<void> {
     const rules = readFileSync(project.path("app.ts"), "utf8");
     const dev = start("dev", "app.ts");
     await dev.next("ready");
-    dev.type('{"add": 5}');
+    dev.type('{"type": "add", "amount": 5}');
     expect(await dev.next("result")).toMatchObject({ result: 5 });
-    project.write("app.ts", rules.replace("if (total < 0)", "if (total < 0 || add > 100)"));
+    project.write("app.ts", rules.replace("if (total < 0)", "if (total < 0 || amount > 100)"));
     expect(await dev.next("ready")).toMatchObject({ executedAgain: 1, refusedNow: [] });
-    dev.type('{"add": 500}');
+    dev.type('{"type": "add", "amount": 500}');
     expect(await dev.next("refused")).toMatchObject({ code: "TOO_LITTLE" });
     dev.end();
     expect(await dev.exited).toBe(0);
@@ -55,7 +55,16 @@ export async function walk(installed: Project): Promise<void> {
     const ready = (told: JsonLine): boolean => told["ready"] === true;
     await Promise.all(replicas.map((each) => each.until(ready)));
     expect(
-      project.run("npx", "narses", "submit", '{"add": 7}', "--dir", "cluster", "--receipt", "first.receipt"),
+      project.run(
+        "npx",
+        "narses",
+        "submit",
+        '{"type": "add", "amount": 7}',
+        "--dir",
+        "cluster",
+        "--receipt",
+        "first.receipt",
+      ),
     ).toMatchObject({ status: 0 });
     expect(project.run("npx", "narses", "verify", "receipt", "first.receipt", "--dir", "cluster")).toMatchObject({
       status: 0,
@@ -85,7 +94,7 @@ export async function walk(installed: Project): Promise<void> {
       ) as string,
     });
     await replica(3).until(ready);
-    expect(project.run("npx", "narses", "query", '"total"', "--dir", "cluster")).toMatchObject({
+    expect(project.run("npx", "narses", "query", '{"type": "total"}', "--dir", "cluster")).toMatchObject({
       status: 0,
       said: expect.stringContaining("7") as string,
     });

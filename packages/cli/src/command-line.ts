@@ -40,7 +40,7 @@ Start here:
 Run it for real:
   $ narses init ./cluster && export NARSES_DIR=./cluster
   $ for i in 0 1 2 3; do narses start --home ./cluster/replica-$i --app app.ts --log-file replica-$i.log & done
-  $ narses submit '{"add": 5}' --receipt first.receipt
+  $ narses submit '{"type": "add", "amount": 5}' --receipt first.receipt
   $ narses verify receipt first.receipt
   $ narses stop                            # stops the replicas; they resume when you start them again`;
 

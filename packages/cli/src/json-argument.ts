@@ -4,7 +4,7 @@ import { usage } from "./failure.ts";
 
 const isWord = (text: string): boolean => /^[\w./:-]+$/.test(text);
 /** Suggests valid JSON. A bare word was probably meant as a string. */
-const example = (text: string): string => (isWord(text) ? JSON.stringify(text) : '{"add": 5}');
+const example = (text: string): string => (isWord(text) ? JSON.stringify(text) : '{"type": "add", "amount": 5}');
 
 /** The advice for a command line, where the shell removes quotes. */
 export const inShell = (text: string): string => `In a shell, put it in single quotes: '${example(text)}'`;

@@ -1,5 +1,5 @@
 /** The typed client interface. The application defines the types of operations, results, questions and answers. */
-import type { AppTypes, EventOf, KeyRange, Receipt, RefusalCodeOf, ResultOf } from "@narses/core";
+import type { AnswerOf, AppTypes, EventOf, KeyRange, Receipt, RefusalCodeOf, ResultOf } from "@narses/core";
 import type { ReceiptPlace } from "./reads/fetch-receipt.ts";
 import type { AppRefusal } from "./submit/result.ts";
 import type { VerifiedReceipt } from "./verify/receipt.ts";
@@ -41,7 +41,7 @@ export interface AppClient<
    *
    * @throws SchemaMismatch (code OPERATION_INVALID) if the operation does not fit the schema. Nothing is sent then.
    * @example
-   * const { result, receipt } = await client.submit({ add: 1 });
+   * const { result, receipt } = await client.submit({ type: "add", amount: 1 });
    */
   submit<Own extends Op>(
     operation: Own,
@@ -54,28 +54,36 @@ export interface AppClient<
    * @throws SchemaMismatch (code QUESTION_INVALID) if the question does not fit the schema. Nothing is sent then.
    * @throws the errors of {@link Client.submit}.
    * @example
-   * const { result, receipt } = await client.query({ get: "total" });
+   * const { result, receipt } = await client.query({ type: "total" });
    */
-  query(
-    question: Question,
+  query<Own extends Question>(
+    question: Own,
     options?: QueryOptions & { readonly consistency?: "ordered" },
-  ): Promise<With<Answer, OrderedAnswer>>;
+  ): Promise<With<AnswerOf<Own, Answer, Types>, OrderedAnswer>>;
   /**
    * Performs a linearizable read. With `consistency: "fast"`, the client first tries to read without ordering, and
    * falls back to an ordered read. The answer's `consistency` reports which happened. A fast answer has no receipt.
    *
    * @example
-   * const { result, consistency } = await client.query({ get: "total" }, { consistency: "fast" });
+   * const { result, consistency } = await client.query({ type: "total" }, { consistency: "fast" });
    */
-  query(question: Question, options: QueryOptions): Promise<Answers<Answer> & Answered>;
+  query<Own extends Question>(
+    question: Own,
+    options: QueryOptions,
+  ): Promise<Answers<AnswerOf<Own, Answer, Types>> & Answered>;
   /**
    * Submits operations that execute in the given order, and returns one outcome for each in that order. Each operation
    * succeeds or fails on its own. {@link Client.submitMany} describes what happens after a timeout.
    *
    * @example
-   * const outcomes = await client.submitMany([{ add: 1 }, { add: 2 }]);
+   * const outcomes = await client.submitMany([{ type: "add", amount: 1 }, { type: "add", amount: 2 }]);
    * for (const outcome of outcomes) if (outcome.status === "fulfilled") console.log(outcome.value.result);
    */
+  submitMany<Own extends readonly [Op, ...Op[]] | readonly Op[]>(
+    operations: Own,
+    options?: SubmitOptions,
+  ): Promise<{ readonly [At in keyof Own]: PromiseSettledResult<With<ResultOf<Own[At], Result, Types>, Submitted>> }>;
+  /** Submits operations whose types are not known one by one. The first overload has an example. */
   submitMany(
     operations: readonly Op[],
     options?: SubmitOptions,

@@ -37,7 +37,7 @@ export interface Client {
    * @throws NarsesError REQUEST_TOO_LARGE, OVERLOADED, TIMEOUT or CLOSED, and `signal.reason` if the signal is aborted.
    * @throws TypeError or RangeError, with the code OPERATION_INVALID, if msgpack cannot encode the value.
    * @example
-   * const { result, receipt, seq } = await client.submit({ add: 1 }, { timeoutMs: 5_000 });
+   * const { result, receipt, seq } = await client.submit({ type: "add", amount: 1 }, { timeoutMs: 5_000 });
    */
   submit(operation: unknown, options?: SubmitOptions): Promise<Submitted>;
   /**
@@ -47,8 +47,8 @@ export interface Client {
    *
    * @throws the errors of `submit`.
    * @example
-   * const { result } = await client.query({ get: "total" });
-   * const fast = await client.query({ get: "total" }, { consistency: "fast" });
+   * const { result } = await client.query({ type: "total" });
+   * const fast = await client.query({ type: "total" }, { consistency: "fast" });
    */
   query(question: unknown, options?: QueryOptions & { readonly consistency?: "ordered" }): Promise<OrderedAnswer>;
   /** Performs a linearizable read with either consistency. Check the answer's `consistency` before using a receipt. */
@@ -77,7 +77,7 @@ export interface Client {
    *
    * @throws NarsesError REQUEST_TOO_LARGE if an operation does not fit a bundle. Nothing is sent then.
    * @example
-   * const outcomes = await client.submitMany([{ add: 1 }, { add: 2 }]);
+   * const outcomes = await client.submitMany([{ type: "add", amount: 1 }, { type: "add", amount: 2 }]);
    * const failed = outcomes.filter((outcome) => outcome.status === "rejected");
    */
   submitMany(

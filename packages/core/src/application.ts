@@ -237,6 +237,8 @@ export interface AppTypes {
   readonly refusal?: string;
   /** The result of each operation, by the operation's `type`. */
   readonly results?: object;
+  /** The answer to each question, by the question's `type`. */
+  readonly answers?: object;
 }
 
 /**

@@ -58,7 +58,8 @@ const ISSUES_MAX = 8;
 const REASON_LENGTH_MAX = 200;
 
 /**
- * Defines an application, which replicas run and from which clients take their types.
+ * Defines an application with a single `apply` function. New applications use `defineApplication`, unless their
+ * operations cannot have a field `type`.
  *
  * The optional `operation` and `question` schemas may come from any Standard Schema library, such as Zod. They are
  * checked before `apply` and `query` run. `apply` and `query` must be synchronous and deterministic.

@@ -168,6 +168,7 @@ export { defineTable, type Row, type Table } from "./table.ts";
 export {
   declareTypes,
   defineApplication,
+  type AnswerOf,
   type EventOf,
   type HandlerContext,
   type Handlers,

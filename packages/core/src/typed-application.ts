@@ -27,6 +27,11 @@ export type ResultOf<Op, Result, Types extends AppTypes> = Types extends { reado
     : Result
   : Result;
 
+/** The answer to `Question`. Without an answer for each type of question, it is `Answer`. */
+export type AnswerOf<Question, Answer, Types extends AppTypes> = Types extends { readonly answers: infer Answers }
+  ? ResultOf<Question, Answer, { results: Answers & object }>
+  : Answer;
+
 /** Creates the typed refusals of an application. */
 export interface Refusing<Types extends AppTypes> {
   /**
@@ -54,6 +59,23 @@ export type Handlers<Op extends { readonly type: string }, OpInput, Types extend
   ) => unknown;
 };
 
+/** One function for each type of question. */
+type QuestionHandlers<Question extends { readonly type: string }, Types extends AppTypes> = {
+  readonly [Type in Question["type"]]: (
+    question: Extract<Question, { readonly type: Type }>,
+    context: QuestionContext & Refusing<Types>,
+  ) => unknown;
+};
+
+/** Makes a handler that can return a promise a type error. An untyped result passes. */
+type Synchronous<Own> = {
+  readonly [Type in keyof Own]: unknown extends ResultsOf<Own>[Type]
+    ? unknown
+    : [Extract<ResultsOf<Own>[Type], PromiseLike<unknown>>] extends [never]
+      ? unknown
+      : "a handler must be synchronous";
+};
+
 /** The results of the handlers, by type of operation. A client receives null if a handler returns nothing. */
 export type ResultsOf<Own> = {
   readonly [Type in keyof Own]: Own[Type] extends (...parameters: never[]) => infer Result
@@ -69,7 +91,7 @@ export type ResultsOf<Own> = {
  * @example
  * const types = declareTypes<{ event: { paid: number }; refusal: "OVERDRAWN" | "NO_ACCOUNT" }>();
  */
-export const declareTypes = <Types extends Omit<AppTypes, "results">>(): Types => ({}) as Types;
+export const declareTypes = <Types extends Omit<AppTypes, "results" | "answers">>(): Types => ({}) as Types;
 
 const refusal: Refusing<AppTypes>["refusal"] = (code, message, data = {}) =>
   new AppRejection(code, message, storable(data, "data") as Record<string, unknown>);
@@ -92,9 +114,26 @@ function checkedContext(context: OperationContext): HandlerContext<unknown, AppT
   };
 }
 
+type Handler = (request: unknown, context: unknown) => unknown;
+
+/** Returns the function that passes an operation or question to the handler of its type. */
+function byType(what: "operation" | "question", handlers: object): Handler {
+  const known = new Map(Object.entries(handlers as Record<string, Handler>));
+  for (const [type, handler] of known) {
+    if (Object.prototype.toString.call(handler) !== "[object Function]")
+      throw new TypeError(`the handler of the ${what} "${type}" must be a synchronous function`);
+  }
+  return (request, context) => {
+    const { type } = request as { readonly type: string };
+    const handler = known.get(type);
+    if (handler === undefined) throw new TypeError(`the application has no handler for "${type}"`);
+    return handler(request, context);
+  };
+}
+
 /**
- * Defines an application whose operations have a field `type`. Each type has its own handler. Clients, mirrors and the
- * test kit take the types of events, refusal codes and each operation's result from it.
+ * Defines an application. Its operations and questions have a field `type`, and each type has its own handler. Clients,
+ * mirrors and the test bench take the types of events, refusal codes, results and answers from it.
  *
  * Undefined fields are left out of stored values, events and results. A value that has no encoding, such as a bigint,
  * refuses the operation with VALUE_INVALID and names the field.
@@ -114,6 +153,8 @@ function checkedContext(context: OperationContext): HandlerContext<unknown, AppT
  *       return total;
  *     },
  *   },
+ *   question: z.object({ type: z.literal("total"), name: z.string() }),
+ *   questions: { total: ({ name }, { store }) => totals.get(store, name) ?? 0 },
  * });
  */
 export function defineApplication<
@@ -124,28 +165,34 @@ export function defineApplication<
   QuestionInput = unknown,
   Question = QuestionInput,
   Answer = unknown,
+  Asked extends QuestionHandlers<Extract<Question, { readonly type: string }>, Types> | undefined =
+    | QuestionHandlers<Extract<Question, { readonly type: string }>, Types>
+    | undefined,
 >(
   definition: Omit<Definition<Op, unknown, Question, Answer>, "apply" | "query"> & {
     readonly types?: Types;
     readonly operation: StandardSchema<OpInput, Op>;
+    readonly handlers: Own & NoInfer<Synchronous<Own>>;
     readonly question?: StandardSchema<QuestionInput, Question>;
-    readonly handlers: Own;
+    readonly questions?: Asked & NoInfer<Synchronous<Asked>>;
+    /** @deprecated Use `questions`, which gives each type of question its own type of answer. */
     query?(question: Question, context: QuestionContext & Refusing<Types>): Answer;
   },
-): Application<OpInput, ResultsOf<Own>[keyof Own], QuestionInput, Answer, Types & { results: ResultsOf<Own> }> {
-  const { handlers, types: _types, query, ...rest } = definition;
-  const byType = new Map(Object.entries(handlers as Record<string, (op: unknown, context: unknown) => unknown>));
-  for (const [type, handler] of byType) {
-    if (Object.prototype.toString.call(handler) !== "[object Function]")
-      throw new TypeError(`the handler of the operation "${type}" must be a synchronous function`);
-  }
+): Application<
+  OpInput,
+  ResultsOf<Own>[keyof Own],
+  QuestionInput,
+  undefined extends Asked ? Answer : ResultsOf<Asked>[keyof Asked],
+  Types & { results: ResultsOf<Own> } & (undefined extends Asked ? unknown : { answers: ResultsOf<Asked> & object })
+> {
+  const { handlers, questions, types: _types, ...rest } = definition;
+  if (questions !== undefined && (rest.question === undefined || rest.query !== undefined))
+    throw new TypeError("an application with `questions` needs the schema `question`, and cannot also have `query`");
+  const apply = byType("operation", handlers);
+  const query = questions === undefined ? rest.query : byType("question", questions);
   const machine: Definition<Op, unknown, Question, unknown, unknown> = {
     ...rest,
-    apply(op, context) {
-      const handler = byType.get(op.type);
-      if (handler === undefined) throw new TypeError(`the application has no handler for "${op.type}"`);
-      return storable(handler(op, checkedContext(context)) ?? null, "result");
-    },
+    apply: (op, context) => storable(apply(op, checkedContext(context)) ?? null, "result"),
     ...(query !== undefined && {
       query(question, context) {
         // The context's getters tell a replica which fields the answer depends on, so they must not be copied.

@@ -2,6 +2,6 @@
  * `narses/client` is a client that needs no Node module, so it also runs in browsers. A page reaches the replicas
  * with `connect`, or a gateway with `connectGateway`.
  */
-export * from "@narses/client";
+export type { ConnectOptions } from "@narses/client";
 export { connect } from "./connect-anywhere.ts";
 export * from "./vocabulary.ts";

@@ -38,7 +38,7 @@ function keyIn(path: string, passphrase: string | undefined): SigningKey {
  * @throws RangeError or TypeError if an option is invalid, and `signal.reason` if the signal is aborted.
  * @example
  * const client = await connect({ cluster: "cluster.json", key: "admin.key", app: counter });
- * const { result } = await client.submit({ add: 1 });
+ * const { result } = await client.submit({ type: "add", amount: 1 });
  * await client.close();
  */
 export async function connect<

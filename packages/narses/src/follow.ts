@@ -26,8 +26,8 @@ export interface FollowOptions<
  * @throws NarsesError DATA_CORRUPT, DATA_DIR_FOREIGN or DATA_DIR_LOCKED if `dir` cannot be used.
  * @example
  * await using mirror = await follow({ cluster: "cluster.json", app: counter, dir: "mirror" });
- * await mirror.submit({ add: 1 });
- * const { result } = await mirror.query({ get: "total" });
+ * await mirror.submit({ type: "add", amount: 1 });
+ * const { result } = await mirror.query({ type: "total" });
  */
 export async function follow<
   Op = unknown,

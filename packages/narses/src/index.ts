@@ -1,5 +1,4 @@
 /** `narses` is the main entry, for applications and their operators on Node. It holds defaults and no logic. */
-export * from "@narses/client";
 export * from "./vocabulary.ts";
 export { connect, type ConnectOptions } from "./connect.ts";
 export { follow, type FollowOptions } from "./follow.ts";

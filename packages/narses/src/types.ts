@@ -1,5 +1,6 @@
 /** The types of `core` that appear in public signatures, so that applications can name them. */
 export type {
+  AnswerOf,
   AnyProtocol,
   AppEntry,
   Application,

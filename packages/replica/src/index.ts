@@ -1,4 +1,4 @@
-/** @narses/replica: everything that runs a replica, re-exported from the packages execution, runtime and host. */
+/** @deprecated Import from `narses`. This entry only keeps the names of earlier releases working. */
 export { defineStateMachine } from "@narses/core";
 export { DeterminismViolation, guardDeterminism, type GuardOptions, type Hazard } from "@narses/execution";
 export {

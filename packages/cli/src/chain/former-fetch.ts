@@ -11,8 +11,10 @@ function throwAsCommandError(error: unknown): never {
   throw new CommandError(code, exit, message, data);
 }
 
+/** @deprecated Use `fetchAgreedBlock` from `narses`. */
 export const fetchBlock: typeof fetchOne = (...args) => fetchOne(...args).catch(throwAsCommandError);
 
+/** @deprecated Use `client.blocks`, or `fetchBlocks` from `narses`. */
 export async function* fetchBlocks(...args: Parameters<typeof fetchRange>): AsyncGenerator<Uint8Array> {
   try {
     yield* fetchRange(...args);

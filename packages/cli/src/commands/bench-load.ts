@@ -166,7 +166,7 @@ export function addLoadBenchmarks(group: Command, runner: Runner): void {
     );
   examples(throughput, [
     "narses bench throughput --app app.ts --bundle 100 --csv rounds.csv",
-    `narses bench throughput --running --dir ./cluster --operation '{"add": 1}'`,
+    `narses bench throughput --running --dir ./cluster --operation '{"type": "add", "amount": 1}'`,
   ]);
   examples(latency, [
     "narses bench latency --app app.ts --engine raft",

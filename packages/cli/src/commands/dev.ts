@@ -85,8 +85,8 @@ export function registerDev(program: Command, runner: Runner, { name }: Product)
   runner.run(
     examples(command, [
       `${name} dev ./app.ts`,
-      `echo '{"add": 5}' | ${name} dev ./app.ts`,
-      `curl -H 'content-type: application/json' -d '{"add": 5}' http://127.0.0.1:7070/submit`,
+      `echo '{"type": "add", "amount": 5}' | ${name} dev ./app.ts`,
+      `curl -H 'content-type: application/json' -d '{"type": "add", "amount": 5}' http://127.0.0.1:7070/submit`,
     ]),
     dev,
   );

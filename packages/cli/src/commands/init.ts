@@ -88,7 +88,7 @@ function explain(
           `  scp -r ${home} ${(machines[i] ?? "").replace(/:\d+$/, "")}:      # and there: ${start(`replica-${i}`)}`,
         ])
       : homes.map((home) => `  ${start(home)} &`)),
-    `  ${name} submit '{"add": 5}' --dir ${directory}${unlock}`,
+    `  ${name} submit '{"type": "add", "amount": 5}' --dir ${directory}${unlock}`,
   ].join("\n");
 }
 

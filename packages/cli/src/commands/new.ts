@@ -44,6 +44,7 @@ async function create({ output }: CommandContext, args: readonly (string | undef
     "  app.test.ts    tests it under crashes, network faults and a Byzantine replica",
     "",
     `  cd ${directory} && npm install`,
+    "  npm test",
     "  npm run dev",
   ].join("\n");
   output.result({ directory, files: Object.keys(files), narses }, text);

@@ -129,8 +129,8 @@ export function registerOperations(program: Command, runner: Runner, product: Pr
     .option("--receipt <FILE>", "save the receipt; it verifies offline with `verify receipt`");
   runner.run(
     examples(addClusterOptions(submitCommand, { signs: true }), [
-      `${name} submit '{"add": 5}'`,
-      `${name} submit '{"add": 5}' --dir ${directory} --receipt first.receipt`,
+      `${name} submit '{"type": "add", "amount": 5}'`,
+      `${name} submit '{"type": "add", "amount": 5}' --dir ${directory} --receipt first.receipt`,
     ]),
     (context, args, flags: SubmitFlags) => submit(context, args, flags, product),
   );
@@ -145,8 +145,8 @@ export function registerOperations(program: Command, runner: Runner, product: Pr
     );
   runner.run(
     examples(addClusterOptions(queryCommand, { signs: true }), [
-      `${name} query '"total"'`,
-      `${name} query '"total"' --consistency fast --json`,
+      `${name} query '{"type": "total"}'`,
+      `${name} query '{"type": "total"}' --consistency fast --json`,
     ]),
     (context, args, flags: QueryFlags) => query(context, args, flags, product),
   );

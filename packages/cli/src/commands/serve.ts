@@ -83,7 +83,7 @@ export function registerServe(program: Command, runner: Runner, product: Product
   runner.run(
     examples(command, [
       `${name} serve --dir ${directory}${appExample(product)}`,
-      `curl -H 'content-type: application/json' -H 'idempotency-key: 1' -d '{"add": 5}' http://127.0.0.1:7070/submit`,
+      `curl -H 'content-type: application/json' -H 'idempotency-key: 1' -d '{"type": "add", "amount": 5}' http://127.0.0.1:7070/submit`,
       "curl -N 'http://127.0.0.1:7070/events?from=1'",
     ]),
     (context, _args, flags: ServeFlags) => serve(context, flags, product),

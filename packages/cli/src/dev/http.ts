@@ -12,8 +12,8 @@ const PORTS_TRIED = 20;
 /** The most idempotency keys that a session remembers. The oldest is forgotten first. */
 const KEYS_MAX = 10_000;
 
-const HELP = `POST /submit   an operation, as JSON     curl -H 'content-type: application/json' -d '{"add": 5}' URL/submit
-POST /query    a question, as JSON       curl -H 'content-type: application/json' -d '"total"' URL/query
+const HELP = `POST /submit   an operation, as JSON     curl -H 'content-type: application/json' -d '{"type": "add", "amount": 5}' URL/submit
+POST /query    a question, as JSON       curl -H 'content-type: application/json' -d '{"type": "total"}' URL/query
 GET  /events   server-sent events        curl -N 'URL/events?from=1'
 GET  /status   state of the replicas     curl URL/status
 GET  /openapi.json lists all routes

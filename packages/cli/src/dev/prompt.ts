@@ -9,8 +9,8 @@ export type Line =
   | { readonly type: "key"; readonly name: string | undefined }
   | { readonly type: "kill" | "start"; readonly replica: number };
 
-export const PROMPT_HELP = `  {"add": 5}     submits an operation, as JSON
-  ? "total"      asks a question, as JSON
+export const PROMPT_HELP = `  JSON           submits an operation, such as {"type": "add", "amount": 5}
+  ? JSON         asks a question, such as ? {"type": "total"}
   .key alice     signs as alice from now on; any name works, and .key admin switches back
   .status        shows the state of the replicas
   .kill 2        stops replica 2          .start 2    starts it again

@@ -82,7 +82,7 @@ export async function runDev(
       [
         `${output.style("bold", url)}   POST /submit, POST /query, GET /events, GET /status`,
         `log in ${join(data, "replicas.log")}`,
-        ...(terminal ? [`type {"add": 5} to submit an operation, ? "total" to query, or .help for more`] : []),
+        ...(terminal ? ["type an operation as JSON to submit it, or .help for more"] : []),
       ].join("\n"),
       { url },
     );

@@ -8,7 +8,7 @@ import type { GatewayConnection } from "./options.ts";
  * @throws HttpError CLUSTER_UNREACHABLE, which names the missing replicas.
  * @example
  * requireQuorum(connection);
- * const { result } = await connection.client.query("total");
+ * const { result } = await connection.client.query({ type: "total" });
  */
 export function requireQuorum({ epochs, transport }: GatewayConnection): void {
   const { n, strong } = epochs.current.quorums;

@@ -1,29 +1,33 @@
 /** What `narses new` writes: the smallest project that is typed, tested and runs. */
 
 export const APP = `/**
- * The state machine. Every replica applies the same operations in the same order, so \`apply\` must be deterministic:
- * what it does may depend only on its arguments.
+ * The application. Every replica applies the same operations in the same order, so the handlers must be deterministic:
+ * what they do may depend only on their arguments.
  */
-import { AppRejection, defineStateMachine } from "narses";
+import { declareTypes, defineApplication } from "narses";
+import { z } from "zod";
 
-export interface Add {
-  readonly add: number;
-}
-
-export const app = defineStateMachine<Add, number, "total", number>({
+export const app = defineApplication({
   version: 1, // Increase this if you change the behaviour after a cluster has run this version.
-  apply({ add }, { store }) {
-    if (!Number.isSafeInteger(add)) throw new AppRejection("NO_INTEGER", "add must be an integer");
-    const total = Number(store.get("total") ?? 0) + add;
-    if (total < 0) throw new AppRejection("TOO_LITTLE", \`cannot subtract \${-add}: the total is too small\`);
-    store.put("total", total);
-    return total;
+  types: declareTypes<{ refusal: "TOO_LITTLE" }>(),
+  operation: z.discriminatedUnion("type", [z.object({ type: z.literal("add"), amount: z.int() })]),
+  handlers: {
+    add({ amount }, { store, refusal }) {
+      const total = Number(store.get("total") ?? 0) + amount;
+      if (total < 0) throw refusal("TOO_LITTLE", \`cannot subtract \${-amount}: the total is too small\`);
+      store.put("total", total);
+      return total;
+    },
   },
-  query: (_question, { store }) => Number(store.get("total") ?? 0),
+  question: z.discriminatedUnion("type", [z.object({ type: z.literal("total") })]),
+  questions: {
+    total: (_question, { store }) => Number(store.get("total") ?? 0),
+  },
 });
 
 /** Generates the operations for the simulator and for \`narses bench\`. */
-export const operation = (random: { int(min: number, max: number): number }): Add => ({ add: random.int(-5, 10) });
+export const operation = (random: { int(min: number, max: number): number }) =>
+  ({ type: "add", amount: random.int(-5, 10) }) as const;
 `;
 
 export const TEST = `import assert from "node:assert/strict";
@@ -34,9 +38,9 @@ import { app, operation } from "./app.ts";
 // The bench runs the real executor, without a cluster.
 test("the total never falls below zero", async () => {
   const bench = await createTestBench(app);
-  assert.equal(bench.apply({ add: 5 }), 5);
-  assert.throws(() => bench.apply({ add: -6 }), { code: "TOO_LITTLE" });
-  assert.equal(bench.query("total"), 5);
+  assert.equal(bench.apply({ type: "add", amount: 5 }), 5);
+  assert.throws(() => bench.apply({ type: "add", amount: -6 }), { code: "TOO_LITTLE" });
+  assert.equal(bench.query({ type: "total" }), 5);
 });
 
 // The simulator runs four replicas with crashes, network faults and one Byzantine replica. A seed repeats its run.
@@ -77,8 +81,8 @@ A replicated state machine, which is defined in [app.ts](app.ts).
     npm run dev      # runs four local replicas, which restart whenever you save app.ts
     npm test         # checks the types, tests the rules, and simulates crashes, network faults and a Byzantine replica
 
-At the prompt of \`npm run dev\`, \`{"add": 5}\` submits an operation and \`? "total"\` sends a query.
-To run on real machines, see \`npx narses init --help\`.
+At the prompt of \`npm run dev\`, \`{"type": "add", "amount": 5}\` submits an operation, and \`? {"type": "total"}\` asks a
+question. To run on real machines, see \`npx narses init --help\`.
 `;
 
 /** Returns the project's package.json. `narses` is the dependency specifier: a version, a file or a repository. */
@@ -90,7 +94,7 @@ export const manifest = (name: string, narses: string): string =>
       private: true,
       type: "module",
       scripts: { dev: "narses dev app.ts", test: "tsc && node --import tsx --test app.test.ts" },
-      dependencies: { narses },
+      dependencies: { narses, zod: "^4.6.7" },
       devDependencies: { "@types/node": "^20.19.9", tsx: "^4.23.15", typescript: "^6.0.3" },
     },
     undefined,

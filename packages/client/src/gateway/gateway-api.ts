@@ -1,5 +1,5 @@
 /** The interface of a client that reaches the cluster through an HTTP gateway. */
-import type { Application, AppTypes, ClusterConfig, EventOf, ResultOf, SigningKey } from "@narses/core";
+import type { AnswerOf, Application, AppTypes, ClusterConfig, EventOf, ResultOf, SigningKey } from "@narses/core";
 import type { With } from "../app-client.ts";
 import type { EventCursor } from "../events/cursor.ts";
 import type { SubmitOptions } from "../submit/submit-options.ts";
@@ -46,7 +46,7 @@ export interface GatewayClient<
    * @throws NarsesError APP_REJECTED, NOT_EXECUTED, IN_DOUBT or TIMEOUT, as the `submit` of a direct client does.
    * @throws NarsesError CALL_FAILED if the gateway refuses, and RECEIPT_INVALID if its answer does not verify.
    * @example
-   * const { result, receipt } = await client.submit({ add: 1 });
+   * const { result, receipt } = await client.submit({ type: "add", amount: 1 });
    */
   submit<Own extends Op>(
     operation: Own,
@@ -56,9 +56,12 @@ export interface GatewayClient<
    * Performs an ordered read, which is signed and verified like an operation.
    *
    * @example
-   * const { result } = await client.query("total");
+   * const { result } = await client.query({ type: "total" });
    */
-  query(question: Question, options?: SubmitOptions): Promise<With<Answer, Submitted>>;
+  query<Own extends Question>(
+    question: Own,
+    options?: SubmitOptions,
+  ): Promise<With<AnswerOf<Own, Answer, Types>, Submitted>>;
   /**
    * Follows the events, and resumes after a lost connection. Without `from` or `after`, it begins when the loop does.
    * The events are the gateway's word: `verify` proves one, but nothing proves that none was left out.

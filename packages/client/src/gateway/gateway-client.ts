@@ -18,7 +18,7 @@ import { cursorText } from "../events/cursor.ts";
 import { randomPart } from "../sessions/session-choice.ts";
 import { encodeOperation } from "../submit/bundle-size.ts";
 import { WORK_DEFERRED } from "../submit/flight.ts";
-import { settleWithResult } from "../submit/result.ts";
+import { refusalIn, settleWithResult } from "../submit/result.ts";
 import type { SubmitOptions } from "../submit/submit-options.ts";
 import type { Submitted } from "../submit/unit.ts";
 import { Signal } from "../support/signal.ts";
@@ -27,6 +27,7 @@ import { verifyInEpochs, type VerifiedReceipt } from "../verify/receipt.ts";
 import { acceptReceipt } from "../verify/verifier.ts";
 import type { GatewayClient, GatewayClientOptions, GatewayEvent } from "./gateway-api.ts";
 import { isTransient, request, serverSentEvents } from "./requests.ts";
+import type { AppClient } from "../app-client.ts";
 
 /** A client of a gateway waits this long for a receipt, unless the call has a `timeoutMs`. It then fails with TIMEOUT. */
 const TIMEOUT_MS_DEFAULT = 30_000;
@@ -61,6 +62,7 @@ function learn(epochs: Epochs, offered: Epochs): void {
 
 class HttpClient implements GatewayClient {
   readonly epochs: Epochs;
+  readonly refusalOf = refusalIn;
   readonly #options: Options;
   readonly #closing = new AbortController();
   #session: { readonly number: number; nextRid: number; usedMs: number } | undefined;
@@ -206,7 +208,7 @@ class HttpClient implements GatewayClient {
  * @throws NarsesError RECEIPT_INVALID if the gateway's reconfigurations contradict those in `cluster`.
  * @example
  * const client = await connectGateway({ url: "http://127.0.0.1:7070", cluster, key });
- * const { result } = await client.submit({ add: 1 });
+ * const { result } = await client.submit({ type: "add", amount: 1 });
  */
 export async function connectGateway<
   Op = unknown,
@@ -221,7 +223,10 @@ export async function connectGateway<
         readonly cluster: ClusterConfig;
         readonly clusterId?: undefined;
       }),
-): Promise<GatewayClient<Op, Result, Question, Answer, Types> & { readonly epochs: Epochs }> {
+): Promise<
+  GatewayClient<Op, Result, Question, Answer, Types> &
+    Pick<AppClient<Op, Result, Question, Answer, Types>, "epochs" | "refusalOf">
+> {
   if (options.cluster !== undefined && !Array.isArray(options.cluster.replicas))
     throw new TypeError("connectGateway: `cluster` must be the result of parseClusterFile or loadCluster");
   const trusted = options.cluster && new Epochs(options.cluster);
@@ -233,5 +238,5 @@ export async function connectGateway<
   const own = { ...options, clusterId, app: options.app as Application } satisfies Options;
   const offered = await fetchEpochs(own, AbortSignal.timeout(TIMEOUT_MS_DEFAULT));
   if (trusted !== undefined) learn(trusted, offered);
-  return new HttpClient(own, trusted ?? offered) as HttpClient & GatewayClient<Op, Result, Question, Answer, Types>;
+  return new HttpClient(own, trusted ?? offered) as never;
 }

@@ -231,7 +231,7 @@ const epochIn = ({ outcomes }: Receipt): Uint8Array => outcomes[0]?.bytes ?? new
  * @throws NarsesError RECEIPT_INVALID if the receipt does not verify. `data.check` names the failed check.
  * @throws NarsesError CONFIG_INVALID if the cluster file is invalid.
  * @example
- * const { receipt } = await client.submit({ add: 1 });
+ * const { receipt } = await client.submit({ type: "add", amount: 1 });
  * const { result } = verifyReceipt(receipt, client.epochs.file);
  * if (result.status === "ok") console.log(result.value);
  */
@@ -273,7 +273,7 @@ function receiptBytes(receipt: Receipt, { codec }: Membership): Uint8Array {
  *
  * @throws NarsesError CONFIG_INVALID if the cluster file is invalid.
  * @example
- * const { receipt } = await client.submit({ add: 1 });
+ * const { receipt } = await client.submit({ type: "add", amount: 1 });
  * const bytes = encodeReceipt(receipt, client.epochs.file);
  */
 export const encodeReceipt = (receipt: Receipt, cluster: ClusterConfig): Uint8Array =>

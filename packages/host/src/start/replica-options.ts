@@ -19,7 +19,7 @@ export function checkReplicaOptions(options: Partial<Record<keyof ReplicaOptions
   if (typeof home !== "string" || home === "")
     throw refuse("`home` must be the path of a replica's home, such as one that createCluster returns", home);
   if (typeof (app as { apply?: unknown } | null | undefined)?.apply !== "function")
-    throw refuse("`app` must be a state machine, such as defineStateMachine returns", app);
+    throw refuse("`app` must be a state machine, such as defineApplication returns", app);
   // Without this check, the string "false" would count as true.
   for (const name of ["rejoin", "trustSurvivors", "retryOperation", "trace"] as const) {
     if (options[name] !== undefined && typeof options[name] !== "boolean")

@@ -1,5 +1,5 @@
 /** The interface of a mirror. */
-import type { AppTypes, EventOf, QueryContext, ResultOf } from "@narses/core";
+import type { AnswerOf, AppTypes, EventOf, QueryContext, ResultOf } from "@narses/core";
 import type { AppClient, DecodedBlock, SubmitOptions, Submitted, With } from "@narses/client";
 
 /** The options of `Mirror.query`. */
@@ -51,9 +51,12 @@ export interface Mirror<
    * @throws NarsesError APP_REJECTED if the state machine refuses the question, with its `code` in `data`.
    * @throws NarsesError TIMEOUT if too few replicas answer, and the error that has stopped the mirror.
    * @example
-   * const { result, seq } = await mirror.query({ get: "total" });
+   * const { result, seq } = await mirror.query({ type: "total" });
    */
-  query(question: Question, options?: MirrorQueryOptions): Promise<MirrorAnswer<Answer>>;
+  query<Own extends Question>(
+    question: Own,
+    options?: MirrorQueryOptions,
+  ): Promise<MirrorAnswer<AnswerOf<Own, Answer, Types>>>;
   /**
    * Resolves once the local state is as new as `query` would need it to be. A `read` after that is linearizable.
    *
@@ -78,7 +81,7 @@ export interface Mirror<
    *
    * @example
    * const held = mirror.hold?.();
-   * await mirror.submit({ add: 1 });
+   * await mirror.submit({ type: "add", amount: 1 });
    * const before = held?.read(({ store }) => store.get("total"));
    * held?.release();
    */
@@ -88,7 +91,7 @@ export interface Mirror<
    *
    * @throws the errors of the client's `submit`, and the error that has stopped the mirror.
    * @example
-   * const { result } = await mirror.submit({ add: 1 });
+   * const { result } = await mirror.submit({ type: "add", amount: 1 });
    */
   submit<Own extends Op>(
     operation: Own,

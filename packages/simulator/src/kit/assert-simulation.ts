@@ -29,7 +29,7 @@ export interface SimulationSummary {
  * @throws AssertionError if no operation succeeded in any run, or if no run reached the `upgrade`.
  * @example
  * test("the replicas agree under faults", async () => {
- *   await assertSimulation(app, { operation: (random) => ({ add: random.int(1, 9) }) });
+ *   await assertSimulation(app, { operation: (random) => ({ type: "add", amount: random.int(1, 9) }) });
  * });
  */
 export async function assertSimulation<Op>(

@@ -12,6 +12,7 @@ import {
   toHex,
   versionOf,
   view,
+  type AnswerOf,
   type Application,
   type AppTypes,
   type Batch,
@@ -78,11 +79,11 @@ export interface TestBench<
    *
    * @throws AppRejection if the application refuses, and AssertionError with the cause if it fails.
    * @example
-   * assert.throws(() => bench.apply({ add: -1 }, { as: "bob" }), { code: "TOO_LITTLE" });
+   * assert.throws(() => bench.apply({ type: "add", amount: -1 }, { as: "bob" }), { code: "TOO_LITTLE" });
    */
   apply<Own extends Op>(operation: Own, asking?: Asking): ResultOf<Own, Result, Types>;
   /** Answers a question. It throws like `apply`. */
-  query(question: Question, asking?: Asking): Answer;
+  query<Own extends Question>(question: Own, asking?: Asking): AnswerOf<Own, Answer, Types>;
   /**
    * Lets `ms` milliseconds pass, and fires each timer at its time. A refusal of a timer is ignored, as in a cluster.
    *
@@ -256,8 +257,8 @@ class Bench implements TestBench {
  * @throws the error of the application's `genesis`, and NarsesError APP_VERSION if it lacks `options.version`.
  * @example
  * const bench = await createTestBench(app);
- * assert.equal(bench.apply({ add: 5 }, { as: "alice" }), 5);
- * assert.equal(bench.query("total"), 5);
+ * assert.equal(bench.apply({ type: "add", amount: 5 }, { as: "alice" }), 5);
+ * assert.equal(bench.query({ type: "total" }), 5);
  */
 export async function createTestBench<Op, Result, Question, Answer, Types extends AppTypes = AppTypes>(
   app: Application<Op, Result, Question, Answer, Types>,
