@@ -10,7 +10,6 @@ import { Follower, type Shell } from "./follower.ts";
 
 const MANUAL = fileURLToPath(new URL("../../apps/docs/", import.meta.url));
 const PAGES = ["tutorial", "tutorial-clients", "tutorial-simulation", "four-machines"];
-const HOSTS = COMPANIES.map((company) => `${company}.example`).join(",");
 /** A phase outlasts the test, so it ends only when the test moves the replicas' clock. */
 const PHASE_MS = 3_600_000;
 /** Makes the clock of a process run ahead by the number in the file `ahead`. */
@@ -23,7 +22,7 @@ Date.now = () => now() + ahead;`;
 /** Opens a lot, lets the bidders take part, and ends each phase as soon as all of them have acted. */
 async function holdAuction(reader: Follower, open: () => Shell, bids: readonly string[]): Promise<void> {
   const path = (name: string): string => join(reader.directory, name);
-  const key = signingKeyFromSeed(loadKeyFile(path("cluster/admin.key")).seed);
+  const key = signingKeyFromSeed(loadKeyFile(path("acme.key")).seed);
   await using client = await connect({ cluster: await loadCluster(path("cluster/cluster.json")), key });
   const events = await client.subscribe<AuctionEvent>();
   await open().ends(/bidding/);
@@ -69,31 +68,29 @@ async function bidOnOneMachine(reader: Follower): Promise<void> {
   const open = (): Shell => reader.follow('"lot": "crane"', ["60000", String(PHASE_MS)]);
   await holdAuction(reader, open, ["birch crane", "cobalt crane", "delta crane"]);
   await reader.follow("stop --home").ends();
-  await reader.follow("status").ends(/no answer/);
+  await reader.follow("status --dir cluster").ends(/no answer/);
   await reader.follow("stop --dir").ends();
   await reader.follow("verify receipt").ends(/birch/);
 }
 
-/** All four machines are this folder, so `scp` only moves a home. */
+/** All four machines are this folder, so sending a file only copies it. */
 async function bidOnFourMachines(reader: Follower): Promise<void> {
-  const hosts = (await reservePorts(4)).map((port) => `127.0.0.1:${port}`).join(",");
-  reader.prelude = 'scp() { mv "$2" .; }';
-  await reader.shell("rm ./*.key; echo 0 > ahead").ends();
-  await reader.follow("mv cluster").ends();
-  await reader.follow("--clients listed", [HOSTS, hosts]).ends();
-  for (const company of COMPANIES) await reader.follow(`${company}.example:auction`).ends();
-  const homes = [0, 1, 2, 3].map((id) => ["replica-0", `replica-${id}`] as const);
-  await Promise.all(homes.map((home) => reader.follow("start --home replica-0", home, WITH_CLOCK).prints(/^ready/m)));
-  await vi.waitFor(() => reader.follow("status").ends(/all replicas answer/), 120_000);
-
-  for (const company of COMPANIES) {
-    const output = await reader.follow("key new acme.key", ["acme", company]).ends();
-    reader.prelude += `\n${company.toUpperCase()}=${/\b[0-9a-f]{64}\b/.exec(output)?.[0]}`;
+  const ports = await reservePorts(4);
+  await reader.shell("rm -r cluster ./*.key; echo 0 > ahead").ends();
+  for (const [id, company] of COMPANIES.entries()) {
+    await reader.follow("member new", ["acme.example:7100", `127.0.0.1:${ports[id]}`], ["acme", company]).ends();
+    await reader.shell(`cp ${company}/member.json ${company}.json`).ends();
   }
-  await reader.follow("cluster plan").ends();
-  await reader.follow("--dry-run").ends();
-  for (const home of homes.slice(0, 3)) await reader.follow("cluster sign", home).ends();
-  await reader.follow("cluster apply").ends(/epoch 1 has begun/);
+  await reader.follow("--clients listed").ends();
+  const [, fingerprint = ""] = /--fingerprint (\S+)/.exec(await reader.follow("member review").ends()) ?? [];
+  for (const company of COMPANIES) {
+    await reader.follow("member join", ["acme", company], ["FINGERPRINT", fingerprint]).ends();
+    await reader.follow("cp -p", ["acme/", `${company}/`], ["acme.key", `${company}.key`]).ends();
+  }
+  const replicas = COMPANIES.map((company) => reader.follow("start --home acme", ["acme", company], WITH_CLOCK));
+  await Promise.all(replicas.map((replica) => replica.prints(/^ready/m)));
+  await vi.waitFor(() => reader.follow("status --dir acme").ends(/all replicas answer/), 120_000);
+
   await reader.follow('"company": "acme"').ends(/joined/);
   await reader.follow('"company": "acme"', ['"acme"', '"birch"'], ["acme.key", "birch.key"]).ends(/joined/);
   await holdAuction(reader, () => reader.follow('"lot": "truck"', ["300000", String(PHASE_MS)]), ["birch truck"]);

@@ -16,6 +16,13 @@ test("the demo commands of the README work", async () => {
   expect((await fetch(address.exec(served.output)?.[0] ?? "")).status).toBe(200);
   await served.stop("SIGINT");
 
-  // CI runs this command itself.
-  expect(reader.notRun).toEqual(["npm test"]);
+  // The benchmarks' smoke test covers the first command, and the install test covers the way to a new project.
+  expect(reader.notRun).toEqual([
+    "npx --yes pnpm@10.34.8 bench complexity --quick",
+    "npm run pack",
+    'npm install --prefix ../narses-apps "$PWD"/artifacts/narses-*.tgz',
+    "cd ../narses-apps && npx narses new my-app",
+    "cd my-app && npm install",
+    "npm test",
+  ]);
 });

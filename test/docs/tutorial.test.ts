@@ -109,7 +109,7 @@ describe("the auction on four replicas", () => {
       expect(result).toEqual(standing);
       const bytes = encodeReceipt(receipt, cluster);
       const verified = verifyReceiptBytes(bytes, cluster);
-      expect(verified).toMatchObject({ kind: "query", operation: lot, result: { status: "ok", value: standing } });
+      expect(verified).toMatchObject({ kind: "query", operation: { lot }, result: { status: "ok", value: standing } });
       expect(verified.signers).toHaveLength(2);
 
       const forged = Buffer.from(bytes);
@@ -150,7 +150,7 @@ describe("the auction on four replicas", () => {
     const reveal = (client: AuctionClient, amount: number): Promise<unknown> =>
       client.submit({ type: "reveal", lot, amount, salt: SALT });
 
-    await expectRefusal(acme.query(lot), "NO_SUCH_LOT");
+    await expectRefusal(acme.query({ type: "standing", lot }), "NO_SUCH_LOT");
     const until = await open(lot);
     await expectRefusal(birch.submit({ type: "open", lot, phaseMs: 1 }), "LOT_EXISTS");
     await expectRefusal(stranger.submit({ type: "join", company: "acme" }), "ALREADY_JOINED");
@@ -175,7 +175,8 @@ describe("the auction on four replicas", () => {
     endPhase();
     await until("closed");
     await expectRefusal(reveal(cobalt, 900), "WRONG_PHASE");
-    expect((await stranger.query(lot)).result).toEqual({ phase: "closed", winner: { company: "birch", amount: 500 } });
+    const { result } = await stranger.query({ type: "standing", lot });
+    expect(result).toEqual({ phase: "closed", winner: { company: "birch", amount: 500 } });
   });
 });
 

@@ -34,22 +34,22 @@ function expectInstalled({ status, said }: Ended): void {
   expect(said).not.toMatch(/EBADENGINE|deprecated|npm error/i);
 }
 
-/** What the README tells people to paste. */
-function counterOfReadme(): string {
-  const [, code = ""] = /```js\n(import [^]*?)```/.exec(readFileSync(join(root, "README.md"), "utf8")) ?? [];
-  expect(code.trimEnd().split("\n").length).toBeLessThanOrEqual(15);
-  return code;
-}
-
-/** It runs, ends by itself, and goes on with its total when it is run again. */
-async function expectCounts(project: Project): Promise<void> {
+/** Checks that the README's counter runs, ends by itself, and goes on with its total when it is run again. */
+async function expectCounts(installed: Project): Promise<void> {
+  const blocks = readFileSync(join(root, "README.md"), "utf8").matchAll(/```ts\n([^]*?)```/g);
+  const [app = "", main = ""] = [...blocks].map(([, code]) => code);
+  // A folder of its own keeps zod and tsx away from the other tests. It finds `narses` in its parent.
+  const project = installed.within("readme");
+  project.write("package.json", JSON.stringify({ private: true, type: "module" }));
+  for (const name of ["zod", "tsx"]) expect(project.install(name)).toMatchObject({ status: 0 });
+  project.write("app.ts", app);
   // The stored clusters of earlier releases listen on the default ports, and their test may run at the same time.
   const [port] = await reservePorts(4);
-  const code = counterOfReadme().replace('createCluster("./counter"', `$&, { port: ${port} }`);
+  const code = main.replace('createCluster("./counter"', `$&, { port: ${port} }`);
   expect(code).toContain(`port: ${port}`);
-  project.write("counter.mjs", code);
+  project.write("main.ts", code);
   for (const total of [5, 10])
-    expect(project.run("node", "counter.mjs")).toEqual({
+    expect(project.run("npx", "tsx", "main.ts")).toEqual({
       status: 0,
       said: expect.stringMatching(`^total ${total}, signed by replicas \\d,\\d\n$`) as string,
     });

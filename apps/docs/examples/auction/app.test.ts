@@ -21,7 +21,7 @@ await test("the highest revealed bid wins", async () => {
   bench.advance(60_000);
   for (const { company, amount } of bids) bench.apply({ type: "reveal", lot, amount, salt }, { as: company });
   bench.advance(60_000);
-  assert.deepEqual(bench.query(lot).winner, { company: "birch", amount: 950 });
+  assert.deepEqual(bench.query({ type: "standing", lot }).winner, { company: "birch", amount: 950 });
   assert.deepEqual(bench.events.at(-1), { lot, type: "closed" });
 });
 

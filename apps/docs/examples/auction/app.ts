@@ -1,5 +1,5 @@
 import { declareTypes, defineApplication, defineTable, toHex, type HandlerContext } from "narses";
-import { lot, operation, sealOf, type AuctionEvent, type Op, type Refusal, type Standing } from "./messages.ts";
+import { operation, question, sealOf, type AuctionEvent, type Op, type Refusal, type Standing } from "./messages.ts";
 
 interface Auction extends Standing {
   phaseMs: number;
@@ -40,7 +40,6 @@ function startPhase(context: Context, lot: string, auction: Auction): string {
 export const app = defineApplication({
   types,
   operation,
-  question: lot,
   handlers: {
     join({ company }, { store, publicKey, refusal }) {
       if (companyOfKey.get(store, toHex(publicKey)) !== undefined || keyOfCompany.get(store, company) !== undefined)
@@ -80,9 +79,12 @@ export const app = defineApplication({
       return save(context, lot, { ...auction, phase: "closed" }, "closed");
     },
   },
-  query(lot, { store, refusal }): Standing {
-    const auction = lots.get(store, lot);
-    if (auction === undefined) throw refusal("NO_SUCH_LOT", `there is no lot ${lot}`);
-    return { phase: auction.phase, winner: auction.winner };
+  question,
+  questions: {
+    standing({ lot }, { store, refusal }): Standing {
+      const auction = lots.get(store, lot);
+      if (auction === undefined) throw refusal("NO_SUCH_LOT", `there is no lot ${lot}`);
+      return { phase: auction.phase, winner: auction.winner };
+    },
   },
 });

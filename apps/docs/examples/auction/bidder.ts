@@ -1,7 +1,7 @@
 import { generateSeed, toHex, type AppClient, type Receipt } from "narses";
-import { sealOf, type AuctionEvent, type Bid, type Op, type Standing } from "./messages.ts";
+import { sealOf, type AuctionEvent, type Bid, type Op, type Question, type Standing } from "./messages.ts";
 
-export type AuctionClient = AppClient<Op, string, string, Standing>;
+export type AuctionClient = AppClient<Op, string, Question, Standing>;
 
 /** Commits a bid, reveals it when bidding is over, and returns the final standing with its receipt. */
 export async function takePart(client: AuctionClient, bid: Bid): Promise<{ result: Standing; receipt: Receipt }> {
@@ -19,5 +19,5 @@ export async function takePart(client: AuctionClient, bid: Bid): Promise<{ resul
   } finally {
     await events.return();
   }
-  return client.query(lot);
+  return client.query({ type: "standing", lot });
 }

@@ -4,7 +4,7 @@ import { z } from "zod";
 
 export const COMPANIES = ["acme", "birch", "cobalt", "delta"] as const;
 
-export const lot = z.string().regex(/^[a-z0-9-]{1,40}$/);
+const lot = z.string().regex(/^[a-z0-9-]{1,40}$/);
 const hex32 = z.string().regex(/^[0-9a-f]{64}$/);
 
 export const operation = z.discriminatedUnion("type", [
@@ -15,6 +15,9 @@ export const operation = z.discriminatedUnion("type", [
   z.object({ type: z.literal("advance"), lot }),
 ]);
 export type Op = z.infer<typeof operation>;
+
+export const question = z.object({ type: z.literal("standing"), lot });
+export type Question = z.infer<typeof question>;
 
 export type Refusal =
   | "ALREADY_JOINED"
