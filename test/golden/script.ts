@@ -178,7 +178,7 @@ class Interpreter {
         if (input.type === "checkpointed") this.names.set(input.root, `root${input.seq}`);
         this.printInput(who, input);
       },
-      onEffect: (_who, effect: Effect) => this.printInner(formatEffect(effect, this.name)),
+      onEffect: (_who, effect: Effect) => this.printInner(formatEffect(effect, this.name).split(" // ")[0] ?? ""),
       onAnswer: (_who, { answer }) =>
         this.printInner(`@ answers ${this.name(answer.bundle)} at n${answer.seq}: ${answer.result}`),
       onBatch: (digest, bundles) =>
@@ -216,7 +216,12 @@ class Interpreter {
         continue;
       }
       const s = stage.shell(who).status();
-      const waits = s.waitingFor.length === 0 ? "" : `, waits for ${s.waitingFor.join("; ")}`;
+      const waits = [
+        ...(s.slots ?? []).map(({ phase, seq, have, needed }) => `, n${seq} needs ${phase} ${have.length}/${needed}`),
+        s.viewChange && `, view-changes ${s.viewChange.have.length}/${s.viewChange.needed}`,
+        s.complaint && `, complains ${s.complaint.code} ${s.complaint.have.length}/${s.complaint.needed}`,
+        s.timer && `, ${s.timer.name} timer ${s.timer.ticksLeft}`,
+      ].join("");
       this.lines.push(
         `r${who} v${s.view}${s.active ? "" : " inactive"} h${s.stableSeq} executed n${s.executedSeq}${waits}`,
       );

@@ -9,6 +9,18 @@ import type { Evidence } from "./evidence.ts";
 import type { Pbft, Protocol } from "./protocol.ts";
 import type { Rejection } from "./reject.ts";
 
+/** Why a replica leaves a view. Programs use the code, because the wording of a `reason` may change. */
+export type ViewChangeCode =
+  | `REQUEST_${"LATE" | "PASSED_OVER" | "OVERTAKEN"}`
+  | `PRIMARY_${"UNREACHABLE" | "SILENT" | "SLOW" | "FLOODING" | "GAP" | "WITHHOLDING" | "EQUIVOCATED" | "MISBEHAVED"}`
+  | `NEW_VIEW_${"LATE" | "INVALID"}`
+  | `PEERS_${"COMPLAINED" | "AHEAD" | "UNREACHABLE" | "CANNOT_VOTE"}`
+  | "BATCH_INVALID"
+  | "ROTATION"
+  | "AMNESIA"
+  | "ELECTION"
+  | "CLOCK_JUMP";
+
 /** An action that an engine asks the runtime to perform. */
 export type Effect<P extends Protocol = Pbft> =
   /** Make the record durable. `lazy` records (commits) need no fsync of their own. */
@@ -51,7 +63,7 @@ export type Effect<P extends Protocol = Pbft> =
       readonly evidence?: Evidence;
     }
   | { readonly type: "view-entered"; readonly view: View; readonly primary: ReplicaId }
-  | { readonly type: "view-left"; readonly view: View; readonly reason: string }
+  | { readonly type: "view-left"; readonly view: View; readonly code?: ViewChangeCode; readonly reason: string }
   /**
    * A quorum decided a proposal that this replica refused for its timestamp, so this replica's clock is the wrong one.
    * It is behind by `behindMs`, or ahead if that is negative.

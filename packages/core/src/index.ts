@@ -139,7 +139,7 @@ export type {
   Stored,
 } from "./paxos.ts";
 export type { Input } from "./input.ts";
-export type { Effect } from "./effect.ts";
+export type { Effect, ViewChangeCode } from "./effect.ts";
 export {
   AppRejection,
   PROVEN_ENTRIES_MAX,

@@ -5,7 +5,7 @@
 import type { BlockHeader, Bundle, Batch, CommitCertificate, SignedBody, Signed } from "./messages.ts";
 import type { Digest, Epoch, ReplicaId, SeqNum, View } from "./ids.ts";
 import type { ClusterConfig } from "./config.ts";
-import type { Effect } from "./effect.ts";
+import type { Effect, ViewChangeCode } from "./effect.ts";
 import type { Input } from "./input.ts";
 import type { Pbft, Protocol } from "./protocol.ts";
 import type { Rejection } from "./reject.ts";
@@ -67,7 +67,7 @@ export interface EngineStatus {
   /** During a view change, the replicas that asked for this view or a later one. */
   readonly viewChange?: VoteStatus;
   /** Why this replica asks for another view, and which replicas also do. It keeps voting until enough of them ask. */
-  readonly complaint?: VoteStatus & { readonly reason: string };
+  readonly complaint?: VoteStatus & { readonly code?: ViewChangeCode; readonly reason: string };
   /** The running timeout, if there is one. */
   readonly timer?: { readonly name: string; readonly view: View; readonly ticksLeft: number };
   /** Why the replica is not voting, and when it will resume. It is absent while the replica votes. */

@@ -93,5 +93,5 @@ export function withholding(r: Replica): Suspicion | undefined {
   const count = missing.filter(Boolean).length;
   if (count < CERTIFICATES_MISSING) return undefined;
   const reason = `primary ${primary(r)} did not relay ${count} of the last ${missing.length} certificates`;
-  return { reason, wasted: false, slow: true };
+  return { code: "PRIMARY_WITHHOLDING", reason, wasted: false, slow: true };
 }

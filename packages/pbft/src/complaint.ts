@@ -114,6 +114,7 @@ function complaintForPeer(r: Replica): Complaint | undefined {
     if (viewRequest === undefined || viewRequest.kind === "other" || viewRequest.sinceTick > dueTick) continue;
     if (r.watch.complaint?.about !== id && !mayHelp(r, peer)) continue;
     return {
+      code: "PEERS_CANNOT_VOTE",
       reason: `replica ${id} cannot vote in view ${r.view}`,
       wasted: false,
       slow: false,
@@ -158,7 +159,8 @@ export function considerLeaving(r: Replica): void {
   if (who.length < weak(r)) return;
   const { complaint } = r.watch;
   if (complaint !== undefined) onSuspected(r, complaint);
-  leaveView(r, nextView(r), complaint?.reason ?? `replicas ${who.join(", ")} ask for another view than ${r.view}`);
+  const reason = complaint?.reason ?? `replicas ${who.join(", ")} ask for another view than ${r.view}`;
+  leaveView(r, nextView(r), complaint?.code ?? "PEERS_COMPLAINED", reason);
 }
 
 /**

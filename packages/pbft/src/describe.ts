@@ -35,7 +35,9 @@ export function describe(r: Replica): EngineStatus {
     ...(!r.active && { viewChange: viewChangeVotes(r) }),
     ...(r.active &&
       r.silence === undefined &&
-      r.watch.complaint !== undefined && { complaint: { reason: r.watch.complaint.reason, ...complaints(r) } }),
+      r.watch.complaint !== undefined && {
+        complaint: { code: r.watch.complaint.code, reason: r.watch.complaint.reason, ...complaints(r) },
+      }),
     ...(silence !== undefined && { silence }),
     ...(timer !== undefined && { timer: { name: timer.timer, view: timer.view, ticksLeft: timer.ticks } }),
     peers: [...r.peers]

@@ -398,7 +398,7 @@ function resumeWithSurvivors(r: Replica, recall: Recall, silence: Extract<Silenc
     state: "sound",
     detail: `an operator vouches for replicas ${survivors.join(", ")}: until all vote again nothing else may fail`,
   });
-  leaveView(r, next, "what it said in earlier views is forgotten");
+  leaveView(r, next, "AMNESIA", "what it said in earlier views is forgotten");
   // This record must follow the one that `leaveView` wrote. A replica that finds only the first after a crash is still
   // silent.
   emit(r, {
@@ -418,7 +418,7 @@ function resumeVoting(r: Replica, detail: string): void {
   // The replica is in an inactive view that, as far as it knows, it never asked for, and possibly no other replica
   // will. The only way out is a view that it can ask for, which is the next one.
   if (!r.active && r.leaving === undefined && r.newViewPending === undefined)
-    leaveView(r, toView(r.view + 1), "what it said of its view is forgotten");
+    leaveView(r, toView(r.view + 1), "AMNESIA", "what it said of its view is forgotten");
 }
 
 // ── status ───────────────────────────────────────────────────────────────────────────────────────────────────────

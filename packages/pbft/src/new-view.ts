@@ -158,7 +158,7 @@ export function onNewView(r: Replica, from: ReplicaId, signed: Signed<NewView>):
     // The view's primary signed an invalid NEW-VIEW, so that view will not work. Only a replica that is waiting for
     // that view moves on, because a Byzantine replica can name any view in which it is primary.
     if (body.view > r.view) return;
-    return leaveView(r, toView(body.view + 1), `new-view of ${body.view} is invalid: ${problem}`);
+    return leaveView(r, toView(body.view + 1), "NEW_VIEW_INVALID", `new-view of ${body.view} is invalid: ${problem}`);
   }
   installNewView(r, from, signed);
 }

@@ -31,7 +31,12 @@ export function onPrePrepare(r: Replica, from: ReplicaId, signed: Signed<PrePrep
   const problem = checkBatch(r, batch, body.seq);
   if (problem !== undefined) {
     reject(r, from, "pre-prepare", "BATCH_INVALID", problem);
-    return leaveView(r, view(r.view + 1), `primary ${body.sender} proposed an invalid batch: ${problem}`);
+    return leaveView(
+      r,
+      view(r.view + 1),
+      "BATCH_INVALID",
+      `primary ${body.sender} proposed an invalid batch: ${problem}`,
+    );
   }
   const slot = slotAt(r, body.seq);
   const implausible = checkTime(r, batch);
@@ -76,6 +81,7 @@ function onConflictWithDecision(
   leaveView(
     r,
     view(r.view + 1),
+    over ? "PEERS_AHEAD" : "PRIMARY_MISBEHAVED",
     over
       ? `seq ${body.seq} was decided in view ${decided.view}`
       : `primary ${body.sender} re-proposed decided seq ${body.seq}`,
@@ -159,7 +165,7 @@ function onEquivocation(
     `primary ${sender} signed two proposals for view ${r.view}, seq ${seq}`,
     pair(first, second),
   );
-  leaveView(r, view(r.view + 1), `primary ${sender} equivocated at seq ${seq}`);
+  leaveView(r, view(r.view + 1), "PRIMARY_EQUIVOCATED", `primary ${sender} equivocated at seq ${seq}`);
 }
 
 /** Checks the epoch, view, sender and sequence number of a pre-prepare, and rejects it if one is wrong. */

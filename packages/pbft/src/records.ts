@@ -10,6 +10,7 @@ import type {
   SeqNum,
   Signed,
   View,
+  ViewChangeCode,
   VoteRef,
 } from "@narses/core";
 
@@ -194,6 +195,7 @@ export interface Watch {
 
 /** Why the primary should be replaced, see suspicion.ts. */
 export interface Suspicion {
+  readonly code: ViewChangeCode;
   readonly reason: string;
   /** Whether a timeout expired without service. If so, the timeout may be too short for this network. */
   readonly wasted: boolean;

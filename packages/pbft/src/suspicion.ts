@@ -148,14 +148,21 @@ function overdue(r: Replica): Suspicion | undefined {
   const age = r.tick - pendingTick;
   if (age >= timeout) {
     const reason = `primary ${primary(r)} left a request unexecuted for ${age} ticks`;
-    if (r.tick - r.watch.progressTick >= timeout) return { reason, wasted: true, slow: false };
+    if (r.tick - r.watch.progressTick >= timeout) return { code: "REQUEST_LATE", reason, wasted: true, slow: false };
     const relayedTick = Math.max(oldestRelayedTick(r) ?? r.tick, r.behindTick);
     if (r.watch.spareTick - relayedTick >= timeout * 2 ** r.watch.lenience)
-      return { reason: `${reason} although its batches had room`, wasted: true, slow: true };
+      return {
+        code: "REQUEST_PASSED_OVER",
+        reason: `${reason} although its batches had room`,
+        wasted: true,
+        slow: true,
+      };
     const relayedAge = r.tick - relayedTick;
-    if (relayedAge >= PATIENCE_FACTOR * timeout * 2 ** r.watch.lenience) return { reason, wasted: true, slow: true };
+    if (relayedAge >= PATIENCE_FACTOR * timeout * 2 ** r.watch.lenience)
+      return { code: "REQUEST_LATE", reason, wasted: true, slow: true };
     if (relayedAge >= timeout && isOvertaken(r))
       return {
+        code: "REQUEST_OVERTAKEN",
         reason: `${reason} and ${r.watch.overtaken.count} of other clients, which came later, executed`,
         wasted: true,
         slow: true,
@@ -165,7 +172,12 @@ function overdue(r: Replica): Suspicion | undefined {
   if (peer?.connected !== false) return undefined;
   const lost = r.tick - Math.max(pendingTick, peer.lostTick);
   if (lost < scaled(r, disconnectTimeoutTicks)) return undefined;
-  return { reason: `connection to primary ${primary(r)} is lost for ${lost} ticks`, wasted: false, slow: false };
+  return {
+    code: "PRIMARY_UNREACHABLE",
+    reason: `connection to primary ${primary(r)} is lost for ${lost} ticks`,
+    wasted: false,
+    slow: false,
+  };
 }
 
 /**
@@ -178,6 +190,7 @@ function unreachable(r: Replica): Suspicion | undefined {
   const lostTick = Math.max(peer.lostTick, r.watch.enteredTick, r.behindTick);
   if (r.watch.progressTick - lostTick < scaled(r, r.config.parameters.disconnectTimeoutTicks)) return undefined;
   return {
+    code: "PRIMARY_UNREACHABLE",
     reason: `connection to primary ${primary(r)} is lost for ${r.tick - lostTick} ticks, and the others decide without this replica`,
     wasted: false,
     slow: false,
@@ -194,6 +207,7 @@ function late(r: Replica): Suspicion | undefined {
   const age = r.tick - Math.max(r.due.owedTick, r.watch.enteredTick, r.behindTick);
   if (age < scaled(r, r.config.parameters.requestTimeoutTicks)) return undefined;
   return {
+    code: "PRIMARY_SILENT",
     reason: `primary ${primary(r)} proposed nothing for ${age} ticks while something was due`,
     wasted: true,
     slow: false,
@@ -208,7 +222,12 @@ function silent(r: Replica): Suspicion | undefined {
   const { heartbeatTicks, requestTimeoutTicks } = r.config.parameters;
   if (heartbeatTicks === 0) return undefined;
   if (r.watch.idle > IDLE_BURST_MAX)
-    return { reason: `primary ${primary(r)} floods empty batches`, wasted: false, slow: true };
+    return {
+      code: "PRIMARY_FLOODING",
+      reason: `primary ${primary(r)} floods empty batches`,
+      wasted: false,
+      slow: true,
+    };
   if (isHalfFull(r, r.watch.proposedSeq, lowWatermark(r))) return undefined;
   const age = r.tick - Math.max(r.watch.proposedTick, r.behindTick);
   if (age < heartbeatTicks + scaled(r, requestTimeoutTicks)) return undefined;
@@ -222,6 +241,7 @@ function silent(r: Replica): Suspicion | undefined {
   )
     return undefined;
   return {
+    code: "PRIMARY_SILENT",
     reason: `primary ${primary(r)} proposed nothing for ${age} ticks, a heartbeat is due every ${heartbeatTicks}`,
     wasted: true,
     slow: false,
@@ -246,6 +266,7 @@ function gap(r: Replica): Suspicion | undefined {
   const age = r.tick - watch.gap.tick;
   if (age < scaled(r, GAP_STATUS_INTERVALS * r.config.parameters.statusIntervalTicks)) return undefined;
   return {
+    code: "PRIMARY_GAP",
     reason: `primary ${primary(r)} proposed seq ${watch.proposedSeq} and nothing for seq ${hole}`,
     wasted: false,
     slow: false,
@@ -278,7 +299,7 @@ function slow(r: Replica): Suspicion | undefined {
   const allowed = Math.max(scaled(r, proposalDelayTicksMax) * 2 ** lenience, excused);
   if (mean <= allowed) return undefined;
   const reason = `primary ${primary(r)} took ${Math.round(mean)} ticks to propose what waited, over ${delays.length} proposals; ${Math.round(allowed)} are allowed`;
-  return { reason, wasted: false, slow: true };
+  return { code: "PRIMARY_SLOW", reason, wasted: false, slow: true };
 }
 
 const isFull = (r: Replica): boolean => r.watch.proposedSeq - r.executed >= r.config.parameters.pipelineDepth;

@@ -29,6 +29,7 @@ export function onTick(r: Replica, wallMs: number): void {
       leaveView(
         r,
         toView(r.view + 1),
+        "ROTATION",
         `rotation: view ${r.view} lasted ${r.config.parameters.rotationCheckpoints} checkpoints`,
       );
   } else if ((newViewTicksLeft(r, r.config, r.tick) ?? 1) <= 0) {

@@ -1,5 +1,5 @@
 /** Leaves a view that has failed, and collects the other replicas' VIEW-CHANGEs (PBFT §4.4). */
-import type { PreparedCertificate, ReplicaId, Signed, View, ViewChange } from "@narses/core";
+import type { PreparedCertificate, ReplicaId, Signed, View, ViewChange, ViewChangeCode } from "@narses/core";
 import { assert, bytesEqual, view as toView } from "@narses/core";
 import { checkPrepared, checkStable } from "./certificate.ts";
 import { onStableProof } from "./checkpoint.ts";
@@ -11,7 +11,7 @@ import { ask, lengthen, viewToJoin } from "./synchroniser.ts";
  * Leaves every view below `target`. The replica casts no vote until a NEW-VIEW for `target` or later is installed. The
  * departure and the prepared certificates are made durable before the VIEW-CHANGE is sent.
  */
-export function leaveView(r: Replica, target: View, reason: string): void {
+export function leaveView(r: Replica, target: View, code: ViewChangeCode, reason: string): void {
   if (r.silence !== undefined || !ask(r, target)) return;
   r.newView = undefined;
   r.newViewPending = undefined;
@@ -21,7 +21,7 @@ export function leaveView(r: Replica, target: View, reason: string): void {
       prepared.push(slot.prepared);
   }
   r.leaving = { stable: r.stable, prepared };
-  emit(r, { type: "view-left", view: target, reason });
+  emit(r, { type: "view-left", view: target, code, reason });
   emit(r, { type: "persist", record: { type: "view-left", view: target, stable: r.stable, prepared }, lazy: false });
   emit(r, { type: "view-change", view: target, stable: r.stable, prepared });
 }
@@ -90,7 +90,7 @@ export function joinHigher(r: Replica): void {
   const others = [...r.viewChanges].filter(([sender]) => sender !== r.self).map(([, vc]) => vc.body.view);
   const target = viewToJoin(r, r.config, others);
   if (target !== undefined)
-    leaveView(r, target, `${r.config.quorums.weak} other replicas moved to view ${target} or later`);
+    leaveView(r, target, "PEERS_AHEAD", `${r.config.quorums.weak} other replicas moved to view ${target} or later`);
 }
 
 /** Handles this replica's own VIEW-CHANGE once it is signed. */
@@ -103,5 +103,5 @@ export function onOwnViewChange(r: Replica, signed: Signed<ViewChange>): void {
 /** Tries the next view, with doubled timeouts, because the NEW-VIEW did not arrive in time. */
 export function onNewViewTimeout(r: Replica): void {
   lengthen(r, r.config);
-  leaveView(r, toView(r.view + 1), `no new-view for view ${r.view} in time`);
+  leaveView(r, toView(r.view + 1), "NEW_VIEW_LATE", `no new-view for view ${r.view} in time`);
 }

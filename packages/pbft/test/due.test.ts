@@ -83,7 +83,7 @@ describe("a backup", () => {
     for (let i = 0; i < 50; i++) expect(acts(tickAt(b, WALL_MS + PRECISION - 1))).toEqual([]);
     for (let i = 0; i < 10; i++) expect(acts(tickAt(b, WALL_MS + PRECISION))).toEqual([]);
     expect(acts(tickAt(b, WALL_MS + PRECISION))).toEqual([]);
-    expect(b.status().complaint?.reason).toContain("proposed nothing for 10 ticks while something was due");
+    expect(b.status().complaint?.code).toBe("PRIMARY_SILENT");
     expect(acts(b.from(2, complaintOf(0, 0)))).toEqual(leaving(1));
   });
 

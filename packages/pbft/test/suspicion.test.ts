@@ -310,8 +310,8 @@ describe("rotation", () => {
       id === 3 && effect.type === "view-entered" ? [effect.primary] : [],
     );
     expect(new Set(entered)).toEqual(new Set([0, 1, 2, 3]));
-    const reasons = net.effects.flatMap(({ effect }) => (effect.type === "view-left" ? [effect.reason] : []));
-    expect(reasons.filter((reason) => !/rotation|other replicas moved/.test(reason))).toEqual([]);
+    const reasons = net.effects.flatMap(({ effect }) => (effect.type === "view-left" ? [effect.code] : []));
+    expect(reasons.filter((code) => code !== "ROTATION" && code !== "PEERS_AHEAD")).toEqual([]);
   });
 
   test("a primary that is slow within the allowance lasts only one rotation", () => {

@@ -25,7 +25,7 @@ export function leaderTick(r: Replica): void {
       votersWho(r, true, (peer) => r.tick - peer.heardTick < requestTimeoutTicks),
     )
   )
-    return stepDown(r, `no quorum answered for ${requestTimeoutTicks} ticks`);
+    return stepDown(r, "PEERS_UNREACHABLE", `no quorum answered for ${requestTimeoutTicks} ticks`);
   if (r.tick - r.beatTick >= heartbeatTicks(r)) r.beat = true;
 }
 

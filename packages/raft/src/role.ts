@@ -1,5 +1,5 @@
 /** Changes a replica's role and term. */
-import { assert, type ReplicaId } from "@narses/core";
+import { assert, type ReplicaId, type ViewChangeCode } from "@narses/core";
 import { refuseReads } from "@narses/crash";
 import { lastOf, next } from "./log.ts";
 import { viewOf } from "./view.ts";
@@ -9,8 +9,8 @@ import { emit, type Replica, initialProgress } from "./state.ts";
  * Makes the replica a follower without a leader, and keeps its term and vote. A former leader stops sending at once,
  * because even a heartbeat would delay the next election.
  */
-export function stepDown(r: Replica, reason: string): void {
-  if (r.leader !== undefined) emit(r, { type: "view-left", view: r.view, reason });
+export function stepDown(r: Replica, code: ViewChangeCode, reason: string): void {
+  if (r.leader !== undefined) emit(r, { type: "view-left", view: r.view, code, reason });
   refuseReads(r);
   r.role = "follower";
   r.leader = undefined;
@@ -21,7 +21,7 @@ export function stepDown(r: Replica, reason: string): void {
 
 export function enterTerm(r: Replica, term: number, reason: string): void {
   assert(term > r.term, `term ${term} is not above the current term ${r.term}`);
-  stepDown(r, reason);
+  stepDown(r, "ELECTION", reason);
   r.term = term;
   r.view = viewOf(r.config, term);
   r.vote = undefined;

@@ -111,7 +111,7 @@ function dispatch(r: Replica, input: Input<Raft>): void {
 function onTick(r: Replica, tick: Extract<Input, { type: "tick" }>): void {
   advanceTime(r, tick);
   const jump = clockJump(r, tick.monotonicMs);
-  if (jump !== undefined) stepDown(r, jump);
+  if (jump !== undefined) stepDown(r, "CLOCK_JUMP", jump);
   leaderTick(r);
   handOverTick(r);
   electionTick(r);

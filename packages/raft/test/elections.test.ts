@@ -129,9 +129,7 @@ describe("a stable leader", () => {
     const b = bench(0, 3);
     elect(b, 3, 0);
     const effects = b.tick(10);
-    expect(effects).toContainEqual(
-      expect.objectContaining({ type: "view-left", reason: "no quorum answered for 10 ticks" }),
-    );
+    expect(effects).toContainEqual(expect.objectContaining({ type: "view-left", code: "PEERS_UNREACHABLE" }));
     expect(b.tick(5).filter(({ type }) => type === "send")).toEqual([]);
   });
 

@@ -3,19 +3,20 @@
  */
 import { describe, expect, test } from "vitest";
 import {
-  type CommitCertificate,
   DEFAULT_PARAMETERS,
-  type Effect,
   epoch,
-  type EngineStatus,
   NULL_DIGEST,
-  type Parameters,
   quorums,
   replicaId,
   requestId,
   seqNum,
-  type Signed,
   view,
+  type CommitCertificate,
+  type Effect,
+  type EngineStatus,
+  type Parameters,
+  type Signed,
+  type ViewChangeCode,
   type Votes,
 } from "@narses/core";
 import { execute, GENESIS_STATE } from "../src/engine/app.ts";
@@ -351,13 +352,18 @@ describe("oracles fire", () => {
     expect(fires(() => oracle.onEffect?.(r0, rejected("DUPLICATE")))).toBe("silent");
     expect(fires(() => oracle.onEffect?.(r0, rejected("EQUIVOCATION")))).toBe("safety accusation");
     const among = accusationOracle({ book: bookOf(4, 1), allCorrect: false, isCorrect: (id) => id !== 1 });
-    const left = (reason: string): Effect => ({ type: "view-left", view: view(3), reason });
+    const left = (from: number, code: ViewChangeCode): Effect => ({
+      type: "view-left",
+      view: view(from + 1),
+      code,
+      reason: "",
+    });
     expect(fires(() => among.onEffect?.(r0, rejected("EQUIVOCATION")))).toBe("silent");
-    expect(fires(() => among.onEffect?.(r0, left("primary 1 equivocated at seq 4")))).toBe("silent");
-    expect(fires(() => among.onEffect?.(r0, left("primary 2 equivocated at seq 4")))).toBe("safety accusation");
-    expect(fires(() => among.onEffect?.(r0, left("new-view of 5 is invalid: …")))).toBe("silent");
-    expect(fires(() => among.onEffect?.(r0, left("new-view of 6 is invalid: …")))).toBe("safety accusation");
-    expect(fires(() => among.onEffect?.(r0, left("primary 2 left a request unexecuted for 40 ticks")))).toBe("silent");
+    expect(fires(() => among.onEffect?.(r0, left(1, "PRIMARY_EQUIVOCATED")))).toBe("silent");
+    expect(fires(() => among.onEffect?.(r0, left(2, "PRIMARY_EQUIVOCATED")))).toBe("safety accusation");
+    expect(fires(() => among.onEffect?.(r0, left(5, "NEW_VIEW_INVALID")))).toBe("silent");
+    expect(fires(() => among.onEffect?.(r0, left(6, "NEW_VIEW_INVALID")))).toBe("safety accusation");
+    expect(fires(() => among.onEffect?.(r0, left(2, "REQUEST_LATE")))).toBe("silent");
   });
 });
 

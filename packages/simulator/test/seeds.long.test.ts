@@ -100,7 +100,7 @@ test.each([
       expect(failure(result)).toBeUndefined();
       for (const [name, count] of result.counters.acts) met.set(name, (met.get(name) ?? 0) + count);
       damageNoticed += result.trace.filter((line) =>
-        /# stops: .*(is damaged|does not validate|has a damaged header|is missing)/.test(line),
+        /# stops .*(is damaged|does not validate|has a damaged header|is missing)/.test(line),
       ).length;
     }
     for (const act of acts) expect(met.get(act), act).toBeGreaterThan(0);

@@ -15,7 +15,8 @@ export function leaderTick(r: Replica): void {
   if (r.role !== "leader") return;
   const { requestTimeoutTicks } = r.config.parameters;
   const heard = votersWho(r, true, ({ voter, heardTick }) => voter && r.tick - heardTick < requestTimeoutTicks);
-  if (!isDecided(r, heard)) return stepDown(r, `no quorum answered for ${requestTimeoutTicks} ticks`);
+  if (!isDecided(r, heard))
+    return stepDown(r, "PEERS_UNREACHABLE", `no quorum answered for ${requestTimeoutTicks} ticks`);
   if (r.tick - r.beatTick >= heartbeatTicks(r)) r.beat = true;
 }
 
@@ -23,7 +24,8 @@ export function onAccepted(r: Replica, from: ReplicaId, answer: Accepted): void 
   noteBallot(r, answer.ballot);
   const peer = r.peers.get(from);
   if (r.role !== "leader" || peer === undefined || answer.ballot < r.promised) return;
-  if (answer.ballot > r.promised) return stepDown(r, `replica ${from} takes part in ballot ${answer.ballot}`);
+  if (answer.ballot > r.promised)
+    return stepDown(r, "ELECTION", `replica ${from} takes part in ballot ${answer.ballot}`);
   peer.heardTick = r.tick;
   peer.voter = answer.voter;
   peer.fetching = answer.fetching;

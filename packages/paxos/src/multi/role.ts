@@ -1,5 +1,5 @@
 /** Changes a replica's role and ballot. */
-import { assert, type ReplicaId, type View } from "@narses/core";
+import { assert, type ReplicaId, type View, type ViewChangeCode } from "@narses/core";
 import { refuseReads } from "@narses/crash";
 import { emit, type Replica } from "./state.ts";
 
@@ -7,8 +7,8 @@ import { emit, type Replica } from "./state.ts";
  * Makes the replica a follower without a leader, and keeps its promise. A former leader stops sending at once, because
  * even a heartbeat would delay the next election.
  */
-export function stepDown(r: Replica, reason: string): void {
-  if (r.leader !== undefined) emit(r, { type: "view-left", view: r.promised, reason });
+export function stepDown(r: Replica, code: ViewChangeCode, reason: string): void {
+  if (r.leader !== undefined) emit(r, { type: "view-left", view: r.promised, code, reason });
   refuseReads(r);
   r.role = "follower";
   r.leader = undefined;
@@ -22,7 +22,7 @@ export function stepDown(r: Replica, reason: string): void {
 /** Promises to take part in no lower ballot. */
 export function enterBallot(r: Replica, ballot: View, reason: string): void {
   assert(ballot > r.promised, `ballot ${ballot} is not above the promised ballot ${r.promised}`);
-  stepDown(r, reason);
+  stepDown(r, "ELECTION", reason);
   r.promised = ballot;
   noteBallot(r, ballot);
 }

@@ -116,7 +116,7 @@ function dispatch(r: Replica, input: Input<Paxos>): void {
 function onTick(r: Replica, tick: Extract<Input, { type: "tick" }>): void {
   advanceTime(r, tick);
   const jump = clockJump(r, tick.monotonicMs);
-  if (jump !== undefined) stepDown(r, jump);
+  if (jump !== undefined) stepDown(r, "CLOCK_JUMP", jump);
   leaderTick(r);
   electionTick(r);
   amnesiaTick(r);

@@ -187,7 +187,10 @@ function perform(options: TurnOptions, effects: readonly Effect[]): readonly Out
         break;
       case "view-left":
         options.counters.viewChanges++;
-        logger.warn({ view: effect.view, reason: effect.reason }, viewLines.left(effect.view, effect.reason));
+        logger.warn(
+          { view: effect.view, cause: effect.code, reason: effect.reason },
+          viewLines.left(effect.view, effect.reason),
+        );
         break;
       case "clock-off":
         onClockOff(options, effect);

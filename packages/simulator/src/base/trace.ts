@@ -1,5 +1,8 @@
 /** The trace of a run, with one line per event. It hashes every line and keeps only the last lines for display. */
 
+/** Begins the part of a line that explains it to people. That part is not hashed, so its wording is free to change. */
+export const REMARK = " // ";
+
 export class Trace {
   private a = 0x811c9dc5 | 0;
   private b = 0x01000193 | 0;
@@ -15,7 +18,9 @@ export class Trace {
   line(nowUs: number, who: string, text: string): void {
     const line = `${(nowUs / 1000).toFixed(3).padStart(10)} ${who.padEnd(3)} ${text}`;
     let { a, b } = this;
-    for (let i = 0; i < line.length; i++) {
+    const remarkAt = line.indexOf(REMARK);
+    const end = remarkAt < 0 ? line.length : remarkAt;
+    for (let i = 0; i < end; i++) {
       const unit = line.charCodeAt(i);
       a = Math.imul(a ^ unit, 0x01000193);
       b = (Math.imul(b, 31) + unit + (a >>> 15)) | 0;
@@ -27,7 +32,7 @@ export class Trace {
     this.next++;
   }
 
-  /** The hash of all lines. Barring collisions, two runs have the same hash only if their traces are equal. */
+  /** The hash of all lines. Barring collisions, two runs have the same hash only if their events are equal. */
   get hash(): string {
     return (this.a >>> 0).toString(16).padStart(8, "0") + (this.b >>> 0).toString(16).padStart(8, "0");
   }

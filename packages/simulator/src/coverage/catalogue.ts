@@ -86,7 +86,7 @@ const WORLD_FAULTS: readonly WorldFault[] = [
   { id: "disk: damaged", line: /^# its disk is damaged: (?!nothing)/, depth: "replica" },
   {
     id: "disk: damage is noticed",
-    line: /^# stops: .*(?:corrupt|validate|damaged|checksum|does not)/i,
+    line: /^# stops .*(?:corrupt|validate|damaged|checksum|does not)/i,
     depth: "replica",
   },
   { id: "disk: an old backup", line: /^# its backup is restored/, depth: "replica" },

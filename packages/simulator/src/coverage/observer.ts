@@ -1,5 +1,5 @@
 /** Observes the inputs and effects of correct replicas and counts the protocol rules that they exercise. */
-import type { Digest, Effect, Input, LogRecord, ReplicaId, SeqNum } from "@narses/core";
+import type { Digest, Effect, Input, LogRecord, ReplicaId, SeqNum, ViewChangeCode } from "@narses/core";
 import type { SimBlock } from "../engine/app.ts";
 import { habitId } from "../clients/habits.ts";
 import { idleOf, operationId, requestIds } from "../history/reference.ts";
@@ -9,21 +9,22 @@ import { deathId, type RuleId, worldFaultsOf } from "./catalogue.ts";
 import type { Coverage } from "./coverage.ts";
 import { MOMENT_NAMES, type MomentName } from "../faults/moment-names.ts";
 
-/** Maps the reason of a `view-left` effect to the rule that caused it. */
-const CAUSES: readonly (readonly [RegExp, RuleId])[] = [
-  [/left a request unexecuted/, "view change: a request was left unexecuted"],
-  [/of other clients, which came later/, "view change: others overtook a request"],
-  [/and nothing for seq/, "view change: the primary left a gap"],
-  [/ticks to propose what waited/, "view change: the primary was slow to propose"],
-  [/floods empty batches/, "view change: the primary flooded empty batches"],
-  [/connection to primary/, "view change: the connection to the primary was lost"],
-  [/ask for another view/, "view change: W others complained"],
-  [/cannot vote in view/, "view change: for the sake of another replica"],
-  [/other replicas moved/, "view change: joined W others"],
-  [/no new-view for view/, "view change: the new view did not come in time"],
-  [/equivocated at seq/, "view change: the primary signed two proposals for one slot"],
-  [/proposed an invalid batch/, "view change: the primary proposed an invalid batch"],
-  [/new-view of \d+ is invalid/, "view change: the new-view was invalid"],
+/** Maps the code of a `view-left` effect to the rule that caused it. */
+const CAUSES: readonly (readonly [ViewChangeCode, RuleId])[] = [
+  ["REQUEST_LATE", "view change: a request was left unexecuted"],
+  ["REQUEST_PASSED_OVER", "view change: a request was left unexecuted"],
+  ["REQUEST_OVERTAKEN", "view change: others overtook a request"],
+  ["PRIMARY_GAP", "view change: the primary left a gap"],
+  ["PRIMARY_SLOW", "view change: the primary was slow to propose"],
+  ["PRIMARY_FLOODING", "view change: the primary flooded empty batches"],
+  ["PRIMARY_UNREACHABLE", "view change: the connection to the primary was lost"],
+  ["PEERS_COMPLAINED", "view change: W others complained"],
+  ["PEERS_CANNOT_VOTE", "view change: for the sake of another replica"],
+  ["PEERS_AHEAD", "view change: joined W others"],
+  ["NEW_VIEW_LATE", "view change: the new view did not come in time"],
+  ["PRIMARY_EQUIVOCATED", "view change: the primary signed two proposals for one slot"],
+  ["BATCH_INVALID", "view change: the primary proposed an invalid batch"],
+  ["NEW_VIEW_INVALID", "view change: the new-view was invalid"],
 ];
 
 interface Memory {
@@ -187,7 +188,7 @@ function onEffect(mark: (id: RuleId) => void, memory: Memory, replica: Watched, 
       return mark("checkpoint: the log is truncated");
     case "view-left":
       memory.view = effect.view;
-      for (const [pattern, id] of CAUSES) if (pattern.test(effect.reason)) mark(id);
+      for (const [code, id] of CAUSES) if (effect.code === code) mark(id);
       return;
     case "view-entered":
       memory.view = effect.view;

@@ -26,6 +26,7 @@ import type { Random } from "../base/random.ts";
 import { EPOCH_MS, type Scheduler } from "../base/scheduler.ts";
 import { MinimalRuntime, type SignedAnswer } from "./minimal-runtime.ts";
 import { Violation } from "../base/violation.ts";
+import { REMARK } from "../base/trace.ts";
 
 /** The interface through which an `EngineNode` uses the simulated world. */
 export interface EngineNodeWorld {
@@ -289,7 +290,7 @@ export class EngineNode implements SimNode {
       if (error instanceof Violation) throw error;
       const reason = error instanceof Error ? error.message : String(error);
       if (this.byzantine) {
-        this.world.note(this, `# stops: ${reason}`);
+        this.world.note(this, `# stops${REMARK}${reason}`);
         return this.down();
       }
       const what = error instanceof InvariantViolation ? "broken invariant" : "exception";

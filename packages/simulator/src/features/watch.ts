@@ -60,7 +60,7 @@ export class FeatureWatch implements Oracle {
   }
 
   onEffect(_replica: Watched, effect: Effect): void {
-    if (effect.type === "view-left" && effect.reason.includes("rotation:"))
+    if (effect.type === "view-left" && effect.code === "ROTATION")
       this.occurred("rotation", this.book.ofView(effect.view));
     if (effect.type === "view-left" && this.hasLeases) this.occurred("leases", this.book.ofView(effect.view));
     if (effect.type === "send" && effect.message.type === "prepared")

@@ -1,6 +1,7 @@
 /** Formats the trace lines of Raft and Multi-Paxos clusters, using the marks of `LEGEND`. */
 import type { AnyProtocol, Effect, Input } from "@narses/core";
 import { shortDigest } from "./format.ts";
+import { REMARK } from "../base/trace.ts";
 
 /** Formats any value compactly. It omits byte arrays, and writes batches, bundles and digests as short digests. */
 function words(value: object): string {
@@ -31,7 +32,7 @@ export function formatCrashEffect(effect: Effect<AnyProtocol>): string {
     case "view-entered":
       return `* r${effect.primary} leads, v${effect.view}`;
     case "view-left":
-      return `* no leader: ${effect.reason}`;
+      return `* no leader: ${effect.code ?? "OTHER"}${REMARK}${effect.reason}`;
     default:
       return `# ${effect.type} ${words(effect)}`;
   }

@@ -20,6 +20,7 @@ import type {
   VoteRef,
 } from "@narses/core";
 import { NULL_DIGEST } from "@narses/core";
+import { REMARK } from "../base/trace.ts";
 
 /** Lines of text that explain the abbreviations and marks in a trace. */
 export const LEGEND: readonly string[] = [
@@ -179,7 +180,7 @@ export function formatInput(input: Input, name: NameDigest = shortDigest): strin
     case "peer":
       return `r${input.replica} ${input.connected ? "connected" : "lost"}`;
     case "misbehaviour":
-      return `misbehaviour of r${input.replica}: ${input.rejection.code} (${input.rejection.detail})`;
+      return `misbehaviour of r${input.replica}: ${input.rejection.code}${REMARK}${input.rejection.detail}`;
   }
 }
 
@@ -211,14 +212,14 @@ export function formatEffect(e: Effect, name: NameDigest = shortDigest): string 
     case "transfer":
       return `! transfer n${e.target.seq} ${name(e.target.root)} (${e.reason})`;
     case "memory":
-      return `# memory ${e.state}: ${e.detail}`;
+      return `# memory ${e.state}${REMARK}${e.detail}`;
     case "rejected":
-      return `? r${e.from}: ${e.message} ${e.rejection.code} (${e.rejection.detail})`;
+      return `? r${e.from}: ${e.message} ${e.rejection.code}${REMARK}${e.rejection.detail}`;
     case "view-entered":
       return `* entered v${e.view}, primary r${e.primary}`;
     case "clock-off":
       return `# clock is ${e.behindMs} ms behind the others, says n${e.seq}`;
     case "view-left":
-      return `* left for v${e.view}: ${e.reason}`;
+      return `* left for v${e.view}: ${e.code ?? "OTHER"}${REMARK}${e.reason}`;
   }
 }

@@ -2,7 +2,7 @@
  * Checks that only faulty replicas are accused. No correct primary may be accused of equivocation or of an invalid
  * proposal. While all replicas and clients are correct, no message may be rejected as misbehaviour.
  */
-import { type ReplicaId, replicaId, verdict } from "@narses/core";
+import { replicaId, verdict, type ReplicaId, type ViewChangeCode } from "@narses/core";
 import type { EpochBook } from "../epochs/book.ts";
 import { fail, type Oracle } from "./oracle.ts";
 
@@ -13,24 +13,21 @@ export interface AccusationOptions {
   readonly isCorrect: (id: ReplicaId, view: number) => boolean;
 }
 
-/** These match the reasons for a view change that accuse the old or the new primary of more than slowness. */
-const BLAMES_PRIMARY = /^primary (\d+)(?::| equivocated| proposed an invalid batch| re-proposed decided)/;
-const BLAMES_NEW_VIEW = /^new-view of (\d+) is invalid/;
+/** These codes accuse the primary of the view before of more than slowness. */
+const ACCUSING: ReadonlySet<ViewChangeCode | undefined> = new Set([
+  "PRIMARY_EQUIVOCATED",
+  "PRIMARY_MISBEHAVED",
+  "BATCH_INVALID",
+  "NEW_VIEW_INVALID",
+]);
 
 export function accusationOracle({ book, allCorrect, isCorrect }: AccusationOptions): Oracle {
-  const blamed = (reason: string): ReplicaId | undefined => {
-    const primary = BLAMES_PRIMARY.exec(reason)?.[1];
-    if (primary !== undefined) return replicaId(Number(primary));
-    const view = BLAMES_NEW_VIEW.exec(reason)?.[1];
-    return view === undefined ? undefined : replicaId(Number(view) % book.ofView(Number(view)).quorums.n);
-  };
   return {
     name: "accusation",
     onEffect: (replica, effect) => {
-      if (effect.type === "view-left") {
-        const accused = blamed(effect.reason);
-        const isWrong = accused !== undefined && isCorrect(accused, effect.view);
-        if (isWrong)
+      if (effect.type === "view-left" && ACCUSING.has(effect.code)) {
+        const accused = replicaId((effect.view - 1) % book.ofView(effect.view).quorums.n);
+        if (isCorrect(accused, effect.view))
           fail(
             "accusation",
             `${replica.name} moves to view ${effect.view} and blames the correct replica r${accused}: ${effect.reason}`,

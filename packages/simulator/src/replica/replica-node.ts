@@ -34,6 +34,7 @@ import type { Random } from "../base/random.ts";
 import { Violation } from "../base/violation.ts";
 import { type InstanceState, newInstanceState } from "./replica-instance.ts";
 import { watchedEngine, type EngineWatch } from "./watched-engine.ts";
+import { REMARK } from "../base/trace.ts";
 
 /** The duration of a file operation that does not wait for the disk. */
 const FILE_OPERATION_US = 2;
@@ -216,7 +217,7 @@ export class ReplicaNode implements SimNode {
     this.disk.crash(diskFailed ? "error" : "kill");
     const reason = error instanceof Error ? error.message : String(error);
     const code = error instanceof NarsesError ? error.code : undefined;
-    this.world.note(this, `# stops: ${reason}`);
+    this.world.note(this, `# stops${REMARK}${reason}`);
     // A replica may stop when its disk fails, and must stop when its data is corrupt.
     const excused =
       diskFailed || (this.options.fault !== "none" && (code === "DATA_CORRUPT" || code === "DISK_FAILED"));
