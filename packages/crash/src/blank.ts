@@ -23,7 +23,7 @@ export const isBlank = ({ records, executed, memory }: Found): boolean =>
 
 /** The message for the operator when a blank replica finds that its peers already have a log. */
 export const BLANK =
-  "nothing of its own is here, and the others have decided already; if it was never started before, nothing is wrong, and if it was, its data is lost";
+  "this replica has no data, but its peers already have a log; unless this is its first start, its data is lost";
 
 /**
  * Returns whether this replica may have voted, or undefined if that is not known yet. `answers` holds, for each peer

@@ -27,7 +27,7 @@ export function onCheckpointed(r: Replica, seq: SeqNum, root: Digest): void {
 export function onCheckpoint(r: Replica, from: ReplicaId, signed: Signed<Checkpoint>): void {
   const { sender, seq, root, epoch } = signed.body;
   if (epoch !== r.config.epoch)
-    return reject(r, from, "checkpoint", "EPOCH_FOREIGN", `epoch ${epoch}, this is ${r.config.epoch}`);
+    return reject(r, from, "checkpoint", "EPOCH_FOREIGN", `epoch ${epoch} is not epoch ${r.config.epoch}`);
   if (seq <= r.stableKnown.seq) return; // This checkpoint or a later one is certified already.
   if (seq % r.config.parameters.checkpointInterval !== 0)
     return reject(r, from, "checkpoint", "CERTIFICATE_INVALID", `seq ${seq} is not a checkpoint`);

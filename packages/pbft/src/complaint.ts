@@ -159,7 +159,7 @@ export function considerLeaving(r: Replica): void {
   if (who.length < weak(r)) return;
   const { complaint } = r.watch;
   if (complaint !== undefined) onSuspected(r, complaint);
-  const reason = complaint?.reason ?? `replicas ${who.join(", ")} ask for another view than ${r.view}`;
+  const reason = complaint?.reason ?? `replicas ${who.join(", ")} ask to leave view ${r.view}`;
   leaveView(r, nextView(r), complaint?.code ?? "PEERS_COMPLAINED", reason);
 }
 

@@ -16,7 +16,7 @@ export function onDecision(
   const { seq } = certificate;
   if (seq <= r.handed) return;
   if (seq > storeLimit(r))
-    return reject(r, from, "decision", "SEQ_ABOVE_WINDOW", `seq ${seq}, storing up to ${storeLimit(r)}`);
+    return reject(r, from, "decision", "SEQ_ABOVE_WINDOW", `seq ${seq} is beyond the limit ${storeLimit(r)}`);
   const problem = checkCommitted(r.config, certificate);
   if (problem !== undefined) return reject(r, from, "decision", "CERTIFICATE_INVALID", problem);
   const slot = slotAt(r, seq);

@@ -62,7 +62,7 @@ export function restoreMemory(r: Replica, records: readonly LogRecord[], memory:
   else if (record?.type === "amnesia" && !isPast(r, record.floor)) {
     r.silence = {
       cause: "amnesia",
-      why: "before an earlier start its vote log was lost, damaged or old",
+      why: "an earlier start found its vote log lost, damaged or outdated",
       view: record.view,
       floor: record.floor,
     };
@@ -396,9 +396,9 @@ function resumeWithSurvivors(r: Replica, recall: Recall, silence: Extract<Silenc
   emit(r, {
     type: "memory",
     state: "sound",
-    detail: `an operator vouches for replicas ${survivors.join(", ")}: until all vote again nothing else may fail`,
+    detail: `an operator trusts replicas ${survivors.join(", ")}, so no further fault is tolerated until all vote`,
   });
-  leaveView(r, next, "AMNESIA", "what it said in earlier views is forgotten");
+  leaveView(r, next, "AMNESIA", "this replica lost its votes for earlier views");
   // This record must follow the one that `leaveView` wrote. A replica that finds only the first after a crash is still
   // silent.
   emit(r, {
@@ -418,7 +418,7 @@ function resumeVoting(r: Replica, detail: string): void {
   // The replica is in an inactive view that, as far as it knows, it never asked for, and possibly no other replica
   // will. The only way out is a view that it can ask for, which is the next one.
   if (!r.active && r.leaving === undefined && r.newViewPending === undefined)
-    leaveView(r, toView(r.view + 1), "AMNESIA", "what it said of its view is forgotten");
+    leaveView(r, toView(r.view + 1), "AMNESIA", "this replica lost its votes for the current view");
 }
 
 // ── status ───────────────────────────────────────────────────────────────────────────────────────────────────────

@@ -146,7 +146,7 @@ export function resignNewView(r: Replica, viewChanges: readonly Signed<ViewChang
 export function onNewView(r: Replica, from: ReplicaId, signed: Signed<NewView>): void {
   const { body } = signed;
   if (body.epoch !== r.config.epoch)
-    return reject(r, from, "new-view", "EPOCH_FOREIGN", `epoch ${body.epoch}, this is ${r.config.epoch}`);
+    return reject(r, from, "new-view", "EPOCH_FOREIGN", `epoch ${body.epoch} is not epoch ${r.config.epoch}`);
   // This view or a later one is installed already.
   if (body.view < r.view || (body.view === r.view && r.active)) return;
   if (body.sender !== primaryOf(body.view, n(r))) {
@@ -158,7 +158,12 @@ export function onNewView(r: Replica, from: ReplicaId, signed: Signed<NewView>):
     // The view's primary signed an invalid NEW-VIEW, so that view will not work. Only a replica that is waiting for
     // that view moves on, because a Byzantine replica can name any view in which it is primary.
     if (body.view > r.view) return;
-    return leaveView(r, toView(body.view + 1), "NEW_VIEW_INVALID", `new-view of ${body.view} is invalid: ${problem}`);
+    return leaveView(
+      r,
+      toView(body.view + 1),
+      "NEW_VIEW_INVALID",
+      `the new-view for view ${body.view} is invalid: ${problem}`,
+    );
   }
   installNewView(r, from, signed);
 }
@@ -183,7 +188,7 @@ export function checkNewView(r: Replica, body: NewView): string | undefined {
     if (pp.view !== body.view || pp.sender !== body.sender || pp.epoch !== body.epoch)
       return `holds a pre-prepare of view ${pp.view} by replica ${pp.sender}`;
     if (pp.seq !== expected.seq || pp.digest !== expected.digest)
-      return `re-proposes seq ${pp.seq} otherwise than its view-changes call for`;
+      return `re-proposes seq ${pp.seq} with another batch than its view-changes require`;
   }
   return undefined;
 }

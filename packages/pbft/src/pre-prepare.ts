@@ -184,14 +184,15 @@ function checkHeader(r: Replica, from: ReplicaId, { body }: Signed<PrePrepare>):
     reject(r, from, "pre-prepare", code, detail);
     return false;
   };
-  if (body.epoch !== r.config.epoch) return fail("EPOCH_FOREIGN", `epoch ${body.epoch}, this is ${r.config.epoch}`);
-  if (body.view < r.view) return fail("VIEW_OLD", `view ${body.view}, now in ${r.view}`);
-  if (body.view > r.view) return fail("VIEW_FUTURE", `view ${body.view}, still in ${r.view}`);
+  if (body.epoch !== r.config.epoch) return fail("EPOCH_FOREIGN", `epoch ${body.epoch} is not epoch ${r.config.epoch}`);
+  if (body.view < r.view) return fail("VIEW_OLD", `view ${body.view} is older than view ${r.view}`);
+  if (body.view > r.view) return fail("VIEW_FUTURE", `view ${body.view} is ahead of view ${r.view}`);
   if (!r.active) return fail("VIEW_INACTIVE", `waiting for the new-view of ${r.view}`);
   if (body.sender !== primaryOf(body.view, n(r)))
     return fail("NOT_PRIMARY", `replica ${body.sender} is not the primary of view ${body.view}`);
-  if (body.seq <= lowWatermark(r)) return fail("SEQ_BELOW_WINDOW", `seq ${body.seq}, low watermark ${lowWatermark(r)}`);
-  if (body.seq > storeLimit(r)) return fail("SEQ_ABOVE_WINDOW", `seq ${body.seq}, storing up to ${storeLimit(r)}`);
+  if (body.seq <= lowWatermark(r))
+    return fail("SEQ_BELOW_WINDOW", `seq ${body.seq} is not above the low watermark ${lowWatermark(r)}`);
+  if (body.seq > storeLimit(r)) return fail("SEQ_ABOVE_WINDOW", `seq ${body.seq} is beyond the limit ${storeLimit(r)}`);
   return true;
 }
 
@@ -218,7 +219,7 @@ function checkBatch(r: Replica, batch: Batch, seq: SeqNum): string | undefined {
   let operations = 0;
   for (const bundle of batch.bundles) operations += bundle.operationCount;
   if (operations === 0 && p.heartbeatTicks === 0 && r.executed === seq - 1 && !isDueAt(r, batch.timestampMs))
-    return "an empty batch, with nothing due and heartbeats off";
+    return "the batch is empty, although nothing is due and heartbeats are off";
   if (operations > p.batchOperationsMax) return `${operations} operations, at most ${p.batchOperationsMax}`;
   if (batch.bytes.length > p.batchBytesMax + BATCH_OVERHEAD_BYTES)
     return `${batch.bytes.length} bytes, at most ${p.batchBytesMax}`;

@@ -27,7 +27,7 @@ function isSettled(r: Replica, message: Relay): boolean {
 export function screenRelay(r: Replica, message: Relay): Rejection | undefined {
   if (!isLinear(r)) return rejection("UNSOLICITED", "this cluster is not in linear mode");
   const { seq } = message.type === "prepared" ? message.certificate.prePrepare.body : message.certificate;
-  if (seq > storeLimit(r)) return rejection("SEQ_ABOVE_WINDOW", `seq ${seq}, storing up to ${storeLimit(r)}`);
+  if (seq > storeLimit(r)) return rejection("SEQ_ABOVE_WINDOW", `seq ${seq} is beyond the limit ${storeLimit(r)}`);
   if (isSettled(r, message)) return rejection("DUPLICATE", `the certificate for seq ${seq} is not needed here`);
   const problem =
     message.type === "prepared"

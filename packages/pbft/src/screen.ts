@@ -41,7 +41,7 @@ export function screen(r: Replica, message: PeerMessage): Verdict {
       return invalid(checkStable(r.config, message.stable));
     case "recalled":
       if (message.recalled.nonce !== r.recall?.nonce)
-        return rejection("UNSOLICITED", "nothing was asked, or before an earlier start");
+        return rejection("UNSOLICITED", "this replica has not asked for it since its last start");
       return invalid(checkStable(r.config, message.recalled.stable));
     case "recall":
     case "status":
@@ -67,7 +67,7 @@ function screenVotes(
   }: Extract<PeerMessage, { type: "votes" }>,
 ): Verdict {
   return votes.every((vote) => isSettled(r, sender, vote))
-    ? rejection("DUPLICATE", "every vote is about something settled here")
+    ? rejection("DUPLICATE", "this replica needs none of these votes any more")
     : undefined;
 }
 
@@ -89,14 +89,15 @@ function screenPrePrepare(
   r: Replica,
   { signed: { body } }: Extract<PeerMessage, { type: "pre-prepare" | "compact-pre-prepare" }>,
 ): Verdict {
-  if (body.view < r.view) return rejection("VIEW_OLD", `view ${body.view}, now in ${r.view}`);
-  if (body.view > r.view) return rejection("VIEW_FUTURE", `view ${body.view}, still in ${r.view}`);
+  if (body.view < r.view) return rejection("VIEW_OLD", `view ${body.view} is older than view ${r.view}`);
+  if (body.view > r.view) return rejection("VIEW_FUTURE", `view ${body.view} is ahead of view ${r.view}`);
   if (!r.active) return rejection("VIEW_INACTIVE", `waiting for the new-view of ${r.view}`);
   if (body.sender !== primary(r))
     return rejection("NOT_PRIMARY", `replica ${body.sender} is not the primary of view ${body.view}`);
   if (body.seq <= lowWatermark(r))
-    return rejection("SEQ_BELOW_WINDOW", `seq ${body.seq}, low watermark ${lowWatermark(r)}`);
-  if (body.seq > storeLimit(r)) return rejection("SEQ_ABOVE_WINDOW", `seq ${body.seq}, storing up to ${storeLimit(r)}`);
+    return rejection("SEQ_BELOW_WINDOW", `seq ${body.seq} is not above the low watermark ${lowWatermark(r)}`);
+  if (body.seq > storeLimit(r))
+    return rejection("SEQ_ABOVE_WINDOW", `seq ${body.seq} is beyond the limit ${storeLimit(r)}`);
   const slot = r.slots.get(body.seq);
   const held = slot?.proposal;
   if (slot !== undefined && held?.view === body.view) {
@@ -118,12 +119,12 @@ function screenViewChange(
   { signed: { body, bytes } }: Extract<PeerMessage, { type: "view-change" }>,
 ): Verdict {
   if (body.view < r.view || (body.view === r.view && r.active))
-    return rejection("VIEW_OLD", `view ${body.view}, now in ${r.view}`);
+    return rejection("VIEW_OLD", `view ${body.view} is older than view ${r.view}`);
   const held = r.viewChanges.get(body.sender);
   if (held !== undefined && held.body.view >= body.view) {
     // A different VIEW-CHANGE for the same view passes until one is verified, because it proves equivocation.
     const other = held.body.view === body.view && !bytesEqual(held.bytes, bytes) && !r.equivocators.has(body.sender);
-    return other ? undefined : rejection("DUPLICATE", `one of view ${held.body.view} is held`);
+    return other ? undefined : rejection("DUPLICATE", `this replica already has one for view ${held.body.view}`);
   }
   const problem = checkViewChange(r, body);
   return problem === undefined ? undefined : rejection("VIEW_CHANGE_INVALID", `of replica ${body.sender}: ${problem}`);
@@ -132,7 +133,7 @@ function screenViewChange(
 /** Passes a NEW-VIEW for the awaited view even if it is invalid. The primary's signature on it is a reason to leave. */
 function screenNewView(r: Replica, { signed: { body } }: Extract<PeerMessage, { type: "new-view" }>): Verdict {
   if (body.view < r.view || (body.view === r.view && r.active))
-    return rejection("VIEW_OLD", `view ${body.view}, now in ${r.view}`);
+    return rejection("VIEW_OLD", `view ${body.view} is older than view ${r.view}`);
   if (body.sender !== primaryOf(body.view, n(r)))
     return rejection("NOT_PRIMARY", `replica ${body.sender} is not the primary of view ${body.view}`);
   if (body.view === r.view) return undefined;
@@ -145,6 +146,6 @@ function screenNewView(r: Replica, { signed: { body } }: Extract<PeerMessage, { 
 function screenDecision(r: Replica, { certificate }: Extract<PeerMessage, { type: "decision" }>): Verdict {
   if (certificate.seq <= r.handed) return rejection("DUPLICATE", `seq ${certificate.seq} is decided here`);
   if (certificate.seq > storeLimit(r))
-    return rejection("SEQ_ABOVE_WINDOW", `seq ${certificate.seq}, storing up to ${storeLimit(r)}`);
+    return rejection("SEQ_ABOVE_WINDOW", `seq ${certificate.seq} is beyond the limit ${storeLimit(r)}`);
   return invalid(checkCommitted(r.config, certificate));
 }

@@ -107,7 +107,12 @@ function dispatch(r: Replica, input: Input): void {
     case "misbehaviour":
       reject(r, input.replica, "frame", input.rejection.code, input.rejection.detail);
       if (r.active && input.replica === primary(r))
-        leaveView(r, view(r.view + 1), "PRIMARY_MISBEHAVED", `primary ${input.replica}: ${input.rejection.detail}`);
+        leaveView(
+          r,
+          view(r.view + 1),
+          "PRIMARY_MISBEHAVED",
+          `primary ${input.replica} sent an invalid frame: ${input.rejection.detail}`,
+        );
       return;
     default:
       return assertNever(input);

@@ -163,7 +163,7 @@ function overdue(r: Replica): Suspicion | undefined {
     if (relayedAge >= timeout && isOvertaken(r))
       return {
         code: "REQUEST_OVERTAKEN",
-        reason: `${reason} and ${r.watch.overtaken.count} of other clients, which came later, executed`,
+        reason: `${reason}, while it served ${r.watch.overtaken.count} later requests of other clients`,
         wasted: true,
         slow: true,
       };
@@ -174,7 +174,7 @@ function overdue(r: Replica): Suspicion | undefined {
   if (lost < scaled(r, disconnectTimeoutTicks)) return undefined;
   return {
     code: "PRIMARY_UNREACHABLE",
-    reason: `connection to primary ${primary(r)} is lost for ${lost} ticks`,
+    reason: `primary ${primary(r)} has been unreachable for ${lost} ticks`,
     wasted: false,
     slow: false,
   };
@@ -191,7 +191,7 @@ function unreachable(r: Replica): Suspicion | undefined {
   if (r.watch.progressTick - lostTick < scaled(r, r.config.parameters.disconnectTimeoutTicks)) return undefined;
   return {
     code: "PRIMARY_UNREACHABLE",
-    reason: `connection to primary ${primary(r)} is lost for ${r.tick - lostTick} ticks, and the others decide without this replica`,
+    reason: `primary ${primary(r)} has been unreachable for ${r.tick - lostTick} ticks, and the others decide without this replica`,
     wasted: false,
     slow: false,
   };
@@ -208,7 +208,7 @@ function late(r: Replica): Suspicion | undefined {
   if (age < scaled(r, r.config.parameters.requestTimeoutTicks)) return undefined;
   return {
     code: "PRIMARY_SILENT",
-    reason: `primary ${primary(r)} proposed nothing for ${age} ticks while something was due`,
+    reason: `primary ${primary(r)} proposed nothing for ${age} ticks while a timer or a reconfiguration was due`,
     wasted: true,
     slow: false,
   };
@@ -242,7 +242,7 @@ function silent(r: Replica): Suspicion | undefined {
     return undefined;
   return {
     code: "PRIMARY_SILENT",
-    reason: `primary ${primary(r)} proposed nothing for ${age} ticks, a heartbeat is due every ${heartbeatTicks}`,
+    reason: `primary ${primary(r)} proposed nothing for ${age} ticks, although a heartbeat is due every ${heartbeatTicks}`,
     wasted: true,
     slow: false,
   };
@@ -267,7 +267,7 @@ function gap(r: Replica): Suspicion | undefined {
   if (age < scaled(r, GAP_STATUS_INTERVALS * r.config.parameters.statusIntervalTicks)) return undefined;
   return {
     code: "PRIMARY_GAP",
-    reason: `primary ${primary(r)} proposed seq ${watch.proposedSeq} and nothing for seq ${hole}`,
+    reason: `primary ${primary(r)} proposed seq ${watch.proposedSeq} but skipped seq ${hole}`,
     wasted: false,
     slow: false,
   };
@@ -298,7 +298,7 @@ function slow(r: Replica): Suspicion | undefined {
   const excused = isLinear(r) ? 0 : SLOWNESS_FACTOR * commitTicks;
   const allowed = Math.max(scaled(r, proposalDelayTicksMax) * 2 ** lenience, excused);
   if (mean <= allowed) return undefined;
-  const reason = `primary ${primary(r)} took ${Math.round(mean)} ticks to propose what waited, over ${delays.length} proposals; ${Math.round(allowed)} are allowed`;
+  const reason = `primary ${primary(r)} delayed its last ${delays.length} proposals by ${Math.round(mean)} ticks on average, and ${Math.round(allowed)} are allowed`;
   return { code: "PRIMARY_SLOW", reason, wasted: false, slow: true };
 }
 

@@ -30,7 +30,7 @@ export function onTick(r: Replica, wallMs: number): void {
         r,
         toView(r.view + 1),
         "ROTATION",
-        `rotation: view ${r.view} lasted ${r.config.parameters.rotationCheckpoints} checkpoints`,
+        `the primary rotates, because view ${r.view} has lasted ${r.config.parameters.rotationCheckpoints} checkpoints`,
       );
   } else if ((newViewTicksLeft(r, r.config, r.tick) ?? 1) <= 0) {
     onNewViewTimeout(r);

@@ -30,7 +30,7 @@ export function leaveView(r: Replica, target: View, code: ViewChangeCode, reason
 export function onViewChange(r: Replica, from: ReplicaId, signed: Signed<ViewChange>): void {
   const { sender, view, epoch } = signed.body;
   if (epoch !== r.config.epoch)
-    return reject(r, from, "view-change", "EPOCH_FOREIGN", `epoch ${epoch}, this is ${r.config.epoch}`);
+    return reject(r, from, "view-change", "EPOCH_FOREIGN", `epoch ${epoch} is not epoch ${r.config.epoch}`);
   const held = r.viewChanges.get(sender);
   if (held !== undefined && held.body.view >= view) {
     if (held.body.view === view && sender !== r.self && !bytesEqual(held.bytes, signed.bytes)) {
@@ -47,7 +47,7 @@ export function onViewChange(r: Replica, from: ReplicaId, signed: Signed<ViewCha
     return;
   }
   if (view < r.view || (view === r.view && r.active))
-    return reject(r, from, "view-change", "VIEW_OLD", `view ${view}, now in ${r.view}`);
+    return reject(r, from, "view-change", "VIEW_OLD", `view ${view} is older than view ${r.view}`);
   const problem = checkViewChange(r, signed.body);
   if (problem !== undefined)
     return reject(r, from, "view-change", "VIEW_CHANGE_INVALID", `of replica ${sender}: ${problem}`, {
@@ -103,5 +103,5 @@ export function onOwnViewChange(r: Replica, signed: Signed<ViewChange>): void {
 /** Tries the next view, with doubled timeouts, because the NEW-VIEW did not arrive in time. */
 export function onNewViewTimeout(r: Replica): void {
   lengthen(r, r.config);
-  leaveView(r, toView(r.view + 1), "NEW_VIEW_LATE", `no new-view for view ${r.view} in time`);
+  leaveView(r, toView(r.view + 1), "NEW_VIEW_LATE", `the new-view for view ${r.view} did not arrive in time`);
 }

@@ -15,11 +15,11 @@ import { considerClock, noteDecided } from "./time.ts";
 export function onVotes(r: Replica, from: ReplicaId, frame: Signed<Votes>): void {
   const { sender, epoch, votes } = frame.body;
   if (epoch !== r.config.epoch)
-    return reject(r, from, "votes", "EPOCH_FOREIGN", `epoch ${epoch}, this is ${r.config.epoch}`);
+    return reject(r, from, "votes", "EPOCH_FOREIGN", `epoch ${epoch} is not epoch ${r.config.epoch}`);
   votes.forEach((vote, index) => {
     if (vote.seq <= lowWatermark(r)) return; // A stable checkpoint covers the slot, so this is a late vote.
     if (vote.seq > storeLimit(r))
-      return reject(r, from, vote.phase, "SEQ_ABOVE_WINDOW", `seq ${vote.seq}, storing up to ${storeLimit(r)}`);
+      return reject(r, from, vote.phase, "SEQ_ABOVE_WINDOW", `seq ${vote.seq} is beyond the limit ${storeLimit(r)}`);
     if (vote.phase === "prepare" && sender === primaryOf(vote.view, n(r))) {
       return reject(
         r,

@@ -54,6 +54,6 @@ export function settleAmnesia(r: Replica): void {
   emit(r, {
     type: "memory",
     state: "sound",
-    detail: `all others have said where they stand, and its log is that of replica ${r.leader}`,
+    detail: `all other replicas have reported their position, and its log is that of replica ${r.leader}`,
   });
 }

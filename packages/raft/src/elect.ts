@@ -21,7 +21,7 @@ import { electionTicks } from "./timer.ts";
  */
 export function electionTick(r: Replica): void {
   if (r.role === "leader" || !isVoter(r) || r.tick - r.timerTick < electionTicks(r)) return;
-  stepDown(r, "PRIMARY_SILENT", `nothing heard from replica ${r.leader ?? ""} for ${r.tick - r.heardTick} ticks`);
+  stepDown(r, "PRIMARY_SILENT", `replica ${r.leader ?? ""} has sent nothing for ${r.tick - r.heardTick} ticks`);
   r.role = "asking";
   request(r, "ask", r.term + 1);
 }

@@ -39,7 +39,7 @@ async function tableOf(ask: Ask, bits: number): Promise<Uint8Array> {
     const { entries, next }: z.infer<typeof tableAnswer> = tableAnswer.parse(await ask({ part: "table", from }));
     // Every part but the last is full, so a donor cannot drag the table out.
     if (next !== null && entries.length < TABLE_ENTRY_BYTES * SNAPSHOT_TABLE_ENTRIES_MAX)
-      throw invalid("its table is cut");
+      throw invalid("it sent an incomplete page table");
     table.set(entries, length);
     length += entries.length;
     from = next;

@@ -62,6 +62,6 @@ export function settleAmnesia(r: Replica): void {
   emit(r, {
     type: "memory",
     state: "sound",
-    detail: `all others have said where they stand, and it has voted for all that replica ${r.leader} proposes`,
+    detail: `all other replicas have reported their position, and it has voted for all that replica ${r.leader} proposes`,
   });
 }
