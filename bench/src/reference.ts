@@ -1,6 +1,6 @@
 /** Generates the tables of bench/results/README.md, which holds the raw output of the benchmark runs. */
-import { existsSync, readFileSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
 import { WHOLE, RESULTS } from "./benchmarks.ts";
 import { describeEnvironment } from "./environment.ts";
 import { markdownTable, targetTable } from "./report/render.ts";
@@ -44,15 +44,14 @@ export function figuresOf(results: readonly StoredResult[]): string {
   return parts.join("\n\n");
 }
 
-/** Replaces the text between the markers of `command`. Returns the file written. */
+/** Writes the section of `command`, in place of its earlier one if the file has one. Returns the file written. */
 function writeFigures(file: string, command: string, figures: string): string {
-  const text = readFileSync(file, "utf8");
+  const text = existsSync(file) ? readFileSync(file, "utf8") : "# Raw benchmark output\n\n";
   const marker = `<!-- figures: written by \`pnpm bench ${command}\`, do not edit -->`;
-  const begin = text.indexOf(marker);
-  const end = text.indexOf(END, begin);
-  if (begin < 0 || end < 0)
-    throw new RangeError(`${file} lacks the lines "${marker}" and "${END}", which mark where the tables go`);
-  writeFileSync(file, `${text.slice(0, begin + marker.length)}\n\n${figures}\n\n${text.slice(end)}`);
+  const [before = "", rest = `${END}\n`] = text.split(marker);
+  if (!rest.includes(END)) throw new RangeError(`${file} lacks the line "${END}"; add it, or delete the file`);
+  mkdirSync(dirname(file), { recursive: true });
+  writeFileSync(file, `${before}${marker}\n\n${figures}\n\n${rest.slice(rest.indexOf(END))}`);
   return file;
 }
 

@@ -12,7 +12,6 @@ import type { StoredResult } from "../src/result.ts";
 
 const MAIN = fileURLToPath(new URL("../src/main.ts", import.meta.url));
 const ROOT = fileURLToPath(new URL("../..", import.meta.url));
-const README = join(ROOT, "bench/results/README.md");
 const MARKERS = [
   "<!-- figures: written by `pnpm bench reference`, do not edit -->",
   "<!-- end of figures -->",
@@ -150,11 +149,10 @@ describe("benchmarks", () => {
 
   test("writing the target tables into the README leaves the reference tables unchanged", () => {
     const file = join(directory, "targets.md");
-    const before = readFileSync(README, "utf8");
-    writeFileSync(file, before);
-    const [targets, reference] = readFileSync(writeTargets(stored("targets"), file), "utf8").split(MARKERS[0]);
-    expect(targets).toMatch(/targets --tiny[^]*payments by import[^]*Raft, n = 3/);
-    expect(reference).toBe(before.split(MARKERS[0])[1]);
+    const before = readFileSync(writeReadme(directory, file), "utf8");
+    const after = readFileSync(writeTargets(stored("targets"), file), "utf8");
+    expect(after.slice(0, before.length)).toBe(before);
+    expect(after.slice(before.length)).toMatch(/targets --tiny[^]*payments by import[^]*Raft, n = 3/);
   });
 
   test("compare finds nothing between a run and itself, and refuses different benchmarks", () => {
@@ -186,8 +184,7 @@ describe("benchmarks", () => {
     expect(text).toMatch(/\| 4 \| .*bundles of 10 \|/);
     expect(text).toContain("closed forms are met");
     expect(text).toContain("[complexity](reference/complexity/report.md)");
-    writeFileSync(file, "no markers");
-    expect(() => writeReadme(directory, file)).toThrow(/lacks the lines/);
-    for (const marker of MARKERS) expect(readFileSync(README, "utf8")).toContain(marker);
+    writeFileSync(file, MARKERS[0]);
+    expect(() => writeReadme(directory, file)).toThrow(RangeError);
   });
 });

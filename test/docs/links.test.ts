@@ -4,7 +4,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
-import { SECTIONS } from "../../apps/docs/.vitepress/sections.ts";
+import { API_PAGES, SECTIONS } from "../../apps/docs/.vitepress/sections.ts";
 import { CODES_BY_PAGE } from "../../packages/cli/src/runbooks.ts";
 
 const root = fileURLToPath(new URL("../../", import.meta.url));
@@ -13,6 +13,8 @@ const pages = execFileSync("git", ["ls-files", "--cached", "--others", "--exclud
   .toString()
   .split("\n")
   .filter((path) => path !== "" && existsSync(join(root, path)));
+/** These pages exist only after the site or the package was built. */
+const generated = API_PAGES.map((name) => `${MANUAL}reference/${name}.md`);
 
 const proseOf = (page: string): string => readFileSync(join(root, page), "utf8").replaceAll(/^ *```[^]*?^ *```/gm, "");
 
@@ -49,7 +51,8 @@ test("every link leads to a file, and to a heading that exists", () => {
   const anchors = new Map(pages.map((page) => [page, anchorsOf(page)]));
   const dead = links.filter(
     ({ target, anchor }) =>
-      !existsSync(join(root, target)) || (anchor !== undefined && anchors.get(target)?.has(anchor) !== true),
+      !(generated.includes(target) || existsSync(join(root, target))) ||
+      (anchor !== undefined && anchors.get(target)?.has(anchor) !== true),
   );
   expect(links.length).toBeGreaterThan(300);
   expect(dead.map(({ page, href }) => `${page}: ${href}`)).toEqual([]);
@@ -64,7 +67,7 @@ test("the README and the manual link only to files that are in the installed pac
 test("the navigation lists every page of the manual once", () => {
   const listed = SECTIONS.flatMap(({ folder, pages: names }) => names.map((name) => `${MANUAL}${folder}/${name}.md`));
   const written = pages.filter((page) => page.startsWith(MANUAL) && page !== `${MANUAL}index.md`);
-  expect(listed.sort()).toEqual(written.sort());
+  expect(listed.sort()).toEqual([...written, ...generated].sort());
 });
 
 test("every runbook that an alert names exists", () => {

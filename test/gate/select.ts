@@ -26,7 +26,7 @@ const CONCERNS: readonly (readonly [changed: RegExp, tests: string])[] = [
   [/^apps\/ledger\/explorer\/.*/, "test/browser/"],
   [/^apps\/docs\/examples\/log\/.*/, "test/e2e/message-log"],
   [/^apps\/docs\/runbooks\/.*/, "test/docs/runbooks"],
-  [/^(?:package\.json|pnpm-lock\.yaml)$/, "test/package/"],
+  [/^(?:package\.json|pnpm-lock\.yaml|apps\/docs\/generate-api\.mjs)$/, "test/package/"],
   [/^(?:\.ci\/programs$|apps\/etcd\/test\/support\/.*)/, "apps/etcd/ apps/zookeeper/ apps/consul/ test/e2e/deploy"],
   [/^README\.md$/, "test/docs/readme"],
 ];

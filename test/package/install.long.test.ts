@@ -9,6 +9,7 @@ import { fileURLToPath, pathToFileURL } from "node:url";
 import { build, transform } from "esbuild";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { findChromium } from "../browser/chromium.ts";
+import { API_PAGES } from "../../apps/docs/.vitepress/sections.ts";
 import { followTutorial } from "../docs/follow-tutorial.ts";
 import { JsonProgram } from "../json-program.ts";
 import { reservePorts } from "../ports.ts";
@@ -82,6 +83,7 @@ describe("from the tarball", () => {
     const listed = spawnSync("git", ["ls-files", "apps/docs/*.md", "apps/docs/*.png"], { cwd: root, encoding: "utf8" });
     const files = listed.stdout.trimEnd().split("\n");
     expect(files).toContain("apps/docs/runbooks/index.md");
+    files.push(...API_PAGES.map((page) => `apps/docs/reference/${page}.md`));
     expect(files.filter((file) => !existsSync(project.path(`node_modules/narses/${file}`)))).toEqual([]);
   });
 

@@ -1,4 +1,10 @@
 /** The table of contents of the manual. A test checks that it lists every page. */
+import manifest from "../../../package.json" with { type: "json" };
+
+/** Each public entry has a page. `generate-api.mjs` writes these pages, and the repository does not hold them. */
+export const API_PAGES: readonly string[] = Object.keys(manifest.exports)
+  .filter((entry) => entry !== "./package.json")
+  .map((entry) => `api/${entry.slice("./".length) || "index"}`);
 
 export interface Section {
   readonly title: string;
@@ -130,12 +136,7 @@ export const SECTIONS: readonly Section[] = [
     folder: "reference",
     pages: [
       "api",
-      "api/index",
-      "api/client",
-      "api/simulator",
-      "api/testing",
-      "api/cli",
-      "api/protocol",
+      ...API_PAGES,
       "commands",
       "commands-ledger",
       "commands-etcd",

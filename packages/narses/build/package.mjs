@@ -1,6 +1,6 @@
 /**
- * Builds dist/ of the package `narses`: programs, entries, declarations and licences. It does nothing when dist/ is
- * newer than the sources.
+ * Builds dist/ of the package `narses`: programs, entries, declarations and licences, and the manual's API pages. It
+ * does nothing when dist/ is newer than the sources.
  */
 import { execFileSync } from "node:child_process";
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
@@ -71,8 +71,9 @@ async function buildPackage() {
   rmSync(page, { force: true });
   mkdirSync(dirname(page), { recursive: true });
   execFileSync(process.execPath, [join(dist, "program-narses-ledger.js"), "verify", "page", page]);
+  execFileSync(process.execPath, [join(root, "apps/docs/generate-api.mjs")], { stdio: "inherit" });
   const parts = await buildExplorer();
   writeFileSync(licences, thirdParty(root, [...bundles.flatMap(({ inputs }) => Object.keys(inputs)), ...parts]));
 }
 
-if (!isFresh()) await buildPackage();
+if (!isFresh() || !existsSync(join(root, "apps/docs/reference/api/index.md"))) await buildPackage();
