@@ -3,35 +3,19 @@
  * recover. `SimResult` describes how the run ended.
  */
 import process from "node:process";
-import { oldestVersionOf, replicaId, versionOf, type StateMachine } from "@narses/core";
-import { actByAct } from "./adversaries/act-by-act.ts";
-import { weightedPolicies, needsWholeReplica, POLICIES } from "./adversaries/index.ts";
-import { Conspiracy } from "./adversaries/conspiracy.ts";
+import { oldestVersionOf, versionOf, type StateMachine } from "@narses/core";
 import { isStateMachine, type Application, type Invariant, type NextOperation } from "./application.ts";
-import { diskId, policyId } from "./coverage/catalogue.ts";
+import { diskId } from "./coverage/catalogue.ts";
 import type { Counts } from "./coverage/coverage.ts";
-import { watchPolicy } from "./coverage/watch-policy.ts";
-import { isServed } from "./clients/habits.ts";
 import type { DiskHealth } from "./disks/disk-health.ts";
 import { EngineWorld } from "./engine/engine-world.ts";
-import { isOn } from "./features/features.ts";
 import { nothingSucceeded } from "./history/results.ts";
-import { Nemesis, TROUBLES, type Trouble } from "./faults/nemesis.ts";
-import {
-  type FaultKind,
-  livenessBudgetMs,
-  OUTSTANDING_MAX,
-  planRun,
-  viewsBudget,
-  votingBudgetMs,
-  withByzantineReplicas,
-  type RunPlan,
-  type SimOptions,
-} from "./options.ts";
-import type { Random } from "./base/random.ts";
+import { planRun, withByzantineReplicas, type RunPlan, type SimOptions } from "./options.ts";
 import { ReplicaWorld } from "./replica/replica-world.ts";
 import { type FailureKind, Violation } from "./base/violation.ts";
 import type { Counters, World } from "./world.ts";
+import { assemble } from "./cast.ts";
+import { runPhases } from "./phases.ts";
 
 export interface SimResult {
   readonly outcome: "ok" | FailureKind;
@@ -62,13 +46,6 @@ export interface SimResult {
   readonly stack: string | undefined;
 }
 
-/** The maximum number of events in a run. A longer run fails with a liveness violation instead of hanging. */
-const EVENTS_MAX = 5_000_000;
-/** The number of bundles that each client submits after healing, so that the cluster must show new progress. */
-const PROBES = 2;
-/** The number of bundles that each client submits at the end of a run with an upgrade. */
-const UPGRADE_PROBES = 8;
-
 /**
  * Simulates a cluster of production replicas that runs the built-in counter application. The whole run happens in one
  * thread on virtual time. Every option that is not given is drawn from `options.seed`, and the same options give the
@@ -91,14 +68,7 @@ export function simulate(options: SimOptions): Promise<SimResult>;
  * @throws TypeError if `app` has no `apply` function or `options.operation` is not a function.
  * @throws RangeError if an option is out of range.
  * @example
- * const app = defineStateMachine<number, number>({
- *   apply(amount, { store }) {
- *     const total = ((store.get("total") as number | undefined) ?? 0) + amount;
- *     store.put("total", total);
- *     return total;
- *   },
- * });
- * const result = await simulate(app, { seed: 42, n: 4, faults: "crash", operation: (random) => random.int(1, 9) });
+ * const result = await simulate(app, { seed: 42, operation: (random) => ({ type: "add", amount: random.int(1, 9) }) });
  * if (result.outcome !== "ok") throw new Error(result.detail);
  */
 export function simulate(app: StateMachine, options: AppOptions): Promise<SimResult>;
@@ -216,7 +186,7 @@ class Run {
   *steps(): Generator<undefined> {
     const { world } = this;
     try {
-      this.recoveryMs = yield* run(world);
+      this.recoveryMs = yield* runPhases(world);
       world.atEnd();
     } catch (error) {
       const failure =
@@ -257,261 +227,4 @@ class Run {
       stack: cause instanceof Error ? cause.stack : undefined,
     };
   }
-}
-
-/** Creates the nodes, adversaries and clients. Returns one line for each faulty replica, with its kind of fault. */
-function assemble(world: World): readonly string[] {
-  const { plan } = world;
-  const { n } = plan.quorums;
-  const random = world.random.split("cast");
-  const ids = Array.from({ length: n }, (_, id) => replicaId(id));
-  // Half of the runs make the first primaries faulty, because a faulty primary does the most harm.
-  const order = random.chance(0.5) || isOn(plan.features, "leases", 0) ? ids : random.shuffle(ids);
-  const villains = new Set(order.slice(0, plan.byzantine));
-  const conspiracy = new Conspiracy(
-    random,
-    ids.filter((id) => !villains.has(id)),
-  );
-  const cast: string[] = [];
-  for (const id of ids) {
-    if (!villains.has(id)) {
-      world.addNode(id, "", "none");
-      continue;
-    }
-    const fault = plan.faultyAs.length === 0 ? "liar" : random.pick(plan.faultyAs);
-    if (fault !== "liar") {
-      cast.push(`r${id}: ${fault}`);
-      world.addNode(id, "", fault);
-      continue;
-    }
-    const roles = drawRoles(world, random);
-    cast.push(`r${id}: ${roles.join(", ")}`);
-    const twins = roles.includes("twins") ? ["a", "b"] : [""];
-    for (const suffix of twins) {
-      const node = world.addNode(id, suffix, "liar");
-      for (const role of roles) {
-        if (role === "twins") continue;
-        const powers = world.powersOf(node, conspiracy, `${node.name} ${role}`);
-        node.policies.push(
-          actByAct(
-            watchPolicy(POLICIES[role](powers), () => world.coverage.sometimes(policyId(role))),
-            powers.random,
-          ),
-        );
-      }
-    }
-  }
-  for (let i = 0; i < plan.clients; i++) world.addClient(undefined);
-  for (const habit of plan.habits) world.addClient(habit);
-  if (plan.changes !== undefined) world.addAdministrator();
-  return cast;
-}
-
-function drawRoles({ plan, clientBytes }: World, random: Random): readonly RunPlan["policies"][number][] {
-  const usable = weightedPolicies(
-    plan.policies.filter((name) => clientBytes !== undefined || !needsWholeReplica(name)),
-  );
-  const first = random.pick(usable);
-  const second = random.pick(usable);
-  return first === second || random.chance(0.6) ? [first] : [first, second];
-}
-
-const TROUBLES_OF: Readonly<Record<FaultKind, readonly Trouble[]>> = {
-  none: [],
-  crash: ["lives", "moments"],
-  network: ["links"],
-  disk: ["disks", "lives", "moments"],
-  clock: ["clocks", "links"],
-  byzantine: [],
-  all: TROUBLES,
-};
-
-/** @returns the virtual milliseconds from healing to convergence, or undefined if the plan does not check liveness. */
-function* run(world: World): Generator<undefined, number | undefined> {
-  const { plan, scheduler } = world;
-  const chaosUs = plan.chaosMs * 1000;
-  const nemesis = new Nemesis(world, {
-    troubles: TROUBLES_OF[plan.faults],
-    reordering: plan.faults === "byzantine",
-    untilUs: chaosUs,
-    wipes: plan.wipes,
-    changes: plan.changes,
-  });
-  for (const node of world.nodes)
-    scheduler.after(world.random.split(`boot ${node.name}`).int(0, plan.bootSpreadUs), () => node.start());
-  nemesis.start();
-  const load = { over: false };
-  for (const client of world.clients) keepSubmitting(world, client.options.index, load);
-  while (scheduler.now < chaosUs && scheduler.next(chaosUs)) {
-    yield;
-    checkEvents(world);
-  }
-  scheduler.now = Math.max(scheduler.now, chaosUs);
-  nemesis.heal();
-  if (!plan.liveness) return undefined;
-  for (const client of world.clients)
-    for (let i = 0; i < PROBES; i++) scheduler.after(i * 50_000, () => client.submit());
-  scheduler.after(PROBES * 50_000, () => {
-    load.over = true;
-  });
-  const recoveryMs = yield* settle(world, chaosUs, load);
-  yield* untilAllVote(world);
-  if (plan.upgrade === true) yield* useNewRules(world);
-  return recoveryMs;
-}
-
-/** The upgrade may complete only after the load has ended, so the clients submit some more. */
-function* useNewRules(world: World): Generator<undefined> {
-  const { scheduler } = world;
-  const load = { over: false };
-  for (const client of world.clients) {
-    keepSubmitting(world, client.options.index, load);
-    for (let i = 0; i < UPGRADE_PROBES; i++) scheduler.after(i * 50_000, () => client.submit());
-  }
-  scheduler.after(UPGRADE_PROBES * 50_000, () => {
-    load.over = true;
-  });
-  yield* settle(world, scheduler.now, load);
-}
-
-function keepSubmitting(world: World, index: number, load: { over: boolean }): void {
-  const client = world.clients[index];
-  if (client === undefined) return;
-  const random = world.random.split(`load ${index}`);
-  const meanUs = world.plan.thinkMeanMs * 1000;
-  const retryUs = random.int(100_000, 400_000);
-  let ordinal = 0;
-  const submit = (): void => {
-    world.scheduler.after(random.exponential(meanUs), () => {
-      if (world.scheduler.now >= world.plan.chaosMs * 1000) return;
-      // This draw is always true in a seeded run. A minimised scenario returns false to omit the bundle.
-      const wanted = random.split(`bundle ${ordinal++}`).chance(1);
-      if (wanted && client.waitingCount < OUTSTANDING_MAX) client.submit();
-      submit();
-    });
-  };
-  const retry = (): void => {
-    world.scheduler.after(retryUs, () => {
-      client.retransmit();
-      if (!load.over || client.waitingCount > 0) retry();
-    });
-  };
-  submit();
-  retry();
-}
-
-/** Runs until every bundle of a correct client is answered and all correct replicas hold the same state. */
-function* settle(world: World, healedUs: number, load: { readonly over: boolean }): Generator<undefined, number> {
-  const { scheduler, plan } = world;
-  const { book } = world;
-  const budgetMs = (): number =>
-    book.all.reduce((sum, { quorums, parameters }) => sum + livenessBudgetMs({ ...plan, quorums, parameters }), 0) *
-    (book.isEnding ? 2 : 1);
-  const atHealing = highestView(world);
-  const viewsMax = viewsBudget(plan);
-  for (;;) {
-    if (load.over && unsettled(world).length === 0) return (scheduler.now - healedUs) / 1000;
-    const highest = highestView(world);
-    const views = changesOf(world, highest - Math.max(atHealing, book.ofView(highest).firstView));
-    if (views > viewsMax) {
-      const ms = Math.round((scheduler.now - healedUs) / 1000);
-      throw new Violation(
-        "liveness",
-        "views",
-        `the cluster went through ${views} views in the ${ms} ms since the faults ended, but the limit is ${viewsMax}`,
-      );
-    }
-    // Run a batch of events between two checks, because a check costs more than an event.
-    for (let i = 0; i < 50; i++) {
-      if (!scheduler.next(healedUs + budgetMs() * 1000)) {
-        throw new Violation(
-          "liveness",
-          "liveness",
-          `the cluster has not converged ${budgetMs()} ms after the faults ended: ${unsettled(world).join("; ")}`,
-        );
-      }
-      yield;
-      checkEvents(world);
-    }
-  }
-}
-
-/**
- * Runs until all correct replicas are active in the same view and able to vote. Usually they already are when this
- * function is called.
- */
-function* untilAllVote(world: World): Generator<undefined> {
-  const budgetMs = votingBudgetMs(world.plan);
-  const deadline = world.scheduler.now + budgetMs * 1000;
-  for (;;) {
-    const notVotingYet = notVoting(world);
-    if (notVotingYet.length === 0) return;
-    for (let i = 0; i < 50; i++) {
-      if (!world.scheduler.next(deadline))
-        throw new Violation(
-          "liveness",
-          "liveness",
-          `${budgetMs} ms after all requests were served, some correct replicas still do not vote: ` +
-            notVotingYet.join("; "),
-        );
-      yield;
-      checkEvents(world);
-    }
-  }
-}
-
-function notVoting(world: World): readonly string[] {
-  const view = highestView(world);
-  return world.correct.flatMap((node) => {
-    const status = node.status();
-    if (status?.active === true && status.view === view && status.silence === undefined) return [];
-    return [
-      `${node.name} in v${status?.view}${status?.active === true ? "" : " inactive"} waits for ${status?.waitingFor.join(", ")}`,
-    ];
-  });
-}
-
-const highestView = (world: World): number => Math.max(0, ...world.correct.map((node) => node.status()?.view ?? 0));
-
-/**
- * Converts a difference of views to a number of leader changes. With Raft and Multi-Paxos, a view number encodes both a
- * term (or ballot round) and its leader, so each term spans n views.
- */
-const changesOf = ({ plan }: World, views: number): number =>
-  plan.engine === undefined ? views : Math.floor(views / plan.quorums.n);
-
-/** Describes everything that must still happen before the run has converged. The list is empty if nothing is left. */
-function unsettled(world: World): readonly string[] {
-  const pending = [...world.pending];
-  for (const client of world.clients) {
-    if (isServed(client.options.habit) && client.waitingCount > 0)
-      pending.push(`client ${client.options.index} waits for ${client.waitingFor.join(", ")}`);
-  }
-  if (world.book.isEnding) pending.push(`epoch ${world.book.current.number} has not ended yet`);
-  const late = world.correct.filter(({ epoch }) => epoch !== world.book.current.number);
-  if (late.length > 0)
-    pending.push(
-      `some replicas have not entered epoch ${world.book.current.number}: ` +
-        `${late.map(({ name, epoch }) => `${name} is in ${epoch ?? "none"}`).join(", ")}`,
-    );
-  const heads = new Set(world.correct.map((node) => node.head?.head));
-  if (heads.size > 1)
-    pending.push(
-      "correct replicas have different last blocks: " +
-        `${world.correct.map((node) => `${node.name} n${node.head?.seq}`).join(", ")}`,
-    );
-  if (pending.length === 0) return pending;
-  for (const node of world.correct) {
-    const status = node.status();
-    if (status === undefined) continue;
-    const at = `v${status.view}${status.active ? "" : " inactive"} h${status.stableSeq} n${status.executedSeq}`;
-    pending.push(`${node.name}: ${at} waits for ${status.waitingFor.join(", ") || "nothing"}`);
-  }
-  return pending;
-}
-
-function checkEvents(world: World): void {
-  if (world.failure !== undefined) throw world.failure;
-  if (world.scheduler.events > EVENTS_MAX)
-    throw new Violation("liveness", "liveness", `the run did not end within ${EVENTS_MAX} events`);
 }
