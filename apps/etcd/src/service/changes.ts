@@ -26,7 +26,7 @@ const PARTIAL_MS = 60_000;
 
 export interface KeyChange extends Change {
   readonly step: string;
-  readonly type: pb.EventType;
+  readonly type: NonNullable<pb.Event["type"]>;
   readonly id: RecordId;
   /** Undefined if the reader must fetch the record. */
   readonly kv: pb.KeyValue | undefined;

@@ -8,7 +8,7 @@ import { find, keyValueOf, memoryOf } from "./history.ts";
 
 type Order = (a: pb.KeyValue, b: pb.KeyValue) => number;
 
-const ORDERS: Readonly<Record<pb.SortTarget, Order>> = {
+const ORDERS: Readonly<Record<pb.RangeRequest["sort_target"], Order>> = {
   KEY: (a, b) => Buffer.compare(a.key ?? NO_BYTES, b.key ?? NO_BYTES),
   VALUE: (a, b) => Buffer.compare(a.value ?? NO_BYTES, b.value ?? NO_BYTES),
   VERSION: (a, b) => (a.version ?? 0) - (b.version ?? 0),
