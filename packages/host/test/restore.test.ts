@@ -131,7 +131,7 @@ describe("a snapshot is not saved", () => {
       refused({ head: head({ checkpoints: [checkpoints[0], checkpoints[0], checkpoints[1]] }) }),
     ).rejects.toThrow(/senders must ascend/);
     await expect(refused({ head: head({ header: { ...header, stateRoot: header.parent } }) })).rejects.toThrow(
-      /signed block 5/,
+      /checkpoint-block/,
     );
     await expect(refused({ table: async () => table.slice(36) })).rejects.toMatchObject({
       code: "SNAPSHOT_INVALID",

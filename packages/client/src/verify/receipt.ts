@@ -9,19 +9,18 @@ import {
   type ClusterConfig,
   type Digest,
   type Operation,
-  type Outcome,
   type Receipt,
   type ReplicaId,
   type RequestId,
   type SeqNum,
-  type Signed,
 } from "@narses/core";
 import { hasher, merkleVerify } from "@narses/crypto";
 import { blockHash, decodePayload, decodeResult, resultLeaf, type OperationResult } from "@narses/wire";
-import { checkEpoch, fromEpoch, type FromEpoch } from "../epochs/bounds.ts";
+import { fromEpoch, type FromEpoch } from "../epochs/bounds.ts";
 import { membershipOf, type Epochs } from "../epochs/epochs.ts";
 import { checkClientSignature, describe, invalid } from "./invalid.ts";
-import { isSignedBy, type Membership } from "../cluster/membership.ts";
+import type { Membership } from "../cluster/membership.ts";
+import { checkSigners } from "./signers.ts";
 
 /**
  * The facts that a valid receipt proves. At least one of its f + 1 signers is correct, so the operation was ordered and
@@ -101,8 +100,7 @@ function checkProof(bytes: Uint8Array, membership: Membership): Proven {
     );
   }
   const block = blockHash(hasher, header);
-  const signers = checkOutcomes(receipt.outcomes, { seq: header.seq, hash: block }, membership);
-  checkEpoch(SUBJECT, membership, "outcome", { ...header, hash: block });
+  const signers = checkSigners(SUBJECT, membership, "outcome", { ...header, hash: block }, receipt.outcomes);
   return {
     receipt,
     bundle,
@@ -157,44 +155,6 @@ export function openReceipt(
 
 export const checkReceiptBytes = (bytes: Uint8Array, membership: Membership): VerifiedReceipt =>
   openReceipt(bytes, membership).facts;
-
-/** Checks that distinct replicas, in ascending order, signed outcomes for this block. Returns the signers. */
-function checkOutcomes(
-  outcomes: readonly Signed<Outcome>[],
-  block: { readonly seq: SeqNum; readonly hash: Digest },
-  membership: Membership,
-): readonly ReplicaId[] {
-  let last = -1;
-  for (const { body, bytes } of outcomes) {
-    const replica = body.sender;
-    if (replica <= last)
-      throw invalid(
-        SUBJECT,
-        "outcome-replica",
-        `the outcome of replica ${replica} comes after that of replica ${last}; senders must ascend`,
-        { replica },
-      );
-    last = replica;
-    if (body.block !== block.hash || body.seq !== block.seq) {
-      throw invalid(
-        SUBJECT,
-        "outcome-block",
-        `replica ${replica} signed block ${body.seq} ${body.block}, but the ` +
-          `header is of block ${block.seq} ${block.hash}`,
-        { replica },
-      );
-    }
-    if (!isSignedBy(membership.codec, membership.keyOf(replica), bytes)) {
-      throw invalid(
-        SUBJECT,
-        "outcome-signature",
-        `the outcome of replica ${replica} is not signed with its key in the cluster file`,
-        { replica },
-      );
-    }
-  }
-  return outcomes.map(({ body }) => body.sender);
-}
 
 /**
  * Verifies an encoded receipt offline, and returns the operation and the result that it proves. The cluster file must

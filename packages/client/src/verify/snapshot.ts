@@ -9,7 +9,8 @@ import { describe } from "./invalid.ts";
 import type { Membership } from "../cluster/membership.ts";
 import { fromEpoch } from "../epochs/bounds.ts";
 import { membershipOf } from "../epochs/epochs.ts";
-import { checkCheckpoints, type VerifiedBlockState } from "./witnesses.ts";
+import type { VerifiedBlockState } from "./witnesses.ts";
+import { checkSigners } from "./signers.ts";
 
 /** The facts that the signed head of a snapshot proves. */
 export interface VerifiedSnapshotHead extends VerifiedBlockState {
@@ -63,7 +64,8 @@ export function checkSnapshotHead(bytes: Uint8Array, membership: Membership): Ve
   }
   const block = blockHash(hasher, header);
   try {
-    const signers = checkCheckpoints(checkpoints, { ...header, hash: block }, membership, "the snapshot's certificate");
+    const subject = "the snapshot's certificate";
+    const signers = checkSigners(subject, membership, "checkpoint", { ...header, hash: block }, checkpoints);
     const { seq, timestampMs } = header;
     return { seq, block, timestampMs, signers, header, bits, ...fromEpoch(membership, block, needed) };
   } catch (error) {

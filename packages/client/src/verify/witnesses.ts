@@ -1,21 +1,13 @@
 /**
  * Verifies signed CHECKPOINT messages. They prove a block and, through its state root, every key of the state after it.
  */
-import type {
-  BlockHeader,
-  Checkpoint,
-  Digest,
-  ReplicaId,
-  SeqNum,
-  Signed,
-  StateProof,
-  StateReceipt,
-} from "@narses/core";
+import type { BlockHeader, Digest, ReplicaId, SeqNum, StateProof, StateReceipt } from "@narses/core";
 import { hasher, verifyStateProof } from "@narses/crypto";
 import { APP_STATE_PREFIX, blockHash } from "@narses/wire";
-import { checkEpoch, fromEpoch, type FromEpoch } from "../epochs/bounds.ts";
+import { fromEpoch, type FromEpoch } from "../epochs/bounds.ts";
 import { invalid } from "./invalid.ts";
-import { isSignedBy, type Membership } from "../cluster/membership.ts";
+import type { Membership } from "../cluster/membership.ts";
+import { checkSigners } from "./signers.ts";
 
 const SUBJECT = "the receipt";
 
@@ -49,7 +41,7 @@ export function checkWitnesses(
     );
   }
   const block = blockHash(hasher, header);
-  const signers = checkCheckpoints(checkpoints, { ...header, hash: block }, membership);
+  const signers = checkSigners(SUBJECT, membership, "checkpoint", { ...header, hash: block }, checkpoints);
   return { seq: header.seq, block, timestampMs: header.timestampMs, signers, ...fromEpoch(membership, block, needed) };
 }
 
@@ -66,44 +58,4 @@ export function provenValue({ seq, stateRoot }: BlockHeader, key: string, proof:
     "state-path",
     `the proof of ${JSON.stringify(name)} does not lead to the state root of block ${seq}: ${verdict.reason}`,
   );
-}
-
-/** Checks that distinct replicas, in ascending order, signed this block, and that their epoch may sign it. */
-export function checkCheckpoints(
-  checkpoints: readonly Signed<Checkpoint>[],
-  block: BlockHeader & { readonly hash: Digest },
-  membership: Membership,
-  subject: string = SUBJECT,
-): readonly ReplicaId[] {
-  let last = -1;
-  for (const { body, bytes } of checkpoints) {
-    const replica = body.sender;
-    if (replica <= last)
-      throw invalid(
-        subject,
-        "checkpoint-replica",
-        `the CHECKPOINT of replica ${replica} comes after that of replica ${last}; senders must ascend`,
-        { replica },
-      );
-    last = replica;
-    if (body.root !== block.hash || body.seq !== block.seq) {
-      throw invalid(
-        subject,
-        "checkpoint-block",
-        `replica ${replica} signed block ${body.seq} ${body.root}, but the ` +
-          `header is of block ${block.seq} ${block.hash}`,
-        { replica },
-      );
-    }
-    if (!isSignedBy(membership.codec, membership.keyOf(replica), bytes)) {
-      throw invalid(
-        subject,
-        "checkpoint-signature",
-        `the CHECKPOINT of replica ${replica} is not signed with its key in the cluster file`,
-        { replica },
-      );
-    }
-  }
-  checkEpoch(subject, membership, "checkpoint", block);
-  return checkpoints.map(({ body }) => body.sender);
 }
