@@ -279,9 +279,6 @@ importers:
 
   packages/cli:
     dependencies:
-      '@hono/node-server':
-        specifier: 2.1.8
-        version: 2.1.8(hono@4.13.19)
       '@narses/client':
         specifier: workspace:*
         version: link:../client
@@ -297,6 +294,9 @@ importers:
       '@narses/execution':
         specifier: workspace:*
         version: link:../execution
+      '@narses/gateway':
+        specifier: workspace:*
+        version: link:../gateway
       '@narses/host':
         specifier: workspace:*
         version: link:../host
@@ -327,9 +327,6 @@ importers:
       commander:
         specifier: 14.0.3
         version: 14.0.3
-      hono:
-        specifier: 4.13.19
-        version: 4.13.19
       zod:
         specifier: 4.6.7
         version: 4.6.7
@@ -432,6 +429,33 @@ importers:
         specifier: workspace:*
         version: link:../client
 
+  packages/gateway:
+    dependencies:
+      '@hono/node-server':
+        specifier: 2.1.8
+        version: 2.1.8(hono@4.13.19)
+      '@narses/client':
+        specifier: workspace:*
+        version: link:../client
+      '@narses/core':
+        specifier: workspace:*
+        version: link:../core
+      '@narses/crypto':
+        specifier: workspace:*
+        version: link:../crypto
+      '@narses/network':
+        specifier: workspace:*
+        version: link:../network
+      '@narses/wire':
+        specifier: workspace:*
+        version: link:../wire
+      classic-level:
+        specifier: 3.0.0
+        version: 3.0.0
+      hono:
+        specifier: 4.13.19
+        version: 4.13.19
+
   packages/host:
     dependencies:
       '@narses/client':
@@ -446,6 +470,9 @@ importers:
       '@narses/execution':
         specifier: workspace:*
         version: link:../execution
+      '@narses/gateway':
+        specifier: workspace:*
+        version: link:../gateway
       '@narses/network':
         specifier: workspace:*
         version: link:../network

@@ -8,7 +8,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { connect as connectTls } from "node:tls";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
-import { startGateway } from "../packages/cli/src/gateway/server.ts";
+import { startGateway } from "../packages/gateway/src/http/server.ts";
 import { openListener } from "../packages/coordination/src/gateway/listener.ts";
 import { startAdmin } from "../packages/host/src/admin/admin.ts";
 import { ADMIN_CONNECTIONS_MAX } from "../packages/host/src/limits.ts";

@@ -4,7 +4,7 @@ import { methodsOf } from "../../apps/etcd/src/protocol/methods.ts";
 import { monitoringPages } from "../../apps/etcd/src/protocol/monitoring.ts";
 import { createApi } from "../../apps/ledger/src/gateway/routes.ts";
 import { OP } from "../../apps/zookeeper/src/protocol/requests.ts";
-import { createApp } from "../../packages/cli/src/gateway/app.ts";
+import { createApp } from "../../packages/gateway/src/http/app.ts";
 import { PAGES } from "../../packages/host/src/admin/routes.ts";
 import type { Lists } from "./breaks.ts";
 

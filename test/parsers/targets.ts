@@ -15,7 +15,7 @@ import { readPaymentFile } from "../../apps/ledger/src/files/payment-file.ts";
 import { FrameSplitter } from "../../apps/zookeeper/src/protocol/frames.ts";
 import { JuteWriter } from "../../apps/zookeeper/src/protocol/jute.ts";
 import { OP, readGreeting, readRequest } from "../../apps/zookeeper/src/protocol/requests.ts";
-import { parseExactJson } from "../../packages/cli/src/exact-json.ts";
+import { parseExactJson } from "../../packages/gateway/src/http/exact-json.ts";
 import { FrameReader } from "../../packages/network/src/framing/frame-reader.ts";
 import { NoiseReader } from "../../packages/network/src/libp2p/noise-reader.ts";
 import { decodePayload, encodePayload } from "../../packages/wire/src/index.ts";

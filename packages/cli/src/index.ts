@@ -55,21 +55,26 @@ export { registerArchive } from "./commands/archive.ts";
 export { registerRecover } from "./commands/recover.ts";
 export { registerEvents } from "./commands/events.ts";
 export { registerServe } from "./commands/serve.ts";
-export { forwardBundle, type ForwardedOutcome } from "./gateway/forward.ts";
-export { HttpError, receiptText } from "./gateway/http-error.ts";
-export type {
-  GatewayConnection,
-  GatewayGuard,
-  GatewayOptions,
-  GatewayRoutes,
-  GatewaySigner,
-  SignedAnswer,
-} from "./gateway/options.ts";
-export { requireQuorum } from "./gateway/quorum.ts";
-export type { Rate } from "./gateway/rate-limit.ts";
-export { startGateway, type Gateway } from "./gateway/server.ts";
-export { addTlsOptions, tlsFilesOf, type TlsFlags } from "./gateway/tls-options.ts";
-export { readTokens, type TokenRole, type Tokens } from "./gateway/tokens.ts";
+export {
+  forwardBundle,
+  HttpError,
+  readTokens,
+  receiptText,
+  requireQuorum,
+  startGateway,
+  type ForwardedOutcome,
+  type Gateway,
+  type GatewayConnection,
+  type GatewayGuard,
+  type GatewayOptions,
+  type GatewayRoutes,
+  type GatewaySigner,
+  type Rate,
+  type SignedAnswer,
+  type TokenRole,
+  type Tokens,
+} from "@narses/gateway";
+export { addTlsOptions, tlsFilesOf, type TlsFlags } from "./listen-options.ts";
 export { addInitOptions, readInitOptions, type InitFlags } from "./commands/init.ts";
 export { reportInit } from "./founding/report.ts";
 export { addMemberCommands, registerMember } from "./commands/member.ts";

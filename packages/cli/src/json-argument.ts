@@ -1,5 +1,5 @@
 /** Parses JSON that a user typed, and gives advice when it is invalid. */
-import { parseExactJson } from "./exact-json.ts";
+import { parseExactJson } from "@narses/gateway/internal";
 import { usage } from "./failure.ts";
 
 const isWord = (text: string): boolean => /^[\w./:-]+$/.test(text);

@@ -5,6 +5,7 @@
 import { once } from "node:events";
 import { Writable } from "node:stream";
 import { styleText } from "node:util";
+import { toJson } from "@narses/gateway";
 import { failureOf, refusalOf, type Exit } from "./failure.ts";
 import { runbookOf } from "./runbooks.ts";
 
@@ -50,11 +51,7 @@ export interface OutputOptions {
   readonly env: Readonly<Record<string, string | undefined>>;
 }
 
-/** Serialises to JSON, with bigints as decimal strings and byte strings as hex. */
-export const toJson = (value: unknown): string =>
-  JSON.stringify(value, (_, item: unknown) =>
-    typeof item === "bigint" ? item.toString() : item instanceof Uint8Array ? Buffer.from(item).toString("hex") : item,
-  );
+export { toJson };
 
 /** Creates an `Output` on the given streams. It uses colours only on a terminal, and respects NO_COLOR and TERM. */
 export function createOutput({ json, stdout, stderr, env }: OutputOptions): Output {

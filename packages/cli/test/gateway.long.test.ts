@@ -14,8 +14,8 @@ import { ClassicLevel } from "classic-level";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import * as z from "zod";
 import { withConnection } from "../src/connection.ts";
-import { GATEWAY_KEY_AGE_MS_MAX, KeyJournal } from "../src/gateway/key-journal.ts";
-import { openApiDocument } from "../src/gateway/openapi.ts";
+import { GATEWAY_KEY_AGE_MS_MAX, KeyJournal } from "../../gateway/src/http/key-journal.ts";
+import { openApiDocument } from "../../gateway/src/http/openapi.ts";
 import { LogSite, type Served } from "./gateway-site.ts";
 import { until } from "./site.ts";
 

@@ -1,11 +1,5 @@
 /** @narses/host: runs a replica in a Node process, and has the tools that work on its home directory. */
-export {
-  expiryOf,
-  readCertificate,
-  reloadCertificate,
-  type Certificate,
-  type CertificateFiles,
-} from "./admin/certificates.ts";
+export { expiryOf, readCertificate, reloadCertificate, type Certificate, type CertificateFiles } from "@narses/gateway";
 export { checkProtection } from "./admin/protection.ts";
 export { restoreCluster, restoreHome, type NewClusterOptions, type RestoredHome } from "./backup/new-cluster.ts";
 export { saveSnapshot, type SnapshotInfo, type SnapshotOptions, type SnapshotProgress } from "./backup/save.ts";

@@ -11,7 +11,7 @@ import { recordingLogger } from "../../runtime/test/support/fakes.ts";
 import { reservePorts } from "../../../test/ports.ts";
 import { createCluster, startReplica } from "../src/index.ts";
 import { startAdmin } from "../src/admin/admin.ts";
-import { expiryOf, readCertificate } from "../src/admin/certificates.ts";
+import { expiryOf, readCertificate } from "../../gateway/src/listen/certificates.ts";
 import { exposureOf, type AdminProtection } from "../src/admin/protection.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "narses-admin-tls-"));

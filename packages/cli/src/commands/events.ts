@@ -31,11 +31,9 @@ async function print(
   flags: EventsFlags,
 ): Promise<void> {
   const { output } = context;
-  const [{ eventDocument }, { executedSeq }, { receiptDocument }] = await Promise.all([
-    import("../gateway/event-hub.ts"),
-    import("../gateway/quorum.ts"),
-    import("../receipts/receipt-file.ts"),
-  ]);
+  const { eventDocument } = await import("@narses/gateway/internal");
+  const { executedSeq } = await import("@narses/gateway/internal");
+  const { receiptDocument } = await import("@narses/gateway/internal");
   const client = connection.client as AppClient;
   const end = flags.follow === true ? {} : { to: await executedSeq(connection) };
   for await (const event of await client.subscribe({ after, ...end, signal: context.signal })) {

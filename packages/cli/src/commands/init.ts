@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { Option, type Command } from "commander";
 import { READS_CHOICES, REPLICAS_MAX, type ClusterConfig, type EngineName } from "@narses/core";
 import type { CreateClusterOptions } from "@narses/host";
-import { parseExactJson } from "../exact-json.ts";
+import { parseExactJson } from "@narses/gateway/internal";
 import { CommandError, EXIT } from "../failure.ts";
 import { reportInit } from "../founding/report.ts";
 import { examples, hostList, integerOption, list, readPassphrase } from "../options.ts";

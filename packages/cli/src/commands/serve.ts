@@ -4,7 +4,7 @@ import { join } from "node:path";
 import type { Command } from "commander";
 import { withConnection } from "../connection.ts";
 import type { CommandContext, Runner } from "../context.ts";
-import { addTlsOptions, tlsFilesOf, type TlsFlags } from "../gateway/tls-options.ts";
+import { addTlsOptions, tlsFilesOf, type TlsFlags } from "../listen-options.ts";
 import { addClusterOptions, examples, integerOption, originList, type ClientFlags } from "../options.ts";
 import { addAppOption, appExample, appOf, type AppFlags, type Product } from "../product.ts";
 
@@ -23,12 +23,8 @@ interface ServeFlags extends ClientFlags, AppFlags, TlsFlags {
 const CALLS_MAX = 4_096;
 
 async function serve({ output, signal }: CommandContext, flags: ServeFlags, product: Product): Promise<undefined> {
-  const [{ checkExposure, startGateway }, { readTokens }, { KeyJournal }, { createSigner }] = await Promise.all([
-    import("../gateway/server.ts"),
-    import("../gateway/tokens.ts"),
-    import("../gateway/key-journal.ts"),
-    import("../gateway/signer.ts"),
-  ]);
+  const { checkExposure, createSigner, KeyJournal } = await import("@narses/gateway/internal");
+  const { readTokens, startGateway } = await import("@narses/gateway");
   const { host, port, behindProxy, rate, forwardOnly = false } = flags;
   const { note } = output;
   const listening = {

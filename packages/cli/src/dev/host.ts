@@ -18,8 +18,8 @@ import {
 import { genesisFor, type AppModule } from "@narses/simulator/loader";
 import { CommandError, EXIT, failureOf, type Exit, type Failure } from "../failure.ts";
 import { freePorts } from "../ports.ts";
-import { receiptText } from "../gateway/http-error.ts";
-import { jsonSchemaOf } from "../gateway/json-schema.ts";
+import { receiptText } from "@narses/gateway";
+import { jsonSchemaOf } from "@narses/gateway/internal";
 import { ADMIN, type Answer, type Call, type ReplicaLine, type Request } from "./messages.ts";
 import { reportToParent } from "./report-to-parent.ts";
 import { AppMonitor } from "./app-monitor.ts";

@@ -1,9 +1,13 @@
 /** Puts the gateway in front of a `narses dev` session. It serves only this machine. */
 import { CommandError, EXIT, failureOf } from "../failure.ts";
-import { fromJsonSchema } from "../gateway/json-schema.ts";
-import { keyConflict, operationHash } from "../gateway/keyed-submits.ts";
-import type { GatewayOptions, GatewaySigner, SignedAnswer } from "../gateway/options.ts";
-import { startGateway, type Gateway } from "../gateway/server.ts";
+import { fromJsonSchema, keyConflict, operationHash } from "@narses/gateway/internal";
+import {
+  startGateway,
+  type Gateway,
+  type GatewayOptions,
+  type GatewaySigner,
+  type SignedAnswer,
+} from "@narses/gateway";
 import type { Answer } from "./messages.ts";
 import type { DevSession } from "./session.ts";
 

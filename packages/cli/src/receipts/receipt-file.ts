@@ -4,14 +4,13 @@
  * fields help to find a receipt.
  */
 import { closeSync, fsyncSync, ftruncateSync, openSync, readFileSync, statSync, writeSync } from "node:fs";
-import { encodeReceipt } from "@narses/client";
 import type { ClusterConfig, Receipt } from "@narses/core";
+import { RECEIPT_TYPE, receiptDocument } from "@narses/gateway/internal";
 import { CommandError, EXIT, failureOf } from "../failure.ts";
 import { requireNewFile, writeNewFile, writeWhole, type Write } from "./new-file.ts";
 
 /** Files above this size are not read. */
 export const RECEIPT_FILE_BYTES_MAX: number = 512 << 20;
-const TYPE = "narses-receipt";
 
 /** One receipt as `readReceiptFile` returns it. It has not been verified. */
 export interface StoredReceipt {
@@ -25,17 +24,6 @@ export interface StoredReceipt {
 
 const unreadable = (file: string, problem: string): CommandError =>
   new CommandError("RECEIPT_FILE", EXIT.unverified, `receipt file ${file}: ${problem}`, { field: "file", file });
-
-/** Returns the JSON document of a receipt file. */
-export function receiptDocument(
-  receipt: Receipt,
-  cluster: ClusterConfig,
-  payments?: Readonly<Record<string, number>>,
-): Readonly<Record<string, unknown>> {
-  const encoded = Buffer.from(encodeReceipt(receipt, cluster)).toString("base64");
-  const named = { type: TYPE, version: 1, cluster: cluster.name, block: receipt.header.seq };
-  return { ...named, ...(payments === undefined ? {} : { payments }), receipt: encoded };
-}
 
 const line = (...parts: Parameters<typeof receiptDocument>): string => `${JSON.stringify(receiptDocument(...parts))}\n`;
 
@@ -146,8 +134,8 @@ function parseLine(file: string, text: string, number: number): StoredReceipt {
     receipt?: unknown;
     payments?: unknown;
   };
-  if (type !== TYPE || typeof receipt !== "string")
-    throw unreadable(file, `line ${number} is not a receipt: it needs "type": "${TYPE}" and "receipt"`);
+  if (type !== RECEIPT_TYPE || typeof receipt !== "string")
+    throw unreadable(file, `line ${number} is not a receipt: it needs "type": "${RECEIPT_TYPE}" and "receipt"`);
   if (version !== 1)
     throw unreadable(file, `line ${number} has version ${String(version)}, but this program reads only version 1`);
   if (!/^[A-Za-z0-9+/]+={0,2}$/.test(receipt)) throw unreadable(file, `line ${number}: "receipt" is not base64`);

@@ -18,7 +18,7 @@ import {
   ADMIN_REQUESTS_PER_CONNECTION_MAX,
 } from "../limits.ts";
 import { certificateMetric } from "./certificate-metric.ts";
-import { readCertificate, reloadCertificate } from "./certificates.ts";
+import { readCertificate, reloadCertificate } from "@narses/gateway";
 import { createAdmission, exposureOf, type AdminProtection } from "./protection.ts";
 import { answer, json, PAGES, PROBES, type Answer, type IdlePhase, type Observed } from "./routes.ts";
 

@@ -4,8 +4,9 @@ import { readFileSync } from "node:fs";
 import type { IncomingMessage } from "node:http";
 import { TLSSocket } from "node:tls";
 import { NarsesError } from "@narses/core";
-import { ADMIN_TOKEN_LENGTH_MIN, CREDENTIALS_POLL_MS } from "../limits.ts";
-import { readCertificate, type CertificateFiles } from "./certificates.ts";
+import { readCertificate, type CertificateFiles } from "@narses/gateway";
+import { CREDENTIALS_POLL_MS } from "@narses/gateway/internal";
+import { ADMIN_TOKEN_LENGTH_MIN } from "../limits.ts";
 
 /** The files that protect the admin endpoint. */
 export interface AdminProtection {

@@ -11,7 +11,7 @@ import { DISK_RESERVE_BYTES_DEFAULT, OPERATION_TIMEOUT_MS_DEFAULT, type KeepBloc
 import { readEpochs } from "./epochs-file.ts";
 import { loadCluster, readJson, shapeError } from "./cluster-file.ts";
 import { parseAdminAddress, type AdminAddress } from "../admin/admin.ts";
-import type { CertificateFiles } from "../admin/certificates.ts";
+import type { CertificateFiles } from "@narses/gateway";
 
 /** `replica.json` is read up to this size. */
 export const REPLICA_FILE_BYTES_MAX: number = 1 << 20;

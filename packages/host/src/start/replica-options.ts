@@ -4,7 +4,7 @@ import type { KnownPlaces, Tunnels } from "@narses/network";
 import { CACHE_BYTES_MIN, type VoteLogOptions } from "@narses/storage";
 import type { GuardOptions } from "@narses/execution";
 import type { Clock, EngineFactory, ReplicaTransport } from "@narses/runtime";
-import type { CertificateFiles } from "../admin/certificates.ts";
+import type { CertificateFiles } from "@narses/gateway";
 
 const shown = (value: unknown): string => (typeof value === "string" ? JSON.stringify(value) : String(value));
 

@@ -4,7 +4,7 @@
  */
 import { createHash, timingSafeEqual } from "node:crypto";
 import { readFileSync, statSync } from "node:fs";
-import { CommandError, EXIT } from "../failure.ts";
+import { CommandError, EXIT } from "@narses/core/internal";
 
 /** The rank of each role. A role has the rights of all lower ranks. */
 const RANKS = { reader: 0, writer: 1, payer: 1, operator: 2 } as const;

@@ -1,8 +1,8 @@
 /** A number that JavaScript cannot represent is refused with a message that names it. All others are accepted. */
 import { describe, expect, it } from "vitest";
-import { parseExactJson } from "../src/exact-json.ts";
-import { parseJson } from "../src/json-argument.ts";
-import { readLine } from "../src/dev/prompt.ts";
+import { parseExactJson } from "../src/http/exact-json.ts";
+import { parseJson } from "../../cli/src/json-argument.ts";
+import { readLine } from "../../cli/src/dev/prompt.ts";
 
 describe("a number", () => {
   it.each([

@@ -3,7 +3,9 @@ import { X509Certificate } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { createSecureContext } from "node:tls";
 import { NarsesError } from "@narses/core";
-import { CREDENTIALS_POLL_MS } from "../limits.ts";
+
+/** A changed certificate or admin token takes effect within this time. */
+export const CREDENTIALS_POLL_MS = 2_000;
 
 /** The paths of a server's PEM files. */
 export interface CertificateFiles {

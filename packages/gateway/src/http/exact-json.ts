@@ -1,4 +1,4 @@
-/** Parses JSON without silent rounding. A number that JavaScript cannot represent is an error. */
+/** Reads and writes JSON without silent rounding. A number that JavaScript cannot represent is an error. */
 
 /** Matches strings, which are skipped, and numbers. No other JSON token contains a digit or a quote. */
 const TOKENS = /"[^"\\]*(?:\\.[^"\\]*)*"?|-?\d[\d.eE+-]*/g;
@@ -39,3 +39,9 @@ export function parseExactJson(text: string): unknown {
   }
   return value;
 }
+
+/** Serialises to JSON, with bigints as decimal strings and byte strings as hex. */
+export const toJson = (value: unknown): string =>
+  JSON.stringify(value, (_, item: unknown) =>
+    typeof item === "bigint" ? item.toString() : item instanceof Uint8Array ? Buffer.from(item).toString("hex") : item,
+  );

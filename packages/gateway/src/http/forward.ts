@@ -1,8 +1,8 @@
 /** Submits a bundle that its own client has signed, and describes the outcomes. */
 import type { AppClient } from "@narses/client";
 import { NarsesError, type ClusterConfig, type Receipt } from "@narses/core";
-import { refusalOf } from "../failure.ts";
-import { receiptText } from "./http-error.ts";
+import { refusalOf } from "@narses/core/internal";
+import { receiptText } from "./receipts.ts";
 import type { GatewayConnection } from "./options.ts";
 import { requireQuorum } from "./quorum.ts";
 

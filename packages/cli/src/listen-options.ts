@@ -1,7 +1,7 @@
 /** The options with which a user gives an HTTP gateway its certificate. */
 import type { Command } from "commander";
-import { usage } from "../failure.ts";
-import type { GatewayOptions } from "./options.ts";
+import { usage } from "./failure.ts";
+import type { GatewayOptions } from "@narses/gateway";
 
 /** The values of the options that `addTlsOptions` adds. */
 export interface TlsFlags {

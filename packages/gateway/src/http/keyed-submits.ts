@@ -10,8 +10,9 @@ import { NarsesError, requestId, seqNum, sessionNumber, SESSIONS_PER_ANCHOR, toH
 import { sha256 } from "@narses/crypto";
 import { encodePayload } from "@narses/wire";
 import { randomInt } from "node:crypto";
-import type { Connection } from "../connection.ts";
-import { HttpError, receiptText } from "./http-error.ts";
+import type { SigningConnection } from "./options.ts";
+import { HttpError } from "./http-error.ts";
+import { receiptText } from "./receipts.ts";
 import type { KeyJournal, KeyRecord } from "./key-journal.ts";
 import { executedSeq, requireQuorum } from "./quorum.ts";
 
@@ -69,13 +70,13 @@ export const keyConflict = (): HttpError =>
   );
 
 export class KeyedSubmits {
-  readonly #connection: Connection;
+  readonly #connection: SigningConnection;
   readonly #client: AppClient;
   readonly #journal: KeyJournal;
   readonly #running = new Map<string, { readonly operation: string; readonly receipt: Promise<string> }>();
   #session: Session | undefined;
 
-  constructor(connection: Connection, journal: KeyJournal) {
+  constructor(connection: SigningConnection, journal: KeyJournal) {
     this.#connection = connection;
     this.#client = connection.client as AppClient;
     this.#journal = journal;

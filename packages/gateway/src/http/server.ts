@@ -2,9 +2,10 @@
 import { createServer, type RequestListener, type Server } from "node:http";
 import { createServer as createTlsServer } from "node:https";
 import type { AddressInfo, Socket } from "node:net";
-import { CommandError, EXIT } from "../failure.ts";
+import { CommandError, EXIT } from "@narses/core/internal";
 import { isLoopback } from "./guard.ts";
 import type { GatewayOptions } from "./options.ts";
+import { readCertificate, reloadCertificate } from "../listen/certificates.ts";
 
 /** The time limits for the TLS handshake, a request's headers and the whole request, in milliseconds. */
 const LIMITS = {
@@ -46,7 +47,6 @@ async function serverOf({ tls, tlsFiles, host, note }: GatewayOptions, listener:
     if (!isLoopback(host)) note(`warning: ${host} is served without TLS, so let only your TLS proxy reach this port`);
     return createServer(LIMITS, listener);
   }
-  const { readCertificate, reloadCertificate } = await import("@narses/host");
   try {
     const server = createTlsServer(
       { ...LIMITS, ...(tlsFiles === undefined ? tls : readCertificate(tlsFiles)) },

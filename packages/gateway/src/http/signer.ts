@@ -1,15 +1,14 @@
 /** Signs the requests of `narses serve` with the gateway's key. */
 import type { AppClient, Submitted } from "@narses/client";
 import { conforming, NarsesError, type Application } from "@narses/core";
-import type { Connection } from "../connection.ts";
-import { receiptText } from "./http-error.ts";
+import type { SigningConnection, GatewaySigner, SignedAnswer } from "./options.ts";
+import { receiptText } from "./receipts.ts";
 import type { KeyJournal } from "./key-journal.ts";
 import { KeyedSubmits } from "./keyed-submits.ts";
-import type { GatewaySigner, SignedAnswer } from "./options.ts";
 import { requireQuorum } from "./quorum.ts";
 
 /** Returns what a stored receipt proves. @throws NarsesError APP_REJECTED if that is a refusal. */
-async function answerIn(text: string, { client, epochs }: Connection): Promise<SignedAnswer> {
+async function answerIn(text: string, { client, epochs }: SigningConnection): Promise<SignedAnswer> {
   const bytes = new Uint8Array(Buffer.from(text, "base64"));
   const { result, seq } = await (client as AppClient).verify(bytes);
   if (result.status === "ok") return { result: result.value, seq, receipt: () => text };
@@ -17,7 +16,11 @@ async function answerIn(text: string, { client, epochs }: Connection): Promise<S
   throw new NarsesError("APP_REJECTED", result.message, { ...result, seq, receipt: decoded.ok && decoded.value });
 }
 
-export function createSigner(connection: Connection, journal: KeyJournal, app: Application | undefined): GatewaySigner {
+export function createSigner(
+  connection: SigningConnection,
+  journal: KeyJournal,
+  app: Application | undefined,
+): GatewaySigner {
   const { client, epochs } = connection;
   const keyed = new KeyedSubmits(connection, journal);
   const answerOf = ({ result, seq, receipt }: Submitted): SignedAnswer => ({

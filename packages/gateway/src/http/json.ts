@@ -1,6 +1,5 @@
 /** Reads and writes the JSON bodies of the gateway. */
-import { parseExactJson } from "../exact-json.ts";
-import { toJson } from "../output.ts";
+import { parseExactJson, toJson } from "./exact-json.ts";
 import { HttpError } from "./http-error.ts";
 
 export function jsonResponse(value: unknown, status = 200, headers: Readonly<Record<string, string>> = {}): Response {

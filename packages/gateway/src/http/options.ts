@@ -1,11 +1,18 @@
 /** What a program passes to `startGateway`. */
-import type { Application } from "@narses/core";
-import type { Connection } from "../connection.ts";
+import type { Application, SigningKey } from "@narses/core";
+import type { Client, Epochs } from "@narses/client";
+import type { NetworkClientTransport } from "@narses/network";
 import type { Rate } from "./rate-limit.ts";
-import type { TokenRole, Tokens } from "./tokens.ts";
+import type { TokenRole, Tokens } from "../listen/tokens.ts";
 
 /** The part of a connection that a gateway uses. */
-export type GatewayConnection = Pick<Connection, "client" | "epochs" | "transport">;
+export interface GatewayConnection {
+  readonly client: Client;
+  readonly epochs: Epochs;
+  readonly transport: NetworkClientTransport;
+}
+
+export type SigningConnection = GatewayConnection & { readonly key: SigningKey };
 
 /** The answer to `POST /submit` or `POST /query`. */
 export interface SignedAnswer {

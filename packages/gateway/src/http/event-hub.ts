@@ -4,7 +4,7 @@
  */
 import { cursorText, systemTimers, type AppClient, type EventCursor, type SubscribedEvent } from "@narses/client";
 import { Signal } from "@narses/client/internal";
-import { toJson } from "../output.ts";
+import { toJson } from "./exact-json.ts";
 
 /** The length of the latest events that a gateway keeps in memory. It reads older events from the replicas. */
 export const GATEWAY_RECENT_EVENTS_LENGTH_MAX: number = 8 << 20;

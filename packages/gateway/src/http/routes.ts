@@ -2,7 +2,7 @@
 import { parseCursor, type AppClient } from "@narses/client";
 import { NarsesError } from "@narses/core";
 import type { Context, Hono } from "hono";
-import { receiptDocument } from "../receipts/receipt-file.ts";
+import { receiptDocument } from "./receipts.ts";
 import type { EventStreams } from "./event-streams.ts";
 import { forwardBundle } from "./forward.ts";
 import { ORDERED_COST } from "./guard.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { createRateLimit } from "../src/gateway/rate-limit.ts";
+import { createRateLimit } from "../src/http/rate-limit.ts";
 
 test("the rate limit delays an address by the reported time and does not affect other addresses", () => {
   let now = 0;

@@ -6,7 +6,7 @@ import type { HttpBindings } from "@hono/node-server";
 import { HttpError } from "./http-error.ts";
 import type { GatewayGuard, GatewayOptions } from "./options.ts";
 import { createRateLimit } from "./rate-limit.ts";
-import { mayAct, type TokenRole, type Tokens } from "./tokens.ts";
+import { mayAct, type TokenRole, type Tokens } from "../listen/tokens.ts";
 
 /** The rate-limit cost of a request that the replicas must order. */
 export const ORDERED_COST = 5;

@@ -4,8 +4,8 @@
  * - `key/<key>`: a `KeyRecord`
  * - `age/<time of first use, 15 digits>/<key>`: nothing; it orders the keys for expiry
  */
-import { ClassicLevel } from "classic-level";
-import { CommandError, EXIT } from "../failure.ts";
+import type { ClassicLevel } from "classic-level";
+import { CommandError, EXIT } from "@narses/core/internal";
 
 /** A gateway remembers an idempotency key for this long after its first use. It then counts as new. */
 export const GATEWAY_KEY_AGE_MS_MAX: number = 7 * 24 * 3_600_000;
@@ -45,6 +45,7 @@ export class KeyJournal {
 
   /** @throws CommandError DATA_DIR_LOCKED, DATA_DIR_FOREIGN, DATA_VERSION or DISK_FAILED. */
   static async open(directory: string, clusterId: string): Promise<KeyJournal> {
+    const { ClassicLevel } = await import("classic-level");
     const level = new ClassicLevel<string, unknown>(directory, { valueEncoding: "json" });
     await level.open().catch((error: unknown) => Promise.reject(openingError(directory, error)));
     const wanted = { version: 1, clusterId };

@@ -1,7 +1,7 @@
 /** The gateway's error responses. Each has an HTTP status, a code, a message and the field that it concerns. */
-import { encodeReceipt } from "@narses/client";
 import type { ClusterConfig, NarsesError, Receipt } from "@narses/core";
-import { CommandError, EXIT, failureOf, refusalOf, type Exit } from "../failure.ts";
+import { CommandError, EXIT, failureOf, refusalOf, type Exit } from "@narses/core/internal";
+import { receiptText } from "./receipts.ts";
 
 /** An error that a route throws to answer with this HTTP status and `{ error: { code, message, field } }`. */
 export class HttpError extends Error {
@@ -24,14 +24,6 @@ export class HttpError extends Error {
     return this;
   }
 }
-
-/**
- * Encodes a receipt as a gateway sends it, in base64.
- * @example
- * const body = { result, receipt: receiptText(receipt, client.epochs.file) };
- */
-export const receiptText = (receipt: Receipt, cluster: ClusterConfig): string =>
-  Buffer.from(encodeReceipt(receipt, cluster)).toString("base64");
 
 const STATUS_OF_CODE: Readonly<Record<string, number>> = {
   FRAME_INVALID: 400,

@@ -4,7 +4,7 @@ import { cursorText, parseCursor, type AppClient, type EventCursor } from "@nars
 import { NarsesError } from "@narses/core";
 import type { Context } from "hono";
 import { streamSSE, type SSEStreamingApi } from "hono/streaming";
-import { toJson } from "../output.ts";
+import { toJson } from "./exact-json.ts";
 import { EventHub } from "./event-hub.ts";
 import { HttpError } from "./http-error.ts";
 import type { GatewayConnection } from "./options.ts";

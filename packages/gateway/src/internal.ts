@@ -1,0 +1,11 @@
+/** The entry `@narses/gateway/internal`. Other packages of Narses use these names, and no release promises them here. */
+export { eventDocument } from "./http/event-hub.ts";
+export { parseExactJson } from "./http/exact-json.ts";
+export { fromJsonSchema, jsonSchemaOf } from "./http/json-schema.ts";
+export { KeyJournal } from "./http/key-journal.ts";
+export { keyConflict, operationHash } from "./http/keyed-submits.ts";
+export { executedSeq } from "./http/quorum.ts";
+export { RECEIPT_TYPE, receiptDocument } from "./http/receipts.ts";
+export { checkExposure } from "./http/server.ts";
+export { createSigner } from "./http/signer.ts";
+export { CREDENTIALS_POLL_MS } from "./listen/certificates.ts";
