@@ -239,7 +239,7 @@ describe("tidy", () => {
     const isInternal = (path: string, target: string): boolean =>
       /^@narses\/(?!coordination\/(machine|gateway)$)/.test(target) ||
       (target.startsWith(".") && join(path, "..", target).startsWith(join(root, "packages")));
-    const wrong = filesUnder(apps).flatMap((path) =>
+    const wrong = [...filesUnder(apps), ...filesUnder(join(root, "test/support"))].flatMap((path) =>
       imports(path)
         .filter((target) => isInternal(path, target))
         .map((target) => `${name(path)} → ${target}`),
@@ -295,6 +295,14 @@ describe("tidy", () => {
     const { files, foreign } = loadedBy("packages/narses/src/index.ts");
     expect(files).toBeGreaterThan(100);
     expect(foreign.filter((target) => target.startsWith("@opentelemetry/"))).toEqual([]);
+  });
+
+  test("no application imports the tests of another", () => {
+    const appOf = (path: string): string | undefined => /^apps\/(\w+)\/test\//.exec(name(path))?.[1];
+    const wrong = filesUnder(join(root, "apps")).filter((path) =>
+      imports(path).some((target) => ![undefined, appOf(path)].includes(appOf(join(path, "..", target)))),
+    );
+    expect(wrong.map(name)).toEqual([]);
   });
 
   test("an import of ours is a declared dependency", () => {

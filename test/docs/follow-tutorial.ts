@@ -5,7 +5,7 @@ import { fileURLToPath } from "node:url";
 import { connect, loadCluster, loadKeyFile, signingKeyFromSeed } from "narses";
 import { expect, vi } from "vitest";
 import { COMPANIES, type AuctionEvent } from "../../apps/docs/examples/auction/messages.ts";
-import { reservePorts } from "../ports.ts";
+import { reservePorts } from "../support/ports.ts";
 import { Follower, type Shell } from "./follower.ts";
 
 const MANUAL = fileURLToPath(new URL("../../apps/docs/", import.meta.url));

@@ -8,7 +8,7 @@ import { codecOf } from "@narses/mirror";
 import { loadCluster, loadKeyFile, signingKeyFromSeed } from "narses";
 import { afterAll, expect, test } from "vitest";
 import { Project } from "../package/project.ts";
-import { reservePorts } from "../ports.ts";
+import { reservePorts } from "../support/ports.ts";
 import { Follower } from "./follower.ts";
 
 const root = fileURLToPath(new URL("../../", import.meta.url));

@@ -22,7 +22,7 @@ import { app } from "../../apps/docs/examples/auction/app.ts";
 import { takePart, type AuctionClient } from "../../apps/docs/examples/auction/bidder.ts";
 import { sealOf, type AuctionEvent, type COMPANIES } from "../../apps/docs/examples/auction/messages.ts";
 import * as simulation from "../../apps/docs/examples/auction/simulation.ts";
-import { reservePorts } from "../ports.ts";
+import { reservePorts } from "../support/ports.ts";
 
 const MANUAL = fileURLToPath(new URL("../../apps/docs/", import.meta.url));
 

@@ -11,7 +11,7 @@ import type { Parameters } from "@narses/core";
 import type { Health } from "@narses/runtime";
 import { bundleProgram, type Program } from "./bundle.ts";
 import { FaultProxy, type Latency } from "./fault-proxy.ts";
-import { reservePorts } from "../ports.ts";
+import { reservePorts } from "../support/ports.ts";
 
 const LEDGER = new URL("../../apps/ledger/src/main.ts", import.meta.url);
 /** The ledger's bundle, which is built on first use. */

@@ -22,7 +22,7 @@ import { dirname, join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { createCluster } from "@narses/host";
 import { bundleProgram, type Program } from "./bundle.ts";
-import { reservePorts } from "../ports.ts";
+import { reservePorts } from "../support/ports.ts";
 
 /** The uid of the user `node` in the image. */
 const USER = 1_000;

@@ -9,7 +9,7 @@ import { FULL } from "../size.ts";
 import { MOMENTS, TRUNCATION_MOMENTS, type CrashSpec, type Row } from "./program-options.ts";
 import { makeHomes } from "./homes.ts";
 import { Seats, until, type Child } from "./seats.ts";
-import { reservePorts } from "../ports.ts";
+import { reservePorts } from "../support/ports.ts";
 
 const N = 4;
 const TIMEOUT_MS = 900_000;

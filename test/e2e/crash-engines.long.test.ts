@@ -9,7 +9,7 @@ import type { ReplicaStatus } from "@narses/runtime";
 import { FaultProxy, REGIONAL } from "./fault-proxy.ts";
 import { makeHomes } from "./homes.ts";
 import { Seats, until } from "./seats.ts";
-import { reservePorts } from "../ports.ts";
+import { reservePorts } from "../support/ports.ts";
 
 const N = 3;
 const PARAMETERS = {

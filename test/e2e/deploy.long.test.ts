@@ -9,9 +9,11 @@ import { describe, expect, test } from "vitest";
 import { parseAllDocuments } from "yaml";
 import { hasPrograms } from "../support/programs.ts";
 import { ApiServer } from "../../apps/etcd/test/applications/kubernetes.ts";
-import { Child, eventually, run, temporaryDirectory } from "../../apps/etcd/test/support/processes.ts";
+import { temporaryDirectory } from "../support/directories.ts";
+import { Child, run } from "../support/processes.ts";
+import { eventually } from "../support/wait.ts";
 import { startServer } from "../../apps/etcd/test/support/servers.ts";
-import { reservePorts } from "../ports.ts";
+import { reservePorts } from "../support/ports.ts";
 
 const NARSES = fileURLToPath(new URL("../../packages/narses/bin/narses.js", import.meta.url));
 const HOSTS = [0, 1, 2, 3].map((id) => `bank-${id}.bank`).join(",");

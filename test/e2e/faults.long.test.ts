@@ -9,7 +9,7 @@ import { DEFAULT_PARAMETERS, TICK_MS, type EngineStatus, type Parameters } from 
 import { FaultProxy, REGIONAL } from "./fault-proxy.ts";
 import { makeHomes } from "./homes.ts";
 import { Seats, until } from "./seats.ts";
-import { reservePorts } from "../ports.ts";
+import { reservePorts } from "../support/ports.ts";
 
 const N = 4;
 const REQUEST_TIMEOUT_TICKS = FULL ? DEFAULT_PARAMETERS.requestTimeoutTicks : 40;

@@ -20,7 +20,7 @@ import {
 import { deriveReplicaSeeds, hasher, sha256, signingKeyFromSeed } from "@narses/crypto";
 import { createClientTransport, createTransport, type NetworkTransport } from "@narses/network";
 import { clusterId as clusterIdOf, createCodec, type Codec } from "@narses/wire";
-import { reservePorts } from "../ports.ts";
+import { reservePorts } from "../support/ports.ts";
 import type { Program } from "./bundle.ts";
 import { makeHomes, type Homes } from "./homes.ts";
 import { until } from "./seats.ts";

@@ -10,7 +10,7 @@ import type { Health } from "@narses/runtime";
 import { makeHomes } from "./homes.ts";
 import { Seats, until } from "./seats.ts";
 import { fill, mountSmall, unmount } from "./small-disk.ts";
-import { reservePorts } from "../ports.ts";
+import { reservePorts } from "../support/ports.ts";
 
 const N = 4;
 const FULL = 3;

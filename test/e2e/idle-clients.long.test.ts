@@ -13,7 +13,7 @@ import { hasher, loadKeyFile, signingKeyFromSeed } from "@narses/crypto";
 import { createClientTransport } from "@narses/network";
 import { createCluster } from "@narses/host";
 import { bundleProgram } from "./bundle.ts";
-import { reservePorts } from "../ports.ts";
+import { reservePorts } from "../support/ports.ts";
 
 const OPEN_FILES = 200;
 const IDLE = 150;

@@ -9,7 +9,7 @@ import { expect, test } from "vitest";
 import { FULL } from "../size.ts";
 import { makeHomes } from "./homes.ts";
 import { Seats, until } from "./seats.ts";
-import { reservePorts } from "../ports.ts";
+import { reservePorts } from "../support/ports.ts";
 
 const ACCOUNTS = FULL ? 200_000 : 5_000;
 const ACCOUNTS_PER_OPERATION = 1_000;

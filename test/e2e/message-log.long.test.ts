@@ -9,8 +9,8 @@ import { promisify } from "node:util";
 import { createCluster } from "narses";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { hasPrograms } from "../support/programs.ts";
-import { JsonProgram } from "../json-program.ts";
-import { reservePorts } from "../ports.ts";
+import { JsonProgram } from "../support/json-program.ts";
+import { reservePorts } from "../support/ports.ts";
 
 const at = (path: string) => fileURLToPath(new URL(`../../${path}`, import.meta.url));
 const example = (name: string) => at(`apps/docs/examples/log/${name}`);

@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { openConnection, type Connection } from "../../apps/ledger/src/cli/connection.ts";
-import { reservePorts } from "../ports.ts";
+import { reservePorts } from "../support/ports.ts";
 import { Cluster } from "./cluster.ts";
 import { until } from "./seats.ts";
 import { Steady } from "./steady.ts";

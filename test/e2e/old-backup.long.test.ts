@@ -10,7 +10,7 @@ import { parseWhyReport, type WhyReport } from "@narses/runtime";
 import type { EngineSilence } from "@narses/core";
 import { makeHomes, type HomesOptions } from "./homes.ts";
 import { Seats, until, type Message } from "./seats.ts";
-import { reservePorts } from "../ports.ts";
+import { reservePorts } from "../support/ports.ts";
 
 const N = 4;
 const K = 16;

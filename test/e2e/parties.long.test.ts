@@ -7,7 +7,8 @@ import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync } from "
 import { basename, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
-import { Child, run, temporaryDirectory } from "../../apps/etcd/test/support/processes.ts";
+import { temporaryDirectory } from "../support/directories.ts";
+import { Child, run } from "../support/processes.ts";
 
 const LEDGER = fileURLToPath(new URL("../../apps/ledger/bin/narses-ledger.js", import.meta.url));
 const hasNamespaces =

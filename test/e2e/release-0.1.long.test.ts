@@ -10,7 +10,7 @@ import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { ReplicaStatus } from "@narses/runtime";
 import { openConnection } from "../../apps/ledger/src/cli/connection.ts";
-import { reservePorts } from "../ports.ts";
+import { reservePorts } from "../support/ports.ts";
 import { Cluster, ledger } from "./cluster.ts";
 import { until } from "./seats.ts";
 import { Steady } from "./steady.ts";

@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { openConnection, type Connection } from "../../apps/ledger/src/cli/connection.ts";
-import { reservePorts } from "../ports.ts";
+import { reservePorts } from "../support/ports.ts";
 import { Cluster } from "./cluster.ts";
 import { FaultProxy, REGIONAL } from "./fault-proxy.ts";
 import { makeHomes } from "./homes.ts";

@@ -13,7 +13,7 @@ import { silentLogger, systemClock } from "@narses/runtime";
 import { afterAll, expect, test } from "vitest";
 import { openConnection } from "../../apps/ledger/src/cli/connection.ts";
 import { createLedger } from "../../apps/ledger/src/index.ts";
-import { reservePorts } from "../ports.ts";
+import { reservePorts } from "../support/ports.ts";
 import { ledger } from "./cluster.ts";
 import { until } from "./seats.ts";
 

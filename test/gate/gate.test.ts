@@ -2,7 +2,7 @@ import { symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
-import { temporaryDirectory } from "../../apps/etcd/test/support/processes.ts";
+import { temporaryDirectory } from "../support/directories.ts";
 import { filterOf, longFiles } from "./checkout.ts";
 import { KINDS } from "./kinds.ts";
 import { planOf } from "./plan.ts";
@@ -36,6 +36,8 @@ test.each([
   ["packages/coordination/src/machine/leases.ts", /^apps\/(?:consul|etcd|zookeeper)\//],
   ["test/e2e/join.long.test.ts", /^test\/e2e\/join/],
   ["test/e2e/cluster.ts", /^test\/e2e\//],
+  ["test/support/services/cluster.ts", /^apps\/(?:consul|etcd|zookeeper)\/|^test\/e2e\/deploy/],
+  ["apps/etcd/test/support/servers.ts", /^apps\/etcd\/|^test\/e2e\/deploy/],
   ["apps/docs/runbooks/index.md", /runbooks/],
   ["apps/consul/README.md", /^$/],
 ])("a change of %s adds the files %s to every share", (path, added) => {

@@ -4,8 +4,8 @@ import { createRequire } from "node:module";
 import { pathToFileURL } from "node:url";
 import { expect, onTestFinished } from "vitest";
 import { launchChromium } from "../browser/chromium.ts";
-import { JsonProgram } from "../json-program.ts";
-import { reservePorts } from "../ports.ts";
+import { JsonProgram } from "../support/json-program.ts";
+import { reservePorts } from "../support/ports.ts";
 import { userEnvironment, type Project } from "./project.ts";
 
 interface Vite {

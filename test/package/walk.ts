@@ -4,8 +4,8 @@
  */
 import { readFileSync } from "node:fs";
 import { expect } from "vitest";
-import { JsonProgram, type JsonLine } from "../json-program.ts";
-import { reservePorts } from "../ports.ts";
+import { JsonProgram, type JsonLine } from "../support/json-program.ts";
+import { reservePorts } from "../support/ports.ts";
 import { userEnvironment, type Project } from "./project.ts";
 
 /** `installed`: where `narses` is. */

@@ -8,7 +8,7 @@ import { describe, expect, onTestFinished, test } from "vitest";
 import { create, getData, logIn, MODE } from "../../apps/zookeeper/test/support/calls.ts";
 import { Client } from "../../apps/zookeeper/test/support/client.ts";
 import manifest from "../../package.json" with { type: "json" };
-import { reservePorts } from "../ports.ts";
+import { reservePorts } from "../support/ports.ts";
 import { Sample } from "./sample.ts";
 
 const NO_AUTH = -102;

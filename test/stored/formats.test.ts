@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { loadCluster, loadKeyFile, signingKeyFromSeed, silentLogger, startReplica, verifyRangeReceipt } from "narses";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { reservePorts } from "../ports.ts";
+import { reservePorts } from "../support/ports.ts";
 import { rules, type Put } from "./rules.ts";
 
 /** As `make.ts` printed it. */

@@ -7,7 +7,7 @@ import { fileURLToPath } from "node:url";
 import { verifySnapshot } from "@narses/host";
 import { loadCluster, loadKeyFile, signingKeyFromSeed, silentLogger, startReplica } from "narses";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { reservePorts } from "../ports.ts";
+import { reservePorts } from "../support/ports.ts";
 import { rules } from "./rules.ts";
 
 /** As `make-growth.ts` printed it. */

@@ -9,7 +9,7 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { runningSource, saveSnapshot } from "@narses/host";
 import { createCluster, loadKeyFile, signingKeyFromSeed, silentLogger, startReplica } from "narses";
-import { reservePorts } from "../ports.ts";
+import { reservePorts } from "../support/ports.ts";
 import { rules } from "./rules.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "narses-sample-"));

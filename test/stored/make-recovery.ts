@@ -10,7 +10,7 @@ import { join, resolve } from "node:path";
 import { runCommandLine } from "@narses/cli";
 import { recoverCluster } from "@narses/host";
 import { createCluster, silentLogger, startReplica, type StateMachine } from "narses";
-import { reservePorts } from "../ports.ts";
+import { reservePorts } from "../support/ports.ts";
 import { rules } from "./rules.ts";
 
 async function run(line: string): Promise<void> {

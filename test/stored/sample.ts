@@ -3,7 +3,8 @@ import { execFileSync } from "node:child_process";
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { Child, run, temporaryDirectory } from "../../apps/etcd/test/support/processes.ts";
+import { temporaryDirectory } from "../support/directories.ts";
+import { Child, run } from "../support/processes.ts";
 import manifest from "../../package.json" with { type: "json" };
 
 const at = (path: string): string => fileURLToPath(new URL(path, import.meta.url));

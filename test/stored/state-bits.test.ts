@@ -12,7 +12,7 @@ import { openStateStore, scrubPages } from "@narses/storage";
 import { silentLogger, startReplica } from "narses";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { openLevelBackend } from "../../packages/storage/src/state/level-backend.ts";
-import { reservePorts } from "../ports.ts";
+import { reservePorts } from "../support/ports.ts";
 import { rules } from "./rules.ts";
 
 /** As `make-state-bits.ts` printed them. */

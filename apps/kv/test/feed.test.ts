@@ -9,7 +9,7 @@ import { join } from "node:path";
 import { connect, createCluster, type AppClient, type SubscribedEvent } from "narses";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { bundleProgram, type Program } from "../../../test/e2e/bundle.ts";
-import { reservePorts } from "../../../test/ports.ts";
+import { reservePorts } from "../../../test/support/ports.ts";
 import { app, type Change, type Op } from "../src/store.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "narses-kv-"));

@@ -19,7 +19,7 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { openConnection } from "../src/cli/connection.ts";
 import { runCommandLine } from "../src/cli/program.ts";
 import { createLedger } from "../src/state-machine/machine.ts";
-import { reservePorts } from "../../../test/ports.ts";
+import { reservePorts } from "../../../test/support/ports.ts";
 
 const root = mkdtempSync(join(tmpdir(), "narses-gap-test-"));
 const bank = join(root, "bank");

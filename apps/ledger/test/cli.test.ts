@@ -8,7 +8,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { createLedger } from "../src/state-machine/machine.ts";
 import { runCommandLine } from "../src/cli/program.ts";
 import { generatePaymentDay } from "../src/demo/payment-day.ts";
-import { reservePorts } from "../../../test/ports.ts";
+import { reservePorts } from "../../../test/support/ports.ts";
 
 const root = mkdtempSync(join(tmpdir(), "narses-ledger-test-"));
 const bank = join(root, "bank");

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { runCommandLine } from "../src/cli/program.ts";
 import { bundleProgram, type Program } from "../../../test/e2e/bundle.ts";
-import { reservePorts } from "../../../test/ports.ts";
+import { reservePorts } from "../../../test/support/ports.ts";
 
 const root = mkdtempSync(join(tmpdir(), "narses-operations-test-"));
 const bank = join(root, "bank");

@@ -9,7 +9,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { createCluster } from "@narses/host";
-import { JsonProgram } from "../../../test/json-program.ts";
+import { JsonProgram } from "../../../test/support/json-program.ts";
 import { freePorts } from "../src/ports.ts";
 
 const APP = `import { defineStateMachine } from "narses";

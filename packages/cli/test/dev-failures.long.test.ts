@@ -7,7 +7,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { JsonProgram } from "../../../test/json-program.ts";
+import { JsonProgram } from "../../../test/support/json-program.ts";
 
 const at = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
 const root = mkdtempSync(join(tmpdir(), "narses-dev-failures-"));

@@ -16,7 +16,7 @@ import { fileURLToPath } from "node:url";
 import { connectGateway } from "@narses/client";
 import { namedTestKey } from "@narses/crypto";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { JsonProgram } from "../../../test/json-program.ts";
+import { JsonProgram } from "../../../test/support/json-program.ts";
 
 const at = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
 const root = mkdtempSync(join(tmpdir(), "narses-dev-"));

@@ -17,7 +17,7 @@ import {
 } from "@narses/host";
 import { silentLogger, systemClock } from "@narses/runtime";
 import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
-import { reservePorts } from "../../../test/ports.ts";
+import { reservePorts } from "../../../test/support/ports.ts";
 import { readPlan } from "../src/change/plan-file.ts";
 import { runCommandLine } from "../src/command-line.ts";
 

@@ -7,7 +7,7 @@ import { loadKeyFile, signingKeyFromSeed } from "@narses/crypto";
 import { createCluster, startReplica, type RunningReplica } from "@narses/host";
 import { silentLogger } from "@narses/runtime";
 import { afterAll, expect, test, vi } from "vitest";
-import { reservePorts } from "../../../test/ports.ts";
+import { reservePorts } from "../../../test/support/ports.ts";
 import { runCommandLine } from "../src/command-line.ts";
 import { withoutWaitingNote } from "./waiting-note.ts";
 

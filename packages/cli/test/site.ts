@@ -12,7 +12,7 @@ import {
 } from "@narses/host";
 import { silentLogger } from "@narses/runtime";
 import { expect, vi } from "vitest";
-import { reservePorts } from "../../../test/ports.ts";
+import { reservePorts } from "../../../test/support/ports.ts";
 import { runCommandLine } from "../src/command-line.ts";
 import { withConnection } from "../src/connection.ts";
 import { homesIn } from "../src/locations.ts";

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { createCluster } from "@narses/host";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { JsonProgram } from "../../../test/json-program.ts";
+import { JsonProgram } from "../../../test/support/json-program.ts";
 import { startCollector } from "../../../test/otlp-collector.ts";
 import { runCommandLine } from "../src/command-line.ts";
 import { freePorts } from "../src/ports.ts";

@@ -8,7 +8,7 @@ import { text } from "node:stream/consumers";
 import type { TLSSocket } from "node:tls";
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
 import { recordingLogger } from "../../runtime/test/support/fakes.ts";
-import { reservePorts } from "../../../test/ports.ts";
+import { reservePorts } from "../../../test/support/ports.ts";
 import { createCluster, startReplica } from "../src/index.ts";
 import { startAdmin } from "../src/admin/admin.ts";
 import { expiryOf, readCertificate } from "../../gateway/src/listen/certificates.ts";

@@ -16,7 +16,7 @@ import { apply, clientKey, testCluster } from "../../execution/test/support/clus
 import { peer, replicaStatus } from "../../runtime/test/support/status.ts";
 import { counter, makeHomes, TestClient, until } from "../../runtime/test/support/cluster-in-process.ts";
 import { recordingLogger } from "../../runtime/test/support/fakes.ts";
-import { reservePorts } from "../../../test/ports.ts";
+import { reservePorts } from "../../../test/support/ports.ts";
 
 const cleanups: (() => Promise<unknown> | void)[] = [];
 afterEach(async () => {

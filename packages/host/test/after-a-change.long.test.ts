@@ -16,7 +16,7 @@ import { defineStateMachine, epoch, type ClusterConfig, type EngineName, type Si
 import { deriveReplicaSeeds, generateSeed, loadKeyFile, signingKeyFromSeed } from "@narses/crypto";
 import { createClientTransport } from "@narses/network";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { reservePorts } from "../../../test/ports.ts";
+import { reservePorts } from "../../../test/support/ports.ts";
 import {
   createCluster,
   createMember,

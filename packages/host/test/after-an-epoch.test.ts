@@ -7,7 +7,7 @@ import { defineStateMachine, epoch } from "@narses/core";
 import { deriveReplicaSeeds, loadKeyFile, signingKeyFromSeed } from "@narses/crypto";
 import { createClientTransport, createTransport } from "@narses/network";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { reservePorts } from "../../../test/ports.ts";
+import { reservePorts } from "../../../test/support/ports.ts";
 import { createCluster, silentLogger, startReplica, type ReplicaOptions } from "../../replica/src/index.ts";
 import { until } from "../../runtime/test/support/cluster-in-process.ts";
 import { clientKey } from "../../execution/test/support/cluster.ts";

@@ -18,7 +18,7 @@ import {
   type RunningReplica,
 } from "../../replica/src/index.ts";
 import { until } from "../../runtime/test/support/cluster-in-process.ts";
-import { reservePorts } from "../../../test/ports.ts";
+import { reservePorts } from "../../../test/support/ports.ts";
 
 const app = defineStateMachine<{ readonly add: number }, number>({
   genesis: (_data, store) => store.put("total", 0),

@@ -10,7 +10,7 @@ import { createClientTransport, createMemoryNetwork, type MemoryNetwork } from "
 import { codecOf, type Codec } from "@narses/runtime";
 import { blockHash } from "@narses/wire";
 import { expect, onTestFinished, vi } from "vitest";
-import { reservePorts } from "../../../test/ports.ts";
+import { reservePorts } from "../../../test/support/ports.ts";
 import { defineStateMachine } from "../../replica/src/index.ts";
 import { recordingLogger } from "../../runtime/test/support/fakes.ts";
 import {

@@ -18,7 +18,7 @@ import { deriveReplicaSeeds, loadKeyFile, signingKeyFromSeed } from "@narses/cry
 import { createClientTransport, createTransport } from "@narses/network";
 import { TAG } from "@narses/wire";
 import { afterEach, describe, expect, test } from "vitest";
-import { reservePorts } from "../../../test/ports.ts";
+import { reservePorts } from "../../../test/support/ports.ts";
 import {
   createCluster,
   createMember,

@@ -7,7 +7,7 @@ import { defineStateMachine, epoch, type ClientTransport } from "@narses/core";
 import { deriveReplicaSeeds, loadKeyFile, signingKeyFromSeed } from "@narses/crypto";
 import { createClientTransport } from "@narses/network";
 import { expect, onTestFinished, test } from "vitest";
-import { reservePorts } from "../../../test/ports.ts";
+import { reservePorts } from "../../../test/support/ports.ts";
 import { clientKey } from "../../execution/test/support/cluster.ts";
 import { createCluster, silentLogger, startReplica } from "../../replica/src/index.ts";
 import { until } from "../../runtime/test/support/cluster-in-process.ts";

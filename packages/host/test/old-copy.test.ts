@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { EngineName } from "@narses/core";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { reservePorts } from "../../../test/ports.ts";
+import { reservePorts } from "../../../test/support/ports.ts";
 import { createCluster, silentLogger, startReplica, type RunningReplica } from "../../replica/src/index.ts";
 
 test.each<EngineName>(["raft", "paxos"])(

@@ -10,7 +10,7 @@ import { context, ROOT_CONTEXT, trace, type ContextManager } from "@opentelemetr
 import { BasicTracerProvider, type ReadableSpan } from "@opentelemetry/sdk-trace-base";
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { startCollector } from "../../../test/otlp-collector.ts";
-import { reservePorts } from "../../../test/ports.ts";
+import { reservePorts } from "../../../test/support/ports.ts";
 import {
   createCluster,
   openTelemetryTracer,

@@ -4,7 +4,7 @@
  */
 import { epoch, replicaId } from "@narses/core";
 import { expect, onTestFinished, test } from "vitest";
-import { reservePorts } from "../../../test/ports.ts";
+import { reservePorts } from "../../../test/support/ports.ts";
 import { CLUSTER_ID, clusterOf, seedOf } from "../../network/test/cluster.ts";
 import { Probe } from "../../network/test/probe.ts";
 import { Network } from "../src/start/shared-transport.ts";

@@ -14,7 +14,7 @@ import {
 import { apply, clientKey, testCluster, type TestCluster } from "../../execution/test/support/cluster.ts";
 import { counter, makeHomes, TestClient, until, type Counter } from "../../runtime/test/support/cluster-in-process.ts";
 import { recordingLogger } from "../../runtime/test/support/fakes.ts";
-import { reservePorts } from "../../../test/ports.ts";
+import { reservePorts } from "../../../test/support/ports.ts";
 
 const cleanups: (() => Promise<unknown>)[] = [];
 afterEach(async () => {

@@ -9,7 +9,7 @@ import { createClientTransport } from "@narses/network";
 import { createCluster, startReplica, type RunningReplica } from "@narses/host";
 import { silentLogger } from "@narses/runtime";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { reservePorts } from "../../../test/ports.ts";
+import { reservePorts } from "../../../test/support/ports.ts";
 import { fetchBlocks, fetchHead, isBlockUnavailable, verifyChain } from "../src/index.ts";
 
 const multiplier = (factor: number): StateMachine =>

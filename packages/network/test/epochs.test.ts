@@ -1,7 +1,7 @@
 /** Connections between replicas survive an epoch change, and no frame crosses from one epoch into another. */
 import { epoch, type ClusterConfig } from "@narses/core";
 import { expect, test } from "vitest";
-import { reservePorts } from "../../../test/ports.ts";
+import { reservePorts } from "../../../test/support/ports.ts";
 import type { LastingTransport } from "../src/index.ts";
 import { clusterOf, seedOf } from "./cluster.ts";
 import { id } from "./frames.ts";

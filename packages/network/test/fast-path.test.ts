@@ -14,7 +14,7 @@ import { deferWindowUpdates } from "../src/libp2p/window.ts";
 import { clusterOf } from "./cluster.ts";
 import { closed, fixture, strangerSeed } from "./real.ts";
 import { Watch } from "./probe.ts";
-import { reservePorts } from "../../../test/ports.ts";
+import { reservePorts } from "../../../test/support/ports.ts";
 
 const net = fixture();
 

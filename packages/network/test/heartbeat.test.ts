@@ -15,7 +15,7 @@ import { REPLICA_PROTOCOL } from "../src/index.ts";
 import { clusterOf, seedOf } from "./cluster.ts";
 import { id } from "./frames.ts";
 import { fixture, framed, framedHello } from "./real.ts";
-import { reservePorts } from "../../../test/ports.ts";
+import { reservePorts } from "../../../test/support/ports.ts";
 
 const net = fixture();
 /** Heartbeats come this often. */

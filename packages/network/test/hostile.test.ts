@@ -11,7 +11,7 @@ import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { clusterOf, seedOf } from "./cluster.ts";
 import { id, numbered } from "./frames.ts";
 import { closed, fixture, framed, framedHello, helloFrom, received, strangerSeed } from "./real.ts";
-import { reservePorts } from "../../../test/ports.ts";
+import { reservePorts } from "../../../test/support/ports.ts";
 
 const net = fixture();
 

@@ -11,7 +11,7 @@ import { clusterOf, CLUSTER_ID, seedOf } from "./cluster.ts";
 import { id, numbered, numberOf } from "./frames.ts";
 import { Probe, Watch } from "./probe.ts";
 import { closed, fixture, framedHello, strangerSeed } from "./real.ts";
-import { reservePorts } from "../../../test/ports.ts";
+import { reservePorts } from "../../../test/support/ports.ts";
 
 const net = fixture();
 const hasIpv6 = Object.values(networkInterfaces())

@@ -11,7 +11,7 @@ import {
 import { clusterOf } from "./cluster.ts";
 import { id } from "./frames.ts";
 import { fixture } from "./real.ts";
-import { reservePorts } from "../../../test/ports.ts";
+import { reservePorts } from "../../../test/support/ports.ts";
 
 const net = fixture();
 const at = (port = 0): string => `/ip4/127.0.0.1/tcp/${port}`;

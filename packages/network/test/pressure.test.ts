@@ -10,7 +10,7 @@ import { clusterOf, seedOf } from "./cluster.ts";
 import { id, numbered, numberOf } from "./frames.ts";
 import { Watch } from "./probe.ts";
 import { closed, fixture, framed, framedHello, strangerSeed, type RawPeer } from "./real.ts";
-import { reservePorts } from "../../../test/ports.ts";
+import { reservePorts } from "../../../test/support/ports.ts";
 
 const net = fixture();
 const KIB = 1 << 10;

@@ -8,7 +8,7 @@ import { addressUpdateOf, createNode } from "../src/libp2p/node.ts";
 import { clusterOf, CLUSTER_ID, seedOf } from "./cluster.ts";
 import { complies } from "./compliance.ts";
 import { id } from "./frames.ts";
-import { reservePorts } from "../../../test/ports.ts";
+import { reservePorts } from "../../../test/support/ports.ts";
 
 complies("libp2p", async () => {
   const cluster: ClusterConfig = await clusterOf(await reservePorts(4));

@@ -1,7 +1,7 @@
 /** A transport with `tunnels` dials the tunnel in place of the listed address, and never a learned address. */
 import { createServer } from "node:net";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { reservePorts } from "../../../test/ports.ts";
+import { reservePorts } from "../../../test/support/ports.ts";
 import { createClientTransport } from "../src/index.ts";
 import { CLUSTER_ID, clusterOf } from "./cluster.ts";
 import { id } from "./frames.ts";

@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { clusterOf } from "./cluster.ts";
 import { id, numbered, numberOf } from "./frames.ts";
 import { fixture } from "./real.ts";
-import { reservePorts } from "../../../test/ports.ts";
+import { reservePorts } from "../../../test/support/ports.ts";
 
 const net = fixture();
 

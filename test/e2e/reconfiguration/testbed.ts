@@ -10,7 +10,7 @@ import { createClientTransport } from "@narses/network";
 import { createCluster, createMember, trialOf } from "@narses/host";
 import { openAsker } from "../../../packages/cli/src/change/ask-ready.ts";
 import { Random } from "../../../packages/simulator/src/base/random.ts";
-import { reservePorts } from "../../ports.ts";
+import { reservePorts } from "../../support/ports.ts";
 import { bundleProgram, type Program } from "../bundle.ts";
 import { FaultProxy, type Latency } from "../fault-proxy.ts";
 import { counters } from "./counters.ts";

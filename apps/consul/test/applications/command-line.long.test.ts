@@ -3,7 +3,8 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { hasPrograms } from "../../../../test/support/programs.ts";
-import { Child, run, temporaryDirectory } from "../../../etcd/test/support/processes.ts";
+import { temporaryDirectory } from "../../../../test/support/directories.ts";
+import { Child, run } from "../../../../test/support/processes.ts";
 import type { Api } from "../support/api.ts";
 import { startConsul, startDev } from "../support/servers.ts";
 

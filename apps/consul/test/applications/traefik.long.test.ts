@@ -4,8 +4,9 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { expect, onTestFinished, test } from "vitest";
 import { hasPrograms } from "../../../../test/support/programs.ts";
-import { Child, eventually } from "../../../etcd/test/support/processes.ts";
-import { reserveAddress } from "../../../etcd/test/support/servers.ts";
+import { Child } from "../../../../test/support/processes.ts";
+import { eventually } from "../../../../test/support/wait.ts";
+import { reserveAddress } from "../../../../test/support/ports.ts";
 import { startDev } from "../support/servers.ts";
 
 test.runIf(hasPrograms("traefik"))(

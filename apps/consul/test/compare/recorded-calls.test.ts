@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import type { Answer } from "dns-packet";
 import { expect, test } from "vitest";
-import { eventually } from "../../../etcd/test/support/processes.ts";
+import { eventually } from "../../../../test/support/wait.ts";
 import { ask, type Api } from "../support/api.ts";
 import { startInProcess } from "../support/in-process.ts";
 import { Ids, withoutIndexes } from "./comparable.ts";

@@ -3,8 +3,9 @@ import { once } from "node:events";
 import { createServer, type AddressInfo } from "node:net";
 import { expect, onTestFinished, test } from "vitest";
 import { hasPrograms } from "../../../../test/support/programs.ts";
-import { Cluster, type Engine } from "../../../etcd/test/support/cluster.ts";
-import { eventually, run } from "../../../etcd/test/support/processes.ts";
+import { Cluster, type Engine } from "../../../../test/support/services/cluster.ts";
+import { run } from "../../../../test/support/processes.ts";
+import { eventually } from "../../../../test/support/wait.ts";
 import { Api, ask, dataOf } from "../support/api.ts";
 import { SCRIPT } from "../support/servers.ts";
 

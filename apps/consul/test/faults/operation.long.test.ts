@@ -1,7 +1,9 @@
 /** Tests `narses-consul` as an operator runs it: its guards, `allow`, and 10,000 waiting queries. */
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { Child, eventually, run, temporaryDirectory } from "../../../etcd/test/support/processes.ts";
+import { temporaryDirectory } from "../../../../test/support/directories.ts";
+import { Child, run } from "../../../../test/support/processes.ts";
+import { eventually } from "../../../../test/support/wait.ts";
 import { Api } from "../support/api.ts";
 import { SCRIPT, startDev } from "../support/servers.ts";
 

@@ -1,7 +1,7 @@
 /** Tests when blocking queries wake. */
 import { connect } from "node:net";
 import { expect, test } from "vitest";
-import { eventually } from "../../../etcd/test/support/processes.ts";
+import { eventually } from "../../../../test/support/wait.ts";
 import { Api } from "../support/api.ts";
 import { startGateway, startInProcess, startLoneReplica } from "../support/in-process.ts";
 

@@ -1,7 +1,7 @@
 /** Tests the DNS port, and prepared queries across two datacenters. */
 import type { Answer } from "dns-packet";
 import { expect, test } from "vitest";
-import { eventually } from "../../../etcd/test/support/processes.ts";
+import { eventually } from "../../../../test/support/wait.ts";
 import { ask, askOverTcp, dataOf, decoded, exchange, questionOf, type Api } from "../support/api.ts";
 import { startGateway, startInProcess, startLoneReplica } from "../support/in-process.ts";
 

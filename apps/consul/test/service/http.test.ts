@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { readTokens } from "narses/cli";
 import { expect, test } from "vitest";
 import { upload, UPLOADS } from "../../../../test/support/upload.ts";
-import { temporaryDirectory } from "../../../etcd/test/support/processes.ts";
+import { temporaryDirectory } from "../../../../test/support/directories.ts";
 import { parseDuration } from "../../src/protocol/durations.ts";
 import { startInProcess } from "../support/in-process.ts";
 

@@ -2,7 +2,7 @@
 import { attachedNames, getLease } from "@narses/coordination/machine";
 import { testKey } from "narses/testing";
 import { expect, test } from "vitest";
-import { chooser, foundService, misbehave, partyOf, type Draws } from "../../../etcd/test/support/parties.ts";
+import { chooser, foundService, misbehave, partyOf, type Draws } from "../../../../test/support/services/parties.ts";
 import { createConsulApp } from "../../src/state-machine/app.ts";
 import { checksOn, nodeOf, servicesOn } from "../../src/state-machine/catalog-records.ts";
 import { entriesUnder } from "../../src/state-machine/entries.ts";

@@ -1,7 +1,7 @@
 /** Opens the first format of the service's state. Never write the sample again: a new format gets a new one. */
 import { AnswerBuilder } from "@narses/coordination/gateway";
 import { expect, test } from "vitest";
-import { benchWith } from "../../../etcd/test/support/stored-state.ts";
+import { benchWith } from "../../../../test/support/services/stored-state.ts";
 import { InstanceCache } from "../../src/service/instances.ts";
 import { createConsulApp } from "../../src/state-machine/app.ts";
 import { checkOf } from "../../src/state-machine/catalog-records.ts";

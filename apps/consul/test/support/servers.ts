@@ -3,8 +3,10 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect } from "vitest";
-import { reservePorts } from "../../../../test/ports.ts";
-import { Child, eventually, temporaryDirectory } from "../../../etcd/test/support/processes.ts";
+import { reservePorts } from "../../../../test/support/ports.ts";
+import { temporaryDirectory } from "../../../../test/support/directories.ts";
+import { Child } from "../../../../test/support/processes.ts";
+import { eventually } from "../../../../test/support/wait.ts";
 import { Api } from "./api.ts";
 
 export const SCRIPT = fileURLToPath(new URL("../../bin/narses-consul.js", import.meta.url));

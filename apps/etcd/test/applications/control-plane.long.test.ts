@@ -2,9 +2,10 @@
 import { expect, test } from "vitest";
 import { hasPrograms } from "../../../../test/support/programs.ts";
 import { FULL } from "../../../../test/size.ts";
-import { Cluster } from "../support/cluster.ts";
-import { Child, eventually } from "../support/processes.ts";
+import { Child } from "../../../../test/support/processes.ts";
+import { eventually } from "../../../../test/support/wait.ts";
 import { ApiServer } from "./kubernetes.ts";
+import { startCluster } from "../support/servers.ts";
 
 const DEPLOYMENTS = "/apis/apps/v1/namespaces/default/deployments";
 const PODS = "/api/v1/namespaces/default/pods";
@@ -21,7 +22,7 @@ const DEPLOYMENT = {
 test.runIf(FULL && hasPrograms("kube-apiserver", "kube-controller-manager"))(
   "the controller manager turns a Deployment into pods, while a replica is killed and later one lies (at full size)",
   async () => {
-    const cluster = await Cluster.start("pbft");
+    const cluster = await startCluster("pbft");
     const first = await ApiServer.start(`--etcd-servers=http://${cluster.addressOfGateway(0)}`);
     const second = await ApiServer.start(`--etcd-servers=http://${cluster.addressOfGateway(1)}`);
     new Child("kube-controller-manager", [

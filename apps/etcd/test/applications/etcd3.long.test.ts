@@ -2,7 +2,7 @@
 import { once } from "node:events";
 import { Etcd3, EtcdPermissionDeniedError, type IOptions } from "etcd3";
 import { expect, onTestFinished, test } from "vitest";
-import { eventually } from "../support/processes.ts";
+import { eventually } from "../../../../test/support/wait.ts";
 import { startServer } from "../support/servers.ts";
 
 function connect(options: IOptions): Etcd3 {

@@ -1,7 +1,7 @@
 /** Tests the locks, elections and software transactions of etcd's Go client, with the program in `go-client`. */
 import { expect, test } from "vitest";
 import { hasPrograms } from "../../../../test/support/programs.ts";
-import { run } from "../support/processes.ts";
+import { run } from "../../../../test/support/processes.ts";
 import { startServer } from "../support/servers.ts";
 
 test.runIf(hasPrograms("etcd-go-client"))("the Go client's locks, elections and STM work", async () => {

@@ -3,7 +3,9 @@ import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { hasPrograms } from "../../../../test/support/programs.ts";
 import { EtcdClient, prefix } from "../support/client.ts";
-import { eventually, run, temporaryDirectory } from "../support/processes.ts";
+import { temporaryDirectory } from "../../../../test/support/directories.ts";
+import { run } from "../../../../test/support/processes.ts";
+import { eventually } from "../../../../test/support/wait.ts";
 import { startServer } from "../support/servers.ts";
 import { ApiServer } from "./kubernetes.ts";
 

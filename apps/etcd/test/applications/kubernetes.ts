@@ -7,8 +7,10 @@ import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { text } from "node:stream/consumers";
 import { expect, onTestFinished } from "vitest";
-import { Child, eventually, temporaryDirectory } from "../support/processes.ts";
-import { reserveAddress } from "../support/servers.ts";
+import { temporaryDirectory } from "../../../../test/support/directories.ts";
+import { Child } from "../../../../test/support/processes.ts";
+import { eventually } from "../../../../test/support/wait.ts";
+import { reserveAddress } from "../../../../test/support/ports.ts";
 
 /** The fields of Kubernetes objects and lists that the tests read. */
 export interface KubeObject {

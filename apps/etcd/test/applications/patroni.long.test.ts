@@ -5,8 +5,11 @@ import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { hasPrograms } from "../../../../test/support/programs.ts";
 import { EtcdClient, type KeyValue } from "../support/client.ts";
-import { Child, eventually, run, temporaryDirectory } from "../support/processes.ts";
-import { reserveAddress, startServer } from "../support/servers.ts";
+import { temporaryDirectory } from "../../../../test/support/directories.ts";
+import { Child, run } from "../../../../test/support/processes.ts";
+import { eventually } from "../../../../test/support/wait.ts";
+import { reserveAddress } from "../../../../test/support/ports.ts";
+import { startServer } from "../support/servers.ts";
 
 /** The shortest lease that Patroni allows, in seconds. */
 const TTL = 20;

@@ -5,8 +5,10 @@ import type { AddressInfo } from "node:net";
 import { expect, onTestFinished, test } from "vitest";
 import { hasPrograms } from "../../../../test/support/programs.ts";
 import { EtcdClient, prefix } from "../support/client.ts";
-import { Child, eventually } from "../support/processes.ts";
-import { reserveAddress, startServer } from "../support/servers.ts";
+import { Child } from "../../../../test/support/processes.ts";
+import { eventually } from "../../../../test/support/wait.ts";
+import { reserveAddress } from "../../../../test/support/ports.ts";
+import { startServer } from "../support/servers.ts";
 
 /** Starts a web server that always answers with `text`, and returns its URL. */
 async function startBackend(text: string): Promise<string> {

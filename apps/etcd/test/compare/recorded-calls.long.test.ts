@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { EtcdClient, type Failure, type MethodName, outcomeOf, prefix, type Stream } from "../support/client.ts";
 import { methodOf } from "../support/plain.ts";
-import { eventually } from "../support/processes.ts";
+import { eventually } from "../../../../test/support/wait.ts";
 import { startServer } from "../support/servers.ts";
 import { readRecords } from "./records.ts";
 

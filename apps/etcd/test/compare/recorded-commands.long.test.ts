@@ -3,7 +3,8 @@ import { expect, test } from "vitest";
 import { hasPrograms } from "../../../../test/support/programs.ts";
 import { FULL } from "../../../../test/size.ts";
 import { EtcdClient } from "../support/client.ts";
-import { Child, temporaryDirectory } from "../support/processes.ts";
+import { temporaryDirectory } from "../../../../test/support/directories.ts";
+import { Child } from "../../../../test/support/processes.ts";
 import { startServer } from "../support/servers.ts";
 import { readRecords } from "./records.ts";
 

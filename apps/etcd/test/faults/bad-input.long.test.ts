@@ -4,7 +4,7 @@
  */
 import { expect, test } from "vitest";
 import { EtcdClient, type Failure, outcomeOf, prefix, type WatchStream } from "../support/client.ts";
-import { eventually, PATIENCE_MS } from "../support/processes.ts";
+import { eventually, PATIENCE_MS } from "../../../../test/support/wait.ts";
 import { startServer } from "../support/servers.ts";
 
 const MIB = 2 ** 20;

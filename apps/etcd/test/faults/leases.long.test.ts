@@ -3,8 +3,8 @@ import { setTimeout as delay } from "node:timers/promises";
 import { expect, onTestFinished, test } from "vitest";
 import { FULL } from "../../../../test/size.ts";
 import { EtcdClient, outcomeOf, prefix } from "../support/client.ts";
-import { Cluster } from "../support/cluster.ts";
-import { eventually } from "../support/processes.ts";
+import { eventually } from "../../../../test/support/wait.ts";
+import { startCluster } from "../support/servers.ts";
 
 const TTL = 15;
 /** A faulty primary may end a lease early by `timestampPrecisionMs`. */
@@ -54,7 +54,7 @@ async function expectRefusals(client: EtcdClient): Promise<void> {
 test.each(FULL ? (["pbft", "raft", "paxos"] as const) : (["pbft"] as const))(
   "%s: leases survive a change of primary and an outage, and end when nobody renews them",
   async (engine) => {
-    const cluster = await Cluster.start(engine);
+    const cluster = await startCluster(engine);
     const first = new EtcdClient(cluster.addressOfGateway(0));
     const second = new EtcdClient(cluster.addressOfGateway(1));
 

@@ -5,9 +5,10 @@
 import { test } from "vitest";
 import { Random } from "../../../../test/histories.ts";
 import { FULL } from "../../../../test/size.ts";
-import { Cluster, GATEWAYS } from "../support/cluster.ts";
+import { type Cluster, GATEWAYS } from "../../../../test/support/services/cluster.ts";
 import { expectCorrect } from "./checks.ts";
 import { Traffic } from "./traffic.ts";
+import { startCluster } from "../support/servers.ts";
 
 const ROUNDS = FULL ? 5 : 1;
 const CALLS = 40;
@@ -53,7 +54,7 @@ test.each(["pbft", "raft", "paxos"] as const)(
   "%s: all answers are linearizable, and a watcher misses, repeats and invents nothing",
   async (engine) => {
     const random = new Random(engine);
-    const cluster = await Cluster.start(engine);
+    const cluster = await startCluster(engine);
     const addresses = GATEWAYS.map((index) => cluster.addressOfGateway(index));
     const traffic = new Traffic(addresses, random.split("traffic"));
     const suffer = async (...faults: readonly Fault[]): Promise<void> => {

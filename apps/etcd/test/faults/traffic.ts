@@ -4,7 +4,7 @@ import { status } from "@grpc/grpc-js";
 import { expect, onTestFinished } from "vitest";
 import { History, type Random } from "../../../../test/histories.ts";
 import { EtcdClient, prefix, type Response, type WatchEvent } from "../support/client.ts";
-import { eventually } from "../support/processes.ts";
+import { eventually } from "../../../../test/support/wait.ts";
 
 export interface Input {
   readonly kind: "get" | "put" | "delete" | "swap";

@@ -1,7 +1,7 @@
 /** Tests how grants change. All services share this code, and etcd stands for them. */
 import { expect, test } from "vitest";
 import { etcdApp } from "../../src/state-machine/index.ts";
-import { foundService, partyOf, publicKeyOf } from "../support/parties.ts";
+import { foundService, partyOf, publicKeyOf } from "../../../../test/support/services/parties.ts";
 
 const ALICE = partyOf("alice", ["/a/"]);
 const found = () => foundService(etcdApp, { parties: [ALICE] });

@@ -8,7 +8,7 @@ import { etcdApp, type Operation } from "../../src/state-machine/index.ts";
 import { metaOf } from "../../src/state-machine/meta.ts";
 import type { Step, Txn } from "../../src/state-machine/operations.ts";
 import { headOf, LIVE } from "../../src/state-machine/records.ts";
-import { chooser, foundService, misbehave, partyOf, type Draws } from "../support/parties.ts";
+import { chooser, foundService, misbehave, partyOf, type Draws } from "../../../../test/support/services/parties.ts";
 import { bytes, callOf, deleteRequest, serve } from "./on-bench.ts";
 
 const ALICE = partyOf("alice", ["/a/", "/shared/"], ["users", "compact"]);

@@ -1,7 +1,7 @@
 /** Opens the first format of the service's state. Never write the sample again: a new format gets a new one. */
 import { expect, test } from "vitest";
 import { etcdApp } from "../../src/state-machine/index.ts";
-import { benchWith } from "../support/stored-state.ts";
+import { benchWith } from "../../../../test/support/services/stored-state.ts";
 import { callOf, serve, text } from "./on-bench.ts";
 
 test("a state of format 1 keeps its history, lease, users and unfinished deletion", async () => {

@@ -3,7 +3,7 @@ import { Client, type ClientDuplexStream, credentials, Metadata, type ServiceErr
 import { onTestFinished } from "vitest";
 import type { Duplex, EtcdService, Unary } from "../../src/protocol/service.ts";
 import { type Method, methodOf, type Plain } from "./plain.ts";
-import { PATIENCE_MS } from "./processes.ts";
+import { PATIENCE_MS } from "../../../../test/support/wait.ts";
 
 type Services = Pick<EtcdService, "KV" | "Watch" | "Lease" | "Cluster" | "Maintenance" | "Auth" | "Lock" | "Election">;
 export type MethodName = { [S in keyof Services]: `${S}.${keyof Services[S] & string}` }[keyof Services];

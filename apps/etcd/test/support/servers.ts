@@ -1,8 +1,11 @@
-/** Starts single servers for the current test: `narses-etcd dev`, or a real etcd to compare it with. */
+/** Starts servers for the current test: `narses-etcd dev`, a whole cluster, or a real etcd to compare them with. */
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { reservePorts } from "../../../../test/ports.ts";
-import { Child, eventually, temporaryDirectory } from "./processes.ts";
+import { reserveAddress } from "../../../../test/support/ports.ts";
+import { temporaryDirectory } from "../../../../test/support/directories.ts";
+import { Child } from "../../../../test/support/processes.ts";
+import { eventually } from "../../../../test/support/wait.ts";
+import { Cluster, type Engine } from "../../../../test/support/services/cluster.ts";
 
 export const NARSES_ETCD = fileURLToPath(new URL("../../bin/narses-etcd.js", import.meta.url));
 
@@ -10,11 +13,6 @@ export interface Server {
   /** The host and port for clients. */
   readonly address: string;
   readonly child: Child;
-}
-
-export async function reserveAddress(): Promise<string> {
-  const [port] = await reservePorts(1);
-  return `127.0.0.1:${String(port)}`;
 }
 
 /** Starts a command of `narses-etcd` that keeps running, and waits until it is ready. */
@@ -52,3 +50,7 @@ export async function startEtcd(...flags: readonly string[]): Promise<Server> {
 
 /** With NARSES_E2E_SERVER=etcd, the tests run against a real etcd. That shows whether a failing test is right. */
 export const startServer = process.env["NARSES_E2E_SERVER"] === "etcd" ? startEtcd : startNarses;
+
+/** `flags` go to `init`. */
+export const startCluster = (engine: Engine, ...flags: readonly string[]): Promise<Cluster> =>
+  Cluster.of({ script: NARSES_ETCD, liar: new URL("liar.ts", import.meta.url) }, engine, ...flags);

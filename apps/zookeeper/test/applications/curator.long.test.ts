@@ -2,7 +2,7 @@
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import { hasPrograms } from "../../../../test/support/programs.ts";
-import { run } from "../../../etcd/test/support/processes.ts";
+import { run } from "../../../../test/support/processes.ts";
 import { LEAN_JAVA, startDev } from "../support/servers.ts";
 
 const RECIPES = fileURLToPath(new URL("Recipes.java", import.meta.url));

@@ -1,7 +1,7 @@
 /** Tests the order of requests and the safety of locks, with replicas and two gateways in processes of their own. */
 import { expect, test } from "vitest";
-import type { Engine } from "../../../etcd/test/support/cluster.ts";
-import { eventually } from "../../../etcd/test/support/processes.ts";
+import type { Engine } from "../../../../test/support/services/cluster.ts";
+import { eventually } from "../../../../test/support/wait.ts";
 import { OP } from "../../src/protocol/requests.ts";
 import { ERROR } from "../../src/state-machine/vocabulary.ts";
 import { call, create, exists, getChildren, MODE, PING, remove, setData, SYNC } from "../support/calls.ts";

@@ -1,6 +1,6 @@
 /** Opens the first format of the service's state. Never write the sample again: a new format gets a new one. */
 import { expect, test } from "vitest";
-import { benchWith } from "../../../etcd/test/support/stored-state.ts";
+import { benchWith } from "../../../../test/support/services/stored-state.ts";
 import { createZooKeeperApp } from "../../src/state-machine/app.ts";
 import { dataOf, nodeAt, statOf } from "../../src/state-machine/nodes.ts";
 import { create } from "./tree.ts";

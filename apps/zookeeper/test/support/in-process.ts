@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { createServiceCluster, openListener, startServiceGateway } from "@narses/coordination/gateway";
 import { silentLogger, startReplica, type Logger } from "narses";
 import { onTestFinished } from "vitest";
-import { reservePorts } from "../../../../test/ports.ts";
+import { reservePorts } from "../../../../test/support/ports.ts";
 import { ZOOKEEPER } from "../../src/cli/zookeeper-service.ts";
 import { createZooKeeperApp } from "../../src/state-machine/app.ts";
 

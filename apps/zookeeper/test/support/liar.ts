@@ -1,5 +1,5 @@
 /** The process of a Byzantine replica of the ZooKeeper service. */
-import { runLiar } from "../../../etcd/test/support/lies.ts";
+import { runLiar } from "../../../../test/support/services/lies.ts";
 import { createZooKeeperApp } from "../../src/state-machine/app.ts";
 
 await runLiar(createZooKeeperApp());

@@ -7,9 +7,11 @@ import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { fileURLToPath } from "node:url";
 import { expect } from "vitest";
-import { reservePorts } from "../../../../test/ports.ts";
-import { Cluster, type Engine } from "../../../etcd/test/support/cluster.ts";
-import { Child, eventually, temporaryDirectory } from "../../../etcd/test/support/processes.ts";
+import { reservePorts } from "../../../../test/support/ports.ts";
+import { Cluster, type Engine } from "../../../../test/support/services/cluster.ts";
+import { temporaryDirectory } from "../../../../test/support/directories.ts";
+import { Child } from "../../../../test/support/processes.ts";
+import { eventually } from "../../../../test/support/wait.ts";
 import { dial } from "./client.ts";
 
 const SCRIPT = fileURLToPath(new URL("../../bin/narses-zookeeper.js", import.meta.url));

@@ -13,7 +13,7 @@ import {
   type StateMachine,
 } from "narses";
 import { decodePayload, encodePayload } from "narses/protocol";
-import { Saboteur } from "../../../ledger/src/demo/saboteur.ts";
+import { Saboteur } from "../../../apps/ledger/src/demo/saboteur.ts";
 
 /** The fields of the answers to the calls `mark` and `follow`. */
 interface Answer {

@@ -6,11 +6,12 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { ReplicaStatus } from "narses";
 import { onTestFinished } from "vitest";
-import { bundleProgram } from "../../../../test/e2e/bundle.ts";
-import { FaultProxy, loopback } from "../../../../test/e2e/fault-proxy.ts";
-import { reservePorts } from "../../../../test/ports.ts";
-import { Child, eventually, run, temporaryDirectory } from "./processes.ts";
-import { NARSES_ETCD } from "./servers.ts";
+import { bundleProgram } from "../../e2e/bundle.ts";
+import { FaultProxy, loopback } from "../../e2e/fault-proxy.ts";
+import { reservePorts } from "../ports.ts";
+import { temporaryDirectory } from "../directories.ts";
+import { Child, run } from "../processes.ts";
+import { eventually } from "../wait.ts";
 
 export type Engine = "pbft" | "raft" | "paxos";
 export const GATEWAYS = [0, 1] as const;
@@ -47,11 +48,6 @@ export class Cluster {
     this.ids = ports.slice(GATEWAYS.length).map((_, id) => id);
     this.#ports = ports;
     this.#proxy = proxy;
-  }
-
-  /** Starts a cluster of `narses-etcd`. */
-  static start(engine: Engine, ...flags: readonly string[]): Promise<Cluster> {
-    return Cluster.of({ script: NARSES_ETCD, liar: new URL("liar.ts", import.meta.url) }, engine, ...flags);
   }
 
   /** `flags` go to `init`. */

@@ -1,35 +1,11 @@
-/** Child processes and directories that end with the current test. */
+/** Child processes that end with the current test. */
 import { type ChildProcess, spawn, type SpawnOptions } from "node:child_process";
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
-import { setTimeout as delay } from "node:timers/promises";
+import { readFileSync } from "node:fs";
 import { onTestFailed, onTestFinished } from "vitest";
+import { eventually } from "./wait.ts";
 
 const OUTPUT_KEPT = 100_000;
 const OUTPUT_SHOWN = 1_500;
-const POLL_MS = 50;
-/** Only a failing test waits this long, even on a busy machine. */
-export const PATIENCE_MS = 120_000;
-
-export function temporaryDirectory(): string {
-  const directory = mkdtempSync(join(tmpdir(), "narses-etcd-"));
-  onTestFinished(() => rmSync(directory, { recursive: true, force: true, maxRetries: 5 }));
-  return directory;
-}
-
-/** Repeats a check until it returns without throwing. After `PATIENCE_MS`, it throws the check's last error. */
-export async function eventually<T>(check: () => T | Promise<T>): Promise<T> {
-  const deadline = performance.now() + PATIENCE_MS;
-  for (;;) {
-    try {
-      return await check();
-    } catch (error) {
-      if (performance.now() > deadline) throw error;
-    }
-    await delay(POLL_MS);
-  }
-}
 
 export class Child {
   readonly process: ChildProcess;

@@ -67,3 +67,9 @@ export function reservePorts(count: number): Promise<readonly number[]> {
   turn = taken.catch(() => undefined);
   return taken;
 }
+
+/** Returns a loopback host with a reserved port. */
+export async function reserveAddress(): Promise<string> {
+  const [port] = await reservePorts(1);
+  return `127.0.0.1:${String(port)}`;
+}
