@@ -11,7 +11,8 @@ import {
 } from "@narses/client";
 import { NarsesError, type RangeReceipt, type ReplicaId, type StateMachine, type StateReceipt } from "@narses/core";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { InProcess, until } from "../packages/runtime/test/support/cluster-in-process.ts";
+import { InProcess } from "../packages/runtime/test/support/cluster-in-process.ts";
+import { until } from "./support/wait.ts";
 import { clientKey, testCluster } from "../packages/execution/test/support/cluster.ts";
 
 const tools = testCluster(4, { parameters: { checkpointInterval: 4, logWindow: 8, pipelineDepth: 2 } });

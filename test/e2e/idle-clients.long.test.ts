@@ -6,7 +6,7 @@ import { spawn } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { expect, onTestFinished, test, vi } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 import { connect } from "@narses/client";
 import { clusterId as clusterIdOf } from "@narses/wire";
 import { hasher, loadKeyFile, signingKeyFromSeed } from "@narses/crypto";
@@ -14,6 +14,7 @@ import { createClientTransport } from "@narses/network";
 import { createCluster } from "@narses/host";
 import { bundleProgram } from "./bundle.ts";
 import { reservePorts } from "../support/ports.ts";
+import { eventually } from "../support/wait.ts";
 
 const OPEN_FILES = 200;
 const IDLE = 150;
@@ -47,9 +48,7 @@ test(`with "ulimit -n ${OPEN_FILES}", ${IDLE} idle clients leave a replica enoug
   const idle = Array.from({ length: IDLE }, () => createClientTransport({ cluster, clusterId }));
   onTestFinished(async () => void (await Promise.all(idle.map((transport) => transport.stop()))));
   await Promise.all(idle.map((transport) => transport.start({ onFrame: () => undefined, onReplica: () => undefined })));
-  await vi.waitFor(() => expect(readFileSync(log, "utf8")).toContain("client connections are taken"), {
-    timeout: 100_000,
-  });
+  await eventually(() => expect(readFileSync(log, "utf8")).toContain("client connections are taken"));
   // A few megabytes make the vote log and the databases open new files.
   for (let i = 0; i < 40; i++) await client.submit(`${i} ${"x".repeat(200_000)}`);
   expect([child.exitCode, child.signalCode]).toEqual([null, null]);

@@ -7,10 +7,11 @@ import { once } from "node:events";
 import { closeSync, constants, mkdtempSync, openSync, readFileSync, rmSync, writeSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { bundleProgram, type Program } from "./bundle.ts";
 import { Cluster } from "./cluster.ts";
 import { fill, mountSmall, unmount } from "./small-disk.ts";
+import { eventually } from "../support/wait.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "narses-log-"));
 afterAll(() => rmSync(directory, { recursive: true, force: true }));
@@ -78,7 +79,7 @@ describe("a replica", () => {
     const log = join(disk, "log");
     await expectServes(log, async () => {
       rmSync(join(disk, "filler"));
-      await vi.waitFor(() => expect(readFileSync(log, "utf8")).toContain("replica 0 of 1 runs"), { timeout: 50_000 });
+      await eventually(() => expect(readFileSync(log, "utf8")).toContain("replica 0 of 1 runs"));
     });
     expect(readFileSync(log, "utf8")).toContain("the replica stops as requested");
   }, 120_000);

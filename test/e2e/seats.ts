@@ -4,7 +4,6 @@
  * that can be killed.
  */
 import { type ChildProcess, spawn } from "node:child_process";
-import { setTimeout as delay } from "node:timers/promises";
 import { connect, verifyBlockBytes, type Client } from "@narses/client";
 import { NULL_DIGEST, replicaId, type Digest, type Logger, type PeerMessage, type StateMessage } from "@narses/core";
 import { hasher, sha256, signingKeyFromSeed } from "@narses/crypto";
@@ -17,6 +16,7 @@ import { bundleProgram, type Program } from "./bundle.ts";
 import type { CrashSpec, ProgramOptions } from "./program-options.ts";
 import type { FaultProxy } from "./fault-proxy.ts";
 import { counter, type Counting, type Homes } from "./homes.ts";
+import { until as poll } from "../support/wait.ts";
 
 const REPLICA = new URL("replica-program.ts", import.meta.url);
 const POLL_MS = 10;
@@ -25,15 +25,8 @@ const POLLS_MAX = 50_000;
 export type Message = PeerMessage | StateMessage;
 
 /** Polls until the condition holds. `what` completes the sentence "timed out waiting for …". */
-export async function until(
-  what: string,
-  holds: () => boolean | Promise<boolean>,
-  pollMs: number = POLL_MS,
-): Promise<void> {
-  for (let i = 0; !(await holds()); i++) {
-    if (i >= POLLS_MAX) throw new RangeError(`timed out waiting for ${what}`);
-    await delay(pollMs);
-  }
+export async function until(what: string, holds: () => unknown, pollMs: number = POLL_MS): Promise<void> {
+  await poll(what, holds, { pollMs, patienceMs: POLLS_MAX * pollMs });
 }
 
 export interface Child {

@@ -15,7 +15,8 @@ import {
   type TransportContext,
 } from "narses";
 import { expect } from "vitest";
-import { Site, until } from "../../packages/cli/test/site.ts";
+import { Site } from "../../packages/cli/test/site.ts";
+import { until } from "../support/wait.ts";
 import { FALSE, Forger, TRUE, type Lie } from "./forgeries.ts";
 import { intercepted, LyingReplica, valueOf } from "./lying-replica.ts";
 

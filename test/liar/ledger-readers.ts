@@ -4,7 +4,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { toHex } from "narses";
 import { expect } from "vitest";
 import { runCommandLine } from "../../apps/ledger/src/cli/program.ts";
-import { until } from "../../packages/cli/test/site.ts";
+import { until } from "../support/wait.ts";
 import { TRUE } from "./forgeries.ts";
 import { EPOCH, type GrownCluster } from "./grown-cluster.ts";
 import { expectTruth, get, post, streamUntil, trueHash, truthful, type Reader } from "./readers.ts";

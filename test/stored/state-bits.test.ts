@@ -10,10 +10,11 @@ import { fileURLToPath } from "node:url";
 import { hasher } from "@narses/crypto";
 import { openStateStore, scrubPages } from "@narses/storage";
 import { silentLogger, startReplica } from "narses";
-import { expect, onTestFinished, test, vi } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 import { openLevelBackend } from "../../packages/storage/src/state/level-backend.ts";
 import { reservePorts } from "../support/ports.ts";
 import { rules } from "./rules.ts";
+import { eventually } from "../support/wait.ts";
 
 /** As `make-state-bits.ts` printed them. */
 const SAMPLES = Object.entries({
@@ -52,5 +53,5 @@ test.each(SAMPLES)("the sample %s opens at its checkpoint, and reaches the same 
   writeFileSync(join(home, "replica.json"), JSON.stringify({ replica: 0, listen }));
   const replica = await startReplica({ home, app: rules, logger: silentLogger });
   onTestFinished(() => replica.stop());
-  await vi.waitFor(() => expect(replica.status()).toMatchObject(sample), { timeout: 20_000 });
+  await eventually(() => expect(replica.status()).toMatchObject(sample));
 });

@@ -20,6 +20,7 @@ import { openConnection } from "../src/cli/connection.ts";
 import { runCommandLine } from "../src/cli/program.ts";
 import { createLedger } from "../src/state-machine/machine.ts";
 import { reservePorts } from "../../../test/support/ports.ts";
+import { until } from "../../../test/support/wait.ts";
 
 const root = mkdtempSync(join(tmpdir(), "narses-gap-test-"));
 const bank = join(root, "bank");
@@ -65,13 +66,6 @@ async function start(id: number): Promise<void> {
       transport: withholding,
     }),
   );
-}
-
-async function until(what: string, holds: () => boolean | Promise<boolean>): Promise<void> {
-  for (let i = 0; !(await holds()); i++) {
-    if (i >= 10_000) throw new RangeError(`waited in vain for ${what}`);
-    await new Promise((resolve) => setTimeout(resolve, 10));
-  }
 }
 
 beforeAll(async () => {

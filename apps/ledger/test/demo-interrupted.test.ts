@@ -6,6 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, expect, test } from "vitest";
+import { LONG_WAIT, until } from "../../../test/support/wait.ts";
 
 const root = mkdtempSync(join(tmpdir(), "narses-demo-interrupted-"));
 afterAll(() => rmSync(root, { recursive: true, force: true }));
@@ -36,7 +37,7 @@ test.each([1, 2])("the demo cleans up when Ctrl-C is pressed %i times while repl
     readdirSync(root).some(
       (name) => name.startsWith("narses-demo-") && existsSync(join(root, name, "replica-0/replica.log")),
     );
-  while (!isStarting()) await new Promise((resolve) => setTimeout(resolve, 20));
+  await until(isStarting, LONG_WAIT);
   const pressedMs = performance.now();
   // The demo may be gone before the second press, and signalling an empty group throws.
   for (let i = 0; i < times && demo.exitCode === null; i++) {
@@ -47,5 +48,5 @@ test.each([1, 2])("the demo cleans up when Ctrl-C is pressed %i times while repl
   expect(performance.now() - pressedMs).toBeLessThan(30_000);
   expect(printed).not.toContain("replicas run as processes");
   expect(readdirSync(root).filter((name) => name.startsWith("narses-demo-"))).toEqual([]);
-  while (isAnyLeft(group)) await new Promise((resolve) => setTimeout(resolve, 20));
+  await until(() => !isAnyLeft(group), LONG_WAIT);
 });

@@ -20,12 +20,13 @@ import {
 import { encodePayload, requestId, seqNum, sessionNumber } from "narses/protocol";
 import SwaggerParser from "@apidevtools/swagger-parser";
 import * as z from "zod";
-import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { AccountAnswer } from "../src/state-machine/questions.ts";
 import type { ApiError, ClusterView, Movements, Outcome, Proven } from "../src/gateway/api.ts";
 import { LISTENERS_MAX } from "../src/gateway/feed.ts";
 import { BODY_BYTES_MAX } from "../src/gateway/routes.ts";
 import { RunningBank } from "./running-bank.ts";
+import { until } from "../../../test/support/wait.ts";
 
 let bank: RunningBank;
 let url: string;
@@ -318,9 +319,9 @@ test("HEAD requests and closed connections keep no place in the feed", async () 
 
   const socket = connectSocket(Number(new URL(own).port), "127.0.0.1").resume();
   socket.write("GET /api/v1/feed HTTP/1.1\r\nhost: localhost\r\n\r\n".repeat(LISTENERS_MAX));
-  await vi.waitUntil(async () => (await probe()) === 503, { timeout: 60_000 });
+  await until(async () => (await probe()) === 503);
   socket.destroy();
-  await vi.waitUntil(async () => (await probe()) === 200, { timeout: 60_000 });
+  await until(async () => (await probe()) === 200);
   const stop = new AbortController();
   const listen = (): Promise<Response> => fetch(`${own}/api/v1/feed`, { signal: stop.signal });
   const listeners = await Promise.all([listen(), listen(), listen()]);

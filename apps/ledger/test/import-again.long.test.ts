@@ -3,13 +3,14 @@
  * between the right accounts. It also tests the receipts of imports.
  */
 import { keepReceipt, openReceiptFile } from "narses/cli";
-import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { existsSync, readFileSync, writeFileSync, writeSync } from "node:fs";
 import { openConnection } from "../src/cli/connection.ts";
 import { readPaymentFile } from "../src/files/payment-file.ts";
 import { paidByFormerRelease } from "../src/import/former-batch.ts";
 import { batchIdOf } from "../src/import/plan.ts";
 import { RunningBank } from "./running-bank.ts";
+import { eventually } from "../../../test/support/wait.ts";
 
 const HEADER = "payment_id,time,debtor_bank,debtor_account,creditor_bank,creditor_account,amount,currency,reference";
 const fileOf = (...lines: readonly string[]): string => `${[HEADER, ...lines].join("\n")}\n`;
@@ -159,7 +160,7 @@ it("an old import by release 0.1 is found through the keys in the state, even wi
         signal: AbortSignal.timeout(60_000),
       });
     // The checkpoint becomes stable a moment after its block.
-    const found = await vi.waitFor(() => look(old), { timeout: 60_000 });
+    const found = await eventually(() => look(old));
     expect([...found.keys()].map(({ id }) => id).sort()).toEqual(["G1", "G2"]);
     expect(Math.max(...[...found.values()].map(({ seq }) => seq))).toBe(lastBlock);
     expect((await look(Buffer.from(`\uFEFF${old.toString().replaceAll("\n", "\r\n")}`))).size).toBe(2);

@@ -7,6 +7,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { runCommandLine } from "../src/cli/program.ts";
 import { bundleProgram, type Program } from "../../../test/e2e/bundle.ts";
 import { reservePorts } from "../../../test/support/ports.ts";
+import { until } from "../../../test/support/wait.ts";
 
 const root = mkdtempSync(join(tmpdir(), "narses-operations-test-"));
 const bank = join(root, "bank");
@@ -52,15 +53,6 @@ async function start(id: number): Promise<Process> {
     void ended.then(() => reject(new TypeError(`replica ${id} ended at start: ${printed}`)));
   });
   return made;
-}
-
-async function until<T>(what: string, look: () => Promise<T | undefined>): Promise<T> {
-  for (let i = 0; i < 2_000; i++) {
-    const found = await look();
-    if (found !== undefined) return found;
-    await new Promise((resolve) => setTimeout(resolve, 50));
-  }
-  throw new TypeError(`waited in vain for: ${what}`);
 }
 
 const replicas: Process[] = [];

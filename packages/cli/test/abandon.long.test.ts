@@ -11,7 +11,8 @@ import { startReplica } from "@narses/host";
 import { silentLogger } from "@narses/runtime";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { withConnection } from "../src/connection.ts";
-import { Site, until } from "./site.ts";
+import { until } from "../../../test/support/wait.ts";
+import { Site } from "./site.ts";
 
 const PROGRAM = fileURLToPath(new URL("../../narses/bin/narses.js", import.meta.url));
 const APP = `export const app = {

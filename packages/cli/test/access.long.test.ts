@@ -6,7 +6,8 @@ import { loadCluster, startReplica } from "@narses/host";
 import { silentLogger } from "@narses/runtime";
 import { expect, onTestFinished, test } from "vitest";
 import { withConnection } from "../src/connection.ts";
-import { Site, until } from "./site.ts";
+import { until } from "../../../test/support/wait.ts";
+import { Site } from "./site.ts";
 
 function newSite(): Site {
   const site = new Site();

@@ -10,7 +10,8 @@ import { fetchNew } from "../src/archive/fetch.ts";
 import { ArchiveWriter, readArchive } from "../src/archive/files.ts";
 import { withConnection } from "../src/connection.ts";
 import { createOutput } from "../src/output.ts";
-import { flipByte, Site, until } from "./site.ts";
+import { until } from "../../../test/support/wait.ts";
+import { flipByte, Site } from "./site.ts";
 
 let site: Site;
 beforeEach(() => void (site = new Site()));

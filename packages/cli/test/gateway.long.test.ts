@@ -17,7 +17,7 @@ import { withConnection } from "../src/connection.ts";
 import { GATEWAY_KEY_AGE_MS_MAX, KeyJournal } from "../../gateway/src/http/key-journal.ts";
 import { openApiDocument } from "../../gateway/src/http/openapi.ts";
 import { LogSite, type Served } from "./gateway-site.ts";
-import { until } from "./site.ts";
+import { until } from "../../../test/support/wait.ts";
 
 const site = new LogSite();
 let gateway: Served;

@@ -4,7 +4,8 @@ import { changeTo, type AppClient } from "@narses/client";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { readPlan } from "../src/change/plan-file.ts";
 import { openConnection } from "../src/connection.ts";
-import { Site, until } from "./site.ts";
+import { until } from "../../../test/support/wait.ts";
+import { Site } from "./site.ts";
 
 let site: Site;
 const stopping = { current: new AbortController() };

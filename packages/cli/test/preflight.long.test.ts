@@ -16,10 +16,11 @@ import {
   type RunningReplica,
 } from "@narses/host";
 import { silentLogger, systemClock } from "@narses/runtime";
-import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { reservePorts } from "../../../test/support/ports.ts";
 import { readPlan } from "../src/change/plan-file.ts";
 import { runCommandLine } from "../src/command-line.ts";
+import { until } from "../../../test/support/wait.ts";
 
 const KEYS = 300;
 const VALUE = "x".repeat(1_000);
@@ -34,7 +35,6 @@ const second = (note: () => string): Application => ({
   upgrade: (store) => store.put("note", note()),
 });
 const good = second(() => "alike");
-const until = (holds: () => boolean): Promise<unknown> => vi.waitUntil(holds, { timeout: 120_000 });
 
 describe.each<[string, EngineName | undefined, number]>([
   ["pbft", undefined, 4],

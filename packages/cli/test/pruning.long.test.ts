@@ -13,6 +13,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { reservePorts } from "../../../test/support/ports.ts";
 import { runCommandLine } from "../src/command-line.ts";
 import { withoutWaitingNote } from "./waiting-note.ts";
+import { LONG_WAIT, until } from "../../../test/support/wait.ts";
 
 const root = mkdtempSync(join(tmpdir(), "narses-pruning-"));
 const directory = join(root, "cluster");
@@ -53,10 +54,6 @@ const statusOf = (id: number): ReturnType<RunningReplica["status"]> => (replicas
 
 const head = (): number => Math.max(...[0, 1, 2].map((id) => statusOf(id).head.seq));
 
-async function until(holds: () => boolean): Promise<void> {
-  while (!holds()) await new Promise((resolve) => setTimeout(resolve, 20));
-}
-
 async function submitMany(count: number): Promise<void> {
   const client = await (replicas[0] as RunningReplica).client(signingKeyFromSeed(loadKeyFile(made.adminKeyPath).seed));
   for (let i = 0; i < count; i++) await client.submit(i);
@@ -78,7 +75,7 @@ beforeAll(async () => {
   // The first client's last reply is never acknowledged.
   expect(await run("submit", '"first"', "--dir", directory, "--receipt", receipt)).toMatchObject({ exit: 0 });
   await submitMany(90);
-  await until(() => [0, 1, 2].every((id) => (statusOf(id).prunedSeq ?? 0) >= 64));
+  await until(() => [0, 1, 2].every((id) => (statusOf(id).prunedSeq ?? 0) >= 64), LONG_WAIT);
 });
 afterAll(async () => {
   await Promise.all([0, 1, 2, 3].map(stop));
@@ -141,11 +138,11 @@ describe("a cluster whose replicas remove old blocks", () => {
     await stop(ARCHIVE);
     const away = head();
     await submitMany(80);
-    await until(() => [0, 1, 2].every((id) => (statusOf(id).prunedSeq ?? 0) > away));
+    await until(() => [0, 1, 2].every((id) => (statusOf(id).prunedSeq ?? 0) > away), LONG_WAIT);
     await start(ARCHIVE);
-    await until(() => statusOf(ARCHIVE).head.seq === head());
+    await until(() => statusOf(ARCHIVE).head.seq === head(), LONG_WAIT);
     expect(statusOf(ARCHIVE).lastTransfer).toMatchObject({ reason: "behind" });
-    await until(() => statusOf(ARCHIVE).backfill?.lackedBy.length === 3);
+    await until(() => statusOf(ARCHIVE).backfill?.lackedBy.length === 3, LONG_WAIT);
     expect((replicas[ARCHIVE] as RunningReplica).why().findings.join()).toContain(
       "3 connected peers (0, 1 and 2) no longer have them",
     );

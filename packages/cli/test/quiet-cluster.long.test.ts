@@ -2,7 +2,8 @@
 import { readdirSync } from "node:fs";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { withConnection } from "../src/connection.ts";
-import { Site, until } from "./site.ts";
+import { until } from "../../../test/support/wait.ts";
+import { Site } from "./site.ts";
 
 let site: Site;
 beforeEach(() => {

@@ -6,10 +6,11 @@ import type { StateMachine } from "@narses/core";
 import { loadKeyFile, signingKeyFromSeed } from "@narses/crypto";
 import { createCluster, startReplica, type RunningReplica } from "@narses/host";
 import { silentLogger } from "@narses/runtime";
-import { afterAll, expect, test, vi } from "vitest";
+import { afterAll, expect, test } from "vitest";
 import { reservePorts } from "../../../test/support/ports.ts";
 import { runCommandLine } from "../src/command-line.ts";
 import { withoutWaitingNote } from "./waiting-note.ts";
+import { LONG_WAIT, until } from "../../../test/support/wait.ts";
 
 const root = mkdtempSync(join(tmpdir(), "narses-raft-snapshot-"));
 const directory = join(root, "cluster");
@@ -46,7 +47,7 @@ test("a snapshot is saved, verifies, passes a drill, and is restored into a repl
   const startAll = (lost?: number): Promise<readonly RunningReplica[]> =>
     Promise.all(homes.map((home, id) => startReplica({ home, app, logger: silentLogger, rejoin: id === lost })));
   const replicas = await startAll();
-  await vi.waitUntil(() => replicas.every((replica) => replica.status().voters.length === 3), { timeout: 120_000 });
+  await until(() => replicas.every((replica) => replica.status().voters.length === 3));
   const client = await (replicas[0] as RunningReplica).client(signingKeyFromSeed(loadKeyFile(adminKeyPath).seed));
   for (let i = 0; i < 10; i++) await client.submit(i);
   await client.close();
@@ -71,7 +72,7 @@ test("a snapshot is saved, verifies, passes a drill, and is restored into a repl
   rmSync(join(homes[2] as string, "data"), { recursive: true });
   expect(await run("snapshot", "restore", file, "--home", homes[2] as string)).toMatchObject({ exit: 0 });
   const again = await startAll(2);
-  while (again[2]?.status().lastTransfer === null) await new Promise((resolve) => setTimeout(resolve, 20));
+  await until(() => again[2]?.status().lastTransfer !== null, LONG_WAIT);
   expect(again[2]?.status().lastTransfer?.reason).toBe("behind");
   await Promise.all(again.map((replica) => replica.stop()));
 });

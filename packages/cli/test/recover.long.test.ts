@@ -9,7 +9,8 @@ import { loadCluster } from "@narses/host";
 import { openBlockStore } from "@narses/storage";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { codecOf } from "@narses/mirror";
-import { flipByte, Site, until } from "./site.ts";
+import { until } from "../../../test/support/wait.ts";
+import { flipByte, Site } from "./site.ts";
 
 let site: Site;
 beforeEach(() => void (site = new Site()));

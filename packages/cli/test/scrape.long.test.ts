@@ -6,7 +6,8 @@ import { text as textOf } from "node:stream/consumers";
 import { fileURLToPath } from "node:url";
 import type { RunningReplica } from "@narses/host";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import { Site, until } from "./site.ts";
+import { until } from "../../../test/support/wait.ts";
+import { Site } from "./site.ts";
 
 const RULES = fileURLToPath(new URL("../../replica/monitoring/alerts.yml", import.meta.url));
 const hasPromtool = spawnSync("promtool", ["--version"]).status === 0;

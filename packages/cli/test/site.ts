@@ -11,12 +11,13 @@ import {
   type RunningReplica,
 } from "@narses/host";
 import { silentLogger } from "@narses/runtime";
-import { expect, vi } from "vitest";
+import { expect } from "vitest";
 import { reservePorts } from "../../../test/support/ports.ts";
 import { runCommandLine } from "../src/command-line.ts";
 import { withConnection } from "../src/connection.ts";
 import { homesIn } from "../src/locations.ts";
 import { withoutWaitingNote } from "./waiting-note.ts";
+import { until } from "../../../test/support/wait.ts";
 
 /** Counts operations. An operation that is a number also stores that many incompressible records of 16 KiB. */
 const APP = `import { createHash } from "node:crypto";
@@ -26,8 +27,6 @@ export const app = { apply(op, { store }) {
   for (let i = 0; i < op; i++) store.put(count + "/" + i, new Uint8Array(createHash("shake128", { outputLength: 16384 }).update(count + "/" + i).digest()));
   return count;
 } };`;
-
-export const until = (holds: () => unknown): Promise<unknown> => vi.waitUntil(holds, { timeout: 120_000 });
 
 export function flipByte(file: string, at: number): void {
   const bytes = readFileSync(file);

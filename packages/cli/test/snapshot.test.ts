@@ -20,6 +20,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { reservePorts } from "../../../test/support/ports.ts";
 import { runCommandLine } from "../src/command-line.ts";
 import { withoutWaitingNote } from "./waiting-note.ts";
+import { LONG_WAIT, until } from "../../../test/support/wait.ts";
 
 const root = mkdtempSync(join(tmpdir(), "narses-snapshot-"));
 const directory = join(root, "cluster");
@@ -63,10 +64,6 @@ async function start(id: number, rejoin = false): Promise<RunningReplica> {
 async function stop(id: number): Promise<void> {
   await replicas[id]?.stop();
   replicas[id] = undefined;
-}
-
-async function until(holds: () => boolean): Promise<void> {
-  while (!holds()) await new Promise((resolve) => setTimeout(resolve, 20));
 }
 
 beforeAll(async () => {
@@ -184,7 +181,7 @@ describe("a snapshot", () => {
   it("can be saved from a stopped replica, and verifies", async () => {
     const last = replicas[3] as RunningReplica;
     // A replica that stops before its checkpoint is stable has no certificate for its stored state.
-    await until(() => last.status().durableSeq === last.status().engine.stableSeq);
+    await until(() => last.status().durableSeq === last.status().engine.stableSeq, LONG_WAIT);
     await stop(3);
     const own = join(root, "stopped.snapshot");
     const { exit, out, err } = await run("snapshot", "save", own, "--home", made.homes[3] as string, "--json");
@@ -211,7 +208,7 @@ describe("a snapshot restored into a replica that lost its disk", () => {
     });
     const replica = await start(2);
     expect(replica.status().engine.silence).toMatchObject({ cause: "amnesia" });
-    await until(() => replica.status().lastTransfer !== null);
+    await until(() => replica.status().lastTransfer !== null, LONG_WAIT);
     const { pages = 0, bytes = 0 } = replica.status().lastTransfer ?? {};
     expect(pages).toBeGreaterThan(40); // This counts all pages, as if the replica had been empty.
     // Only the pages written since the snapshot are fetched: the counter and the client's session.

@@ -4,7 +4,8 @@ import { once } from "node:events";
 import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { Site, until } from "./site.ts";
+import { until } from "../../../test/support/wait.ts";
+import { Site } from "./site.ts";
 
 const PROGRAM = fileURLToPath(new URL("../../narses/bin/narses.js", import.meta.url));
 

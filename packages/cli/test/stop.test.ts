@@ -7,8 +7,9 @@ import { once } from "node:events";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, describe, expect, it, vi } from "vitest";
+import { afterAll, describe, expect, it } from "vitest";
 import { runCommandLine } from "../src/command-line.ts";
+import { LONG_WAIT, until } from "../../../test/support/wait.ts";
 
 const root = mkdtempSync(join(tmpdir(), "narses-stop-"));
 const children: ChildProcess[] = [];
@@ -105,9 +106,9 @@ describe("stop", () => {
     children.push(parent);
     const pid = Number(String((await once(parent.stdout, "data"))[0]));
     // The shell would reap its child, so the child must end only after `sleep` has replaced the shell.
-    await vi.waitUntil(() => readFileSync(`/proc/${parent.pid}/comm`, "utf8") === "sleep\n", { timeout: 60_000 });
+    await until(() => readFileSync(`/proc/${parent.pid}/comm`, "utf8") === "sleep\n");
     process.kill(pid, "SIGKILL");
-    while (statOf(pid)[0] !== "Z") await new Promise((resolve) => setTimeout(resolve, 10));
+    await until(() => statOf(pid)[0] === "Z", LONG_WAIT);
     home("zombie", 0, { pid, startTime: statOf(pid)[19] });
     expect(await run("stop", "--dir", join(root, "zombie"), "--json")).toMatchObject({
       exit: 0,

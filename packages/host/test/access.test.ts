@@ -23,7 +23,8 @@ import {
 import { CALLS_MAX, CALLS_PER_CONNECTION_MAX, PUBLIC_CALLS_MAX } from "../../runtime/src/limits.ts";
 import { GUEST_MS } from "../src/limits.ts";
 import { newCounters } from "../../runtime/src/telemetry/counters.ts";
-import { InProcess, until } from "../../runtime/test/support/cluster-in-process.ts";
+import { until } from "../../../test/support/wait.ts";
+import { InProcess } from "../../runtime/test/support/cluster-in-process.ts";
 import { apply, testCluster } from "../../execution/test/support/cluster.ts";
 import { FakeConnection } from "../../runtime/test/support/fakes.ts";
 import {

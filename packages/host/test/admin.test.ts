@@ -14,7 +14,8 @@ import { createMetrics } from "../../runtime/src/diagnostics/metrics.ts";
 import type { ReplicaStatus } from "../../runtime/src/diagnostics/status.ts";
 import { apply, clientKey, testCluster } from "../../execution/test/support/cluster.ts";
 import { peer, replicaStatus } from "../../runtime/test/support/status.ts";
-import { counter, makeHomes, TestClient, until } from "../../runtime/test/support/cluster-in-process.ts";
+import { until } from "../../../test/support/wait.ts";
+import { counter, makeHomes, TestClient } from "../../runtime/test/support/cluster-in-process.ts";
 import { recordingLogger } from "../../runtime/test/support/fakes.ts";
 import { reservePorts } from "../../../test/support/ports.ts";
 

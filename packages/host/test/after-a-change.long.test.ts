@@ -15,7 +15,7 @@ import {
 import { defineStateMachine, epoch, type ClusterConfig, type EngineName, type SigningKey } from "@narses/core";
 import { deriveReplicaSeeds, generateSeed, loadKeyFile, signingKeyFromSeed } from "@narses/crypto";
 import { createClientTransport } from "@narses/network";
-import { expect, onTestFinished, test, vi } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 import { reservePorts } from "../../../test/support/ports.ts";
 import {
   createCluster,
@@ -24,9 +24,9 @@ import {
   startReplica,
   type RunningReplica,
 } from "../../replica/src/index.ts";
+import { until } from "../../../test/support/wait.ts";
 
 const PATIENCE_MS = 30_000;
-const until = (done: () => boolean): Promise<boolean> => vi.waitUntil(done, { timeout: PATIENCE_MS, interval: 10 });
 
 const app = defineStateMachine<number, number>({
   apply(add, { store }) {

@@ -9,7 +9,7 @@ import { createClientTransport, createTransport } from "@narses/network";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { reservePorts } from "../../../test/support/ports.ts";
 import { createCluster, silentLogger, startReplica, type ReplicaOptions } from "../../replica/src/index.ts";
-import { until } from "../../runtime/test/support/cluster-in-process.ts";
+import { until } from "../../../test/support/wait.ts";
 import { clientKey } from "../../execution/test/support/cluster.ts";
 
 const register = defineStateMachine<string, null, null, unknown>({

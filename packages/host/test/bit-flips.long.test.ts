@@ -10,7 +10,8 @@ import { NarsesError } from "@narses/core";
 import { afterAll, expect, test } from "vitest";
 import { FULL } from "../../../test/size.ts";
 import { Random } from "../../crash/test/random.ts";
-import { DamagedCluster, eventually, flipBit } from "./damaged-cluster.ts";
+import { eventually } from "../../../test/support/wait.ts";
+import { DamagedCluster, flipBit } from "./damaged-cluster.ts";
 
 const ENGINES = ["pbft", "raft", "paxos"] as const;
 const SEEDS = FULL ? 20 : 3;

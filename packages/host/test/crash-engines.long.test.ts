@@ -17,7 +17,7 @@ import {
   type CreatedCluster,
   type RunningReplica,
 } from "../../replica/src/index.ts";
-import { until } from "../../runtime/test/support/cluster-in-process.ts";
+import { until } from "../../../test/support/wait.ts";
 import { reservePorts } from "../../../test/support/ports.ts";
 
 const app = defineStateMachine<{ readonly add: number }, number>({

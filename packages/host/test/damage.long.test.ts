@@ -4,7 +4,8 @@ import { crc32 } from "node:zlib";
 import { expect, test } from "vitest";
 import { openLevel, type Level } from "../../storage/src/level/open.ts";
 import { REPAIRS_PER_HOUR_MAX } from "../src/limits.ts";
-import { DamagedCluster, eventually, flipBit } from "./damaged-cluster.ts";
+import { eventually } from "../../../test/support/wait.ts";
+import { DamagedCluster, flipBit } from "./damaged-cluster.ts";
 
 const blockKey = (seq: number): Uint8Array => Uint8Array.of(0, 0, 0, 0, 0, 0, 0, seq);
 

@@ -9,7 +9,7 @@ import { hasher, sha256, signingKeyFromSeed } from "@narses/crypto";
 import { createClientTransport, createMemoryNetwork, type MemoryNetwork } from "@narses/network";
 import { codecOf, type Codec } from "@narses/runtime";
 import { blockHash } from "@narses/wire";
-import { expect, onTestFinished, vi } from "vitest";
+import { expect, onTestFinished } from "vitest";
 import { reservePorts } from "../../../test/support/ports.ts";
 import { defineStateMachine } from "../../replica/src/index.ts";
 import { recordingLogger } from "../../runtime/test/support/fakes.ts";
@@ -25,6 +25,7 @@ import {
   type CreatedCluster,
   type RunningReplica,
 } from "../src/index.ts";
+import { eventually } from "../../../test/support/wait.ts";
 
 const digestOf = (text: string): string => createHash("sha256").update(text).digest("hex");
 const noteOf = (number: number): string => [1, 2, 3, 4].map((part) => digestOf(`${number}/${part}`)).join(" and ");
@@ -58,9 +59,6 @@ const notes = defineStateMachine<string, number, null, Summary>({
 });
 
 const PARAMETERS: Partial<Parameters> = { checkpointInterval: 4, logWindow: 8, pipelineDepth: 2, batchDelayTicks: 1 };
-
-export const eventually = (check: () => unknown): Promise<unknown> =>
-  vi.waitFor(check, { timeout: 90_000, interval: 10 });
 
 export function flipBit(file: string, bit: number): void {
   const bytes = readFileSync(file);

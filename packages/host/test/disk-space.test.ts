@@ -5,7 +5,8 @@ import { createDiskSpace, type DiskSpace } from "../../runtime/src/telemetry/dis
 import { freeBytesOf } from "../src/home/free-bytes.ts";
 import { DISK_CHECK_MS, DISK_RESERVE_BYTES_DEFAULT, DISK_RESUME_FACTOR } from "../../runtime/src/limits.ts";
 import { apply, testCluster } from "../../execution/test/support/cluster.ts";
-import { InProcess, until } from "../../runtime/test/support/cluster-in-process.ts";
+import { until } from "../../../test/support/wait.ts";
+import { InProcess } from "../../runtime/test/support/cluster-in-process.ts";
 import { recordingLogger } from "../../runtime/test/support/fakes.ts";
 
 class FakeDisk implements Disk {

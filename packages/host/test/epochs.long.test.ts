@@ -27,6 +27,7 @@ import {
   type ReplicaOptions,
   type RunningReplica,
 } from "../../replica/src/index.ts";
+import { until } from "../../../test/support/wait.ts";
 
 const counter = defineStateMachine<number, number>({
   apply(add, { store }) {
@@ -79,14 +80,6 @@ class Load {
   async stop(): Promise<void> {
     this.#stopped = true;
     await this.#work;
-  }
-}
-
-async function until(what: string, done: () => boolean): Promise<void> {
-  const deadline = performance.now() + PATIENCE_MS;
-  while (!done()) {
-    if (performance.now() > deadline) throw new RangeError(`${what}: not within ${PATIENCE_MS / 1_000} s`);
-    await new Promise((resolve) => setTimeout(resolve, 10));
   }
 }
 
@@ -155,7 +148,7 @@ async function bank(engine?: EngineName): Promise<Bank> {
   };
 }
 
-const inEpoch = (replicas: readonly RunningReplica[], number: number): Promise<void> =>
+const inEpoch = (replicas: readonly RunningReplica[], number: number): Promise<unknown> =>
   until(`epoch ${number}`, () => replicas.every(({ cluster }) => cluster.epoch === number));
 
 describe("a running cluster", () => {

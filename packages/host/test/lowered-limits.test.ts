@@ -10,7 +10,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { reservePorts } from "../../../test/support/ports.ts";
 import { clientKey } from "../../execution/test/support/cluster.ts";
 import { createCluster, silentLogger, startReplica } from "../../replica/src/index.ts";
-import { until } from "../../runtime/test/support/cluster-in-process.ts";
+import { until } from "../../../test/support/wait.ts";
 
 const counter = defineStateMachine<string, number, null, number>({
   apply(_operation, { store }) {

@@ -3,9 +3,10 @@ import { cpSync, mkdtempSync, renameSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { EngineName } from "@narses/core";
-import { expect, onTestFinished, test, vi } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 import { reservePorts } from "../../../test/support/ports.ts";
 import { createCluster, silentLogger, startReplica, type RunningReplica } from "../../replica/src/index.ts";
+import { until } from "../../../test/support/wait.ts";
 
 test.each<EngineName>(["raft", "paxos"])(
   "with %s an old copy does not vote, however often it failed to start before",
@@ -17,7 +18,7 @@ test.each<EngineName>(["raft", "paxos"])(
     const start = (home = "", version = 1): Promise<RunningReplica> =>
       startReplica({ home, app: { version, apply: () => null }, logger: silentLogger });
     const all = await Promise.all(homes.map((home) => start(home)));
-    await vi.waitUntil(() => all.every((replica) => replica.status().voters.length === 3), { timeout: 60_000 });
+    await until(() => all.every((replica) => replica.status().voters.length === 3));
     await Promise.all(all.map((replica) => replica.stop()));
 
     const data = join(homes[0] ?? "", "data");

@@ -20,7 +20,8 @@ import {
   type OpenTelemetryTracer,
 } from "../../replica/src/index.ts";
 import { clientKey } from "../../execution/test/support/cluster.ts";
-import { counter, until } from "../../runtime/test/support/cluster-in-process.ts";
+import { until } from "../../../test/support/wait.ts";
+import { counter } from "../../runtime/test/support/cluster-in-process.ts";
 import { recordingLogger } from "../../runtime/test/support/fakes.ts";
 import { RecordingTracer } from "../../execution/test/support/tracer.ts";
 
@@ -33,7 +34,7 @@ interface Cluster {
   readonly client: Client;
   readonly logger: ReturnType<typeof recordingLogger>;
   /** All have executed so many slots. */
-  reached(seq: number): Promise<void>;
+  reached(seq: number): Promise<unknown>;
   close(): Promise<void>;
 }
 

@@ -8,7 +8,8 @@ import { afterEach, describe, expect, test } from "vitest";
 import { startReplica, type ReplicaOptions, type RunningReplica } from "../../replica/src/index.ts";
 import { openVoteMemory } from "../src/home/vote-memory.ts";
 import { apply, clientKey, testCluster } from "../../execution/test/support/cluster.ts";
-import { counter, makeHomes, TestClient, until, type Counter } from "../../runtime/test/support/cluster-in-process.ts";
+import { until } from "../../../test/support/wait.ts";
+import { counter, makeHomes, TestClient, type Counter } from "../../runtime/test/support/cluster-in-process.ts";
 import { recordingLogger } from "../../runtime/test/support/fakes.ts";
 
 const cleanups: (() => Promise<unknown>)[] = [];

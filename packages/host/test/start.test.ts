@@ -12,7 +12,8 @@ import {
   type RunningReplica,
 } from "../../replica/src/index.ts";
 import { apply, clientKey, testCluster, type TestCluster } from "../../execution/test/support/cluster.ts";
-import { counter, makeHomes, TestClient, until, type Counter } from "../../runtime/test/support/cluster-in-process.ts";
+import { until } from "../../../test/support/wait.ts";
+import { counter, makeHomes, TestClient, type Counter } from "../../runtime/test/support/cluster-in-process.ts";
 import { recordingLogger } from "../../runtime/test/support/fakes.ts";
 import { reservePorts } from "../../../test/support/ports.ts";
 

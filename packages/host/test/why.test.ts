@@ -21,7 +21,8 @@ import type { PeerStatus, ReplicaStatus } from "../../runtime/src/diagnostics/st
 import { healthOf } from "../../runtime/src/diagnostics/health.ts";
 import { whyOf, type WhySources } from "../../runtime/src/diagnostics/why.ts";
 import { apply, clientKey, testCluster } from "../../execution/test/support/cluster.ts";
-import { counter, InProcess, makeHomes, TestClient, until } from "../../runtime/test/support/cluster-in-process.ts";
+import { until } from "../../../test/support/wait.ts";
+import { counter, InProcess, makeHomes, TestClient } from "../../runtime/test/support/cluster-in-process.ts";
 import { recordingLogger } from "../../runtime/test/support/fakes.ts";
 
 const ids = (...all: number[]): ReturnType<typeof replicaId>[] => all.map(replicaId);

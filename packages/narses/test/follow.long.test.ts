@@ -2,7 +2,8 @@
 import { readdirSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { flipByte, Site, until } from "../../cli/test/site.ts";
+import { until } from "../../../test/support/wait.ts";
+import { flipByte, Site } from "../../cli/test/site.ts";
 import {
   connect,
   follow,

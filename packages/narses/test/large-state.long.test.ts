@@ -1,7 +1,8 @@
 /** Runs clusters with `stateBits: 20` and the smallest cache, so that pages are written ahead of their checkpoints. */
 import { rmSync } from "node:fs";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { Site, until } from "../../cli/test/site.ts";
+import { until } from "../../../test/support/wait.ts";
+import { Site } from "../../cli/test/site.ts";
 import {
   connect,
   follow,

@@ -2,7 +2,8 @@
 import { expect, test } from "vitest";
 import { apply, testCluster } from "../../execution/test/support/cluster.ts";
 import { systemClock } from "../src/base/ticker.ts";
-import { InProcess, until } from "./support/cluster-in-process.ts";
+import { until } from "../../../test/support/wait.ts";
+import { InProcess } from "./support/cluster-in-process.ts";
 
 test("after all clocks were a month ahead for one block, the log, status, why and a metric say so", async () => {
   const cluster = new InProcess(testCluster(4));

@@ -15,7 +15,8 @@ import {
 import { createBackfill, type Backfill } from "../src/transfer/backfill.ts";
 import { createBlockCheck } from "../src/transfer/block-check.ts";
 import { apply, testCluster } from "../../execution/test/support/cluster.ts";
-import { InProcess, until } from "./support/cluster-in-process.ts";
+import { until } from "../../../test/support/wait.ts";
+import { InProcess } from "./support/cluster-in-process.ts";
 import { recordingLogger } from "./support/fakes.ts";
 
 let running: InProcess | undefined;

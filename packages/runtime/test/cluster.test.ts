@@ -4,7 +4,8 @@ import { blockHash, resultLeaf } from "@narses/wire";
 import { afterEach, describe, expect, test } from "vitest";
 import { systemClock } from "../src/base/ticker.ts";
 import { apply, query, testCluster } from "../../execution/test/support/cluster.ts";
-import { counter, InProcess, until } from "./support/cluster-in-process.ts";
+import { until } from "../../../test/support/wait.ts";
+import { counter, InProcess } from "./support/cluster-in-process.ts";
 
 let running: InProcess | undefined;
 afterEach(async () => {

@@ -5,7 +5,8 @@
 import { sessionNumber, seqNum, type Bundle } from "@narses/core";
 import { afterEach, expect, test } from "vitest";
 import { apply, clientKey, testCluster } from "../../execution/test/support/cluster.ts";
-import { InProcess, until, type Answer, type TestClient } from "./support/cluster-in-process.ts";
+import { until } from "../../../test/support/wait.ts";
+import { InProcess, type Answer, type TestClient } from "./support/cluster-in-process.ts";
 
 let running: InProcess | undefined;
 afterEach(async () => {

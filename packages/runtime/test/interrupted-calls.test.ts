@@ -6,7 +6,8 @@ import { expect, onTestFinished, test } from "vitest";
 import { apply, testCluster } from "../../execution/test/support/cluster.ts";
 import type { ReplicaTransport } from "../src/base/port.ts";
 import { systemScheduler } from "../src/base/scheduler.ts";
-import { InProcess, until } from "./support/cluster-in-process.ts";
+import { until } from "../../../test/support/wait.ts";
+import { InProcess } from "./support/cluster-in-process.ts";
 import { FakeConnection } from "./support/fakes.ts";
 
 const WAIT_MS = 12_345;

@@ -5,7 +5,8 @@
 import type { Bundle, StateMachine } from "@narses/core";
 import { afterEach, describe, expect, test } from "vitest";
 import { apply, testCluster } from "../../execution/test/support/cluster.ts";
-import { InProcess, until, type TestClient } from "./support/cluster-in-process.ts";
+import { until } from "../../../test/support/wait.ts";
+import { InProcess, type TestClient } from "./support/cluster-in-process.ts";
 
 let running: InProcess | undefined;
 afterEach(async () => {

@@ -5,7 +5,8 @@ import { TAG } from "@narses/wire";
 import { afterEach, describe, expect, test } from "vitest";
 import { systemClock } from "../src/base/ticker.ts";
 import { apply, testCluster } from "../../execution/test/support/cluster.ts";
-import { InProcess, until, type Tamper, type TestClient } from "./support/cluster-in-process.ts";
+import { until } from "../../../test/support/wait.ts";
+import { InProcess, type Tamper, type TestClient } from "./support/cluster-in-process.ts";
 
 /** An operation that writes `blob` bytes under one key. */
 interface Put {

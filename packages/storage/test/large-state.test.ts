@@ -12,6 +12,7 @@ import { openLevelBackend } from "../src/state/level-backend.ts";
 import { openStateOver } from "../src/state/state-store.ts";
 import { HashTree } from "../src/state/tree.ts";
 import { copyOfFiles, hasher, startChild, temporaryDirectory } from "./helpers.ts";
+import { eventually } from "../../../test/support/wait.ts";
 
 const MIB = 1 << 20;
 const OPTIONS = { hasher, bucketBits: 12, cacheBytes: MIB };
@@ -151,7 +152,7 @@ test("the disk space of deleted keys comes back once no checkpoint needs them", 
   for (const seq of [2, 3, 4]) await state.checkpoint(seqNum(seq));
   expect(bytesIn(directory)).toBeGreaterThan(28 * MIB);
   await release?.();
-  await vi.waitFor(() => expect(bytesIn(directory)).toBeLessThan(MIB), { timeout: 20_000 });
+  await eventually(() => expect(bytesIn(directory)).toBeLessThan(MIB));
   for await (const bytes of scrubPages(state)) expect(bytes).toBeGreaterThan(0);
 });
 

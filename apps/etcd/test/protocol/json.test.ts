@@ -8,6 +8,7 @@ import { upload, UPLOADS } from "../../../../test/support/upload.ts";
 import { methodsOf } from "../../src/protocol/methods.ts";
 import { EtcdError, type Call, type EtcdService } from "../../src/protocol/service.ts";
 import { bytes, stubServer } from "./stub-server.ts";
+import { eventually } from "../../../../test/support/wait.ts";
 
 async function ask(url: string, body?: string, headers: Record<string, string> = {}): Promise<[number, string]> {
   const sent = request(url, { method: body === undefined ? "GET" : "POST", headers }).end(body);
@@ -93,7 +94,7 @@ test("a watch asks for a leader, outlives its request body, and is aborted when 
   expect((await lines.next()).value).toBe('{"result":{"events":[{"type":"DELETE"}]}}');
   expect([opened?.requireLeader, opened?.signal.aborted]).toEqual([true, false]);
   response.destroy();
-  await vi.waitFor(() => expect(opened?.signal.aborted).toBe(true), { timeout: 60_000 });
+  await eventually(() => expect(opened?.signal.aborted).toBe(true));
 });
 
 test("a stream that fails says why in its last line", async () => {

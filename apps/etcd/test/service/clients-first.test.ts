@@ -1,13 +1,13 @@
 /** Tests that deletions, replays and expensive requests hold up no other client. */
 import { createTestBench } from "narses/testing";
-import { expect, test, vi } from "vitest";
+import { expect, test } from "vitest";
 import type { RequestOp } from "../../src/protocol/messages.ts";
 import { etcdApp } from "../../src/state-machine/index.ts";
 import { metaOf } from "../../src/state-machine/meta.ts";
 import { callOf, deleteRequest, putRequest, serve, text } from "./on-bench.ts";
+import { eventually } from "../../../../test/support/wait.ts";
 
 const WORK_MAX = 250_000;
-const eventually = (check: () => unknown) => vi.waitFor(check, { timeout: 30_000 });
 const nested = (success: RequestOp[]): RequestOp => ({ request_txn: { compare: [], success, failure: [] } });
 
 async function start(genesis = {}) {

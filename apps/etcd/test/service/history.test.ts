@@ -1,9 +1,10 @@
 /** Compares the stored history with a plain model that keeps a copy of all keys for every revision. */
 
 import { createHash } from "node:crypto";
-import { expect, test, vi } from "vitest";
+import { expect, test } from "vitest";
 import type { KeyValue, RequestOp, ResponseOp } from "../../src/protocol/messages.ts";
 import { deleteRequest, newBench, putRequest, rangeRequest, serve, text } from "./on-bench.ts";
+import { eventually } from "../../../../test/support/wait.ts";
 
 const LONG = "p".repeat(199);
 /** Keys around the length at which names are abbreviated, with high bytes, and one that is stored in chunks. */
@@ -106,7 +107,7 @@ test.each([1, 2, 3])("transactions, old revisions and watches agree with the mod
     if (revision > compacted && random.chance(0.1)) await etcd.compact((compacted = revision));
     await etcd.advance(random.pick([0, 0, 1_000]));
   }
-  await vi.waitFor(() => expect(watch.events()).toHaveLength(events.length), { timeout: 30_000 });
+  await eventually(() => expect(watch.events()).toHaveLength(events.length));
   const seen = watch.events().map(({ kv, prev_kv }) => [shown(kv), shown(prev_kv)]);
   expect(seen).toEqual(events);
 

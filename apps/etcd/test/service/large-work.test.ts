@@ -1,9 +1,8 @@
 /** Tests the work that spans slots, the quota, and clients that read slowly. */
 import { SLOT_WORK_MAX } from "@narses/coordination/machine";
-import { expect, test, vi } from "vitest";
+import { expect, test } from "vitest";
 import { callOf, deleteRequest, newBench, putRequest, rangeRequest, serve, text } from "./on-bench.ts";
-
-const eventually = (check: () => unknown) => vi.waitFor(check, { timeout: 30_000 });
+import { eventually } from "../../../../test/support/wait.ts";
 
 test("a large deletion takes many slots, becomes visible at once, and holds up only other writes", async () => {
   const bench = await newBench();

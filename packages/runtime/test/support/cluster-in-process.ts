@@ -33,6 +33,7 @@ import { systemClock, type Clock } from "../../src/base/ticker.ts";
 import { clientKey, type TestCluster } from "../../../execution/test/support/cluster.ts";
 import { recordingLogger } from "./fakes.ts";
 import type { ReplicaTransport } from "../../src/base/port.ts";
+import { until } from "../../../../test/support/wait.ts";
 
 export interface Counter {
   readonly add: number;
@@ -161,14 +162,6 @@ export class InProcess {
     const client = new TestClient(this.tools, this.network, clientKey(name));
     await client.start(this.members.size);
     return client;
-  }
-}
-
-/** Polls a condition in real time, for at most 100 s. Use it for lasting conditions that no event announces. */
-export async function until(what: string, holds: () => boolean): Promise<void> {
-  for (let i = 0; !holds(); i++) {
-    if (i >= 10_000) throw new TypeError(`waited in vain for: ${what}`);
-    await new Promise((resolve) => setTimeout(resolve, 10));
   }
 }
 

@@ -29,7 +29,7 @@ import type { ReplicaParts } from "../../src/parts.ts";
 import { runReplica, type RunningCore } from "../../src/replica.ts";
 import { silentLogger } from "../../src/telemetry/log.ts";
 import { systemClock } from "../../src/base/ticker.ts";
-import { until } from "./cluster-in-process.ts";
+import { until } from "../../../../test/support/wait.ts";
 import { clientKey, testCluster } from "../../../execution/test/support/cluster.ts";
 import type { ReplicaTransport } from "../../src/base/port.ts";
 
