@@ -1,9 +1,9 @@
-/** Checks that every file and test that the rule tables of apps/docs/internals/pbft-rules.md name exists. */
+/** Checks that every file and test that the rule tables of test/pbft-rules.md name exists. */
 import { existsSync, readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 
 const root = new URL("..", import.meta.url).pathname;
-const page = readFileSync(`${root}apps/docs/internals/pbft-rules.md`, "utf8");
+const page = readFileSync(`${root}test/pbft-rules.md`, "utf8");
 const at = (path: string): string =>
   `${root}${path.startsWith("test/") || path.startsWith("apps/") ? "" : "packages/"}${path}`;
 

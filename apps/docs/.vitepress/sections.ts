@@ -164,7 +164,6 @@ export const SECTIONS: readonly Section[] = [
       "pbft-amnesia-proof",
       "pbft-epochs",
       "pbft-linear",
-      "pbft-rules",
       "raft",
       "multi-paxos",
       "leases",
@@ -186,9 +185,7 @@ export const SECTIONS: readonly Section[] = [
       "consul",
       "simulator",
       "simulator-model",
-      "simulator-faults",
       "simulator-tools",
-      "mutants",
     ],
   },
   {

@@ -8,7 +8,7 @@ import { HABITS, type Habit, habitId, isServed, needsBytes } from "../src/client
 import { catalogueOf, RULE_IDS } from "../src/coverage/catalogue.ts";
 import { simulate, simulateEngine, type SimOptions, type SimResult } from "../src/index.ts";
 
-const page = readFileSync(new URL("../../../apps/docs/internals/simulator-faults.md", import.meta.url), "utf8");
+const page = readFileSync(new URL("simulator-faults.md", import.meta.url), "utf8");
 const rules: ReadonlySet<string> = new Set(RULE_IDS);
 const faultsOf = (depth: "engine" | "replica"): readonly string[] => catalogueOf(depth).filter((id) => !rules.has(id));
 

@@ -27,7 +27,7 @@ describe("mutants", () => {
   });
 
   test("the manual lists each as killed within its seeds", () => {
-    const page = readFileSync(join(root, "apps/docs/internals/mutants.md"), "utf8");
+    const page = readFileSync(join(root, "packages/simulator/test/mutants.md"), "utf8");
     const hunted = [...MUTATIONS, ...NEGATIVE_CONTROLS];
     expect(staleness(page, hunted)).toEqual([]);
     const [first, ...others] = MUTATIONS;

@@ -1,6 +1,6 @@
 /**
  * The ways in which a client can misbehave, called habits. Each has a coverage counter, and a row in
- * apps/docs/internals/simulator-faults.md.
+ * packages/simulator/test/simulator-faults.md.
  */
 
 export const HABITS = [

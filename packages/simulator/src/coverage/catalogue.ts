@@ -1,6 +1,6 @@
 /**
  * The catalogue of protocol rules and faults that coverage counts. Each fault is described in
- * apps/docs/internals/simulator-faults.md.
+ * packages/simulator/test/simulator-faults.md.
  */
 import { needsWholeReplica, POLICY_NAMES, type PolicyName } from "../adversaries/index.ts";
 import type { DiskHealth } from "../disks/disk-health.ts";

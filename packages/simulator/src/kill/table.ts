@@ -4,7 +4,7 @@ import type { Mutation } from "./mutation.ts";
 
 const DETAIL_LENGTH_MAX = 110;
 
-export const KILLS_PAGE = "apps/docs/internals/mutants.md";
+export const KILLS_PAGE = "packages/simulator/test/mutants.md";
 
 const HEAD = `# Mutants, and what detected them
 
