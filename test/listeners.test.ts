@@ -1,21 +1,21 @@
 /** Neither silent clients nor large uploads keep a listener from answering or from closing. */
 import { execFileSync } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { get } from "node:https";
 import { connect, type Socket } from "node:net";
-import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { connect as connectTls } from "node:tls";
-import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
+import { beforeAll, expect, onTestFinished, test } from "vitest";
 import { startGateway } from "../packages/gateway/src/http/server.ts";
 import { openListener } from "../packages/coordination/src/gateway/listener.ts";
 import { startAdmin } from "../packages/host/src/admin/admin.ts";
 import { ADMIN_CONNECTIONS_MAX } from "../packages/host/src/limits.ts";
 import { recordingLogger } from "../packages/runtime/test/support/fakes.ts";
 import { upload, UPLOADS } from "./support/upload.ts";
+import { suiteDirectory } from "./support/directories.ts";
 
-const directory = mkdtempSync(join(tmpdir(), "narses-listeners-"));
+const directory = suiteDirectory();
 const tls = { cert: join(directory, "cert"), key: join(directory, "key") };
 const address = { host: "127.0.0.1", port: 0 };
 const logger = recordingLogger();
@@ -27,7 +27,6 @@ beforeAll(() => {
   const line = "req -x509 -newkey ed25519 -nodes -subj /CN=a -addext subjectAltName=IP:127.0.0.1 -keyout key -out cert";
   execFileSync("openssl", line.split(" "), { cwd: directory, stdio: "pipe" });
 });
-afterAll(() => rmSync(directory, { recursive: true }));
 
 const admin = (more = {}) => startAdmin(address, { logger, replica: () => "joining", ...more });
 const gateway = (more = {}) => startGateway({ ...address, connection: () => expect.fail(), note: ignore, ...more });

@@ -1,12 +1,11 @@
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { expect, onTestFinished, test } from "vitest";
+import { expect, test } from "vitest";
 import { readOrders, standingOrders } from "../src/load/standing-orders.ts";
+import { temporaryDirectory } from "../../test/support/directories.ts";
 
 test("a file of orders is repeated for each month with new ids, and a file with another layout is refused", () => {
-  const directory = mkdtempSync(join(tmpdir(), "narses-orders-"));
-  onTestFinished(() => rmSync(directory, { recursive: true }));
+  const directory = temporaryDirectory();
   const file = join(directory, "orders.csv");
   const header = "order_id,account_from,bank_to,account_to,amount,purpose";
   writeFileSync(file, `\ufeff${header}\r\n70,1,AB,9,2.50,HH\r\n\r\n71,2,CD,8,.80,\r\n`);

@@ -2,8 +2,7 @@
  * Tests the verification page, a single small file that cannot use the network. Its verdicts are tested in Node, and
  * their display in Chromium if the machine has it. Set VERIFY_PAGE_SCREENSHOT to a path to save a screenshot.
  */
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { gzipSync } from "node:zlib";
@@ -11,7 +10,7 @@ import { connect, encodeReceipt, parseClusterFile, type Client, type StaleAnswer
 import { toHex, type ClusterConfig, type Receipt, type StateMachine } from "@narses/core";
 import { hasher } from "@narses/crypto";
 import { createLedger } from "@narses/ledger";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { beforeAll, describe, expect, it } from "vitest";
 import { readProvenAccount } from "../../apps/ledger/src/client/proven-account.ts";
 import type { AccountAnswer } from "../../apps/ledger/src/state-machine/questions.ts";
 import { buildVerifyPage } from "../../apps/ledger/src/receipts/verify-page.ts";
@@ -22,10 +21,11 @@ import { clientKey, testCluster } from "../../packages/execution/test/support/cl
 import { BUNDLE_GZIP_BYTES_MAX } from "./bundle.ts";
 import { findChromium, launchChromium } from "./chromium.ts";
 import { freeNames } from "./free-names.ts";
+import { suiteDirectory } from "../support/directories.ts";
 
 const key = clientKey("admin");
 const publicKey = toHex(key.publicKey);
-const root = mkdtempSync(join(tmpdir(), "narses-page-"));
+const root = suiteDirectory();
 const chromium = findChromium();
 if (chromium === undefined)
   process.stdout.write(
@@ -115,8 +115,6 @@ beforeAll(async () => {
   await client.close();
   await inProcess.stop();
 });
-
-afterAll(() => rmSync(root, { recursive: true, force: true }));
 
 const linesOf = (text: string): readonly ReceiptLine[] => {
   const dropped = readDropped("r", text);

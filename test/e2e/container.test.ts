@@ -10,19 +10,17 @@ import {
   chownSync,
   cpSync,
   mkdirSync,
-  mkdtempSync,
   readdirSync,
   readFileSync,
-  rmSync,
   symlinkSync,
   writeFileSync,
 } from "node:fs";
-import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { createCluster } from "@narses/host";
 import { bundleProgram, type Program } from "./bundle.ts";
 import { reservePorts } from "../support/ports.ts";
+import { suiteDirectory } from "../support/directories.ts";
 
 /** The uid of the user `node` in the image. */
 const USER = 1_000;
@@ -34,7 +32,7 @@ const recipe = readFileSync(new URL("../../apps/docs/operate/containers.md", imp
 const [, command = "[]"] = /^ENTRYPOINT (.*)$/m.exec(recipe) ?? [];
 const [, replicaJson = "{}"] = /```json\n([^]*?)\n```/.exec(recipe) ?? [];
 
-const root = mkdtempSync(join(tmpdir(), "narses-container-"));
+const root = suiteDirectory();
 /** Translates the recipe's paths and ports to those of this test. */
 let here: (text: string) => string;
 let program: Program;
@@ -85,7 +83,6 @@ afterAll(() => {
     dirname(program.argv[0] ?? ""),
   ])
     chmodSync(path, 0o755);
-  rmSync(root, { recursive: true, force: true });
   program.remove();
 });
 

@@ -1,11 +1,11 @@
 /** The proxies that other tests rely on: they delay without reordering, and their audit finds a direct connection. */
-import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { connect, createServer } from "node:net";
 import { expect, onTestFinished, test } from "vitest";
 import { reservePorts } from "../support/ports.ts";
 import { bundleProgram } from "./bundle.ts";
 import { FaultProxy } from "./fault-proxy.ts";
+import { Child } from "../support/processes.ts";
 
 const LATENCY = { minMs: 30, maxMs: 70 };
 
@@ -51,8 +51,8 @@ test("the audit accepts a connection through a proxy, and reports a direct one a
   const env = proxy.audit(0);
   const dialFromProcess = async (target: number): Promise<void> => {
     const script = `require("node:net").connect(${target}, "127.0.0.1", () => setImmediate(process.exit))`;
-    const child = spawn(process.execPath, ["--import", ...program.argv, "--eval", script], { env });
-    expect(await once(child, "exit")).toEqual([0, null]);
+    const child = new Child(process.execPath, ["--import", ...program.argv, "--eval", script], { env });
+    expect(await child.exited).toBe(0);
   };
   expect(proxy.bypasses()).toEqual(["machine 0 recorded no connection, so its audit does not work"]);
   await dialFromProcess(proxy.link(0, 1).port);

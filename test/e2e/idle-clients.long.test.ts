@@ -2,9 +2,7 @@
  * More clients connect than a replica has file descriptors for. The connected clients are served, the others are turned
  * away, and the replica can still write its votes to disk.
  */
-import { spawn } from "node:child_process";
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { connect } from "@narses/client";
@@ -15,13 +13,14 @@ import { createCluster } from "@narses/host";
 import { bundleProgram } from "./bundle.ts";
 import { reservePorts } from "../support/ports.ts";
 import { eventually } from "../support/wait.ts";
+import { Child } from "../support/processes.ts";
+import { temporaryDirectory } from "../support/directories.ts";
 
 const OPEN_FILES = 200;
 const IDLE = 150;
 
 test(`with "ulimit -n ${OPEN_FILES}", ${IDLE} idle clients leave a replica enough file descriptors`, async () => {
-  const directory = mkdtempSync(join(tmpdir(), "narses-idle-"));
-  onTestFinished(() => rmSync(directory, { recursive: true, force: true }));
+  const directory = temporaryDirectory();
   const program = await bundleProgram(new URL("../../packages/cli/src/main.ts", import.meta.url));
   onTestFinished(() => program.remove());
   const { cluster, homes, adminKeyPath } = await createCluster(join(directory, "cluster"), {
@@ -33,10 +32,9 @@ test(`with "ulimit -n ${OPEN_FILES}", ${IDLE} idle clients leave a replica enoug
   const log = join(directory, "log");
   writeFileSync(app, "export const app = { apply: (operation) => operation };\n");
   const start = [process.execPath, ...program.argv, "start", "--home", homes[0] ?? "", "--app", app, "--log-file", log];
-  const child = spawn("sh", ["-c", 'ulimit -n "$0" && exec "$@"', String(OPEN_FILES), ...start], {
+  const child = new Child("sh", ["-c", 'ulimit -n "$0" && exec "$@"', String(OPEN_FILES), ...start], {
     stdio: ["ignore", "ignore", "inherit"],
   });
-  onTestFinished(() => void child.kill("SIGKILL"));
 
   const client = await connect({
     cluster,
@@ -51,6 +49,6 @@ test(`with "ulimit -n ${OPEN_FILES}", ${IDLE} idle clients leave a replica enoug
   await eventually(() => expect(readFileSync(log, "utf8")).toContain("client connections are taken"));
   // A few megabytes make the vote log and the databases open new files.
   for (let i = 0; i < 40; i++) await client.submit(`${i} ${"x".repeat(200_000)}`);
-  expect([child.exitCode, child.signalCode]).toEqual([null, null]);
+  expect(child.isRunning).toBe(true);
   expect(readFileSync(log, "utf8")).not.toMatch(/EMFILE|DISK_FAILED/);
 }, 600_000);

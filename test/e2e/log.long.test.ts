@@ -4,17 +4,16 @@
  */
 import { execFileSync, spawn, type ChildProcess } from "node:child_process";
 import { once } from "node:events";
-import { closeSync, constants, mkdtempSync, openSync, readFileSync, rmSync, writeSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { closeSync, constants, openSync, readFileSync, rmSync, writeSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { bundleProgram, type Program } from "./bundle.ts";
 import { Cluster } from "./cluster.ts";
 import { fill, mountSmall, unmount } from "./small-disk.ts";
 import { eventually } from "../support/wait.ts";
+import { suiteDirectory } from "../support/directories.ts";
 
-const directory = mkdtempSync(join(tmpdir(), "narses-log-"));
-afterAll(() => rmSync(directory, { recursive: true, force: true }));
+const directory = suiteDirectory();
 
 /** A named pipe that is open and never read. */
 function unreadPipe(name: string): string {

@@ -1,8 +1,6 @@
 /** Runs the manual's examples for the message log, while the primary, the gateway and the consumer are killed. */
 import { execFile, spawn, type ChildProcess } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
@@ -11,10 +9,11 @@ import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { hasPrograms } from "../support/programs.ts";
 import { JsonProgram } from "../support/json-program.ts";
 import { reservePorts } from "../support/ports.ts";
+import { suiteDirectory } from "../support/directories.ts";
 
 const at = (path: string) => fileURLToPath(new URL(`../../${path}`, import.meta.url));
 const example = (name: string) => at(`apps/docs/examples/log/${name}`);
-const root = mkdtempSync(join(tmpdir(), "narses-log-"));
+const root = suiteDirectory();
 const env = { ...process.env, no_proxy: "127.0.0.1", NO_PROXY: "127.0.0.1" };
 const MESSAGES = 40;
 
@@ -76,7 +75,6 @@ beforeAll(async () => {
 afterAll(async () => {
   for (const program of programs) program.kill();
   await Promise.all([...programs.map(({ exited }) => exited), ...scripts.map(killGroup)]);
-  rmSync(root, { recursive: true, force: true });
 });
 
 async function expectExactlyOnce(interpreter: string, extension: string, lineOf: (message: string) => string) {

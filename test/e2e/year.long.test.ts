@@ -4,8 +4,7 @@
  * auditor's command. NARSES_YEAR_BLOCKS=8760 makes one block an hour. With fewer than 2,000 blocks, a month has too few
  * to be pruned.
  */
-import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { hasher } from "@narses/crypto";
 import { startReplica, type RunningReplica } from "@narses/host";
@@ -16,6 +15,7 @@ import { createLedger } from "../../apps/ledger/src/index.ts";
 import { reservePorts } from "../support/ports.ts";
 import { ledger } from "./cluster.ts";
 import { until } from "./seats.ts";
+import { suiteDirectory } from "../support/directories.ts";
 
 const BLOCKS = Number(process.env["NARSES_YEAR_BLOCKS"] ?? 2_190);
 const DAY_MS = 86_400_000;
@@ -23,13 +23,12 @@ const ARCHIVE = 3;
 /** The number of concurrent payments. Each gets a block of its own. */
 const WORKERS = 8;
 
-const root = mkdtempSync(join(tmpdir(), "narses-year-"));
+const root = suiteDirectory();
 const dir = join(root, "bank");
 const replicas: RunningReplica[] = [];
 const stopAll = (): Promise<unknown> => Promise.all(replicas.splice(0).map((replica) => replica.stop()));
 afterAll(async () => {
   await stopAll();
-  rmSync(root, { recursive: true, force: true });
 });
 
 function edit(file: string, change: (json: Record<string, object>) => object): void {

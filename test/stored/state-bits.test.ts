@@ -3,8 +3,7 @@
  * with blocks that repeat the root of that checkpoint.
  */
 import { spawnSync } from "node:child_process";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { hasher } from "@narses/crypto";
@@ -15,6 +14,7 @@ import { openLevelBackend } from "../../packages/storage/src/state/level-backend
 import { reservePorts } from "../support/ports.ts";
 import { rules } from "./rules.ts";
 import { eventually } from "../support/wait.ts";
+import { temporaryDirectory } from "../support/directories.ts";
 
 /** As `make-state-bits.ts` printed them. */
 const SAMPLES = Object.entries({
@@ -37,8 +37,7 @@ async function undoPagesIn(directory: string): Promise<number> {
 }
 
 test.each(SAMPLES)("the sample %s opens at its checkpoint, and reaches the same head again", async (name, sample) => {
-  const directory = mkdtempSync(join(tmpdir(), "narses-sample-"));
-  onTestFinished(() => rmSync(directory, { recursive: true, force: true }));
+  const directory = temporaryDirectory();
   const archive = fileURLToPath(new URL(`${name}.tar.gz`, import.meta.url));
   expect(spawnSync("tar", ["xzf", archive, "-C", directory]).status).toBe(0);
   const home = join(directory, "cluster/replica-0");

@@ -7,6 +7,12 @@ import { eventually } from "./wait.ts";
 const OUTPUT_KEPT = 100_000;
 const OUTPUT_SHOWN = 1_500;
 
+export interface Ended {
+  readonly status: number | null;
+  readonly stdout: string;
+  readonly stderr: string;
+}
+
 export class Child {
   readonly process: ChildProcess;
   /** Resolves with the exit status, or with null if a signal ended the process. */
@@ -47,6 +53,12 @@ export class Child {
       throw new RangeError(`${this.#name} has not printed ${String(pattern)}, only: ${this.stdout}`);
     });
     if (ended) throw new RangeError(`${this.#name} ended before it printed ${String(pattern)}: ${this.stderr}`);
+  }
+
+  /** Waits for the end of the process, whether it succeeds or not. */
+  async ended(): Promise<Ended> {
+    const status = await this.exited;
+    return { status, stdout: this.stdout, stderr: this.stderr };
   }
 
   /** Returns the highest resident memory that the process has had, in megabytes. */

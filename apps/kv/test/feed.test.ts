@@ -3,16 +3,15 @@
  * must match the log, with every event exactly once and in order.
  */
 import { type ChildProcess, spawn } from "node:child_process";
-import { mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { connect, createCluster, type AppClient, type SubscribedEvent } from "narses";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { bundleProgram, type Program } from "../../../test/e2e/bundle.ts";
 import { reservePorts } from "../../../test/support/ports.ts";
 import { app, type Change, type Op } from "../src/store.ts";
+import { suiteDirectory } from "../../../test/support/directories.ts";
 
-const directory = mkdtempSync(join(tmpdir(), "narses-kv-"));
+const directory = suiteDirectory();
 const children = new Map<number, ChildProcess>();
 let programs: { readonly honest: Program; readonly byzantine: Program };
 let homes: readonly string[];
@@ -57,7 +56,6 @@ afterAll(async () => {
   await Promise.all([...children.values()].map(end));
   programs.honest.remove();
   programs.byzantine.remove();
-  rmSync(directory, { recursive: true, force: true });
 });
 
 const isEnd = ({ event }: SubscribedEvent<Change>): boolean => event.key === "end";

@@ -1,8 +1,7 @@
 /**
  * Tests the command line against a replica that has completed a state transfer but has not fetched the older blocks.
  */
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import {
   codecOf,
@@ -21,8 +20,9 @@ import { runCommandLine } from "../src/cli/program.ts";
 import { createLedger } from "../src/state-machine/machine.ts";
 import { reservePorts } from "../../../test/support/ports.ts";
 import { until } from "../../../test/support/wait.ts";
+import { suiteDirectory } from "../../../test/support/directories.ts";
 
-const root = mkdtempSync(join(tmpdir(), "narses-gap-test-"));
+const root = suiteDirectory();
 const bank = join(root, "bank");
 const JOINER = 0;
 const ACCOUNTS = 16;
@@ -95,7 +95,6 @@ beforeAll(async () => {
 
 afterAll(async () => {
   await Promise.all(replicas.map((replica) => replica.stop()));
-  rmSync(root, { recursive: true, force: true });
 });
 
 test("verify chain and block show report the missing blocks of the chosen replica, with advice", async () => {

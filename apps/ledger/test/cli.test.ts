@@ -1,6 +1,5 @@
 /** The command line against a real cluster: four replicas over loopback, in this process. */
-import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { copyFileSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { codecOf, connect, fetchBlock, loadCluster, openReplay, type Block, type StateMachine } from "narses";
 import { hasher, NULL_DIGEST } from "narses/protocol";
@@ -9,8 +8,9 @@ import { createLedger } from "../src/state-machine/machine.ts";
 import { runCommandLine } from "../src/cli/program.ts";
 import { generatePaymentDay } from "../src/demo/payment-day.ts";
 import { reservePorts } from "../../../test/support/ports.ts";
+import { suiteDirectory } from "../../../test/support/directories.ts";
 
-const root = mkdtempSync(join(tmpdir(), "narses-ledger-test-"));
+const root = suiteDirectory();
 const bank = join(root, "bank");
 const path = (name: string): string => join(root, name);
 
@@ -75,7 +75,6 @@ beforeAll(async () => {
 afterAll(async () => {
   stop.abort();
   await Promise.all(replicas);
-  rmSync(root, { recursive: true, force: true });
 });
 
 /**

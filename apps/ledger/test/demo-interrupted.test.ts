@@ -1,15 +1,14 @@
 /** Tests that the demo exits and leaves no processes or keys behind when it is interrupted during start-up. */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { existsSync, mkdtempSync, readdirSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { afterAll, expect, test } from "vitest";
+import { expect, test } from "vitest";
 import { LONG_WAIT, until } from "../../../test/support/wait.ts";
+import { suiteDirectory } from "../../../test/support/directories.ts";
 
-const root = mkdtempSync(join(tmpdir(), "narses-demo-interrupted-"));
-afterAll(() => rmSync(root, { recursive: true, force: true }));
+const root = suiteDirectory();
 
 const program = fileURLToPath(new URL("../../../packages/narses/bin/narses.js", import.meta.url));
 

@@ -1,15 +1,15 @@
 /** Tests the operator tools against real processes: `why`, `wal inspect`, the admin endpoint and signal handling. */
 import { type ChildProcess, spawn } from "node:child_process";
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { runCommandLine } from "../src/cli/program.ts";
 import { bundleProgram, type Program } from "../../../test/e2e/bundle.ts";
 import { reservePorts } from "../../../test/support/ports.ts";
 import { until } from "../../../test/support/wait.ts";
+import { suiteDirectory } from "../../../test/support/directories.ts";
 
-const root = mkdtempSync(join(tmpdir(), "narses-operations-test-"));
+const root = suiteDirectory();
 const bank = join(root, "bank");
 const home = (id: number): string => join(bank, `replica-${id}`);
 let program: Program;
@@ -76,7 +76,6 @@ afterAll(async () => {
   for (const { child } of replicas) child.kill("SIGKILL");
   await Promise.all(replicas.map(({ ended }) => ended));
   program.remove();
-  rmSync(root, { recursive: true, force: true });
 });
 
 describe("operations", () => {

@@ -1,12 +1,12 @@
 /** A dishonest assembler changes the genesis before any party sees it, so all parties get the same fingerprint. */
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { beforeAll, expect, test } from "vitest";
 import { runCommandLine } from "../src/cli/program.ts";
 import type { LedgerGenesis } from "../src/state-machine/genesis.ts";
+import { suiteDirectory } from "../../../test/support/directories.ts";
 
-const directory = mkdtempSync(join(tmpdir(), "narses-review-"));
+const directory = suiteDirectory();
 const read = (file: string) => JSON.parse(readFileSync(join(directory, file), "utf8"));
 const NAMES = ["acme", "birch", "cobalt", "delta"];
 
@@ -32,7 +32,6 @@ beforeAll(async () => {
   for (const name of [...NAMES, "elm"]) await ledger(`member new @${name} --host ${name}.example`);
   await ledger(`init @all ${NAMES.map((name) => `--member @${name}/member.json`).join(" ")}`);
 });
-afterAll(() => rmSync(directory, { recursive: true }));
 
 test("the review of an honest file names the approvals and the issuers, without a warning", async () => {
   const { text } = await review(() => ({}));

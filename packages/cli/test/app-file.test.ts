@@ -3,14 +3,14 @@
  * the file's import of `narses` is resolved.
  */
 import { execFile } from "node:child_process";
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { createCluster } from "@narses/host";
 import { JsonProgram } from "../../../test/support/json-program.ts";
 import { freePorts } from "../src/ports.ts";
+import { suiteDirectory } from "../../../test/support/directories.ts";
 
 const APP = `import { defineStateMachine } from "narses";
 interface Issues {
@@ -27,7 +27,7 @@ export const app = defineStateMachine({ operation: number, question: number, app
 
 const at = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
 const bin = at("../../narses/bin/narses.js");
-const root = mkdtempSync(join(tmpdir(), "narses-app-file-"));
+const root = suiteDirectory();
 const app = join(root, "app.ts");
 const log = join(root, "replica.log");
 let replica: JsonProgram | undefined;
@@ -41,7 +41,6 @@ beforeAll(async () => {
 });
 afterAll(() => {
   replica?.kill();
-  rmSync(root, { recursive: true, force: true });
 });
 
 function run(...args: readonly string[]): Promise<{ readonly exit: unknown; readonly out: string }> {

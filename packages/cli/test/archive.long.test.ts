@@ -1,17 +1,16 @@
 /** An archive keeps the whole history while every replica prunes it, and trusts no single replica. */
-import { spawn } from "node:child_process";
-import { once } from "node:events";
 import { mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import type { Client } from "@narses/client";
 import { loadCluster } from "@narses/host";
-import { afterEach, beforeEach, expect, onTestFinished, test } from "vitest";
+import { afterEach, beforeEach, expect, test } from "vitest";
 import { fetchNew } from "../src/archive/fetch.ts";
 import { ArchiveWriter, readArchive } from "../src/archive/files.ts";
 import { withConnection } from "../src/connection.ts";
 import { createOutput } from "../src/output.ts";
 import { until } from "../../../test/support/wait.ts";
 import { flipByte, Site } from "./site.ts";
+import { Child } from "../../../test/support/processes.ts";
 
 let site: Site;
 beforeEach(() => void (site = new Site()));
@@ -24,16 +23,13 @@ const FIRST = "history/000000000000000.blocks";
 test("an archive survives a reconfiguration, an outage and kill -9, reports a gap, and verifies offline", async () => {
   await site.createCluster({ parameters: { checkpointInterval: 2, logWindow: 4 } }, { keepBlocks: { blocks: 60 } });
   const main = fileURLToPath(new URL("../src/main.ts", import.meta.url));
-  const child = spawn(process.execPath, [
+  const child = new Child(process.execPath, [
     "--import",
     "tsx",
     "--conditions=@narses/source",
     main,
     ...site.argv(`${archive} --follow --every 1 --timeout 3`),
   ]);
-  onTestFinished(() => void child.kill("SIGKILL"));
-  let printed = "";
-  child.stderr.on("data", (text) => (printed += String(text)));
   const cluster = await loadCluster(site.path("first.json"));
   const has = ({ seq }: { readonly seq: number }): Promise<unknown> =>
     until(() =>
@@ -44,15 +40,14 @@ test("an archive survives a reconfiguration, an outage and kill -9, reports a ga
     );
   await has(await site.submit("old", 24, "x".repeat(200_000)));
   const closed = readFileSync(site.path(FIRST));
-  await site.expectOutput(archive, 3, new RegExp(`another .archive. writes .*process ${String(child.pid)}`));
+  await site.expectOutput(archive, 3, new RegExp(`another .archive. writes .*process ${String(child.process.pid)}`));
   await site.stop();
-  await until(() => printed.includes("NOT_CONNECTED"));
+  await until(() => child.stderr.includes("NOT_CONNECTED"));
   await site.start("old");
   await site.change("old", "--set requestTimeoutTicks=7000");
   await site.ok("submit 0 --dir @old --receipt @receipt");
   await has(await site.submit("old", 50));
-  child.kill("SIGKILL");
-  await once(child, "exit");
+  await child.kill();
   writeFileSync(site.path(`${FIRST}.part`), "half a file");
   const { seq } = await site.submit("old", 50);
   await until(() => site.replicas.every((replica) => replica.status().prunedSeq));

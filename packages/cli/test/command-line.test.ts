@@ -1,15 +1,15 @@
 /** Tests the files that `narses` creates and its answers to mistakes. `dev.long.test.ts` tests running replicas. */
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { createServer } from "node:net";
-import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, beforeAll, describe, expect, it, test } from "vitest";
+import { beforeAll, describe, expect, it, test } from "vitest";
 import { runCommandLine } from "../src/command-line.ts";
 import { History } from "../src/dev/history.ts";
 import { readLine } from "../src/dev/prompt.ts";
 import { installable } from "../src/new/source.ts";
+import { suiteDirectory } from "../../../test/support/directories.ts";
 
-const root = mkdtempSync(join(tmpdir(), "narses-cli-"));
+const root = suiteDirectory();
 const path = (name: string): string => join(root, name);
 const cluster = path("cluster");
 
@@ -34,7 +34,6 @@ async function run(...args: readonly string[]): Promise<Ran> {
 beforeAll(async () => {
   expect((await run("init", cluster)).exit).toBe(0);
 });
-afterAll(() => rmSync(root, { recursive: true, force: true }));
 
 test("a missing argument is reported with the command's usage line", async () => {
   expect(await run("key", "new")).toMatchObject({

@@ -2,15 +2,15 @@
  * Tests `narses dev` with a failing application. Each caller learns why its own operation failed, even if a replica
  * would only log the reason.
  */
-import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { mkdirSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { JsonProgram } from "../../../test/support/json-program.ts";
+import { suiteDirectory } from "../../../test/support/directories.ts";
 
 const at = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
-const root = mkdtempSync(join(tmpdir(), "narses-dev-failures-"));
+const root = suiteDirectory();
 const file = join(root, "app.js");
 const rules = (loop: string): string => `import { AppRejection } from "@narses/core";
 const acts = {
@@ -62,7 +62,6 @@ beforeAll(async () => {
 
 afterAll(() => {
   dev.kill();
-  rmSync(root, { recursive: true, force: true });
 });
 
 test("each of many concurrent calls gets its own failure reason", async () => {

@@ -1,25 +1,16 @@
 /** `narses dev` as a developer uses it: a real process, a file that is saved, a prompt, HTTP. */
-import {
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  renameSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from "node:fs";
+import { existsSync, mkdirSync, readdirSync, renameSync, symlinkSync, writeFileSync } from "node:fs";
 import { request } from "node:http";
-import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { connectGateway } from "@narses/client";
 import { namedTestKey } from "@narses/crypto";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { JsonProgram } from "../../../test/support/json-program.ts";
+import { suiteDirectory } from "../../../test/support/directories.ts";
 
 const at = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
-const root = mkdtempSync(join(tmpdir(), "narses-dev-"));
+const root = suiteDirectory();
 const file = join(root, "app.ts");
 
 const rules = (body: string): string => `import { AppRejection, type StateMachine } from "@narses/core";
@@ -98,7 +89,6 @@ beforeAll(async () => {
 
 afterAll(() => {
   dev.kill();
-  rmSync(root, { recursive: true, force: true });
 });
 
 test("takes operations and questions at the prompt", async () => {

@@ -2,8 +2,7 @@
  * A lost cluster continues as a new one from a snapshot. It keeps the state, drops the sessions, and always reports its
  * origin.
  */
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { OrderedStore, StateMachine } from "@narses/core";
 import { loadKeyFile, signingKeyFromSeed } from "@narses/crypto";
@@ -13,8 +12,9 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { reservePorts } from "../../../test/support/ports.ts";
 import { runCommandLine } from "../src/command-line.ts";
 import { withoutWaitingNote } from "./waiting-note.ts";
+import { suiteDirectory } from "../../../test/support/directories.ts";
 
-const root = mkdtempSync(join(tmpdir(), "narses-new-cluster-"));
+const root = suiteDirectory();
 const path = (name: string): string => join(root, name);
 const file = path("last.snapshot");
 const replicas: RunningReplica[] = [];
@@ -73,7 +73,6 @@ beforeAll(async () => {
 });
 afterAll(async () => {
   await stopAll();
-  rmSync(root, { recursive: true, force: true });
 });
 
 describe("a drill", () => {

@@ -1,11 +1,11 @@
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { changeTo, parseClusterFile, signersOf, termsOf, withExpiry } from "@narses/client";
 import { trialOf } from "@narses/host";
-import { describe, expect, onTestFinished, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { readPlan, writePlan } from "../src/change/plan-file.ts";
+import { temporaryDirectory } from "../../../test/support/directories.ts";
 
 const stored = (name: string) => fileURLToPath(new URL(`stored/${name}`, import.meta.url));
 
@@ -31,8 +31,7 @@ describe("a plan that repeats its expiry inside its configuration", () => {
   const next = parseClusterFile(JSON.stringify(json.next));
 
   test("is what the commands write, and reads like the same plan of release 0.3", async () => {
-    const directory = mkdtempSync(join(tmpdir(), "narses-plan-"));
-    onTestFinished(() => rmSync(directory, { recursive: true }));
+    const directory = temporaryDirectory();
     const steps = await readPlan(stored("plan-2.json"));
     writePlan(join(directory, "plan"), steps);
     expect(readFileSync(join(directory, "plan"), "utf8")).toBe(text);

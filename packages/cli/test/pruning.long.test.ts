@@ -2,8 +2,7 @@
  * Tests `keepBlocks` on a small real cluster in which all replicas but one prune old blocks. Every command that needs
  * old blocks must report the pruning.
  */
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { StateMachine } from "@narses/core";
 import { loadKeyFile, signingKeyFromSeed } from "@narses/crypto";
@@ -14,8 +13,9 @@ import { reservePorts } from "../../../test/support/ports.ts";
 import { runCommandLine } from "../src/command-line.ts";
 import { withoutWaitingNote } from "./waiting-note.ts";
 import { LONG_WAIT, until } from "../../../test/support/wait.ts";
+import { suiteDirectory } from "../../../test/support/directories.ts";
 
-const root = mkdtempSync(join(tmpdir(), "narses-pruning-"));
+const root = suiteDirectory();
 const directory = join(root, "cluster");
 const receipt = join(root, "first.receipt");
 const replicas: (RunningReplica | undefined)[] = [];
@@ -79,7 +79,6 @@ beforeAll(async () => {
 });
 afterAll(async () => {
   await Promise.all([0, 1, 2, 3].map(stop));
-  rmSync(root, { recursive: true, force: true });
 });
 
 describe("a cluster whose replicas remove old blocks", () => {

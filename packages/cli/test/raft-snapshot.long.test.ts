@@ -1,18 +1,18 @@
 /** Tests snapshots of a Raft cluster, in which a single replica signs the state, and only while it runs. */
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { StateMachine } from "@narses/core";
 import { loadKeyFile, signingKeyFromSeed } from "@narses/crypto";
 import { createCluster, startReplica, type RunningReplica } from "@narses/host";
 import { silentLogger } from "@narses/runtime";
-import { afterAll, expect, test } from "vitest";
+import { expect, test } from "vitest";
 import { reservePorts } from "../../../test/support/ports.ts";
 import { runCommandLine } from "../src/command-line.ts";
 import { withoutWaitingNote } from "./waiting-note.ts";
 import { LONG_WAIT, until } from "../../../test/support/wait.ts";
+import { suiteDirectory } from "../../../test/support/directories.ts";
 
-const root = mkdtempSync(join(tmpdir(), "narses-raft-snapshot-"));
+const root = suiteDirectory();
 const directory = join(root, "cluster");
 const file = join(root, "one.snapshot");
 const app: StateMachine = {
@@ -21,7 +21,6 @@ const app: StateMachine = {
     return op;
   },
 };
-afterAll(() => rmSync(root, { recursive: true, force: true }));
 
 async function run(
   ...args: readonly string[]

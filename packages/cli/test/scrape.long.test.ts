@@ -1,13 +1,12 @@
 /** Evaluates the alert rules on what real replicas export, as if Prometheus had scraped the same values for hours. */
-import { spawn, spawnSync } from "node:child_process";
-import { once } from "node:events";
+import { spawnSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
-import { text as textOf } from "node:stream/consumers";
 import { fileURLToPath } from "node:url";
 import type { RunningReplica } from "@narses/host";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { until } from "../../../test/support/wait.ts";
 import { Site } from "./site.ts";
+import { Child } from "../../../test/support/processes.ts";
 
 const RULES = fileURLToPath(new URL("../../replica/monitoring/alerts.yml", import.meta.url));
 const hasPromtool = spawnSync("promtool", ["--version"]).status === 0;
@@ -48,14 +47,9 @@ async function firingAfter(hours: number): Promise<readonly string[]> {
   const file = site.path("alerts.json");
   writeFileSync(file, JSON.stringify({ rule_files: [RULES], evaluation_interval: interval, tests }));
   // The test expects no alert, so promtool lists those that fire.
-  const promtool = spawn("promtool", ["test", "rules", file]);
-  const [stdout, stderr] = await Promise.all([
-    textOf(promtool.stdout),
-    textOf(promtool.stderr),
-    once(promtool, "close"),
-  ]);
+  const { status, stdout, stderr } = await new Child("promtool", ["test", "rules", file]).ended();
   const firing = [...(stdout + stderr).matchAll(/\{alertname="(\w+)"\}/g)].map(([, name = ""]) => name);
-  expect(promtool.exitCode, stdout + stderr).toBe(firing.length === 0 ? 0 : 1);
+  expect(status, stdout + stderr).toBe(firing.length === 0 ? 0 : 1);
   return firing.sort();
 }
 

@@ -2,8 +2,7 @@
  * `snapshot`: the state of a small real cluster in a file, saved under load, checked byte by byte, and put back into a
  * replica that lost its disk.
  */
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { NarsesError, type StateMachine } from "@narses/core";
 import { loadKeyFile, signingKeyFromSeed } from "@narses/crypto";
@@ -21,8 +20,9 @@ import { reservePorts } from "../../../test/support/ports.ts";
 import { runCommandLine } from "../src/command-line.ts";
 import { withoutWaitingNote } from "./waiting-note.ts";
 import { LONG_WAIT, until } from "../../../test/support/wait.ts";
+import { suiteDirectory } from "../../../test/support/directories.ts";
 
-const root = mkdtempSync(join(tmpdir(), "narses-snapshot-"));
+const root = suiteDirectory();
 const directory = join(root, "cluster");
 const file = join(root, "one.snapshot");
 const replicas: (RunningReplica | undefined)[] = [];
@@ -76,7 +76,6 @@ beforeAll(async () => {
 });
 afterAll(async () => {
   await Promise.all([0, 1, 2, 3].map(stop));
-  rmSync(root, { recursive: true, force: true });
 });
 
 const refusal = async (bytes: Uint8Array): Promise<Readonly<Record<string, unknown>>> => {

@@ -1,20 +1,20 @@
 /** Tests the admin endpoint's TLS and authentication with real certificates. */
 import { execFileSync } from "node:child_process";
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { Agent, get, type RequestOptions } from "node:https";
-import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import type { TLSSocket } from "node:tls";
-import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
+import { beforeAll, expect, onTestFinished, test, vi } from "vitest";
 import { recordingLogger } from "../../runtime/test/support/fakes.ts";
 import { reservePorts } from "../../../test/support/ports.ts";
 import { createCluster, startReplica } from "../src/index.ts";
 import { startAdmin } from "../src/admin/admin.ts";
 import { expiryOf, readCertificate } from "../../gateway/src/listen/certificates.ts";
 import { exposureOf, type AdminProtection } from "../src/admin/protection.ts";
+import { suiteDirectory } from "../../../test/support/directories.ts";
 
-const directory = mkdtempSync(join(tmpdir(), "narses-admin-tls-"));
+const directory = suiteDirectory();
 const path = (name: string) => join(directory, name);
 const filesOf = (name: string) => ({ cert: path(`${name}.crt`), key: path(`${name}.key`) });
 const PATIENCE = { timeout: 60_000 };
@@ -26,7 +26,6 @@ beforeAll(() => {
     execFileSync("openssl", line.trim().split(" "), { cwd: directory, stdio: "pipe" });
   }
 });
-afterAll(() => rmSync(directory, { recursive: true }));
 
 async function serve(protection: AdminProtection) {
   const logger = recordingLogger();

@@ -1,13 +1,12 @@
 /** Tests what `createCluster` creates, what a second call returns, and how a mismatch is reported. */
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { existsSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { execFileSync } from "node:child_process";
-import { afterAll, expect, test } from "vitest";
+import { expect, test } from "vitest";
 import { createCluster, loadHome } from "../../replica/src/index.ts";
+import { suiteDirectory } from "../../../test/support/directories.ts";
 
-const root = mkdtempSync(join(tmpdir(), "narses-create-"));
-afterAll(() => rmSync(root, { recursive: true, force: true }));
+const root = suiteDirectory();
 
 test("creates homes that load and keys that only their owner can read, and keeps secrets out of commits", async () => {
   const directory = join(root, "bank");

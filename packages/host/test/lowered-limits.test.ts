@@ -1,6 +1,4 @@
 /** Lowers the limits of bundles and batches while a client has operations in flight and in its queue. */
-import { mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { changeTo, connect, signChange, verifyReceipt } from "@narses/client";
 import { defineStateMachine, epoch, type ClientTransport } from "@narses/core";
@@ -11,6 +9,7 @@ import { reservePorts } from "../../../test/support/ports.ts";
 import { clientKey } from "../../execution/test/support/cluster.ts";
 import { createCluster, silentLogger, startReplica } from "../../replica/src/index.ts";
 import { until } from "../../../test/support/wait.ts";
+import { temporaryDirectory } from "../../../test/support/directories.ts";
 
 const counter = defineStateMachine<string, number, null, number>({
   apply(_operation, { store }) {
@@ -26,8 +25,7 @@ const LARGE = "x".repeat(20_000);
 
 /** Starts one replica, and a FIFO client whose frames can be dropped in either direction. */
 async function start() {
-  const root = mkdtempSync(join(tmpdir(), "narses-lowered-limits-"));
-  onTestFinished(() => rmSync(root, { recursive: true, force: true }));
+  const root = temporaryDirectory();
   const [port = 0] = await reservePorts(1);
   const parameters = { checkpointInterval: 2, logWindow: 4, pipelineDepth: 2 };
   const { cluster, homes } = await createCluster(join(root, "cluster"), { replicas: 1, port, parameters });

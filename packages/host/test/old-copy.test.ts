@@ -1,18 +1,17 @@
 /** An old copy of a data directory is detected by its count of starts, which includes the starts that failed. */
-import { cpSync, mkdtempSync, renameSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { cpSync, renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import type { EngineName } from "@narses/core";
-import { expect, onTestFinished, test } from "vitest";
+import { expect, test } from "vitest";
 import { reservePorts } from "../../../test/support/ports.ts";
 import { createCluster, silentLogger, startReplica, type RunningReplica } from "../../replica/src/index.ts";
 import { until } from "../../../test/support/wait.ts";
+import { temporaryDirectory } from "../../../test/support/directories.ts";
 
 test.each<EngineName>(["raft", "paxos"])(
   "with %s an old copy does not vote, however often it failed to start before",
   async (engine) => {
-    const root = mkdtempSync(join(tmpdir(), "narses-copy-"));
-    onTestFinished(() => rmSync(root, { recursive: true, force: true }));
+    const root = temporaryDirectory();
     const [port = 0] = await reservePorts(3);
     const { homes } = await createCluster(join(root, "cluster"), { engine, replicas: 3, port });
     const start = (home = "", version = 1): Promise<RunningReplica> =>

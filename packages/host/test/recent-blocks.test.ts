@@ -1,11 +1,11 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { digest, seqNum, type BlockHeader } from "@narses/core";
 import { expect, onTestFinished, test } from "vitest";
 import { genesisHeader } from "../../runtime/src/startup/genesis.ts";
 import { openRecentBlocks } from "../src/home/recent-blocks.ts";
 import { recordingLogger } from "../../runtime/test/support/fakes.ts";
+import { temporaryDirectory } from "../../../test/support/directories.ts";
 
 const hash = (digit: string): ReturnType<typeof digest> => digest(digit.repeat(64));
 const slot = (seq: number, parent = "a", batch = "b"): BlockHeader => ({
@@ -18,8 +18,7 @@ const slot = (seq: number, parent = "a", batch = "b"): BlockHeader => ({
 const STORED = "aaaaaaaaaaaaaaaa bbbbbbbbbbbbbbbb cccccccccccccccccccc 96d5d405\n";
 
 function directoryWith(content: string): string {
-  const directory = mkdtempSync(join(tmpdir(), "narses-recent-"));
-  onTestFinished(() => rmSync(directory, { recursive: true }));
+  const directory = temporaryDirectory();
   writeFileSync(join(directory, "recent-blocks"), content);
   return directory;
 }

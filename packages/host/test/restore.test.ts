@@ -1,12 +1,11 @@
 /** A restore that is interrupted at any point can be repeated, and no replica treats a partial restore as complete. */
-import { cpSync, mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { cpSync } from "node:fs";
 import { join } from "node:path";
 import { fromHex, seqNum, type StateMachine } from "@narses/core";
 import { hasher } from "@narses/crypto";
 import { lockDataDirectory, memoryStateStore, openStateStore, tableEntries } from "@narses/storage";
 import { blockHash } from "@narses/wire";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { beforeAll, describe, expect, test } from "vitest";
 import { CONFIG_KEY } from "../../execution/src/state/state-keys.ts";
 import { genesisHeader } from "../../runtime/src/startup/genesis.ts";
 import { restoreCluster, restoreHome } from "../src/backup/new-cluster.ts";
@@ -16,9 +15,10 @@ import { startReplica } from "../src/start/start.ts";
 import { silentLogger } from "../../runtime/src/telemetry/log.ts";
 import { testCluster } from "../../execution/test/support/cluster.ts";
 import { makeHomes } from "../../runtime/test/support/cluster-in-process.ts";
+import { suiteDirectory } from "../../../test/support/directories.ts";
 
 const tools = testCluster(4);
-const root = mkdtempSync(join(tmpdir(), "narses-restore-"));
+const root = suiteDirectory();
 const file = join(root, "one.snapshot");
 const KEYS = 3_000;
 const app: StateMachine = { apply: (op) => op };
@@ -47,7 +47,6 @@ beforeAll(async () => {
   };
   saved = await saveSnapshot(file, source, tools.cluster);
 });
-afterAll(() => rmSync(root, { recursive: true, force: true }));
 
 /** Restores into `home`, and leaves a copy of it as it was at each of some moments. */
 async function withCopies(home: string): Promise<readonly string[]> {

@@ -1,14 +1,14 @@
 /** A home keeps its links between epochs in two places, and reads them from both. */
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { Epochs } from "@narses/client";
 import { epoch } from "@narses/core";
-import { expect, onTestFinished, test } from "vitest";
+import { expect, test } from "vitest";
 import { keepLinks } from "../src/home/epochs-file.ts";
 import { loadHomeFiles } from "../src/home/home.ts";
 import { linkOf, own } from "../../execution/test/support/links.ts";
 import { clusterOf } from "../../execution/test/support/members.ts";
+import { temporaryDirectory } from "../../../test/support/directories.ts";
 
 const founded = clusterOf(4);
 
@@ -22,8 +22,7 @@ async function history(...ends: readonly number[]): Promise<Epochs> {
 
 /** Makes a home that has seen two reconfigurations. */
 async function homeWith(settings: object = {}): Promise<string> {
-  const root = mkdtempSync(join(tmpdir(), "narses-links-"));
-  onTestFinished(() => rmSync(root, { recursive: true, force: true }));
+  const root = temporaryDirectory();
   const home = join(root, "home");
   mkdirSync(home);
   writeFileSync(join(home, "replica.json"), JSON.stringify({ replica: 0, ...settings }));

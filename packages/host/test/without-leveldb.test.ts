@@ -1,7 +1,7 @@
-import { mkdtempSync, readdirSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { readdirSync } from "node:fs";
 import { join } from "node:path";
-import { expect, onTestFinished, test, vi } from "vitest";
+import { expect, test, vi } from "vitest";
+import { temporaryDirectory } from "../../../test/support/directories.ts";
 
 vi.mock("classic-level", () => {
   throw new TypeError("No native build was found for platform=freebsd arch=arm64");
@@ -9,8 +9,7 @@ vi.mock("classic-level", () => {
 
 test("without a LevelDB binary, a start fails with the list of supported platforms and writes no marker", async () => {
   const { createCluster, defineStateMachine, silentLogger, startReplica } = await import("../../replica/src/index.ts");
-  const directory = mkdtempSync(join(tmpdir(), "narses-platform-"));
-  onTestFinished(() => rmSync(directory, { recursive: true, force: true }));
+  const directory = temporaryDirectory();
   const {
     homes: [home = ""],
   } = await createCluster(join(directory, "cluster"), { replicas: 1 });

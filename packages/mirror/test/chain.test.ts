@@ -1,7 +1,4 @@
 /** Fetches and verifies the chain of a real replica that runs in this process. */
-import { mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
 import { clusterIdOf, connect, type Client } from "@narses/client";
 import { defineStateMachine, NarsesError, type ClusterConfig, type StateMachine } from "@narses/core";
 import { generateSeed, signingKeyFromSeed } from "@narses/crypto";
@@ -11,11 +8,12 @@ import { silentLogger } from "@narses/runtime";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { reservePorts } from "../../../test/support/ports.ts";
 import { fetchBlocks, fetchHead, isBlockUnavailable, verifyChain } from "../src/index.ts";
+import { suiteDirectory } from "../../../test/support/directories.ts";
 
 const multiplier = (factor: number): StateMachine =>
   defineStateMachine<unknown, number>({ apply: (operation) => factor * Number(operation) });
 
-const directory = mkdtempSync(join(tmpdir(), "narses-mirror-"));
+const directory = suiteDirectory();
 let cluster: ClusterConfig;
 let replica: RunningReplica;
 let client: Client;
@@ -35,7 +33,6 @@ beforeAll(async () => {
 afterAll(async () => {
   await client.close();
   await replica.stop();
-  rmSync(directory, { recursive: true, force: true });
 });
 
 const chain = (from: Client = client): AsyncIterable<Uint8Array> => fetchBlocks(from, { replica: 0, first: 0, last });

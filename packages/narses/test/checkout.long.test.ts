@@ -2,25 +2,15 @@
  * Commands in a checkout: they start from a bundle, and never from one of sources that have changed since. Tried in a
  * copy, which may be edited.
  */
-import { spawn } from "node:child_process";
-import {
-  cpSync,
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from "node:fs";
-import { tmpdir } from "node:os";
+import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { beforeAll, expect, test } from "vitest";
+import { Child, type Ended } from "../../../test/support/processes.ts";
+import { suiteDirectory } from "../../../test/support/directories.ts";
 
 const root = fileURLToPath(new URL("../../../", import.meta.url));
-const copy = mkdtempSync(join(tmpdir(), "narses-checkout-"));
+const copy = suiteDirectory();
 const edited = join(copy, "packages/core/src/quorum.ts");
 const cache = join(copy, "node_modules/.cache/narses");
 
@@ -32,20 +22,9 @@ beforeAll(() => {
   for (const name of readdirSync(join(root, "node_modules")))
     if (name !== ".cache") symlinkSync(join(root, "node_modules", name), join(copy, "node_modules", name));
 });
-afterAll(() => rmSync(copy, { recursive: true, force: true }));
-
-interface Ended {
-  readonly status: number | null;
-  readonly stdout: string;
-  readonly stderr: string;
-}
 
 function run(bin: string, ...args: readonly string[]): Promise<Ended> {
-  const child = spawn(process.execPath, [join(copy, bin), ...args], { cwd: copy, stdio: ["ignore", "pipe", "pipe"] });
-  const said = { stdout: "", stderr: "" };
-  child.stdout.on("data", (chunk: Buffer) => void (said.stdout += chunk.toString()));
-  child.stderr.on("data", (chunk: Buffer) => void (said.stderr += chunk.toString()));
-  return new Promise((resolve) => child.once("close", (status) => resolve({ status, ...said })));
+  return new Child(process.execPath, [join(copy, bin), ...args], { cwd: copy }).ended();
 }
 
 const sim = (): Promise<Ended> =>

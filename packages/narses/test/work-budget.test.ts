@@ -1,12 +1,11 @@
 /** The budget of work and failed timers, as a program meets them in a new cluster. */
-import { mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { freePorts } from "@narses/cli";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { recordingLogger } from "../../runtime/test/support/fakes.ts";
 import { AppRejection, connect, createCluster, defineStateMachine, startReplica } from "../src/index.ts";
 import { createTestBench } from "../src/testing.ts";
+import { suiteDirectory } from "../../../test/support/directories.ts";
 
 const app = defineStateMachine({
   apply(units: number, { store, charge, schedule, timer }) {
@@ -27,7 +26,7 @@ const app = defineStateMachine({
   },
 });
 
-const directory = mkdtempSync(join(tmpdir(), "narses-work-"));
+const directory = suiteDirectory();
 const logger = recordingLogger();
 const warn = vi.spyOn(logger, "warn");
 let replica: Awaited<ReturnType<typeof startReplica>>;
@@ -44,7 +43,6 @@ beforeAll(async () => {
 });
 afterAll(async () => {
   await replica.stop();
-  rmSync(directory, { recursive: true });
 });
 
 test("expensive operations that are submitted together execute once each, in order, in several blocks", async () => {

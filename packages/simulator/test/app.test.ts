@@ -1,7 +1,6 @@
 /** Tests simulating a user's application. It runs in whole replicas, and the simulator must catch its mistakes. */
 import { spawnSync } from "node:child_process";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { describe, expect, test, vi } from "vitest";
@@ -11,6 +10,7 @@ import * as broken from "../examples/not-deterministic.ts";
 import { stateMachineOf } from "../src/cli/app-module.ts";
 import { load, resolve } from "../src/cli/typescript-hooks.ts";
 import { simulate } from "../src/index.ts";
+import { temporaryDirectory } from "../../../test/support/directories.ts";
 
 const bin = new URL("../bin/narses-sim.js", import.meta.url).pathname;
 const example = (name: string): string => new URL(`../examples/${name}.ts`, import.meta.url).pathname;
@@ -201,22 +201,18 @@ describe("TypeScript applications under the compiled simulator", () => {
   };
 
   test("load as ES modules, with enums and parameter properties, whatever their package.json says", async () => {
-    const dir = mkdtempSync(join(tmpdir(), "narses-app-"));
-    try {
-      writeFileSync(join(dir, "package.json"), '{"type":"commonjs"}');
-      const file = join(dir, "my-app.ts");
-      writeFileSync(
-        file,
-        "enum Fee { None }\nclass Rule { constructor(readonly fee: Fee) {} }\nexport const fee: number = new Rule(Fee.None).fee;\n",
-      );
-      const { format, source } = await load(pathToFileURL(file).href, context, () =>
-        Promise.reject(new Error("left to Node")),
-      );
-      expect(format).toBe("module");
-      expect(await import(`data:text/javascript,${encodeURIComponent(String(source))}`)).toMatchObject({ fee: 0 });
-    } finally {
-      rmSync(dir, { recursive: true });
-    }
+    const dir = temporaryDirectory();
+    writeFileSync(join(dir, "package.json"), '{"type":"commonjs"}');
+    const file = join(dir, "my-app.ts");
+    writeFileSync(
+      file,
+      "enum Fee { None }\nclass Rule { constructor(readonly fee: Fee) {} }\nexport const fee: number = new Rule(Fee.None).fee;\n",
+    );
+    const { format, source } = await load(pathToFileURL(file).href, context, () =>
+      Promise.reject(new Error("left to Node")),
+    );
+    expect(format).toBe("module");
+    expect(await import(`data:text/javascript,${encodeURIComponent(String(source))}`)).toMatchObject({ fee: 0 });
   });
 
   test("dependencies and JavaScript are left to Node", async () => {

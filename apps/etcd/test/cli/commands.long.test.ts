@@ -2,7 +2,8 @@ import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { freePorts } from "narses/cli";
 import { expect, test, vi } from "vitest";
-import { ANY_PORT, launch, PATIENCE, post, run, temporaryDirectory } from "./program.ts";
+import { temporaryDirectory } from "../../../../test/support/directories.ts";
+import { ANY_PORT, launch, PATIENCE, post, run } from "./program.ts";
 
 const ENTRY = { key: btoa("key"), value: btoa("value") };
 

@@ -3,7 +3,9 @@ import { loadCluster, loadKeyFile } from "narses";
 import { expect, test } from "vitest";
 import { durationOption, urlsOption } from "../../src/cli/options.ts";
 import { runCommandLine } from "../../src/cli/program.ts";
-import { ANY_PORT, temporaryDirectory, type Ended } from "./program.ts";
+import { temporaryDirectory } from "../../../../test/support/directories.ts";
+import type { Ended } from "../../../../test/support/processes.ts";
+import { ANY_PORT } from "./program.ts";
 
 async function runHere(...args: readonly string[]): Promise<Ended> {
   const printed = { stdout: "", stderr: "" };

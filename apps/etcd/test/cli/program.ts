@@ -1,21 +1,12 @@
 /** Runs `narses-etcd` as a process, and talks to it over the JSON gateway. */
-import { spawn } from "node:child_process";
-import { once } from "node:events";
-import { mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { expect, onTestFinished, vi } from "vitest";
+import { onTestFinished } from "vitest";
+import { Child, type Ended } from "../../../../test/support/processes.ts";
 
 const SCRIPT = fileURLToPath(new URL("../../bin/narses-etcd.js", import.meta.url));
+const READY = /^ready (\S+)/m;
 export const PATIENCE = { timeout: 110_000, interval: 50 } as const;
 export const ANY_PORT = ["--listen", "127.0.0.1:0"] as const;
-
-export interface Ended {
-  readonly status: number | null;
-  readonly stdout: string;
-  readonly stderr: string;
-}
 
 export interface Running {
   readonly printed: Omit<Ended, "status">;
@@ -26,33 +17,19 @@ export interface Running {
 }
 
 export function launch(args: readonly string[], env: NodeJS.ProcessEnv = process.env): Running {
-  const child = spawn(process.execPath, [SCRIPT, ...args], { env, stdio: ["ignore", "pipe", "pipe"] });
-  const printed = { stdout: "", stderr: "" };
-  child.stdout.on("data", (chunk: Buffer) => (printed.stdout += chunk.toString()));
-  child.stderr.on("data", (chunk: Buffer) => (printed.stderr += chunk.toString()));
-  const ended = once(child, "close").then(() => ({ status: child.exitCode, ...printed }));
-  const end = (signal: NodeJS.Signals): Promise<Ended> => {
-    child.kill(signal);
-    return ended;
-  };
+  const child = new Child(process.execPath, [SCRIPT, ...args], { env, stdio: ["ignore", "pipe", "pipe"] });
+  const ended = child.ended();
+  const end = (signal: NodeJS.Signals): Promise<Ended> => child.kill(signal).then(() => ended);
+  // SIGTERM lets `dev` stop its own children.
   onTestFinished(async () => void (await end("SIGTERM")));
-  const readyWord = (): string | undefined => /^ready (\S+)/m.exec(printed.stdout)?.[1];
   const ready = async (): Promise<string> => {
-    await vi.waitUntil(() => readyWord() !== undefined || child.exitCode !== null, PATIENCE);
-    expect(readyWord(), printed.stderr).toBeDefined();
-    return readyWord() as string;
+    await child.printed(READY);
+    return READY.exec(child.stdout)?.[1] ?? "";
   };
-  return { printed, ended, ready, end };
+  return { printed: child, ended, ready, end };
 }
 
 export const run = (...args: readonly string[]): Promise<Ended> => launch(args).ended;
-
-/** Call it before `launch`, so that the directory is removed after the processes have ended. */
-export function temporaryDirectory(): string {
-  const directory = mkdtempSync(join(tmpdir(), "narses-etcd-test-"));
-  onTestFinished(() => rmSync(directory, { recursive: true, force: true }));
-  return directory;
-}
 
 export async function post(url: string, route: string, body: object = {}): Promise<Record<string, unknown>> {
   const response = await fetch(`${url}/v3/${route}`, { method: "POST", body: JSON.stringify(body) });

@@ -3,7 +3,8 @@ import { copyFileSync, mkdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { freePorts } from "narses/cli";
 import { expect, test } from "vitest";
-import { ANY_PORT, launch, post, run, temporaryDirectory } from "./program.ts";
+import { temporaryDirectory } from "../../../../test/support/directories.ts";
+import { ANY_PORT, launch, post, run } from "./program.ts";
 
 const entry = (value: string): object => ({ key: btoa("key"), value: btoa(value) });
 

@@ -2,7 +2,8 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { connect } from "narses";
 import { expect, test } from "vitest";
-import { ANY_PORT, launch, post, run, temporaryDirectory } from "../cli/program.ts";
+import { temporaryDirectory } from "../../../../test/support/directories.ts";
+import { ANY_PORT, launch, post, run } from "../cli/program.ts";
 import { RANGE, SNAPSHOT } from "./fixture.ts";
 
 function prepare(): { readonly directory: string; readonly path: string } {

@@ -6,7 +6,7 @@ import { expect, test } from "vitest";
 import { readSnapshot, type SnapshotOptions } from "../../src/import/snapshot.ts";
 import { toJson } from "../../src/protocol/json-codec.ts";
 import { schemaOf } from "../../src/protocol/schema.ts";
-import { temporaryDirectory } from "../cli/program.ts";
+import { temporaryDirectory } from "../../../../test/support/directories.ts";
 import { RANGE, SNAPSHOT } from "./fixture.ts";
 
 const PAGE_BYTES = 4_096;

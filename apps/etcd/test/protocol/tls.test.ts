@@ -1,18 +1,18 @@
 import { execFileSync } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import type { IncomingMessage } from "node:http";
 import { request, type RequestOptions } from "node:https";
-import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { credentials } from "@grpc/grpc-js";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { beforeAll, expect, test } from "vitest";
 import type { Call } from "../../src/protocol/service.ts";
 import { grpcClient, stubServer, type StubServer } from "./stub-server.ts";
+import { suiteDirectory } from "../../../../test/support/directories.ts";
 
 const AUTHENTICATE = "/etcdserverpb.Auth/Authenticate";
-const directory = mkdtempSync(join(tmpdir(), "narses-etcd-tls-"));
+const directory = suiteDirectory();
 const file = (name: string): Buffer => readFileSync(join(directory, name));
 const own = { certFile: join(directory, "localhost.crt"), keyFile: join(directory, "localhost.key") };
 const trustedCaFile = join(directory, "ca.crt");
@@ -28,7 +28,6 @@ beforeAll(() => {
     execFileSync("openssl", line.trim().split(" "), { cwd: directory, stdio: "pipe" });
   }
 });
-afterAll(() => rmSync(directory, { recursive: true }));
 
 function overGrpc(server: StubServer, user?: string): Promise<object> {
   const pair = user === undefined ? [] : [file(`${user}.key`), file(`${user}.crt`)];

@@ -1,14 +1,14 @@
 /** Tests what else the port offers: the four-letter words, and TLS. */
 import { execFileSync } from "node:child_process";
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { connect } from "node:tls";
-import { expect, onTestFinished, test } from "vitest";
+import { expect, test } from "vitest";
 import { OP } from "../../src/protocol/requests.ts";
 import { call, create, getData, MODE } from "../support/calls.ts";
 import { askWord, Client } from "../support/client.ts";
 import { startInProcess } from "../support/in-process.ts";
+import { temporaryDirectory } from "../../../../test/support/directories.ts";
 
 test("the four-letter words describe the tree and the connections", async () => {
   const { port } = await startInProcess();
@@ -30,8 +30,7 @@ test("the four-letter words describe the tree and the connections", async () => 
 });
 
 test("with TLS, only a client with a certificate from the authority gets a session", async () => {
-  const directory = mkdtempSync(join(tmpdir(), "narses-zookeeper-tls-"));
-  onTestFinished(() => rmSync(directory, { recursive: true }));
+  const directory = temporaryDirectory();
   const key = "-newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 2";
   const signed = "-CA ca.crt -CAkey ca.key -addext subjectAltName=IP:127.0.0.1";
   for (const [name, more] of Object.entries({ ca: "", server: signed, alice: signed, stranger: "" })) {

@@ -1,6 +1,4 @@
 /** Runs one replica and a gateway in the test's own process. */
-import { mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createServiceCluster, openListener, startServiceGateway } from "@narses/coordination/gateway";
 import { silentLogger, startReplica, type Logger } from "narses";
@@ -8,6 +6,7 @@ import { onTestFinished } from "vitest";
 import { reservePorts } from "../../../../test/support/ports.ts";
 import { ZOOKEEPER } from "../../src/cli/zookeeper-service.ts";
 import { createZooKeeperApp } from "../../src/state-machine/app.ts";
+import { temporaryDirectory } from "../../../../test/support/directories.ts";
 
 type Tls = Parameters<typeof openListener>[0]["tls"];
 
@@ -24,8 +23,7 @@ export function recordingLogger(log: string[]): Logger {
 
 /** Returns the cluster's directory. The replica stops with the current test. */
 export async function startLoneReplica(): Promise<string> {
-  const directory = mkdtempSync(join(tmpdir(), "narses-zookeeper-"));
-  onTestFinished(() => rmSync(directory, { recursive: true, force: true }));
+  const directory = temporaryDirectory();
   const [port = 0] = await reservePorts(1);
   const { homes } = await createServiceCluster(directory, 1, {
     replicas: 1,

@@ -1,12 +1,12 @@
 /** Node reports a resumed TLS session as authorized even if it began without a client certificate. */
 import { execFileSync } from "node:child_process";
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { connect, type ConnectionOptions } from "node:tls";
 import { silentLogger } from "narses";
 import { expect, onTestFinished, test } from "vitest";
 import { openListener } from "../../src/gateway/listener.ts";
+import { temporaryDirectory } from "../../../../test/support/directories.ts";
 
 function visit(options: ConnectionOptions) {
   const seen = { answer: "", isResumed: false, session: undefined as Buffer | undefined };
@@ -20,8 +20,7 @@ function visit(options: ConnectionOptions) {
 test.each(["TLSv1.2", "TLSv1.3"] as const)(
   "with %s, a client without a trusted certificate is refused on its second connection too",
   async (maxVersion) => {
-    const directory = mkdtempSync(join(tmpdir(), "narses-resumption-"));
-    onTestFinished(() => rmSync(directory, { recursive: true }));
+    const directory = temporaryDirectory();
     const at = (name: string) => join(directory, name);
     const [server, alice, stranger] = ["server", "alice", "stranger"].map((name) => {
       const kind = "-newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 2 -addext subjectAltName=IP:127.0.0.1";
