@@ -343,7 +343,7 @@ const isPast = (r: Replica, floor: Claim | undefined): boolean =>
 
 /**
  * Computes the floor. Everything that this replica can have signed is for a slot at or below `floor.seq`, in a view at
- * or below `floor.view`. apps/docs/internals/pbft-amnesia-proof.md has the proof.
+ * or below `floor.view`. apps/docs/internals/pbft-amnesia.md has the proof.
  *
  * Any set of `witnesses` peers gives a valid bound, so the lowest claims are used, and each later answer can lower the
  * floor. Once all correct peers have answered, no Byzantine peer can have raised it.

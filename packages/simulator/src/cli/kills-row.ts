@@ -1,5 +1,5 @@
 /**
- * Builds the "kills" row of a campaign's summary from the manual's page of mutants. It records the mutation tests, which show that
+ * Builds the "kills" row of a campaign's summary from the table of mutants. It records the mutation tests, which show that
  * the simulator can detect bugs at all.
  */
 import { existsSync, readFileSync } from "node:fs";

@@ -1,4 +1,4 @@
-/** Writes and parses the table of mutation results in the manual. */
+/** Writes and parses the table of mutation results. */
 import type { HuntResult } from "./hunt.ts";
 import type { Mutation } from "./mutation.ts";
 
