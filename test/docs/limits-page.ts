@@ -6,6 +6,7 @@
 import { readdirSync, readFileSync, statSync } from "node:fs";
 import { join, relative } from "node:path";
 import ts from "typescript";
+import { CHOSEN_PARAMETERS, USER_LIMITS } from "./for-users.ts";
 import { page, table } from "./markdown.ts";
 
 export interface Bound {
@@ -127,12 +128,28 @@ export interface Section {
 
 const at = (path: string): string => join(root, "packages", path);
 
+function find(bounds: readonly Bound[], key: string): Bound {
+  const path = key.split("/");
+  const name = path.pop();
+  const found = bounds.filter((bound) => bound.name === name && bound.where.startsWith(path.join("/")));
+  if (found[0] !== undefined && found.length === 1) return found[0];
+  throw new RangeError(`${key} matches ${found.length} declarations; correct its entry in test/docs/for-users.ts`);
+}
+
 export function settingSections(): readonly Section[] {
+  const parameters = fields(at("core/src/parameters.ts"), "Parameters", "DEFAULT_PARAMETERS", "LATER_PARAMETERS");
   return [
     {
-      title: "Parameters of a cluster",
-      intro: "These are in the cluster file, and are the same on every replica. A tick lasts 10 ms.",
-      bounds: fields(at("core/src/parameters.ts"), "Parameters", "DEFAULT_PARAMETERS", "LATER_PARAMETERS"),
+      title: "Parameters that you choose",
+      intro:
+        "These depend on your application and your network. Set them with `init --set NAME=VALUE`. All parameters are\n" +
+        "in the cluster file, and are the same on every replica. A tick lasts 10 ms.",
+      bounds: CHOSEN_PARAMETERS.map((name) => find(parameters, name)),
+    },
+    {
+      title: "Advanced parameters",
+      intro: "These tune the protocol. Keep their defaults unless a measurement or a runbook gives you a reason.",
+      bounds: parameters.filter(({ name }) => !CHOSEN_PARAMETERS.includes(name)),
     },
     {
       title: "Options of a transport",
@@ -152,12 +169,8 @@ export function settingSections(): readonly Section[] {
   ];
 }
 
-export const constantSections = (): readonly Section[] =>
-  PACKAGES.map((name) => ({
-    title: `Package \`${name}\``,
-    intro: `The files are in \`packages/${name}/src\`.`,
-    bounds: sourcesOf(at(`${name}/src`)).flatMap(constants),
-  })).filter(({ bounds }) => bounds.length > 0);
+export const allLimits = (): readonly Bound[] =>
+  PACKAGES.flatMap((name) => sourcesOf(at(`${name}/src`)).flatMap(constants));
 
 export const settingsPage = (): string =>
   page(
@@ -173,21 +186,16 @@ export const settingsPage = (): string =>
     ]),
   );
 
-export const limitsPage = (): string =>
+export const limitsPage = (limits: readonly Bound[]): string =>
   page(
-    "Internal limits",
-    "Every queue, table, window, frame and batch has a limit. These limits are fixed. [Settings](settings.md) lists the\nones that you can change.",
-    ...constantSections().flatMap(({ title, intro, bounds }) => [
-      `## ${title}`,
-      intro,
+    "Limits",
+    "This page lists the fixed limits that an application or an operator can meet. [Settings](settings.md) lists the ones\n" +
+      "that you can change. Internal queues and caches have limits too, which the comments in the source explain.",
+    ...Object.entries(USER_LIMITS).flatMap(([topic, keys]) => [
+      `## ${topic}`,
       table(
-        ["limit", "value", "meaning", "file"],
-        bounds.map(({ name, value, text, where }) => [
-          `\`${name}\``,
-          value,
-          text,
-          `\`${where.replace(/^\w+\//, "")}\``,
-        ]),
+        ["limit", "value", "meaning"],
+        keys.map((key) => find(limits, key)).map(({ name, value, text }) => [`\`${name}\``, value, text]),
       ),
     ]),
   );

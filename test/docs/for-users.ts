@@ -1,0 +1,86 @@
+/** Chooses the settings and limits that the reference shows to users. */
+
+/** The parameters that depend on what a cluster is for. The others tune the protocol. */
+export const CHOSEN_PARAMETERS: readonly string[] = [
+  "orderedKeys",
+  "stateBits",
+  "workMax",
+  "bundleBytesMax",
+  "sessionsMax",
+  "requestTimeoutTicks",
+  "heartbeatTicks",
+  "fastReads",
+  "leaseTicks",
+  "linear",
+  "checkpointRoots",
+];
+
+/**
+ * The limits that a correct program or an operator can meet, by topic. If several constants have one name, the start
+ * of the file's path comes before it.
+ */
+export const USER_LIMITS: Readonly<Record<string, readonly string[]>> = {
+  "State machines": [
+    "APP_KEY_BYTES_MAX",
+    "STATE_VALUE_BYTES_MAX",
+    "wire/binary/canonical-json.ts/DEPTH_MAX",
+    "STATE_PAGE_BYTES_MAX",
+    "RANGE_LIMIT_MAX",
+    "execution/RESULT_BYTES_MAX",
+    "BUNDLE_RESULT_BYTES_MAX",
+    "SLOT_RESULT_BYTES_MAX",
+    "EVENTS_PER_OPERATION_MAX",
+    "ID_BYTES_MAX",
+    "TIMERS_PER_SLOT_MAX",
+    "REJECTION_CODE_LENGTH_MAX",
+    "REJECTION_MESSAGE_LENGTH_MAX",
+    "ISSUES_MAX",
+    "OPERATION_DEATHS_MAX",
+  ],
+  Clients: [
+    "SESSIONS_PER_CLIENT_MAX",
+    "KEPT_RESULT_BYTES_MAX",
+    "SESSION_REPLY_BYTES_MAX",
+    "PENDING_BUNDLES_PER_CLIENT_MAX",
+    "PENDING_BYTES_PER_CLIENT_MAX",
+    "PENDING_BYTES_MAX",
+    "CONNECTIONS_PER_CLIENT_MAX",
+    "CLIENTS_PER_CONNECTION_MAX",
+    "PROVEN_ENTRIES_MAX",
+    "PROOFS_AT_ONCE_MAX",
+    "CALLS_PER_CONNECTION_MAX",
+    "runtime/CALLS_MAX",
+    "CALL_PARAMS_BYTES_MAX",
+    "runtime/CALL_RESULT_BYTES_MAX",
+    "EVENT_WAITS_MAX",
+    "FOLLOW_WAITS_MAX",
+  ],
+  "Clusters and replicas": [
+    "core/REPLICAS_MAX",
+    "CLUSTER_FILE_BYTES_MAX",
+    "FRAME_BYTES_MAX",
+    "FRAME_RATE_MIN",
+    "CACHE_BYTES_MIN",
+    "WITHDRAWALS_MAX",
+    "SNAPSHOT_TAKERS_MAX",
+    "SNAPSHOT_BYTES_PER_SECOND_MAX",
+    "SNAPSHOT_MS_MAX",
+    "REPAIRS_PER_HOUR_MAX",
+    "EVIDENCE_FILES_MAX",
+    "EVIDENCE_BYTES_MAX",
+    "LOG_QUEUE_BYTES_MAX",
+    "ADMIN_CONNECTIONS_MAX",
+    "ADMIN_TOKEN_LENGTH_MIN",
+  ],
+  "etcd, ZooKeeper and Consul": [
+    "GATEWAYS_MAX",
+    "coordination/CONNECTIONS_MAX",
+    "CONDITIONS_MAX",
+    "LONG_READS_MAX",
+    "PREFIX_BYTES_MAX",
+    "PREFIXES_MAX",
+    "GRANTS_LENGTH_MAX",
+    "LEASE_LAG_MS_MAX",
+    "SHARED_KEYS_MAX",
+  ],
+};
