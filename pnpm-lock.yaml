@@ -80,9 +80,6 @@ importers:
 
   apps/consul:
     dependencies:
-      '@narses/coordination':
-        specifier: workspace:*
-        version: link:../../packages/coordination
       dns-packet:
         specifier: 5.6.1
         version: 5.6.1
@@ -126,9 +123,6 @@ importers:
       '@grpc/grpc-js':
         specifier: 1.14.7
         version: 1.14.7
-      '@narses/coordination':
-        specifier: workspace:*
-        version: link:../../packages/coordination
       narses:
         specifier: workspace:*
         version: link:../..
@@ -191,9 +185,6 @@ importers:
 
   apps/zookeeper:
     dependencies:
-      '@narses/coordination':
-        specifier: workspace:*
-        version: link:../../packages/coordination
       narses:
         specifier: workspace:*
         version: link:../..
@@ -371,14 +362,53 @@ importers:
         specifier: workspace:*
         version: link:../wire
 
+  packages/connect:
+    dependencies:
+      '@narses/client':
+        specifier: workspace:*
+        version: link:../client
+      '@narses/core':
+        specifier: workspace:*
+        version: link:../core
+      '@narses/crypto':
+        specifier: workspace:*
+        version: link:../crypto
+      '@narses/host':
+        specifier: workspace:*
+        version: link:../host
+      '@narses/mirror':
+        specifier: workspace:*
+        version: link:../mirror
+      '@narses/network':
+        specifier: workspace:*
+        version: link:../network
+
   packages/coordination:
     dependencies:
+      '@narses/cli':
+        specifier: workspace:*
+        version: link:../cli
+      '@narses/connect':
+        specifier: workspace:*
+        version: link:../connect
+      '@narses/core':
+        specifier: workspace:*
+        version: link:../core
+      '@narses/crypto':
+        specifier: workspace:*
+        version: link:../crypto
+      '@narses/host':
+        specifier: workspace:*
+        version: link:../host
+      '@narses/mirror':
+        specifier: workspace:*
+        version: link:../mirror
+      '@narses/runtime':
+        specifier: workspace:*
+        version: link:../runtime
       '@noble/hashes':
         specifier: 2.4.0
         version: 2.4.0
-      narses:
-        specifier: workspace:*
-        version: link:../..
 
   packages/core: {}
 
@@ -565,6 +595,12 @@ importers:
       '@narses/client':
         specifier: workspace:*
         version: link:../client
+      '@narses/connect':
+        specifier: workspace:*
+        version: link:../connect
+      '@narses/coordination':
+        specifier: workspace:*
+        version: link:../coordination
       '@narses/core':
         specifier: workspace:*
         version: link:../core

@@ -61,9 +61,23 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     "scenarios",
     "complexity",
   ],
-  narses: ["core", "crypto", "wire", "network", "execution", "runtime", "host", "client", "mirror", "simulator", "cli"],
-  // Like an application, it imports only the public package `narses`.
-  coordination: [],
+  connect: ["core", "crypto", "network", "client", "host", "mirror"],
+  coordination: ["cli", "connect", "core", "crypto", "host", "mirror", "runtime"],
+  narses: [
+    "connect",
+    "coordination",
+    "core",
+    "crypto",
+    "wire",
+    "network",
+    "execution",
+    "runtime",
+    "host",
+    "client",
+    "mirror",
+    "simulator",
+    "cli",
+  ],
 };
 /** Additional entries of packages, for importers that must not load everything in the main entry. */
 const SECOND_ENTRIES: ReadonlySet<string> = new Set([
@@ -71,6 +85,9 @@ const SECOND_ENTRIES: ReadonlySet<string> = new Set([
   "network/frames",
   "core/internal",
   "client/internal",
+  "connect/anywhere",
+  "coordination/gateway",
+  "coordination/machine",
   "gateway/internal",
   "membership/internal",
   "mirror/core",
@@ -234,10 +251,10 @@ describe("tidy", () => {
     expect(wrong).toEqual([]);
   });
 
-  test("applications and their tests import only the public package and what the services share", () => {
+  test("applications and their tests import only the public package", () => {
     const apps = join(root, "apps");
     const isInternal = (path: string, target: string): boolean =>
-      /^@narses\/(?!coordination\/(machine|gateway)$)/.test(target) ||
+      target.startsWith("@narses/") ||
       (target.startsWith(".") && join(path, "..", target).startsWith(join(root, "packages")));
     const wrong = [...filesUnder(apps), ...filesUnder(join(root, "test/support"))].flatMap((path) =>
       imports(path)
@@ -246,7 +263,18 @@ describe("tidy", () => {
     );
     expect(wrong).toEqual([]);
     for (const app of readdirSync(apps))
-      expect(text(join(apps, app, "package.json"))).not.toMatch(/"@narses\/(?!coordination").*": "workspace/);
+      expect(text(join(apps, app, "package.json"))).not.toMatch(/"@narses\/.*": "workspace/);
+  });
+
+  test("no package imports the public package, which stands above all of them", () => {
+    const files = packages.flatMap((p) => filesUnder(join(root, "packages", p, "src")));
+    expect(files.filter((path) => imports(path).some((target) => /^narses\b/.test(target))).map(name)).toEqual([]);
+  });
+
+  test("the parts of a service's state machine load no command and no server", () => {
+    const { files, foreign } = loadedBy("packages/coordination/src/machine/index.ts");
+    expect(files).toBeGreaterThan(10);
+    expect(foreign.filter((target) => /^(commander|hono|libp2p|classic-level)/.test(target))).toEqual([]);
   });
 
   test("the public package lists each name that it exports from another package", () => {

@@ -35,7 +35,7 @@ const typedoc = await Application.bootstrapWithPlugins({
     notExported: false,
     invalidLink: false,
   },
-  pageTitleTemplates: { module: ({ name }) => (name === "index" ? "narses" : `narses/${name}`) },
+  pageTitleTemplates: { module: ({ name }) => (name === "index" ? "narses" : `narses/${name.replace("-", "/")}`) },
 });
 const project = await typedoc.convert();
 if (project !== undefined) await typedoc.generateOutputs(project);

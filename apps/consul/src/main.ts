@@ -1,5 +1,5 @@
 /** The entry point of the `narses-consul` process. */
-import { endWithParent } from "@narses/coordination/gateway";
+import { endWithParent } from "narses/coordination";
 import { runProcess } from "narses/cli";
 import { runCommandLine } from "./cli/program.ts";
 

@@ -4,7 +4,7 @@ import manifest from "../../../package.json" with { type: "json" };
 /** Each public entry has a page. `generate-api.mjs` writes these pages, and the repository does not hold them. */
 export const API_PAGES: readonly string[] = Object.keys(manifest.exports)
   .filter((entry) => entry !== "./package.json")
-  .map((entry) => `api/${entry.slice("./".length) || "index"}`);
+  .map((entry) => `api/${entry.slice("./".length).replace("/", "-") || "index"}`);
 
 export interface Section {
   readonly title: string;

@@ -23,9 +23,14 @@ export const ENTRIES = {
   testing: "packages/narses/src/testing.ts",
   cli: "packages/narses/src/cli.ts",
   protocol: "packages/narses/src/protocol.ts",
+  coordination: "packages/narses/src/coordination.ts",
+  "coordination-machine": "packages/narses/src/coordination-machine.ts",
 };
 const NAMES = Object.fromEntries(
-  Object.keys(ENTRIES).map((entry) => [entry === "index" ? "narses" : `narses/${entry}`, `./${entry}.js`]),
+  Object.keys(ENTRIES).map((entry) => [
+    entry === "index" ? "narses" : `narses/${entry.replace("-", "/")}`,
+    `./${entry}.js`,
+  ]),
 );
 /** The programs that `start` in bin/start.js runs, by name. */
 export const PROGRAMS = {
@@ -143,7 +148,7 @@ export async function bundleForBrowsers(outdir) {
       client: ENTRIES.client,
       protocol: ENTRIES.protocol,
       offline: "packages/client/src/index.ts",
-      connect: "packages/narses/src/connect-anywhere.ts",
+      connect: "packages/connect/src/anywhere.ts",
       receipts: "packages/client/src/verify/receipt.ts",
       network: "packages/network/src/client/client-transport.ts",
     },

@@ -82,7 +82,7 @@ const packageEntries = () =>
     const { name, exports } = JSON.parse(readFileSync(join(root, "packages", directory, "package.json"), "utf8"));
     return Object.entries(exports).map(([entry, target]) => [
       name + entry.slice(1),
-      `package-${directory}${entry.slice(1).replace("/", "-")}`,
+      `package-${directory}${entry.slice(1).replaceAll("/", "-")}`,
       join("packages", directory, target["@narses/source"]),
     ]);
   });

@@ -9,10 +9,10 @@ import { dirname, join } from "node:path";
 const OWN = /^(?:@narses\/|narses$|narses\/)/;
 const NAMED = /^export \{([^{}]*)\} from "([^"]+)";/gm;
 const STAR = /^export \* from "([^"]+)";/gm;
-const IMPORT = /\bimport \{([^{}]*)\} from "(@narses\/[^"]+|narses(?:\/\w+)?)"/g;
+const IMPORT = /\bimport \{([^{}]*)\} from "(@narses\/[^"]+|narses(?:\/\w+)*)"/g;
 /** Marks the end of a file's imports. Text that looks like an import after it belongs to a template or a comment. */
 const FIRST_DECLARATION = /^(?:export )?(?:const|let|function|async|class) /m;
-const LATER = /\bconst \{ (\w+) \} = await import\("(@narses\/[^"]+|narses(?:\/\w+)?)"\)/g;
+const LATER = /\bconst \{ (\w+) \} = await import\("(@narses\/[^"]+|narses(?:\/\w+)*)"\)/g;
 
 const listed = (names) =>
   names

@@ -72,6 +72,8 @@ export async function writeTypes(root, outdir, entries) {
     const foreign = output.flatMap(({ fileName, imports }) =>
       imports
         .filter((id) => !output.some((chunk) => chunk.fileName === id))
+        // A service handles Node's sockets, so its author has Node's types.
+        .filter((id) => !(fileName === "coordination.d.ts" && id.startsWith("node:")))
         .map((id) => `${fileName} needs the types of ${id}`),
     );
     if (foreign.length > 0)

@@ -3,5 +3,5 @@
  * with `connect`, or a gateway with `connectGateway`.
  */
 export type { ConnectOptions } from "@narses/client";
-export { connect } from "./connect-anywhere.ts";
+export { connect } from "@narses/connect/anywhere";
 export * from "./vocabulary.ts";

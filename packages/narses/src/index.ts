@@ -1,7 +1,6 @@
 /** `narses` is the main entry, for applications and their operators on Node. It holds defaults and no logic. */
 export * from "./vocabulary.ts";
-export { connect, type ConnectOptions } from "./connect.ts";
-export { follow, type FollowOptions } from "./follow.ts";
+export { connect, follow, type ConnectOptions, type FollowOptions } from "@narses/connect";
 export {
   createKeyFile,
   loadKeyFile,

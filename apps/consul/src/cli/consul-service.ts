@@ -1,6 +1,6 @@
 /** Describes the Consul service to the generic commands and to those that all services share. */
 import { fileURLToPath } from "node:url";
-import { formatAddress, type Service } from "@narses/coordination/gateway";
+import { formatAddress, type Service } from "narses/coordination";
 import type { StateMachine } from "narses";
 import { integerOption } from "narses/cli";
 import { NOT_READY_ANSWER } from "../http/server.ts";

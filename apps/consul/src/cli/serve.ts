@@ -1,5 +1,5 @@
 /** Puts a Consul gateway together: its datacenters, its agent, and its two ports. */
-import { formatAddress, isLoopback, type GatewayParts } from "@narses/coordination/gateway";
+import { formatAddress, isLoopback, type GatewayParts } from "narses/coordination";
 import { NarsesError } from "narses";
 import { usage } from "narses/cli";
 import { Agent } from "../agent/agent.ts";

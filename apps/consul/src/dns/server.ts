@@ -2,7 +2,7 @@
 import { createSocket, type Socket as UdpSocket } from "node:dgram";
 import { once } from "node:events";
 import { createServer, isIPv6, type AddressInfo, type Server, type Socket } from "node:net";
-import { formatAddress, type Address } from "@narses/coordination/gateway";
+import { formatAddress, type Address } from "narses/coordination";
 import { NarsesError, type Logger } from "narses";
 import { answerMessage, type Resolve } from "./messages.ts";
 

@@ -1,5 +1,5 @@
 /** What the handler of an HTTP endpoint receives and returns. */
-import type { AnswerBuilder } from "@narses/coordination/gateway";
+import type { AnswerBuilder } from "narses/coordination";
 import type { Agent } from "../agent/agent.ts";
 import { badRequest } from "../protocol/errors.ts";
 import { Fields, parseJson } from "../protocol/fields.ts";

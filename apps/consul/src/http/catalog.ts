@@ -1,5 +1,5 @@
 /** The endpoints under /v1/catalog/. */
-import { AnswerBuilder, type Steps } from "@narses/coordination/gateway";
+import { AnswerBuilder, type Steps } from "narses/coordination";
 import { badRequest, ConsulError, unsupported } from "../protocol/errors.ts";
 import type { Fields } from "../protocol/fields.ts";
 import { checkMeta, checkSize, cutOutput, readService, readStatus } from "../protocol/registrations.ts";

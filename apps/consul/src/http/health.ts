@@ -1,5 +1,5 @@
 /** The endpoints under /v1/health/. */
-import type { Steps } from "@narses/coordination/gateway";
+import type { Steps } from "narses/coordination";
 import { checkShape, instanceShape, type Instance } from "../protocol/shapes.ts";
 import { healthOf } from "../service/instances.ts";
 import { checksOn, nodeOf, serviceOf, type CheckRecord, type NodeRecord } from "../state-machine/catalog-records.ts";

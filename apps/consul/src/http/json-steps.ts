@@ -1,5 +1,5 @@
 /** Writes and indents long JSON in steps. */
-import type { Steps } from "@narses/coordination/gateway";
+import type { Steps } from "narses/coordination";
 
 const PART_BYTES: number = 64 << 10;
 

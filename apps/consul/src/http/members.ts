@@ -1,5 +1,5 @@
 /** The endpoints that describe the gateway, the other gateways and the state of the cluster. */
-import { formatAddress } from "@narses/coordination/gateway";
+import { formatAddress } from "narses/coordination";
 import { toHex } from "narses";
 import { ConsulError } from "../protocol/errors.ts";
 import { checkOf, GATEWAY_SERVICE, HEARTBEAT_CHECK, nodeOf } from "../state-machine/catalog-records.ts";

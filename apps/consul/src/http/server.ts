@@ -1,7 +1,7 @@
 /** Serves the HTTP API: it checks who asks, reads the body within its limits, and sends the handler's answer. */
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import { finished } from "node:stream";
-import { AnswerBuilder, whyPageIsRefused, type Listener } from "@narses/coordination/gateway";
+import { AnswerBuilder, whyPageIsRefused, type Listener } from "narses/coordination";
 import type { Logger } from "narses";
 import type { Tokens } from "narses/cli";
 import { badRequest, ConsulError, translate } from "../protocol/errors.ts";

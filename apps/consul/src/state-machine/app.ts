@@ -5,7 +5,7 @@ import {
   defineServiceMachine,
   expireLeases,
   type Signer,
-} from "@narses/coordination/machine";
+} from "narses/coordination/machine";
 import type { Application, AppStore } from "narses";
 import { allow, deregister, register, report } from "./catalog.ts";
 import { continueSweeps, rotateSweeps } from "./entries.ts";

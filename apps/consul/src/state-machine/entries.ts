@@ -16,7 +16,7 @@ import {
   putBytes,
   type NameRange,
   type StoredBytes,
-} from "@narses/coordination/machine";
+} from "narses/coordination/machine";
 import type { Context } from "./operations.ts";
 import { announce, indexOfTopic, retire, TOPIC_INDEXES } from "./topics.ts";
 import { indexesAfter, metaOf, refusal, saveMeta, type Indexes, type Sweep, type View, type Work } from "./work.ts";

@@ -13,7 +13,7 @@ import {
   namesIn,
   renewLeases,
   type Spend,
-} from "@narses/coordination/machine";
+} from "narses/coordination/machine";
 import { defineTable, type AppReader, type OrderedReader, type Table } from "narses";
 import { checkOf, nodeOf, ownerOfNode, recordsUnder } from "./catalog-records.ts";
 import { deleteEntry, entryNamed, nameOfKey, putEntry, valueOf } from "./entries.ts";

@@ -1,5 +1,5 @@
 /** Opens the first format of the service's state. Never write the sample again: a new format gets a new one. */
-import { AnswerBuilder } from "@narses/coordination/gateway";
+import { AnswerBuilder } from "narses/coordination";
 import { expect, test } from "vitest";
 import { benchWith } from "../../../../test/support/services/stored-state.ts";
 import { InstanceCache } from "../../src/service/instances.ts";

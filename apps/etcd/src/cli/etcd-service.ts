@@ -1,6 +1,6 @@
 /** Describes the etcd service to the generic commands and to those that all services share. */
 import { fileURLToPath } from "node:url";
-import { formatAddress, type GatewayParts, type Listener, type Service } from "@narses/coordination/gateway";
+import { formatAddress, type GatewayParts, type Listener, type Service } from "narses/coordination";
 import type { StateMachine } from "narses";
 import { integerOption } from "narses/cli";
 import type { EtcdMirror } from "../service/index.ts";

@@ -1,5 +1,5 @@
 /** The command line of the etcd service. */
-import { serviceCommands } from "@narses/coordination/gateway";
+import { serviceCommands } from "narses/coordination";
 import { lazily, runProgram, VERSION, type Exit, type Surroundings } from "narses/cli";
 import { ETCD } from "./etcd-service.ts";
 

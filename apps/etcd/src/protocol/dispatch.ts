@@ -1,5 +1,5 @@
 /** Runs calls on the service, in the same way for gRPC and for JSON. It bounds them and applies backpressure. */
-import { AnswerBuilder } from "@narses/coordination/gateway";
+import { AnswerBuilder } from "narses/coordination";
 import type { Logger } from "narses";
 import { checkSize, type Method, type StreamMethod, type UnaryMethod } from "./methods.ts";
 import { EtcdError, type Call, type Outlet } from "./service.ts";

@@ -2,7 +2,7 @@
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import type { Socket } from "node:net";
 import { TLSSocket } from "node:tls";
-import { whyPageIsRefused, type Listener } from "@narses/coordination/gateway";
+import { whyPageIsRefused, type Listener } from "narses/coordination";
 import type { Logger } from "narses";
 import { Dispatcher } from "./dispatch.ts";
 import { GrpcServer } from "./grpc-server.ts";

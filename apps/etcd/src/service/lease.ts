@@ -1,7 +1,7 @@
 /** The Lease service. A gateway confirms only lifetimes that the cluster has agreed on. */
 import { randomBytes } from "node:crypto";
-import { AnswerBuilder, Renewals } from "@narses/coordination/gateway";
-import { attachedNames, getLease, leaseIds, leaseTimeAt, type Lease } from "@narses/coordination/machine";
+import { AnswerBuilder, Renewals } from "narses/coordination";
+import { attachedNames, getLease, leaseIds, leaseTimeAt, type Lease } from "narses/coordination/machine";
 import type * as pb from "../protocol/messages.ts";
 import type { Call, EtcdService, Inlet, Outlet } from "../protocol/service.ts";
 import { LEASE_TTL_MAX, RENEWALS_MAX } from "../state-machine/operations.ts";

@@ -2,7 +2,7 @@
  * Compacts the history. The bound moves at once. A timer then sweeps the records up to the bound in order, and removes
  * the version that each one replaced. The sweep holds up no other operation.
  */
-import { budgetOf, namesIn } from "@narses/coordination/machine";
+import { budgetOf, namesIn } from "narses/coordination/machine";
 import { metaOf, saveMeta, type Meta } from "./meta.ts";
 import type { Context } from "./operations.ts";
 import { getRecord, recordId, RECORDS, removeRecord, revisionOf, sizeOf, workFor } from "./records.ts";

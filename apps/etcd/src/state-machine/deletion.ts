@@ -18,7 +18,7 @@ import {
   removeLease,
   type Spend,
   type StoredBytes,
-} from "@narses/coordination/machine";
+} from "narses/coordination/machine";
 import type { OrderedReader } from "narses";
 import { leaseBytes, type Meta } from "./meta.ts";
 import type { Context, Operation, Outcome, Span, Txn } from "./operations.ts";

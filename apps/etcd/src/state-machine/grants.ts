@@ -7,7 +7,7 @@ import {
   type ByteRange,
   type GrantTerms,
   type Signer,
-} from "@narses/coordination/machine";
+} from "narses/coordination/machine";
 import type { OrderedReader } from "narses";
 import type { Step } from "./operations.ts";
 import { headOf, LIVE } from "./records.ts";

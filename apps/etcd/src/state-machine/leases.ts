@@ -1,5 +1,5 @@
 /** Grants, revokes and expires leases. The keys of one lease are deleted in one revision. */
-import { expireLeases, getLease, grantLease, type Signer } from "@narses/coordination/machine";
+import { expireLeases, getLease, grantLease, type Signer } from "narses/coordination/machine";
 import { closeRevision, deletionBudget, endLease } from "./deletion.ts";
 import { leaseBytes, type Meta } from "./meta.ts";
 import type { Context, OperationOf, Outcome } from "./operations.ts";

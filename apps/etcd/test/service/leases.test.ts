@@ -1,5 +1,5 @@
 /** Tests leases against the agreed time: expiry, outages, and a primary that holds the time back. */
-import { getLease } from "@narses/coordination/machine";
+import { getLease } from "narses/coordination/machine";
 import { DEFAULT_PARAMETERS } from "narses";
 import { expect, test } from "vitest";
 import { bytes, callOf, newBench, serve } from "./on-bench.ts";

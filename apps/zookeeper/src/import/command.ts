@@ -1,6 +1,6 @@
 /** `import`: fills an empty cluster from a running ZooKeeper, and reports what it could not copy. */
 import { readFileSync } from "node:fs";
-import { addressOption, type Address } from "@narses/coordination/gateway";
+import { addressOption, type Address } from "narses/coordination";
 import type { Client } from "narses";
 import {
   addClusterOptions,

@@ -6,7 +6,7 @@
  */
 import { createHash } from "node:crypto";
 import type { Socket } from "node:net";
-import { AnswerBuilder } from "@narses/coordination/gateway";
+import { AnswerBuilder } from "narses/coordination";
 import { NarsesError } from "narses";
 import type { Body, Local, Request, WriteBody } from "../protocol/requests.ts";
 import { answerFrame, eventFrame, reply } from "../protocol/responses.ts";

@@ -1,5 +1,5 @@
 /** The replicated state machine of the ZooKeeper service. */
-import { defineServiceMachine, renewLeases, type Signer } from "@narses/coordination/machine";
+import { defineServiceMachine, renewLeases, type Signer } from "narses/coordination/machine";
 import { AppRejection, type Application } from "narses";
 import { TERMS } from "./grants.ts";
 import { adopt, beginImport, importNode, plantTree } from "./moving-in.ts";

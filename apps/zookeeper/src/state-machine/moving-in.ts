@@ -1,5 +1,5 @@
 /** Creates the first tree, and takes over one from ZooKeeper or from a backup. Zxids never go back. */
-import { counterAfterRestore } from "@narses/coordination/machine";
+import { counterAfterRestore } from "narses/coordination/machine";
 import { AppRejection, type AppStore } from "narses";
 import { OPEN_ACL, storedAcl } from "./acl.ts";
 import { blankNode, nodeAt, saveNode, sizeOf, storeData } from "./nodes.ts";

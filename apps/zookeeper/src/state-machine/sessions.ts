@@ -13,7 +13,7 @@ import {
   renewLeases,
   type Signer,
   type Spend,
-} from "@narses/coordination/machine";
+} from "narses/coordination/machine";
 import { AppRejection, defineTable, type Table } from "narses";
 import { ownsSession } from "./grants.ts";
 import { nodeNamed, removeNode, type TreeNode } from "./nodes.ts";

@@ -1,6 +1,6 @@
 /** The address on which a gateway listens. */
 import { isIPv4, isIPv6 } from "node:net";
-import { InvalidArgumentError } from "narses/cli";
+import { InvalidArgumentError } from "@narses/cli";
 
 export interface Address {
   /** An IP address without brackets, or a host name. */

@@ -1,6 +1,7 @@
 /** Builds large answers in short turns, and within one memory limit that all answers of the process share. */
 import { getHeapStatistics } from "node:v8";
-import { NarsesError, type Mirror, type OrderedReader, type QueryContext } from "narses";
+import { NarsesError, type OrderedReader, type QueryContext } from "@narses/core";
+import type { Mirror } from "@narses/mirror";
 
 /** A turn ends after this time, or once it has added this many bytes. */
 const TURN_MS = 10;

@@ -1,5 +1,6 @@
 /** Lets calls wait until the mirror's state meets a condition, such as a lock being free. */
-import { NarsesError, type Mirror, type QueryContext } from "narses";
+import { NarsesError, type QueryContext } from "@narses/core";
+import type { Mirror } from "@narses/mirror";
 
 /** The most calls that may wait for a condition. A further one fails with OVERLOADED. */
 const CONDITIONS_MAX = 65_536;

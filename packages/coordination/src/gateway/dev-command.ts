@@ -3,7 +3,8 @@ import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
-import { loadCluster, startReplica, tuneProcess, type ClusterConfig, type Logger } from "narses";
+import type { ClusterConfig, Logger } from "@narses/core";
+import { loadCluster, startReplica, tuneProcess } from "@narses/host";
 import {
   CommandError,
   examples,
@@ -15,7 +16,7 @@ import {
   type CommandContext,
   type InitFlags,
   type Runner,
-} from "narses/cli";
+} from "@narses/cli";
 import { untilStopped } from "./lifetime.ts";
 import { forkReplica } from "./replica-process.ts";
 import { addGatewayOptions, listenFor, loggerOf, startServiceGateway, type GatewayFlags } from "./run-gateway.ts";

@@ -1,6 +1,6 @@
 /** `gateway`: serves the service's clients until SIGTERM. */
 import { existsSync } from "node:fs";
-import { tuneProcess } from "narses";
+import { tuneProcess } from "@narses/host";
 import {
   CommandError,
   examples,
@@ -9,7 +9,7 @@ import {
   type Command,
   type CommandContext,
   type Runner,
-} from "narses/cli";
+} from "@narses/cli";
 import { untilStopped } from "./lifetime.ts";
 import { addGatewayOptions, listenFor, loggerOf, startServiceGateway, type GatewayFlags } from "./run-gateway.ts";
 import { gatewayFiles, gatewayHome } from "./service-cluster.ts";

@@ -1,6 +1,7 @@
 /** The options `--grant` and `--right`, which `init` and `grants plan` share. */
-import { AppRejection, type MemberFile } from "narses";
-import { usage, type Command } from "narses/cli";
+import { AppRejection } from "@narses/core";
+import type { MemberFile } from "@narses/host";
+import { usage, type Command } from "@narses/cli";
 import { parseParties, type GrantTerms, type Party } from "../machine/grants.ts";
 
 export interface GrantFlags {

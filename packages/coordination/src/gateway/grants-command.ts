@@ -1,6 +1,7 @@
 /** `grants`: shows the parties' rights and the quota, and changes them with the approval of f + 1 replicas. */
 import { readFileSync, writeFileSync } from "node:fs";
-import { loadHome, loadMember, toHex } from "narses";
+import { toHex } from "@narses/core";
+import { loadHome, loadMember } from "@narses/host";
 import {
   addClusterOptions,
   argument,
@@ -17,7 +18,7 @@ import {
   type CommandContext,
   type Connection,
   type Runner,
-} from "narses/cli";
+} from "@narses/cli";
 import { fingerprintOf, signingInput, type Approval, type Electorate } from "../machine/approvals.ts";
 import { parseGrants, type Grants, type GrantTerms } from "../machine/grants.ts";
 import { OLD_RULES, pendingIn, powersOf } from "../machine/notices.ts";

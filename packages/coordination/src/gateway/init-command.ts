@@ -1,5 +1,5 @@
 /** `init`: the cluster file, and a home directory for each replica and each gateway. */
-import type { MemberFile } from "narses";
+import type { MemberFile } from "@narses/host";
 import {
   addInitOptions,
   argument,
@@ -11,7 +11,7 @@ import {
   type Command,
   type InitFlags,
   type Runner,
-} from "narses/cli";
+} from "@narses/cli";
 import type { Party } from "../machine/grants.ts";
 import { NO_GRANTS } from "../machine/notices.ts";
 import { addGrantOptions, extendParties, type GrantFlags } from "./grant-options.ts";

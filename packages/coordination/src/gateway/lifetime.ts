@@ -1,6 +1,6 @@
 /** Decides when a long-running command ends. */
 import { once } from "node:events";
-import { interrupted } from "narses/cli";
+import { interrupted } from "@narses/cli";
 
 /** Waits until the signal aborts. If a failure comes first, it throws that. */
 export async function untilStopped(signal: AbortSignal, failures: readonly Promise<Error>[]): Promise<void> {

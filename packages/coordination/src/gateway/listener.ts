@@ -2,8 +2,8 @@
 import { once } from "node:events";
 import { createServer, type AddressInfo, type Server, type Socket } from "node:net";
 import { createServer as createTlsServer, TLSSocket } from "node:tls";
-import { NarsesError, type Logger } from "narses";
-import { CommandError, EXIT, readCertificate, reloadCertificate, usage, type CertificateFiles } from "narses/cli";
+import { NarsesError, type Logger } from "@narses/core";
+import { CommandError, EXIT, readCertificate, reloadCertificate, usage, type CertificateFiles } from "@narses/cli";
 import { formatAddress, isLoopback, type Address } from "./address.ts";
 import { tlsFilesOf, type TlsFlags } from "./tls.ts";
 

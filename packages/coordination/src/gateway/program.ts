@@ -17,7 +17,7 @@ import {
   registerWhy,
   VERIFY_DESCRIPTION,
   type Register,
-} from "narses/cli";
+} from "@narses/cli";
 import { addDev } from "./dev-command.ts";
 import { addGateway } from "./gateway-command.ts";
 import { addGrants } from "./grants-command.ts";

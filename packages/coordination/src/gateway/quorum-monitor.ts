@@ -1,5 +1,6 @@
 /** Notices when a gateway is cut off from its cluster, even if no client asks anything. */
-import type { Logger, Mirror } from "narses";
+import type { Logger } from "@narses/core";
+import type { Mirror } from "@narses/mirror";
 
 /** The pause between two linearizable reads with which a gateway checks that it reaches a quorum. */
 const PROBE_INTERVAL_MS = 1_000;

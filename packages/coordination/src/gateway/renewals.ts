@@ -1,5 +1,5 @@
 /** Renews all leases of a gateway together. One operation is under way at a time, and the next takes whatever waits. */
-import { NarsesError } from "narses";
+import { NarsesError } from "@narses/core";
 
 interface Waiting {
   readonly id: string;

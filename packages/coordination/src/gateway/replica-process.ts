@@ -2,7 +2,7 @@
 import { fork } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
-import { CommandError, EXIT } from "narses/cli";
+import { CommandError, EXIT } from "@narses/cli";
 
 const OUTPUT_KEPT = 4_000;
 /** A replica that has not stopped after this long is killed. */

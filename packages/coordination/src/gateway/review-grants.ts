@@ -1,6 +1,7 @@
 /** Checks a founder's own entry in the grants. Each founder does so, and thereby all entries are checked. */
 import { isDeepStrictEqual } from "node:util";
-import { NarsesError, type ClusterConfig, type MemberFile } from "narses";
+import { NarsesError, type ClusterConfig } from "@narses/core";
+import type { MemberFile } from "@narses/host";
 import { foundersIn, GRANTS_VERSION, type GrantTerms } from "../machine/grants.ts";
 import { checked } from "./grant-options.ts";
 

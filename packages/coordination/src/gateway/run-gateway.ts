@@ -1,15 +1,11 @@
 /** Starts and stops a gateway: its mirror, and the service's protocol on its port. */
 import { basename, resolve } from "node:path";
-import {
-  createFileLogger,
-  follow,
-  NarsesError,
-  silentLogger,
-  type Logger,
-  type Mirror,
-  type StateMachine,
-} from "narses";
-import { CommandError, EXIT, failureOf, integerOption, Option, type Command } from "narses/cli";
+import { follow } from "@narses/connect";
+import { NarsesError, type Logger, type StateMachine } from "@narses/core";
+import { createFileLogger } from "@narses/host";
+import type { Mirror } from "@narses/mirror";
+import { silentLogger } from "@narses/runtime";
+import { CommandError, EXIT, failureOf, integerOption, Option, type Command } from "@narses/cli";
 import { addressOption, formatAddress, type Address } from "./address.ts";
 import { openListener, type Listener } from "./listener.ts";
 import { gatewayFiles } from "./service-cluster.ts";

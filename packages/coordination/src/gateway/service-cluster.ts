@@ -1,20 +1,10 @@
 /** Creates the cluster of a service, with a home directory for each gateway. */
 import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import {
-  createCluster,
-  createKeyFile,
-  generateSeed,
-  loadCluster,
-  loadKeyFile,
-  quorums,
-  signingKeyFromSeed,
-  toHex,
-  type ClusterConfig,
-  type CreateClusterOptions,
-  type CreatedCluster,
-} from "narses";
-import { plural } from "narses/cli";
+import { quorums, toHex, type ClusterConfig } from "@narses/core";
+import { createKeyFile, generateSeed, loadKeyFile, signingKeyFromSeed } from "@narses/crypto";
+import { createCluster, loadCluster, type CreateClusterOptions, type CreatedCluster } from "@narses/host";
+import { plural } from "@narses/cli";
 import { GRANTS_VERSION } from "../machine/grants.ts";
 import type { Service } from "./service.ts";
 

@@ -1,6 +1,7 @@
 /** What a service tells the commands `init`, `gateway` and `dev`, which all services share. */
-import type { Logger, Mirror, StateMachine } from "narses";
-import type { Command, Product } from "narses/cli";
+import type { Logger, StateMachine } from "@narses/core";
+import type { Mirror } from "@narses/mirror";
+import type { Command, Product } from "@narses/cli";
 import type { GrantTerms } from "../machine/grants.ts";
 import type { Listener } from "./listener.ts";
 

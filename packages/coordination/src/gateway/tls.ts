@@ -1,5 +1,5 @@
 /** The TLS options of a gateway. The flags have etcd's names and meanings. */
-import { usage, type CertificateFiles, type Command } from "narses/cli";
+import { usage, type CertificateFiles, type Command } from "@narses/cli";
 
 export interface TlsFlags {
   readonly certFile?: string;

@@ -4,7 +4,8 @@
  * grants can decide on its first ones.
  */
 import { sha256 } from "@noble/hashes/sha2.js";
-import { AppRejection, fromHex, quorums, toHex, verifyingKey, type AppReader, type OperationContext } from "narses";
+import { AppRejection, fromHex, quorums, toHex, type AppReader, type OperationContext } from "@narses/core";
+import { verifyingKey } from "@narses/crypto";
 import { demand, parseGrants, partiesIn, type Grants, type GrantTerms } from "./grants.ts";
 
 const BALLOT_KEY = "grants/ballot";

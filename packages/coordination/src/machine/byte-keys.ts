@@ -5,7 +5,7 @@
  * beginning and its hash. Abbreviated names with the same beginning are neighbours, but in the order of their hashes.
  */
 import { createHash } from "node:crypto";
-import { RANGE_LIMIT_MAX, type KeyRange, type OrderedReader } from "narses";
+import { RANGE_LIMIT_MAX, type KeyRange, type OrderedReader } from "@narses/core";
 
 /** A longer key is stored under this many of its bytes and its hash. All replicas must use the same value. */
 const PLAIN_KEY_BYTES_MAX = 200;

@@ -2,7 +2,7 @@
  * Weighs the background work of one operation. A count of entries is not enough, because clients choose their size. The
  * weights are a little above the store's prices, and apply whether or not the cluster has a budget of work.
  */
-import type { KeyRange, OrderedStore } from "narses";
+import type { KeyRange, OrderedStore } from "@narses/core";
 
 const BYTES_PER_UNIT = 40;
 const WRITE_WEIGHT = 40;

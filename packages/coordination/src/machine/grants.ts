@@ -1,5 +1,5 @@
 /** The grants say which keys belong to each party, and what they may do. Blocks store the texts of these refusals. */
-import { AppRejection, type AppReader, type AppStore } from "narses";
+import { AppRejection, type AppReader, type AppStore } from "@narses/core";
 
 /** The version of a service's rules from which it knows grants. */
 export const GRANTS_VERSION = 2;

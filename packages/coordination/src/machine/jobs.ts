@@ -2,7 +2,7 @@
  * Spreads long work over many slots, so that no slot blocks the replicas. Work first runs within the slot's budget.
  * What is left becomes a job, which a timer continues in the following slots.
  */
-import type { OperationContext, OrderedReader } from "narses";
+import type { OperationContext, OrderedReader } from "@narses/core";
 import { WeighingStore } from "./effort.ts";
 
 /** The units of work, such as deleted keys, that one budget allows in a slot. All replicas must use the same value. */

@@ -1,5 +1,5 @@
 /** Stores values of any size. A page of the state is hashed whole, so a large value is spread over several pages. */
-import { NarsesError, type AppReader, type AppStore } from "narses";
+import { NarsesError, type AppReader, type AppStore } from "@narses/core";
 
 /** A larger value is stored in chunks of this size. All replicas must use the same value. */
 const CHUNK_BYTES: number = 64 << 10;

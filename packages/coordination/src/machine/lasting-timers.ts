@@ -5,7 +5,7 @@
  *
  * Nothing is caught here. So replicas report each failure, and a run that exceeds the budget of work is covered too.
  */
-import type { AppStore, OperationContext } from "narses";
+import type { AppStore, OperationContext } from "@narses/core";
 import { WeighingStore } from "./effort.ts";
 import { SLOT_WORK_MAX } from "./jobs.ts";
 

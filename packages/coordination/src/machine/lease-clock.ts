@@ -4,7 +4,7 @@
  *
  * Invariant: the clock never advances by more than the agreed time does.
  */
-import type { AppReader, AppStore } from "narses";
+import type { AppReader, AppStore } from "@narses/core";
 
 /** The interval at which a timer reads the clock while leases exist. All replicas must use the same value. */
 export const LEASE_TICK_MS = 500;

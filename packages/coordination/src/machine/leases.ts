@@ -1,5 +1,5 @@
 /** Leases, and the names that are attached to them. One timer serves all leases. */
-import { AppRejection, type AppReader, type AppStore, type OperationContext, type OrderedReader } from "narses";
+import { AppRejection, type AppReader, type AppStore, type OperationContext, type OrderedReader } from "@narses/core";
 import { ALL_NAMES, namesIn, sortable } from "./byte-keys.ts";
 import { GRANTS_VERSION } from "./grants.ts";
 import type { Spend } from "./jobs.ts";

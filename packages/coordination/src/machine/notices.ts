@@ -1,5 +1,5 @@
 /** Tells operators and founders what one party can do alone, and what is being decided. */
-import type { Notice } from "narses";
+import type { Notice } from "@narses/core";
 import { approvalsNeeded, votesOf, type Ballot, type Electorate } from "./approvals.ts";
 import { GRANTS_VERSION, type GrantTerms, type Party } from "./grants.ts";
 

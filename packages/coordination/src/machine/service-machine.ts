@@ -7,7 +7,7 @@ import {
   type AppStore,
   type OperationContext,
   type StandardSchema,
-} from "narses";
+} from "@narses/core";
 import { approve, ballotIn, type Approval, type Ballot, type Electorate } from "./approvals.ts";
 import { foundersIn, GRANTS_VERSION, partiesIn, saveParties, type Grants, type GrantTerms } from "./grants.ts";
 import { planRevival, withLastingTimers, type LastingTimers } from "./lasting-timers.ts";

@@ -1,5 +1,5 @@
 /** Decides what the key that signed an operation may do. */
-import { toHex, type OperationContext } from "narses";
+import { toHex, type OperationContext } from "@narses/core";
 import { prefixRange, textOf, type ByteRange } from "./byte-keys.ts";
 import { GRANTS_VERSION, partiesIn, type GrantTerms, type Party } from "./grants.ts";
 

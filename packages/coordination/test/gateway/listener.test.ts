@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import { connect } from "node:net";
 import { text } from "node:stream/consumers";
-import { silentLogger } from "narses";
+import { silentLogger } from "@narses/runtime";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { addressOption, formatAddress, isLoopback } from "../../src/gateway/address.ts";
 import { openListener, type Listener } from "../../src/gateway/listener.ts";

@@ -1,6 +1,6 @@
 /** Tests that replays, large answers and expensive renewals leave room for other clients. */
 import { getHeapStatistics } from "node:v8";
-import { NarsesError } from "narses";
+import { NarsesError } from "@narses/core";
 import { expect, onTestFinished, test } from "vitest";
 import { AnswerBuilder, Renewals, WatchStream, type Change, type Steps } from "../../src/gateway/index.ts";
 

@@ -3,7 +3,7 @@ import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { connect, type ConnectionOptions } from "node:tls";
-import { silentLogger } from "narses";
+import { silentLogger } from "@narses/runtime";
 import { expect, onTestFinished, test } from "vitest";
 import { openListener } from "../../src/gateway/listener.ts";
 import { temporaryDirectory } from "../../../../test/support/directories.ts";

@@ -2,7 +2,7 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { createServiceCluster, forkReplica, openListener, startServiceGateway } from "@narses/coordination/gateway";
+import { createServiceCluster, forkReplica, openListener, startServiceGateway } from "narses/coordination";
 import { silentLogger, startReplica } from "narses";
 import { examples, freePorts, type Command, type CommandContext, type Runner } from "narses/cli";
 import { ETCD } from "../etcd-service.ts";

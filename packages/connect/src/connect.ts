@@ -3,7 +3,7 @@ import type { AppClient, ConnectOptions as ClientOptions } from "@narses/client"
 import { NarsesError, type Application, type AppTypes, type ClusterConfig, type SigningKey } from "@narses/core";
 import { loadKeyFile, signingKeyFromSeed } from "@narses/crypto";
 import { loadCluster } from "@narses/host";
-import { connect as connectAnywhere } from "./connect-anywhere.ts";
+import { connect as connectAnywhere } from "./anywhere.ts";
 
 /** The options of `connect`. Only `cluster` is required. */
 export interface ConnectOptions

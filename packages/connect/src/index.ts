@@ -1,0 +1,3 @@
+/** Opens a client or a mirror in a Node process. */
+export { connect, type ConnectOptions } from "./connect.ts";
+export { follow, type FollowOptions } from "./follow.ts";

@@ -1,0 +1,31 @@
+/**
+ * `narses/coordination` has the commands and the gateway of a service like `narses-etcd`, which serves existing clients
+ * from a mirror. Start with `Service` and `serviceCommands`. Its declarations need `@types/node`.
+ */
+export {
+  addressOption,
+  AnswerBuilder,
+  Conditions,
+  createServiceCluster,
+  endWithParent,
+  forkReplica,
+  formatAddress,
+  isLoopback,
+  openListener,
+  QuorumMonitor,
+  Renewals,
+  requireGatewayHome,
+  serviceCommands,
+  startServiceGateway,
+  WatchHub,
+  WatchStream,
+  whyPageIsRefused,
+  type Address,
+  type Change,
+  type ChangeBatch,
+  type GatewayParts,
+  type Listener,
+  type Service,
+  type Steps,
+  type Watcher,
+} from "@narses/coordination/gateway";
