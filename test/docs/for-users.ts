@@ -23,7 +23,6 @@ export const USER_LIMITS: Readonly<Record<string, readonly string[]>> = {
   "State machines": [
     "APP_KEY_BYTES_MAX",
     "STATE_VALUE_BYTES_MAX",
-    "wire/binary/canonical-json.ts/DEPTH_MAX",
     "STATE_PAGE_BYTES_MAX",
     "RANGE_LIMIT_MAX",
     "execution/RESULT_BYTES_MAX",
@@ -64,6 +63,7 @@ export const USER_LIMITS: Readonly<Record<string, readonly string[]>> = {
     "WITHDRAWALS_MAX",
     "SNAPSHOT_TAKERS_MAX",
     "SNAPSHOT_BYTES_PER_SECOND_MAX",
+    "SNAPSHOT_IDLE_MS_MAX",
     "SNAPSHOT_MS_MAX",
     "REPAIRS_PER_HOUR_MAX",
     "EVIDENCE_FILES_MAX",

@@ -6,6 +6,7 @@
 import { readdirSync, readFileSync, statSync } from "node:fs";
 import { join, relative } from "node:path";
 import ts from "typescript";
+import { APP_KEY_BYTES_MAX } from "../../packages/execution/src/state/state-keys.ts";
 import { CHOSEN_PARAMETERS, USER_LIMITS } from "./for-users.ts";
 import { page, table } from "./markdown.ts";
 
@@ -66,6 +67,9 @@ function comment(node: ts.Node): string {
 /** Matches the names of bounds. Layout sizes and unit conversions do not match. */
 const NAME = /_(MAX|MIN)(_DEFAULT)?$|_(MAX)_[A-Z]+$|_DEFAULT$|_(PER_TICK|BURST_BYTES|TICKS|WINDOW)$/;
 
+/** The values of the listed limits that the source computes from other constants. */
+const COMPUTED: Readonly<Record<string, number>> = { APP_KEY_BYTES_MAX };
+
 function constants(path: string): readonly Bound[] {
   const found: Bound[] = [];
   let shared = "";
@@ -77,7 +81,8 @@ function constants(path: string): readonly Bound[] {
     for (const { name, initializer } of statement.declarationList.declarations) {
       const id = name.getText();
       if (!/^[A-Z][A-Z0-9_]*$/.test(id) || !NAME.test(id) || initializer === undefined) continue;
-      found.push({ name: id, value: readable(initializer.getText()), where: where(path), text: shared });
+      const value = readable(String(COMPUTED[id] ?? initializer.getText()));
+      found.push({ name: id, value, where: where(path), text: shared });
     }
   }
   return found;

@@ -1,18 +1,12 @@
 /** Checks the links of every Markdown page, and that the site's navigation reaches every page of the manual. */
-import { execFileSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import { API_PAGES, SECTIONS } from "../../apps/docs/.vitepress/sections.ts";
 import { CODES_BY_PAGE } from "../../packages/cli/src/runbooks.ts";
+import { pages, root } from "./pages.ts";
 
-const root = fileURLToPath(new URL("../../", import.meta.url));
 const MANUAL = "apps/docs/";
-const pages = execFileSync("git", ["ls-files", "--cached", "--others", "--exclude-standard", "*.md"], { cwd: root })
-  .toString()
-  .split("\n")
-  .filter((path) => path !== "" && existsSync(join(root, path)));
 /** These pages exist only after the site or the package was built. */
 const generated = API_PAGES.map((name) => `${MANUAL}reference/${name}.md`);
 
