@@ -268,8 +268,41 @@ importers:
         specifier: 0.28.2
         version: 0.28.2
 
+  packages/admin:
+    dependencies:
+      '@narses/client':
+        specifier: workspace:*
+        version: link:../client
+      '@narses/core':
+        specifier: workspace:*
+        version: link:../core
+      '@narses/crypto':
+        specifier: workspace:*
+        version: link:../crypto
+      '@narses/host':
+        specifier: workspace:*
+        version: link:../host
+      '@narses/mirror':
+        specifier: workspace:*
+        version: link:../mirror
+      '@narses/network':
+        specifier: workspace:*
+        version: link:../network
+      '@narses/storage':
+        specifier: workspace:*
+        version: link:../storage
+      '@narses/wire':
+        specifier: workspace:*
+        version: link:../wire
+      zod:
+        specifier: 4.6.7
+        version: 4.6.7
+
   packages/cli:
     dependencies:
+      '@narses/admin':
+        specifier: workspace:*
+        version: link:../admin
       '@narses/client':
         specifier: workspace:*
         version: link:../client
@@ -589,6 +622,9 @@ importers:
 
   packages/narses:
     dependencies:
+      '@narses/admin':
+        specifier: workspace:*
+        version: link:../admin
       '@narses/cli':
         specifier: workspace:*
         version: link:../cli

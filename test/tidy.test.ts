@@ -44,8 +44,10 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     "runtime",
     "mirror/core",
   ],
+  admin: ["core", "crypto", "wire", "storage", "network", "client", "host", "mirror"],
   // The command kit stands above everything that its commands run.
   cli: [
+    "admin/internal",
     "core",
     "crypto",
     "wire",
@@ -64,6 +66,7 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   connect: ["core", "crypto", "network", "client", "host", "mirror"],
   coordination: ["cli", "connect", "core", "crypto", "host", "mirror", "runtime"],
   narses: [
+    "admin/internal",
     "connect",
     "coordination",
     "core",
@@ -85,6 +88,7 @@ const SECOND_ENTRIES: ReadonlySet<string> = new Set([
   "network/frames",
   "core/internal",
   "client/internal",
+  "admin/internal",
   "connect/anywhere",
   "coordination/gateway",
   "coordination/machine",

@@ -4,10 +4,11 @@ import { dirname, join } from "node:path";
 import { NarsesError, toHex, type ClusterConfig, type Logger, type SigningKey } from "@narses/core";
 import type { Client, ConnectOptions, Epochs, Timeouts } from "@narses/client";
 import type { NetworkClientTransport } from "@narses/network";
+import type { LoadedKey } from "@narses/admin/internal";
 import { CommandError, EXIT } from "./failure.ts";
 import { keyPath, readPassphrase, type ClientFlags } from "./options.ts";
 import { readCluster } from "./locations.ts";
-import { loadReaderKey, requireReadAccess, type ReaderKey } from "./read-access.ts";
+import { loadReaderKey, requireReadAccess } from "./read-access.ts";
 import { tracerFromEnvironment } from "./tracer.ts";
 
 /** An open connection to a cluster, from `withConnection` or `openConnection`. */
@@ -32,7 +33,7 @@ const NOTE_AFTER_MS = 700;
 
 /** @throws NarsesError KEY_INVALID, KEY_PASSPHRASE; CommandError when it is a replica's key. */
 async function loadClientKey(flags: Pick<ClientFlags, "dir" | "key" | "passphraseFile">): Promise<SigningKey> {
-  const { loadKeyFile, signingKeyFromSeed } = await import("@narses/crypto");
+  const { loadKey } = await import("@narses/admin/internal");
   const path = keyPath(flags);
   const home = dirname(path);
   if (flags.key === undefined && !existsSync(path) && existsSync(join(home, "replica.json"))) {
@@ -46,16 +47,15 @@ async function loadClientKey(flags: Pick<ClientFlags, "dir" | "key" | "passphras
       { field: "key", path },
     );
   }
-  const passphrase = readPassphrase(flags.passphraseFile);
-  const file = loadKeyFile(path, passphrase === undefined ? {} : { passphrase });
-  if (file.kind !== "client")
+  const { key, isReplica } = loadKey(path, readPassphrase(flags.passphraseFile));
+  if (isReplica)
     throw new CommandError(
       "KEY_INVALID",
       EXIT.setup,
       `key file ${path}: is the key of a replica; use a client key, for example admin.key, with --key`,
       { field: "key", path },
     );
-  return signingKeyFromSeed(file.seed);
+  return key;
 }
 
 /** The options of `openConnection` and `withConnection` that the command chooses, as opposed to the user's flags. */
@@ -84,7 +84,7 @@ export interface Opening {
 
 const takesAnyKey = ({ clients, reads }: ClusterConfig): boolean => clients === "open" && reads === undefined;
 
-async function keyFor(cluster: ClusterConfig, flags: ClientFlags, opening: Opening): Promise<ReaderKey> {
+async function keyFor(cluster: ClusterConfig, flags: ClientFlags, opening: Opening): Promise<LoadedKey> {
   const { anonymous = false, throwawayKey = false } = opening;
   if ((anonymous || throwawayKey) && takesAnyKey(cluster)) {
     const { generateSeed, signingKeyFromSeed } = await import("@narses/crypto");

@@ -30,14 +30,14 @@ export {
 export { bar, count, fields, plural, seconds, shortHash, table, type Column } from "./table.ts";
 export { openConnection, withConnection, type Connection, type Opening } from "./connection.ts";
 export { readCluster, requireHome } from "./locations.ts";
-export { refuseOldPrograms } from "./cluster/old-programs.ts";
+export { fetchBlock, fetchBlocks, refuseOldPrograms } from "./former-errors.ts";
 export {
   collectReports,
   replicaState,
   whyUnanswered,
   type ReplicaReport,
   type ReplicaState,
-} from "./cluster/replica-report.ts";
+} from "@narses/admin/internal";
 export { freePorts } from "./ports.ts";
 export { runCommandLine, type CommandLineOptions } from "./command-line.ts";
 export { requireNewFile } from "./receipts/new-file.ts";
@@ -94,5 +94,4 @@ export { Command, InvalidArgumentError, Option } from "./commander.ts";
 
 // Release 0.2 exported these names.
 export { codecOf, fetchHead, openReplay, type Head, type Replay } from "@narses/mirror";
-export { fetchBlock, fetchBlocks } from "./chain/former-fetch.ts";
 export type { CommandContext as Shell, OpenContext as OpenShell } from "./context.ts";

@@ -2,16 +2,11 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
-import { NarsesError, type SigningKey } from "@narses/core";
+import { NarsesError } from "@narses/core";
 import type { AppClient } from "@narses/client";
+import type { LoadedKey } from "@narses/admin/internal";
 import { CommandError, EXIT } from "./failure.ts";
 import { keyPath, readPassphrase, type ClientFlags } from "./options.ts";
-
-export interface ReaderKey {
-  readonly key: SigningKey;
-  /** A replica's key may read, but it is not a listed client. */
-  readonly isReplica: boolean;
-}
 
 /** A replica that denies the key may be behind or Byzantine, so the others get this long to connect and admit it. */
 const DENIAL_PATIENCE_MS = 1_500;
@@ -19,7 +14,7 @@ const PROBE_MS = 500;
 const POLL_MS = 100;
 
 /** Takes --key, or else the admin.key in --dir, or else the replica.key there. @throws NarsesError, CommandError. */
-export async function loadReaderKey(flags: ClientFlags): Promise<ReaderKey> {
+export async function loadReaderKey(flags: ClientFlags): Promise<LoadedKey> {
   const candidates = [keyPath(flags), join(flags.dir ?? ".", "replica.key")];
   const path = flags.key ?? candidates.find((candidate) => existsSync(candidate));
   if (path === undefined) {
@@ -27,11 +22,8 @@ export async function loadReaderKey(flags: ClientFlags): Promise<ReaderKey> {
     const advice = "pass a client's key with --key FILE, or the home of a replica with --dir HOME";
     throw new CommandError("KEY_INVALID", EXIT.setup, `${problem}; ${advice}`, { field: "key", path: keyPath(flags) });
   }
-  const { deriveReplicaSeeds, loadKeyFile, signingKeyFromSeed } = await import("@narses/crypto");
-  const passphrase = readPassphrase(flags.passphraseFile);
-  const file = loadKeyFile(path, passphrase === undefined ? {} : { passphrase });
-  const isReplica = file.kind === "replica";
-  return { key: signingKeyFromSeed(isReplica ? deriveReplicaSeeds(file.seed).signing : file.seed), isReplica };
+  const { loadKey } = await import("@narses/admin/internal");
+  return loadKey(path, readPassphrase(flags.passphraseFile));
 }
 
 /**

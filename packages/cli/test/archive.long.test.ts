@@ -4,10 +4,9 @@ import { fileURLToPath } from "node:url";
 import type { Client } from "@narses/client";
 import { loadCluster } from "@narses/host";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { fetchNew } from "../src/archive/fetch.ts";
-import { ArchiveWriter, readArchive } from "../src/archive/files.ts";
+import { fetchNew } from "../../admin/src/archive/fetch.ts";
+import { ArchiveWriter, readArchive } from "../../admin/src/archive/files.ts";
 import { withConnection } from "../src/connection.ts";
-import { createOutput } from "../src/output.ts";
 import { until } from "../../../test/support/wait.ts";
 import { flipByte, Site } from "./site.ts";
 import { Child } from "../../../test/support/processes.ts";
@@ -59,7 +58,7 @@ test("an archive survives a reconfiguration, an outage and kill -9, reports a ga
   await site.expectOutput(
     "archive @late --dir @old --follow",
     3,
-    /blocks 1 to \d+ are not in the archive, and all replicas have pruned them.*--from \d+/,
+    /blocks 1 to \d+ are not in the archive, and all replicas have pruned them.*--from/,
   );
   await site.ok("archive @late --dir @old --from 100");
   await site.expectOutput(`${archive} --from 100`, 2, /begins at block 0/);
@@ -91,11 +90,10 @@ test("a state root forged by one replica is not archived, although the block's c
           ? codec.encodeBlock({ ...block, header: { ...block.header, stateRoot: block.header.parent } })
           : answer;
       };
-      const output = createOutput({ json: false, stdout: stream, stderr: stream, env: {} });
       const round = {
         client: { call } as Client,
         epochs,
-        output,
+        onProblem: stream.write,
         signal: new AbortController().signal,
         open: () => new ArchiveWriter(site.path("history"), epochs),
       };

@@ -2,7 +2,7 @@
 import { cpSync } from "node:fs";
 import { changeTo, type AppClient } from "@narses/client";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { readPlan } from "../src/change/plan-file.ts";
+import { readPlan } from "../../admin/src/change/plan-file.ts";
 import { openConnection } from "../src/connection.ts";
 import { until } from "../../../test/support/wait.ts";
 import { Site } from "./site.ts";

@@ -1,8 +1,8 @@
 /** Notices are claims of single replicas, so the commands compare them. */
 import type { ClusterConfig, Notice } from "@narses/core";
 import { expect, test } from "vitest";
-import { confirmedNotices, noticeLines } from "../src/cluster/notices.ts";
-import type { ReplicaReport } from "../src/cluster/replica-report.ts";
+import { confirmedNotices, noticeLines } from "@narses/admin/internal";
+import type { ReplicaReport } from "../../admin/src/cluster/replica-report.ts";
 
 const real: Notice = { kind: "pending", text: "real" };
 const invented: Notice = { kind: "pending", text: "invented" };

@@ -4,7 +4,7 @@ import { fileURLToPath } from "node:url";
 import { changeTo, parseClusterFile, signersOf, termsOf, withExpiry } from "@narses/client";
 import { trialOf } from "@narses/host";
 import { describe, expect, test } from "vitest";
-import { readPlan, writePlan } from "../src/change/plan-file.ts";
+import { readPlan, writePlan } from "../../admin/src/change/plan-file.ts";
 import { temporaryDirectory } from "../../../test/support/directories.ts";
 
 const stored = (name: string) => fileURLToPath(new URL(`stored/${name}`, import.meta.url));
@@ -35,7 +35,7 @@ describe("a plan that repeats its expiry inside its configuration", () => {
     const steps = await readPlan(stored("plan-2.json"));
     writePlan(join(directory, "plan"), steps);
     expect(readFileSync(join(directory, "plan"), "utf8")).toBe(text);
-    expect(await readPlan(stored("plan-4.json"))).toEqual(steps);
+    expect(await readPlan(stored("plan-4.json"))).toEqual([{ ...steps[0], file: stored("plan-4.json") }]);
   });
 
   test("gives programs of releases 0.2 and 0.3 the texts that the approvers signed", async () => {

@@ -18,7 +18,7 @@ import {
 import { silentLogger, systemClock } from "@narses/runtime";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { reservePorts } from "../../../test/support/ports.ts";
-import { readPlan } from "../src/change/plan-file.ts";
+import { readPlan } from "../../admin/src/change/plan-file.ts";
 import { runCommandLine } from "../src/command-line.ts";
 import { until } from "../../../test/support/wait.ts";
 

@@ -4,8 +4,8 @@ import { namedTestKey } from "@narses/crypto";
 import { parseCluster } from "@narses/host";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
-import { readPlan } from "../src/change/plan-file.ts";
-import { routeTo } from "../src/change/route.ts";
+import { readPlan } from "../../admin/src/change/plan-file.ts";
+import { routeTo } from "../../admin/src/change/route.ts";
 
 const keyOf = (name: string) => Buffer.from(namedTestKey(name).publicKey).toString("hex");
 

@@ -2,7 +2,7 @@
 import { DEFAULT_PARAMETERS, type ClusterConfig, type EngineName } from "@narses/core";
 import { expect, test } from "vitest";
 import { testCluster } from "../../execution/test/support/cluster.ts";
-import type { ReplicaState } from "../src/cluster/replica-report.ts";
+import type { ReplicaState } from "../../admin/src/cluster/replica-report.ts";
 import { verdictOf, type Verdict } from "../src/cluster/verdict.ts";
 
 const WORKING: ReplicaState = {

@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { changeTo, signChange, withExpiry, type AppClient } from "@narses/client";
 import { afterEach, expect, test } from "vitest";
-import { readPlan, writePlan } from "../src/change/plan-file.ts";
+import { readPlan, writePlan } from "../../admin/src/change/plan-file.ts";
 import { keyOf } from "../src/change/signer-key.ts";
 import { withConnection } from "../src/connection.ts";
 import { EXIT } from "../src/failure.ts";

@@ -120,6 +120,12 @@ export class ConnectedClient implements AppClient {
     });
   }
 
+  /** Lends a client's key and transport to `narses/admin`, which also talks to replicas that are not members yet. */
+  static partsOf(client: AppClient): Pick<ResolvedOptions, "key" | "transport"> {
+    if (#options in client) return client.#options;
+    throw new TypeError("the client must be one that `connect` has returned");
+  }
+
   /** Starts the transport and chooses a session. Call it once, before any other method. A failure closes the client. */
   async open(signal: AbortSignal | undefined): Promise<void> {
     signal?.throwIfAborted();

@@ -43,3 +43,4 @@ export {
   type AbandonSurvey,
   type AskReplicas,
 } from "./epochs/abandon-survey.ts";
+export { ConnectedClient } from "./client.ts";

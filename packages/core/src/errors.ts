@@ -40,6 +40,21 @@ export const ERROR_CODES = [
   "BLOCKS_PRUNED", // the replica has pruned that block
   "CALL_FAILED", // a replica answered a control call with an error
   "FRAME_INVALID", // the bytes are not a valid message
+  "PLAN_INVALID", // a plan is malformed, or belongs to another cluster
+  "CHANGE_INVALID", // the next configuration breaks a rule
+  "CHANGE_UNSAFE", // the reconfiguration could stop the cluster, or prevent further ones
+  "CHANGE_UNSIGNED", // the plan lacks a signature
+  "CHANGE_EXPIRED", // the plan has expired
+  "CHANGE_PENDING", // another reconfiguration is decided and has not taken effect yet
+  "CHANGE_WITHDRAWN", // too many signers have withdrawn from the plan
+  "WITHDRAWALS_FULL", // the cluster stores no further withdrawal of this signer in this epoch
+  "EPOCH_STALE", // the plan is not for the next epoch
+  "KEY_REUSED", // a joining replica has a key that the cluster has used before
+  "NOT_READY", // the preflight check failed; `data.objections` lists the problems
+  "PROGRAM_OLD", // a replica's program lacks a feature that the operation needs
+  "DATA_MISSING", // the directory holds no blocks
+  "ARCHIVE_GAP", // the replicas have pruned blocks that the archive lacks
+  "ARCHIVE_INVALID", // a file of the archive is damaged or missing
 ] as const;
 
 /** One of `ERROR_CODES`. */

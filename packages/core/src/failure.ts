@@ -2,6 +2,7 @@
 import { AppRejection } from "./application.ts";
 import { InvariantViolation } from "./assert.ts";
 import { NarsesError } from "./errors.ts";
+import { AdminError } from "./admin-error.ts";
 
 /** The exit statuses that all commands share. Scripts can rely on them. */
 export const EXIT = {
@@ -92,6 +93,21 @@ const EXIT_OF_CODE: Readonly<Record<NarsesError["code"], Exit>> = {
   EVIDENCE_INVALID: EXIT.unverified,
   SNAPSHOT_INVALID: EXIT.unverified,
   FRAME_INVALID: EXIT.unverified,
+  PLAN_INVALID: EXIT.setup,
+  CHANGE_INVALID: EXIT.setup,
+  CHANGE_UNSAFE: EXIT.setup,
+  CHANGE_UNSIGNED: EXIT.refused,
+  CHANGE_EXPIRED: EXIT.refused,
+  CHANGE_PENDING: EXIT.refused,
+  CHANGE_WITHDRAWN: EXIT.refused,
+  WITHDRAWALS_FULL: EXIT.refused,
+  EPOCH_STALE: EXIT.setup,
+  KEY_REUSED: EXIT.setup,
+  NOT_READY: EXIT.setup,
+  PROGRAM_OLD: EXIT.setup,
+  DATA_MISSING: EXIT.setup,
+  ARCHIVE_GAP: EXIT.setup,
+  ARCHIVE_INVALID: EXIT.unverified,
 };
 
 /** Libraries know no flags, so the command adds the flag that helps with these errors. */
@@ -119,6 +135,23 @@ export function refusalOf(error: unknown): Refusal | undefined {
 
 type SystemError = Error & { readonly code?: string; readonly path?: string };
 
+const REASON_HINTS: Readonly<Partial<Record<AdminError["reason"], string>>> = {
+  preflight: ". To skip a current replica and count it as down, pass --without N",
+  signer: " (--home HOME for a replica, --key FILE for an administrator)",
+  pruned: " (--from N)",
+};
+
+/** One code can have two exit statuses: a wrong plan is a matter of setup until somebody tries to apply it. */
+function adminFailure({ code, reason, message, data }: AdminError): Failure {
+  if (reason === "option") {
+    const option = String(data["field"]);
+    const flag = { members: "member", addresses: "address" }[option] ?? option;
+    return failureOf(usage(`--${flag}: ${message}`, flag));
+  }
+  const exit = reason === "refused" || reason === "unreachable" ? EXIT[reason] : EXIT_OF_CODE[code];
+  return { code, message: message + (REASON_HINTS[reason] ?? ""), exit, data };
+}
+
 const SYSTEM_ERRORS: Readonly<Record<string, string>> = {
   ENOENT: "there is no such file or directory; correct the path",
   EISDIR: "is a directory, but a file is needed",
@@ -140,6 +173,7 @@ function describeSystemError(error: SystemError): string {
 export function failureOf(error: unknown): Failure {
   if (error instanceof CommandError)
     return { code: error.code, message: error.message, exit: error.exit, data: error.data };
+  if (error instanceof AdminError) return adminFailure(error);
   const refusal = refusalOf(error);
   if (refusal !== undefined)
     return {

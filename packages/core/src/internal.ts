@@ -1,3 +1,4 @@
 /** The entry `@narses/core/internal`. Other packages of Narses use these names, and no release promises them here. */
 export { CommandError, EXIT, failureOf, interrupted, refusalOf, usage } from "./failure.ts";
 export type { Exit, Failure, Refusal } from "./failure.ts";
+export { AdminError, invalidOption } from "./admin-error.ts";

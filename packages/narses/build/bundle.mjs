@@ -21,6 +21,7 @@ export const ENTRIES = {
   client: "packages/narses/src/client.ts",
   simulator: "packages/narses/src/simulator.ts",
   testing: "packages/narses/src/testing.ts",
+  admin: "packages/narses/src/admin.ts",
   cli: "packages/narses/src/cli.ts",
   protocol: "packages/narses/src/protocol.ts",
   coordination: "packages/narses/src/coordination.ts",

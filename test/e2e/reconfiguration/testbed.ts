@@ -8,7 +8,7 @@ import { epoch, type ClusterConfig, type Parameters, type ReplicaInfo } from "@n
 import { generateSeed, signingKeyFromSeed } from "@narses/crypto";
 import { createClientTransport } from "@narses/network";
 import { createCluster, createMember, trialOf } from "@narses/host";
-import { openAsker } from "../../../packages/cli/src/change/ask-ready.ts";
+import { openAsker } from "../../../packages/admin/src/change/ask-ready.ts";
 import { Random } from "../../../packages/simulator/src/base/random.ts";
 import { reservePorts } from "../../support/ports.ts";
 import { bundleProgram, type Program } from "../bundle.ts";

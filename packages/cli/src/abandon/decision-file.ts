@@ -4,9 +4,8 @@ import { parseAbandonment, type Abandonment, type AbandonRequest } from "@narses
 import { fromHex, toHex, type Digest } from "@narses/core";
 import { writeSynced } from "@narses/storage";
 import * as z from "zod";
-import { signatureList } from "../change/plan-file.ts";
+import { readJsonFile, signatureList } from "@narses/admin/internal";
 import { CommandError, EXIT } from "../failure.ts";
-import { readJsonFile } from "../json-file.ts";
 
 const schema = z.strictObject({
   clusterId: z.string(),

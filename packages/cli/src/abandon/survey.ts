@@ -11,7 +11,7 @@ import {
 } from "@narses/client/internal";
 import type { Quorums } from "@narses/core";
 import * as z from "zod";
-import { untilConnected } from "../cluster/choice.ts";
+import { untilConnected } from "@narses/admin/internal";
 import type { Connection } from "../connection.ts";
 import { CommandError, EXIT } from "../failure.ts";
 

@@ -6,16 +6,22 @@ import type { Epochs } from "@narses/client";
 import { NarsesError, replicaId, toHex } from "@narses/core";
 import { followFile } from "@narses/host";
 import { lockDataDirectory, type DataDirectory } from "@narses/storage";
-import { replicaToAsk } from "../cluster/choice.ts";
+import {
+  archiveKey,
+  ArchiveWriter,
+  clusterFileIn,
+  epochsOf,
+  fetchNew,
+  replicaToAsk,
+  reportArchived,
+  saveEpochs,
+} from "@narses/admin/internal";
 import { withConnection } from "../connection.ts";
 import { CommandError, EXIT, failureOf, usage } from "../failure.ts";
 import type { ClientFlags } from "../options.ts";
 import { readCluster } from "../locations.ts";
 import type { CommandContext } from "../context.ts";
 import { count } from "../table.ts";
-import { fetchNew } from "./fetch.ts";
-import { ArchiveWriter, clusterFileIn, epochsOf, saveEpochs } from "./files.ts";
-import { archiveKey, reportArchived } from "./report.ts";
 
 export interface ArchiveFlags extends ClientFlags {
   readonly follow?: boolean;
@@ -79,7 +85,11 @@ function runRound(
         saveEpochs(directory, epochs);
       }
       const open = (): ArchiveWriter => new ArchiveWriter(directory, epochs, flags.from);
-      await fetchNew({ output, signal, client, epochs, replicas, open });
+      const onBlock = (seq: number, last: number): void => {
+        if (seq % 20 === 0)
+          output.progress(`fetched block ${count(seq)} of ${count(last)}`, seq % 10_000 === 0 && seq > 0);
+      };
+      await fetchNew({ onBlock, onProblem: output.note, signal, client, epochs, replicas, open });
       const seq = Math.max(0, open().next - 1);
       await reportArchived(client, { clusterId: epochs.clusterId, key: archiveKey(directory), seq });
     },

@@ -11,7 +11,7 @@ import { NarsesError, NULL_DIGEST, seqNum, type ClusterConfig, type Digest } fro
 import { openBlockStore } from "@narses/storage";
 import type { BlockArchive } from "@narses/host";
 import { codecOf, fetchBlock, fetchBlocks, fetchHead } from "@narses/mirror";
-import { replicaState } from "../cluster/replica-report.ts";
+import { replicaState } from "@narses/admin/internal";
 import { CommandError, EXIT } from "../failure.ts";
 
 /** A block that replicas have signed. Its hash also covers all earlier blocks. */

@@ -1,6 +1,5 @@
 /** Discovers the epochs that have begun since the cluster file was written. */
-import { Epochs, followByAsking, judgeChange, type ClusterChange, type JudgedChange } from "@narses/client";
-import type { ClusterConfig } from "@narses/core";
+import { Epochs, followByAsking } from "@narses/client";
 import { CommandError, EXIT } from "../failure.ts";
 import type { ClientFlags } from "../options.ts";
 import { readCluster } from "../locations.ts";
@@ -70,21 +69,4 @@ export async function epochsToDisplay(
   const confirmed = asked.confirming.length >= strong;
   if (!confirmed) output.note(`warning: ${describeUnconfirmed(asked, flags)}`);
   return { epochs: asked.epochs, confirmed };
-}
-
-/** Validates a reconfiguration by the same rules as the replicas, for a moment at which `current` is in force. */
-export function validateChange(epochs: Epochs, current: ClusterConfig, change: ClusterChange): JudgedChange {
-  const { clusterId, first, count } = epochs;
-  const ever = Array.from(
-    { length: count },
-    (_, i) => epochs.of(first.cluster.epoch + i)?.cluster.replicas ?? [],
-  ).flat();
-  return judgeChange(
-    {
-      clusterId,
-      current,
-      isRetired: (key) => ever.some(({ publicKey, networkKey }) => key === publicKey || key === networkKey),
-    },
-    change,
-  );
 }

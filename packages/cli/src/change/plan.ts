@@ -1,52 +1,79 @@
 /** `cluster plan` writes the steps that lead to the configuration which the options describe. */
 import { existsSync } from "node:fs";
-import { configDigestOf, withExpiry, withPredecessor, type Epochs } from "@narses/client";
-import { configTextOf } from "@narses/client/internal";
-import type { ClusterConfig } from "@narses/core";
-import { parseCluster, trialOf } from "@narses/host";
-import { bringsReplica, confirmedNotices, noticeLines } from "../cluster/notices.ts";
-import { refuseMissingFeatures } from "../cluster/old-programs.ts";
-import { collectReports } from "../cluster/replica-report.ts";
-import { withConnection } from "../connection.ts";
+import type { ReplicaInfo } from "@narses/core";
+import { loadMember, type MemberFile } from "@narses/host";
+import {
+  approvalsOfSteps,
+  bringsReplica,
+  expiryText,
+  noticeLines,
+  openSteps,
+  PLAN_EXPIRY,
+  planChange,
+  quorumText,
+  readJsonFile,
+  stepsText,
+  writePlan,
+  type Goal,
+} from "@narses/admin/internal";
 import type { CommandContext } from "../context.ts";
-import { CommandError, EXIT } from "../failure.ts";
+import { CommandError, EXIT, failureOf, usage } from "../failure.ts";
 import type { ClientFlags } from "../options.ts";
 import type { Product } from "../product.ts";
 import { currentEpochs } from "./current-epochs.ts";
-import { defaultLifetime, expiryText, type Lifetime } from "./expiry.ts";
-import { featuresNeededBy } from "./needed-features.ts";
-import { nextConfig, type PlanFlags } from "./next-config.ts";
-import { approvalsOfSteps, openSteps, refuseInvalidSteps, stepsText } from "./open-steps.ts";
-import { writePlan, type Plan, type Steps } from "./plan-file.ts";
-import { checkQuorum, quorumText } from "./quorum-check.ts";
-import { routeTo } from "./route.ts";
-import { checkPrograms } from "./version-check.ts";
+import { pair, settingsOf } from "../parameter-settings.ts";
+import { adminOptions, replicaIn, withClient } from "../administration.ts";
 
-export interface PlanningFlags extends PlanFlags, ClientFlags {
-  readonly expires?: Lifetime;
+export interface PlanningFlags extends Omit<Goal, "admins">, ClientFlags {
+  readonly member?: readonly string[];
+  readonly address?: readonly string[];
+  readonly set?: readonly string[];
+  readonly admins?: string;
+  readonly expires?: number | "never";
 }
 
-function stepsAlong(
-  { clusterId, current: { cluster } }: Epochs,
-  route: readonly ClusterConfig[],
-  lifetime: Lifetime,
-): Steps {
-  const namesPredecessors = route.length > 1 || (cluster.replicas.length === 1 && route[0]?.replicas.length === 2);
-  const nowMs = Date.now();
-  return route.map((next, index): Plan => {
-    const plain = { config: configTextOf(next), signatures: [] };
-    const unlimited = namesPredecessors ? withPredecessor(plain, configDigestOf(route[index - 1] ?? cluster)) : plain;
-    const change = lifetime === "never" ? unlimited : withExpiry(unlimited, nowMs + lifetime);
-    return { clusterId, next, change, preflight: trialOf(next) };
-  }) as [Plan, ...Plan[]];
+/** Reads the signed file of `member new`, or the plain entry that `cluster member` writes. */
+async function readMember(file: string): Promise<ReplicaInfo | MemberFile> {
+  let json: ReplicaInfo;
+  try {
+    json = (readJsonFile(file) ?? {}) as ReplicaInfo;
+  } catch (error) {
+    throw usage(`--member ${file}: ${(error as Error).message}; \`member new\` writes the file`, "member");
+  }
+  return Object.hasOwn(json, "version") ? loadMember(file) : json;
+}
+
+/** Parses `--admins`, which is THRESHOLD:KEY,KEY,… or "replicas". */
+function adminsOf(text: string): Goal["admins"] {
+  if (text === "replicas") return text;
+  const [, threshold, keys] = /^(\d+):(.+)$/.exec(text) ?? [];
+  if (threshold === undefined || keys === undefined)
+    throw usage(
+      `--admins ${text}: expected the number of required signatures and then the keys, such as 2:KEY,KEY,KEY, ` +
+        `or the word "replicas"`,
+      "admins",
+    );
+  return { threshold: Number(threshold), keys: keys.split(",") };
+}
+
+async function goalOf({ member = [], address = [], set = [], admins, ...same }: PlanningFlags): Promise<Goal> {
+  const moves = address.map((text) => pair("address", text));
+  return {
+    ...same,
+    members: await Promise.all(member.map(readMember)),
+    addresses: Object.fromEntries(moves.map(([id, list]) => [replicaIn(id), list.split(",")])),
+    parameters: settingsOf(set),
+    admins: admins === undefined ? undefined : adminsOf(admins),
+  };
 }
 
 export async function plan(
-  { output, signal }: CommandContext,
+  context: CommandContext,
   file: string,
   flags: PlanningFlags,
   { name }: Product,
 ): Promise<undefined> {
+  const { output, signal } = context;
   if (existsSync(file))
     throw new CommandError(
       "FILE_EXISTS",
@@ -56,26 +83,25 @@ export async function plan(
     );
   const epochs = await currentEpochs(flags, signal);
   const { cluster } = epochs.current;
-  const goal = await nextConfig(cluster, flags);
-  parseCluster(JSON.parse(configTextOf(goal)), "the next configuration");
+  const goal = await goalOf(flags);
   const opening = { cluster: epochs.file, anonymous: true, replicasNeeded: 1, signal };
-  const reports = await withConnection(flags, opening, (connection) => collectReports(connection));
-  const route = routeTo(cluster, goal, checkQuorum(reports, cluster, cluster).missing);
-  const steps = stepsAlong(epochs, route, flags.expires ?? defaultLifetime(reports, output.note));
-  const open = openSteps(file, steps, epochs);
-  await refuseInvalidSteps(epochs, open);
-  refuseMissingFeatures(reports, steps.flatMap(featuresNeededBy));
-  if (flags.appVersion !== undefined)
-    output.note(
-      checkPrograms(reports, goal, flags.appVersion) ??
-        `all replicas have version ${flags.appVersion} of the state machine`,
-    );
-  if (flags.expel !== undefined && goal.clients === "open")
-    output.note("warning: an expelled key can still submit, because the cluster takes any key; add --clients listed");
-  const quorum = checkQuorum(reports, cluster, steps[0].next);
+  const planned = await withClient(flags, opening, (client) => {
+    const options = { ...adminOptions(context, flags), lifetimeMs: flags.expires };
+    return planChange(client, goal, options).catch((error: unknown) => {
+      // During a rolling upgrade from release 0.2, a plan gets no default expiry, so that scripts keep working.
+      const { feature, replicas } = failureOf(error).data;
+      if (feature !== PLAN_EXPIRY.name || flags.expires !== undefined) throw error;
+      output.note(
+        `this plan never expires, because the program of replica ${String(replicas)} does not support an expiry`,
+      );
+      return planChange(client, goal, { ...options, lifetimeMs: "never" });
+    });
+  });
+  const { plan: steps, quorum, notices } = planned;
+  const { next } = steps.at(-1) ?? steps[0];
+  const open = openSteps(steps, epochs);
   writePlan(file, steps);
-  const isJoined = bringsReplica(cluster, goal);
-  const notices = isJoined ? confirmedNotices(reports, cluster) : [];
+  const rights = bringsReplica(cluster, next) ? noticeLines(notices, next) : [];
   const nextStep =
     `${file}: send it to everyone who must approve it; each of them runs: ${name} cluster sign ${file} --home HOME\n` +
     `Then apply it with the copies that come back: ${name} cluster apply ${file} COPY…`;
@@ -84,12 +110,12 @@ export async function plan(
       file,
       ...approvalsOfSteps(open),
       votes: quorum,
-      next: route.at(-1),
+      next,
       steps: steps.length,
       expires: expiryText(steps[0]),
       ...(notices.length > 0 && { notices }),
     },
-    [stepsText(open), quorumText(quorum), ...(isJoined ? noticeLines(notices, goal) : []), nextStep].join("\n"),
+    [stepsText(open), quorumText(quorum), ...rights, nextStep].join("\n"),
   );
   return undefined;
 }

@@ -1,22 +1,31 @@
 /** `cluster sign` adds one approver's signatures to a plan, and `cluster merge` adds those of other copies. */
-import { Epochs, signChange } from "@narses/client";
-import { toHex, type Notice } from "@narses/core";
-import { loadHomeFiles } from "@narses/host";
-import { bringsReplica, confirmedNotices, noticeLines, noticesAsFounded } from "../cluster/notices.ts";
-import { collectReports } from "../cluster/replica-report.ts";
+import { Epochs } from "@narses/client";
+import type { Notice } from "@narses/core";
+import { noticesAsFounded } from "../cluster/notices.ts";
+import {
+  approvalsOfSteps,
+  bringsReplica,
+  collectReports,
+  confirmedNotices,
+  noticeLines,
+  openSteps,
+  readMerged,
+  readPlan,
+  refuseOtherCluster,
+  reviewPlan,
+  signPlan,
+  stepsText,
+  writePlan,
+  type OpenStep,
+  type Plan,
+} from "@narses/admin/internal";
 import { withConnection } from "../connection.ts";
 import type { CommandContext } from "../context.ts";
-import { CommandError, EXIT } from "../failure.ts";
-import { readCluster } from "../locations.ts";
 import type { ClientFlags } from "../options.ts";
 import type { Product } from "../product.ts";
 import { currentEpochs } from "./current-epochs.ts";
-import { refuseExpired } from "./expiry.ts";
-import { readMerged } from "./merge.ts";
-import { approvalsOfSteps, openSteps, refuseInvalidSteps, stepsText, type OpenStep } from "./open-steps.ts";
-import { readPlan, writePlan, type Plan, type Steps } from "./plan-file.ts";
-import { countsFor } from "./plan-text.ts";
 import { keyOf } from "./signer-key.ts";
+import { clusterOf } from "./withdraw.ts";
 
 export interface SignFlags extends ClientFlags {
   readonly home?: string;
@@ -24,23 +33,12 @@ export interface SignFlags extends ClientFlags {
 }
 
 /** Returns the epochs that the signer trusts, after it has checked the plan against them. */
-async function review({ signal }: CommandContext, file: string, steps: Steps, flags: SignFlags): Promise<Epochs> {
-  const [{ clusterId, next }] = steps;
-  const epochs =
-    flags.home === undefined || flags.cluster !== undefined
-      ? new Epochs(await readCluster(flags))
-      : (await loadHomeFiles(flags.home)).epochs;
-  if (epochs.clusterId !== clusterId) {
-    const problem = `${file} is a plan for cluster ${clusterId}, but your cluster is ${epochs.clusterId}`;
-    throw new CommandError("PLAN_INVALID", EXIT.setup, `${problem}; nothing was signed`, { file });
-  }
+async function review({ signal }: CommandContext, steps: Plan, flags: SignFlags): Promise<Epochs> {
+  const epochs = new Epochs(await clusterOf(flags));
+  refuseOtherCluster(steps, epochs);
   // The network is used only if the plan's current epoch is unknown here, so administrators can sign offline.
-  if (epochs.current.cluster.epoch + 1 < next.epoch) await currentEpochs(flags, signal, epochs);
-  const open = openSteps(file, steps, epochs);
-  if (open.length === 0)
-    throw new CommandError("EPOCH_STALE", EXIT.setup, `${file} has already been applied`, { file });
-  await refuseInvalidSteps(epochs, open);
-  refuseExpired(file, steps[0]);
+  if (epochs.current.cluster.epoch + 1 < steps[0].next.epoch) await currentEpochs(flags, signal, epochs);
+  reviewPlan(epochs, steps);
   return epochs;
 }
 
@@ -78,8 +76,8 @@ export async function sign(
   product: Product,
 ): Promise<undefined> {
   const steps = await readPlan(file);
-  const epochs = await review(context, file, steps, flags);
-  const open = openSteps(file, steps, epochs);
+  const epochs = await review(context, steps, flags);
+  const open = openSteps(steps, epochs);
   const goal = (steps.at(-1) ?? steps[0]).next;
   if (bringsReplica(epochs.current.cluster, goal)) {
     const notices = await noticesFor(epochs, flags, product, context.signal);
@@ -90,22 +88,9 @@ export async function sign(
     context.output.result(value, `${stepsText(open)}\nnothing was signed`);
     return undefined;
   }
-  const key = await keyOf(flags);
-  const signer = toHex(key.publicKey);
-  const own = open.filter(({ current, plan }) => countsFor(current, plan, signer)).map(({ plan }) => plan);
-  if (own.length === 0) {
-    const { admins, epoch } = epochs.current.cluster;
-    const who = admins === undefined ? "a replica (--home HOME)" : "an administrator (--key FILE)";
-    const message = `key ${signer} cannot approve changes in epoch ${epoch}, so nothing was signed; sign as ${who}`;
-    throw new CommandError("KEY_INVALID", EXIT.setup, message, { field: "key", key: signer });
-  }
-  const signed = steps.map((step): Plan => {
-    if (!own.includes(step)) return step;
-    const { clusterId, change, preflight } = step;
-    return { ...step, change: signChange(clusterId, change, key), preflight: signChange(clusterId, preflight, key) };
-  }) as [Plan, ...Plan[]];
+  const signed = signPlan(epochs.file, steps, { key: await keyOf(flags) });
   writePlan(file, signed);
-  return report(context, file, openSteps(file, signed, epochs), product);
+  return report(context, file, openSteps(signed, epochs), product);
 }
 
 export async function merge(
@@ -115,7 +100,7 @@ export async function merge(
   product: Product,
 ): Promise<undefined> {
   const steps = await readMerged(file, copies);
-  const epochs = await review(context, file, steps, flags);
+  const epochs = await review(context, steps, flags);
   writePlan(file, steps);
-  return report(context, file, openSteps(file, steps, epochs), product);
+  return report(context, file, openSteps(steps, epochs), product);
 }

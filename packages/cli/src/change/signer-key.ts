@@ -9,7 +9,7 @@ export async function keyOf({
   key,
   passphraseFile,
 }: ClientFlags & { readonly home?: string }): Promise<SigningKey> {
-  const { deriveReplicaSeeds, loadKeyFile, signingKeyFromSeed } = await import("@narses/crypto");
+  const { loadKey } = await import("@narses/admin/internal");
   const path = key ?? (home === undefined ? undefined : peekAtHome(home).key);
   if (path === undefined)
     throw new CommandError(
@@ -18,7 +18,5 @@ export async function keyOf({
       "specify the signer: --home HOME for a replica, or --key FILE for an administrator",
       {},
     );
-  const passphrase = readPassphrase(passphraseFile);
-  const file = loadKeyFile(path, passphrase === undefined ? {} : { passphrase });
-  return signingKeyFromSeed(file.kind === "replica" ? deriveReplicaSeeds(file.seed).signing : file.seed);
+  return loadKey(path, readPassphrase(passphraseFile)).key;
 }

@@ -1,87 +1,17 @@
-/** Decides from the replicas' reports whether the cluster orders operations. A replica that answers may not work. */
-import { quorums, TICK_MS, traitsOf, type ClusterConfig } from "@narses/core";
+/** Explains the cluster's health in one sentence, with the command that helps. */
+import { traitsOf, type ClusterConfig } from "@narses/core";
 import type { Product } from "../product.ts";
-import { count, seconds } from "../table.ts";
-import type { ReplicaReport, ReplicaState } from "./replica-report.ts";
-
-/** Long enough for most elections and view changes, and for replicas that have just started to connect. */
-export const SETTLE_MS = 2_000;
-/** A request is stalled after both this time and four request timeouts, as for the replica's own `/health`. */
-const STALLED_MS = 10_000;
+import { count } from "../table.ts";
+import { answeringOf, healthOf, quorumOf, SETTLE_MS, type Answering, type ReplicaReport } from "@narses/admin/internal";
 
 const START_ADVICE =
   "; start the replicas that do not answer. If their addresses have changed, " +
   "list the new ones under `moved` in your cluster.json";
 const FEWER_FAULTS = "but the cluster tolerates fewer further faults";
 
-/** What keeps a replica that answers from ordering operations. */
-export interface Obstacle {
-  /** The text of the column "state". */
-  readonly state: string;
-  readonly detail?: string;
-  /** True if the replica itself could vote, and only waits for others. */
-  readonly waitsForOthers?: boolean;
-}
-
 export interface Verdict {
   readonly healthy: boolean;
   readonly text: string;
-}
-
-const quorumOf = ({ replicas, f }: ClusterConfig): number => quorums(replicas.length, f).strong;
-
-/** Returns what keeps a replica from ordering operations, or undefined if nothing does. */
-export function obstacleOf(replica: number, status: ReplicaState, cluster: ClusterConfig): Obstacle | undefined {
-  const { frozen, transfer, halted, silence, voters, primary, pendingOldestMs = 0 } = status;
-  if (frozen === true) return { state: "frozen", detail: "its disk is full" };
-  if (transfer !== undefined) {
-    const detail = `state of block ${transfer.seq}: ${transfer.pagesHere} of ${transfer.pagesTotal} pages`;
-    const state = transfer.reason === "diverged" ? "repairing" : "fetching state";
-    return { state, detail: `${detail} (${transfer.phase})` };
-  }
-  if (halted !== undefined) return { state: "halted", detail: halted };
-  if (silence !== undefined) return { state: "does not vote", detail: silence.reason };
-  if (!status.active) return { state: "view change", waitsForOthers: true };
-  if (voters?.includes(replica) === false) return { state: "does not vote", detail: "its clock is wrong" };
-  const needed = quorumOf(cluster);
-  // A follower of Raft or Multi-Paxos needs only its leader.
-  const follows = traitsOf(cluster).faults === "crash" && primary !== replica && voters?.includes(primary) === true;
-  if (voters !== undefined && voters.length < needed && !follows) {
-    const detail = `it hears ${voters.length} of the ${needed} voters that it needs, itself included`;
-    return { state: "no quorum", detail, waitsForOthers: true };
-  }
-  if (pendingOldestMs > Math.max(STALLED_MS, 4 * cluster.parameters.requestTimeoutTicks * TICK_MS)) {
-    const detail = `a request has been waiting for ${seconds(pendingOldestMs)}`;
-    return { state: "stalled", detail, waitsForOthers: true };
-  }
-  return undefined;
-}
-
-interface Answering {
-  readonly replica: number;
-  readonly status: ReplicaState;
-  readonly obstacle: Obstacle | undefined;
-}
-
-function answeringOf(reports: readonly ReplicaReport[], cluster: ClusterConfig): readonly Answering[] {
-  return reports.flatMap(({ replica, status }) =>
-    status === undefined ? [] : [{ replica, status, obstacle: obstacleOf(replica, status, cluster) }],
-  );
-}
-
-/** Returns whether a quorum works together. With Raft and Multi-Paxos, it must include the leader. */
-function orders(up: readonly Answering[], cluster: ClusterConfig): boolean {
-  const working = up.filter(({ obstacle }) => obstacle === undefined);
-  if (working.length < quorumOf(cluster)) return false;
-  if (traitsOf(cluster).faults === "byzantine") return true;
-  const hindered = up.filter(({ obstacle }) => obstacle !== undefined).map(({ replica }) => replica);
-  return working.some(({ status }) => !hindered.includes(status.primary));
-}
-
-/** Returns whether enough replicas answer but order nothing. That may pass within `SETTLE_MS`. */
-export function maySettle(reports: readonly ReplicaReport[], cluster: ClusterConfig): boolean {
-  const up = answeringOf(reports, cluster);
-  return up.length >= quorumOf(cluster) && !orders(up, cluster);
 }
 
 /** Returns advice on how to restore a quorum when enough replicas answer but too few vote. */
@@ -124,13 +54,6 @@ async function whyNothingIsOrdered(
   return `replicas answer, but ${cause}, so no ${operation} is ordered; to see what they are waiting for, run: ${name} why`;
 }
 
-/** Returns a block after which two replicas report different states. */
-function splitAt(up: readonly Answering[]): number | undefined {
-  const differs = ({ status }: Answering): boolean =>
-    up.some((other) => other.status.seq === status.seq && other.status.stateRoot !== status.stateRoot);
-  return up.find(differs)?.status.seq;
-}
-
 function lagText(up: readonly Answering[], { parameters }: ClusterConfig): string {
   const heads = up.map(({ status }) => status.seq);
   const lag = Math.max(...heads) - Math.min(...heads);
@@ -146,13 +69,13 @@ export async function verdictOf(
   product: Product,
 ): Promise<Verdict> {
   const up = answeringOf(reports, cluster);
-  const split = splitAt(up);
+  const { ordering, divergedAt: split } = healthOf(reports, cluster);
   if (split !== undefined) {
     const advice = `run: ${product.name} verify chain --from-replica N`;
     const text = `replicas differ in the state after block ${split}: one of them is faulty; ${advice}`;
     return { healthy: false, text };
   }
-  if (!orders(up, cluster)) return { healthy: false, text: await whyNothingIsOrdered(reports, cluster, product) };
+  if (!ordering) return { healthy: false, text: await whyNothingIsOrdered(reports, cluster, product) };
   const n = reports.length;
   const ahead = up.filter(({ status }) => status.timeAheadMs !== undefined).length;
   if (2 * ahead > n) {

@@ -1,12 +1,11 @@
 /** The `cluster` commands, which show the configuration and reconfigure a running cluster. */
 import { join } from "node:path";
-import { Option, type Command } from "commander";
+import { InvalidArgumentError, Option, type Command } from "commander";
 import { quorums, READS_CHOICES, REPLICAS_MAX, traitsOf } from "@narses/core";
 import { writeSynced } from "@narses/storage";
 import { addAbandonCommands } from "./abandon.ts";
 import type { ApplyFlags } from "../change/apply.ts";
 import { epochsToDisplay } from "../change/current-epochs.ts";
-import { lifetimeOption } from "../change/expiry.ts";
 import type { PlanningFlags } from "../change/plan.ts";
 import type { SignFlags } from "../change/sign.ts";
 import { keyOf } from "../change/signer-key.ts";
@@ -17,6 +16,16 @@ import { appExample, type Product } from "../product.ts";
 import { argument, type Runner, type CommandContext } from "../context.ts";
 
 type Args = readonly (string | undefined)[];
+
+const UNIT_MS = { s: 1_000, m: 60_000, h: 3_600_000, d: 86_400_000 } as const;
+
+/** Parses the value of `--expires` for commander. */
+function lifetimeOption(text: string): number | "never" {
+  if (text === "never") return text;
+  const [, count, unit] = /^([1-9]\d{0,4})([smhd])$/.exec(text) ?? [];
+  if (unit === undefined) throw new InvalidArgumentError('It must be a duration such as 30m, 12h or 7d, or "never".');
+  return Number(count) * UNIT_MS[unit as keyof typeof UNIT_MS];
+}
 
 async function show(
   context: CommandContext,

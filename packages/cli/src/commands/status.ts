@@ -1,9 +1,8 @@
 /** `status` shows each replica's report and a verdict on the cluster's health. */
 import type { Command } from "commander";
-import type { ReplicaReport, ReplicaState } from "../cluster/replica-report.ts";
+import { confirmedNotices, obstacleOf, visible, type ReplicaReport, type ReplicaState } from "@narses/admin/internal";
 import { leaseMs, originOf, quorums, traitsOf, type ClusterConfig } from "@narses/core";
-import { confirmedNotices } from "../cluster/notices.ts";
-import { maySettle, obstacleOf, SETTLE_MS, verdictOf } from "../cluster/verdict.ts";
+import type { AppClient } from "@narses/client";
 import { withConnection } from "../connection.ts";
 import { failureOf, EXIT, type Exit } from "../failure.ts";
 import { addClusterOptions, clusterPath, examples, type ClientFlags } from "../options.ts";
@@ -13,7 +12,8 @@ import type { Product } from "../product.ts";
 import type { Runner, CommandContext } from "../context.ts";
 import { approvalBeside, approvalText } from "../snapshot/approval.ts";
 import { originText } from "../snapshot/format.ts";
-import { shortHash, table, visible } from "../table.ts";
+import { shortHash, table } from "../table.ts";
+import { verdictOf } from "../cluster/verdict.ts";
 
 interface Reports {
   readonly reports: readonly ReplicaReport[];
@@ -30,9 +30,9 @@ async function reportsOf(flags: ClientFlags, note: (text: string) => void): Prom
       timeouts: { connectMs: Math.min(flags.timeout, 3) * 1_000, callMs: 2_000 },
       note,
     };
-    const { collectReports } = await import("../cluster/replica-report.ts");
+    const { clusterHealth } = await import("@narses/admin/internal");
     return await withConnection(flags, opening, async (connection) => {
-      const reports = await collectReports(connection);
+      const { reports } = await clusterHealth(connection.client as AppClient);
       return { reports, cluster: connection.epochs.current.cluster };
     });
   } catch (error) {
@@ -51,19 +51,10 @@ async function reportsOf(flags: ClientFlags, note: (text: string) => void): Prom
 
 function row(report: ReplicaReport, head: number, cluster: ClusterConfig, output: Output): readonly string[] {
   const { status } = report;
-  if (status === undefined)
-    return [
-      String(report.replica),
-      output.style("red", "no answer"),
-      "",
-      "",
-      "",
-      "",
-      "",
-      "",
-      "",
-      report.problem ?? "does not answer",
-    ];
+  if (status === undefined) {
+    const blanks = Array<string>(7).fill("");
+    return [String(report.replica), output.style("red", "no answer"), ...blanks, report.problem ?? "does not answer"];
+  }
   const lag = head - status.seq;
   const obstacle = obstacleOf(report.replica, status, cluster);
   return [
@@ -99,11 +90,7 @@ function accessWarning({ clients, reads }: ClusterConfig, { name }: Product): st
 }
 
 async function status(context: CommandContext, flags: ClientFlags, product: Product): Promise<Exit> {
-  let { reports, cluster } = await reportsOf(flags, context.output.note);
-  if (maySettle(reports, cluster)) {
-    await new Promise((resolve) => setTimeout(resolve, SETTLE_MS));
-    ({ reports, cluster } = await reportsOf(flags, context.output.note));
-  }
+  const { reports, cluster } = await reportsOf(flags, context.output.note);
   const tolerated = { ...quorums(cluster.replicas.length, cluster.f), crashes: traitsOf(cluster).faults === "crash" };
   const { n, f } = tolerated;
   const head = Math.max(0, ...reports.map((report) => report.status?.seq ?? 0));

@@ -5,7 +5,7 @@
 import { verifyReceiptBytes, type VerifiedReceipt } from "@narses/client";
 import { placeText } from "@narses/client/internal";
 import { NarsesError, originOf, traitsOf, type ClusterConfig } from "@narses/core";
-import { readArchive } from "../archive/files.ts";
+import { readArchive } from "@narses/admin/internal";
 import { chainFromCluster } from "../chain/from-cluster.ts";
 import { archivedChain, storedChain, type CertifiedBlock, type ChainSource } from "../chain/source.ts";
 import { verifyChain, type ChainReport } from "@narses/mirror";

@@ -31,10 +31,8 @@ interface Answer {
 const delay = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
 async function ask({ client, transport }: Connection, replicas: readonly number[]): Promise<readonly Answer[]> {
-  const [{ parseWhyReport }, { whyUnanswered }] = await Promise.all([
-    import("@narses/runtime"),
-    import("../cluster/replica-report.ts"),
-  ]);
+  const { parseWhyReport } = await import("@narses/runtime");
+  const { whyUnanswered } = await import("@narses/admin/internal");
   const deadline = Date.now() + STRAGGLERS_MS;
   const missing = (): boolean => replicas.some((replica) => transport.peers()[replica]?.connected !== true);
   while (missing() && Date.now() < deadline) await delay(50);

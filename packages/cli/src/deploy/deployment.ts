@@ -2,7 +2,7 @@
 import { isAbsolute, relative, resolve, sep } from "node:path";
 import type { HomeFiles } from "@narses/host";
 import type { AppFlags, Product } from "../product.ts";
-import { readJsonFile } from "../json-file.ts";
+import { readJsonFile } from "@narses/admin/internal";
 
 /** The files that `deploy` copies have the same place in a checkout and in the installed package. */
 export const TEMPLATES: URL = new URL("../../deploy/", import.meta.url);

@@ -13,13 +13,13 @@ import {
   restoreHome,
   type MemberFile,
 } from "@narses/host";
-import { genesisNotices, noticeLines, noticesAsFounded } from "../cluster/notices.ts";
+import { genesisNotices, noticesAsFounded } from "../cluster/notices.ts";
+import { noticeLines, visible } from "@narses/admin/internal";
 import type { CommandContext } from "../context.ts";
 import { usage } from "../failure.ts";
 import { readPassphrase } from "../options.ts";
 import { appExample, type Product } from "../product.ts";
 import { originText, progressOf } from "../snapshot/format.ts";
-import { visible } from "../table.ts";
 import { reviewText, type GenesisFindings } from "./text.ts";
 
 /** Each command requires the options that it needs. */

@@ -8,7 +8,8 @@ import {
   type ClusterConfig,
   type Parameters,
 } from "@narses/core";
-import { fields, visible } from "../table.ts";
+import { fields } from "../table.ts";
+import { visible } from "@narses/admin/internal";
 import type { Product } from "../product.ts";
 
 /** The longest genesis that a review prints. The fingerprint covers a longer one too. */

@@ -3,7 +3,7 @@ import { statSync } from "node:fs";
 import type { StaleAnswer } from "@narses/client";
 import type { ClusterConfig } from "@narses/core";
 import { CommandError, EXIT } from "../failure.ts";
-import { readJsonFile } from "../json-file.ts";
+import { readJsonFile } from "@narses/admin/internal";
 import { writeNewFile } from "./new-file.ts";
 
 const TYPE = "narses-state-receipt";

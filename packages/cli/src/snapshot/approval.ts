@@ -4,7 +4,7 @@
  */
 import { dirname, join } from "node:path";
 import type { Product } from "../product.ts";
-import { readJsonFile } from "../json-file.ts";
+import { readJsonFile } from "@narses/admin/internal";
 
 /** "unsigned" means that the `recovery.json` beside the cluster file has no signature. */
 export type Approval = "unsigned" | "unchecked";

@@ -2,7 +2,7 @@
 import { PARAMETER_DEFAULTS, quorums, type ClusterConfig, type Parameters, type ReplicaInfo } from "@narses/core";
 import { approversOf, signersOf } from "@narses/client";
 import { expiryText } from "./expiry.ts";
-import type { Plan } from "./plan-file.ts";
+import type { PlanStep } from "./plan-file.ts";
 
 const addressesOf = ({ addresses }: ReplicaInfo): string => addresses.join(", ");
 /** Abbreviates a key that leaves. A new key is always shown in full, because an attacker can easily match a prefix. */
@@ -72,7 +72,9 @@ function cautionLines(current: ClusterConfig, next: ClusterConfig): readonly str
   const keepsClients = next.clients === "listed" && current.clientKeys.every((key) => next.clientKeys.includes(key));
   return [
     "note: a party that leaves keeps its rights within the application, and a new party gets none",
-    ...(keepsClients ? ["note: this step expels no client key; `cluster plan --expel KEY` does that"] : []),
+    ...(keepsClients
+      ? ["note: this step expels no client key, so the clients of the party that leaves can still submit"]
+      : []),
   ];
 }
 
@@ -92,7 +94,7 @@ export interface Approvals {
 }
 
 /** Returns which signatures the plan has and which are missing. */
-export function approvalsOf(current: ClusterConfig, { clusterId, next, change }: Plan): Approvals {
+export function approvalsOf(current: ClusterConfig, { clusterId, next, change }: PlanStep): Approvals {
   const signers = signersOf(clusterId, change);
   const { keys, needed } = approversOf(current);
   const old = new Set(current.replicas.map(({ publicKey }) => publicKey));
@@ -108,25 +110,25 @@ export function approvalsOf(current: ClusterConfig, { clusterId, next, change }:
 }
 
 /** Returns whether a plan needs this key: as an approver, as a joining replica or as a new administrator. */
-export const countsFor = (current: ClusterConfig, { next }: Plan, key: string): boolean =>
+export const countsFor = (current: ClusterConfig, { next }: PlanStep, key: string): boolean =>
   approversOf(current).keys.includes(key) ||
   (next.admins?.keys.includes(key) ?? false) ||
   (next.replicas.some(({ publicKey }) => publicKey === key) &&
     !current.replicas.some(({ publicKey }) => publicKey === key));
 
 export const newAdminsText = (missing: number): string =>
-  `${missing} more of the new administrators must sign (--key FILE), to prove that they hold their keys`;
+  `${missing} more of the new administrators must sign, to prove that they hold their keys`;
 
-export function planText(current: ClusterConfig, plan: Plan): string {
-  const { next } = plan;
-  const { have, needed, newcomers, successors } = approvalsOf(current, plan);
+export function planText(current: ClusterConfig, step: PlanStep): string {
+  const { next } = step;
+  const { have, needed, newcomers, successors } = approvalsOf(current, step);
   const lines = [...replicaLines(current, next), ...otherLines(current, next), ...cautionLines(current, next)];
   return [
     `epoch ${current.epoch} → ${next.epoch}`,
     ...(lines.length === 0 ? ["  nothing changes"] : lines.map((line) => `  ${line}`)),
     `  before  ${toleranceText(current)}`,
     `  after   ${toleranceText(next)}`,
-    `  expires ${expiryText(plan)}`,
+    `  expires ${expiryText(step)}`,
     `signed by ${have.length} of the ${needed} that are needed` +
       (newcomers.length === 0 ? "" : `; the new key of replica ${newcomers.join(", ")} has to sign too`),
     ...(successors === 0 ? [] : [newAdminsText(successors)]),

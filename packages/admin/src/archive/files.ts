@@ -14,7 +14,7 @@ import { NarsesError, type ClusterConfig } from "@narses/core";
 import { followFile, loadCluster, type BlockArchive } from "@narses/host";
 import { nodeFileSystem } from "@narses/storage";
 import { CALL_RESULT_BYTES_MAX } from "@narses/wire";
-import { CommandError, EXIT } from "../failure.ts";
+import { AdminError } from "@narses/core/internal";
 
 const MAGIC = "NARSES ARCHIVE\n";
 const FORMAT = 1;
@@ -34,11 +34,11 @@ const segmentsIn = (directory: string): readonly number[] =>
     .map((name) => parseInt(name, 10));
 const checksum = (seq: number, block: Uint8Array): number => crc32(block, crc32(String(seq)));
 
-function invalid(file: string, seq: number, what: string): CommandError {
+function invalid(file: string, seq: number, what: string): AdminError {
   const remedy =
     "restore the file from a copy, or move it and all later files away and run `archive` to fetch the blocks " +
     "that replicas still have";
-  return new CommandError("ARCHIVE_INVALID", EXIT.unverified, `${file}: ${what}; ${remedy}`, { file, seq });
+  return new AdminError("ARCHIVE_INVALID", "invalid", `${file}: ${what}; ${remedy}`, { file, seq });
 }
 
 interface Segment {
@@ -104,7 +104,7 @@ export async function epochsOf(directory: string, cluster: ClusterConfig): Promi
 /**
  * Opens an archive for reading, with one segment in memory at a time. The archive may grow meanwhile. With `salvage`,
  * the blocks that precede a damaged block in its segment are still returned.
- * @throws CommandError DATA_MISSING, or ARCHIVE_INVALID, which `get` may also throw.
+ * @throws AdminError DATA_MISSING, or ARCHIVE_INVALID, which `get` may also throw.
  */
 export async function readArchive(
   directory: string,
@@ -114,9 +114,9 @@ export async function readArchive(
   const firsts = segmentsIn(directory);
   const newest = firsts.at(-1);
   if (newest === undefined)
-    throw new CommandError(
+    throw new AdminError(
       "DATA_MISSING",
-      EXIT.setup,
+      "invalid",
       `there are no blocks in ${directory}; pass the directory that \`archive\` writes to`,
       { directory },
     );

@@ -1,7 +1,7 @@
 /** Derives objections to a reconfiguration from the replicas' preflight answers. These functions are pure. */
 import type { ClusterConfig } from "@narses/core";
 import type { Rehearsal } from "@narses/host";
-import { seconds } from "../table.ts";
+import { seconds } from "../text.ts";
 import type { ReadyAnswer } from "./ask-ready.ts";
 
 /** The median lies within the range of correct answers as long as most replicas are correct. */

@@ -4,7 +4,7 @@
  */
 import { TICK_MS, traitsOf, type ClusterConfig } from "@narses/core";
 import { changeTo } from "@narses/client";
-import { CommandError, EXIT } from "../failure.ts";
+import { AdminError } from "@narses/core/internal";
 
 /**
  * The smallest timeout and clock tolerance that a plan may set. A slow disk or a stalled process must not make every
@@ -40,26 +40,24 @@ function locksOut(current: ClusterConfig, next: ClusterConfig, submitter: string
   if (bundleBytesMax < bytes)
     return `a reconfiguration must fit into one bundle; set bundleBytesMax to at least ${bytes}`;
   if (next.clients === "open" && next.reads !== "listed") return undefined;
-  if (next.clientKeys.length === 0)
-    return "no client would be admitted; use --admit for the key with which you apply plans";
+  if (next.clientKeys.length === 0) return "no client would be admitted; admit the key with which you apply plans";
   if (submitter === undefined || next.clientKeys.includes(submitter)) return undefined;
   return (
-    `the key that applies this plan would not be admitted; plan again with --admit ${submitter}, ` +
-    "or apply the plan with the --key of a client that stays admitted"
+    `the key that applies this plan would not be admitted; plan again and admit ${submitter}, ` +
+    "or apply the plan with the key of a client that stays admitted"
   );
 }
 
 /**
  * `submitter` is the public key of the client that submits the reconfiguration, if it is known.
- * @throws CommandError CHANGE_UNSAFE when the cluster could not be reconfigured again.
+ * @throws AdminError CHANGE_UNSAFE when the cluster could not be reconfigured again.
  */
 export function refuseLockOut(current: ClusterConfig, next: ClusterConfig, submitter?: string): void {
   const reason = locksOut(current, next, submitter);
   if (reason !== undefined)
-    throw new CommandError(
+    throw new AdminError(
       "CHANGE_UNSAFE",
-      EXIT.setup,
+      "lock-out",
       `this plan could make further reconfigurations impossible, because ${reason}`,
-      {},
     );
 }

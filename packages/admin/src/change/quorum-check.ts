@@ -3,8 +3,8 @@
  * votes only after it has fetched the state from them.
  */
 import { quorums, type ClusterConfig } from "@narses/core";
+import { AdminError, invalidOption } from "@narses/core/internal";
 import type { ReplicaReport } from "../cluster/replica-report.ts";
-import { CommandError, EXIT, usage } from "../failure.ts";
 
 export interface QuorumCheck {
   /** The replicas that vote now, according to their own status or, if they are unreachable, to another replica's. */
@@ -16,17 +16,10 @@ export interface QuorumCheck {
   readonly needed: number;
 }
 
-/**
- * Parses the values of `--without`.
- * @throws CommandError USAGE for a replica id that the cluster does not have.
- */
-export function skippedReplicas({ replicas }: ClusterConfig, without: readonly string[] = []): readonly number[] {
-  return without
-    .flatMap((text) => text.split(","))
-    .map((text) => {
-      if (replicas.some(({ id }) => String(id) === text)) return Number(text);
-      throw usage(`--without ${text}: the replica ids are 0 to ${replicas.length - 1}`, "without");
-    });
+/** Refuses an option that names a replica which the cluster does not have. */
+export function requireReplicas(field: string, ids: readonly number[], { length }: readonly unknown[]): void {
+  if (!ids.every((id) => Number.isInteger(id) && id >= 0 && id < length))
+    throw invalidOption(field, `there is no such replica: the replica ids are 0 to ${length - 1}`);
 }
 
 /** The replicas in `without` count as down, whatever they report. */
@@ -70,10 +63,10 @@ export function stopsBecause({ missing, staying, needed }: QuorumCheck): string 
   );
 }
 
-/** @throws CommandError CHANGE_UNSAFE when too few of the replicas that stay are voting. */
+/** @throws AdminError CHANGE_UNSAFE when too few of the replicas that stay are voting. */
 export function requireQuorum(quorum: QuorumCheck): void {
   const reason = stopsBecause(quorum);
-  if (reason !== undefined) throw new CommandError("CHANGE_UNSAFE", EXIT.setup, reason, { ...quorum });
+  if (reason !== undefined) throw new AdminError("CHANGE_UNSAFE", "quorum", reason, { ...quorum });
 }
 
 export function quorumText(quorum: QuorumCheck): string {

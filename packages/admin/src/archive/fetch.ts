@@ -6,13 +6,15 @@
 import type { Client, Epochs } from "@narses/client";
 import { NarsesError, type Digest } from "@narses/core";
 import { fetchBlock, fetchBlocks, fetchHead } from "@narses/mirror";
+import { AdminError } from "@narses/core/internal";
 import { replicaState } from "../cluster/replica-report.ts";
-import { CommandError, EXIT, failureOf } from "../failure.ts";
-import type { CommandContext } from "../context.ts";
-import { count } from "../table.ts";
 import type { ArchiveWriter } from "./files.ts";
 
-export interface Round extends Pick<CommandContext, "output" | "signal"> {
+export interface Round {
+  readonly signal: AbortSignal;
+  readonly onBlock?: (seq: number, last: number) => void;
+  /** Hears of a replica that failed or lied, before the next one is asked. */
+  readonly onProblem: (message: string) => void;
   readonly client: Client;
   readonly epochs: Epochs;
   /** The replicas to ask, in this order. */
@@ -65,8 +67,7 @@ async function copyFrom(round: Round, replica: number, writer: ArchiveWriter, ta
       hash,
       header: { seq },
     } = writer.add(bytes);
-    if (seq % 20 === 0)
-      round.output.progress(`fetched block ${count(seq)} of ${count(target.seq)}`, seq % 10_000 === 0 && seq > 0);
+    round.onBlock?.(seq, target.seq);
     // If too few replicas still have this block, its segment waits for a later agreed hash, which covers it too.
     const agreed = seq === target.seq ? target.hash : writer.isFull ? await agreedHash(round, seq) : undefined;
     if (agreed === hash) writer.commit();
@@ -86,7 +87,7 @@ async function copyFrom(round: Round, replica: number, writer: ArchiveWriter, ta
  * Builds the error for pruned blocks. The gap is final only if all replicas were asked, because an absent one may still
  * have the blocks.
  */
-async function gap(round: Round, first: number): Promise<CommandError> {
+async function gap(round: Round, first: number): Promise<AdminError> {
   const { client, epochs, replicas } = round;
   const last =
     (await numbersOf(round, async (replica) => (await replicaState(client, replica)).prunedSeq ?? 0)).findLast(
@@ -98,8 +99,8 @@ async function gap(round: Round, first: number): Promise<CommandError> {
     `and ${isFinal ? "all replicas" : `all replicas that answer (${replicas.join(", ")})`} have pruned them`;
   const remedy =
     "continue from a copy of an archive that has them, " +
-    `or keep this archive and start one in another directory with --from ${last + 1} or later`;
-  return new CommandError("ARCHIVE_GAP", isFinal ? EXIT.setup : EXIT.unreachable, `${what}; ${remedy}`, {
+    `or keep this archive and start one in another directory from block ${last + 1} or later`;
+  return new AdminError("ARCHIVE_GAP", isFinal ? "pruned" : "unreachable", `${what}; ${remedy}`, {
     first,
     last,
   });
@@ -107,7 +108,7 @@ async function gap(round: Round, first: number): Promise<CommandError> {
 
 /**
  * Appends the new blocks to the archive.
- * @throws CommandError ARCHIVE_GAP when every replica asked has pruned the next block.
+ * @throws AdminError ARCHIVE_GAP when every replica asked has pruned the next block.
  * @throws NarsesError UNAVAILABLE with each replica's failure, or DISK_FAILED.
  */
 export async function fetchNew(round: Round): Promise<void> {
@@ -120,11 +121,11 @@ export async function fetchNew(round: Round): Promise<void> {
     try {
       return await copyFrom(round, replica, writer, target);
     } catch (error) {
-      const { code, message } = failureOf(error);
+      const { code, message } = error as NarsesError;
       if (round.signal.aborted || code === "DISK_FAILED") throw error;
       problems.push(`\n  replica ${replica}: ${message}`);
       if (code === "BLOCKS_PRUNED") pruned++;
-      else round.output.note(`replica ${replica}: ${message}`);
+      else round.onProblem(`replica ${replica}: ${message}`);
     }
   }
   const { next } = round.open();

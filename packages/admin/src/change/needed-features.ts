@@ -1,13 +1,13 @@
 /** Finds the features that every replica's program needs before a plan may be ordered. */
 import { termsOf } from "@narses/client";
 import type { NeededFeature } from "../cluster/old-programs.ts";
-import type { Plan } from "./plan-file.ts";
+import type { PlanStep } from "./plan-file.ts";
 
 export const PLAN_EXPIRY: NeededFeature = { name: "plan-expiry", description: "plans that expire" };
 export const PLAN_WITHDRAWAL: NeededFeature = { name: "plan-withdrawal", description: "the withdrawal of a signature" };
 
 interface Requirement extends NeededFeature {
-  readonly isUsedBy: (plan: Plan) => boolean;
+  readonly isUsedBy: (step: PlanStep) => boolean;
 }
 
 /** Every field of a plan or a configuration that release 0.2 does not know needs an entry here. */
@@ -42,6 +42,6 @@ const REQUIREMENTS: readonly Requirement[] = [
   },
 ];
 
-export function featuresNeededBy(plan: Plan): readonly NeededFeature[] {
-  return REQUIREMENTS.filter((requirement) => requirement.isUsedBy(plan));
+export function featuresNeededBy(step: PlanStep): readonly NeededFeature[] {
+  return REQUIREMENTS.filter((requirement) => requirement.isUsedBy(step));
 }

@@ -1,16 +1,16 @@
 /** Checks the addresses of a plan before anybody signs it. Replicas look at them only when they dial. */
 import type { ClusterConfig } from "@narses/core";
-import { CommandError, EXIT } from "../failure.ts";
+import { checkAddresses } from "@narses/network";
+import { AdminError } from "@narses/core/internal";
 
-/** @throws NarsesError or CommandError CONFIG_INVALID, naming an address at which no replica can be reached. */
-export async function refuseBadAddresses(next: ClusterConfig): Promise<void> {
-  const { checkAddresses } = await import("@narses/network");
+/** @throws NarsesError CONFIG_INVALID, naming an address at which no replica can be reached. */
+export function refuseBadAddresses(next: ClusterConfig): void {
   checkAddresses(next);
   const owners = new Map<string, number>();
   for (const { id, addresses } of next.replicas) {
     for (const address of addresses) {
-      const invalid = (problem: string): CommandError =>
-        new CommandError("CONFIG_INVALID", EXIT.setup, `the address ${address} of replica ${id} ${problem}`, {
+      const invalid = (problem: string): AdminError =>
+        new AdminError("CONFIG_INVALID", "invalid", `the address ${address} of replica ${id} ${problem}`, {
           field: "address",
         });
       if (/\/tcp\/0+(\/|$)/.test(address)) throw invalid("has port 0, which nobody can dial; name its real port");

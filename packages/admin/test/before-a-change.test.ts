@@ -1,7 +1,6 @@
 /** Tests the checks before a reconfiguration: every replica's program supports it, and a quorum keeps voting. */
 import { DEFAULT_PARAMETERS, epoch, faultsTolerated, replicaId, type ClusterConfig } from "@narses/core";
 import { expect, test } from "vitest";
-import { defaultLifetime } from "../src/change/expiry.ts";
 import { checkQuorum, quorumText, requireQuorum } from "../src/change/quorum-check.ts";
 import { refuseMissingFeatures, refuseOldPrograms } from "../src/cluster/old-programs.ts";
 import type { ReplicaReport, ReplicaState } from "../src/cluster/replica-report.ts";
@@ -61,14 +60,6 @@ test("a change is refused while a replica that answers lacks a feature that the 
   expect(() => refuseMissingFeatures(mixed, needed)).toThrow(expect.objectContaining({ code: "PROGRAM_OLD" }));
   expect(() => refuseMissingFeatures(mixed, [])).not.toThrow();
   expect(() => refuseMissingFeatures(reports({ features: ["b"] }, undefined), needed)).not.toThrow();
-});
-
-test("a plan gets no default expiry, and a note, while a replica that answers does not support expiry", () => {
-  const notes: string[] = [];
-  const upgraded = { features: ["plan-expiry"] };
-  expect(defaultLifetime(reports(upgraded, undefined), (text) => notes.push(text))).toBe(7 * 86_400_000);
-  expect(defaultLifetime(reports(upgraded, {}), (text) => notes.push(text))).toBe("never");
-  expect(notes).toEqual([expect.stringContaining("never expires, because the program of replica 1")]);
 });
 
 test("four replicas with one down cannot grow, but can replace the one that is down", () => {

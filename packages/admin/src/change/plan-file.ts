@@ -6,8 +6,9 @@ import { fromHex, REPLICAS_MAX, toHex, type ClusterConfig, type Digest } from "@
 import { changeTo, termsOf, withExpiry, withPredecessor, type ClusterChange } from "@narses/client";
 import { expiryNoteOf } from "@narses/client/internal";
 import { writeSynced } from "@narses/storage";
+import { parseCluster, trialOf } from "@narses/host";
+import { AdminError } from "@narses/core/internal";
 import * as z from "zod";
-import { CommandError, EXIT } from "../failure.ts";
 import { readJsonFile } from "../json-file.ts";
 
 export const signatureList: z.ZodType<{ key: string; signature: string }[]> = z.array(
@@ -36,17 +37,27 @@ const several = z.strictObject({
 });
 
 /** One step of a plan: the change from one epoch to the next. */
-export interface Plan {
+export interface PlanStep {
   readonly clusterId: Digest;
   readonly next: ClusterConfig;
   readonly change: ClusterChange;
   /** The authorisation of the preflight check, signed by the same keys. The file stores it as `trial`. */
   readonly preflight: ClusterChange;
+  /** The file from which the plan was read. Errors name it. */
+  readonly file?: string;
 }
 
-export type Steps = readonly [Plan, ...Plan[]];
+/** The steps of a reconfiguration, with their signatures. Exchange it only through `writePlan` and `readPlan`. */
+export type Plan = readonly [PlanStep, ...PlanStep[]];
 
-export function writePlan(file: string, steps: Steps): void {
+export const nameOf = ({ file }: PlanStep): string => file ?? "the plan";
+
+/**
+ * Writes a plan to a file that other parties can sign, with a program or with the commands. It replaces the file.
+ * @example
+ * writePlan("change.json", plan);
+ */
+export function writePlan(file: string, steps: Plan): void {
   const written = ({ signatures }: ClusterChange): unknown =>
     signatures.map(({ key, signature }) => ({ key, signature: toHex(signature) }));
   const [{ clusterId, change: first }] = steps;
@@ -64,10 +75,15 @@ export function writePlan(file: string, steps: Steps): void {
   writeSynced(file, `${JSON.stringify(json, undefined, 2)}\n`);
 }
 
-/** @throws CommandError PLAN_INVALID that says what is wrong with the file. */
-export async function readPlan(file: string): Promise<Steps> {
-  const invalid = (problem: string): CommandError =>
-    new CommandError("PLAN_INVALID", EXIT.setup, `${file}: ${problem}; create a plan file with \`cluster plan\``, {
+/**
+ * Reads a plan file.
+ * @throws AdminError PLAN_INVALID that says what is wrong with the file.
+ * @example
+ * const plan = await readPlan("change.json");
+ */
+export async function readPlan(file: string): Promise<Plan> {
+  const invalid = (problem: string): AdminError =>
+    new AdminError("PLAN_INVALID", "invalid", `${file}: ${problem}; create a plan file with \`cluster plan\``, {
       file,
     });
   let json: unknown;
@@ -78,17 +94,16 @@ export async function readPlan(file: string): Promise<Steps> {
   }
   const parsed = (Object.hasOwn(json ?? {}, "steps") ? several : single).safeParse(json);
   if (!parsed.success) throw invalid(z.prettifyError(parsed.error));
-  const { parseCluster, trialOf } = await import("@narses/host");
   const read = (list: z.infer<typeof signatureList>): ClusterChange["signatures"] =>
     list.map(({ key, signature }) => ({ key, signature: fromHex(signature) }));
   const { clusterId, expires } = parsed.data;
-  const steps = parsed.data.steps.map(({ after, signatures, trial, ...rest }): Plan => {
+  const steps = parsed.data.steps.map(({ after, signatures, trial, ...rest }): PlanStep => {
     // Signers are shown the field `expires`, so the note in `genesis` must not count here.
     const next = parseCluster({ ...rest.next, genesis: null }, file);
     const plain = changeTo(next, read(signatures));
     const unlimited = after === undefined ? plain : withPredecessor(plain, after);
     const change = expires === undefined ? unlimited : withExpiry(unlimited, Date.parse(expires));
-    return { clusterId: clusterId as Digest, next, change, preflight: trialOf(next, read(trial)) };
+    return { clusterId: clusterId as Digest, next, change, preflight: trialOf(next, read(trial)), file };
   });
-  return steps as [Plan, ...Plan[]];
+  return steps as [PlanStep, ...PlanStep[]];
 }

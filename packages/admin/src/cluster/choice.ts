@@ -1,6 +1,6 @@
 /** Chooses a replica for a request that any replica can answer. */
 import type { Client } from "@narses/client";
-import { CommandError, EXIT } from "../failure.ts";
+import { AdminError } from "@narses/core/internal";
 
 interface Choice {
   readonly wanted: number | undefined;
@@ -12,10 +12,10 @@ const POLL_MS = 50;
 /** How long to wait for further replicas that would help but are not needed. */
 const STRAGGLERS_MS = 3_000;
 
-/** Waits a short while for this many replicas to connect, and returns even if they do not. */
-export async function untilConnected(client: Client, replicas: number): Promise<void> {
-  const untilMs = Date.now() + STRAGGLERS_MS;
-  while (client.status().connected.length < replicas && Date.now() < untilMs) {
+/** Waits a short while for this many replicas, or all, to connect, and returns even if they do not. */
+export async function untilConnected(client: Client, replicas: number, waitMs: number = STRAGGLERS_MS): Promise<void> {
+  const untilMs = Date.now() + waitMs;
+  while (client.status().connected.length < replicas && client.status().missing.length > 0 && Date.now() < untilMs) {
     await new Promise((resolve) => setTimeout(resolve, POLL_MS));
   }
 }
@@ -23,7 +23,7 @@ export async function untilConnected(client: Client, replicas: number): Promise<
 /**
  * Returns the wanted replica, or else any that was not asked yet, after waiting for its connection. The wanted replica
  * is returned even if it never connects, so that the call to it reports the reason.
- * @throws CommandError NOT_CONNECTED when no replica is wanted and no further one connects in time.
+ * @throws AdminError NOT_CONNECTED when no replica is wanted and no further one connects in time.
  */
 export async function replicaToAsk(client: Client, { wanted, asked, untilMs }: Choice): Promise<number> {
   for (;;) {
@@ -39,9 +39,9 @@ export async function replicaToAsk(client: Client, { wanted, asked, untilMs }: C
     await new Promise((resolve) => setTimeout(resolve, POLL_MS));
   }
   if (wanted !== undefined) return wanted;
-  throw new CommandError(
+  throw new AdminError(
     "NOT_CONNECTED",
-    EXIT.unreachable,
+    "unreachable",
     asked.length === 0 ? "no replica is connected" : `no replica other than ${asked.join(", ")} is connected`,
   );
 }

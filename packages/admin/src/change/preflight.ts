@@ -6,25 +6,23 @@ import { randomUUID } from "node:crypto";
 import { setTimeout as delay } from "node:timers/promises";
 import type { AppClient, ClusterChange } from "@narses/client";
 import { untried, type Rehearsal } from "@narses/host";
+import { ConnectedClient } from "@narses/client/internal";
+import { AdminError } from "@narses/core/internal";
 import * as z from "zod";
-import type { Connection } from "../connection.ts";
-import { CommandError, EXIT, refusalOf } from "../failure.ts";
-import type { CommandContext } from "../context.ts";
-import { plural, seconds } from "../table.ts";
+import { plural, seconds } from "../text.ts";
 import { openAsker, displayText, type Asker, type ReadyAnswer } from "./ask-ready.ts";
 import { versionInForce, objections, dryRunObjections } from "./objections.ts";
-import type { Plan } from "./plan-file.ts";
+import type { PlanStep } from "./plan-file.ts";
+import type { Task } from "../options.ts";
 
-export interface PreflightOptions extends Pick<CommandContext, "output" | "signal"> {
-  readonly connection: Connection;
+export interface PreflightOptions extends Task {
+  readonly client: AppClient;
   /** The replicas that stay and count towards the quorum. */
   readonly members: readonly number[];
   /**
    * The replicas that are skipped, even if their address changes. A joining replica that replaces one is still checked.
    */
   readonly without: readonly number[];
-  /** How long to wait for a replica that does not answer or makes no progress. */
-  readonly timeoutMs: number;
 }
 
 const POLL_MS = 200;
@@ -40,12 +38,10 @@ const dryRunOutcome: z.ZodType<Rehearsal | null> = z.union([
 
 function refuse(found: readonly string[]): void {
   if (found.length === 0) return;
-  const advice =
-    "Nothing was changed. Fix these problems and apply the same file again. " +
-    "To skip a current replica and count it as down, pass --without N";
-  throw new CommandError(
+  const advice = "Nothing was changed. Fix these problems and apply the same plan again";
+  throw new AdminError(
     "NOT_READY",
-    EXIT.setup,
+    "preflight",
     ["the cluster is not ready for this change:", ...found.map((line) => `  ${line}`), advice].join("\n"),
     { objections: found },
   );
@@ -53,26 +49,25 @@ function refuse(found: readonly string[]): void {
 
 /**
  * Runs the preflight check and returns its findings as lines for the operator.
- * @throws CommandError NOT_READY, naming each replica that is not ready and the reason.
+ * @throws AdminError NOT_READY, naming each replica that is not ready and the reason.
  */
-export async function runPreflight({ next, preflight }: Plan, options: PreflightOptions): Promise<readonly string[]> {
-  const {
-    connection: { epochs },
-    members,
-    without,
-    timeoutMs,
-    signal,
-  } = options;
+export async function runPreflight(
+  { next, preflight }: PlanStep,
+  options: PreflightOptions,
+): Promise<readonly string[]> {
+  const { client, members, without, timeoutMs, signal } = options;
+  const { epochs } = client;
   const { cluster } = epochs.current;
   const unchecked = untried(cluster, next).filter(
     (id) => !without.includes(id) || next.replicas[id]?.publicKey !== cluster.replicas[id]?.publicKey,
   );
-  const asker = await openAsker(epochs, next, signal, options.connection.key);
+  const asker = await openAsker(epochs, next, signal, ConnectedClient.partsOf(client).key);
   let answers: readonly ReadyAnswer[];
   try {
     const all = [...new Set([...members, ...unchecked])].sort((a, b) => a - b);
     for (const replica of all.filter((id) => !members.includes(id)))
-      options.output.note(
+      options.report(
+        "note",
         `waiting up to ${timeoutMs / 1_000} s for replica ${replica} to answer, and then until it has the state`,
       );
     answers = await Promise.all(all.map((replica) => askUntilFetched(asker, replica, options)));
@@ -111,7 +106,7 @@ function withoutLearning(answer: ReadyAnswer): ReadyAnswer {
 async function askUntilFetched(
   asker: Asker,
   replica: number,
-  { output, timeoutMs, members }: PreflightOptions,
+  { report, timeoutMs, members }: PreflightOptions,
 ): Promise<ReadyAnswer> {
   const seenDetails = new Set<string>();
   for (let progressedMs = Date.now(); ; await delay(POLL_MS)) {
@@ -121,14 +116,14 @@ async function askUntilFetched(
       return answer;
     if (!seenDetails.has(learning.detail)) progressedMs = Date.now();
     seenDetails.add(learning.detail);
-    output.progress(`replica ${replica}: ${learning.detail}`, false);
+    report("working", `replica ${replica}: ${learning.detail}`);
   }
 }
 
 /** Has every member run `upgrade` after the same block without keeping its writes, and compares the outcomes. */
 async function dryRunUpgrade(
   preflight: ClusterChange,
-  { connection: { client }, members, timeoutMs, signal }: PreflightOptions,
+  { client, members, timeoutMs, signal }: PreflightOptions,
 ): Promise<string> {
   const cue = `rehearsal ${randomUUID()}`;
   const outcomes = new Map<number, Rehearsal | string>();
@@ -147,8 +142,9 @@ async function dryRunUpgrade(
     );
   await askAll();
   refuse(dryRunObjections(outcomes));
-  await (client as AppClient).change({ config: cue, signatures: [] }, { signal }).catch((error: unknown) => {
-    if (refusalOf(error) === undefined) throw error; // A refused cue was still ordered, which is its only purpose.
+  await client.change({ config: cue, signatures: [] }, { signal }).catch((error: unknown) => {
+    // A refused cue was still ordered, which is its only purpose.
+    if (client.refusalOf(error) === undefined) throw error;
   });
   for (
     const untilMs = Date.now() + timeoutMs;

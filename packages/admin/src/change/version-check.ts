@@ -1,12 +1,12 @@
 /** Checks which replicas' programs support a new version of the state machine. */
 import { quorums, type ClusterConfig } from "@narses/core";
+import { AdminError } from "@narses/core/internal";
 import type { ReplicaReport } from "../cluster/replica-report.ts";
-import { CommandError, EXIT } from "../failure.ts";
 
 /**
  * A replica that lacks the version stops when it takes effect, until its program is upgraded. Returns a warning about
  * such replicas, if there are any.
- * @throws CommandError CHANGE_UNSAFE when fewer than a quorum have the version.
+ * @throws AdminError CHANGE_UNSAFE when fewer than a quorum have the version.
  */
 export function checkPrograms(
   reports: readonly ReplicaReport[],
@@ -25,5 +25,5 @@ export function checkPrograms(
   const text =
     `${who} would stop, but ${strong} replicas must keep running: ` +
     `restart each in turn with a program that has version ${version} of the state machine, and plan again`;
-  throw new CommandError("CHANGE_UNSAFE", EXIT.setup, text, { lacking, needed: strong, version });
+  throw new AdminError("CHANGE_UNSAFE", "version", text, { lacking, needed: strong, version });
 }

@@ -1,7 +1,9 @@
 /** Collects the replicas' status reports. They are not certified, so they are only displayed and compared. */
-import type { Client } from "@narses/client";
+import type { AppClient, Client } from "@narses/client";
 import { NarsesError, type Notice } from "@narses/core";
 import type { NetworkClientTransport } from "@narses/network";
+import { ConnectedClient } from "@narses/client/internal";
+import { untilConnected } from "./choice.ts";
 import * as z from "zod";
 
 /** The part of a replica's status that commands display. It is the replica's own claim, and is not certified. */
@@ -121,8 +123,8 @@ const SCHEMA = z.object({
  * Asks one replica for its status.
  * @throws when the replica does not answer, or its answer is not a status.
  */
-export async function replicaState(client: Client, replica: number): Promise<ReplicaState> {
-  const status = SCHEMA.parse(await client.call(replica, "status"));
+export async function replicaState(client: Client, replica: number, signal?: AbortSignal): Promise<ReplicaState> {
+  const status = SCHEMA.parse(await client.call(replica, "status", {}, signal && { signal }));
   const { engine, head, halted, uptimeMs, transfer, lastTransfer, prunedSeq, appVersions, voters, features } = status;
   return {
     ...engine,
@@ -144,8 +146,6 @@ export async function replicaState(client: Client, replica: number): Promise<Rep
     notices: status.notices,
   };
 }
-
-const delay = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
 /** Explains why a replica did not answer. Uses the transport's `problem` if there is one, and otherwise the error. */
 export function whyUnanswered(error: unknown, problem: string | undefined): string {
@@ -169,13 +169,29 @@ export async function collectReports(
   { client, transport }: { readonly client: Client; readonly transport: NetworkClientTransport },
   stragglersMs: number = STRAGGLERS_MS,
 ): Promise<readonly ReplicaReport[]> {
-  const deadline = Date.now() + stragglersMs;
-  while (client.status().missing.length > 0 && Date.now() < deadline) await delay(50);
-  const replicas = transport.peers().map((peer) => Number(peer.replica));
-  const results = await Promise.allSettled(replicas.map((replica) => replicaState(client, replica)));
-  return results.map((result, i) => {
-    const replica = replicas[i] ?? i;
-    if (result.status === "fulfilled") return { replica, status: result.value, problem: undefined };
-    return { replica, status: undefined, problem: whyUnanswered(result.reason, transport.peers()[replica]?.problem) };
-  });
+  await untilConnected(client, Infinity, stragglersMs);
+  return askAll(client, transport);
+}
+
+/** As `collectReports`, for a caller that has only the client. */
+export async function reportsOf(client: AppClient, signal?: AbortSignal): Promise<readonly ReplicaReport[]> {
+  await untilConnected(client, Infinity, STRAGGLERS_MS);
+  return askAll(client, ConnectedClient.partsOf(client).transport, signal);
+}
+
+function askAll(
+  client: Client,
+  transport: Partial<NetworkClientTransport>,
+  signal?: AbortSignal,
+): Promise<readonly ReplicaReport[]> {
+  const { connected, missing } = client.status();
+  const ask = async (replica: number): Promise<ReplicaReport> => {
+    try {
+      return { replica, status: await replicaState(client, replica, signal), problem: undefined };
+    } catch (error) {
+      signal?.throwIfAborted();
+      return { replica, status: undefined, problem: whyUnanswered(error, transport.peers?.()[replica]?.problem) };
+    }
+  };
+  return Promise.all([...connected, ...missing].sort((a, b) => a - b).map(ask));
 }

@@ -1,5 +1,5 @@
 /** Refuses to order an operation while a replica runs a program that would not understand it. */
-import { CommandError, EXIT } from "../failure.ts";
+import { AdminError } from "@narses/core/internal";
 import type { ReplicaReport } from "./replica-report.ts";
 
 /**
@@ -8,7 +8,7 @@ import type { ReplicaReport } from "./replica-report.ts";
  * A replica of release 0.1 treats a reconfiguration as malformed, and abandons every primary that proposes one. It also
  * refuses a new application version, after which its state diverges. A replica that does not answer blocks nothing. If
  * it runs 0.1, it stays behind until its program is upgraded.
- * @throws CommandError PROGRAM_OLD that names the replicas that still run release 0.1.
+ * @throws AdminError PROGRAM_OLD that names the replicas that still run release 0.1.
  */
 export function refuseOldPrograms(reports: readonly ReplicaReport[]): void {
   // Release 0.1 reports no application version.
@@ -20,7 +20,7 @@ export function refuseOldPrograms(reports: readonly ReplicaReport[]): void {
   const text =
     `${who} release 0.1, which does not support this operation: upgrade the program there first, ` +
     "one replica after the other";
-  throw new CommandError("PROGRAM_OLD", EXIT.setup, text, { replicas: old });
+  throw new AdminError("PROGRAM_OLD", "version", text, { replicas: old });
 }
 
 export interface NeededFeature {
@@ -39,7 +39,7 @@ export function replicasLacking(reports: readonly ReplicaReport[], { name }: Nee
 /**
  * A replica that lacks a feature would compute another result for the operation, and diverge from the others.
  * A replica that does not answer blocks nothing, because the cluster already runs without it.
- * @throws CommandError PROGRAM_OLD that names the feature and the replicas that lack it.
+ * @throws AdminError PROGRAM_OLD that names the feature and the replicas that lack it.
  */
 export function refuseMissingFeatures(reports: readonly ReplicaReport[], needed: readonly NeededFeature[]): void {
   for (const feature of needed) {
@@ -48,6 +48,6 @@ export function refuseMissingFeatures(reports: readonly ReplicaReport[], needed:
     const who = replicas.length === 1 ? `replica ${replicas[0]} runs` : `replicas ${replicas.join(", ")} run`;
     const problem = `${who} a program that does not support ${feature.description}`;
     const advice = "upgrade the program there first, one replica after the other";
-    throw new CommandError("PROGRAM_OLD", EXIT.setup, `${problem}: ${advice}`, { replicas, feature: feature.name });
+    throw new AdminError("PROGRAM_OLD", "version", `${problem}: ${advice}`, { replicas, feature: feature.name });
   }
 }

@@ -1,0 +1,188 @@
+/** Checks a fully signed plan, submits its steps, and waits for each new epoch. */
+import { setTimeout as delay } from "node:timers/promises";
+import type { AppClient, Submitted } from "@narses/client";
+import { toHex, type ErrorCode } from "@narses/core";
+import { AdminError } from "@narses/core/internal";
+import { bringsReplica, confirmedNotices, noticeLines } from "../cluster/notices.ts";
+import { refuseMissingFeatures, refuseOldPrograms } from "../cluster/old-programs.ts";
+import { reportsOf } from "../cluster/replica-report.ts";
+import { taskOf, type ChangeOptions, type Task } from "../options.ts";
+import { refuseExpired } from "./expiry.ts";
+import { refuseLockOut } from "./lock-out.ts";
+import { featuresNeededBy } from "./needed-features.ts";
+import { isResumable, openSteps, stepText, validateChange, type OpenStep } from "./open-steps.ts";
+import { nameOf, type Plan, type PlanStep } from "./plan-file.ts";
+import { approvalsOf, newAdminsText } from "./plan-text.ts";
+import { runPreflight } from "./preflight.ts";
+import { checkQuorum, quorumText, requireQuorum, requireReplicas } from "./quorum-check.ts";
+
+const BEGUN_POLL_MS = 50;
+const RETRY_MS = 500;
+/** These objections may pass by themselves while the replicas of the previous step fetch the state and begin to vote. */
+const PASSING: readonly string[] = ["CHANGE_UNSAFE", "NOT_READY"];
+
+interface ApplyOptions extends ChangeOptions {
+  /** Runs the checks of the next step, and changes nothing. */
+  readonly dryRun?: boolean;
+  /** With false, the call returns as soon as the last step is decided. */
+  readonly wait?: boolean;
+}
+
+interface Applied {
+  readonly outcome: "ready" | "decided" | "begun" | "already-applied";
+  readonly message: string;
+  readonly epoch: number;
+  /** The block that holds the decision. The new epoch begins after block `lastSlot`. */
+  readonly block?: number;
+  readonly lastSlot?: number;
+  /** The replicas that stay, but had not entered the new epoch when the time was up. */
+  readonly behind?: readonly number[];
+}
+
+type Job = ApplyOptions & Task & { readonly client: AppClient; readonly plan: Plan };
+
+/** Runs the checks that need no answer from a replica. */
+function checkOffline(step: OpenStep, { epochs, publicKey }: AppClient): void {
+  const { current, title } = step;
+  const where = title === "" ? nameOf(step) : `${nameOf(step)}, ${title}`;
+  const verdict = validateChange(epochs, current, step.change);
+  if (!verdict.ok) throw new AdminError(verdict.code, "refused", `${where}: ${verdict.message}`);
+  refuseExpired(step);
+  const { successors } = approvalsOf(current, step);
+  if (successors > 0) throw new AdminError("CHANGE_UNSIGNED", "refused", `${where}: ${newAdminsText(successors)}`);
+  refuseLockOut(current, step.next, toHex(publicKey));
+}
+
+/** Returns the replicas that vote now and stay in the next epoch, and the findings for the operator. */
+async function check(step: OpenStep, job: Job): Promise<{ members: readonly number[]; text: string }> {
+  const { client, plan, without: named = [] } = job;
+  const { current, next } = step;
+  // `without` names replicas of the epoch in which the plan was made, and not those that have replaced them.
+  const planned = client.epochs.of(plan[0].next.epoch - 1)?.cluster ?? current;
+  requireReplicas("without", named, planned.replicas);
+  const without = named.filter((id) => planned.replicas[id]?.publicKey === current.replicas[id]?.publicKey);
+  const reports = await reportsOf(client, job.signal);
+  const counted = reports.filter(({ replica }) => !without.includes(replica));
+  refuseOldPrograms(counted);
+  refuseMissingFeatures(counted, featuresNeededBy(step));
+  const quorum = checkQuorum(reports, current, next, without);
+  requireQuorum(quorum);
+  // A lying replica can list a dead one among the voters. The preflight check asks each of them directly.
+  const findings = await runPreflight(step, { ...job, members: quorum.staying, without });
+  const completesGrowth = next === plan.at(-1)?.next && bringsReplica(planned, next);
+  const rights = completesGrowth ? noticeLines(confirmedNotices(reports, current), next) : [];
+  const lines = [stepText(step), quorumText(quorum), ...findings.map((line) => `  checked ${line}`), ...rights];
+  return { members: quorum.staying, text: lines.join("\n") };
+}
+
+/** Submits a step. A refusal, which f + 1 replicas have certified, keeps its own code. */
+export function order(client: AppClient, step: PlanStep, signal: AbortSignal): Promise<Submitted> {
+  return client.change(step.change, { signal }).catch((error: unknown) => {
+    const refusal = client.refusalOf(error);
+    if (refusal === undefined) throw error;
+    throw new AdminError(refusal.code as ErrorCode, "refused", `${nameOf(step)}: ${refusal.message}`);
+  });
+}
+
+/** Returns undefined if a change is already decided, which after an interruption may be this very step. */
+async function submit(step: PlanStep, job: Job): Promise<Pick<Applied, "block" | "lastSlot"> | undefined> {
+  try {
+    const { result, seq } = await order(job.client, step, job.signal);
+    return { block: seq, lastSlot: (result as { readonly lastSlot: number }).lastSlot };
+  } catch (error) {
+    const isDecided = error instanceof AdminError && ["CHANGE_PENDING", "EPOCH_STALE"].includes(error.code);
+    if (isDecided && isResumable(job.plan)) return undefined;
+    throw error;
+  }
+}
+
+/** Applies the first step that is open. Returns undefined if more remains to be done. */
+async function applyNext(job: Job): Promise<Applied | undefined> {
+  const { client, plan, report } = job;
+  const open = openSteps(plan, client.epochs);
+  const [step, following] = open;
+  if (step === undefined) {
+    const { epoch } = client.epochs.current.cluster;
+    const message = `every step of ${nameOf(plan[0])} is applied; the cluster is in epoch ${epoch}`;
+    return { outcome: "already-applied", epoch, message };
+  }
+  // No step begins unless all of them have their signatures.
+  for (const each of open) checkOffline(each, client);
+  const { epoch } = step.next;
+  const { members, text } = await check(step, job);
+  if (job.dryRun === true) return { outcome: "ready", epoch, message: `${text}\nready; nothing was changed` };
+  report("note", text);
+  const ordered = await submit(step, job);
+  const decided =
+    ordered === undefined
+      ? `a change to epoch ${epoch} is already decided`
+      : `decided in block ${ordered.block}: epoch ${epoch} begins after block ${ordered.lastSlot}`;
+  const isLast = following === undefined && ordered !== undefined;
+  if (isLast && job.wait === false) return { outcome: "decided", ...ordered, epoch, message: decided };
+  report("note", decided);
+  await untilEpoch(epoch, job);
+  const message = `epoch ${epoch} has begun`;
+  report("epoch", message);
+  const behind = await stillBehind(members, job);
+  if (behind.length > 0)
+    report(
+      "warning",
+      `replica ${behind.join(", ")} is not in epoch ${epoch} yet; \`why\` shows what it is waiting for`,
+    );
+  return isLast ? { outcome: "begun", ...ordered, epoch, behind, message } : undefined;
+}
+
+/**
+ * Checks and applies each step of a signed plan. A second call resumes a plan of several steps. Afterwards,
+ * `client.epochs.file` is the cluster file for new clients.
+ * @throws AdminError if a check fails or the replicas refuse a step. Earlier steps stay applied.
+ * @example
+ * const { epoch } = await applyPlan(client, signed, { onProgress: ({ message }) => console.log(message) });
+ */
+export async function applyPlan(client: AppClient, plan: Plan, options: ApplyOptions = {}): Promise<Applied> {
+  const job = { ...options, ...taskOf(options), client, plan };
+  for (let progressedMs = Date.now(); ; ) {
+    try {
+      const applied = await applyNext(job);
+      if (applied !== undefined) return applied;
+      progressedMs = Date.now();
+    } catch (error) {
+      const hasBegun = isResumable(plan) && client.epochs.current.cluster.epoch >= plan[0].next.epoch;
+      const mayPass = hasBegun && error instanceof AdminError && PASSING.includes(error.code);
+      if (!mayPass || Date.now() - progressedMs > job.timeoutMs) throw error;
+      job.report("working", "waiting until the replicas of the previous step vote");
+      await delay(RETRY_MS);
+      job.signal.throwIfAborted();
+    }
+  }
+}
+
+/** Waits until the client has followed the cluster into `epoch`, as long as f + 1 replicas are reachable. */
+async function untilEpoch(epoch: number, { client, timeoutMs, signal }: Job): Promise<void> {
+  const { epochs } = client;
+  for (let reachedMs = Date.now(); epochs.current.cluster.epoch < epoch; await delay(BEGUN_POLL_MS)) {
+    signal.throwIfAborted();
+    if (client.status().connected.length >= epochs.current.quorums.weak) reachedMs = Date.now();
+    if (Date.now() - reachedMs <= timeoutMs) continue;
+    const problem = `the reconfiguration is decided, but too few replicas have answered for ${timeoutMs / 1_000} s`;
+    throw new AdminError("NOT_CONNECTED", "unreachable", `${problem}; start the replicas that are down`);
+  }
+}
+
+/**
+ * Waits for `members` to enter the new epoch too, so that the next call meets the new configuration on any replica.
+ * Returns the members that are still behind when the time is up.
+ */
+async function stillBehind(members: readonly number[], { client, timeoutMs, signal }: Job): Promise<readonly number[]> {
+  const { epoch } = client.epochs.current.cluster;
+  const behind = new Set(members);
+  const ask = async (replica: number): Promise<void> => {
+    const status = (await client.call(replica, "status", {}, { signal })) as { readonly epoch: number };
+    if (status.epoch >= epoch) behind.delete(replica);
+  };
+  for (const untilMs = Date.now() + timeoutMs; behind.size > 0 && Date.now() < untilMs; await delay(BEGUN_POLL_MS)) {
+    signal.throwIfAborted();
+    await Promise.allSettled([...behind].map(ask));
+  }
+  return [...behind];
+}

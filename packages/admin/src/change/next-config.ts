@@ -1,0 +1,98 @@
+/** Builds the complete next configuration from a goal. */
+import {
+  DEFAULT_PARAMETERS,
+  epoch,
+  faultsTolerated,
+  replicaId,
+  withParameters,
+  traitsOf,
+  type ClusterConfig,
+  type ReplicaInfo,
+} from "@narses/core";
+import { clientKeysOf, type MemberFile } from "@narses/host";
+import { invalidOption } from "@narses/core/internal";
+import { requireReplicas } from "./quorum-check.ts";
+
+/** What a reconfiguration changes. Everything else stays as it is. */
+export interface Goal {
+  /** Replicas that join, or that replace the replica with the same id. They come from `createMember` or `loadMember`. */
+  readonly members?: readonly (ReplicaInfo | MemberFile)[];
+  /** Keeps only this many replicas, those with the lowest ids. */
+  readonly replicas?: number;
+  readonly f?: number;
+  /** New multiaddrs, by replica id. */
+  readonly addresses?: Readonly<Record<number, readonly string[]>>;
+  readonly parameters?: Partial<ClusterConfig["parameters"]>;
+  readonly clients?: "open" | "listed";
+  readonly reads?: "open" | ClusterConfig["reads"];
+  /** Public keys, in hex, to add to the listed clients. `expel` removes keys. */
+  readonly admit?: readonly string[];
+  readonly expel?: readonly string[];
+  /** Who approves later reconfigurations. */
+  readonly admins?: ClusterConfig["admins"] | "replicas";
+  readonly appVersion?: number;
+}
+
+function withMembers(replicas: readonly ReplicaInfo[], joining: Required<Goal>["members"]): readonly ReplicaInfo[] {
+  const next = [...replicas];
+  for (const { id, publicKey, networkKey, addresses } of joining.toSorted((a, b) => (a.id ?? 0) - (b.id ?? 0))) {
+    if (id === undefined)
+      throw invalidOption(
+        "members",
+        "a founder's file has no replica id; its party must create a member for this cluster",
+      );
+    if (!Number.isSafeInteger(id) || id < 0 || id > next.length)
+      throw invalidOption("members", `a member describes replica ${id}, but the next free id is ${next.length}`);
+    if (joining.some((other) => other.id === id && other.publicKey !== publicKey))
+      throw invalidOption("members", `two members both describe replica ${id}; each needs its own id`);
+    next[id] = { id: replicaId(id), publicKey, networkKey, addresses };
+  }
+  return next;
+}
+
+/** Only readers get results, so admitting all clients would let no new client connect while reading stays listed. */
+function readsOf(current: ClusterConfig["reads"], { reads, clients }: Goal): ClusterConfig["reads"] {
+  if (reads !== undefined) return reads === "open" ? undefined : reads;
+  return clients === "open" && current === "listed" ? undefined : current;
+}
+
+/**
+ * Returns the configuration of the epoch after `current`.
+ * @throws AdminError for an invalid option.
+ */
+export function nextConfig({ moved, reads: currentReads, ...current }: ClusterConfig, goal: Goal): ClusterConfig {
+  const joining = goal.members ?? [];
+  const currentReplicas = current.replicas.map((replica) => ({
+    ...replica,
+    addresses: moved?.[replica.id] ?? replica.addresses,
+  }));
+  const members = withMembers(currentReplicas, joining).slice(0, goal.replicas);
+  if (goal.replicas !== undefined && members.length !== goal.replicas)
+    throw invalidOption("replicas", `the cluster has only ${members.length} replicas; add members to get more`);
+  requireReplicas("addresses", Object.keys(goal.addresses ?? {}).map(Number), members);
+  const unlisted = goal.expel?.find((key) => !current.clientKeys.includes(key));
+  if (unlisted !== undefined) throw invalidOption("expel", `no admitted client has this key: ${unlisted}`);
+  const replicas = members.map((one) => ({ ...one, addresses: goal.addresses?.[one.id] ?? one.addresses }));
+  const keys = [...current.clientKeys.filter((key) => !(goal.expel ?? []).includes(key)), ...(goal.admit ?? [])];
+  const { admins, ...rest } = { ...current, admins: goal.admins ?? current.admins };
+  const reads = readsOf(currentReads, goal);
+  const clients = goal.clients ?? current.clients;
+  if (clients === "listed" || reads === "listed")
+    keys.push(...joining.flatMap((member) => ("version" in member ? clientKeysOf(member) : [])));
+  return {
+    ...rest,
+    ...(admins !== undefined && admins !== "replicas" && { admins }),
+    ...(reads !== undefined && { reads }),
+    epoch: epoch(current.epoch + 1),
+    replicas,
+    f:
+      goal.f ??
+      (replicas.length === current.replicas.length || traitsOf(current).faults === "crash"
+        ? current.f
+        : faultsTolerated(replicas.length)),
+    ...(goal.appVersion !== undefined && { appVersion: goal.appVersion }),
+    clients,
+    clientKeys: [...new Set(keys)],
+    parameters: withParameters(DEFAULT_PARAMETERS, { ...current.parameters, ...goal.parameters }),
+  };
+}

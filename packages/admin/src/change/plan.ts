@@ -1,0 +1,73 @@
+/** Plans the steps that lead to a goal. */
+import { configDigestOf, withExpiry, withPredecessor, type AppClient, type Epochs } from "@narses/client";
+import { configTextOf } from "@narses/client/internal";
+import type { ClusterConfig, Notice } from "@narses/core";
+import { parseCluster, trialOf } from "@narses/host";
+import { invalidOption } from "@narses/core/internal";
+import { bringsReplica, confirmedNotices } from "../cluster/notices.ts";
+import { refuseMissingFeatures } from "../cluster/old-programs.ts";
+import { reportsOf } from "../cluster/replica-report.ts";
+import { taskOf, type ChangeOptions } from "../options.ts";
+import { featuresNeededBy } from "./needed-features.ts";
+import { nextConfig, type Goal } from "./next-config.ts";
+import { openSteps, refuseInvalidSteps } from "./open-steps.ts";
+import type { Plan, PlanStep } from "./plan-file.ts";
+import { checkQuorum, requireReplicas, type QuorumCheck } from "./quorum-check.ts";
+import { routeTo } from "./route.ts";
+import { checkPrograms } from "./version-check.ts";
+
+/** A week leaves time to send the file to signers in other organisations. */
+const DEFAULT_LIFETIME_MS = 7 * 86_400_000;
+
+function stepsAlong(
+  { clusterId, current: { cluster } }: Epochs,
+  route: readonly ClusterConfig[],
+  lifetime: number | "never",
+): Plan {
+  const namesPredecessors = route.length > 1 || (cluster.replicas.length === 1 && route[0]?.replicas.length === 2);
+  const nowMs = Date.now();
+  return route.map((next, index): PlanStep => {
+    const plain = { config: configTextOf(next), signatures: [] };
+    const unlimited = namesPredecessors ? withPredecessor(plain, configDigestOf(route[index - 1] ?? cluster)) : plain;
+    const change = lifetime === "never" ? unlimited : withExpiry(unlimited, nowMs + lifetime);
+    return { clusterId, next, change, preflight: trialOf(next) };
+  }) as [PlanStep, ...PlanStep[]];
+}
+
+/**
+ * Returns an unsigned plan that expires after `lifetimeMs`, a week by default. `quorum` shows who votes now, and
+ * `notices` shows the application's rights to a joining party. Only `applyPlan` insists on the quorum.
+ * @throws AdminError if the goal is invalid, would lock the operators out, or needs newer programs.
+ * @example
+ * const { plan } = await planChange(client, { parameters: { workMax: 250_000 } });
+ */
+export async function planChange(
+  client: AppClient,
+  goal: Goal,
+  options: ChangeOptions & { readonly lifetimeMs?: number | "never" | undefined } = {},
+): Promise<{ readonly plan: Plan; readonly quorum: QuorumCheck; readonly notices: readonly Notice[] }> {
+  const { signal, report } = taskOf(options);
+  const { without = [], lifetimeMs = DEFAULT_LIFETIME_MS } = options;
+  if (lifetimeMs !== "never" && !(Number.isSafeInteger(lifetimeMs) && lifetimeMs > 0))
+    throw invalidOption("lifetimeMs", 'lifetimeMs must be a positive integer or "never"');
+  const reports = await reportsOf(client, signal);
+  const { epochs } = client;
+  const { cluster } = epochs.current;
+  requireReplicas("without", without, cluster.replicas);
+  const counted = reports.filter(({ replica }) => !without.includes(replica));
+  const last = nextConfig(cluster, goal);
+  parseCluster(JSON.parse(configTextOf(last)), "the next configuration");
+  const route = routeTo(cluster, last, checkQuorum(reports, cluster, cluster, without).missing);
+  const plan = stepsAlong(epochs, route, lifetimeMs);
+  refuseInvalidSteps(epochs, openSteps(plan, epochs));
+  refuseMissingFeatures(counted, plan.flatMap(featuresNeededBy));
+  if (goal.appVersion !== undefined) {
+    const lacking = checkPrograms(counted, last, goal.appVersion);
+    if (lacking === undefined) report("note", `all replicas have version ${goal.appVersion} of the state machine`);
+    else report("warning", lacking);
+  }
+  if (goal.expel !== undefined && last.clients === "open")
+    report("warning", 'an expelled key can still submit, because the cluster takes any key; set clients to "listed"');
+  const notices = bringsReplica(cluster, last) ? confirmedNotices(reports, cluster) : [];
+  return { plan, quorum: checkQuorum(reports, cluster, plan[0].next, without), notices };
+}

@@ -1,0 +1,62 @@
+/** Reviews and signs a plan. No replica is asked, so an administrator can sign offline. */
+import { Epochs, signChange } from "@narses/client";
+import { toHex, type ClusterConfig, type SigningKey } from "@narses/core";
+import { AdminError } from "@narses/core/internal";
+import { loadKey } from "../keys.ts";
+import { refuseExpired } from "./expiry.ts";
+import { openSteps, refuseInvalidSteps, refuseOtherCluster, stepsText, type OpenStep } from "./open-steps.ts";
+import { nameOf, type Plan, type PlanStep } from "./plan-file.ts";
+import { countsFor } from "./plan-text.ts";
+
+export interface Signer {
+  /** The key of a replica or an administrator, or the path of its key file. */
+  readonly key: SigningKey | string;
+  readonly passphrase?: string;
+}
+
+export const signingKeyOf = ({ key, passphrase }: Signer): SigningKey =>
+  typeof key === "string" ? loadKey(key, passphrase).key : key;
+
+/** Checks a plan against the epochs that the signer trusts, and returns the steps that remain. */
+export function reviewPlan(epochs: Epochs, plan: Plan): readonly OpenStep[] {
+  const [first] = plan;
+  refuseOtherCluster(plan, epochs);
+  const open = openSteps(plan, epochs);
+  if (open.length === 0)
+    throw new AdminError("EPOCH_STALE", "applied", `${nameOf(first)} has already been applied`, { file: first.file });
+  refuseInvalidSteps(epochs, open);
+  refuseExpired(first);
+  return open;
+}
+
+/**
+ * Checks a plan as `signPlan` does, and describes its effects and its missing signatures for a person.
+ * @example
+ * console.log(describePlan(client.epochs.file, await readPlan("change.json")));
+ */
+export const describePlan = (cluster: ClusterConfig, plan: Plan): string =>
+  stepsText(reviewPlan(new Epochs(cluster), plan));
+
+/**
+ * Returns the plan with one more signature. `cluster` is the signer's own cluster file, up to the current epoch.
+ * @throws AdminError if the plan is invalid or has expired, or if it does not need this key.
+ * @example
+ * const signed = signPlan(client.epochs.file, plan, { key: "replica-0/replica.key" });
+ */
+export function signPlan(cluster: ClusterConfig, plan: Plan, signer: Signer): Plan {
+  const epochs = new Epochs(cluster);
+  const key = signingKeyOf(signer);
+  const publicKey = toHex(key.publicKey);
+  const own = reviewPlan(epochs, plan).filter((step) => countsFor(step.current, step, publicKey));
+  if (own.length === 0) {
+    const { admins, epoch } = epochs.current.cluster;
+    const who = admins === undefined ? "a replica" : "an administrator";
+    const message = `key ${publicKey} cannot approve changes in epoch ${epoch}, so nothing was signed; sign as ${who}`;
+    throw new AdminError("KEY_INVALID", "signer", message, { field: "key", key: publicKey });
+  }
+  return plan.map((step): PlanStep => {
+    const { clusterId, change, preflight } = step;
+    if (!own.some((open) => open.change === change)) return step;
+    return { ...step, change: signChange(clusterId, change, key), preflight: signChange(clusterId, preflight, key) };
+  }) as [PlanStep, ...PlanStep[]];
+}

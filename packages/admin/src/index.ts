@@ -1,0 +1,48 @@
+/** @narses/admin administers a cluster. Only the names that `narses/admin` lists are public. */
+export { fetchNew } from "./archive/fetch.ts";
+export { ArchiveWriter, clusterFileIn, epochsOf, readArchive, saveEpochs } from "./archive/files.ts";
+export { archiveKey, reportArchived } from "./archive/report.ts";
+export { applyPlan } from "./change/apply.ts";
+export { openAsker, type ReadyAnswer } from "./change/ask-ready.ts";
+export { expiryText } from "./change/expiry.ts";
+export { readMerged } from "./change/merge.ts";
+export { PLAN_EXPIRY } from "./change/needed-features.ts";
+export type { Goal } from "./change/next-config.ts";
+export {
+  approvalsOfSteps,
+  isResumable,
+  openSteps,
+  refuseOtherCluster,
+  stepsText,
+  type OpenStep,
+} from "./change/open-steps.ts";
+export { readPlan, signatureList, writePlan, type Plan } from "./change/plan-file.ts";
+export { planChange } from "./change/plan.ts";
+export { quorumText } from "./change/quorum-check.ts";
+export { describePlan, reviewPlan, signPlan } from "./change/sign.ts";
+export { withdrawSignature } from "./change/withdraw.ts";
+export { clusterHealth } from "./cluster/ask-health.ts";
+export { replicaToAsk, untilConnected } from "./cluster/choice.ts";
+export {
+  answeringOf,
+  healthOf,
+  obstacleOf,
+  quorumOf,
+  SETTLE_MS,
+  type Answering,
+  type ClusterHealth,
+} from "./cluster/health.ts";
+export { bringsReplica, confirmedNotices, noticeLines } from "./cluster/notices.ts";
+export { refuseOldPrograms } from "./cluster/old-programs.ts";
+export {
+  collectReports,
+  replicaState,
+  whyUnanswered,
+  type ReplicaReport,
+  type ReplicaState,
+} from "./cluster/replica-report.ts";
+export { readJsonFile } from "./json-file.ts";
+export { loadKey, type LoadedKey } from "./keys.ts";
+export type { AdminOptions, ChangeOptions } from "./options.ts";
+export { saveSnapshot, type SavedSnapshot } from "./snapshot/save.ts";
+export { count, plural, seconds, visible } from "./text.ts";

@@ -1,0 +1,34 @@
+/** The options that the administrative functions share. */
+import { invalidOption } from "@narses/core/internal";
+
+export interface Progress {
+  /** `working` repeats during a long task. `epoch` means that the client has entered a new epoch. */
+  readonly kind: "note" | "warning" | "working" | "epoch";
+  readonly message: string;
+}
+
+/** The options of the functions that talk to replicas. */
+export interface AdminOptions {
+  /** Cancels the call, which then rejects with the signal's reason. A change that was submitted may still take effect. */
+  readonly signal?: AbortSignal;
+  readonly onProgress?: (progress: Progress) => void;
+  /** How long to wait for a replica that makes no progress. The default is 30 seconds. */
+  readonly timeoutMs?: number;
+}
+
+export interface ChangeOptions extends AdminOptions {
+  /** Replicas that count as down, whatever they report. Name a faulty replica here if its answers block a change. */
+  readonly without?: readonly number[];
+}
+
+export interface Task {
+  readonly signal: AbortSignal;
+  readonly timeoutMs: number;
+  readonly report: (kind: Progress["kind"], message: string) => void;
+}
+
+export function taskOf({ signal = new AbortController().signal, timeoutMs = 30_000, onProgress }: AdminOptions): Task {
+  signal.throwIfAborted();
+  if (!(timeoutMs > 0)) throw invalidOption("timeoutMs", `timeoutMs must be a positive number, but is ${timeoutMs}`);
+  return { signal, timeoutMs, report: (kind, message) => onProgress?.({ kind, message }) };
+}

@@ -1,0 +1,18 @@
+/** `narses/admin` reconfigures a cluster, saves and restores snapshots, and reports health, as the commands do. */
+export {
+  applyPlan,
+  clusterHealth,
+  describePlan,
+  planChange,
+  readPlan,
+  saveSnapshot,
+  signPlan,
+  withdrawSignature,
+  writePlan,
+  type AdminOptions,
+  type ClusterHealth,
+  type Goal,
+  type Plan,
+} from "@narses/admin/internal";
+export { AdminError } from "@narses/core/internal";
+export { createMember, restoreCluster, restoreHome, verifySnapshot } from "@narses/host";
