@@ -430,6 +430,9 @@ importers:
       '@narses/crypto':
         specifier: workspace:*
         version: link:../crypto
+      '@narses/gateway':
+        specifier: workspace:*
+        version: link:../gateway
       '@narses/host':
         specifier: workspace:*
         version: link:../host
@@ -439,6 +442,9 @@ importers:
       '@narses/runtime':
         specifier: workspace:*
         version: link:../runtime
+      '@narses/storage':
+        specifier: workspace:*
+        version: link:../storage
       '@noble/hashes':
         specifier: 2.4.0
         version: 2.4.0
@@ -646,6 +652,9 @@ importers:
       '@narses/execution':
         specifier: workspace:*
         version: link:../execution
+      '@narses/gateway':
+        specifier: workspace:*
+        version: link:../gateway
       '@narses/host':
         specifier: workspace:*
         version: link:../host
@@ -661,6 +670,9 @@ importers:
       '@narses/simulator':
         specifier: workspace:*
         version: link:../simulator
+      '@narses/storage':
+        specifier: workspace:*
+        version: link:../storage
       '@narses/wire':
         specifier: workspace:*
         version: link:../wire

@@ -1,19 +1,23 @@
-/** Neither silent clients nor large uploads keep a listener from answering or from closing. */
+/** Every server takes the same flags, and neither silent clients nor large uploads keep it from answering or closing. */
 import { execFileSync } from "node:child_process";
 import { once } from "node:events";
-import { readFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { get } from "node:https";
 import { connect, type Socket } from "node:net";
 import { join } from "node:path";
 import { connect as connectTls } from "node:tls";
-import { beforeAll, expect, onTestFinished, test } from "vitest";
+import { beforeAll, describe, expect, onTestFinished, test } from "vitest";
+import type { IncomingMessage } from "node:http";
 import { startGateway } from "../packages/gateway/src/http/server.ts";
 import { openListener } from "../packages/coordination/src/gateway/listener.ts";
 import { startAdmin } from "../packages/host/src/admin/admin.ts";
 import { ADMIN_CONNECTIONS_MAX } from "../packages/host/src/limits.ts";
 import { recordingLogger } from "../packages/runtime/test/support/fakes.ts";
 import { upload, UPLOADS } from "./support/upload.ts";
-import { suiteDirectory } from "./support/directories.ts";
+import { suiteDirectory, temporaryDirectory } from "./support/directories.ts";
+import { reservePorts } from "./support/ports.ts";
+import { Child, run } from "./support/processes.ts";
+import { eventually } from "./support/wait.ts";
 
 const directory = suiteDirectory();
 const tls = { cert: join(directory, "cert"), key: join(directory, "key") };
@@ -49,15 +53,6 @@ async function silentClient(url: string): Promise<Socket> {
   return socket;
 }
 
-test.each(TLS_LISTENERS)("%s closes although a client has not begun its handshake", BEFORE_NODE, async (_, open) => {
-  const listener = await open();
-  const silent = await silentClient(listener.url);
-  // The listener accepts in order, so it has the silent connection once it has greeted a later one.
-  const later = connectTls({ ...placeOf(listener.url), ca: readFileSync(tls.cert) }).on("error", ignore);
-  await once(later, "secureConnect");
-  await Promise.all([once(silent.resume(), "end"), listener.close()]);
-});
-
 test("every TLS listener disconnects a silent client", BEFORE_NODE, async () => {
   const waits = TLS_LISTENERS.map(async ([, open]) => {
     const listener = await open();
@@ -85,4 +80,95 @@ test.each(UPLOADS)("the admin endpoint tells its limit to a client that reads la
   const listener = await admin();
   onTestFinished(() => listener.close());
   expect(await upload("POST", `${listener.url}/status`, how)).toMatch(/^HTTP\/1.1 413 .*at most 1048576 bytes/s);
+});
+
+test("a program's own route takes the place of a common page", async () => {
+  const listener = await gateway({ routes: () => ({ fetch: () => new Response("own") }) });
+  onTestFinished(() => listener.close());
+  expect(await (await fetch(`${listener.url}/metrics`)).text()).toBe("own");
+});
+
+test("a gateway without a quorum is live, but not ready", async () => {
+  const peers = () => [true, true, false, false].map((connected) => ({ connected }));
+  const connection = () => ({ transport: { peers }, epochs: { current: { quorums: { strong: 3 } } } });
+  const listener = await gateway({ connection });
+  onTestFinished(() => listener.close());
+  expect((await fetch(`${listener.url}/live`)).status).toBe(200);
+  expect((await fetch(`${listener.url}/ready`)).status).toBe(503);
+});
+
+describe("the programs", { timeout: 180_000 }, () => {
+  const TOKEN = "0123456789abcdef01234567";
+  const COMMENT = "#".repeat(30);
+  const NARSES = new URL("../packages/narses/bin/narses.js", import.meta.url).pathname;
+  const app = (name: string) => new URL(`../apps/${name}/bin/narses-${name}.js`, import.meta.url).pathname;
+  const REPLICA = [app("ledger"), "start", "--home", "bank/replica-0"];
+  const TOKENS = ["--tokens", "tokens"];
+  const SERVERS = Object.entries({
+    "the admin endpoint": [...REPLICA, ...TOKENS],
+    "the HTTP gateway": [NARSES, "serve", "--dir", "bank", "--forward-only", ...TOKENS],
+    "the ledger": [app("ledger"), "serve", "--dir", "bank", ...TOKENS],
+    etcd: [app("etcd"), "dev", "--data-dir", "data"],
+    ZooKeeper: [app("zookeeper"), "dev", "--data-dir", "data"],
+    Consul: [app("consul"), "dev", "--data-dir", "data", "--no-dns", ...TOKENS],
+  });
+
+  /** Starts a server with the common flags, behind a replica if it needs one. */
+  async function start(line: readonly string[]) {
+    const cwd = temporaryDirectory();
+    const [port = 0, replicaPort] = await reservePorts(2);
+    writeFileSync(join(cwd, "tokens"), `${COMMENT}\nreader ${TOKEN}\n`, { mode: 0o600 });
+    const init = [app("ledger"), "init", "bank", "--replicas", "1", "--base-port", String(replicaPort)];
+    if (!line.includes("dev")) await run(process.execPath, init, { cwd });
+    if (line.includes("serve")) await new Child(process.execPath, REPLICA, { cwd }).printed(/^ready /m);
+    const flags = ["--listen", `127.0.0.1:${port}`, "--tls-cert", tls.cert, "--tls-key", tls.key, "--tls-ca", tls.cert];
+    const server = new Child(process.execPath, [...line, ...flags], { cwd });
+    await server.printed(/^ready /m);
+    return { server, url: `https://127.0.0.1:${port}` };
+  }
+
+  test.each(SERVERS)(
+    "%s takes the common flags, answers probes, and stops with a silent client",
+    async (name, line) => {
+      const { server, url } = await start(line);
+      const stranger = { ...placeOf(url), ca: readFileSync(tls.cert) };
+      const trusted = { ...stranger, cert: readFileSync(tls.cert), key: readFileSync(tls.key) };
+      // Only the admin endpoint lets a client without a certificate through its handshake.
+      const client = name === "the admin endpoint" ? stranger : trusted;
+      const status = async (path: string, token = "", as = client) => {
+        const [response] = await once(
+          get({ ...as, path, agent: false, headers: { authorization: `Bearer ${token}` } }),
+          "response",
+        );
+        return (response as IncomingMessage).resume().statusCode;
+      };
+      if (client === trusted)
+        await expect(status("/live", TOKEN, stranger)).rejects.toMatchObject({
+          code: expect.stringMatching(/CERTIFICATE_REQUIRED|ECONNRESET|EPIPE/),
+        });
+      if (name === "ZooKeeper") {
+        const socket = connectTls(trusted);
+        socket.write("ruok");
+        expect(String(await once(socket, "data"))).toBe("imok");
+      } else {
+        expect([await status("/live"), await status("/metrics", TOKEN)]).toEqual([200, 200]);
+        await eventually(async () => expect(await status("/ready")).toBe(200));
+      }
+      if (line.includes("--tokens")) expect(await status("/metrics", COMMENT)).toBe(name === "Consul" ? 403 : 401);
+
+      const silent = await silentClient(url);
+      // The listener accepts in order, so it has the silent connection once it has greeted a later one.
+      await once(connectTls(trusted).on("error", ignore), "secureConnect");
+      await Promise.all([once(silent.resume(), "end"), server.kill("SIGTERM")]);
+      expect(await server.exited).toBe(0);
+    },
+  );
+
+  test.each(["--listen 0 --port 0", "--port 0 --tls-ca ca"])(
+    "serve refuses %s, and ignores neither flag",
+    async (flags) => {
+      const child = new Child(process.execPath, [NARSES, "serve", "--dir", directory, ...flags.split(" ")]);
+      expect(await child.exited).toBe(2);
+    },
+  );
 });

@@ -64,8 +64,10 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     "complexity",
   ],
   connect: ["core", "crypto", "network", "client", "host", "mirror"],
-  coordination: ["cli", "connect", "core", "crypto", "host", "mirror", "runtime"],
+  coordination: ["gateway", "storage", "cli", "connect", "core", "crypto", "host", "mirror", "runtime"],
   narses: [
+    "gateway",
+    "storage",
     "admin/internal",
     "connect",
     "coordination",

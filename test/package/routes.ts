@@ -7,6 +7,7 @@ import { OP } from "../../apps/zookeeper/src/protocol/requests.ts";
 import { createApp } from "../../packages/gateway/src/http/app.ts";
 import { PAGES } from "../../packages/host/src/admin/routes.ts";
 import type { Lists } from "./breaks.ts";
+import { gatewayPages } from "../../packages/gateway/src/listen/pages.ts";
 
 /** No handler runs, so the servers need nothing behind them. */
 const UNUSED = {} as never;
@@ -17,6 +18,7 @@ const listed = ({ routes }: { routes: readonly { method: string; path: string }[
 export function routes(): Lists {
   const byServer = {
     admin: PAGES,
+    "every gateway": [...gatewayPages(UNUSED).keys()],
     gateway: listed(createApp({ signer: UNUSED } as never)),
     ledger: listed(createApi(UNUSED, UNUSED)),
     etcd: [

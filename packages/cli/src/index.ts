@@ -74,6 +74,7 @@ export {
   type TokenRole,
   type Tokens,
 } from "@narses/gateway";
+export { addListenOptions, addressOption, readListenOptions, type ListenFlags } from "./listen-options.ts";
 export { addTlsOptions, tlsFilesOf, type TlsFlags } from "./listen-options.ts";
 export { addInitOptions, readInitOptions, type InitFlags } from "./commands/init.ts";
 export { reportInit } from "./founding/report.ts";

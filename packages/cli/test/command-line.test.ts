@@ -201,9 +201,7 @@ describe("a mistake is answered with what to do", () => {
     server.close();
     expect(ran).toMatchObject({
       exit: 3,
-      err: expect.stringContaining(
-        `port ${port} of 127.0.0.1 is taken by another program; stop it, or pass another --port`,
-      ) as string,
+      err: expect.stringContaining("[PORT_IN_USE]") as string,
     });
   });
 });

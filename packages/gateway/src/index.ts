@@ -22,3 +22,4 @@ export {
   type CertificateFiles,
 } from "./listen/certificates.ts";
 export { readTokens, type TokenRole, type Tokens } from "./listen/tokens.ts";
+export { formatAddress, isLoopback, type Address } from "./listen/address.ts";

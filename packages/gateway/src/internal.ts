@@ -9,3 +9,8 @@ export { RECEIPT_TYPE, receiptDocument } from "./http/receipts.ts";
 export { checkExposure } from "./http/server.ts";
 export { createSigner } from "./http/signer.ts";
 export { CREDENTIALS_POLL_MS } from "./listen/certificates.ts";
+export { parseAddress } from "./listen/address.ts";
+export { createHttpServer, readBody, sendPage, whenAnswered, whyPageIsRefused } from "./listen/http.ts";
+export { hasTrustedCertificate, listen, urlOf, type Listener, type PortOptions } from "./listen/listener.ts";
+export { gatewayPages, jsonPage, probePage, textPage, type Page } from "./listen/pages.ts";
+export { bearerToken, parseSingleToken, parseTokens } from "./listen/tokens.ts";

@@ -26,8 +26,6 @@ export const ADMIN_BODY_BYTES_MAX: number = 1 << 20;
 export const ADMIN_REQUEST_MS = 5_000;
 /** The most requests over one connection to the admin endpoint. The connection is then closed. */
 export const ADMIN_REQUESTS_PER_CONNECTION_MAX = 1_000;
-/** The shortest token of the admin endpoint. A shorter one could be guessed, so the replica does not start with it. */
-export const ADMIN_TOKEN_LENGTH_MIN = 24;
 
 /** The maximum total size of the vote log's segment files for an inspection. A larger log is refused. */
 export const LOG_INSPECTION_BYTES_MAX: number = 1 << 30;

@@ -7,7 +7,8 @@ import { startReplica, type RunningReplica } from "../../replica/src/index.ts";
 import { newCounters } from "../../runtime/src/telemetry/counters.ts";
 import { ADMIN_CONNECTIONS_MAX, ADMIN_HEADER_BYTES_MAX } from "../src/limits.ts";
 import { STALLED_MS } from "../../runtime/src/limits.ts";
-import { parseAdminAddress, startAdmin } from "../src/admin/admin.ts";
+import { startAdmin } from "../src/admin/admin.ts";
+import { parseAddress } from "@narses/gateway/internal";
 import { Distribution, newMeasures } from "../../runtime/src/telemetry/distribution.ts";
 import { healthOf } from "../../runtime/src/diagnostics/health.ts";
 import { createMetrics } from "../../runtime/src/diagnostics/metrics.ts";
@@ -164,7 +165,7 @@ describe("the admin address", () => {
     [":9100", undefined],
     ["http://127.0.0.1:9100", undefined],
   ])("%j", (text, expected) => {
-    expect(parseAdminAddress(text)).toEqual(expected);
+    expect(parseAddress(text)).toEqual(expected);
   });
 
   test("a port in use and an address of another machine each fail with a specific error", async () => {

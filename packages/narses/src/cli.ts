@@ -5,6 +5,7 @@
 export {
   addClusterOptions,
   addInitOptions,
+  addListenOptions,
   addMemberCommands,
   addTlsOptions,
   addVerifyCommands,
@@ -37,6 +38,7 @@ export {
   readCertificate,
   readCluster,
   readInitOptions,
+  readListenOptions,
   readPassphrase,
   readReceiptFile,
   readStateReceipt,
@@ -100,6 +102,7 @@ export {
   type GatewayRoutes,
   type GatewaySigner,
   type InitFlags,
+  type ListenFlags,
   type OpenContext,
   type Opening,
   type Output,

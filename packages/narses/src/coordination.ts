@@ -29,3 +29,5 @@ export {
   type Steps,
   type Watcher,
 } from "@narses/coordination/gateway";
+export { createHttpServer, gatewayPages, readBody, sendPage, urlOf, whenAnswered } from "@narses/gateway/internal";
+export { replaceFile } from "@narses/storage";

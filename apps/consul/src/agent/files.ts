@@ -1,7 +1,8 @@
 /** The files of an agent: the operator's settings, and the registrations that it remembers across a restart. */
-import { existsSync, readdirSync, readFileSync, renameSync, statSync, writeFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { NarsesError } from "narses";
+import { replaceFile } from "narses/coordination";
 import { Fields } from "../protocol/fields.ts";
 import { joinDefinitions, readCheck, readServiceWithChecks, type Definitions } from "./definitions.ts";
 
@@ -66,8 +67,7 @@ export function loadRegistrations(home: string): Definitions {
 export function saveRegistrations(home: string, definitions: Definitions): void {
   const path = registrationsPath(home);
   try {
-    writeFileSync(`${path}.new`, JSON.stringify({ format: FORMAT, ...definitions }), { flush: true, mode: 0o600 });
-    renameSync(`${path}.new`, path);
+    replaceFile(path, JSON.stringify({ format: FORMAT, ...definitions }), 0o600);
   } catch (error) {
     const message = `the gateway will forget the change at its next start, because it cannot write ${path}`;
     throw new NarsesError("UNAVAILABLE", `${message}: ${(error as Error).message}`, { path });

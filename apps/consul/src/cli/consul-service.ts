@@ -1,6 +1,6 @@
 /** Describes the Consul service to the generic commands and to those that all services share. */
 import { fileURLToPath } from "node:url";
-import { formatAddress, type Service } from "narses/coordination";
+import { urlOf, type Service } from "narses/coordination";
 import type { StateMachine } from "narses";
 import { integerOption } from "narses/cli";
 import { NOT_READY_ANSWER } from "../http/server.ts";
@@ -44,6 +44,7 @@ export const CONSUL: Service<GenesisFlags, ServeFlags> = {
   }),
   addServeOptions,
   checksTokens: ({ tokens }) => tokens !== undefined,
-  endpointOf: ({ address, isSecure }) => `${isSecure ? "https" : "http"}://${formatAddress(address)}`,
+  endpointOf: urlOf,
+  hasUserNames: false,
   serve,
 };

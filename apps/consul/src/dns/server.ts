@@ -1,8 +1,9 @@
 /** Serves DNS over UDP and TCP on one port. */
 import { createSocket, type Socket as UdpSocket } from "node:dgram";
+import { lookup } from "node:dns/promises";
 import { once } from "node:events";
-import { createServer, isIPv6, type AddressInfo, type Server, type Socket } from "node:net";
-import { formatAddress, type Address } from "narses/coordination";
+import type { Socket } from "node:net";
+import { formatAddress, openListener, type Address, type Listener } from "narses/coordination";
 import { NarsesError, type Logger } from "narses";
 import { answerMessage, type Resolve } from "./messages.ts";
 
@@ -36,20 +37,20 @@ async function serveConnection(socket: Socket, answer: Answerer): Promise<void> 
   }
 }
 
-async function bind({ host, port }: Address, attempts: number): Promise<readonly [Server, UdpSocket]> {
-  const tcp = createServer({ allowHalfOpen: true, noDelay: true });
+async function bind({ host, port }: Address, attempts: number, logger: Logger): Promise<[Listener, UdpSocket]> {
+  const limits = { connectionsMax: DNS_CONNECTIONS_MAX, allowHalfOpen: true, isPublic: true };
+  const tcp = await openListener({ ...limits, address: { host, port }, flag: "dns-listen", tls: {}, logger });
   let udp: UdpSocket | undefined;
   try {
-    await once(tcp.listen({ host, port }), "listening");
-    const bound = tcp.address() as AddressInfo;
-    udp = createSocket(isIPv6(bound.address) ? "udp6" : "udp4");
-    await once(udp.bind(bound.port, bound.address), "listening");
+    const { address, family } = await lookup(host);
+    udp = createSocket(family === 6 ? "udp6" : "udp4");
+    await once(udp.bind(tcp.address.port, address), "listening");
     return [tcp, udp];
   } catch (error) {
-    tcp.close();
+    await tcp.close();
     udp?.close();
     const { code, message } = error as NodeJS.ErrnoException;
-    if (code === "EADDRINUSE" && port === 0 && attempts > 1) return bind({ host, port }, attempts - 1);
+    if (code === "EADDRINUSE" && port === 0 && attempts > 1) return bind({ host, port }, attempts - 1, logger);
     const address = formatAddress({ host, port });
     const problem = `the gateway cannot serve DNS on ${address} (${message}); pass another address to --dns-listen, or --no-dns`;
     throw new NarsesError(code === "EADDRINUSE" ? "PORT_IN_USE" : "CONFIG_INVALID", problem, { address });
@@ -58,7 +59,7 @@ async function bind({ host, port }: Address, attempts: number): Promise<readonly
 
 /** @throws NarsesError PORT_IN_USE or CONFIG_INVALID if the address cannot be used. */
 export async function serveDns(address: Address, resolve: Resolve, logger: Logger): Promise<DnsServer> {
-  const [tcp, udp] = await bind(address, PORT_ATTEMPTS);
+  const [tcp, udp] = await bind(address, PORT_ATTEMPTS, logger);
   const noteDefect = (error: unknown): undefined => {
     if (!(error instanceof NarsesError))
       logger.error({ stack: (error as Error).stack }, "a DNS question failed unexpectedly; please report this defect");
@@ -68,7 +69,6 @@ export async function serveDns(address: Address, resolve: Resolve, logger: Logge
     answerMessage(message, isTcp, resolve).catch(
       (error: unknown) => noteDefect(error) ?? answerMessage(message, isTcp, () => "SERVFAIL"),
     );
-  const sockets = new Set<Socket>();
   let isClosed = false;
 
   udp.on("message", (message, client) => {
@@ -78,23 +78,17 @@ export async function serveDns(address: Address, resolve: Resolve, logger: Logge
         udp.send(reply, client.port, client.address, () => undefined);
     });
   });
-  tcp.maxConnections = DNS_CONNECTIONS_MAX;
-  tcp.on("connection", (socket) => {
-    sockets.add(socket);
-    socket.setTimeout(DNS_IDLE_MS, () => socket.destroy()).on("error", () => undefined);
-    void serveConnection(socket, answer)
-      .catch(() => undefined)
-      .then(() => sockets.delete(socket.destroy()));
+  tcp.accept((socket) => {
+    const end = (): void => void socket.destroy();
+    serveConnection(socket.setTimeout(DNS_IDLE_MS, end), answer).then(end, end);
   });
-  for (const server of [tcp, udp])
-    server.on("error", ({ message }: Error) => logger.error({ problem: message }, "the DNS port failed"));
+  udp.on("error", ({ message }) => logger.error({ problem: message }, "the DNS port failed"));
   return {
-    address: { host: address.host, port: udp.address().port },
+    address: tcp.address,
     close() {
       isClosed = true;
       udp.close();
-      tcp.close();
-      for (const socket of sockets) socket.destroy();
+      void tcp.close();
     },
   };
 }

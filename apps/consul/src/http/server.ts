@@ -1,7 +1,15 @@
 /** Serves the HTTP API: it checks who asks, reads the body within its limits, and sends the handler's answer. */
-import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
-import { finished } from "node:stream";
-import { AnswerBuilder, whyPageIsRefused, type Listener } from "narses/coordination";
+import type { IncomingMessage, ServerResponse } from "node:http";
+import {
+  AnswerBuilder,
+  createHttpServer,
+  gatewayPages,
+  readBody,
+  sendPage,
+  whenAnswered,
+  whyPageIsRefused,
+  type Listener,
+} from "narses/coordination";
 import type { Logger } from "narses";
 import type { Tokens } from "narses/cli";
 import { badRequest, ConsulError, translate } from "../protocol/errors.ts";
@@ -57,22 +65,11 @@ function tooLarge(bytes: number, limit: number): ConsulError {
   return new ConsulError(413, `Request body(${bytes} bytes) too large, max size: ${limit} bytes. ${see}`);
 }
 
-/** Calls the listener once, when the answer has been sent or the connection has closed. */
-function whenDone({ socket }: IncomingMessage, response: ServerResponse, listener: () => void): void {
-  if (socket.destroyed) return listener();
-  // An answer that waits behind another one on its connection gets no event "close" of its own.
-  const emitters = response.socket === null ? [response, socket.setMaxListeners(0)] : [response];
-  const done = (): void => {
-    for (const emitter of emitters) emitter.off("close", done);
-    listener();
-  };
-  for (const emitter of emitters) emitter.on("close", done);
-}
-
 class Server {
   readonly #gateway: Gateway;
   readonly #tokens: Tokens | undefined;
   readonly #logger: Logger;
+  readonly #pages = gatewayPages(() => this.#gateway.datacenters.local.quorum.hasQuorum);
   #bodiesBytes = 0;
 
   constructor(gateway: Gateway, tokens: Tokens | undefined, logger: Logger) {
@@ -88,15 +85,7 @@ class Server {
     );
     this.#bodiesBytes -= held.bytes;
     const policy = this.#tokens === undefined ? "allow" : "deny";
-    response.writeHead(status, {
-      ...headers,
-      "x-consul-default-acl-policy": policy,
-      "content-length": Buffer.byteLength(body),
-    });
-    if (status < 400 || request.complete) return void response.end(body);
-    // To close during an upload would reset the connection, and the client would lose the refusal.
-    response.write(body);
-    finished(request.resume(), () => response.end());
+    sendPage(response, { status, headers: { ...headers, "x-consul-default-acl-policy": policy }, body });
   }
 
   #explain(error: unknown): Reply {
@@ -115,6 +104,9 @@ class Server {
     if (refusal !== undefined) throw new ConsulError(403, refusal);
     const [, encoded = "", search] = /^([^?]*)\??(.*)$/s.exec(request.url ?? "") ?? [];
     const query = new URLSearchParams(search);
+    const page = request.method === "GET" ? this.#pages.get(encoded) : undefined;
+    if (encoded === "/metrics") authenticate(request, query, this.#tokens);
+    if (page !== undefined) return (await page()) as Reply;
     const mayWrite = authenticate(request, query, this.#tokens);
     const requireWriter = (): void => {
       if (!mayWrite) throw new ConsulError(403, "Permission denied: this token may only read");
@@ -131,7 +123,7 @@ class Server {
     if (method !== "GET" && route.mayOnlyRead !== true) requireWriter();
     const limit = path === "/v1/txn" ? TXN_BYTES_MAX : VALUE_BYTES_MAX;
     const body = method === "PUT" || method === "POST" ? await this.#readBody(request, limit, held) : NO_BODY;
-    const onClose: Call["onClose"] = (listener) => whenDone(request, response, listener);
+    const onClose: Call["onClose"] = (listener) => whenAnswered(response, listener);
     const answer = new AnswerBuilder();
     onClose(() => answer.release());
     const reply = await handler({ gateway: this.#gateway, path, rest, query, body, answer, requireWriter, onClose });
@@ -139,28 +131,22 @@ class Server {
     return { ...reply, body: await answer.run(indented(reply.body)) };
   }
 
-  /** After a refusal, the rest of the body is read and dropped, so that the client gets to see the answer. */
-  #readBody(request: IncomingMessage, limit: number, held: { bytes: number }): Promise<Buffer> {
-    return new Promise((resolve, reject) => {
-      const declared = Number(request.headers["content-length"] ?? 0);
-      if (declared > limit) throw tooLarge(declared, limit);
-      const chunks: Buffer[] = [];
-      const refuse = (error: ConsulError): void => {
-        request.off("data", take);
-        chunks.length = 0;
-        reject(error);
-      };
-      const take = (chunk: Buffer): void => {
-        if (held.bytes + chunk.length > limit) return refuse(tooLarge(held.bytes + chunk.length, limit));
+  async #readBody(request: IncomingMessage, limit: number, held: { bytes: number }): Promise<Buffer> {
+    const chunks: Buffer[] = [];
+    try {
+      const bytes = await readBody(request, limit, (chunk) => {
         if (this.#bodiesBytes + chunk.length > BODIES_BYTES_MAX)
-          return refuse(new ConsulError(429, "too many writes are waiting in the gateway; try again later"));
+          throw new ConsulError(429, "too many writes are waiting in the gateway; try again later");
         held.bytes += chunk.length;
         this.#bodiesBytes += chunk.length;
         chunks.push(chunk);
-      };
-      request.on("data", take).once("end", () => resolve(Buffer.concat(chunks)));
-      request.once("error", () => refuse(badRequest("the connection closed before the body was complete")));
-    });
+      });
+      if (bytes > limit) throw tooLarge(bytes, limit);
+      return Buffer.concat(chunks);
+    } catch (error) {
+      chunks.length = 0;
+      throw error instanceof ConsulError ? error : badRequest("the connection closed before the body was complete");
+    }
   }
 }
 
@@ -178,10 +164,8 @@ export function serveHttp(
     keepAliveTimeout: 0,
     maxHeaderSize: HEAD_BYTES_MAX,
   };
-  const http = createServer(options, (request, response) => void server.serve(request, response));
+  const http = createHttpServer(options, logger, (request, response) => server.serve(request, response));
   http.timeout = IDLE_MS;
-  // Node enforces the timeouts of requests only after this event.
-  http.emit("listening");
   listener.accept((socket) => http.emit("connection", socket));
   return () => void http.close();
 }

@@ -1,6 +1,6 @@
 /** Describes the etcd service to the generic commands and to those that all services share. */
 import { fileURLToPath } from "node:url";
-import { formatAddress, type GatewayParts, type Listener, type Service } from "narses/coordination";
+import { urlOf, type GatewayParts, type Service } from "narses/coordination";
 import type { StateMachine } from "narses";
 import { integerOption } from "narses/cli";
 import type { EtcdMirror } from "../service/index.ts";
@@ -19,12 +19,9 @@ interface ServeFlags {
   readonly watchProgressNotifyInterval: number;
 }
 
-const endpointOf = ({ isSecure, address }: Listener): string =>
-  `${isSecure ? "https" : "http"}://${formatAddress(address)}`;
-
 async function serve(parts: GatewayParts, flags: Partial<ServeFlags>): Promise<() => void> {
   const { mirror, listener, logger } = parts;
-  const { name = parts.name, advertiseClientUrls = [endpointOf(listener)], watchProgressNotifyInterval } = flags;
+  const { name = parts.name, advertiseClientUrls = [urlOf(listener)], watchProgressNotifyInterval } = flags;
   const [{ openService }, { serveEtcd }] = await Promise.all([
     import("../service/index.ts"),
     import("../protocol/server.ts"),
@@ -70,6 +67,6 @@ export const ETCD: Service<GenesisFlags, ServeFlags> = {
         durationOption,
       );
   },
-  endpointOf,
+  endpointOf: urlOf,
   serve,
 };

@@ -1,6 +1,6 @@
 /** Serves etcd's methods as JSON over HTTP/1.1, below /v3/. */
 import type { IncomingMessage, ServerResponse } from "node:http";
-import { finished } from "node:stream";
+import { sendPage, whenAnswered } from "narses/coordination";
 import { encode } from "./binary-codec.ts";
 import { OpenCall, type Dispatcher, type Received, type Sink } from "./dispatch.ts";
 import { fromJson, JsonTooLarge, splitObjects, toJson, toJsonInSteps } from "./json-codec.ts";
@@ -20,17 +20,7 @@ const httpStatusOf = (error: EtcdError): number =>
   error instanceof JsonTooLarge ? 413 : (HTTP_STATUS[error.code] ?? 500);
 
 function sendText(response: ServerResponse, status: number, text: string): void {
-  const { req: request } = response;
-  const body = Buffer.from(text);
-  response.writeHead(status, { ...HEADERS, "content-length": body.length });
-  if (status < 400 || request.complete) return void response.end(body);
-  // To close during an upload would reset the connection, and the client would lose the refusal.
-  response.write(body);
-  const timer = setTimeout(() => request.destroy(), BODY_MS);
-  finished(request.resume(), () => {
-    clearTimeout(timer);
-    response.end();
-  });
+  sendPage(response, { status, headers: HEADERS, body: Buffer.from(text) });
 }
 
 export function sendJson(response: ServerResponse, status: number, value: unknown): void {
@@ -101,14 +91,10 @@ export async function serveJson(dispatcher: Dispatcher, method: Method, json: Js
   // Patroni reads its state from a watch without a time limit, so the watch must end when the gateway is cut off.
   const requireLeader = method.name === "Watch.Watch" || request.headers["grpc-metadata-hasleader"] === "true";
   const call = new OpenCall(request.headers.authorization, commonName, requireLeader);
-  // An answer that waits behind another one on its connection gets no event "close" of its own.
-  const emitters = response.socket === null ? [response, request.socket.setMaxListeners(0)] : [response];
-  const onClose = (): void => {
-    for (const emitter of emitters) emitter.off("close", onClose);
+  whenAnswered(response, () => {
     if (!response.writableEnded) call.abort();
     call.answer.release();
-  };
-  for (const emitter of emitters) emitter.on("close", onClose);
+  });
   try {
     if (method.kind === "unary") {
       const answer = await dispatcher.unary(method, call, await onlyRequestOf(method, request));

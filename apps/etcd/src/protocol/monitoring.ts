@@ -1,5 +1,6 @@
 /** The pages that probes and Prometheus fetch from the client port. */
 import type { ServerResponse } from "node:http";
+import { gatewayPages, sendPage } from "narses/coordination";
 import type { Dispatcher } from "./dispatch.ts";
 import { sendJson } from "./json-gateway.ts";
 import { ETCD_VERSION, type EtcdService } from "./service.ts";
@@ -12,24 +13,13 @@ function sendText(response: ServerResponse, status: number, text: string): void 
   response.writeHead(status, { "content-type": "text/plain; charset=utf-8" }).end(`${text}\n`);
 }
 
-function metricsOf(service: EtcdService, dispatcher: Dispatcher): string {
-  const { user, system } = process.cpuUsage();
-  const values = {
-    ...service.stats(),
-    narses_etcd_open_calls: dispatcher.openCalls,
-    process_cpu_seconds_total: (user + system) / 1e6,
-    process_resident_memory_bytes: process.memoryUsage.rss(),
-  };
-  return Object.entries(values)
-    .map(([name, value]) => `# TYPE ${name} ${name.endsWith("seconds_total") ? "counter" : "gauge"}\n${name} ${value}`)
-    .join("\n");
-}
-
 /** Returns the pages by their paths. */
 export function monitoringPages(service: EtcdService, dispatcher: Dispatcher): ReadonlyMap<string, Page> {
+  const metrics = (): Record<string, number> => ({ ...service.stats(), narses_etcd_open_calls: dispatcher.openCalls });
+  const common = [...gatewayPages(() => service.isHealthy(), metrics)];
   return new Map<string, Page>([
+    ...common.map(([path, page]): [string, Page] => [path, async (response) => sendPage(response, await page())]),
     ["/version", (response) => sendJson(response, 200, { etcdserver: ETCD_VERSION, etcdcluster: ETCD_VERSION })],
-    ["/metrics", (response) => sendText(response, 200, metricsOf(service, dispatcher))],
     ["/livez", (response) => sendText(response, 200, "ok")],
     [
       "/readyz",

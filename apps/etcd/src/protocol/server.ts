@@ -1,8 +1,8 @@
 /** Serves gRPC, the JSON gateway and the monitoring pages on one port. */
-import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
+import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Socket } from "node:net";
 import { TLSSocket } from "node:tls";
-import { whyPageIsRefused, type Listener } from "narses/coordination";
+import { createHttpServer, whyPageIsRefused, type Listener } from "narses/coordination";
 import type { Logger } from "narses";
 import { Dispatcher } from "./dispatch.ts";
 import { GrpcServer } from "./grpc-server.ts";
@@ -58,14 +58,7 @@ export function serveEtcd(listener: Listener, service: EtcdService, logger: Logg
 
   // The body of a watch may stay open, and clients keep idle connections for as long as they like.
   const timeouts = { requestTimeout: 0, headersTimeout: GREETING_MS, keepAliveTimeout: 0 };
-  const http = createServer(timeouts, (request, response) => {
-    answer(request, response).catch((error: unknown) => {
-      logger.error({ stack: (error as Error).stack }, "an HTTP request failed unexpectedly; please report this defect");
-      response.destroy();
-    });
-  });
-  // Node enforces `headersTimeout` only after this event.
-  http.emit("listening");
+  const http = createHttpServer(timeouts, logger, answer);
   const grpc = new GrpcServer(methods, dispatcher);
   listener.accept((socket, commonName) =>
     detectProtocol(socket, (isHttp2) => {

@@ -239,13 +239,6 @@ export function createApi(source: Source, guard: GatewayGuard): OpenAPIHono {
   app.onError((error) => {
     throw fromHono(error);
   });
-  app.notFound((context) => {
-    throw new HttpError(
-      404,
-      "NOT_FOUND",
-      `there is no ${context.req.method} ${context.req.path.slice(0, 200)}; /openapi.json lists the routes`,
-    );
-  });
   addQuestions(app, source, guard);
   app.openapi(ROUTES.operations, async (context) => {
     guard.allow(context, "payer", ORDERED_COST);

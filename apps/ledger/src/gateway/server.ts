@@ -1,6 +1,7 @@
 /** Runs the gateway of Narses with the ledger's own routes and the explorer page. */
 import type { OpenAPIHono } from "@hono/zod-openapi";
-import { startGateway as startWith, type Connection, type GatewayGuard, type Tokens } from "narses/cli";
+import { startGateway as startWith } from "narses/cli";
+import type { Connection, Gateway as CommonGateway, GatewayGuard, GatewayOptions as CommonOptions } from "narses/cli";
 import { PAGE_HEADER } from "./page-header.ts";
 import { BODY_BYTES_MAX, createApi, describeApi } from "./routes.ts";
 import type { Site } from "./site.ts";
@@ -21,28 +22,16 @@ const REFUSED: Readonly<Record<string, number>> = {
   OPERATION_INVALID: 400,
 };
 
-export interface GatewayOptions {
-  readonly host: string;
-  /** The port to listen on. 0 picks any free port. */
-  readonly port: number;
-  readonly tokens: Tokens | undefined;
-  /** The paths of the certificate and its key, to serve HTTPS. */
-  readonly tlsFiles?: { readonly cert: string; readonly key: string } | undefined;
+export interface GatewayOptions extends Pick<CommonOptions, "host" | "port" | "tokens" | "tlsFiles" | "note"> {
   /** The maximum number of past blocks to read at start-up, for lists and search. */
   readonly blocks: number;
   readonly site: Site;
-  /** Logs a line for the operator. */
-  readonly note: (text: string) => void;
   /** Adds further routes. */
   readonly extend?: (app: OpenAPIHono, guard: GatewayGuard, source: Source) => void;
 }
 
-export interface Gateway {
-  /** The base URL, for example http://127.0.0.1:7180. */
-  readonly url: string;
+export interface Gateway extends CommonGateway {
   readonly source: Source;
-  /** Closes the server and its connections. The connection to the cluster stays open. */
-  close(): Promise<void>;
 }
 
 /** The page's content security policy. The page may only run its own script and contact this gateway. */
@@ -71,14 +60,10 @@ const isOwnPage = ({ url, headers }: Request): boolean =>
  * tokens.
  */
 export async function startGateway(connection: Connection, options: GatewayOptions): Promise<Gateway> {
-  const { host, port, tokens, tlsFiles, site, note, extend } = options;
+  const { tokens, site, note, extend } = options;
   const source = new Source(connection, { blocks: options.blocks, note });
   const gateway = await startWith({
-    host,
-    port,
-    tokens,
-    tlsFiles,
-    note,
+    ...options,
     isOwnPage,
     connection: () => connection,
     // Release 0.2 served plain HTTP on any address if it had tokens, and left TLS to a proxy.
@@ -90,7 +75,12 @@ export async function startGateway(connection: Connection, options: GatewayOptio
       const app = createApi(source, guard);
       addSite(app, site);
       extend?.(app, guard, source);
-      return { fetch: (request, env) => app.fetch(request, env), openApi: () => describeApi(app) };
+      const fetch = async (request: Request, env: object): Promise<Response | undefined> => {
+        const response = await app.fetch(request, env);
+        // The ledger's routes throw their errors, so this status means that none of them matches.
+        return response.status === 404 ? undefined : response;
+      };
+      return { fetch, openApi: () => describeApi(app) };
     },
   }).catch(async (error: unknown) => {
     await source.close();

@@ -52,5 +52,6 @@ export const ZOOKEEPER: Service<GenesisFlags, ServeFlags> = {
     command.option("--tick-time <MS>", text, integerOption(500, 600_000));
   },
   endpointOf: ({ address }) => formatAddress(address),
+  hasUserNames: false,
   serve,
 };

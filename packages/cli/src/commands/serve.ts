@@ -4,14 +4,11 @@ import { join } from "node:path";
 import type { Command } from "commander";
 import { withConnection } from "../connection.ts";
 import type { CommandContext, Runner } from "../context.ts";
-import { addTlsOptions, tlsFilesOf, type TlsFlags } from "../listen-options.ts";
+import { addListenOptions, readListenOptions, type ListenFlags } from "../listen-options.ts";
 import { addClusterOptions, examples, integerOption, originList, type ClientFlags } from "../options.ts";
 import { addAppOption, appExample, appOf, type AppFlags, type Product } from "../product.ts";
 
-interface ServeFlags extends ClientFlags, AppFlags, TlsFlags {
-  readonly port: number;
-  readonly host: string;
-  readonly tokens?: string;
+interface ServeFlags extends ClientFlags, AppFlags, ListenFlags {
   readonly behindProxy?: boolean;
   readonly allowOrigin?: readonly string[];
   readonly rate?: number;
@@ -24,15 +21,12 @@ const CALLS_MAX = 4_096;
 
 async function serve({ output, signal }: CommandContext, flags: ServeFlags, product: Product): Promise<undefined> {
   const { checkExposure, createSigner, KeyJournal } = await import("@narses/gateway/internal");
-  const { readTokens, startGateway } = await import("@narses/gateway");
-  const { host, port, behindProxy, rate, forwardOnly = false } = flags;
+  const { startGateway } = await import("@narses/gateway");
+  const { behindProxy, rate, forwardOnly = false } = flags;
   const { note } = output;
   const listening = {
-    host,
-    port,
+    ...readListenOptions(flags),
     behindProxy,
-    tlsFiles: tlsFilesOf(flags),
-    tokens: flags.tokens === undefined ? undefined : readTokens(flags.tokens),
     allowedOrigins: flags.allowOrigin ?? [],
     rate: rate === undefined ? undefined : { perSecond: rate, burst: 4 * rate },
   };
@@ -65,11 +59,7 @@ export function registerServe(program: Command, runner: Runner, product: Product
   const command = program
     .command("serve")
     .description("run an HTTP gateway, through which programs in any language submit, query and follow events");
-  addClusterOptions(command, { signs: true })
-    .option("--port <PORT>", "port to listen on; 0 picks a free port", integerOption(0, 65_535), 7_070)
-    .option("--host <HOST>", "address to listen on; any other than loopback needs --tokens and TLS", "127.0.0.1")
-    .option("--tokens <FILE>", "file of access tokens; each line has a role (reader or writer) and a token");
-  addTlsOptions(command)
+  addListenOptions(addClusterOptions(command, { signs: true }), 7_070)
     .option("--behind-proxy", "declare that a proxy in front of the gateway terminates TLS")
     .option("--allow-origin <ORIGIN>", "let the pages of this origin use the gateway; may be repeated", originList)
     .option("--rate <N>", "requests a second for each address; an ordered one counts five", integerOption(5, 1_000_000))

@@ -62,8 +62,7 @@ function adminOptionsOf(flags: StartFlags): Pick<ReplicaOptions, "admin" | "admi
   const { admin, adminTlsCert: cert, adminTlsKey: key, adminTlsCa: ca, adminTokenFile } = flags;
   const plain = { ...(admin !== undefined && { admin }), ...(adminTokenFile !== undefined && { adminTokenFile }) };
   if ((cert ?? key ?? ca) === undefined) return plain;
-  if (cert === undefined || key === undefined)
-    throw usage("TLS needs both --admin-tls-cert and --admin-tls-key", "admin-tls-cert");
+  if (cert === undefined || key === undefined) throw usage("TLS needs both --tls-cert and --tls-key", "admin-tls-cert");
   return { ...plain, adminTls: { cert, key, ca } };
 }
 
@@ -200,17 +199,17 @@ export function registerStart(program: Command, runner: Runner, product: Product
       integerOption(1, 1 << 20),
     )
     .option(
-      "--admin <HOST:PORT>",
+      "--listen, --admin <HOST:PORT>",
       'serve /live, /health, /ready, /metrics, /status and /why over HTTP (default: "admin" in replica.json; ' +
-        "otherwise disabled)",
+        "otherwise disabled); this is not the address for other replicas",
     )
     .option(
-      "--admin-tls-cert <FILE>",
+      "--tls-cert, --admin-tls-cert <FILE>",
       "serve the admin endpoint over HTTPS with this certificate (PEM); changes are reloaded",
     )
-    .option("--admin-tls-key <FILE>", "private key of that certificate (PEM)")
-    .option("--admin-tls-ca <FILE>", "admit clients of the admin endpoint that have a certificate from this authority")
-    .option("--admin-token-file <FILE>", "admit clients of the admin endpoint that send the bearer token in FILE")
+    .option("--tls-key, --admin-tls-key <FILE>", "private key of that certificate (PEM)")
+    .option("--tls-ca, --admin-tls-ca <FILE>", "admit its clients that have a certificate from this authority")
+    .option("--tokens, --admin-token-file <FILE>", "admit its clients that send a bearer token in FILE")
     .option(
       "--idle-when-retired",
       "once this replica is removed, keep answering probes instead of exiting; for containers",

@@ -71,7 +71,7 @@ export function addGateway(command: Command, runner: Runner, service: Service): 
   addGatewayOptions(command, service, "info");
   examples(command, [
     line,
-    `${line} --listen 10.0.0.5:${service.port} --cert-file server.crt --key-file server.key --trusted-ca-file ca.crt`,
+    `${line} --listen 10.0.0.5:${service.port} --tls-cert server.crt --tls-key server.key --tls-ca ca.crt`,
   ]);
   runner.run(command, (context, _args, flags: Flags) => runGateway(context, flags, service));
 }

@@ -1,11 +1,12 @@
 /** The parts of a gateway that do not depend on the service's protocol. */
-export { addressOption, formatAddress, isLoopback, type Address } from "./address.ts";
+export { addressOption } from "@narses/cli";
+export { formatAddress, isLoopback, type Address } from "@narses/gateway";
 export { AnswerBuilder, type Steps } from "./answer-builder.ts";
 export { Conditions, type WaitOptions } from "./conditions.ts";
 export { requireGatewayHome } from "./gateway-command.ts";
 export { endWithParent } from "./lifetime.ts";
-export { openListener, type Listener } from "./listener.ts";
-export { whyPageIsRefused } from "./page-guard.ts";
+export { openListener } from "./listener.ts";
+export { whyPageIsRefused, type Listener } from "@narses/gateway/internal";
 export { serviceCommands } from "./program.ts";
 export { QuorumMonitor } from "./quorum-monitor.ts";
 export { Renewals } from "./renewals.ts";

@@ -5,12 +5,12 @@ import { NarsesError, type Logger, type StateMachine } from "@narses/core";
 import { createFileLogger } from "@narses/host";
 import type { Mirror } from "@narses/mirror";
 import { silentLogger } from "@narses/runtime";
-import { CommandError, EXIT, failureOf, integerOption, Option, type Command } from "@narses/cli";
-import { addressOption, formatAddress, type Address } from "./address.ts";
-import { openListener, type Listener } from "./listener.ts";
+import { addressOption, CommandError, EXIT, failureOf, integerOption, Option, type Command } from "@narses/cli";
+import { formatAddress, type Address } from "@narses/gateway";
+import { addTlsOptions, openListener, type TlsFlags } from "./listener.ts";
+import type { Listener } from "@narses/gateway/internal";
 import { gatewayFiles } from "./service-cluster.ts";
 import type { GatewayParts, Service } from "./service.ts";
-import { addTlsOptions, type TlsFlags } from "./tls.ts";
 
 /** A gateway may start before its replicas, and waits this long for them. */
 const START_MS = 3_600_000;
@@ -27,7 +27,7 @@ export interface GatewayFlags extends TlsFlags {
 /** Adds the options that `gateway` and `dev` share. */
 export function addGatewayOptions(command: Command, service: Service, logLevel: LogLevel): void {
   const address = { host: "127.0.0.1", port: service.port };
-  const needs = service.checksTokens === undefined ? "--trusted-ca-file" : "TLS and --tokens";
+  const needs = service.checksTokens === undefined ? "--tls-ca" : "TLS and --tokens";
   const listen = new Option("--listen <HOST:PORT>", `address for clients; beyond loopback, it needs ${needs}`);
   const level = new Option("--log-level <LEVEL>", "least severe message to log");
   addTlsOptions(command.addOption(listen.argParser(addressOption).default(address, formatAddress(address))));
@@ -116,6 +116,8 @@ function followFrom(app: StateMachine, { home, passphrase, flags, logger, signal
  */
 export async function startServiceGateway(service: Service, options: GatewayOptions): Promise<RunningGateway> {
   const { home, listener, flags, logger } = options;
+  if (flags.clientCertAuth === true && service.hasUserNames === false)
+    logger.warn({}, `--client-cert-auth has no effect on ${service.name}; --tls-ca alone requires client certificates`);
   const createApp = await service.loadApp();
   const app = createApp();
   const mirror = await followFrom(app, options);

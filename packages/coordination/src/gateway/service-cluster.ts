@@ -1,10 +1,11 @@
 /** Creates the cluster of a service, with a home directory for each gateway. */
-import { existsSync, mkdirSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { quorums, toHex, type ClusterConfig } from "@narses/core";
 import { createKeyFile, generateSeed, loadKeyFile, signingKeyFromSeed } from "@narses/crypto";
 import { createCluster, loadCluster, type CreateClusterOptions, type CreatedCluster } from "@narses/host";
 import { plural } from "@narses/cli";
+import { replaceFile } from "@narses/storage";
 import { GRANTS_VERSION } from "../machine/grants.ts";
 import type { Service } from "./service.ts";
 
@@ -20,10 +21,6 @@ const PARAMETERS: CreateClusterOptions["parameters"] = {
 
 /** Blocks hold every value that was ever written, so compaction frees the disk only if old blocks are removed. */
 export const KEEP_BLOCKS = 10_000;
-
-function writeJson(path: string, value: unknown): void {
-  writeFileSync(path, `${JSON.stringify(value, undefined, 2)}\n`, { flush: true });
-}
 
 /** The files in the home directory of a gateway. */
 export const gatewayFiles = (home: string): { cluster: string; key: string; data: string } => ({
@@ -68,7 +65,7 @@ export async function createServiceCluster(
     const files = gatewayFiles(home);
     mkdirSync(home);
     createKeyFile(files.key, { kind: "client", seed, ...secret });
-    writeJson(files.cluster, made.cluster);
+    replaceFile(files.cluster, `${JSON.stringify(made.cluster, undefined, 2)}\n`);
   }
   return cluster;
 }

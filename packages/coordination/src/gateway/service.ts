@@ -3,7 +3,7 @@ import type { Logger, StateMachine } from "@narses/core";
 import type { Mirror } from "@narses/mirror";
 import type { Command, Product } from "@narses/cli";
 import type { GrantTerms } from "../machine/grants.ts";
-import type { Listener } from "./listener.ts";
+import type { Listener } from "@narses/gateway/internal";
 
 /** The parts that a running gateway gives to the service's protocol. */
 export interface GatewayParts {
@@ -41,6 +41,8 @@ export interface Service<GenesisFlags extends object = object, ServeFlags extend
   addServeOptions(command: Command): void;
   /** Returns whether the service asks every client for a token. TLS then needs no client certificates. */
   checksTokens?(flags: Partial<ServeFlags>): boolean;
+  /** False if the service takes no user names from certificates. `--client-cert-auth` then causes a warning. */
+  readonly hasUserNames?: boolean;
   /** Returns the address in the form that clients take. */
   endpointOf(listener: Listener): string;
   /** Serves clients on the listener, and returns a function that stops serving. */

@@ -3,9 +3,10 @@ import { connect } from "node:net";
 import { text } from "node:stream/consumers";
 import { silentLogger } from "@narses/runtime";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { addressOption, formatAddress, isLoopback } from "../../src/gateway/address.ts";
-import { openListener, type Listener } from "../../src/gateway/listener.ts";
-import type { TlsFlags } from "../../src/gateway/tls.ts";
+import { addressOption } from "@narses/cli";
+import { formatAddress, isLoopback } from "@narses/gateway";
+import { openListener, type TlsFlags } from "../../src/gateway/listener.ts";
+import type { Listener } from "@narses/gateway/internal";
 
 async function listen(address: string, tls: TlsFlags = {}): Promise<Listener> {
   const listener = await openListener({ address: addressOption(address), tls, protocols: [], logger: silentLogger });
@@ -16,17 +17,16 @@ async function listen(address: string, tls: TlsFlags = {}): Promise<Listener> {
 test("an address is HOST:PORT, and only a literal loopback address or localhost is loopback", () => {
   for (const good of ["127.0.0.1:0", "[::1]:2379", "a.example:65535"])
     expect(formatAddress(addressOption(good))).toBe(good);
-  for (const bad of ["2379", ":2379", "a:65536", "[a]:1", "http://a:1"])
-    expect(() => addressOption(bad)).toThrow("HOST:PORT");
+  for (const bad of [":2379", "a:65536", "[a]:1", "http://a:1"]) expect(() => addressOption(bad)).toThrow("HOST:PORT");
   const hosts = ["127.9.0.1", "LocalHost", "::1", "127.0.0.1.example", "0.0.0.0", "::", "0"];
   expect(hosts.filter(isLoopback)).toEqual(hosts.slice(0, 3));
 });
 
 test("beyond loopback a gateway needs client certificates, and half of the TLS flags are an error", async () => {
   await expect(listen("0.0.0.0:0")).rejects.toThrow("needs TLS with client certificates");
-  await expect(listen("127.0.0.1:0", { clientCertAuth: true })).rejects.toThrow("both --cert-file and --key-file");
+  await expect(listen("127.0.0.1:0", { clientCertAuth: true })).rejects.toMatchObject({ data: { field: "cert-file" } });
   const withoutAuthority = { certFile: "a", keyFile: "b", clientCertAuth: true };
-  await expect(listen("127.0.0.1:0", withoutAuthority)).rejects.toThrow("needs --trusted-ca-file");
+  await expect(listen("127.0.0.1:0", withoutAuthority)).rejects.toMatchObject({ data: { field: "trusted-ca-file" } });
 });
 
 test("tokens without TLS are not enough beyond loopback", async () => {

@@ -1,10 +1,9 @@
 /** Assembles the gateway's routes, and applies the checks, headers and error format that all of them share. */
-import type { IncomingMessage } from "node:http";
-import { finished } from "node:stream/promises";
 import type { HttpBindings } from "@hono/node-server";
 import type { ClusterConfig } from "@narses/core";
 import { Hono, type MiddlewareHandler } from "hono";
 import { bodyLimit } from "hono/body-limit";
+import { RESPONSE_ALREADY_SENT } from "@hono/node-server/utils/response";
 import { EventStreams } from "./event-streams.ts";
 import { allowedOriginOf, checkSender, createGuard } from "./guard.ts";
 import { answerTo, HttpError } from "./http-error.ts";
@@ -12,6 +11,9 @@ import { jsonResponse } from "./json.ts";
 import { openApiDocument } from "./openapi.ts";
 import type { GatewayOptions } from "./options.ts";
 import { addRoutes } from "./routes.ts";
+import { sendPage } from "../listen/http.ts";
+import { gatewayPages } from "../listen/pages.ts";
+import { hasQuorum } from "./quorum.ts";
 
 /** The largest request body of a gateway, unless its program sets another limit. A larger one gets the status 413. */
 export const GATEWAY_BODY_BYTES_MAX: number = 1 << 20;
@@ -49,21 +51,12 @@ function notFound(app: Pick<Hono, "routes">, method: string, path: string): Http
   return new HttpError(404, "NOT_FOUND", `there is no ${method} ${path.slice(0, 200)}; /openapi.json lists the routes`);
 }
 
-/**
- * Sends a refusal at once, but ends it only after the rest of the upload has been discarded. To close earlier would
- * reset the connection, and the client would lose the answer. The server's time limit for a request bounds the wait.
- */
-async function outlastingUpload(refusal: Response, incoming: IncomingMessage): Promise<Response> {
-  const bytes = new Uint8Array(await refusal.arrayBuffer());
-  // A reader that has given up would pause the upload again.
-  const discarded = finished(incoming.removeAllListeners("data").resume()).catch(() => undefined);
-  const body = new ReadableStream({
-    start: (controller) => controller.enqueue(bytes),
-    pull: (controller) => discarded.then(() => controller.close()),
-  });
-  const { status, headers } = refusal;
-  headers.set("content-length", String(bytes.length));
-  return new Response(body, { status, headers });
+/** Hono would close the connection during a refused upload, so `sendPage` sends such a refusal. */
+async function outlastingUpload(response: Response, { incoming, outgoing }: HttpBindings): Promise<Response> {
+  if (response.status < 400 || incoming.complete) return response;
+  for (const [name, value] of response.headers) outgoing.appendHeader(name, value);
+  sendPage(outgoing, { status: response.status, headers: {}, body: new Uint8Array(await response.arrayBuffer()) });
+  return RESPONSE_ALREADY_SENT;
 }
 
 export interface GatewayApp {
@@ -79,12 +72,11 @@ export function createApp(options: GatewayOptions): GatewayApp {
   const guard = createGuard(options);
   const streams = new EventStreams();
   const further = options.routes?.(guard);
-  app.onError(async (thrown, { env }) => {
+  const pages = gatewayPages(async () => hasQuorum(await connection()));
+  app.onError(async (thrown) => {
     const cluster = async (): Promise<ClusterConfig> => (await connection()).epochs.file;
     const { status, error } = await answerTo(thrown, { cluster, refusalStatus, note });
-    const refusal = jsonResponse({ error }, status, thrown instanceof HttpError ? thrown.headers : {});
-    const { incoming } = env as HttpBindings;
-    return incoming.complete ? refusal : outlastingUpload(refusal, incoming);
+    return jsonResponse({ error }, status, thrown instanceof HttpError ? thrown.headers : {});
   });
   app.use(withHeaders(options), admitting(options));
   app.use(
@@ -105,8 +97,15 @@ export function createApp(options: GatewayOptions): GatewayApp {
   );
   app.all("*", async ({ req, env }) => {
     const response = await further?.fetch(req.raw, env as HttpBindings);
-    if (response === undefined) throw notFound(app, req.method, req.path);
-    return response;
+    if (response !== undefined) return response;
+    // These pages come last, because a program may have its own at the same paths.
+    const page = req.method === "GET" || req.method === "HEAD" ? pages.get(req.path) : undefined;
+    if (page === undefined) throw notFound(app, req.method, req.path);
+    if (req.path === "/metrics") guard.allow({ req, env }, "reader", 1);
+    const { body, ...head } = await page();
+    return new Response(body, head as ResponseInit);
   });
-  return { fetch: (request, env) => app.fetch(request, env), routes: app.routes, close: () => streams.close() };
+  const fetch: GatewayApp["fetch"] = async (request, env) =>
+    outlastingUpload(await app.fetch(request, env), env as HttpBindings);
+  return { fetch, routes: app.routes, close: () => streams.close() };
 }

@@ -6,13 +6,11 @@ import type { HttpBindings } from "@hono/node-server";
 import { HttpError } from "./http-error.ts";
 import type { GatewayGuard, GatewayOptions } from "./options.ts";
 import { createRateLimit } from "./rate-limit.ts";
-import { mayAct, type TokenRole, type Tokens } from "../listen/tokens.ts";
+import { bearerToken, mayAct, type TokenRole, type Tokens } from "../listen/tokens.ts";
+import { isLoopback } from "../listen/address.ts";
 
 /** The rate-limit cost of a request that the replicas must order. */
 export const ORDERED_COST = 5;
-
-/** Returns whether `host` names this machine's loopback interface. */
-export const isLoopback = (host: string): boolean => /^(127\.\d+\.\d+\.\d+|localhost|::1|\[::1\])$/.test(host);
 
 /** Without tokens, only the host name tells a local user from a page whose name was rebound to this machine. */
 function checkHost({ headers }: Request, listensOn: string): void {
@@ -56,7 +54,7 @@ export function checkSender(request: Request, options: GatewayOptions): void {
 }
 
 function checkToken({ headers }: Request, tokens: Tokens, needed: TokenRole): void {
-  const token = /^Bearer (\S+)$/i.exec(headers.get("authorization") ?? "")?.[1];
+  const token = bearerToken(headers.get("authorization"));
   const role = token === undefined ? undefined : tokens.roleOf(token);
   if (role === undefined) {
     const problem = token === undefined ? "requires a token" : "does not know this token";

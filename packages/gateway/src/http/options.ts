@@ -4,6 +4,7 @@ import type { Client, Epochs } from "@narses/client";
 import type { NetworkClientTransport } from "@narses/network";
 import type { Rate } from "./rate-limit.ts";
 import type { TokenRole, Tokens } from "../listen/tokens.ts";
+import type { CertificateFiles } from "../listen/certificates.ts";
 
 /** The part of a connection that a gateway uses. */
 export interface GatewayConnection {
@@ -67,8 +68,8 @@ export interface GatewayOptions {
   readonly tokens?: Tokens | undefined;
   /** The certificate chain and its private key in PEM format. The gateway then serves HTTPS. */
   readonly tls?: { readonly cert: string; readonly key: string } | undefined;
-  /** The paths of those two files, in place of `tls`. The gateway reloads them when they change. */
-  readonly tlsFiles?: { readonly cert: string; readonly key: string } | undefined;
+  /** The paths of those two files, in place of `tls`. They are reloaded. With `ca`, clients need a certificate. */
+  readonly tlsFiles?: CertificateFiles | undefined;
   /** Declares that a proxy in front of the gateway terminates TLS. */
   readonly behindProxy?: boolean | undefined;
   /** The origins whose pages may use the gateway, such as "http://localhost:5173". */

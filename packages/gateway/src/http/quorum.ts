@@ -3,6 +3,9 @@ import { NarsesError } from "@narses/core";
 import { HttpError } from "./http-error.ts";
 import type { GatewayConnection } from "./options.ts";
 
+export const hasQuorum = ({ epochs, transport }: GatewayConnection): boolean =>
+  transport.peers().filter(({ connected }) => connected).length >= epochs.current.quorums.strong;
+
 /**
  * Fails at once if no quorum is connected, instead of letting a request time out.
  * @throws HttpError CLUSTER_UNREACHABLE, which names the missing replicas.

@@ -1,19 +1,13 @@
 /** Runs the gateway's HTTP server, and refuses to expose it without tokens or encryption. */
-import { createServer, type RequestListener, type Server } from "node:http";
-import { createServer as createTlsServer } from "node:https";
-import type { AddressInfo, Socket } from "node:net";
 import { CommandError, EXIT } from "@narses/core/internal";
-import { isLoopback } from "./guard.ts";
+import { NarsesError, type Logger } from "@narses/core";
+import { isLoopback } from "../listen/address.ts";
 import type { GatewayOptions } from "./options.ts";
-import { readCertificate, reloadCertificate } from "../listen/certificates.ts";
+import { createHttpServer } from "../listen/http.ts";
+import { listen, urlOf } from "../listen/listener.ts";
 
-/** The time limits for the TLS handshake, a request's headers and the whole request, in milliseconds. */
-const LIMITS = {
-  handshakeTimeout: 10_000,
-  headersTimeout: 10_000,
-  requestTimeout: 30_000,
-  connectionsCheckingInterval: 1_000,
-};
+/** The time limits for a request's headers and for the whole request, in milliseconds. */
+const LIMITS = { headersTimeout: 10_000, requestTimeout: 30_000 };
 /** The most open connections of a gateway. Further ones are closed at once. */
 export const GATEWAY_CONNECTIONS_MAX = 500;
 
@@ -31,7 +25,7 @@ export function checkExposure(
 ): void {
   const { host, tokens, tls, tlsFiles, behindProxy = false } = options;
   if (isLoopback(host) && !behindProxy) return;
-  const exposed = `${isLoopback(host) ? "a gateway behind a proxy" : `--host ${host}`} can be reached from other machines`;
+  const exposed = `${isLoopback(host) ? "a gateway behind a proxy" : `the address ${host}`} can be reached from other machines`;
   if (tokens === undefined) {
     const advice = 'pass --tokens FILE, with a line "reader TOKEN" or "writer TOKEN" for each user';
     throw new CommandError("TOKENS_NEEDED", EXIT.usage, `${exposed}; ${advice}`, { field: "tokens" });
@@ -42,31 +36,17 @@ export function checkExposure(
   throw new CommandError("TLS_NEEDED", EXIT.usage, message, { field: "tls-cert" });
 }
 
-async function serverOf({ tls, tlsFiles, host, note }: GatewayOptions, listener: RequestListener): Promise<Server> {
-  if ((tls ?? tlsFiles) === undefined) {
-    if (!isLoopback(host)) note(`warning: ${host} is served without TLS, so let only your TLS proxy reach this port`);
-    return createServer(LIMITS, listener);
+/** Gives a failure of `listen` the code that `startGateway` promises. */
+function startError(error: Error, port: number): CommandError {
+  if (!(error instanceof NarsesError) || error.data["field"] === "tls") {
+    const message = `--tls-cert and --tls-key must be a valid certificate and its key, in PEM format: ${error.message}`;
+    return new CommandError("TLS_INVALID", EXIT.setup, message, { field: "tls-cert" });
   }
-  try {
-    const server = createTlsServer(
-      { ...LIMITS, ...(tlsFiles === undefined ? tls : readCertificate(tlsFiles)) },
-      listener,
-    );
-    if (tlsFiles !== undefined) server.once("listening", () => reloadCertificate(server, tlsFiles, note));
-    return server;
-  } catch (error) {
-    const message = `--tls-cert and --tls-key must be a valid certificate and its key, in PEM format: ${(error as Error).message}`;
-    throw new CommandError("TLS_INVALID", EXIT.setup, message, { field: "tls-cert" });
-  }
-}
-
-function listenError({ code, message }: NodeJS.ErrnoException, { host, port }: GatewayOptions): CommandError {
-  if (code === "EADDRINUSE") {
-    const taken = `port ${port} of ${host} is taken by another program; stop it, or pass another --port`;
-    return new CommandError("PORT_IN_USE", EXIT.setup, taken, { field: "port", port });
-  }
-  const problem = `cannot listen on ${host}, port ${port} (${message}); pass another --host or --port`;
-  return new CommandError("ADDRESS_INVALID", EXIT.setup, problem, { field: "host" });
+  if (error.code !== "PORT_IN_USE")
+    return new CommandError("ADDRESS_INVALID", EXIT.setup, error.message, { field: "host" });
+  // `dev` and the demo have no --listen.
+  const taken = `port ${port} is taken by another program; stop it, or choose another port`;
+  return new CommandError(error.code, EXIT.setup, taken, { field: "port", port });
 }
 
 /**
@@ -82,28 +62,21 @@ export async function startGateway(options: GatewayOptions): Promise<Gateway> {
   checkExposure(options);
   const [{ getRequestListener }, { createApp }] = await Promise.all([import("@hono/node-server"), import("./app.ts")]);
   const { fetch, close } = createApp(options);
-  const listener = getRequestListener(fetch);
-  const server = await serverOf(options, (request, response) => void listener(request, response));
-  server.maxConnections = GATEWAY_CONNECTIONS_MAX;
-  // `closeAllConnections` would miss those that have not finished their handshake.
-  const sockets = new Set<Socket>();
-  server.on("connection", (socket) => {
-    sockets.add(socket);
-    socket.once("close", () => sockets.delete(socket));
-  });
-  const { host, port, tls, tlsFiles } = options;
-  await new Promise<void>((resolve, reject) => {
-    server.once("error", (error) => reject(listenError(error, options)));
-    server.listen({ host, port, exclusive: true }, () => resolve());
-  });
-  const address = server.address() as AddressInfo;
+  const { host, port, tls: certificate, tlsFiles: tls, note } = options;
+  const log: Logger["info"] = ({ problem }, text) => note(typeof problem === "string" ? `${text} (${problem})` : text);
+  const logger = { debug: log, info: log, warn: log, error: log };
+  const listening = { address: { host, port }, tls, certificate, logger, connectionsMax: GATEWAY_CONNECTIONS_MAX };
+  const listener = await listen(listening).catch((error: Error) => Promise.reject(startError(error, port)));
+  if (!listener.isSecure && !isLoopback(host))
+    note(`warning: ${host} is served without TLS, so let only your TLS proxy reach this port`);
+  const http = createHttpServer(LIMITS, logger, getRequestListener(fetch));
+  listener.accept((socket) => http.emit("connection", socket));
   return {
-    url: `${(tls ?? tlsFiles) === undefined ? "http" : "https"}://${host.includes(":") ? `[${host}]` : host}:${address.port}`,
-    close: () =>
-      new Promise((resolve) => {
-        server.close(() => resolve());
-        close();
-        for (const socket of sockets) socket.destroy();
-      }),
+    url: urlOf(listener),
+    close() {
+      close();
+      http.close();
+      return listener.close();
+    },
   };
 }

@@ -18,6 +18,7 @@ const TOKEN_ROLES = Object.keys(RANKS) as readonly TokenRole[];
 
 /** The minimum length of a token. Shorter tokens could be guessed. */
 const TOKEN_LENGTH_MIN = 24;
+/** The most tokens in one file. A server does not start with more. */
 const TOKENS_MAX = 1_000;
 
 /** The access tokens of a gateway. */
@@ -42,6 +43,22 @@ export function readTokens(path: string): Tokens {
   const text = readFileSync(path, "utf8");
   if (process.platform !== "win32" && (statSync(path).mode & 0o007) !== 0)
     throw refuse("every user of this machine can read the file; restrict it with chmod 600");
+  return parseTokens(text, refuse);
+}
+
+/** Returns the token in the value of an Authorization header. */
+export const bearerToken = (header: string | null | undefined): string | undefined =>
+  /^Bearer (\S+)$/i.exec(header ?? "")?.[1];
+
+/** Accepts a text whose first line is a token without a role, as the admin endpoint does. */
+export function parseSingleToken(text: string): Tokens | undefined {
+  const [token = "", ...rest] = text.trim().split(/\r?\n/);
+  const isComment = token.startsWith("#") && rest.length > 0;
+  if (token.length < TOKEN_LENGTH_MIN || /\s/.test(token) || isComment) return undefined;
+  return { roleOf: (given) => (timingSafeEqual(hashOf(given), hashOf(token)) ? "reader" : undefined) };
+}
+
+export function parseTokens(text: string, refuse: (problem: string) => Error): Tokens {
   const known: { readonly role: TokenRole; readonly hash: Buffer }[] = [];
   for (const [i, line] of text.split(/\r?\n/).entries()) {
     const words = line.replace(/#.*/, "").trim().split(/\s+/);

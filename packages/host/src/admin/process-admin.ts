@@ -1,7 +1,8 @@
 /** Keeps one admin endpoint open for the whole life of a replica's process, across its phases and its epochs. */
 import type { Logger } from "@narses/core";
 import { adminOf, type HomeFiles } from "../home/home.ts";
-import { startAdmin, type Admin, type AdminAddress } from "./admin.ts";
+import { startAdmin, type Admin } from "./admin.ts";
+import type { Address } from "@narses/gateway";
 import { checkProtection, type AdminProtection } from "./protection.ts";
 import type { IdlePhase, Observed } from "./routes.ts";
 
@@ -14,7 +15,7 @@ interface AdminOptions {
 export class ProcessAdmin {
   /** What the endpoint reports. */
   replica: Observed | IdlePhase = "starting";
-  readonly #address: AdminAddress | undefined;
+  readonly #address: Address | undefined;
   readonly #protection: AdminProtection;
   readonly #logger: Logger;
   #admin: Admin | undefined;
@@ -28,6 +29,8 @@ export class ProcessAdmin {
     };
     this.#logger = logger;
     checkProtection(this.#protection);
+    if (this.#address === undefined && (this.#protection.tls ?? this.#protection.tokenFile) !== undefined)
+      logger.warn({ field: "admin" }, "the admin endpoint is off, so its TLS and tokens are unused; pass --listen");
   }
 
   get url(): string | undefined {

@@ -1,56 +1,47 @@
 /** Decides who may use the admin endpoint: a client with the token, or with a certificate from the trusted authority. */
-import { createHash, timingSafeEqual } from "node:crypto";
 import { readFileSync } from "node:fs";
 import type { IncomingMessage } from "node:http";
-import { TLSSocket } from "node:tls";
 import { NarsesError } from "@narses/core";
-import { readCertificate, type CertificateFiles } from "@narses/gateway";
-import { CREDENTIALS_POLL_MS } from "@narses/gateway/internal";
-import { ADMIN_TOKEN_LENGTH_MIN } from "../limits.ts";
+import { readCertificate, type CertificateFiles, type Tokens } from "@narses/gateway";
+import {
+  bearerToken,
+  CREDENTIALS_POLL_MS,
+  hasTrustedCertificate,
+  parseSingleToken,
+  parseTokens,
+} from "@narses/gateway/internal";
 
 /** The files that protect the admin endpoint. */
 export interface AdminProtection {
   /** Serves HTTPS. With `ca`, a certificate from that authority admits a client. */
   readonly tls?: CertificateFiles | undefined;
-  /** The file whose first line is the bearer token that admits a client. */
+  /** The file with one bearer token, or with a role and a token on each line. Every role admits a client. */
   readonly tokenFile?: string | undefined;
 }
 
-const hashOf = (token: string): Buffer => createHash("sha256").update(token).digest();
-
-function readToken(file: string): Buffer {
-  const refuse = (problem: string): NarsesError =>
-    new NarsesError("CONFIG_INVALID", `the admin token ${file} ${problem}`, { field: "adminTokenFile", file });
-  let token: string;
+function readAdminTokens(file: string): Tokens {
   try {
-    token = readFileSync(file, "utf8").trim().split(/\r?\n/, 1)[0] ?? "";
+    const text = readFileSync(file, "utf8");
+    const advice = "The file may instead hold only a token of at least 24 characters";
+    return parseSingleToken(text) ?? parseTokens(text, (problem) => new RangeError(`${problem}. ${advice}`));
   } catch (error) {
-    throw refuse(`cannot be read: ${(error as Error).message}`);
+    const message = `the admin token ${file} cannot be read: ${(error as Error).message}`;
+    throw new NarsesError("CONFIG_INVALID", message, { field: "adminTokenFile", file });
   }
-  if (token.length >= ADMIN_TOKEN_LENGTH_MIN && !/\s/.test(token)) return hashOf(token);
-  throw refuse(
-    `must be one word of at least ${ADMIN_TOKEN_LENGTH_MIN} characters; make one with: openssl rand -hex 24`,
-  );
 }
 
 /** @throws NarsesError CONFIG_INVALID if a file cannot be used. */
 export function checkProtection({ tls, tokenFile }: AdminProtection): void {
   if (tls !== undefined) readCertificate(tls);
-  if (tokenFile !== undefined) readToken(tokenFile);
+  if (tokenFile !== undefined) readAdminTokens(tokenFile);
 }
 
 /** Returns what an endpoint beyond loopback lacks, as the end of a sentence, or undefined if it is protected. */
 export function exposureOf({ tls, tokenFile }: AdminProtection): string | undefined {
   if ((tokenFile ?? tls?.ca) === undefined)
-    return "has no authentication: pass --admin-token-file and --admin-tls-cert, or allow only trusted machines to reach it";
-  return tls === undefined
-    ? "has no TLS, so its token travels unencrypted: pass --admin-tls-cert and --admin-tls-key"
-    : undefined;
+    return "has no authentication: pass --tokens and --tls-cert, or allow only trusted machines to reach it";
+  return tls === undefined ? "has no TLS, so its token travels unencrypted: pass --tls-cert and --tls-key" : undefined;
 }
-
-/** Node calls a resumed TLS 1.3 session authorized even if its client never showed a certificate. */
-const hasTrustedCertificate = (socket: unknown): boolean =>
-  socket instanceof TLSSocket && socket.authorized && socket.getPeerX509Certificate() !== undefined;
 
 /**
  * Returns the check for a request. The token is read again when it is needed, so it can change without a restart. While
@@ -58,13 +49,13 @@ const hasTrustedCertificate = (socket: unknown): boolean =>
  */
 export function createAdmission({ tls, tokenFile }: AdminProtection): (request: IncomingMessage) => boolean {
   if ((tokenFile ?? tls?.ca) === undefined) return () => true;
-  let known: Buffer | undefined;
+  let known: Tokens | undefined;
   let readMs = -Infinity;
-  const currentToken = (): Buffer | undefined => {
+  const currentTokens = (): Tokens | undefined => {
     if (tokenFile === undefined || performance.now() - readMs < CREDENTIALS_POLL_MS) return known;
     readMs = performance.now();
     try {
-      known = readToken(tokenFile);
+      known = readAdminTokens(tokenFile);
     } catch {
       known = undefined;
     }
@@ -72,8 +63,7 @@ export function createAdmission({ tls, tokenFile }: AdminProtection): (request: 
   };
   return ({ socket, headers }) => {
     if (tls?.ca !== undefined && hasTrustedCertificate(socket)) return true;
-    const given = /^Bearer (\S+)$/i.exec(headers.authorization ?? "")?.[1];
-    const token = currentToken();
-    return given !== undefined && token !== undefined && timingSafeEqual(hashOf(given), token);
+    const given = bearerToken(headers.authorization);
+    return given !== undefined && currentTokens()?.roleOf(given) !== undefined;
   };
 }

@@ -1,5 +1,6 @@
 /** The pages of the admin endpoint, for each phase in the life of a replica's process. */
 import type { Health, Metrics, ReplicaStatus, WhyReport } from "@narses/runtime";
+import { jsonPage, probePage, textPage, type Page } from "@narses/gateway/internal";
 
 /** What a running replica instance reports. */
 export interface Observed {
@@ -18,37 +19,25 @@ const REASONS = {
 /** The phases in which no replica instance runs. */
 export type IdlePhase = keyof typeof REASONS;
 
-export interface Answer {
-  readonly status: number;
-  readonly type: string;
-  readonly body: string;
-}
-
-export const json = (status: number, value: unknown): Answer => ({
-  status,
-  type: "application/json; charset=utf-8",
-  body: `${JSON.stringify(value)}\n`,
-});
-
 /** Probes cannot hold a secret, so these pages tell everybody their verdict. Only an admitted client gets the details. */
 export const PROBES: readonly string[] = ["/health", "/ready", "/live"];
 export const PAGES: readonly string[] = [...PROBES, "/status", "/why", "/metrics"];
 
-function probe(path: string, replica: Observed | IdlePhase, isAdmitted: boolean): Answer {
+function probe(path: string, replica: Observed | IdlePhase, isAdmitted: boolean): Page {
   const isIdle = typeof replica === "string";
-  if (path === "/live") return json(200, { live: true, phase: isIdle ? replica : "running" });
+  if (path === "/live") return probePage(true, { live: true, phase: isIdle ? replica : "running" });
   const found = isIdle ? { healthy: false, ready: false, reasons: [REASONS[replica]] } : replica.health();
   const { healthy, ready } = found;
-  return json((path === "/ready" ? ready : healthy) ? 200 : 503, isAdmitted ? found : { healthy, ready });
+  return probePage(path === "/ready" ? ready : healthy, isAdmitted ? found : { healthy, ready });
 }
 
 /** Answers for one of `PAGES`, or for "/". */
-export async function answer(path: string, replica: Observed | IdlePhase, isAdmitted: boolean): Promise<Answer> {
-  if (path === "/") return json(200, { endpoints: PAGES });
+export async function answer(path: string, replica: Observed | IdlePhase, isAdmitted: boolean): Promise<Page> {
+  if (path === "/") return jsonPage(200, { endpoints: PAGES });
   if (PROBES.includes(path)) return probe(path, replica, isAdmitted);
-  if (typeof replica === "string") return json(503, { error: REASONS[replica], phase: replica });
-  if (path === "/status") return json(200, replica.status());
-  if (path === "/why") return json(200, replica.why());
+  if (typeof replica === "string") return jsonPage(503, { error: REASONS[replica], phase: replica });
+  if (path === "/status") return jsonPage(200, replica.status());
+  if (path === "/why") return jsonPage(200, replica.why());
   const metrics = replica.metrics();
-  return { status: 200, type: metrics.contentType, body: await metrics.render() };
+  return textPage(200, await metrics.render(), metrics.contentType);
 }

@@ -10,8 +10,8 @@ import * as z from "zod";
 import { DISK_RESERVE_BYTES_DEFAULT, OPERATION_TIMEOUT_MS_DEFAULT, type KeepBlocks } from "@narses/runtime";
 import { readEpochs } from "./epochs-file.ts";
 import { loadCluster, readJson, shapeError } from "./cluster-file.ts";
-import { parseAdminAddress, type AdminAddress } from "../admin/admin.ts";
-import type { CertificateFiles } from "@narses/gateway";
+import type { Address, CertificateFiles } from "@narses/gateway";
+import { parseAddress } from "@narses/gateway/internal";
 
 /** `replica.json` is read up to this size. */
 export const REPLICA_FILE_BYTES_MAX: number = 1 << 20;
@@ -107,7 +107,7 @@ export interface HomeFiles {
   /** Which old blocks are kept. Undefined means all of them. */
   readonly keepBlocks: KeepBlocks | undefined;
   /** The address of the admin endpoint, or undefined if it is off. */
-  readonly admin: AdminAddress | undefined;
+  readonly admin: Address | undefined;
   /** The paths of the admin endpoint's certificate. */
   readonly adminTls?: CertificateFiles | undefined;
   /** The path of the admin endpoint's token. */
@@ -226,8 +226,8 @@ export async function readHomeFiles(
  * Parses the address of the admin endpoint.
  * @throws NarsesError CONFIG_INVALID, with a message that begins with `where`.
  */
-export function adminOf(text: string, where: string): AdminAddress {
-  const address = parseAdminAddress(text);
+export function adminOf(text: string, where: string): Address {
+  const address = parseAddress(text);
   if (address !== undefined) return address;
   throw new NarsesError(
     "CONFIG_INVALID",

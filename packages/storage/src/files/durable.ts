@@ -3,9 +3,12 @@ import { mkdirSync, realpathSync, renameSync, statSync, writeFileSync } from "no
 import { dirname, resolve } from "node:path";
 import { nodeFileSystem } from "./node-file-system.ts";
 
-/** Replaces a file atomically, so that neither a reader nor a crash sees half of it. It is durable on return. */
-export function replaceFile(path: string, content: string | Uint8Array): void {
-  writeFileSync(`${path}.new`, content, { flush: true });
+/**
+ * Replaces a file atomically, so that neither a reader nor a crash sees half of it. It is durable on return.
+ * @example replaceFile("registrations.json", JSON.stringify(registrations), 0o600);
+ */
+export function replaceFile(path: string, content: string | Uint8Array, mode = 0o666): void {
+  writeFileSync(`${path}.new`, content, { flush: true, mode });
   renameSync(`${path}.new`, path);
   nodeFileSystem.syncDirectory(dirname(path));
 }
