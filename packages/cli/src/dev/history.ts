@@ -1,5 +1,6 @@
 /** The ordered operations of `narses dev`, which are replayed when the application changes or `dev` restarts. */
-import { appendFileSync, existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
+import { appendFileSync, existsSync, readFileSync } from "node:fs";
+import { replaceFile } from "@narses/storage";
 
 export interface Entry {
   readonly n: number;
@@ -59,8 +60,7 @@ export class History {
   /** Replaces the history, for example with the outcomes of a replay. */
   replace(entries: readonly Entry[]): void {
     const text = entries.map((entry) => `${JSON.stringify(entry)}\n`).join("");
-    writeFileSync(`${this.#file}.new`, text);
-    renameSync(`${this.#file}.new`, this.#file);
+    replaceFile(this.#file, text);
     this.#entries = [...entries];
     this.#bytes = text.length;
   }

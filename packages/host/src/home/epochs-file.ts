@@ -4,10 +4,11 @@
  * replica whose founding peers were all replaced would know nobody to ask. Links are verified whenever they are read,
  * so a damaged file counts as a missing one.
  */
-import { closeSync, fsyncSync, mkdirSync, openSync, readFileSync, renameSync, writeFileSync } from "node:fs";
+import { mkdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { bytesEqual, NarsesError, type ClusterConfig } from "@narses/core";
 import { Epochs } from "@narses/client";
+import { nodeFileSystem, replaceFile } from "@narses/storage";
 
 const DIRECTORY = "epochs";
 const pathOf = (directory: string, epoch: number): string => join(directory, DIRECTORY, `${epoch}.link`);
@@ -95,23 +96,11 @@ function keepLink(directory: string, epoch: number, link: Uint8Array): void {
   if (stored !== undefined && bytesEqual(stored, link)) return;
   try {
     mkdirSync(join(directory, DIRECTORY), { recursive: true, mode: 0o700 });
-    synced(`${path}.new`, "w", (file) => writeFileSync(file, link));
-    renameSync(`${path}.new`, path);
-    synced(join(directory, DIRECTORY), "r", () => undefined);
-    synced(directory, "r", () => undefined);
+    replaceFile(path, link, 0o600);
+    nodeFileSystem.syncDirectory(directory);
   } catch (cause) {
     const reason = cause instanceof Error ? cause.message : String(cause);
     const advice = `the replica needs this file to find its cluster after a restart, so make ${directory} writable`;
     throw new NarsesError("DISK_FAILED", `cannot write ${path}: ${reason}; ${advice}`, { path }, { cause });
-  }
-}
-
-function synced(path: string, flags: string, write: (file: number) => void): void {
-  const file = openSync(path, flags, 0o600);
-  try {
-    write(file);
-    fsyncSync(file);
-  } finally {
-    closeSync(file);
   }
 }

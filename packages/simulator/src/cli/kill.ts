@@ -2,9 +2,9 @@
  * The `kill` command, which runs mutation tests. The simulator must detect every mutant. The command first checks that
  * the unmutated code passes, prints a Markdown table, and keeps a state file for resuming.
  */
-import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { constants } from "node:os";
-import { dirname, join } from "node:path";
+import { join } from "node:path";
 import process from "node:process";
 import { hunt, type HuntResult } from "../kill/hunt.ts";
 import { type Control, NEGATIVE_CONTROLS } from "../kill/controls.ts";
@@ -16,6 +16,7 @@ import { checkoutRoot, createSandbox, fingerprint, type Sandbox } from "../kill/
 import { EXIT, type ExitCode } from "./exit.ts";
 import { defaultWorkers } from "./pool.ts";
 import { createProgress } from "./progress.ts";
+import { writeWhole } from "./files.ts";
 
 /** The seeds that the unmutated copy must pass at both depths. If it fails them, the table means nothing. */
 const UNMUTATED: readonly Mutation[] = [
@@ -64,12 +65,6 @@ function load(path: string, print: string): State {
   return { fingerprint: print, results: [] };
 }
 
-function save(path: string, state: State): void {
-  mkdirSync(dirname(path), { recursive: true });
-  writeFileSync(`${path}.new`, JSON.stringify(state));
-  renameSync(`${path}.new`, path);
-}
-
 export async function kill({ only, part, workers, out, state, print }: KillFlags): Promise<ExitCode> {
   const root = checkoutRoot();
   const statePath = state ?? join(root, "node_modules/.cache/narses-sim/kill.json");
@@ -105,7 +100,7 @@ export async function kill({ only, part, workers, out, state, print }: KillFlags
         const result = await hunt(sandbox, mutation, recorded.get(mutation.name));
         results.set(result.name, result);
         saved = { ...saved, results: [...results.values()] };
-        save(statePath, saved);
+        writeWhole(statePath, JSON.stringify(saved));
         const { kill: found, name, seeds, unsound } = result;
         for (const seed of unsound)
           progress.print(`the unmutated code also fails on seed ${seed} of "${name}", so this is no kill`);
