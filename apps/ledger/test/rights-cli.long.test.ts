@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import type { ClusterConfig } from "narses";
 import { expect, onTestFinished, test } from "vitest";
-import { freePorts } from "../src/demo/replica-process.ts";
+import { freePorts } from "narses/cli";
 import type { ClusterView } from "../src/gateway/api.ts";
 import { confirmedNotices } from "../src/gateway/notices.ts";
 import { RunningBank } from "./running-bank.ts";

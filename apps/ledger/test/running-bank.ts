@@ -1,11 +1,10 @@
 /** Runs a ledger of four replicas over loopback in this process, and runs commands against it. */
-import { interrupted } from "narses/cli";
+import { freePorts, interrupted } from "narses/cli";
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { runCommandLine } from "../src/cli/program.ts";
-import { freePorts } from "../src/demo/replica-process.ts";
 
 export interface Ran {
   readonly exit: number;

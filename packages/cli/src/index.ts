@@ -38,6 +38,7 @@ export {
   type ReplicaReport,
   type ReplicaState,
 } from "@narses/admin/internal";
+export { forkReplica, type ForkedReplica, type ReplicaProcess } from "./replica-process.ts";
 export { freePorts } from "./ports.ts";
 export { runCommandLine, type CommandLineOptions } from "./command-line.ts";
 export { requireNewFile } from "./receipts/new-file.ts";

@@ -8,7 +8,6 @@ export {
   Conditions,
   createServiceCluster,
   endWithParent,
-  forkReplica,
   formatAddress,
   isLoopback,
   openListener,

@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import { runImport } from "../import/importer.ts";
 import type { ImportPlan } from "../import/plan.ts";
-import { runCommand } from "./replica-process.ts";
+import { runCommand, type CommandResult } from "./replica-process.ts";
 import { waitForAll, type Played, type Stage } from "./scenario.ts";
 
 export interface Findings {
@@ -12,8 +12,8 @@ export interface Findings {
   readonly again: { readonly applied: number; readonly replayed: number; readonly rate: number };
   readonly sum: bigint;
   readonly transfers: number;
-  readonly receipt: { readonly status: number; readonly stdout: string; readonly stderr: string };
-  readonly chain: { readonly status: number; readonly stdout: string; readonly stderr: string };
+  readonly receipt: CommandResult;
+  readonly chain: CommandResult;
 }
 
 /** Waits for all replicas, imports the file again, and runs the verifying commands as a user would. */

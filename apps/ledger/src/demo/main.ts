@@ -115,7 +115,7 @@ async function run(options: Options, signal: AbortSignal): Promise<boolean> {
   let everythingHeld = false;
   /** Cleans up synchronously at exit, so that no process or key is left behind. */
   const abandon = (): void => {
-    for (const replica of processes) replica.abandon();
+    for (const replica of processes) replica.signal("SIGKILL");
     if (!options.keep) rmSync(directory, { recursive: true, force: true, maxRetries: 10, retryDelay: 20 });
   };
   process.on("exit", abandon);

@@ -1,38 +1,23 @@
 /** Runs replicas as child processes that the demo can start, kill and restart. No process is left behind. */
-import { spawn, type ChildProcess, type ChildProcessByStdio } from "node:child_process";
-import type { Readable } from "node:stream";
+import { execFile } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { NarsesError } from "narses";
+import { forkReplica, type ForkedReplica } from "narses/cli";
 
-export { freePorts } from "narses/cli";
-
-/** Returns the command that runs the CLI the way this process runs, either from sources through tsx or bundled. */
-export function commandLine(args: readonly string[]): { readonly command: string; readonly args: readonly string[] } {
-  const program = import.meta.url.endsWith(".ts") ? "../main.ts" : "../../bin/narses-ledger.js";
-  return {
-    command: process.execPath,
-    args: [...process.execArgv, fileURLToPath(new URL(program, import.meta.url)), ...args],
-  };
-}
-
-/** Returns the command for a replica of `demo --serve`. It runs a separate program that accepts fault commands. */
-function stagedLine(home: string, rejoin: boolean): ReturnType<typeof commandLine> {
-  const program = import.meta.url.endsWith(".ts")
-    ? "./staged-replica.ts"
-    : new URL("./staged-replica.js", import.meta.url);
-  const path = fileURLToPath(new URL(program, import.meta.url));
-  return { command: process.execPath, args: [...process.execArgv, path, home, ...(rejoin ? ["--rejoin"] : [])] };
-}
-
+/** The programs run the way this process does, either from the sources through tsx or bundled. */
+const pathOf = (source: string, bundled: string | URL): string =>
+  fileURLToPath(new URL(import.meta.url.endsWith(".ts") ? source : bundled, import.meta.url));
+const LEDGER = pathOf("../main.ts", "../../bin/narses-ledger.js");
+/** The replicas of `demo --serve` run a program that accepts fault commands. */
+const STAGED = pathOf("./staged-replica.ts", new URL("./staged-replica.js", import.meta.url));
+/** A replica that is not ready after this long is killed. */
 const READY_MS = 60_000;
-const OUTPUT_KEPT = 4_000;
 
 export class ReplicaProcess {
   readonly id: number;
   readonly #home: string;
   readonly #staged: boolean;
-  #child: ChildProcess | undefined;
-  #exited: Promise<void> = Promise.resolve();
+  #child: ForkedReplica | undefined;
 
   constructor(id: number, home: string, { staged = false }: { readonly staged?: boolean } = {}) {
     this.id = id;
@@ -44,67 +29,25 @@ export class ReplicaProcess {
     return this.#child?.pid;
   }
 
-  get running(): boolean {
-    return this.#child !== undefined;
-  }
-
-  /**
-   * Resolves when the replica has printed its readiness line.
-   * @throws NarsesError with the replica's output when it exits or times out instead.
-   */
-  start({ rejoin = false }: { readonly rejoin?: boolean } = {}): Promise<void> {
-    const plain = [
-      "start",
-      "--home",
-      this.#home,
-      "--log-file",
-      `${this.#home}/replica.log`,
-      ...(rejoin ? ["--rejoin"] : []),
-    ];
-    const { command, args } = this.#staged ? stagedLine(this.#home, rejoin) : commandLine(plain);
-    const child = spawn(command, args, {
-      stdio: ["ignore", "pipe", "pipe", ...(this.#staged ? (["ipc"] as const) : [])],
-    }) as ChildProcessByStdio<null, Readable, Readable>;
+  /** Resolves when the replica is ready. Only a staged replica can rejoin. */
+  async start({ rejoin = false }: { readonly rejoin?: boolean } = {}): Promise<void> {
+    const home = this.#home;
+    const child = this.#staged
+      ? forkReplica(STAGED, home, rejoin ? [home, "--rejoin"] : [home])
+      : forkReplica(LEDGER, home);
     this.#child = child;
-    let printed = "";
-    this.#exited = new Promise((resolve) => {
-      child.once("exit", () => {
-        if (this.#child === child) this.#child = undefined;
-        resolve();
+    const timer = setTimeout(() => void child.kill(), READY_MS);
+    await child.ready
+      .finally(() => clearTimeout(timer))
+      .catch(({ message }: Error) => {
+        throw new NarsesError("CLOSED", `replica ${this.id} did not become ready: ${message}`);
       });
-    });
-    return new Promise((resolve, reject) => {
-      const fail = (why: string): void =>
-        reject(
-          new NarsesError(
-            "CLOSED",
-            `replica ${this.id} ${why}; its log is ${this.#home}/replica.log\n${printed.trim()}`,
-            {
-              replica: this.id,
-            },
-          ),
-        );
-      const timer = setTimeout(() => fail(`was not ready within ${READY_MS / 1_000} s`), READY_MS);
-      const listen = (chunk: Buffer): void => {
-        printed = (printed + chunk.toString()).slice(-OUTPUT_KEPT);
-        if (!/^ready replica /m.test(printed)) return;
-        clearTimeout(timer);
-        resolve();
-      };
-      child.stdout.on("data", listen);
-      child.stderr.on("data", listen);
-      child.once("error", (error) => fail(`could not be started: ${error.message}`));
-      child.once("exit", (code, signal) => {
-        clearTimeout(timer);
-        fail(`exited during start-up with ${signal ?? `status ${String(code)}`}`);
-      });
-    });
   }
 
   /** Resolves when the process is gone. */
   async end(signal: "SIGKILL" | "SIGTERM"): Promise<void> {
-    this.#child?.kill(signal);
-    await this.#exited;
+    this.#child?.signal(signal);
+    await this.#child?.ended;
   }
 
   /** Sends a fault command. It works only for a running staged replica. */
@@ -112,28 +55,22 @@ export class ReplicaProcess {
     this.#child?.send(order);
   }
 
-  /** Pauses the process with SIGSTOP or resumes it with SIGCONT. */
-  signal(signal: "SIGSTOP" | "SIGCONT"): void {
-    this.#child?.kill(signal);
-  }
-
-  /** Kills the replica without waiting, for use when this process exits. */
-  abandon(): void {
-    this.#child?.kill("SIGKILL");
+  /** Pauses, resumes or kills the process without waiting. */
+  signal(signal: "SIGSTOP" | "SIGCONT" | "SIGKILL"): void {
+    this.#child?.signal(signal);
   }
 }
 
-/** Runs one command to its end and returns its exit status and output. */
-export function runCommand(
-  args: readonly string[],
-): Promise<{ readonly status: number; readonly stdout: string; readonly stderr: string }> {
-  const { command, args: all } = commandLine(args);
-  const child = spawn(command, all, { stdio: ["ignore", "pipe", "pipe"] });
-  const output = { stdout: "", stderr: "" };
-  child.stdout.on("data", (chunk: Buffer) => void (output.stdout += chunk.toString()));
-  child.stderr.on("data", (chunk: Buffer) => void (output.stderr += chunk.toString()));
-  return new Promise((resolve, reject) => {
-    child.once("error", reject);
-    child.once("close", (code) => resolve({ status: code ?? 1, ...output }));
+export interface CommandResult {
+  readonly status: number;
+  readonly stdout: string;
+  readonly stderr: string;
+}
+
+/** Runs one command of the ledger to its end. */
+export const runCommand = (args: readonly string[]): Promise<CommandResult> =>
+  new Promise((resolve) => {
+    const child = execFile(process.execPath, [...process.execArgv, LEDGER, ...args], (_error, stdout, stderr) =>
+      resolve({ status: child.exitCode ?? 1, stdout, stderr }),
+    );
   });
-}

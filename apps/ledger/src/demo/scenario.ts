@@ -3,14 +3,14 @@ import { join } from "node:path";
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { assert, NarsesError, type ClusterConfig, type EngineName } from "narses";
-import { collectReports, saveReceipt, type ReplicaReport } from "narses/cli";
+import { collectReports, freePorts, saveReceipt, type ReplicaReport } from "narses/cli";
 import { openConnection, type Connection } from "../cli/connection.ts";
 import { initialize } from "../cli/commands/init.ts";
 import { readPaymentFile } from "../files/payment-file.ts";
 import { runImport, type ImportReport } from "../import/importer.ts";
 import { batchIdOf, planImport, type ImportPlan } from "../import/plan.ts";
 import { SAMPLE_OPENING } from "./payment-day.ts";
-import { freePorts, ReplicaProcess } from "./replica-process.ts";
+import { ReplicaProcess } from "./replica-process.ts";
 import { createPace, createWatch, type Watch } from "./watch.ts";
 
 /** The engine and size of the cluster. The default is PBFT with four replicas. */

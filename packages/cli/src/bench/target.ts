@@ -13,7 +13,8 @@ import type { CommandContext } from "../context.ts";
 import type { ClientFlags } from "../options.ts";
 import { settingsOf } from "../parameter-settings.ts";
 import { freePorts } from "../ports.ts";
-import { forkReplica, type ReplicaProcess } from "./replica-process.ts";
+import { forkReplica, type ForkedReplica } from "../replica-process.ts";
+import { cpuUsOf, REPLICA_COMMAND } from "./replica-process.ts";
 
 export interface TargetFlags extends ClientFlags {
   readonly app: string;
@@ -58,7 +59,7 @@ export async function temporaryTarget(
   const directory = mkdtempSync(join(tmpdir(), "narses-bench-"));
   const signers = Array.from({ length: flags.clients }, () => signingKeyFromSeed(generateSeed()));
   const keys = signers.map(({ publicKey }) => toHex(publicKey));
-  const replicas: ReplicaProcess[] = [];
+  const replicas: ForkedReplica[] = [];
   const clients: Client[] = [];
   const close = async (): Promise<void> => {
     await Promise.allSettled(clients.map((client) => client.close()));
@@ -75,7 +76,8 @@ export async function temporaryTarget(
       parameters: { bundleOperationsMax: flags.bundle, ...settingsOf(flags.set ?? []) },
       genesis: genesisFor(genesis, keys),
     });
-    replicas.push(...homes.map((home) => forkReplica(home, flags.app)));
+    for (const home of homes)
+      replicas.push(forkReplica(process.argv[1] ?? "", home, ["bench", REPLICA_COMMAND, home, flags.app]));
     await Promise.all(replicas.map(({ ready }) => ready));
     const { clusterId } = new Epochs(cluster);
     const options = {
@@ -91,6 +93,6 @@ export async function temporaryTarget(
     throw error;
   }
   const cpuUs = async (): Promise<number> =>
-    (await Promise.all(replicas.map((replica) => replica.cpuUs()))).reduce((sum, each) => sum + each, 0);
+    (await Promise.all(replicas.map(cpuUsOf))).reduce((sum, each) => sum + each, 0);
   return { clients, keys, cpuUs, close };
 }

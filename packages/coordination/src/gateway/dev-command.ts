@@ -9,6 +9,7 @@ import {
   CommandError,
   examples,
   EXIT,
+  forkReplica,
   freePorts,
   integerOption,
   Option,
@@ -18,7 +19,6 @@ import {
   type Runner,
 } from "@narses/cli";
 import { untilStopped } from "./lifetime.ts";
-import { forkReplica } from "./replica-process.ts";
 import { addGatewayOptions, listenFor, loggerOf, startServiceGateway, type GatewayFlags } from "./run-gateway.ts";
 import { createServiceCluster, describeTolerance, gatewayHome, KEEP_BLOCKS, rulesFor } from "./service-cluster.ts";
 import type { Service } from "./service.ts";

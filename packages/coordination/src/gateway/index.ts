@@ -1,5 +1,5 @@
 /** The parts of a gateway that do not depend on the service's protocol. */
-export { addressOption } from "@narses/cli";
+export { addressOption, forkReplica, type ReplicaProcess } from "@narses/cli";
 export { formatAddress, isLoopback, type Address } from "@narses/gateway";
 export { AnswerBuilder, type Steps } from "./answer-builder.ts";
 export { Conditions, type WaitOptions } from "./conditions.ts";
@@ -10,7 +10,6 @@ export { whyPageIsRefused, type Listener } from "@narses/gateway/internal";
 export { serviceCommands } from "./program.ts";
 export { QuorumMonitor } from "./quorum-monitor.ts";
 export { Renewals } from "./renewals.ts";
-export { forkReplica, type ReplicaProcess } from "./replica-process.ts";
 export { startServiceGateway } from "./run-gateway.ts";
 export { createServiceCluster } from "./service-cluster.ts";
 export type { GatewayParts, Service } from "./service.ts";

@@ -2,9 +2,9 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { createServiceCluster, forkReplica, openListener, startServiceGateway } from "narses/coordination";
+import { examples, forkReplica, freePorts, type Command, type CommandContext, type Runner } from "narses/cli";
+import { createServiceCluster, openListener, startServiceGateway } from "narses/coordination";
 import { silentLogger, startReplica } from "narses";
-import { examples, freePorts, type Command, type CommandContext, type Runner } from "narses/cli";
 import { ETCD } from "../etcd-service.ts";
 import { demoFailed, openClient, type DemoClient } from "./clients.ts";
 import { Forger } from "./forger.ts";

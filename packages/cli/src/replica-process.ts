@@ -1,8 +1,9 @@
-/** Runs a replica as a child process, which ends when this process does. */
+/** Runs a replica as a child process. */
 import { fork } from "node:child_process";
 import { once } from "node:events";
+import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { CommandError, EXIT } from "@narses/cli";
+import { CommandError, EXIT } from "./failure.ts";
 
 const OUTPUT_KEPT = 4_000;
 /** A replica that has not stopped after this long is killed. */
@@ -19,15 +20,24 @@ export interface ReplicaProcess {
   kill(): Promise<void>;
 }
 
+/** A replica's process, with the means to measure or disturb it. */
+export interface ForkedReplica extends ReplicaProcess {
+  signal(name: "SIGTERM" | "SIGKILL" | "SIGSTOP" | "SIGCONT"): void;
+  send(message: object): void;
+  /** Resolves with the next message of the process, and rejects if it ends before. */
+  receive(): Promise<unknown>;
+}
+
 /**
- * Runs the command `start` of the program `script`. The program must use `endWithParent`.
+ * Runs the command `start` of the program `script`, or `args` in its place. The program must print a line that begins
+ * with `ready`. For `stop`, it must end when its parent disconnects, as it does with `endWithParent`.
  * @example
  * const replica = forkReplica(service.script, "cluster/replica-0");
  * await replica.ready;
  */
-export function forkReplica(script: string, home: string): ReplicaProcess {
+export function forkReplica(script: string, home: string, args?: readonly string[]): ForkedReplica {
   const log = join(home, "replica.log");
-  const child = fork(script, ["start", "--home", home, "--log-file", log], {
+  const child = fork(script, args ?? ["start", "--home", home, "--log-file", log], {
     stdio: ["ignore", "pipe", "pipe", "ipc"],
   });
   let printed = "";
@@ -37,11 +47,12 @@ export function forkReplica(script: string, home: string): ReplicaProcess {
   const streams = [child.stdout, child.stderr].map((stream) => stream && once(stream.resume(), "close"));
   const ended = Promise.allSettled([once(child, "exit"), ...streams]).then(() => {
     const how = child.signalCode ?? `status ${child.exitCode}`;
-    return `the replica ${home} ended with ${how}; its log is ${log}\n${printed}`.trim();
+    return `the replica ${home} ended with ${how}${existsSync(log) ? `; its log is ${log}` : ""}\n${printed}`.trim();
   });
+  const failed = ended.then((how) => Promise.reject(new CommandError("REPLICA_ENDED", EXIT.setup, how, { home })));
   const ready = new Promise<void>((resolve, reject) => {
-    child.stdout?.once("data", () => resolve());
-    void ended.then((how) => reject(new CommandError("REPLICA_ENDED", EXIT.setup, how, { home })));
+    child.stdout?.on("data", (chunk: Buffer) => /^ready\b/m.test(chunk.toString()) && resolve());
+    failed.catch(reject);
   });
   ready.catch(() => undefined);
   const kill = async (): Promise<void> => {
@@ -55,5 +66,14 @@ export function forkReplica(script: string, home: string): ReplicaProcess {
     await ended;
     clearTimeout(timer);
   };
-  return { pid: child.pid, ready, ended, stop, kill };
+  return {
+    pid: child.pid,
+    ready,
+    ended,
+    stop,
+    kill,
+    signal: (name) => void child.kill(name),
+    send: (message) => void child.send(message, () => undefined),
+    receive: () => Promise.race([failed, once(child, "message").then(([message]) => message as unknown)]),
+  };
 }
