@@ -7,9 +7,10 @@ import { manifestsOf } from "./exported-names.ts";
 /** The flags by command: "narses cluster plan". */
 export type CommandFlags = Readonly<Record<string, readonly string[]>>;
 
-/** Returns the first column of one section of a help text. */
+/** Returns the first column of the sections whose heading begins with `section`. */
 function termsOf(help: string, section: string): readonly string[] {
-  const [, body = ""] = new RegExp(`^${section}:\\n((?:  .*\\n)+)`, "m").exec(`${help}\n`) ?? [];
+  const sections = `${help}\n`.matchAll(new RegExp(`^${section}.*:\\n((?:  .*\\n)+)`, "gm"));
+  const body = [...sections].map(([, lines]) => lines).join("");
   return [...body.matchAll(/^ {2}(\S.*?)(?: {2}|$)/gm)].map(([, term = ""]) => term);
 }
 

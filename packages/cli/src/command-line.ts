@@ -46,7 +46,7 @@ Run it for real:
 
 /** The options of `runCommandLine`. */
 export interface CommandLineOptions {
-  /** Additional commands. The help lists them after the built-in ones. */
+  /** Additional commands. The help lists them with those that use the application. */
   readonly commands?: readonly Register[];
 }
 

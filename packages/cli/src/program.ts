@@ -4,6 +4,7 @@ import { Command, CommanderError } from "commander";
 import { EXIT, type Exit } from "./failure.ts";
 import { createOutput, toJson, type Stream } from "./output.ts";
 import { createRunner, type Runner } from "./context.ts";
+import { groupItems } from "./help-groups.ts";
 
 /** The streams, environment and stop signal of a program. `runProcess` provides those of the current process. */
 export interface Surroundings {
@@ -40,7 +41,7 @@ export interface Program {
   readonly version: string;
   /** The help text below the list of commands, such as exit statuses and first steps. */
   readonly epilogue: string;
-  /** The commands, in the order in which the help lists them. */
+  /** The commands. The help groups them by purpose, and keeps this order within a group. */
   readonly commands: readonly Register[];
 }
 
@@ -78,7 +79,7 @@ export async function runProgram(
     .version(parts.version)
     .option("--json", "print one JSON document on stdout, errors as JSON on stderr")
     .showSuggestionAfterError()
-    .configureHelp({ subcommandTerm: (command) => command.name() })
+    .configureHelp({ subcommandTerm: (command) => command.name(), groupItems })
     .exitOverride()
     .configureOutput({
       writeOut: (text) => void stdout.write(text),
