@@ -5,7 +5,7 @@ import type { ClusterConfig } from "narses";
 import { expect, onTestFinished, test } from "vitest";
 import { freePorts } from "narses/cli";
 import type { ClusterView } from "../src/gateway/api.ts";
-import { confirmedNotices } from "../src/gateway/notices.ts";
+import { confirmedNotices } from "narses/cli";
 import { RunningBank } from "./running-bank.ts";
 
 const PATIENCE = { timeout: 20_000 };

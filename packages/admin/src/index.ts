@@ -32,7 +32,7 @@ export {
   type Answering,
   type ClusterHealth,
 } from "./cluster/health.ts";
-export { bringsReplica, confirmedNotices, noticeLines } from "./cluster/notices.ts";
+export { bringsReplica, confirmedNotices, noticeLines, noticesOf } from "./cluster/notices.ts";
 export { refuseOldPrograms } from "./cluster/old-programs.ts";
 export {
   collectReports,

@@ -10,6 +10,10 @@ export const count = (n: number): string => String(n).replace(/\B(?=(\d{3}){1,20
 /** Formats a number with the singular or plural of a noun, such as "1 block" or "2,000 blocks". */
 export const plural = (n: number, one: string, many = `${one}s`): string => `${count(n)} ${n === 1 ? one : many}`;
 
-/** Shows control characters and invisible ones as escapes. Use it for text that another party wrote. */
+/**
+ * Shows control characters and invisible ones as escapes. Use it for text that another party wrote.
+ * @example
+ * output.note(visible(payment.memo));
+ */
 export const visible = (text: string): string =>
   text.replace(/[\p{C}\p{Zl}\p{Zp}]/gu, (character) => `\\u{${character.codePointAt(0)?.toString(16)}}`);

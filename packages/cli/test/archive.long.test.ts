@@ -97,7 +97,10 @@ test("a state root forged by one replica is not archived, although the block's c
         signal: new AbortController().signal,
         open: () => new ArchiveWriter(site.path("history"), epochs),
       };
-      await expect(fetchNew({ ...round, replicas: [0, 1] })).rejects.toThrow(/fewer than 2 replicas agree/);
+      const ofTwo: Client["call"] = (to, ...rest) =>
+        to < 2 ? call(to, ...rest) : Promise.reject(new TypeError("down"));
+      const unconfirmed = fetchNew({ ...round, client: { call: ofTwo } as Client, replicas: [0, 1] });
+      await expect(unconfirmed).rejects.toHaveProperty("code", "UNAVAILABLE");
       await fetchNew({ ...round, replicas: [0, 1, 2] });
     },
   );

@@ -1,14 +1,14 @@
 /** Notices are claims of single replicas, so the commands compare them. */
 import type { ClusterConfig, Notice } from "@narses/core";
 import { expect, test } from "vitest";
-import { confirmedNotices, noticeLines } from "@narses/admin/internal";
+import { noticesOf, noticeLines } from "@narses/admin/internal";
 import type { ReplicaReport } from "../../admin/src/cluster/replica-report.ts";
 
 const real: Notice = { kind: "pending", text: "real" };
 const invented: Notice = { kind: "pending", text: "invented" };
 const shown = (...claims: readonly (readonly Notice[])[]): readonly string[] => {
   const reports = claims.map((notices, replica) => ({ replica, status: { notices } }) as ReplicaReport);
-  return confirmedNotices(reports, { f: 1 }).map(({ text }) => text);
+  return noticesOf(reports, { f: 1 }).map(({ text }) => text);
 };
 
 test("one replica cannot invent a notice or hide one unnoticed", () => {

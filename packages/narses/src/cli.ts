@@ -128,3 +128,4 @@ export {
   type Tokens,
   type VerifyOptions,
 } from "@narses/cli";
+export { confirmedNotices, visible } from "@narses/admin/internal";

@@ -1,9 +1,9 @@
 /** Formats the preview that an import prints before it starts and the summary that it prints at the end. */
-import { count, fields, plural, seconds, type Output } from "narses/cli";
+import { count, fields, plural, seconds, visible, type Output } from "narses/cli";
 import { formatForPeople, formatMinor, parseAmount } from "../amount.ts";
 import type { LedgerClient } from "../client/ledger-client.ts";
 import { PROBLEMS_SHOWN_MAX } from "../csv/payment-table.ts";
-import { quoted, visible } from "../csv/problem.ts";
+import { quoted } from "../csv/problem.ts";
 import type { ImportReport, RefusedPayment } from "../import/importer.ts";
 import type { Overdraft } from "../import/overdrafts.ts";
 import { BY_CONTENT, type ImportPlan } from "../import/plan.ts";

@@ -19,7 +19,8 @@ import { ACCOUNT_ID_PATTERN, ASSET_CODE_PATTERN } from "../state-machine/operati
 import { isTimeOfDay } from "./date.ts";
 import { oneLine } from "./memo.ts";
 import type { PlainDecimal } from "./number.ts";
-import { quoted, visible } from "./problem.ts";
+import { quoted } from "./problem.ts";
+import { visible } from "narses/cli";
 
 /** One line of a file as a transfer to be made. */
 export interface Payment {

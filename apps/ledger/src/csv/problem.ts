@@ -1,4 +1,5 @@
 /** Describes problems at a position in a file, and makes text from files safe to show in messages. */
+import { visible } from "narses/cli";
 
 export interface LineProblem {
   /** The line number, counted from 1. */
@@ -18,13 +19,6 @@ export const lineProblem = (line: number, reason: string): LineProblem => ({
   field: undefined,
   reason,
 });
-
-/** Makes text safe for a terminal by writing invisible and control characters as escape codes. */
-export const visible = (text: string): string =>
-  text.replace(
-    /[\p{Cc}\p{Cf}\p{Co}\p{Cs}\u2028\u2029]/gu,
-    (character) => `\\u{${(character.codePointAt(0) ?? 0).toString(16)}}`,
-  );
 
 /** Like `visible`, but in quotes and truncated to `max` characters. */
 export const quoted = (text: string, max = 40): string => `"${visible(text.slice(0, max)).replaceAll('"', '\\"')}"`;

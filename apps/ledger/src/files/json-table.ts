@@ -3,7 +3,8 @@
  * line, concatenated, or in one array.
  */
 import { CELL_LENGTH_MAX, CSV_ROWS_MAX, type CsvRow } from "../csv/parse.ts";
-import { lineProblem, quoted, visible, type LineProblem } from "../csv/problem.ts";
+import { lineProblem, quoted, type LineProblem } from "../csv/problem.ts";
+import { visible } from "narses/cli";
 
 /** The maximum number of distinct fields over all objects of a file. */
 const COLUMNS_MAX = 256;

@@ -5,7 +5,8 @@
  */
 import { SaxesParser } from "saxes";
 import { CELL_LENGTH_MAX } from "../csv/parse.ts";
-import { lineProblem, quoted, visible, type LineProblem } from "../csv/problem.ts";
+import { lineProblem, quoted, type LineProblem } from "../csv/problem.ts";
+import { visible } from "narses/cli";
 
 /**
  * The values inside an element, by relative path such as `PmtId/EndToEndId`. Attributes are named like

@@ -3,13 +3,13 @@
  * no other. The reports are not verified. They are shown to people and compared across replicas.
  */
 import { NarsesError, quorums, type ClusterConfig, type Notice, type RejectionCode } from "narses";
-import { whyUnanswered, type Connection } from "narses/cli";
+import { confirmedNotices, whyUnanswered, type Connection } from "narses/cli";
 import { verdict } from "narses/protocol";
 import * as z from "zod";
 import { agreementOf, withHead, type Head } from "./agreement.ts";
 import type { Arrow, ClusterView, EvidenceView, RejectionView, ReplicaView } from "./api.ts";
 import { Arrows } from "./arrows.ts";
-import { confirmedNotices, NOTICES } from "./notices.ts";
+import { NOTICES } from "./notices.ts";
 import { isCutOff, summaryOf } from "./voting.ts";
 
 /** The polling intervals while somebody is watching the feed, and while nobody is. */

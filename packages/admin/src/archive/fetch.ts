@@ -5,7 +5,7 @@
  */
 import type { Client, Epochs } from "@narses/client";
 import { NarsesError, type Digest } from "@narses/core";
-import { fetchBlock, fetchBlocks, fetchHead } from "@narses/mirror";
+import { fetchAgreedBlock, fetchBlocks, fetchHead } from "@narses/mirror";
 import { AdminError } from "@narses/core/internal";
 import { replicaState } from "../cluster/replica-report.ts";
 import type { ArchiveWriter } from "./files.ts";
@@ -35,17 +35,11 @@ const numbersOf = async ({ replicas }: Round, ask: (replica: number) => Promise<
     .sort((a, b) => b - a);
 
 /** Resolves to the hash of block `seq` as soon as a weak quorum agrees on it, or to undefined if none does. */
-function agreedHash({ client, epochs, replicas }: Round, seq: number): Promise<Digest | undefined> {
-  const given: Digest[] = [];
-  return new Promise((resolve) => {
-    const asking = replicas.map(async (replica) => {
-      const { hash } = await fetchBlock(client, replica, seq, epochs.at(seq).codec);
-      given.push(hash);
-      if (given.filter((other) => other === hash).length >= epochs.current.quorums.weak) resolve(hash);
-    });
-    void Promise.allSettled(asking).then(() => resolve(undefined));
-  });
-}
+const agreedHash = (round: Round, seq: number): Promise<Digest | undefined> =>
+  fetchAgreedBlock(round, seq).then(
+    ({ hash }) => hash,
+    () => undefined,
+  );
 
 async function newestAgreed(round: Round): Promise<Target> {
   const heads = await numbersOf(round, async (replica) => (await fetchHead(round.client, replica)).seq);

@@ -3,7 +3,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import type { AppClient, Submitted } from "@narses/client";
 import { toHex, type ErrorCode } from "@narses/core";
 import { AdminError } from "@narses/core/internal";
-import { bringsReplica, confirmedNotices, noticeLines } from "../cluster/notices.ts";
+import { bringsReplica, noticesOf, noticeLines } from "../cluster/notices.ts";
 import { refuseMissingFeatures, refuseOldPrograms } from "../cluster/old-programs.ts";
 import { reportsOf } from "../cluster/replica-report.ts";
 import { taskOf, type ChangeOptions, type Task } from "../options.ts";
@@ -70,7 +70,7 @@ async function check(step: OpenStep, job: Job): Promise<{ members: readonly numb
   // A lying replica can list a dead one among the voters. The preflight check asks each of them directly.
   const findings = await runPreflight(step, { ...job, members: quorum.staying, without });
   const completesGrowth = next === plan.at(-1)?.next && bringsReplica(planned, next);
-  const rights = completesGrowth ? noticeLines(confirmedNotices(reports, current), next) : [];
+  const rights = completesGrowth ? noticeLines(noticesOf(reports, current), next) : [];
   const lines = [stepText(step), quorumText(quorum), ...findings.map((line) => `  checked ${line}`), ...rights];
   return { members: quorum.staying, text: lines.join("\n") };
 }

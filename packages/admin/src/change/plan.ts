@@ -4,7 +4,7 @@ import { configTextOf } from "@narses/client/internal";
 import type { ClusterConfig, Notice } from "@narses/core";
 import { parseCluster, trialOf } from "@narses/host";
 import { invalidOption } from "@narses/core/internal";
-import { bringsReplica, confirmedNotices } from "../cluster/notices.ts";
+import { bringsReplica, noticesOf } from "../cluster/notices.ts";
 import { refuseMissingFeatures } from "../cluster/old-programs.ts";
 import { reportsOf } from "../cluster/replica-report.ts";
 import { taskOf, type ChangeOptions } from "../options.ts";
@@ -68,6 +68,6 @@ export async function planChange(
   }
   if (goal.expel !== undefined && last.clients === "open")
     report("warning", 'an expelled key can still submit, because the cluster takes any key; set clients to "listed"');
-  const notices = bringsReplica(cluster, last) ? confirmedNotices(reports, cluster) : [];
+  const notices = bringsReplica(cluster, last) ? noticesOf(reports, cluster) : [];
   return { plan, quorum: checkQuorum(reports, cluster, plan[0].next, without), notices };
 }

@@ -3,24 +3,27 @@ import type { ClusterConfig, Notice } from "@narses/core";
 import type { ReplicaReport } from "./replica-report.ts";
 import { visible } from "../text.ts";
 
-/** Returns the notices that f + 1 replicas report. Faulty replicas can neither invent one nor hide one unnoticed. */
-export function confirmedNotices(
-  reports: readonly ReplicaReport[],
-  { f }: Pick<ClusterConfig, "f">,
-): readonly Notice[] {
-  const claims = new Map<string, { readonly notice: Notice; readonly by: Set<number> }>();
-  for (const { replica, status } of reports) {
-    for (const notice of status?.notices ?? []) {
-      const key = JSON.stringify([notice.kind, notice.text, notice.parties]);
-      const claim = claims.get(key) ?? { notice, by: new Set<number>() };
-      claim.by.add(replica);
-      claims.set(key, claim);
-    }
-  }
-  const confirmed = [...claims.values()].flatMap(({ notice, by }) => (by.size > f ? [notice] : []));
-  const alone = new Set([...claims.values()].flatMap(({ by }) => (by.size > f ? [] : [...by])));
-  if (alone.size === 0) return confirmed;
-  const doubt = `too few replicas confirm some notices of replica ${[...alone].join(", ")}`;
+const keyOf = ({ kind, text, parties }: Notice): string => JSON.stringify({ kind, text, parties });
+
+/**
+ * Takes one list of notices per replica, and returns those that more than `f` report. Faulty ones cannot invent any.
+ * @example
+ * const notices = confirmedNotices(reports.map(({ status }) => status?.notices ?? []), cluster.f);
+ */
+export function confirmedNotices(lists: readonly (readonly Notice[])[], f: number): readonly Notice[] {
+  const counts = new Map<string, number>();
+  for (const list of lists) for (const key of new Set(list.map(keyOf))) counts.set(key, (counts.get(key) ?? 0) + 1);
+  return [...counts].flatMap(([key, count]) => (count > f ? [JSON.parse(key) as Notice] : []));
+}
+
+/** Adds a warning about unconfirmed notices, so that faulty replicas cannot hide one unnoticed. */
+export function noticesOf(reports: readonly ReplicaReport[], { f }: Pick<ClusterConfig, "f">): readonly Notice[] {
+  const lists = reports.map(({ status }) => status?.notices ?? []);
+  const confirmed = confirmedNotices(lists, f);
+  const keys = new Set(confirmed.map(keyOf));
+  const alone = reports.filter(({ status }) => status?.notices?.some((notice) => !keys.has(keyOf(notice))));
+  if (alone.length === 0) return confirmed;
+  const doubt = `too few replicas confirm some notices of replica ${alone.map(({ replica }) => replica).join(", ")}`;
   return [...confirmed, { kind: "warning", text: `${doubt}; the status of each replica shows what it claims` }];
 }
 

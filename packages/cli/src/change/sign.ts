@@ -6,7 +6,7 @@ import {
   approvalsOfSteps,
   bringsReplica,
   collectReports,
-  confirmedNotices,
+  noticesOf,
   noticeLines,
   openSteps,
   readMerged,
@@ -57,7 +57,7 @@ async function noticesFor(
   signal.throwIfAborted();
   const { cluster } = epochs.current;
   const reporting = reports.filter(({ status }) => status?.notices !== undefined);
-  return reporting.length > cluster.f ? confirmedNotices(reports, cluster) : founded;
+  return reporting.length > cluster.f ? noticesOf(reports, cluster) : founded;
 }
 
 function report({ output }: CommandContext, file: string, open: readonly OpenStep[], { name }: Product): undefined {

@@ -1,6 +1,6 @@
 /** `status` shows each replica's report and a verdict on the cluster's health. */
 import type { Command } from "commander";
-import { confirmedNotices, obstacleOf, visible, type ReplicaReport, type ReplicaState } from "@narses/admin/internal";
+import { noticesOf, obstacleOf, visible, type ReplicaReport, type ReplicaState } from "@narses/admin/internal";
 import { leaseMs, originOf, quorums, traitsOf, type ClusterConfig } from "@narses/core";
 import type { AppClient } from "@narses/client";
 import { withConnection } from "../connection.ts";
@@ -120,7 +120,7 @@ async function status(context: CommandContext, flags: ClientFlags, product: Prod
         "which is safe as long as no clock runs 10% faster than another";
   const warning = accessWarning(cluster, product);
   const warned = warning === undefined ? "" : `\n${context.output.style("yellow", "warning")}: ${warning}`;
-  const notices = confirmedNotices(reports, cluster);
+  const notices = noticesOf(reports, cluster);
   const noticed = notices
     .filter(({ kind, parties = 1 }) => kind !== "power" || parties <= f)
     .map((notice) => `\n${context.output.style("yellow", notice.kind)}: ${visible(notice.text)}`);

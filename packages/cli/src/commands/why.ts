@@ -5,6 +5,7 @@
 import type { Command } from "commander";
 import { quorums, type ClusterConfig } from "@narses/core";
 import type { WhyReport } from "@narses/runtime";
+import { setTimeout as delay } from "node:timers/promises";
 import { openConnection, type Connection } from "../connection.ts";
 import { CommandError, EXIT, failureOf, usage, type Exit } from "../failure.ts";
 import { addClusterOptions, examples, integerOption, type ClientFlags } from "../options.ts";
@@ -27,8 +28,6 @@ interface Answer {
   /** Why there is no report. */
   readonly problem: string | undefined;
 }
-
-const delay = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
 async function ask({ client, transport }: Connection, replicas: readonly number[]): Promise<readonly Answer[]> {
   const { parseWhyReport } = await import("@narses/runtime");

@@ -3,11 +3,11 @@
  * the ledger.
  */
 import { writeFileSync } from "node:fs";
-import { CommandError, count, EXIT, table, type CommandContext, type Exit } from "narses/cli";
+import { CommandError, count, EXIT, table, visible, type CommandContext, type Exit } from "narses/cli";
 import { guessMapping } from "../../csv/guess.ts";
 import { readMapping, TO_FILL_IN } from "../../csv/mapping.ts";
 import type { PaymentFile } from "../../csv/payment-table.ts";
-import { formatProblem, lineProblem, visible } from "../../csv/problem.ts";
+import { formatProblem, lineProblem } from "../../csv/problem.ts";
 import { readPaymentFile } from "../../files/payment-file.ts";
 
 const ROWS_SHOWN = 5;

@@ -13,6 +13,7 @@ import {
   plural,
   requireNewFile,
   usage,
+  visible,
   type ClientFlags,
   type Command,
   type CommandContext,
@@ -25,7 +26,7 @@ import { FORMATS, type PaymentFormat } from "../../csv/formats.ts";
 import { readMapping, type Mapping } from "../../csv/mapping.ts";
 import { CSV_BYTES_MAX } from "../../csv/parse.ts";
 import { PROBLEMS_SHOWN_MAX, type PaymentFile } from "../../csv/payment-table.ts";
-import { formatProblem, visible, type LineProblem } from "../../csv/problem.ts";
+import { formatProblem, type LineProblem } from "../../csv/problem.ts";
 import { isEncoding } from "../../csv/text.ts";
 import { readPaymentFile } from "../../files/payment-file.ts";
 import { NEW_ACCOUNTS, type NewAccounts } from "../../import/accounts.ts";

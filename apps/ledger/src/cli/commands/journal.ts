@@ -9,13 +9,13 @@ import {
   EXIT,
   plural,
   requireNewFile,
+  visible,
   type ClientFlags,
   type Command,
   type CommandContext,
   type Exit,
   type Runner,
 } from "narses/cli";
-import { visible } from "../../csv/problem.ts";
 import { readHistory } from "../../hledger/history.ts";
 import { balancesText, entryText, headText } from "../../hledger/write.ts";
 import { PRODUCT } from "../product.ts";
