@@ -41,8 +41,8 @@ export async function submitApproval<T extends AdminOperation["type"]>(
   const until = new Date(expires).toISOString();
   const id = approvalId(written);
   const text =
-    `approved by ${approvals} of ${needed} admins, and not applied yet; ` +
-    `another admin must run the same command with their own --key by ${until}` +
+    `approved by ${approvals} of ${needed} keys, and not applied yet; ` +
+    `another party must run the same command with its own --key of the same kind by ${until}` +
     (seen === undefined ? "" : `. To take your approval back: narses-ledger approvals withdraw ${id}`);
   throw new CommandError("APPROVAL_PENDING", EXIT.refused, text, {
     approvals,

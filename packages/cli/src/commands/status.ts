@@ -53,7 +53,12 @@ function row(report: ReplicaReport, head: number, cluster: ClusterConfig, output
   const { status } = report;
   if (status === undefined) {
     const blanks = Array<string>(7).fill("");
-    return [String(report.replica), output.style("red", "no answer"), ...blanks, report.problem ?? "does not answer"];
+    return [
+      String(report.replica),
+      output.style("red", "no answer"),
+      ...blanks,
+      visible(report.problem ?? "does not answer"),
+    ];
   }
   const lag = head - status.seq;
   const obstacle = obstacleOf(report.replica, status, cluster);
@@ -67,7 +72,7 @@ function row(report: ReplicaReport, head: number, cluster: ClusterConfig, output
     lag === 0 ? "–" : String(lag),
     shortHash(status.stateRoot),
     status.release ?? "<0.4",
-    obstacle?.detail ?? remark(status),
+    visible(obstacle?.detail ?? remark(status)),
   ];
 }
 

@@ -30,7 +30,7 @@ async function checkReplica(
     return finding(
       "replica key",
       "ok",
-      `it opens, and suits replica ${home.self} of ${JSON.stringify(home.cluster.name)}`,
+      `it can be read, and belongs to replica ${home.self} of ${JSON.stringify(home.cluster.name)}`,
     );
   });
   const own = await checkHome(home);

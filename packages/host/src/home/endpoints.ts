@@ -53,9 +53,12 @@ export function readHost(text: string): Host {
  */
 export function endpointOf({ kind, host }: Host, port: number, shared: boolean): Endpoint {
   if (port < 1 || port > 65_535)
-    throw invalid(`port ${port} of host ${host} must be from 1 to 65535; ports count up from the one given`, {
-      field: "port",
-    });
+    throw invalid(
+      `port ${port} of host ${host} must be from 1 to 65535; each further replica on a host takes the next port`,
+      {
+        field: "port",
+      },
+    );
   const address = `/${kind}/${host}/tcp/${port}`;
   const known = shared && (kind !== "dns" || host === "localhost");
   return { address, listen: known ? address : `/${kind === "ip6" ? "ip6/::" : "ip4/0.0.0.0"}/tcp/${port}` };

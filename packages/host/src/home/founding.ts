@@ -128,7 +128,7 @@ export async function joinCluster(
   const digitsOf = (text: string): string => text.toLowerCase().replace(/[\s:-]/g, "");
   if (digitsOf(fingerprint).length !== FINGERPRINT_DIGITS)
     throw invalid(
-      `a fingerprint has ${FINGERPRINT_DIGITS} digits; pass all of the one that \`member review\` prints`,
+      `a fingerprint has ${FINGERPRINT_DIGITS} digits; pass the whole fingerprint that \`member review\` prints`,
       "fingerprint",
     );
   if (digitsOf(fingerprint) !== digitsOf(fingerprintOf(cluster))) {
