@@ -39,16 +39,20 @@ async function readyLine({ printed }: Started): Promise<string> {
   return printed.out.replace(/pid \d+/, "pid N").trim();
 }
 
-test.each([undefined, "raft"] as const)("a replica with other rules is never ready (engine %s)", async (engine) => {
+test.each([
+  [undefined, 1],
+  [undefined, 3],
+  ["raft", 1],
+] as const)("a replica with other rules is never ready (engine %s, %i blocks)", async (engine, blocks) => {
   await site.createCluster(engine === undefined ? {} : { engine });
-  await site.submit("old", 3);
+  await site.submit("old", blocks);
   const last = site.replicas.length - 1;
   await site.replicas.pop()?.stop();
   writeFileSync(site.path("other.mjs"), readFileSync(site.path("app.mjs"), "utf8").replace("?? 0) + 1", "?? 0) + 2"));
 
   const wrong = start(`--home old/replica-${last} --app other.mjs`);
-  expect(await wrong.exit).toBe(1);
-  expect(wrong.printed).toEqual({ out: "", err: expect.stringContaining("the application was changed") as string });
+  expect(await wrong.exit).toBe(3);
+  expect(wrong.printed).toEqual({ out: "", err: expect.stringContaining("[APP_VERSION]") as string });
   expect(await readyLine(start(`--home old/replica-${last} --app app.mjs`))).toMatch(/^ready .* block [1-9]\d*$/);
 });
 

@@ -25,13 +25,15 @@ function goalOf({ head, knownSeq = 0, behind, transfer, engine, peers, f }: Repl
  * replica still lacks, and is undefined if it has caught up.
  */
 export async function untilCaughtUp(
-  replica: Pick<RunningReplica, "status">,
+  replica: Pick<RunningReplica, "status" | "health">,
   signal: AbortSignal,
 ): Promise<string | undefined> {
   const startedMs = performance.now();
   let progressMs = startedMs;
   let reached = 0;
   for (;;) {
+    // A replica that failed at its last block seems to have caught up. One that repairs itself will run again.
+    while (!signal.aborted && replica.health().stopping === true) await delay(POLL_MS);
     const status = replica.status();
     const nowMs = performance.now();
     const goal = goalOf(status);

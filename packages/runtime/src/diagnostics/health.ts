@@ -16,6 +16,8 @@ export interface Health {
   readonly healthy: boolean;
   /** True if the replica is healthy, has caught up and accepts requests, so clients may be sent to it. */
   readonly ready: boolean;
+  /** True once the replica has begun to stop, on request or after a failure. */
+  readonly stopping?: boolean;
   /** The reasons why the replica is not healthy, then why it is not ready. Empty if it is both. */
   readonly reasons: readonly string[];
   readonly view: number;

@@ -59,9 +59,9 @@ export function createObserver(options: ObserverOptions): Observer & ObserverInp
       }),
     health: () => {
       const health = healthOf(status(), parameters);
-      return options.stopped()
-        ? { ...health, healthy: false, ready: false, reasons: ["this replica is stopping", ...health.reasons] }
-        : health;
+      if (!options.stopped()) return health;
+      const reasons = ["this replica is stopping", ...health.reasons];
+      return { ...health, healthy: false, ready: false, stopping: true, reasons };
     },
     metrics: () => (metrics ??= lazyMetrics({ status, parameters, measures, logBytes })),
     heard: (from) => void heardMs.set(from, nowMs()),

@@ -6,7 +6,7 @@
  * a long backlog it yields to the rest of the process.
  */
 import {
-  InvariantViolation,
+  NarsesError,
   NULL_DIGEST,
   type Block,
   type BlockStore,
@@ -332,14 +332,16 @@ class ExecutionQueue implements Execution {
   }
 }
 
-const anotherBlock = ({ block, hash }: ExecutedSlot, before: string): InvariantViolation =>
-  new InvariantViolation(
+const anotherBlock = ({ block, hash }: ExecutedSlot, before: string): NarsesError =>
+  new NarsesError(
+    "APP_VERSION",
     `slot ${block.header.seq} executed again gives block ${hash}, but ${before}: ` +
       "the application was changed or is not deterministic, or the data directory is damaged. " +
       "The new block was not stored. Start the replica with the application that it ran before. " +
       "Changed rules need a higher `version` (see `narses cluster plan --help`), " +
       "or empty data directories if you do not need the data. " +
       "If only this replica ran the wrong rules, move its data directory away and start it with --rejoin",
+    { seq: block.header.seq, runbook: "runbooks/diverged-state.md" },
   );
 
 const blockBytes = ({ block, bundles }: ExecutedSlot): number =>
