@@ -4,6 +4,7 @@ import { hasher } from "@narses/crypto";
 import { runningSource, saveSnapshot } from "@narses/host";
 import { connect, fetchAgreedBlock, follow, signingKeyFromSeed, silentLogger, type Application } from "narses";
 import { expect } from "vitest";
+import { applyPlan, clusterHealth, planChange, signPlan, withdrawSignature } from "narses/admin";
 import { Learner } from "../../packages/host/src/reconfiguration/learner.ts";
 import { FALSE, TRUE } from "./forgeries.ts";
 import { EPOCH, type GrownCluster } from "./grown-cluster.ts";
@@ -122,6 +123,22 @@ const LIBRARY: Record<string, Reader> = {
     await new Learner(staging, client.epochs, silentLogger).learn(client, new AbortController().signal);
     return Buffer.concat(staged);
   }),
+  clusterHealth: [
+    "status",
+    async ({ site }) => expect(await clusterHealth(site.client)).toHaveProperty("ordering", true),
+  ],
+  "planChange, applyPlan, withdrawSignature": [
+    "status",
+    async ({ site }) => {
+      const { client } = site;
+      const keyOf = (home: string) => ({ key: site.path(`${home}/replica.key`) });
+      const without = [0];
+      let { plan } = await planChange(client, {}, { without });
+      for (const home of ["p1", "p2", "p3"]) plan = signPlan(client.epochs.file, plan, keyOf(home));
+      expect(await applyPlan(client, plan, { without, dryRun: true })).toHaveProperty("outcome", "ready");
+      expect(await withdrawSignature(client, plan, { without, ...keyOf("p2") })).toHaveProperty("applicable", false);
+    },
+  ],
   saveSnapshot: [
     "snapshot",
     async ({ site }) => {

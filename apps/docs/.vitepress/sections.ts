@@ -78,6 +78,7 @@ export const SECTIONS: readonly Section[] = [
       "reconfiguration",
       "growing",
       "approvals",
+      "from-a-program",
       "upgrades",
     ],
   },
