@@ -33,6 +33,8 @@ const PACKAGES = [
   "runtime",
   "host",
   "client",
+  "admin",
+  "gateway",
   "coordination",
 ] as const;
 

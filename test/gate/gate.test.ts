@@ -38,6 +38,7 @@ test.each([
   ["test/e2e/cluster.ts", /^test\/e2e\//],
   ["test/support/services/cluster.ts", /^apps\/(?:consul|etcd|zookeeper)\/|^test\/e2e\/deploy/],
   ["apps/etcd/test/support/servers.ts", /^apps\/etcd\/|^test\/e2e\/deploy/],
+  ["packages/admin/src/index.ts", /^packages\/(?:admin|cli)\//],
   ["apps/docs/runbooks/index.md", /runbooks/],
   ["apps/consul/README.md", /^$/],
 ])("a change of %s adds the files %s to every share", (path, added) => {

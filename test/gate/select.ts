@@ -20,6 +20,9 @@ export const SHORT_CASES: readonly Case[] = KINDS.map(({ short, title }) => ({ f
 const CONCERNS: readonly (readonly [changed: RegExp, tests: string])[] = [
   [/^((?:apps|packages|test)\/[^/]+\/|bench\/).*(?<!\.md)$/, "$1"],
   [/^packages\/coordination\/.*/, "apps/etcd/ apps/zookeeper/ apps/consul/"],
+  // The commands' long tests are also those of the libraries behind them.
+  [/^packages\/(?:admin|gateway)\/src\/.*/, "packages/cli/"],
+  [/^packages\/gateway\/src\/listen\/.*/, "apps/etcd/ apps/zookeeper/ apps/consul/"],
   [/^packages\/crash\/.*/, "packages/raft/ packages/paxos/"],
   [/^packages\/narses\/(?:build|bin)\/.*|^apps\/docs\/(?:start|examples\/auction)\/.*/, "test/package/"],
   [/^packages\/cli\/(?:src\/)?deploy\/.*/, "test/e2e/deploy"],
