@@ -15,6 +15,9 @@ export interface CommandContext {
   readonly signal: AbortSignal;
 }
 
+/** The positional arguments of a command. An optional one that was left out is undefined. */
+export type Args = readonly (string | undefined)[];
+
 /** Creates the context for one command run. `json` is known only after the options are parsed. */
 export type OpenContext = (json: boolean) => CommandContext;
 
@@ -26,11 +29,7 @@ export interface Runner {
    */
   run<Flags>(
     command: Command,
-    handler: (
-      context: CommandContext,
-      args: readonly (string | undefined)[],
-      flags: Flags,
-    ) => Promise<Exit | undefined>,
+    handler: (context: CommandContext, args: Args, flags: Flags) => Promise<Exit | undefined>,
   ): void;
   /** The exit status of the command that ran. */
   readonly exit: Exit;
@@ -55,11 +54,7 @@ export function createRunner(openContext: OpenContext): Runner {
     },
     run: <Flags>(
       command: Command,
-      handler: (
-        context: CommandContext,
-        args: readonly (string | undefined)[],
-        flags: Flags,
-      ) => Promise<Exit | undefined>,
+      handler: (context: CommandContext, args: Args, flags: Flags) => Promise<Exit | undefined>,
     ) => {
       command.action(async () => {
         const flags: Flags & { readonly json?: boolean; readonly home?: string } = command.optsWithGlobals();
@@ -78,7 +73,7 @@ export function createRunner(openContext: OpenContext): Runner {
  * Returns the required positional argument at `index`. The parser has already checked that the user passed it.
  * @throws RangeError when the argument is absent, which means that the command does not declare it as required.
  */
-export function argument(args: readonly (string | undefined)[], index: number): string {
+export function argument(args: Args, index: number): string {
   const value = args[index];
   if (value === undefined) throw new RangeError(`argument ${index} is missing`);
   return value;

@@ -5,7 +5,7 @@ import { loadHomeFiles } from "@narses/host";
 import { readPlan, withdrawSignature } from "@narses/admin/internal";
 import type { ClientFlags } from "../options.ts";
 import { readCluster } from "../locations.ts";
-import { argument, type CommandContext } from "../context.ts";
+import { argument, type Args, type CommandContext } from "../context.ts";
 import { adminOptions, withClient } from "../administration.ts";
 
 export interface WithdrawFlags extends ClientFlags {
@@ -28,7 +28,7 @@ function outlookText(file: string, remaining: number, needed: number): string {
 
 export async function withdraw(
   context: CommandContext,
-  args: readonly (string | undefined)[],
+  args: Args,
   flags: WithdrawFlags,
   key: SigningKey,
 ): Promise<undefined> {

@@ -13,9 +13,7 @@ import type { WithdrawFlags } from "../change/withdraw.ts";
 import { addClusterOptions, examples, integerOption, list, readPassphrase, type ClientFlags } from "../options.ts";
 import { readCluster } from "../locations.ts";
 import { appExample, type Product } from "../product.ts";
-import { argument, type Runner, type CommandContext } from "../context.ts";
-
-type Args = readonly (string | undefined)[];
+import { argument, type Args, type CommandContext, type Runner } from "../context.ts";
 
 const UNIT_MS = { s: 1_000, m: 60_000, h: 3_600_000, d: 86_400_000 } as const;
 

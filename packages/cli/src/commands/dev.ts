@@ -6,7 +6,7 @@ import { REPLICAS_MAX, type EngineName } from "@narses/core";
 import { CommandError, EXIT, type Exit } from "../failure.ts";
 import { examples, integerOption, originList } from "../options.ts";
 import type { Product } from "../product.ts";
-import { argument, type Runner, type CommandContext } from "../context.ts";
+import { argument, type Args, type CommandContext, type Runner } from "../context.ts";
 
 interface DevFlags {
   readonly engine: "pbft" | EngineName;
@@ -17,7 +17,7 @@ interface DevFlags {
   readonly fresh?: boolean;
 }
 
-async function dev(context: CommandContext, args: readonly (string | undefined)[], flags: DevFlags): Promise<Exit> {
+async function dev(context: CommandContext, args: Args, flags: DevFlags): Promise<Exit> {
   const name = argument(args, 0);
   const { appPath } = await import("@narses/simulator/loader");
   const app = appPath(name);

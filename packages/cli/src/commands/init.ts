@@ -9,7 +9,7 @@ import { reportInit } from "../founding/report.ts";
 import { examples, hostList, integerOption, list, readPassphrase } from "../options.ts";
 import { settingsOf } from "../parameter-settings.ts";
 import type { Product } from "../product.ts";
-import { argument, type Runner, type CommandContext } from "../context.ts";
+import { argument, type Args, type CommandContext, type Runner } from "../context.ts";
 
 /** The values of the options that `addInitOptions` adds. */
 export interface InitFlags {
@@ -116,12 +116,7 @@ export async function readInitOptions(flags: InitFlags): Promise<CreateClusterOp
   };
 }
 
-async function init(
-  context: CommandContext,
-  args: readonly (string | undefined)[],
-  flags: OwnFlags,
-  product: Product,
-): Promise<undefined> {
+async function init(context: CommandContext, args: Args, flags: OwnFlags, product: Product): Promise<undefined> {
   const directory = argument(args, 0);
   const { host, clients, reads, genesis } = flags;
   const { createCluster } = await import("@narses/host");

@@ -5,9 +5,9 @@ import type { Command } from "commander";
 import { CommandError, EXIT, usage } from "../failure.ts";
 import { examples } from "../options.ts";
 import type { Product } from "../product.ts";
-import { argument, type Runner, type CommandContext } from "../context.ts";
+import { argument, type Args, type CommandContext, type Runner } from "../context.ts";
 
-async function create({ output }: CommandContext, args: readonly (string | undefined)[]): Promise<undefined> {
+async function create({ output }: CommandContext, args: Args): Promise<undefined> {
   const directory = argument(args, 0);
   const name = basename(resolve(directory)).toLowerCase();
   if (!/^[a-z0-9][a-z0-9._-]{0,213}$/.test(name))

@@ -5,9 +5,7 @@ import { inShell, parseJson } from "../json-argument.ts";
 import { addClusterOptions, clusterPath, examples, type ClientFlags } from "../options.ts";
 import { toJson } from "../output.ts";
 import { addAppOption, appOf, type AppFlags, type Product } from "../product.ts";
-import { argument, type Runner, type CommandContext } from "../context.ts";
-
-type Args = readonly (string | undefined)[];
+import { argument, type Args, type CommandContext, type Runner } from "../context.ts";
 
 interface SubmitFlags extends ClientFlags, AppFlags {
   readonly receipt?: string;

@@ -7,7 +7,7 @@ import { CommandError, EXIT } from "../failure.ts";
 import { examples, integerOption } from "../options.ts";
 import { homesIn, peekAtHome, requireHome } from "../locations.ts";
 import type { Product } from "../product.ts";
-import type { Runner, CommandContext } from "../context.ts";
+import type { Args, CommandContext, Runner } from "../context.ts";
 
 interface StopFlags {
   readonly home?: string;
@@ -105,11 +105,7 @@ async function untilGone(running: Running, { timeout, deadline, signal }: Waitin
   }
 }
 
-async function stop(
-  { output, signal }: CommandContext,
-  _args: readonly (string | undefined)[],
-  flags: StopFlags,
-): Promise<undefined> {
+async function stop({ output, signal }: CommandContext, _args: Args, flags: StopFlags): Promise<undefined> {
   const waiting = { timeout: flags.timeout, deadline: performance.now() + flags.timeout * 1_000, signal };
   const signalled = new Set<number>();
   const stopIn = async (home: string): Promise<Running | undefined> => {

@@ -7,10 +7,8 @@ import type { ClientFlags } from "../options.ts";
 import { readCluster } from "../locations.ts";
 import { readStateReceipt } from "../receipts/state-file.ts";
 import { attestationText, endedEpochFields } from "../receipts/attestation.ts";
-import { argument, type CommandContext } from "../context.ts";
+import { argument, type Args, type CommandContext } from "../context.ts";
 import { fields } from "../table.ts";
-
-type Args = readonly (string | undefined)[];
 
 /** A file larger than any evidence is not read. */
 const EVIDENCE_FILE_BYTES_MAX = 64 << 20;

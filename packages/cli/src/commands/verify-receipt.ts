@@ -10,7 +10,7 @@ import { attestationText, endedEpochFields } from "../receipts/attestation.ts";
 import { readReceiptFile, type StoredReceipt } from "../receipts/receipt-file.ts";
 import { approvalBeside, approvalText } from "../snapshot/approval.ts";
 import { originText } from "../snapshot/format.ts";
-import { argument, type CommandContext } from "../context.ts";
+import { argument, type Args, type CommandContext } from "../context.ts";
 import { fields, plural } from "../table.ts";
 
 /** Lets an application describe the operations in its receipts. */
@@ -86,7 +86,7 @@ function receiptText(
 
 export async function receipt(
   { output }: CommandContext,
-  args: readonly (string | undefined)[],
+  args: Args,
   flags: ClientFlags,
   vocabulary: ReceiptVocabulary & Pick<Product, "name">,
 ): Promise<Exit> {

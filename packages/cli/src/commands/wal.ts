@@ -5,7 +5,7 @@ import { EXIT, type Exit } from "../failure.ts";
 import { examples, integerOption } from "../options.ts";
 import { requireHome } from "../locations.ts";
 import type { Product } from "../product.ts";
-import type { Runner, CommandContext } from "../context.ts";
+import type { Args, CommandContext, Runner } from "../context.ts";
 import { count, plural, table } from "../table.ts";
 
 interface InspectFlags {
@@ -69,11 +69,7 @@ function page(replica: number, log: LogInspection, shown: readonly InspectedReco
   return parts.join("\n\n");
 }
 
-async function inspect(
-  context: CommandContext,
-  _args: readonly (string | undefined)[],
-  flags: InspectFlags,
-): Promise<Exit> {
+async function inspect(context: CommandContext, _args: Args, flags: InspectFlags): Promise<Exit> {
   requireHome(flags.home);
   const { inspectHome } = await import("@narses/host");
   const { replica, log } = await inspectHome(flags.home);

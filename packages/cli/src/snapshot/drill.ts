@@ -15,7 +15,7 @@ import type { ClientFlags } from "../options.ts";
 import { readCluster } from "../locations.ts";
 import { freePorts } from "../ports.ts";
 import { appOf, type AppFlags, type Product } from "../product.ts";
-import { argument, type CommandContext } from "../context.ts";
+import { argument, type Args, type CommandContext } from "../context.ts";
 import { count, fields, plural, seconds } from "../table.ts";
 import { progressOf } from "./format.ts";
 
@@ -137,7 +137,7 @@ interface DrillSetup {
 
 export async function drillRestore(
   context: CommandContext,
-  args: readonly (string | undefined)[],
+  args: Args,
   flags: DrillFlags,
   product: Product,
 ): Promise<undefined> {

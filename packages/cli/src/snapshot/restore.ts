@@ -12,14 +12,12 @@ import { CommandError, EXIT, usage } from "../failure.ts";
 import { clusterPath as oldPath, readPassphrase } from "../options.ts";
 import { readCluster, requireHome } from "../locations.ts";
 import type { Product } from "../product.ts";
-import { argument, type CommandContext } from "../context.ts";
+import { argument, type Args, type CommandContext } from "../context.ts";
 import { joiningSteps } from "../founding/text.ts";
 import { fields } from "../table.ts";
 import { approvalBeside } from "./approval.ts";
 import { megabytes, originText, progressOf, snapshotFields } from "./format.ts";
 import type { SnapshotFlags } from "./flags.ts";
-
-type Args = readonly (string | undefined)[];
 
 export async function restore(
   context: CommandContext,

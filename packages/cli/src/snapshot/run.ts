@@ -7,13 +7,11 @@ import { usage, type Exit } from "../failure.ts";
 import { readCluster, requireHome } from "../locations.ts";
 import type { Product } from "../product.ts";
 import { requireNewFile } from "../receipts/new-file.ts";
-import { argument, type CommandContext } from "../context.ts";
+import { argument, type Args, type CommandContext } from "../context.ts";
 import { fields, seconds } from "../table.ts";
 import { progressOf, snapshotFields } from "./format.ts";
 import type { SnapshotFlags } from "./flags.ts";
 import { adminOptions, withClient } from "../administration.ts";
-
-type Args = readonly (string | undefined)[];
 
 /** The reading key may be unable to submit, so the empty operations of a checkpoint use a connection of their own. */
 function saveFromCluster(context: CommandContext, file: string, flags: SnapshotFlags): Promise<SavedSnapshot> {
