@@ -67,14 +67,16 @@ function writeProject(directory: string, examples: readonly Example[]): void {
   }
 }
 
-/** Returns everything that the compiler reports. An error in an example begins with its page and its line there. */
+/** Returns the compiler's errors. An error in an example begins with its page and its line there. */
 export async function compile(examples: readonly Example[]): Promise<readonly string[]> {
   const cwd = temporaryDirectory();
   writeProject(cwd, examples);
   const compiler = join(root, "test/node_modules/typescript-native/bin/tsc");
   const { stdout, stderr } = await new Child(process.execPath, [compiler, "--pretty", "false"], { cwd }).ended();
   const errors = (stdout + stderr).match(/^\S.*(?:\n .*)*/gm) ?? [];
-  return errors.map((error) =>
+  // `pnpm types` checks the packages' own source, which is not written for the DOM types that examples need.
+  const inExamples = errors.filter((error) => !/^\.\.\/[^(]*\/src\//.test(error));
+  return inExamples.map((error) =>
     error.replace(/^([^(]+)\((\d+),\d+\)/, (place, file: string, line: string) => {
       const example = examples.find((candidate) => candidate.file === file);
       return example === undefined ? place : `${example.page}:${example.line + Number(line)}`;
