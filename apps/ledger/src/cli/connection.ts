@@ -5,6 +5,7 @@ import {
   openConnection as open,
   refusalOf,
   type ClientFlags,
+  type CommandContext,
   type Connection as ClusterConnection,
   type Opening,
 } from "narses/cli";
@@ -62,3 +63,10 @@ export async function withConnection<T>(
     await connection.close();
   }
 }
+
+/** Runs a command that signs with the user's key, and that succeeds unless `use` throws. */
+export const withLedger = (
+  { signal, output }: CommandContext,
+  flags: ClientFlags,
+  use: (connection: Connection) => Promise<void>,
+): Promise<undefined> => withConnection(flags, { signal, note: output.note }, use).then(() => undefined);

@@ -22,7 +22,7 @@ import { readProvenAccount } from "../../client/proven-account.ts";
 import type { AccountAnswer } from "../../state-machine/questions.ts";
 import type { Opening } from "../../state-machine/operations.ts";
 import { administer } from "../administer.ts";
-import { withConnection } from "../connection.ts";
+import { withConnection, withLedger } from "../connection.ts";
 import { checkAmount, checkAsset } from "../values.ts";
 
 interface CreateFlags extends ClientFlags {
@@ -49,7 +49,7 @@ async function create(
     checkAsset(flags.asset);
     opening = [{ asset: flags.asset, amount: flags.opening }];
   }
-  await withConnection(flags, { signal: context.signal, note: context.output.note }, async ({ ledger }) => {
+  return withLedger(context, flags, async ({ ledger }) => {
     const { result, seq } = await administer(ledger, {
       type: "account.create",
       id,
@@ -63,7 +63,6 @@ async function create(
         (flags.opening === undefined ? "" : ` with ${flags.opening} ${flags.asset ?? ""}`);
     context.output.result({ ...result, block: seq }, what);
   });
-  return undefined;
 }
 
 const balances = (account: AccountAnswer): string =>
@@ -74,7 +73,7 @@ async function list(
   _args: readonly (string | undefined)[],
   flags: ClientFlags & { readonly limit: number },
 ): Promise<undefined> {
-  await withConnection(flags, { signal: context.signal, note: context.output.note }, async ({ ledger }) => {
+  return withLedger(context, flags, async ({ ledger }) => {
     const { result: first } = await ledger.ask({ type: "accounts", offset: 0, limit: 1 });
     const accounts: AccountAnswer[] = [];
     for await (const account of ledger.accounts()) {
@@ -102,7 +101,6 @@ async function list(
       first.total > accounts.length ? `\n… ${plural(first.total - accounts.length, "more account")}; use --limit` : "";
     context.output.result({ total: first.total, accounts }, text + more);
   });
-  return undefined;
 }
 
 function describe(account: AccountAnswer): string {
@@ -144,44 +142,34 @@ async function show(
   if (prove !== undefined && consistency !== "stale")
     throw usage("--prove works only with a stale read; pass --consistency stale, or omit --consistency", "prove");
   if (prove !== undefined) requireNewFile(prove);
-  await withConnection(
-    flags,
-    { signal: context.signal, note: context.output.note },
-    async ({ ledger, client, cluster }) => {
-      if (consistency === "stale") {
-        const { account, proof } = await readProvenAccount(client, id, { signal: context.signal });
-        if (prove !== undefined) saveStateReceipt(prove, proof, cluster);
-        const age =
-          `as of block ${proof.seq} (${new Date(proof.timestampMs).toISOString()}), stale: ` +
-          `proven by a checkpoint of replicas ${proof.signers.join(", ")}`;
-        const kept =
-          prove === undefined ? "" : `\nproof saved in ${prove}; verify it with: narses-ledger verify state ${prove}`;
-        if (account === undefined)
-          throw new CommandError("ACCOUNT_UNKNOWN", EXIT.refused, `account ${id} did not exist ${age}${kept}`, {
-            account: id,
-            block: proof.seq,
-          });
-        context.output.result(
-          { ...account, block: proof.seq, consistency, timestampMs: proof.timestampMs },
-          `${describe(account)}\n\n${age}${kept}`,
-        );
-        return;
-      }
-      const {
-        result,
-        seq,
-        consistency: achieved,
-        fallback,
-      } = await ledger.ask({ type: "account", id }, { consistency });
-      const why = fallback === undefined ? "" : ` (no fast read was possible: ${fallback})`;
-      const text = `${describe(result)}\n\nas of block ${seq}, ${achieved}${why}`;
+  return withLedger(context, flags, async ({ ledger, client, cluster }) => {
+    if (consistency === "stale") {
+      const { account, proof } = await readProvenAccount(client, id, { signal: context.signal });
+      if (prove !== undefined) saveStateReceipt(prove, proof, cluster);
+      const age =
+        `as of block ${proof.seq} (${new Date(proof.timestampMs).toISOString()}), stale: ` +
+        `proven by a checkpoint of replicas ${proof.signers.join(", ")}`;
+      const kept =
+        prove === undefined ? "" : `\nproof saved in ${prove}; verify it with: narses-ledger verify state ${prove}`;
+      if (account === undefined)
+        throw new CommandError("ACCOUNT_UNKNOWN", EXIT.refused, `account ${id} did not exist ${age}${kept}`, {
+          account: id,
+          block: proof.seq,
+        });
       context.output.result(
-        { ...result, block: seq, consistency: achieved, ...(fallback !== undefined && { fallback }) },
-        text,
+        { ...account, block: proof.seq, consistency, timestampMs: proof.timestampMs },
+        `${describe(account)}\n\n${age}${kept}`,
       );
-    },
-  );
-  return undefined;
+      return;
+    }
+    const { result, seq, consistency: achieved, fallback } = await ledger.ask({ type: "account", id }, { consistency });
+    const why = fallback === undefined ? "" : ` (no fast read was possible: ${fallback})`;
+    const text = `${describe(result)}\n\nas of block ${seq}, ${achieved}${why}`;
+    context.output.result(
+      { ...result, block: seq, consistency: achieved, ...(fallback !== undefined && { fallback }) },
+      text,
+    );
+  });
 }
 
 async function overdraft(
@@ -190,7 +178,7 @@ async function overdraft(
   flags: ClientFlags & { readonly asset: string; readonly limit: string },
 ): Promise<undefined> {
   checkAmount(flags.limit, "--limit", { zeroAllowed: true });
-  await withConnection(flags, { signal: context.signal, note: context.output.note }, async ({ ledger }) => {
+  return withLedger(context, flags, async ({ ledger }) => {
     const { result, seq } = await administer(ledger, {
       type: "account.overdraft",
       id: argument(args, 0),
@@ -202,7 +190,6 @@ async function overdraft(
       `account ${result.id} may go ${result.limit} ${result.asset} below zero (block ${seq})`,
     );
   });
-  return undefined;
 }
 
 const setFrozen =
@@ -233,7 +220,7 @@ async function setOwner(
   args: readonly (string | undefined)[],
   flags: ClientFlags,
 ): Promise<undefined> {
-  await withConnection(flags, { signal: context.signal, note: context.output.note }, async ({ ledger }) => {
+  return withLedger(context, flags, async ({ ledger }) => {
     const { result, seq } = await administer(ledger, {
       type: "account.owner",
       id: argument(args, 0),
@@ -244,7 +231,6 @@ async function setOwner(
       `account ${result.id} belongs to key ${result.owner.slice(0, 16)}… (block ${seq})`,
     );
   });
-  return undefined;
 }
 
 /** Adds `freeze`, `unfreeze` and `owner`, which control whether an account can pay and who signs for it. */

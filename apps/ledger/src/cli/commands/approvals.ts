@@ -14,7 +14,7 @@ import {
 } from "narses/cli";
 import { describeOperation } from "../../state-machine/operations.ts";
 import { administer, approvalId } from "../administer.ts";
-import { requireThirdRules, withConnection } from "../connection.ts";
+import { requireThirdRules, withConnection, withLedger } from "../connection.ts";
 
 type Args = readonly (string | undefined)[];
 
@@ -52,7 +52,7 @@ async function set(context: CommandContext, args: Args, flags: ClientFlags): Pro
   const text = argument(args, 0);
   if (!/^[1-9]\d{0,4}$/.test(text))
     throw usage(`${JSON.stringify(text.slice(0, 40))} must be a number of admins, at least 1`, "needed");
-  await withConnection(flags, { signal: context.signal, note: context.output.note }, async ({ ledger }) => {
+  return withLedger(context, flags, async ({ ledger }) => {
     const { result, seq } = await administer(ledger, { type: "approvals.set", needed: Number(text) });
     const { needed, lowered } = result;
     const later =
@@ -65,7 +65,6 @@ async function set(context: CommandContext, args: Args, flags: ClientFlags): Pro
       `${plural(needed, "admin")} must approve each admin operation${later} (block ${seq})`,
     );
   });
-  return undefined;
 }
 
 async function withdraw({ output, signal }: CommandContext, args: Args, flags: ClientFlags): Promise<undefined> {

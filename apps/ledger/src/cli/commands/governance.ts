@@ -25,7 +25,7 @@ import { SWITCH_RULES } from "../../state-machine/notices.ts";
 import { ROLES, type Role } from "../../state-machine/operations.ts";
 import { RULES } from "../../state-machine/rules.ts";
 import { administer } from "../administer.ts";
-import { withConnection } from "../connection.ts";
+import { withConnection, withLedger } from "../connection.ts";
 
 type Args = readonly (string | undefined)[];
 
@@ -34,7 +34,7 @@ async function createAsset(
   args: Args,
   flags: ClientFlags & { readonly decimals: number; readonly issuer?: string; readonly name?: string },
 ): Promise<undefined> {
-  await withConnection(flags, { signal: context.signal, note: context.output.note }, async ({ ledger }) => {
+  return withLedger(context, flags, async ({ ledger }) => {
     const { result, seq } = await administer(ledger, {
       type: "asset.create",
       code: argument(args, 0),
@@ -49,11 +49,10 @@ async function createAsset(
         : `asset ${result.code} with ${result.decimals} decimals created in block ${seq}`,
     );
   });
-  return undefined;
 }
 
 async function replaceIssuer(context: CommandContext, args: Args, flags: ClientFlags): Promise<undefined> {
-  await withConnection(flags, { signal: context.signal, note: context.output.note }, async ({ ledger }) => {
+  return withLedger(context, flags, async ({ ledger }) => {
     const { result, seq } = await administer(ledger, {
       type: "asset.issuer",
       code: argument(args, 0),
@@ -72,11 +71,10 @@ async function replaceIssuer(context: CommandContext, args: Args, flags: ClientF
         : `${later}, unless ${now} objects with: narses-ledger asset issuer ${code} ${issuer}`;
     context.output.result({ ...result, block: seq }, text);
   });
-  return undefined;
 }
 
 async function listAssets(context: CommandContext, _args: Args, flags: ClientFlags): Promise<undefined> {
-  await withConnection(flags, { signal: context.signal, note: context.output.note }, async ({ ledger }) => {
+  return withLedger(context, flags, async ({ ledger }) => {
     const { result } = await ledger.ask({ type: "assets" });
     const rows = result.assets.map((asset) => [
       asset.code,
@@ -99,7 +97,6 @@ async function listAssets(context: CommandContext, _args: Args, flags: ClientFla
       ),
     );
   });
-  return undefined;
 }
 
 async function setMember(
@@ -113,7 +110,7 @@ async function setMember(
       throw usage(`--role ${JSON.stringify(role)} is unknown; use ${ROLES.join(" or ")}`, "role");
     return known;
   });
-  await withConnection(flags, { signal: context.signal, note: context.output.note }, async ({ ledger }) => {
+  return withLedger(context, flags, async ({ ledger }) => {
     const { result, seq } = await administer(ledger, {
       type: "member.set",
       publicKey: argument(args, 0),
@@ -126,11 +123,10 @@ async function setMember(
         `${result.roles.length === 0 ? "no role any more" : `the roles ${result.roles.join(", ")}`} (block ${seq})`,
     );
   });
-  return undefined;
 }
 
 async function showMember(context: CommandContext, args: Args, flags: ClientFlags): Promise<undefined> {
-  await withConnection(flags, { signal: context.signal, note: context.output.note }, async ({ ledger }) => {
+  return withLedger(context, flags, async ({ ledger }) => {
     const { result } = await ledger.ask({ type: "member", publicKey: argument(args, 0) });
     context.output.result(
       result,
@@ -139,7 +135,6 @@ async function showMember(context: CommandContext, args: Args, flags: ClientFlag
         : `${result.member.name || "unnamed"}: ${result.member.roles.join(", ") || "no roles"}`,
     );
   });
-  return undefined;
 }
 
 /** Prints the supply of every asset and checks that its balances add up to zero. */
@@ -189,7 +184,7 @@ async function createKey(
 }
 
 async function upgrade(context: CommandContext, _args: Args, flags: ClientFlags): Promise<undefined> {
-  await withConnection(flags, { signal: context.signal, note: context.output.note }, async (connection) => {
+  return withLedger(context, flags, async (connection) => {
     refuseOldPrograms(await collectReports(connection));
     const { result, seq } = await connection.ledger.submit({ type: "rules.set", rules: 2 });
     if (result.rules < RULES) context.output.note(`rules ${RULES} begin with a reconfiguration: ${SWITCH_RULES}`);
@@ -198,7 +193,6 @@ async function upgrade(context: CommandContext, _args: Args, flags: ClientFlags)
       : `the ledger follows version ${result.rules} of its rules from block ${seq} on`;
     context.output.result({ ...result, block: seq }, text);
   });
-  return undefined;
 }
 
 const collect = (value: string, before: readonly string[] | undefined): readonly string[] => [...(before ?? []), value];

@@ -16,7 +16,7 @@ import {
 } from "narses/cli";
 import { RESERVATION_SECONDS_MAX } from "../../state-machine/limits.ts";
 import type { ReservationAnswer } from "../../state-machine/questions.ts";
-import { withConnection } from "../connection.ts";
+import { withLedger } from "../connection.ts";
 import { explainTimeout } from "../in-doubt.ts";
 import { checkAmount, checkAsset } from "../values.ts";
 
@@ -63,7 +63,7 @@ async function create(context: CommandContext, args: Args, flags: CreateFlags): 
   checkAsset(asset);
   const { settler, reference, memo, idempotencyKey = `cli.${randomBytes(12).toString("hex")}` } = flags;
   const expiresInSeconds = secondsOf(flags.expiresIn);
-  await withConnection(flags, { signal: context.signal, note: context.output.note }, async ({ ledger }) => {
+  return withLedger(context, flags, async ({ ledger }) => {
     const { result, seq } = await ledger
       .submit({
         type: "transfer.reserve",
@@ -98,7 +98,6 @@ async function create(context: CommandContext, args: Args, flags: CreateFlags): 
     ]);
     context.output.result({ ...result, idempotencyKey, block: seq }, text);
   });
-  return undefined;
 }
 
 async function post(
@@ -108,7 +107,7 @@ async function post(
 ): Promise<undefined> {
   const reservation = numberOf(argument(args, 0));
   if (flags.amount !== undefined) checkAmount(flags.amount, "--amount");
-  await withConnection(flags, { signal: context.signal, note: context.output.note }, async ({ ledger }) => {
+  return withLedger(context, flags, async ({ ledger }) => {
     const { result, seq } = await ledger.submit({ type: "transfer.post", reservation, amount: flags.amount });
     const { amount, asset, from, to, balance, replayed } = result;
     const text =
@@ -117,24 +116,22 @@ async function post(
       `\nbalance    ${balance} ${asset} (${from})`;
     context.output.result({ ...result, block: seq }, text);
   });
-  return undefined;
 }
 
 async function makeVoid(context: CommandContext, args: Args, flags: ClientFlags): Promise<undefined> {
   const reservation = numberOf(argument(args, 0));
-  await withConnection(flags, { signal: context.signal, note: context.output.note }, async ({ ledger }) => {
+  return withLedger(context, flags, async ({ ledger }) => {
     const { result, seq } = await ledger.submit({ type: "transfer.void", reservation });
     context.output.result(
       { ...result, block: seq },
       `reservation ${reservation} was voided in block ${result.seq}: the money is available again`,
     );
   });
-  return undefined;
 }
 
 async function show(context: CommandContext, args: Args, flags: ClientFlags): Promise<undefined> {
   const reservation = numberOf(argument(args, 0));
-  await withConnection(flags, { signal: context.signal, note: context.output.note }, async ({ ledger }) => {
+  return withLedger(context, flags, async ({ ledger }) => {
     const { result, seq } = await ledger.ask({ type: "reservation", reservation });
     const { asset, ended, posted } = result;
     const text = fields([
@@ -150,7 +147,6 @@ async function show(context: CommandContext, args: Args, flags: ClientFlags): Pr
     ]);
     context.output.result({ ...result, block: seq }, text);
   });
-  return undefined;
 }
 
 interface ListFlags extends ClientFlags {
@@ -164,7 +160,7 @@ async function list(
   _args: Args,
   { account, all = false, limit, ...flags }: ListFlags,
 ): Promise<undefined> {
-  await withConnection(flags, { signal: context.signal, note: context.output.note }, async ({ ledger }) => {
+  return withLedger(context, flags, async ({ ledger }) => {
     const found: ReservationAnswer[] = [];
     let more = 0;
     for await (const reservation of ledger.reservations()) {
@@ -195,7 +191,6 @@ async function list(
       more === 0 ? text : `${text}\n… ${plural(more, "more reservation")}; use --limit`,
     );
   });
-  return undefined;
 }
 
 function addCreate(reservation: Command, runner: Runner): void {

@@ -27,7 +27,7 @@ import {
   type TransferLegs,
 } from "../../state-machine/operations.ts";
 import type { Posted } from "../../state-machine/transfers.ts";
-import { withConnection, type Connection } from "../connection.ts";
+import { withLedger, type Connection } from "../connection.ts";
 import { explainTimeout } from "../in-doubt.ts";
 import { checkAmount, checkAsset } from "../values.ts";
 
@@ -79,7 +79,7 @@ async function pay(context: CommandContext, op: Payment, flags: PayFlags): Promi
     checkAsset(asset);
   }
   if (flags.receipt !== undefined) requireNewFile(flags.receipt);
-  await withConnection(flags, { signal: context.signal, note: context.output.note }, async (connection) => {
+  return withLedger(context, flags, async (connection) => {
     try {
       const { result, seq, block, receipt } = await submit(connection, op);
       const file = flags.receipt;
@@ -109,7 +109,6 @@ async function pay(context: CommandContext, op: Payment, flags: PayFlags): Promi
       throw explainTimeout(explainUnknown(error), op.idempotencyKey);
     }
   });
-  return undefined;
 }
 
 const keyOf = (flags: PayFlags): string => flags.idempotencyKey ?? `cli.${randomBytes(12).toString("hex")}`;
