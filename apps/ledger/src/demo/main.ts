@@ -1,16 +1,13 @@
 /**
  * The demo runs four replicas as four processes, imports a payment day and kills the primary half-way through. It exits
  * with 0 only if every check passes.
- *
- *   node --import tsx --conditions=@narses/source apps/ledger/src/demo/main.ts [--full-speed] [--keep]
  */
 import { setMaxListeners } from "node:events";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { parseArgs } from "node:util";
 import { ENGINE_TITLES, isEngineName } from "narses";
-import { bar, count, createOutput, EXIT, failureOf, interrupted, usage } from "narses/cli";
+import { bar, count, createOutput, EXIT, failureOf, interrupted, usage, type Exit } from "narses/cli";
 import { investigate } from "./findings.ts";
 import { loadDay, play, setStage, type ClusterShape, type Events, type Stage } from "./scenario.ts";
 import type { ReplicaProcess } from "./replica-process.ts";
@@ -24,19 +21,6 @@ const REPLICAS_MAX = 16;
 const PORT_DEFAULT = 7_180;
 /** Payments per second, slow enough for a person to follow. `--full-speed` removes the limit. */
 const PACE = 300;
-
-const USAGE = `Usage: npm run demo [-- --full-speed --keep --engine raft --replicas 3]
-
-Starts a throw-away ledger of four replicas on this machine, imports a payment day, kills the primary
-half-way, restarts it, and checks that nothing was lost, doubled or forged.
-
-  --full-speed  submit as fast as the cluster takes it (default: ${PACE} payments a second, slow enough to watch)
-  --keep        keep the data directories
-  --engine      pbft (default) tolerates Byzantine replicas; raft and paxos tolerate only crashes, with fewer replicas
-  --replicas    number of replicas (default: 4, and 3 with raft or paxos)
-  --serve       keep the ledger running with continuous payments, and serve a page on which you can inject faults
-  --port        port of that page (default: ${PORT_DEFAULT})
-`;
 
 const output = createOutput({ json: false, stdout: process.stdout, stderr: process.stderr, env: process.env });
 const live = process.stdout.isTTY && process.env["TERM"] !== "dumb";
@@ -160,26 +144,18 @@ async function run(options: Options, signal: AbortSignal): Promise<boolean> {
   }
 }
 
-const { values } = parseArgs({
-  options: {
-    "full-speed": { type: "boolean", default: false },
-    keep: { type: "boolean", default: false },
-    engine: { type: "string", default: "pbft" },
-    replicas: { type: "string" },
-    serve: { type: "boolean", default: false },
-    port: { type: "string" },
-    help: { type: "boolean", short: "h", default: false },
-  },
-});
+/** The flags of `narses demo`. */
+export interface DemoFlags {
+  readonly fullSpeed?: boolean;
+  readonly keep?: boolean;
+  readonly engine?: string;
+  readonly replicas?: string;
+  readonly serve?: boolean;
+  readonly port?: string;
+}
 
 /** @throws NarsesError USAGE for an invalid engine or number of replicas. */
-function clusterShapeOf({
-  engine,
-  replicas,
-}: {
-  readonly engine: string;
-  readonly replicas?: string | undefined;
-}): ClusterShape {
+function clusterShapeOf({ engine = "pbft", replicas }: DemoFlags): ClusterShape {
   if (engine !== "pbft" && !isEngineName(engine))
     throw usage(`--engine ${engine} must be pbft, raft or paxos`, "engine");
   const least = engine === "pbft" ? 4 : 3;
@@ -195,7 +171,7 @@ function clusterShapeOf({
 }
 
 /** @throws NarsesError USAGE for an invalid port, or for `--port` without `--serve`. */
-function portOf({ serve, port }: { readonly serve: boolean; readonly port?: string | undefined }): number | undefined {
+function portOf({ serve = false, port }: DemoFlags): number | undefined {
   if (!serve && port !== undefined)
     throw usage("--port sets the port of the explorer page, so it needs --serve", "port");
   if (port !== undefined && !(/^\d{1,5}$/.test(port) && Number(port) <= 65_535))
@@ -203,9 +179,8 @@ function portOf({ serve, port }: { readonly serve: boolean; readonly port?: stri
   return serve ? Number(port ?? PORT_DEFAULT) : undefined;
 }
 
-if (values.help) {
-  process.stdout.write(USAGE);
-} else {
+/** Runs the demo, and returns its exit status. */
+export async function demo(flags: DemoFlags): Promise<Exit> {
   const stop = new AbortController();
   setMaxListeners(0, stop.signal);
   for (const name of ["SIGINT", "SIGTERM"] as const) {
@@ -215,12 +190,9 @@ if (values.help) {
     );
   }
   try {
-    process.exitCode = (await run(
-      { ...clusterShapeOf(values), fullSpeed: values["full-speed"], serve: portOf(values), keep: values.keep },
-      stop.signal,
-    ))
-      ? 0
-      : 1;
+    const { fullSpeed = false, keep = false } = flags;
+    const hasPassed = await run({ ...clusterShapeOf(flags), fullSpeed, serve: portOf(flags), keep }, stop.signal);
+    return hasPassed ? EXIT.ok : EXIT.internal;
   } catch (error) {
     const { code, message, exit } = failureOf(error);
     if (stop.signal.aborted) {
@@ -228,6 +200,6 @@ if (values.help) {
       process.exit(exit); // Pending work would wait for replicas that are gone.
     }
     process.stderr.write(`the demo failed: ${message} [${code}]\n`);
-    process.exitCode = exit;
+    return exit;
   }
 }
