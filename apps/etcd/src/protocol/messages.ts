@@ -463,3 +463,69 @@ export interface DowngradeInfo {
   readonly enabled?: boolean | undefined;
   readonly targetVersion?: string | undefined;
 }
+export interface Services {
+  KV: {
+    Range: ["unary", RangeRequest, RangeResponse];
+    Put: ["unary", PutRequest, PutResponse];
+    DeleteRange: ["unary", DeleteRangeRequest, DeleteRangeResponse];
+    Txn: ["unary", TxnRequest, TxnResponse];
+    Compact: ["unary", CompactionRequest, CompactionResponse];
+  };
+  Watch: {
+    Watch: ["duplex", WatchRequest, WatchResponse];
+  };
+  Lease: {
+    LeaseGrant: ["unary", LeaseGrantRequest, LeaseGrantResponse];
+    LeaseRevoke: ["unary", LeaseRevokeRequest, LeaseRevokeResponse];
+    LeaseKeepAlive: ["duplex", LeaseKeepAliveRequest, LeaseKeepAliveResponse];
+    LeaseTimeToLive: ["unary", LeaseTimeToLiveRequest, LeaseTimeToLiveResponse];
+    LeaseLeases: ["unary", LeaseLeasesRequest, LeaseLeasesResponse];
+  };
+  Cluster: {
+    MemberAdd: ["unary", MemberAddRequest, MemberAddResponse];
+    MemberRemove: ["unary", MemberRemoveRequest, MemberRemoveResponse];
+    MemberUpdate: ["unary", MemberUpdateRequest, MemberUpdateResponse];
+    MemberList: ["unary", MemberListRequest, MemberListResponse];
+    MemberPromote: ["unary", MemberPromoteRequest, MemberPromoteResponse];
+  };
+  Maintenance: {
+    Alarm: ["unary", AlarmRequest, AlarmResponse];
+    Status: ["unary", StatusRequest, StatusResponse];
+    Defragment: ["unary", DefragmentRequest, DefragmentResponse];
+    Hash: ["unary", HashRequest, HashResponse];
+    HashKV: ["unary", HashKVRequest, HashKVResponse];
+    Snapshot: ["stream", SnapshotRequest, SnapshotResponse];
+    MoveLeader: ["unary", MoveLeaderRequest, MoveLeaderResponse];
+    Downgrade: ["unary", DowngradeRequest, DowngradeResponse];
+  };
+  Auth: {
+    AuthEnable: ["unary", AuthEnableRequest, AuthEnableResponse];
+    AuthDisable: ["unary", AuthDisableRequest, AuthDisableResponse];
+    AuthStatus: ["unary", AuthStatusRequest, AuthStatusResponse];
+    Authenticate: ["unary", AuthenticateRequest, AuthenticateResponse];
+    UserAdd: ["unary", AuthUserAddRequest, AuthUserAddResponse];
+    UserGet: ["unary", AuthUserGetRequest, AuthUserGetResponse];
+    UserList: ["unary", AuthUserListRequest, AuthUserListResponse];
+    UserDelete: ["unary", AuthUserDeleteRequest, AuthUserDeleteResponse];
+    UserChangePassword: ["unary", AuthUserChangePasswordRequest, AuthUserChangePasswordResponse];
+    UserGrantRole: ["unary", AuthUserGrantRoleRequest, AuthUserGrantRoleResponse];
+    UserRevokeRole: ["unary", AuthUserRevokeRoleRequest, AuthUserRevokeRoleResponse];
+    RoleAdd: ["unary", AuthRoleAddRequest, AuthRoleAddResponse];
+    RoleGet: ["unary", AuthRoleGetRequest, AuthRoleGetResponse];
+    RoleList: ["unary", AuthRoleListRequest, AuthRoleListResponse];
+    RoleDelete: ["unary", AuthRoleDeleteRequest, AuthRoleDeleteResponse];
+    RoleGrantPermission: ["unary", AuthRoleGrantPermissionRequest, AuthRoleGrantPermissionResponse];
+    RoleRevokePermission: ["unary", AuthRoleRevokePermissionRequest, AuthRoleRevokePermissionResponse];
+  };
+  Lock: {
+    Lock: ["unary", LockRequest, LockResponse];
+    Unlock: ["unary", UnlockRequest, UnlockResponse];
+  };
+  Election: {
+    Campaign: ["unary", CampaignRequest, CampaignResponse];
+    Proclaim: ["unary", ProclaimRequest, ProclaimResponse];
+    Leader: ["unary", LeaderRequest, LeaderResponse];
+    Observe: ["stream", LeaderRequest, LeaderResponse];
+    Resign: ["unary", ResignRequest, ResignResponse];
+  };
+}

@@ -51,72 +51,15 @@ export type Unary<Q, R> = (request: Q, call: Call) => Promise<R>;
 export type ServerStream<Q, R> = (request: Q, call: Call, outlet: Outlet<R>) => void;
 export type Duplex<Q, R> = (call: Call, outlet: Outlet<R>) => Inlet<Q>;
 
+type HandlerOf<Method> = Method extends [infer Kind extends "unary" | "stream" | "duplex", infer Q, infer R]
+  ? { unary: Unary<Q, R>; stream: ServerStream<Q, R>; duplex: Duplex<Q, R> }[Kind]
+  : never;
+type Handlers = {
+  readonly [S in keyof pb.Services]: { readonly [M in keyof pb.Services[S]]: HandlerOf<pb.Services[S][M]> };
+};
+
 /** Every call of etcd, by the names of its services and methods. */
-export interface EtcdService {
-  readonly KV: {
-    readonly Range: Unary<pb.RangeRequest, pb.RangeResponse>;
-    readonly Put: Unary<pb.PutRequest, pb.PutResponse>;
-    readonly DeleteRange: Unary<pb.DeleteRangeRequest, pb.DeleteRangeResponse>;
-    readonly Txn: Unary<pb.TxnRequest, pb.TxnResponse>;
-    readonly Compact: Unary<pb.CompactionRequest, pb.CompactionResponse>;
-  };
-  readonly Watch: {
-    readonly Watch: Duplex<pb.WatchRequest, pb.WatchResponse>;
-  };
-  readonly Lease: {
-    readonly LeaseGrant: Unary<pb.LeaseGrantRequest, pb.LeaseGrantResponse>;
-    readonly LeaseRevoke: Unary<pb.LeaseRevokeRequest, pb.LeaseRevokeResponse>;
-    readonly LeaseKeepAlive: Duplex<pb.LeaseKeepAliveRequest, pb.LeaseKeepAliveResponse>;
-    readonly LeaseTimeToLive: Unary<pb.LeaseTimeToLiveRequest, pb.LeaseTimeToLiveResponse>;
-    readonly LeaseLeases: Unary<pb.LeaseLeasesRequest, pb.LeaseLeasesResponse>;
-  };
-  readonly Cluster: {
-    readonly MemberAdd: Unary<pb.MemberAddRequest, pb.MemberAddResponse>;
-    readonly MemberRemove: Unary<pb.MemberRemoveRequest, pb.MemberRemoveResponse>;
-    readonly MemberUpdate: Unary<pb.MemberUpdateRequest, pb.MemberUpdateResponse>;
-    readonly MemberList: Unary<pb.MemberListRequest, pb.MemberListResponse>;
-    readonly MemberPromote: Unary<pb.MemberPromoteRequest, pb.MemberPromoteResponse>;
-  };
-  readonly Maintenance: {
-    readonly Alarm: Unary<pb.AlarmRequest, pb.AlarmResponse>;
-    readonly Status: Unary<pb.StatusRequest, pb.StatusResponse>;
-    readonly Defragment: Unary<pb.DefragmentRequest, pb.DefragmentResponse>;
-    readonly Hash: Unary<pb.HashRequest, pb.HashResponse>;
-    readonly HashKV: Unary<pb.HashKVRequest, pb.HashKVResponse>;
-    readonly Snapshot: ServerStream<pb.SnapshotRequest, pb.SnapshotResponse>;
-    readonly MoveLeader: Unary<pb.MoveLeaderRequest, pb.MoveLeaderResponse>;
-    readonly Downgrade: Unary<pb.DowngradeRequest, pb.DowngradeResponse>;
-  };
-  readonly Auth: {
-    readonly AuthEnable: Unary<pb.AuthEnableRequest, pb.AuthEnableResponse>;
-    readonly AuthDisable: Unary<pb.AuthDisableRequest, pb.AuthDisableResponse>;
-    readonly AuthStatus: Unary<pb.AuthStatusRequest, pb.AuthStatusResponse>;
-    readonly Authenticate: Unary<pb.AuthenticateRequest, pb.AuthenticateResponse>;
-    readonly UserAdd: Unary<pb.AuthUserAddRequest, pb.AuthUserAddResponse>;
-    readonly UserGet: Unary<pb.AuthUserGetRequest, pb.AuthUserGetResponse>;
-    readonly UserList: Unary<pb.AuthUserListRequest, pb.AuthUserListResponse>;
-    readonly UserDelete: Unary<pb.AuthUserDeleteRequest, pb.AuthUserDeleteResponse>;
-    readonly UserChangePassword: Unary<pb.AuthUserChangePasswordRequest, pb.AuthUserChangePasswordResponse>;
-    readonly UserGrantRole: Unary<pb.AuthUserGrantRoleRequest, pb.AuthUserGrantRoleResponse>;
-    readonly UserRevokeRole: Unary<pb.AuthUserRevokeRoleRequest, pb.AuthUserRevokeRoleResponse>;
-    readonly RoleAdd: Unary<pb.AuthRoleAddRequest, pb.AuthRoleAddResponse>;
-    readonly RoleGet: Unary<pb.AuthRoleGetRequest, pb.AuthRoleGetResponse>;
-    readonly RoleList: Unary<pb.AuthRoleListRequest, pb.AuthRoleListResponse>;
-    readonly RoleDelete: Unary<pb.AuthRoleDeleteRequest, pb.AuthRoleDeleteResponse>;
-    readonly RoleGrantPermission: Unary<pb.AuthRoleGrantPermissionRequest, pb.AuthRoleGrantPermissionResponse>;
-    readonly RoleRevokePermission: Unary<pb.AuthRoleRevokePermissionRequest, pb.AuthRoleRevokePermissionResponse>;
-  };
-  readonly Lock: {
-    readonly Lock: Unary<pb.LockRequest, pb.LockResponse>;
-    readonly Unlock: Unary<pb.UnlockRequest, pb.UnlockResponse>;
-  };
-  readonly Election: {
-    readonly Campaign: Unary<pb.CampaignRequest, pb.CampaignResponse>;
-    readonly Proclaim: Unary<pb.ProclaimRequest, pb.ProclaimResponse>;
-    readonly Leader: Unary<pb.LeaderRequest, pb.LeaderResponse>;
-    readonly Observe: ServerStream<pb.LeaderRequest, pb.LeaderResponse>;
-    readonly Resign: Unary<pb.ResignRequest, pb.ResignResponse>;
-  };
+export interface EtcdService extends Handlers {
   isHealthy(): Promise<boolean>;
   /** Returns the gauges for `/metrics`, by their Prometheus names. */
   stats(): Readonly<Record<string, number>>;

@@ -40,12 +40,22 @@ function declarationOf(message: protobuf.Type, isRequest: boolean) {
   return `export interface ${message.name} {\n${fields.join("")}}`;
 }
 
+function methodsOf(service: protobuf.Service) {
+  const methods = service.methodsArray.map(({ name, requestType, responseType, requestStream, responseStream }) => {
+    const kind = requestStream ? "duplex" : responseStream ? "stream" : "unary";
+    return `    ${name}: ["${kind}", ${requestType}, ${responseType}];\n`;
+  });
+  return `  ${service.name}: {\n${methods.join("")}  };`;
+}
+
 test("the types of the messages match the protobuf definitions", async () => {
-  const methods = DEFINITIONS.nestedArray
+  const services = DEFINITIONS.nestedArray
     .flatMap((each) => (each as protobuf.Namespace).nestedArray)
-    .flatMap((each) => (each instanceof protobuf.Service ? each.methodsArray : []));
+    .filter((each) => each instanceof protobuf.Service);
+  const methods = services.flatMap((service) => service.methodsArray);
   const requests = withParts(methods.map((method) => method.resolvedRequestType));
   const all = withParts([...requests, ...methods.map((method) => method.resolvedResponseType)]);
   const declarations = [...all].map((message) => declarationOf(message, requests.has(message)));
+  declarations.push("export interface Services {", ...services.map(methodsOf), "}");
   await expect([HEAD, ...declarations, ""].join("\n")).toMatchFileSnapshot("../../src/protocol/messages.ts");
 });
