@@ -88,6 +88,17 @@ test("each refusal has a code and a reason", async () => {
   await expect(applyPlan(client, plan)).rejects.toMatchObject({ code: "CHANGE_UNSIGNED", reason: "refused" });
 });
 
+test("a signer is never shown one change and made to sign another", async () => {
+  await using client = await connect(files);
+  const stepFor = async (workMax: number) => (await planChange(client, { parameters: { workMax } })).plan[0];
+  const [shown, { change }] = [await stepFor(123_456), await stepFor(10_000)];
+  const sign = (step: typeof shown) => () =>
+    signPlan(client.epochs.file, [step], { key: "cluster/replica-0/replica.key" });
+  expect(sign(shown)).not.toThrow();
+  for (const hidden of [{ change }, { preflight: change }])
+    expect(sign({ ...shown, ...hidden })).toThrow(expect.objectContaining({ code: "PLAN_INVALID" }));
+});
+
 test("a program saves and restores a snapshot, and notices the loss of the quorum", async () => {
   await using client = await connect({ ...files, app });
   await client.submit({ type: "join", company: "birch" });

@@ -1,7 +1,9 @@
 /** Reviews and signs a plan. No replica is asked, so an administrator can sign offline. */
-import { Epochs, signChange } from "@narses/client";
+import { Epochs, signChange, termsOf } from "@narses/client";
 import { toHex, type ClusterConfig, type SigningKey } from "@narses/core";
 import { AdminError } from "@narses/core/internal";
+import { configTextOf } from "@narses/client/internal";
+import { trialOf } from "@narses/host";
 import { loadKey } from "../keys.ts";
 import { refuseExpired } from "./expiry.ts";
 import { openSteps, refuseInvalidSteps, refuseOtherCluster, stepsText, type OpenStep } from "./open-steps.ts";
@@ -21,6 +23,16 @@ export const signingKeyOf = ({ key, passphrase }: Signer): SigningKey =>
 export function reviewPlan(epochs: Epochs, plan: Plan): readonly OpenStep[] {
   const [first] = plan;
   refuseOtherCluster(plan, epochs);
+  // The signer is shown `next`, but signs the two texts. A plan that did not come from `readPlan` could separate them.
+  for (const { clusterId, next, change, preflight } of plan) {
+    const isShown = termsOf(change).config === configTextOf(next) && preflight.config === trialOf(next).config;
+    if (!isShown || clusterId !== first.clusterId)
+      throw new AdminError(
+        "PLAN_INVALID",
+        "invalid",
+        `${nameOf(first)} differs from its signed text; create a new plan`,
+      );
+  }
   const open = openSteps(plan, epochs);
   if (open.length === 0)
     throw new AdminError("EPOCH_STALE", "applied", `${nameOf(first)} has already been applied`, { file: first.file });
