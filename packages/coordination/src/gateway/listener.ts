@@ -1,5 +1,5 @@
 /** Opens the port of a service's gateway, and refuses to expose it without protection. */
-import { usage, type Command } from "@narses/cli";
+import { CommandError, failureOf, usage, type Command } from "@narses/cli";
 import { formatAddress, isLoopback, type CertificateFiles } from "@narses/gateway";
 import { listen, type Listener, type PortOptions } from "@narses/gateway/internal";
 
@@ -48,11 +48,14 @@ function requireProtection({ address, checksTokens }: ListenerOptions, secure: C
 
 /**
  * Opens the port.
- * @throws CommandError if the options are unsafe or incomplete, and NarsesError PORT_IN_USE or CONFIG_INVALID.
+ * @throws CommandError for unsafe options or an unusable address, and NarsesError for a wrong certificate.
  * @example const listener = await openListener({ address: { host: "127.0.0.1", port: 0 }, tls: {}, logger });
  */
 export async function openListener(options: ListenerOptions): Promise<Listener> {
   const tls = tlsFilesOf(options.tls);
   if (options.isPublic !== true) requireProtection(options, tls);
-  return listen({ ...options, tls, namesClients: options.tls.clientCertAuth });
+  return listen({ ...options, tls, namesClients: options.tls.clientCertAuth }).catch((error: unknown) => {
+    const { code, exit, message, data } = failureOf(error);
+    throw "address" in data ? new CommandError(code, exit, message, data) : error;
+  });
 }

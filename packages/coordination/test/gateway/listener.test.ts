@@ -36,7 +36,7 @@ test("tokens without TLS are not enough beyond loopback", async () => {
 
 test("a port in use is reported with its address", async () => {
   const address = formatAddress((await listen("127.0.0.1:0")).address);
-  await expect(listen(address)).rejects.toMatchObject({ code: "PORT_IN_USE", data: { address } });
+  await expect(listen(address)).rejects.toMatchObject({ code: "PORT_IN_USE", exit: 3, data: { address } });
 });
 
 test("a client that waits in vain for the gateway to start gets the service's answer", async () => {
