@@ -76,6 +76,8 @@ export async function writeTypes(root, outdir, entries) {
         .filter((id) => !(fileName === "coordination.d.ts" && id.startsWith("node:")))
         .map((id) => `${fileName} needs the types of ${id}`),
     );
+    for (const { fileName, code } of output)
+      if (code.includes("'./coordination.js'")) foreign.push(`${fileName} needs Node's types through coordination.d.ts`);
     if (foreign.length > 0)
       throw new TypeError(`${foreign.join("; ")}, which users do not have: export only what does not depend on them`);
   } finally {

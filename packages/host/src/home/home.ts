@@ -107,7 +107,7 @@ export interface HomeFiles {
   /** Which old blocks are kept. Undefined means all of them. */
   readonly keepBlocks: KeepBlocks | undefined;
   /** The address of the admin endpoint, or undefined if it is off. */
-  readonly admin: Address | undefined;
+  readonly admin: { readonly host: string; readonly port: number } | undefined;
   /** The paths of the admin endpoint's certificate. */
   readonly adminTls?: CertificateFiles | undefined;
   /** The path of the admin endpoint's token. */
