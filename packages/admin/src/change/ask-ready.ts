@@ -43,6 +43,8 @@ export interface Asker {
 }
 
 const POLL_MS = 20;
+/** A replica drops a question that arrives while it changes epochs. One without a preflight check is cheap to repeat. */
+const RESEND_MS = 2_000;
 /** Cuts a replica's text to one line of at most 300 characters, so that it is safe to display. */
 export const displayText: z.ZodType<string> = z
   .string()
@@ -112,9 +114,15 @@ export async function openAsker(
       });
       repeatable.set(replica, question);
       let sentMs: number | undefined;
+      let resent = 0;
       for (const startedMs = Date.now(); answers.get(replica)?.id !== id; await delay(POLL_MS)) {
         signal.throwIfAborted();
         if (sentMs === undefined && transport.send(replicaId(replica), question)) sentMs = Date.now();
+        const isOverdue = sentMs !== undefined && Date.now() - sentMs > RESEND_MS * 2 ** resent;
+        if (isOverdue && preflight === undefined && transport.send(replicaId(replica), question)) {
+          repeatable.set(replica, question);
+          resent++;
+        }
         if (Date.now() - startedMs > (sentMs === undefined ? connectMs : answerMs))
           return { replica, problem: transport.peers()[replica]?.problem ?? "no answer" };
       }
