@@ -4,6 +4,7 @@ import { connect, createCluster, startReplica, type RunningReplica, type StateMa
 import {
   applyPlan,
   clusterHealth,
+  createMember,
   describePlan,
   planChange,
   restoreHome,
@@ -21,6 +22,22 @@ import { until } from "../support/wait.ts";
 vi.mock(import("narses"), async (load) => {
   const real = await load();
   return { ...real, startReplica: vi.fn(real.startReplica) as typeof real.startReplica };
+});
+
+const network = vi.hoisted(() => ({ questionsToLose: 0 }));
+vi.mock(import("@narses/network"), async (load) => {
+  const real = await load();
+  const createClientTransport: typeof real.createClientTransport = (options) => {
+    const transport = real.createClientTransport(options);
+    const send = transport.send.bind(transport);
+    transport.send = (to, frame) => {
+      if (network.questionsToLose === 0 || !Buffer.from(frame).includes("ready")) return send(to, frame);
+      network.questionsToLose--;
+      return true;
+    };
+    return transport;
+  };
+  return { ...real, createClientTransport };
 });
 
 const cwd = process.cwd();
@@ -86,6 +103,21 @@ test("each refusal has a code and a reason", async () => {
   expect(describePlan(client.epochs.file, plan)).toContain("123456");
   expect(() => signPlan(client.epochs.file, plan, files)).toThrow(expect.objectContaining({ reason: "signer" }));
   await expect(applyPlan(client, plan)).rejects.toMatchObject({ code: "CHANGE_UNSIGNED", reason: "refused" });
+});
+
+test("a misspelt option changes nothing, and a dry run repeats a question that was lost", async () => {
+  await using client = await connect(files);
+  await until(() => client.status().missing.length === 0 && site.replicas.every((one) => one.health().voters === 4));
+  await expect(planChange(client, { paramters: {} } as never)).rejects.toHaveProperty("data.field", "paramters");
+  let { plan } = await planChange(client, {});
+  for (const id of [0, 1, 2]) plan = signPlan(client.epochs.file, plan, { key: `cluster/replica-${id}/replica.key` });
+  await expect(applyPlan(client, plan, { dryrun: true } as never)).rejects.toHaveProperty("data.field", "dryrun");
+  expect(() => createMember("new", { cluster: client.epochs.file, replica: 3 } as never)).toThrow(
+    expect.objectContaining({ code: "CONFIG_INVALID" }),
+  );
+  network.questionsToLose = 1;
+  expect(await applyPlan(client, plan, { dryRun: true })).toMatchObject({ outcome: "ready", epoch: 1 });
+  expect(network.questionsToLose).toBe(0);
 });
 
 test("a signer is never shown one change and made to sign another", async () => {

@@ -7,7 +7,7 @@ export { openAsker, type ReadyAnswer } from "./change/ask-ready.ts";
 export { expiryText } from "./change/expiry.ts";
 export { readMerged } from "./change/merge.ts";
 export { PLAN_EXPIRY } from "./change/needed-features.ts";
-export type { Goal } from "./change/next-config.ts";
+export { GOAL_FIELDS, type Goal } from "./change/next-config.ts";
 export {
   approvalsOfSteps,
   isResumable,

@@ -27,7 +27,16 @@ export interface Task {
   readonly report: (kind: Progress["kind"], message: string) => void;
 }
 
-export function taskOf({ signal = new AbortController().signal, timeoutMs = 30_000, onProgress }: AdminOptions): Task {
+/** A misspelt `dryRun` must not change the cluster, and many programs run without a type check. */
+export function refuseUnknown(given: object, known: readonly string[]): void {
+  const unknown = Object.keys(given).find((name) => !known.includes(name));
+  if (unknown !== undefined) throw invalidOption(unknown, `there is no option "${unknown}"; use ${known.join(", ")}`);
+}
+
+/** `own` names the function's further options. */
+export function taskOf(options: AdminOptions, own: readonly string[]): Task {
+  refuseUnknown(options, [...own, "signal", "onProgress", "timeoutMs", "without"]);
+  const { signal = new AbortController().signal, timeoutMs = 30_000, onProgress } = options;
   signal.throwIfAborted();
   if (!(timeoutMs > 0)) throw invalidOption("timeoutMs", `timeoutMs must be a positive number, but is ${timeoutMs}`);
   return { signal, timeoutMs, report: (kind, message) => onProgress?.({ kind, message }) };

@@ -302,7 +302,7 @@ describe("execution", () => {
     after.execution.run();
     await drain();
     expect(executed(after.inputs)).toEqual([]);
-    expect(after.errors).toEqual([expect.objectContaining({ name: "InvariantViolation" })]);
+    expect(after.errors).toEqual([expect.objectContaining({ code: "APP_VERSION" })]);
   });
 
   test("becomes idle only after a replayed slot has written its checkpoint, so a state transfer waits for it", async () => {

@@ -140,13 +140,15 @@ async function applyNext(job: Job): Promise<Applied | undefined> {
  * const { epoch } = await applyPlan(client, signed, { onProgress: ({ message }) => console.log(message) });
  */
 export async function applyPlan(client: AppClient, plan: Plan, options: ApplyOptions = {}): Promise<Applied> {
-  const job = { ...options, ...taskOf(options), client, plan };
+  const job = { ...options, ...taskOf(options, ["dryRun", "wait"]), client, plan };
   for (let progressedMs = Date.now(); ; ) {
+    const epochsBefore = client.epochs.count;
     try {
       const applied = await applyNext(job);
       if (applied !== undefined) return applied;
       progressedMs = Date.now();
     } catch (error) {
+      if (client.epochs.count > epochsBefore) progressedMs = Date.now();
       const hasBegun = isResumable(plan) && client.epochs.current.cluster.epoch >= plan[0].next.epoch;
       const mayPass = hasBegun && error instanceof AdminError && PASSING.includes(error.code);
       if (!mayPass || Date.now() - progressedMs > job.timeoutMs) throw error;

@@ -33,13 +33,27 @@ export interface Goal {
   readonly appVersion?: number;
 }
 
+export const GOAL_FIELDS: readonly (keyof Goal)[] = [
+  "members",
+  "replicas",
+  "f",
+  "addresses",
+  "parameters",
+  "clients",
+  "reads",
+  "admit",
+  "expel",
+  "admins",
+  "appVersion",
+];
+
 function withMembers(replicas: readonly ReplicaInfo[], joining: Required<Goal>["members"]): readonly ReplicaInfo[] {
   const next = [...replicas];
   for (const { id, publicKey, networkKey, addresses } of joining.toSorted((a, b) => (a.id ?? 0) - (b.id ?? 0))) {
     if (id === undefined)
       throw invalidOption(
         "members",
-        "a founder's file has no replica id; its party must create a member for this cluster",
+        "a member has no replica id; it must be made for this cluster, and not as a founder",
       );
     if (!Number.isSafeInteger(id) || id < 0 || id > next.length)
       throw invalidOption("members", `a member describes replica ${id}, but the next free id is ${next.length}`);

@@ -7,9 +7,9 @@ import { invalidOption } from "@narses/core/internal";
 import { bringsReplica, noticesOf } from "../cluster/notices.ts";
 import { refuseMissingFeatures } from "../cluster/old-programs.ts";
 import { reportsOf } from "../cluster/replica-report.ts";
-import { taskOf, type ChangeOptions } from "../options.ts";
+import { refuseUnknown, taskOf, type ChangeOptions } from "../options.ts";
 import { featuresNeededBy } from "./needed-features.ts";
-import { nextConfig, type Goal } from "./next-config.ts";
+import { GOAL_FIELDS, nextConfig, type Goal } from "./next-config.ts";
 import { openSteps, refuseInvalidSteps } from "./open-steps.ts";
 import type { Plan, PlanStep } from "./plan-file.ts";
 import { checkQuorum, requireReplicas, type QuorumCheck } from "./quorum-check.ts";
@@ -37,7 +37,7 @@ function stepsAlong(
 /**
  * Returns an unsigned plan that expires after `lifetimeMs`, a week by default. `quorum` shows who votes now, and
  * `notices` shows the application's rights to a joining party. Only `applyPlan` insists on the quorum.
- * @throws AdminError if the goal is invalid, would lock the operators out, or needs newer programs.
+ * @throws NarsesError for an invalid goal, and AdminError for a lock-out or for programs that are too old.
  * @example
  * const { plan } = await planChange(client, { parameters: { workMax: 250_000 } });
  */
@@ -46,7 +46,8 @@ export async function planChange(
   goal: Goal,
   options: ChangeOptions & { readonly lifetimeMs?: number | "never" | undefined } = {},
 ): Promise<{ readonly plan: Plan; readonly quorum: QuorumCheck; readonly notices: readonly Notice[] }> {
-  const { signal, report } = taskOf(options);
+  const { signal, report } = taskOf(options, ["lifetimeMs"]);
+  refuseUnknown(goal, GOAL_FIELDS);
   const { without = [], lifetimeMs = DEFAULT_LIFETIME_MS } = options;
   if (lifetimeMs !== "never" && !(Number.isSafeInteger(lifetimeMs) && lifetimeMs > 0))
     throw invalidOption("lifetimeMs", 'lifetimeMs must be a positive integer or "never"');

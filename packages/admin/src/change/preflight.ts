@@ -85,7 +85,7 @@ export async function runPreflight(
     await asker.close();
   }
   return [
-    `the clocks and versions of replicas ${answers.map(({ replica }) => replica).join(", ")} are compatible`,
+    `that the clocks and versions of replicas ${answers.map(({ replica }) => replica).join(", ")} are compatible`,
     ...answers
       .filter(({ replica }) => unchecked.includes(replica))
       .map(

@@ -1,7 +1,7 @@
 /** Reviews and signs a plan. No replica is asked, so an administrator can sign offline. */
 import { Epochs, signChange, termsOf } from "@narses/client";
 import { toHex, type ClusterConfig, type SigningKey } from "@narses/core";
-import { AdminError } from "@narses/core/internal";
+import { AdminError, invalidOption } from "@narses/core/internal";
 import { configTextOf } from "@narses/client/internal";
 import { trialOf } from "@narses/host";
 import { loadKey } from "../keys.ts";
@@ -16,8 +16,10 @@ export interface Signer {
   readonly passphrase?: string;
 }
 
-export const signingKeyOf = ({ key, passphrase }: Signer): SigningKey =>
-  typeof key === "string" ? loadKey(key, passphrase).key : key;
+export function signingKeyOf({ key, passphrase }: Signer): SigningKey {
+  if (key === undefined) throw invalidOption("key", "pass `key`, which is a signing key or the path of a key file");
+  return typeof key === "string" ? loadKey(key, passphrase).key : key;
+}
 
 /** Checks a plan against the epochs that the signer trusts, and returns the steps that remain. */
 export function reviewPlan(epochs: Epochs, plan: Plan): readonly OpenStep[] {

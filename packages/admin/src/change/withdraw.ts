@@ -33,7 +33,7 @@ export async function withdrawSignature(
   plan: Plan,
   options: Signer & ChangeOptions,
 ): Promise<Withdrawal> {
-  const { signal } = taskOf(options);
+  const { signal } = taskOf(options, ["key", "passphrase"]);
   const { without = [] } = options;
   const key = signingKeyOf(options);
   const counted = (await reportsOf(client, signal)).filter(({ replica }) => !without.includes(replica));

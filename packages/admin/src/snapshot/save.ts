@@ -116,7 +116,7 @@ export async function saveSnapshot(
   file: string,
   options: SaveOptions = {},
 ): Promise<SavedSnapshot> {
-  const job = { onPages: () => undefined, ...options, ...taskOf(options), file };
+  const job = { onPages: () => undefined, ...options, ...taskOf(options, ["replica", "submitter", "onPages"]), file };
   if (typeof from !== "string") return saveFromCluster(from, job);
   const source = await stoppedSource(from);
   try {

@@ -6,6 +6,7 @@ import {
   approvalsOfSteps,
   bringsReplica,
   expiryText,
+  GOAL_FIELDS,
   noticeLines,
   openSteps,
   PLAN_EXPIRY,
@@ -59,7 +60,7 @@ function adminsOf(text: string): Goal["admins"] {
 async function goalOf({ member = [], address = [], set = [], admins, ...same }: PlanningFlags): Promise<Goal> {
   const moves = address.map((text) => pair("address", text));
   return {
-    ...same,
+    ...Object.fromEntries(Object.entries(same).filter(([name]) => GOAL_FIELDS.some((field) => field === name))),
     members: await Promise.all(member.map(readMember)),
     addresses: Object.fromEntries(moves.map(([id, list]) => [replicaIn(id), list.split(",")])),
     parameters: settingsOf(set),

@@ -31,7 +31,7 @@ interface Host {
 }
 
 export function readHost(text: string): Host {
-  const [, bracketed, plain, port] = /^(?:\[([^\]]+)\]|([^:]+))(?::(\d{1,5}))?$/.exec(text) ?? [];
+  const [, bracketed, plain, port] = /^(?:\[([^\]]+)\]|([^:]+))(?::(\d{1,5}))?$/.exec(text ?? "") ?? [];
   const host = isIPv6(text) ? text : (bracketed ?? plain ?? "");
   const kind = isIPv4(host) ? "ip4" : isIPv6(host) ? "ip6" : "dns";
   // A name has no empty label and does not end in a number. "10.0.0.256" is a mistyped IP address.
