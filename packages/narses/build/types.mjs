@@ -77,7 +77,8 @@ export async function writeTypes(root, outdir, entries) {
         .map((id) => `${fileName} needs the types of ${id}`),
     );
     for (const { fileName, code } of output)
-      if (code.includes("'./coordination.js'")) foreign.push(`${fileName} needs Node's types through coordination.d.ts`);
+      if (code.includes("'./coordination.js'"))
+        foreign.push(`${fileName} needs Node's types through coordination.d.ts`);
     if (foreign.length > 0)
       throw new TypeError(`${foreign.join("; ")}, which users do not have: export only what does not depend on them`);
   } finally {
