@@ -1,6 +1,6 @@
 /** Runs clusters with `stateBits: 20` and the smallest cache, so that pages are written ahead of their checkpoints. */
 import { rmSync } from "node:fs";
-import { afterEach, beforeEach, expect, test } from "vitest";
+import { afterEach, beforeEach, expect, onTestFinished, test } from "vitest";
 import { until } from "../../../test/support/wait.ts";
 import { Site } from "../../cli/test/site.ts";
 import {
@@ -73,11 +73,16 @@ test("several mirrors take a snapshot from one replica at once", async () => {
   await site.submit("old", 10, RECORDS);
   await site.submit("old", 32);
   await until(() => site.replicas[0]?.status().prunedSeq !== undefined);
-  // A client that never ends its snapshot would keep every mirror out for a minute, if the replica served only one.
+  // A client that keeps its snapshot open would keep every mirror out, if the replica served only one.
   const idle = await connect({ cluster: site.path("first.json") });
   opened.push(idle);
-  await idle.call(0, "snapshot", { part: "head" });
-  const mirrors = await Promise.all(["a", "b", "c"].map((name) => openMirror(name, { startMs: 30_000 })));
+  const { seq } = (await idle.call(0, "snapshot", { part: "head" })) as { readonly seq: number };
+  const renew = () => void idle.call(0, "snapshot", { part: "buckets", seq, buckets: [] }).catch(() => undefined);
+  const renewing = setInterval(renew, 5_000);
+  onTestFinished(() => clearInterval(renewing));
+  // The mirrors build their trees on the replica's own thread, which delays its answers.
+  const patient = { startMs: 300_000, timeouts: { callMs: 120_000 } };
+  const mirrors = await Promise.all(["a", "b", "c"].map((name) => openMirror(name, patient)));
   for (const mirror of mirrors) expect((await mirror.query(null)).result).toBe(10 * RECORDS + 1);
   await expect(openMirror("d", { cacheBytes: 64 })).rejects.toThrow("`cacheBytes` must be an integer of at least");
 });
