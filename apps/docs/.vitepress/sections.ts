@@ -40,6 +40,7 @@ export const SECTIONS: readonly Section[] = [
     folder: "build",
     pages: [
       "state-machines",
+      "tables",
       "determinism",
       "timers-and-events",
       "work",

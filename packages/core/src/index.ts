@@ -164,7 +164,7 @@ export {
   type StateMachine,
 } from "./application.ts";
 export { logApp } from "./log-app.ts";
-export { defineTable, type Row, type Table } from "./table.ts";
+export { defineTable, type IndexedTable, type Row, type Table } from "./table.ts";
 export {
   declareTypes,
   defineApplication,

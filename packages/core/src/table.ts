@@ -1,7 +1,9 @@
 /** Gives a type to the values that a state machine stores under one prefix. */
-import type { AppReader, AppStore, KeyRange, OrderedReader } from "./application.ts";
+import type { AppReader, AppStore, KeyRange, OrderedReader, OrderedStore } from "./application.ts";
+import type { IndexKey } from "./index-key.ts";
 import { allEntries } from "./key-range.ts";
 import { storable } from "./storable.ts";
+import { TableIndexes, type Index, type Search } from "./table-indexes.ts";
 
 /** One row of a table. */
 export interface Row<Value> {
@@ -27,6 +29,50 @@ export interface Table<Value> {
   all(store: OrderedReader): Row<Value>[];
 }
 
+/** A key, or the first parts of a key that is a list. */
+type Leading<Key> = Key extends readonly [...infer First, unknown] ? Readonly<Key> | Leading<First> : Key;
+
+/** A table with its secondary indexes, which `put` and `delete` keep right. `Keys` has the key type of each index. */
+export interface IndexedTable<Value, Keys = unknown> extends Table<Value> {
+  /**
+   * Returns this table with one more index. Make all writes through the returned table. `keyOf` returns a text, a
+   * number, a boolean or a list of these, and depends only on its arguments. Null or undefined leaves the row out.
+   *
+   * With `unique`, `put` refuses a second row with the same key with INDEX_DUPLICATE.
+   *
+   * @example
+   * const users = defineTable<{ email: string }>("user/").withIndex("email", (user) => user.email, { unique: true });
+   */
+  withIndex<Name extends string, const Key extends IndexKey>(
+    name: Name,
+    keyOf: (value: Value, id: string) => Key,
+    options?: { readonly unique?: boolean },
+  ): IndexedTable<Value, Keys & Record<Name, NonNullable<Key>>>;
+  /**
+   * Returns one page of rows in the order of an index. Rows with the same key are in order of id.
+   *
+   * @throws AppRejection INDEX_INCOMPLETE if the index was added to a table with rows, and is not built yet.
+   * @example
+   * const [user] = users.find(store, "email", { equals: "alice@example.com", limit: 1 });
+   */
+  find<Name extends keyof Keys & string>(
+    store: OrderedReader,
+    index: Name,
+    search: Search<Leading<Keys[Name]>>,
+  ): (Row<Value> & { readonly cursor: string })[];
+  /**
+   * Takes one step towards filling the added indexes and clearing the removed ones. Returns true when all is done.
+   * A step handles up to `limit` rows, which is 200 by default and at most 1,000.
+   *
+   * @throws AppRejection INDEX_DUPLICATE or VALUE_INVALID if a row does not fit an index.
+   * @example
+   * if (!users.buildIndexes(store)) schedule("build", time + 1, { type: "build" });
+   */
+  buildIndexes(store: OrderedStore, limit?: number): boolean;
+}
+
+const BUILD_ROWS_DEFAULT = 200;
+
 /**
  * Defines a table, which stores the row `id` under the key `prefix + id`. No prefix may begin with that of another table.
  *
@@ -35,7 +81,12 @@ export interface Table<Value> {
  * accounts.put(store, "alice", { balance: 5 });
  * const balance = accounts.get(store, "alice")?.balance ?? 0;
  */
-export function defineTable<Value>(prefix: string): Table<Value> {
+export function defineTable<Value>(prefix: string): IndexedTable<Value> {
+  return tableWith(prefix, []);
+}
+
+function tableWith<Value, Keys>(prefix: string, list: readonly Index[]): IndexedTable<Value, Keys> {
+  const indexes = new TableIndexes(prefix, list);
   const rowOf = ({ key, value }: { readonly key: string; readonly value: unknown }): Row<Value> => ({
     id: key.slice(prefix.length),
     value: value as Value,
@@ -47,5 +98,13 @@ export function defineTable<Value>(prefix: string): Table<Value> {
     page: (store, { after, ...page }) =>
       store.range({ ...page, prefix, ...(after !== undefined && { after: prefix + after }) }).map(rowOf),
     all: (store) => Array.from(allEntries(store, { prefix }), rowOf),
+    withIndex: (name, keyOf, { unique = false } = {}) => tableWith(prefix, [...list, { name, keyOf, unique }]),
+    find: (store, index, search) => indexes.find(store, index, search) as (Row<Value> & { cursor: string })[],
+    buildIndexes: (store, limit = BUILD_ROWS_DEFAULT) => indexes.build(store, limit),
+    // Calls of the store count as work, so a table without indexes must make no further ones.
+    ...(list.length > 0 && {
+      put: (store, id, value) => indexes.write(store as OrderedStore, id, storable(value, "value")),
+      delete: (store, id) => indexes.write(store as OrderedStore, id, undefined),
+    }),
   };
 }

@@ -32,6 +32,7 @@ export type {
   Evidence,
   HandlerContext,
   Handlers,
+  IndexedTable,
   Input,
   Issue,
   KeyRange,
