@@ -2,3 +2,5 @@
 export { CommandError, EXIT, failureOf, interrupted, refusalOf, usage } from "./failure.ts";
 export type { Exit, Failure, Refusal } from "./failure.ts";
 export { AdminError, invalidOption } from "./admin-error.ts";
+export { isThenable, unawaited, unawaitedLogger } from "./later.ts";
+export { PRIVATE_FILES } from "./ignored-files.ts";

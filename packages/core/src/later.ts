@@ -2,8 +2,11 @@
  * Detects schemas and state machines that return a promise, although they must answer synchronously. Nothing waits for
  * such a promise, so this file also handles its rejection, which would otherwise end the process.
  */
+import type { Logger } from "./ports.ts";
 
-const isThenable = (value: unknown): value is PromiseLike<unknown> =>
+declare const console: { error(...parts: unknown[]): void };
+
+export const isThenable = (value: unknown): value is PromiseLike<unknown> =>
   typeof value === "object" && value !== null && typeof (value as { then?: unknown }).then === "function";
 
 /** The error for a function that returned a promise instead of a value. */
@@ -31,6 +34,20 @@ export function atOnce<T>(value: T, problem: string): T {
   if (isThenable(value)) throw new AnswersLater(problem, value);
   return value;
 }
+
+/** Takes what a callback has returned that only observes, such as a logger. A rejection is printed, and stops nothing. */
+export function unawaited(outcome: unknown): void {
+  if (isThenable(outcome))
+    outcome.then(undefined, (error) => console.error("a callback given to Narses failed:", error));
+}
+
+/** Wraps a user's logger, whose methods may be asynchronous. */
+export const unawaitedLogger = (logger: Logger): Logger => ({
+  debug: (fields, message) => unawaited(logger.debug(fields, message)),
+  info: (fields, message) => unawaited(logger.info(fields, message)),
+  warn: (fields, message) => unawaited(logger.warn(fields, message)),
+  error: (fields, message) => unawaited(logger.error(fields, message)),
+});
 
 /** The maximum depth, and the maximum number of members, that `disown` searches for promises. */
 const DEPTH_MAX = 8;

@@ -1,4 +1,5 @@
 /** What `narses new` writes: the smallest project that is typed, tested and runs. */
+import { PRIVATE_FILES } from "@narses/core/internal";
 
 export const APP = `/**
  * The application. Every replica applies the same operations in the same order, so the handlers must be deterministic:
@@ -68,10 +69,10 @@ export const TSCONFIG = `{
 }
 `;
 
-export const GITIGNORE = `node_modules/
+export const GITIGNORE: string = `node_modules/
 .narses/
-*.key
-`;
+
+${PRIVATE_FILES}`;
 
 export const readme = (name: string): string => `# ${name}
 

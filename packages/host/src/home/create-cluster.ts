@@ -13,6 +13,7 @@ import {
   type EngineName,
   type Parameters,
 } from "@narses/core";
+import { PRIVATE_FILES } from "@narses/core/internal";
 import { makeSyncedDirectory, replaceFile } from "@narses/storage";
 import { loadCluster, parseCluster } from "./cluster-file.ts";
 import { addressesOf, endpointsOf, type Endpoint } from "./endpoints.ts";
@@ -103,7 +104,13 @@ export interface CreatedCluster {
 
 /** The parameters that new clusters turn on unless the options say otherwise. */
 const NEW_CLUSTERS: Partial<Parameters> = { orderedKeys: true, eventsOnce: true, workMax: 250_000 };
-export const IGNORED = "# Keys and data stay out of commits. cluster.json is public.\n*.key\ndata/\n*.log\n";
+export const IGNORED: string = `# Keys and data stay out of commits. cluster.json is public.
+data/
+gateway/
+mirror/
+statements/
+
+${PRIVATE_FILES}`;
 
 const invalid = (message: string, data: Readonly<Record<string, unknown>>): NarsesError =>
   new NarsesError("CONFIG_INVALID", message, data);

@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { NarsesError, replicaId, type ClusterConfig, type ReplicaInfo } from "@narses/core";
 import { makeSyncedDirectory, replaceFile } from "@narses/storage";
-import { json } from "./create-cluster.ts";
+import { IGNORED, json } from "./create-cluster.ts";
 import { endpointOf, PORT_DEFAULT, readHost } from "./endpoints.ts";
 import { keyAt } from "./new-key.ts";
 
@@ -48,6 +48,7 @@ export function createMember(home: string, { cluster, replica, host, passphrase 
   }
   const key = keyAt(join(home, "replica.key"), "replica", passphrase);
   makeSyncedDirectory(home);
+  if (!existsSync(join(home, ".gitignore"))) replaceFile(join(home, ".gitignore"), IGNORED);
   key.save();
   replaceFile(join(home, "cluster.json"), json(cluster));
   replaceFile(path, file);
