@@ -240,3 +240,70 @@ test("client.blocks gives the decoded operations of a range of blocks, and waits
   await client.close();
   expect(await endless).toMatchObject({ code: "CLOSED" });
 });
+
+test("async listeners take effect in order, and a block whose listener has failed comes again", async () => {
+  await site.createCluster({ replicas: 1, parameters: SHORT_LOG });
+  const writer = await openClient();
+  for (let i = 0; i < 6; i++) await writer.submit(0);
+  const seen: number[] = [];
+  const failure = new Error("the database is down");
+  const failingAt = (failing: number) => ({
+    dir: site.path("mirror"),
+    async onBlock({ seq }: DecodedBlock) {
+      if (seq % 2 === 1) await writer.call(0, "head");
+      if (seq === failing) throw failure;
+      seen.push(seq);
+    },
+  });
+  await expect(openMirror(failingAt(5)).then(async ({ stopped }) => Promise.reject(await stopped))).rejects.toBe(
+    failure,
+  );
+  expect(seen.splice(0)).toEqual(slots(1, 4));
+  await (await openMirror(failingAt(0))).close();
+  expect(seen.slice(-2)).toEqual([5, 6]);
+});
+
+test("an async listener may wait for the start, a query, a submission and the end of its own mirror", async () => {
+  await site.createCluster({ replicas: 1 });
+  await (await openClient()).submit(0);
+  const seen: unknown[] = [];
+  const starting: Promise<Mirror> = openMirror({
+    dir: site.path("mirror"),
+    async onBlock({ seq }) {
+      const mirror = await starting;
+      if (seq < 4) await mirror.submit(0);
+      seen.push([seq, (await mirror.query("count")).result].join());
+      if (seq === 4) seen.push(await mirror.close().then(() => "closed"));
+    },
+  });
+  await until(() => seen.includes("closed"));
+  await openMirror({ dir: site.path("mirror"), onBlock: ({ seq }) => seen.push(seq) });
+  expect(seen).toEqual(["1,2", "2,3", "3,4", "4,4", "closed"]);
+});
+
+test("a mirror that runs ahead of a listener saves none of the blocks that it has not finished", async () => {
+  await site.createCluster({ replicas: 1, parameters: SHORT_LOG });
+  const seen: number[] = [];
+  const mirror = await openMirror({ dir: site.path("mirror") });
+  mirror.onBlock(async () => {
+    for (let i = 0; i < 3; i++) await mirror.submit(0);
+    throw new RangeError();
+  });
+  mirror.onBlock(({ seq }) => seen.push(seq - mirror.seq));
+  await (await openClient()).submit(0);
+  expect(await mirror.stopped).toBeInstanceOf(RangeError);
+  expect(seen.splice(0)).toEqual([0, 0, 0, 0]);
+  await openMirror({ dir: site.path("mirror"), onBlock: ({ seq }) => seen.push(seq) });
+  expect(seen).toEqual(slots(1, 4));
+});
+
+test("a reset whose listener has failed comes again", async () => {
+  await site.createCluster({ replicas: 1, parameters: SHORT_LOG }, { keepBlocks: { blocks: 4 } });
+  await site.submit("old", 45, 0);
+  await prunedPast(1);
+  const dir = site.path("mirror");
+  await expect(openMirror({ dir, onReset: () => Promise.reject(new RangeError()) })).rejects.toThrow(RangeError);
+  const resets: number[] = [];
+  await openMirror({ dir, onReset: ({ seq }) => resets.push(seq) });
+  expect(resets).toHaveLength(1);
+});

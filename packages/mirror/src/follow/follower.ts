@@ -26,6 +26,10 @@ export interface FollowerOptions {
   readonly onReset: (seq: number) => void;
   /** Called whenever `chain` has a new head. */
   readonly onProgress: () => void;
+  /** Returns whether the listeners have handled every block. Until then, a saved state could lose one. */
+  readonly isDelivered: () => boolean;
+  /** Resolves when the listeners allow the next block, or when the mirror stops. */
+  readonly waitForListeners: () => Promise<void>;
 }
 
 export class Follower {
@@ -66,6 +70,7 @@ export class Follower {
   async run(): Promise<never> {
     await this.#begin();
     for (let blocks = 1; ; blocks++) {
+      if (!this.#options.isDelivered()) await this.#waitForListeners();
       const { chain } = this;
       if (chain === undefined || !(await this.#step(chain))) {
         if (!(await this.#catchUp())) await this.#pause(RETRY_MS);
@@ -81,7 +86,7 @@ export class Follower {
 
   /** Executes the next block. Returns false if that block is gone. */
   async #step(chain: LocalChain): Promise<boolean> {
-    const { client, onBlock, onProgress } = this.#options;
+    const { client, state, onBlock, onProgress, isDelivered } = this.#options;
     const agreed = await this.#feed.next(chain.head.header.seq + 1);
     if (agreed === undefined) return false;
     // The rules of the next epoch are in its link, which the client fetches when a replica mentions that epoch.
@@ -94,13 +99,19 @@ export class Follower {
     this.progress++;
     onBlock(agreed);
     onProgress();
-    await chain.checkpointIfDue();
+    if (!isDelivered()) await this.#waitForListeners();
+    await (isDelivered() ? chain.checkpointIfDue() : state.writeEarly?.());
     return true;
+  }
+
+  async #waitForListeners(): Promise<void> {
+    await this.#options.waitForListeners();
+    if (this.#stopped !== undefined) throw this.#stopped;
   }
 
   /** Finds the block that the state on disk belongs to. `chain` stays undefined if only a snapshot can help. */
   async #begin(): Promise<void> {
-    const { client, state, app, logger } = this.#options;
+    const { client, state, app, logger, onReset } = this.#options;
     const { epochs } = client;
     const { cluster, clusterId } = epochs.first;
     const owner = state.get(CONFIG_KEY);
@@ -108,7 +119,8 @@ export class Follower {
       const whose = `its state belongs to cluster ${toHex(owner)}, and not to ${clusterId}`;
       throw new NarsesError("DATA_DIR_FOREIGN", whose);
     }
-    if (state.anchor !== undefined) return this.#use(state.anchor.header);
+    // Nothing was saved since this snapshot, so its listeners may not have finished.
+    if (state.anchor !== undefined) return this.#use(state.anchor.header, () => onReset(state.durableSeq));
     if (state.durableSeq > 0) {
       const header = (await this.#feed.next(state.durableSeq))?.block.header;
       // A state that the replicas do not confirm is replaced like one that is too old.
@@ -146,7 +158,7 @@ export class Follower {
   /** Asks each replica once for a snapshot. Returns whether one was installed. */
   async #catchUp(): Promise<boolean> {
     const { client, state, timers, logger, onReset } = this.#options;
-    await this.chain?.flush();
+    if (this.#options.isDelivered()) await this.chain?.flush();
     const { quorums } = client.epochs.current;
     // A state without a confirmed block may be replaced by one of the same slot.
     const after = this.chain?.head.header.seq ?? Math.max(0, state.durableSeq - 1);

@@ -25,12 +25,15 @@ export interface MirrorAnswer<Answer = unknown> {
   readonly seq: number;
 }
 
-/** The listeners of a mirror. One that throws stops the mirror. */
+/**
+ * The listeners of a mirror. A listener may return a promise, and its next call then waits for it. One that fails stops
+ * the mirror, and gets the same block again at the next start.
+ */
 export interface MirrorListeners<Op = unknown, Event = unknown> {
-  /** Called for each block in order, after the mirror has executed it and before any answer shows it. */
-  readonly onBlock?: (block: DecodedBlock<Op, Event>) => void;
+  /** Called for each block in order, after the mirror has executed it. No answer overtakes a synchronous listener. */
+  readonly onBlock?: (block: DecodedBlock<Op, Event>) => unknown;
   /** Called when a snapshot has replaced the state. `onBlock` is never called for the blocks that it skipped. */
-  readonly onReset?: (reset: { readonly seq: number }) => void;
+  readonly onReset?: (reset: { readonly seq: number }) => unknown;
 }
 
 /** A verified copy of the state in this process, which follows the log and never votes. `await using` closes it. */
@@ -67,7 +70,7 @@ export interface Mirror<
   sync(options?: MirrorQueryOptions): Promise<void>;
   /**
    * Calls your own function with the local state, at once, and returns its result. The store is valid only during the
-   * call, and its ranges have no limit. A listener may call this to see the state right after its block.
+   * call, and its ranges have no limit. A synchronous listener may call this to see the state right after its block.
    *
    * @throws NarsesError UNAVAILABLE while a snapshot is being installed, and the error that has stopped the mirror.
    * @example
@@ -113,6 +116,6 @@ export interface Mirror<
   onReset(listener: NonNullable<MirrorListeners["onReset"]>): () => void;
   /** Resolves when the mirror has stopped: with undefined after `close`, and otherwise with the cause. */
   readonly stopped: Promise<Error | undefined>;
-  /** Writes the state to disk and closes everything. Calling it again is safe. */
+  /** Waits for the listeners, writes the state to disk and closes everything. Calling it again is safe. */
   close(): Promise<void>;
 }

@@ -1,8 +1,9 @@
 /** A mirror on ports. It opens no files or sockets, so the simulator runs the same code as a real process. */
 import { NarsesError, type Application, type Logger, type QueryContext } from "@narses/core";
 import type { AppClient, SubmitOptions, Submitted, Timers } from "@narses/client";
-import { decodeAgreedBlock } from "@narses/client/internal";
+import { decodeAgreedBlock, Signal, type AgreedBlock } from "@narses/client/internal";
 import type { AuthenticatedState } from "@narses/storage/portable";
+import { Deliveries, type ListenerScope } from "./deliveries.ts";
 import { Follower } from "./follower.ts";
 import { Freshness } from "./freshness.ts";
 import type { LocalChain } from "./local-chain.ts";
@@ -11,6 +12,10 @@ import type { Mirror, MirrorAnswer, MirrorListeners, MirrorQueryOptions } from "
 const TIMEOUT_MS_DEFAULT = 30_000;
 /** The most queries and submissions that may wait for the mirror. Further ones fail with OVERLOADED. */
 export const MIRROR_WAITS_MAX = 65_536;
+/** A closing mirror waits this long for its listeners. It then saves nothing, and the next start repeats their blocks. */
+const MIRROR_CLOSE_MS_MAX = 10_000;
+/** What a queued call of a listener counts, apart from the content of its block. */
+const CALL_BYTES = 1_024;
 
 export interface MirrorParts extends MirrorListeners {
   /** The mirror closes the client and the state. */
@@ -21,11 +26,15 @@ export interface MirrorParts extends MirrorListeners {
   readonly logger: Logger;
   /** Rewrites the error that stops the mirror, for example to name its directory. */
   readonly explain?: (error: Error) => Error;
+  /** Lets the mirror see that a listener waits for it. Without this, such a listener is delayed. */
+  readonly scope?: ListenerScope;
 }
 
 /** A caller that waits for the state to reach `seq`. It is Infinity until the state is known to be fresh. */
 interface Waiter {
   seq: number;
+  /** A submission has its result already, and has no time limit. */
+  readonly isSubmission: boolean;
   readonly proceed: () => void;
   readonly fail: (error: unknown) => void;
 }
@@ -38,12 +47,21 @@ function checked(options: MirrorQueryOptions): MirrorQueryOptions {
   throw new TypeError(`consistency must be "linearizable" or "local", got ${JSON.stringify(consistency)}`);
 }
 
+function bytesOf({ block }: AgreedBlock): number {
+  let bytes = CALL_BYTES;
+  for (const bundle of block.batch?.bundles ?? []) bytes += bundle.bytes.length;
+  for (const results of block.results) for (const result of results) bytes += result.length;
+  return bytes;
+}
+
 export class RunningMirror implements Mirror {
   readonly client: AppClient;
   readonly stopped: Promise<Error | undefined>;
   readonly #parts: MirrorParts;
   readonly #follower: Follower;
   readonly #freshness: Freshness;
+  readonly #deliveries: Deliveries;
+  readonly #changed: Signal;
   readonly #waiters = new Set<Waiter>();
   readonly #blockListeners = new Set<Listener<"onBlock">>();
   readonly #resetListeners = new Set<Listener<"onReset">>();
@@ -58,6 +76,13 @@ export class RunningMirror implements Mirror {
     this.#seq = parts.state.durableSeq;
     if (parts.onBlock !== undefined) this.onBlock(parts.onBlock);
     if (parts.onReset !== undefined) this.onReset(parts.onReset);
+    this.#changed = new Signal(timers);
+    this.#deliveries = new Deliveries({
+      timers,
+      scope: parts.scope,
+      onChange: () => this.#onProgress(),
+      onFailure: (error) => this.#stopServing(error instanceof Error ? error : new Error(String(error))),
+    });
     this.#freshness = new Freshness({
       client,
       timers,
@@ -68,14 +93,18 @@ export class RunningMirror implements Mirror {
       ...parts,
       onBlock: (agreed) => {
         this.#seq = agreed.block.header.seq;
-        const decoded = this.#blockListeners.size === 0 ? undefined : decodeAgreedBlock(agreed);
-        if (decoded !== undefined) for (const listener of [...this.#blockListeners]) listener(decoded);
+        if (this.#blockListeners.size === 0) return;
+        const [decoded, bytes] = [decodeAgreedBlock(agreed), bytesOf(agreed)];
+        for (const listener of [...this.#blockListeners]) this.#deliveries.deliver("block", listener, decoded, bytes);
       },
       onReset: (seq) => {
         this.#seq = seq;
-        for (const listener of [...this.#resetListeners]) listener({ seq });
+        for (const listener of [...this.#resetListeners])
+          this.#deliveries.deliver("reset", listener, { seq }, CALL_BYTES);
       },
       onProgress: () => this.#onProgress(),
+      isDelivered: () => this.#deliveries.isDone,
+      waitForListeners: () => this.#waitForListeners(),
     });
     this.stopped = this.#follower.run().catch((error: unknown) => this.#end(error));
   }
@@ -129,7 +158,7 @@ export class RunningMirror implements Mirror {
     if (this.#failure !== undefined) throw this.#failure;
     const submitted = await this.client.submit(operation, options);
     // The operation has happened, so a timeout now would only hide its result.
-    return this.when(
+    return this.#when(
       {
         consistency: "local",
         atLeastSeq: submitted.seq,
@@ -137,13 +166,19 @@ export class RunningMirror implements Mirror {
         ...(options.signal && { signal: options.signal }),
       },
       () => submitted,
+      true,
     );
   }
 
   /** Resolves with the value of `read`, which is called while the state is as the options require. */
-  when<T>(
+  when<T>(options: MirrorQueryOptions, read: () => T): Promise<T> {
+    return this.#when(options, read, false);
+  }
+
+  #when<T>(
     { consistency, atLeastSeq = 0, timeoutMs = TIMEOUT_MS_DEFAULT, signal }: MirrorQueryOptions,
     read: () => T,
+    isSubmission: boolean,
   ): Promise<T> {
     const { timers } = this.#parts;
     return new Promise<T>((resolve, reject) => {
@@ -167,11 +202,15 @@ export class RunningMirror implements Mirror {
       };
       const waiter: Waiter = {
         seq: consistency === "local" ? atLeastSeq : Infinity,
+        isSubmission,
         proceed: () => settle(read),
         fail,
       };
-      if (this.#isReached(waiter)) return waiter.proceed();
+      const isListener = this.#deliveries.caller !== undefined;
+      if (this.#isReached(waiter, isListener)) return waiter.proceed();
       this.#waiters.add(waiter);
+      if (isListener) this.#deliveries.release();
+      this.#changed.notify();
       if (timeoutMs !== Infinity) {
         const timer = timers.set(timeoutMs, () => fail(this.#timedOut(timeoutMs, atLeastSeq)));
         cleanUps.push(() => timers.clear(timer));
@@ -213,6 +252,7 @@ export class RunningMirror implements Mirror {
   }
 
   async close(): Promise<void> {
+    this.#deliveries.excuseCaller();
     this.#stopServing(this.#closed);
     await this.client.close(); // This ends the calls of a snapshot that is being fetched.
     await this.stopped;
@@ -222,20 +262,33 @@ export class RunningMirror implements Mirror {
     return this.close();
   }
 
-  #isReached({ seq }: Waiter): boolean {
+  /** The mirror runs ahead of its listeners only for a caller that one of them may be waiting for. */
+  async #waitForListeners(): Promise<void> {
+    const deliveries = this.#deliveries;
+    const mayRunAhead = (): boolean => this.#waiters.size > 0 && !deliveries.isHolding && !deliveries.isFull;
+    while (this.#failure === undefined && !deliveries.isDone && !mayRunAhead())
+      await this.#changed.wait(TIMEOUT_MS_DEFAULT);
+  }
+
+  #isReached({ seq, isSubmission }: Waiter, isListener = false): boolean {
+    if (this.#deliveries.isHolding && !isListener) return false;
+    if (this.#deliveries.isFull && isSubmission) return true;
     return seq <= (this.#follower.chain?.head.header.seq ?? -1);
   }
 
   #onProgress(): void {
     for (const waiter of this.#waiters) if (this.#isReached(waiter)) waiter.proceed();
     this.#freshness.onProgress();
+    this.#changed.notify();
   }
 
   #timedOut(timeoutMs: number, atLeastSeq: number): NarsesError {
     const { connected, missing } = this.client.status();
     const reach = `it is at block ${this.#seq} and reaches ${connected.length} of ${connected.length + missing.length} replicas`;
     const goal = atLeastSeq > this.#seq ? `did not reach block ${atLeastSeq}` : "was not up to date";
-    const message = `the mirror ${goal} within ${timeoutMs} ms: ${this.#follower.obstacle ?? reach}`;
+    const isHeldUp = this.#deliveries.isHolding || this.#deliveries.isFull;
+    const cause = isHeldUp ? "a listener has not finished" : (this.#follower.obstacle ?? reach);
+    const message = `the mirror ${goal} within ${timeoutMs} ms: ${cause}`;
     return new NarsesError("TIMEOUT", `${message}. Check the cluster with \`status\``, { seq: this.#seq, connected });
   }
 
@@ -244,15 +297,24 @@ export class RunningMirror implements Mirror {
     this.#follower.stop(this.#failure);
     for (const waiter of this.#waiters) waiter.fail(this.#failure);
     this.#freshness.onProgress();
+    this.#changed.notify();
   }
 
   async #end(cause: unknown): Promise<Error | undefined> {
-    const { state, logger, explain = (error: Error): Error => error } = this.#parts;
+    const { state, timers, logger, explain = (error: Error): Error => error } = this.#parts;
     this.#stopServing(explain(cause instanceof Error ? cause : new Error(String(cause))));
     let failure = this.#failure === this.#closed ? undefined : this.#failure;
     await this.client.close();
+    const deliveries = this.#deliveries;
+    const deadlineMs = timers.now() + MIRROR_CLOSE_MS_MAX;
+    while (failure === undefined && !deliveries.isDone && !deliveries.hasFailed && timers.now() < deadlineMs)
+      await this.#changed.wait(deadlineMs - timers.now());
+    const isDelivered = deliveries.isDone;
+    deliveries.end();
+    if (failure === undefined && !isDelivered)
+      logger.warn({}, "a listener did not finish before the mirror closed, so the next start repeats its blocks");
     try {
-      if (failure === undefined) await this.#follower.chain?.flush();
+      if (failure === undefined && isDelivered) await this.#follower.chain?.flush();
     } catch (error) {
       failure = error as Error;
     }

@@ -1,5 +1,7 @@
 /** Opens a mirror's directory, and starts the mirror on a connected client. */
+import { AsyncLocalStorage } from "node:async_hooks";
 import { NarsesError, type Application, type Logger } from "@narses/core";
+import { unawaitedLogger } from "@narses/core/internal";
 import { systemTimers, type AppClient } from "@narses/client";
 import { hasher } from "@narses/crypto";
 import { silentLogger } from "@narses/runtime";
@@ -68,13 +70,16 @@ async function openState(client: AppClient, { dir, cacheBytes }: MirrorOptions):
 
 /** Resolves when the mirror is up to date. The mirror owns the client, which is closed even if the start fails. */
 export async function openMirror(client: AppClient, app: Application, options: MirrorOptions): Promise<Mirror> {
-  const { dir, startMs = START_MS_DEFAULT, logger = silentLogger, signal } = options;
+  const { dir, startMs = START_MS_DEFAULT, signal } = options;
+  const logger = unawaitedLogger(options.logger ?? silentLogger);
   const explain = explainIn(dir);
   const state = await openState(client, options).catch(async (error: unknown) => {
     await client.close();
     throw explain(error);
   });
-  const mirror = new RunningMirror({ ...options, client, app, state, logger, explain, timers: systemTimers });
+  const scope = new AsyncLocalStorage<object>();
+  const mirror = new RunningMirror({ ...options, client, app, state, logger, explain, scope, timers: systemTimers });
+  void mirror.stopped.then(() => scope.disable());
   try {
     const waiting = { consistency: "linearizable", timeoutMs: startMs, ...(signal && { signal }) } as const;
     const genesisRoot = await mirror.whenCaughtUp(waiting, () => (mirror.seq === 0 ? state.root() : undefined));
