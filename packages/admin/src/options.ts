@@ -1,5 +1,5 @@
 /** The options that the administrative functions share. */
-import { invalidOption } from "@narses/core/internal";
+import { invalidOption, unawaited } from "@narses/core/internal";
 
 export interface Progress {
   /** `working` repeats during a long task. `epoch` means that the client has entered a new epoch. */
@@ -39,5 +39,5 @@ export function taskOf(options: AdminOptions, own: readonly string[]): Task {
   const { signal = new AbortController().signal, timeoutMs = 30_000, onProgress } = options;
   signal.throwIfAborted();
   if (!(timeoutMs > 0)) throw invalidOption("timeoutMs", `timeoutMs must be a positive number, but is ${timeoutMs}`);
-  return { signal, timeoutMs, report: (kind, message) => onProgress?.({ kind, message }) };
+  return { signal, timeoutMs, report: (kind, message) => unawaited(onProgress?.({ kind, message })) };
 }

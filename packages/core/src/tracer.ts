@@ -4,6 +4,7 @@
  * trace context on the wire.
  */
 import type { Digest } from "./ids.ts";
+import { atOnce, isThenable } from "./later.ts";
 
 /** A named period within the processing of a bundle. */
 export interface OperationStep {
@@ -52,20 +53,28 @@ export const traceIdOf = (bundle: Digest): string => bundle.slice(0, 32);
  */
 export function untilItFails(tracer: OperationTracer, failed: (error: unknown) => void): OperationTracer {
   let over = false;
+  const fail = (error: unknown): void => {
+    if (over) return;
+    over = true;
+    failed(error);
+  };
+  const record = (span: OperationSpan): void => {
+    const outcome: unknown = tracer.record(span);
+    if (isThenable(outcome)) outcome.then(undefined, fail);
+  };
   const attempt = <T>(ask: () => T, otherwise: T): T => {
     if (over) return otherwise;
     try {
-      return ask();
+      return atOnce(ask(), "only the method record of a tracer may be asynchronous");
     } catch (error) {
-      over = true;
-      failed(error);
+      fail(error);
       return otherwise;
     }
   };
   return {
     nowMs: () => attempt(() => tracer.nowMs(), 0),
     samples: (traceId) => attempt(() => tracer.samples(traceId), false),
-    record: (span) => attempt(() => tracer.record(span), undefined),
+    record: (span) => attempt(() => record(span), undefined),
     caller: () => attempt(() => tracer.caller?.(), undefined),
   };
 }

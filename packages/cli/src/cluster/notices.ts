@@ -1,5 +1,17 @@
 /** Reads the application's notices from the genesis, for a party that cannot ask a running cluster. */
-import { oldestVersionOf, originOf, type Application, type ClusterConfig, type Notice } from "@narses/core";
+import {
+  atOnce,
+  keyBounds,
+  keysInRange,
+  oldestVersionOf,
+  originOf,
+  type AppEntry,
+  type Application,
+  type ClusterConfig,
+  type KeyRange,
+  type Notice,
+} from "@narses/core";
+import { unawaited } from "@narses/core/internal";
 import type { Product } from "../product.ts";
 
 const warning = (text: string): Notice => ({ kind: "warning", text });
@@ -16,11 +28,16 @@ export async function genesisNotices(product: Product, cluster: ClusterConfig): 
     get: (key: string): unknown => structuredClone(values.get(key)),
     put: (key: string, value: unknown): void => void values.set(key, structuredClone(value)),
     delete: (key: string): void => void values.delete(key),
+    range: (range: KeyRange = {}): AppEntry[] =>
+      keysInRange(values.keys(), keyBounds(range)).map((key) => ({ key, value: store.get(key) })),
   };
   const membership = { n: cluster.replicas.length, f: cluster.f, approvers: approversOf(cluster) };
   try {
-    app.genesis?.(cluster.genesis, store);
-    return app.notices({ store, membership, time: 0, version: cluster.appVersion ?? oldestVersionOf(app) });
+    unawaited(app.genesis?.(cluster.genesis, store));
+    return atOnce(
+      app.notices({ store, membership, time: 0, version: cluster.appVersion ?? oldestVersionOf(app) }),
+      "notices must be synchronous",
+    );
   } catch (error) {
     return [warning(`the rights that the genesis gives could not be read: ${String(error)}`)];
   }

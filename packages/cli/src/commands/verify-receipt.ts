@@ -1,6 +1,6 @@
 /** `verify receipt`: one receipt, or all those of an import, against the cluster file alone. */
 import { verifyReceiptBundle, verifyReceiptBytes, type VerifiedReceipt } from "@narses/client";
-import { NarsesError, originOf, traitsOf, type ClusterConfig } from "@narses/core";
+import { atOnce, NarsesError, originOf, traitsOf, type ClusterConfig } from "@narses/core";
 import { EXIT, type Exit } from "../failure.ts";
 import { clusterPath, type ClientFlags } from "../options.ts";
 import type { Output } from "../output.ts";
@@ -47,7 +47,10 @@ function verifyStored(
         `${file}:${line}: ${named} is filed as operation ${operation} of a bundle of ${all.length}`,
         { line, id },
       );
-    if (verified.kind === "query" || vocabulary.isFiledUnder?.(verified.operation, id) === false)
+    if (
+      verified.kind === "query" ||
+      atOnce(vocabulary.isFiledUnder?.(verified.operation, id), "isFiledUnder must be synchronous") === false
+    )
       throw new NarsesError(
         "RECEIPT_INVALID",
         `${file}:${line}: operation ${operation} of the bundle is not ${named}`,
@@ -73,7 +76,9 @@ function receiptText(
     ["receipt", output.style("green", "valid")],
     ...(kind === "query"
       ? [["query", `${JSON.stringify(operation)} (it changed nothing)`] as const]
-      : (describe?.(operation) ?? [["operation", JSON.stringify(operation)] as const])),
+      : (atOnce(describe?.(operation), "describe must be synchronous") ?? [
+          ["operation", JSON.stringify(operation)] as const,
+        ])),
     ["result", outcome],
     ["signed by", `client key ${Buffer.from(receipt.publicKey).toString("hex")}`],
     ["block", `${receipt.seq} ${receipt.block}`],

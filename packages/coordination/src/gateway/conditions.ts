@@ -1,5 +1,5 @@
 /** Lets calls wait until the mirror's state meets a condition, such as a lock being free. */
-import { NarsesError, type QueryContext } from "@narses/core";
+import { atOnce, NarsesError, type QueryContext } from "@narses/core";
 import type { Mirror } from "@narses/mirror";
 
 /** The most calls that may wait for a condition. A further one fails with OVERLOADED. */
@@ -63,7 +63,7 @@ export class Conditions {
 
   #check({ isMet, settle }: Waiter): void {
     try {
-      if (this.#mirror.read(isMet)) settle();
+      if (atOnce(this.#mirror.read(isMet), "a condition must be synchronous")) settle();
     } catch (error) {
       // While the mirror installs a snapshot, the waiter stays. The reset checks it again.
       if (!(error instanceof NarsesError && error.code === "UNAVAILABLE")) settle(error);

@@ -1,5 +1,6 @@
 /** Notices when a gateway is cut off from its cluster, even if no client asks anything. */
 import type { Logger } from "@narses/core";
+import { unawaited, unawaitedLogger } from "@narses/core/internal";
 import type { Mirror } from "@narses/mirror";
 
 /** The pause between two linearizable reads with which a gateway checks that it reaches a quorum. */
@@ -18,7 +19,7 @@ export class QuorumMonitor {
 
   constructor(mirror: Pick<Mirror, "sync">, logger: Logger) {
     this.#mirror = mirror;
-    this.#logger = logger;
+    this.#logger = unawaitedLogger(logger);
     this.#probeLater();
   }
 
@@ -60,7 +61,7 @@ export class QuorumMonitor {
       if (signal.aborted) return;
       if (this.#hasQuorum) this.#logger.warn({}, `the gateway has no quorum: ${(error as Error).message}`);
       this.#hasQuorum = false;
-      for (const listener of this.#listeners) listener();
+      for (const listener of this.#listeners) unawaited(listener());
     }
     if (!signal.aborted) this.#probeLater();
   }

@@ -4,6 +4,8 @@
  * starts in the past has a cursor of its own until it has caught up, so it holds up no live one.
  */
 import { textOf, type ByteRange } from "../machine/index.ts";
+import { atOnce } from "@narses/core";
+import { unawaited } from "@narses/core/internal";
 
 /** The hub yields to the event loop after working this long. */
 const TURN_MS = 10;
@@ -116,7 +118,7 @@ export class WatchStream<C extends Change> {
 
   /** Delivers one batch at most. Returns whether the stream could go on at once. Only the hub calls this. */
   step(history: History<C>, oldest: number, newest: number): boolean {
-    if (this.#listeners.isBlocked()) return false;
+    if (atOnce(this.#listeners.isBlocked(), "isBlocked must be synchronous")) return false;
     this.#dropBelow(oldest);
     const behind = (): number[] => [...this.#cursors.keys()].filter((at) => at <= newest);
     // The newest cursor serves the live watchers, and the oldest takes along all those that it passes.
@@ -126,7 +128,7 @@ export class WatchStream<C extends Change> {
       .at(this.#servesOldest ? 0 : -1);
     if (from !== undefined && !this.#deliver(from, history.changesFrom(from))) return false;
     if (behind().length > 0) return true;
-    this.#listeners.onCaughtUp?.(newest);
+    unawaited(this.#listeners.onCaughtUp?.(newest));
     return false;
   }
 
@@ -135,7 +137,7 @@ export class WatchStream<C extends Change> {
       for (const { watcher, next } of at < oldest ? entries : []) {
         if (next >= oldest) continue;
         this.remove(watcher);
-        watcher.lost();
+        unawaited(watcher.lost());
       }
     }
     this.#merge(-Infinity, oldest);
@@ -171,9 +173,9 @@ export class WatchStream<C extends Change> {
         if (key >= entry.from && (entry.to === undefined || key < entry.to)) match(entry, change);
     }
     for (const [entry, own] of matches) {
-      if (this.#listeners.isBlocked()) return false;
+      if (atOnce(this.#listeners.isBlocked(), "isBlocked must be synchronous")) return false;
       entry.next = through + 1;
-      entry.watcher.deliver(own, through);
+      unawaited(entry.watcher.deliver(own, through));
     }
     this.#merge(from, through + 1);
     return true;
@@ -244,7 +246,7 @@ export class WatchHub<C extends Change> {
       try {
         this.#turn();
       } catch (error) {
-        this.#onError(error);
+        unawaited(this.#onError(error));
       }
     });
   }

@@ -1,5 +1,6 @@
 /** Leases, and the names that are attached to them. One timer serves all leases. */
 import { AppRejection, type AppReader, type AppStore, type OperationContext, type OrderedReader } from "@narses/core";
+import { unawaited } from "@narses/core/internal";
 import { ALL_NAMES, namesIn, sortable } from "./byte-keys.ts";
 import { GRANTS_VERSION } from "./grants.ts";
 import type { Spend } from "./jobs.ts";
@@ -115,7 +116,7 @@ export function expireLeases(context: Context, spend: Spend, expire: (id: string
     const id = entry.slice(DEADLINE_DIGITS);
     const lease = getLease(store, id) as Lease;
     if (lease.deadline <= now) {
-      expire(id);
+      unawaited(expire(id));
       continue;
     }
     store.delete(DUE + entry);

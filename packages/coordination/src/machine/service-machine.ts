@@ -1,6 +1,7 @@
 /** Defines the state machine of a service, and enforces the rules about rights that all services share. */
 import {
   AppRejection,
+  atOnce,
   defineStateMachine,
   type Application,
   type AppReader,
@@ -97,7 +98,7 @@ export function defineServiceMachine<Op extends Typed, Result, Meta extends { re
     operation: service.operation,
     upgrade: planRevival,
     genesis(data, store) {
-      service.genesis(data, store);
+      atOnce(service.genesis(data, store), "genesis must be synchronous");
       const parties = foundersIn(data, terms);
       if (parties.length > 0) saveParties(store, parties);
     },
@@ -124,7 +125,7 @@ export function defineServiceMachine<Op extends Typed, Result, Meta extends { re
     const decided = approve(context, clusterOf(context), operation as Approval, terms);
     if (decided === undefined) return false;
     saveParties(context.store, decided.parties);
-    service.setQuota(context.store, decided.quotaBytes);
+    atOnce(service.setQuota(context.store, decided.quotaBytes), "setQuota must be synchronous");
     return true;
   }
 

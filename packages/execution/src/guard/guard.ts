@@ -5,14 +5,15 @@
  * and uses a fresh instance if there is a factory. The outcomes, the writes and the order of written keys must match
  * byte for byte. Only then are the first run's writes applied to the real store.
  */
-import type {
-  Application,
-  AppReader,
-  AppStore,
-  ApplyContext,
-  OperationContext,
-  QueryContext,
-  StateMachine,
+import {
+  atOnce,
+  type Application,
+  type ApplyContext,
+  type AppReader,
+  type AppStore,
+  type OperationContext,
+  type QueryContext,
+  type StateMachine,
 } from "@narses/core";
 import { AnswersLater, bytesEqual, disown } from "@narses/core";
 import { encodePayload } from "@narses/wire";
@@ -66,7 +67,8 @@ export function guardDeterminism<Op, Result, Question, Answer>(
   options: GuardOptions = {},
 ): StateMachine<Op, Result, Question, Answer> {
   const first = app as StateMachine;
-  const second = (): StateMachine => options.fresh?.() ?? first;
+  const second = (): StateMachine =>
+    atOnce(options.fresh?.(), "guardDeterminism: `fresh` must be synchronous") ?? first;
   const { version, oldestVersion, sharesValues, operation, question, notices } = app as Application;
   const guarded: Application = {
     ...(version !== undefined && { version }),

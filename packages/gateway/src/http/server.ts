@@ -1,5 +1,5 @@
 /** Runs the gateway's HTTP server, and refuses to expose it without tokens or encryption. */
-import { CommandError, EXIT } from "@narses/core/internal";
+import { CommandError, EXIT, unawaited } from "@narses/core/internal";
 import { NarsesError, type Logger } from "@narses/core";
 import { isLoopback } from "../listen/address.ts";
 import type { GatewayOptions } from "./options.ts";
@@ -63,12 +63,13 @@ export async function startGateway(options: GatewayOptions): Promise<Gateway> {
   const [{ getRequestListener }, { createApp }] = await Promise.all([import("@hono/node-server"), import("./app.ts")]);
   const { fetch, close } = createApp(options);
   const { host, port, tls: certificate, tlsFiles: tls, note } = options;
-  const log: Logger["info"] = ({ problem }, text) => note(typeof problem === "string" ? `${text} (${problem})` : text);
+  const log: Logger["info"] = ({ problem }, text) =>
+    unawaited(note(typeof problem === "string" ? `${text} (${problem})` : text));
   const logger = { debug: log, info: log, warn: log, error: log };
   const listening = { address: { host, port }, tls, certificate, logger, connectionsMax: GATEWAY_CONNECTIONS_MAX };
   const listener = await listen(listening).catch((error: Error) => Promise.reject(startError(error, port)));
   if (!listener.isSecure && !isLoopback(host))
-    note(`warning: ${host} is served without TLS, so let only your TLS proxy reach this port`);
+    unawaited(note(`warning: ${host} is served without TLS, so let only your TLS proxy reach this port`));
   const http = createHttpServer(LIMITS, logger, getRequestListener(fetch));
   listener.accept((socket) => http.emit("connection", socket));
   return {

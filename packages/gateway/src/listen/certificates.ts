@@ -3,6 +3,7 @@ import { X509Certificate } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { createSecureContext } from "node:tls";
 import { NarsesError } from "@narses/core";
+import { unawaited } from "@narses/core/internal";
 
 /** A changed certificate or admin token takes effect within this time. */
 export const CREDENTIALS_POLL_MS = 2_000;
@@ -93,11 +94,11 @@ export function reloadCertificate(
       if (contents === inUse) return;
       server.setSecureContext(certificate);
       if (inUse !== undefined)
-        report(`${files.cert} was reloaded; it expires at ${expiryOf(certificate).toISOString()}`, false);
+        unawaited(report(`${files.cert} was reloaded; it expires at ${expiryOf(certificate).toISOString()}`, false));
       inUse = contents;
     } catch (error) {
       const { message } = error as Error;
-      if (message !== problem) report(`${message}. The server keeps the certificate that it has`, true);
+      if (message !== problem) unawaited(report(`${message}. The server keeps the certificate that it has`, true));
       problem = message;
     }
   };

@@ -2,7 +2,8 @@
 import { createServer, type IncomingMessage, type Server, type ServerOptions, type ServerResponse } from "node:http";
 import { finished } from "node:stream";
 import { TLSSocket } from "node:tls";
-import type { Logger } from "@narses/core";
+import { atOnce, type Logger } from "@narses/core";
+import { unawaited } from "@narses/core/internal";
 import { isLoopback } from "./address.ts";
 import { throttled } from "./listener.ts";
 import { jsonPage, type Page } from "./pages.ts";
@@ -21,7 +22,9 @@ export function createHttpServer(
   logger: Logger,
   answer: (request: IncomingMessage, response: ServerResponse) => Promise<void>,
 ): Server {
-  const report = throttled((stack) => logger.error({ stack }, "a request failed; please report this defect"));
+  const report = throttled((stack) =>
+    unawaited(logger.error({ stack }, "a request failed; please report this defect")),
+  );
   const server = createServer({ connectionsCheckingInterval: 1_000, ...limits }, (request, response) => {
     response.on("error", () => undefined); // The client has disconnected.
     answer(request, response).catch((error: unknown) => {
@@ -50,7 +53,7 @@ export function readBody(request: IncomingMessage, bytesMax: number, take?: (chu
       bytes += chunk.length;
       if (bytes > bytesMax) return resolve(bytes);
       try {
-        take?.(chunk);
+        atOnce(take?.(chunk), "readBody: `take` must be synchronous");
       } catch (error) {
         request.removeAllListeners("data");
         reject(error);
@@ -83,12 +86,12 @@ export function sendPage(response: ServerResponse, { status, headers, body }: Pa
  */
 export function whenAnswered(response: ServerResponse, listener: () => void): void {
   const { socket } = response.req;
-  if (socket.destroyed) return listener();
+  if (socket.destroyed) return unawaited(listener());
   // An answer that waits behind another one on its connection gets no event "close" of its own.
   const emitters = response.socket === null ? [response, socket.setMaxListeners(0)] : [response];
   const done = (): void => {
     for (const emitter of emitters) emitter.off("close", done);
-    listener();
+    unawaited(listener());
   };
   for (const emitter of emitters) emitter.on("close", done);
 }

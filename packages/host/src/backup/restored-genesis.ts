@@ -4,6 +4,7 @@
  * over. Every replica derives the same root from the snapshot and the cluster file.
  */
 import { fromHex, NarsesError, seqNum, type Digest, type Origin } from "@narses/core";
+import { unawaited } from "@narses/core/internal";
 import { hasher } from "@narses/crypto";
 import {
   bucketOf,
@@ -65,7 +66,7 @@ export async function restoreGenesis(
       for await (const { bucket, bytes } of snapshot.pages(certified, old)) {
         signal?.throwIfAborted();
         pages++;
-        onProgress?.({ seq: origin.seq, pages, pagesTotal });
+        unawaited(onProgress?.({ seq: origin.seq, pages, pagesTotal }));
         if (bucket >= end) continue; // The page was still read, so that damage anywhere in the file is detected.
         const page =
           bucket === configBucket ? withValue(bucket, bytes, CONFIG_KEY, fromHex(directory.clusterId)) : bytes;

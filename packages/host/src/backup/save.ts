@@ -2,6 +2,7 @@
  * Saves a snapshot. Everything is verified against the cluster file as it is written, so a saved file is always valid.
  */
 import { NarsesError, type ClusterConfig, type Digest, type SeqNum } from "@narses/core";
+import { unawaited } from "@narses/core/internal";
 import { Epochs, verifySnapshotHead, type VerifiedSnapshotHead } from "@narses/client";
 import { acceptSnapshotHead } from "@narses/client/internal";
 import { hasher } from "@narses/crypto";
@@ -57,7 +58,7 @@ export async function saveSnapshot(
       signal?.throwIfAborted();
       await writer.add(buckets[pages] ?? 2 ** bits - 1, page);
       pages++;
-      onProgress?.({ seq: of.seq, pages, pagesTotal: buckets.length });
+      unawaited(onProgress?.({ seq: of.seq, pages, pagesTotal: buckets.length }));
     }
     if (pages !== buckets.length)
       throw new NarsesError(

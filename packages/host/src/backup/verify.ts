@@ -1,6 +1,7 @@
 /** Verifies a snapshot file using only the cluster file. Memory use does not depend on the size of the state. */
 import { existsSync } from "node:fs";
 import { NarsesError, type ClusterConfig, type Digest } from "@narses/core";
+import { unawaited } from "@narses/core/internal";
 import { Epochs, verifySnapshotHead, type VerifiedSnapshotHead } from "@narses/client";
 import { hasher } from "@narses/crypto";
 import { openSnapshotFile, type HashTree, type SnapshotPage } from "@narses/storage";
@@ -62,7 +63,7 @@ export async function openSnapshot(file: string, cluster: ClusterConfig): Promis
           signal?.throwIfAborted();
           yield page;
           pages++;
-          onProgress?.({ seq: head.seq, pages, pagesTotal });
+          unawaited(onProgress?.({ seq: head.seq, pages, pagesTotal }));
         }
       },
       close: () => snapshot.close(),

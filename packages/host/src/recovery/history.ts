@@ -13,6 +13,7 @@ import {
   type StateMachine,
   type StateStore,
 } from "@narses/core";
+import { unawaited } from "@narses/core/internal";
 import { hasher } from "@narses/crypto";
 import { AbandonedInChain, checkAppVersion, createExecutor, type Executor, type Head } from "@narses/execution";
 import { silentLogger } from "@narses/runtime";
@@ -145,7 +146,7 @@ export async function executeOn(state: StateStore, base: Head, history: History)
     if (claims.some(({ hash }) => hash !== undefined)) compared = seq;
     // This lets the changed pages leave memory.
     if (seq % parameters.checkpointInterval === 0) await state.checkpoint(seq);
-    onBlock(seq);
+    unawaited(onBlock(seq));
   }
   abandoned.requireApproved();
   if (state.durableSeq < head.header.seq) await state.checkpoint(head.header.seq);

@@ -2,7 +2,15 @@
  * Runs one replica instance for one epoch: opens the stores and starts the runtime on them. The next epoch's instance
  * finds the stores closed and durable, just as after a restart.
  */
-import { quorums, traitsOf, VERSION, type ClusterConfig, type NarsesError, type StateMachine } from "@narses/core";
+import {
+  atOnce,
+  quorums,
+  traitsOf,
+  VERSION,
+  type ClusterConfig,
+  type NarsesError,
+  type StateMachine,
+} from "@narses/core";
 import { hasher, verifyingKey } from "@narses/crypto";
 import {
   codecOf,
@@ -139,7 +147,7 @@ function createTransport(options: ReplicaOptions, around: InstanceContext): Retu
   const clientEpoch = epochs.first.cluster.epoch;
   const listen = home.ownListen ?? cluster.moved?.[self] ?? cluster.replicas[self]?.addresses ?? [];
   const files = shareOpenFiles(openFilesLimit());
-  return (options.transport ?? network.transport.bind(network))({
+  const transport = (options.transport ?? network.transport.bind(network))({
     self,
     cluster,
     clusterId,
@@ -153,6 +161,7 @@ function createTransport(options: ReplicaOptions, around: InstanceContext): Retu
     limits: { clientConnectionsMax: files.clients, pendingConnectionsMax: files.pending },
     tunnels: home.tunnels,
   });
+  return atOnce(transport, "startReplica: `transport` must be synchronous");
 }
 
 /** Describes the cluster's fault tolerance for the log. In a crash-fault cluster it follows from the quorum size. */

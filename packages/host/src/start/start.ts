@@ -1,5 +1,6 @@
 /** `startReplica`: opens a home directory and runs the replica it describes. */
 import type { ClusterConfig, Digest, ReplicaId, SigningKey } from "@narses/core";
+import { unawaitedLogger } from "@narses/core/internal";
 import { connect, type AppClient, type ConnectOptions } from "@narses/client";
 import { createClientTransport } from "@narses/network";
 import { Incidents, pacedLogger, rememberProblems, systemClock, withFields, type Observer } from "@narses/runtime";
@@ -83,8 +84,9 @@ export async function startReplica<Op, Result, Question, Answer>(
   const home = await loadHome(options.home, options.passphrase);
   const clock = options.clock ?? systemClock;
   const incidents = new Incidents(() => clock.monotonicMs());
-  const paced = pacedLogger(withFields(options.logger ?? createPinoLogger(), { replica: home.self }), () =>
-    clock.monotonicMs(),
+  const paced = pacedLogger(
+    withFields(unawaitedLogger(options.logger ?? createPinoLogger()), { replica: home.self }),
+    () => clock.monotonicMs(),
   );
   const logger = rememberProblems(paced, incidents);
   const admin = new ProcessAdmin(home, options, logger);

@@ -5,6 +5,7 @@
 import type { Span } from "@opentelemetry/api";
 import type { Sampler, SpanExporter } from "@opentelemetry/sdk-trace-base";
 import { NarsesError, type OperationSpan, type OperationTracer } from "@narses/core";
+import { unawaited } from "@narses/core/internal";
 import { exportSettingsOf, type ExportSettings } from "./otel-environment.ts";
 
 /** The options of `openTelemetryTracer`. */
@@ -129,9 +130,8 @@ function providerOf(
  * await tracer.close();
  * ```
  */
-export async function openTelemetryTracer({
-  onProblem = () => undefined,
-}: OpenTelemetryOptions = {}): Promise<OpenTelemetryTracer> {
+export async function openTelemetryTracer(options: OpenTelemetryOptions = {}): Promise<OpenTelemetryTracer> {
+  const onProblem = (problem: string): void => unawaited(options.onProblem?.(problem));
   const sdk = await loadSdk();
   const { ROOT_CONTEXT, SpanStatusCode, trace } = sdk.api;
   const settings = exportSettingsOf(process.env, onProblem);

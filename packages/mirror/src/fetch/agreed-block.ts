@@ -6,6 +6,7 @@ import { setMaxListeners } from "node:events";
 import { checkBlockBytes, systemTimers, type Client, type Epochs } from "@narses/client";
 import { acceptBlock, Signal } from "@narses/client/internal";
 import { NarsesError, type Digest } from "@narses/core";
+import { unawaited } from "@narses/core/internal";
 import { fetchBlock, fetchHead } from "./fetch-blocks.ts";
 
 /** A replica that is busy or not connected yet is asked this many times. */
@@ -91,7 +92,7 @@ async function agreedAt(
       checkBlockBytes(answer.bytes, seq === 0 ? undefined : { hash: header.parent }, orderedBy);
       outcome.found = answer;
     } catch (error) {
-      onInvalid(answer.replica, (error as Error).message);
+      unawaited(onInvalid(answer.replica, (error as Error).message));
     }
   };
   const ask = async (replica: number): Promise<void> => {

@@ -35,7 +35,7 @@ export interface ChainReport extends Pick<VerifiedBlock, "endedEpoch"> {
 /** The options of `verifyChain`. */
 export interface ChainOptions {
   /** Is called after each verified block, for example to show progress. */
-  readonly onBlock?: ((seq: number) => void) | undefined;
+  readonly onBlock?: ((seq: number) => unknown) | undefined;
   /** The numbers of the blocks whose hashes the report should include. */
   readonly keep?: ReadonlySet<number> | undefined;
   /** The hash of the block before the first one. By default, the chain starts at genesis. */
@@ -74,7 +74,7 @@ export async function verifyChain(
       counts.commits += certificate?.commits.length ?? 0;
       if (certificate !== undefined && certificate.view !== views.at(-1)?.view)
         views.push({ view: certificate.view, firstBlock: header.seq });
-      options.onBlock?.(header.seq);
+      await options.onBlock?.(header.seq);
     }
   }
 

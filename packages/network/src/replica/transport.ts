@@ -13,6 +13,7 @@ import {
   type ReplicaId,
   type TransportHandlers,
 } from "@narses/core";
+import { unawaited, unawaitedLogger } from "@narses/core/internal";
 import { ignore, shielded } from "../connections/describe.ts";
 import {
   decodeHeartbeat,
@@ -58,7 +59,7 @@ const COPY_CURE =
 
 const SILENT: Logger = { debug: ignore, info: ignore, warn: ignore, error: ignore };
 
-export const silentUnless = (logger: Logger | undefined): Logger => logger ?? SILENT;
+export const silentUnless = (logger: Logger | undefined): Logger => unawaitedLogger(logger ?? SILENT);
 
 /** Builds the handshake frame of this process. */
 export function helloOf(role: Role, replica: ReplicaId | undefined, cluster: ClusterConfig, clusterId: Digest): Hello {
@@ -326,7 +327,7 @@ class Libp2pTransport implements LastingTransport {
       },
       onFrame: () => peer.link?.drop("it sent a message on the connection that carries only its heartbeats"),
       onHeartbeat: (frame) => this.#onHeartbeat(peer, frame),
-      onAhead: () => this.#options.onAhead?.(),
+      onAhead: () => unawaited(this.#options.onAhead?.()),
     });
   }
 
@@ -336,7 +337,7 @@ class Libp2pTransport implements LastingTransport {
       members: others,
       own: () => this.#own,
       toClients: { ...this.#own, epoch: this.#options.clientEpoch ?? this.#own.epoch },
-      onAhead: () => this.#options.onAhead?.(),
+      onAhead: () => unawaited(this.#options.onAhead?.()),
       logger: this.#logger,
       countersOf: (member) => this.#peer(member).counters,
       onReplica: (member, framed, instance) => {
@@ -389,7 +390,7 @@ class Libp2pTransport implements LastingTransport {
       return peer.inbound?.close(`it announced epoch ${epoch} when it was already in epoch ${peer.inboundEpoch}`);
     peer.inboundEpoch = epoch;
     this.#update(peer);
-    if (epoch > this.#own.epoch && this.#handlers !== undefined) this.#options.onAhead?.();
+    if (epoch > this.#own.epoch && this.#handlers !== undefined) unawaited(this.#options.onAhead?.());
   }
 
   #storeAddress(replica: ReplicaId, address: string | undefined): void {

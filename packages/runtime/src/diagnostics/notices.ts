@@ -1,5 +1,12 @@
 /** Asks the state machine what operators should know. A failure here must never cost a replica its status. */
-import { describeError, type Application, type ClusterConfig, type Notice, type StateReader } from "@narses/core";
+import {
+  atOnce,
+  describeError,
+  type Application,
+  type ClusterConfig,
+  type Notice,
+  type StateReader,
+} from "@narses/core";
 import { membershipOf, readInPlace, type Executor, type FailedTimer } from "@narses/execution";
 import { failedTimerText } from "../base/failed-timer.ts";
 
@@ -27,7 +34,10 @@ function ask({ app, cluster, clusterId, state, executor, execution, wallMs }: No
   const place = { seq, time: Math.max(timestampMs, wallMs()) };
   const membership = membershipOf(cluster, clusterId);
   try {
-    const all = readInPlace((context) => app.notices?.({ ...context, membership }), { state, ordered: false, place });
+    const all = readInPlace(
+      (context) => atOnce(app.notices?.({ ...context, membership }), "notices must be synchronous"),
+      { state, ordered: false, place },
+    );
     return bounded([...own, ...(all ?? [])]);
   } catch (error) {
     return bounded([

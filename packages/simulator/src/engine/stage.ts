@@ -18,6 +18,7 @@ import type {
   Signer,
   StableCheckpoint,
 } from "@narses/core";
+import { unawaited } from "@narses/core/internal";
 import { DEFAULT_PARAMETERS, epoch, faultsTolerated, mintVerified, quorums, replicaId, requestId } from "@narses/core";
 import { GENESIS, type State } from "./app.ts";
 import { Disk } from "./disk.ts";
@@ -112,7 +113,7 @@ export class Stage {
     const { toolkit } = this.keyring;
     const makeBatch: typeof toolkit.tools.makeBatch = (e, ms, bundles) => {
       const batch = toolkit.tools.makeBatch(e, ms, bundles);
-      options.onBatch?.(batch.digest, bundles);
+      unawaited(options.onBatch?.(batch.digest, bundles));
       return batch;
     };
     const memory = options.memory?.(self);
@@ -126,12 +127,12 @@ export class Stage {
         mergeVotes: options.mergeVotes ?? false,
         host: {
           send: (to, message) => void this.inFlight.push({ from: self, to, message }),
-          answer: (_client, answer) => options.onAnswer?.(self, answer),
+          answer: (_client, answer) => unawaited(options.onAnswer?.(self, answer)),
           freeze: (state) => this.freeze(self, state),
           fetch: (target) => void this.wanted.set(self, target),
-          onInput: (input) => options.onInput?.(self, input),
-          onEffect: (effect) => options.onEffect?.(self, effect),
-          onSigned: (signed) => options.onSigned?.(self, signed),
+          onInput: (input) => unawaited(options.onInput?.(self, input)),
+          onEffect: (effect) => unawaited(options.onEffect?.(self, effect)),
+          onSigned: (signed) => unawaited(options.onSigned?.(self, signed)),
           onExecuted: ({ hash }, state) => void this.states.set(hash, state),
         },
       },

@@ -3,6 +3,7 @@
  * none of the replicas' code for execution, sessions or storage.
  */
 import type { Application as Rules, Batch, BlockHeader, Bundle } from "@narses/core";
+import { unawaited } from "@narses/core/internal";
 import { atOnce, oldestVersionOf, requestId, seqNum } from "@narses/core";
 import { hasher } from "@narses/crypto";
 import {
@@ -99,7 +100,7 @@ export function replayApplication(
   const replayed = new Map<string, Replayed<string>>();
   let mistake: Mistake | undefined;
   const state = new PlainState(oldestVersionOf(app));
-  app.genesis?.(genesis, state);
+  unawaited(app.genesis?.(genesis, state));
   state.keep();
   mistake ??= brokenInvariant(invariant, state, 0, "genesis");
   let previousTime = 0;

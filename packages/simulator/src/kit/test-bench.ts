@@ -270,8 +270,12 @@ export async function createTestBench<Op, Result, Question, Answer, Types extend
   noteAppVersion(state, running, { appVersion });
   checkAppVersion(state, running, { appVersion });
   const store = leaseStore(state, true);
-  running.genesis?.(structuredClone(genesisFor(genesis, ["alice", "bob", "carol"].map(testKey))), store);
+  const made: unknown = running.genesis?.(
+    structuredClone(genesisFor(genesis, ["alice", "bob", "carol"].map(testKey))),
+    store,
+  );
   endLease(store);
+  await made; // As on a replica, an async `genesis` fails if it writes after its first await.
   return new Bench(running, state, time, options.workMax ?? 0) as Bench &
     TestBench<Op, Result, Question, Answer, Types>;
 }
