@@ -5,6 +5,7 @@
  */
 import { closeSync, fsyncSync, ftruncateSync, openSync, readFileSync, statSync, writeSync } from "node:fs";
 import type { ClusterConfig, Receipt } from "@narses/core";
+import { unawaited } from "@narses/core/internal";
 import { RECEIPT_TYPE, receiptDocument } from "@narses/gateway/internal";
 import { CommandError, EXIT, failureOf } from "../failure.ts";
 import { requireNewFile, writeNewFile, writeWhole, type Write } from "./new-file.ts";
@@ -121,6 +122,13 @@ function isJson(text: string): boolean {
   }
 }
 
+/** Gives a gateway's answer or refusal the form of a receipt file. Only its receipt counts. */
+function asDocument(value: unknown): unknown {
+  const answer = (value as { readonly error?: unknown } | null)?.error ?? value ?? {};
+  const { type, seq, receipt } = answer as Record<string, unknown>;
+  return type === undefined && typeof seq === "number" ? { type: RECEIPT_TYPE, version: 1, receipt } : (value ?? {});
+}
+
 function parseLine(file: string, text: string, number: number): StoredReceipt {
   let value: unknown;
   try {
@@ -128,14 +136,17 @@ function parseLine(file: string, text: string, number: number): StoredReceipt {
   } catch {
     throw unreadable(file, `line ${number} is not JSON; the file is damaged or is not a receipt file`);
   }
-  const { type, version, receipt, payments } = (value ?? {}) as {
+  const { type, version, receipt, payments } = asDocument(value) as {
     type?: unknown;
     version?: unknown;
     receipt?: unknown;
     payments?: unknown;
   };
   if (type !== RECEIPT_TYPE || typeof receipt !== "string")
-    throw unreadable(file, `line ${number} is not a receipt: it needs "type": "${RECEIPT_TYPE}" and "receipt"`);
+    throw unreadable(
+      file,
+      `line ${number} is not a receipt: it needs "type": "${RECEIPT_TYPE}" and "receipt", or must be the answer of /submit?receipt=true`,
+    );
   if (version !== 1)
     throw unreadable(file, `line ${number} has version ${String(version)}, but this program reads only version 1`);
   if (!/^[A-Za-z0-9+/]+={0,2}$/.test(receipt)) throw unreadable(file, `line ${number}: "receipt" is not base64`);
@@ -169,7 +180,9 @@ export function readReceiptFile(
 ): readonly StoredReceipt[] {
   if (statSync(file).size > RECEIPT_FILE_BYTES_MAX)
     throw unreadable(file, `is larger than ${RECEIPT_FILE_BYTES_MAX} bytes; split it by lines`);
-  const lines = readFileSync(file, "utf8").split("\n");
+  const whole = readFileSync(file, "utf8");
+  // A program may have stored one answer with indentation.
+  const lines = isJson(whole) ? [whole] : whole.split("\n");
   const filled = lines.flatMap((text, i) => (text.trim() === "" ? [] : [{ text, number: i + 1 }]));
   const receipts: StoredReceipt[] = [];
   for (const { text, number } of filled) {
@@ -177,7 +190,7 @@ export function readReceiptFile(
       receipts.push(parseLine(file, text, number));
     } catch (error) {
       if (number !== filled.at(-1)?.number || receipts.length === 0 || isJson(text)) throw error;
-      onCutOff(`line ${number} is cut off, so this file does not prove the payments on that line`);
+      unawaited(onCutOff(`line ${number} is cut off, so this file does not prove the payments on that line`));
     }
   }
   if (receipts.length === 0) throw unreadable(file, "is empty");
