@@ -55,6 +55,9 @@ export const ERROR_CODES = [
   "DATA_MISSING", // the directory holds no blocks
   "ARCHIVE_GAP", // the replicas have pruned blocks that the archive lacks
   "ARCHIVE_INVALID", // a file of the archive is damaged or missing
+  "POSITION_INVALID", // a stored position belongs to another cluster, or lies beyond the last block
+  "IDEMPOTENCY_CONFLICT", // the idempotency key was first used for another operation
+  "SIGNER_FAILED", // an asynchronous signer failed, hung or gave a wrong signature; nothing was sent
 ] as const;
 
 /** One of `ERROR_CODES`. */

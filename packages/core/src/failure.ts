@@ -108,6 +108,9 @@ const EXIT_OF_CODE: Readonly<Record<NarsesError["code"], Exit>> = {
   DATA_MISSING: EXIT.setup,
   ARCHIVE_GAP: EXIT.setup,
   ARCHIVE_INVALID: EXIT.unverified,
+  POSITION_INVALID: EXIT.setup,
+  IDEMPOTENCY_CONFLICT: EXIT.refused,
+  SIGNER_FAILED: EXIT.setup,
 };
 
 /** Libraries know no flags, so the command adds the flag that helps with these errors. */

@@ -4,3 +4,11 @@ export type { Exit, Failure, Refusal } from "./failure.ts";
 export { AdminError, invalidOption } from "./admin-error.ts";
 export { isThenable, unawaited, unawaitedLogger } from "./later.ts";
 export { PRIVATE_FILES } from "./ignored-files.ts";
+export {
+  firstUseText,
+  IDEMPOTENCY_HASH_BYTES,
+  KEY_CONFLICT,
+  KEY_REPEATED,
+  parseFirstUse,
+  type FirstUse,
+} from "./idempotency.ts";

@@ -26,6 +26,8 @@ export interface Operation {
   readonly kind: "apply" | "query" | "change";
   /** The msgpack payload, which only the state machine interprets. It is a view into the bundle's bytes. */
   readonly payload: Uint8Array;
+  /** For an `apply` with an idempotency key, this holds a hash of the key and one of the operation, 16 bytes each. */
+  readonly idempotency?: Uint8Array;
 }
 
 /**

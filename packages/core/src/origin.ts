@@ -25,6 +25,8 @@ export interface Origin {
   readonly timestampMs: number;
   /** The operator's reason for the restore. */
   readonly reason: string;
+  /** The ids of this cluster's events name the cluster. Releases up to 0.3 restored clusters without this. */
+  readonly hasOwnIds?: true;
 }
 
 /** The only field of a restored cluster's genesis. Applications must not use this name. */
@@ -40,7 +42,7 @@ export const originGenesis = (origin: Origin): unknown => ({ [FIELD]: origin });
  */
 export function originOf({ genesis }: Pick<ClusterConfig, "genesis">): Origin | undefined {
   if (typeof genesis !== "object" || genesis === null || !Object.hasOwn(genesis, FIELD)) return undefined;
-  const { cluster, name, seq, block, stateRoot, bits, timestampMs, reason } = ((
+  const { cluster, name, seq, block, stateRoot, bits, timestampMs, reason, hasOwnIds } = ((
     genesis as Readonly<Record<string, unknown>>
   )[FIELD] ?? {}) as Readonly<Record<string, unknown>>;
   const isCount = (value: unknown): value is number => Number.isSafeInteger(value) && (value as number) >= 0;
@@ -62,6 +64,7 @@ export function originOf({ genesis }: Pick<ClusterConfig, "genesis">): Origin | 
       bits,
       timestampMs,
       reason,
+      ...(hasOwnIds === true && { hasOwnIds }),
     };
   } catch (cause) {
     const message =

@@ -143,6 +143,11 @@ export interface Parameters {
    * A request that needs more is refused with WORK_EXCEEDED. New clusters have 250,000. With 0, work has no bound.
    */
   readonly workMax?: number;
+  /**
+   * How long the cluster remembers an idempotency key after its first use. New clusters remember it for seven days.
+   * With 0, `submit` refuses an idempotency key.
+   */
+  readonly idempotencyMs?: number;
 }
 
 export const TICK_MS = 10;
@@ -189,7 +194,14 @@ export const LATER_PARAMETERS: Readonly<
   Required<
     Pick<
       Parameters,
-      "orderedKeys" | "leaseTicks" | "eventsOnce" | "stateBits" | "linear" | "checkpointRoots" | "workMax"
+      | "orderedKeys"
+      | "leaseTicks"
+      | "eventsOnce"
+      | "stateBits"
+      | "linear"
+      | "checkpointRoots"
+      | "workMax"
+      | "idempotencyMs"
     >
   >
 > = {
@@ -200,6 +212,7 @@ export const LATER_PARAMETERS: Readonly<
   linear: false,
   checkpointRoots: false,
   workMax: 0,
+  idempotencyMs: 0,
 };
 
 /** Every parameter that a cluster file may name, with its default for small clusters. */
@@ -296,6 +309,8 @@ export function checkParameters(p: Parameters): void {
   if (p.stateBits !== undefined) range("parameters.stateBits", p.stateBits, 12, STATE_BITS_MAX);
   if (p.workMax !== undefined && p.workMax !== 0)
     range("parameters.workMax", p.workMax, 10_000, 2 ** 40, " (or 0, for no bound)");
+  if (p.idempotencyMs !== undefined && p.idempotencyMs !== 0)
+    range("parameters.idempotencyMs", p.idempotencyMs, 1_000, 2 ** 40, " (or 0, for no idempotency keys)");
   // Heartbeats are at most `statusIntervalTicks` apart, and one must be answered before the previous lease ends.
   const { leaseTicks = 0 } = p;
   if (leaseTicks !== 0)

@@ -14,6 +14,7 @@ const FEATURES: readonly string[] = [
   "checkpoint-roots",
   "plan-steps",
   "work-budget",
+  "idempotency-keys",
 ];
 
 /** Adds "may-read" if the state machine can decide who reads. Without that, `reads: "application"` admits no client. */

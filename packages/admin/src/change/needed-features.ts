@@ -40,6 +40,11 @@ const REQUIREMENTS: readonly Requirement[] = [
     description: "the parameter workMax",
     isUsedBy: ({ next }) => (next.parameters.workMax ?? 0) > 0,
   },
+  {
+    name: "idempotency-keys",
+    description: "the parameter idempotencyMs",
+    isUsedBy: ({ next }) => (next.parameters.idempotencyMs ?? 0) > 0,
+  },
 ];
 
 export function featuresNeededBy(step: PlanStep): readonly NeededFeature[] {

@@ -11,6 +11,7 @@ import type { Interceptor } from "./intercept.ts";
 import { NOT_EXECUTED, ownPayloads, runOperation, type BundleContext } from "./operation.ts";
 import { Overlay } from "../state/overlay.ts";
 import { randomNumbers } from "./random.ts";
+import { IdempotencyKey } from "../sessions/idempotency-keys.ts";
 import { replyBytes, type KeptReply } from "../sessions/reply-record.ts";
 import { acknowledge, growRecord, keepReply, markExecuted, ridState, type Session } from "../sessions/session.ts";
 import { findSession, putSession, type SessionTable } from "../sessions/session-table.ts";
@@ -44,6 +45,8 @@ interface OrderedBundle {
   readonly previousTime: number;
   readonly bundle: Bundle;
   readonly leafIndex: number;
+  /** The number of operations in the earlier bundles of the slot. */
+  readonly operationsBefore: number;
   readonly budget: SlotBudget;
   readonly work: SlotWork | undefined;
   /** Returns the slot's random seed. */
@@ -249,7 +252,8 @@ function executeOperations(
   let left = Math.min(BUNDLE_RESULT_BYTES_MAX, budget.share * (leafIndex + 1) - budget.used);
   let ran = false;
   let isDeferred = wouldOvertake(session, bundle);
-  const { operations } = bundle;
+  const { operations, publicKey } = bundle;
+  const { idempotencyMs: keptMs = 0 } = parameters;
   const payloads = ownPayloads(operations);
   const common: BundleContext = {
     state: writes,
@@ -269,7 +273,7 @@ function executeOperations(
   const results: Uint8Array[] = [];
   let to = 0;
   for (let index = 0; index < operations.length; index++) {
-    const { kind, payload } = operations[index] as Operation; // The index is in range.
+    const { kind, payload, idempotency } = operations[index] as Operation; // The index is in range.
     const from = to;
     to += payload.length;
     const rid = bundle.ridFirst + index;
@@ -280,12 +284,20 @@ function executeOperations(
     }
     markExecuted(session, rid);
     ran = true;
-    if (isDeferred) {
-      results.push(NOT_EXECUTED.deferred);
+    const isKeyed = idempotency !== undefined;
+    const key =
+      isKeyed && keptMs > 0
+        ? new IdempotencyKey({ state: writes, hasher, keptMs, time, publicKey, idempotency })
+        : undefined;
+    const refusal = isDeferred ? NOT_EXECUTED.deferred : key?.refusal();
+    if (refusal !== undefined) {
+      results.push(refusal);
       continue;
     }
     work?.begin(leafIndex);
-    const position = { kind, payloads, from, to, index, bytesMax: Math.min(RESULT_BYTES_MAX, left) };
+    // Without the parameter, a key makes the payload invalid, as in earlier releases. So does an empty range.
+    const end = isKeyed && key === undefined ? from : to;
+    const position = { kind, payloads, from, to: end, index, bytesMax: Math.min(RESULT_BYTES_MAX, left) };
     const result =
       interceptor === undefined
         ? runOperation(common, position)
@@ -297,6 +309,8 @@ function executeOperations(
     work?.end(leafIndex);
     onWork?.(meter?.used ?? 0);
     isDeferred = result === NOT_EXECUTED.deferred;
+    if (!isDeferred)
+      key?.record({ epoch: epoch?.cluster.epoch ?? 0, seq, operation: orderedBundle.operationsBefore + index });
     results.push(result);
   }
   if (ran) noteDeferral(session, bundle, { seq, isDeferred, hadTurn: work?.turn === leafIndex });

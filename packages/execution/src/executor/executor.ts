@@ -158,21 +158,25 @@ export function createExecutor(options: ExecutorOptions): Executor {
       const sessionOf = (bundle: Bundle): Session | undefined =>
         tools.sessions.read(state, bundle, parameters.sessionWindow);
       const work = tools.meter && new SlotWork(tools.meter, batch?.bundles ?? [], sessionOf);
-      const bundles = (batch?.bundles ?? []).map((bundle, leafIndex) =>
-        executeBundle(tools, {
+      let ordered = 0;
+      const bundles = (batch?.bundles ?? []).map((bundle, leafIndex) => {
+        const operationsBefore = ordered;
+        ordered += bundle.operationCount;
+        return executeBundle(tools, {
           seq,
           batchDigest,
           time,
           previousTime,
           bundle,
           leafIndex,
+          operationsBefore,
           budget,
           work,
           seed,
           replies,
           interceptor,
-        }),
-      );
+        });
+      });
       replies.write(state);
       const results = bundles.map((executed) => executed.results);
       if (timers.results.length > 0) results.push(timers.results);

@@ -3,6 +3,7 @@
  * that refers to the old cluster, so no replica can contradict what it signed there. Everything that the old cluster
  * executed after the snapshot is lost, and the new cluster file records where that history was cut.
  */
+import { join } from "node:path";
 import { Epochs } from "@narses/client";
 import {
   NarsesError,
@@ -17,6 +18,7 @@ import { hasher } from "@narses/crypto";
 import { lockDataDirectory, openSnapshotFile } from "@narses/storage";
 import { blockHash } from "@narses/wire";
 import { createCluster, type CreateClusterOptions, type CreatedCluster } from "../home/create-cluster.ts";
+import { loadCluster } from "../home/cluster-file.ts";
 import { loadHomeFiles } from "../home/home.ts";
 import { beginApproval } from "../recovery/approval.ts";
 import { refuseUsed, restoreMember } from "./restore.ts";
@@ -93,6 +95,8 @@ export async function createSuccessor(
     );
   }
   const old = epochs.current.cluster;
+  // A repeated call must also match a cluster that an earlier release restored. `createCluster` reports a bad file.
+  const earlier = await loadCluster(join(directory, "cluster.json")).then(originOf, () => undefined);
   const origin: Origin = {
     cluster: epochs.clusterId,
     name: old.name,
@@ -102,6 +106,7 @@ export async function createSuccessor(
     bits,
     timestampMs,
     reason,
+    ...((earlier === undefined || earlier.hasOwnIds === true) && { hasOwnIds: true }),
   };
   const replicas =
     layout.members?.length ??
@@ -123,7 +128,7 @@ export async function createSuccessor(
     // new cluster starts at that number, so it cannot mistake any of those records for its own next epoch.
     epoch: old.epoch + 1,
     // The state keeps its layout, so `orderedKeys` must keep its value.
-    parameters: { workMax: 0, ...old.parameters, orderedKeys: old.parameters.orderedKeys === true },
+    parameters: { workMax: 0, idempotencyMs: 0, ...old.parameters, orderedKeys: old.parameters.orderedKeys === true },
   });
   beginApproval(directory, made.cluster, epochs);
   return { ...made, origin };

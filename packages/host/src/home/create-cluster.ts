@@ -103,7 +103,12 @@ export interface CreatedCluster {
 }
 
 /** The parameters that new clusters turn on unless the options say otherwise. */
-const NEW_CLUSTERS: Partial<Parameters> = { orderedKeys: true, eventsOnce: true, workMax: 250_000 };
+const NEW_CLUSTERS: Partial<Parameters> = {
+  orderedKeys: true,
+  eventsOnce: true,
+  workMax: 250_000,
+  idempotencyMs: 7 * 86_400_000,
+};
 export const IGNORED: string = `# Keys and data stay out of commits. cluster.json is public.
 data/
 gateway/
@@ -158,7 +163,7 @@ function differences(
 ): readonly string[] {
   // An earlier release made its clusters without these, and the options that made them must still match.
   const isCompared = (name: keyof Parameters): boolean =>
-    (name !== "workMax" && name !== "eventsOnce") || parameters?.[name] !== undefined;
+    !["workMax", "eventsOnce", "idempotencyMs"].includes(name) || parameters?.[name] !== undefined;
   const show = (value: unknown): string => {
     const text = value === undefined ? "none" : JSON.stringify(value);
     return text.length > 80 ? `${text.slice(0, 80)}…` : text;

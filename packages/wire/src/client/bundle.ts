@@ -7,6 +7,9 @@
  *
  * The kind is 1 (apply), 2 (query) or 3 (change). In a `fifo` bundle, 16 is added to every kind.
  *
+ * The payload of an `apply` with an idempotency key begins with 0xc1 and the 32 bytes of `Operation.idempotency`. No
+ * msgpack value begins with that byte, so a cluster without such keys rejects the operation in every release.
+ *
  * Payloads remain opaque views of these bytes. They are checked as msgpack only when they are executed.
  */
 import {
@@ -17,6 +20,7 @@ import {
   type RequestId,
   type SigningKey,
 } from "@narses/core";
+import { IDEMPOTENCY_HASH_BYTES } from "@narses/core/internal";
 import { checkSize, concat, concatBrief, readHeader, writeHeader, type Context } from "../binary/context.ts";
 import { clientSigningInput } from "../binary/envelope.ts";
 import { hexDigest } from "../binary/hex-digest.ts";
@@ -34,6 +38,21 @@ import { TAG } from "../binary/tags.ts";
 /** The operation kinds in the order of their wire numbers, which start at 1. */
 const KINDS: readonly Operation["kind"][] = ["apply", "query", "change"];
 const FIFO = 16;
+const KEYED = 0xc1;
+const KEYED_PREFIX_BYTES = 1 + 2 * IDEMPOTENCY_HASH_BYTES;
+
+function fromWire(kind: Operation["kind"], bytes: Uint8Array): Operation {
+  if (bytes[0] !== KEYED || kind !== "apply" || bytes.length <= KEYED_PREFIX_BYTES) return { kind, payload: bytes };
+  return { kind, payload: bytes.subarray(KEYED_PREFIX_BYTES), idempotency: bytes.subarray(1, KEYED_PREFIX_BYTES) };
+}
+
+function toWire(operation: Operation): Operation {
+  const { kind, payload, idempotency } = operation;
+  if (idempotency === undefined) return operation;
+  if (kind !== "apply" || idempotency.length !== KEYED_PREFIX_BYTES - 1)
+    throw new RangeError(`\`idempotency\` must have ${KEYED_PREFIX_BYTES - 1} bytes, and belongs only to an apply`);
+  return { kind, payload: concat([Uint8Array.of(KEYED), idempotency, payload]) };
+}
 
 function readCount(r: Reader, c: Context): number {
   const { bundleOperationsMax } = c.parameters;
@@ -81,7 +100,7 @@ function operationsOf(bytes: Uint8Array, count: number): readonly Operation[] {
   for (let i = 0; i < count; i++) {
     const entry = TABLE_AT + i * OPERATION_ENTRY_BYTES;
     const payload = r.take("operation payload", r.u32At(entry + 1));
-    operations[i] = { kind: KINDS[((bytes[entry] ?? 0) & ~FIFO) - 1] ?? "apply", payload };
+    operations[i] = fromWire(KINDS[((bytes[entry] ?? 0) & ~FIFO) - 1] ?? "apply", payload);
   }
   return operations;
 }
@@ -195,7 +214,8 @@ function checkParts(c: Context, { session, ridFirst, ackLow, operations }: Bundl
  */
 export function makeBundle(c: Context, parts: BundleParts): Bundle {
   checkParts(c, parts);
-  const { key, operations } = parts;
+  const { key } = parts;
+  const operations = parts.operations.map(toWire);
   const payloadBytes = operations.reduce((sum, operation) => sum + operation.payload.length, 0);
   const bytes = BUNDLE_BYTES_MIN + (operations.length - 1) * OPERATION_ENTRY_BYTES + payloadBytes;
   const bytesMax = c.parameters.bundleBytesMax;
