@@ -5,6 +5,7 @@ export const CHOSEN_PARAMETERS: readonly string[] = [
   "orderedKeys",
   "stateBits",
   "workMax",
+  "idempotencyMs",
   "bundleBytesMax",
   "sessionsMax",
   "requestTimeoutTicks",

@@ -101,7 +101,7 @@ test("each refusal has a code and a reason", async () => {
   await expect(planChange(client, {}, { signal: AbortSignal.abort("enough") })).rejects.toBe("enough");
   const { plan } = await planChange(client, { parameters: { workMax: 123_456 } });
   expect(describePlan(client.epochs.file, plan)).toContain("123456");
-  expect(() => signPlan(client.epochs.file, plan, files)).toThrow(expect.objectContaining({ reason: "signer" }));
+  await expect(signPlan(client.epochs.file, plan, files)).rejects.toMatchObject({ reason: "signer" });
   await expect(applyPlan(client, plan)).rejects.toMatchObject({ code: "CHANGE_UNSIGNED", reason: "refused" });
 });
 
@@ -110,7 +110,8 @@ test("a misspelt option changes nothing, and a dry run repeats a question that w
   await until(() => client.status().missing.length === 0 && site.replicas.every((one) => one.health().voters === 4));
   await expect(planChange(client, { paramters: {} } as never)).rejects.toHaveProperty("data.field", "paramters");
   let { plan } = await planChange(client, {});
-  for (const id of [0, 1, 2]) plan = signPlan(client.epochs.file, plan, { key: `cluster/replica-${id}/replica.key` });
+  for (const id of [0, 1, 2])
+    plan = await signPlan(client.epochs.file, plan, { key: `cluster/replica-${id}/replica.key` });
   await expect(applyPlan(client, plan, { dryrun: true } as never)).rejects.toHaveProperty("data.field", "dryrun");
   expect(() => createMember("new", { cluster: client.epochs.file, replica: 3 } as never)).toThrow(
     expect.objectContaining({ code: "CONFIG_INVALID" }),
@@ -124,11 +125,10 @@ test("a signer is never shown one change and made to sign another", async () => 
   await using client = await connect(files);
   const stepFor = async (workMax: number) => (await planChange(client, { parameters: { workMax } })).plan[0];
   const [shown, { change }] = [await stepFor(123_456), await stepFor(10_000)];
-  const sign = (step: typeof shown) => () =>
-    signPlan(client.epochs.file, [step], { key: "cluster/replica-0/replica.key" });
-  expect(sign(shown)).not.toThrow();
+  const sign = (step: typeof shown) => signPlan(client.epochs.file, [step], { key: "cluster/replica-0/replica.key" });
+  expect(await sign(shown)).toHaveLength(1);
   for (const hidden of [{ change }, { preflight: change }])
-    expect(sign({ ...shown, ...hidden })).toThrow(expect.objectContaining({ code: "PLAN_INVALID" }));
+    await expect(sign({ ...shown, ...hidden })).rejects.toMatchObject({ code: "PLAN_INVALID" });
 });
 
 test("a program saves and restores a snapshot, and notices the loss of the quorum", async () => {

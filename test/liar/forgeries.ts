@@ -27,8 +27,10 @@ export function changed(value: unknown, name = ""): unknown {
 export class Forger {
   readonly epochs: Epochs;
   readonly #key: SigningKey;
+  readonly #sender: number;
 
-  constructor(epochs: Epochs, key: SigningKey) {
+  constructor(epochs: Epochs, key: SigningKey, sender = 0) {
+    this.#sender = sender;
     this.epochs = epochs;
     this.#key = key;
   }
@@ -52,7 +54,7 @@ export class Forger {
       resultRoot: digest(toHex(merkleRoot([resultLeaf(hasher, bundle, results)]))),
     };
     const about = { seq: header.seq, block: blockHash(hasher, header) };
-    const body = { type: "outcome", epoch: cluster.epoch, sender: replicaId(0), ...about } as const;
+    const body = { type: "outcome", epoch: cluster.epoch, sender: replicaId(this.#sender), ...about } as const;
     const unsigned = codec.unsigned(body);
     const outcome = codec.seal(body, unsigned, this.#key.sign(codec.signingInput(unsigned)));
     return { header, outcome, results, leafIndex: 0, leafCount: 1, path: [] };

@@ -2,7 +2,15 @@
 import { randomUUID } from "node:crypto";
 import { hasher } from "@narses/crypto";
 import { runningSource, saveSnapshot } from "@narses/host";
-import { connect, fetchAgreedBlock, follow, signingKeyFromSeed, silentLogger, type Application } from "narses";
+import {
+  connect,
+  fetchAgreedBlock,
+  follow,
+  signingKeyFromSeed,
+  syncDatabase,
+  silentLogger,
+  type Application,
+} from "narses";
 import { expect } from "vitest";
 import { applyPlan, clusterHealth, planChange, signPlan, withdrawSignature } from "narses/admin";
 import { Learner } from "../../packages/host/src/reconfiguration/learner.ts";
@@ -75,6 +83,25 @@ const LIBRARY: Record<string, Reader> = {
     return (await client.submit(TRUE)).result;
   }),
   "client.submit": truthful("reply", async ({ site }) => (await site.client.submit(TRUE)).result),
+  "client.submit, when it repeats an idempotency key": truthful("reply attest", async ({ site: { client } }) => {
+    const options = { idempotencyKey: randomUUID() };
+    const [first, second] = [await client.submit(TRUE, options), await client.submit(TRUE, options)];
+    return first.block === second.block && second.result;
+  }),
+  syncDatabase: truthful("follow events", async ({ site: { client } }) => {
+    const blocks: unknown[] = [];
+    const sync = await syncDatabase(client, { after: "3", onBlock: ({ events }) => blocks.push(events) });
+    await sync.reached(5);
+    await sync.close();
+    return blocks;
+  }),
+  "the check of a position beyond the head": [
+    "events",
+    async ({ site: { client } }) => {
+      const after = { seq: (await client.submit(TRUE)).seq + 500, index: 0 };
+      await expect(client.subscribe({ after })).rejects.toHaveProperty("code", "POSITION_INVALID");
+    },
+  ],
   "client.submitMany": truthful("reply", ({ site }) => site.client.submitMany([TRUE, TRUE])),
   "client.forward": truthful("reply", async ({ site }) => site.client.forward(site.bundle(TRUE))),
   "client.change": [
@@ -134,7 +161,7 @@ const LIBRARY: Record<string, Reader> = {
       const keyOf = (home: string) => ({ key: site.path(`${home}/replica.key`) });
       const without = [0];
       let { plan } = await planChange(client, {}, { without });
-      for (const home of ["p1", "p2", "p3"]) plan = signPlan(client.epochs.file, plan, keyOf(home));
+      for (const home of ["p1", "p2", "p3"]) plan = await signPlan(client.epochs.file, plan, keyOf(home));
       expect(await applyPlan(client, plan, { without, dryRun: true })).toHaveProperty("outcome", "ready");
       expect(await withdrawSignature(client, plan, { without, ...keyOf("p2") })).toHaveProperty("applicable", false);
     },

@@ -124,6 +124,7 @@ export interface AppClient<
    * Its `next` method rejects with UNAVAILABLE if too few replicas hold the requested blocks, and with `signal.reason`
    * if the signal is aborted.
    *
+   * @throws NarsesError POSITION_INVALID if `after` belongs to another cluster, or lies beyond the last block.
    * @example
    * const events = await client.subscribe({ from: 1 });
    * for await (const { seq, event } of events) console.log(seq, event);

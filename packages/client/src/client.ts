@@ -30,6 +30,8 @@ import type { Membership } from "./cluster/membership.ts";
 import { Opening, type OpeningOptions } from "./sessions/opening.ts";
 import type { ResolvedOptions } from "./options.ts";
 import type { Submitted } from "./submit/unit.ts";
+import { encodeApply, FirstResults } from "./submit/idempotency.ts";
+import { checkHistory, checkPosition, historyOf } from "./events/position.ts";
 import { misfit } from "./submit/unsendable.ts";
 import { RejectionCounter } from "./connection/rejections.ts";
 import { chooseSession, parseSessionAnswer, randomPart } from "./sessions/session-choice.ts";
@@ -39,12 +41,17 @@ import { refusalIn, type AppRefusal } from "./submit/result.ts";
 import { Reads } from "./reads/reads.ts";
 import type { ReadOptions, StaleAnswer, StaleRange } from "./reads/stale-read.ts";
 import { Session } from "./sessions/session.ts";
-import { ReplicaEvents, type SubscribeOptions, type Subscription } from "./events/subscription.ts";
+import {
+  checkSubscribeOptions,
+  ReplicaEvents,
+  type SubscribeOptions,
+  type Subscription,
+} from "./events/subscription.ts";
 import type { SubmitOptions } from "./submit/submit-options.ts";
 import type { ClientStatus } from "./client-api.ts";
 import type { ClusterChange } from "@narses/membership/internal";
 
-const FINAL_CODES: ReadonlySet<string> = new Set(["APP_REJECTED", "NOT_EXECUTED", "IN_DOUBT"]);
+const FINAL_CODES: ReadonlySet<string> = new Set(["APP_REJECTED", "NOT_EXECUTED", "IN_DOUBT", "IDEMPOTENCY_CONFLICT"]);
 
 /** Returns true if the error means that the operation cannot execute later. */
 const isFinal = (reason: unknown): boolean => reason instanceof NarsesError && FINAL_CODES.has(reason.code);
@@ -55,6 +62,7 @@ export class ConnectedClient implements AppClient {
   readonly epochs: Epochs;
   readonly #follower: Follower;
   readonly #reads: Reads;
+  readonly #firstResults: FirstResults;
   /** The membership of the latest known epoch. */
   readonly #membership: Membership;
   readonly #options: ResolvedOptions;
@@ -75,6 +83,7 @@ export class ConnectedClient implements AppClient {
     this.publicKey = options.key.publicKey;
     this.#membership = membership;
     this.#options = options;
+    this.#firstResults = new FirstResults(epochs, this.publicKey, (place) => this.receipt(place));
     this.#links = new Links(options.transport, membership);
     this.#access = new Access({
       membership,
@@ -165,7 +174,7 @@ export class ConnectedClient implements AppClient {
   async submit(operation: unknown, options: SubmitOptions = {}): Promise<Submitted> {
     const wrong = misfit("apply", this.#options.app, operation, this.#options.timers);
     if (wrong !== undefined) throw await wrong;
-    return this.#submitOne("apply", operation, options);
+    return this.#submitOne(encodeApply(this.epochs, operation, options.idempotencyKey), options);
   }
 
   query(question: unknown, options?: QueryOptions & { readonly consistency?: "ordered" }): Promise<OrderedAnswer>;
@@ -175,7 +184,7 @@ export class ConnectedClient implements AppClient {
     if (wrong !== undefined) throw await wrong;
     const agreed = options.consistency === "fast" ? await this.#reads.fast(question, options.signal) : undefined;
     if (agreed !== undefined && typeof agreed !== "string") return fastAnswer(agreed);
-    const submitted = await this.#submitOne("query", question, options);
+    const submitted = await this.#submitOne(encodeOperation("query", question), options);
     return { ...submitted, consistency: "ordered", ...(agreed !== undefined && { fallback: agreed }) };
   }
 
@@ -187,14 +196,16 @@ export class ConnectedClient implements AppClient {
       const wrong = misfit("apply", this.#options.app, operation, this.#options.timers);
       if (wrong !== undefined) throw await wrong;
     }
-    const encoded = operations.map((operation) => encodeOperation("apply", operation));
+    const encoded = operations.map((operation, index) =>
+      encodeApply(this.epochs, operation, options.idempotencyKey, index),
+    );
     const { parameters } = this.#membership.cluster;
     const operationsMax = Math.min(parameters.bundleOperationsMax, this.#options.limits.outstanding);
     const units = splitIntoUnits(encoded, { operationsMax, bundleBytesMax: parameters.bundleBytesMax });
     const answers: PromiseSettledResult<Submitted>[] = [];
     for (const unit of units) {
       const open = answers.find((answer) => answer.status === "rejected" && !isFinal(answer.reason));
-      answers.push(...(open === undefined ? await this.#openSession().enqueue(unit, options) : unit.map(() => open)));
+      answers.push(...(open === undefined ? await this.#send(unit, options) : unit.map(() => open)));
     }
     return answers;
   }
@@ -208,8 +219,8 @@ export class ConnectedClient implements AppClient {
     if (to === undefined)
       throw new RangeError(`replica must be from 0 to ${this.#membership.quorums.n - 1}, got ${replica}`);
     if (this.#closed !== undefined) throw this.#closed;
-    if (method !== FOLLOW_CALL && method !== MARK_CALL) return this.#calls.call(to, method, params, options);
-    // Feeds and mirrors bound their own calls. A client that only follows learns of a new epoch from the answers.
+    if (![FOLLOW_CALL, MARK_CALL, "events"].includes(method)) return this.#calls.call(to, method, params, options);
+    // Readers bound these calls themselves. A client that only follows learns of a new epoch from the answers.
     const answer = await this.#calls.ask(to, method, params, options);
     const { epoch } = (answer ?? {}) as { readonly epoch?: unknown };
     if (typeof epoch === "number") this.#follower.claims(to, epoch);
@@ -229,6 +240,7 @@ export class ConnectedClient implements AppClient {
 
   async receipt(place: ReceiptPlace): Promise<Receipt> {
     if (this.#closed !== undefined) throw this.#closed;
+    if ("index" in place) checkHistory(this.epochs, place);
     const { timers, timeouts } = this.#options;
     const ask = (replica: ReplicaId, params: unknown): Promise<unknown> =>
       this.#calls.ask(replica, ATTEST_CALL, params, {});
@@ -250,7 +262,7 @@ export class ConnectedClient implements AppClient {
   }
 
   async change(change: ClusterChange, options: SubmitOptions = {}): Promise<Submitted> {
-    return this.#submitOne("change", change, options);
+    return this.#submitOne(encodeOperation("change", change), options);
   }
 
   status(): ClientStatus {
@@ -276,9 +288,12 @@ export class ConnectedClient implements AppClient {
 
   async subscribe<Event = unknown>(options: SubscribeOptions = {}): Promise<Subscription<Event>> {
     if (this.#closed !== undefined) throw this.#closed;
+    const { after, signal } = checkSubscribeOptions(options);
+    if (after !== undefined) await checkPosition(this, after, signal, this.#options.timers);
     const subscription = new ReplicaEvents<Event>(
       {
         members: () => this.epochs.current,
+        history: historyOf(this.epochs),
         timers: this.#options.timers,
         closed: () => this.#closed,
         ask: async (replica, params, limits) => {
@@ -303,11 +318,20 @@ export class ConnectedClient implements AppClient {
     return this.#reads.readRange(range, options);
   }
 
-  async #submitOne(kind: Operation["kind"], value: unknown, options: SubmitOptions): Promise<Submitted> {
-    const operation = encodeOperation(kind, value);
+  #send(unit: readonly Operation[], options: SubmitOptions): Promise<readonly PromiseSettledResult<Submitted>[]> {
+    const { timers, timeouts } = this.#options;
+    const sent = this.#openSession().enqueue(unit, options);
+    if (options.idempotencyKey === undefined) return sent;
+    const deadlineMs = timers.now() + (options.timeoutMs ?? timeouts.operationMs);
+    return sent.then((outcomes) =>
+      this.#firstResults.replace(outcomes, unit, { timers, deadlineMs, signal: options.signal }),
+    );
+  }
+
+  async #submitOne(operation: Operation, options: SubmitOptions): Promise<Submitted> {
     const { parameters } = this.#membership.cluster;
     const [unit] = splitIntoUnits([operation], { operationsMax: 1, bundleBytesMax: parameters.bundleBytesMax });
-    const [answer] = await this.#openSession().enqueue(unit ?? [], options);
+    const [answer] = await this.#send(unit ?? [], options);
     if (answer === undefined) throw new InvariantViolation("one operation makes one unit");
     if (answer.status === "rejected") throw answer.reason;
     return answer.value;

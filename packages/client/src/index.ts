@@ -63,7 +63,6 @@ export {
   lastSlotFor,
   parseClusterFile,
   parseWithdrawal,
-  signChange,
   signersOf,
   termsOf,
   VIEWS_PER_EPOCH,
@@ -87,3 +86,6 @@ export { isSignedBy, type Membership } from "./cluster/membership.ts";
 export { verifySnapshotHead, type VerifiedSnapshotHead } from "./verify/snapshot.ts";
 export { verifyEvidence, type VerifiedEvidence } from "./verify/evidence.ts";
 export type { FailedCheck } from "./verify/invalid.ts";
+export { signChange } from "./epochs/sign-change.ts";
+export type { AsyncSigningKey } from "./support/signing.ts";
+export { syncDatabase, type DatabaseSync, type SyncOptions } from "./blocks/sync-database.ts";

@@ -44,3 +44,6 @@ export {
   type AskReplicas,
 } from "./epochs/abandon-survey.ts";
 export { ConnectedClient } from "./client.ts";
+export { checkHistory, checkPosition, historyOf } from "./events/position.ts";
+export { withSortedFields } from "./submit/idempotency.ts";
+export { withSignature, type AnySigningKey } from "./support/signing.ts";

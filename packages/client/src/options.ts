@@ -13,6 +13,7 @@ import {
   type Quorums,
   type SigningKey,
 } from "@narses/core";
+import { SIGN_MS_DEFAULT, type AsyncSigningKey } from "./support/signing.ts";
 import { TIMER_MS_MAX, systemTimers, type Timers } from "./support/timers.ts";
 
 /** The client's timeouts, all in milliseconds. */
@@ -40,6 +41,8 @@ export interface Timeouts {
   readonly retransmitMs: number;
   /** The longest delay between two retransmissions. */
   readonly retransmitMaxMs: number;
+  /** How long an asynchronous signer may take. The operations of that bundle then fail with SIGNER_FAILED. */
+  readonly signMs?: number;
 }
 
 /** The timeouts that apply unless `connect` gets others. */
@@ -51,6 +54,7 @@ export const DEFAULT_TIMEOUTS: Timeouts = {
   fastReadMs: 250,
   retransmitMs: 500,
   retransmitMaxMs: 4_000,
+  signMs: SIGN_MS_DEFAULT,
 };
 
 /** The limits of one client. Each field describes what happens when its limit is reached. */
@@ -83,7 +87,7 @@ export interface ConnectOptions {
   /** Links to later epochs that the caller already knows, in order. The client discovers any others itself. */
   readonly links?: readonly Uint8Array[];
   /** The key that signs this client's operations and determines its id. */
-  readonly key: SigningKey;
+  readonly key: SigningKey | AsyncSigningKey;
   /**
    * The client only makes control calls, so its key need not be allowed to submit. If the cluster restricts reading,
    * `connect` still succeeds, and each call fails unless the key may read.
@@ -132,7 +136,7 @@ export interface ConnectOptions {
 
 export interface ResolvedOptions {
   readonly cluster: ClusterConfig;
-  readonly key: SigningKey;
+  readonly key: SigningKey | AsyncSigningKey;
   readonly transport: ClientTransport;
   readonly callsOnly: boolean;
   readonly session: number | undefined;
@@ -165,7 +169,10 @@ export function checkConnectOptions(options: ConnectOptions): void {
   if (!Array.isArray(cluster?.replicas))
     throw refuse("`cluster` must be a cluster configuration, such as parseClusterFile returns", cluster);
   if (!(key?.publicKey instanceof Uint8Array))
-    throw refuse("`key` must be a signing key, such as signingKeyFromSeed returns", key);
+    throw refuse(
+      "`key` must be a signing key, such as signingKeyFromSeed returns, whose `publicKey` is a Uint8Array",
+      key,
+    );
   if (typeof transport?.start !== "function")
     throw refuse("`transport` must be a client transport, such as createClientTransport returns", transport);
   if (tracer !== undefined && typeof tracer?.record !== "function")
@@ -202,6 +209,7 @@ function resolveTimeouts(given: Partial<Timeouts>): Timeouts {
   const timeouts = { ...DEFAULT_TIMEOUTS, ...given };
   for (const name of ["connectMs", "sessionIdleMs", "operationMs", "callMs", "fastReadMs"] as const)
     checkTimeoutMs(`connect: timeouts.${name}`, timeouts[name]);
+  checkTimeoutMs("connect: timeouts.signMs", timeouts.signMs ?? SIGN_MS_DEFAULT);
   integer("timeouts.retransmitMs", timeouts.retransmitMs, 1, TIMER_MS_MAX);
   integer("timeouts.retransmitMaxMs", timeouts.retransmitMaxMs, timeouts.retransmitMs, TIMER_MS_MAX);
   return timeouts;
@@ -223,7 +231,7 @@ function resolveOrder(order: string): boolean {
   throw new RangeError(`connect: order must be "any" or "fifo", got ${JSON.stringify(order)}`);
 }
 
-function checkKey(cluster: ClusterConfig, key: SigningKey): void {
+function checkKey(cluster: ClusterConfig, key: SigningKey | AsyncSigningKey): void {
   if (key.publicKey.length !== 32)
     throw new TypeError(`connect: key.publicKey must be 32 bytes, got ${key.publicKey.length}`);
   if (

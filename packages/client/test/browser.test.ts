@@ -19,7 +19,7 @@ describe.each(files)("%s", (file) => {
     );
     for (const specifier of imports)
       expect(specifier).toMatch(
-        /^(@narses\/(core|crypto|wire|membership\/internal)|\.{1,2}\/[a-z-]+(\/[a-z-]+)?\.ts)$/,
+        /^(@narses\/(core|crypto|wire|(core|membership)\/internal)|\.{1,2}\/[a-z-]+(\/[a-z-]+)?\.ts)$/,
       );
   });
 

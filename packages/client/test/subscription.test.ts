@@ -3,7 +3,12 @@ import { InvariantViolation, NarsesError, quorums, replicaId } from "@narses/cor
 import { hasher } from "@narses/crypto";
 import { encodePayload } from "@narses/wire";
 import { expect, test } from "vitest";
-import { ReplicaEvents, type SubscribeOptions, type SubscriptionParts } from "../src/events/subscription.ts";
+import {
+  checkSubscribeOptions,
+  ReplicaEvents,
+  type SubscribeOptions,
+  type SubscriptionParts,
+} from "../src/events/subscription.ts";
 import { systemTimers } from "../src/support/timers.ts";
 import { FakeTimers } from "./support/fake-timers.ts";
 
@@ -19,7 +24,7 @@ test.each<[unknown, RegExp]>([
   [{ after: { seq: 1 } }, /with seq and index/],
 ])("subscribe refuses the options %j", (options, problem) => {
   // The constructor throws before it asks any replica.
-  expect(() => new ReplicaEvents({} as unknown as SubscriptionParts, options as SubscribeOptions)).toThrow(problem);
+  expect(() => checkSubscribeOptions(options as SubscribeOptions)).toThrow(problem);
 });
 
 test.each<[string, Error, unknown]>([
@@ -34,6 +39,7 @@ test.each<[string, Error, unknown]>([
   const refuse: (() => void)[] = [];
   const feed = new ReplicaEvents(
     {
+      history: "",
       members: () => FOUR,
       timers: systemTimers,
       onInvalid: () => undefined,
@@ -65,6 +71,7 @@ test.each<[string, readonly object[], RegExp]>([
     const timers = new FakeTimers();
     const feed = new ReplicaEvents(
       {
+        history: "",
         members: () => FOUR,
         timers,
         onInvalid: () => undefined,
@@ -97,7 +104,7 @@ test("a subscription waits for joining replicas that are still fetching the bloc
     if (timers.now() >= fetchedAtMs) return { through: 1, slots: [slot] };
     throw new NarsesError("CALL_FAILED", "no such block", { answer: { code: "BLOCKS_MISSING" } });
   };
-  const parts = { members: () => FOUR, timers, ask, onInvalid: () => undefined, closed: () => undefined };
+  const parts = { history: "", members: () => FOUR, timers, ask, onInvalid: () => undefined, closed: () => undefined };
   const next = new ReplicaEvents(parts, { from: 1 }).next().catch((error: unknown) => error);
   await timers.advance(6_000);
   expect(await next).toMatchObject({ value: { event: "paid" } });

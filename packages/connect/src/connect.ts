@@ -1,5 +1,5 @@
 /** Adds the defaults of a Node process to `connect`: the cluster file and the key may be given by their paths. */
-import type { AppClient, ConnectOptions as ClientOptions } from "@narses/client";
+import type { AppClient, AsyncSigningKey, ConnectOptions as ClientOptions } from "@narses/client";
 import { NarsesError, type Application, type AppTypes, type ClusterConfig, type SigningKey } from "@narses/core";
 import { loadKeyFile, signingKeyFromSeed } from "@narses/crypto";
 import { loadCluster } from "@narses/host";
@@ -12,7 +12,7 @@ export interface ConnectOptions
   /** The cluster configuration, or the path of the cluster file. */
   readonly cluster: ClusterConfig | string;
   /** The key that signs, or the path of a client's key file. */
-  readonly key?: SigningKey | string;
+  readonly key?: SigningKey | AsyncSigningKey | string;
   /** The passphrase of the key file, if it is encrypted. */
   readonly passphrase?: string;
 }

@@ -71,15 +71,7 @@ const signingInput = (clusterId: Digest, config: string): Uint8Array => {
   return bytes;
 };
 
-/**
- * Returns a copy of the reconfiguration with the signature of `key` added. It replaces an earlier signature by the same
- * key. The approvers must sign (see `approversOf`), and so must the key of every joining replica.
- *
- * @example
- * const { clusterId } = client.epochs;
- * const signed = adminKeys.reduce((change, key) => signChange(clusterId, change, key), changeTo(next));
- * await client.change(signed);
- */
+/** Returns a copy of the reconfiguration with the signature of `key` added or replaced. */
 export function signChange(clusterId: Digest, change: ClusterChange, key: SigningKey): ClusterChange {
   const signer = toHex(key.publicKey);
   const signature = key.sign(signingInput(clusterId, change.config));

@@ -77,7 +77,9 @@ describe("a run with features", () => {
     expect(outcome, detail).toBe("ok");
     const missing = missingFeatures(coverage, { seeds: Infinity, depth: "replica", options: { drawsFeatures: true } });
     expect(
-      missing.filter((id) => ![...AUDITED, "leases", "work budget"].some((feature) => id.includes(feature))),
+      missing.filter(
+        (id) => ![...AUDITED, "leases", "work budget", "idempotency keys"].some((feature) => id.includes(feature)),
+      ),
     ).toEqual([]);
   });
 
@@ -112,6 +114,14 @@ describe("a run with features", () => {
     const { outcome, detail, coverage } = await runPlan({ ...plan, parameters }, "replica");
     expect(outcome, detail).toBe("ok");
     expect(coverage[featureId("work budget", "occurred")]).toBe(1);
+  });
+
+  test("answers a repeated idempotency key with its first result", async () => {
+    const plan = { ...planOf([["idempotency keys"]], "listed"), changes: 0, mirrors: 0, chaosMs: 200 };
+    const parameters = { ...plan.parameters, idempotencyMs: 86_400_000 };
+    const { outcome, detail, coverage } = await runPlan({ ...plan, parameters }, "replica");
+    expect(outcome, detail).toBe("ok");
+    expect(coverage[featureId("idempotency keys", "occurred")]).toBe(1);
   });
 
   test("replaces a primary that ignores renewals within the bound of the leases", async () => {

@@ -11,7 +11,7 @@ const cluster = client.epochs.file;
 const member = createMember(home, { cluster, replica: Number(id), host });
 let { plan } = await planChange(client, { members: [member] });
 for (const signer of ["cluster/replica-0", "cluster/replica-1", "cluster/replica-2", home]) {
-  plan = signPlan(cluster, plan, { key: `${signer}/replica.key` });
+  plan = await signPlan(cluster, plan, { key: `${signer}/replica.key` });
 }
 
 // The new replica fetches the state, and waits until the cluster admits it.

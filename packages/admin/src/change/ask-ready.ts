@@ -2,8 +2,9 @@
  * Sends the `ready` call to the replicas of any configuration, including joining replicas that ordinary clients do not
  * know yet.
  */
+import { withSignature, type AnySigningKey } from "@narses/client/internal";
 import { setTimeout as delay } from "node:timers/promises";
-import { replicaId, type ClusterConfig, type ReplicaId, type SigningKey } from "@narses/core";
+import { replicaId, type ClusterConfig, type ReplicaId } from "@narses/core";
 import {
   ACCESS_DENIED,
   AUTHENTICATE_CALL,
@@ -67,7 +68,7 @@ export async function openAsker(
   epochs: Epochs,
   cluster: ClusterConfig,
   signal: AbortSignal,
-  key?: SigningKey,
+  key?: AnySigningKey,
   tunnels?: Tunnels,
 ): Promise<Asker> {
   const {
@@ -87,9 +88,17 @@ export async function openAsker(
     if (challenge === undefined || question === undefined) return false;
     if (key === undefined || networkKey === undefined) return false;
     repeatable.delete(to);
-    const params = encodePayload(proveAccess(key, { clusterId, networkKey, challenge }));
-    transport.send(to, codec.encodeClient({ type: "call", id: PROOF_ID, method: AUTHENTICATE_CALL, params }));
-    return transport.send(to, question);
+    const prove = async (): Promise<void> => {
+      const proof = await withSignature(key, (ready) => proveAccess(ready, { clusterId, networkKey, challenge }), {
+        signal,
+      });
+      const params = encodePayload(proof);
+      transport.send(to, codec.encodeClient({ type: "call", id: PROOF_ID, method: AUTHENTICATE_CALL, params }));
+      transport.send(to, question);
+    };
+    // If the signer fails, the question stays unanswered, and is asked again.
+    prove().catch(() => undefined);
+    return true;
   };
   let calls = 0;
   await transport.start({

@@ -1,5 +1,5 @@
 /** Reviews and signs a plan. No replica is asked, so an administrator can sign offline. */
-import { Epochs, signChange, termsOf } from "@narses/client";
+import { Epochs, signChange, termsOf, type AsyncSigningKey } from "@narses/client";
 import { toHex, type ClusterConfig, type SigningKey } from "@narses/core";
 import { AdminError, invalidOption } from "@narses/core/internal";
 import { configTextOf } from "@narses/client/internal";
@@ -12,11 +12,11 @@ import { countsFor } from "./plan-text.ts";
 
 export interface Signer {
   /** The key of a replica or an administrator, or the path of its key file. */
-  readonly key: SigningKey | string;
+  readonly key: SigningKey | AsyncSigningKey | string;
   readonly passphrase?: string;
 }
 
-export function signingKeyOf({ key, passphrase }: Signer): SigningKey {
+export function signingKeyOf({ key, passphrase }: Signer): SigningKey | AsyncSigningKey {
   if (key === undefined) throw invalidOption("key", "pass `key`, which is a signing key or the path of a key file");
   return typeof key === "string" ? loadKey(key, passphrase).key : key;
 }
@@ -55,9 +55,9 @@ export const describePlan = (cluster: ClusterConfig, plan: Plan): string =>
  * Returns the plan with one more signature. `cluster` is the signer's own cluster file, up to the current epoch.
  * @throws AdminError if the plan is invalid or has expired, or if it does not need this key.
  * @example
- * const signed = signPlan(client.epochs.file, plan, { key: "replica-0/replica.key" });
+ * const signed = await signPlan(client.epochs.file, plan, { key: "replica-0/replica.key" });
  */
-export function signPlan(cluster: ClusterConfig, plan: Plan, signer: Signer): Plan {
+export async function signPlan(cluster: ClusterConfig, plan: Plan, signer: Signer): Promise<Plan> {
   const epochs = new Epochs(cluster);
   const key = signingKeyOf(signer);
   const publicKey = toHex(key.publicKey);
@@ -68,9 +68,14 @@ export function signPlan(cluster: ClusterConfig, plan: Plan, signer: Signer): Pl
     const message = `key ${publicKey} cannot approve changes in epoch ${epoch}, so nothing was signed; sign as ${who}`;
     throw new AdminError("KEY_INVALID", "signer", message, { field: "key", key: publicKey });
   }
-  return plan.map((step): PlanStep => {
+  const signing = plan.map(async (step): Promise<PlanStep> => {
     const { clusterId, change, preflight } = step;
     if (!own.some((open) => open.change === change)) return step;
-    return { ...step, change: signChange(clusterId, change, key), preflight: signChange(clusterId, preflight, key) };
-  }) as [PlanStep, ...PlanStep[]];
+    return {
+      ...step,
+      change: await signChange(clusterId, change, key),
+      preflight: await signChange(clusterId, preflight, key),
+    };
+  });
+  return (await Promise.all(signing)) as [PlanStep, ...PlanStep[]];
 }

@@ -54,7 +54,7 @@ export async function withdrawSignature(
   }
   requireReplicas("without", without, cluster.replicas);
   refuseMissingFeatures(counted, [PLAN_WITHDRAWAL]);
-  const change = signChange(step.clusterId, withdrawalOf(step.change, step.next.epoch), key);
+  const change = await signChange(step.clusterId, withdrawalOf(step.change, step.next.epoch), key);
   const { result, seq } = await order(client, { ...step, change }, signal);
   const { withdrawn } = result as Pick<Withdrawal, "withdrawn">;
   const { have, needed } = approvalsOf(cluster, step);

@@ -88,7 +88,7 @@ export async function sign(
     context.output.result(value, `${stepsText(open)}\nnothing was signed`);
     return undefined;
   }
-  const signed = signPlan(epochs.file, steps, { key: await keyOf(flags) });
+  const signed = await signPlan(epochs.file, steps, { key: await keyOf(flags) });
   writePlan(file, signed);
   return report(context, file, openSteps(signed, epochs), product);
 }

@@ -1,5 +1,5 @@
 /** `events` prints the stream of events, which for `narses:log` are the messages. */
-import type { AppClient, EventCursor } from "@narses/client";
+import type { AppClient, SubscribeOptions } from "@narses/client";
 import type { Command } from "commander";
 import { withConnection, type Connection } from "../connection.ts";
 import type { CommandContext, Runner } from "../context.ts";
@@ -15,31 +15,30 @@ interface EventsFlags extends ClientFlags {
   readonly receipts?: boolean;
 }
 
-async function startOf({ after, from }: EventsFlags): Promise<EventCursor> {
-  if (after === undefined) return { seq: (from ?? 1) - 1, index: Infinity };
+async function startOf({ after, from }: EventsFlags): Promise<SubscribeOptions> {
+  if (after === undefined) return { from: from ?? 1 };
   if (from !== undefined) throw usage("pass --after or --from, not both", "after");
   const { parseCursor } = await import("@narses/client");
   const cursor = parseCursor(after);
   if (cursor === undefined) throw usage("--after takes the id of an event, such as 7:0", "after");
-  return cursor;
+  return { after: cursor };
 }
 
 async function print(
   context: CommandContext,
   connection: Connection,
-  after: EventCursor,
+  start: SubscribeOptions,
   flags: EventsFlags,
 ): Promise<void> {
   const { output } = context;
-  const { eventDocument } = await import("@narses/gateway/internal");
-  const { executedSeq } = await import("@narses/gateway/internal");
-  const { receiptDocument } = await import("@narses/gateway/internal");
+  const { cursorText } = await import("@narses/client");
+  const { eventDocument, executedSeq, receiptDocument } = await import("@narses/gateway/internal");
   const client = connection.client as AppClient;
   const end = flags.follow === true ? {} : { to: await executedSeq(connection) };
-  for await (const event of await client.subscribe({ after, ...end, signal: context.signal })) {
+  for await (const event of await client.subscribe({ ...start, ...end, signal: context.signal })) {
     const isProven = flags.receipts === true && event.client !== undefined;
     const proof = isProven && receiptDocument(await client.receipt(event), client.epochs.file);
-    output.result({ ...eventDocument(event), ...proof }, `${event.seq}:${event.index}  ${toJson(event.event)}`);
+    output.result({ ...eventDocument(event), ...proof }, `${cursorText(event)}  ${toJson(event.event)}`);
     if ((await output.drained?.(context.signal)) === false) return;
   }
 }
@@ -47,10 +46,10 @@ async function print(
 async function events(context: CommandContext, _args: unknown, flags: EventsFlags): Promise<undefined> {
   const { output, signal } = context;
   if (flags.receipts === true && !output.json) throw usage("--receipts needs --json", "receipts");
-  const after = await startOf(flags);
+  const start = await startOf(flags);
   const opening = { signal, note: output.note, anonymous: true };
   try {
-    await withConnection(flags, opening, (connection) => print(context, connection, after, flags));
+    await withConnection(flags, opening, (connection) => print(context, connection, start, flags));
   } catch (error) {
     // A signal is the ordinary way to end --follow.
     if (flags.follow !== true || !signal.aborted) throw error;

@@ -3,7 +3,15 @@
  * admit its key. It acts only on refusals, so it sends nothing to a cluster that lets anybody read.
  */
 import { NarsesError, toHex, type ClusterConfig, type ReplicaId } from "@narses/core";
-import { ACCESS_DENIED, AUTHENTICATE_CALL, denialOf, PROOF_REQUIRED, proveAccess } from "./access-proof.ts";
+import {
+  ACCESS_DENIED,
+  AUTHENTICATE_CALL,
+  denialOf,
+  PROOF_REQUIRED,
+  proveAccess,
+  type AccessProof,
+} from "./access-proof.ts";
+import { withSignature } from "../support/signing.ts";
 import type { Links } from "./links.ts";
 import type { Membership } from "../cluster/membership.ts";
 import type { ResolvedOptions } from "../options.ts";
@@ -25,32 +33,49 @@ export interface AccessOptions {
 export class Access {
   readonly #options: AccessOptions;
   /** The replicas that have not answered a proof yet. */
-  readonly #proving = new Map<ReplicaId, Promise<unknown>>();
+  readonly #proving = new Map<ReplicaId, { sent?: Promise<void> }>();
+  readonly #closing = new AbortController();
   #timer: unknown;
   #isChecking = false;
-  #isClosed = false;
 
   constructor(options: AccessOptions) {
     this.#options = options;
   }
 
-  /** Sends the proof before it returns. A connection keeps its order, so the caller can repeat its call at once. */
-  prove(replica: ReplicaId, challenge: Uint8Array): void {
-    if (this.#proving.has(replica)) return;
+  /**
+   * Sends the proof before it returns, or, with an asynchronous key, before the returned promise resolves. A connection
+   * keeps its order, so the caller can then repeat its call at once.
+   */
+  prove(replica: ReplicaId, challenge: Uint8Array): Promise<void> | undefined {
+    if (this.#proving.has(replica)) return this.#proving.get(replica)?.sent;
     const { membership, options, call, onProven } = this.#options;
     // The transport may still lead to a replaced machine. That machine must not get a proof that its successor accepts.
     const networkKey = options.transport.networkKeyOf?.(replica) ?? membership.cluster.replicas[replica]?.networkKey;
-    if (networkKey === undefined) return;
-    const proof = proveAccess(options.key, { clusterId: membership.clusterId, networkKey, challenge });
-    const proving: Promise<unknown> = call(replica, AUTHENTICATE_CALL, proof)
-      .then(() => onProven(replica))
-      .catch((error: unknown) =>
-        options.logger.debug({ replica, error: String(error) }, "the client could not prove its key to the replica"),
-      )
-      .finally(() => {
-        if (this.#proving.get(replica) === proving) this.#proving.delete(replica);
-      });
+    if (networkKey === undefined) return undefined;
+    const about = { clusterId: membership.clusterId, networkKey, challenge };
+    const proof = withSignature(options.key, (key) => proveAccess(key, about), {
+      ...options,
+      signal: this.#closing.signal,
+    });
+    const proving: { sent?: Promise<void> } = {};
+    const isCurrent = (): boolean => this.#proving.get(replica) === proving;
+    const end = (): void => {
+      if (isCurrent()) this.#proving.delete(replica);
+    };
+    const send = (signed: AccessProof): void => {
+      if (!isCurrent()) return;
+      call(replica, AUTHENTICATE_CALL, signed)
+        .then(() => onProven(replica))
+        .catch((error: unknown) =>
+          options.logger.debug({ replica, error: String(error) }, "the client could not prove its key to the replica"),
+        )
+        .finally(end);
+    };
     this.#proving.set(replica, proving);
+    if (proof instanceof Promise) proving.sent = proof.then(send);
+    else send(proof);
+    proving.sent?.catch(end);
+    return proving.sent;
   }
 
   onDisconnected(replica: ReplicaId): void {
@@ -64,13 +89,13 @@ export class Access {
   onRefused(code: unknown): void {
     if (code !== ACCESS_DENIED && code !== PROOF_REQUIRED) return;
     const { timers, timeouts, callsOnly } = this.#options.options;
-    if (callsOnly || this.#isChecking || this.#isClosed) return;
+    if (callsOnly || this.#isChecking || this.#closing.signal.aborted) return;
     this.#isChecking = true;
     this.#timer = timers.set(timeouts.retransmitMs, () => void this.#check());
   }
 
   close(): void {
-    this.#isClosed = true;
+    this.#closing.abort();
     if (this.#isChecking) this.#options.options.timers.clear(this.#timer);
   }
 

@@ -115,7 +115,7 @@ export class Calls {
     const call = this.#waiting.get(id);
     if (call?.replica !== from) return false;
     const decoded = decodePayload(value, ANSWER_LIMITS);
-    if (!ok && decoded.ok && this.#repeatWithProof(call, decoded.value)) return true;
+    if (!ok && decoded.ok && this.#repeatWithProof(id, call, decoded.value)) return true;
     this.#waiting.delete(id);
     if (!decoded.ok) {
       const { detail } = decoded.rejection;
@@ -136,13 +136,22 @@ export class Calls {
   }
 
   /** Returns true if the refusal asked for a proof of the key, and the call was sent again behind that proof. */
-  #repeatWithProof(call: Call, refusal: unknown): boolean {
+  #repeatWithProof(id: number, call: Call, refusal: unknown): boolean {
     const { replica, frame } = call;
     const challenge = challengeOf(refusal);
     if (challenge === undefined || frame === undefined) return false;
     call.frame = undefined;
-    this.#options.access.prove(replica, challenge);
-    return this.#options.links.send(replica, frame);
+    const { access, links } = this.#options;
+    const sent = access.prove(replica, challenge);
+    if (sent === undefined) return links.send(replica, frame);
+    sent.then(
+      () => this.#waiting.has(id) && links.send(replica, frame),
+      (error: unknown) => {
+        this.#waiting.delete(id);
+        call.pending.reject(error);
+      },
+    );
+    return true;
   }
 
   onDisconnected(replica: ReplicaId): void {

@@ -4,18 +4,28 @@
 export interface EventCursor {
   readonly seq: number;
   readonly index: number;
+  /**
+   * Tells the events of a restored cluster from those before the restore. It is empty in a cluster that was never
+   * restored. A position without this field is taken to belong to whichever cluster gets it.
+   */
+  readonly history?: string;
 }
 
 /**
- * Reads a cursor such as "7:0" or "7". Returns undefined for any other text.
+ * Reads a cursor such as "7:0", "7" or "7:0@3fa1c29e07b4d658". Returns undefined for any other text.
  *
  * @example
  * const after = parseCursor("7:0"); // { seq: 7, index: 0 }
  */
 export function parseCursor(text: string): EventCursor | undefined {
-  const [, seq, index] = /^(\d{1,15})(?::(\d{1,9}))?$/.exec(text) ?? [];
-  return seq === undefined ? undefined : { seq: Number(seq), index: index === undefined ? Infinity : Number(index) };
+  const [, seq, index, history = ""] = /^(\d{1,15})(?::(\d{1,9}))?(?:@([0-9a-f]{16}))?$/.exec(text) ?? [];
+  if (seq === undefined) return undefined;
+  return inHistory({ seq: Number(seq), index: index === undefined ? Infinity : Number(index) }, history);
 }
+
+/** An empty history is not enumerable, so that the positions of a cluster that was never restored keep their form. */
+export const inHistory = <Position extends EventCursor>(position: Position, history: string): Position =>
+  Object.defineProperty(position, "history", { value: history, enumerable: history !== "" });
 
 /**
  * Writes the position of an event as text.
@@ -23,4 +33,7 @@ export function parseCursor(text: string): EventCursor | undefined {
  * @example
  * for await (const event of events) console.log(cursorText(event)); // 7:0
  */
-export const cursorText = ({ seq, index }: EventCursor): string => (index === Infinity ? `${seq}` : `${seq}:${index}`);
+export function cursorText({ seq, index, history = "" }: EventCursor): string {
+  const place = index === Infinity ? `${seq}` : `${seq}:${index}`;
+  return history === "" ? place : `${place}@${history}`;
+}

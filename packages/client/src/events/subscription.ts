@@ -16,14 +16,18 @@ import {
   type SlotName,
   type Reporter,
 } from "./event-votes.ts";
+import { inHistory, type EventCursor } from "./cursor.ts";
 import type { Timers } from "../support/timers.ts";
 
 /** The options of `subscribe`. */
 export interface SubscribeOptions {
   /** The first slot to deliver events from. By default the subscription covers operations submitted from now on. */
   readonly from?: number;
-  /** The last event that was processed. The subscription resumes after it. Give either `after` or `from`. */
-  readonly after?: Pick<SubscribedEvent, "seq" | "index">;
+  /**
+   * The last event that was processed, or its position from `parseCursor`. The subscription resumes after it. Give
+   * either `after` or `from`.
+   */
+  readonly after?: EventCursor;
   /** The last slot to deliver events from. By default the subscription never ends by itself. */
   readonly to?: number;
   /** Ends the subscription, whose `next` method then rejects with the signal's reason. */
@@ -38,6 +42,8 @@ export interface SubscribedEvent<Event = unknown> {
   readonly seq: number;
   /** The position among the events of this slot, starting at 0. */
   readonly index: number;
+  /** Names a restored cluster, so that its positions differ from those before the restore. Otherwise it is empty. */
+  readonly history?: string;
   /** True if this is the last event of its slot. */
   readonly last: boolean;
   /** The execution time of the slot, in Unix milliseconds. */
@@ -73,6 +79,7 @@ interface Members {
 export interface SubscriptionParts {
   /** Returns the members of the last known epoch, as the same object for as long as that epoch is the last. */
   readonly members: () => Members;
+  readonly history: string;
   readonly timers: Timers;
   /** Asks one replica. Rejects when it is not connected, refuses or does not answer in time. */
   readonly ask: (
@@ -115,7 +122,7 @@ const OPTIONS: ReadonlySet<string> = new Set(["from", "after", "to", "signal"] s
  * Validates the options strictly, because a misspelled option would silently skip events.
  * @throws TypeError if an option is unknown or invalid.
  */
-function checked(options: SubscribeOptions): SubscribeOptions {
+export function checkSubscribeOptions(options: SubscribeOptions): SubscribeOptions {
   if (typeof options !== "object" || options === null)
     throw new TypeError(`subscribe: pass { from } or { after }, got ${typeof options}`);
   const unknown = Object.keys(options).find((name) => !OPTIONS.has(name));
@@ -156,9 +163,9 @@ export class ReplicaEvents<Event> implements Subscription<Event> {
   #lackingSinceMs: number | undefined;
 
   constructor(parts: SubscriptionParts, options: SubscribeOptions) {
-    const { from, after, signal } = checked(options);
+    const { from, after, to = Infinity, signal } = options;
     this.#parts = parts;
-    this.#to = checked(options).to ?? Infinity;
+    this.#to = to;
     // An index of Infinity stands for the end of its slot, whose block may already be pruned.
     const start = after?.index === Infinity ? after.seq + 1 : (after?.seq ?? from);
     if (start !== undefined && !isSlot(start))
@@ -424,7 +431,7 @@ export class ReplicaEvents<Event> implements Subscription<Event> {
       if (seq > this.#to) return;
       if (this.#skip?.seq === seq && index <= this.#skip.index) return;
       const value = decodePayload(event);
-      this.#ready.push({
+      const delivered = {
         event: (value.ok ? value.value : undefined) as Event,
         seq,
         index,
@@ -432,7 +439,8 @@ export class ReplicaEvents<Event> implements Subscription<Event> {
         time,
         client: client ?? undefined,
         rid: client === null ? undefined : rid,
-      });
+      };
+      this.#ready.push(inHistory(delivered, this.#parts.history));
     });
   }
 }

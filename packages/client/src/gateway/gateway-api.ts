@@ -4,6 +4,7 @@ import type { With } from "../app-client.ts";
 import type { EventCursor } from "../events/cursor.ts";
 import type { SubmitOptions } from "../submit/submit-options.ts";
 import type { Submitted } from "../submit/unit.ts";
+import type { AsyncSigningKey } from "../support/signing.ts";
 import type { VerifiedReceipt } from "../verify/receipt.ts";
 
 /** The options of `connectGateway`. */
@@ -18,7 +19,7 @@ export interface GatewayClientOptions<Op, Result, Question, Answer, Types extend
    */
   readonly cluster?: ClusterConfig;
   /** The key that signs the operations. The gateway never sees its secret half. */
-  readonly key: SigningKey;
+  readonly key: SigningKey | AsyncSigningKey;
   /** The access token, if the gateway has tokens. */
   readonly token?: string;
   /** The application, which gives the client its types and schemas. */

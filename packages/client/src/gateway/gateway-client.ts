@@ -11,10 +11,15 @@ import {
   type Bundle,
   type ClusterConfig,
   type Operation,
+  type SigningKey,
 } from "@narses/core";
+import { KEY_CONFLICT, KEY_REPEATED } from "@narses/core/internal";
 import { clusterIdOf, parseClusterFile } from "@narses/membership/internal";
 import { Epochs } from "../epochs/epochs.ts";
-import { cursorText } from "../events/cursor.ts";
+import { cursorText, inHistory, type EventCursor } from "../events/cursor.ts";
+import { checkHistory, historyOf } from "../events/position.ts";
+import { encodeApply, FirstResults } from "../submit/idempotency.ts";
+import { withSignature } from "../support/signing.ts";
 import { randomPart } from "../sessions/session-choice.ts";
 import { encodeOperation } from "../submit/bundle-size.ts";
 import { WORK_DEFERRED } from "../submit/flight.ts";
@@ -36,6 +41,8 @@ const RETRY_MS = 500;
 const SESSION_IDLE_MS = 60_000;
 /** A correct gateway can answer in an epoch that has just ended. The client then asks again, at most this often. */
 const LATE_ANSWERS_MAX = 2;
+/** An operation that was not executed for one of these reasons has used up its request id. */
+const FINAL_CODES: readonly string[] = ["STATE_FULL", KEY_REPEATED, KEY_CONFLICT];
 
 type Options = GatewayClientOptions<unknown, unknown, unknown, unknown, AppTypes>;
 
@@ -64,6 +71,7 @@ class HttpClient implements GatewayClient {
   readonly epochs: Epochs;
   readonly refusalOf = refusalIn;
   readonly #options: Options;
+  readonly #firstResults: FirstResults;
   readonly #closing = new AbortController();
   #session: { readonly number: number; nextRid: number; usedMs: number } | undefined;
   /** Operations are sent one at a time, so each acknowledges the one before it. */
@@ -72,11 +80,15 @@ class HttpClient implements GatewayClient {
   constructor(options: Options, epochs: Epochs) {
     this.#options = options;
     this.epochs = epochs;
+    this.#firstResults = new FirstResults(epochs, options.key.publicKey, async ({ seq, operation }) => {
+      const block = this.#idOf({ seq, index: Infinity });
+      return (await this.#fetchReceipt(`${block}?operation=${operation}`, seq)).receipt;
+    });
   }
 
   async submit(operation: unknown, options: SubmitOptions = {}): Promise<Submitted> {
     conforming("operation", this.#options.app?.operation, operation);
-    return this.#inTurn(encodeOperation("apply", operation), options);
+    return this.#inTurn(encodeApply(this.epochs, operation, options.idempotencyKey), options);
   }
 
   async query(question: unknown, options: SubmitOptions = {}): Promise<Submitted> {
@@ -87,15 +99,18 @@ class HttpClient implements GatewayClient {
   async *events(options: Parameters<GatewayClient["events"]>[0] = {}): AsyncGenerator<GatewayEvent, void, undefined> {
     const { from, after } = options;
     const signal = this.#signal(options.signal, Infinity);
-    let query = after === undefined ? (from === undefined ? "" : `?from=${from}`) : `?after=${cursorText(after)}`;
+    let query = after === undefined ? (from === undefined ? "" : `?from=${from}`) : `?after=${this.#idOf(after)}`;
     while (!this.#closing.signal.aborted) {
       const response = await request(this.#options, `/events${query}`, { signal }).catch((error: unknown) => {
         if (!isTransient(error) && !this.#closing.signal.aborted) throw error;
       });
       for await (const fields of response === undefined ? [] : serverSentEvents(response)) {
-        const data = JSON.parse(fields.get("data") ?? "null") as (GatewayEvent & { message?: string }) | null;
-        if (fields.get("event") === "failure") throw new NarsesError("UNAVAILABLE", String(data?.message));
-        if (data !== null) yield data;
+        const data = JSON.parse(fields.get("data") ?? "null") as
+          | (GatewayEvent & { code?: string; message?: string })
+          | null;
+        if (fields.get("event") === "failure")
+          throw new NarsesError(data?.code === "POSITION_INVALID" ? data.code : "UNAVAILABLE", String(data?.message));
+        if (data !== null) yield inHistory(data, historyOf(this.epochs));
         if (fields.has("id")) query = `?after=${encodeURIComponent(fields.get("id") ?? "")}`;
       }
       await pause();
@@ -105,10 +120,7 @@ class HttpClient implements GatewayClient {
   async verify(what: Submitted["receipt"] | Uint8Array | GatewayEvent): Promise<VerifiedReceipt> {
     const signal = this.#signal(undefined, TIMEOUT_MS_DEFAULT);
     if (!("event" in what)) return verifyInEpochs(what, this.epochs, () => this.#fetchLinks(signal));
-    const response = await request(this.#options, `/receipts/${cursorText(what)}`, { signal });
-    const bytes = fromBase64(((await response.json()) as { receipt: string }).receipt);
-    if (this.epochs.isAhead(bytes)) await this.#fetchLinks(signal);
-    const { facts } = acceptReceipt(this.epochs, bytes, { seq: what.seq });
+    const { facts } = await this.#fetchReceipt(this.#idOf(what), what.seq);
     const events = facts.result.status === "ok" ? (facts.result.events ?? []) : [];
     if (events.some((event) => asJson(event) === asJson(what.event))) return facts;
     throw forged(`does not contain the event ${cursorText(what)}`);
@@ -116,6 +128,20 @@ class HttpClient implements GatewayClient {
 
   close(): void {
     this.#closing.abort(new NarsesError("CLOSED", "the client was closed; call connectGateway to get a new one"));
+  }
+
+  /** @throws NarsesError POSITION_INVALID if the position belongs to another history. */
+  #idOf(cursor: EventCursor): string {
+    checkHistory(this.epochs, cursor);
+    return cursorText({ seq: cursor.seq, index: cursor.index, history: historyOf(this.epochs) });
+  }
+
+  async #fetchReceipt(name: string, seq: number): Promise<ReturnType<typeof acceptReceipt>> {
+    const signal = this.#signal(undefined, TIMEOUT_MS_DEFAULT);
+    const response = await request(this.#options, `/receipts/${name}`, { signal });
+    const bytes = fromBase64(((await response.json()) as { receipt: string }).receipt);
+    if (this.epochs.isAhead(bytes)) await this.#fetchLinks(signal);
+    return acceptReceipt(this.epochs, bytes, { seq });
   }
 
   #signal(given: AbortSignal | undefined, timeoutMs: number): AbortSignal {
@@ -129,7 +155,9 @@ class HttpClient implements GatewayClient {
 
   #inTurn(operation: Operation, { signal: given, timeoutMs = TIMEOUT_MS_DEFAULT }: SubmitOptions): Promise<Submitted> {
     const signal = this.#signal(given, timeoutMs);
-    const own = this.#turn.then(() => this.#send(operation, signal));
+    const own = this.#turn
+      .then(() => this.#send(operation, signal))
+      .catch((error: unknown) => this.#firstResults.instead(error, operation, signal));
     this.#turn = own.catch(() => undefined);
     return own.catch((error: unknown) => {
       if (error instanceof NarsesError && ["IN_DOUBT", "NOT_EXECUTED"].includes(error.code)) this.#session = undefined;
@@ -149,7 +177,9 @@ class HttpClient implements GatewayClient {
     this.#session.usedMs = nowMs;
     const rid = this.#session.nextRid++;
     const parts = { session: this.#session.number, ridFirst: requestId(rid), ackLow: rid - 1 };
-    return this.epochs.current.codec.makeBundle({ ...parts, key: this.#options.key, operations: [operation] });
+    const make = (key: SigningKey): Bundle =>
+      this.epochs.current.codec.makeBundle({ ...parts, key, operations: [operation] });
+    return withSignature(this.#options.key, make, { signal });
   }
 
   async #send(operation: Operation, signal: AbortSignal): Promise<Submitted> {
@@ -188,7 +218,7 @@ class HttpClient implements GatewayClient {
     const { seq, block, result } = facts;
     if (result.status === "not-executed" && result.code === WORK_DEFERRED) return undefined;
     // The gateway holds the signed bundle. Unless this block used up its request id, another block may execute it.
-    if (result.status === "not-executed" && result.code !== "STATE_FULL") {
+    if (result.status === "not-executed" && !FINAL_CODES.includes(result.code)) {
       const message = `block ${seq} did not execute the operation (${result.code}), but another block may have`;
       const data = { code: result.code, session: bundle.session, seq, block, receipt };
       throw new NarsesError("IN_DOUBT", `${message} or may yet; submit it again only if it is idempotent`, data);

@@ -35,6 +35,7 @@ export async function request(
   const { status } = response;
   const answer = (await response.json().catch(() => null)) as { error?: { code?: string; message?: string } } | null;
   const message = `the gateway at ${url} answered ${path} with ${status}: ${answer?.error?.message ?? "no reason"}`;
+  if (answer?.error?.code === "POSITION_INVALID") throw new NarsesError("POSITION_INVALID", message, { status });
   const code = status > 500 || status === 429 ? "NOT_CONNECTED" : "CALL_FAILED";
   throw new NarsesError(code, message, { status, code: answer?.error?.code });
 }

@@ -13,6 +13,7 @@ import {
   type ReplicaId,
   type Reply,
   type SeqNum,
+  type SigningKey,
 } from "@narses/core";
 import { BUNDLE_OVERHEAD_BYTES, fitsOneBundle, loweredLimitsText, operationBytes } from "../submit/bundle-size.ts";
 import { DeferredOperations } from "../submit/deferred.ts";
@@ -25,6 +26,7 @@ import { checkTimeoutMs, type ResolvedOptions } from "../options.ts";
 import { Outbox } from "../submit/outbox.ts";
 import { chooseSession, isEvicted, randomPart, type SessionAnswer } from "./session-choice.ts";
 import { SessionIds } from "./session-ids.ts";
+import { withSignature } from "../support/signing.ts";
 import { listed } from "../support/text.ts";
 import { Unit, type Submission, type Submitted } from "../submit/unit.ts";
 import type { SubmitOptions } from "../submit/submit-options.ts";
@@ -87,6 +89,9 @@ export class Session {
   #asking = false;
   #lastUseMs: number;
   #flushPlanned = false;
+  /** The operations that wait for an asynchronous signer. No other bundle is made meanwhile, so they keep their ids. */
+  #signing: readonly Submission[] | undefined;
+  #signerWait = new AbortController();
   #closed: Error | undefined;
 
   constructor({ membership, links, options, session, ask, onForged }: SessionOptions) {
@@ -132,7 +137,10 @@ export class Session {
       timeoutMs,
       signal,
       timeoutError: (submission) => this.#timeoutError(submission, timeoutMs),
-      onGivenUp: (given, submission) => this.#outbox.forget(given, submission),
+      onGivenUp: (given, submission) => {
+        this.#outbox.forget(given, submission);
+        if (this.#signing?.every(({ settled }) => settled) === true) this.#signerWait.abort();
+      },
       submitting: tracer && { atMs: tracer.nowMs(), caller: tracer.caller?.() },
     });
     this.#outbox.add(unit);
@@ -195,6 +203,7 @@ export class Session {
   close(reason: Error): void {
     this.#closed ??= reason;
     for (const submission of [...this.#deferred.groups.flat(), ...this.#outbox.drain()]) submission.reject(reason);
+    this.#signerWait.abort(reason);
     this.#dispatcher.close(reason);
     this.#forwarding.close(reason);
   }
@@ -290,7 +299,7 @@ export class Session {
   }
 
   #flush(): void {
-    if (this.#asking || this.#closed !== undefined) return;
+    if (this.#asking || this.#signing !== undefined || this.#closed !== undefined) return;
     if (this.#outbox.operations === 0 && this.#deferred.isEmpty) return;
     if (this.#deferred.isCollecting) {
       if (this.#dispatcher.size > 0) return;
@@ -307,7 +316,7 @@ export class Session {
   #sendBundles(): void {
     const { parameters } = this.#membership.cluster;
     const { bundlesInFlight, outstanding } = this.#options.limits;
-    while (this.#dispatcher.size < bundlesInFlight) {
+    while (this.#dispatcher.size < bundlesInFlight && this.#signing === undefined) {
       const limits = {
         operationsMax: Math.min(parameters.bundleOperationsMax, outstanding - this.#ids.outstanding),
         bytesMax: parameters.bundleBytesMax - BUNDLE_OVERHEAD_BYTES,
@@ -315,31 +324,40 @@ export class Session {
       };
       const submissions = this.#deferred.take(limits) ?? this.#outbox.take(limits);
       if (submissions.length === 0) return;
-      const bundle = this.#sign(submissions);
-      if (bundle === undefined) continue;
-      this.#ids.take(submissions.length);
-      this.#dispatcher.send(bundle, submissions);
+      this.#signAndSend(submissions);
     }
   }
 
-  /**
-   * Signs a bundle. Signing can fail, because the key may live outside this process. The submissions are then rejected,
-   * and no request id is used.
-   */
-  #sign(submissions: readonly Submission[]): Bundle | undefined {
-    try {
-      return this.#membership.codec.makeBundle({
-        key: this.#options.key,
-        session: this.#session,
-        ridFirst: this.#ids.next,
-        ackLow: this.#ids.ackLow,
-        fifo: this.#options.fifo,
-        operations: submissions.map((submission) => submission.operation),
-      });
-    } catch (error) {
+  /** Signing can fail, because the key may live outside this process. That uses no request id. */
+  #signAndSend(submissions: readonly Submission[]): void {
+    const { key, fifo, timers, timeouts } = this.#options;
+    const { signal } = this.#signerWait;
+    const operations = submissions.map(({ operation }) => operation);
+    const parts = { session: this.#session, ridFirst: this.#ids.next, ackLow: this.#ids.ackLow, fifo, operations };
+    const make = (ready: SigningKey): Bundle => this.#membership.codec.makeBundle({ ...parts, key: ready });
+    const fail = (error: unknown): void => {
       for (const submission of submissions) submission.reject(error);
-      return undefined;
+    };
+    const send = (bundle: Bundle): void => {
+      if (signal.aborted) return fail(signal.reason);
+      // The session was evicted meanwhile, so the operations are signed again for the next one.
+      if (bundle.session !== this.#session) return this.#deferred.add(bundle.ridFirst, submissions);
+      this.#ids.take(submissions.length);
+      this.#dispatcher.send(bundle, submissions);
+    };
+    let signed: Bundle | Promise<Bundle>;
+    try {
+      signed = withSignature(key, make, { timers, timeouts, signal });
+    } catch (error) {
+      return fail(error);
     }
+    if (!(signed instanceof Promise)) return send(signed);
+    this.#signing = submissions;
+    void signed.then(send, fail).finally(() => {
+      this.#signing = undefined;
+      this.#signerWait = new AbortController();
+      this.#flushSoon();
+    });
   }
 
   #timeoutError(submission: Submission, timeoutMs: number): NarsesError {
@@ -347,6 +365,13 @@ export class Session {
     const flight = this.#dispatcher.flights.find((candidate) => candidate.submissions.includes(submission));
     if (flight !== undefined)
       return answerMissing(flight, submission, { timeoutMs, needed: this.#membership.replyQuorum, connected });
+    if (this.#signing !== undefined) {
+      // The bundle still leaves if another of its callers keeps waiting.
+      const sent = this.#signing.includes(submission) && this.#signing.length > 1;
+      const outcome = sent ? "may still execute" : "was not sent";
+      const problem = `the client was waiting for its signer after ${timeoutMs} ms; the operation ${outcome}`;
+      return new NarsesError("TIMEOUT", problem, { timeoutMs, sent, connected });
+    }
     const text =
       `the operation was not sent within ${timeoutMs} ms: ${this.#dispatcher.size} bundles are ` +
       `in flight and unanswered; connected replicas: ${listed(connected)}`;

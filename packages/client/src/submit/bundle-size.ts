@@ -21,7 +21,8 @@ export function encodeOperation(kind: Operation["kind"], value: unknown): Operat
 /** The size of a bundle without its operations: header, key, ids, count and signature. */
 export const BUNDLE_OVERHEAD_BYTES: number = BUNDLE_BYTES_MIN - OPERATION_ENTRY_BYTES;
 
-export const operationBytes = (operation: Operation): number => OPERATION_ENTRY_BYTES + operation.payload.length;
+export const operationBytes = ({ payload, idempotency }: Operation): number =>
+  OPERATION_ENTRY_BYTES + payload.length + (idempotency === undefined ? 0 : 1 + idempotency.length);
 
 /** Returns whether these operations fit one bundle under the given parameters. */
 export function fitsOneBundle(operations: readonly Operation[], parameters: Parameters): boolean {
@@ -65,7 +66,7 @@ export function splitIntoUnits(
 }
 
 function tooLarge(operation: Operation, index: number, bundleBytesMax: number): NarsesError {
-  const bytesMax = bundleBytesMax - BUNDLE_OVERHEAD_BYTES - OPERATION_ENTRY_BYTES;
+  const bytesMax = bundleBytesMax - BUNDLE_OVERHEAD_BYTES - (operationBytes(operation) - operation.payload.length);
   const text =
     `operation ${index} has ${operation.payload.length} bytes, but the cluster accepts at most ` +
     `${bytesMax} (parameters.bundleBytesMax ${bundleBytesMax}); split it`;

@@ -8,4 +8,10 @@ export interface SubmitOptions {
    * already sent may still execute after the timeout.
    */
   readonly timeoutMs?: number;
+  /**
+   * A name for this operation, of 1 to 255 characters. The cluster executes it once for all processes that share the
+   * signing key, and remembers the name for `parameters.idempotencyMs`. A repeat gets the first result or refusal.
+   * Another operation under this name fails with IDEMPOTENCY_CONFLICT. Only `submit` and `submitMany` use it.
+   */
+  readonly idempotencyKey?: string | undefined;
 }

@@ -22,3 +22,12 @@ export function onAbort(signal: AbortSignal, call: () => void): () => void {
     signal.removeEventListener("abort", listener);
   };
 }
+
+/** Waits for the promise, but rejects with the signal's reason as soon as the signal is aborted. */
+export function untilAborted<T>(promise: Promise<T>, signal: AbortSignal): Promise<T> {
+  return new Promise((resolve, reject) => {
+    const abort = (): void => reject(signal.reason as Error);
+    if (signal.aborted) abort();
+    void promise.then(resolve, reject).finally(onAbort(signal, abort));
+  });
+}

@@ -69,6 +69,7 @@ function drawFeatures(plan: RunPlan, options: SimOptions, depth: Depth, hasLease
     abandon: plan.oracles?.includes("receipts"),
     leases: hasLeases,
     "work budget": plan.oracles === undefined ? undefined : false,
+    "idempotency keys": plan.oracles === undefined ? undefined : false,
     upgrade: options.upgrade,
     mirrors: options.mirrors === undefined ? undefined : options.mirrors > 0,
   };

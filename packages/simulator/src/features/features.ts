@@ -14,6 +14,7 @@ export const FEATURES = [
   "abandon",
   "leases",
   "work budget",
+  "idempotency keys",
 ] as const;
 export type Feature = (typeof FEATURES)[number];
 
@@ -34,7 +35,14 @@ export const ONE_SECOND_MS = 1_000;
 export const CLOCK_SKEW_MS_MAX = 50_000;
 
 /** These are not part of the configuration, so no reconfiguration starts or stops them. */
-const FOR_THE_WHOLE_RUN: ReadonlySet<Feature> = new Set(["mirrors", "receipts", "time limit", "abandon", "leases"]);
+const FOR_THE_WHOLE_RUN: ReadonlySet<Feature> = new Set([
+  "mirrors",
+  "receipts",
+  "time limit",
+  "abandon",
+  "leases",
+  "idempotency keys",
+]);
 
 export const canSwitchOn = (feature: Feature): boolean => !FOR_THE_WHOLE_RUN.has(feature);
 /** A cluster never returns to older rules. */
@@ -49,9 +57,12 @@ export const isEverOn = (plan: FeaturePlan | undefined, feature: Feature): boole
 export const hasSlowOperation = (plan: FeaturePlan | undefined): boolean =>
   isOn(plan, "time limit", 0) || isOn(plan, "abandon", 0);
 
-/** Returns whether a further production client collects receipts, or submits expensive operations. */
+/** Returns whether a further production client collects receipts, or submits expensive or repeated operations. */
 export const isAudited = (plan: FeaturePlan | undefined): boolean =>
-  isOn(plan, "receipts", 0) || hasSlowOperation(plan) || isEverOn(plan, "work budget");
+  isOn(plan, "receipts", 0) ||
+  hasSlowOperation(plan) ||
+  isEverOn(plan, "work budget") ||
+  isOn(plan, "idempotency keys", 0);
 
 /** Returns the parameters with the features of this epoch switched on, and all other features switched off. */
 export function parametersIn(plan: FeaturePlan | undefined, epoch: number, parameters: Parameters): Parameters {
@@ -68,6 +79,7 @@ export function parametersIn(plan: FeaturePlan | undefined, epoch: number, param
   return {
     ...next,
     ...(isOn(plan, "work budget", epoch) && { workMax: WORK_BUDGET }),
+    ...(isOn(plan, "idempotency keys", 0) && { idempotencyMs: 86_400_000 }),
     ...(isOn(plan, "linear mode", epoch) && { linear: true, fastReads: false }),
     ...(isOn(plan, "checkpoint roots", epoch) && { checkpointRoots: true }),
   };

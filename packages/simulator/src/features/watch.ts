@@ -29,6 +29,7 @@ const IS_ALLOWED: Readonly<Record<Feature, (rules: EpochRules) => boolean>> = {
   abandon: () => true,
   leases: () => true,
   "work budget": ({ parameters }) => parameters.workMax !== undefined,
+  "idempotency keys": ({ parameters }) => parameters.idempotencyMs !== undefined,
 };
 
 export class FeatureWatch implements Oracle {

@@ -1,5 +1,6 @@
-/** Lists what a further production client does for the features "receipts", "time limit", "abandon" and "work budget". */
+/** Lists what a further production client does for the features that need one. */
 import type { ClientTask } from "../clients/real-clients.ts";
+import { repeatKeys } from "./repeater.ts";
 import { spendWork } from "../clients/spender.ts";
 import { isEverOn, isOn } from "../features/features.ts";
 import type { World } from "../world.ts";
@@ -38,5 +39,6 @@ export function tasksOf(world: World, limit: TimeLimit | undefined): readonly Cl
       }),
     );
   }
+  if (isOn(world.plan.features, "idempotency keys", 0)) tasks.push(repeatKeys(world));
   return tasks;
 }

@@ -1,0 +1,139 @@
+/** Attaches idempotency keys to operations, and answers a repeated operation with the receipt of its first execution. */
+import { bytesEqual, NarsesError, type Operation, type Receipt } from "@narses/core";
+import {
+  IDEMPOTENCY_HASH_BYTES,
+  KEY_CONFLICT,
+  KEY_REPEATED,
+  parseFirstUse,
+  type FirstUse,
+} from "@narses/core/internal";
+import { hasher } from "@narses/crypto";
+import { blockHash } from "@narses/wire";
+import type { Epochs } from "../epochs/epochs.ts";
+import { untilAborted } from "../support/abort.ts";
+import { TIMER_MS_MAX, type Timers } from "../support/timers.ts";
+import { encodeOperation } from "./bundle-size.ts";
+import { refusalOfBundle, settleWithResult } from "./result.ts";
+import type { Submitted } from "./unit.ts";
+
+/** The longest idempotency key that `submit` accepts, in characters. */
+const IDEMPOTENCY_KEY_LENGTH_MAX = 255;
+
+/** Returns the value with its fields in order, because a caller that has restarted may build it in another order. */
+export function withSortedFields(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(withSortedFields);
+  if (typeof value !== "object" || value === null || value instanceof Uint8Array) return value;
+  const fields = Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1));
+  return Object.fromEntries(fields.map(([name, field]) => [name, withSortedFields(field)]));
+}
+
+const hashOf = (value: unknown): Uint8Array =>
+  hasher.sha256(encodeOperation("apply", value).payload).subarray(0, IDEMPOTENCY_HASH_BYTES);
+
+/** Encodes an operation. With a key, each `index` in a list of operations counts as a key of its own. */
+export function encodeApply(epochs: Epochs, value: unknown, key: string | undefined, index = 0): Operation {
+  const operation = encodeOperation("apply", value);
+  if (key === undefined) return operation;
+  if (typeof key !== "string" || key.length === 0 || key.length > IDEMPOTENCY_KEY_LENGTH_MAX)
+    throw new RangeError(`idempotencyKey must be a text of 1 to ${IDEMPOTENCY_KEY_LENGTH_MAX} characters`);
+  if ((epochs.current.cluster.parameters.idempotencyMs ?? 0) === 0) {
+    const message =
+      "this cluster remembers no idempotency keys, so nothing was sent; " +
+      "switch them on with `cluster plan change.json --set idempotencyMs=604800000`";
+    throw new NarsesError("CONFIG_INVALID", message, { field: "parameters.idempotencyMs" });
+  }
+  return { ...operation, idempotency: Uint8Array.of(...hashOf([key, index]), ...hashOf(withSortedFields(value))) };
+}
+
+function resultLost({ seq }: FirstUse, why: string): NarsesError {
+  const message = `block ${seq} has executed this operation, but its result is gone, because ${why}; query the state instead`;
+  return new NarsesError("NOT_EXECUTED", message, { code: "ALREADY_EXECUTED", message, seq });
+}
+
+export class FirstResults {
+  readonly #epochs: Epochs;
+  readonly #publicKey: Uint8Array;
+  readonly #fetch: (place: FirstUse) => Promise<Receipt>;
+  /** Receipts are fetched one at a time. Each covers its whole bundle, so it often answers the next repeats too. */
+  #turn: Promise<unknown> = Promise.resolve();
+  #last: Receipt | undefined;
+
+  /** `fetch` must verify the receipt, but need not prove its position in the block. */
+  constructor(epochs: Epochs, publicKey: Uint8Array, fetch: (place: FirstUse) => Promise<Receipt>) {
+    this.#epochs = epochs;
+    this.#publicKey = publicKey;
+    this.#fetch = fetch;
+  }
+
+  /** Replaces the outcome of each repeated operation with that of its first execution. */
+  async replace(
+    outcomes: readonly PromiseSettledResult<Submitted>[],
+    operations: readonly Operation[],
+    {
+      timers,
+      deadlineMs,
+      signal,
+    }: { readonly timers: Timers; readonly deadlineMs: number; readonly signal: AbortSignal | undefined },
+  ): Promise<readonly PromiseSettledResult<Submitted>[]> {
+    if (outcomes.every(({ status }) => status === "fulfilled")) return outcomes;
+    const late = new AbortController();
+    const problem = "the operation has executed before, but its result did not arrive in time; submit it again";
+    const giveUp = (): void => late.abort(new NarsesError("TIMEOUT", problem, { sent: true }));
+    const timer = timers.set(Math.min(TIMER_MS_MAX, Math.max(0, deadlineMs - timers.now())), giveUp);
+    const limit = signal === undefined ? late.signal : AbortSignal.any([signal, late.signal]);
+    const replaced = await Promise.allSettled(
+      outcomes.map(async (outcome, index) =>
+        outcome.status === "fulfilled"
+          ? outcome.value
+          : this.instead(outcome.reason, operations[index] as Operation, limit),
+      ),
+    );
+    timers.clear(timer);
+    return replaced;
+  }
+
+  /** Gives the outcome of the first execution if `error` says that the operation is a repeat, and otherwise throws. */
+  async instead(error: unknown, { idempotency }: Operation, signal: AbortSignal): Promise<Submitted> {
+    const { code, message } = error instanceof NarsesError && error.code === "NOT_EXECUTED" ? error.data : {};
+    if (idempotency === undefined || (code !== KEY_REPEATED && code !== KEY_CONFLICT)) throw error;
+    const place = parseFirstUse(String(message));
+    if (code === KEY_CONFLICT) {
+      const problem = `block ${place.seq} has used this idempotency key for another operation, so nothing was done now`;
+      throw new NarsesError(KEY_CONFLICT, `${problem}; use a new key for each operation`, { seq: place.seq });
+    }
+    if (place.epoch < this.#epochs.first.cluster.epoch) throw resultLost(place, "the cluster was restored since");
+    const own = this.#turn.then(() => this.#receiptOf(place, idempotency, signal));
+    this.#turn = own.catch(() => undefined);
+    const receipt = await untilAborted(own, signal);
+    const certified = { seq: receipt.header.seq, block: blockHash(hasher, receipt.header), receipt };
+    const result = receipt.results[receipt.operation] as Uint8Array;
+    return new Promise((resolve, reject) => settleWithResult({ resolve, reject }, result, certified, 0));
+  }
+
+  async #receiptOf(place: FirstUse, idempotency: Uint8Array, signal: AbortSignal): Promise<Receipt> {
+    signal.throwIfAborted();
+    const known = this.#findInLast(place, idempotency);
+    if (known !== undefined) return known;
+    this.#last = await this.#fetch(place).catch((error: unknown) => {
+      const isPruned = error instanceof NarsesError && (error.data["reason"] ?? error.data["code"]) === "BLOCKS_PRUNED";
+      throw isPruned ? resultLost(place, "the block is pruned") : error;
+    });
+    const fetched = this.#findInLast(place, idempotency);
+    if (fetched !== undefined) return fetched;
+    throw new NarsesError("RECEIPT_INVALID", `the receipt from block ${place.seq} is about another operation`);
+  }
+
+  #findInLast({ seq }: FirstUse, idempotency: Uint8Array): Receipt | undefined {
+    const receipt = this.#last;
+    if (receipt?.header.seq !== seq) return undefined;
+    const bundle = this.#epochs.current.codec.decodeExecutedBundle(receipt.bundle);
+    if (!bundle.ok || !bytesEqual(bundle.value.publicKey, this.#publicKey)) return undefined;
+    const operation = bundle.value.operations.findIndex(
+      (one, index) =>
+        one.idempotency !== undefined &&
+        bytesEqual(one.idempotency, idempotency) &&
+        [undefined, "ABANDONED"].includes(refusalOfBundle(receipt.results[index])),
+    );
+    return operation < 0 ? undefined : { ...receipt, operation };
+  }
+}
