@@ -1,5 +1,5 @@
 /** Extracts the TypeScript examples of Markdown pages, and checks them all in one run of the native compiler. */
-import { mkdirSync, symlinkSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { APP } from "../../packages/cli/src/new/files.ts";
 import { temporaryDirectory } from "../support/directories.ts";
@@ -65,6 +65,8 @@ function writeProject(directory: string, examples: readonly Example[]): void {
     writeFileSync(pathOf(`${page}/app.ts`), APP);
     writeFileSync(pathOf(file), code, { flag: "wx" });
   }
+  // A page need not show every file that its example imports.
+  cpSync(join(root, "apps/docs/examples"), pathOf("examples"), { recursive: true, force: false });
 }
 
 /** Returns the compiler's errors. An error in an example begins with its page and its line there. */

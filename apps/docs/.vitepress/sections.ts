@@ -43,6 +43,8 @@ export const SECTIONS: readonly Section[] = [
       "tables",
       "determinism",
       "timers-and-events",
+      "existing-application",
+      "database",
       "work",
       "versions",
       "development",
