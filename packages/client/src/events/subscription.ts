@@ -131,6 +131,8 @@ export function checkSubscribeOptions(options: SubscribeOptions): SubscribeOptio
       `subscribe: unknown option ${JSON.stringify(unknown)}; the options are ${[...OPTIONS].join(", ")}`,
     );
   const { from, after, to } = options;
+  if (from !== undefined && !isSlot(from))
+    throw new RangeError(`subscribe: from must be a slot number, got ${String(from)}`);
   if (to !== undefined && !isSlot(to)) throw new TypeError("subscribe: to must be the number of a slot");
   if (from !== undefined && after !== undefined) throw new TypeError("subscribe: pass from or after, not both");
   if (after !== undefined && !(isSlot(after?.seq) && (Number.isSafeInteger(after.index) || after.index === Infinity)))
@@ -168,8 +170,6 @@ export class ReplicaEvents<Event> implements Subscription<Event> {
     this.#to = to;
     // An index of Infinity stands for the end of its slot, whose block may already be pruned.
     const start = after?.index === Infinity ? after.seq + 1 : (after?.seq ?? from);
-    if (start !== undefined && !isSlot(start))
-      throw new RangeError(`subscribe: from must be a slot number, got ${String(start)}`);
     this.#settled = start === undefined ? undefined : Math.max(0, start - 1);
     this.#given = this.#settled ?? 0;
     this.#skip = after;
