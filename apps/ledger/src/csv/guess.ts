@@ -21,7 +21,7 @@ const NAMES = {
   debit: /^(soll|d[ée]bit(?!or)|belastung|ausgang|ausgaben|paid_out|money_out|withdrawal|cargo|abhebung|dare)/,
   credit: /^(haben|cr[ée]dit(?!or)|gutschrift|eingang|einnahmen|paid_in|money_in|deposit|abono|avere)/,
   amount:
-    /^(betrag|umsatz(?!art|typ)|amount|transaction_amount|importe|importo|montant|bedrag|bel[oø]pp?|bel[øo]b|kwota|[čc][áa]stka|summe)/,
+    /^(betrag|umsatz(?!art|typ)|amount|(transaction|payment|transfer)_amount|importe|importo|montant|bedrag|bel[oø]pp?|bel[øo]b|kwota|[čc][áa]stka|summe)/,
   date: /^(buchungstag|buchungsdatum|buchung$|booking_date|transaction_date|posting_date|date|datum|fecha|data|dato|completed_date|boekdatum)/,
   asset: /^(w[äa]e?hrung|currency|ccy|devise|divisa|moneda|valuta$|waluta|m[ěe]na)/,
   from: /^((debtor|payer|from|sender)_(account|iban)|account_from$)/,
@@ -36,7 +36,7 @@ const NAMES = {
     /(gegenkonto|tegenrekening|counterparty_(account|iban)|counter_account|protistrany|contrapartida|other_account)/,
   // These names do not say whose account the column holds.
   iban: /(iban|kontonummer)/,
-  number: /^(account_number|account$)/,
+  number: /^(account_number|account(_no|_nr)?$)/,
   bank: /^(blz|bankleitzahl|bank_code|k[óo]d_banky)/,
   sortCode: /^(sort_code|routing_number|bsb)$/,
   reference:
@@ -53,11 +53,19 @@ const RECEIVES = /^(h|haben|c|cr|credit|crdt|bij|gutschrift)$/i;
 const BOOKED = /^(gebucht|booked|completed?|abgeschlossen|cleared|posted|settled|executed|ausgeführt|paid|ok)$/i;
 const PENDING = /^(vorgemerkt|pending|offen|reserved|reverted|declined|failed|cancell?ed|storniert)$/i;
 
-function rolesOf(cells: readonly string[]): Roles | undefined {
-  const free = new Map(cells.map((name) => [name, columnKey(name)]));
+/** Words may be joined in any way, as in AccountNumber, ACCOUNTNUMBER and Account.Number, so the joints are ignored. */
+const PATTERNS = new Map(
+  Object.entries(NAMES).map(([role, { source }]) => [role as Role, new RegExp(source.replace(/_\??/g, ""))]),
+);
+const isNamedAs = (role: Role, name: string): boolean =>
+  PATTERNS.get(role)?.test(columnKey(name).replace(/[_.]/g, "")) === true;
+
+/** Returns the roles of a row that names amounts, and that has at least `known` names with a role. */
+function rolesOf(cells: readonly string[], known: number): Roles | undefined {
+  const free = new Set(cells);
   const roles: Partial<Record<Role, string>> = {};
-  for (const [role, pattern] of Object.entries(NAMES) as [Role, RegExp][]) {
-    const name = [...free].find(([, key]) => pattern.test(key))?.[0];
+  for (const role of PATTERNS.keys()) {
+    const name = [...free].find((cell) => isNamedAs(role, cell));
     if (name === undefined) continue;
     roles[role] = name;
     free.delete(name);
@@ -66,8 +74,12 @@ function rolesOf(cells: readonly string[]): Roles | undefined {
   if (roles.fromName !== undefined) roles.from ??= roles.fromName;
   if (roles.toName !== undefined) roles.to ??= roles.toName;
   const hasAmount = roles.amount !== undefined || (roles.debit !== undefined && roles.credit !== undefined);
-  return hasAmount && new Set(Object.values(roles)).size > 2 ? roles : undefined;
+  return hasAmount && new Set(Object.values(roles)).size >= known ? roles : undefined;
 }
+
+/** Accepts a header of which only the amounts are known. A row such as "Amount;12,50" is a title, not a header. */
+const sparseRolesOf = (cells: readonly string[]): Roles | undefined =>
+  cells.length > 1 && !cells.some((cell) => /\d\d|^\W*\d/.test(cell)) ? rolesOf(cells, 1) : undefined;
 
 export interface Guess {
   /** The content of a mapping file. The user must fill in the fields that hold "?". */
@@ -167,7 +179,7 @@ function amountsOf({ table, toFillIn }: Found): Readonly<Record<string, unknown>
   const { amount, debit, credit, direction } = table.found;
   if (amount === undefined) return { debit, credit };
   const rivals = table.header.cells.filter(
-    (name) => NAMES.amount.test(columnKey(name)) && valuesIn(table, name).some((cell) => /\d/.test(cell)),
+    (name) => isNamedAs("amount", name) && valuesIn(table, name).some((cell) => /\d/.test(cell)),
   );
   if (rivals.length > 1) toFillIn.push(`amount: the column to pay, ${rivals.map((name) => quoted(name)).join(" or ")}`);
   const column = rivals.length > 1 ? TO_FILL_IN : (rivals[0] ?? amount);
@@ -236,7 +248,7 @@ export function guessMapping(
   const { text } = decoded;
   const statement = statementProblem(text);
   if (statement !== undefined) return { line: 1, problem: statement };
-  const table = findTable(text, { accept: rolesOf });
+  const table = findTable(text, { accept: (cells) => rolesOf(cells, 3) }) ?? findTable(text, { accept: sparseRolesOf });
   if (table === undefined) return undefined;
   if ("reason" in table) return { line: table.line, problem: table.reason };
   const titles = parseCsv(text, table.separator, 40).rows.filter(({ line }) => line < table.header.line);

@@ -56,7 +56,8 @@ export function proposeMapping({ output }: CommandContext, { file, bytes, map, e
   const guess = guessMapping(bytes, encoding);
   const reason =
     guess === undefined
-      ? "no row looks like a header with a column of amounts; write the mapping by hand"
+      ? "no header has a name that --guess knows for amounts, such as Amount, or Debit and Credit; " +
+        "rename that column, or write the mapping by hand"
       : "problem" in guess
         ? guess.problem
         : undefined;
