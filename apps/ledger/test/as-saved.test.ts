@@ -199,7 +199,7 @@ describe("an invalid file", () => {
     [
       "an account that a spreadsheet shortened",
       PLAIN.replace("SUED,2", "SUED,8.71E+12"),
-      '2: column 6 (creditor_account): is "8.71E+12"; it must have 1 to 64 characters from A-Z a-z 0-9 . _ -',
+      '2: column 6 (creditor_account): is "8.71E+12", which is not a valid id: it has "+"; use only A-Z a-z 0-9 . _ -',
     ],
     [
       "terminal colour codes in a cell",

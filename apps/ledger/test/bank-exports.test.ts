@@ -278,3 +278,30 @@ it("a reversal, or a line with two amounts or none, is refused", () => {
     expect.stringMatching(/^4 .*if it is a reversal/),
   ]);
 });
+
+it.each([
+  "PayeeName,AccountNumber,Amount,Currency",
+  "payeeName,accountNo,paymentAmount,currencyCode",
+  "PAYEENAME,ACCOUNTNUMBER,AMOUNT,CURRENCY",
+  "Payee.Name,Account.Number,Transaction.Amount,Currency",
+  "Who,Where,Amount,Currency",
+])("a mapping is proposed for the header %s", (header) => {
+  const bytes = Buffer.from(fileOf("Amount,12.50", header, "Ann Lee,4711,12.50,EUR"));
+  const { mapping } = guessOf(bytes);
+  expect(mapping).toMatchObject({ from: { value: "?" }, to: { value: "?" } });
+  const filled = { ...mapping, from: { value: "OWN" }, to: header.split(",")[1] };
+  expect(moves(readBy(bytes, filled))).toEqual(["OWN 4711 1250 EUR "]);
+});
+
+it.each([
+  ["ČSOB", "U+010C"],
+  ["C\u030CSOB", "U+010C"],
+  ["K\u0412", "U+0412"],
+  ["A&B", '"&"'],
+  ["-KB", '"-"'],
+])("the bank code %s is refused in its own column, because of %s", (code, cause) => {
+  const bytes = Buffer.from(fileOf("order_id,account_from,bank_to,account_to,amount,purpose", `1,2,${code},3,4.00,`));
+  const mapping = { ...guessOf(bytes).mapping, asset: { value: "CZK" } };
+  for (const { problems } of [readPaymentFile(bytes, { asset: "CZK", decimals }), readBy(bytes, mapping)])
+    expect(problems).toMatchObject([{ line: 2, field: "bank_to", reason: expect.stringContaining(cause) as string }]);
+});

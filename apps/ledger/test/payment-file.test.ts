@@ -79,7 +79,7 @@ describe("orders", () => {
     ],
     [
       "7,1,YZ,5 6,1.00,HH",
-      'f.csv:2: column 4 (account_to): is "5 6"; it must have 1 to 64 characters from A-Z a-z 0-9 . _ -',
+      'f.csv:2: column 4 (account_to): is "5 6", which is not a valid id: it has a space; use only A-Z a-z 0-9 . _ -',
     ],
     [
       "7,1,HOME,1,1.00,HH",

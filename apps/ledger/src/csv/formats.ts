@@ -15,8 +15,9 @@
  */
 import { parseAmount } from "../amount.ts";
 import { REFERENCE_LENGTH_MAX } from "../state-machine/limits.ts";
-import { ACCOUNT_ID_PATTERN, ASSET_CODE_PATTERN } from "../state-machine/operations.ts";
+import { ASSET_CODE_PATTERN } from "../state-machine/operations.ts";
 import { isTimeOfDay } from "./date.ts";
+import { idFault } from "./id-fault.ts";
 import { oneLine } from "./memo.ts";
 import type { PlainDecimal } from "./number.ts";
 import { quoted } from "./problem.ts";
@@ -81,15 +82,13 @@ export interface PaymentFormat extends Layout {
 /** The prefix of the ordering bank's account ids in an orders file. */
 export const HOME_BANK = "HOME";
 
-const ID_PATTERN = /^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$/;
 const NO_PAYMENT = "if the line is not a payment (a total, for example), remove it";
 
 /** Returns what is wrong with an id or account number, if anything. */
 function idProblem(value: string): string | undefined {
   if (value === "") return `is empty; ${NO_PAYMENT}`;
-  return ID_PATTERN.test(value)
-    ? undefined
-    : `is ${quoted(value)}; it must have 1 to 64 characters from A-Z a-z 0-9 . _ -`;
+  const fault = idFault(value, "._-");
+  return fault === undefined ? undefined : `is ${quoted(value)}, which is not a valid id: ${fault}`;
 }
 
 /** The values of a row, each with the column that an error message should name. */
@@ -165,7 +164,7 @@ export function checkPayment(fields: Fields, row: Row, options: FormatOptions): 
 
 interface Party {
   readonly column: string;
-  readonly bank: string;
+  readonly bank: readonly [column: string, code: string];
   readonly account: string;
 }
 
@@ -183,12 +182,17 @@ function check(
     const problem = idProblem(value);
     if (problem !== undefined) return wrong([column], problem);
   }
-  for (const { column, bank, account } of [parts.from, parts.to]) {
-    if (bank === "") return wrong([column], `has no bank beside it; ${NO_PAYMENT}`);
-    if (!ACCOUNT_ID_PATTERN.test(`${bank}:${account}`))
-      return wrong([column], `with its bank ${quoted(bank)} does not form a valid account id of at most 64 characters`);
+  const idOf = ({ column, bank, account }: Party): readonly [string, string] => [column, `${bank[1]}:${account}`];
+  for (const party of [parts.from, parts.to]) {
+    const [, code] = party.bank;
+    if (code === "") return wrong([party.column], `has no bank beside it; ${NO_PAYMENT}`);
+    const bankFault = idFault(code);
+    if (bankFault !== undefined)
+      return wrong(party.bank, `is ${quoted(code)}, which is not a valid bank code: ${bankFault}`);
+    const fault = idFault(idOf(party)[1]);
+    if (fault !== undefined)
+      return wrong([party.column], `with its bank ${quoted(code)} does not form a valid account id: ${fault}`);
   }
-  const idOf = ({ column, bank, account }: Party): readonly [string, string] => [column, `${bank}:${account}`];
   return checkPayment({ ...parts, from: idOf(parts.from), to: idOf(parts.to) }, row, options);
 }
 
@@ -201,8 +205,8 @@ const orders: PaymentFormat = {
     check(
       {
         id: ["order_id", row.cell("order_id")],
-        from: { column: "account_from", bank: HOME_BANK, account: row.cell("account_from") },
-        to: { column: "account_to", bank: row.cell("bank_to"), account: row.cell("account_to") },
+        from: { column: "account_from", bank: ["account_from", HOME_BANK], account: row.cell("account_from") },
+        to: { column: "account_to", bank: ["bank_to", row.cell("bank_to")], account: row.cell("account_to") },
         asset: ["amount", options.asset],
         amount: ["amount", row.cell("amount")],
         reference: ["purpose", `order ${row.cell("order_id")} ${row.cell("purpose")}`.trim()],
@@ -232,8 +236,16 @@ const payments: PaymentFormat = {
     const read = check(
       {
         id: ["payment_id", row.cell("payment_id")],
-        from: { column: "debtor_account", bank: row.cell("debtor_bank"), account: row.cell("debtor_account") },
-        to: { column: "creditor_account", bank: row.cell("creditor_bank"), account: row.cell("creditor_account") },
+        from: {
+          column: "debtor_account",
+          bank: ["debtor_bank", row.cell("debtor_bank")],
+          account: row.cell("debtor_account"),
+        },
+        to: {
+          column: "creditor_account",
+          bank: ["creditor_bank", row.cell("creditor_bank")],
+          account: row.cell("creditor_account"),
+        },
         asset: ["currency", row.cell("currency")],
         amount: ["amount", row.cell("amount")],
         reference: ["reference", row.cell("reference")],
@@ -260,12 +272,10 @@ const transfers: PaymentFormat = {
     const to = cellOf("to");
     const problem = idProblem(id[1]);
     if (problem !== undefined) return wrong(id, problem);
-    const unknown = [from, to].find(([, account]) => !ACCOUNT_ID_PATTERN.test(account));
-    if (unknown !== undefined)
-      return wrong(
-        unknown,
-        `is ${quoted(unknown[1])}, which is not a valid account id; use 1 to 64 characters from A-Z a-z 0-9 . _ : @ -`,
-      );
+    for (const side of [from, to]) {
+      const fault = idFault(side[1]);
+      if (fault !== undefined) return wrong(side, `is ${quoted(side[1])}, which is not a valid account id: ${fault}`);
+    }
     return checkPayment(
       { id, from, to, asset: cellOf("asset"), amount: cellOf("amount"), reference: cellOf("reference") },
       row,

@@ -4,7 +4,6 @@
  */
 import { createHash } from "node:crypto";
 import { REFERENCE_LENGTH_MAX } from "../state-machine/limits.ts";
-import { ACCOUNT_ID_PATTERN } from "../state-machine/operations.ts";
 import { readDate } from "./date.ts";
 import {
   checkPayment,
@@ -15,6 +14,7 @@ import {
   type ReadRow,
   type Row,
 } from "./formats.ts";
+import { characterName, idFault } from "./id-fault.ts";
 import { columnsOf, partsOf, type Mapping, type Source } from "./mapping.ts";
 import { quoted } from "./problem.ts";
 import { asciiOf, textOf } from "./resaved.ts";
@@ -122,13 +122,16 @@ function parties(row: Row, m: Mapping, pays: boolean): Sides | Problem {
   ];
   const own = sideOf(m.from ?? m.account);
   const other = sideOf(m.to ?? m.other);
-  for (const [field, id] of [own, other]) {
+  for (const [[field, id], source] of [
+    [own, m.from ?? m.account],
+    [other, m.to ?? m.other],
+  ] as const) {
     if (id === "") return { field, reason: "is empty, but it must name an account" };
-    if (!ACCOUNT_ID_PATTERN.test(id))
-      return {
-        field,
-        reason: `${quoted(id)} is not a valid account id; use 1 to 64 characters from A-Z a-z 0-9 . _ : @ -`,
-      };
+    const fault = idFault(id);
+    if (fault === undefined) continue;
+    const columns = partsOf(source).filter((part) => typeof part === "string");
+    const faulty = columns.find((column) => idFault(row.cell(column)) === fault);
+    return { field: faulty ?? field, reason: `${quoted(id)} is not a valid account id: ${fault}` };
   }
   return pays ? { from: own, to: other } : { from: other, to: own };
 }
@@ -182,6 +185,12 @@ function readMapped(
   const sides = parties(row, m, moved.pays);
   if ("reason" in sides) return sides;
   const id = m.id === undefined ? "" : row.cell(m.id);
+  const [foreign] = /[^ -~]/u.exec(id) ?? [];
+  if (m.id !== undefined && foreign !== undefined)
+    return {
+      field: columnOf(m.id),
+      reason: `is ${quoted(id)}, which has ${characterName(foreign)}; use only ASCII in an id`,
+    };
   if (m.id !== undefined && !/^[!-9;-~]{1,64}$/.test(id))
     return {
       field: m.id,

@@ -1,6 +1,6 @@
 /** Turns the accounts of a pain.001 message into account ids. */
 import { quoted } from "../csv/problem.ts";
-import { ACCOUNT_ID_PATTERN } from "../state-machine/operations.ts";
+import { idFault } from "../csv/id-fault.ts";
 import type { Group } from "./pain001-document.ts";
 
 /** The value that stands in for an id when the payer gave none. */
@@ -62,10 +62,11 @@ export class Accounts {
     if (isIban(number)) return { id: number, number };
     const bank = bankOf(group, `${party}Agt`);
     const id = [...bank, number].join(":");
-    if (!ACCOUNT_ID_PATTERN.test(id))
+    const fault = idFault(id);
+    if (fault !== undefined)
       return {
-        field,
-        reason: `${quoted(id, 80)} is not a valid account id; use 1 to 64 characters from A-Z a-z 0-9 . _ : @ -`,
+        field: bank.some((code) => idFault(code) === fault) ? `${party}Agt` : field,
+        reason: `${quoted(id, 80)} is not a valid account id: ${fault}`,
       };
     const detail = leaves.get(`${party}Agt/FinInstnId/${bank.length === 0 ? "Nm" : "ClrSysMmbId/ClrSysId/Cd"}`);
     if (detail === undefined) return { id, number };

@@ -2,7 +2,7 @@
 import { formatMinor, parseAmount } from "../amount.ts";
 import { SIGNS } from "../csv/formats.ts";
 import { lineProblem, quoted, type LineProblem } from "../csv/problem.ts";
-import { ACCOUNT_ID_PATTERN } from "../state-machine/operations.ts";
+import { idFault } from "../csv/id-fault.ts";
 import { valueOf, type Amount } from "./amount.ts";
 import type { ParsedJournal, Posting, Transaction } from "./parse.ts";
 
@@ -76,10 +76,11 @@ export class Resolver {
 
   #account({ account, line }: Posting): string {
     const id = idOf(account);
-    if (!ACCOUNT_ID_PATTERN.test(id))
+    const fault = idFault(id);
+    if (fault !== undefined)
       throw new Refused(
         line,
-        `${quoted(account)} is not a valid account id; use 1 to 64 characters from A-Z a-z 0-9 . _ : @ - ` +
+        `${quoted(account)} is not a valid account id: ${fault} ` +
           "(hledger -f FILE print -x --alias 'OLD=NEW' renames it)",
       );
     const other = this.#names.get(id) ?? account;
