@@ -5,7 +5,7 @@ import { BY_CONTENT, earlierById, idempotencyKeyOf, transferOf } from "../src/im
 import { leftOut } from "../src/import/left-out.ts";
 import { recognise } from "../src/import/recognise.ts";
 import { idFromContent } from "../src/csv/mapped-layout.ts";
-import { SimilarIds } from "../src/import/similar.ts";
+import { SimilarIds, typosInFile } from "../src/import/similar.ts";
 
 const decimals = new Map([["EUR", 2]]);
 const payment = (id: string, to: string, cents: number, reference = "Rent January"): Payment => ({
@@ -199,6 +199,8 @@ describe("an account that does not exist", () => {
     ["ravenn:it45", "RAVENN:IT45"],
     ["RAVEN:IT45", "RAVENN:IT45"],
     ["RAVENM:IT45", "RAVENN:IT45"],
+    ["alice..", "alice"],
+    ["alice:", "alice"],
     ["ailce", "alice"],
     ["N0RD:1001", "NORD:1001"],
   ])("%s is a likely typo of %s", (id, near) => expect(known.find(id)).toBe(near));
@@ -208,6 +210,31 @@ describe("an account that does not exist", () => {
     (id) => {
       expect(known.find(id)).toBeUndefined();
     },
+  );
+});
+
+describe("the accounts of one file", () => {
+  const typosOf = (payers: string, existing: readonly string[] = []) => [
+    ...typosInFile(
+      payers.split(" ").map((from) => ({ from, to: "shop" })),
+      existing,
+    ),
+  ];
+  it.each(["HOUSE.", "HOUSE-", "HOUSE:", "HOUSE..", "House", "HOUES", "HOUSSE", "H0USE"])(
+    "%s is a likely typo of the usual payer, even in the first line",
+    (id) => expect(typosOf(`${id} HOUSE HOUSE HOUSE`)).toEqual([[id, "HOUSE"]]),
+  );
+
+  it("stray punctuation is noticed in two lines, and in a bank code", () => {
+    expect(typosOf("HOUSE. HOUSE")).toEqual([["HOUSE.", "HOUSE"]]);
+    expect(typosOf("HOUSE.:1 HOUSE:2")).toEqual([["HOUSE.:1", "HOUSE"]]);
+    expect(typosOf("HOUSE.:1", ["HOUSE:2"])).toEqual([["HOUSE.:1", "HOUSE"]]);
+    expect(typosOf("HOUSE.:1", ["HOUSE:2", "HOUSE.:3"])).toEqual([]);
+  });
+
+  it.each(["anna anne", "anna anna anna anne anne", "flat1 flat1 flat1 flat2", "1-23 12-3"])(
+    "%s are all meant",
+    (ids) => expect(typosOf(ids)).toEqual([]),
   );
 });
 

@@ -6,7 +6,7 @@ import { lineProblem, type LineProblem } from "../csv/problem.ts";
 import { LIST_MAX } from "../state-machine/limits.ts";
 import type { CreateAccount } from "../state-machine/operations.ts";
 import { pipeline } from "./pipeline.ts";
-import { folded, isReformatted, SimilarIds } from "./similar.ts";
+import { isReformatted, SimilarIds, typosInFile } from "./similar.ts";
 
 /**
  * The rules for which accounts an import may open:
@@ -91,20 +91,20 @@ export async function doubtfulAccounts(
 ): Promise<readonly LineProblem[]> {
   if (accounts.length === 0 || rule === "any") return [];
   const payers = new Set(payments.map(({ from }) => from));
-  const known = new SimilarIds([...(await idsToCompare(ledger)), ...existing]);
+  const compared = [...(await idsToCompare(ledger)), ...existing];
+  const known = new SimilarIds(compared);
   const numbers = withoutBank({ payments, existing });
-  const inFile = new Map<string, string>();
+  const inFile = typosInFile(payments, compared);
   const problems: LineProblem[] = [];
   for (const { id } of accounts) {
     const near = known.find(id);
-    const twin = inFile.get(folded(id));
-    inFile.set(folded(id), id);
+    const twin = inFile.get(id);
     const forbidden = rule === "none" || (rule === "payees" && payers.has(id));
     const number = numbers.get(id);
     const suspicion = [
       number !== undefined && `, but there is ${number}, which lacks the bank's code and may be the same account.`,
       near !== undefined && `, but there is ${near}, so this may be a typo.`,
-      twin !== undefined && `, and the file also names ${twin}, so this may be a typo.`,
+      twin !== undefined && `, and elsewhere the spelling is ${twin}, so this may be a typo.`,
       isReformatted(id) && ", and its number looks changed by a spreadsheet.",
     ].find((text) => text !== false);
     if (!forbidden && suspicion === undefined) continue;

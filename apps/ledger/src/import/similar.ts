@@ -6,11 +6,15 @@
 
 /**
  * Normalises what a spreadsheet or the shift key may change: letter case, leading zeros, a trailing ".0" and points
- * between thousands.
+ * between thousands. It also drops stray punctuation, which is doubled or stands at either end of a part of the id.
  */
 export const folded = (id: string): string =>
   id
     .toLowerCase()
+    .replace(/[._:@-]+/g, (marks: string, at: number) => {
+      if (at + marks.length === id.length) return "";
+      return marks.includes(":") ? ":" : marks.charAt(0);
+    })
     .replace(/(?<=^|:)\d{1,3}(?:\.\d{3})+(?=:|$)/g, (number) => number.replaceAll(".", ""))
     .replace(/(?<=^|:)0*([1-9]\d*|0)(?:\.0+)?(?=:|$)/g, "$1");
 
@@ -90,4 +94,52 @@ export class SimilarIds {
     }
     return undefined;
   }
+}
+
+/** A file must name an account this often before a payer that it names once counts as a misspelling of it. */
+const USUAL_MENTIONS_MIN = 3;
+
+/** Maps each text to the first text in the list that folds to the same, unless it is that text itself. */
+function variantsIn(texts: Iterable<string>): Map<string, string> {
+  const first = new Map<string, string>();
+  const variants = new Map<string, string>();
+  for (const text of texts) {
+    const usual = first.get(folded(text)) ?? text;
+    first.set(folded(text), usual);
+    if (usual !== text) variants.set(text, usual);
+  }
+  return variants;
+}
+
+/** Counts each text. The most frequent comes first, and among equals the shortest. */
+function byFrequency(texts: readonly string[]): ReadonlyMap<string, number> {
+  const counts = new Map<string, number>();
+  for (const text of texts) counts.set(text, (counts.get(text) ?? 0) + 1);
+  return new Map([...counts].sort(([a, ofA], [b, ofB]) => ofB - ofA || a.length - b.length));
+}
+
+const bankOf = (id: string): string => id.slice(0, Math.max(0, id.indexOf(":")));
+
+/**
+ * Finds the ids that look like typos within their own file, each with the id or the bank code that was likely meant.
+ * `existing` are ids of the ledger, whose bank codes count as correct.
+ */
+export function typosInFile(
+  payments: readonly { readonly from: string; readonly to: string }[],
+  existing: readonly string[],
+): ReadonlyMap<string, string> {
+  const named = payments.flatMap(({ from, to }) => [from, to]);
+  const mentions = byFrequency(named);
+  const typos = variantsIn(mentions.keys());
+  const knownBanks = new Set(existing.map(bankOf));
+  const banks = variantsIn([...knownBanks, ...byFrequency(named.map(bankOf)).keys()]);
+  // Both anna and anne may be meant, so a letter counts only for a rare payer, which would get an opening balance.
+  const usual = new SimilarIds([...mentions].flatMap(([id, times]) => (times >= USUAL_MENTIONS_MIN ? [id] : [])));
+  const payers = new Set(payments.map(({ from }) => from));
+  for (const [id, times] of mentions) {
+    const near = times === 1 && payers.has(id) ? usual.find(id) : undefined;
+    const meant = typos.get(id) ?? near ?? (knownBanks.has(bankOf(id)) ? undefined : banks.get(bankOf(id)));
+    if (meant !== undefined) typos.set(id, meant);
+  }
+  return typos;
 }
