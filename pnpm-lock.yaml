@@ -166,6 +166,9 @@ importers:
       '@hono/zod-openapi':
         specifier: 1.6.3
         version: 1.6.3(hono@4.13.19)(zod@4.6.7)
+      classic-level:
+        specifier: 3.0.0
+        version: 3.0.0
       esbuild:
         specifier: 0.28.2
         version: 0.28.2

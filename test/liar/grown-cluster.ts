@@ -115,7 +115,7 @@ export class GrownCluster extends Site {
         const [, url] = /^ready (http:\/\/[\d.:]+)/m.exec((said += text)) ?? [];
         if (url !== undefined) resolve(url);
       };
-      const ended = run(this.argv("serve --port 0 --dir @old"), {
+      const ended = run(this.argv(`serve --port 0 --dir @old --state @gateway-${this.#gateways.length}`), {
         stdout: { write },
         stderr: { write },
         env: {},

@@ -6,7 +6,6 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { proveBlock, provenOutcome, proveResults, toBase64, toBytes } from "../../apps/ledger/explorer/proofs.ts";
 import { runCommandLine } from "../../apps/ledger/src/cli/program.ts";
 import { contentsOf } from "../../apps/ledger/src/gateway/contents.ts";
-import { History } from "../../apps/ledger/src/gateway/history.ts";
 import { LIES, TRUE } from "./forgeries.ts";
 import { GrownCluster, PARAMETERS } from "./grown-cluster.ts";
 import { ledger, LEDGER_READERS } from "./ledger-readers.ts";
@@ -42,10 +41,10 @@ describe.each(Object.entries(LEDGER_READERS))("%s", (_name, [calls, check]) => {
 });
 
 test("a statement shows a payment once, although the primary has ordered its bundle twice", async () => {
-  const history = new History();
+  const effects = [];
   for await (const block of site.client.blocks({ from: 3, to: 3 }))
-    for (const seq of [3, 4]) history.add(contentsOf({ ...block, seq }, (request) => history.isFirst(request)));
-  expect(history.movements({ limit: 9 }).movements).toMatchObject([{ seq: 3, balance: TRUE }]);
+    for (const seq of [3, 4]) effects.push(...contentsOf({ ...block, seq }).effects);
+  expect(effects).toMatchObject([{ movements: [{ seq: 3, balance: TRUE }] }]);
 });
 
 test("the explorer refuses a gateway's forged block and forged outcome", async () => {

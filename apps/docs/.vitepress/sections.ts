@@ -121,6 +121,7 @@ export const SECTIONS: readonly Section[] = [
       "payment-files",
       "payment-formats",
       "explorer",
+      "ledger-history",
       "services",
       "etcd",
       "etcd-differences",

@@ -2,6 +2,7 @@
  * Implements `demo --serve`: a cluster that stays up, a continuous stream of payments, and the explorer page with
  * buttons that inject faults.
  */
+import { join } from "node:path";
 import { z } from "@hono/zod-openapi";
 import type { OpenAPIHono } from "@hono/zod-openapi";
 import { clusterIdOf } from "narses";
@@ -94,6 +95,7 @@ export async function serveDemo(
     port,
     tokens: undefined,
     blocks: BLOCKS,
+    state: join(stage.directory, "statements"),
     site: await readSite(),
     note: happened,
     extend: (app, guard, source) => {

@@ -87,6 +87,30 @@ export interface ClusterView {
   readonly evidence: readonly EvidenceView[];
   /** The pending decisions, warnings and powers that f + 1 replicas report. */
   readonly notices?: readonly Notice[] | undefined;
+  readonly history?: Coverage | undefined;
+}
+
+export interface BlockRange {
+  readonly first: number;
+  readonly last: number;
+}
+
+/** The blocks that the gateway's lists, statements and search cover. */
+export interface Coverage {
+  /** The gateway has every block from `since` to `through`. */
+  readonly since: number;
+  readonly through: number;
+  /** The missing blocks before `since`, oldest first. Those that are not `pruned` are being fetched. */
+  readonly gaps: readonly (BlockRange & { readonly pruned: boolean })[];
+  readonly catchingUp: boolean;
+  /** True if the cluster began with a snapshot. The payments before it are in another chain. */
+  readonly restored: boolean;
+  /** The reason why the history does not advance. */
+  readonly problem?: string | undefined;
+}
+
+export interface BlockPage extends Coverage {
+  readonly blocks: readonly BlockSummary[];
 }
 
 export interface BlockSummary {
@@ -118,12 +142,10 @@ export interface Movement {
 }
 
 /** A page of movements. Locations are written as BLOCK.POSITION, for example 17.3. */
-export interface Movements {
+export interface Movements extends Coverage {
   readonly movements: readonly Movement[];
   /** The value of `before` that requests the next page. Absent on the last page. */
   readonly before?: string | undefined;
-  /** The first block that the gateway knows. Earlier movements are not listed. */
-  readonly since: number;
 }
 
 /** A certified answer. `receipt` proves to anybody that the question received this answer in block `seq`. */
@@ -138,6 +160,15 @@ export interface Hit {
   readonly text: string;
   readonly seq?: number | undefined;
   readonly account?: string | undefined;
+  readonly name?: string | undefined;
+}
+
+export interface Found extends Coverage {
+  readonly hits: readonly Hit[];
+  /** True if the search reached one of its limits, so there may be further matches. */
+  readonly truncated: boolean;
+  /** The value of `before` that searches the earlier payments. Absent if all have been searched. */
+  readonly before?: string | undefined;
 }
 
 /** The outcome of one operation that was signed in the browser. A refusal is also agreed on and has a receipt. */

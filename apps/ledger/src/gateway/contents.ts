@@ -67,17 +67,12 @@ const textsOf = ({ reference, memo }: Pick<Movement, "reference" | "memo">): Pic
   ...(memo !== undefined && { memo }),
 });
 
-/**
- * Returns the movements of an operation, which are none for a refusal or a replay. There can be several, for an account
- * that opens with several assets or a transfer with legs.
- */
+/** Returns the movements of an applied operation. An opening with several assets or a transfer with legs has several. */
 function movementsOf(
-  { operation, result, kind }: BlockOperation,
+  op: LedgerOperation,
+  result: unknown,
   at: Pick<Movement, "seq" | "position" | "timestampMs">,
 ): readonly Movement[] {
-  if (kind !== "apply" || result.status !== "ok" || (result.value as Partial<Posted> | null)?.replayed !== false)
-    return [];
-  const op = operation as LedgerOperation; // The ledger applied it, so it is valid.
   switch (op.type) {
     case "transfer":
     case "issue":
@@ -95,12 +90,12 @@ function movementsOf(
           amount,
           idempotencyKey,
           ...textsOf(op),
-          balance: (result.value as Posted).balance,
+          balance: (result as Posted).balance,
         },
       ];
     }
     case "transfer.legs": {
-      const { balances } = result.value as LegsPosted;
+      const { balances } = result as LegsPosted;
       return op.legs.map(({ from, to, asset, amount }, i) => ({
         ...at,
         kind: "transfer",
@@ -114,7 +109,7 @@ function movementsOf(
       }));
     }
     case "transfer.post": {
-      const { from, to, asset, amount, reference, balance } = result.value as ReservationPosted;
+      const { from, to, asset, amount, reference, balance } = result as ReservationPosted;
       return [{ ...at, kind: "transfer", from, to, asset, amount, ...textsOf({ reference }), balance }];
     }
     case "account.create":
@@ -131,41 +126,52 @@ function movementsOf(
   }
 }
 
-export interface Contents {
-  readonly summary: BlockSummary;
+/** What one operation did. */
+export interface Effect {
+  readonly at: Pick<Movement, "seq" | "position">;
   readonly movements: readonly Movement[];
-  /** The accounts that the block opened. */
-  readonly opened: readonly string[];
+  readonly opened: { readonly id: string; readonly name?: string | undefined } | undefined;
 }
 
-/** `isFirst` returns false for a request that an earlier position has executed. */
-export function contentsOf(
-  { seq, hash, time: timestampMs, operations }: DecodedBlock,
-  isFirst: (request: string) => boolean,
-): Contents {
-  const movements = operations.flatMap((operation, position) => {
-    const moved = movementsOf(operation, { seq, position, timestampMs });
-    // A primary can order a bundle twice. The second block repeats its results, but moves nothing.
-    return moved.length > 0 && isFirst(`${operation.client} ${operation.session} ${operation.rid}`) ? moved : [];
-  });
+/**
+ * Leaves out refusals, replays and repeated results. A block repeats a result if the primary orders a bundle twice, or
+ * if a client submits an operation again with the option `idempotencyKey`.
+ */
+function effectsOf({ seq, time: timestampMs, operations }: DecodedBlock): readonly Effect[] {
+  const effects = new Map<string, Effect>();
+  for (const [position, { kind, client, operation, result }] of operations.entries()) {
+    if (kind !== "apply" || result.status !== "ok") continue;
+    const posted = result.value as Partial<ReservationPosted> | null;
+    if (posted?.replayed !== false || (posted.seq ?? seq) !== seq) continue;
+    // After a restore, a repeated result of the earlier chain may name this block's number, but not its time.
+    if ((posted.time ?? timestampMs) !== timestampMs) continue;
+    const op = operation as LedgerOperation; // The ledger applied it, so it is valid.
+    const movements = movementsOf(op, posted, { seq, position, timestampMs });
+    const opened = op.type === "account.create" ? op : undefined;
+    if (opened === undefined && movements.length === 0) continue;
+    const identity = JSON.stringify([client, movements[0]?.idempotencyKey, posted.reservation, opened?.id]);
+    if (!effects.has(identity)) effects.set(identity, { at: { seq, position }, movements, opened });
+  }
+  return [...effects.values()];
+}
+
+export function contentsOf(block: DecodedBlock): {
+  readonly summary: BlockSummary;
+  readonly effects: readonly Effect[];
+} {
+  const { seq, hash, time: timestampMs, operations } = block;
+  const effects = effectsOf(block);
   const count = (holds: (operation: BlockOperation) => boolean): number => operations.filter(holds).length;
-  const opened = operations.flatMap(({ kind, operation, result }) => {
-    const { type, id } = (operation ?? {}) as { readonly type?: unknown; readonly id?: unknown };
-    return kind === "apply" && result.status === "ok" && type === "account.create" && typeof id === "string"
-      ? [id]
-      : [];
-  });
   return {
     summary: {
       seq,
       hash,
       timestampMs,
       operations: operations.length,
-      payments: new Set(movements.flatMap(({ kind, position }) => (kind === "opening" ? [] : [position]))).size,
+      payments: effects.filter(({ opened }) => opened === undefined).length,
       questions: count(({ kind }) => kind === "query"),
       refused: count(({ result }) => result.status !== "ok"),
     },
-    movements,
-    opened,
+    effects,
   };
 }

@@ -1,165 +1,187 @@
 /**
- * A bounded in-memory index of the latest blocks and their movements, for lists, statements and search. The oldest
- * entries are dropped. Clients need not trust the index, because each line names the block that proves it.
+ * The index of blocks and movements on disk, for lists, statements and search. Clients need not trust the index,
+ * because each line names the block that proves it.
  */
-import type { BlockSummary, Hit, Movement, Movements } from "./api.ts";
-import type { Contents } from "./contents.ts";
+import type { DecodedBlock } from "narses";
+import { LEGS_MAX } from "../state-machine/limits.ts";
+import type { BlockRange, BlockSummary, Movement } from "./api.ts";
+import { contentsOf, type Effect } from "./contents.ts";
+import { cursorKey, latestOf, movementKeys, nameKey, seqKey, under } from "./history-keys.ts";
+import type { Cursor, Level, StoredAccount, StoredTexts } from "./history-keys.ts";
+import { search, type Searched } from "./search.ts";
 
-/** The number of block summaries that are kept. The bytes of a block of any age are fetched from the replicas. */
-export const BLOCKS_REMEMBERED_MAX = 20_000;
-/** The number of movements that are kept. Those of the oldest blocks are dropped first. */
-export const MOVEMENTS_REMEMBERED_MAX = 200_000;
-/** The maximum number of newly opened accounts that search knows. The oldest are dropped first. */
-export const ACCOUNTS_REMEMBERED_MAX = 50_000;
-/** The maximum number of lines in one response. */
+/** The number of lines that a request may ask for. A page has more if it would otherwise end within a transfer. */
 export const LINES_MAX = 200;
-export const HITS_MAX = 50;
-
-export interface Cursor {
-  readonly seq: number;
-  readonly position: number;
-}
+/** The number of block summaries that stay in memory, for the feed and for comparing the replicas. */
+export const BLOCKS_REMEMBERED_MAX = 1_000;
 
 export interface MovementQuery {
   readonly limit: number;
   /** Restricts the result to movements before this position. */
   readonly before?: Cursor | undefined;
+  /** If an account is given, `asset` is ignored. */
   readonly account?: string | undefined;
   readonly asset?: string | undefined;
 }
 
-const isBefore = (movement: Movement, { seq, position }: Cursor): boolean =>
-  movement.seq < seq || (movement.seq === seq && movement.position < position);
+export interface Progress {
+  /** The latest block, or 0. `position` is what `syncDatabase` gave for it. */
+  readonly through: number;
+  readonly position: string | null;
+  /** The missing blocks below `through`, oldest first. */
+  readonly gaps: readonly BlockRange[];
+}
+
+/** The changes of one atomic write. A key without a value is deleted. */
+type Changes = Map<string, string | undefined>;
+
+function withBlock(progress: Progress, seq: number, position: string | null): Progress {
+  const { through, gaps } = progress;
+  const isSome = ({ first, last }: BlockRange): boolean => first <= last;
+  if (seq > through)
+    return { through: seq, position, gaps: [...gaps, { first: through + 1, last: seq - 1 }].filter(isSome) };
+  const around = gaps.flatMap(({ first, last }) => [
+    { first, last: Math.min(last, seq - 1) },
+    { first: Math.max(first, seq + 1), last },
+  ]);
+  return { ...progress, gaps: around.filter(isSome) };
+}
+
+function textsOf(effects: readonly Effect[]): StoredTexts {
+  return effects.flatMap(({ at, movements }) => {
+    const { reference = "", idempotencyKey = "" } = movements[0] ?? {};
+    return reference + idempotencyKey === ""
+      ? []
+      : [[at.position, reference.toLowerCase(), idempotencyKey.toLowerCase()] as const];
+  });
+}
 
 export class History {
-  readonly #blocks: BlockSummary[] = [];
-  readonly #movements: Movement[] = [];
-  readonly #accounts = new Set<string>();
-  #requests = new Set<string>();
-  #olderRequests = new Set<string>();
-  #since = 0;
-  #changed = 0;
+  readonly #level: Level;
+  readonly #recent: BlockSummary[];
+  #progress: Progress;
+  #changed: number;
+  #writing: Promise<void> = Promise.resolve();
 
-  /** The first block that is known. */
-  get since(): number {
-    return this.#since;
+  private constructor(level: Level, progress: Progress, recent: BlockSummary[]) {
+    this.#level = level;
+    this.#progress = progress;
+    this.#recent = recent;
+    this.#changed = progress.through;
   }
 
-  get last(): BlockSummary | undefined {
-    return this.#blocks.at(-1);
+  static async open(level: Level): Promise<History> {
+    const stored = await level.get("progress");
+    const progress = stored === undefined ? { through: 0, position: null, gaps: [] } : (JSON.parse(stored) as Progress);
+    return new History(level, progress, await latestOf(level, under("block/"), BLOCKS_REMEMBERED_MAX));
   }
 
-  /** The last block that contains anything other than questions, and so may have changed the state. */
+  get directory(): string {
+    return this.#level.location;
+  }
+
+  get progress(): Progress {
+    return this.#progress;
+  }
+
+  /** The latest blocks, latest first. */
+  get recent(): readonly BlockSummary[] {
+    return this.#recent;
+  }
+
+  /** No later block of the history contains anything other than questions, so none has changed the state. */
   get changed(): number {
     return this.#changed;
   }
 
-  /** Adds a block. Blocks must be added in order. After a gap, the history begins anew. */
-  add({ summary, movements, opened }: Contents): void {
-    if (this.last?.seq !== summary.seq - 1) {
-      this.#blocks.length = 0;
-      this.#movements.length = 0;
-      this.#since = summary.seq;
-      this.#changed = summary.seq - 1;
+  /**
+   * Stores a block and the progress in one atomic write. A block that fills a gap has no position. After a failed write
+   * every later one fails too, because LevelDB may lose what follows a torn record in its log.
+   */
+  add(block: DecodedBlock, position: string | null): Promise<void> {
+    this.#writing = this.#writing.then(() => this.#write(block, position));
+    return this.#writing;
+  }
+
+  async #write(block: DecodedBlock, position: string | null): Promise<void> {
+    const { seq, hash } = block;
+    const { summary, effects } = contentsOf(block);
+    const progress = withBlock(this.#progress, seq, position);
+    const changes = await this.#changesOf(effects);
+    const texts = textsOf(effects);
+    if (texts.length > 0) changes.set(`texts/${seqKey(seq)}`, JSON.stringify(texts));
+    changes.set(`block/${seqKey(seq)}`, JSON.stringify(summary));
+    changes.set(`hash/${hash}`, String(seq));
+    changes.set("progress", JSON.stringify(progress));
+    // A chained batch would hold its native memory until the garbage collector finds it.
+    await this.#level.batch(
+      [...changes].map(([key, value]) => (value === undefined ? { type: "del", key } : { type: "put", key, value })),
+      { sync: true },
+    );
+
+    const { through } = this.#progress;
+    this.#progress = progress;
+    if (seq <= through) return;
+    if (this.#recent.unshift(summary) > BLOCKS_REMEMBERED_MAX) this.#recent.pop();
+    if (summary.operations > summary.questions || seq > through + 1) this.#changed = seq;
+  }
+
+  async #changesOf(effects: readonly Effect[]): Promise<Changes> {
+    const named = effects.flatMap(({ opened, movements }) => [
+      ...(opened === undefined ? [] : [opened.id]),
+      ...movements.flatMap(({ from, to }) => [from, to]),
+    ]);
+    const keys = [...new Set(named)].map(nameKey);
+    const stored = await this.#level.getMany(keys);
+    const accounts = new Map(keys.map((key, i) => [key, stored[i]]));
+    const changes: Changes = new Map(keys.flatMap((key, i) => (stored[i] === undefined ? [[key, "{}"]] : [])));
+    for (const { at, opened, movements } of effects) {
+      if (opened !== undefined) {
+        // A repeated result of "account.create" does not name its first block, so the earliest one counts.
+        const other = (JSON.parse(accounts.get(nameKey(opened.id)) ?? "{}") as StoredAccount).opened;
+        if (other !== undefined && other.seq < at.seq) continue;
+        const repeated = other === undefined ? [] : movements.map((movement) => ({ ...movement, ...other }));
+        for (const key of repeated.flatMap(movementKeys)) changes.set(key, undefined);
+        changes.set(nameKey(opened.id), JSON.stringify({ name: opened.name, opened: at } satisfies StoredAccount));
+      }
+      for (const [leg, movement] of movements.entries()) {
+        const value = JSON.stringify(movement);
+        for (const key of movementKeys(movement, leg)) changes.set(key, value);
+      }
     }
-    this.#blocks.push(summary);
-    this.#movements.push(...movements);
-    if (summary.operations > summary.questions) this.#changed = summary.seq;
-    for (const id of opened) this.#accounts.add(id);
-    this.#forget();
-  }
-
-  /** Returns true only the first time that it sees a request. It remembers at least as many requests as movements. */
-  isFirst(request: string): boolean {
-    if (this.#requests.has(request) || this.#olderRequests.has(request)) return false;
-    if (this.#requests.size >= MOVEMENTS_REMEMBERED_MAX)
-      [this.#olderRequests, this.#requests] = [this.#requests, new Set()];
-    this.#requests.add(request);
-    return true;
-  }
-
-  /** Returns the hash of a block, or undefined if the block is too old or has not arrived yet. */
-  hashOf(seq: number): string | undefined {
-    return this.#blocks[seq - this.#since]?.hash;
+    return changes;
   }
 
   /** Returns the blocks before block `before`, latest first. */
-  blocks({ before, limit }: { readonly before?: number | undefined; readonly limit: number }): readonly BlockSummary[] {
-    const end =
-      before === undefined ? this.#blocks.length : Math.max(0, Math.min(this.#blocks.length, before - this.#since));
-    return this.#blocks.slice(Math.max(0, end - limit), end).reverse();
+  blocks({
+    before,
+    limit,
+  }: {
+    readonly before?: number | undefined;
+    readonly limit: number;
+  }): Promise<readonly BlockSummary[]> {
+    return latestOf(this.#level, under("block/", before === undefined ? undefined : seqKey(before)), limit);
   }
 
-  /** Returns a page of movements, latest first. */
-  movements({ limit, before, account, asset }: MovementQuery): Movements {
-    const found: Movement[] = [];
-    for (let i = this.#movements.length - 1; i >= 0; i--) {
-      const movement = this.#movements[i];
-      if (movement === undefined || (before !== undefined && !isBefore(movement, before))) continue;
-      if (account !== undefined && movement.from !== account && movement.to !== account) continue;
-      if (asset !== undefined && movement.asset !== asset) continue;
-      const last = found.at(-1);
-      // One operation can have several movements at the same position. A page never ends between them.
-      if (
-        last !== undefined &&
-        found.length >= limit &&
-        (last.seq !== movement.seq || last.position !== movement.position)
-      ) {
-        return { movements: found, before: `${last.seq}.${last.position}`, since: this.#since };
-      }
-      found.push(movement);
-    }
-    return { movements: found, since: this.#since };
+  /** Returns a page of movements, latest first. `next` is the `before` of the next page, if there is one. */
+  async movements({
+    limit,
+    before,
+    account,
+    asset,
+  }: MovementQuery): Promise<{ readonly movements: readonly Movement[]; readonly next?: Cursor }> {
+    const ofAsset = asset === undefined ? "all/" : `asset/${asset}/`;
+    const range = under(account === undefined ? ofAsset : `account/${account}/`, before && cursorKey(before));
+    const found = await latestOf<Movement>(this.#level, range, limit + LEGS_MAX);
+    const last = found[limit - 1];
+    // One operation can have several movements at the same position. A page never ends between them.
+    const end = found.findIndex(
+      ({ seq, position }, i) => i >= limit && (seq !== last?.seq || position !== last.position),
+    );
+    return last === undefined || end < 0 ? { movements: found } : { movements: found.slice(0, end), next: last };
   }
 
-  /**
-   * Finds blocks by number or hash prefix, accounts by part of their id, and payments by part of their reference or
-   * idempotency key. The search ignores letter case.
-   */
-  search(text: string): readonly Hit[] {
-    const wanted = text.toLowerCase();
-    const hits: Hit[] = this.#blocks
-      .filter(({ seq, hash }) => String(seq) === wanted || (wanted.length >= 6 && hash.startsWith(wanted)))
-      .map(({ seq, hash }) => ({ kind: "block", seq, text: `block ${seq}, ${hash.slice(0, 16)}…` }));
-    const accounts = new Set([...this.#accounts].filter((id) => id.toLowerCase().includes(wanted)));
-    const movements: Hit[] = [];
-    for (let i = this.#movements.length - 1; i >= 0 && movements.length < HITS_MAX; i--) {
-      const movement = this.#movements[i];
-      if (movement === undefined) continue;
-      const { from, to, reference, idempotencyKey, amount, asset, seq } = movement;
-      for (const id of [from, to]) if (accounts.size < HITS_MAX && id.toLowerCase().includes(wanted)) accounts.add(id);
-      if (![reference, idempotencyKey].some((field) => field?.toLowerCase().includes(wanted) === true)) continue;
-      movements.push({
-        kind: "movement",
-        seq,
-        text: `${amount} ${asset} from ${from} to ${to}: ${reference ?? idempotencyKey ?? ""}`,
-      });
-    }
-    return [
-      ...hits,
-      ...[...accounts].map((id): Hit => ({ kind: "account", account: id, text: id })),
-      ...movements,
-    ].slice(0, HITS_MAX);
-  }
-
-  #forget(): void {
-    // Entries are dropped in batches, because shifting the arrays for every new block would be expensive.
-    const tooMany =
-      this.#blocks.length > 1.1 * BLOCKS_REMEMBERED_MAX || this.#movements.length > 1.1 * MOVEMENTS_REMEMBERED_MAX;
-    if (tooMany) {
-      const byMovements = this.#movements.at(-MOVEMENTS_REMEMBERED_MAX)?.seq ?? 0;
-      const byBlocks = this.#blocks.at(-BLOCKS_REMEMBERED_MAX)?.seq ?? 0;
-      this.#since = Math.min(Math.max(byMovements + 1, byBlocks), this.last?.seq ?? 0);
-      this.#blocks.splice(
-        0,
-        this.#blocks.findIndex(({ seq }) => seq >= this.#since),
-      );
-      const first = this.#movements.findIndex(({ seq }) => seq >= this.#since);
-      this.#movements.splice(0, first < 0 ? this.#movements.length : first);
-    }
-    for (const id of this.#accounts) {
-      if (this.#accounts.size <= ACCOUNTS_REMEMBERED_MAX) return;
-      this.#accounts.delete(id);
-    }
+  search(text: string, before?: Cursor): Promise<Searched> {
+    return search(this.#level, text.toLowerCase(), before);
   }
 }

@@ -7,7 +7,6 @@ import type { LedgerClient } from "../client/ledger-client.ts";
 import type { LedgerQuestion } from "../state-machine/operations.ts";
 import type { AccountAnswer, AccountsAnswer, SummaryAnswer } from "../state-machine/questions.ts";
 import type { Proven } from "./api.ts";
-import type { History } from "./history.ts";
 import { receiptText } from "narses/cli";
 
 /** The maximum number of cached answers. The oldest is evicted first. */
@@ -24,7 +23,8 @@ type Asked = keyof Answers;
 export interface QuestionsOptions {
   readonly epochs: Pick<Epochs, "file" | "count">;
   readonly ledger: LedgerClient;
-  readonly history: Pick<History, "changed">;
+  /** Returns the last block that may have changed the state. */
+  readonly changed: () => number;
   /** Throws when too few replicas are reachable to answer. */
   readonly requireCluster: () => void;
 }
@@ -45,11 +45,11 @@ export class Questions {
     question: Extract<LedgerQuestion, { type: T }> & { readonly type: T },
     atLeast: number,
   ): Promise<Proven<Answers[T]>> {
-    const { epochs, ledger, history, requireCluster } = this.#options;
+    const { epochs, ledger, changed, requireCluster } = this.#options;
     // Pages refuse the receipts of an ended epoch.
     const key = JSON.stringify([epochs.count, question]);
     const held = this.#answers.get(key);
-    if (held !== undefined && held.seq >= Math.max(atLeast, history.changed)) return held as Proven<Answers[T]>;
+    if (held !== undefined && held.seq >= Math.max(atLeast, changed())) return held as Proven<Answers[T]>;
     requireCluster();
     const { result, seq, receipt } = await ledger.prove(question, { timeoutMs: TIMEOUT_MS });
     const answer = { result: result as Answers[T], seq, receipt: receiptText(receipt, epochs.file) };

@@ -11,7 +11,7 @@ import { HttpError, type GatewayGuard, type GatewayRoutes } from "narses/cli";
 import { LIST_MAX } from "../state-machine/limits.ts";
 import { ACCOUNT_ID_PATTERN, ASSET_CODE_PATTERN } from "../state-machine/operations.ts";
 import { toBase64 } from "./base64.ts";
-import { LINES_MAX, type Cursor } from "./history.ts";
+import { LINES_MAX } from "./history.ts";
 import { ACCOUNT, ACCOUNTS, BLOCK, BLOCKS, CLUSTER, ERROR, FOUND, MOVEMENTS, OUTCOMES, SUMMARY } from "./schemas.ts";
 import type { Source } from "./source.ts";
 
@@ -41,10 +41,11 @@ const limit = integer("limit", 1, LINES_MAX, 50);
 const atLeast = integer("atLeast", 0, Number.MAX_SAFE_INTEGER, 0).openapi({
   description: "the answer must reflect this block or a later one",
 });
+const awaited = atLeast.openapi({ description: "waits up to two seconds for this block; compare it with `through`" });
 const accountId = z.string().regex(ACCOUNT_ID_PATTERN, {
   error: "id must be an account id: 1 to 64 characters from A-Z a-z 0-9 . _ : @ -, starting with a letter or digit",
 });
-const cursor = z.string().regex(/^\d{1,16}\.\d{1,9}$/, {
+const cursor = z.string().regex(/^\d{1,16}\.\d{1,9}(@[0-9a-f]{16})?$/, {
   error: "before must have the form BLOCK.POSITION, as returned with the previous page",
 });
 
@@ -63,11 +64,6 @@ const searched = z
   .trim()
   .min(1, { error: "q is empty" })
   .max(QUERY_LENGTH_MAX, { error: `q must have at most ${QUERY_LENGTH_MAX} characters` });
-
-const cursorOf = (text: string | undefined): Cursor | undefined => {
-  const [block, position] = (text ?? "").split(".");
-  return position === undefined ? undefined : { seq: Number(block), position: Number(position) };
-};
 
 const ROUTES = {
   cluster: createRoute({
@@ -98,6 +94,7 @@ const ROUTES = {
       query: z.object({
         before: cursor.optional(),
         limit,
+        atLeast: awaited,
         asset: z.string().regex(ASSET_CODE_PATTERN, { error: "asset must be an asset code" }).optional(),
       }),
     },
@@ -107,7 +104,10 @@ const ROUTES = {
     method: "get",
     path: "/api/v1/accounts/{id}/statement",
     summary: "the movements of one account, latest first",
-    request: { params: z.object({ id: accountId }), query: z.object({ before: cursor.optional(), limit }) },
+    request: {
+      params: z.object({ id: accountId }),
+      query: z.object({ before: cursor.optional(), limit, atLeast: awaited }),
+    },
     responses: { 200: json(MOVEMENTS, "a page"), default: FAILURE },
   }),
   account: createRoute({
@@ -141,8 +141,8 @@ const ROUTES = {
     method: "get",
     path: "/api/v1/search",
     summary: "blocks, accounts and payments that match",
-    request: { query: z.object({ q: searched }) },
-    responses: { 200: json(FOUND, "at most 50 matches"), default: FAILURE },
+    request: { query: z.object({ q: searched, before: cursor.optional() }) },
+    responses: { 200: json(FOUND, "at most 50 matches; `truncated` says whether there may be more"), default: FAILURE },
   }),
   operations: createRoute({
     method: "post",
@@ -268,29 +268,27 @@ export const describeApi = (app: OpenAPIHono): ReturnType<NonNullable<GatewayRou
 
 function addQuestions(app: OpenAPIHono, source: Source, guard: GatewayGuard): void {
   const read = (context: Context, cost = 1): void => guard.allow(context, "reader", cost);
-  const { history, questions } = source;
+  const { lists, questions } = source;
   app.openapi(ROUTES.cluster, async (context) => {
     read(context);
     return context.json(await source.viewNow(), 200);
   });
-  app.openapi(ROUTES.blocks, (context) => {
+  app.openapi(ROUTES.blocks, async (context) => {
     read(context);
-    return context.json({ blocks: history.blocks(context.req.valid("query")), since: history.since }, 200);
+    return context.json(await lists.blocks(context.req.valid("query")), 200);
   });
   app.openapi(ROUTES.block, async (context) => {
     read(context);
     return context.json(await source.block(context.req.valid("param").seq), 200);
   });
-  app.openapi(ROUTES.transfers, (context) => {
+  app.openapi(ROUTES.transfers, async (context) => {
     read(context);
-    const { before, ...query } = context.req.valid("query");
-    return context.json(history.movements({ ...query, before: cursorOf(before) }), 200);
+    return context.json(await lists.movements(context.req.valid("query")), 200);
   });
-  app.openapi(ROUTES.statement, (context) => {
+  app.openapi(ROUTES.statement, async (context) => {
     read(context);
-    const { before, limit: most } = context.req.valid("query");
     return context.json(
-      history.movements({ account: context.req.valid("param").id, limit: most, before: cursorOf(before) }),
+      await lists.movements({ ...context.req.valid("query"), account: context.req.valid("param").id }),
       200,
     );
   });
@@ -310,9 +308,9 @@ function addQuestions(app: OpenAPIHono, source: Source, guard: GatewayGuard): vo
     read(context, ORDERED_COST);
     return context.json(await questions.ask({ type: "summary" }, context.req.valid("query").atLeast), 200);
   });
-  app.openapi(ROUTES.search, (context) => {
+  app.openapi(ROUTES.search, async (context) => {
     read(context);
-    return context.json({ hits: history.search(context.req.valid("query").q), since: history.since }, 200);
+    return context.json(await lists.search(context.req.valid("query")), 200);
   });
   app.openapi(ROUTES.evidence, async (context) => {
     read(context);

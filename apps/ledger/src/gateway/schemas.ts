@@ -1,7 +1,7 @@
 /** The schemas of the gateway's responses, for its OpenAPI description. `api.ts` documents the fields. */
 import { z } from "@hono/zod-openapi";
 import type { AccountAnswer, AccountsAnswer, SummaryAnswer } from "../state-machine/questions.ts";
-import type { ApiError, BlockSummary, ClusterView, Hit, Movements, Outcome, Proven } from "./api.ts";
+import type { ApiError, BlockPage, ClusterView, Found, Movements, Outcome, Proven } from "./api.ts";
 
 const count = z.int().min(0);
 const hash = z.string().openapi({
@@ -10,6 +10,15 @@ const hash = z.string().openapi({
 });
 const amount = z.string().openapi({ example: "12.50", description: "decimal text, never a number" });
 const bytes = z.string().openapi({ format: "byte", description: "base64" });
+
+const coverage = {
+  since: count.openapi({ description: "the gateway has every block from `since` to `through`" }),
+  through: count,
+  gaps: z.array(z.object({ first: count, last: count, pruned: z.boolean() })).readonly(),
+  catchingUp: z.boolean(),
+  restored: z.boolean(),
+  problem: z.string().optional(),
+};
 
 const rejection = z.object({
   from: count.optional(),
@@ -62,6 +71,7 @@ export const CLUSTER: z.ZodType<ClusterView> = z
       .array(z.object({ kind: z.enum(["pending", "warning", "power"]), text: z.string(), parties: count.optional() }))
       .readonly()
       .optional(),
+    history: z.object(coverage).optional(),
   })
   .openapi("Cluster");
 
@@ -74,13 +84,8 @@ const blockSummary = z.object({
   questions: count,
   refused: count,
 });
-export interface BlockPage {
-  readonly blocks: readonly BlockSummary[];
-  /** The first block that the gateway remembers. */
-  readonly since: number;
-}
 export const BLOCKS: z.ZodType<BlockPage> = z
-  .object({ blocks: z.array(blockSummary).readonly(), since: count })
+  .object({ blocks: z.array(blockSummary).readonly(), ...coverage })
   .openapi("Blocks");
 export interface BlockBytes {
   readonly seq: number;
@@ -106,7 +111,7 @@ const movement = z.object({
   balance: amount.optional(),
 });
 export const MOVEMENTS: z.ZodType<Movements> = z
-  .object({ movements: z.array(movement).readonly(), before: z.string().optional(), since: count })
+  .object({ movements: z.array(movement).readonly(), before: z.string().optional(), ...coverage })
   .openapi("Movements");
 
 const proven = <T>(name: string, result: z.ZodType<T>): z.ZodType<Proven<T>> =>
@@ -140,17 +145,16 @@ export const SUMMARY: z.ZodType<Proven<SummaryAnswer>> = proven(
   z.object({ members: count, accounts: count, transfers: count, assets: z.array(asset).readonly() }),
 );
 
-export interface Found {
-  readonly hits: readonly Hit[];
-  readonly since: number;
-}
 const hit = z.object({
   kind: z.enum(["block", "account", "movement"]),
   text: z.string(),
   seq: count.optional(),
   account: z.string().optional(),
+  name: z.string().optional(),
 });
-export const FOUND: z.ZodType<Found> = z.object({ hits: z.array(hit).readonly(), since: count }).openapi("Found");
+export const FOUND: z.ZodType<Found> = z
+  .object({ hits: z.array(hit).readonly(), truncated: z.boolean(), before: z.string().optional(), ...coverage })
+  .openapi("Found");
 
 export interface Outcomes {
   readonly outcomes: readonly Outcome[];

@@ -2,6 +2,7 @@
 import type { OpenAPIHono } from "@hono/zod-openapi";
 import { startGateway as startWith } from "narses/cli";
 import type { Connection, Gateway as CommonGateway, GatewayGuard, GatewayOptions as CommonOptions } from "narses/cli";
+import { openHistory, type FolderOptions } from "./history-folder.ts";
 import { PAGE_HEADER } from "./page-header.ts";
 import { BODY_BYTES_MAX, createApi, describeApi } from "./routes.ts";
 import type { Site } from "./site.ts";
@@ -22,8 +23,8 @@ const REFUSED: Readonly<Record<string, number>> = {
   OPERATION_INVALID: 400,
 };
 
-export interface GatewayOptions extends Pick<CommonOptions, "host" | "port" | "tokens" | "tlsFiles" | "note"> {
-  /** The maximum number of past blocks to read at start-up, for lists and search. */
+export interface GatewayOptions extends Pick<CommonOptions, "host" | "port" | "tokens" | "tlsFiles">, FolderOptions {
+  /** The number of latest blocks that an empty history reads first. */
   readonly blocks: number;
   readonly site: Site;
   /** Adds further routes. */
@@ -32,6 +33,7 @@ export interface GatewayOptions extends Pick<CommonOptions, "host" | "port" | "t
 
 export interface Gateway extends CommonGateway {
   readonly source: Source;
+  readonly historyDirectory: string;
 }
 
 /** The page's content security policy. The page may only run its own script and contact this gateway. */
@@ -57,11 +59,12 @@ const isOwnPage = ({ url, headers }: Request): boolean =>
 
 /**
  * @throws CommandError PORT_IN_USE, ADDRESS_INVALID, or TOKENS_NEEDED when the host is not loopback and there are no
- * tokens.
+ * tokens, and the errors of `openHistory`.
  */
 export async function startGateway(connection: Connection, options: GatewayOptions): Promise<Gateway> {
   const { tokens, site, note, extend } = options;
-  const source = new Source(connection, { blocks: options.blocks, note });
+  const { history, close } = await openHistory(connection.epochs.clusterId, options);
+  const source = new Source(connection, { history, blocks: options.blocks, note });
   const gateway = await startWith({
     ...options,
     isOwnPage,
@@ -83,8 +86,13 @@ export async function startGateway(connection: Connection, options: GatewayOptio
       return { fetch, openApi: () => describeApi(app) };
     },
   }).catch(async (error: unknown) => {
-    await source.close();
+    await source.close().finally(close);
     throw error;
   });
-  return { url: gateway.url, source, close: async () => void (await Promise.all([source.close(), gateway.close()])) };
+  return {
+    url: gateway.url,
+    source,
+    historyDirectory: history.directory,
+    close: async () => void (await Promise.all([source.close(), gateway.close()]).finally(close)),
+  };
 }

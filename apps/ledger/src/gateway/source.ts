@@ -1,12 +1,13 @@
-/** The source of the gateway's data. It combines a cluster client, the status of the replicas and the recent blocks. */
+/** The source of the gateway's data. It combines a cluster client, the status of the replicas and the history. */
 import { fetchAgreedBlock, NarsesError, verifyEvidence, type AppClient, type ClusterConfig, type Epochs } from "narses";
 import { forwardBundle, HttpError, receiptText, requireQuorum, type Connection } from "narses/cli";
 import { LedgerClient } from "../client/ledger-client.ts";
 import type { ClusterView, Outcome } from "./api.ts";
 import { toBase64 } from "./base64.ts";
 import { Feed, type EventProducer } from "./feed.ts";
-import { followBlocks } from "./follower.ts";
-import { History } from "./history.ts";
+import { Follower } from "./follower.ts";
+import type { History } from "./history.ts";
+import { Lists } from "./lists.ts";
 import { Questions } from "./questions.ts";
 import type { BlockBytes } from "./schemas.ts";
 import { ClusterWatch } from "./watch.ts";
@@ -15,55 +16,62 @@ import { ClusterWatch } from "./watch.ts";
 const BLOCKS_PER_EVENT_MAX = 50;
 
 export interface SourceOptions {
-  /** The maximum number of past blocks to read at start-up. */
+  readonly history: History;
+  /** The number of latest blocks that an empty history reads first. */
   readonly blocks: number;
   /** Logs a line for the operator. */
   readonly note: (text: string) => void;
 }
 
 export class Source {
-  readonly history: History = new History();
+  readonly lists: Lists;
   readonly feed: Feed = new Feed();
   readonly questions: Questions;
   readonly #epochs: Epochs;
   readonly #client: AppClient;
   readonly #connection: Connection;
   readonly #watch: ClusterWatch;
-  readonly #following: Promise<void>;
+  readonly #history: History;
+  readonly #follower: Follower;
   readonly #closing = new AbortController();
   readonly #note: SourceOptions["note"];
   readonly #more = new Map<string, EventProducer>();
 
-  constructor(connection: Connection, { blocks, note }: SourceOptions) {
+  constructor(connection: Connection, { history, blocks, note }: SourceOptions) {
     this.#note = note;
     this.#epochs = connection.epochs;
     this.#client = connection.client as AppClient;
     this.#connection = connection;
-    const { history } = this;
+    this.#history = history;
     this.questions = new Questions({
       epochs: connection.epochs,
-      history,
+      changed: () => (this.#follower.isBehind ? Math.max(history.changed, this.#watch.head) : history.changed),
       ledger: new LedgerClient(connection.client),
       requireCluster: () => requireQuorum(connection),
     });
     this.#watch = new ClusterWatch(connection, {
       watched: () => this.feed.watched,
-      hashOf: (seq) => this.history.hashOf(seq),
+      hashOf: (seq) => this.#recent.find((block) => block.seq === seq)?.hash,
       onChange: (what) => this.feed.notify(what),
     });
-    this.#following = followBlocks({
+    this.#follower = new Follower({
       client: this.#client,
       signal: this.#closing.signal,
       watch: this.#watch,
-      history: this.history,
+      history,
       blocks,
-      onBlocks: () => {
+      onChange: () => {
         this.feed.notify("blocks");
         this.feed.notify("cluster"); // The replicas can now be compared at a later block.
       },
       note,
     });
+    this.lists = new Lists(history, this.#follower);
     this.#watch.start();
+  }
+
+  get #recent(): History["recent"] {
+    return this.#follower.isChecked ? this.#history.recent : [];
   }
 
   /** The cluster file, including the links that lead to the current epoch. */
@@ -74,11 +82,11 @@ export class Source {
   async close(): Promise<void> {
     this.feed.close();
     this.#closing.abort();
-    await Promise.all([this.#watch.close(), this.#following]);
+    await Promise.all([this.#watch.close(), this.#follower.done]);
   }
 
   view(): ClusterView {
-    return this.#watch.view();
+    return { ...this.#watch.view(), history: this.#follower.coverage };
   }
 
   /**
@@ -101,9 +109,9 @@ export class Source {
     return {
       cluster: () => this.view(),
       blocks: () => {
-        const fresh = this.history.blocks({ limit: BLOCKS_PER_EVENT_MAX }).filter(({ seq }) => seq > lastSent);
+        const fresh = this.#recent.slice(0, BLOCKS_PER_EVENT_MAX).filter(({ seq }) => seq > lastSent);
         lastSent = fresh[0]?.seq ?? lastSent;
-        return fresh.length === 0 ? undefined : { blocks: fresh, since: this.history.since };
+        return fresh.length === 0 ? undefined : { blocks: fresh, ...this.#follower.coverage };
       },
       messages: () => this.#watch.messages(),
       ...Object.fromEntries(this.#more),

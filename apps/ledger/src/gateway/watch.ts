@@ -28,6 +28,7 @@ const hash = z.string().regex(/^[0-9a-f]{64}$/);
 const STATUS = z.object({
   uptimeMs: z.number(),
   behind: whole,
+  prunedSeq: whole.optional(),
   halted: z.string().nullable(),
   voters: z.array(whole),
   notices: NOTICES,
@@ -65,6 +66,7 @@ interface Known extends Omit<ReplicaView, "lag"> {
   /** The replica's recent reports of its last block, latest first. */
   readonly heads: readonly Head[];
   readonly notices?: readonly Notice[];
+  readonly prunedSeq?: number | undefined;
 }
 
 const unanswered = (replica: number): Known => ({ replica, answers: false, rejections: [], misses: [], heads: [] });
@@ -128,6 +130,21 @@ export class ClusterWatch {
     return this.#head;
   }
 
+  /** Whether enough replicas answer for `head` to mean something. */
+  get knowsHead(): boolean {
+    return this.#reached(() => 1) === 1;
+  }
+
+  /** The last block that f + 1 replicas report as pruned, or 0. */
+  get pruned(): number {
+    return this.#reached(({ prunedSeq }) => prunedSeq);
+  }
+
+  /** The last pruned block of each replica that reports one. Any of them may be false. */
+  get prunedClaims(): readonly number[] {
+    return [...this.#known.values()].flatMap(({ prunedSeq }) => prunedSeq ?? []);
+  }
+
   /** Refreshes the head. Concurrent callers share one request. Resolves when a quorum has answered or no longer can. */
   renewed(): Promise<void> {
     this.#renewal ??= this.#renew().finally(() => void (this.#renewal = undefined));
@@ -162,7 +179,13 @@ export class ClusterWatch {
     const { n, strong, weak } = quorums(members.length, f);
     const answering = members.flatMap(({ id }) => this.#known.get(id) ?? []).filter(({ answers }) => answers);
     const replicas = members.map(({ id }): ReplicaView => {
-      const { misses: _misses, heads: _heads, notices: _notices, ...known } = this.#known.get(id) ?? unanswered(id);
+      const {
+        misses: _misses,
+        heads: _heads,
+        notices: _notices,
+        prunedSeq: _pruned,
+        ...known
+      } = this.#known.get(id) ?? unanswered(id);
       const unheard = known.answers &&
         isCutOff(id, answering, { n, weak }) && { votes: false, remark: "it has lost contact with other replicas" };
       return { ...known, ...(known.seq !== undefined && { lag: Math.max(0, this.head - known.seq) }), ...unheard };
@@ -226,7 +249,7 @@ export class ClusterWatch {
   async #look(replica: number, turn: number): Promise<Known> {
     const former = this.#known.get(replica);
     try {
-      const { engine, head, transfer, halted, uptimeMs, voters, peers, notices } = STATUS.parse(
+      const { engine, head, transfer, halted, uptimeMs, voters, peers, notices, prunedSeq } = STATUS.parse(
         await this.#ask(replica, "status"),
       );
       const fetching =
@@ -243,6 +266,7 @@ export class ClusterWatch {
         answers: true,
         misses,
         notices,
+        prunedSeq,
         heads: withHead(former?.heads ?? [], head),
         view: engine.view,
         primary: engine.primary,

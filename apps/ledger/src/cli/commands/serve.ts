@@ -1,9 +1,11 @@
 /** `serve` runs the HTTP gateway and the explorer page until it receives a signal. */
 import { once } from "node:events";
+import { dirname, join } from "node:path";
 import { clusterIdOf } from "narses";
 import {
   addClusterOptions,
   addListenOptions,
+  clusterPath,
   examples,
   integerOption,
   readListenOptions,
@@ -13,17 +15,19 @@ import {
   type ListenFlags,
   type Runner,
 } from "narses/cli";
-import { BLOCKS_REMEMBERED_MAX } from "../../gateway/history.ts";
 import { startGateway } from "../../gateway/server.ts";
 import { readSite } from "../../gateway/site.ts";
 import { withConnection } from "../connection.ts";
 
 interface ServeFlags extends ClientFlags, ListenFlags {
   readonly blocks: number;
+  readonly state?: string;
 }
 
 const PORT_DEFAULT = 7_180;
 const BLOCKS_DEFAULT = 5_000;
+/** The largest value of `--blocks` for the ledger's gateway. */
+const FIRST_BLOCKS_MAX = 20_000;
 
 async function serve(
   context: CommandContext,
@@ -33,11 +37,16 @@ async function serve(
   const { note } = context.output;
   const listening = readListenOptions(flags);
   const site = await readSite();
+  const folder = {
+    state: flags.state ?? join(flags.dir ?? dirname(clusterPath(flags)), "statements"),
+    mayBeTemporary: flags.state === undefined,
+  };
   await withConnection(
     flags,
     { anonymous: true, replicasNeeded: 1, signal: context.signal, note },
     async (connection) => {
-      const gateway = await startGateway(connection, { ...listening, blocks: flags.blocks, site, note });
+      const gateway = await startGateway(connection, { ...listening, ...folder, blocks: flags.blocks, site, note });
+      note(`The gateway keeps the history of payments in ${gateway.historyDirectory}`);
       // The page checks the gateway's cluster file against the id in this URL. The terminal is a trusted source for it.
       const page = `${gateway.url}/#cluster=${clusterIdOf(connection.cluster)}`;
       context.output.result({ ready: true, url: gateway.url, page }, `ready ${page}`);
@@ -49,12 +58,14 @@ async function serve(
 }
 
 export function addServe(command: Command, runner: Runner): void {
-  addListenOptions(addClusterOptions(command, { signs: true }), PORT_DEFAULT).option(
-    "--blocks <N>",
-    "number of past blocks to load at start-up for lists, statements and search",
-    integerOption(1, BLOCKS_REMEMBERED_MAX),
-    BLOCKS_DEFAULT,
-  );
+  addListenOptions(addClusterOptions(command, { signs: true }), PORT_DEFAULT)
+    .option("--state <DIR>", "directory for the history behind lists, statements and search (default: DIR/statements)")
+    .option(
+      "--blocks <N>",
+      "number of latest blocks that the first start reads before the older ones",
+      integerOption(1, FIRST_BLOCKS_MAX),
+      BLOCKS_DEFAULT,
+    );
   runner.run(
     examples(command, [
       "narses-ledger serve",

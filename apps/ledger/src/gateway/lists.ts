@@ -1,0 +1,57 @@
+/** Answers the requests for lists, statements and search. Every answer says which blocks it covers. */
+import { HttpError } from "narses/cli";
+import type { BlockPage, Found, Movements } from "./api.ts";
+import type { Follower } from "./follower.ts";
+import type { Cursor } from "./history-keys.ts";
+import type { History, MovementQuery } from "./history.ts";
+
+interface Paging {
+  readonly before?: string | undefined;
+  readonly atLeast?: number | undefined;
+}
+
+/** Returns the end of a position that names a restored cluster, such as @0123456789abcdef, or an empty text. */
+const markOf = (position: string | null): string => /@[0-9a-f]{16}$/.exec(position ?? "")?.[0] ?? "";
+
+export class Lists {
+  readonly #history: History;
+  readonly #follower: Pick<Follower, "coverageAt">;
+
+  constructor(history: History, follower: Pick<Follower, "coverageAt">) {
+    this.#history = history;
+    this.#follower = follower;
+  }
+
+  async blocks(query: Parameters<History["blocks"]>[0]): Promise<BlockPage> {
+    const coverage = await this.#follower.coverageAt();
+    return { blocks: await this.#history.blocks(query), ...coverage };
+  }
+
+  async movements({ before, atLeast, ...query }: Omit<MovementQuery, "before"> & Paging): Promise<Movements> {
+    // The coverage is taken first, so that it never promises a block that the page lacks.
+    const coverage = await this.#follower.coverageAt(atLeast);
+    const { movements, next } = await this.#history.movements({ ...query, before: this.#cursorOf(before) });
+    return { movements, before: this.#textOf(next), ...coverage };
+  }
+
+  async search({ q, before }: Paging & { readonly q: string }): Promise<Found> {
+    const coverage = await this.#follower.coverageAt();
+    const { hits, truncated, next } = await this.#history.search(q, this.#cursorOf(before));
+    return { hits, truncated, before: this.#textOf(next), ...coverage };
+  }
+
+  #textOf(cursor: Cursor | undefined): string | undefined {
+    return cursor && `${cursor.seq}.${cursor.position}${markOf(this.#history.progress.position)}`;
+  }
+
+  #cursorOf(text: string | undefined): Cursor | undefined {
+    if (text === undefined) return undefined;
+    const own = this.#history.progress.position;
+    if (own !== null && markOf(text) !== markOf(own)) {
+      const message = `${text} is a position in another cluster, such as the one before a restore; begin again without before`;
+      throw new HttpError(409, "POSITION_INVALID", message, "before");
+    }
+    const [seq, position] = text.split(/[.@]/);
+    return { seq: Number(seq), position: Number(position) };
+  }
+}
