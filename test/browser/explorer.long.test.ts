@@ -220,7 +220,11 @@ describe.runIf(chromium !== undefined)("the explorer page", () => {
     const to = (await page.locator("#all option").first().getAttribute("value")) ?? "";
     await pay({ to, amount: "0.75", reference: '=HYPERLINK("http://127.0.0.1/","x")' });
     await show("Accounts");
-    await page.getByRole("link", { name: "Later" }).waitFor();
+    await page.getByRole("link", { name: "Next" }).waitFor();
+    const ids = await page.locator(".accounts .account").allInnerTexts();
+    expect(ids).toEqual(ids.toSorted());
+    expect(await page.locator(".accounts .holder").first().innerText()).toContain("Banca Aquila");
+    await picture("accounts");
     await page.locator(".search input").fill("you.");
     await page.keyboard.press("Enter");
     await page

@@ -2,9 +2,10 @@
 import { useState } from "preact/hooks";
 import type { JSX } from "preact";
 import type { AccountAnswer, AccountsAnswer } from "../src/state-machine/questions.ts";
-import type { Movement, Movements, Proven as Answer } from "../src/gateway/api.ts";
+import type { Coverage, Movement, Movements, Proven as Answer } from "../src/gateway/api.ts";
 import { Chart } from "./chart.tsx";
 import { get } from "./gateway.ts";
+import { HistoryNote, historyState } from "./history-note.tsx";
 import { changed } from "./live.ts";
 import {
   AccountLink,
@@ -26,6 +27,14 @@ import { csvOf, linesOf, type Line } from "./statement.ts";
 import { trusted } from "./trust.ts";
 
 const PAGE = 50;
+/** The explorer sorts this many accounts at a time, because the replicas prove them only in the order of creation. */
+const SORTED_ACCOUNTS_MAX = 1_000;
+const ACCOUNTS_PER_QUESTION = 250;
+const collator = new Intl.Collator("en", { numeric: true });
+
+/** Sorts accounts by id, so that flat-2 comes before flat-10. Issuance accounts come last. */
+const sorted = (accounts: readonly AccountAnswer[]): readonly AccountAnswer[] =>
+  accounts.toSorted((a, b) => collator.compare(a.kind, b.kind) || collator.compare(a.id, b.id));
 
 export interface Checked<T> {
   readonly result: T;
@@ -61,16 +70,26 @@ export const balances = ({ holdings }: AccountAnswer): JSX.Element => (
   </>
 );
 
+/** Loads and sorts the group of accounts that begins at `first`. Its block and its checks are the oldest answer's. */
+async function loadGroup(first: number, abort: AbortSignal): Promise<Checked<AccountsAnswer>> {
+  const limit = ACCOUNTS_PER_QUESTION;
+  const load = (offset: number): Promise<Checked<AccountsAnswer>> =>
+    ask(
+      `accounts?offset=${offset}&limit=${limit}&atLeast=${changed.value}`,
+      { type: "accounts", offset, limit },
+      abort,
+    );
+  const start = await load(first);
+  const { total } = start.result;
+  const length = Math.ceil(Math.min(total - first, SORTED_ACCOUNTS_MAX) / limit) - 1;
+  const parts = [start, ...(await Promise.all(Array.from({ length }, (_, i) => load(first + (i + 1) * limit))))];
+  const oldest = parts.reduce((a, b) => (b.seq < a.seq ? b : a));
+  return { ...oldest, result: { total, accounts: sorted(parts.flatMap(({ result }) => result.accounts)) } };
+}
+
 export function Accounts({ offset }: { readonly offset: number }): JSX.Element {
-  const page = useLoaded(
-    (abort) =>
-      ask<AccountsAnswer>(
-        `accounts?offset=${offset}&limit=${PAGE}&atLeast=${changed.value}`,
-        { type: "accounts", offset, limit: PAGE },
-        abort,
-      ),
-    [offset, changed.value],
-  );
+  const first = offset - (offset % SORTED_ACCOUNTS_MAX);
+  const page = useLoaded((abort) => loadGroup(first, abort), [first, changed.value]);
   const { accounts, total } = page.value?.result ?? { accounts: [], total: 0 };
   return (
     <Card
@@ -80,22 +99,28 @@ export function Accounts({ offset }: { readonly offset: number }): JSX.Element {
       }
     >
       {page.state === "failed" && <Problem error={page.error} />}
+      {total > SORTED_ACCOUNTS_MAX && (
+        <p class="soft">
+          The accounts are sorted in groups, the oldest group first. This group has accounts {first + 1} to{" "}
+          {Math.min(total, first + SORTED_ACCOUNTS_MAX)}. The search finds any account.
+        </p>
+      )}
       <table class="accounts">
         <thead>
           <tr>
             <th>account</th>
-            <th class="extra">name</th>
+            <th>name</th>
             <th class="extra">owner</th>
             <th class="right">balance</th>
           </tr>
         </thead>
         <tbody>
-          {accounts.map((account) => (
+          {accounts.slice(offset - first, offset - first + PAGE).map((account) => (
             <tr key={account.id}>
               <td>
                 <AccountLink id={account.id} />
               </td>
-              <td class="extra">
+              <td class="holder">
                 <bdi>{account.name}</bdi>
               </td>
               <td class="extra">
@@ -107,8 +132,8 @@ export function Accounts({ offset }: { readonly offset: number }): JSX.Element {
         </tbody>
       </table>
       <p class="pages">
-        {offset > 0 && <a href={`#/accounts?offset=${Math.max(0, offset - PAGE)}`}>Earlier</a>}{" "}
-        {offset + PAGE < total && <a href={`#/accounts?offset=${offset + PAGE}`}>Later</a>}
+        {offset > 0 && <a href={`#/accounts?offset=${Math.max(0, offset - PAGE)}`}>Previous</a>}{" "}
+        {offset + PAGE < total && <a href={`#/accounts?offset=${offset + PAGE}`}>Next</a>}
         <span class="soft"> {total} in all</span>
       </p>
     </Card>
@@ -155,11 +180,12 @@ const MovementTable = ({ movements }: { readonly movements: readonly Movement[] 
 export function Payments({ before }: { readonly before: string | undefined }): JSX.Element {
   const page = useLoaded(
     (abort) => get<Movements>(`transfers?limit=${PAGE}${before === undefined ? "" : `&before=${before}`}`, abort),
-    [before, before === undefined ? changed.value : 0],
+    [before, before === undefined ? changed.value : 0, historyState.value],
   );
   return (
     <Card title="Payments" aside={before !== undefined && <a href="#/payments">latest</a>}>
       {page.state === "failed" && <Problem error={page.error} />}
+      <HistoryNote of={page.value} />
       {page.value !== undefined && <MovementTable movements={page.value.movements} />}
       {page.value?.movements.length === 0 && <p class="soft">No payments since block {page.value.since}.</p>}
       {page.value?.before !== undefined && (
@@ -205,7 +231,7 @@ const StatementTable = ({ lines, id }: { readonly lines: readonly Line[]; readon
             {grouped(change.replace("+", ""))} {asset}
           </td>
           <td class="fourth right amount">
-            {grouped(after)}
+            {after === "" ? "–" : grouped(after)}
             {differs && <Mark holds={false} />}
           </td>
           <td class="fifth">
@@ -218,14 +244,17 @@ const StatementTable = ({ lines, id }: { readonly lines: readonly Line[]; readon
 );
 
 /** Loads the latest `pages` pages without gaps, because the running balance needs every line. */
-async function loadMovements(id: string, pages: number, abort: AbortSignal): Promise<Movements> {
-  let all: Movements = await get(`accounts/${encodeURIComponent(id)}/statement?limit=${PAGE}`, abort);
+async function loadMovements(id: string, pages: number, atLeast: number, abort: AbortSignal): Promise<Movements> {
+  let all: Movements = await get(
+    `accounts/${encodeURIComponent(id)}/statement?limit=${PAGE}&atLeast=${atLeast}`,
+    abort,
+  );
   for (let i = 1; i < pages && all.before !== undefined; i++) {
     const next: Movements = await get(
       `accounts/${encodeURIComponent(id)}/statement?limit=${PAGE}&before=${all.before}`,
       abort,
     );
-    all = { ...next, movements: [...all.movements, ...next.movements] };
+    all = { ...all, before: next.before, movements: [...all.movements, ...next.movements] };
   }
   return all;
 }
@@ -234,7 +263,7 @@ interface Statement {
   readonly account: Checked<AccountAnswer>;
   readonly lines: readonly Line[];
   readonly more: boolean;
-  readonly since: number;
+  readonly coverage: Coverage;
 }
 
 function useStatement(id: string, pages: number): Loaded<Statement> {
@@ -245,20 +274,22 @@ function useStatement(id: string, pages: number): Loaded<Statement> {
         { type: "account", id },
         abort,
       );
-      const { movements, before, since } = await loadMovements(id, pages, abort);
+      const { movements, before, ...coverage } = await loadMovements(id, pages, account.seq, abort);
+      const isBehind = coverage.through < account.seq;
       const held = new Map(account.result.holdings.map(({ asset, balance }) => [asset, balance]));
       return {
         account,
-        since,
+        coverage: { ...coverage, catchingUp: coverage.catchingUp || isBehind },
         more: before !== undefined,
         lines: linesOf(
           id,
           movements.filter(({ seq }) => seq <= account.seq),
           held,
+          isBehind ? Infinity : coverage.since,
         ),
       };
     },
-    [id, pages, changed.value],
+    [id, pages, changed.value, historyState.value],
   );
 }
 
@@ -277,7 +308,7 @@ function Balance({ account, lines }: Statement): JSX.Element {
   const reserved = holdings.flatMap((holding) =>
     holding.reserved === undefined ? [] : [`${grouped(holding.reserved)} ${holding.asset}`],
   );
-  const own = lines.filter((line) => line.asset === asset);
+  const own = lines.filter((line) => line.asset === asset && line.after !== "");
   const points = own.map((line) => [line.timestampMs, Number(line.after)] as const).reverse();
   const exact = (value: number | string): string => grouped(String(value));
   return (
@@ -322,7 +353,8 @@ export function Account({ id }: { readonly id: string }): JSX.Element {
       </Card>
     );
   }
-  const { lines, more, since } = statement.value;
+  const { lines, more, coverage } = statement.value;
+  const { since, catchingUp } = coverage;
   const wrong = lines.filter(({ differs }) => differs).length;
   const download = (
     <button
@@ -337,14 +369,15 @@ export function Account({ id }: { readonly id: string }): JSX.Element {
     <>
       <Balance {...statement.value} />
       <Card title="Statement" aside={lines.length > 0 && download}>
+        <HistoryNote of={coverage} />
         <StatementTable lines={lines} id={id} />
         {wrong > 0 && (
           <p class="problem">
             {wrong} balances differ from those that the replicas reported: the gateway left out or invented a line.
           </p>
         )}
-        {lines.length === 0 && <p class="soft">No payments since block {since}.</p>}
-        {!more && (
+        {lines.length === 0 && !catchingUp && <p class="soft">No payments since block {since}.</p>}
+        {!more && !catchingUp && (
           <p class="soft">{`Complete from block ${since} on.${wrong === 0 && lines.length > 0 ? " It adds up to the proven balance." : ""}`}</p>
         )}
         {more && (

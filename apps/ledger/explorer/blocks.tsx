@@ -1,10 +1,11 @@
 /** The list of blocks, and the view of one block whose operations and results are read from its verified bytes. */
 import type { JSX } from "preact";
 import { toHex } from "narses/client";
-import type { BlockSummary } from "../src/gateway/api.ts";
+import type { BlockPage, BlockSummary } from "../src/gateway/api.ts";
 import { operationsOf, type OperationView } from "../src/gateway/contents.ts";
 import { piecesOf } from "./account-mentions.ts";
 import { get } from "./gateway.ts";
+import { HistoryNote, historyState } from "./history-note.tsx";
 import { blocks, provenBlock, view } from "./live.ts";
 import {
   AccountLink,
@@ -72,19 +73,17 @@ export const BlockTable = ({ blocks: shown }: { readonly blocks: readonly BlockS
 export function Blocks({ before }: { readonly before: number | undefined }): JSX.Element {
   const newest = before === undefined ? blocks.value[0]?.seq : undefined;
   const page = useLoaded(
-    (abort) =>
-      get<{ readonly blocks: readonly BlockSummary[]; readonly since: number }>(
-        `blocks?limit=${PAGE}${before === undefined ? "" : `&before=${before}`}`,
-        abort,
-      ),
-    [before, newest],
+    (abort) => get<BlockPage>(`blocks?limit=${PAGE}${before === undefined ? "" : `&before=${before}`}`, abort),
+    [before, newest, historyState.value],
   );
+  const oldest = (page.value?.gaps.find(({ first }) => first === 1)?.last ?? 0) + 1;
   const last = page.value?.blocks.at(-1)?.seq;
   return (
     <Card title="Blocks" aside={before !== undefined && <a href="#/blocks">latest</a>}>
       {page.state === "failed" && <Problem error={page.error} />}
+      <HistoryNote of={page.value} />
       {page.value !== undefined && <BlockTable blocks={page.value.blocks} />}
-      {last !== undefined && last > (page.value?.since ?? 0) && (
+      {last !== undefined && last > oldest && (
         <p class="pages">
           <a href={`#/blocks?before=${last}`}>Earlier blocks</a>
         </p>

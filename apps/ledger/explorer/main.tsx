@@ -67,7 +67,7 @@ function Shown(): JSX.Element {
     case "verify":
       return <Check />;
     case "search":
-      return <Found text={query.get("q") ?? ""} />;
+      return <Found before={query.get("before") ?? undefined} text={query.get("q") ?? ""} />;
     default:
       return (
         <p>

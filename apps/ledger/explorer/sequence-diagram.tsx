@@ -1,11 +1,13 @@
 /** Draws messages with a lane for each replica and time running from left to right, and explains them in a legend. */
 import type { JSX } from "preact";
 import type { Arrow, ClusterView } from "../src/gateway/api.ts";
+import { byStep, byTime } from "./arrow-layout.ts";
 import { useWidth } from "./chart.tsx";
 
 const ROW_HEIGHT = 46;
 const TOP = 26;
-const LEFT = 92;
+const LEFT = 72;
+const LABEL_WIDTH = 56;
 
 /** A group of message types that share a colour and a line in the legend. `id` is the CSS class of the colour. */
 export interface Phase {
@@ -19,14 +21,22 @@ interface DiagramProps {
   readonly arrows: readonly Arrow[];
   readonly phases: readonly Phase[];
   readonly cluster: ClusterView;
+  /** If true, each broadcast has a column of its own, and time is not to scale. */
+  readonly inSteps?: boolean;
 }
 
-function Lanes({ arrows, phases, cluster, width }: DiagramProps & { readonly width: number }): JSX.Element {
+function Lanes({
+  arrows,
+  phases,
+  cluster,
+  width,
+  inSteps = false,
+}: DiagramProps & { readonly width: number }): JSX.Element {
   const phaseOf = (type: string): string => phases.find(({ types }) => types.includes(type))?.id ?? "other";
-  const times = arrows.flatMap(({ sentMs, receivedMs }) => [sentMs, receivedMs].filter((ms) => ms !== undefined));
-  const first = Math.min(...times);
-  const span = Math.max(1, Math.max(...times) - first);
-  const x = (ms: number): number => LEFT + ((ms - first) / span) * (width - LEFT - 16);
+  const { placed, ticks } = inSteps ? byStep(arrows) : byTime(arrows);
+  const span = ticks.at(-1)?.ms ?? 0;
+  const x = (at: number): number => LEFT + at * (width - LEFT - 16);
+  const labelEvery = Math.ceil((ticks.length * LABEL_WIDTH) / (x(1) - x(0)));
   const y = (replica: number): number => TOP + replica * ROW_HEIGHT;
   const height = TOP + (cluster.n - 1) * ROW_HEIGHT + 16;
   return (
@@ -62,9 +72,7 @@ function Lanes({ arrows, phases, cluster, width }: DiagramProps & { readonly wid
           <line x1={LEFT} x2={width - 8} y1={y(replica)} y2={y(replica)} />
         </g>
       ))}
-      {arrows.map(({ from, to, type, view, sentMs, receivedMs, digest }) => {
-        const start = x(sentMs ?? receivedMs ?? first);
-        const end = x(receivedMs ?? sentMs ?? first);
+      {placed.map(({ arrow: { from, to, type, view, sentMs, receivedMs, digest }, start, end }) => {
         const known = sentMs !== undefined && receivedMs !== undefined;
         const timing = known
           ? `, ${Math.max(0, receivedMs - sentMs).toFixed(1)} ms`
@@ -73,9 +81,9 @@ function Lanes({ arrows, phases, cluster, width }: DiagramProps & { readonly wid
           <line
             key={`${from} ${to} ${type} ${view} ${digest}`}
             class={`arrow ${phaseOf(type)} ${known ? "" : "half"}`}
-            x1={start}
+            x1={x(start)}
             y1={y(from)}
-            x2={Math.max(end, start + 3)}
+            x2={Math.max(x(end), x(start) + 3)}
             y2={y(to)}
             marker-end={`url(#head-${phaseOf(type)})`}
           >
@@ -83,12 +91,17 @@ function Lanes({ arrows, phases, cluster, width }: DiagramProps & { readonly wid
           </line>
         );
       })}
-      <text x={LEFT} y="10" class="soft">
-        0 ms
-      </text>
-      <text x={width - 8} y="10" class="soft" text-anchor="end">
-        {span.toFixed(1)} ms
-      </text>
+      {inSteps &&
+        placed.map(({ arrow: { from, type }, start }, i) => (
+          <circle key={i} class={`sender ${phaseOf(type)}`} cx={x(start)} cy={y(from)} r="4.5" />
+        ))}
+      {ticks
+        .filter((_, i) => i % labelEvery === 0)
+        .map(({ at, ms }) => (
+          <text key={at} x={x(at)} y="10" class="soft" text-anchor={at === 1 ? "end" : "start"}>
+            {Number(ms.toFixed(1))} ms
+          </text>
+        ))}
     </svg>
   );
 }
@@ -109,6 +122,7 @@ export function SequenceDiagram(props: DiagramProps): JSX.Element {
         <li class="other dashed">
           <b>dashed</b> <span>only one end reported it: it is lost, on its way, or hidden by a liar</span>
         </li>
+        {props.inSteps === true && <li>Each dot is one replica sending to the others. Time is not to scale.</li>}
       </ul>
     </>
   );

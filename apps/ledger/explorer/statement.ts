@@ -8,7 +8,7 @@ import type { Movement } from "../src/gateway/api.ts";
 export interface Line extends Movement {
   /** The signed amount, which is positive for money that the account received. */
   readonly change: string;
-  /** The account's balance after this line. */
+  /** The account's balance after this line. It is empty if later blocks are missing. */
   readonly after: string;
   /** True when the replicas reported a different balance after this payment, so a line is missing or invented. */
   readonly differs: boolean;
@@ -23,12 +23,13 @@ const decimalsOf = (amount: string): number => amount.split(".")[1]?.length ?? 0
 
 /**
  * Computes the lines of a statement. `movements` belong to one account, come latest first, and end at the block of
- * `balances`, which holds the amounts by asset.
+ * `balances`, which holds the amounts by asset. They are complete from block `since` on.
  */
 export function linesOf(
   account: string,
   movements: readonly Movement[],
   balances: ReadonlyMap<string, string>,
+  since = 0,
 ): readonly Line[] {
   const left = new Map(
     [...balances].map(([asset, balance]) => [
@@ -42,14 +43,14 @@ export function linesOf(
     const { decimals, minor } = held;
     const change = (from === account ? -1n : 1n) * minorOf(amount, decimals);
     left.set(asset, { decimals, minor: minor - change });
-    const after = formatMinor(minor, decimals);
+    const after = movement.seq < since ? "" : formatMinor(minor, decimals);
     // A payment reports the payer's balance, except that "issue" reports the payee's.
     const isReported = balance !== undefined && (from === account || kind === "issue");
     return {
       ...movement,
       change: `${change > 0n ? "+" : ""}${formatMinor(change, decimals)}`,
       after,
-      differs: isReported && balance !== after,
+      differs: isReported && after !== "" && balance !== after,
     };
   });
 }

@@ -22,7 +22,7 @@ export function ViewChange(): JSX.Element | null {
           <li key={step}>{step}</li>
         ))}
       </ol>
-      {story.arrows.length > 0 && <SequenceDiagram arrows={story.arrows} phases={PHASES} cluster={cluster} />}
+      {story.arrows.length > 0 && <SequenceDiagram arrows={story.arrows} phases={PHASES} cluster={cluster} inSteps />}
     </Card>
   );
 }

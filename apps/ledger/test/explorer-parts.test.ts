@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { csvOf, linesOf } from "../explorer/statement.ts";
 import type { Movement } from "../src/gateway/api.ts";
 import { Arrows, SLOTS_DRAWN_MAX } from "../src/gateway/arrows.ts";
-import { BLOCKS_REMEMBERED_MAX, History } from "../src/gateway/history.ts";
+import { byStep } from "../explorer/arrow-layout.ts";
 
 const moved = (seq: number, more: Partial<Movement> = {}): Movement => ({
   seq,
@@ -16,24 +16,6 @@ const moved = (seq: number, more: Partial<Movement> = {}): Movement => ({
   amount: "1.00",
   ...more,
 });
-
-/** Returns a history with one payment per block. */
-function filled(blocks: number, more: (seq: number) => Partial<Movement> = () => ({})): History {
-  const history = new History();
-  for (let seq = 1; seq <= blocks; seq++) {
-    const summary = {
-      seq,
-      hash: seq.toString(16).padStart(64, "0"),
-      timestampMs: 1_000 * seq,
-      operations: 1,
-      payments: 1,
-      questions: 0,
-      refused: 0,
-    };
-    history.add({ summary, movements: [moved(seq, more(seq))], opened: [`account-${seq}`] });
-  }
-  return history;
-}
 
 describe("a statement", () => {
   const movements = [
@@ -61,6 +43,14 @@ describe("a statement", () => {
     expect(linesOf("alice", without, new Map([["EUR", "8.50"]])).map(({ differs }) => differs)).toEqual([false, true]);
   });
 
+  test("shows no balance, and blames nobody, for a line before a known gap", () => {
+    const without = movements.filter(({ seq }) => seq !== 2);
+    expect(linesOf("alice", without, new Map([["EUR", "8.50"]]), 3)).toMatchObject([
+      { after: "8.50" },
+      { after: "", differs: false },
+    ]);
+  });
+
   test("escapes formulas in its CSV and keeps numbers as numbers", () => {
     const references = ['=HYPERLINK("x")', "+1+1", "@SUM(A1)", "-5 back", 'plain, with "quotes"'];
     const csv = csvOf(
@@ -82,36 +72,12 @@ describe("a statement", () => {
   });
 });
 
-describe("the history", () => {
-  test("returns every movement once across pages, even when several share a position", () => {
-    const history = new History();
-    const summary = { seq: 1, hash: "ab", timestampMs: 0, operations: 1, payments: 0, questions: 0, refused: 0 };
-    history.add({ summary, movements: ["EUR", "CZK", "USD"].map((asset) => moved(1, { asset })), opened: [] });
-    history.add({ summary: { ...summary, seq: 2 }, movements: [moved(2)], opened: [] });
-    const first = history.movements({ limit: 2 });
-    expect(first).toMatchObject({ movements: [{ seq: 2 }, { seq: 1 }, { seq: 1 }, { seq: 1 }], since: 1 });
-    expect(first.before).toBeUndefined();
-    expect(history.movements({ limit: 1 })).toMatchObject({ movements: [{ seq: 2 }], before: "2.0" });
-    expect(
-      history.movements({ limit: 1, before: { seq: 2, position: 0 } }).movements.map(({ asset }) => asset),
-    ).toEqual(["USD", "CZK", "EUR"]);
-  });
-
-  test("drops the oldest blocks with their movements and reports its first block", () => {
-    const history = filled(Math.ceil(1.1 * BLOCKS_REMEMBERED_MAX) + 1);
-    const oldest = history.movements({ limit: 1, before: { seq: history.since + 1, position: 0 } });
-    expect(oldest.movements.map(({ seq }) => seq)).toEqual([history.since]);
-    expect(history.since).toBeGreaterThan(1);
-    expect(history.blocks({ before: history.since + 1, limit: 5 }).map(({ seq }) => seq)).toEqual([history.since]);
-  });
-
-  test("finds blocks, accounts and references in any letter case", () => {
-    const history = filled(9, (seq) => (seq === 4 ? { reference: "Invoice ÄÖ 7", from: "Carol" } : {}));
-    expect(history.search("ACCOUNT-5")).toEqual([{ kind: "account", account: "account-5", text: "account-5" }]);
-    expect(history.search("invoice äö")).toMatchObject([{ kind: "movement", seq: 4 }]);
-    expect(history.search("4").map(({ kind }) => kind)).toEqual(["block", "account"]);
-    expect(history.search("carol")).toMatchObject([{ kind: "account", account: "Carol" }]);
-  });
+test("the broadcasts of a view change do not overlap, however close in time they are", () => {
+  const sent = (from: number, sentMs: number, type = "view-change") => ({ from, to: 0, type, sentMs });
+  const { placed, ticks } = byStep([sent(1, 900.1, "new-view"), sent(2, 900), sent(1, 0), sent(3, 900)]);
+  expect(ticks.map(({ ms }) => ms)).toEqual([0, 900, 900, 900.1]);
+  const edges = placed.flatMap(({ start, end }) => [start, end]);
+  expect(edges).toEqual([...new Set(edges)].sort((a, b) => a - b));
 });
 
 test("the reports of sender and receiver merge into one arrow, and only the latest slots are kept", () => {

@@ -6,6 +6,7 @@ import { count } from "narses/cli";
 import type { LedgerClient } from "../client/ledger-client.ts";
 import { runImport } from "../import/importer.ts";
 import type { ImportPlan } from "../import/plan.ts";
+import { BANKS } from "./payment-day.ts";
 
 /** The number of payments per second. */
 const PACE = 4;
@@ -19,9 +20,16 @@ export interface TrafficOptions {
   readonly happened: (text: string) => void;
 }
 
+/** The sample has no names. Its ids begin with the bank's code and end with the customer's number. */
+function nameOf(id: string): string {
+  const bank = BANKS.find(([code]) => id.startsWith(code))?.[2];
+  return `${bank}, customer ${Number(id.slice(-4))}`;
+}
+
 /** Resolves once the plan's accounts are open. Payments continue until the signal aborts. */
 export async function startTraffic({ ledger, plan, signal, happened }: TrafficOptions): Promise<void> {
-  await runImport(ledger, { ...plan, payments: [] }, { signal });
+  const accounts = plan.accounts.map((account) => ({ ...account, name: nameOf(account.id) }));
+  await runImport(ledger, { ...plan, accounts, payments: [] }, { signal });
   happened(`${count(plan.accounts.length)} accounts are open; ${PACE} payments a second go between them`);
   let next = 0;
   let waiting = 0;
