@@ -21,6 +21,18 @@ export interface SignedAnswer {
   readonly seq: number;
   /** Returns the encoded receipt in base64. It is called only if the request asks for the receipt. */
   readonly receipt: () => string;
+  /** How a question was answered. The default is "ordered". */
+  readonly consistency?: "ordered" | "fast";
+  /** Why a fast read was ordered instead. */
+  readonly fallback?: string;
+}
+
+/** What a signer learns about the HTTP request. */
+interface SignerRequest {
+  /** The bearer token. The gateway has checked it only if it has `tokens`. */
+  readonly token: string | undefined;
+  /** How a question should be answered. */
+  readonly consistency?: "ordered" | "fast";
 }
 
 /** Signs requests on behalf of the gateway's users. */
@@ -28,8 +40,8 @@ export interface GatewaySigner {
   /** The application, whose schemas go into the OpenAPI document. */
   readonly app?: () => Promise<Pick<Application, "operation" | "question"> | undefined>;
   /** With an idempotency key, a repeated call must return the first answer and execute nothing. */
-  submit(operation: unknown, idempotencyKey: string | undefined): Promise<SignedAnswer>;
-  query(question: unknown): Promise<SignedAnswer>;
+  submit(operation: unknown, idempotencyKey: string | undefined, request?: SignerRequest): Promise<SignedAnswer>;
+  query(question: unknown, request?: SignerRequest): Promise<SignedAnswer>;
 }
 
 /** Checks the requests of further routes. */

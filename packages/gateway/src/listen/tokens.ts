@@ -2,9 +2,11 @@
  * Reads the gateway's access tokens from a file with one token per line. Without such a file, anybody who reaches the
  * gateway may use all of it.
  */
-import { createHash, timingSafeEqual } from "node:crypto";
-import { readFileSync, statSync } from "node:fs";
+import { timingSafeEqual } from "node:crypto";
+import { existsSync, readFileSync, statSync } from "node:fs";
+import { dirname, resolve } from "node:path";
 import { CommandError, EXIT } from "@narses/core/internal";
+import { createTicketCheck, hashOf } from "./tickets.ts";
 
 /** The rank of each role. A role has the rights of all lower ranks. */
 const RANKS = { reader: 0, writer: 1, payer: 1, operator: 2 } as const;
@@ -25,11 +27,17 @@ const TOKENS_MAX = 1_000;
 export interface Tokens {
   /** Returns the role of a token, or undefined if the token is unknown. */
   roleOf(token: string): TokenRole | undefined;
+  /** Returns whether a ticket from `POST /events/ticket` is valid. Without this method, a gateway gives no tickets. */
+  admitsTicket?(ticket: string): boolean;
+}
+
+/** Tokens whose lines may name the file of a signing key. */
+export interface KeyedTokens extends Tokens {
+  readonly keyFiles: ReadonlySet<string>;
+  keyFileOf(token: string): string | undefined;
 }
 
 export const mayAct = (role: TokenRole, needed: TokenRole): boolean => RANKS[role] >= RANKS[needed];
-
-const hashOf = (token: string): Buffer => createHash("sha256").update(token).digest();
 
 /**
  * Reads lines of the form "ROLE TOKEN". A # starts a comment.
@@ -38,47 +46,70 @@ const hashOf = (token: string): Buffer => createHash("sha256").update(token).dig
  * const tokens = readTokens("gateway.tokens");
  */
 export function readTokens(path: string): Tokens {
+  return readTokenFile(path, { withKeys: false });
+}
+
+/** A server that does not sign with the keys of tokens must refuse them, or its users would share one identity. */
+export function readTokenFile(path: string, { withKeys }: { readonly withKeys: boolean }): KeyedTokens {
   const refuse = (problem: string): CommandError =>
     new CommandError("TOKENS_INVALID", EXIT.setup, `--tokens ${path}: ${problem}`, { field: "tokens", path });
   const text = readFileSync(path, "utf8");
   if (process.platform !== "win32" && (statSync(path).mode & 0o007) !== 0)
     throw refuse("every user of this machine can read the file; restrict it with chmod 600");
-  return parseTokens(text, refuse);
+  return parseTokens(text, refuse, withKeys ? dirname(path) : undefined);
 }
 
 /** Returns the token in the value of an Authorization header. */
 export const bearerToken = (header: string | null | undefined): string | undefined =>
   /^Bearer (\S+)$/i.exec(header ?? "")?.[1];
 
+/** Matches a line with a role and a token, even one that was turned into a comment. */
+const ROLE_LINE = new RegExp(`^[#\\s]*(${TOKEN_ROLES.join("|")})\\s+\\S{${TOKEN_LENGTH_MIN}}`);
+
 /** Accepts a text whose first line is a token without a role, as the admin endpoint does. */
 export function parseSingleToken(text: string): Tokens | undefined {
   const [token = "", ...rest] = text.trim().split(/\r?\n/);
-  const isComment = token.startsWith("#") && rest.length > 0;
+  // A token may begin with #. But anybody could guess the heading of a file with roles, or a line such as "#------".
+  const isRuler = rest.length > 0 && /^[#=*_-]+$/.test(token);
+  const isComment = token.startsWith("#") && (isRuler || rest.some((line) => ROLE_LINE.test(line)));
   if (token.length < TOKEN_LENGTH_MIN || /\s/.test(token) || isComment) return undefined;
   return { roleOf: (given) => (timingSafeEqual(hashOf(given), hashOf(token)) ? "reader" : undefined) };
 }
 
-export function parseTokens(text: string, refuse: (problem: string) => Error): Tokens {
-  const known: { readonly role: TokenRole; readonly hash: Buffer }[] = [];
+export function parseTokens(text: string, refuse: (problem: string) => Error, keysIn?: string): KeyedTokens {
+  const known: { readonly role: TokenRole; readonly hash: Buffer; readonly keyFile: string | undefined }[] = [];
   for (const [i, line] of text.split(/\r?\n/).entries()) {
     const words = line.replace(/#.*/, "").trim().split(/\s+/);
     if (words[0] === "") continue;
-    const [name, token = ""] = words;
+    const [name, token = "", keyName] = words;
     const role = TOKEN_ROLES.find((each) => each === name);
-    if (role === undefined || words.length !== 2)
+    if (role === undefined || words.length < 2 || words.length > 3)
       throw refuse(`line ${i + 1} must be a role (${TOKEN_ROLES.join(", ")}) and a token`);
     if (token.length < TOKEN_LENGTH_MIN)
       throw refuse(
         `the token in line ${i + 1} has fewer than ${TOKEN_LENGTH_MIN} characters; make one with: openssl rand -hex 24`,
       );
-    known.push({ role, hash: hashOf(token) });
+    if (keyName !== undefined && keysIn === undefined)
+      throw refuse(`line ${i + 1} has a third word, but this server does not sign with the keys of tokens; remove it`);
+    const keyFile = keyName === undefined ? undefined : resolve(keysIn ?? "", keyName);
+    // The word may be a second token, so the message does not show it.
+    if (keyFile !== undefined && !existsSync(keyFile))
+      throw refuse(`the third word in line ${i + 1} must be the path of a key file, relative to this file`);
+    const hash = hashOf(token);
+    if (known.some((each) => each.keyFile !== keyFile && each.hash.equals(hash)))
+      throw refuse(`the token in line ${i + 1} has another key in an earlier line; give each key its own token`);
+    known.push({ role, hash, keyFile });
   }
   if (known.length === 0 || known.length > TOKENS_MAX)
     throw refuse(`it has ${known.length} tokens, but it must have from 1 to ${TOKENS_MAX}`);
+  const find = (token: string): (typeof known)[number] | undefined => {
+    const hash = hashOf(token);
+    return known.find((each) => timingSafeEqual(each.hash, hash));
+  };
   return {
-    roleOf: (token) => {
-      const hash = hashOf(token);
-      return known.find((each) => timingSafeEqual(each.hash, hash))?.role;
-    },
+    roleOf: (token) => find(token)?.role,
+    admitsTicket: createTicketCheck(known.map(({ hash }) => hash)),
+    keyFiles: new Set(known.flatMap(({ keyFile }) => keyFile ?? [])),
+    keyFileOf: (token) => find(token)?.keyFile,
   };
 }
