@@ -51,7 +51,14 @@ describe.each(Object.entries(READERS))("%s", (_name, [calls, check]) => {
 /** These names have no case, each for its reason. */
 const WITHOUT_A_CASE = {
   "it returns one replica's word by contract": ["app-query", "client.call"],
-  "it asks no replica": ["client.constructor", "client.status", "client.close", "client.refusalOf", "narses stop"],
+  "it asks no replica": [
+    "client.constructor",
+    "client.status",
+    "client.close",
+    "client.refusalOf",
+    "narses stop",
+    "POST /events/ticket",
+  ],
   "the case `connect` runs it": ["client.open"],
   "it serves a fixed page": ["GET /openapi.json"],
   "it starts its own replicas, or only measures": [

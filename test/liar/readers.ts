@@ -257,6 +257,8 @@ const COMMANDS: Record<string, Reader> = {
 
 const ROUTES: Record<string, Reader> = {
   "narses serve, POST /submit": truthful("reply", ({ url }) => post(`${url}/submit`, TRUE)),
+  "POST /submit-many": truthful("reply", ({ url }) => post(`${url}/submit-many`, [{ operation: TRUE }])),
+  "GET /events?limit": truthful("events", ({ url }) => get(`${url}/events?after=1&limit=5`)),
   "POST /query": truthful("reply", ({ url }) => post(`${url}/query`, "value")),
   "POST /forward": truthful("reply", async ({ site, url }) =>
     post(`${url}/forward`, { bundle: Buffer.from(site.bundle(TRUE)).toString("base64") }),

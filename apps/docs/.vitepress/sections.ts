@@ -56,6 +56,7 @@ export const SECTIONS: readonly Section[] = [
       "errors",
       "message-log",
       "http-gateway",
+      "http-events",
       "browsers",
       "own-program",
       "testing",

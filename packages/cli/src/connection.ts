@@ -2,6 +2,7 @@
 import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { NarsesError, toHex, type ClusterConfig, type Logger, type SigningKey } from "@narses/core";
+import { unawaited } from "@narses/core/internal";
 import type { Client, ConnectOptions, Epochs, Timeouts } from "@narses/client";
 import type { NetworkClientTransport } from "@narses/network";
 import type { LoadedKey } from "@narses/admin/internal";
@@ -32,7 +33,7 @@ const CALL_MS_MAX = 10_000;
 const NOTE_AFTER_MS = 700;
 
 /** @throws NarsesError KEY_INVALID, KEY_PASSPHRASE; CommandError when it is a replica's key. */
-async function loadClientKey(flags: Pick<ClientFlags, "dir" | "key" | "passphraseFile">): Promise<SigningKey> {
+export async function loadClientKey(flags: Pick<ClientFlags, "dir" | "key" | "passphraseFile">): Promise<SigningKey> {
   const { loadKey } = await import("@narses/admin/internal");
   const path = keyPath(flags);
   const home = dirname(path);
@@ -135,7 +136,7 @@ function invalidAnswersTo(note: (text: string) => void): Logger {
   const warn: Logger["warn"] = ({ replica, code, detail }) => {
     // The reply of a correct replica looks malformed until the client has learnt of its epoch.
     if (typeof replica === "number" && code !== "FRAME_MALFORMED")
-      note(`warning: replica ${replica} sent an invalid answer: ${JSON.stringify(detail)}`);
+      unawaited(note(`warning: replica ${replica} sent an invalid answer: ${JSON.stringify(detail)}`));
   };
   return { debug: ignore, info: ignore, warn, error: ignore };
 }
@@ -146,6 +147,15 @@ function invalidAnswersTo(note: (text: string) => void): Logger {
  * @throws NarsesError NOT_CONNECTED when too few replicas connect within `--timeout` seconds.
  */
 export async function openConnection(flags: ClientFlags, opening: Opening = {}): Promise<Connection> {
+  return openWithKey(flags, opening, undefined);
+}
+
+/** Like `openConnection`, but a `given` key replaces the one that the flags name. */
+export async function openWithKey(
+  flags: ClientFlags,
+  opening: Opening,
+  given: SigningKey | undefined,
+): Promise<Connection> {
   const cluster = opening.cluster ?? (await readCluster(flags));
   const [{ connect, Epochs: EpochList }, { createClientTransport }] = await Promise.all([
     import("@narses/client"),
@@ -153,13 +163,14 @@ export async function openConnection(flags: ClientFlags, opening: Opening = {}):
   ]);
   // Dial the latest known epoch, because all replicas of the first may have been replaced.
   const { clusterId, first, current } = new EpochList(cluster);
-  const { key, isReplica } = await keyFor(current.cluster, flags, opening);
+  const { key, isReplica } =
+    given === undefined ? await keyFor(current.cluster, flags, opening) : { key: given, isReplica: false };
   const transport = createClientTransport({ cluster: current.cluster, clusterId, clientEpoch: first.cluster.epoch });
   // An anonymous connection submits nothing, so it needs no tracer.
   const tracer =
     opening.anonymous === true
       ? undefined
-      : await tracerFromEnvironment(process.env, (problem) => opening.note?.(problem));
+      : await tracerFromEnvironment(process.env, (problem) => unawaited(opening.note?.(problem)));
   const timeoutMs = flags.timeout * 1_000;
   const options: ConnectOptions = {
     cluster,
@@ -181,7 +192,7 @@ export async function openConnection(flags: ClientFlags, opening: Opening = {}):
     ...(tracer === undefined ? {} : { tracer }),
   };
   const waiting = setTimeout(
-    () => opening.note?.(waitingText(transport, opening.timeouts?.connectMs ?? timeoutMs)),
+    () => unawaited(opening.note?.(waitingText(transport, opening.timeouts?.connectMs ?? timeoutMs))),
     NOTE_AFTER_MS,
   );
   const client = await connect(options)

@@ -17,7 +17,11 @@ export class LogSite extends Site {
 
   override async createCluster(options: CreateClusterOptions = {}, settings: object = {}): Promise<void> {
     const parameters = { checkpointInterval: 4, logWindow: 8, pipelineDepth: 2, requestTimeoutTicks: 6_000 };
-    const { homes } = await createCluster(this.path("log"), { port: await this.port(), parameters, ...options });
+    const { homes } = await createCluster(this.path("log"), {
+      port: await this.port(),
+      ...options,
+      parameters: { ...parameters, ...options.parameters },
+    });
     for (const home of homes) this.configure(home, settings);
     await this.restart();
   }

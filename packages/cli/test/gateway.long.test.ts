@@ -23,7 +23,8 @@ const site = new LogSite();
 let gateway: Served;
 
 beforeAll(async () => {
-  await site.createCluster();
+  // The gateway keeps the idempotency keys of this cluster. `gateway-users.long.test.ts` covers the other kind.
+  await site.createCluster({ parameters: { idempotencyMs: 0 } });
   gateway = await site.serve("--allow-origin http://localhost:5173");
 });
 afterAll(() => site.close());
@@ -186,6 +187,11 @@ describe("bad input", () => {
     ["/forward", '{"bundle": "AAAA"}', {}, 400, "FRAME_INVALID"],
     ["/events?form=1", undefined, {}, 400, "REQUEST_INVALID"],
     ["/events?after=x", undefined, {}, 400, "REQUEST_INVALID"],
+    ["/events?limit=1001", undefined, {}, 400, "REQUEST_INVALID"],
+    ["/query?consistency=quick", "null", {}, 400, "REQUEST_INVALID"],
+    ["/submit-many", '[{"operation": 1, "idempotency_key": "k"}]', {}, 400, "REQUEST_INVALID"],
+    ["/submit-many", '[{"operation": 1}]', { "idempotency-key": "k" }, 400, "REQUEST_INVALID"],
+    ["/submit-many", "[null]", {}, 400, "REQUEST_INVALID"],
     ["/nothing", undefined, {}, 404, "NOT_FOUND"],
   ])("%s with %s and %j gets %i", async (path, body, headers, status, code) => {
     expect(await ask(path, body, headers)).toMatchObject({ status, error: { code } });
@@ -215,6 +221,7 @@ describe("bad input", () => {
     await small.restart();
     await until(async () => (await submit("lost", "k", first)).status === 200);
     expect(await stream("/events?from=1", /never/, {}, first)).toMatch(/event: failure\n.*subscribe from slot \d+/);
+    expect(await ask("/events?from=1&limit=1", undefined, {}, first)).toMatchObject({ status: 410 });
     await small.expectOutput("events --dir @log", 5, /pruned/);
   });
 });

@@ -1,8 +1,10 @@
 /** `serve` runs the HTTP gateway of any application until it receives a signal. */
 import { once } from "node:events";
 import { join } from "node:path";
+import { toHex, type SigningKey } from "@narses/core";
+import type { ClosingSigner, KeyedTokens, KeyJournal } from "@narses/gateway/internal";
 import type { Command } from "commander";
-import { withConnection } from "../connection.ts";
+import { loadClientKey, openWithKey, withConnection, type Connection, type Opening } from "../connection.ts";
 import type { CommandContext, Runner } from "../context.ts";
 import { addListenOptions, readListenOptions, type ListenFlags } from "../listen-options.ts";
 import { addClusterOptions, examples, integerOption, originList, type ClientFlags } from "../options.ts";
@@ -19,13 +21,43 @@ interface ServeFlags extends ClientFlags, AppFlags, ListenFlags {
 /** Each connection of the gateway may wait for a forwarded bundle, or for a call to every replica. */
 const CALLS_MAX = 4_096;
 
+interface Signing {
+  readonly flags: ServeFlags;
+  readonly opening: Opening;
+  readonly journal: KeyJournal;
+  readonly tokens: KeyedTokens | undefined;
+}
+
+/** Loads the keys of all tokens now, so that a bad key file stops the start. */
+async function signerOf(connection: Connection, { flags, opening, journal, tokens }: Signing): Promise<ClosingSigner> {
+  const { createSigner, createSignerPool } = await import("@narses/gateway/internal");
+  const { requireQuorum } = await import("@narses/gateway");
+  const keys = new Map<string | undefined, SigningKey>();
+  for (const file of tokens?.keyFiles ?? []) {
+    const key = await loadClientKey({ ...flags, key: file });
+    if (toHex(key.publicKey) !== connection.publicKey) keys.set(file, key);
+  }
+  return createSignerPool({
+    shared: createSigner(connection, journal, opening.app),
+    keyOf: (token) => keys.get(tokens?.keyFileOf(token)),
+    async open(key) {
+      requireQuorum(connection);
+      const own = await openWithKey(flags, { ...opening, cluster: connection.epochs.file }, key);
+      return { ...createSigner(own, journal, opening.app, { isOfToken: true }), close: () => own.close() };
+    },
+  });
+}
+
 async function serve({ output, signal }: CommandContext, flags: ServeFlags, product: Product): Promise<undefined> {
-  const { checkExposure, createSigner, KeyJournal } = await import("@narses/gateway/internal");
+  const { checkExposure, KeyJournal, readTokenFile } = await import("@narses/gateway/internal");
   const { startGateway } = await import("@narses/gateway");
   const { behindProxy, rate, forwardOnly = false } = flags;
   const { note } = output;
+  const { tokens: tokenFile, ...address } = flags;
+  const tokens = tokenFile === undefined ? undefined : readTokenFile(tokenFile, { withKeys: true });
   const listening = {
-    ...readListenOptions(flags),
+    ...readListenOptions(address),
+    tokens,
     behindProxy,
     allowedOrigins: flags.allowOrigin ?? [],
     rate: rate === undefined ? undefined : { perSecond: rate, burst: 4 * rate },
@@ -38,7 +70,7 @@ async function serve({ output, signal }: CommandContext, flags: ServeFlags, prod
     const state = flags.state ?? join(flags.dir ?? ".", "gateway");
     const journal = forwardOnly ? undefined : await KeyJournal.open(state, clusterId);
     try {
-      const signer = journal && createSigner(connection, journal, app);
+      const signer = journal && (await signerOf(connection, { flags, opening, journal, tokens }));
       const gateway = await startGateway({ ...listening, note, signer, connection: () => connection });
       const { url } = gateway;
       output.result(
@@ -47,6 +79,7 @@ async function serve({ output, signal }: CommandContext, flags: ServeFlags, prod
       );
       if (!signal.aborted) await once(signal, "abort");
       await gateway.close();
+      await signer?.close();
     } finally {
       await journal?.close();
     }
@@ -63,7 +96,7 @@ export function registerServe(program: Command, runner: Runner, product: Product
     .option("--behind-proxy", "declare that a proxy in front of the gateway terminates TLS")
     .option("--allow-origin <ORIGIN>", "let the pages of this origin use the gateway; may be repeated", originList)
     .option("--rate <N>", "requests a second for each address; an ordered one counts five", integerOption(5, 1_000_000))
-    .option("--state <DIR>", "directory for the idempotency keys (default: DIR/gateway)")
+    .option("--state <DIR>", "directory for the idempotency keys that the cluster does not keep (default: DIR/gateway)")
     .option("--forward-only", "sign nothing: leave out /submit and /query, and forward only what clients have signed");
   addAppOption(command, product, false);
   runner.run(

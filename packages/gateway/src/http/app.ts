@@ -1,10 +1,10 @@
 /** Assembles the gateway's routes, and applies the checks, headers and error format that all of them share. */
 import type { HttpBindings } from "@hono/node-server";
-import type { ClusterConfig } from "@narses/core";
+import { atOnce, type ClusterConfig } from "@narses/core";
 import { Hono, type MiddlewareHandler } from "hono";
 import { bodyLimit } from "hono/body-limit";
 import { RESPONSE_ALREADY_SENT } from "@hono/node-server/utils/response";
-import { EventStreams } from "./event-streams.ts";
+import { EventStreams, isEventSource, retryLater } from "./event-streams.ts";
 import { allowedOriginOf, checkSender, createGuard } from "./guard.ts";
 import { answerTo, HttpError } from "./http-error.ts";
 import { jsonResponse } from "./json.ts";
@@ -71,11 +71,12 @@ export function createApp(options: GatewayOptions): GatewayApp {
   const app = new Hono();
   const guard = createGuard(options);
   const streams = new EventStreams();
-  const further = options.routes?.(guard);
+  const further = atOnce(options.routes?.(guard), "startGateway: `routes` must be synchronous");
   const pages = gatewayPages(async () => hasQuorum(await connection()));
-  app.onError(async (thrown) => {
+  app.onError(async (thrown, context) => {
     const cluster = async (): Promise<ClusterConfig> => (await connection()).epochs.file;
     const { status, error } = await answerTo(thrown, { cluster, refusalStatus, note });
+    if ((status >= 500 || status === 429) && isEventSource(context)) return retryLater(error);
     return jsonResponse({ error }, status, thrown instanceof HttpError ? thrown.headers : {});
   });
   app.use(withHeaders(options), admitting(options));
@@ -83,7 +84,7 @@ export function createApp(options: GatewayOptions): GatewayApp {
     bodyLimit({
       maxSize: bodyBytesMax,
       onError: ({ req }) => {
-        const field = req.path === "/submit" || req.path === "/query" ? undefined : "bundle";
+        const field = ["/submit", "/submit-many", "/query"].includes(req.path) ? undefined : "bundle";
         const message = `the body may have at most ${bodyBytesMax} bytes; split the work into several requests`;
         throw new HttpError(413, "BODY_TOO_LARGE", message, field);
       },
@@ -92,7 +93,11 @@ export function createApp(options: GatewayOptions): GatewayApp {
   addRoutes(app, { options, guard, streams });
   app.get("/openapi.json", async () =>
     jsonResponse(
-      openApiDocument({ signs: signer !== undefined, app: await signer?.app?.(), further: further?.openApi?.() }),
+      openApiDocument({
+        signs: signer !== undefined,
+        app: await signer?.app?.(),
+        further: atOnce(further?.openApi?.(), "openApi must be synchronous"),
+      }),
     ),
   );
   app.all("*", async ({ req, env }) => {

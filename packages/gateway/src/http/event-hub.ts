@@ -2,60 +2,116 @@
  * Shares one subscription among all listeners of a gateway. It keeps the latest events in memory, and reads older ones
  * from the replicas one page at a time. A listener is only a cursor, so one that stops reading holds at most a page.
  */
-import { cursorText, systemTimers, type AppClient, type EventCursor, type SubscribedEvent } from "@narses/client";
-import { Signal } from "@narses/client/internal";
+import {
+  cursorText,
+  systemTimers,
+  type AppClient,
+  type EventCursor,
+  type SubscribedEvent,
+  type Subscription,
+} from "@narses/client";
+import { checkHistory, checkPosition, historyOf, Signal } from "@narses/client/internal";
+import { NarsesError } from "@narses/core";
 import { toJson } from "./exact-json.ts";
+import { HttpError } from "./http-error.ts";
 
 /** The length of the latest events that a gateway keeps in memory. It reads older events from the replicas. */
 export const GATEWAY_RECENT_EVENTS_LENGTH_MAX: number = 8 << 20;
 /** A page of events ends with the event that takes it past this length. */
 const PAGE_LENGTH = 256 << 10;
-/** The most listeners that read older events at the same time. The others wait for their turn. */
+/** The most listeners that ask the replicas at the same time. The others wait for their turn. */
 const CATCH_UPS_MAX = 8;
 
-/** Server-sent events as text, and the position after them. */
-export interface Page extends EventCursor {
+/** An event as JSON. */
+interface Entry extends EventCursor {
   readonly text: string;
 }
 
-const isAfter = (a: EventCursor, b: EventCursor): boolean => a.seq > b.seq || (a.seq === b.seq && a.index > b.index);
+export interface Page {
+  readonly events: readonly Entry[];
+  /** The position from which to read on. */
+  readonly next: EventCursor;
+}
+
+export const isAfter = (a: EventCursor, b: EventCursor): boolean =>
+  a.seq > b.seq || (a.seq === b.seq && a.index > b.index);
 
 /** Returns an event as the gateway and `narses events` print it. */
-export function eventDocument({ seq, index, time, client, event }: SubscribedEvent): object {
-  return { id: cursorText({ seq, index }), seq, index, time, client: client ?? null, event };
+export function eventDocument(subscribed: SubscribedEvent): object {
+  const { seq, index, time, client, event } = subscribed;
+  return { id: cursorText(subscribed), seq, index, time, client: client ?? null, event };
 }
 
-function pageOf(event: SubscribedEvent): Page {
-  const { seq, index } = event;
-  return { seq, index, text: `id: ${cursorText(event)}\ndata: ${toJson(eventDocument(event))}\n\n` };
-}
+const entryOf = (event: SubscribedEvent): Entry => ({
+  seq: event.seq,
+  index: event.index,
+  text: toJson(eventDocument(event)),
+});
 
 export class EventHub {
   readonly #client: AppClient;
   readonly #changed = new Signal(systemTimers);
   readonly #stop = new AbortController();
   /** Every known event after `#floor`, oldest first. */
-  #recent: Page[] = [];
+  #recent: Entry[] = [];
   #length = 0;
   #floor: EventCursor = { seq: 0, index: Infinity };
   #catchUps = 0;
-  /** Resolves when the shared subscription has begun. */
-  readonly ready: Promise<void>;
+  /** The shared subscription, once it has begun. */
+  #subscription: { readonly position: number } | undefined;
   /** Why the hub has stopped, if it has. */
   failure: Error | undefined;
 
   constructor(client: AppClient) {
     this.#client = client;
-    const subscribed = client.subscribe({ signal: this.#stop.signal });
-    this.ready = subscribed.then(({ position }) => void (this.#floor = { seq: position, index: Infinity }));
-    this.ready
-      .then(async () => {
-        for await (const event of await subscribed) this.#keep(pageOf(event));
-      })
-      .then(
-        () => this.close(),
-        (error: unknown) => this.close(error as Error),
-      );
+    this.#follow().then(
+      () => this.close(),
+      (error: unknown) => this.close(error as Error),
+    );
+  }
+
+  async #follow(): Promise<void> {
+    const events = await this.#client.subscribe({ signal: this.#stop.signal });
+    this.#floor = { seq: events.position, index: Infinity };
+    this.#subscription = events;
+    this.#changed.notify();
+    for await (const event of events) this.#keep(entryOf(event));
+  }
+
+  idOf({ seq, index }: EventCursor): string {
+    return cursorText({ seq, index, history: historyOf(this.#client.epochs) });
+  }
+
+  /** Returns whether the block of a position is known to exist. */
+  knows({ seq }: EventCursor): boolean {
+    return this.#subscription !== undefined && seq <= Math.max(this.#subscription.position, this.end.seq);
+  }
+
+  /**
+   * Resolves when the hub can be read from this position.
+   * @throws NarsesError POSITION_INVALID, or UNAVAILABLE if the replicas do not answer within `waitMs`.
+   */
+  async admit(cursor: EventCursor, waitMs: number): Promise<void> {
+    checkHistory(this.#client.epochs, cursor);
+    const timeout = AbortSignal.timeout(waitMs);
+    while (!timeout.aborted) {
+      if (this.failure !== undefined) throw this.failure;
+      if (this.knows(cursor)) return;
+      if (this.#subscription === undefined || this.#catchUps >= CATCH_UPS_MAX) {
+        await this.#changed.wait(waitMs / 10);
+        continue;
+      }
+      this.#catchUps++;
+      try {
+        return await checkPosition(this.#client, cursor, timeout);
+      } catch (error) {
+        if (!timeout.aborted) throw error;
+      } finally {
+        this.#catchUps--;
+        this.#changed.notify();
+      }
+    }
+    throw new NarsesError("UNAVAILABLE", `too few replicas answered within ${waitMs} ms; try again later`);
   }
 
   /** The position after the latest known event. */
@@ -66,23 +122,25 @@ export class EventHub {
 
   /**
    * Returns the next events after the cursor. The page is empty if none came within `waitMs`.
-   * @throws NarsesError UNAVAILABLE if the replicas have pruned them, and the reason for which the hub has stopped.
+   * @throws HttpError EVENTS_GONE if the replicas have pruned them, and the reason for which the hub has stopped.
    */
-  async read(after: EventCursor, waitMs: number): Promise<Page> {
+  async read(after: EventCursor, waitMs: number, limit: number = Infinity): Promise<Page> {
     if (this.failure !== undefined) throw this.failure;
-    if (isAfter(this.#floor, after) && this.#catchUps < CATCH_UPS_MAX) return this.#older(after, waitMs);
+    if (isAfter(this.#floor, after) && this.#catchUps < CATCH_UPS_MAX) return this.#older(after, waitMs, limit);
     const first = this.#recent.findLastIndex((event) => !isAfter(event, after)) + 1;
-    let page: Page = { ...after, text: "" };
     if (isAfter(this.#floor, after) || first === this.#recent.length) {
       await this.#changed.wait(waitMs);
-      return page;
+      return { events: [], next: after };
     }
-    for (let i = first; page.text.length < PAGE_LENGTH; i++) {
-      const event = this.#recent[i];
+    const events: Entry[] = [];
+    let length = 0;
+    while (length < PAGE_LENGTH && events.length < limit) {
+      const event = this.#recent[first + events.length];
       if (event === undefined) break;
-      page = { ...event, text: page.text + event.text };
+      events.push(event);
+      length += event.text.length;
     }
-    return page;
+    return { events, next: events.at(-1) ?? after };
   }
 
   close(reason: Error = new Error("the connection to the cluster was closed")): void {
@@ -91,7 +149,7 @@ export class EventHub {
     this.#changed.notify();
   }
 
-  #keep(event: Page): void {
+  #keep(event: Entry): void {
     this.#recent.push(event);
     this.#length += event.text.length;
     if (this.#length > GATEWAY_RECENT_EVENTS_LENGTH_MAX) this.#dropOlderHalf();
@@ -105,28 +163,37 @@ export class EventHub {
     }
   }
 
-  async #older(after: EventCursor, waitMs: number): Promise<Page> {
+  async #older(after: EventCursor, waitMs: number, limit: number): Promise<Page> {
     const to = this.#floor.seq;
-    let page: Page = { ...after, text: "" };
-    this.#catchUps++;
+    const events: Entry[] = [];
     const timeout = AbortSignal.timeout(waitMs);
-    const events = await this.#client.subscribe({ after, to, signal: timeout }).catch((error: unknown) => {
-      this.#catchUps--;
-      throw error;
-    });
+    let subscription: Subscription | undefined;
+    let length = 0;
+    this.#catchUps++;
     try {
-      for await (const event of events) {
-        const next = pageOf(event);
-        page = { ...next, text: page.text + next.text };
-        if (page.text.length >= PAGE_LENGTH) return page;
+      // With `after`, the client would ask the replicas about the position again for each page.
+      const from = after.index === Infinity ? after.seq + 1 : after.seq;
+      subscription = await this.#client.subscribe({ from, to, signal: timeout });
+      for await (const event of subscription) {
+        if (!isAfter(event, after)) continue;
+        const entry = entryOf(event);
+        events.push(entry);
+        length += entry.text.length;
+        if (length >= PAGE_LENGTH || events.length >= limit) return { events, next: entry };
       }
     } catch (error) {
-      if (!timeout.aborted && page.text === "") throw error;
+      if (!timeout.aborted && events.length === 0) throw goneIf(error);
     } finally {
       this.#catchUps--;
       this.#changed.notify();
     }
-    const passed = { seq: Math.min(to, events.position), index: Infinity };
-    return isAfter(passed, page) ? { ...passed, text: page.text } : page;
+    const last = events.at(-1) ?? after;
+    const passed = { seq: Math.min(to, subscription?.position ?? 0), index: Infinity };
+    return { events, next: isAfter(passed, last) ? passed : last };
   }
 }
+
+const goneIf = (error: unknown): unknown =>
+  error instanceof NarsesError && error.code === "UNAVAILABLE"
+    ? new HttpError(410, "EVENTS_GONE", error.message)
+    : error;

@@ -1,12 +1,13 @@
-/** Serves `GET /events` as server-sent events, which resume after the header `Last-Event-ID`. */
+/** Serves `GET /events` as server-sent events, which resume after the header `Last-Event-ID`, or as one page. */
 import type { HttpBindings } from "@hono/node-server";
 import { cursorText, parseCursor, type AppClient, type EventCursor } from "@narses/client";
 import { NarsesError } from "@narses/core";
 import type { Context } from "hono";
 import { streamSSE, type SSEStreamingApi } from "hono/streaming";
 import { toJson } from "./exact-json.ts";
-import { EventHub } from "./event-hub.ts";
-import { HttpError } from "./http-error.ts";
+import { EventHub, isAfter, type Page } from "./event-hub.ts";
+import { HttpError, invalidRequest } from "./http-error.ts";
+import { JSON_HEADERS } from "./json.ts";
 import type { GatewayConnection } from "./options.ts";
 import { requireQuorum } from "./quorum.ts";
 
@@ -16,28 +17,62 @@ export const GATEWAY_LISTENERS_MAX = 100;
 export const GATEWAY_STALL_MS_MAX = 60_000;
 /** The keep-alive interval of an idle stream. Proxies close silent connections. */
 const ALIVE_MS = 15_000;
+/** The highest `limit` of `GET /events`. A higher one gets the status 400. */
+export const GATEWAY_PAGE_EVENTS_MAX = 1_000;
+/** How long the start of a stream, or a page, waits for the replicas. */
+const WAIT_MS = 10_000;
+const RETRY_MS = 2_000;
+const PARAMETERS = ["from", "after", "limit", "ticket"];
+const STREAM_HEADERS = { "content-type": "text/event-stream", "cache-control": "no-store" };
+const BEGINNING: EventCursor = { seq: 0, index: Infinity };
 
-/** Returns where the stream begins, or undefined if it begins now. */
-function startOf({ req }: Context): EventCursor | undefined {
-  const unknown = Object.keys(req.query()).find((name) => name !== "from" && name !== "after");
+/** Returns a stored position as `after`, or the position before a block as `from`. Neither means now. */
+function startOf({ req }: Context): { readonly after?: EventCursor; readonly from?: EventCursor } {
+  const unknown = Object.keys(req.query()).find((name) => !PARAMETERS.includes(name));
+  if (unknown !== undefined) throw invalidRequest(`the parameters are ${PARAMETERS.join(", ")}`, unknown);
   const [from, after, resumed] = [req.query("from"), req.query("after"), req.header("last-event-id")];
-  if (unknown !== undefined || (from !== undefined && after !== undefined))
-    throw new HttpError(
-      400,
-      "REQUEST_INVALID",
-      "pass either from=BLOCK or after=ID, and nothing else",
-      unknown ?? "from",
-    );
+  if (from !== undefined && after !== undefined) throw invalidRequest("pass either from=BLOCK or after=ID", "from");
   // A browser that reconnects repeats the first URL, so the header wins.
   const [field, text] = resumed !== undefined && resumed !== "" ? ["Last-Event-ID", resumed] : ["after", after];
   if (text !== undefined) {
     const cursor = parseCursor(text);
-    if (cursor !== undefined) return cursor;
-    throw new HttpError(400, "REQUEST_INVALID", `${field} must be the id of an event, such as 7:0`, field);
+    if (cursor !== undefined) return { after: cursor };
+    throw invalidRequest(`${field} must be the id of an event, such as 7:0`, field);
   }
-  if (from === undefined) return undefined;
-  if (/^\d{1,15}$/.test(from)) return { seq: Math.max(0, Number(from) - 1), index: Infinity };
-  throw new HttpError(400, "REQUEST_INVALID", "from must be the number of a block, such as 1", "from");
+  if (from === undefined) return {};
+  if (/^\d{1,15}$/.test(from)) return { from: { seq: Math.max(0, Number(from) - 1), index: Infinity } };
+  throw invalidRequest("from must be the number of a block, such as 1", "from");
+}
+
+export const isEventSource = ({ req }: Context): boolean =>
+  req.path === "/events" && req.header("accept") === "text/event-stream" && req.query("limit") === undefined;
+
+/**
+ * An EventSource gives up at any status but 200, and connects again when a stream ends. This stream has no empty line,
+ * because by the HTML standard that would clear the id from which the page resumes.
+ */
+export const retryLater = (error: object): Response =>
+  new Response(`retry: ${RETRY_MS}\n: ${toJson({ error })}\n`, { headers: STREAM_HEADERS });
+
+const failureText = ({ code, message }: HttpError | NarsesError): string =>
+  `event: failure\ndata: ${toJson({ code, message })}\n\n`;
+
+function limitOf({ req }: Context): number | undefined {
+  const text = req.query("limit");
+  if (text === undefined) return undefined;
+  if (/^[1-9]\d*$/.test(text) && Number(text) <= GATEWAY_PAGE_EVENTS_MAX) return Number(text);
+  throw invalidRequest(`limit must be a number from 1 to ${GATEWAY_PAGE_EVENTS_MAX}`, "limit");
+}
+
+async function servePage(hub: EventHub, start: EventCursor | undefined, limit: number): Promise<Response> {
+  await hub.admit(start ?? BEGINNING, WAIT_MS);
+  const deadlineMs = performance.now() + WAIT_MS;
+  let page: Page = { events: [], next: start ?? hub.end };
+  while (page.events.length === 0 && isAfter(hub.end, page.next) && performance.now() < deadlineMs)
+    page = await hub.read(page.next, WAIT_MS, limit);
+  const events = page.events.map(({ text }) => text).join(",");
+  const body = `{"events":[${events}],"next":"${hub.idOf(page.next)}","more":${isAfter(hub.end, page.next)}}\n`;
+  return new Response(body, { headers: JSON_HEADERS });
 }
 
 export class EventStreams {
@@ -45,11 +80,25 @@ export class EventStreams {
   #listeners = 0;
 
   async serve(context: Context, connection: GatewayConnection): Promise<Response> {
-    const start = startOf(context);
+    const { after, from } = startOf(context);
+    const limit = limitOf(context);
+    if (limit !== undefined) {
+      requireQuorum(connection); // Otherwise an outage would look like the end of the events.
+      return servePage(this.#hubOf(connection), after ?? from, limit);
+    }
     // Hono answers HEAD with the handler of GET and drops the body, so a stream would never learn that nobody reads it.
-    if (context.req.method === "HEAD") return context.body(null, 200, { "content-type": "text/event-stream" });
+    if (context.req.method === "HEAD") return context.body(null, 200, STREAM_HEADERS);
     const hub = this.#hubOf(connection);
-    await hub.ready;
+    try {
+      await hub.admit(after ?? BEGINNING, WAIT_MS);
+    } catch (error) {
+      if (after === undefined || !(error instanceof NarsesError) || error.code !== "POSITION_INVALID") throw error;
+      // A page cannot read the body of an error. The id makes sure that a page which connects again is refused again.
+      return new Response(`id: ${cursorText(after)}\n${failureText(error)}`, { headers: STREAM_HEADERS });
+    }
+    const start = after ?? from ?? hub.end;
+    // A consumer that loses its connection before the first event resumes from this id. A future id would be refused.
+    const opening = after !== undefined || hub.knows(start) ? `id: ${hub.idOf(start)}\n\n` : ": alive\n\n";
     if (this.#listeners >= GATEWAY_LISTENERS_MAX) {
       const message = `the gateway has reached its limit of ${GATEWAY_LISTENERS_MAX} event streams; try again later`;
       throw new HttpError(503, "TOO_MANY_LISTENERS", message);
@@ -61,7 +110,7 @@ export class EventStreams {
       this.#listeners++;
       // The response to a pipelined request is not closed with its connection.
       void gone.then(() => stream.abort());
-      await Promise.race([gone, send(stream, hub, start ?? hub.end, () => socket.destroy())]);
+      await Promise.race([gone, send(stream, hub, { start, opening, drop: () => socket.destroy() })]);
       this.#listeners--;
     });
   }
@@ -79,8 +128,15 @@ export class EventStreams {
   }
 }
 
+interface Consumer {
+  readonly start: EventCursor;
+  /** The first text of the stream. */
+  readonly opening: string;
+  readonly drop: () => void;
+}
+
 /** Sends events until the consumer is gone or the hub fails. It never rejects. */
-async function send(stream: SSEStreamingApi, hub: EventHub, start: EventCursor, drop: () => void): Promise<void> {
+async function send(stream: SSEStreamingApi, hub: EventHub, { start, opening, drop }: Consumer): Promise<void> {
   let writtenMs = 0;
   const write = async (text: string): Promise<void> => {
     const stalled = setTimeout(drop, GATEWAY_STALL_MS_MAX).unref();
@@ -88,18 +144,17 @@ async function send(stream: SSEStreamingApi, hub: EventHub, start: EventCursor, 
     clearTimeout(stalled);
     writtenMs = performance.now();
   };
-  // A consumer that loses its connection before the first event resumes from this id.
-  await write(`id: ${cursorText(start)}\n\n`);
+  await write(opening);
   try {
     for (let cursor = start; !stream.aborted; ) {
-      const { text, seq, index } = await hub.read(cursor, ALIVE_MS);
-      cursor = { seq, index };
+      const { events, next } = await hub.read(cursor, ALIVE_MS);
+      cursor = next;
+      const text = events.map((event) => `id: ${hub.idOf(event)}\ndata: ${event.text}\n\n`).join("");
       if (text !== "") await write(text);
       else if (performance.now() - writtenMs >= ALIVE_MS / 2) await write(": alive\n\n");
     }
   } catch (error) {
     // After any other failure the stream just ends, and the consumer resumes.
-    if (error === hub.failure || !(error instanceof NarsesError) || error.code !== "UNAVAILABLE") return;
-    await write(`event: failure\ndata: ${toJson({ code: "EVENTS_GONE", message: error.message })}\n\n`);
+    if (error instanceof HttpError) await write(failureText(error));
   }
 }

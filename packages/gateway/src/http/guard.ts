@@ -3,6 +3,8 @@
  * pages and, if it has no tokens, DNS rebinding. If tokens are configured, every API request needs one.
  */
 import type { HttpBindings } from "@hono/node-server";
+import { atOnce } from "@narses/core";
+import type { Context } from "hono";
 import { HttpError } from "./http-error.ts";
 import type { GatewayGuard, GatewayOptions } from "./options.ts";
 import { createRateLimit } from "./rate-limit.ts";
@@ -45,7 +47,8 @@ export const allowedOriginOf = ({ headers }: Request, { allowedOrigins }: Gatewa
 /** @throws HttpError unless a program or an admitted page has sent the request. */
 export function checkSender(request: Request, options: GatewayOptions): void {
   if (options.tokens === undefined) checkHost(request, options.host);
-  if (options.isOwnPage?.(request) === true || allowedOriginOf(request, options) !== undefined) return;
+  const isOwn = atOnce(options.isOwnPage?.(request), "isOwnPage must be synchronous");
+  if (isOwn === true || allowedOriginOf(request, options) !== undefined) return;
   const advice =
     options.allowedOrigins === undefined
       ? "send the request from a program, or through your own server"
@@ -53,9 +56,11 @@ export function checkSender(request: Request, options: GatewayOptions): void {
   checkOrigin(request, advice);
 }
 
-function checkToken({ headers }: Request, tokens: Tokens, needed: TokenRole): void {
-  const token = bearerToken(headers.get("authorization"));
-  const role = token === undefined ? undefined : tokens.roleOf(token);
+export const tokenOf = ({ headers }: Request): string | undefined => bearerToken(headers.get("authorization"));
+
+function checkToken(request: Request, tokens: Tokens, needed: TokenRole): void {
+  const token = tokenOf(request);
+  const role = token === undefined ? undefined : atOnce(tokens.roleOf(token), "roleOf must be synchronous");
   if (role === undefined) {
     const problem = token === undefined ? "requires a token" : "does not know this token";
     const message = `this gateway ${problem}; send the header "authorization: Bearer TOKEN"`;
@@ -66,17 +71,37 @@ function checkToken({ headers }: Request, tokens: Tokens, needed: TokenRole): vo
   throw new HttpError(403, "ROLE_LACKING", message);
 }
 
-export function createGuard({ tokens, rate }: GatewayOptions): GatewayGuard {
+export interface Guard extends GatewayGuard {
+  /** Admits a reader of events, who may have a ticket in place of a token. */
+  allowEvents(context: Context): void;
+  /** Adds to the cost of a request that was allowed. */
+  charge(context: Context, cost: number): void;
+}
+
+const addressOf = (env: unknown): string => (env as HttpBindings).incoming.socket.remoteAddress ?? "";
+
+export function createGuard({ tokens, rate }: GatewayOptions): Guard {
   const limit = rate === undefined ? undefined : createRateLimit(rate, () => performance.now());
+  const checkRate = (env: unknown, cost: number): void => {
+    const seconds = Math.ceil((limit?.take(addressOf(env), cost) ?? 0) / 1_000);
+    if (seconds === 0) return;
+    const message = `more than ${rate?.perSecond} requests a second came from this address; try again in ${seconds} s`;
+    throw new HttpError(429, "RATE_LIMITED", message).withHeader("retry-after", String(seconds));
+  };
   return {
     allow({ req, env }, needed, cost) {
-      const address = (env as HttpBindings).incoming.socket.remoteAddress ?? "";
-      const seconds = Math.ceil((limit?.take(address, cost) ?? 0) / 1_000);
-      if (seconds > 0) {
-        const message = `more than ${rate?.perSecond} requests a second came from this address; try again in ${seconds} s`;
-        throw new HttpError(429, "RATE_LIMITED", message).withHeader("retry-after", String(seconds));
-      }
+      checkRate(env, cost);
       if (tokens !== undefined) checkToken(req.raw, tokens, needed);
     },
+    allowEvents({ req, env }) {
+      checkRate(env, 1);
+      if (tokens === undefined) return;
+      const ticket = req.query("ticket");
+      if (ticket === undefined) return checkToken(req.raw, tokens, "reader");
+      if (atOnce(tokens.admitsTicket?.(ticket), "admitsTicket must be synchronous") === true) return;
+      const message = "the ticket is invalid or has expired; get a new one from POST /events/ticket";
+      throw new HttpError(401, "TOKEN_NEEDED", message, "ticket").withHeader("www-authenticate", "Bearer");
+    },
+    charge: ({ env }, cost) => limit?.charge(addressOf(env), cost),
   };
 }

@@ -1,6 +1,6 @@
 /** The gateway's error responses. Each has an HTTP status, a code, a message and the field that it concerns. */
 import type { ClusterConfig, NarsesError, Receipt } from "@narses/core";
-import { CommandError, EXIT, failureOf, refusalOf, type Exit } from "@narses/core/internal";
+import { CommandError, EXIT, failureOf, refusalOf, unawaited, type Exit } from "@narses/core/internal";
 import { receiptText } from "./receipts.ts";
 
 /** An error that a route throws to answer with this HTTP status and `{ error: { code, message, field } }`. */
@@ -25,9 +25,13 @@ export class HttpError extends Error {
   }
 }
 
+export const invalidRequest = (message: string, field: string): HttpError =>
+  new HttpError(400, "REQUEST_INVALID", message, field);
+
 const STATUS_OF_CODE: Readonly<Record<string, number>> = {
   FRAME_INVALID: 400,
   RECEIPT_INVALID: 400,
+  POSITION_INVALID: 409,
   BLOCKS_PRUNED: 410,
   REQUEST_TOO_LARGE: 413,
   OPERATION_INVALID: 422,
@@ -55,8 +59,8 @@ export interface ErrorAnswer {
 }
 
 export interface ErrorContext {
-  /** Returns the cluster file, which is needed only for the receipt of a refusal. */
-  readonly cluster: () => Promise<ClusterConfig>;
+  /** Returns the cluster file, without which a refusal gets no receipt. */
+  readonly cluster?: () => Promise<ClusterConfig>;
   /** The HTTP status for refusal codes of the application. All other refusals are 422. */
   readonly refusalStatus: Readonly<Record<string, number>>;
   /** Receives the text of an unexpected error. It may contain paths, so the client does not get it. */
@@ -74,13 +78,15 @@ export async function answerTo(error: unknown, { cluster, refusalStatus, note }:
   const described = { code, message, ...fieldOf(data), data };
   const refusal = refusalOf(error);
   if (refusal !== undefined) {
-    const receipt = receiptText((error as NarsesError).data["receipt"] as Receipt, await cluster());
+    // The refusal of a fast read has no receipt.
+    const proof = (error as NarsesError).data["receipt"] as Receipt | undefined;
+    const receipt = proof && cluster && receiptText(proof, await cluster());
     const status = Object.hasOwn(refusalStatus, code) ? refusalStatus[code] : undefined;
     return { status: status ?? 422, error: { ...described, seq: refusal.seq, receipt } };
   }
   const status = error instanceof CommandError ? (STATUS_OF_EXIT[exit] ?? 500) : STATUS_OF_CODE[code];
   if (status !== undefined) return { status, error: described };
-  note(message);
+  unawaited(note(message));
   const hidden = "the gateway failed; see its standard error output for the cause";
   return { status: 500, error: { code: "INTERNAL", message: hidden } };
 }

@@ -2,9 +2,10 @@
 import { parseExactJson, toJson } from "./exact-json.ts";
 import { HttpError } from "./http-error.ts";
 
+export const JSON_HEADERS = { "content-type": "application/json; charset=utf-8", "cache-control": "no-store" };
+
 export function jsonResponse(value: unknown, status = 200, headers: Readonly<Record<string, string>> = {}): Response {
-  const all = { "content-type": "application/json; charset=utf-8", "cache-control": "no-store", ...headers };
-  return new Response(`${toJson(value)}\n`, { status, headers: all });
+  return new Response(`${toJson(value)}\n`, { status, headers: { ...JSON_HEADERS, ...headers } });
 }
 
 /** @throws HttpError unless the body is JSON in UTF-8 whose numbers JavaScript holds exactly. */

@@ -1,7 +1,7 @@
 /**
  * Stores a gateway's idempotency keys in LevelDB. The records are JSON under these keys:
  * - `format`: `{ version: 1, clusterId }`
- * - `key/<key>`: a `KeyRecord`
+ * - `key/<key>`: a `KeyRecord`. For a token with its own signing key, `<key>` begins with that public key and "\n".
  * - `age/<time of first use, 15 digits>/<key>`: nothing; it orders the keys for expiry
  */
 import type { ClassicLevel } from "classic-level";

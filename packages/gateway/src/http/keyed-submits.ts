@@ -1,11 +1,12 @@
 /**
  * Executes an operation at most once for each idempotency key, even if the gateway is killed at any moment.
+ * The cluster remembers new keys if it can. For other clusters, and for keys that it already holds, the journal does:
  *
  * 1. The signed bundle is on disk before it is sent. A retry sends the same bytes, which the cluster executes once.
  * 2. The operation is signed anew only when the old bundle can never execute, and no block since its signing has
  *    executed it.
  */
-import type { AppClient } from "@narses/client";
+import type { AppClient, Submitted } from "@narses/client";
 import { NarsesError, requestId, seqNum, sessionNumber, SESSIONS_PER_ANCHOR, toHex, type Receipt } from "@narses/core";
 import { sha256 } from "@narses/crypto";
 import { encodePayload } from "@narses/wire";
@@ -26,6 +27,9 @@ const DEFERRALS_MAX = 100;
 const EMPTY_OPERATION = { config: "gateway", signatures: [] };
 
 type Signed = Extract<KeyRecord, { readonly bundle: string }>;
+
+/** What the cluster has answered, or a receipt from the journal in base64, which may prove a refusal. */
+type Outcome = Submitted | string;
 
 interface Session {
   readonly number: number;
@@ -73,31 +77,46 @@ export class KeyedSubmits {
   readonly #connection: SigningConnection;
   readonly #client: AppClient;
   readonly #journal: KeyJournal;
-  readonly #running = new Map<string, { readonly operation: string; readonly receipt: Promise<string> }>();
+  readonly #scope: string;
+  readonly #running = new Map<string, { readonly operation: string; readonly outcome: Promise<Outcome> }>();
   #session: Session | undefined;
 
-  constructor(connection: SigningConnection, journal: KeyJournal) {
+  constructor(connection: SigningConnection, journal: KeyJournal, isOfToken: boolean) {
+    // No idempotency key contains a line break, so no user can reach the records of another.
+    this.#scope = isOfToken ? `${toHex(connection.key.publicKey)}\n` : "";
     this.#connection = connection;
     this.#client = connection.client as AppClient;
     this.#journal = journal;
   }
 
-  /** Returns the receipt of the operation's one execution, in base64. It may prove a refusal. */
-  async submit(key: string, value: unknown): Promise<string> {
+  /** Returns the outcome of the operation's one execution. */
+  async submit(key: string, value: unknown): Promise<Outcome> {
     const operation = operationHash(value);
     const running = this.#running.get(key);
     if (running !== undefined && running.operation !== operation) throw keyConflict();
-    if (running !== undefined) return running.receipt;
-    const receipt = this.#run(key, operation, encodePayload(value)).finally(() => this.#running.delete(key));
-    this.#running.set(key, { operation, receipt });
-    return receipt;
+    if (running !== undefined) return running.outcome;
+    const outcome = this.#run(key, operation, value).finally(() => this.#running.delete(key));
+    this.#running.set(key, { operation, outcome });
+    return outcome;
   }
 
-  async #run(key: string, operation: string, payload: Uint8Array): Promise<string> {
+  async #run(idempotencyKey: string, operation: string, value: unknown): Promise<Outcome> {
+    const key = this.#scope + idempotencyKey;
     const held = await this.#journal.get(key);
     if (held !== undefined && held.operation !== operation) throw keyConflict();
     if (held !== undefined && "receipt" in held) return held.receipt;
     requireQuorum(this.#connection);
+    const { idempotencyMs = 0 } = this.#connection.epochs.current.cluster.parameters;
+    if (held === undefined && idempotencyMs > 0) {
+      return this.#client.submit(value, { idempotencyKey }).catch((error: unknown) => {
+        if (!(error instanceof NarsesError)) throw error;
+        // The first result is gone for good, so a status that asks for a repeat would cause an endless loop.
+        const isLost = error.data["code"] === "ALREADY_EXECUTED" && error.data["receipt"] === undefined;
+        if (isLost) throw new HttpError(410, "ALREADY_EXECUTED", error.message);
+        throw error.code === "IDEMPOTENCY_CONFLICT" ? keyConflict() : error;
+      });
+    }
+    const payload = encodePayload(value);
     let receipt = held === undefined ? undefined : await this.#send(held);
     let deferrals = 0;
     for (let signings = 0; typeof receipt !== "object"; signings++) {

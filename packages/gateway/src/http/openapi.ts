@@ -1,6 +1,8 @@
 /** Builds the gateway's OpenAPI document, with the application's schemas and any further routes. */
+import { GATEWAY_PAGE_EVENTS_MAX } from "./event-streams.ts";
 import { jsonSchemaOf, type Schemas } from "./json-schema.ts";
 import type { GatewayRoutes } from "./options.ts";
+import { GATEWAY_OPERATIONS_MAX } from "./signing-routes.ts";
 
 type Part = Readonly<Record<string, unknown>>;
 
@@ -30,9 +32,15 @@ const body = (description: string, schema: Part): Part => ({
 });
 
 const FAILURE = { code: text, message: text, field: text, seq: count, receipt: base64 };
+const ERROR = object({ ...FAILURE, data: { type: "object" } }, "code", "message");
+const CONSISTENCY = { ...text, enum: ["ordered", "fast"] };
 const SCHEMAS = {
-  GatewayError: object({ error: object({ ...FAILURE, data: { type: "object" } }, "code", "message") }, "error"),
-  GatewayAnswer: object({ result: {}, seq: count, receipt: base64 }, "result", "seq"),
+  GatewayError: object({ error: ERROR }, "error"),
+  GatewayAnswer: object(
+    { result: {}, seq: count, receipt: base64, consistency: CONSISTENCY, fallback: text },
+    "result",
+    "seq",
+  ),
   GatewayOutcome: object(
     { status: { enum: ["ok", "refused", "not-executed", "unknown"] }, result: {}, ...FAILURE },
     "status",
@@ -42,24 +50,49 @@ const ANSWER = json("what the state machine returned, and in which block", ref("
 const WITH_RECEIPT = parameter("query", "receipt", { type: "boolean" }, "true adds the receipt to the answer");
 const KEY = parameter("header", "Idempotency-Key", { ...text, maxLength: 255 }, "a repeat gets the first answer");
 
+const ENTRY = {
+  ...object({ operation: ref("Operation"), idempotencyKey: { ...text, minLength: 1, maxLength: 255 } }, "operation"),
+  additionalProperties: false,
+};
+const ANSWERS = { type: "array", items: object({ status: count, result: {}, seq: count, error: ERROR }, "status") };
+
 const SIGNING = {
   "/submit": {
-    post: route("submit", "signs an operation with the gateway's key and submits it", ANSWER, {
+    post: route("submit", "signs an operation with the key of the token or the gateway, and submits it", ANSWER, {
       parameters: [KEY, WITH_RECEIPT],
       ...body("the operation", ref("Operation")),
     }),
   },
+  "/submit-many": {
+    post: route(
+      "submitMany",
+      "submits independent operations, which may execute in any order",
+      json("the status and the answer that /submit would give to each", object({ outcomes: ANSWERS }, "outcomes")),
+      body("the operations", { type: "array", items: ENTRY, maxItems: GATEWAY_OPERATIONS_MAX }),
+    ),
+  },
   "/query": {
     post: route("query", "performs a linearizable read", ANSWER, {
-      parameters: [WITH_RECEIPT],
+      parameters: [WITH_RECEIPT, parameter("query", "consistency", CONSISTENCY, "fast tries to write no block")],
       ...body("the question", ref("Question")),
     }),
   },
 };
 
+const EVENT = { id: text, seq: count, index: count, time: count, client: { type: ["string", "null"] }, event: {} };
+const PAGE = {
+  events: { type: "array", items: object(EVENT, ...Object.keys(EVENT)) },
+  next: text,
+  more: { type: "boolean" },
+};
+const LIMIT = { ...count, minimum: 1, maximum: GATEWAY_PAGE_EVENTS_MAX };
+const TICKET = object({ ticket: text, expires: count }, "ticket", "expires");
 const EVENTS = {
   description: "Each event's data is { id, seq, index, time, client, event }. An event named failure ends the stream.",
-  content: { "text/event-stream": { schema: text } },
+  content: {
+    "text/event-stream": { schema: text },
+    "application/json": { schema: object(PAGE, ...Object.keys(PAGE)) },
+  },
 };
 const OUTCOMES = object({ outcomes: { type: "array", items: ref("GatewayOutcome") } }, "outcomes");
 const RECEIPT = object({ type: text, version: count, cluster: text, block: count, receipt: base64 }, "receipt");
@@ -80,12 +113,20 @@ const COMMON = {
         parameter("query", "from", count, "the first block; by default the stream begins now"),
         parameter("query", "after", text, "the id of the last event that was processed, such as 7:0"),
         parameter("header", "Last-Event-ID", text, "the same as after; it overrides both parameters"),
+        parameter("query", "limit", LIMIT, "returns one page as JSON instead of a stream; pass its next as after"),
+        parameter("query", "ticket", text, "a ticket in place of the token"),
       ],
     }),
   },
+  "/events/ticket": {
+    post: route("eventTicket", "a ticket with which an EventSource reads /events", json("valid for a day", TICKET)),
+  },
   "/receipts/{id}": {
     get: route("receipt", "the receipt of an event", json("a file for `narses verify receipt`", RECEIPT), {
-      parameters: [parameter("path", "id", text, "the id of the event, such as 7:0")],
+      parameters: [
+        parameter("path", "id", text, "the id of the event, such as 7:0, or of a block, such as 7"),
+        parameter("query", "operation", count, "with a block, the position of the operation in it"),
+      ],
     }),
   },
   "/cluster": {

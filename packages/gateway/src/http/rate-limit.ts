@@ -14,6 +14,8 @@ export interface Rate {
 export interface RateLimit {
   /** Returns 0 if the request may proceed, and otherwise the milliseconds to wait. */
   take(address: string, cost: number): number;
+  /** Adds to the cost of a request that has proceeded. Later requests wait until the debt is paid. */
+  charge(address: string, cost: number): void;
 }
 
 export function createRateLimit({ perSecond, burst }: Rate, nowMs: () => number): RateLimit {
@@ -32,6 +34,10 @@ export function createRateLimit({ perSecond, burst }: Rate, nowMs: () => number)
       if (bucket.left < cost) return Math.ceil(((cost - bucket.left) * 1_000) / perSecond);
       bucket.left -= cost;
       return 0;
+    },
+    charge(address, cost) {
+      const bucket = buckets.get(address);
+      if (bucket !== undefined) bucket.left -= cost;
     },
   };
 }

@@ -1,21 +1,22 @@
 /** The routes that every gateway has. */
 import { parseCursor, type AppClient } from "@narses/client";
+import { checkHistory } from "@narses/client/internal";
 import { NarsesError } from "@narses/core";
-import type { Context, Hono } from "hono";
+import type { Hono } from "hono";
 import { receiptDocument } from "./receipts.ts";
 import type { EventStreams } from "./event-streams.ts";
 import { forwardBundle } from "./forward.ts";
-import { ORDERED_COST } from "./guard.ts";
-import { HttpError } from "./http-error.ts";
+import { ORDERED_COST, tokenOf, type Guard } from "./guard.ts";
+import { HttpError, invalidRequest } from "./http-error.ts";
 import { jsonResponse, readJson } from "./json.ts";
-import type { GatewayConnection, GatewayGuard, GatewayOptions, GatewaySigner, SignedAnswer } from "./options.ts";
+import type { GatewayConnection, GatewayOptions } from "./options.ts";
 import { executedSeq, requireQuorum } from "./quorum.ts";
-
-const IDEMPOTENCY_KEY = /^[\x20-\x7e]{1,255}$/;
+import { addSigningRoutes } from "./signing-routes.ts";
+import { GATEWAY_TICKET_AGE_MS_MAX, hashOf, ticketOf } from "../listen/tickets.ts";
 
 export interface RouteParts {
   readonly options: GatewayOptions;
-  readonly guard: GatewayGuard;
+  readonly guard: Guard;
   readonly streams: EventStreams;
 }
 
@@ -27,12 +28,16 @@ async function statusOf(connection: GatewayConnection): Promise<object> {
   return { name, clusterId: epochs.clusterId, epoch, head: await executedSeq(connection), replicas };
 }
 
-async function receiptAt(text: string, connection: GatewayConnection): Promise<object> {
+async function receiptAt(text: string, operation: string | undefined, connection: GatewayConnection): Promise<object> {
   const cursor = parseCursor(text);
-  if (cursor === undefined || cursor.index === Infinity || cursor.seq === 0)
-    throw new HttpError(400, "REQUEST_INVALID", "name the event by its id, for example /receipts/7:0", "id");
+  if (cursor === undefined || (cursor.index === Infinity) !== (operation !== undefined) || cursor.seq === 0)
+    throw invalidRequest("name an event, as in /receipts/7:0, or an operation, as in /receipts/7?operation=0", "id");
+  if (operation !== undefined && !/^\d{1,9}$/.test(operation))
+    throw invalidRequest("operation must be a position in the block, such as 0", "operation");
+  checkHistory(connection.epochs, cursor);
+  const place = operation === undefined ? cursor : { seq: cursor.seq, operation: Number(operation) };
   try {
-    return receiptDocument(await (connection.client as AppClient).receipt(cursor), connection.epochs.file);
+    return receiptDocument(await (connection.client as AppClient).receipt(place), connection.epochs.file);
   } catch (error) {
     const reason = error instanceof NarsesError ? error.data["reason"] : undefined;
     const { message } = error as Error;
@@ -42,27 +47,16 @@ async function receiptAt(text: string, connection: GatewayConnection): Promise<o
   }
 }
 
-function addSigningRoutes(app: Hono, guard: GatewayGuard, signer: GatewaySigner): void {
-  const respond = ({ req }: Context, { result, seq, receipt }: SignedAnswer): Response =>
-    jsonResponse({ result: result ?? null, seq, ...(req.query("receipt") === "true" && { receipt: receipt() }) });
-  app.post("/submit", async (context) => {
-    guard.allow(context, "writer", ORDERED_COST);
-    const key = context.req.header("idempotency-key");
-    if (key !== undefined && !IDEMPOTENCY_KEY.test(key)) {
-      const message = "the header idempotency-key must have 1 to 255 printable ASCII characters";
-      throw new HttpError(400, "REQUEST_INVALID", message, "idempotency-key");
-    }
-    return respond(context, await signer.submit(await readJson(context.req.raw), key));
-  });
-  app.post("/query", async (context) => {
-    guard.allow(context, "reader", ORDERED_COST);
-    return respond(context, await signer.query(await readJson(context.req.raw)));
-  });
+function newTicket(request: Request, { tokens }: GatewayOptions): object {
+  if (tokens !== undefined && tokens.admitsTicket === undefined)
+    throw new HttpError(404, "NOT_FOUND", "this gateway gives no tickets; send the token in the header authorization");
+  const expires = Date.now() + GATEWAY_TICKET_AGE_MS_MAX;
+  return { ticket: ticketOf(hashOf(tokenOf(request) ?? ""), expires), expires };
 }
 
 export function addRoutes(app: Hono, { options, guard, streams }: RouteParts): void {
   const { connection, signer, status } = options;
-  if (signer !== undefined) addSigningRoutes(app, guard, signer);
+  if (signer !== undefined) addSigningRoutes(app, guard, signer, options);
   app.post("/forward", async (context) => {
     guard.allow(context, "writer", ORDERED_COST);
     const { bundle } = ((await readJson(context.req.raw)) ?? {}) as { readonly bundle?: unknown };
@@ -71,12 +65,16 @@ export function addRoutes(app: Hono, { options, guard, streams }: RouteParts): v
     return jsonResponse({ outcomes: await forwardBundle(await connection(), Buffer.from(bundle, "base64")) });
   });
   app.get("/events", async (context) => {
-    guard.allow(context, "reader", 1);
+    guard.allowEvents(context);
     return streams.serve(context, await connection());
+  });
+  app.post("/events/ticket", (context) => {
+    guard.allow(context, "reader", 1);
+    return jsonResponse(newTicket(context.req.raw, options));
   });
   app.get("/receipts/:id", async (context) => {
     guard.allow(context, "reader", ORDERED_COST);
-    return jsonResponse(await receiptAt(context.req.param("id"), await connection()));
+    return jsonResponse(await receiptAt(context.req.param("id"), context.req.query("operation"), await connection()));
   });
   app.get("/cluster", async (context) => {
     guard.allow(context, "reader", 1);

@@ -1,4 +1,4 @@
-/** Signs the requests of `narses serve` with the gateway's key. */
+/** Signs the requests of `narses serve` with the key of one connection. */
 import type { AppClient, Submitted } from "@narses/client";
 import { conforming, NarsesError, type Application } from "@narses/core";
 import type { SigningConnection, GatewaySigner, SignedAnswer } from "./options.ts";
@@ -20,9 +20,10 @@ export function createSigner(
   connection: SigningConnection,
   journal: KeyJournal,
   app: Application | undefined,
+  { isOfToken = false }: { readonly isOfToken?: boolean } = {},
 ): GatewaySigner {
   const { client, epochs } = connection;
-  const keyed = new KeyedSubmits(connection, journal);
+  const keyed = new KeyedSubmits(connection, journal, isOfToken);
   const answerOf = ({ result, seq, receipt }: Submitted): SignedAnswer => ({
     result,
     seq,
@@ -36,11 +37,14 @@ export function createSigner(
         return answerOf(await client.submit(operation));
       }
       conforming("operation", app?.operation, operation);
-      return answerIn(await keyed.submit(key, operation), connection);
+      const outcome = await keyed.submit(key, operation);
+      return typeof outcome === "string" ? answerIn(outcome, connection) : answerOf(outcome);
     },
-    async query(question) {
+    async query(question, request) {
       requireQuorum(connection);
-      return answerOf(await client.query(question));
+      const answer = await (client as AppClient).query(question, { consistency: request?.consistency ?? "ordered" });
+      // A request for a receipt is always ordered.
+      return answer.consistency === "fast" ? { ...answer, receipt: () => "" } : { ...answer, ...answerOf(answer) };
     },
   };
 }

@@ -1,0 +1,85 @@
+/** The routes on which a gateway signs for its users. */
+import type { Context, Hono } from "hono";
+import { ORDERED_COST, tokenOf, type Guard } from "./guard.ts";
+import { answerTo, invalidRequest } from "./http-error.ts";
+import { jsonResponse, readJson } from "./json.ts";
+import type { GatewayOptions, GatewaySigner, SignedAnswer } from "./options.ts";
+
+/** The most operations in one request to `/submit-many`. A longer list gets the status 400. */
+export const GATEWAY_OPERATIONS_MAX = 100;
+
+function checkedKey(key: unknown, field: string): string | undefined {
+  if (key === undefined || (typeof key === "string" && /^[\x20-\x7e]{1,255}$/.test(key))) return key;
+  throw invalidRequest(`${field} must have 1 to 255 printable ASCII characters`, field);
+}
+
+/** Refuses unknown fields, because a misspelt key would let a repeat execute twice. */
+function entriesOf(body: unknown): { readonly operation: unknown; readonly key: string | undefined }[] {
+  if (!Array.isArray(body) || body.length > GATEWAY_OPERATIONS_MAX)
+    throw invalidRequest(`the body must be a list of at most ${GATEWAY_OPERATIONS_MAX} entries`, "body");
+  return body.map((entry: unknown, i) => {
+    const isObject = typeof entry === "object" && entry !== null && !Array.isArray(entry);
+    const { operation, idempotencyKey, ...others } = (isObject ? entry : {}) as Record<string, unknown>;
+    if (operation === undefined || Object.keys(others).length > 0)
+      throw invalidRequest(`entry ${i} needs the field operation, and may only add idempotencyKey`, `[${i}]`);
+    return { operation, key: checkedKey(idempotencyKey, `[${i}].idempotencyKey`) };
+  });
+}
+
+const wantsReceipt = ({ req }: Context): boolean => req.query("receipt") === "true";
+
+const bodyOf = (context: Context, { result, seq, receipt }: SignedAnswer): object => ({
+  result: result ?? null,
+  seq,
+  ...(wantsReceipt(context) && { receipt: receipt() }),
+});
+
+async function query(context: Context, signer: GatewaySigner): Promise<object> {
+  const { raw } = context.req;
+  const asked = context.req.query("consistency");
+  if (asked !== undefined && asked !== "fast" && asked !== "ordered")
+    throw invalidRequest("consistency must be ordered or fast", "consistency");
+  const tried = wantsReceipt(context) ? "ordered" : (asked ?? "ordered");
+  const answer = await signer.query(await readJson(raw), { token: tokenOf(raw), consistency: tried });
+  if (asked === undefined) return bodyOf(context, answer);
+  const reason = tried === asked ? "this gateway orders every read" : "only an ordered read has a receipt";
+  const { consistency = "ordered", fallback = reason } = answer;
+  return { ...bodyOf(context, answer), consistency, ...(consistency !== asked && { fallback }) };
+}
+
+export function addSigningRoutes(app: Hono, guard: Guard, signer: GatewaySigner, options: GatewayOptions): void {
+  const { note, refusalStatus = {} } = options;
+  app.post("/submit", async (context) => {
+    guard.allow(context, "writer", ORDERED_COST);
+    const { raw } = context.req;
+    const key = checkedKey(context.req.header("idempotency-key"), "idempotency-key");
+    return jsonResponse(bodyOf(context, await signer.submit(await readJson(raw), key, { token: tokenOf(raw) })));
+  });
+  app.post("/submit-many", async (context) => {
+    guard.allow(context, "writer", ORDERED_COST);
+    const { raw } = context.req;
+    if (raw.headers.has("idempotency-key"))
+      throw invalidRequest("give each entry its own idempotencyKey instead of this header", "idempotency-key");
+    // Each receipt holds its whole bundle, so the answer would grow with the square of the list.
+    if (wantsReceipt(context))
+      throw invalidRequest("to get a receipt, repeat the operation with its key at /submit?receipt=true", "receipt");
+    const entries = entriesOf(await readJson(raw));
+    guard.charge(context, ORDERED_COST * Math.max(0, entries.length - 1));
+    const outcomes = await Promise.all(
+      entries.map(async ({ operation, key }) => {
+        try {
+          return { status: 200, ...bodyOf(context, await signer.submit(operation, key, { token: tokenOf(raw) })) };
+        } catch (error) {
+          return answerTo(error, { refusalStatus, note });
+        }
+      }),
+    );
+    if (outcomes.every(({ status }) => status < 500)) return jsonResponse({ outcomes });
+    const message = "some operations may or may not have executed; repeat the request with the same keys";
+    return jsonResponse({ error: { code: "IN_DOUBT", message }, outcomes }, 503);
+  });
+  app.post("/query", async (context) => {
+    guard.allow(context, "reader", ORDERED_COST);
+    return jsonResponse(await query(context, signer));
+  });
+}
