@@ -297,6 +297,12 @@ describe("invalid requests", () => {
   });
 });
 
+test("the position of a page keeps its form in a cluster that was never restored", async () => {
+  const seq = (await submit(await sign([pay("0.01", "page-0"), pay("0.01", "page-1")]))).body.outcomes[0]?.seq;
+  await until(async () => (await get<Movements>("transfers?limit=1")).body.before === `${seq}.1`);
+  expect((await get<Movements>(`transfers?before=${seq}.1`)).body.movements[0]?.idempotencyKey).toBe("page-0");
+});
+
 test("the feed reports a new block", async () => {
   const stop = new AbortController();
   const response = await fetch(`${url}/api/v1/feed`, { signal: stop.signal });

@@ -149,8 +149,8 @@ test("a search that is cut short says so, and the next request finds the rest", 
 test("a page's position holds only in its own cluster", async () => {
   const { history } = await counted();
   const mark = `@${"a".repeat(16)}`;
-  await history.add(block(1, [pay(), pay()]), `1${mark}`);
-  const lists = new Lists(history, { coverageAt: async () => ({}) as Coverage });
+  await history.add(block(1, [pay(), pay()]), "one");
+  const lists = new Lists(history, { coverageAt: async () => ({}) as Coverage }, mark);
   const { before } = await lists.movements({ limit: 1 });
   expect((await lists.movements({ limit: 1, before })).movements).toMatchObject([{ position: 0 }]);
   for (const foreign of ["1.1", `1.1@${"b".repeat(16)}`])

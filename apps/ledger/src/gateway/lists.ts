@@ -10,14 +10,14 @@ interface Paging {
   readonly atLeast?: number | undefined;
 }
 
-/** Returns the end of a position that names a restored cluster, such as @0123456789abcdef, or an empty text. */
-const markOf = (position: string | null): string => /@[0-9a-f]{16}$/.exec(position ?? "")?.[0] ?? "";
-
 export class Lists {
   readonly #history: History;
   readonly #follower: Pick<Follower, "coverageAt">;
+  /** The end of this cluster's positions. As in the ids of events, it is empty unless the cluster was restored. */
+  readonly #mark: string;
 
-  constructor(history: History, follower: Pick<Follower, "coverageAt">) {
+  constructor(history: History, follower: Pick<Follower, "coverageAt">, mark: string) {
+    this.#mark = mark;
     this.#history = history;
     this.#follower = follower;
   }
@@ -41,13 +41,12 @@ export class Lists {
   }
 
   #textOf(cursor: Cursor | undefined): string | undefined {
-    return cursor && `${cursor.seq}.${cursor.position}${markOf(this.#history.progress.position)}`;
+    return cursor && `${cursor.seq}.${cursor.position}${this.#mark}`;
   }
 
   #cursorOf(text: string | undefined): Cursor | undefined {
     if (text === undefined) return undefined;
-    const own = this.#history.progress.position;
-    if (own !== null && markOf(text) !== markOf(own)) {
+    if (text.replace(/^[\d.]+/, "") !== this.#mark) {
       const message = `${text} is a position in another cluster, such as the one before a restore; begin again without before`;
       throw new HttpError(409, "POSITION_INVALID", message, "before");
     }

@@ -1,6 +1,7 @@
 /** The source of the gateway's data. It combines a cluster client, the status of the replicas and the history. */
 import { fetchAgreedBlock, NarsesError, verifyEvidence, type AppClient, type ClusterConfig, type Epochs } from "narses";
 import { forwardBundle, HttpError, receiptText, requireQuorum, type Connection } from "narses/cli";
+import { originOf } from "narses/protocol";
 import { LedgerClient } from "../client/ledger-client.ts";
 import type { ClusterView, Outcome } from "./api.ts";
 import { toBase64 } from "./base64.ts";
@@ -66,7 +67,9 @@ export class Source {
       },
       note,
     });
-    this.lists = new Lists(history, this.#follower);
+    const { first, clusterId } = connection.epochs;
+    const mark = originOf(first.cluster)?.hasOwnIds === true ? `@${clusterId.slice(0, 16)}` : "";
+    this.lists = new Lists(history, this.#follower, mark);
     this.#watch.start();
   }
 
