@@ -219,6 +219,7 @@ describe.runIf(chromium !== undefined)("the explorer page", () => {
   test("a statement adds up, and its CSV export escapes formulas", async () => {
     const to = (await page.locator("#all option").first().getAttribute("value")) ?? "";
     await pay({ to, amount: "0.75", reference: '=HYPERLINK("http://127.0.0.1/","x")' });
+    const own = await page.locator("#own-accounts .account").first().innerText();
     await show("Accounts");
     await page.getByRole("link", { name: "Next" }).waitFor();
     const ids = await page.locator(".accounts .account").allInnerTexts();
@@ -227,10 +228,7 @@ describe.runIf(chromium !== undefined)("the explorer page", () => {
     await picture("accounts");
     await page.locator(".search input").fill("you.");
     await page.keyboard.press("Enter");
-    await page
-      .locator(".hits a", { hasText: /^you\./ })
-      .first()
-      .click();
+    await page.locator(".hits a", { hasText: own }).click();
     await page.getByText("It adds up to the proven balance.").waitFor();
     expect(await page.locator(".balance").innerText()).toBe("986.50 EUR");
     await picture("account");

@@ -7,7 +7,12 @@ import { viewChangeStory } from "./view-change-story.ts";
 
 const PHASES: readonly Phase[] = [
   { id: "view-change", types: ["view-change"], name: "view-change", what: "a replica asks for the next view" },
-  { id: "new-view", types: ["new-view"], name: "new-view", what: "the new primary proves that a quorum asked for it" },
+  {
+    id: "new-view",
+    types: ["new-view"],
+    name: "new-view",
+    what: "the new primary proves that a quorum asked for it, and others may pass that proof on",
+  },
 ];
 
 export function ViewChange(): JSX.Element | null {
