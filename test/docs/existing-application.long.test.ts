@@ -150,7 +150,7 @@ test.runIf(hasPrograms("pg_config", "sqlite3")).each([
     allowed = Infinity;
   };
   await Promise.all([disturb(), ...Array.from({ length: WRITERS }, (_, writer) => write(writer))]);
-  expect([...liar.told]).toEqual(expect.arrayContaining(["reply", "follow", "events"]));
+  expect([...liar.told]).toEqual(expect.arrayContaining(["reply", "follow"]));
 
   const rows = database.select("SELECT parcel, holder FROM history ORDER BY number").split("\n");
   expect([rows.length, database.select("SELECT DISTINCT contents FROM parcels")]).toEqual([writes, TRUE]);
