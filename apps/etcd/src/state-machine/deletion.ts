@@ -16,6 +16,7 @@ import {
   namesIn,
   putBytes,
   removeLease,
+  SLOT_WORK_MAX,
   type Spend,
   type StoredBytes,
 } from "narses/coordination/machine";
@@ -124,11 +125,20 @@ export function deleteSpan(context: Context, meta: Meta, span: Span, step: numbe
   return true;
 }
 
+function exceedsOneSlot(store: OrderedReader, lease: string): boolean {
+  let count = 0;
+  for (const _name of attachedNames(store, lease)) if (++count > SLOT_WORK_MAX) return true;
+  return false;
+}
+
 /** Removes a lease and deletes its keys in the next revision. Returns whether it has any. */
 export function endLease(context: Context, meta: Meta, lease: string): boolean {
   meta.bytes -= leaseBytes(getLease(context.store, lease)?.owner);
   removeLease(context.store, lease);
-  const rest = deleteSome(context, meta, lease, { step: 0, deleted: 0, from: "" });
+  const start: Progress = { step: 0, deleted: 0, from: "" };
+  // A job takes smaller steps than the timer of the leases does, so a lease that needs one leaves all its keys to it.
+  const isLeftToJob = context.version > 1 && context.timer !== undefined && exceedsOneSlot(context.store, lease);
+  const rest = isLeftToJob ? start : deleteSome(context, meta, lease, start);
   if (typeof rest === "number") return rest > 0;
   jobs.add(context, { ...rest, lease });
   meta.isDeleting = true;

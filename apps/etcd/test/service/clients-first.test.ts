@@ -61,6 +61,15 @@ test("a write that must wait for one expiring lease runs before the next lease e
   expect(metaOf(bench.store).keys).toBe(0);
 });
 
+test("no timer does much work at once when a large lease expires", async () => {
+  const { bench, etcd } = await start();
+  await etcd.Lease.LeaseGrant({ ID: 1n, TTL: 2 }, callOf());
+  await etcd.fill("k/", 500, { lease: 1n });
+  bench.advance(5_000);
+  expect(metaOf(bench.store).keys).toBe(0);
+  expect(bench.work).toBeLessThan(15_000);
+});
+
 test("a revision that is too large for one response reaches a watch whole, in fragments", async () => {
   const { bench, etcd } = await start();
   const keys = Array.from({ length: 24 }, (_, i) => `k${10 + i}${"k".repeat(200_000)}`);
