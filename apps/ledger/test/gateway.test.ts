@@ -155,7 +155,8 @@ describe("answers come with proofs", () => {
         if (schema.default !== undefined) z.fromJSONSchema(schema).parse(schema.default);
       const schema = route?.responses["200"]?.content["application/json"]?.schema;
       if (schema === undefined || path.includes("evidence") || path.includes("receipts")) continue;
-      const response = await fetch(`${url}${path.replace(/\{\w+\}/, (name) => examples[name] ?? "")}?q=alice`);
+      const query = path === "/events" ? "from=1&limit=5" : "q=alice";
+      const response = await fetch(`${url}${path.replace(/\{\w+\}/, (name) => examples[name] ?? "")}?${query}`);
       z.fromJSONSchema(schema).parse(await response.json());
     }
   });

@@ -71,6 +71,7 @@ export interface IndexedTable<Value, Keys = unknown> extends Table<Value> {
   buildIndexes(store: OrderedStore, limit?: number): boolean;
 }
 
+/** The rows that one call of `buildIndexes` handles, unless it gets a limit. */
 const BUILD_ROWS_DEFAULT = 200;
 
 /**
