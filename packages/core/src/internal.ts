@@ -1,6 +1,7 @@
 /** The entry `@narses/core/internal`. Other packages of Narses use these names, and no release promises them here. */
 export { CommandError, EXIT, failureOf, interrupted, refusalOf, usage } from "./failure.ts";
 export type { Exit, Failure, Refusal } from "./failure.ts";
+export { inSendingOrder, isOutgoing, seal, type OutgoingEffect, type Unsealed, type VoteFrame } from "./outgoing.ts";
 export { AdminError, invalidOption } from "./admin-error.ts";
 export { isThenable, unawaited, unawaitedLogger } from "./later.ts";
 export { PRIVATE_FILES } from "./ignored-files.ts";

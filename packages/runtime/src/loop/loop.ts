@@ -21,6 +21,7 @@ import {
   type StableCheckpoint,
   type View,
 } from "@narses/core";
+import { isOutgoing, type OutgoingEffect } from "@narses/core/internal";
 import type { Effect, Input, OrderingEngine } from "../base/port.ts";
 import { count, type Counters } from "../telemetry/counters.ts";
 import type { Decisions } from "./decisions.ts";
@@ -31,7 +32,7 @@ import type { LoopControl } from "./loop-control.ts";
 import type { Journal } from "./journal.ts";
 import type { LogLimiter } from "../telemetry/log.ts";
 import type { Incidents } from "../telemetry/incidents.ts";
-import { isOutgoing, type Outbox, type OutgoingEffect } from "./outbox.ts";
+import type { Outbox } from "./outbox.ts";
 import type { Probe } from "../telemetry/probe.ts";
 
 export interface TurnOptions {
