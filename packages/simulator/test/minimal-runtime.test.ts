@@ -6,6 +6,7 @@ import { describe, expect, test } from "vitest";
 import type { LogRecord, SignedBody, Vote } from "@narses/core";
 import { Random } from "../src/base/random.ts";
 import { Stage, type StageOptions } from "../src/engine/stage.ts";
+import { simulateEngine } from "../src/index.ts";
 
 const SMALL: StageOptions = { n: 4, parameters: { checkpointInterval: 2, logWindow: 4, pipelineDepth: 2 } };
 
@@ -55,6 +56,10 @@ describe("the minimal runtime", () => {
     };
     expect(frames(false)).toEqual([1, 1, 1, 1]);
     expect(frames(true)).toEqual([1, 1, 2]);
+  });
+
+  test("no vote is signed after the VIEW-CHANGE that left its view, even if one turn has both", () => {
+    expect(simulateEngine({ seed: 166, faults: "all" }).outcome).toBe("ok");
   });
 
   test("after a crash anywhere in a turn, the log and the state are still consistent", () => {

@@ -14,7 +14,6 @@ import type {
   Memory,
   OrderingEngine,
   Outcome,
-  OwnMessage,
   PeerMessage,
   Recovered,
   ReplicaId,
@@ -24,9 +23,9 @@ import type {
   Signer,
   StableCheckpoint,
   View,
-  Vote,
 } from "@narses/core";
-import { assert, mintVerified, receiversOfVotes, replicaId, seqNum, VOTES_PER_FRAME_MAX } from "@narses/core";
+import { assert, mintVerified, replicaId, seqNum } from "@narses/core";
+import { inSendingOrder, isOutgoing, seal, type Unsealed, type VoteFrame } from "@narses/core/internal";
 import { createEngine } from "@narses/pbft";
 import { type Answer, answerTo, execute, isObsolete, type SimBlock, type State } from "./app.ts";
 import type { CrashKind, Disk } from "./disk.ts";
@@ -72,13 +71,14 @@ export interface MinimalRuntimeOptions {
 /** The maximum number of inputs in one turn. */
 export const TURN_INPUTS_MAX = 64;
 
-type Action =
-  Exclude<Effect, { type: "vote" | "persist" }> | { readonly type: "votes"; readonly votes: readonly Vote[] };
+type Action = Exclude<Effect, { type: "vote" | "persist" }> | VoteFrame;
 
 export class MinimalRuntime {
   readonly disk: Disk;
   private readonly options: MinimalRuntimeOptions;
   private readonly engine: OrderingEngine;
+  /** Only whole replicas can fetch a bundle that a proposal names by digest, so here no bundle counts as large. */
+  private readonly sending: EngineConfig;
   private state: State;
   private readonly own: Input[] = [];
   private readonly inbox: Input[] = [];
@@ -96,6 +96,7 @@ export class MinimalRuntime {
    */
   constructor(options: MinimalRuntimeOptions, wallMs: number) {
     this.options = options;
+    this.sending = { ...options.config, parameters: { ...options.config.parameters, largeBundleBytes: Infinity } };
     this.disk = options.disk;
     this.state = options.disk.snapshot;
     const { records } = options.disk;
@@ -162,13 +163,13 @@ export class MinimalRuntime {
     this.staged = effects;
   }
 
-  /** Makes the staged records durable with one sync, and then carries out the other effects in order. */
+  /** Makes the staged records durable with one sync, and then carries out the other effects. */
   commit(): void {
     const effects = this.staged;
     this.staged = [];
     this.persist(effects);
     for (const effect of effects) this.options.host.onEffect(effect);
-    for (const action of actionsOf(effects, this.options.mergeVotes)) this.perform(action);
+    for (const action of actionsOf(effects, this.options)) this.perform(action);
   }
 
   /**
@@ -181,14 +182,14 @@ export class MinimalRuntime {
     const model = random.pick(["before-sync", "after-sync", "record-by-record"] as const);
     if (model === "after-sync") {
       this.persist(effects);
-      const actions = actionsOf(effects, this.options.mergeVotes);
+      const actions = actionsOf(effects, this.options);
       for (const action of actions.slice(0, random.int(0, actions.length))) this.perform(action);
     } else if (model === "record-by-record") {
       for (const effect of effects.slice(0, random.int(0, effects.length))) {
         if (effect.type === "persist") this.disk.append(effect.record);
         else {
           this.disk.sync();
-          this.perform(effect.type === "vote" ? { type: "votes", votes: [effect.vote] } : effect);
+          for (const action of actionsOf([effect], this.options)) this.perform(action);
         }
       }
     } else {
@@ -268,41 +269,13 @@ export class MinimalRuntime {
   }
 
   private perform(action: Action): void {
-    const { config } = this.options;
-    const head = { epoch: config.epoch, sender: config.self };
     switch (action.type) {
       case "votes":
-        return this.signAndSend({ type: "votes", ...head, votes: action.votes }, (signed) => ({
-          type: "votes",
-          signed,
-        }));
-      case "pre-prepare": {
-        const { batch } = action;
-        assert(batch !== undefined, "a proposal must have a payload: only a new-view may re-propose the null batch");
-        return this.signAndSend(
-          { type: "pre-prepare", ...head, view: action.view, seq: action.seq, digest: action.digest },
-          (signed) => ({ type: "pre-prepare", signed, batch }),
-        );
-      }
+      case "pre-prepare":
       case "checkpoint":
-        return this.signAndSend({ type: "checkpoint", ...head, seq: action.seq, root: action.root }, (signed) => ({
-          type: "checkpoint",
-          signed,
-        }));
       case "view-change":
-        return this.signAndSend(
-          { type: "view-change", ...head, view: action.view, stable: action.stable, prepared: action.prepared },
-          (signed) => ({ type: "view-change", signed }),
-        );
-      case "new-view": {
-        const prePrepares = action.proposals.map(({ seq, digest }) =>
-          this.sign({ type: "pre-prepare", ...head, view: action.view, seq, digest }),
-        );
-        return this.signAndSend(
-          { type: "new-view", ...head, view: action.view, viewChanges: action.viewChanges, prePrepares },
-          (signed) => ({ type: "new-view", signed }),
-        );
-      }
+      case "new-view":
+        return this.signAndSend(action);
       case "send":
         return this.broadcast(action.message, action.to);
       case "send-decisions":
@@ -339,12 +312,11 @@ export class MinimalRuntime {
     return signed;
   }
 
-  private signAndSend<B extends OwnMessage["body"]>(body: B, wrap: (signed: Signed<B>) => PeerMessage): void {
-    const signed = this.sign(body);
-    const { self, quorums, parameters } = this.options.config;
-    const to = body.type === "votes" ? receiversOfVotes(body.votes, quorums.n, parameters) : "all";
-    for (const receiver of to === "all" ? [to] : to) if (receiver !== self) this.broadcast(wrap(signed), receiver);
-    this.own.push({ type: "own", signed: signed as OwnMessage });
+  private signAndSend(unsealed: Unsealed): void {
+    const { signed, message, to } = seal(unsealed, this.sending, { sign: (body) => this.sign(body) });
+    assert(message !== undefined, "a proposal must have a payload: only a new-view may re-propose the null batch");
+    for (const receiver of to === "all" ? [to] : to) this.broadcast(message, receiver);
+    this.own.push({ type: "own", signed });
   }
 
   private broadcast(message: PeerMessage, to: ReplicaId | "all"): void {
@@ -382,29 +354,15 @@ export class MinimalRuntime {
   }
 }
 
-/** Returns the effects other than `persist`, in order. Merged votes take the position of the turn's last vote. */
-function actionsOf(effects: readonly Effect[], mergeVotes: boolean): readonly Action[] {
-  const votes: Vote[] = [];
-  let lastVote = -1;
-  effects.forEach((effect, i) => {
-    if (effect.type !== "vote") return;
-    votes.push(effect.vote);
-    lastVote = i;
-  });
+/**
+ * Returns the effects other than `persist`, in the order of the production runtime. Without `mergeVotes`, each effect
+ * is treated as a turn of its own.
+ */
+function actionsOf(effects: readonly Effect[], { config, mergeVotes }: MinimalRuntimeOptions): readonly Action[] {
   const actions: Action[] = [];
-  effects.forEach((effect, i) => {
-    if (effect.type === "persist") return;
-    if (effect.type !== "vote") {
-      actions.push(effect);
-      return;
-    }
-    if (!mergeVotes) {
-      actions.push({ type: "votes", votes: [effect.vote] });
-      return;
-    }
-    if (i !== lastVote) return;
-    for (let first = 0; first < votes.length; first += VOTES_PER_FRAME_MAX)
-      actions.push({ type: "votes", votes: votes.slice(first, first + VOTES_PER_FRAME_MAX) });
-  });
+  for (const turn of mergeVotes ? [effects] : effects.map((effect) => [effect])) {
+    for (const effect of turn) if (!isOutgoing(effect) && effect.type !== "persist") actions.push(effect);
+    actions.push(...inSendingOrder(turn.filter(isOutgoing), config.quorums.n));
+  }
   return actions;
 }

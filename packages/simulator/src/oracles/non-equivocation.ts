@@ -55,6 +55,8 @@ interface Statements {
   leftView: number;
   /** The highest such view that it has not lost. */
   bindingView: number;
+  /** The highest such view whose VIEW-CHANGE it has signed since it started. */
+  signedView: number;
   /** The keys of the statements that it has lost. */
   readonly lost: Set<string>;
 }
@@ -73,6 +75,7 @@ export function nonEquivocationOracle(): Oracle {
       values: new Map(),
       leftView: 0,
       bindingView: 0,
+      signedView: 0,
       lost: new Set(),
     };
     byReplica.set(name, signed);
@@ -86,10 +89,18 @@ export function nonEquivocationOracle(): Oracle {
   return {
     name: "non-equivocation",
     onStart: (replica, { records, lostLastSync }) => {
+      of(replica).signedView = 0;
       if (lostLastSync === true) excuseLost(of(replica), records);
     },
     onSigned: (replica, { body }) => {
-      const { values, lost } = of(replica);
+      const { values, lost, signedView } = of(replica);
+      // The effects may be in order while the runtime signs them in another.
+      if (body.type === "view-change") of(replica).signedView = Math.max(signedView, body.view);
+      if (body.type === "votes" && body.votes.some(({ view }) => view < signedView))
+        fail(
+          "non-equivocation",
+          `${replica.name} signs a vote of an old view after its view-change to view ${signedView}`,
+        );
       for (const [key, value] of statements(body)) {
         const full = `${replica.name} ${key}`;
         const held = values.get(key);
