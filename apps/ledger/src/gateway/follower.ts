@@ -104,7 +104,7 @@ export class Follower {
         return await this.#sync.done;
       } catch (error) {
         if (signal.aborted) return;
-        // One replica can cause BLOCKS_PRUNED while others are slow, so f + 1 replicas must confirm how far to skip.
+        // A block may be missing only for now, so f + 1 replicas must confirm how far to skip.
         if (hasCode(error, "BLOCKS_PRUNED") && watch.pruned >= Math.max(from, history.progress.through + 1)) {
           from = watch.pruned + 1;
           continue;

@@ -15,13 +15,15 @@ import { RETRY_MS, Tips, WAIT_MS } from "./tips.ts";
 /** A source that holds back an agreed block is replaced after this time. It doubles while no source is fast enough. */
 const PATIENCE_MS_MIN = 100;
 const PATIENCE_MS_MAX = 10_000;
-/** A block that some replica lacks counts as gone when too few others have reported it for this long. */
+/** A block that seems to be missing counts as gone when too few others have reported it for this long. */
 const GONE_MS = 2_000;
 
 export interface BlockFeedOptions {
   readonly epochs: Epochs;
   readonly call: (replica: number, method: string, params: unknown, options: CallOptions) => Promise<unknown>;
   readonly timers: Timers;
+  /** True if the reader ends at a missing block. A mirror does not, because it goes on with a snapshot. */
+  readonly endsAtGap?: boolean;
   /** Called when a source is replaced because it sent a wrong block. */
   readonly onInvalid?: (replica: number, problem: string) => void;
 }
@@ -101,7 +103,7 @@ export class BlockFeed {
           agreedMs = nowMs;
         }
       } else {
-        lackedMs = this.lacks(seq) ? (lackedMs ?? nowMs) : undefined;
+        lackedMs = this.#seemsMissing(seq) ? (lackedMs ?? nowMs) : undefined;
         if (this.#isGone(seq, nowMs - (lackedMs ?? nowMs))) return undefined;
       }
       this.#fetch(seq, nowMs);
@@ -113,6 +115,13 @@ export class BlockFeed {
     this.#failure ??= reason;
     this.#tips.close();
     this.#changed.notify();
+  }
+
+  /** The word of one replica must never end a reader, nor make a block count as missing that does not exist yet. */
+  #seemsMissing(seq: number): boolean {
+    const { epochs, endsAtGap = false } = this.#options;
+    if (this.#tips.refusals("BLOCKS_MISSING", seq) > epochs.current.quorums.f) return true;
+    return !endsAtGap && this.lacks(seq) && (this.head ?? seq) >= seq;
   }
 
   /** @throws NarsesError UNAVAILABLE if too few replicas know the call. */

@@ -22,7 +22,7 @@ export async function* streamBlocks(
   checkFromZero("to", to);
   signal?.throwIfAborted();
   const first = Math.max(1, Math.ceil(from));
-  const feed = new BlockFeed(feedOptions, first, first);
+  const feed = new BlockFeed({ ...feedOptions, endsAtGap: true }, first, first);
   const abort = (): void => feed.close(signal?.reason as Error);
   signal?.addEventListener("abort", abort);
   try {
