@@ -135,6 +135,15 @@ describe("a client of the founder's gateway", () => {
     await expect(client.submit(TRUE)).rejects.toMatchObject({ code: "IN_DOUBT", data: { code: "SESSION_UNKNOWN" } });
   });
 
+  test("repeats an idempotency key with an asynchronous signer, and gets the first receipt", async () => {
+    const later = { publicKey: key.publicKey, sign: async (message: Uint8Array) => key.sign(message) };
+    const client = await connectGateway({ url: scene.url, cluster: site.client.epochs.file, key: later });
+    const submit = (value: string) => client.submit(value, { idempotencyKey: "one" });
+    const { block } = await submit(TRUE);
+    expect(await submit(TRUE)).toMatchObject({ block, result: TRUE });
+    await expect(submit("other")).rejects.toHaveProperty("code", "IDEMPOTENCY_CONFLICT");
+  });
+
   test("learns later epochs from a correct gateway, and refuses an id that differs from its file", async () => {
     const options = { url: scene.url, cluster: site.client.epochs.first.cluster, key };
     const client = await connectGateway(options);

@@ -13,6 +13,7 @@ import {
   type Quorums,
   type SigningKey,
 } from "@narses/core";
+import { unawaitedLogger } from "@narses/core/internal";
 import { SIGN_MS_DEFAULT, type AsyncSigningKey } from "./support/signing.ts";
 import { TIMER_MS_MAX, systemTimers, type Timers } from "./support/timers.ts";
 
@@ -253,7 +254,7 @@ function checkKey(cluster: ClusterConfig, key: SigningKey | AsyncSigningKey): vo
  */
 export function resolveOptions(options: ConnectOptions, quorums: Quorums): ResolvedOptions {
   const { cluster, key, transport, tracer } = options;
-  const logger = options.logger ?? silent;
+  const logger = unawaitedLogger(options.logger ?? silent);
   if (options.callsOnly !== true) checkKey(cluster, key);
   const seedOfKey = new DataView(key.publicKey.buffer, key.publicKey.byteOffset, 4).getUint32(0);
   return {

@@ -1,6 +1,6 @@
 import { expect, expectTypeOf, test } from "vitest";
 import { z } from "zod";
-import { declareTypes, defineApplication, type AppClient, type Application } from "../src/index.ts";
+import { declareTypes, defineApplication, type AppClient, type Application, type AppTypes } from "../src/index.ts";
 import { createTestBench } from "../src/testing.ts";
 
 const operation = z.discriminatedUnion("type", [
@@ -80,4 +80,12 @@ test("a single query function keeps working, but not beside questions", async ()
   const questions = { total: () => 0, above: () => true };
   expect(() => defineApplication({ operation, handlers, question, questions, query: () => 0 })).toThrow(TypeError);
   expect(() => defineApplication({ operation, handlers, questions })).toThrow(TypeError);
+});
+
+test("a wrapper that is generic in all types of a client gets the type of its answers, as in release 0.3", () => {
+  const ask = async <Op, Result, Question, Answer, Types extends AppTypes>(
+    client: AppClient<Op, Result, Question, Answer, Types>,
+    asked: Question,
+  ): Promise<Answer> => (await client.query(asked)).result;
+  expectTypeOf(ask<unknown, unknown, string, number, AppTypes>).returns.resolves.toBeNumber();
 });

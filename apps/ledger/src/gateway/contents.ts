@@ -133,10 +133,7 @@ export interface Effect {
   readonly opened: { readonly id: string; readonly name?: string | undefined } | undefined;
 }
 
-/**
- * Leaves out refusals, replays and repeated results. A block repeats a result if the primary orders a bundle twice, or
- * if a client submits an operation again with the option `idempotencyKey`.
- */
+/** Leaves out refusals, replays and repeated results. A block repeats a result if the primary orders a bundle twice. */
 function effectsOf({ seq, time: timestampMs, operations }: DecodedBlock): readonly Effect[] {
   const effects = new Map<string, Effect>();
   for (const [position, { kind, client, operation, result }] of operations.entries()) {

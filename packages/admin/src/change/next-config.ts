@@ -28,7 +28,7 @@ export interface Goal {
   /** Public keys, in hex, to add to the listed clients. `expel` removes keys. */
   readonly admit?: readonly string[];
   readonly expel?: readonly string[];
-  /** Who approves later reconfigurations. */
+  /** The keys that approve later reconfigurations. */
   readonly admins?: ClusterConfig["admins"] | "replicas";
   readonly appVersion?: number;
 }

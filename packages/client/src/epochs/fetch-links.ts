@@ -6,6 +6,7 @@
  * "there is no link" before it signs the end of its epoch, and any two quorums share a correct replica.
  */
 import type { ClientTransport, ReplicaId } from "@narses/core";
+import { unawaited } from "@narses/core/internal";
 import { systemTimers, type Timers } from "../support/timers.ts";
 import type { Epochs } from "./epochs.ts";
 import { pollEpochs } from "./poll-epochs.ts";
@@ -51,7 +52,7 @@ export async function followByAsking(
     if (knowsLater()) return true;
     if (links.length > 0 || confirming.has(from)) return false;
     confirming.add(from);
-    onNone?.(from);
+    unawaited(onNone?.(from));
     return !untilLater && confirming.size >= quorums.strong;
   }
 

@@ -1,5 +1,6 @@
 /** Polls the replicas for the links to later epochs, until the caller ends the poll. */
 import type { ClientTransport, ReplicaId } from "@narses/core";
+import { isThenable, unawaited } from "@narses/core/internal";
 import { CALL_RESULT_BYTES_MAX, decodePayload, encodePayload, PAYLOAD_LIMITS, type Codec } from "@narses/wire";
 import type { Timers } from "../support/timers.ts";
 
@@ -68,7 +69,9 @@ export async function pollEpochs({ transport, codec, after, timers, signal, onAn
     if (pollsLeft.has(from)) pollsLeft.set(from, 0);
     if (!decoded.value.ok) return;
     const answer = decodePayload(decoded.value.value, { ...PAYLOAD_LIMITS, bytesMax: CALL_RESULT_BYTES_MAX });
-    if (answer.ok && onAnswer(from, linksOf(answer.value))) finish();
+    const isDone: unknown = answer.ok && onAnswer(from, linksOf(answer.value));
+    if (isThenable(isDone)) unawaited(isDone.then((late) => late && finish()));
+    else if (isDone) finish();
   }
 
   try {

@@ -14,6 +14,7 @@ export interface AsyncSigningKey {
 
 export type AnySigningKey = SigningKey | AsyncSigningKey;
 
+/** A client waits this long for an asynchronous signer, unless `timeouts.signMs` is set. It then fails with SIGNER_FAILED. */
 export const SIGN_MS_DEFAULT = 10_000;
 
 interface SigningLimits {

@@ -7,6 +7,7 @@
  *    executed it.
  */
 import type { AppClient, Submitted } from "@narses/client";
+import { withSortedFields } from "@narses/client/internal";
 import { NarsesError, requestId, seqNum, sessionNumber, SESSIONS_PER_ANCHOR, toHex, type Receipt } from "@narses/core";
 import { sha256 } from "@narses/crypto";
 import { encodePayload } from "@narses/wire";
@@ -44,13 +45,6 @@ interface Session {
 /** Returns whether a bundle that failed like this can never execute later. */
 const isUsedUp = ({ code, data }: NarsesError): boolean =>
   code === "IN_DOUBT" || (code === "NOT_EXECUTED" && ["ALREADY_EXECUTED", "STATE_FULL"].includes(String(data["code"])));
-
-function withSortedFields(value: unknown): unknown {
-  if (Array.isArray(value)) return value.map(withSortedFields);
-  if (typeof value !== "object" || value === null) return value;
-  const fields = Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1));
-  return Object.fromEntries(fields.map(([name, field]) => [name, withSortedFields(field)]));
-}
 
 /**
  * Hashes an operation from JSON. The order of fields does not count, because a client may serialise it again.
@@ -111,7 +105,8 @@ export class KeyedSubmits {
       return this.#client.submit(value, { idempotencyKey }).catch((error: unknown) => {
         if (!(error instanceof NarsesError)) throw error;
         // The first result is gone for good, so a status that asks for a repeat would cause an endless loop.
-        const isLost = error.data["code"] === "ALREADY_EXECUTED" && error.data["receipt"] === undefined;
+        const isLost =
+          error.data["code"] === "ALREADY_EXECUTED" && (error.data["receipt"] ?? error.data["refusals"]) === undefined;
         if (isLost) throw new HttpError(410, "ALREADY_EXECUTED", error.message);
         throw error.code === "IDEMPOTENCY_CONFLICT" ? keyConflict() : error;
       });
