@@ -4,7 +4,7 @@
  * the cluster has one replica. The memory is read from /proc, so this runs on Linux.
  */
 import assert from "node:assert/strict";
-import { execFileSync, spawn } from "node:child_process";
+import { execFileSync, spawn, type ChildProcess } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -16,25 +16,32 @@ import { withConnection } from "../src/cli/connection.ts";
 import type { Found, Movements } from "../src/gateway/api.ts";
 
 const PROGRAM = fileURLToPath(new URL("../bin/narses-ledger.js", import.meta.url));
-const SIZES = process.argv.length > 2 ? process.argv.slice(2).map(Number) : [50_000, 500_000];
+const SIZES = process.argv.length > 2 ? process.argv.slice(2).map(Number) : [50_000, 250_000, 500_000];
 const ACCOUNTS = 200;
 const AT_ONCE = 500;
 const PAGES = 300;
 /** Requests are this far apart, to stay below the gateway's rate limit. */
 const PACE_MS = 10;
+/** Runs in each program, and reports the memory that is in use after a garbage collection. */
+const PROBE = `data:text/javascript,if (process.send) {
+  process.on("message", () => { gc(); process.send(process.memoryUsage()); });
+  process.channel.unref();
+}`;
 
 const dir = mkdtempSync(join(tmpdir(), "narses-measure-"));
 const stops: (() => Promise<unknown>)[] = [];
 const accountOf = (i: number): string => `account-${i % ACCOUNTS}`;
 const median = (values: readonly number[]): number => values.toSorted((a, b) => a - b)[values.length >> 1] ?? NaN;
 
-async function start(...args: string[]): Promise<{ readonly pid: number | undefined; readonly ready: string }> {
-  const child = spawn(process.execPath, [PROGRAM, ...args], { stdio: ["ignore", "pipe", "inherit"] });
+async function start(...args: string[]): Promise<{ readonly child: ChildProcess; readonly ready: string }> {
+  const child = spawn(process.execPath, ["--expose-gc", "--import", PROBE, PROGRAM, ...args], {
+    stdio: ["ignore", "pipe", "inherit", "ipc"],
+  });
   const exited = once(child, "exit");
   stops.unshift(async () => child.kill() && exited);
-  const ready = String(await Promise.race([once(child.stdout, "data"), exited]));
+  const ready = String(await Promise.race([once(child.stdout!, "data"), exited]));
   assert.match(ready, /^ready/);
-  return { pid: child.pid, ready };
+  return { child, ready };
 }
 
 async function get<T>(url: string): Promise<T & { readonly ms: number }> {
@@ -57,12 +64,14 @@ async function timePages(api: string, head: number): Promise<number> {
   return median(times);
 }
 
-async function measure(api: string, pid: number | undefined, head: number): Promise<Record<string, number>> {
+async function measure(api: string, gateway: ChildProcess, head: number): Promise<Record<string, number>> {
   while ((await get<Movements>(`${api}/transfers?atLeast=${head}`)).through < head) continue;
   await timePages(api, head - 1); // Otherwise the first size would pay for compiling the code.
   const pageMs = await timePages(api, head);
-  const status = readFileSync(`/proc/${pid}/status`, "utf8");
+  const status = readFileSync(`/proc/${gateway.pid}/status`, "utf8");
   const megabytes = (field: string): number => Number(new RegExp(`${field}:\\s*(\\d+)`).exec(status)?.[1]) / 1_000;
+  gateway.send("measure");
+  const [{ heapUsed }] = (await once(gateway, "message")) as [NodeJS.MemoryUsage];
   const searches = [await get<Found>(`${api}/search?q=nowhere`)];
   while (searches[0]?.before !== undefined)
     searches.unshift(await get(`${api}/search?q=nowhere&before=${searches[0].before}`));
@@ -70,6 +79,7 @@ async function measure(api: string, pid: number | undefined, head: number): Prom
   const files = readdirSync(state, { recursive: true, encoding: "utf8" });
   return {
     "page ms": pageMs,
+    "live heap MB": heapUsed / 1e6,
     "resident MB": megabytes("VmRSS"),
     "of which files": megabytes("RssFile"),
     "peak MB": megabytes("VmHWM"),
@@ -84,7 +94,7 @@ try {
   const port = String(await freePorts(1));
   execFileSync(process.execPath, [PROGRAM, "init", dir, "--replicas", "1", "--base-port", port, "--asset", "EUR:2"]);
   await start("start", "--home", join(dir, "replica-0"), "--log-level", "silent");
-  const { pid, ready } = await start("serve", "--dir", dir, "--port", "0");
+  const { child, ready } = await start("serve", "--dir", dir, "--port", "0");
   const api = `${/http:\/\/[^/]+/.exec(ready)?.[0]}/api/v1`;
   const rows: Record<string, number>[] = [];
   await withConnection({ dir, timeout: 120 }, {}, async ({ ledger }) => {
@@ -103,7 +113,7 @@ try {
     };
     for (const size of SIZES) {
       while (payments < size) await Promise.all(Array.from({ length: AT_ONCE }, pay));
-      rows.push({ payments, blocks: head, ...(await measure(api, pid, head)) });
+      rows.push({ payments, blocks: head, ...(await measure(api, child, head)) });
     }
   });
   const columns = Object.keys(rows[0] ?? {}).map((title) => ({ title, right: true }));
