@@ -91,6 +91,7 @@ const SECOND_ENTRIES: ReadonlySet<string> = new Set([
   "core/internal",
   "client/internal",
   "admin/internal",
+  "complexity/internal",
   "connect/anywhere",
   "coordination/gateway",
   "coordination/machine",

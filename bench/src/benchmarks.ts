@@ -1,22 +1,30 @@
 /** Lists the benchmarks, runs them and reports their results. */
 import { basename, join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
-import { complexity, complexitySeconds } from "./complexity/run.ts";
-import { observeEnvironment } from "./environment.ts";
+import { observeEnvironment, resultOf, type BenchResult, type Outcome } from "@narses/complexity/internal";
+import { commit } from "./commit.ts";
+import { furtherCounts } from "./complexity/run.ts";
 import { consulService, consulServiceSeconds } from "./load/consul-service.ts";
 import { etcdService, etcdServiceSeconds } from "./load/etcd-service.ts";
-import { latency, latencySeconds } from "./load/latency.ts";
 import { ledger, ledgerSeconds } from "./load/ledger.ts";
 import { mirrors, mirrorsSeconds } from "./load/mirrors.ts";
 import { prepare, type Program } from "./load/program.ts";
 import { ratios, ratiosSeconds } from "./load/ratios.ts";
-import { sizes, sizesSeconds } from "./load/sizes.ts";
 import { state, stateSeconds } from "./load/state.ts";
 import { targets, targetsSeconds } from "./load/targets.ts";
-import { throughput, throughputSeconds } from "./load/throughput.ts";
 import { zooKeeperService, zooKeeperServiceSeconds } from "./load/zookeeper-service.ts";
-import { writeResult } from "./report/write.ts";
-import type { BenchResult } from "./result.ts";
+import type { BenchOptions } from "./load/shapes.ts";
+import { unreplicated } from "./load/unreplicated.ts";
+import {
+  byLength,
+  complexityParts,
+  isInterrupted,
+  latencyParts,
+  runParts,
+  sizesParts,
+  throughputParts,
+} from "./presets.ts";
+import { writeResult } from "./write.ts";
 import { worstRequests } from "./worst/worst-requests.ts";
 
 export const RESULTS: string = fileURLToPath(new URL("../results", import.meta.url));
@@ -31,8 +39,6 @@ export interface Flags {
   readonly baselineNode?: string;
 }
 
-type Outcome = Pick<BenchResult, "sections" | "metrics"> & Partial<Pick<BenchResult, "checks" | "targets" | "summary">>;
-
 export interface Benchmark {
   readonly name: string;
   readonly title: string;
@@ -44,28 +50,28 @@ export interface Benchmark {
 const COMPLEXITY: Benchmark = {
   name: "complexity",
   title: "Message complexity",
-  seconds: complexitySeconds,
-  run: async ({ quick, tiny }, progress) => {
-    const { checks, ...found } = await complexity({ quick, tiny, progress });
-    return { checks: checks.all, ...found };
-  },
+  seconds: (flags) => byLength(flags, 10, 60, 300),
+  run: (flags, progress) => runParts(complexityParts(flags), progress, () => furtherCounts(flags, progress)),
 };
 
 const onProgram =
-  (measure: typeof throughput): Benchmark["run"] =>
+  (measure: (options: BenchOptions) => Promise<Outcome>): Benchmark["run"] =>
   async (flags, progress) =>
     measure({ ...flags, program: await programOf(progress), progress });
 const THROUGHPUT: Benchmark = {
   name: "throughput",
   title: "Throughput and CPU per operation",
-  seconds: throughputSeconds,
-  run: onProgram(throughput),
+  seconds: (flags) => byLength(flags, 15, 110, 450),
+  run: (flags, progress) =>
+    runParts(throughputParts(flags), progress, async () =>
+      unreplicated(await programOf(progress), flags.tiny ? 50 : 1_000),
+    ),
 };
 const LATENCY: Benchmark = {
   name: "latency",
   title: "Latency and failover",
-  seconds: latencySeconds,
-  run: onProgram(latency),
+  seconds: (flags) => byLength(flags, 10, 50, 480),
+  run: (flags, progress) => runParts(latencyParts(flags), progress),
 };
 const TARGETS: Benchmark = { name: "targets", title: "Targets", seconds: targetsSeconds, run: onProgram(targets) };
 const RATIOS: Benchmark = {
@@ -107,8 +113,8 @@ const ZOOKEEPER_SERVICE: Benchmark = {
 const SIZES: Benchmark = {
   name: "sizes",
   title: "Plain PBFT and linear mode as the cluster grows",
-  seconds: sizesSeconds,
-  run: onProgram(sizes),
+  seconds: (flags) => byLength(flags, 15, 120, 900),
+  run: (flags, progress) => runParts(sizesParts(flags), progress),
 };
 const STATE: Benchmark = { name: "state", title: "A large state", seconds: stateSeconds, run: onProgram(state) };
 const WORST: Benchmark = {
@@ -161,23 +167,14 @@ export async function runBenchmark(
   { name, title, run }: Benchmark,
   { out, command = name, ...flags }: RunOptions,
 ): Promise<BenchResult> {
-  const finish = observeEnvironment(`pnpm bench ${command}${flagsOf(flags)}`);
+  const finish = observeEnvironment(`pnpm bench ${command}${flagsOf(flags)}`, flags, commit());
   const startedMs = performance.now();
   const outcome = await run(flags, (text) =>
     process.stderr.write(`${((performance.now() - startedMs) / 1_000).toFixed(1).padStart(6)} s  ${text}\n`),
   );
-  const result: BenchResult = {
-    version: 1,
-    benchmark: name,
-    title,
-    environment: finish(),
-    checks: [],
-    targets: [],
-    summary: [],
-    ...outcome,
-  };
+  const result = resultOf(name, title, finish(), outcome);
   const directory = out ?? join(RESULTS, `${result.environment.startedAt.slice(0, 19).replaceAll(":", "-")}-${name}`);
-  await writeResult(result, directory);
+  writeResult(result, directory);
   const failed = result.checks.filter((check) => !check.ok);
   for (const { name: what, measured, expected } of failed.slice(0, 20))
     process.stderr.write(`MISMATCH ${what}: measured ${measured}, theory ${expected}\n`);
@@ -202,6 +199,7 @@ export async function runAll(
   process.stderr.write(`${benchmarks.map(({ name }) => name).join(", ")}: ${estimate(benchmarks, flags)}\n`);
   const results: BenchResult[] = [];
   for (const benchmark of benchmarks) {
+    if (isInterrupted()) break;
     process.stderr.write(`${benchmark.name}: ${estimate([benchmark], flags)}\n`);
     results.push(await runBenchmark(benchmark, { ...flags, out: join(out, benchmark.name), command }));
   }

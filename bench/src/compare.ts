@@ -4,8 +4,13 @@
  */
 import { readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
-import { describeEnvironment, type Environment } from "./environment.ts";
-import { figure, type Metric, type StoredResult } from "./result.ts";
+import {
+  describeEnvironment,
+  type Environment,
+  figure,
+  type Metric,
+  type StoredResult,
+} from "@narses/complexity/internal";
 
 function load(path: string): StoredResult {
   const file = statSync(path).isDirectory() ? join(path, "result.json") : path;

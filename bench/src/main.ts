@@ -1,20 +1,4 @@
-/**
- * The benchmarks.
- *
- *   pnpm bench complexity [--quick]     messages, bytes, signatures per decision against theory; fails on a mismatch
- *   pnpm bench throughput [--quick]     operations a second, CPU per operation, memory, saturation
- *   pnpm bench latency [--quick]        percentiles under fixed load, failures, start-up
- *   pnpm bench targets [--readme]       the target table in one run, beside etcd and CometBFT, about ten minutes
- *   pnpm bench ratios [--baseline DIR]  ratios to etcd, CometBFT and an earlier release, and what each change gains
- *   pnpm bench sizes [--n 4,16,64]      plain PBFT and linear mode as the cluster grows
- *   pnpm bench ledger [--quick]         a bank's standing orders, imported into the ledger
- *   pnpm bench mirrors [--quick]        CPU per read from a mirror, and what mirrors cost a replica
- *   pnpm bench state [--quick]          CPU, memory, pauses and disk space of a replica whose state grows to 1 GB
- *   pnpm bench worst [--only kv]        how long the most expensive valid requests keep a second client waiting
- *   pnpm bench all [--quick]            the first three, one after the other
- *   pnpm bench reference                the first three into results/reference, and their tables into results/README.md
- *   pnpm bench compare A B              two results side by side
- */
+/** The benchmarks of a checkout. `pnpm bench --help` lists them. */
 import { cpSync, rmSync } from "node:fs";
 import { join, relative, resolve } from "node:path";
 import { REPLICAS_MAX } from "@narses/core";
@@ -22,6 +6,7 @@ import { Command, InvalidArgumentError, Option } from "commander";
 import { BENCHMARKS, RESULTS, runAll, runBenchmark, WHOLE, type Flags, type RunOptions } from "./benchmarks.ts";
 import { compare } from "./compare.ts";
 import { readOrders } from "./load/standing-orders.ts";
+import { isInterrupted } from "./presets.ts";
 import { REFERENCE, writeReadme, writeTargets } from "./reference.ts";
 import { SUBJECTS } from "./worst/worst-requests.ts";
 
@@ -95,6 +80,8 @@ program
     if (!tablesOnly) {
       const out = from ?? join(RESULTS, "reference-run");
       if (from === undefined) await runAll(WHOLE, out, "reference", { quick: false, tiny: false });
+      // An unfinished run must not replace the reference.
+      if (isInterrupted()) return;
       rmSync(REFERENCE, { recursive: true, force: true });
       // The PNG files are left out, because the reports use the SVG versions.
       cpSync(out, REFERENCE, { recursive: true, filter: (file) => !file.endsWith(".png") });

@@ -1,10 +1,8 @@
 /** Generates the tables of bench/results/README.md, which holds the raw output of the benchmark runs. */
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { describeEnvironment, markdownTable, targetTable, type StoredResult } from "@narses/complexity/internal";
 import { WHOLE, RESULTS } from "./benchmarks.ts";
-import { describeEnvironment } from "./environment.ts";
-import { markdownTable, targetTable } from "./report/render.ts";
-import type { StoredResult } from "./result.ts";
 
 export const REFERENCE: string = join(RESULTS, "reference");
 const README = join(RESULTS, "README.md");

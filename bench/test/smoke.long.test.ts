@@ -5,10 +5,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import type { StoredResult } from "@narses/complexity/internal";
 import { compare } from "../src/compare.ts";
 import { GOALS } from "../src/load/goals.ts";
 import { writeReadme, writeTargets } from "../src/reference.ts";
-import type { StoredResult } from "../src/result.ts";
 
 const MAIN = fileURLToPath(new URL("../src/main.ts", import.meta.url));
 const ROOT = fileURLToPath(new URL("../..", import.meta.url));
@@ -47,26 +47,20 @@ describe("benchmarks", () => {
     const result = stored("complexity");
     expect(result.checks.failed).toEqual([]);
     expect(result.checks.total).toBeGreaterThan(200);
-    expect(result.metrics["sockets n=4 messages"]?.value).toBeCloseTo(24, 0);
-    expect(
-      ["Raft", "Multi-Paxos", "basic Paxos"].map((engine) => result.metrics[`${engine} n=3 messages`]?.value),
-    ).toEqual([4, 4, 8]);
+    expect(result.metrics["real: pbft, n = 4, messages"]?.value).toBe(24);
+    expect(result.metrics["batch: raft, n = 3, messages"]?.value).toBe(4);
     expect(report("complexity")).toContain("<svg");
     expect(statSync(join(directory, "complexity", "messages.png")).size).toBeGreaterThan(10_000);
   });
 
-  test("throughput measures a cluster of processes, and reports etcd or why it is absent", () => {
-    const { metrics } = stored("throughput");
-    expect(metrics["n=4 bundle=10 payload=128 throughput"]?.value).toBeGreaterThan(0);
-    expect(metrics["n=4 bundle=10 payload=128 CPU"]?.value).toBeGreaterThan(0);
-    expect(metrics["n=4 bundle=10 payload=128, one crashed, not durable throughput"]?.value).toBeGreaterThan(0);
-    expect(metrics["n=3 bundle=10 payload=128, Raft throughput"]?.value).toBeGreaterThan(0);
-    expect(report("throughput")).toMatch(/\| etcd, transactions of 10 puts, 48 in flight \| \d|`etcd` is not on PATH/);
+  test("throughput measures clusters of processes, with and without fsync", () => {
+    for (const cluster of ["bundled: pbft, n = 4", "bundled: raft, n = 3", "not-durable: pbft, n = 4"])
+      expect(stored("throughput").metrics[`${cluster}, throughput`]?.value).toBeGreaterThan(0);
   });
 
   test("latency measures one operation at a time", () => {
-    for (const cluster of ["n=4 payload=128", "n=3 payload=128, Raft"])
-      expect(stored("latency").metrics[`one at a time ${cluster} p50`]?.value).toBeGreaterThan(0);
+    for (const cluster of ["pbft, n = 4", "raft, n = 3"])
+      expect(stored("latency").metrics[`one-at-a-time: ${cluster}, latency`]?.value).toBeGreaterThan(0);
   });
 
   test("targets fills every row that it can measure, and marks the others", () => {
@@ -130,7 +124,7 @@ describe("benchmarks", () => {
   test("sizes measures both modes of PBFT in real processes", async () => {
     await bench("sizes", "--tiny", "--n", "5", "--out", join(directory, "sizes"));
     const { metrics } = stored("sizes");
-    for (const mode of ["plain", "linear"]) expect(metrics[`n = 5, ${mode}, CPU`]?.value).toBeGreaterThan(0);
+    for (const mode of ["pbft", "linear"]) expect(metrics[`sizes: ${mode}, n = 5, pause`]?.value).toBeGreaterThan(0);
   });
 
   test("ratios measures every load with and without the parameters", async () => {
@@ -141,7 +135,7 @@ describe("benchmarks", () => {
     expect(targets).toHaveLength(12);
   });
 
-  test("no message bypasses the relay", () => {
+  test("no message bypasses the delay", () => {
     const { metrics } = stored("targets");
     expect(metrics["n = 4, 50 ms apart, p50"]?.value).toBeGreaterThan(5 * 50);
     expect(metrics["n = 3, Raft, 50 ms apart, p50"]?.value).toBeGreaterThan(4 * 50);
@@ -181,7 +175,7 @@ describe("benchmarks", () => {
     const text = readFileSync(file, "utf8");
     expect(text.startsWith(`before\n${MARKERS[0]}`) && text.endsWith(`${MARKERS[1]}\nafter\n`)).toBe(true);
     expect(text).not.toContain("old figures");
-    expect(text).toMatch(/\| 4 \| .*bundles of 10 \|/);
+    expect(text).toMatch(/\| pbft, n = 4 \| \d/);
     expect(text).toContain("closed forms are met");
     expect(text).toContain("[complexity](reference/complexity/report.md)");
     writeFileSync(file, MARKERS[0]);

@@ -31,7 +31,7 @@ export const KINDS: readonly Kind[] = [
   },
   { name: "a lying party", files: /^test\/liar\//, short: "test/liar/readers" },
   { name: "browser", files: /^test\/browser\//, short: "test/browser/explorer" },
-  { name: "benchmarks", files: /^bench\/|\/bench-load\./, short: "packages/cli/test/bench-load" },
+  { name: "benchmarks", files: /^bench\/|\/bench-(load|processes)\./, short: "packages/cli/test/bench-load" },
   {
     name: "searches and seeds",
     files: /^packages\/(?:paxos|pbft|raft|runtime|simulator)\//,

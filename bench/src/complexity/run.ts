@@ -1,131 +1,72 @@
-/** Runs `bench complexity`, which compares counted costs with their closed forms. */
-import { DEFAULT_PARAMETERS } from "@narses/core";
-import { Checks, type Metric, type Section, type Table } from "../result.ts";
-import { BUNDLE, metricsOf, PIPELINE_DEPTH, sectionsOf, summaryOf, type Rows } from "./report.ts";
+/** Counts what `narses bench complexity` does not: merged votes, reads, basic Paxos and state transfers. */
+import { ENGINES } from "@narses/complexity";
+import { Checks, type Outcome, type Plot, type Table } from "@narses/complexity/internal";
+import { byLength, type Length } from "../presets.ts";
 import { crash } from "./crash/scenarios.ts";
-import { batch, normal, pipeline, viewChange } from "./scenarios.ts";
-import { sockets, type SocketRow } from "./sockets.ts";
+import { normal, pipeline } from "./scenarios.ts";
 import { transfer, type TransferRow } from "./transfer.ts";
 
-export interface ComplexityOptions {
-  readonly quick: boolean;
-  /** Selects a run of a few seconds, for the smoke test. */
-  readonly tiny?: boolean;
-  readonly progress: (text: string) => void;
-}
+const PIPELINE_DEPTH = 8;
+const EVENTS = ["batch", "push", "election", "takeover", "read"] as const;
+const CRASH_ENGINES = [
+  ["raft", "Raft"],
+  ["multiPaxos", "Multi-Paxos"],
+  ["basicPaxos", "Basic Paxos"],
+] as const;
 
-export interface Complexity {
-  readonly checks: Checks;
-  readonly summary: readonly Table[];
-  readonly sections: readonly Section[];
-  readonly metrics: Readonly<Record<string, Metric>>;
-}
+/** The columns are the fields of the rows. */
+const tableOf = (title: string, rows: readonly object[]): Table => ({
+  title,
+  columns: Object.keys(rows[0] ?? {}).map((key) => key.replace(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`)),
+  rows: rows.map((row) => Object.values(row).map((cell: string | number | undefined) => cell ?? NaN)),
+});
 
-interface Plan {
-  readonly normal: readonly number[];
-  /** The cluster sizes for Raft and Paxos. */
-  readonly crash: readonly number[];
-  readonly batches: { readonly n: readonly number[]; readonly operations: readonly number[] };
-  readonly pipeline: readonly number[];
-  readonly viewChange: readonly number[];
-  /** The log window of the view changes in `viewChange`. */
-  readonly window: number;
-  /** The cluster sizes for view changes with the whole default window open. */
-  readonly fullWindow: readonly number[];
-  /** The state transfers. Each state has `keys` keys on 2^bits pages. */
-  readonly transfers: readonly { readonly n: number; readonly bits: number; readonly keys: number }[];
-  readonly sockets: readonly number[];
-  readonly socketBatches: number;
-}
+const OTHER_PROTOCOLS: Plot = {
+  id: "messages",
+  title: "Closed forms of Byzantine protocols",
+  x: "replicas, n",
+  y: "messages per batch",
+  series: ENGINES.filter(({ faults }) => faults === "Byzantine").map(({ name, messages }) => ({
+    name,
+    points: [4, 7, 16, 31, 64, 100].map((n) => ({ n, x: n, y: messages(n) })),
+  })),
+};
 
-const upTo = (n: number): readonly number[] => Array.from({ length: n }, (_, i) => i + 1);
-
-function planOf({ quick, tiny }: ComplexityOptions): Plan {
-  if (tiny === true) {
-    return {
-      normal: [1, 2, 3, 4, 7, 10],
-      crash: [1, 2, 3, 4, 5, 7],
-      batches: { n: [4], operations: [1, 10] },
-      pipeline: [1, 4, 7],
-      viewChange: [4, 7],
-      window: 8,
-      fullWindow: [],
-      transfers: [
-        { n: 4, bits: 8, keys: 100 },
-        { n: 4, bits: 12, keys: 1_000 },
-      ],
-      sockets: [4],
-      socketBatches: 4,
-    };
-  }
-  return {
-    normal: upTo(100),
-    crash: upTo(100),
-    batches: { n: [4, 7, 10, 31, 100], operations: [1, 10, 100, 1_000] },
-    pipeline: [1, 2, 4, 7, 10, 16, 22, 31, 46, 64, 82, 100],
-    viewChange: quick ? [4, 7, 10, 16, 31, 64, 100] : [4, 7, 10, 13, 16, 22, 31, 46, 64, 82, 100],
-    window: 8,
-    fullWindow: quick ? [4, 7] : [4, 7, 10, 16, 31],
-    transfers: [
-      { n: 4, bits: 8, keys: 100 },
-      { n: 4, bits: 16, keys: 200 },
-      { n: 4, bits: 12, keys: 3_000 },
-      ...[3, 4, 5, 7, 10, 13, 16, 22, 31, ...(quick ? [] : [46, 64, 100])].map((n) => ({ n, bits: 12, keys: 1_000 })),
-    ],
-    sockets: quick ? [1, 4, 7, 10, 16] : upTo(16),
-    socketBatches: quick ? 10 : 40,
-  };
-}
-
-/** Estimates the duration on an idle core. */
-export const complexitySeconds = ({ quick, tiny }: Pick<ComplexityOptions, "quick" | "tiny">): number =>
-  tiny === true ? 3 : quick ? 60 : 190;
-
-export async function complexity(options: ComplexityOptions): Promise<Complexity> {
-  const plan = planOf(options);
-  const { progress } = options;
+export async function furtherCounts(length: Length, progress: (text: string) => void): Promise<Outcome> {
   const checks = new Checks();
-  progress(`normal case and checkpoints, n = ${plan.normal[0]} … ${plan.normal.at(-1)}`);
-  const normalRows = plan.normal.map((n) => normal(n, checks));
-  progress(`Raft, Multi-Paxos and basic Paxos, n = ${plan.crash[0]} … ${plan.crash.at(-1)}`);
-  const crashRows = plan.crash.map((n) => crash(n, checks));
-  progress("batch sizes");
-  const batches = plan.batches.n.flatMap((n) =>
-    plan.batches.operations.flatMap((operations) =>
-      [1, ...(operations > 1 ? [BUNDLE] : [])].map((bundle) => batch(n, operations, bundle, checks)),
-    ),
-  );
-  progress("merged votes");
-  const pipelines = plan.pipeline.map((n) => pipeline(n, PIPELINE_DEPTH, checks));
-  progress("view changes");
-  const viewChanges = [
-    ...plan.viewChange.flatMap((n) =>
-      [0, 1, plan.window].flatMap((open) =>
-        [false, true].map((merged) => viewChange(n, { open, window: plan.window, merged }, checks)),
-      ),
-    ),
-    ...plan.fullWindow.flatMap((n) =>
-      [false, true].map((merged) =>
-        viewChange(n, { open: DEFAULT_PARAMETERS.logWindow, window: DEFAULT_PARAMETERS.logWindow, merged }, checks),
-      ),
-    ),
-  ];
-  progress("state transfer");
-  const transfers: TransferRow[] = [];
-  for (const one of plan.transfers) transfers.push(await transfer(one, checks));
-  const socketRows: SocketRow[] = [];
-  for (const n of plan.sockets) {
-    progress(`sockets, n = ${n}`);
-    socketRows.push(await sockets(n, plan.socketBatches, checks));
+  const sizes = [1, 2, 3, 4, 5, 7, ...byLength(length, [], [16, 31], [16, 31, 64, 100])];
+  progress("single and merged votes, and the crash-tolerant protocols");
+  const textbook = sizes.map((n) => normal(n, checks));
+  const pipelines = sizes.filter((n) => n >= 4).map((n) => pipeline(n, PIPELINE_DEPTH, checks));
+  const crashes = sizes.flatMap((n) => {
+    const row = crash(n, checks);
+    return CRASH_ENGINES.flatMap(([key, engine]) =>
+      EVENTS.filter((event) => row[key][event] !== undefined).map((event) => ({
+        engine,
+        n,
+        event,
+        ...row[key][event],
+      })),
+    );
+  });
+  const transfers: TransferRow[] = [await transfer({ n: 4, bits: 8, keys: 100 }, checks)];
+  for (const n of byLength(length, [4], [4, 7, 16], [4, 7, 16, 31, 100])) {
+    progress(`state transfer, n = ${n}`);
+    transfers.push(await transfer({ n, bits: 12, keys: 1_000 }, checks));
   }
-  const rows: Rows = {
-    normal: normalRows,
-    batches,
-    pipelines,
-    viewChanges,
-    transfers,
-    sockets: socketRows,
-    crash: crashRows,
-  };
-  return { checks, summary: summaryOf(rows), sections: sectionsOf(rows, plan.window), metrics: metricsOf(rows) };
+  const forms = ENGINES.map(({ name, formula, signatures, delays, faults }) => ({
+    name,
+    formula,
+    signatures,
+    delays,
+    faults,
+  }));
+  const tables = [
+    tableOf("The messages of a batch in other protocols, as closed forms", forms),
+    tableOf("A batch in PBFT, with each vote in its own message", textbook),
+    tableOf(`A batch in PBFT, when ${PIPELINE_DEPTH} slots share their vote frames`, pipelines),
+    tableOf("Raft and Paxos. A push announces a decision, and a takeover is an election with open slots", crashes),
+    tableOf("A state transfer to an empty replica, from n − 1 donors", transfers),
+  ];
+  return { checks: checks.all, sections: [{ title: "Further counts", tables, plots: [OTHER_PROTOCOLS] }] };
 }

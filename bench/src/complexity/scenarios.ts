@@ -1,22 +1,18 @@
 /** Counts the costs of PBFT in the in-memory cluster. Each figure must equal its closed form, or the run fails. */
 import {
-  batchBytes,
   checkpointCost,
-  difference,
   MemoryCluster,
-  newTally,
   NORMAL,
   normalCase,
   RESULT,
   shapeOf,
   total,
-  viewChangeCase,
   type BatchShape,
   type Cost,
   type PhaseCount,
   type Tally,
 } from "@narses/complexity";
-import type { Checks } from "../result.ts";
+import type { Checks } from "@narses/complexity/internal";
 
 /** Bytes of an encoded operation in every scenario here. */
 export const PAYLOAD_BYTES = 128;
@@ -126,59 +122,6 @@ export function normal(n: number, checks: Checks): NormalRow {
   };
 }
 
-export interface BatchRow {
-  readonly n: number;
-  readonly operations: number;
-  readonly bundle: number;
-  readonly messages: number;
-  readonly batchBytes: number;
-  readonly bytes: number;
-  readonly messagesPerOperation: number;
-  readonly bytesPerOperation: number;
-  /** The signatures made per operation, by replicas and clients. `checkedPerOperation` also covers both. */
-  readonly madePerOperation: number;
-  readonly checkedPerOperation: number;
-  readonly clientMessages: number;
-}
-
-/**
- * Counts one batch of `operations` operations in bundles of `bundle`. The batch forms while a first slot fills the
- * pipeline. The cost of that slot is counted in a separate cluster and subtracted.
- */
-export function batch(n: number, operations: number, bundle: number, checks: Checks): BatchRow {
-  const batchShape = shape(operations, bundle);
-  const { bundles } = batchShape;
-  const parameters = { pipelineDepth: 1 };
-  const alone = new MemoryCluster({ n, mergeVotes: false, parameters });
-  submitTogether(alone, [1]);
-  const cluster = new MemoryCluster({ n, mergeVotes: false, parameters });
-  cluster.submit([1], PAYLOAD_BYTES);
-  cluster.step();
-  submitTogether(cluster, bundles);
-  const tally = difference(cluster.tally, alone.tally);
-  checkNormal(checks, `n = ${n}, batch of ${operations} in bundles of ${bundle}`, tally, n, batchShape, { times: 1 });
-  const messages = total(tally, "messages", NORMAL);
-  const bytes = total(tally, "bytes", NORMAL);
-  return {
-    n,
-    operations,
-    bundle,
-    messages,
-    batchBytes: batchBytes(batchShape),
-    bytes,
-    messagesPerOperation: messages / operations,
-    bytesPerOperation: bytes / operations,
-    madePerOperation: (total(tally, "made", NORMAL) + tally.replies.made + bundles.length) / operations,
-    checkedPerOperation: (total(tally, "checked", NORMAL) + tally.requests.checked) / operations,
-    clientMessages: tally.requests.messages + tally.replies.messages,
-  };
-}
-
-function submitTogether(cluster: MemoryCluster, bundles: readonly number[]): void {
-  cluster.submit(bundles, PAYLOAD_BYTES);
-  cluster.settle();
-}
-
 export interface PipelineRow {
   readonly n: number;
   readonly depth: number;
@@ -203,10 +146,8 @@ export function pipeline(n: number, depth: number, checks: Checks): PipelineRow 
     logWindow: 4 * depth,
   };
   const cluster = new MemoryCluster({ n, mergeVotes: true, parameters });
-  submitTogether(
-    cluster,
-    Array.from({ length: depth }, () => 1),
-  );
+  cluster.submit(Array<number>(depth).fill(1), PAYLOAD_BYTES);
+  cluster.settle();
   const { tally } = cluster;
   const name = `n = ${n}, ${depth} slots at once, votes merged`;
   checkNormal(checks, name, tally, n, shape(1, 1), { times: depth, depth });
@@ -221,98 +162,5 @@ export function pipeline(n: number, depth: number, checks: Checks): PipelineRow 
     made: per(total(tally, "made", NORMAL)),
     checked: per(total(tally, "checked", NORMAL)),
     fsyncs: per(tally.fsyncs),
-  };
-}
-
-export interface ViewChangeRow {
-  readonly n: number;
-  readonly open: number;
-  readonly merged: boolean;
-  readonly viewChange: number;
-  readonly newView: number;
-  readonly votes: number;
-  readonly messages: number;
-  readonly viewChangeBytes: number;
-  readonly newViewBytes: number;
-  readonly bytes: number;
-  readonly made: number;
-  readonly checked: number;
-  readonly fsyncs: number;
-  /** The message delays until the carried-over slots are decided. */
-  readonly delays: number;
-}
-
-/**
- * Counts a view change in which all n replicas suspect the primary at once. `open` is one of:
- * - 0.
- * - 1: the slot is prepared everywhere, and its COMMITs were lost.
- * - `window`: all slots are executed everywhere, and their CHECKPOINTs were lost.
- */
-export function viewChange(
-  n: number,
-  { open, window, merged }: { readonly open: number; readonly window: number; readonly merged: boolean },
-  checks: Checks,
-): ViewChangeRow {
-  const cluster = new MemoryCluster({
-    n,
-    mergeVotes: merged,
-    parameters: { checkpointInterval: window / 2, logWindow: window, pipelineDepth: 1, pendingBundlesMax: 4_096 },
-  });
-  const stalled = open === window ? "checkpoint" : "commit";
-  cluster.lose = (message) =>
-    message.type === "votes" && stalled === "commit"
-      ? message.signed.body.votes.some((vote) => vote.phase === "commit")
-      : message.type === stalled;
-  for (let slot = 0; slot < open; slot++) submitTogether(cluster, [1]);
-  cluster.tally = newTally();
-  // A replica relays a carried-over request once more. That traffic belongs to the request, so it is kept out of the
-  // view change.
-  cluster.lose = (message) => message.type === "forward" || message.type === "checkpoint";
-  const begun = cluster.round;
-  let entered = cluster.round;
-  cluster.suspectPrimary();
-  for (; !cluster.isSettled; cluster.step())
-    if (!cluster.everywhere(({ view, active }) => view === 1 && active)) entered = cluster.round + 1;
-  const { phases, fsyncs } = cluster.tally;
-  const theory = viewChangeCase(n, open, merged);
-  const name = `n = ${n}, view change with ${open} open slots${merged ? ", votes merged" : ""}`;
-  checks.equal(
-    `${name}: every replica is in the new view`,
-    cluster.everywhere(({ view, active }) => view === 1 && active) ? 1 : 0,
-    1,
-  );
-  checks.equal(`${name}: message delays until every replica is in the new view`, entered - begun, theory.delays);
-  checks.equal(
-    `${name}: message delays until the carried slots are decided`,
-    cluster.round - begun,
-    theory.delaysDecided,
-  );
-  checks.equal(`${name}: waits for the disk`, fsyncs, theory.fsyncs);
-  checkCost(checks, `${name}, VIEW-CHANGE`, phases["view-change"], theory.viewChange, 1);
-  checkCost(checks, `${name}, NEW-VIEW`, phases["new-view"], theory.newView, 1);
-  const votes = (field: keyof PhaseCount): number => phases.prepare[field] + phases.commit[field] + phases.mixed[field];
-  checkCost(
-    checks,
-    `${name}, votes`,
-    { messages: votes("messages"), bytes: votes("bytes"), made: votes("made"), checked: votes("checked") },
-    theory.votes,
-    1,
-  );
-  const all = ["view-change", "new-view", "prepare", "commit", "mixed"] as const;
-  return {
-    n,
-    open,
-    merged,
-    viewChange: phases["view-change"].messages,
-    newView: phases["new-view"].messages,
-    votes: votes("messages"),
-    messages: total(cluster.tally, "messages", all),
-    viewChangeBytes: phases["view-change"].bytes / (n * (n - 1)),
-    newViewBytes: phases["new-view"].bytes / (n - 1),
-    bytes: total(cluster.tally, "bytes", all),
-    made: total(cluster.tally, "made", all),
-    checked: total(cluster.tally, "checked", all),
-    fsyncs,
-    delays: cluster.round - begun,
   };
 }

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { clientId, requestId, seqNum, type ApplyContext } from "@narses/core";
 import { openVoteLog } from "@narses/storage";
 import { decodePayload, encodePayload } from "@narses/wire";
-import { benchApp } from "../app.ts";
+import { app } from "../app.ts";
 import type { BaselineReport, BaselineRequest } from "./load-spec.ts";
 import { sampleProcess } from "./sample.ts";
 
@@ -47,7 +47,7 @@ export async function baseline({ payloadBytes, unit, durationMs, durable }: Base
       }
       for (let i = 0; i < unit; i++) {
         const decoded = decodePayload(payload);
-        if (decoded.ok) encodePayload(benchApp.apply(decoded.value as Uint8Array, operations));
+        if (decoded.ok) encodePayload(app.apply(decoded.value as Uint8Array, operations));
       }
       done += unit;
     }

@@ -2,67 +2,41 @@
  * Measures the latency of one operation at a time over a delayed network. It compares the message delays that an
  * operation waits for with the protocol's minimum.
  */
-import type { Cell, Metric } from "../result.ts";
-import { Relay } from "./relay.ts";
-import { clusterName, onRaft, saturating, shapeOf, withStage, type BenchOptions, type Measured } from "./shapes.ts";
-import { Stage } from "./stage.ts";
+import type { Cell, Metric } from "@narses/complexity/internal";
+import { isInterrupted, runPart } from "../presets.ts";
+import type { Measured } from "./shapes.ts";
 
-export const DELAYS_MS: readonly number[] = [0, 1, 10, 50];
+export const DELAYS_MS: readonly number[] = [0, 10, 50];
 /**
  * Each cluster with its minimum number of message delays. PBFT needs request, pre-prepare, prepare, commit and reply.
  * Raft needs request, append, acknowledgement and reply.
  */
 const CLUSTERS = [
-  [shapeOf(4, 1, 128), 5],
-  [onRaft(shapeOf(3, 1, 128)), 4],
+  ["n = 4", "pbft, n = 4", 5],
+  ["n = 3, Raft", "raft, n = 3", 4],
 ] as const;
 
-export async function distance({ program }: BenchOptions, durationMs: number): Promise<Measured> {
+export async function distance(durationMs: number): Promise<Measured> {
   const rows: Cell[][] = [];
   const metrics: Record<string, Metric> = {};
-  for (const [shape, least] of CLUSTERS) {
-    const relay = new Relay();
-    await withStage(
-      Stage.open({ program, n: shape.n, engine: shape.engine, clients: 1, bundlesInFlight: shape.inFlight, relay }),
-      async (stage) => {
-        await stage.run({ ...saturating(shape), durationMs });
-        let nearMs: number | undefined;
-        for (const delayMs of DELAYS_MS) {
-          relay.delayBy(delayMs);
-          const { p50, max } = (await stage.run({ ...saturating({ ...shape, inFlight: 1 }), durationMs })).latency;
-          nearMs ??= p50;
-          rows.push([
-            clusterName(shape),
-            delayMs,
-            relay.heldMs,
-            p50,
-            max,
-            delayMs === 0 ? "–" : (p50 - nearMs) / (2 * relay.heldMs),
-            least / 2,
-          ]);
-          metrics[`${clusterName(shape)}, ${delayMs} ms apart, p50`] = {
-            value: p50,
-            unit: "ms",
-            kind: "time",
-            better: "lower",
-          };
-        }
-      },
-    ).finally(() => relay.close());
+  const seconds = Math.ceil(durationMs / 1_000);
+  for (const delayMs of DELAYS_MS) {
+    if (isInterrupted()) break;
+    const line = `latency --engine pbft,raft --delay ${delayMs} --warm-up ${seconds} --rounds 1 --seconds ${seconds}`;
+    const report = await runPart({ name: "distance", line });
+    for (const [name, key, least] of CLUSTERS) {
+      const p50 = report?.metrics[`${key}, latency`];
+      if (p50 === undefined) continue;
+      metrics[`${name}, ${delayMs} ms apart, p50`] = p50;
+      const addedMs = p50.value - (metrics[`${name}, 0 ms apart, p50`]?.value ?? NaN);
+      rows.push([name, delayMs, p50.value, addedMs / (2 * delayMs), least / 2]);
+    }
   }
   const table = {
     title: "One operation at a time, replicas and client apart",
-    columns: [
-      "cluster",
-      "one-way delay requested, ms",
-      "measured",
-      "p50 ms",
-      "max ms",
-      "round trips",
-      "protocol minimum",
-    ],
+    columns: ["cluster", "one-way delay, ms", "p50 ms", "round trips", "protocol minimum"],
     rows,
-    note: "Delayed by a relay on loopback. Round trips: what the delay adds to p50, divided by twice the measured delay.",
+    note: "The round trips are what the delay adds to p50, divided by twice the delay.",
   };
   return { summary: [table], sections: [], targets: [], metrics };
 }

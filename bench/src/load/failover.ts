@@ -4,10 +4,7 @@ import type { Program } from "./program.ts";
 import { openStage, withStage, type Shape } from "./shapes.ts";
 
 export interface FailoverRun {
-  readonly shape: Shape;
   readonly gapMs: number;
-  /** The approximate time of the kill, from the start of the load. */
-  readonly killedMs: number;
   readonly load: LoadReport;
 }
 
@@ -41,6 +38,6 @@ export async function killPrimary({
     await new Promise((resolve) => setTimeout(resolve, beforeMs));
     await stage.replicas[primary]?.kill("SIGKILL");
     const report = await running;
-    return { shape, gapMs: report.longestGapMs, killedMs: beforeMs, load: report };
+    return { gapMs: report.longestGapMs, load: report };
   });
 }

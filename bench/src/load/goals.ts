@@ -2,7 +2,7 @@
  * Defines the project's performance targets. They apply to four replicas on two cores, with durable writes and
  * everything signed.
  */
-import { figure, type BenchResult, type Metric, type Target } from "../result.ts";
+import { figure, type BenchResult, type Metric, type Target } from "@narses/complexity/internal";
 
 export interface Goal {
   readonly name: string;
@@ -72,9 +72,6 @@ export const unmeasured = (g: Goal, why: string): Target => ({
   measured: why,
   met: undefined,
 });
-
-export const reachedOr = (g: Goal, value: number | undefined, why: string): Target =>
-  value === undefined ? unmeasured(g, why) : reached(g, value);
 
 /** Sorts targets into the order of `GOALS`. */
 export function sortTargets(targets: readonly Target[]): readonly Target[] {

@@ -6,7 +6,6 @@ import { freePorts } from "@narses/cli";
 import { faultsTolerated, type ClusterConfig, type EngineName, type Parameters } from "@narses/core";
 import { createKeyFile } from "@narses/crypto";
 import { loadCluster } from "@narses/host";
-import { RELAYED_HOST, type Relay } from "./relay.ts";
 
 export interface Homes {
   /** The directory that holds everything. The caller removes it at the end. */
@@ -20,15 +19,9 @@ export interface Homes {
  * Creates the homes of `n` replicas. `engine` defaults to PBFT. The other engines tolerate no Byzantine replica, so
  * they get `f` = 0.
  */
-export async function createHomes(
-  n: number,
-  parameters: Partial<Parameters>,
-  engine?: EngineName,
-  relay?: Relay,
-): Promise<Homes> {
+export async function createHomes(n: number, parameters: Partial<Parameters>, engine?: EngineName): Promise<Homes> {
   const directory = mkdtempSync(join(tmpdir(), "narses-bench-"));
   const port = await freePorts(n);
-  for (let id = 0; id < n; id++) await relay?.listen(port + id);
   const homes = Array.from({ length: n }, (_, id) => join(directory, `replica-${id}`));
   const replicas = homes.map((home, id) => {
     mkdirSync(home, { mode: 0o700 });
@@ -50,10 +43,7 @@ export async function createHomes(
   });
   homes.forEach((home, id) => {
     writeFileSync(join(home, "cluster.json"), json);
-    writeFileSync(
-      join(home, "replica.json"),
-      JSON.stringify({ replica: id, ...(relay && { listen: [`/ip4/${RELAYED_HOST}/tcp/${port + id}`] }) }),
-    );
+    writeFileSync(join(home, "replica.json"), JSON.stringify({ replica: id }));
   });
   return { directory, cluster: await loadCluster(join(homes[0] ?? directory, "cluster.json")), homes };
 }

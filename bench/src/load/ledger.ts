@@ -4,7 +4,7 @@
  */
 import { writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
-import { figure, median } from "../result.ts";
+import { figure, median } from "@narses/complexity/internal";
 import { Bank } from "./bank.ts";
 import { GOALS, measuredGoals } from "./goals.ts";
 import type { BenchOptions, Measured } from "./shapes.ts";

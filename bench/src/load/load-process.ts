@@ -6,7 +6,7 @@ import { hasher, signingKeyFromSeed, generateSeed } from "@narses/crypto";
 import { openMirror, type Mirror } from "@narses/mirror";
 import { createClientTransport } from "@narses/network";
 import { clusterId } from "@narses/wire";
-import { benchApp } from "../app.ts";
+import { app } from "../app.ts";
 import { baseline } from "./baseline.ts";
 import { cometClient } from "./cometbft-client.ts";
 import { consulClients } from "./consul-client.ts";
@@ -76,7 +76,7 @@ async function follow({ cluster, mirrors: count }: FollowRequest): Promise<void>
     if (failure !== undefined) throw failure;
   }
   mirrors = await Promise.all(
-    Array.from({ length: count }, async () => openMirror(await connectTo(cluster), benchApp, { startMs: CONNECT_MS })),
+    Array.from({ length: count }, async () => openMirror(await connectTo(cluster), app, { startMs: CONNECT_MS })),
   );
 }
 

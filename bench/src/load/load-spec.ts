@@ -34,7 +34,7 @@ export interface LoadRequest extends Load {
   readonly reads?: "ordered" | "mirror" | "peer" | "event" | "dns";
 }
 
-export { TIMELINE_PART_MS, type LoadReport } from "@narses/cli/load";
+export type { LoadReport } from "@narses/cli/load";
 
 export interface BaselineRequest {
   readonly payloadBytes: number;

@@ -3,7 +3,7 @@
  * The cases take turns on one cluster, so a change in the machine's load affects them alike.
  */
 import { NarsesError } from "@narses/core";
-import { figure, median, type Metric } from "../result.ts";
+import { figure, median, type Metric } from "@narses/complexity/internal";
 import type { FollowRequest, LoadRequest } from "./load-spec.ts";
 import { STAGE_SECONDS, withStage, type BenchOptions, type Measured } from "./shapes.ts";
 import { Stage, type Usage } from "./stage.ts";

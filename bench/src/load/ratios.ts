@@ -6,7 +6,7 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { NarsesError } from "@narses/core";
 import { backends } from "@narses/crypto";
-import { figure, median, type Metric, type Table, type Target } from "../result.ts";
+import { figure, median, type Metric, type Table, type Target } from "@narses/complexity/internal";
 import { cometBft } from "./cometbft.ts";
 import { ETCD } from "./etcd.ts";
 import { versionOf, type Peer } from "./peer.ts";

@@ -1,6 +1,6 @@
 /** Samples a process's own resource use, before and after a measurement. */
 import { readFileSync } from "node:fs";
-import type { Counters, ReplicaStatus } from "@narses/runtime";
+import type { ReplicaStatus } from "@narses/runtime";
 
 export interface Sample {
   /** The user and system time since the process started, in microseconds. */
@@ -24,9 +24,4 @@ export function mainThreadUs(pid: number | undefined): number {
   } catch {
     return Number.NaN;
   }
-}
-
-/** Counts the frames sent to other replicas, except STATUS, which depends on time and not on load. */
-export function protocolMessages({ sent }: Counters): number {
-  return Object.entries(sent).reduce((sum, [type, count]) => (type === "status" ? sum : sum + count), 0);
 }

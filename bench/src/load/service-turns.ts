@@ -3,7 +3,7 @@
  * affects them alike.
  */
 import { NarsesError } from "@narses/core";
-import { figure, median, type Metric, type Target } from "../result.ts";
+import { figure, median, type Metric, type Target } from "@narses/complexity/internal";
 import type { LoadRequest } from "./load-spec.ts";
 import { PeerCluster, type Peer, type PeerMeasurement } from "./peer.ts";
 import { STAGE_SECONDS, type BenchOptions } from "./shapes.ts";

@@ -1,6 +1,6 @@
 /** Defines shapes. A shape is a load together with the cluster that it runs on. */
 import type { EngineName } from "@narses/core";
-import type { Metric, Section, Table, Target } from "../result.ts";
+import type { Metric, Section, Table, Target } from "@narses/complexity/internal";
 import type { Program } from "./program.ts";
 import { Stage } from "./stage.ts";
 import type { LoadRequest } from "./load-spec.ts";
@@ -32,19 +32,14 @@ export interface Shape {
   readonly payload: number;
   /** Bundles each client keeps in flight when the cluster is to be saturated. */
   readonly inFlight: number;
-  /** Set to kill a backup before the measurement. */
-  readonly crashed?: true;
-  /** Set to turn off fsync in the replicas. */
-  readonly volatile?: true;
 }
 
 export const CLIENTS = 8;
 /**
  * The bundles in flight per client. Each value is below what a replica queues for one client, and `alone` and `bundled`
- * are enough to fill batches. `moderate` is a lighter load of individually signed operations. A slow machine takes so
- * long for `alone` that clients time out and retransmit.
+ * are enough to fill batches.
  */
-const IN_FLIGHT = { moderate: 8, alone: 32, bundled: 6 } as const;
+const IN_FLIGHT = { alone: 32, bundled: 6 } as const;
 
 export const shapeOf = (n: number, bundle: number, payload: number): Shape => ({
   n,
@@ -53,29 +48,8 @@ export const shapeOf = (n: number, bundle: number, payload: number): Shape => ({
   inFlight: bundle === 1 ? IN_FLIGHT.alone : IN_FLIGHT.bundled,
 });
 
-/** Individually signed operations, with a queue that a slow machine can serve before the clients retransmit. */
-export const MODERATE: Shape = { ...shapeOf(4, 1, 128), inFlight: IN_FLIGHT.moderate };
-
-export const shapesOf = (
-  n: readonly number[],
-  bundle: readonly number[],
-  payload: readonly number[],
-): readonly Shape[] =>
-  n.flatMap((replicas) => bundle.flatMap((operations) => payload.map((bytes) => shapeOf(replicas, operations, bytes))));
-
 /** Returns the same load on Raft with three replicas, which matches etcd in size and fault model. */
 export const onRaft = (shape: Shape): Shape => ({ ...shape, n: 3, engine: "raft" });
-
-/** Describes how a shape differs from a healthy, durable PBFT cluster. */
-export const conditionOf = ({ engine, crashed, volatile }: Shape): string =>
-  [engine === "raft" ? "Raft" : "", crashed === true ? "one crashed" : "", volatile === true ? "not durable" : ""]
-    .filter((text) => text !== "")
-    .join(", ");
-
-export const clusterName = ({ n, engine }: Shape): string => `n = ${n}${engine === "raft" ? ", Raft" : ""}`;
-
-export const bundleName = ({ bundle }: Pick<Shape, "bundle">): string =>
-  bundle === 1 ? "each signed alone" : `bundles of ${bundle}`;
 
 /** Returns a closed load, in which each client submits again as soon as it has an answer. */
 export const saturating = ({ inFlight, bundle, payload }: Shape): Omit<LoadRequest, "durationMs"> => ({
@@ -101,7 +75,6 @@ export const openStage = (
     clients,
     variant,
     bundlesInFlight: shape.inFlight,
-    durable: shape.volatile !== true,
     parameters: { bundleOperationsMax: shape.bundle },
   });
 

@@ -1,5 +1,5 @@
 /** Compares PBFT and Raft with etcd and CometBFT under the same three loads. The systems take turns under each load. */
-import { median, type Metric, type Table } from "../result.ts";
+import { median, type Metric, type Table } from "@narses/complexity/internal";
 import { cometBft } from "./cometbft.ts";
 import { ETCD } from "./etcd.ts";
 import { GOALS, measuredGoals, unmeasured, type Goal } from "./goals.ts";

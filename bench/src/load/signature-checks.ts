@@ -1,6 +1,6 @@
 /** Measures one signature check, for a client that speaks all the time and for many that each speak rarely. */
 import { backends, generateSeed, signingKeyFromSeed, verifyingKey } from "@narses/crypto";
-import type { Table } from "../result.ts";
+import type { Table } from "@narses/complexity/internal";
 
 const MESSAGE = new Uint8Array(128);
 

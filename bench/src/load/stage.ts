@@ -9,10 +9,8 @@ import type { EngineName, Parameters } from "@narses/core";
 import { createHomes, type Homes } from "./homes.ts";
 import { Child } from "./ipc.ts";
 import type { LoadReport, LoadRequest, OpenRequest } from "./load-spec.ts";
-import { NOT_DURABLE } from "./not-durable.ts";
 import { argumentsOf, type Program } from "./program.ts";
-import type { Relay } from "./relay.ts";
-import { mainThreadUs, protocolMessages, type ReplicaSample, type Sample } from "./sample.ts";
+import { mainThreadUs, type ReplicaSample, type Sample } from "./sample.ts";
 import { REPLICA_BUNDLE, type Variant } from "./variant.ts";
 
 const WARM_UP_STEP_MS = 1_000;
@@ -28,29 +26,12 @@ export interface StageOptions {
   readonly parameters?: Partial<Parameters>;
   readonly clients: number;
   readonly bundlesInFlight: number;
-  /** The default is true. False turns off fsync in the replicas. */
-  readonly durable?: boolean;
-  /** A relay through which all connections pass. */
-  readonly relay?: Relay;
   readonly variant?: Variant | undefined;
 }
 
-/** The resources used per batch and per operation, over all processes. */
+/** The resources used per operation, over all processes. */
 export interface Usage {
   readonly batches: number;
-  readonly operationsPerBatch: number;
-  readonly messagesPerBatch: number;
-  readonly bytesPerBatch: number;
-  readonly fsyncsPerBatch: number;
-  readonly signaturesMadePerBatch: number;
-  readonly signaturesCheckedPerBatch: number;
-  /**
-   * The bundles relayed to the primary, and the decisions and payloads requested or sent again, per batch. This traffic
-   * shows a cluster in trouble.
-   */
-  readonly repairPerBatch: number;
-  /** The number of view changes during the measurement. */
-  readonly viewChanges: number;
   /** The CPU seconds of replicas and clients per 100,000 operations. */
   readonly cpuPer100k: number;
   readonly clientCpuPer100k: number;
@@ -70,7 +51,6 @@ export const replicaChild = (
   program: Program,
   id: number,
   home: string,
-  durable = true,
   { checkout, node, env }: Variant = {},
 ): Child =>
   new Child({
@@ -78,7 +58,7 @@ export const replicaChild = (
     node,
     args:
       checkout === undefined ? argumentsOf(program, "replica-process", home) : [join(checkout, REPLICA_BUNDLE), home],
-    env: { ...env, ...(durable ? {} : { [NOT_DURABLE]: "1" }) },
+    env: { ...env },
   });
 export const loadChild = (program: Program): Child =>
   new Child({ name: "load", args: argumentsOf(program, "load-process") });
@@ -89,17 +69,17 @@ export class Stage {
   readonly replicas: Child[];
   readonly load: Child;
 
-  private constructor({ n, program, durable, variant }: StageOptions, homes: Homes) {
+  private constructor({ n, program, variant }: StageOptions, homes: Homes) {
     this.n = n;
     this.homes = homes;
     this.load = loadChild(program);
-    this.replicas = homes.homes.map((home, id) => replicaChild(program, id, home, durable, variant));
+    this.replicas = homes.homes.map((home, id) => replicaChild(program, id, home, variant));
   }
 
   static async open(options: StageOptions): Promise<Stage> {
     const { n, engine, clients, bundlesInFlight } = options;
     const parameters = { ...options.parameters, ...options.variant?.parameters };
-    const stage = new Stage(options, await createHomes(n, parameters, engine, options.relay));
+    const stage = new Stage(options, await createHomes(n, parameters, engine));
     try {
       await Promise.all([stage.load, ...stage.replicas].map((child) => child.ready));
       await stage.#untilMeshed();
@@ -136,17 +116,6 @@ export class Stage {
   async primary(): Promise<number> {
     const sample = await this.#running[0]?.call<ReplicaSample>("sample");
     return sample?.status.engine.primary ?? 0;
-  }
-
-  async slotsExecuted(): Promise<number> {
-    const sample = await this.#running[0]?.call<ReplicaSample>("sample");
-    return sample?.status.counters.slotsExecuted ?? 0;
-  }
-
-  /** Kills, with SIGKILL, the backup that would be the last to become primary. */
-  async killBackup(): Promise<void> {
-    const primary = await this.primary();
-    await this.replicas[(primary + this.n - 1) % this.n]?.kill("SIGKILL");
   }
 
   async close(): Promise<void> {
@@ -189,28 +158,10 @@ function usageOf(before: Samples, after: Samples, { operations }: LoadReport): U
   const grown = (of: (sample: ReplicaSample) => number): number =>
     after.replicas.reduce((sum, sample, i) => sum + of(sample) - of(before.replicas[i] ?? sample), 0);
   const batches = grown(({ status }) => status.counters.slotsExecuted) / Math.max(1, after.replicas.length);
-  const perBatch = (of: (sample: ReplicaSample) => number): number => grown(of) / Math.max(1, batches);
   const per100k = (cpuUs: number): number => (cpuUs / 1e6 / Math.max(1, operations)) * 100_000;
   const clientUs = after.client.cpuUs - before.client.cpuUs;
   return {
     batches,
-    operationsPerBatch: operations / Math.max(1, batches),
-    messagesPerBatch: perBatch(({ status }) => protocolMessages(status.counters)),
-    bytesPerBatch: perBatch(({ status }) => status.counters.bytesSent),
-    fsyncsPerBatch: perBatch(({ status }) => status.counters.fsyncs),
-    signaturesMadePerBatch: perBatch(({ status }) => status.counters.signaturesMade),
-    signaturesCheckedPerBatch: perBatch(({ status }) => status.counters.signaturesVerified),
-    repairPerBatch: perBatch(
-      ({
-        status: {
-          counters: { sent },
-        },
-      }) => sent.forward + sent.decision + sent.batch + sent["fetch-batch"],
-    ),
-    viewChanges: Math.max(
-      0,
-      ...after.replicas.map(({ status }, i) => status.engine.view - (before.replicas[i]?.status.engine.view ?? 0)),
-    ),
     cpuPer100k: per100k(grown(({ cpuUs }) => cpuUs) + clientUs),
     clientCpuPer100k: per100k(clientUs),
     mainThreadUs: Math.max(...after.mainThreadsUs.map((us, i) => us - (before.mainThreadsUs[i] ?? us))) / operations,

@@ -4,7 +4,7 @@
  */
 import { rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { figure, type Metric } from "../result.ts";
+import { figure, type Metric } from "@narses/complexity/internal";
 import { EtcdStore, GROUPS, PUTS_IN_FLIGHT, stateChild, VALUE_BYTES } from "./etcd-store.ts";
 import { createHomes } from "./homes.ts";
 import type { Program } from "./program.ts";

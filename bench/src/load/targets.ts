@@ -2,7 +2,8 @@
  * Runs `bench targets`, which measures every figure of the target table. The parts are independent. A part that fails
  * reports the reason in its rows, and the rest continue.
  */
-import { figure, median, type Table } from "../result.ts";
+import { figure, median, type Table } from "@narses/complexity/internal";
+import { isInterrupted } from "../presets.ts";
 import { DELAYS_MS, distance } from "./distance.ts";
 import { killPrimary } from "./failover.ts";
 import { GOALS, measuredGoals, sortTargets, unmeasured, type Goal } from "./goals.ts";
@@ -57,7 +58,7 @@ function planOf({ quick, tiny }: Pick<BenchOptions, "quick" | "tiny">): Plan {
 export function targetsSeconds(options: Pick<BenchOptions, "quick" | "tiny">): number {
   const { warmUpMs, measureMs, repeats, memoryOperations, kills, starts: count } = planOf(options);
   // The comparison runs six clusters of Narses and nine of other systems. Two more run over a delayed network.
-  const loadedMs = (12 + 9 / 4) * warmUpMs + (15 * repeats + 2 * (DELAYS_MS.length + 1)) * measureMs;
+  const loadedMs = (12 + 9 / 4) * warmUpMs + (15 * repeats + 4 * DELAYS_MS.length) * measureMs;
   return (
     loadedMs / 1_000 +
     (17 + repeats + kills) * STAGE_SECONDS +
@@ -156,7 +157,7 @@ const PARTS: readonly Part[] = [
   { name: "beside etcd and CometBFT", goals: [], run: sideBySide },
   { name: "memory", goals: [GOALS.memory], run: memory },
   { name: "the ledger", goals: [GOALS.ledgerRate, GOALS.ledgerCpu, GOALS.ledgerMemory], run: ledger },
-  { name: "replicas apart", goals: [], run: (options, { measureMs }) => distance(options, measureMs) },
+  { name: "replicas apart", goals: [], run: (_options, { measureMs }) => distance(measureMs) },
   { name: "kill -9 of the primary", goals: [GOALS.pause], run: failover },
 ];
 
@@ -164,6 +165,7 @@ export async function targets(options: BenchOptions): Promise<Measured> {
   const plan = planOf(options);
   const all: Measured[] = [];
   for (const { name, goals, run } of PARTS) {
+    if (isInterrupted()) break;
     options.progress(name);
     try {
       all.push(await run(options, plan));

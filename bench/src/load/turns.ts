@@ -2,13 +2,13 @@
  * Lets several systems take turns under one load. A machine's speed drifts within minutes, so only figures of the same
  * round are divided by each other.
  */
-import { median } from "../result.ts";
+import { median } from "@narses/complexity/internal";
 import { Bank } from "./bank.ts";
 import { importMonths } from "./ledger.ts";
 import type { LoadRequest } from "./load-spec.ts";
 import { PeerCluster, type Peer, type PeerMeasurement } from "./peer.ts";
 import type { Program } from "./program.ts";
-import { CLIENTS, MODERATE, openStage, saturating, shapeOf, type Shape } from "./shapes.ts";
+import { CLIENTS, openStage, saturating, shapeOf, type Shape } from "./shapes.ts";
 import { loadChild } from "./stage.ts";
 import type { Variant } from "./variant.ts";
 
@@ -38,7 +38,12 @@ const saturated = (name: string, shape: Shape): NamedLoad => ({
   clients: CLIENTS,
   inFlight: shape.inFlight,
 });
-export const SINGLE: NamedLoad = { name: "one at a time", shape: MODERATE, clients: 1, inFlight: 1 };
+export const SINGLE: NamedLoad = {
+  name: "one at a time",
+  shape: { ...shapeOf(4, 1, 128), inFlight: 8 },
+  clients: 1,
+  inFlight: 1,
+};
 export const ALONE: NamedLoad = saturated("each alone", shapeOf(4, 1, 128));
 export const BUNDLED: NamedLoad = saturated("100 together", shapeOf(4, 100, 128));
 

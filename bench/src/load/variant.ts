@@ -12,6 +12,3 @@ export interface Variant {
 
 /** Where a checkout has the replica of its benchmarks, once any of them has run there. */
 export const REPLICA_BUNDLE = "bench/dist/bundle/replica-process.mjs";
-
-/** The environment variable that holds the factor by which a replica's time is slowed down. */
-export const SLOWDOWN = "NARSES_BENCH_SLOWDOWN";

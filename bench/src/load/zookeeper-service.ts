@@ -1,7 +1,7 @@
 /** Runs `bench zookeeper`, which compares `narses-zookeeper` with three ZooKeeper servers. */
 import { existsSync, mkdirSync, realpathSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
-import type { Table } from "../result.ts";
+import type { Table } from "@narses/complexity/internal";
 import type { Peer } from "./peer.ts";
 import { servicePeer } from "./service-peer.ts";
 import {

@@ -1,5 +1,5 @@
 /** Tests the files that `narses` creates and its answers to mistakes. `dev.long.test.ts` tests running replicas. */
-import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { createServer } from "node:net";
 import { join } from "node:path";
 import { beforeAll, describe, expect, it, test } from "vitest";
@@ -57,7 +57,7 @@ describe("bench complexity", () => {
       "raft 7 1 1 128 11 11",
     ]);
     expect(JSON.parse(readFileSync(path("costs.json"), "utf8")).rows).toHaveLength(4);
-    expect(readFileSync(path("costs.html"), "utf8").match(/<figure>/g)).toHaveLength(6);
+    expect(readFileSync(path("costs.html"), "utf8").match(/<figure>/g)).toHaveLength(8);
 
     writeFileSync(path("costs.html"), "my page");
     expect(await bench("--csv", path("costs.csv"))).toMatchObject({
@@ -67,15 +67,46 @@ describe("bench complexity", () => {
     expect(readFileSync(path("costs.html"), "utf8")).toBe("my page");
   });
 
-  it("takes the largest batch", async () => {
-    expect((await bench("--batch", "256", "--payload-bytes", "1000")).out).toContain(
-      "Every count equals its closed form.",
+  it("records its origin in every file, removes its stale plots, and leaves the user's alone", async () => {
+    writeFileSync(path("plots-messages.svg"), "mine");
+    await bench("--csv", path("plots.csv"));
+    const { files, version } = JSON.parse(
+      (await bench("--scenario", "checkpoint", "--csv", path("plots.csv"), "--json")).out,
     );
+    for (const file of Object.values<string>(files).flat())
+      for (const origin of [version, "--scenario checkpoint", "payloadBytes"])
+        expect(readFileSync(file, "utf8")).toContain(origin);
+    expect(files.plots).toContain(path("plots-bytes.svg"));
+    expect(existsSync(path("plots-client-bytes.svg"))).toBe(false);
+    expect(readFileSync(path("plots-messages.svg"), "utf8")).toBe("mine");
+  });
+
+  it("compares at equal fault tolerance, and leaves out a size that does not suit one engine", async () => {
+    const { out } = await run("bench", "complexity", "--f", "1,86", "--engine", "pbft,raft", "--json");
+    const { rows, notes, exponents } = JSON.parse(out);
+    expect(rows).toMatchObject([
+      { protocol: "pbft", n: 4 },
+      { protocol: "raft", n: 3 },
+      { protocol: "raft", n: 173 },
+    ]);
+    expect(notes).toHaveLength(1);
+    expect(exponents).toContainEqual({ plot: "disk-waits", curve: "Raft", exponent: 1, lastExponent: 1 });
   });
 
   it.each([
-    [["--crashed", "2"], "PBFT with 4 replicas decides nothing if more than 1 of them crash"],
-    [["--n", "3"], "PBFT needs 4 replicas"],
+    ["2000", "518"],
+    ["4", "262011"],
+  ])("takes the largest batch of %s operations", async (batch, bytes) => {
+    expect((await bench("--batch", batch, "--payload-bytes", bytes)).exit).toBe(0);
+    expect((await bench("--batch", batch, "--payload-bytes", String(Number(bytes) + 1))).exit).toBe(2);
+  });
+
+  it.each([
+    [["--crashed", "4"], "PBFT with 4 replicas decides nothing if more than 1 of them crash"],
+    [["--n", "2"], "PBFT needs 4 replicas"],
+    [["--f", "1"], "--n"],
+    [["--open", "1"], "--scenario"],
+    [["--scenario", "view-change", "--slots", "1", "--open", "2"], "--slots"],
     [["--n", "4,x"], "--n"],
     [["--engine", "zab"], "The engines are pbft, linear, raft, paxos"],
   ])("refuses %j with the reason", async (args, reason) => {

@@ -13,14 +13,14 @@ import {
   type LogCluster,
 } from "@narses/complexity";
 import { replicaId } from "@narses/core";
-import type { Checks } from "../../result.ts";
+import type { Checks } from "@narses/complexity/internal";
 import { PAYLOAD_BYTES, shape } from "../scenarios.ts";
 import { BasicPaxosCluster } from "./basic-paxos.ts";
 
 /** The number of batches submitted in a row, one message delay apart. */
 const FOLLOWING = 8;
 /** The number of slots that a new leader finds open. */
-export const OPEN = 8;
+const OPEN = 8;
 
 export interface EngineRow extends CrashCase {
   /** The messages for a batch that no other follows, until every replica knows that it is decided. */

@@ -1,14 +1,20 @@
 /** Warms a cluster up, loads it in rounds, and reports the median and the range of each figure. */
 import type { Client } from "@narses/client";
+import { sum } from "@narses/complexity";
 import type { CommandContext } from "../context.ts";
 import { CommandError, EXIT, refusalOf } from "../failure.ts";
 import { generate, type Load, type LoadClient, type LoadReport } from "./generator.ts";
+import { limitsOf, percent, watchMachine, type Limit, type MachineUse } from "./machine.ts";
+import { PATIENCE_MS, primaryOf, slowdownOf, type Processes } from "./processes.ts";
+import type { Sample } from "./replica-process.ts";
 import type { Target } from "./target.ts";
 
 /** The warm-up checks its progress this often. */
 const WARM_UP_STEP_MS = 500;
 /** Refusals with more different codes than this are counted together. */
 const CODES_MAX = 32;
+/** A rate counts as reached from this share on. */
+const REACHED = 0.9;
 
 export interface Plan {
   readonly load: Omit<Load, "durationMs">;
@@ -17,6 +23,9 @@ export interface Plan {
   /** The warm-up ends after this many slots or after `warmUpMs`, whichever comes first. */
   readonly warmUpSlots: number;
   readonly warmUpMs: number;
+  readonly killsPrimary: boolean;
+  /** A sweep of rates is meant to pass the point of saturation, so there an overload is a result and no failure. */
+  readonly mayOverload: boolean;
 }
 
 export interface Round {
@@ -34,6 +43,15 @@ export interface Measurement {
   readonly rounds: readonly Round[];
   /** The number of measured operations that the application refused, by code. */
   readonly refused: Readonly<Record<string, number>>;
+  /** The frames between replicas, except STATUS. This and the next two are NaN for a cluster that already ran. */
+  readonly messagesPerBatch: number;
+  readonly viewChanges: number;
+  /** The resident memory of the largest replica. */
+  readonly rssBytes: number;
+  readonly machine: MachineUse;
+  readonly limits: readonly Limit[];
+  /** The latency of the first operation after the primary was killed, and the slots since the checkpoint then. */
+  readonly pause?: Readonly<Record<"ms" | "slots", number>>;
 }
 
 /** Counts what the answers say. A refusal is an answer, because the cluster has ordered and executed the operation. */
@@ -80,6 +98,45 @@ function requireAnswered({ failed, shed, firstFailure }: LoadReport): void {
     throw new CommandError("BENCH_FAILED", EXIT.unreachable, "the cluster cannot keep up; lower --rate", { shed });
 }
 
+/** A view change grows with the slots since the last checkpoint, so every cluster fails halfway to its next one. */
+async function pauseAfterKill(
+  processes: Processes,
+  submit: () => Promise<number>,
+): Promise<Record<"ms" | "slots", number>> {
+  const { checkpointInterval } = processes.cluster.parameters;
+  const halfway = checkpointInterval >> 1;
+  let seq = await submit();
+  // Timers and heartbeats take slots too, so an operation may never get exactly this one.
+  const last = halfway + Math.ceil((seq - halfway) / checkpointInterval) * checkpointInterval;
+  while (seq < last) seq = await submit();
+  const killed = processes.kill(primaryOf(await processes.sample()));
+  const killedMs = performance.now();
+  await killed;
+  await submit();
+  return { ms: performance.now() - killedMs, slots: seq % checkpointInterval };
+}
+
+function rateLimits({ load: { arrival }, roundMs }: Plan, reports: readonly LoadReport[]): Limit[] {
+  if (arrival.type === "closed") return [];
+  const due = (arrival.operationsPerSecond * reports.length * roundMs) / 1_000;
+  const measured = sum(reports.map(({ operations }) => operations));
+  // The last operation of a round is answered after its end, even without a queue.
+  const seconds = sum(reports.map((one) => Math.max(roundMs / 1_000, one.seconds - one.latency.p50 / 1_000)));
+  if (
+    measured / seconds >= REACHED * arrival.operationsPerSecond &&
+    reports.every(({ failed, shed }) => failed + shed === 0)
+  )
+    return [];
+  const message =
+    `The offered rate was not sustained, and the figures cover ${percent(measured / due)} of the operations that ` +
+    "were due. The latency is that of a growing queue. Lower --rate.";
+  return [{ code: "RATE_MISSED", message }];
+}
+
+/** Returns by how much a figure has grown at each replica. */
+const grown = (before: readonly Sample[], after: readonly Sample[], of: (sample: Sample) => number): number[] =>
+  after.length === 0 ? [NaN] : after.map((sample, i) => of(sample) - of(before[i] ?? sample));
+
 export async function measure(
   { output, signal }: CommandContext,
   target: Target,
@@ -93,7 +150,7 @@ export async function measure(
   const run = async (durationMs: number): Promise<LoadReport> => {
     const report = await generate(clients, { ...plan.load, durationMs, signal }, nextUnit);
     signal.throwIfAborted();
-    requireAnswered(report);
+    if (!plan.mayOverload || report.operations === 0) requireAnswered(report);
     return report;
   };
   const warmUpEndMs = performance.now() + plan.warmUpMs;
@@ -103,11 +160,20 @@ export async function measure(
   }
   const warmUpSlots = answers.slots;
   answers.refused.clear();
+  const { processes } = target;
+  const sample = async (): Promise<readonly Sample[]> => (await processes?.sample()) ?? [];
+  const first = await sample();
+  const machineUse = watchMachine();
+  const reports: LoadReport[] = [];
   const rounds: Round[] = [];
+  let last = first;
   while (rounds.length < plan.rounds) {
     output.progress(`round ${rounds.length + 1} of ${plan.rounds}`, true);
-    const beforeUs = await target.cpuUs();
-    const { operations, seconds, latency } = await run(plan.roundMs);
+    const before = last;
+    const report = await run(plan.roundMs);
+    last = await sample();
+    reports.push(report);
+    const { operations, seconds, latency } = report;
     rounds.push({
       operations,
       // At a fixed rate, the last answer can come well before the end of the round.
@@ -115,8 +181,33 @@ export async function measure(
       p50Ms: latency.p50,
       p99Ms: latency.p99,
       maxMs: latency.max,
-      cpuUs: ((await target.cpuUs()) - beforeUs) / operations,
+      cpuUs: sum(grown(before, last, ({ cpuUs }) => cpuUs)) / operations,
     });
   }
-  return { warmUpSlots, rounds, refused: Object.fromEntries(answers.refused) };
+  const machine = machineUse(sum(grown(first, last, ({ cpuUs }) => cpuUs)));
+  const limits = [...rateLimits(plan, reports), ...limitsOf(machine)];
+  const slowdown = slowdownOf(processes?.cluster.replicas.length ?? 0);
+  if (slowdown > 1)
+    limits.push({
+      code: "TIME_SLOWED",
+      message: `${slowdown} replicas shared each core, so their timers ran ${slowdown} times slower.`,
+    });
+  const messages = sum(grown(first, last, ({ counters: { sent } }) => sum(Object.values(sent)) - sent.status));
+  const measurement = {
+    warmUpSlots,
+    rounds,
+    refused: Object.fromEntries(answers.refused),
+    messagesPerBatch: messages / Math.max(...grown(first, last, ({ counters }) => counters.slotsExecuted)),
+    viewChanges: Math.max(...grown(first, last, ({ counters }) => counters.viewChanges)),
+    rssBytes: processes === undefined ? NaN : Math.max(...last.map(({ rssBytes }) => rssBytes)),
+    machine,
+    limits,
+  };
+  if (!plan.killsPrimary || processes === undefined) return measurement;
+  output.progress("killing the primary halfway between two checkpoints", true);
+  const pause = await pauseAfterKill(processes, async () => {
+    await clients[0]?.submit(nextUnit(0), PATIENCE_MS);
+    return answers.lastSeq;
+  });
+  return { ...measurement, pause };
 }

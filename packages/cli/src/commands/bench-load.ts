@@ -1,15 +1,25 @@
 /** `bench throughput` and `bench latency` load a cluster with the user's own operations. */
-import { writeFileSync } from "node:fs";
-import { Option, type Command } from "commander";
+import type { Command } from "commander";
+import type { Protocol } from "@narses/complexity";
+import { faultsOf } from "@narses/complexity/internal";
 import { REPLICAS_MAX } from "@narses/core";
-import type { Measurement, Round } from "../bench/measure.ts";
-import { REPLICA_COMMAND, runReplica } from "../bench/replica-process.ts";
+import { pointName, reportLoad, type LoadPoint, type LoadRow } from "../bench/load-report.ts";
+import type { Plan } from "../bench/measure.ts";
+import { runBenchmark } from "../bench/runner.ts";
+import {
+  clustersOf,
+  enginesOption,
+  faultsOption,
+  numbersOption,
+  problemOfSize,
+  processesBytes,
+} from "../bench/sizes.ts";
 import type { TargetFlags } from "../bench/target.ts";
 import { argument, type CommandContext, type Runner } from "../context.ts";
-import { EXIT, usage, type Exit } from "../failure.ts";
+import { usage, type Exit } from "../failure.ts";
 import { inShell, parseJson } from "../json-argument.ts";
 import { addClusterOptions, examples, integerOption, list } from "../options.ts";
-import { count, plural, table } from "../table.ts";
+import { plural } from "../table.ts";
 
 const BUILT_IN = "narses:log";
 const MESSAGE = "x".repeat(128);
@@ -17,63 +27,24 @@ const MESSAGE = "x".repeat(128);
 const WARM_UP_SLOTS = 4_000;
 
 interface Flags extends TargetFlags {
-  readonly running?: boolean;
+  readonly engine: readonly Protocol[];
+  readonly replicas?: readonly number[];
+  readonly f?: readonly number[];
+  readonly killPrimary?: true;
   readonly operation?: string;
-  readonly rate?: number;
+  readonly rate?: readonly number[];
   readonly rounds: number;
   readonly seconds: number;
   readonly warmUp: number;
-  readonly csv?: string;
 }
 
-const FIGURES = [
-  ["operationsPerSecond", "operations per second"],
-  ["p50Ms", "median latency, ms"],
-  ["p99Ms", "99th percentile, ms"],
-  ["maxMs", "longest latency, ms"],
-  ["cpuUs", "CPU of all replicas, µs per operation"],
-] as const;
-
-const figure = (value: number): string => (value >= 100 ? count(Math.round(value)) : value.toPrecision(3));
-
-function spreadOf(rounds: readonly Round[], name: keyof Round): Record<"median" | "lowest" | "highest", number> {
-  const values = rounds.map((round) => round[name]).sort((a, b) => a - b);
-  const median = ((values[(values.length - 1) >> 1] ?? NaN) + (values[values.length >> 1] ?? NaN)) / 2;
-  return { median, lowest: values[0] ?? NaN, highest: values.at(-1) ?? NaN };
-}
-
-function csvOf(rounds: readonly Round[]): string {
-  const names = ["operations", ...FIGURES.map(([name]) => name)] as const;
-  const cell = (value: number): string => (Number.isNaN(value) ? "" : String(Number(value.toFixed(3))));
-  const lines = rounds.map((round, index) => [index + 1, ...names.map((name) => cell(round[name]))].join(","));
-  return `${[["round", ...names].join(","), ...lines].join("\n")}\n`;
-}
-
-function report({ output }: CommandContext, measurement: Measurement): Exit {
-  const { rounds, refused, warmUpSlots } = measurement;
-  const known = FIGURES.filter(([name]) => !Number.isNaN(spreadOf(rounds, name).median));
-  const columns = [{ title: "" }, ...["median", "lowest", "highest"].map((title) => ({ title, right: true }))];
-  const rows = known.map(([name, title]) => [title, ...Object.values(spreadOf(rounds, name)).map(figure)]);
-  const operations = rounds.reduce((sum, round) => sum + round.operations, 0);
-  const accepted = Object.values(refused).reduce((rest, each) => rest - each, operations);
-  const lines = [
-    table(columns, rows),
-    "",
-    `${plural(operations, "operation")} in ${plural(rounds.length, "round")}, after a warm-up of ${plural(warmUpSlots, "slot")}.`,
-    ...Object.entries(refused).map(
-      ([code, times]) => `The application refused ${count(times)} with ${JSON.stringify(code)}.`,
-    ),
-    ...(accepted === 0 ? ["NO OPERATION SUCCEEDED, so these figures measure only refusals."] : []),
-  ];
-  const summary = Object.fromEntries(known.map(([name]) => [name, spreadOf(rounds, name)]));
-  output.result({ ...summary, operations, accepted, ...measurement }, lines.join("\n"));
-  return accepted === 0 ? EXIT.refused : EXIT.ok;
-}
+const TEMPORARY_OPTIONS = ["engine", "replicas", "f", "set", "clients", "delay", "crashed", "kill-primary"];
 
 /** Refuses options that the chosen kind of cluster would ignore. NARSES_DIR alone never aims a benchmark at a cluster. */
 function checkOptions(command: Command, { running = false }: Flags): void {
-  const ignored = running ? ["engine", "replicas", "set", "clients"] : ["dir", "cluster", "key"];
-  const name = ignored.find((each) => command.getOptionValueSource(each) === "cli");
+  const ignored = running ? TEMPORARY_OPTIONS : ["dir", "cluster", "key"];
+  const given = command.options.filter((option) => command.getOptionValueSource(option.attributeName()) === "cli");
+  const name = ignored.find((each) => given.some((option) => option.name() === each));
   if (name === undefined) return;
   const problem = running
     ? `--${name} describes a temporary cluster, so it cannot be combined with --running`
@@ -81,8 +52,35 @@ function checkOptions(command: Command, { running = false }: Flags): void {
   throw usage(problem, name);
 }
 
-async function load(context: CommandContext, flags: Flags): Promise<Exit> {
-  const [{ loadAppModule }, { runningTarget, temporaryTarget }, { measure }] = await Promise.all([
+function planOf(flags: Flags, rate: number | undefined): Plan {
+  const arrival =
+    rate === undefined
+      ? ({ type: "closed", inFlight: flags.inFlight } as const)
+      : ({ type: "open", operationsPerSecond: rate } as const);
+  return {
+    load: { arrival, unit: flags.bundle, timeoutMs: flags.timeout * 1_000 },
+    rounds: flags.rounds,
+    roundMs: flags.seconds * 1_000,
+    warmUpSlots: WARM_UP_SLOTS,
+    warmUpMs: flags.warmUp * 1_000,
+    killsPrimary: flags.killPrimary === true,
+    mayOverload: (flags.rate?.length ?? 0) > 1,
+  };
+}
+
+function problemOf({ protocol, n }: LoadPoint, { crashed, killPrimary }: Flags): string | undefined {
+  const down = crashed + (killPrimary ? 1 : 0);
+  return down > faultsOf(protocol, n) ? `it does not survive the loss of ${plural(down, "replica")}` : problemOfSize(n);
+}
+
+function titleOf({ bundle, clients, running, delay, crashed }: Flags): string {
+  const conditions = [delay > 0 ? `${delay} ms delay` : [], crashed > 0 ? `${crashed} crashed` : []].flat();
+  return [plural(running === true ? 1 : clients, "client"), `bundles of ${bundle}`, ...conditions].join(", ");
+}
+
+async function load(context: CommandContext, command: Command, flags: Flags): Promise<Exit> {
+  checkOptions(command, flags);
+  const [{ loadAppModule }, { withTarget }, { measure }] = await Promise.all([
     import("@narses/simulator/loader"),
     import("../bench/target.ts"),
     import("../bench/measure.ts"),
@@ -96,26 +94,21 @@ async function load(context: CommandContext, flags: Flags): Promise<Exit> {
     const how = "pass --operation JSON, or an --app that has `export const operation = (random, client) => …`";
     throw usage(`the benchmark needs operations: ${how}`, "operation");
   }
-  // An unwritable file is reported before the measurement and not after it.
-  if (flags.csv !== undefined) writeFileSync(flags.csv, "", { flag: "a" });
-  const { rate, inFlight, bundle, rounds } = flags;
-  const arrival =
-    rate === undefined
-      ? ({ type: "closed", inFlight } as const)
-      : ({ type: "open", operationsPerSecond: rate } as const);
-  const plan = {
-    load: { arrival, unit: bundle, timeoutMs: flags.timeout * 1_000 },
-    rounds,
-    roundMs: flags.seconds * 1_000,
-    warmUpSlots: WARM_UP_SLOTS,
-    warmUpMs: flags.warmUp * 1_000,
-  };
-  const target = await (flags.running === true
-    ? runningTarget(context, flags)
-    : temporaryTarget(context, flags, module.genesis));
-  const measurement = await measure(context, target, plan, nextOperation).finally(() => target.close());
-  if (flags.csv !== undefined) writeFileSync(flags.csv, csvOf(measurement.rounds));
-  return report(context, measurement);
+  const rates = flags.rate ?? [undefined];
+  return await runBenchmark<LoadPoint, LoadRow>(context, command, {
+    title: titleOf(flags),
+    points: clustersOf(flags.engine, flags.replicas, flags.f).flatMap((one) => rates.map((rate) => ({ ...one, rate }))),
+    newline: "\n",
+    nameOf: (point) => (flags.running === true ? "the running cluster" : pointName(point)),
+    problemOf: (point) => problemOf(point, flags),
+    memoryOf: ({ n }) => (flags.running === true ? 0 : processesBytes(n)),
+    measure: ({ rate, ...cluster }) =>
+      withTarget(context, flags, { ...cluster, genesis: module.genesis }, async (target) => {
+        const { protocol, n } = target;
+        return { protocol, n, rate, ...(await measure(context, target, planOf(flags, rate), nextOperation)) };
+      }),
+    report: (rows) => reportLoad(rows, flags.f === undefined ? "n" : "f", titleOf(flags)),
+  });
 }
 
 function addOptions(command: Command, clients: number): Command {
@@ -136,19 +129,19 @@ function addOptions(command: Command, clients: number): Command {
       integerOption(0, 3_600),
       20,
     )
-    .option("--csv <FILE>", "write one line per round to FILE")
-    .addOption(
-      new Option("--engine <NAME>", "engine of the temporary cluster")
-        .choices(["pbft", "raft", "paxos"])
-        .default("pbft"),
-    )
+    .option("--csv <FILE>", "write one line per round to FILE, and beside it JSON, a page and the plots of a sweep")
+    .addOption(enginesOption().default(["pbft"]))
     .option(
-      "--replicas <N>",
-      "its number of replicas (default: 4, and 3 with raft or paxos)",
-      integerOption(1, REPLICAS_MAX),
+      "--replicas <SIZES>",
+      "sizes of the temporary cluster, separated by commas (default: 4, and 3 with raft or paxos)",
+      numbersOption(REPLICAS_MAX),
     )
-    .option("--set <NAME=VALUE>", "set one of its parameters, such as checkpointRoots=true; may be repeated", list)
-    .option("--clients <N>", "its number of clients, each with its own key", integerOption(1, 64), clients)
+    .addOption(faultsOption("replicas"))
+    .option("--delay <MS>", "one-way delay of every message, including the clients'", integerOption(0, 1_000), 0)
+    .option("--crashed <N>", "backups to kill before the warm-up", integerOption(0, REPLICAS_MAX), 0)
+    .option("--kill-primary", "kill the primary after the last round, and measure the pause")
+    .option("--set <NAME=VALUE>", "set a parameter of the cluster, such as checkpointRoots=true; may be repeated", list)
+    .option("--clients <N>", "number of clients, each with its own key", integerOption(1, 64), clients)
     .option("--running", "load the cluster of --dir instead, with one client; the operations really change its state");
   return addClusterOptions(command, { signs: true });
 }
@@ -160,28 +153,26 @@ export function addLoadBenchmarks(group: Command, runner: Runner): void {
   const latency = addOptions(group.command("latency"), 1)
     .description("measure how long an operation takes, one at a time or at a fixed rate")
     .option(
-      "--rate <N>",
-      "submit N operations per second, whether or not earlier ones are answered",
-      integerOption(1, 1e6),
+      "--rate <RATES>",
+      "operations to submit per second, whether or not earlier ones are answered; separated by commas",
+      numbersOption(1e6),
     );
   examples(throughput, [
     "narses bench throughput --app app.ts --bundle 100 --csv rounds.csv",
+    "narses bench throughput --engine pbft,linear,raft --f 1,2,3 --kill-primary --csv sizes.csv",
     `narses bench throughput --running --dir ./cluster --operation '{"type": "add", "amount": 1}'`,
   ]);
   examples(latency, [
     "narses bench latency --app app.ts --engine raft",
-    "narses bench latency --app app.ts --rate 500",
+    "narses bench latency --app app.ts --rate 100,200,400 --delay 10 --csv load.csv",
   ]);
-  runner.run(throughput, async (context, _args, flags: Flags) => {
-    checkOptions(throughput, flags);
-    return await load(context, flags);
-  });
-  runner.run(latency, async (context, _args, flags: Flags) => {
-    checkOptions(latency, flags);
-    return await load(context, { ...flags, inFlight: flags.rate === undefined ? 1 : 32 });
-  });
-  runner.run(group.command(`${REPLICA_COMMAND} <HOME> <APP>`, { hidden: true }), async (_context, args) => {
-    await runReplica(argument(args, 0), argument(args, 1));
+  runner.run(throughput, (context, _args, flags: Flags) => load(context, throughput, flags));
+  runner.run(latency, (context, _args, flags: Flags) =>
+    load(context, latency, { ...flags, inFlight: flags.rate === undefined ? 1 : 32 }),
+  );
+  runner.run(group.command("replica <HOME> <APP> [CONDITIONS]", { hidden: true }), async (_context, args) => {
+    const { runReplica } = await import("../bench/replica-process.ts");
+    await runReplica(argument(args, 0), argument(args, 1), JSON.parse(args[2] ?? "{}") as object);
     return undefined;
   });
 }

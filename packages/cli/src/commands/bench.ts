@@ -1,121 +1,163 @@
-/** `bench complexity` counts what one batch costs, for the sizes and engines that the user chooses. */
-import { existsSync, readFileSync, writeFileSync } from "node:fs";
+/** `bench complexity` counts what a batch, a view change or a checkpoint costs, for the user's sizes and engines. */
 import { setImmediate as nextTurn } from "node:timers/promises";
-import { InvalidArgumentError, type Command } from "commander";
-import { COSTS, countBatch, problemOf, PROTOCOLS, toCsv, toPage, type Protocol, type Row } from "@narses/complexity";
-import { REPLICAS_MAX } from "@narses/core";
+import { getHeapStatistics } from "node:v8";
+import { Option, type Command } from "commander";
+import { bundleBytes, PROTOCOLS, type Protocol } from "@narses/complexity";
+import {
+  counting,
+  isByzantine,
+  loadBytes,
+  nameOf,
+  problemOfCase,
+  SCENARIOS,
+  type Case,
+} from "@narses/complexity/internal";
+import { DEFAULT_PARAMETERS, REPLICAS_MAX } from "@narses/core";
+import { reportComplexity, type ComplexityRow } from "../bench/complexity-report.ts";
+import { beside, isForeign, runBenchmark } from "../bench/runner.ts";
+import {
+  clustersOf,
+  enginesOption,
+  faultsOption,
+  numbersOption,
+  problemOfSize,
+  processesBytes,
+} from "../bench/sizes.ts";
 import type { CommandContext, Runner } from "../context.ts";
-import { EXIT, usage, type Exit } from "../failure.ts";
+import { usage, type Exit } from "../failure.ts";
 import { examples, integerOption } from "../options.ts";
-import { toJson } from "../output.ts";
-import { count, table } from "../table.ts";
+import { count, plural } from "../table.ts";
 import { addLoadBenchmarks } from "./bench-load.ts";
 
-const GENERATOR = "narses bench complexity";
-/** A batch of this many operations of this many bytes still fits into one bundle. */
-const OPERATIONS_MAX = 256;
-const PAYLOAD_BYTES_MAX = 1_000;
+const { batchBytesMax, batchOperationsMax, bundleBytesMax, logWindow, pipelineDepth } = DEFAULT_PARAMETERS;
+/** The log window of 64 replicas still holds the slots of the view change. */
+const DEFAULT_SLOTS = { batch: 0, "view-change": 16, checkpoint: 1 } as const;
 
 interface Flags {
   readonly n: readonly number[];
+  readonly f?: readonly number[];
   readonly engine: readonly Protocol[];
+  readonly scenario: Case["scenario"];
+  readonly slots?: number;
+  readonly open?: number;
   readonly batch: number;
   readonly payloadBytes: number;
   readonly crashed: number;
+  readonly real?: true;
   readonly csv?: string;
 }
 
-const itemsOf = (text: string): string[] => text.split(",").map((item) => item.trim());
+type Settings = Omit<Case, "protocol" | "n">;
 
-const sizesOption = (text: string): number[] =>
-  [...new Set(itemsOf(text).map(integerOption(1, REPLICAS_MAX)))].sort((a, b) => a - b);
-
-function enginesOption(text: string): Protocol[] {
-  const names = [...new Set(itemsOf(text))];
-  if (names.every((name) => Object.hasOwn(PROTOCOLS, name))) return names as Protocol[];
-  throw new InvalidArgumentError(`The engines are ${Object.keys(PROTOCOLS).join(", ")}.`);
+function settingsOf(flags: Flags): Settings {
+  const { scenario, crashed, batch: operations, payloadBytes, slots = DEFAULT_SLOTS[scenario] } = flags;
+  const { open = scenario === "view-change" ? Math.min(1, slots) : 0 } = flags;
+  if (scenario === "batch" && slots > 0) throw usage("--slots needs --scenario view-change or checkpoint", "slots");
+  if (scenario === "checkpoint" && slots === 0) throw usage("a checkpoint needs --slots 1 or more", "slots");
+  if (scenario !== "view-change" && open > 0) throw usage("--open needs --scenario view-change", "open");
+  if (open > slots) throw usage(`--slots includes the open slots, so it must be at least ${open}`, "slots");
+  if (flags.real && payloadBytes === 0)
+    throw usage("a real operation has at least one byte; raise --payload-bytes", "payloadBytes");
+  const bytes = loadBytes({ operations, payloadBytes });
+  if (bytes > batchBytesMax) {
+    const problem = `this batch has ${count(bytes)} bytes, and a cluster takes at most ${count(batchBytesMax)}`;
+    throw usage(`${problem}; lower --batch or --payload-bytes`, "batch");
+  }
+  return { crashed, operations, payloadBytes, scenario, slots, open };
 }
 
-/** The user has named only the CSV file, so the other two replace nothing but earlier results. */
-function filesFor(csv: string): Record<"csv" | "json" | "page", string> {
-  const base = csv.replace(/\.csv$/i, "");
-  const files = { csv, json: `${base}.json`, page: `${base}.html` };
-  for (const path of [files.json, files.page])
-    if (existsSync(path) && !readFileSync(path, "utf8").slice(0, 200).includes(`"${GENERATOR}"`))
-      throw usage(`${path} exists and is no result of this command; pass another name to --csv`, "csv");
-  return files;
+function titleOf({ scenario, operations, payloadBytes, slots, open, crashed }: Settings): string {
+  const title = {
+    batch: `A batch of ${count(operations)} × ${count(payloadBytes)} bytes`,
+    "view-change": `A view change after ${plural(slots, "slot")}, ${open} open`,
+    checkpoint: "A checkpoint",
+  }[scenario];
+  return crashed === 0 ? title : `${title}, ${crashed} crashed`;
 }
 
-function tableOf(rows: readonly Row[]): string {
-  const columns = [
-    { title: "engine" },
-    ...["n", ...COSTS.map(([, title]) => title)].map((title) => ({ title, right: true })),
-  ];
-  const lines = rows.map(({ protocol, n, counted }) => [
-    protocol,
-    String(n),
-    ...COSTS.map(([name]) => count(counted[name])),
-  ]);
-  return table(columns, lines);
-}
+/** Estimates the model's heap. PBFT holds n² votes for each slot, and elsewhere each replica decodes every batch. */
+const heapOf = ({ protocol, n, slots, open, operations }: Case): number =>
+  isByzantine(protocol) ? 1_500 * n ** 2 * (slots + 1) : 200 * n * (operations * (1 + 3 * open) + 10 * slots);
 
-function mismatchesOf({ protocol, n, counted, closedForm }: Row): string[] {
-  return COSTS.filter(([name]) => counted[name] !== closedForm[name]).map(
-    ([name, title]) =>
-      `${protocol}, n = ${n}: ${counted[name]} ${title}, but the closed form gives ${closedForm[name]}`,
+function memoryOf(one: Case, real: boolean): number {
+  const batches = one.n * loadBytes(one) * (1 + 3 * one.open);
+  // Every real replica holds its own copy of all VIEW-CHANGE messages.
+  const reports = isByzantine(one.protocol) && one.scenario === "view-change" ? one.n * heapOf(one) : 0;
+  return (
+    heapOf(one) + (isByzantine(one.protocol) ? 0 : batches) + (real ? processesBytes(one.n) + batches + reports / 2 : 0)
   );
 }
 
-async function complexity({ output, signal }: CommandContext, flags: Flags): Promise<Exit> {
-  const clusters = flags.engine.flatMap((protocol) => flags.n.map((n) => ({ protocol, n, crashed: flags.crashed })));
-  const [problem] = clusters.flatMap((cluster) => problemOf(cluster) ?? []);
-  if (problem !== undefined) throw usage(`${problem}; change --n, --engine or --crashed`, "n");
-  const files = flags.csv === undefined ? undefined : filesFor(flags.csv);
-  const rows: Row[] = [];
-  for (const cluster of clusters) {
-    output.progress(
-      `counting ${cluster.protocol} with ${cluster.n} replicas (${rows.length + 1} of ${clusters.length})`,
-      false,
-    );
-    await nextTurn();
-    signal.throwIfAborted();
-    rows.push(countBatch(cluster, { operations: flags.batch, payloadBytes: flags.payloadBytes }));
+async function measure(signal: AbortSignal, one: Case, real: boolean): Promise<ComplexityRow> {
+  const rounds = counting(one);
+  let round = rounds.next();
+  while (round.done !== true) {
+    await nextTurn(undefined, { signal });
+    round = rounds.next();
   }
-  const mismatches = rows.flatMap(mismatchesOf);
-  const result = { generator: GENERATOR, rows, mismatches };
-  if (files !== undefined) {
-    writeFileSync(files.csv, toCsv(rows));
-    writeFileSync(files.json, `${toJson(result)}\n`);
-    writeFileSync(files.page, toPage(rows as [Row, ...Row[]], GENERATOR));
+  if (!real) return round.value;
+  const { countReal } = await import("../bench/real.ts");
+  return { ...round.value, real: await countReal(signal, one) };
+}
+
+async function complexity(context: CommandContext, command: Command, flags: Flags): Promise<Exit> {
+  const { csv, real = false } = flags;
+  const settings = settingsOf(flags);
+  // The outputs record the options, and these two defaults depend on the scenario.
+  command.setOptionValue("slots", settings.slots).setOptionValue("open", settings.open);
+  for (const path of csv === undefined ? [] : [beside(csv, ".json"), beside(csv, ".html")])
+    if (isForeign(path, command))
+      throw usage(`${path} exists and is no result of this command; pass another name to --csv`, "csv");
+  const points = clustersOf(flags.engine, flags.n, flags.f).map((cluster): Case => ({ ...cluster, ...settings }));
+  const problemOf = (one: Case): string | undefined => problemOfSize(one.n) ?? problemOfCase(one);
+  const large = points.find(
+    (one) => problemOf(one) === undefined && heapOf(one) > getHeapStatistics().total_available_size,
+  );
+  if (large !== undefined) {
+    const option = `NODE_OPTIONS=--max-old-space-size=${Math.ceil(heapOf(large) / 5e5)}`;
+    throw usage(`${nameOf(large)} does not fit into Node's heap; choose fewer replicas, or set ${option}`, "n");
   }
-  const verdict = mismatches.length === 0 ? ["Every count equals its closed form."] : mismatches;
-  const written =
-    files === undefined
-      ? "--csv FILE also writes JSON and a page with plots."
-      : `Written: ${Object.values(files).join(", ")}`;
-  output.result({ ...result, files }, [tableOf(rows), "", ...verdict, written].join("\n"));
-  return mismatches.length === 0 ? EXIT.ok : EXIT.internal;
+  const title = titleOf(settings);
+  return await runBenchmark<Case, ComplexityRow>(context, command, {
+    title,
+    points,
+    newline: "\r\n",
+    nameOf,
+    problemOf,
+    memoryOf: (one) => memoryOf(one, real),
+    measure: (one) => measure(context.signal, one, real),
+    report: (rows) => reportComplexity(rows, flags.f === undefined ? "n" : "f", title),
+  });
 }
 
 export function addBench(group: Command, runner: Runner): void {
   const command = group
     .command("complexity")
-    .description("count the messages, bytes, signatures, disk waits and delays of one batch, beside the closed forms")
-    .option("--n <SIZES>", "numbers of replicas, separated by commas", sizesOption, [4, 7, 16, 31])
+    .description("count the messages, bytes, signatures, disk waits and delays of a protocol, beside the closed forms")
+    .option("--n <SIZES>", "numbers of replicas, separated by commas", numbersOption(REPLICAS_MAX), [4, 7, 16, 31])
+    .addOption(faultsOption("n"))
+    .addOption(enginesOption().default(Object.keys(PROTOCOLS)))
+    .addOption(new Option("--scenario <NAME>", "what to count").choices(SCENARIOS).default("batch"))
     .option(
-      "--engine <NAMES>",
-      "pbft, linear (PBFT in linear mode), raft or paxos",
-      enginesOption,
-      Object.keys(PROTOCOLS) as Protocol[],
+      "--slots <N>",
+      "slots since the last checkpoint (default: 16 for a view change, 1 for a checkpoint)",
+      integerOption(0, logWindow),
     )
-    .option("--batch <N>", "operations in the batch", integerOption(1, OPERATIONS_MAX), 1)
-    .option("--payload-bytes <N>", "bytes of each operation", integerOption(0, PAYLOAD_BYTES_MAX), 128)
+    .option(
+      "--open <N>",
+      "how many of them are undecided at a view change (default: 1)",
+      integerOption(0, pipelineDepth),
+    )
+    .option("--batch <N>", "operations in the batch, or in each open slot", integerOption(1, batchOperationsMax), 1)
+    .option("--payload-bytes <N>", "bytes of each operation", integerOption(0, bundleBytesMax - bundleBytes(1, 0)), 128)
     .option("--crashed <N>", "backups that have crashed", integerOption(0, REPLICAS_MAX), 0)
-    .option("--csv <FILE>", "write the counts to FILE, and beside it as .json and as a page with plots (.html)");
+    .option("--real", "also start real processes, and compare what they send with the model")
+    .option("--csv <FILE>", "write the counts to FILE, and beside it as .json, as a page (.html) and as plots (.svg)");
   examples(command, [
-    `${GENERATOR} --n 4,7,16,100 --engine pbft,raft --csv out.csv`,
-    `${GENERATOR} --n 16,31 --engine pbft,linear --batch 100 --crashed 5`,
+    "narses bench complexity --f 1,2,5,10 --csv out.csv",
+    "narses bench complexity --n 4,7,16 --scenario view-change --slots 100 --open 8",
+    "narses bench complexity --n 4 --batch 100 --real",
   ]);
-  runner.run(command, (context, _args, flags: Flags) => complexity(context, flags));
+  runner.run(command, (context, _args, flags: Flags) => complexity(context, command, flags));
   addLoadBenchmarks(group, runner);
 }

@@ -10,32 +10,36 @@ import {
   quorums,
   recordSeq,
   replicaId,
-  requestId,
   seqNum,
   type Effect,
+  type EngineStatus,
   type EngineConfig,
   type EngineTools,
   type Input,
   type OrderingEngine,
+  type Parameters,
   type Paxos,
   type Raft,
   type Recovered,
   type ReplicaId,
 } from "@narses/core";
+import { inSendingOrder, isOutgoing } from "@narses/core/internal";
 import { hasher } from "@narses/crypto";
 import { createEngine as createPaxos } from "@narses/paxos";
 import { createEngine as createRaft } from "@narses/raft";
-import { createPaxosCodec, createRaftCodec, type Codec } from "@narses/wire";
-import { fakeClient, WALL_MS } from "./memory-cluster.ts";
+import { createPaxosCodec, createRaftCodec, type Codec, type CodecOptions } from "@narses/wire";
+import { makeBundles, WALL_MS } from "./memory-cluster.ts";
 import type { Envelope } from "./lock-step.ts";
 import { LogCluster } from "./crash-cluster.ts";
+import { executeBatch } from "./executed.ts";
+import { newTally, type Tally } from "./tally.ts";
 
 type Crash = Raft | Paxos;
 
 /** The factories of one engine. They are declared as methods, so the factories of either protocol are assignable. */
 interface Kind {
   createEngine(config: EngineConfig, tools: EngineTools, recovered?: Recovered<Crash>): OrderingEngine<Crash>;
-  createCodec(options: Parameters<typeof createRaftCodec>[0]): Codec<Crash>;
+  createCodec(options: CodecOptions): Codec<Crash>;
 }
 
 export const RAFT: Kind = { createEngine: createRaft, createCodec: createRaftCodec };
@@ -48,10 +52,13 @@ interface Node {
 }
 
 /** The leader proposes each batch at once, without gathering requests. */
-const PARAMETERS = { ...DEFAULT_PARAMETERS, batchDelayTicks: 0 };
+const PARAMETERS: Parameters = { ...DEFAULT_PARAMETERS, batchDelayTicks: 0 };
 
 export class EngineCluster extends LogCluster<Crash["message"]> {
   readonly acknowledges = ({ type }: Crash["message"]): boolean => type === "appended" || type === "accepted";
+  /** Only the requests and the replies are counted here. */
+  tally: Tally = newTally();
+  readonly #parameters: Parameters;
   readonly #kind: Kind;
   readonly #payloadBytes: number;
   readonly #codec: Codec<Crash>;
@@ -59,8 +66,9 @@ export class EngineCluster extends LogCluster<Crash["message"]> {
   #leader = replicaId(0);
   #requests = 0;
 
-  constructor(kind: Kind, n: number, payloadBytes: number) {
+  constructor(kind: Kind, n: number, payloadBytes: number, parameters: Parameters = PARAMETERS) {
     super(n);
+    this.#parameters = parameters;
     this.#kind = kind;
     this.#payloadBytes = payloadBytes;
     this.#codec = kind.createCodec({
@@ -68,7 +76,7 @@ export class EngineCluster extends LogCluster<Crash["message"]> {
       clusterId: digest("c".repeat(64)),
       epoch: epoch(0),
       replicas: n,
-      parameters: PARAMETERS,
+      parameters: this.#parameters,
     });
     this.#nodes = this.ids.map((id) => this.#start(id, [], 0));
   }
@@ -78,18 +86,24 @@ export class EngineCluster extends LogCluster<Crash["message"]> {
     this.#nodes = this.#nodes.map(({ disk, executed }, id) => this.#start(replicaId(id), disk, executed));
   }
 
-  submit(operations = 1): void {
-    const bundle = this.#codec.makeBundle({
-      key: fakeClient(0),
-      session: 0,
-      ridFirst: requestId(++this.#requests),
-      ackLow: 0,
-      operations: Array.from({ length: operations }, () => ({
-        kind: "apply",
-        payload: new Uint8Array(this.#payloadBytes),
-      })),
+  /** Submits one bundle of so many operations, or several bundles that share a batch. */
+  submit(operations: number | readonly number[] = 1, payloadBytes: number = this.#payloadBytes): void {
+    const bundles = makeBundles(this.#codec, [operations].flat(), payloadBytes, ++this.#requests);
+    const inputs = bundles.map((bundle, i): Input<Crash> => {
+      this.tally.requests.messages++;
+      this.tally.requests.bytes += bundle.bytes.length;
+      return { type: "request", bundle: mintVerified(bundle), more: i < bundles.length - 1 };
     });
-    this.ask(() => this.#give(this.#leader, [{ type: "request", bundle: mintVerified(bundle) }]));
+    this.ask(() => this.#give(this.#leader, inputs));
+  }
+
+  /** Lets a replica take a turn with this input. */
+  give(id: number, input: Input<Crash>): void {
+    this.#give(replicaId(id), [input]);
+  }
+
+  status(id: number): EngineStatus {
+    return this.#node(replicaId(id)).engine.status();
   }
 
   read(): void {
@@ -133,7 +147,7 @@ export class EngineCluster extends LogCluster<Crash["message"]> {
       self: id,
       epoch: epoch(0),
       quorums: quorums(this.n, 0),
-      parameters: PARAMETERS,
+      parameters: this.#parameters,
       genesisRoot: NULL_DIGEST,
     };
     const engine = this.#kind.createEngine(
@@ -161,7 +175,11 @@ export class EngineCluster extends LogCluster<Crash["message"]> {
       const writes = effects.filter((effect) => effect.type === "persist");
       disk.push(...writes.map(({ record }) => record));
       if (writes.some(({ lazy }) => !lazy)) this.count.fsyncs++;
-      inputs = effects.flatMap((effect) => this.#perform(id, effect));
+      this.count.fsyncs += effects.filter((effect) => effect.type === "truncate").length;
+      const outgoing = inSendingOrder(effects.filter(isOutgoing), this.n).filter((effect) => effect.type !== "votes");
+      inputs = [...effects.filter((effect) => !isOutgoing(effect)), ...outgoing].flatMap((effect) =>
+        this.#perform(id, effect),
+      );
     }
   }
 
@@ -175,7 +193,10 @@ export class EngineCluster extends LogCluster<Crash["message"]> {
       case "execute":
         this.#node(id).executed = effect.seq;
         if (id === this.#leader && effect.batch !== undefined) this.answer();
-        return [{ type: "executed", seq: effect.seq, obsolete: [] }];
+        if (this.status(id).primary === id) this.#reply(id, effect);
+        if (effect.checkpoint)
+          this.heldCheckpoints?.push([id, { type: "checkpointed", seq: effect.seq, root: NULL_DIGEST }]);
+        return [{ type: "executed", seq: effect.seq, obsolete: effect.batch?.bundles.map((one) => one.digest) ?? [] }];
       case "read-at":
         if (effect.seq === undefined)
           throw new InvariantViolation(`replica ${id} is the leader, but it refused a read`);
@@ -186,12 +207,23 @@ export class EngineCluster extends LogCluster<Crash["message"]> {
     }
   }
 
+  #reply(sender: ReplicaId, { seq, batch }: Extract<Effect, { type: "execute" }>): void {
+    const executed = executeBatch(seq, batch, NULL_DIGEST);
+    const body = { type: "outcome", epoch: epoch(0), sender, seq, block: executed.hash } as const;
+    const outcome = this.#codec.seal(body, this.#codec.unsigned(body), new Uint8Array(64));
+    for (const frame of executed.replies(this.#codec, outcome, this.status(sender).view)) {
+      this.tally.replies.messages++;
+      this.tally.replies.bytes += frame.length;
+    }
+  }
+
   /** Encodes a message, and sends what the receiver would decode from those bytes. */
   #post(from: ReplicaId, to: ReplicaId, message: Crash["message"]): void {
     const frame = this.#codec.encodePeer(message);
     const decoded = this.#codec.decodePeer(frame);
     if (!decoded.ok || isStateMessage(decoded.value))
       throw new InvariantViolation(`a ${message.type} message cannot be decoded from its own encoding`);
+    this.countSent(from, message.type, { messages: 1, bytes: frame.length });
     this.send(from, to, decoded.value, frame.length);
   }
 }

@@ -22,7 +22,7 @@ export interface Executed {
   readonly header: BlockHeader;
   readonly hash: Digest;
   /** Returns the reply frames for the batch's clients, one per bundle. */
-  replies(codec: Codec, outcome: Signed<Outcome>, view: View): readonly Uint8Array[];
+  replies(codec: Pick<Codec, "encodeToClient">, outcome: Signed<Outcome>, view: View): readonly Uint8Array[];
 }
 
 const hex = (bytes: Uint8Array): Digest => digest(toHex(bytes));

@@ -14,19 +14,17 @@ import {
   mintVerified,
   NULL_DIGEST,
   quorums,
-  receiversOfVotes,
   rejection,
   replicaId,
   requestId,
-  VOTES_PER_FRAME_MAX,
   DEFAULT_PARAMETERS,
   type Batch,
   type Bundle,
   type Digest,
   type Effect,
+  type EngineConfig,
   type Input,
   type OrderingEngine,
-  type OwnMessage,
   type Parameters,
   type PeerMessage,
   type Quorums,
@@ -35,8 +33,8 @@ import {
   type Signed,
   type SignedBody,
   type SigningKey,
-  type Vote,
 } from "@narses/core";
+import { inSendingOrder, isOutgoing, seal, type Unsealed } from "@narses/core/internal";
 import { hasher } from "@narses/crypto";
 import { createEngine } from "@narses/pbft";
 import { createCodec, type Codec } from "@narses/wire";
@@ -44,6 +42,7 @@ import { envelopesOf, nameOf } from "./envelopes.ts";
 import { executeBatch, type Executed } from "./executed.ts";
 import { type Envelope, LockStepCluster } from "./lock-step.ts";
 import { newTally, type Phase, type Tally } from "./tally.ts";
+import { typeOf } from "./traffic.ts";
 
 export interface MemoryOptions {
   readonly n: number;
@@ -56,8 +55,10 @@ interface Node {
   readonly id: ReplicaId;
   readonly engine: OrderingEngine;
   readonly checked: Set<string>;
+  /** The slots that are prepared in the current view. */
   readonly prepared: Set<SeqNum>;
   readonly committed: Set<SeqNum>;
+  stableSeq: number;
   head: Digest;
 }
 
@@ -70,10 +71,27 @@ function fakeSignature(message: Uint8Array): Uint8Array {
   return signature;
 }
 
-export const fakeClient = (index: number): SigningKey => ({
+const fakeClient = (index: number): SigningKey => ({
   publicKey: hasher.sha256(Uint8Array.of(index >> 8, index & 255)),
   sign: fakeSignature,
 });
+
+/** Makes one bundle for each number of operations. Each is from another client, so request ids never collide. */
+export const makeBundles = (
+  codec: Pick<Codec, "makeBundle">,
+  bundles: readonly number[],
+  payloadBytes: number,
+  ridFirst: number,
+): Bundle[] =>
+  bundles.map((length, client) =>
+    codec.makeBundle({
+      key: fakeClient(client),
+      session: 0,
+      ridFirst: requestId(ridFirst),
+      ackLow: 0,
+      operations: Array.from({ length }, () => ({ kind: "apply", payload: new Uint8Array(payloadBytes) })),
+    }),
+  );
 
 /** The `message` of the rejection with which the engine reports the input from `suspectPrimary`. */
 const SUSPICION = "frame";
@@ -92,6 +110,12 @@ export class MemoryCluster extends LockStepCluster<PeerMessage, Bundle> {
   readonly #nodes: readonly Node[];
   readonly #executed = new Map<string, Executed>();
   readonly #replied = new Map<SeqNum, number>();
+  /** The large bundles, which every replica has received from their clients. */
+  readonly #large = new Map<Digest, Bundle>();
+  /** The whole proposal for each compact one. */
+  readonly #completed = new WeakMap<PeerMessage, PeerMessage>();
+  /** The bundles that another bundle of the same `submit` follows. */
+  readonly #followed = new WeakSet<Bundle>();
   #nextRid = 1;
 
   constructor({ n, parameters, mergeVotes }: MemoryOptions) {
@@ -112,41 +136,31 @@ export class MemoryCluster extends LockStepCluster<PeerMessage, Bundle> {
       checked: new Set<string>(),
       prepared: new Set<SeqNum>(),
       committed: new Set<SeqNum>(),
+      stableSeq: 0,
       head: NULL_DIGEST,
-      engine: createEngine(
-        {
-          self: replicaId(id),
-          epoch: epoch(0),
-          quorums: this.quorums,
-          parameters: this.parameters,
-          genesisRoot: NULL_DIGEST,
-        },
-        { makeBatch: this.codec.makeBatch },
-      ),
+      engine: createEngine(this.#configOf(replicaId(id)), { makeBatch: this.codec.makeBatch }),
     }));
     for (const node of this.#nodes) this.#turn(node, [{ type: "start", wallMs: WALL_MS }]);
   }
 
-  /**
-   * Submits bundles that reach the primary in the next round. Each is from a different client, so request ids never
-   * collide.
-   */
+  /** Submits bundles that share a proposal. They reach the primary in the next round, and large ones every replica. */
   submit(bundles: readonly number[], payloadBytes: number): void {
-    const ridFirst = requestId(this.#nextRid);
-    this.#nextRid += Math.max(...bundles);
-    bundles.forEach((operations, client) => {
-      const payload = new Uint8Array(payloadBytes);
-      const bundle = this.codec.makeBundle({
-        key: fakeClient(client),
-        session: 0,
-        ridFirst,
-        ackLow: 0,
-        operations: Array.from({ length: operations }, () => ({ kind: "apply" as const, payload })),
-      });
-      this.tally.requests.messages++;
-      this.tally.requests.bytes += bundle.bytes.length;
+    for (const bundle of makeBundles(this.codec, bundles, payloadBytes, this.#nextRid)) {
+      const isLarge = bundle.bytes.length > this.parameters.largeBundleBytes;
+      if (isLarge) this.#large.set(bundle.digest, bundle);
+      const copies = isLarge ? this.quorums.n : 1;
+      this.tally.requests.messages += copies;
+      this.tally.requests.bytes += copies * bundle.bytes.length;
       this.requests.push(bundle);
-    });
+      this.#followed.add(bundle);
+    }
+    this.#followed.delete(this.requests.at(-1) as Bundle);
+    this.#nextRid += Math.max(...bundles);
+  }
+
+  /** Lets a replica take a turn with this input. */
+  give(id: number, input: Input): void {
+    this.#turn(this.#node(id), [input]);
   }
 
   /**
@@ -174,6 +188,10 @@ export class MemoryCluster extends LockStepCluster<PeerMessage, Bundle> {
     return this.#nodes.every(({ engine }) => holds(engine.status()));
   }
 
+  #configOf(self: ReplicaId): EngineConfig {
+    return { self, epoch: epoch(0), quorums: this.quorums, parameters: this.parameters, genesisRoot: NULL_DIGEST };
+  }
+
   #node(id: number): Node {
     const node = this.#nodes[id];
     assert(node !== undefined, `there is no replica ${id}`);
@@ -183,11 +201,14 @@ export class MemoryCluster extends LockStepCluster<PeerMessage, Bundle> {
   protected deliver(inboxOf: (id: ReplicaId) => readonly Envelope<PeerMessage>[], requests: readonly Bundle[]): void {
     const primary = this.status(0).primary;
     for (const node of this.#nodes) {
+      if (this.isDown(node.id)) continue;
       const inputs: Input[] = [];
-      for (const bundle of node.id === primary ? requests : [])
-        inputs.push({ type: "request", bundle: this.#checkBundle(node, bundle) });
+      for (const bundle of requests.filter(({ digest: name }) => node.id === primary || this.#large.has(name))) {
+        const more = node.id === primary && this.#followed.has(bundle);
+        inputs.push({ type: "request", bundle: this.#checkBundle(node, bundle), more });
+      }
       for (const { from, message } of inboxOf(node.id))
-        inputs.push({ type: "message", from, message: mintVerified(message) });
+        inputs.push({ type: "message", from, message: mintVerified(this.#completed.get(message) ?? message) });
       if (inputs.length > 0) this.#turn(node, inputs);
     }
   }
@@ -213,9 +234,11 @@ export class MemoryCluster extends LockStepCluster<PeerMessage, Bundle> {
       if (effect.type === "rejected" && effect.message !== SUSPICION)
         throw new InvariantViolation(`replica ${node.id} rejected ${effect.message}: ${effect.rejection.detail}`);
       if (effect.type === "diverged") throw new InvariantViolation(`replica ${node.id} diverged at slot ${effect.seq}`);
+      if (effect.type === "view-left") node.prepared.clear();
       if (effect.type !== "persist") continue;
       const { record } = effect;
       if (record.type === "prepared") node.prepared.add(record.certificate.prePrepare.body.seq);
+      if (record.type === "stable") node.stableSeq = record.stable.seq;
       if (record.type === "committed") node.committed.add(record.certificate.seq);
     }
   }
@@ -245,83 +268,17 @@ export class MemoryCluster extends LockStepCluster<PeerMessage, Bundle> {
 
   #perform(node: Node, effects: readonly Effect[]): readonly Input[] {
     const own: Input[] = [];
-    let votes: Vote[] = [];
-    const castVotes = (): void => {
-      const size = this.#mergeVotes ? VOTES_PER_FRAME_MAX : 1;
-      for (let i = 0; i < votes.length; i += size) {
-        own.push(
-          this.#broadcast(
-            node,
-            { type: "votes", epoch: epoch(0), sender: node.id, votes: votes.slice(i, i + size) },
-            (signed) => ({ type: "votes", signed }),
-          ),
-        );
-      }
-      votes = [];
-    };
     for (const effect of effects) {
-      if (effect.type === "vote") votes.push(effect.vote);
-      else {
-        if (effect.type === "view-change" || effect.type === "new-view") castVotes();
-        own.push(...this.#act(node, effect));
-      }
+      assert(effect.type !== "send-decisions", "no replica falls behind in this benchmark");
+      if (effect.type === "execute") own.push(...this.#execute(node, effect.seq, effect.batch, effect.checkpoint));
     }
-    castVotes();
+    const outgoing = effects.filter(isOutgoing);
+    const turns = this.#mergeVotes ? [outgoing] : outgoing.map((effect) => [effect]);
+    for (const effect of turns.flatMap((turn) => inSendingOrder(turn, this.quorums.n))) {
+      if (effect.type === "send") this.#send(node, effect.to, effect.message);
+      else own.push(this.#signAndSend(node, effect));
+    }
     return own;
-  }
-
-  #act(node: Node, effect: Exclude<Effect, { type: "vote" }>): readonly Input[] {
-    const author = { epoch: epoch(0), sender: node.id };
-    switch (effect.type) {
-      case "pre-prepare": {
-        const { view, seq, digest: name, batch } = effect;
-        assert(batch !== undefined, "the primary proposed a null batch, which this benchmark does not expect");
-        return [
-          this.#broadcast(node, { type: "pre-prepare", ...author, view, seq, digest: name }, (signed) => ({
-            type: "pre-prepare",
-            signed,
-            batch,
-          })),
-        ];
-      }
-      case "checkpoint":
-        return [
-          this.#broadcast(node, { type: "checkpoint", ...author, seq: effect.seq, root: effect.root }, (signed) => ({
-            type: "checkpoint",
-            signed,
-          })),
-        ];
-      case "view-change": {
-        const { view, stable, prepared } = effect;
-        return [
-          this.#broadcast(node, { type: "view-change", ...author, view, stable, prepared }, (signed) => ({
-            type: "view-change",
-            signed,
-          })),
-        ];
-      }
-      case "new-view": {
-        const { view, viewChanges } = effect;
-        const prePrepares = effect.proposals.map(({ seq, digest: name }) =>
-          this.#sign(node, { type: "pre-prepare" as const, ...author, view, seq, digest: name }, "new-view"),
-        );
-        return [
-          this.#broadcast(node, { type: "new-view", ...author, view, viewChanges, prePrepares }, (signed) => ({
-            type: "new-view",
-            signed,
-          })),
-        ];
-      }
-      case "send":
-        this.#send(node, effect.to, effect.message);
-        return [];
-      case "execute":
-        return this.#execute(node, effect.seq, effect.batch, effect.checkpoint);
-      case "send-decisions":
-        throw new InvariantViolation("a replica asked for decisions, but none should fall behind in this benchmark");
-      default:
-        return [];
-    }
   }
 
   #sign<B extends SignedBody>(node: Node, body: B, phase: Phase | "reply"): Signed<B> {
@@ -333,11 +290,12 @@ export class MemoryCluster extends LockStepCluster<PeerMessage, Bundle> {
     return signed;
   }
 
-  #broadcast<B extends OwnMessage["body"]>(node: Node, body: B, wrap: (signed: Signed<B>) => PeerMessage): Input {
-    const signed = this.#sign(node, body, bodyPhase(body));
-    const to = body.type === "votes" ? receiversOfVotes(body.votes, this.quorums.n, this.parameters) : "all";
-    for (const receiver of to === "all" ? [to] : to) if (receiver !== node.id) this.#send(node, receiver, wrap(signed));
-    return { type: "own", signed: signed as OwnMessage };
+  #signAndSend(node: Node, unsealed: Unsealed): Input {
+    const sign = <B extends SignedBody>(body: B): Signed<B> => this.#sign(node, body, bodyPhase(unsealed));
+    const { signed, message, to } = seal(unsealed, this.#configOf(node.id), { sign });
+    assert(message !== undefined, "the primary proposed a null batch, which this benchmark does not expect");
+    for (const receiver of to === "all" ? [to] : to) this.#send(node, receiver, message);
+    return { type: "own", signed };
   }
 
   /** Encodes and counts a message, and sends what a receiver would decode from those bytes. */
@@ -348,11 +306,20 @@ export class MemoryCluster extends LockStepCluster<PeerMessage, Bundle> {
     const count = this.tally.phases[phaseOf(message)];
     count.messages += receivers;
     count.bytes += receivers * frame.length;
+    this.countSent(node.id, typeOf(message), { messages: receivers, bytes: receivers * frame.length });
     const decoded = this.codec.decodePeer(frame);
     assert(
       decoded.ok && !isStateMessage(decoded.value),
       `a ${message.type} message cannot be decoded from its own encoding`,
     );
+    if (decoded.value.type === "compact-pre-prepare") {
+      const { signed, timestampMs, bundles } = decoded.value;
+      const whole = bundles.flatMap((bundle) =>
+        typeof bundle === "string" ? (this.#large.get(bundle) ?? []) : bundle,
+      );
+      const batch = this.codec.makeBatch(epoch(0), timestampMs, whole);
+      this.#completed.set(decoded.value, { type: "pre-prepare", signed, batch });
+    }
     this.flying.push({ from: node.id, to, message: decoded.value });
   }
 
@@ -373,19 +340,24 @@ export class MemoryCluster extends LockStepCluster<PeerMessage, Bundle> {
     const replied = (this.#replied.get(seq) ?? 0) + 1;
     this.#replied.set(seq, replied);
     if (replied === this.quorums.weak) this.answered.set(seq, this.round + 1);
-    const inputs: Input[] = [{ type: "executed", seq, obsolete: [] }];
-    if (checkpoint) inputs.push({ type: "checkpointed", seq, root: executed.hash });
+    const inputs: Input[] = [{ type: "executed", seq, obsolete: batch?.bundles.map((bundle) => bundle.digest) ?? [] }];
+    if (!checkpoint) return inputs;
+    const checkpointed = { type: "checkpointed", seq, root: executed.hash } as const;
+    if (this.heldCheckpoints === undefined) inputs.push(checkpointed);
+    else this.heldCheckpoints.push([node.id, checkpointed]);
     return inputs;
   }
 }
 
-export function phaseOf(message: PeerMessage): Phase {
+function phaseOf(message: PeerMessage): Phase {
   switch (message.type) {
     case "pre-prepare":
     case "checkpoint":
     case "view-change":
     case "new-view":
       return message.type;
+    case "compact-pre-prepare":
+      return "pre-prepare";
     case "votes":
       return bodyPhase(message.signed.body);
     case "prepared":
@@ -397,7 +369,7 @@ export function phaseOf(message: PeerMessage): Phase {
   }
 }
 
-function bodyPhase(body: OwnMessage["body"]): Phase {
+function bodyPhase(body: Unsealed): Phase {
   if (body.type !== "votes") return body.type;
   const phase = body.votes[0]?.phase ?? "prepare";
   return body.votes.every((vote) => vote.phase === phase) ? phase : "mixed";
@@ -405,6 +377,7 @@ function bodyPhase(body: OwnMessage["body"]): Phase {
 
 /** Returns whether a verifier that stops at the quorum would still check this message. */
 function isNeeded(node: Node, message: PeerMessage): boolean {
+  if (message.type === "checkpoint") return node.stableSeq < message.signed.body.seq;
   if (message.type !== "votes") return true;
   return message.signed.body.votes.some(
     ({ phase, seq }) => !(phase === "prepare" ? node.prepared : node.committed).has(seq),

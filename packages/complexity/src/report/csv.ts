@@ -1,12 +1,51 @@
-/** Writes the counts as CSV. Every field is a number or one of our own names, so none needs quotes. */
+/** Writes records as CSV. */
 import { COSTS, type Row } from "../costs.ts";
+import type { Cell } from "./result.ts";
 
-export function toCsv(rows: readonly Row[]): string {
-  const costs = COSTS.map(([, title]) => title.replaceAll(" ", "_")).flatMap((name) => [name, `${name}_closed_form`]);
-  const lines = rows.map(({ protocol, n, crashed, operations, payloadBytes, counted, closedForm }) => [
-    ...[protocol, n, crashed, operations, payloadBytes],
-    ...COSTS.flatMap(([name]) => [counted[name], closedForm[name]]),
-  ]);
-  const header = ["engine", "n", "crashed", "operations", "payload_bytes", ...costs];
-  return [header, ...lines].map((fields) => `${fields.join(",")}\r\n`).join("");
+export type CsvRecord = Readonly<Record<string, Cell | undefined>>;
+
+function fieldOf(cell: Cell = ""): string {
+  if (typeof cell === "number") return Number.isFinite(cell) ? String(Number(cell.toFixed(3))) : "";
+  return /[",\r\n]/.test(cell) ? `"${cell.replaceAll('"', '""')}"` : cell;
 }
+
+/** The columns are the keys of the first record. */
+export function csvOf(
+  records: readonly CsvRecord[],
+  newline: string,
+  columns: readonly string[] = Object.keys(records[0] ?? {}),
+): string {
+  const lines = [columns, ...records.map((record) => columns.map((column) => fieldOf(record[column])))];
+  return lines.map((fields) => fields.join(",") + newline).join("");
+}
+
+/** A row that may lack some closed forms. */
+export type PartialRow = Omit<Row, "closedForm"> & { readonly closedForm: Partial<Row["closedForm"]> };
+
+/** Scripts may read these columns by position, so new ones go after them. */
+const COST_COLUMNS = [
+  ...["engine", "n", "crashed", "operations", "payload_bytes"],
+  ...COSTS.map(([, title]) => title.replaceAll(" ", "_")).flatMap((name) => [name, `${name}_closed_form`]),
+];
+
+export function costRecordOf({
+  protocol,
+  n,
+  crashed,
+  operations,
+  payloadBytes,
+  counted,
+  closedForm,
+}: PartialRow): CsvRecord {
+  const cells = [
+    protocol,
+    n,
+    crashed,
+    operations,
+    payloadBytes,
+    ...COSTS.flatMap(([name]) => [counted[name], closedForm[name]]),
+  ];
+  return Object.fromEntries(COST_COLUMNS.map((column, i) => [column, cells[i]]));
+}
+
+export const toCsv = (rows: readonly Row[]): string => csvOf(rows.map(costRecordOf), "\r\n", COST_COLUMNS);

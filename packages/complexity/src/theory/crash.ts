@@ -1,5 +1,5 @@
 /** The costs of Raft, Multi-Paxos and basic Paxos. They tolerate only crashes, so replicas do not sign messages. */
-import { batchBytes, type BatchShape, HEADER } from "./sizes.ts";
+import { batchBytes, type BatchShape, HEADER, sum } from "./sizes.ts";
 
 /** The size of a slot number and a term. */
 const POINT = 16;
@@ -61,6 +61,23 @@ const answeredAfter = (n: number, trips: number): number => 2 + (n === 1 ? 0 : 2
 /** Returns the disk waits when each replica writes `times` times. A single replica does all its writes at once. */
 const writes = (n: number, times: number): number => (n === 1 ? 1 : times * n);
 
+/** Returns the bytes that a candidate sends to one replica in an election, and the bytes of that replica's answers. */
+export function electionBytes(
+  protocol: "raft" | "paxos",
+  shape: BatchShape,
+  open: number,
+): Record<"asked" | "answered", number> {
+  if (protocol === "raft")
+    return {
+      asked: 2 * VOTE_REQUEST_BYTES + APPEND_BYTES + ENTRY_BYTES,
+      answered: 2 * VOTE_REPLY_BYTES + APPENDED_BYTES,
+    };
+  return {
+    asked: 2 * PREPARE_BYTES + ACCEPT_BYTES + open * (PROPOSAL_BYTES + batchBytes(shape)),
+    answered: 2 * PROMISED_BYTES + ACCEPTED_BYTES + open * (PAXOS_VOTE_BYTES + batchBytes(shape)),
+  };
+}
+
 /**
  * Returns Raft's costs. A batch takes one APPEND to each follower and its answer, and one write to each log. A
  * heartbeat is an APPEND without entries.
@@ -80,7 +97,7 @@ export function raftCase(n: number, shape: BatchShape): CrashCase {
     // all slots that were open.
     election: {
       messages: 6 * others,
-      bytes: 2 * others * (VOTE_REQUEST_BYTES + VOTE_REPLY_BYTES) + heartbeat + others * ENTRY_BYTES,
+      bytes: others * sum(Object.values(electionBytes("raft", shape, 0))),
       fsyncs: writes(n, 2),
       delays: n === 1 ? 0 : 6,
     },
@@ -107,10 +124,7 @@ export function multiPaxosCase(n: number, shape: BatchShape, open: number): Cras
     // and the first heartbeat, which proposes those slots again.
     election: {
       messages: 6 * others,
-      bytes:
-        2 * others * (PREPARE_BYTES + PROMISED_BYTES) +
-        heartbeat +
-        open * others * (PAXOS_VOTE_BYTES + PROPOSAL_BYTES + 2 * batchBytes(shape)),
+      bytes: others * sum(Object.values(electionBytes("paxos", shape, open))),
       fsyncs: writes(n, open === 0 ? 1 : 2),
       delays: n === 1 ? 0 : open === 0 ? 4 : 6,
     },

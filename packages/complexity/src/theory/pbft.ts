@@ -1,5 +1,5 @@
 /** The costs of PBFT with signatures: the normal case, checkpoints and view changes. */
-import { logWindowMax, quorums, REPLICAS_MAX, VOTES_PER_FRAME_MAX } from "@narses/core";
+import { DEFAULT_PARAMETERS, logWindowMax, quorums, REPLICAS_MAX, votesPerFrameMax } from "@narses/core";
 import {
   batchBytes,
   type BatchShape,
@@ -55,6 +55,9 @@ const add = (...costs: readonly Cost[]): Cost => ({
   checked: sum(costs.map((c) => c.checked)),
 });
 
+/** A client sends a large bundle to every replica, and the proposal names it by its digest. */
+const isLarge = (bytes: number): boolean => bytes > DEFAULT_PARAMETERS.largeBundleBytes;
+
 export function normalCase(n: number, shape: BatchShape, depth = 1): NormalCase {
   const { strong } = quorums(n);
   const votes = (made: number, messages: number): Cost => ({
@@ -63,9 +66,11 @@ export function normalCase(n: number, shape: BatchShape, depth = 1): NormalCase 
     made: made / depth,
     checked: messages / depth,
   });
+  const sizes = shape.bundles.map((operations) => bundleBytes(operations, shape.payloadBytes));
+  const compact = 10 + sum(sizes.map((bytes) => 4 + (isLarge(bytes) ? DIGEST : bytes)));
   const prePrepare = {
     messages: n - 1,
-    bytes: (n - 1) * (HEADER + PRE_PREPARE_BYTES + batchBytes(shape)),
+    bytes: (n - 1) * (HEADER + PRE_PREPARE_BYTES + (sizes.some(isLarge) ? compact : batchBytes(shape))),
     made: 1,
     checked: n - 1,
   };
@@ -80,8 +85,8 @@ export function normalCase(n: number, shape: BatchShape, depth = 1): NormalCase 
     checkedMin: n * (2 * strong - 2),
     fsyncs: (2 * n) / depth,
     requests: {
-      messages: bundles,
-      bytes: sum(shape.bundles.map((k) => bundleBytes(k, shape.payloadBytes))),
+      messages: sum(sizes.map((bytes) => (isLarge(bytes) ? n : 1))),
+      bytes: sum(sizes.map((bytes) => (isLarge(bytes) ? n : 1) * bytes)),
       made: bundles,
       checked: n * bundles,
     },
@@ -164,7 +169,7 @@ export function viewChangeCase(n: number, open: number, merged: boolean): ViewCh
     made: 1 + open,
     checked: (n - 1) * (1 + open),
   };
-  const frames = merged ? Math.ceil(open / VOTES_PER_FRAME_MAX) : open;
+  const frames = merged ? Math.ceil(open / votesPerFrameMax(n)) : open;
   const pairs = (n - 1) * (2 * n - 1);
   const votes = {
     messages: pairs * frames,

@@ -1,14 +1,17 @@
 /** Records where and how a run was made, which a reader needs to interpret its figures. */
-import { execFileSync } from "node:child_process";
 import { availableParallelism, cpus, loadavg, release, totalmem } from "node:os";
-import { fileURLToPath } from "node:url";
+import { VERSION } from "@narses/core";
 import { backends } from "@narses/crypto";
 
 export interface Environment {
   readonly startedAt: string;
   readonly seconds: number;
   readonly command: string;
-  readonly commit: string;
+  /** Every option of the command, including those that have their defaults. */
+  readonly settings: object;
+  /** The version of Narses. Only a checkout knows its `commit`. */
+  readonly version: string;
+  readonly commit: string | undefined;
   readonly node: string;
   readonly platform: string;
   readonly processor: string;
@@ -23,39 +26,17 @@ export interface Environment {
   readonly loadAfter: number;
 }
 
-const ROOT = fileURLToPath(new URL("../..", import.meta.url));
-
-function git(...args: readonly string[]): string {
-  try {
-    return execFileSync("git", ["-C", ROOT, ...args], {
-      encoding: "utf8",
-      stdio: ["ignore", "pipe", "ignore"],
-      env: { ...process.env, GIT_OPTIONAL_LOCKS: "0" },
-    }).trim();
-  } catch {
-    return "";
-  }
-}
-
-function commit(): string {
-  const head = git("rev-parse", "--short=12", "HEAD");
-  if (head === "") return "unknown";
-  const changed = git("status", "--porcelain", "--untracked-files=no")
-    .split("\n")
-    .filter((line) => line !== "").length;
-  return changed === 0 ? head : `${head} with ${changed} changed files`;
-}
-
 /** Starts observing a run. Call the returned function when the run ends. */
-export function observeEnvironment(command: string): () => Environment {
+export function observeEnvironment(command: string, settings: object, commit?: string): () => Environment {
   const startedMs = Date.now();
   const loadBefore = loadavg()[0] ?? 0;
-  const before = { commit: commit(), startedAt: new Date(startedMs).toISOString() };
   return () => ({
-    startedAt: before.startedAt,
+    startedAt: new Date(startedMs).toISOString(),
     seconds: Math.round((Date.now() - startedMs) / 100) / 10,
     command,
-    commit: before.commit,
+    settings,
+    version: VERSION,
+    commit,
     node: process.version,
     platform: `${process.platform} ${process.arch} ${release()}`,
     processor: cpus()[0]?.model.trim() ?? "unknown",
@@ -70,7 +51,8 @@ export function observeEnvironment(command: string): () => Environment {
 export const describeEnvironment = (e: Environment): readonly (readonly [string, string])[] => [
   ["Command", `\`${e.command}\``],
   ["When", `${e.startedAt}, took ${e.seconds} s`],
-  ["Commit", e.commit],
+  ["Settings", `\`${JSON.stringify(e.settings)}\``],
+  ["Version", e.commit === undefined ? e.version : `${e.version}, commit ${e.commit}`],
   ["Machine", `${e.processor}, ${e.cores} cores, ${e.memoryGiB} GiB, ${e.platform}`],
   ["Node", `${e.node}, Ed25519 by ${e.signatures}`],
   [

@@ -10,13 +10,31 @@ export interface Table {
   readonly note?: string;
 }
 
+export interface Point {
+  readonly x: number;
+  readonly y: number;
+  /** The number of replicas. A curve whose points have it gets a fitted exponent. */
+  readonly n?: number;
+}
+
+export interface Series {
+  readonly name: string;
+  readonly points: readonly Point[];
+}
+
 export interface Plot {
   /** File name without extension. */
   readonly id: string;
   readonly title: string;
-  /** A Vega-Lite specification with its data inline. */
-  readonly spec: object;
-  readonly caption: string;
+  /** The labels of the axes. */
+  readonly x: string;
+  readonly y: string;
+  /** Makes the y axis linear. The x axis is always logarithmic. */
+  readonly isLinear?: boolean;
+  /** A line below the legend. */
+  readonly warning?: string;
+  /** A curve's position selects its marker and dashes, even if the curves before it are empty. */
+  readonly series: readonly Series[];
 }
 
 export interface Section {
@@ -70,6 +88,14 @@ export interface BenchResult {
   readonly metrics: Readonly<Record<string, Metric>>;
 }
 
+/** What a benchmark found. */
+export type Outcome = Partial<Pick<BenchResult, "summary" | "sections" | "checks" | "targets" | "metrics">>;
+
+export function resultOf(benchmark: string, title: string, environment: Environment, outcome: Outcome): BenchResult {
+  const nothing = { summary: [], sections: [], checks: [], targets: [], metrics: {} };
+  return { version: 1, benchmark, title, environment, ...nothing, ...outcome };
+}
+
 /** A result as stored in `result.json`, with only the failed checks and without plots. */
 export interface StoredResult extends Omit<BenchResult, "checks"> {
   readonly checks: { readonly total: number; readonly failed: readonly Check[] };
@@ -83,17 +109,6 @@ export class Checks {
     // Theory can predict fractions, such as the cost per batch in a pipeline, so rounding errors are allowed for.
     const slack = Math.max(tolerance * Math.abs(expected), 1e-9 * Math.max(1, Math.abs(expected)));
     this.all.push({ name, measured, expected, tolerance, ok: Math.abs(measured - expected) <= slack });
-  }
-
-  between(name: string, measured: number, min: number, max: number): void {
-    const ok = measured >= min && measured <= max;
-    this.all.push({
-      name: `${name} (from ${min} to ${max})`,
-      measured,
-      expected: ok ? measured : measured < min ? min : max,
-      tolerance: 0,
-      ok,
-    });
   }
 
   get failed(): readonly Check[] {

@@ -1,0 +1,137 @@
+/** Builds the tables, plots and CSV records of `bench complexity`. */
+import { COSTS } from "@narses/complexity";
+import {
+  againstSize,
+  Checks,
+  costChecks,
+  costPlots,
+  costRecordOf,
+  costTable,
+  nameOf,
+  type CountedCase,
+  type CsvRecord,
+  type Metric,
+  type Table,
+} from "@narses/complexity/internal";
+import { EXIT } from "../failure.ts";
+import type { RealCount } from "./real.ts";
+import type { Findings } from "./runner.ts";
+
+/** The model may differ from the real processes by this share. */
+const TOLERANCE = 0.05;
+
+export interface ComplexityRow extends CountedCase {
+  readonly real?: RealCount;
+}
+
+const typesOf = (rows: readonly ComplexityRow[]): string[] => [
+  ...new Set(rows.flatMap(({ byType, real }) => Object.keys({ ...byType, ...real?.byType }))),
+];
+
+function recordOf(row: ComplexityRow, types: readonly string[]): CsvRecord {
+  const { f, scenario, slots, open, requests, replies, byType, real } = row;
+  const volumes = [
+    ["request", requests],
+    ["reply", replies],
+    ...types.map((type) => [type.replaceAll("-", "_"), byType[type]] as const),
+  ] as const;
+  return {
+    ...costRecordOf(row),
+    ...{ f, scenario, slots, open, busiest_replica_bytes: row.busiestBytes },
+    ...Object.fromEntries(
+      volumes.flatMap(([name, volume]) => [
+        [`${name}_messages`, volume?.messages ?? 0],
+        [`${name}_bytes`, volume?.bytes ?? 0],
+      ]),
+    ),
+    ...(real && {
+      real_messages: real.messages,
+      real_bytes: real.bytes,
+      transport_bytes: real.transportBytes,
+      unpaced_messages: real.unpaced?.messages,
+      unpaced_bytes: real.unpaced?.bytes,
+    }),
+  };
+}
+
+const clientTable = (rows: readonly ComplexityRow[]): Table => ({
+  title: "The replica that sends the most, and the clients' traffic",
+  columns: ["engine", "n", "f", "busiest replica's bytes", "requests", "request bytes", "replies", "reply bytes"],
+  rows: rows.map(({ protocol, n, f, busiestBytes, requests, replies }) => [
+    protocol,
+    n,
+    f,
+    busiestBytes,
+    requests.messages,
+    requests.bytes,
+    replies.messages,
+    replies.bytes,
+  ]),
+});
+
+const typeTable = (rows: readonly ComplexityRow[]): Table => ({
+  title: "By message type",
+  columns: ["engine", "n", "type", "messages", "bytes"],
+  rows: rows.flatMap(({ protocol, n, byType }) =>
+    Object.entries(byType).map(([type, { messages, bytes }]) => [protocol, n, type, messages, bytes]),
+  ),
+});
+
+const realTable = (rows: readonly Required<ComplexityRow>[]): Table => ({
+  title: "The model beside real processes",
+  columns: ["engine", "n", "messages", "real", "bytes", "real", "transport adds", "unpaced messages", "unpaced bytes"],
+  rows: rows.map(({ protocol, n, counted, real }) => [
+    ...[protocol, n, counted.messages, real.messages, counted.bytes, real.bytes, real.transportBytes],
+    ...[real.unpaced?.messages ?? NaN, real.unpaced?.bytes ?? NaN],
+  ]),
+  note: "The processes were paced in rounds. Unpaced, their timers add messages, and a slow replica merges its votes.",
+});
+
+export function reportComplexity(
+  rows: readonly [ComplexityRow, ...ComplexityRow[]],
+  axis: "n" | "f",
+  title: string,
+): Findings {
+  const real = rows.filter((row): row is Required<ComplexityRow> => row.real !== undefined);
+  const forms = costChecks(rows);
+  const processes = new Checks();
+  for (const row of real)
+    for (const name of ["messages", "bytes"] as const)
+      processes.equal(`${nameOf(row)}: ${name} beside real processes`, row.counted[name], row.real[name], TOLERANCE);
+  const mismatches = [...forms.failed, ...processes.failed].map(
+    ({ name, measured, expected }) => `${name}: the model counted ${measured}, but ${expected} were expected`,
+  );
+  const verdict = ["Every count equals its closed form."];
+  if (real.length > 0) verdict.push(`The model is within ${100 * TOLERANCE}% of the real processes.`);
+
+  const isBatch = rows[0].scenario === "batch";
+  const busiest = againstSize(rows, axis, (row) => row.busiestBytes);
+  const clients = againstSize(isBatch ? rows : [], axis, (row) => row.requests.bytes + row.replies.bytes);
+  const plots = [
+    ...costPlots(rows, axis, title),
+    { id: "busiest-replica", title, y: "busiest replica's bytes", ...busiest },
+    { id: "client-bytes", title, y: "clients' bytes", ...clients },
+  ];
+  const metrics: Record<string, Metric> = {};
+  for (const row of rows)
+    for (const [name, unit] of COSTS)
+      metrics[`${nameOf(row)}, ${unit}`] = { value: row.counted[name], unit, kind: "count", better: "lower" };
+  const types = typesOf(rows);
+  return {
+    outcome: {
+      summary: [
+        costTable(rows),
+        clientTable(rows),
+        isBatch ? [] : typeTable(rows),
+        real.length > 0 ? realTable(real) : [],
+      ].flat(),
+      sections: [{ title: "Plots", plots, tables: isBatch ? [typeTable(rows)] : [] }],
+      checks: [...forms.all, ...processes.all],
+      metrics,
+    },
+    records: rows.map((row) => recordOf(row, types)),
+    json: { rows, mismatches },
+    lines: mismatches.length === 0 ? verdict : mismatches,
+    exit: mismatches.length === 0 ? EXIT.ok : EXIT.internal,
+  };
+}

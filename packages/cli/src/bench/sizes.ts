@@ -1,0 +1,46 @@
+/** The options with which every benchmark chooses its engines and cluster sizes. */
+import { InvalidArgumentError, Option } from "commander";
+import { PROTOCOLS, type Protocol } from "@narses/complexity";
+import { replicasFor } from "@narses/complexity/internal";
+import { REPLICAS_MAX } from "@narses/core";
+import { integerOption } from "../options.ts";
+
+const itemsOf = (text: string): string[] => text.split(",").map((item) => item.trim());
+
+export const numbersOption =
+  (max: number) =>
+  (text: string): number[] =>
+    [...new Set(itemsOf(text).map(integerOption(1, max)))].sort((a, b) => a - b);
+
+function engines(text: string): Protocol[] {
+  const names = [...new Set(itemsOf(text))];
+  if (names.every((name) => Object.hasOwn(PROTOCOLS, name))) return names as Protocol[];
+  throw new InvalidArgumentError(`The engines are ${Object.keys(PROTOCOLS).join(", ")}.`);
+}
+
+export const enginesOption = (): Option =>
+  new Option("--engine <NAMES>", "pbft, linear (PBFT in linear mode), raft or paxos, separated by commas").argParser(
+    engines,
+  );
+
+/** `sizes` names the option that this one replaces. */
+export const faultsOption = (sizes: string): Option =>
+  new Option("--f <FAULTS>", `faults to tolerate, in place of --${sizes}: 3f + 1 replicas for PBFT, else 2f + 1`)
+    .argParser(numbersOption((REPLICAS_MAX - 1) >> 1))
+    .conflicts(sizes);
+
+/** Without sizes and faults, each engine gets the smallest cluster that tolerates a fault. */
+export const clustersOf = (
+  protocols: readonly Protocol[],
+  sizes: readonly number[] | undefined,
+  faults: readonly number[] | undefined,
+): { readonly protocol: Protocol; readonly n: number }[] =>
+  protocols.flatMap((protocol) =>
+    (faults?.map((f) => replicasFor(protocol, f)) ?? sizes ?? [replicasFor(protocol, 1)]).map((n) => ({ protocol, n })),
+  );
+
+export const problemOfSize = (n: number): string | undefined =>
+  n > REPLICAS_MAX ? `a cluster has at most ${REPLICAS_MAX} replicas` : undefined;
+
+/** Estimates the memory of `n` replicas that run as processes. Each keeps a connection to every other. */
+export const processesBytes = (n: number): number => n * (120e6 + n * 1e6);
