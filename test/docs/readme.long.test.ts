@@ -1,4 +1,7 @@
 /** Runs the commands of the README in this checkout. The install test runs its counter. */
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, onTestFinished, test } from "vitest";
 import { Follower } from "./follower.ts";
@@ -16,9 +19,14 @@ test("the demo commands of the README work", async () => {
   expect((await fetch(address.exec(served.output)?.[0] ?? "")).status).toBe(200);
   await served.stop("SIGINT");
 
-  // The benchmarks' smoke test covers the first command, and the install test covers the way to a new project.
+  const directory = mkdtempSync(join(tmpdir(), "narses-readme-"));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  await reader.follow("npm run complexity", ["--f", `--csv ${directory}/out.csv --f`]).ends(/out-messages\.svg/);
+  const drawing = (file: string): string | undefined => readFileSync(file, "utf8").split("</metadata>")[1];
+  expect(drawing(`${root}apps/docs/images/batch-messages.svg`)).toBe(drawing(`${directory}/out-messages.svg`));
+
+  // The install test covers the way to a new project.
   expect(reader.notRun).toEqual([
-    "npx --yes pnpm@10.34.8 bench complexity --quick",
     "npm run pack",
     'npm install --prefix ../narses-apps "$PWD"/artifacts/narses-*.tgz',
     "cd ../narses-apps && npx narses new my-app",
