@@ -12,7 +12,8 @@ import {
   type Target,
 } from "./result.ts";
 
-const text = (cell: Cell): string => (typeof cell === "number" ? figure(cell) : cell);
+/** A missing figure is NaN, or null once it has passed through JSON. */
+const text = (cell: Cell): string => (typeof cell === "string" ? cell : figure(cell));
 const mark = (met: boolean | undefined): string => (met === undefined ? "not measured" : met ? "met" : "**missed**");
 
 function verdict(checks: readonly Check[]): string {
@@ -108,7 +109,7 @@ const FIGURE = /^[-–\d][\d.,]*(?: ?[×%])?$/;
 /** Returns whether a column holds figures, some of which may be missing. Such a column is aligned right. */
 export const isFigures = (rows: Table["rows"], column: number): boolean =>
   rows.length > 0 &&
-  rows.every((row) => typeof row[column] === "number" || FIGURE.test(row[column] ?? "")) &&
+  rows.every((row) => typeof row[column] !== "string" || FIGURE.test(row[column] ?? "")) &&
   rows.some((row) => row[column] !== "–");
 
 // ── Markdown ─────────────────────────────────────────────────────────────────────────────────────────────────────
