@@ -52,6 +52,15 @@ test("each token's key has its own idempotency keys, in the journal and then acr
     writeFileSync(site.path("answer.json"), JSON.stringify(answers[i], undefined, i));
     expect(await site.ok("verify receipt @answer.json --dir @log")).toMatchObject({ publicKey: key["publicKey"] });
   }
+  for (const lie of [
+    { result: -1 },
+    { seq: 999 },
+    { code: "REFUSED" },
+    { result: -1, type: "narses-receipt", version: 1 },
+  ]) {
+    writeFileSync(site.path("answer.json"), JSON.stringify({ ...answers[0], ...lie }));
+    expect(await site.run("verify receipt @answer.json --dir @log")).toHaveProperty("exit", 6);
+  }
 });
 
 test.each([0, 600_000])(

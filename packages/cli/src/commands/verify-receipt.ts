@@ -1,9 +1,10 @@
 /** `verify receipt`: one receipt, or all those of an import, against the cluster file alone. */
+import { isDeepStrictEqual } from "node:util";
 import { verifyReceiptBundle, verifyReceiptBytes, type VerifiedReceipt } from "@narses/client";
 import { atOnce, NarsesError, originOf, traitsOf, type ClusterConfig } from "@narses/core";
 import { EXIT, type Exit } from "../failure.ts";
 import { clusterPath, type ClientFlags } from "../options.ts";
-import type { Output } from "../output.ts";
+import { toJson, type Output } from "../output.ts";
 import { readCluster } from "../locations.ts";
 import type { Product } from "../product.ts";
 import { attestationText, endedEpochFields } from "../receipts/attestation.ts";
@@ -26,6 +27,17 @@ export interface ReceiptVocabulary {
   readonly isFiledUnder?: (operation: unknown, id: string) => boolean;
 }
 
+/** A script reads the answer's own fields after this command has passed, so they must be the proven ones. */
+function matching(verified: VerifiedReceipt, { answer, line }: StoredReceipt, file: string): VerifiedReceipt {
+  if (answer === undefined) return verified;
+  const { seq, result } = verified;
+  const proven = result.status === "ok" ? { seq, result: result.value } : { seq, code: result.code };
+  const said = { ...answer, seq: answer["seq"] ?? seq };
+  if (isDeepStrictEqual(JSON.parse(toJson(said)), JSON.parse(toJson(proven)))) return verified;
+  const message = `${file}:${line}: the answer differs from its receipt, which proves ${toJson(proven)}; do not trust that gateway`;
+  throw new NarsesError("RECEIPT_INVALID", message, { line, check: "answer" });
+}
+
 /**
  * Verifies a stored receipt. For a bundle, it also checks that each operation matches the id under which it is filed.
  */
@@ -36,7 +48,7 @@ function verifyStored(
   vocabulary: ReceiptVocabulary,
 ): readonly VerifiedReceipt[] {
   const { payments, bytes, line } = stored;
-  if (payments === undefined) return [verifyReceiptBytes(bytes, cluster)];
+  if (payments === undefined) return [matching(verifyReceiptBytes(bytes, cluster), stored, file)];
   const all = verifyReceiptBundle(bytes, cluster);
   return Object.entries(payments).map(([id, operation]) => {
     const verified = all[operation];

@@ -21,6 +21,8 @@ export interface StoredReceipt {
   readonly bytes: Uint8Array;
   /** Maps each payment id to the index of its operation in the bundle. Undefined for a single receipt. */
   readonly payments: Readonly<Record<string, number>> | undefined;
+  /** If the line is a gateway's answer or refusal, this is what the gateway says beside the receipt. */
+  readonly answer?: Readonly<Record<string, unknown>>;
 }
 
 const unreadable = (file: string, problem: string): CommandError =>
@@ -122,11 +124,15 @@ function isJson(text: string): boolean {
   }
 }
 
-/** Gives a gateway's answer or refusal the form of a receipt file. Only its receipt counts. */
+/** Gives a gateway's answer or refusal the form of a receipt file. */
 function asDocument(value: unknown): unknown {
-  const answer = (value as { readonly error?: unknown } | null)?.error ?? value ?? {};
-  const { type, seq, receipt } = answer as Record<string, unknown>;
-  return type === undefined && typeof seq === "number" ? { type: RECEIPT_TYPE, version: 1, receipt } : (value ?? {});
+  const { result, error, type } = (value ?? {}) as Record<string, unknown>;
+  const { seq, receipt, code } = (error ?? value ?? {}) as Record<string, unknown>;
+  // A gateway must not escape the comparison by giving its answer the type of a receipt file.
+  const isAnswer = result !== undefined || error !== undefined || (type === undefined && seq !== undefined);
+  return isAnswer
+    ? { type: RECEIPT_TYPE, version: 1, receipt, answer: { seq, result, code } }
+    : { ...(value as object), answer: undefined };
 }
 
 function parseLine(file: string, text: string, number: number): StoredReceipt {
@@ -136,7 +142,8 @@ function parseLine(file: string, text: string, number: number): StoredReceipt {
   } catch {
     throw unreadable(file, `line ${number} is not JSON; the file is damaged or is not a receipt file`);
   }
-  const { type, version, receipt, payments } = asDocument(value) as {
+  const { type, version, receipt, payments, answer } = asDocument(value) as {
+    answer?: StoredReceipt["answer"];
     type?: unknown;
     version?: unknown;
     receipt?: unknown;
@@ -152,6 +159,7 @@ function parseLine(file: string, text: string, number: number): StoredReceipt {
   if (!/^[A-Za-z0-9+/]+={0,2}$/.test(receipt)) throw unreadable(file, `line ${number}: "receipt" is not base64`);
   return {
     line: number,
+    ...(answer !== undefined && { answer }),
     bytes: new Uint8Array(Buffer.from(receipt, "base64")),
     payments: readPayments(file, payments, number),
   };

@@ -27,7 +27,7 @@ function isKept(text: string): boolean {
   if (!Number.isFinite(value)) return false;
   if (text === printed(value)) return true;
   const decimal = decimalOf(text);
-  if (/^-?\d+$/.test(text)) return BigInt(text) === BigInt(value) && decimal === decimalOf(printed(value));
+  if (/^-?\d+$/.test(text)) return text === "-0";
   if (decimal === decimalOf(String(value)) || decimal === decimalOf(value.toExponential(16))) return true;
   // JavaScript rounds a tie up, and C may round it down.
   const [, digits, exponent] = /^(-?\d\.\d{16})50+(e.*)$/.exec(value.toExponential(40)) ?? [];
