@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { ClassicLevel } from "classic-level";
 import type { DecodedBlock } from "narses";
 import { expect, onTestFinished, test, vi } from "vitest";
+import sample from "./history-1.json" with { type: "json" };
 import { temporaryDirectory } from "../../../test/support/directories.ts";
 import type { Coverage } from "../src/gateway/api.ts";
 import { openHistory } from "../src/gateway/history-folder.ts";
@@ -184,4 +185,14 @@ test("only the default directory is replaced by a temporary one when it cannot b
   await close();
   expect(options.note).toHaveBeenCalledOnce();
   expect(existsSync(history.directory)).toBe(false);
+});
+
+test("the stored sample of a history keeps opening", async () => {
+  const { level } = await counted();
+  await level.batch(Object.entries(sample).map(([key, value]) => ({ type: "put", key, value })));
+  const history = await History.open(level);
+  expect(history.progress).toEqual({ through: 1, position: "position", gaps: [] });
+  for (const list of [{}, { account: "bob" }, { asset: "EUR" }])
+    expect(await history.movements({ limit: 5, ...list })).toMatchObject({ movements: [{ reference: "Rent" }] });
+  for (const text of ["rent", "zoë", "1aaaaa"]) expect((await history.search(text)).hits).toHaveLength(1);
 });

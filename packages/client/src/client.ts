@@ -32,6 +32,7 @@ import type { ResolvedOptions } from "./options.ts";
 import type { Submitted } from "./submit/unit.ts";
 import { encodeApply, FirstResults } from "./submit/idempotency.ts";
 import { checkHistory, checkPosition, historyOf } from "./events/position.ts";
+import { bundleBytesFor } from "./support/signing.ts";
 import { misfit } from "./submit/unsendable.ts";
 import { RejectionCounter } from "./connection/rejections.ts";
 import { chooseSession, parseSessionAnswer, randomPart } from "./sessions/session-choice.ts";
@@ -201,7 +202,10 @@ export class ConnectedClient implements AppClient {
     );
     const { parameters } = this.#membership.cluster;
     const operationsMax = Math.min(parameters.bundleOperationsMax, this.#options.limits.outstanding);
-    const units = splitIntoUnits(encoded, { operationsMax, bundleBytesMax: parameters.bundleBytesMax });
+    const units = splitIntoUnits(encoded, {
+      operationsMax,
+      bundleBytesMax: bundleBytesFor(this.#options.key, parameters),
+    });
     const answers: PromiseSettledResult<Submitted>[] = [];
     for (const unit of units) {
       const open = answers.find((answer) => answer.status === "rejected" && !isFinal(answer.reason));
@@ -330,7 +334,10 @@ export class ConnectedClient implements AppClient {
 
   async #submitOne(operation: Operation, options: SubmitOptions): Promise<Submitted> {
     const { parameters } = this.#membership.cluster;
-    const [unit] = splitIntoUnits([operation], { operationsMax: 1, bundleBytesMax: parameters.bundleBytesMax });
+    const [unit] = splitIntoUnits([operation], {
+      operationsMax: 1,
+      bundleBytesMax: bundleBytesFor(this.#options.key, parameters),
+    });
     const [answer] = await this.#send(unit ?? [], options);
     if (answer === undefined) throw new InvariantViolation("one operation makes one unit");
     if (answer.status === "rejected") throw answer.reason;

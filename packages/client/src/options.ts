@@ -14,7 +14,7 @@ import {
   type SigningKey,
 } from "@narses/core";
 import { unawaitedLogger } from "@narses/core/internal";
-import { SIGN_MS_DEFAULT, type AsyncSigningKey } from "./support/signing.ts";
+import type { AsyncSigningKey } from "./support/signing.ts";
 import { TIMER_MS_MAX, systemTimers, type Timers } from "./support/timers.ts";
 
 /** The client's timeouts, all in milliseconds. */
@@ -55,7 +55,7 @@ export const DEFAULT_TIMEOUTS: Timeouts = {
   fastReadMs: 250,
   retransmitMs: 500,
   retransmitMaxMs: 4_000,
-  signMs: SIGN_MS_DEFAULT,
+  signMs: 10_000,
 };
 
 /** The limits of one client. Each field describes what happens when its limit is reached. */
@@ -210,7 +210,7 @@ function resolveTimeouts(given: Partial<Timeouts>): Timeouts {
   const timeouts = { ...DEFAULT_TIMEOUTS, ...given };
   for (const name of ["connectMs", "sessionIdleMs", "operationMs", "callMs", "fastReadMs"] as const)
     checkTimeoutMs(`connect: timeouts.${name}`, timeouts[name]);
-  checkTimeoutMs("connect: timeouts.signMs", timeouts.signMs ?? SIGN_MS_DEFAULT);
+  if (timeouts.signMs !== undefined) checkTimeoutMs("connect: timeouts.signMs", timeouts.signMs);
   integer("timeouts.retransmitMs", timeouts.retransmitMs, 1, TIMER_MS_MAX);
   integer("timeouts.retransmitMaxMs", timeouts.retransmitMaxMs, timeouts.retransmitMs, TIMER_MS_MAX);
   return timeouts;
@@ -256,6 +256,8 @@ export function resolveOptions(options: ConnectOptions, quorums: Quorums): Resol
   const { cluster, key, transport, tracer } = options;
   const logger = unawaitedLogger(options.logger ?? silent);
   if (options.callsOnly !== true) checkKey(cluster, key);
+  const { messageBytesMax } = key as AsyncSigningKey;
+  if (messageBytesMax !== undefined) integer("key.messageBytesMax", messageBytesMax, 256, Number.MAX_SAFE_INTEGER);
   const seedOfKey = new DataView(key.publicKey.buffer, key.publicKey.byteOffset, 4).getUint32(0);
   return {
     cluster,

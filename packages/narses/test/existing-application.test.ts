@@ -127,6 +127,21 @@ describe("an asynchronous signer", () => {
     expect((await client.submit(3)).result).toBe(result + 1);
   });
 
+  test("never gets a longer message than it accepts", async () => {
+    const inner = await webCryptoKey();
+    const sign = vi.spyOn(inner, "sign");
+    await using client = await connect({
+      ...files,
+      key: { publicKey: inner.publicKey, messageBytesMax: 4_096, sign: (message) => inner.sign(message) },
+    });
+    const texts = Array.from({ length: 200 }, () => "x".repeat(50));
+    await Promise.all([client.submitMany(texts), ...texts.map((text) => client.submit(text))]);
+    const refusal = await client.submit(new Uint8Array(5_000)).catch((error: unknown) => error);
+    expect(refusal).toHaveProperty("code", "REQUEST_TOO_LARGE");
+    await client.submit(new Uint8Array((refusal as { data: { bytesMax: number } }).data.bytesMax - 3));
+    expect(Math.max(...sign.mock.calls.map(([message]) => message.length))).toBeLessThanOrEqual(4_096);
+  });
+
   test("is not awaited after its caller has given up, or after the client is closed", async () => {
     const key = await webCryptoKey();
     await using client = await connect({ ...files, key, timeouts: { signMs: Infinity, sessionIdleMs: Infinity } });
@@ -229,6 +244,8 @@ test.each(["pbft", "raft"] as const)(
       [one, parseCursor(cursorText(one)), JSON.parse(JSON.stringify(one))] as EventCursor[];
     for (const after of stored(event))
       await expect(firstEvent(client, after)).rejects.toHaveProperty("data.reason", "history");
+    await expect(syncDatabase(client, { onBlock() {} })).rejects.toHaveProperty("data.reason", "restored");
+    await (await syncDatabase(client, { from: 1, onBlock() {} })).reached(1);
     await expect(client.receipt(event)).rejects.toHaveProperty("code", "POSITION_INVALID");
     await expect(firstEvent(client, { seq: 1_000, index: 0 })).rejects.toHaveProperty("data.reason", "head");
     const own = await firstEvent(client);

@@ -3,7 +3,7 @@ import { app } from "./app.ts";
 import type { Sql } from "./database.ts";
 import type { Parcel } from "./parcels.ts";
 
-/** Registers the parcels that an organisation holds according to its old database. It is safe to run it again. */
+/** Registers the parcels that an organisation holds according to its old database. */
 export async function load(old: Sql, holder: string, files: { cluster: string; key: string }): Promise<void> {
   await using client = await connect({ ...files, app });
   const page = "SELECT * FROM parcels WHERE holder = $1 AND id > $2 ORDER BY id LIMIT 200";

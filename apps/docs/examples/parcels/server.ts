@@ -10,10 +10,12 @@ const client = await connect({ cluster, key, app });
 const database = await openDatabase(address);
 await database.sql("CREATE TABLE IF NOT EXISTS progress (id INTEGER PRIMARY KEY, seq BIGINT, position TEXT)");
 await database.sql("INSERT INTO progress VALUES (1, 0, NULL) ON CONFLICT DO NOTHING");
-const [stored] = await database.sql<{ position: string | null }>("SELECT position FROM progress");
+const [stored] = await database.sql<{ seq: unknown; position: string | null }>("SELECT * FROM progress");
+if (stored?.position === null && Number(stored.seq) !== 0) throw new RangeError("the table progress has no position");
 
 const sync = await syncDatabase(client, {
-  after: stored?.position,
+  // After you have rebuilt the tables, set position to "copied", and seq to the last block that they hold.
+  ...(stored?.position === "copied" ? { from: Number(stored.seq) + 1 } : { after: stored?.position }),
   onBlock: ({ seq, events }, position) =>
     database.transaction(async (sql) => {
       // No row changes if another process has already stored this block.
@@ -26,19 +28,24 @@ const sync = await syncDatabase(client, {
     }),
 });
 
+function fail(response: Response, error: unknown): undefined {
+  const { message } = error as Error;
+  const refusal = client.refusalOf(error);
+  if (refusal !== undefined) response.status(422).json(refusal);
+  else if (error instanceof TypeError || error instanceof RangeError) response.status(400).json({ message });
+  else if (error instanceof NarsesError) {
+    const code = error.data["code"] ?? error.code;
+    response.status(code === "IDEMPOTENCY_CONFLICT" || code === "ALREADY_EXECUTED" ? 409 : 503).json({ code, message });
+  } else throw error;
+}
+
 async function write(request: Request, response: Response, fields: Partial<Operation>): Promise<void> {
-  try {
-    const operation = { ...request.body, ...fields } as Operation; // The client checks it against the schema.
-    const { result, seq } = await client.submit(operation, { idempotencyKey: request.get("idempotency-key") });
-    await sync.reached(seq); // The user's next SELECT sees this write.
-    response.json(result);
-  } catch (error) {
-    const refusal = client.refusalOf(error);
-    if (refusal !== undefined) return void response.status(422).json(refusal);
-    if (!(error instanceof NarsesError)) throw error;
-    const isFinal = error.code === "IDEMPOTENCY_CONFLICT" || error.code === "NOT_EXECUTED";
-    response.status(isFinal ? 409 : 503).json({ code: error.code, message: error.message });
-  }
+  const operation = { ...request.body, ...fields } as Operation; // The client checks it against the schema.
+  const idempotencyKey = request.get("idempotency-key");
+  const done = await client.submit(operation, { idempotencyKey }).catch((error: unknown) => fail(response, error));
+  if (done === undefined) return;
+  await sync.reached(done.seq); // The user's next SELECT sees this write.
+  response.json(done.result);
 }
 
 const web = createWeb(database.sql);

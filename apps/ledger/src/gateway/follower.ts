@@ -97,7 +97,8 @@ export class Follower {
         const { through, position } = history.progress;
         if (!this.isChecked) await this.#checkChain();
         this.#sync = await syncDatabase(client, {
-          ...(from > through + 1 ? { from } : { after: position }),
+          from,
+          after: from > through + 1 ? null : position,
           signal,
           onBlock: (block, next) => this.#store(block, next),
         });

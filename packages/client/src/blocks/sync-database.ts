@@ -1,5 +1,5 @@
 /** Keeps a user's own database in step with the cluster. */
-import { NarsesError, type AppTypes, type EventOf } from "@narses/core";
+import { NarsesError, originOf, type AppTypes, type ClusterConfig, type EventOf } from "@narses/core";
 import type { AppClient } from "../app-client.ts";
 import { cursorText, parseCursor, type EventCursor } from "../events/cursor.ts";
 import { isSlot } from "../events/event-votes.ts";
@@ -13,7 +13,7 @@ import type { DecodedBlock } from "./decode-block.ts";
 export interface SyncOptions<Op = unknown, Event = unknown> {
   /** The position that `onBlock` stored last. Pass undefined or null while the database has none. */
   readonly after?: string | null | undefined;
-  /** The first block for a database without a position. The default is 1. */
+  /** The first block for a database without a position. The default is 1, but a restored cluster has no default. */
   readonly from?: number;
   /**
    * Applies the block's `events`, and stores `position` in the same transaction. It gets every block, also one without
@@ -60,6 +60,16 @@ function storedPosition(options: SyncOptions): EventCursor | undefined {
   if (cursor?.index === Infinity) return cursor;
   const message = "syncDatabase: after must be the whole text that onBlock got as its position, or undefined at first";
   throw new NarsesError("POSITION_INVALID", message, { position: after, reason: "form" });
+}
+
+/** No block of a restored cluster has the events behind its first state, so an empty database would stay incomplete. */
+function refuseIfRestored(cluster: ClusterConfig): void {
+  const restoredAt = originOf(cluster)?.seq;
+  if (restoredAt === undefined) return;
+  const message =
+    `this cluster was restored from block ${restoredAt} of another, and has no events for what came before. ` +
+    "Copy the state into the database, and pass `from`, the first block that the copy lacks";
+  throw new NarsesError("POSITION_INVALID", message, { reason: "restored", restoredAt });
 }
 
 class Delivery implements DatabaseSync {
@@ -151,5 +161,6 @@ export async function syncDatabase<Op, Result, Question, Answer, Types extends A
   const after = storedPosition(options as SyncOptions);
   options.signal?.throwIfAborted();
   if (after !== undefined) await checkPosition(client, after, options.signal);
+  else if (options.from === undefined) refuseIfRestored(client.epochs.first.cluster);
   return new Delivery(client as AppClient, after?.seq ?? (options.from ?? 1) - 1, options as SyncOptions);
 }

@@ -26,7 +26,7 @@ import { checkTimeoutMs, type ResolvedOptions } from "../options.ts";
 import { Outbox } from "../submit/outbox.ts";
 import { chooseSession, isEvicted, randomPart, type SessionAnswer } from "./session-choice.ts";
 import { SessionIds } from "./session-ids.ts";
-import { withSignature } from "../support/signing.ts";
+import { bundleBytesFor, withSignature } from "../support/signing.ts";
 import { listed } from "../support/text.ts";
 import { Unit, type Submission, type Submitted } from "../submit/unit.ts";
 import type { SubmitOptions } from "../submit/submit-options.ts";
@@ -319,7 +319,7 @@ export class Session {
     while (this.#dispatcher.size < bundlesInFlight && this.#signing === undefined) {
       const limits = {
         operationsMax: Math.min(parameters.bundleOperationsMax, outstanding - this.#ids.outstanding),
-        bytesMax: parameters.bundleBytesMax - BUNDLE_OVERHEAD_BYTES,
+        bytesMax: bundleBytesFor(this.#options.key, parameters) - BUNDLE_OVERHEAD_BYTES,
         bytesOf: operationBytes,
       };
       const submissions = this.#deferred.take(limits) ?? this.#outbox.take(limits);

@@ -69,6 +69,6 @@ function tooLarge(operation: Operation, index: number, bundleBytesMax: number): 
   const bytesMax = bundleBytesMax - BUNDLE_OVERHEAD_BYTES - (operationBytes(operation) - operation.payload.length);
   const text =
     `operation ${index} has ${operation.payload.length} bytes, but the cluster accepts at most ` +
-    `${bytesMax} (parameters.bundleBytesMax ${bundleBytesMax}); split it`;
+    `${bytesMax} (parameters.bundleBytesMax ${bundleBytesMax}, or the signer's messageBytesMax); split it`;
   return new NarsesError("REQUEST_TOO_LARGE", text, { index, bytes: operation.payload.length, bytesMax });
 }

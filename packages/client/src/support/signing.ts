@@ -1,5 +1,5 @@
 /** Lets code that signs at once work with a key that answers later. */
-import { NarsesError, type SigningKey } from "@narses/core";
+import { NarsesError, type Parameters, type SigningKey } from "@narses/core";
 import { verifyingKey } from "@narses/crypto";
 import { createTimed } from "./pending.ts";
 import { systemTimers, type Timers } from "./timers.ts";
@@ -9,13 +9,19 @@ export interface AsyncSigningKey {
   /** The 32 bytes of the public key. */
   readonly publicKey: Uint8Array;
   /** Resolves with the 64 bytes of the plain Ed25519 signature of the message. */
-  sign(message: Uint8Array & { readonly buffer: ArrayBuffer }): PromiseLike<Uint8Array | ArrayBuffer>;
+  sign(message: Uint8Array): PromiseLike<Uint8Array | ArrayBuffer>;
+  /** The longest message that the signer accepts. A client keeps its bundles that small. */
+  readonly messageBytesMax?: number;
 }
 
 export type AnySigningKey = SigningKey | AsyncSigningKey;
 
 /** A client waits this long for an asynchronous signer, unless `timeouts.signMs` is set. It then fails with SIGNER_FAILED. */
-export const SIGN_MS_DEFAULT = 10_000;
+const SIGN_MS_DEFAULT = 10_000;
+
+/** Returns the size of the largest bundle. The signed message is shorter than its bundle, which holds the signature. */
+export const bundleBytesFor = (key: AnySigningKey, { bundleBytesMax }: Parameters): number =>
+  Math.min(bundleBytesMax, (key as AsyncSigningKey).messageBytesMax ?? Infinity);
 
 interface SigningLimits {
   readonly timers?: Timers;
