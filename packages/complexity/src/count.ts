@@ -82,7 +82,7 @@ function requireFinished(model: Model, one: Case): void {
   const statuses = running.map((id) => model.status(id));
   if (one.scenario === "checkpoint")
     assert(
-      statuses.every(({ stableSeq }) => stableSeq === one.slots),
+      statuses.every(({ stableSeq }) => stableSeq === 2 * one.slots),
       "the checkpoint became stable",
     );
   if (one.scenario !== "view-change") return;

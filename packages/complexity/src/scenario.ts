@@ -114,15 +114,14 @@ export function stepsOf(one: Case, primary: number, parameters: Parameters): rea
   const announce: Step[] = isByzantine(protocol) ? [] : [{ type: "wait", replicas: [primary], ticksMin: 1 }];
   const order = (upTo: number): Step[] => [{ type: "order", upTo }, ...announce];
   const { checkpointInterval, requestTimeoutTicks } = parameters;
-  if (scenario === "checkpoint")
-    return [crash, ...order(checkpointInterval), { type: "count" }, { type: "checkpoint" }];
+  const stable: Step[] = [crash, ...order(checkpointInterval), { type: "checkpoint" }];
+  // Raft and Multi-Paxos truncate their logs only from the second checkpoint on.
+  if (scenario === "checkpoint") return [...stable, ...order(2 * slots), { type: "count" }, { type: "checkpoint" }];
 
   // PBFT's backups leave the view at once, so the STATUS messages of a timeout are not counted.
   const suspicion = rejection("EQUIVOCATION", "the benchmark forces a view change");
   return [
-    crash,
-    ...order(checkpointInterval),
-    { type: "checkpoint" },
+    ...stable,
     ...order(checkpointInterval + slots - open),
     { type: "lose", types: ["commit", "appended", "accepted"] },
     ...Array.from({ length: open }, (): Step => ({ type: "submit" })),

@@ -91,7 +91,9 @@ class Answers {
 
 function requireAnswered({ failed, shed, firstFailure }: LoadReport): void {
   if (failed > 0) {
-    const problem = `${failed} operations got no result, so the figures would be wrong. The first failure: ${firstFailure}`;
+    const problem =
+      `${failed} operations got no result, so the figures would be wrong. ` +
+      `If the cluster is overloaded, lower the load or raise --timeout. The first failure: ${firstFailure}`;
     throw new CommandError("BENCH_FAILED", EXIT.unreachable, problem, { failed });
   }
   if (shed > 0)
@@ -129,7 +131,7 @@ function rateLimits({ load: { arrival }, roundMs }: Plan, reports: readonly Load
     return [];
   const message =
     `The offered rate was not sustained, and the figures cover ${percent(measured / due)} of the operations that ` +
-    "were due. The latency is that of a growing queue. Lower --rate.";
+    "were due. The latency is that of a growing queue. Lower --rate, or add --clients.";
   return [{ code: "RATE_MISSED", message }];
 }
 
