@@ -188,6 +188,9 @@ export const PHASE_MUTATIONS: readonly Mutation[] = [
   {
     name: "O begins above the first checkpoint in V, not the highest",
     seedsMax: 400,
+    // The reports must name different checkpoints, which frequent checkpoints on a lossy network make likely.
+    faults: ["network"],
+    options: { n: 4, parameters: { checkpointInterval: 1, logWindow: 2, pipelineDepth: 1 } },
     edits: [
       edit(
         "pbft/src/new-view.ts",
