@@ -28,6 +28,7 @@ const CONCERNS: readonly (readonly [changed: RegExp, tests: string])[] = [
   [/^packages\/cli\/(?:src\/)?deploy\/.*/, "test/e2e/deploy"],
   [/^apps\/ledger\/explorer\/.*/, "test/browser/"],
   [/^apps\/docs\/examples\/log\/.*/, "test/e2e/message-log"],
+  [/^apps\/docs\/examples\/parcels\/.*/, "test/docs/existing-application"],
   [/^apps\/docs\/runbooks\/.*/, "test/docs/runbooks"],
   [/^(?:package\.json|pnpm-lock\.yaml|apps\/docs\/generate-api\.mjs)$/, "test/package/"],
   [/^\.ci\/programs$/, "apps/etcd/ apps/zookeeper/ apps/consul/ test/e2e/deploy"],

@@ -85,7 +85,7 @@ export function problemOf(cluster: Cluster): string | undefined {
   const { protocol, n, crashed } = cluster;
   const { title } = PROTOCOLS[protocol];
   const least = replicasFor(protocol, 1);
-  if (n < least) return `${title} needs ${least} replicas to tolerate a fault, and ${n} were asked for`;
+  if (n < least) return `${title} needs ${least} replicas to tolerate a fault, but n is ${n}`;
   const most = n - quorumsOf(cluster).strong;
   return crashed > most ? `${title} with ${n} replicas decides nothing if more than ${most} of them crash` : undefined;
 }

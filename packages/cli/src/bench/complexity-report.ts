@@ -101,16 +101,23 @@ export function reportComplexity(
   const mismatches = [...forms.failed, ...processes.failed].map(
     ({ name, measured, expected }) => `${name}: the model counted ${measured}, but ${expected} were expected`,
   );
-  const verdict = ["Every count equals its closed form."];
+  const verdict = [`Every count that has a closed form equals it (${forms.all.length} compared).`];
   if (real.length > 0) verdict.push(`The model is within ${100 * TOLERANCE}% of the real processes.`);
 
   const isBatch = rows[0].scenario === "batch";
   const busiest = againstSize(rows, axis, (row) => row.busiestBytes);
   const clients = againstSize(isBatch ? rows : [], axis, (row) => row.requests.bytes + row.replies.bytes);
+  // A large bundle moves bytes from the replicas to the clients, so only the sum ranks the engines fairly.
+  const all = againstSize(
+    isBatch ? rows : [],
+    axis,
+    (row) => row.counted.bytes + row.requests.bytes + row.replies.bytes,
+  );
   const plots = [
     ...costPlots(rows, axis, title),
     { id: "busiest-replica", title, y: "busiest replica's bytes", ...busiest },
     { id: "client-bytes", title, y: "clients' bytes", ...clients },
+    { id: "all-bytes", title, y: "bytes of replicas and clients", ...all },
   ];
   const metrics: Record<string, Metric> = {};
   for (const row of rows)

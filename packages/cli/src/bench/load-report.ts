@@ -127,11 +127,13 @@ export function reportLoad(rows: readonly [LoadRow, ...LoadRow[]], axis: "n" | "
       sections: [{ title: "Plots and ranges", plots: plotsOf(rows, axis, title), tables: rows.map(spreadTable) }],
       metrics,
     },
-    records: rows.flatMap(({ rounds, protocol, n, rate, pause, limits }) =>
+    records: rows.flatMap(({ rounds, protocol, n, rate, pause, limits, messagesPerBatch, rssBytes }) =>
       rounds.map((round, index) => ({
         round: index + 1,
         ...round,
         ...{ engine: protocol, n, rate, pauseMs: pause?.ms, limits: limits.map(({ code }) => code).join(" ") },
+        messagesPerBatch,
+        rssBytes,
       })),
     ),
     json: { ...(!isSweep && results[0]), rows: results },

@@ -13,6 +13,7 @@ import type { Target } from "./target.ts";
 const WARM_UP_STEP_MS = 500;
 /** Refusals with more different codes than this are counted together. */
 const CODES_MAX = 32;
+const BACKLOG_NOTE_MS = 3_000;
 /** A rate counts as reached from this share on. */
 const REACHED = 0.9;
 
@@ -97,7 +98,12 @@ function requireAnswered({ failed, shed, firstFailure }: LoadReport): void {
     throw new CommandError("BENCH_FAILED", EXIT.unreachable, problem, { failed });
   }
   if (shed > 0)
-    throw new CommandError("BENCH_FAILED", EXIT.unreachable, "the cluster cannot keep up; lower --rate", { shed });
+    throw new CommandError(
+      "BENCH_FAILED",
+      EXIT.unreachable,
+      "the cluster or this machine cannot keep up; lower --rate, or list several rates to see where it saturates",
+      { shed },
+    );
 }
 
 /** A view change grows with the slots since the last checkpoint, so every cluster fails halfway to its next one. */
@@ -150,7 +156,11 @@ export async function measure(
   const nextUnit = (client: number): unknown[] =>
     Array.from({ length: plan.load.unit }, () => nextOperation(client, target.keys));
   const run = async (durationMs: number): Promise<LoadReport> => {
-    const report = await generate(clients, { ...plan.load, durationMs, signal }, nextUnit);
+    const late = "the load has ended, but operations are still unanswered; each may take until --timeout";
+    const timer = setTimeout(() => output.progress(late, true), durationMs + BACKLOG_NOTE_MS);
+    const report = await generate(clients, { ...plan.load, durationMs, signal }, nextUnit).finally(() =>
+      clearTimeout(timer),
+    );
     signal.throwIfAborted();
     if (!plan.mayOverload || report.operations === 0) requireAnswered(report);
     return report;

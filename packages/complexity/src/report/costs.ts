@@ -30,7 +30,7 @@ export const costPlots = (rows: readonly PartialRow[], axis: "n" | "f", title: s
   COSTS.map(([name, y]) => ({
     id: y.replaceAll(" ", "-"),
     title,
-    y,
+    y: name === "bytes" ? "bytes between replicas" : y,
     isLinear: name === "delays",
     ...againstSize(rows, axis, ({ counted }) => counted[name]),
   }));
