@@ -57,7 +57,7 @@ describe("bench complexity", () => {
       "raft 7 1 1 128 11 11",
     ]);
     expect(JSON.parse(readFileSync(path("costs.json"), "utf8")).rows).toHaveLength(4);
-    expect(readFileSync(path("costs.html"), "utf8").match(/<figure>/g)).toHaveLength(8);
+    expect(readFileSync(path("costs.html"), "utf8").match(/<figure>/g)).toHaveLength(9);
 
     writeFileSync(path("costs.html"), "my page");
     expect(await bench("--csv", path("costs.csv"))).toMatchObject({
