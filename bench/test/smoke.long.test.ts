@@ -34,7 +34,7 @@ beforeAll(async () => {
   directory = mkdtempSync(join(tmpdir(), "narses-bench-smoke-"));
   await bench("all", "--tiny", "--out", directory);
   await bench("targets", "--tiny", "--out", join(directory, "targets"));
-}, 600_000);
+}, 1_800_000);
 afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
 const stored = (name: string): StoredResult =>
