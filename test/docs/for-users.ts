@@ -6,6 +6,7 @@ export const CHOSEN_PARAMETERS: readonly string[] = [
   "stateBits",
   "workMax",
   "idempotencyMs",
+  "compactViewChange",
   "bundleBytesMax",
   "sessionsMax",
   "requestTimeoutTicks",

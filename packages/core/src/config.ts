@@ -6,7 +6,7 @@
 import { invalid, range } from "./config-invalid.ts";
 import { isEngineName, traitsOf, type EngineName } from "./engines.ts";
 import { REPLICAS_MAX, type Digest, type Epoch, type ReplicaId, type SeqNum, type View } from "./ids.ts";
-import { logWindowMax } from "./message-limits.ts";
+import { compactLogWindowMax, logWindowMax } from "./message-limits.ts";
 import { checkParameters, type Parameters } from "./parameters.ts";
 import { faultsTolerated, quorums, type Quorums } from "./quorum.ts";
 
@@ -166,7 +166,7 @@ export function checkCluster(c: ClusterConfig): Quorums {
       "parameters.leaseTicks",
       "is for Raft and Multi-Paxos, where one leader answers reads; PBFT has parameters.fastReads",
     );
-  const most = logWindowMax(q);
+  const most = c.parameters.compactViewChange === true ? compactLogWindowMax(q) : logWindowMax(q);
   if (c.parameters.logWindow > most) {
     const { logWindow } = c.parameters;
     throw invalid(

@@ -73,6 +73,11 @@ export type Effect<P extends Protocol = Pbft> =
    * The state of the vote history has changed.
    * - `lost`: the log lacks votes that this replica has sent.
    * - `bounded`: the replica knows from which point it may vote again.
-   * - `sound`: the replica votes again.
+   * - `sound`: the replica votes again. With PBFT, `rejoinedView` is set if the NEW-VIEW of that view allowed it.
    */
-  | { readonly type: "memory"; readonly state: "lost" | "bounded" | "sound"; readonly detail: string };
+  | {
+      readonly type: "memory";
+      readonly state: "lost" | "bounded" | "sound";
+      readonly detail: string;
+      readonly rejoinedView?: View;
+    };

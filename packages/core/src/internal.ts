@@ -13,3 +13,7 @@ export {
   parseFirstUse,
   type FirstUse,
 } from "./idempotency.ts";
+export type { Report } from "./messages.ts";
+export { claimsOf, compactContents, reportOf, type Reporting } from "./report.ts";
+export { compactLogWindowMax } from "./message-limits.ts";
+export { takesStatusTurns } from "./vote-route.ts";

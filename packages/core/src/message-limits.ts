@@ -32,19 +32,31 @@ export const FRAME_BYTES_MAX: number = 32 << 20;
 /** Generous upper bounds on the encoded size of one vote, and of the rest of a signed message. */
 const VOTE_BYTES = 49;
 const ENVELOPE_BYTES = 128;
+const CLAIM_BYTES = 16;
+/** The bytes of a NEW-VIEW that are left for its slots. */
+const NEW_VIEW_BYTES = FRAME_BYTES_MAX - (1 << 16);
 
 /**
  * Returns the largest log window for which a NEW-VIEW still fits one frame. With a larger window, a view change could
  * be impossible to send, and the cluster would stop forever.
  *
- * A NEW-VIEW holds a quorum of VIEW-CHANGE messages, each with up to `logWindow` prepared certificates. A certificate
- * has a pre-prepare and quorum − 1 vote frames. Byzantine replicas may pad f of those frames to `votesPerFrameMax`
- * votes.
+ * Without `compactViewChange`, a NEW-VIEW holds a quorum of VIEW-CHANGE messages, each with up to `logWindow` prepared
+ * certificates.
  */
-export function logWindowMax({ n, strong, f }: Quorums): number {
+export function logWindowMax(q: Quorums): number {
+  return Math.floor(NEW_VIEW_BYTES / (q.strong * certificateBytes(q)));
+}
+
+/** Returns the same limit for `compactViewChange`, where a slot takes one certificate and a claim in each report. */
+export function compactLogWindowMax(q: Quorums): number {
+  const perSlot = certificateBytes(q) + q.strong * CLAIM_BYTES;
+  return Math.max(logWindowMax(q), Math.floor(NEW_VIEW_BYTES / perSlot));
+}
+
+/** A certificate has a pre-prepare and quorum − 1 vote frames. Byzantine replicas may pad f of those frames. */
+function certificateBytes({ n, strong, f }: Quorums): number {
   const padded = f * (ENVELOPE_BYTES + votesPerFrameMax(n) * VOTE_BYTES);
   // A correct replica may put its PREPARE and COMMIT in the same frame, so each of its frames is counted as two votes.
   const plain = Math.max(0, strong - 1 - f) * (ENVELOPE_BYTES + 2 * VOTE_BYTES);
-  const certificate = 2 * ENVELOPE_BYTES + padded + plain;
-  return Math.floor((FRAME_BYTES_MAX - (1 << 16)) / (strong * certificate));
+  return 2 * ENVELOPE_BYTES + padded + plain;
 }

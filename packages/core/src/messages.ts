@@ -119,6 +119,14 @@ export interface Checkpoint {
   readonly root: Digest;
 }
 
+/** What a replica claims about its log when it leaves a view. A report proves nothing. */
+export interface Report {
+  /** The replica has executed every slot up to this one. */
+  readonly done: SeqNum;
+  /** The slots in (done, done+L] for which it holds a prepared certificate, ascending, with that certificate's view. */
+  readonly claims: readonly { readonly seq: SeqNum; readonly view: View }[];
+}
+
 /** VIEW-CHANGE ⟨v′, h, C, P⟩: sender has left every view below `view`. */
 export interface ViewChange {
   readonly type: "view-change";
@@ -129,6 +137,8 @@ export interface ViewChange {
   readonly stable: StableCheckpoint;
   /** At most one certificate per sequence number in (h, h+L], in ascending order. */
   readonly prepared: readonly PreparedCertificate[];
+  /** With `compactViewChange` the message holds only this report, and `stable` and `prepared` are empty. */
+  readonly report?: Report;
 }
 
 /** NEW-VIEW ⟨v′, V, O⟩: a quorum of VIEW-CHANGE messages, and the pre-prepares for v′ that follow from them. */
@@ -141,6 +151,8 @@ export interface NewView {
   readonly viewChanges: readonly Signed<ViewChange>[];
   /** The set O, with one pre-prepare for each sequence number in (min-s, max-s], in ascending order. */
   readonly prePrepares: readonly Signed<PrePrepare>[];
+  /** With `compactViewChange`, one certificate for each claimed slot above the base, in ascending order. */
+  readonly certificates?: readonly PreparedCertificate[];
 }
 
 /**
@@ -263,7 +275,12 @@ export type PeerMessage =
   | CompactPrePrepare
   | { readonly type: "votes"; readonly signed: Signed<Votes> }
   | { readonly type: "checkpoint"; readonly signed: Signed<Checkpoint> }
-  | { readonly type: "view-change"; readonly signed: Signed<ViewChange> }
+  /** The new primary's copy of a report has a certificate for each claim. The signature does not cover them. */
+  | {
+      readonly type: "view-change";
+      readonly signed: Signed<ViewChange>;
+      readonly certificates?: readonly PreparedCertificate[];
+    }
   | { readonly type: "new-view"; readonly signed: Signed<NewView> }
   | { readonly type: "status"; readonly status: Status }
   /** A client's bundle that a backup relays to the primary, or the answer to `fetch-bundles`. */

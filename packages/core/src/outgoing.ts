@@ -12,6 +12,7 @@ import { votesPerFrameMax } from "./message-limits.ts";
 import type { Batch, Bundle, PeerMessage, PrePrepare, Signed, Vote } from "./messages.ts";
 import type { Signer } from "./ports.ts";
 import type { OwnMessage } from "./protocol.ts";
+import { claimsOf, compactContents } from "./report.ts";
 import { receiversOfVotes } from "./vote-route.ts";
 
 type SignedType = "pre-prepare" | "checkpoint" | "view-change" | "new-view";
@@ -100,16 +101,25 @@ export function seal(
       return { signed, message: { type: "checkpoint", signed }, to: "all" };
     }
     case "view-change": {
-      const { view, stable, prepared } = unsealed;
-      const signed = signer.sign({ type: "view-change", ...author, view, stable, prepared });
+      const { view, stable, prepared, done } = unsealed;
+      const contents =
+        done === undefined ? { stable, prepared } : compactContents({ done, claims: claimsOf(prepared) });
+      const signed = signer.sign({ type: "view-change", ...author, view, ...contents });
       return { signed, message: { type: "view-change", signed }, to: "all" };
     }
     case "new-view": {
-      const { view, viewChanges } = unsealed;
+      const { view, viewChanges, certificates } = unsealed;
       const prePrepares = unsealed.proposals.map(({ seq, digest }) =>
         signer.sign({ type: "pre-prepare", ...author, view, seq, digest }),
       );
-      const signed = signer.sign({ type: "new-view", ...author, view, viewChanges, prePrepares });
+      const signed = signer.sign({
+        type: "new-view",
+        ...author,
+        view,
+        viewChanges,
+        prePrepares,
+        ...(certificates && { certificates }),
+      });
       return { signed, message: { type: "new-view", signed }, to: "all" };
     }
   }

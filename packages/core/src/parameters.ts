@@ -14,8 +14,9 @@ export interface Parameters {
   /**
    * The number of slots between the low and high watermarks (L in the PBFT paper). It must be a multiple of
    * `checkpointInterval`, and at least twice as large. At the high watermark the primary waits for a stable checkpoint.
-   * Messages more than one window above that are ignored. With PBFT, a NEW-VIEW must fit one frame, which limits the
-   * window to 5,125 slots with 4 replicas, 308 with 16, 81 with 31 and 3 with 256. The default shrinks to fit.
+   * Messages more than one window above that are ignored. With PBFT, a NEW-VIEW must fit one frame. With
+   * `compactViewChange`, 256 slots always fit. Without it, the limit is 5,125 slots with 4 replicas, 308 with 16, 81
+   * with 31 and 3 with 256, and the default shrinks to fit.
    */
   readonly logWindow: number;
   /**
@@ -148,6 +149,11 @@ export interface Parameters {
    * With 0, `submit` refuses an idempotency key.
    */
   readonly idempotencyMs?: number;
+  /**
+   * Lets a VIEW-CHANGE of PBFT claim its certificates instead of carrying them, so that only the new primary gets them.
+   * The replicas also send fewer STATUS messages. New clusters have it.
+   */
+  readonly compactViewChange?: boolean;
 }
 
 export const TICK_MS = 10;
@@ -202,6 +208,7 @@ export const LATER_PARAMETERS: Readonly<
       | "checkpointRoots"
       | "workMax"
       | "idempotencyMs"
+      | "compactViewChange"
     >
   >
 > = {
@@ -213,6 +220,7 @@ export const LATER_PARAMETERS: Readonly<
   checkpointRoots: false,
   workMax: 0,
   idempotencyMs: 0,
+  compactViewChange: false,
 };
 
 /** Every parameter that a cluster file may name, with its default for small clusters. */
@@ -299,7 +307,7 @@ export function checkParameters(p: Parameters): void {
   range("parameters.timestampDelayMs", p.timestampDelayMs, 0, 86_400_000);
   if (typeof p.fastReads !== "boolean")
     throw invalid("parameters.fastReads", `must be true or false, got ${String(p.fastReads)}`);
-  for (const name of ["orderedKeys", "eventsOnce", "linear", "checkpointRoots"] as const) {
+  for (const name of ["orderedKeys", "eventsOnce", "linear", "checkpointRoots", "compactViewChange"] as const) {
     const value: unknown = p[name];
     if (value === undefined || typeof value === "boolean") continue;
     throw invalid(`parameters.${name}`, `must be true or false, got ${String(value)}`);

@@ -110,11 +110,14 @@ export type Statement =
       readonly view: View;
       readonly stable: StableCheckpoint;
       readonly prepared: readonly PreparedCertificate[];
+      /** With `compactViewChange`, the report's `done`. `prepared` then holds only the certificates above it. */
+      readonly done?: SeqNum;
     }
   /** Sign each pre-prepare of O, then NEW-VIEW; send it to every other replica, return it as `own`. */
   | {
       readonly type: "new-view";
       readonly view: View;
       readonly viewChanges: readonly Signed<ViewChange>[];
+      readonly certificates?: readonly PreparedCertificate[];
       readonly proposals: readonly { readonly seq: SeqNum; readonly digest: Digest }[];
     };

@@ -45,15 +45,18 @@ export type LogRecord =
       readonly view: View;
       readonly stable: StableCheckpoint;
       readonly prepared: readonly PreparedCertificate[];
+      /** With `compactViewChange`, the report's `done`. `prepared` then holds only the certificates above it. */
+      readonly done?: SeqNum;
     }
   /**
    * Written before NEW-VIEW, and before the first vote in the new view. The primary's own record omits `signed`,
-   * because the new pre-prepares follow from `viewChanges`.
+   * because the new pre-prepares follow from `viewChanges` and `certificates`.
    */
   | {
       readonly type: "new-view";
       readonly view: View;
       readonly viewChanges: readonly Signed<ViewChange>[];
+      readonly certificates?: readonly PreparedCertificate[];
       readonly signed?: Signed<NewView>;
     }
   /** Written before the log is truncated at or below this checkpoint. */
@@ -69,6 +72,8 @@ export type LogRecord =
       readonly type: "amnesia";
       readonly view: View | undefined;
       readonly floor: { readonly view: View; readonly seq: SeqNum } | undefined;
+      /** The base of the view in which the replica began to vote again. It never reports a lower `done`. */
+      readonly base?: SeqNum;
     }
   /**
    * The last slot of the epoch. It is written before any checkpoint that includes the deciding slot. The replica then

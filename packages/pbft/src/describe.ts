@@ -5,7 +5,7 @@ import { complainers, viewRequestOf } from "./complaint.ts";
 import { describeSilence } from "./memory.ts";
 import type { Peer, Slot } from "./records.ts";
 import { hasPayload, matchingVotes } from "./slots.ts";
-import { highWatermark, n, primary, type Replica, slotsOpen, strong, weak } from "./state.ts";
+import { highWatermark, lacksBase, n, primary, type Replica, slotsOpen, strong, weak } from "./state.ts";
 import { clockSentence } from "./time.ts";
 import { ticksLeft } from "./timer.ts";
 
@@ -74,6 +74,8 @@ function waitingFor(r: Replica, slots: readonly (SlotStatus & { readonly phase: 
   }
   if (r.transfer === undefined && r.stableKnown.seq > r.stable.seq)
     sentences.push(`decided slots up to the stable checkpoint ${r.stableKnown.seq} from peers: executed ${r.executed}`);
+  if (lacksBase(r))
+    sentences.push(`decided slots up to ${r.base} from primary ${primary(r)}, whose new-view begins there`);
   for (const slot of slots) {
     if (sentences.length >= SENTENCES_MAX) break;
     sentences.push(sentence(r, slot));

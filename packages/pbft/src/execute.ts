@@ -2,11 +2,11 @@
 import type { Digest, SeqNum } from "@narses/core";
 import { assert, NULL_DIGEST, seqNum } from "@narses/core";
 import { pruneBehind } from "./checkpoint.ts";
+import { pullDecisions } from "./decisions.ts";
 import { noteDone } from "./due.ts";
 import { forget } from "./request.ts";
 import { hasPayload } from "./slots.ts";
 import { emit, type Replica } from "./state.ts";
-import { pullDecisions } from "./status.ts";
 import { noteExecuted } from "./suspicion.ts";
 
 /**

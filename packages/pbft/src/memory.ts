@@ -27,11 +27,11 @@ import type {
 import { assert, RECALL_FRAMES_MAX, seqNum, view as toView } from "@narses/core";
 import { checkStable } from "./certificate.ts";
 import { onStableProof } from "./checkpoint.ts";
-import { selectProposals } from "./new-view.ts";
 import type { Claim, Recall, Remembered, Silence } from "./records.ts";
 import { resendCheckpoints, resendOwnMessages } from "./repeat.ts";
+import { selectionOf } from "./selection.ts";
 import { slotsAscending } from "./slots.ts";
-import { emit, isPrimary, n, reject, type Replica, strong } from "./state.ts";
+import { emit, isCompact, isPrimary, n, reject, type Replica, strong } from "./state.ts";
 import { joinHigher, leaveView } from "./view-change.ts";
 
 /** The most RECALLs answered per peer in one status interval. A peer repeats its query, and may restart. */
@@ -52,6 +52,7 @@ const witnesses = (r: Replica): number => n(r) - strong(r) + r.config.quorums.f 
 /** Decides whether the replica starts silent. Call it after the view, the watermark and the slots are restored. */
 export function restoreMemory(r: Replica, records: readonly LogRecord[], memory: Memory | undefined): void {
   const record = records.findLast((one) => one.type === "amnesia");
+  r.rejoinedBase = record?.base ?? seqNum(0);
   if (memory?.lost !== undefined)
     r.silence = {
       cause: "amnesia",
@@ -99,10 +100,9 @@ const remembered = (r: Replica): Remembered => ({
 function ownVotesInView(r: Replica): ReadonlyMap<string, Digest> {
   const ownVotes = new Map<string, Digest>();
   // This primary may have sent its NEW-VIEW before logging the individual proposals that the message carries.
-  const entered = r.newView?.body.viewChanges ?? r.unsignedNewView;
+  const entered = r.newView?.body ?? r.unsignedNewView;
   if (entered !== undefined && isPrimary(r)) {
-    for (const { seq, digest } of selectProposals(entered.map(({ body }) => body)).proposals)
-      ownVotes.set(`prepare ${seq}`, digest);
+    for (const { seq, digest } of selectionOf(entered).proposals) ownVotes.set(`prepare ${seq}`, digest);
   }
   for (const slot of r.slots.values()) {
     if (slot.proposal?.view === r.view) ownVotes.set(`prepare ${slot.seq}`, slot.proposal.digest);
@@ -305,22 +305,28 @@ export function considerResuming(r: Replica): void {
   }
   if (isPast(r, silence.floor)) return resumeVoting(r, `its stable checkpoint is at ${r.stable.seq} in view ${r.view}`);
   if (silence.floor === undefined || !isRestored(r, silence.floor)) return;
+  r.rejoinedBase = r.base;
   // This record lowers the floor to the current position. The log is a complete history from here on, also after the
   // next restart.
   emit(r, {
     type: "persist",
-    record: { type: "amnesia", view: silence.view, floor: { view: r.view, seq: r.stable.seq } },
+    record: {
+      type: "amnesia",
+      view: silence.view,
+      floor: { view: r.view, seq: r.stable.seq },
+      ...(isCompact(r) && { base: r.base }),
+    },
     lazy: false,
   });
-  resumeVoting(r, `view ${r.view} began without it, and it holds everything that this view carried over`);
+  resumeVoting(r, `view ${r.view} began without it, and it holds everything that this view carried over`, r.view);
 }
 
 /**
  * Returns whether a replica with amnesia can vote again in a view above its floor.
  *
  * In such a view it has signed nothing, for any slot. The NEW-VIEW rests on Q other replicas. So anything that was
- * committed with a forgotten vote is at or below min-s, or is in the NEW-VIEW's proposals O. The replica waits until
- * its own stable checkpoint covers min-s and it holds prepared certificates of this view for the slots of O above that
+ * committed with a forgotten vote is at or below the base, or is in the NEW-VIEW's proposals O. The replica waits until
+ * its own `done` covers the base and it holds prepared certificates of this view for the slots of O above its stable
  * checkpoint. From then on its VIEW-CHANGE reports as much as if it had forgotten nothing.
  */
 function isRestored(r: Replica, floor: Claim): boolean {
@@ -332,8 +338,8 @@ function isRestored(r: Replica, floor: Claim): boolean {
     r.stable.seq < (r.recall?.certifiedSeq ?? 0)
   )
     return false;
-  if (r.newView.body.viewChanges.some(({ body }) => body.stable.seq > r.stable.seq)) return false;
-  for (let seq = r.stable.seq + 1; seq <= r.newViewMaxSeq; seq++)
+  if ((isCompact(r) ? r.executed : r.stable.seq) < r.base) return false;
+  for (let seq = Math.max(r.stable.seq, r.base) + 1; seq <= r.newViewMaxSeq; seq++)
     if (r.slots.get(seqNum(seq))?.prepared?.prePrepare.body.view !== r.view) return false;
   return true;
 }
@@ -409,10 +415,11 @@ function resumeWithSurvivors(r: Replica, recall: Recall, silence: Extract<Silenc
   resendCheckpoints(r);
 }
 
-function resumeVoting(r: Replica, detail: string): void {
+function resumeVoting(r: Replica, detail: string, rejoinedView?: View): void {
   const remembered = r.silence?.cause === "recalling";
   r.silence = undefined;
-  if (!remembered) emit(r, { type: "memory", state: "sound", detail });
+  if (!remembered)
+    emit(r, { type: "memory", state: "sound", detail, ...(rejoinedView !== undefined && { rejoinedView }) });
   resendOwnMessages(r);
   joinHigher(r);
   // The replica is in an inactive view that, as far as it knows, it never asked for, and possibly no other replica

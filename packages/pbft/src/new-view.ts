@@ -1,29 +1,19 @@
-/**
- * Chooses what a new view must carry over, and installs the NEW-VIEW (PBFT §4.4, with signed certificates).
- *
- * As in the paper, V is the set of VIEW-CHANGEs in a NEW-VIEW, and O is the set of its pre-prepares, which cover the
- * slots in (min-s, max-s]. Q is the size of a quorum.
- */
-import type {
-  Digest,
-  NewView,
-  PrePrepare,
-  ReplicaId,
-  SeqNum,
-  Signed,
-  StableCheckpoint,
-  View,
-  ViewChange,
-} from "@narses/core";
-import { assert, NULL_DIGEST, primaryOf, seqNum, view as toView } from "@narses/core";
+/** Builds, checks and installs the NEW-VIEW. selection.ts explains V and O, and Q is the size of a quorum. */
+import type { NewView, PrePrepare, ReplicaId, Signed } from "@narses/core";
+import { assert, primaryOf, seqNum, view as toView } from "@narses/core";
+import { certificatesFor, checkCarried, isBacked } from "./backing.ts";
 import { onStableProof } from "./checkpoint.ts";
+import { supplyBase } from "./decisions.ts";
 import { askForPayload } from "./fetch.ts";
 import { accept } from "./pre-prepare.ts";
+import type { Grounds } from "./records.ts";
 import { restartWaiting } from "./request.ts";
+import { groundsOf, selectionOf } from "./selection.ts";
 import { hasPayload, slotAt } from "./slots.ts";
 import {
   emit,
   highWatermark,
+  isCompact,
   isPrimary,
   lowWatermark,
   n,
@@ -36,66 +26,6 @@ import {
 import { freshWatch } from "./suspicion.ts";
 import { begin, considerEntry } from "./synchroniser.ts";
 import { checkViewChange, joinHigher, leaveView } from "./view-change.ts";
-
-export interface Selection {
-  /** The highest stable checkpoint in V: min-s. */
-  readonly stable: StableCheckpoint;
-  /** O: for every seq in (min-s, max-s] the digest prepared in the highest view, or the null digest. */
-  readonly proposals: readonly { readonly seq: SeqNum; readonly digest: Digest }[];
-}
-
-/**
- * Computes O from V. The function is pure, so every replica gets the same result.
- *
- * It is safe for this reason. A batch that was committed at slot s was prepared by at least Q − f correct replicas, and
- * V has Q senders. Since Q + (Q − f) − n ≥ 1, the batch's certificate is in V unless s ≤ min-s. By induction over
- * views, no certificate of a higher view can carry another digest.
- * @throws InvariantViolation when two digests are certified in one view, so more than f replicas are faulty.
- */
-export function selectProposals(viewChanges: readonly ViewChange[]): Selection {
-  let stable = viewChanges[0]?.stable;
-  assert(stable !== undefined, "V is never empty");
-  for (const vc of viewChanges) if (vc.stable.seq > stable.seq) stable = vc.stable;
-  const best = new Map<SeqNum, { readonly view: View; readonly digest: Digest }>();
-  let maxSeq: SeqNum = stable.seq;
-  for (const { prepared } of viewChanges) {
-    for (const {
-      prePrepare: { body },
-    } of prepared) {
-      if (body.seq <= stable.seq) continue;
-      if (body.seq > maxSeq) maxSeq = body.seq;
-      const held = best.get(body.seq);
-      assert(
-        held === undefined || held.view !== body.view || held.digest === body.digest,
-        `two digests are prepared at view ${body.view}, seq ${body.seq}: more than f replicas are faulty`,
-      );
-      if (held === undefined || body.view > held.view) best.set(body.seq, body);
-    }
-  }
-  const proposals: { seq: SeqNum; digest: Digest }[] = [];
-  for (let seq = stable.seq + 1; seq <= maxSeq; seq++) {
-    proposals.push({ seq: seqNum(seq), digest: best.get(seqNum(seq))?.digest ?? NULL_DIGEST });
-  }
-  return { stable, proposals };
-}
-
-/**
- * Returns whether the certificates name two digests for one view and slot. It is meant for unverified certificates.
- * Verified ones cannot conflict while at most f replicas are faulty.
- */
-export function hasConflict(viewChanges: readonly ViewChange[]): boolean {
-  const seen = new Map<string, Digest>();
-  for (const { prepared } of viewChanges) {
-    for (const {
-      prePrepare: { body },
-    } of prepared) {
-      const key = `${body.view}/${body.seq}`;
-      if ((seen.get(key) ?? body.digest) !== body.digest) return true;
-      seen.set(key, body.digest);
-    }
-  }
-  return false;
-}
 
 /**
  * Acts on the VIEW-CHANGEs held. Q of them for this view or later start the new-view timer. Q of them for exactly this
@@ -114,30 +44,32 @@ export function settleView(r: Replica): void {
   if (isPrimary(r) && r.newViewPending === undefined && r.silence === undefined) buildNewView(r);
 }
 
-/** Builds the NEW-VIEW once the new primary holds Q VIEW-CHANGEs for its view, including its own. */
+/** Builds the NEW-VIEW once the new primary holds Q VIEW-CHANGEs for its view that it can back, including its own. */
 function buildNewView(r: Replica): void {
   const own = r.viewChanges.get(r.self);
-  if (own === undefined || own.body.view !== r.view) return;
-  const others = [...r.viewChanges.values()].filter((vc) => vc.body.view === r.view && vc.body.sender !== r.self);
+  if (own === undefined || own.body.view !== r.view || !isBacked(r, own.body)) return;
+  const others = [...r.viewChanges.values()].filter(
+    (vc) => vc.body.view === r.view && vc.body.sender !== r.self && isBacked(r, vc.body),
+  );
   if (others.length + 1 < strong(r)) return;
   others.sort((a, b) => a.body.sender - b.body.sender);
   const chosen = [own, ...others.slice(0, strong(r) - 1)].sort((a, b) => a.body.sender - b.body.sender);
-  emitNewView(r, chosen);
+  emitNewView(r, { viewChanges: chosen, ...(isCompact(r) && { certificates: certificatesFor(r, chosen) }) });
 }
 
-function emitNewView(r: Replica, viewChanges: readonly Signed<ViewChange>[]): void {
+function emitNewView(r: Replica, grounds: Grounds): void {
   r.newViewPending = r.view;
-  emit(r, { type: "persist", record: { type: "new-view", view: r.view, viewChanges }, lazy: false });
-  resignNewView(r, viewChanges);
+  emit(r, { type: "persist", record: { type: "new-view", view: r.view, ...grounds }, lazy: false });
+  resignNewView(r, grounds);
 }
 
 /**
- * Emits the NEW-VIEW for signing. It is safe to repeat after a restart: O follows from V and signatures are
+ * Emits the NEW-VIEW for signing. It is safe to repeat after a restart: O follows from the grounds, and signatures are
  * deterministic, so the bytes are the same.
  */
-export function resignNewView(r: Replica, viewChanges: readonly Signed<ViewChange>[]): void {
-  const { proposals } = selectProposals(viewChanges.map((vc) => vc.body));
-  emit(r, { type: "new-view", view: r.view, viewChanges, proposals });
+export function resignNewView(r: Replica, grounds: Grounds): void {
+  const { proposals } = selectionOf(grounds);
+  emit(r, { type: "new-view", view: r.view, ...grounds, proposals });
 }
 
 /**
@@ -180,7 +112,9 @@ export function checkNewView(r: Replica, body: NewView): string | undefined {
     const problem = checkViewChange(r, vc);
     if (problem !== undefined) return `holds an invalid view-change of replica ${vc.sender}: ${problem}`;
   }
-  const { proposals } = selectProposals(body.viewChanges.map((vc) => vc.body));
+  const unproven = checkCarried(r, body);
+  if (unproven !== undefined) return unproven;
+  const { proposals } = selectionOf(body);
   if (proposals.length !== body.prePrepares.length)
     return `re-proposes ${body.prePrepares.length} slots, its view-changes call for ${proposals.length}`;
   for (const [i, expected] of proposals.entries()) {
@@ -195,25 +129,31 @@ export function checkNewView(r: Replica, body: NewView): string | undefined {
 
 function installNewView(r: Replica, from: ReplicaId, signed: Signed<NewView>): void {
   const { body } = signed;
-  const { stable } = selectProposals(body.viewChanges.map((vc) => vc.body));
+  const { stable, base } = selectionOf(body);
   emit(r, {
     type: "persist",
-    record: { type: "new-view", view: body.view, viewChanges: body.viewChanges, signed },
+    record: { type: "new-view", view: body.view, ...groundsOf(body), signed },
     lazy: false,
   });
   begin(r, body.view);
   r.newView = signed;
   r.newViewPending = undefined;
   r.leaving = undefined;
-  const settled = body.prePrepares.at(-1)?.body.seq ?? stable.seq;
+  const settled = body.prePrepares.at(-1)?.body.seq ?? base;
+  r.base = base;
   r.newViewMaxSeq = settled;
   r.watch = freshWatch({
     tick: r.tick,
-    stable: seqNum(Math.max(stable.seq, r.stable.seq)),
+    stable: seqNum(Math.max(base - (base % r.config.parameters.checkpointInterval), r.stable.seq)),
     settled,
     lenience: r.watch.lenience,
   });
-  for (const [sender, vc] of r.viewChanges) if (vc.body.view <= r.view) r.viewChanges.delete(sender);
+  supplyBase(r);
+  for (const [sender, vc] of r.viewChanges) {
+    if (vc.body.view > r.view) continue;
+    r.viewChanges.delete(sender);
+    r.attachments.delete(sender);
+  }
   emit(r, { type: "view-entered", view: r.view, primary: primary(r) });
   onStableProof(r, from, stable);
   dropStaleProposals(r);

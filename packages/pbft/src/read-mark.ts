@@ -11,7 +11,7 @@ import type { Replica } from "./state.ts";
 /** Returns the highest slot that this replica knows to be prepared, or undefined if it may have forgotten one. */
 export function readMark(r: Replica): SeqNum | undefined {
   if (r.silence !== undefined) return undefined;
-  let mark = Math.max(r.handed, r.stableKnown.seq, r.newViewMaxSeq);
+  let mark = Math.max(r.handed, r.stableKnown.seq, r.rejoinedBase);
   for (const { seq, prepared, committed } of r.slots.values()) {
     if (seq > mark && (prepared ?? committed) !== undefined) mark = seq;
   }

@@ -4,11 +4,13 @@ import type {
   Bundle,
   CommitCertificate,
   Digest,
+  NewView,
   PreparedCertificate,
   PrePrepare,
   ReplicaId,
   SeqNum,
   Signed,
+  StableCheckpoint,
   View,
   ViewChangeCode,
   VoteRef,
@@ -136,6 +138,30 @@ export interface Refused {
   readonly sinceTick: number;
 }
 
+/** What decides when a replica sends STATUS, and to whom (see pace.ts). */
+export interface Telling {
+  /** The last tick at which this replica had work outstanding. */
+  busyTick: number;
+  /** The position in the last periodic STATUS that went to everybody. */
+  told: Claim | undefined;
+  /** How many periodic STATUS messages went to a single peer. */
+  turns: number;
+  /** The last time that this replica asked the few peers that claim to be ahead, and how long it waits since. */
+  asked: { readonly executed: SeqNum; readonly tick: number; readonly waitTicks: number } | undefined;
+}
+
+// ── view changes ─────────────────────────────────────────────────────────────────────────────────────────────────
+
+/** What this replica's VIEW-CHANGE is made from. `done` is set only for the compact view change. */
+export interface Leaving {
+  readonly stable: StableCheckpoint;
+  readonly prepared: readonly PreparedCertificate[];
+  readonly done?: SeqNum;
+}
+
+/** The part of a NEW-VIEW from which its proposals follow. */
+export type Grounds = Pick<NewView, "viewChanges" | "certificates">;
+
 // ── the primary ──────────────────────────────────────────────────────────────────────────────────────────────────
 
 /** What a backup remembers of the primary of the current view. */
@@ -182,7 +208,7 @@ export interface Watch {
   gap: { readonly seq: SeqNum; readonly tick: number } | undefined;
   /** The number of empty batches in excess of two per heartbeat interval. */
   idle: number;
-  /** The low watermark when the view began, or min-s if that is higher. Rotation counts from here. */
+  /** The low watermark when the view began, or the last checkpoint up to its base. Rotation counts from here. */
   rotationSeq: SeqNum;
   /** Set while this replica asks for another view. */
   complaint: Complaint | undefined;

@@ -6,8 +6,8 @@ import type { EngineConfig, EngineTools, LogRecord, Recovered, View } from "@nar
 import { assert, replicaId, seqNum } from "@narses/core";
 import { baseOf } from "./epoch.ts";
 import { restoreMemory, startMemory } from "./memory.ts";
-import { selectProposals } from "./new-view.ts";
 import { resendOwnMessages } from "./repeat.ts";
+import { groundsOf, selectionOf } from "./selection.ts";
 import { addPayload, slotAt } from "./slots.ts";
 import { emit, firstView, type Replica } from "./state.ts";
 import { freshWatch } from "./suspicion.ts";
@@ -50,7 +50,9 @@ export function freshReplica(config: EngineConfig, tools: EngineTools, recovered
     ...freshSynchroniser(firstView(config), true),
     newView: undefined,
     newViewMaxSeq: seqNum(0),
+    base: seqNum(0),
     viewChanges: new Map(),
+    attachments: new Map(),
     equivocators: new Set(),
     newViewPending: undefined,
     leaving: undefined,
@@ -74,6 +76,7 @@ export function freshReplica(config: EngineConfig, tools: EngineTools, recovered
     watch: freshWatch({ tick: 0, stable: base.seq, settled: seqNum(0), lenience: 0 }),
     peers,
     lastStatusTick: NEVER,
+    telling: { busyTick: 0, told: undefined, turns: 0, asked: undefined },
     pulledSeq: executed,
     pulledTick: 0,
     behindTick: 0,
@@ -86,6 +89,7 @@ export function freshReplica(config: EngineConfig, tools: EngineTools, recovered
     stuckSince: undefined,
     silence: undefined,
     recall: undefined,
+    rejoinedBase: seqNum(0),
     touched: [],
     out: [],
   };
@@ -174,20 +178,21 @@ function restoreView(r: Replica, { left, entered }: ViewRecords): void {
   const leftView: View = left?.view ?? firstView(r.config);
   if (entered !== undefined && entered.view >= leftView) {
     r.view = entered.view;
-    const { stable, proposals } = selectProposals(entered.viewChanges.map((vc) => vc.body));
-    r.newViewMaxSeq = proposals.at(-1)?.seq ?? stable.seq;
+    const { base, proposals } = selectionOf(entered);
+    r.base = base;
+    r.newViewMaxSeq = proposals.at(-1)?.seq ?? base;
     if (entered.signed !== undefined) r.newView = entered.signed;
     else {
       // This replica's own NEW-VIEW may never have been signed or sent. It is rebuilt after the start, and installed
       // when it comes back signed.
       r.active = false;
       r.newViewPending = r.view;
-      r.unsignedNewView = entered.viewChanges;
+      r.unsignedNewView = groundsOf(entered);
     }
   } else if (left !== undefined) {
     r.view = left.view;
     r.active = false;
-    r.leaving = { stable: left.stable, prepared: left.prepared };
+    r.leaving = { stable: left.stable, prepared: left.prepared, ...(left.done !== undefined && { done: left.done }) };
   }
   let next: number = Math.max(r.executed, r.newViewMaxSeq, r.stable.seq);
   for (const slot of r.slots.values()) if (slot.proposal?.view === r.view && slot.seq > next) next = slot.seq;

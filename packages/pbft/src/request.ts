@@ -134,14 +134,10 @@ export function dequeueProposed(r: Replica, { seq, proposal, payloads }: Slot): 
  * such slots to search.
  */
 function isCarriedOver(r: Replica, { digest }: Bundle): boolean {
-  if (!isPrimary(r)) return false;
-  for (let seq = seqNum(r.executed + 1); seq <= r.newViewMaxSeq; seq = seqNum(seq + 1)) {
-    const slot = r.slots.get(seq);
-    if (
-      slot?.proposal?.view === r.view &&
-      slot.payloads.get(slot.proposal.digest)?.bundles.some((bundle) => bundle.digest === digest) === true
-    )
-      return true;
+  if (!isPrimary(r) || r.executed >= r.newViewMaxSeq) return false;
+  for (const { seq, proposal, payloads } of slotsOpen(r)) {
+    if (seq > r.newViewMaxSeq || proposal?.view !== r.view) continue;
+    if (payloads.get(proposal.digest)?.bundles.some((bundle) => bundle.digest === digest) === true) return true;
   }
   return false;
 }

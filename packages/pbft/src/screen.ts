@@ -6,12 +6,14 @@
  */
 import type { PeerMessage, Rejection, ReplicaId, Vote } from "@narses/core";
 import { assertNever, bytesEqual, primaryOf, rejection } from "@narses/core";
+import { checkAttachment } from "./backing.ts";
 import { checkCommitted, checkStable } from "./certificate.ts";
-import { checkNewView, hasConflict } from "./new-view.ts";
+import { checkNewView } from "./new-view.ts";
 import { screenRelay } from "./relayed.ts";
+import { hasConflict } from "./selection.ts";
 import { hasPayload } from "./slots.ts";
 import { lowWatermark, n, primary, type Replica, storeLimit } from "./state.ts";
-import { checkViewChange } from "./view-change.ts";
+import { awaitsCertificates, checkViewChange } from "./view-change.ts";
 
 type Verdict = Rejection | undefined;
 
@@ -116,10 +118,15 @@ function screenPrePrepare(
 
 function screenViewChange(
   r: Replica,
-  { signed: { body, bytes } }: Extract<PeerMessage, { type: "view-change" }>,
+  { signed, certificates }: Extract<PeerMessage, { type: "view-change" }>,
 ): Verdict {
+  const { body, bytes } = signed;
   if (body.view < r.view || (body.view === r.view && r.active))
     return rejection("VIEW_OLD", `view ${body.view} is older than view ${r.view}`);
+  if (certificates !== undefined) {
+    const refusal = checkAttachment(r, body, certificates);
+    if (refusal !== undefined || awaitsCertificates(r, signed)) return refusal;
+  }
   const held = r.viewChanges.get(body.sender);
   if (held !== undefined && held.body.view >= body.view) {
     // A different VIEW-CHANGE for the same view passes until one is verified, because it proves equivocation.

@@ -21,7 +21,20 @@ import type {
   ViewChange,
 } from "@narses/core";
 import { primaryOf, rejection, seqNum, view } from "@narses/core";
-import type { Due, OwnClock, Peer, Queue, Recall, Silence, Slot, Waiting, Watch } from "./records.ts";
+import type {
+  Due,
+  Grounds,
+  Leaving,
+  OwnClock,
+  Peer,
+  Queue,
+  Recall,
+  Silence,
+  Slot,
+  Telling,
+  Waiting,
+  Watch,
+} from "./records.ts";
 import type { Synchroniser } from "./synchroniser.ts";
 
 export interface Replica extends Synchroniser {
@@ -38,19 +51,26 @@ export interface Replica extends Synchroniser {
   newView: Signed<NewView> | undefined;
   /** The current view's NEW-VIEW settled the slots up to this one (max-s). No fresh pre-prepare may use them. */
   newViewMaxSeq: SeqNum;
+  /**
+   * The current view proposes nothing up to this slot. With the compact view change a faulty primary can make it, and
+   * so `newViewMaxSeq`, as large as it likes. No loop or allocation may depend on either.
+   */
+  base: SeqNum;
   /** The latest VIEW-CHANGE of each sender. This replica's own is included once it is signed. */
   readonly viewChanges: Map<ReplicaId, Signed<ViewChange>>;
+  /** The certificates that came with the reports in `viewChanges`, for views that this replica leads. */
+  readonly attachments: Map<ReplicaId, readonly PreparedCertificate[]>;
   /** Replicas proven to have signed two view-changes for one view. At most n. */
   readonly equivocators: Set<ReplicaId>;
   /** The view for which this primary has emitted `new-view` and is waiting for the signed message. */
   newViewPending: View | undefined;
   /**
-   * The VIEW-CHANGEs of this replica's own NEW-VIEW, if the recovered log holds that NEW-VIEW unsigned. The replica
+   * The grounds of this replica's own NEW-VIEW, if the recovered log holds that NEW-VIEW unsigned. The replica
    * rebuilds the message from them after the restart.
    */
-  unsignedNewView: readonly Signed<ViewChange>[] | undefined;
+  unsignedNewView: Grounds | undefined;
   /** The checkpoint and the prepared certificates in this replica's VIEW-CHANGE, kept to resend it after a restart. */
-  leaving: { readonly stable: StableCheckpoint; readonly prepared: readonly PreparedCertificate[] } | undefined;
+  leaving: Leaving | undefined;
 
   // ── log ──
   /** Low watermark h with its proof. Invariant: stable.seq ≤ executed, or ≤ transfer.seq during a transfer. */
@@ -103,6 +123,7 @@ export interface Replica extends Synchroniser {
   // ── peers ──
   readonly peers: Map<ReplicaId, Peer>;
   lastStatusTick: number;
+  readonly telling: Telling;
   /** The value of `executed` when this replica last pulled decisions. */
   pulledSeq: SeqNum;
   pulledTick: number;
@@ -129,6 +150,11 @@ export interface Replica extends Synchroniser {
   silence: Silence | undefined;
   /** The query that asks the peers, after a restart, what this replica had signed. */
   recall: Recall | undefined;
+  /**
+   * The base of the view in which this replica voted again after amnesia. It has no certificates up to that slot, so
+   * its reports and its read mark must cover the slot, even while it replays its log.
+   */
+  rejoinedBase: SeqNum;
 
   // ── the step under way ──
   /**
@@ -155,6 +181,7 @@ export const strong = (r: Replica): number => r.config.quorums.strong;
 export const weak = (r: Replica): number => r.config.quorums.weak;
 export const primary = (r: Replica): ReplicaId => primaryOf(r.view, n(r));
 export const isPrimary = (r: Replica): boolean => primary(r) === r.self;
+export const isCompact = (r: Replica): boolean => r.config.parameters.compactViewChange === true;
 export const lowWatermark = (r: Replica): SeqNum => r.stable.seq;
 export const highWatermark = (r: Replica): SeqNum =>
   seqNum(Math.min(r.stable.seq + r.config.parameters.logWindow, r.lastSlot ?? Infinity));
@@ -168,6 +195,8 @@ export const storeLimit = (r: Replica): number =>
  * that includes them.
  */
 export const coveredSeq = (r: Replica): SeqNum => seqNum(Math.max(r.executed, r.transfer?.seq ?? 0));
+/** Returns whether the primary still owes this replica decisions up to the base, for which it has shown no proof. */
+export const lacksBase = (r: Replica): boolean => isCompact(r) && r.active && r.handed < r.base;
 
 /**
  * Emits an effect. Every effect passes through here, so this is where a silent replica's signed messages are dropped.

@@ -19,6 +19,7 @@ import type {
   ReplicaId,
 } from "@narses/core";
 import { assert, assertNever, view } from "@narses/core";
+import type { Reporting } from "@narses/core/internal";
 import { onCheckpoint, onCheckpointed, onStableProof } from "./checkpoint.ts";
 import { spreadCarriedVotes } from "./collector.ts";
 import { describe } from "./describe.ts";
@@ -40,7 +41,7 @@ import { primary, reject, type Replica } from "./state.ts";
 import { onPeer, onStatus } from "./status.ts";
 import { onTick, onTickEnd } from "./timer.ts";
 import { onTransferred } from "./transfer.ts";
-import { leaveView, onOwnViewChange, onViewChange } from "./view-change.ts";
+import { leaveView, nextReport, onOwnViewChange, onViewChange } from "./view-change.ts";
 import { decideReady, onVotes, checkTouchedSlots } from "./vote.ts";
 
 /**
@@ -49,13 +50,15 @@ import { decideReady, onVotes, checkTouchedSlots } from "./vote.ts";
  */
 export function createEngine(config: EngineConfig, tools: EngineTools, recovered?: Recovered): OrderingEngine {
   const r = freshReplica(config, tools, recovered);
-  return {
+  const engine: OrderingEngine & Reporting = {
     name: "pbft",
     step: (input: Input): readonly Effect[] => step(r, input),
     screen: (message: PeerMessage): Rejection | undefined => screen(r, message),
     status: (): EngineStatus => describe(r),
     readMark: () => readMark(r),
+    nextReport: () => nextReport(r),
   };
+  return engine;
 }
 
 export function step(r: Replica, input: Input): readonly Effect[] {
@@ -130,7 +133,7 @@ function onMessage(r: Replica, from: ReplicaId, message: PeerMessage): void {
     case "checkpoint":
       return onCheckpoint(r, from, message.signed);
     case "view-change":
-      return onViewChange(r, from, message.signed);
+      return onViewChange(r, from, message.signed, message.certificates);
     case "new-view":
       return onNewView(r, from, message.signed);
     case "status":

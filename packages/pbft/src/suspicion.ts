@@ -5,6 +5,7 @@
  *
  * Let k be the backoff exponent and T = `requestTimeoutTicks`·2^k. A backup suspects a primary that:
  * - leaves a waiting bundle or a proposed slot unexecuted: after T, if nothing was executed for that long.
+ * - does not supply the decisions up to the base of its NEW-VIEW: after T.
  * - is unreachable while something waits, or while the others make progress: after `disconnectTimeoutTicks`·2^k.
  * - starves a bundle while it serves others: after T and `overtakenBundlesMax` bundles of other clients, or after 8·T
  *   at most.
@@ -29,7 +30,7 @@ import { isLinear, withholding } from "./collector.ts";
 import { isDueAt } from "./due.ts";
 import type { Slot, Suspicion, Waiting, Watch } from "./records.ts";
 import { isHalfFull } from "./request.ts";
-import { isPrimary, lowWatermark, primary, type Replica, slotsOpen } from "./state.ts";
+import { isPrimary, lacksBase, lowWatermark, primary, type Replica, slotsOpen } from "./state.ts";
 import { lengthen, scaled, shorten } from "./synchroniser.ts";
 
 /**
@@ -112,6 +113,7 @@ function earliest(ticks: readonly (number | undefined)[]): number | undefined {
 }
 
 function oldestProposedTick(r: Replica): number | undefined {
+  if (lacksBase(r)) return r.watch.enteredTick;
   let oldest: number | undefined;
   for (const { seq, announced, proposal, refused } of slotsOpen(r)) {
     if (seq <= r.handed) continue; // This slot waits only for this replica's own execution or disk.

@@ -3,12 +3,14 @@ import type { View } from "@narses/core";
 import { view as toView } from "@narses/core";
 import { collectorTick } from "./collector.ts";
 import { complaintTick } from "./complaint.ts";
+import { pullDecisions, pullReported } from "./decisions.ts";
 import { dueTick } from "./due.ts";
 import { forwardTick } from "./forward.ts";
 import { memoryTick } from "./memory.ts";
+import { sendStatus } from "./position.ts";
 import { heartbeat } from "./request.ts";
 import { isPrimary, type Replica, weak } from "./state.ts";
-import { broadcastStatus, pullDecisions, statusTick } from "./status.ts";
+import { statusTick } from "./status.ts";
 import { isRotationDue, oldestPendingTick } from "./suspicion.ts";
 import { newViewTicksLeft, scaled } from "./synchroniser.ts";
 import { transferTick } from "./transfer.ts";
@@ -24,7 +26,7 @@ export function onTick(r: Replica, wallMs: number): void {
   if (r.silence !== undefined) memoryTick(r);
   else if (r.active) {
     collectorTick(r);
-    if (complaintTick(r)) broadcastStatus(r);
+    if (complaintTick(r)) sendStatus(r, "all");
     if (isRotationDue(r))
       leaveView(
         r,
@@ -34,7 +36,7 @@ export function onTick(r: Replica, wallMs: number): void {
       );
   } else if ((newViewTicksLeft(r, r.config, r.tick) ?? 1) <= 0) {
     onNewViewTimeout(r);
-  }
+  } else pullReported(r);
 }
 
 /** Runs the periodic work that proposes or sends messages. It comes last in the step of a tick. */

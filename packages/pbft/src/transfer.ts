@@ -11,7 +11,7 @@ import { assert, seqNum } from "@narses/core";
 import { considerTransfer, fetchState, matchingCheckpoints, moveTo, onCheckpointed } from "./checkpoint.ts";
 import { forget } from "./request.ts";
 import { slotsAscending } from "./slots.ts";
-import { type Replica, storeLimit, strong, weak } from "./state.ts";
+import { isCompact, type Replica, storeLimit, strong, weak } from "./state.ts";
 import { persistDecided } from "./vote.ts";
 
 /**
@@ -76,7 +76,7 @@ export function onTransferred(r: Replica, stable: StableCheckpoint, obsolete: re
   r.behindTick = r.tick;
   r.watch.overtaken = { order: 0, count: 0 };
   for (const waiting of r.waiting.values()) waiting.sinceTick = r.tick;
-  if (r.config.parameters.fastReads) rememberDecided(r, stable.seq);
+  if (r.config.parameters.fastReads || isCompact(r)) rememberDecided(r, stable.seq);
   if (stable.proof.length < strong(r)) onCheckpointed(r, stable.seq, stable.root);
   else if (stable.seq > r.stable.seq) moveTo(r, stable);
   allowReplay(r);
@@ -95,8 +95,8 @@ function allowReplay(r: Replica): void {
 }
 
 /**
- * Persists the slots that were decided during the transfer, which are not in the log yet. A fast read may expose them
- * from now on, so a restarted replica must know that it had come this far.
+ * Persists the slots that were decided during the transfer, which are not in the log yet. A fast read or a report may
+ * expose them from now on, so a restarted replica must know that it had come this far.
  */
 function rememberDecided(r: Replica, above: SeqNum): void {
   for (const slot of slotsAscending(r)) {

@@ -6,8 +6,9 @@
  * a message always answers, and the other replicas of a large cluster take turns.
  */
 import type { ReplicaId, Status } from "@narses/core";
+import { withCertificates } from "./backing.ts";
 import type { Peer } from "./records.ts";
-import { emit, isPrimary, n, type Replica } from "./state.ts";
+import { emit, isPrimary, n, primary, type Replica } from "./state.ts";
 
 /** In a cluster of at most this size, every replica passes on the messages of others in every answer. */
 const ALL_RELAY_REPLICAS_MAX = 7;
@@ -36,6 +37,12 @@ export function answerView(r: Replica, to: ReplicaId, peer: Peer, status: Status
     const signed = r.viewChanges.get(sender);
     if (signed === undefined || signed.body.view < r.view) continue;
     const isHeld = status.view === r.view && ((status.viewChanges[sender >> 3] ?? 0) & (1 << (sender & 7))) !== 0;
-    if (!isHeld && sender !== to) emit(r, { type: "send", to, message: { type: "view-change", signed } });
+    if (isHeld || sender === to) continue;
+    const isForPrimary = sender === r.self && signed.body.view === r.view && to === primary(r);
+    emit(r, {
+      type: "send",
+      to,
+      message: isForPrimary ? withCertificates(r, signed) : { type: "view-change", signed },
+    });
   }
 }

@@ -15,6 +15,7 @@ const FEATURES: readonly string[] = [
   "plan-steps",
   "work-budget",
   "idempotency-keys",
+  "compact-view-change",
 ];
 
 /** Adds "may-read" if the state machine can decide who reads. Without that, `reads: "application"` admits no client. */

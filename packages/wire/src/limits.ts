@@ -31,6 +31,11 @@ export const PRE_PREPARE_BYTES: number = REPLICA_HEADER_BYTES + 16 + DIGEST_BYTE
 export const CHECKPOINT_BYTES: number = REPLICA_HEADER_BYTES + 8 + DIGEST_BYTES + SIGNATURE_BYTES;
 /** count u8, votes. */
 export const votesBytes = (count: number): number => REPLICA_HEADER_BYTES + 1 + count * VOTE_BYTES + SIGNATURE_BYTES;
+/** seq u64, view u64. */
+export const CLAIM_BYTES = 16;
+/** A compact VIEW-CHANGE: view u64, done u64, count u32, claims. */
+export const reportBytes = (claims: number): number =>
+  REPLICA_HEADER_BYTES + 20 + claims * CLAIM_BYTES + SIGNATURE_BYTES;
 /** frame u32, index u8. */
 export const VOTE_REF_BYTES = 5;
 

@@ -45,6 +45,11 @@ const REQUIREMENTS: readonly Requirement[] = [
     description: "the parameter idempotencyMs",
     isUsedBy: ({ next }) => (next.parameters.idempotencyMs ?? 0) > 0,
   },
+  {
+    name: "compact-view-change",
+    description: "the parameter compactViewChange",
+    isUsedBy: ({ next }) => next.parameters.compactViewChange === true,
+  },
 ];
 
 export function featuresNeededBy(step: PlanStep): readonly NeededFeature[] {

@@ -215,18 +215,22 @@ function forgedCertificate(signed: Signed<ViewChange> | Signed<NewView>, members
   };
 }
 
-function newViewProblem({ viewChanges }: NewView, membership: Membership): string | undefined {
+function newViewProblem({ view, viewChanges, certificates = [] }: NewView, membership: Membership): string | undefined {
   for (const vc of viewChanges) {
     if (!isSigned(vc, membership)) return `with a view-change that replica ${vc.body.sender} did not sign`;
     const problem = viewChangeProblem(vc.body, membership);
     if (problem !== undefined) return `that counts a view-change of replica ${vc.body.sender} ${problem}`;
   }
-  return undefined;
+  return preparedProblem(certificates, view, membership);
 }
 
-function viewChangeProblem({ view, stable, prepared }: ViewChange, membership: Membership): string | undefined {
-  const problem = stableProblem(stable, membership);
-  if (problem !== undefined) return problem;
+function viewChangeProblem({ view, stable, prepared, report }: ViewChange, membership: Membership): string | undefined {
+  // The signature of a compact VIEW-CHANGE covers no certificate.
+  if (report !== undefined) return undefined;
+  return stableProblem(stable, membership) ?? preparedProblem(prepared, view, membership);
+}
+
+function preparedProblem(prepared: ViewChange["prepared"], view: number, membership: Membership): string | undefined {
   const { strong, n } = membership.quorums;
   for (const { prePrepare, prepares } of prepared) {
     const { view: inView, seq, digest, sender } = prePrepare.body;

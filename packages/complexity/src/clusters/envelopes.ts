@@ -41,11 +41,14 @@ function collect(message: PeerMessage, visit: Visit): void {
     case "checkpoint":
       return visit(message.signed);
     case "view-change":
-      return viewChange(message.signed, visit);
+      viewChange(message.signed, visit);
+      for (const certificate of message.certificates ?? []) prepared(certificate, visit);
+      return;
     case "new-view":
       visit(message.signed);
       for (const signed of message.signed.body.viewChanges) viewChange(signed, visit);
       for (const signed of message.signed.body.prePrepares) visit(signed);
+      for (const certificate of message.signed.body.certificates ?? []) prepared(certificate, visit);
       return;
     case "prepared":
       return prepared(message.certificate, visit);

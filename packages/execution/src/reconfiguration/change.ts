@@ -85,7 +85,15 @@ function firstViewAfter({ cluster, start }: EpochRules, { replicas }: ClusterCon
  */
 const notUnderstood = (): Uint8Array => rejected("CHANGE_INVALID", "the next configuration is not a valid one");
 
-const NEWER_PARAMETERS = ["stateBits", "linear", "eventsOnce", "checkpointRoots", "workMax", "idempotencyMs"] as const;
+const NEWER_PARAMETERS = [
+  "stateBits",
+  "linear",
+  "eventsOnce",
+  "checkpointRoots",
+  "workMax",
+  "idempotencyMs",
+  "compactViewChange",
+] as const;
 
 /** Returns whether the change names a setting that release 0.2 does not know and that the cluster does not use yet. */
 function addsNewerSetting({ config }: ClusterChange, cluster: ClusterConfig): boolean {

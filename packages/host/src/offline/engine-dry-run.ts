@@ -12,13 +12,13 @@ import {
   type Digest,
   type EngineConfig,
   type EngineTools,
-  type OwnMessage,
   type ReplicaId,
   type SeqNum,
   type Signed,
   type SignedBody,
   type StableCheckpoint,
 } from "@narses/core";
+import { seal, type Unsealed } from "@narses/core/internal";
 import type { EpochStart } from "@narses/client";
 import type { Effect, Input, LogRecord, OrderingEngine, Recovered } from "@narses/runtime";
 import { DRY_RUN_STEPS_MAX } from "../limits.ts";
@@ -83,31 +83,18 @@ export function dryRunEngine(options: EngineDryRunOptions): EngineDryRun {
 /**
  * Returns the inputs that the runtime would feed back: the engine's own messages, and the execution of decided slots.
  */
-function consequences({ self: sender, epoch }: EngineConfig, effect: Effect): readonly Input[] {
-  const own = (body: OwnMessage["body"]): Input => ({ type: "own", signed: unsigned(body) as OwnMessage });
+function consequences(config: EngineConfig, effect: Effect): readonly Input[] {
+  const own = (unsealed: Unsealed): Input => ({
+    type: "own",
+    signed: seal(unsealed, config, { sign: unsigned }).signed,
+  });
   switch (effect.type) {
     case "vote":
-      return [own({ type: "votes", epoch, sender, votes: [effect.vote] })];
+      return [own({ type: "votes", votes: [effect.vote] })];
     case "pre-prepare":
-      return [own({ type: "pre-prepare", epoch, sender, view: effect.view, seq: effect.seq, digest: effect.digest })];
     case "view-change":
-      return [
-        own({
-          type: "view-change",
-          epoch,
-          sender,
-          view: effect.view,
-          stable: effect.stable,
-          prepared: effect.prepared,
-        }),
-      ];
-    case "new-view": {
-      const { view, viewChanges, proposals } = effect;
-      const prePrepares = proposals.map(({ seq, digest }) =>
-        unsigned({ type: "pre-prepare" as const, epoch, sender, view, seq, digest }),
-      );
-      return [own({ type: "new-view", epoch, sender, view, viewChanges, prePrepares })];
-    }
+    case "new-view":
+      return [own(effect)];
     case "stored":
       return [{ type: "own", signed: effect.at }];
     case "execute":

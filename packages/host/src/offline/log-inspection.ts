@@ -232,7 +232,7 @@ function summaryOf(record: LogRecord): Pick<InspectedRecord, "type" | "view" | "
         view: record.view,
         seq,
         digest: undefined,
-        holds: `stable ${record.stable.seq}, ${record.prepared.length} prepared`,
+        holds: `stable ${record.stable.seq}, ${record.done === undefined ? "" : `done ${record.done}, `}${record.prepared.length} prepared`,
         record,
       };
     case "new-view": {

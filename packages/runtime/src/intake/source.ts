@@ -102,7 +102,15 @@ export class Share {
  * A statement is a message that the sender signs itself. A Byzantine replica can produce any number of valid statements
  * without equivocating, so statements need a rate limit.
  */
-const STATEMENTS: ReadonlySet<number | undefined> = new Set([TAG.VOTES, TAG.CHECKPOINT, TAG.VIEW_CHANGE, TAG.NEW_VIEW]);
+const STATEMENTS: ReadonlySet<number | undefined> = new Set([
+  TAG.VOTES,
+  TAG.CHECKPOINT,
+  TAG.VIEW_CHANGE,
+  TAG.NEW_VIEW,
+  TAG.COMPACT_VIEW_CHANGE,
+  TAG.COMPACT_NEW_VIEW,
+  TAG.BACKED_VIEW_CHANGE,
+]);
 
 /** The type of a frame is its second byte. */
 export const isStatement = ({ frame }: Frame): boolean => STATEMENTS.has(frame[1]);

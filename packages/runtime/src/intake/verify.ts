@@ -148,7 +148,7 @@ function examine(tools: Tools, message: PeerMessage): Finding | undefined {
     case "checkpoint":
       return found(envelopes.check(message.signed));
     case "view-change":
-      return found(viewChange(envelopes, message.signed));
+      return found(viewChange(envelopes, message.signed) ?? preparedList(envelopes, message.certificates));
     case "new-view":
       return found(newView(envelopes, message.signed));
     case "forward":
@@ -185,6 +185,8 @@ function examine(tools: Tools, message: PeerMessage): Finding | undefined {
 
 /** Returns proof that the message's own signer signed forged certificates or forged requests, if there is any. */
 function evidenceIn({ envelopes }: Tools, message: PeerMessage, { signer }: Finding): Evidence | undefined {
+  // Anybody can attach forged certificates to the report of a correct replica.
+  if (message.type === "view-change" && message.certificates !== undefined) return undefined;
   if (message.type === "view-change" || message.type === "new-view") {
     return envelopes.check(message.signed) === undefined ? { type: "forged", signed: message.signed } : undefined;
   }
@@ -244,24 +246,24 @@ function decision(envelopes: EnvelopeVerifier, certificate: CommitCertificate, b
 
 function viewChange(envelopes: EnvelopeVerifier, signed: Signed<ViewChange>): Problem {
   const { body } = signed;
-  return (
-    envelopes.check(signed) ??
-    stable(envelopes, body.stable) ??
-    first(body.prepared, (certificate) => prepared(envelopes, certificate))
-  );
+  return envelopes.check(signed) ?? stable(envelopes, body.stable) ?? preparedList(envelopes, body.prepared);
 }
 
 function newView(envelopes: EnvelopeVerifier, signed: Signed<NewView>): Problem {
-  const { viewChanges, prePrepares } = signed.body;
+  const { viewChanges, prePrepares, certificates } = signed.body;
   return (
     envelopes.check(signed) ??
     first(viewChanges, (vc) => viewChange(envelopes, vc)) ??
-    first(prePrepares, (pp) => envelopes.check(pp))
+    first(prePrepares, (pp) => envelopes.check(pp)) ??
+    preparedList(envelopes, certificates)
   );
 }
 
 const prepared = (envelopes: EnvelopeVerifier, certificate: PreparedCertificate): Problem =>
   envelopes.check(certificate.prePrepare) ?? frames(envelopes, certificate.prepares);
+
+const preparedList = (envelopes: EnvelopeVerifier, list: readonly PreparedCertificate[] = []): Problem =>
+  first(list, (certificate) => prepared(envelopes, certificate));
 
 const frames = (envelopes: EnvelopeVerifier, refs: readonly VoteRef[]): Problem =>
   first(refs, ({ frame }) => envelopes.check(frame));

@@ -4,10 +4,11 @@
  * slots that it has prepared.
  */
 import type { PreparedCertificate, ReplicaId } from "@narses/core";
-import { NULL_DIGEST, seqNum, view as toView } from "@narses/core";
+import { NULL_DIGEST, view as toView } from "@narses/core";
 import { selectProposals } from "@narses/pbft";
 import type { Outgoing, PolicyFactory, Powers } from "./policy.ts";
 import { othersOf } from "./policy.ts";
+import { emptyViewChange } from "./reports.ts";
 
 /** Returns the correct replica that has executed the most slots. The lowest id wins a tie. */
 function leaderOf(powers: Powers): ReplicaId | undefined {
@@ -35,6 +36,8 @@ export const adaptive: PolicyFactory = (powers) => {
       if (message.type === "votes") return to === favourite ? [out] : [];
       if (message.type === "view-change" && message.signed.body.sender === powers.self) {
         const { body } = message.signed;
+        if (body.report !== undefined)
+          return [{ to, message: { type: "view-change", signed: emptyViewChange(powers, body.view) } }];
         return [
           {
             to,
@@ -50,7 +53,10 @@ export const adaptive: PolicyFactory = (powers) => {
       ) {
         // Erases the favourite's slots by proposing the null batch where the VIEW-CHANGEs require a real one.
         const { body } = message.signed;
-        const { proposals } = selectProposals(body.viewChanges.map((vc) => vc.body));
+        const { proposals } = selectProposals(
+          body.viewChanges.map((vc) => vc.body),
+          body.certificates,
+        );
         const { epoch, view } = body;
         const prePrepares = proposals.map(({ seq }) =>
           powers.signer.sign({ type: "pre-prepare", epoch, sender: powers.self, view, seq, digest: NULL_DIGEST }),
@@ -71,16 +77,7 @@ export const adaptive: PolicyFactory = (powers) => {
       const now = powers.status();
       if (phase !== "starve" || now === undefined) return [];
       // Push the others into a new view while only the favourite knows what it decided.
-      const stable = { seq: seqNum(0), root: powers.config.genesisRoot, proof: [] };
-      const view = toView(now.view + 1);
-      const signed = powers.signer.sign({
-        type: "view-change",
-        epoch: powers.config.epoch,
-        sender: powers.self,
-        view,
-        stable,
-        prepared: [],
-      });
+      const signed = emptyViewChange(powers, toView(now.view + 1));
       return othersOf(powers)
         .filter((to) => to !== favourite)
         .map((to) => ({ to, message: { type: "view-change", signed } }));

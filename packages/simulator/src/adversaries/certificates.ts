@@ -31,13 +31,13 @@ export function backing(powers: Powers, vote: Vote, needed: number): readonly Vo
 }
 
 /** Returns the last view below `view` that this replica led. It can sign a PRE-PREPARE only for such a view. */
-function ledBelow(powers: Powers, view: View): View | undefined {
+export function ledBelow(powers: Powers, view: View): View | undefined {
   const { n } = powers.config.quorums;
   const last = view - 1 - ((((view - 1 - powers.self) % n) + n) % n);
   return last < 0 ? undefined : toView(last);
 }
 
-function forgePrepared(powers: Powers, seq: SeqNum, view: View, digest: Digest): PreparedCertificate {
+export function forgePrepared(powers: Powers, seq: SeqNum, view: View, digest: Digest): PreparedCertificate {
   const prePrepare = powers.signer.sign({
     type: "pre-prepare",
     epoch: powers.config.epoch,

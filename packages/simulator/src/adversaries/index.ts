@@ -32,6 +32,7 @@ import {
   wrongClock,
   wrongSize,
 } from "./primary.ts";
+import { falseAttachments, falseGrounds, falseReport } from "./reports.ts";
 import { swollenNewView, unprovenCheckpoint } from "./swollen.ts";
 import {
   muteToSome,
@@ -101,10 +102,18 @@ export const POLICY_NAMES = [
 /** These join the default policies only in linear mode, so that other runs keep their seeds. */
 export const LINEAR_POLICY_NAMES = ["hoarding-collector", "false-collector"] as const;
 
+/** These join the default policies only with the compact view change. */
+export const COMPACT_POLICY_NAMES = ["report-liar", "false-attachments", "false-grounds"] as const;
+
 /** Only the runs of the feature "leases" use these. */
 export const LEASE_POLICY_NAMES = ["deaf-primary", "misdating-primary"] as const;
 
-export type PolicyName = (typeof POLICY_NAMES | typeof LINEAR_POLICY_NAMES | typeof LEASE_POLICY_NAMES)[number];
+export type PolicyName = (
+  | typeof POLICY_NAMES
+  | typeof LINEAR_POLICY_NAMES
+  | typeof COMPACT_POLICY_NAMES
+  | typeof LEASE_POLICY_NAMES
+)[number];
 
 export const POLICIES: Readonly<Record<PolicyName, PolicyFactory>> = {
   silent,
@@ -161,6 +170,9 @@ export const POLICIES: Readonly<Record<PolicyName, PolicyFactory>> = {
   complainer,
   "hoarding-collector": hoardingCollector,
   "false-collector": falseCollector,
+  "report-liar": falseReport,
+  "false-attachments": falseAttachments,
+  "false-grounds": falseGrounds,
   "deaf-primary": deafPrimary,
   "misdating-primary": misdatingPrimary,
 };
@@ -185,6 +197,9 @@ const POLICY_WEIGHTS: Readonly<Partial<Record<PolicyName, number>>> = {
   "empty-batches": 3,
   "hoarding-collector": 6,
   "false-collector": 3,
+  "report-liar": 8,
+  "false-attachments": 8,
+  "false-grounds": 8,
   "deaf-primary": 2,
   phantom: 2,
   "new-view-liar": 2,

@@ -8,6 +8,7 @@ import { checkPrepared, selectProposals } from "@narses/pbft";
 import { hashText } from "../base/hash.ts";
 import type { Outgoing, PolicyFactory, Powers } from "./policy.ts";
 import { othersOf, randomSide, toAll } from "./policy.ts";
+import { emptyViewChange, restingOn } from "./reports.ts";
 
 const genesis = (powers: Powers): StableCheckpoint => ({ seq: seqNum(0), root: powers.config.genesisRoot, proof: [] });
 
@@ -28,7 +29,7 @@ export const viewChangeSpam: PolicyFactory = (powers) => ({
       now + 1 + powers.random.int(1, 50),
       Number.MAX_SAFE_INTEGER - powers.random.int(0, 9),
     ]);
-    const message = sendViewChange(powers, { view: toView(target), stable: genesis(powers), prepared: [] });
+    const message: PeerMessage = { type: "view-change", signed: emptyViewChange(powers, toView(target)) };
     return [...randomSide(powers)].map((to) => ({ to, message }));
   },
 });
@@ -135,6 +136,7 @@ export const twoNewViews: PolicyFactory = (powers) => {
     const [extra] = others;
     if (extra === undefined) return undefined;
     const viewChanges = [...body.viewChanges.slice(1), extra].sort((a, b) => a.body.sender - b.body.sender);
+    if (body.certificates !== undefined) return restingOn(powers, body, viewChanges, body.certificates);
     const { proposals } = selectProposals(viewChanges.map((vc) => vc.body));
     const prePrepares = proposals.map(({ seq, digest }) =>
       powers.signer.sign({ type: "pre-prepare", epoch: body.epoch, sender: powers.self, view: body.view, seq, digest }),

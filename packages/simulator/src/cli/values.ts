@@ -3,7 +3,7 @@
  * exit code 64.
  */
 import { isEngineName, type EngineName } from "@narses/core";
-import { LINEAR_POLICY_NAMES, POLICY_NAMES, type PolicyName } from "../adversaries/index.ts";
+import { COMPACT_POLICY_NAMES, LINEAR_POLICY_NAMES, POLICY_NAMES, type PolicyName } from "../adversaries/index.ts";
 import { FAULT_KINDS, type FaultKind } from "../options.ts";
 import { ORACLE_NAMES, type OracleName } from "../oracles/index.ts";
 import { LEADERS, type Leaders } from "../twins/enumerate.ts";
@@ -49,7 +49,12 @@ export function oracles(text: string): readonly OracleName[] {
 }
 
 export function policies(text: string): readonly (PolicyName | "twins")[] {
-  const known: readonly (PolicyName | "twins")[] = ["twins", ...POLICY_NAMES, ...LINEAR_POLICY_NAMES];
+  const known: readonly (PolicyName | "twins")[] = [
+    "twins",
+    ...POLICY_NAMES,
+    ...LINEAR_POLICY_NAMES,
+    ...COMPACT_POLICY_NAMES,
+  ];
   return text.split(",").map((name) => {
     const found = known.find((one) => one === name);
     if (found === undefined) throw new RangeError(`unknown policy ${name}; the policies are ${known.join(", ")}`);

@@ -223,11 +223,9 @@ function onPersist(mark: (id: RuleId) => void, memory: Memory, record: LogRecord
 function onNewView(mark: (id: RuleId) => void, effect: Extract<Effect, { type: "new-view" }>): void {
   if (effect.proposals.length === 0) return mark("new view: settles nothing");
   const preparedIn = new Map<string, number>();
-  for (const { body } of effect.viewChanges) {
-    for (const { prePrepare } of body.prepared) {
-      const key = `${prePrepare.body.seq} ${prePrepare.body.digest}`;
-      preparedIn.set(key, Math.max(preparedIn.get(key) ?? 0, prePrepare.body.view));
-    }
+  for (const { prePrepare } of effect.certificates ?? effect.viewChanges.flatMap(({ body }) => body.prepared)) {
+    const key = `${prePrepare.body.seq} ${prePrepare.body.digest}`;
+    preparedIn.set(key, Math.max(preparedIn.get(key) ?? 0, prePrepare.body.view));
   }
   for (const { seq, digest } of effect.proposals) {
     const from = preparedIn.get(`${seq} ${digest}`);

@@ -12,6 +12,7 @@ import type {
   VoteRef,
 } from "@narses/core";
 import { toHex } from "@narses/core";
+import type { Report } from "@narses/core/internal";
 import { hashText } from "../base/hash.ts";
 
 const names = new WeakMap<Uint8Array, string>();
@@ -28,6 +29,8 @@ const voteRef = (ref: VoteRef): string => `${nested(ref.frame)}@${ref.index}`;
 const stableText = (s: StableCheckpoint): string => `${s.seq}:${s.root}(${s.proof.map(nested).join(",")})`;
 const preparedText = (p: PreparedCertificate): string =>
   `${nested(p.prePrepare)}(${p.prepares.map(voteRef).join(",")})`;
+const reportText = ({ done, claims }: Report): string =>
+  `done ${done}|${claims.map(({ seq, view }) => `${seq}.${view}`).join(",")}`;
 
 /** Returns the canonical text of a body. Two bodies have the same text exactly when their content is equal. */
 export function bodyText(body: SignedBody): string {
@@ -40,9 +43,13 @@ export function bodyText(body: SignedBody): string {
     case "checkpoint":
       return `${head}${body.seq}|${body.root}`;
     case "view-change":
+      if (body.report !== undefined) return `${head}${body.view}|${reportText(body.report)}`;
       return `${head}${body.view}|${stableText(body.stable)}|${body.prepared.map(preparedText).join(",")}`;
-    case "new-view":
-      return `${head}${body.view}|${body.viewChanges.map(nested).join(",")}|${body.prePrepares.map(nested).join(",")}`;
+    case "new-view": {
+      const lists = [body.viewChanges.map(nested), body.prePrepares.map(nested)];
+      if (body.certificates !== undefined) lists.push(body.certificates.map(preparedText));
+      return `${head}${body.view}|${lists.map((list) => list.join(",")).join("|")}`;
+    }
     case "outcome":
       return `${head}${body.seq}|${body.block}`;
   }

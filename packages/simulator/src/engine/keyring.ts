@@ -218,13 +218,16 @@ export function createVerifier({
       case "checkpoint":
         return verifySigned(message.signed) ? undefined : bad("checkpoint");
       case "view-change":
-        return viewChangeGenuine(message.signed) ? undefined : bad("view-change or a signature in it");
+        return viewChangeGenuine(message.signed) && (message.certificates ?? []).every(preparedGenuine)
+          ? undefined
+          : bad("view-change or a signature in it");
       case "new-view": {
         const { body } = message.signed;
         const ok =
           verifySigned(message.signed) &&
           body.viewChanges.every(viewChangeGenuine) &&
-          body.prePrepares.every(verifySigned);
+          body.prePrepares.every(verifySigned) &&
+          (body.certificates ?? []).every(preparedGenuine);
         return ok ? undefined : bad("new-view or a signature in it");
       }
       case "status":

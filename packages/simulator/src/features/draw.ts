@@ -3,7 +3,7 @@
  * counter. The seeds that tests, mutants and users' applications rely on therefore keep their runs.
  */
 import type { EngineName } from "@narses/core";
-import { LINEAR_POLICY_NAMES } from "../adversaries/index.ts";
+import { COMPACT_POLICY_NAMES, LINEAR_POLICY_NAMES } from "../adversaries/index.ts";
 import type { Depth } from "../base/depth.ts";
 import { Random } from "../base/random.ts";
 import { planRun, type RunPlan, type SimOptions } from "../options.ts";
@@ -25,13 +25,18 @@ export interface FeatureOptions extends SimOptions {
 
 /** Each run picks one of these as the probability of every feature, so some runs have none and some have most. */
 const DENSITIES = [0, 0.3, 0.5, 0.8] as const;
-/** New clusters have a budget of work, so most runs have one too. */
-const BUDGET_PROBABILITY = 0.9;
+/** New clusters have these features, so most runs have them too. */
+const USUAL: Partial<Record<Feature, number>> = { "work budget": 0.9, "compact view change": 0.85 };
 /** The probability that a reconfiguration switches a feature that the run has drawn. */
 const SWITCH_PROBABILITY = 0.7;
 
-const PBFT_ONLY: ReadonlySet<Feature> = new Set(["linear mode", "rotation", "leases"]);
-const PART_OF_ENGINE: ReadonlySet<Feature> = new Set(["linear mode", "rotation", "one-second precision"]);
+const PBFT_ONLY: ReadonlySet<Feature> = new Set(["linear mode", "rotation", "leases", "compact view change"]);
+const PART_OF_ENGINE: ReadonlySet<Feature> = new Set([
+  "linear mode",
+  "rotation",
+  "one-second precision",
+  "compact view change",
+]);
 
 /** Returns the features that exist at this depth and with this engine. */
 export const featuresOf = (depth: Depth, engine: EngineName | undefined): readonly Feature[] =>
@@ -48,12 +53,16 @@ export function planWithFeatures(options: FeatureOptions, depth: Depth): RunPlan
   if (options.drawsFeatures !== true || isControl) return plain;
   const plan = hasLeases ? withFaultyPrimary(plain) : plain;
   const features = drawFeatures(plan, options, depth, hasLeases);
-  const addsPolicies = !hasLeases && options.policies === undefined && isEverOn(features, "linear mode");
+  const added = [
+    ...(isEverOn(features, "linear mode") ? LINEAR_POLICY_NAMES : []),
+    ...(isEverOn(features, "compact view change") ? COMPACT_POLICY_NAMES : []),
+  ];
+  const addsPolicies = !hasLeases && options.policies === undefined && added.length > 0;
   return {
     ...plan,
     features,
     parameters: parametersIn(features, 0, plan.parameters),
-    ...(addsPolicies && { policies: [...new Set([...plan.policies, ...LINEAR_POLICY_NAMES])] }),
+    ...(addsPolicies && { policies: [...new Set([...plan.policies, ...added])] }),
     ...(isEverOn(features, "mirrors") && { mirrors: plan.mirrors ?? 1 }),
     // The clocks of correct replicas must agree within the precision of every epoch.
     ...(isEverOn(features, "one-second precision") && { clockSkewMaxMs: Math.min(plan.clockSkewMaxMs, ONE_SECOND_MS) }),
@@ -66,6 +75,7 @@ function drawFeatures(plan: RunPlan, options: SimOptions, depth: Depth, hasLease
   const given: Partial<Record<Feature, boolean | undefined>> = {
     "linear mode": options.parameters?.linear,
     "checkpoint roots": options.parameters?.checkpointRoots,
+    "compact view change": options.parameters?.compactViewChange ?? (plan.oracles === undefined ? undefined : false),
     abandon: plan.oracles?.includes("receipts"),
     leases: hasLeases,
     "work budget": plan.oracles === undefined ? undefined : false,
@@ -78,7 +88,7 @@ function drawFeatures(plan: RunPlan, options: SimOptions, depth: Depth, hasLease
   for (const feature of featuresOf(depth, plan.engine)) {
     if (hasLeases && !WITH_LEASES.has(feature)) continue;
     const own = random.split(feature);
-    if (!(given[feature] ?? own.chance(feature === "work budget" ? BUDGET_PROBABILITY : density))) continue;
+    if (!(given[feature] ?? own.chance(USUAL[feature] ?? density))) continue;
     const states = drawStates(own, feature, changes, given[feature] === true);
     for (const [epoch, features] of epochs.entries()) if (states[epoch] === true) features.push(feature);
   }
@@ -92,7 +102,7 @@ function drawStates(random: Random, feature: Feature, changes: number, isGiven: 
     const first = isGiven || changes < 2 || random.chance(SWITCH_PROBABILITY) ? 1 : 2;
     return Array.from({ length: changes + 1 }, (_, epoch) => epoch >= first);
   }
-  let state = isGiven || changes === 0 || random.chance(feature === "work budget" ? BUDGET_PROBABILITY : 0.5);
+  let state = isGiven || changes === 0 || random.chance(USUAL[feature] ?? 0.5);
   const states = [state];
   while (states.length <= changes) {
     if (random.chance(SWITCH_PROBABILITY)) state = !state;

@@ -15,6 +15,7 @@ export const FEATURES = [
   "leases",
   "work budget",
   "idempotency keys",
+  "compact view change",
 ] as const;
 export type Feature = (typeof FEATURES)[number];
 
@@ -75,6 +76,7 @@ export function parametersIn(plan: FeaturePlan | undefined, epoch: number, param
   // A configuration leaves out these parameters while they are off.
   delete next.workMax;
   delete next.linear;
+  delete next.compactViewChange;
   delete next.checkpointRoots;
   return {
     ...next,
@@ -82,6 +84,7 @@ export function parametersIn(plan: FeaturePlan | undefined, epoch: number, param
     ...(isOn(plan, "idempotency keys", 0) && { idempotencyMs: 86_400_000 }),
     ...(isOn(plan, "linear mode", epoch) && { linear: true, fastReads: false }),
     ...(isOn(plan, "checkpoint roots", epoch) && { checkpointRoots: true }),
+    ...(isOn(plan, "compact view change", epoch) && { compactViewChange: true }),
   };
 }
 

@@ -18,6 +18,7 @@ export const WITH_LEASES: ReadonlySet<Feature> = new Set([
   "mirrors",
   "receipts",
   "work budget",
+  "compact view change",
 ]);
 
 const LEASES_PROBABILITY = 0.6;

@@ -30,6 +30,7 @@ const IS_ALLOWED: Readonly<Record<Feature, (rules: EpochRules) => boolean>> = {
   leases: () => true,
   "work budget": ({ parameters }) => parameters.workMax !== undefined,
   "idempotency keys": ({ parameters }) => parameters.idempotencyMs !== undefined,
+  "compact view change": ({ parameters }) => parameters.compactViewChange === true,
 };
 
 export class FeatureWatch implements Oracle {
@@ -64,6 +65,7 @@ export class FeatureWatch implements Oracle {
     if (effect.type === "view-left" && effect.code === "ROTATION")
       this.occurred("rotation", this.book.ofView(effect.view));
     if (effect.type === "view-left" && this.hasLeases) this.occurred("leases", this.book.ofView(effect.view));
+    if (effect.type === "view-entered") this.occurred("compact view change", this.book.ofView(effect.view));
     if (effect.type === "send" && effect.message.type === "prepared")
       this.occurred("linear mode", this.book.ofView(effect.message.certificate.prePrepare.body.view));
   }

@@ -20,6 +20,7 @@ import type {
   VoteRef,
 } from "@narses/core";
 import { NULL_DIGEST } from "@narses/core";
+import type { Report } from "@narses/core/internal";
 import { REMARK } from "../base/trace.ts";
 
 /** Lines of text that explain the abbreviations and marks in a trace. */
@@ -55,6 +56,12 @@ const preparedText = ({ prePrepare, prepares }: PreparedCertificate, name: NameD
 };
 const preparedList = (list: readonly PreparedCertificate[], name: NameDigest): string =>
   `P{${list.map((p) => preparedText(p, name)).join("; ")}}`;
+const reportText = ({ done, claims }: Report): string =>
+  `done n${done} claims{${claims.map(({ view, seq }) => `v${view} n${seq}`).join("; ")}}`;
+const leavingText = (
+  { stable, prepared, done }: Omit<Extract<Effect, { type: "view-change" }>, "type">,
+  name: NameDigest,
+): string => `${done === undefined ? stableText(stable, name) : `done n${done}`} ${preparedList(prepared, name)}`;
 const viewChanges = (list: readonly Signed<{ readonly sender: ReplicaId }>[]): string => `V{${senders(list)}}`;
 const proposals = (list: readonly { readonly seq: number; readonly digest: Digest }[], name: NameDigest): string =>
   `O{${list.map((p) => `n${p.seq} ${name(p.digest)}`).join("; ")}}`;
@@ -68,7 +75,7 @@ export function formatBody(b: SignedBody, name: NameDigest = shortDigest): strin
     case "checkpoint":
       return `checkpoint n${b.seq} ${name(b.root)}`;
     case "view-change":
-      return `view-change v${b.view} ${stableText(b.stable, name)} ${preparedList(b.prepared, name)}`;
+      return `view-change v${b.view} ${b.report === undefined ? leavingText(b, name) : reportText(b.report)}`;
     case "new-view":
       return `new-view v${b.view} ${viewChanges(b.viewChanges)} ${proposals(
         b.prePrepares.map((p) => p.body),
@@ -102,7 +109,10 @@ export function formatMessage(m: PeerMessage, name: NameDigest = shortDigest): s
     case "votes":
     case "checkpoint":
       return formatBody(m.signed.body, name);
-    case "view-change":
+    case "view-change": {
+      const attached = m.certificates === undefined ? "" : ` with ${preparedList(m.certificates, name)}`;
+      return `${formatBody(m.signed.body, name)} by r${m.signed.body.sender}${attached}`;
+    }
     case "new-view":
       return `${formatBody(m.signed.body, name)} by r${m.signed.body.sender}`;
     case "status":
@@ -142,7 +152,7 @@ export function formatRecord(r: LogRecord, name: NameDigest = shortDigest): stri
     case "committed":
       return `committed ${committedText(r.certificate, name)}`;
     case "view-left":
-      return `view-left v${r.view} ${stableText(r.stable, name)} ${preparedList(r.prepared, name)}`;
+      return `view-left v${r.view} ${leavingText(r, name)}`;
     case "new-view":
       return `new-view v${r.view} ${viewChanges(r.viewChanges)}${r.signed === undefined ? " (own, unsigned)" : ""}`;
     case "stable":
@@ -196,7 +206,7 @@ export function formatEffect(e: Effect, name: NameDigest = shortDigest): string 
     case "checkpoint":
       return `> all: checkpoint n${e.seq} ${name(e.root)}`;
     case "view-change":
-      return `> all: view-change v${e.view} ${stableText(e.stable, name)} ${preparedList(e.prepared, name)}`;
+      return `> all: view-change v${e.view} ${leavingText(e, name)}`;
     case "new-view":
       return `> all: new-view v${e.view} ${viewChanges(e.viewChanges)} ${proposals(e.proposals, name)}`;
     case "send":

@@ -20,6 +20,8 @@ const SIGNED_TAGS: ReadonlySet<number> = new Set([
   TAG.VIEW_CHANGE,
   TAG.NEW_VIEW,
   TAG.OUTCOME,
+  TAG.COMPACT_VIEW_CHANGE,
+  TAG.COMPACT_NEW_VIEW,
 ]);
 
 export function writeReplicaHeader(w: Writer, tag: number, body: SignedBody): void {

@@ -22,6 +22,8 @@ export const TAG = {
   VIEW_CHANGE: 4,
   NEW_VIEW: 5,
   OUTCOME: 6,
+  COMPACT_VIEW_CHANGE: 7,
+  COMPACT_NEW_VIEW: 8,
   // signed by a client
   BUNDLE: 16,
   // content-addressed
@@ -56,6 +58,8 @@ export const TAG = {
   // between replicas in linear mode
   PREPARED: 56,
   COMMITTED: 57,
+  // to the primary of a new view
+  BACKED_VIEW_CHANGE: 58,
   // client to replica
   CALL: 48,
   // replica to client
@@ -104,5 +108,9 @@ export const TAG = {
   RECORD_PAXOS_LOST: 116,
   RECORD_PAXOS_WHOLE: 117,
   RECORD_PAXOS_DECIDED: 118,
+  // vote log of PBFT with the compact view change
+  RECORD_COMPACT_VIEW_LEFT: 120,
+  RECORD_COMPACT_NEW_VIEW: 121,
+  RECORD_REJOINED: 122,
 } as const;
 // retired: none

@@ -39,6 +39,8 @@ const READERS: ReadonlyMap<number, (r: Reader, c: Context) => Signed<SignedBody>
   [TAG.VIEW_CHANGE, readViewChange],
   [TAG.NEW_VIEW, readNewView],
   [TAG.OUTCOME, readOutcome],
+  [TAG.COMPACT_VIEW_CHANGE, readViewChange],
+  [TAG.COMPACT_NEW_VIEW, readNewView],
 ]);
 
 function readSigned(r: Reader, c: Context): Signed<SignedBody> {

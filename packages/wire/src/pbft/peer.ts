@@ -10,12 +10,14 @@
  *   PREPARED     header, prepared certificate
  *   COMMITTED    header, commit certificate
  *   STABLE       header, stable checkpoint
+ *   BACKED_VIEW_CHANGE  header, compact VIEW-CHANGE envelope, prepared certificates
  *
  * See `compact.ts` for compact proposals, `memory.ts` for RECALL and RECALLED, and `../peers/state-transfer.ts` for
  * state transfer.
  */
 import {
   assertNever,
+  FRAME_BYTES_MAX,
   NULL_DIGEST,
   STATUS_SLOTS_MAX,
   type PeerMessage,
@@ -27,15 +29,17 @@ import { readBatch, readBatchOf } from "../stored/batch.ts";
 import {
   readCommitCertificate,
   readPrepared,
+  readPreparedList,
   readStable,
   writeCommitCertificate,
   writePrepared,
+  writePreparedList,
   writeStable,
 } from "./certificate.ts";
 import { encodeCompact, readCompact, readFetchBundles, writeFetchBundles } from "./compact.ts";
 import { concat, writeHeader, type Context } from "../binary/context.ts";
 import { readForward, wrapped, type FrameRow } from "../peers/frame-table.ts";
-import { PRE_PREPARE_BYTES } from "../limits.ts";
+import { HEADER_BYTES, PRE_PREPARE_BYTES, reportBytes } from "../limits.ts";
 import { readRecall, readRecalled, writeRecall, writeRecalled } from "./memory.ts";
 import type { Reader } from "../binary/reader.ts";
 import { TAG } from "../binary/tags.ts";
@@ -92,6 +96,12 @@ function readDecision(r: Reader, c: Context): PeerMessage {
   const certificate = readCommitCertificate(r, c);
   const { digest } = certificate;
   return { type: "decision", certificate, batch: digest === NULL_DIGEST ? undefined : readBatchOf(r, c, digest) };
+}
+
+function readBackedViewChange(r: Reader, c: Context): PeerMessage {
+  const signed = readViewChange(r, c);
+  if (signed.body.report === undefined) r.fail("view-change", "only a compact one has attached certificates");
+  return { type: "view-change", signed, certificates: readPreparedList(r, c) };
 }
 
 // ── encoding ─────────────────────────────────────────────────────────────────────────────────────────────────────
@@ -158,9 +168,16 @@ export function encodePbft(c: Context, m: PeerMessage): Uint8Array {
   switch (m.type) {
     case "votes":
     case "checkpoint":
-    case "view-change":
     case "new-view":
       return m.signed.bytes;
+    case "view-change": {
+      if (m.certificates === undefined) return m.signed.bytes;
+      const w = c.writer.begin();
+      writeHeader(w, TAG.BACKED_VIEW_CHANGE, c.epoch);
+      w.raw(m.signed.bytes);
+      writePreparedList(w, m.certificates);
+      return w.finish();
+    }
     case "forward":
       return m.bundle.bytes;
     case "batch":
@@ -178,8 +195,36 @@ export function encodePbft(c: Context, m: PeerMessage): Uint8Array {
 
 // ── decoding ─────────────────────────────────────────────────────────────────────────────────────────────────────
 
+const readViewChangeFrame = (r: Reader, c: Context): PeerMessage => ({
+  type: "view-change",
+  signed: readViewChange(r, c),
+});
+const readNewViewFrame = (r: Reader, c: Context): PeerMessage => ({ type: "new-view", signed: readNewView(r, c) });
+
+/** The limit of a VIEW-CHANGE with certificates bounds one list of certificates, and an envelope around it. */
+function compactViewFrames({ limits, replicas, parameters: { logWindow } }: Context): readonly FrameRow<PeerMessage>[] {
+  const report = reportBytes(logWindow);
+  const withCertificates = (bytes: number): number => Math.min(FRAME_BYTES_MAX, limits.viewChange + bytes);
+  const readBacked = wrapped(TAG.BACKED_VIEW_CHANGE, "view-change", readBackedViewChange);
+  return [
+    [TAG.COMPACT_VIEW_CHANGE, "view-change", report, readViewChangeFrame],
+    [TAG.BACKED_VIEW_CHANGE, "view-change", withCertificates(HEADER_BYTES + report), readBacked],
+    [
+      TAG.COMPACT_NEW_VIEW,
+      "new-view",
+      withCertificates(replicas * report + logWindow * PRE_PREPARE_BYTES),
+      readNewViewFrame,
+    ],
+  ];
+}
+
 /** Returns the PBFT frames that a replica accepts. `framesOf` adds those of state transfer. */
-export const pbftFrames = ({ limits }: Context): readonly FrameRow<PeerMessage>[] => [
+export const pbftFrames = (c: Context): readonly FrameRow<PeerMessage>[] => [
+  ...commonFrames(c),
+  ...compactViewFrames(c),
+];
+
+const commonFrames = ({ limits }: Context): readonly FrameRow<PeerMessage>[] => [
   [TAG.PROPOSAL, "pre-prepare", limits.prePrepare, wrapped(TAG.PROPOSAL, "pre-prepare", readProposal)],
   [
     TAG.COMPACT_PROPOSAL,
@@ -189,13 +234,8 @@ export const pbftFrames = ({ limits }: Context): readonly FrameRow<PeerMessage>[
   ],
   [TAG.VOTES, "votes", limits.votes, (r, c) => ({ type: "votes", signed: readVotes(r, c) })],
   [TAG.CHECKPOINT, "checkpoint", limits.checkpoint, (r, c) => ({ type: "checkpoint", signed: readCheckpoint(r, c) })],
-  [
-    TAG.VIEW_CHANGE,
-    "view-change",
-    limits.viewChange,
-    (r, c) => ({ type: "view-change", signed: readViewChange(r, c) }),
-  ],
-  [TAG.NEW_VIEW, "new-view", limits.newView, (r, c) => ({ type: "new-view", signed: readNewView(r, c) })],
+  [TAG.VIEW_CHANGE, "view-change", limits.viewChange, readViewChangeFrame],
+  [TAG.NEW_VIEW, "new-view", limits.newView, readNewViewFrame],
   [
     TAG.STATUS,
     "status",

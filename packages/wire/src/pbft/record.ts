@@ -11,6 +11,12 @@
  *   AMNESIA       view? u8, (view u64), floor? u8, (view u64, seq u64)
  *   LAST_SLOT     seq u64
  *
+ * With the compact view change, three records have a tag of their own and one more field at the end:
+ *
+ *   COMPACT_VIEW_LEFT  as VIEW_LEFT, done u64
+ *   COMPACT_NEW_VIEW   as NEW_VIEW, prepared certificates unless the NEW-VIEW envelope holds them
+ *   REJOINED           as AMNESIA, base u64
+ *
  * A batch must match the digest in its record. Certificates include their vote frames, so each record can be read
  * alone.
  */
@@ -107,14 +113,16 @@ export function encodeRecord(c: Context, record: LogRecord): Uint8Array {
       if (record.batch !== undefined) w.raw(record.batch.bytes);
       break;
     case "view-left":
-      header(TAG.RECORD_VIEW_LEFT);
+      header(record.done === undefined ? TAG.RECORD_VIEW_LEFT : TAG.RECORD_COMPACT_VIEW_LEFT);
       w.u64(record.view);
       writeStable(w, record.stable);
       writePreparedList(w, record.prepared);
+      if (record.done !== undefined) w.u64(record.done);
       break;
     case "new-view":
-      header(TAG.RECORD_NEW_VIEW);
+      header(record.certificates === undefined ? TAG.RECORD_NEW_VIEW : TAG.RECORD_COMPACT_NEW_VIEW);
       writeNewViewRecord(w, record);
+      if (record.certificates !== undefined && record.signed === undefined) writePreparedList(w, record.certificates);
       break;
     case "stable":
       header(TAG.RECORD_STABLE);
@@ -126,8 +134,9 @@ export function encodeRecord(c: Context, record: LogRecord): Uint8Array {
       w.digest(record.root);
       break;
     case "amnesia":
-      header(TAG.RECORD_AMNESIA);
+      header(record.base === undefined ? TAG.RECORD_AMNESIA : TAG.RECORD_REJOINED);
       writeAmnesia(w, record);
+      if (record.base !== undefined) w.u64(record.base);
       break;
     case "last-slot":
       header(TAG.RECORD_LAST_SLOT);
@@ -161,7 +170,7 @@ function readCommitted(r: Reader, c: Context): LogRecord {
   return { type: "committed", certificate, ...readOptionalBatch(r, c, r.flag("record batch"), certificate.digest) };
 }
 
-function readNewViewRecord(r: Reader, c: Context): LogRecord {
+function readNewViewRecord(r: Reader, c: Context): RecordOf<"new-view"> {
   const view = r.view64("record view", 1);
   const contents = r.u8("record contents");
   switch (contents) {
@@ -183,6 +192,26 @@ function readNewViewRecord(r: Reader, c: Context): LogRecord {
   }
 }
 
+function readCompactNewViewRecord(r: Reader, c: Context): LogRecord {
+  const record = readNewViewRecord(r, c);
+  const certificates = record.signed === undefined ? readPreparedList(r, c) : record.signed.body.certificates;
+  return { ...record, certificates: certificates ?? r.fail("record contents", "the NEW-VIEW is not compact") };
+}
+
+function readViewLeft(r: Reader, c: Context): RecordOf<"view-left"> {
+  const view = r.view64("record view", 1);
+  const stable = readStable(r, c);
+  return { type: "view-left", view, stable, prepared: readPreparedList(r, c) };
+}
+
+function readAmnesia(r: Reader): RecordOf<"amnesia"> {
+  const view = r.flag("record view known") ? r.view64("record view", 0) : undefined;
+  const floor = r.flag("record floor known")
+    ? { view: r.view64("record floor view", 0), seq: r.seq64("record floor seq", 0) }
+    : undefined;
+  return { type: "amnesia", view, floor };
+}
+
 function readRecord(r: Reader, c: Context, tag: number): LogRecord {
   switch (tag) {
     case TAG.RECORD_PRE_PREPARED:
@@ -191,24 +220,22 @@ function readRecord(r: Reader, c: Context, tag: number): LogRecord {
       return { type: "prepared", certificate: readPrepared(r, c) };
     case TAG.RECORD_COMMITTED:
       return readCommitted(r, c);
-    case TAG.RECORD_VIEW_LEFT: {
-      const view = r.view64("record view", 1);
-      const stable = readStable(r, c);
-      return { type: "view-left", view, stable, prepared: readPreparedList(r, c) };
-    }
+    case TAG.RECORD_VIEW_LEFT:
+      return readViewLeft(r, c);
+    case TAG.RECORD_COMPACT_VIEW_LEFT:
+      return { ...readViewLeft(r, c), done: r.seq64("record done", 0) };
+    case TAG.RECORD_COMPACT_NEW_VIEW:
+      return readCompactNewViewRecord(r, c);
     case TAG.RECORD_NEW_VIEW:
       return readNewViewRecord(r, c);
     case TAG.RECORD_STABLE:
       return { type: "stable", stable: readStable(r, c) };
     case TAG.RECORD_VOUCHED:
       return { type: "vouched", seq: r.seq64("record seq", 1), root: r.digest("record root") };
-    case TAG.RECORD_AMNESIA: {
-      const view = r.flag("record view known") ? r.view64("record view", 0) : undefined;
-      const floor = r.flag("record floor known")
-        ? { view: r.view64("record floor view", 0), seq: r.seq64("record floor seq", 0) }
-        : undefined;
-      return { type: "amnesia", view, floor };
-    }
+    case TAG.RECORD_AMNESIA:
+      return readAmnesia(r);
+    case TAG.RECORD_REJOINED:
+      return { ...readAmnesia(r), base: r.seq64("record base", 0) };
     case TAG.RECORD_LAST_SLOT:
       return { type: "last-slot", seq: r.seq64("record seq", 1) };
     default:

@@ -1,0 +1,39 @@
+/** Describes this replica's position in a STATUS message. */
+import type { ReplicaId, Status } from "@narses/core";
+import { seqNum, STATUS_SLOTS_MAX } from "@narses/core";
+import { lacksCertificates } from "./backing.ts";
+import { complaintBits } from "./complaint.ts";
+import { hasPayload } from "./slots.ts";
+import { coveredSeq, emit, n, type Replica } from "./state.ts";
+
+export const HAS_PROPOSAL = 1;
+export const HAS_PREPARED = 2;
+export const HAS_COMMITTED = 4;
+
+function makeStatus(r: Replica): Status {
+  const covered = coveredSeq(r);
+  const first = covered + 1;
+  let last = covered;
+  for (const seq of r.slots.keys()) if (seq > last) last = seq;
+  const slots = new Uint8Array(Math.min(STATUS_SLOTS_MAX, last - covered));
+  for (let i = 0; i < slots.length; i++) {
+    const slot = r.slots.get(seqNum(first + i));
+    if (slot === undefined) continue;
+    const proposed = slot.proposal?.view === r.view && hasPayload(slot, slot.proposal.digest);
+    const committed = slot.committed !== undefined && hasPayload(slot, slot.committed.digest);
+    slots[i] =
+      (proposed ? HAS_PROPOSAL : 0) |
+      (slot.prepared?.prePrepare.body.view === r.view ? HAS_PREPARED : 0) |
+      (committed ? HAS_COMMITTED : 0);
+  }
+  const viewChanges = r.active ? complaintBits(r) : new Uint8Array(Math.ceil(n(r) / 8));
+  for (const [sender, vc] of r.viewChanges) {
+    // The sender repeats a report that is not listed, and attaches its certificates again.
+    if (!r.active && vc.body.view === r.view && !lacksCertificates(r, vc.body))
+      viewChanges[sender >> 3] = (viewChanges[sender >> 3] ?? 0) | (1 << (sender & 7));
+  }
+  return { view: r.view, active: r.active, stableSeq: r.stable.seq, executedSeq: covered, slots, viewChanges };
+}
+
+export const sendStatus = (r: Replica, to: ReplicaId | "all"): void =>
+  emit(r, { type: "send", to, message: { type: "status", status: makeStatus(r) } });
