@@ -123,7 +123,7 @@ function* settle(world: World, healedUs: number, load: { readonly over: boolean 
         throw new Violation(
           "liveness",
           "liveness",
-          `the cluster has not converged ${budgetMs()} ms after the faults ended: ${unsettled(world).join("; ")}`,
+          `the cluster has not converged ${budgetMs()} ms after the faults ended: ${stallText(world)}`,
         );
       }
       yield;
@@ -196,14 +196,19 @@ function unsettled(world: World): readonly string[] {
       "correct replicas have different last blocks: " +
         `${world.correct.map((node) => `${node.name} n${node.head?.seq}`).join(", ")}`,
     );
-  if (pending.length === 0) return pending;
+  return pending;
+}
+
+/** Describes a run that has not converged, with what each replica waits for. */
+function stallText(world: World): string {
+  const pending = [...unsettled(world)];
   for (const node of world.correct) {
     const status = node.status();
     if (status === undefined) continue;
     const at = `v${status.view}${status.active ? "" : " inactive"} h${status.stableSeq} n${status.executedSeq}`;
     pending.push(`${node.name}: ${at} waits for ${status.waitingFor.join(", ") || "nothing"}`);
   }
-  return pending;
+  return pending.join("; ");
 }
 
 function checkEvents(world: World): void {

@@ -33,7 +33,11 @@ export function lanes(text: string): Lanes {
   return [mix(a ^ text.length), mix(b + a), mix(c + b), mix(d + c)];
 }
 
-const hex32 = (value: number): string => (value >>> 0).toString(16).padStart(8, "0");
+/** A table is much faster than `toString(16)` of a 32-bit number. */
+const HEX: readonly string[] = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, "0"));
+const hex32 = (value: number): string =>
+  `${HEX[value >>> 24]}${HEX[(value >>> 16) & 255]}${HEX[(value >>> 8) & 255]}${HEX[value & 255]}`;
+
 /** Returns a digest in the format of SHA-256, with 64 hex digits. The second half is derived from the first. */
 export function hashText(text: string): Digest {
   const [a, b, c, d] = lanes(text);
@@ -50,9 +54,8 @@ export function hashText(text: string): Digest {
 /** Returns a 16-byte hash of `text`. */
 export function hashBytes(text: string): Uint8Array {
   const bytes = new Uint8Array(16);
-  const view = new DataView(bytes.buffer);
-  lanes(text).forEach((lane, i) => {
-    view.setUint32(4 * i, lane);
-  });
+  const words = lanes(text);
+  // A DataView would move the small array out of the heap, which costs more than the hash.
+  for (let i = 0; i < 16; i++) bytes[i] = (words[i >> 2] as number) >>> (24 - 8 * (i & 3));
   return bytes;
 }

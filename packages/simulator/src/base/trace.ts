@@ -9,6 +9,8 @@ export class Trace {
   private readonly kept: string[] = [];
   private readonly limit: number;
   private next = 0;
+  /** The time of the last line, with its text. The lines of one turn share it. */
+  private time = { us: -1, text: "" };
 
   /** @param limit the number of most recent lines to keep. */
   constructor(limit: number) {
@@ -16,7 +18,8 @@ export class Trace {
   }
 
   line(nowUs: number, who: string, text: string): void {
-    const line = `${(nowUs / 1000).toFixed(3).padStart(10)} ${who.padEnd(3)} ${text}`;
+    if (nowUs !== this.time.us) this.time = { us: nowUs, text: (nowUs / 1000).toFixed(3).padStart(10) };
+    const line = `${this.time.text} ${who.padEnd(3)} ${text}`;
     let { a, b } = this;
     const remarkAt = line.indexOf(REMARK);
     const end = remarkAt < 0 ? line.length : remarkAt;
