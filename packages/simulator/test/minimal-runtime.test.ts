@@ -86,6 +86,28 @@ describe("the minimal runtime", () => {
     }
   });
 
+  test("the host sees the effect behind each vote that a dying replica signs", () => {
+    let votes = 0;
+    for (let seed = 0; seed < 30; seed++) {
+      const seen: string[] = [];
+      const stage = new Stage({
+        ...SMALL,
+        onEffect: (id, { type }) => void (id === 1 && seen.push(type)),
+        onSigned: (id) => void (id === 1 && seen.push("signed")),
+      });
+      stage.request(0, stage.makeBundle());
+      const runtime = stage.shell(1);
+      for (const { to, from, message } of stage.inFlight)
+        if (to === 1) runtime.deliver({ type: "message", from, message: message as never });
+      runtime.step();
+      runtime.crash("kill", new Random(`crash ${seed}`));
+      if (!seen.includes("signed")) continue;
+      votes++;
+      expect(seen).toEqual(["persist", "vote", "signed"]);
+    }
+    expect(votes).toBeGreaterThan(0);
+  });
+
   test("a bundle that was executed is answered from the session, and never given to the engine again", () => {
     const answers: string[] = [];
     const inputs: string[] = [];

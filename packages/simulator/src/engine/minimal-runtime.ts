@@ -75,8 +75,8 @@ type Action = Exclude<Effect, { type: "vote" | "persist" }> | VoteFrame;
 
 export class MinimalRuntime {
   readonly disk: Disk;
+  readonly engine: OrderingEngine;
   private readonly options: MinimalRuntimeOptions;
-  private readonly engine: OrderingEngine;
   /** Only whole replicas can fetch a bundle that a proposal names by digest, so here no bundle counts as large. */
   private readonly sending: EngineConfig;
   private state: State;
@@ -85,6 +85,8 @@ export class MinimalRuntime {
   private staged: readonly Effect[] = [];
   /** The decided slots that wait for execution, in order. */
   private readonly decided: Extract<Effect, { type: "execute" }>[] = [];
+  /** The engine's view, kept until it changes, because the status is expensive to compute. */
+  private view: View | undefined;
   private transferring = false;
   private lastSlotReported = false;
   /** The unexecuted bundles that the engine holds. The runtime reports to the engine when they become obsolete. */
@@ -161,6 +163,7 @@ export class MinimalRuntime {
       effects.push(...this.engine.step(input));
     }
     this.staged = effects;
+    if (effects.some(({ type }) => type === "view-left" || type === "view-entered")) this.view = undefined;
   }
 
   /** Makes the staged records durable with one sync, and then carries out the other effects. */
@@ -174,7 +177,8 @@ export class MinimalRuntime {
 
   /**
    * Crashes at a random point in the staged turn. That point is before the sync, between two sends after the sync, or
-   * between any two effects (as in a runtime that syncs each record separately).
+   * between any two effects (as in a runtime that syncs each record separately). The host sees every effect up to the last
+   * sync, as it does in a whole turn.
    */
   crash(kind: CrashKind, random: Random): void {
     const effects = this.staged;
@@ -182,13 +186,17 @@ export class MinimalRuntime {
     const model = random.pick(["before-sync", "after-sync", "record-by-record"] as const);
     if (model === "after-sync") {
       this.persist(effects);
+      for (const effect of effects) this.options.host.onEffect(effect);
       const actions = actionsOf(effects, this.options);
       for (const action of actions.slice(0, random.int(0, actions.length))) this.perform(action);
     } else if (model === "record-by-record") {
+      const unseen: Effect[] = [];
       for (const effect of effects.slice(0, random.int(0, effects.length))) {
+        unseen.push(effect);
         if (effect.type === "persist") this.disk.append(effect.record);
         else {
           this.disk.sync();
+          for (const durable of unseen.splice(0)) this.options.host.onEffect(durable);
           for (const action of actionsOf([effect], this.options)) this.perform(action);
         }
       }
@@ -350,7 +358,8 @@ export class MinimalRuntime {
   private answer(client: ClientId, answer: Answer): void {
     const { epoch, self } = this.options.config;
     const outcome = this.sign({ type: "outcome", epoch, sender: self, seq: answer.seq, block: answer.block });
-    this.options.host.answer(client, { answer, outcome, view: this.engine.status().view });
+    this.view ??= this.engine.status().view;
+    this.options.host.answer(client, { answer, outcome, view: this.view });
   }
 }
 
