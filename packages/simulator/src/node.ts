@@ -3,7 +3,17 @@
  * an engine in a minimal runtime (`engine/engine-node.ts`). Two nodes with the same replica id are twins. A node acts
  * only inside events of the scheduler.
  */
-import type { Digest, EngineConfig, EngineStatus, LogRecord, ReplicaId, SeqNum, Signer } from "@narses/core";
+import type {
+  Digest,
+  EngineConfig,
+  EngineStatus,
+  LogRecord,
+  OrderingEngine,
+  ReplicaId,
+  SeqNum,
+  Signer,
+} from "@narses/core";
+import type { Reporting } from "@narses/core/internal";
 import type { Policy } from "./adversaries/policy.ts";
 import type { Fault } from "./faults/budget.ts";
 import type { MachineClock } from "./clocks/machine-clock.ts";
@@ -39,6 +49,9 @@ export interface WatchedDisk extends WatchedLog {
   readonly snapshot: { readonly seq: SeqNum };
 }
 
+/** What the oracles may ask an engine between two turns. */
+export type WatchedEngine = Pick<OrderingEngine, "readMark"> & Partial<Reporting>;
+
 /** The last block that a node has executed. */
 export interface Head {
   readonly seq: SeqNum;
@@ -68,6 +81,8 @@ export interface SimNode {
   readonly machine: Machine | undefined;
   /** The node's current epoch, or undefined while no engine runs. */
   readonly epoch: number | undefined;
+  /** The node's engine, or undefined while none runs. */
+  readonly engine?: WatchedEngine | undefined;
   /** Returns the engine's status, or undefined while the node is down. */
   status(): EngineStatus | undefined;
   /** Starts the node, or restarts it from the contents of its disk. */

@@ -7,7 +7,7 @@ import { replicaId } from "@narses/core";
 import type { Powers } from "./adversaries/policy.ts";
 import type { Application } from "./application.ts";
 import type { Answer, SimBlock, State } from "./engine/app.ts";
-import { FaultBudget, isAwaited, type Fault } from "./faults/budget.ts";
+import { FaultBudget, isAwaited, isChecked, type Fault } from "./faults/budget.ts";
 import { type ClientBytes, type ClientOptions, SimClient, type Submitter } from "./clients/client.ts";
 import { type Habit, isServed, needsBytes } from "./clients/habits.ts";
 import { HostileClient } from "./clients/hostile.ts";
@@ -131,9 +131,9 @@ export abstract class World {
     });
     this.features = plan.features && new FeatureWatch(plan.features, this.coverage, this.book);
     const allCorrect = plan.byzantine === 0 && plan.habits.length === 0;
-    const isCorrect = (id: ReplicaId, inView: number): boolean => {
+    const memberIs = (test: (fault: Fault) => boolean, id: ReplicaId, inView: number): boolean => {
       const key = this.book.ofView(inView).members[id];
-      return this.nodes.some(({ options }) => options.key === key && isAwaited(options.fault));
+      return this.nodes.some(({ options }) => options.key === key && test(options.fault));
     };
     const { parameters, oracles } = plan;
     this.oracles = createOracles({
@@ -142,7 +142,8 @@ export abstract class World {
       parameters,
       toolkit,
       allCorrect,
-      isCorrect,
+      isCorrect: (id, inView) => memberIs(isAwaited, id, inView),
+      isWatched: (id, inView) => memberIs(isChecked, id, inView),
       hasLeases: isOn(plan.features, "leases", 0),
       now: () => this.scheduler.now,
       coverage: this.coverage,

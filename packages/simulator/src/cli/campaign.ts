@@ -10,6 +10,7 @@ import { neverHappened } from "../coverage/coverage.ts";
 import { SEARCHED } from "../oracles/linearizability-search.ts";
 import type { FeatureOptions } from "../features/draw.ts";
 import { featureTable, missingFeatures } from "../features/report.ts";
+import { missingSteps, stepCounts } from "../model/coverage.ts";
 import { EXIT } from "./exit.ts";
 import { writeWhole } from "./files.ts";
 import { killsRow, sourcesHere } from "./kills-row.ts";
@@ -175,7 +176,11 @@ export async function runCampaign(campaign: CampaignOptions): Promise<CampaignRe
     appPath === undefined &&
     Object.entries(options).every(([name, choice]) => name === "drawsFeatures" || choice === undefined);
   const { coverage } = state.totals;
-  const holes = [...(judged ? neverHappened(coverage, depth) : []), ...missingFeatures(coverage, campaign)];
+  const holes = [
+    ...(judged ? neverHappened(coverage, depth) : []),
+    ...missingFeatures(coverage, campaign),
+    ...missingSteps(coverage, campaign),
+  ];
   // Delete the state file after a clean campaign, and keep it if any seed failed.
   if (state.failed === 0 && statePath !== undefined) rmSync(statePath, { force: true });
   else save(statePath, state);
@@ -212,6 +217,9 @@ function summarise({ totals: t, failed, failures }: State, campaign: CampaignOpt
     ["time per 1,000 events", `${((t.cpuMs / Math.max(1, t.events)) * 1000).toFixed(2)} ms of CPU`],
   ];
   for (const [name, value] of rows) print(`${name.padEnd(22)} ${value}`);
+  const steps = stepCounts(t.coverage);
+  if (steps.some(([, count]) => count > 0))
+    print(`${"steps of the model".padEnd(22)} ${steps.map(([action, count]) => `${action} ×${count}`).join(", ")}`);
   const rarest = ids
     .flatMap((id): [string, number][] => ((t.coverage[id] ?? 0) > 0 ? [[id, t.coverage[id] as number]] : []))
     .sort(([, a], [, b]) => a - b)

@@ -21,7 +21,7 @@ import type { SimBlock, State } from "./app.ts";
 import { type CrashKind, Disk } from "./disk.ts";
 import { hashText } from "../base/hash.ts";
 import type { Toolkit } from "./keyring.ts";
-import type { Head, NodeIdentity, SimNode } from "../node.ts";
+import type { Head, NodeIdentity, SimNode, WatchedEngine } from "../node.ts";
 import type { Random } from "../base/random.ts";
 import { EPOCH_MS, type Scheduler } from "../base/scheduler.ts";
 import { MinimalRuntime, type SignedAnswer } from "./minimal-runtime.ts";
@@ -118,6 +118,10 @@ export class EngineNode implements SimNode {
 
   get epoch(): number | undefined {
     return this.runtime === undefined ? undefined : this.disk.epoch;
+  }
+
+  get engine(): WatchedEngine | undefined {
+    return this.runtime?.engine;
   }
 
   get head(): Head | undefined {

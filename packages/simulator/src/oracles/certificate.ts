@@ -8,7 +8,7 @@ import type { Toolkit } from "../engine/keyring.ts";
 import { fail, type Oracle } from "./oracle.ts";
 
 /** Returns the smallest q with 2q − n > f. Any two sets of that size share more members than can be faulty. */
-function quorumOf(n: number, f: number): number {
+export function quorumOf(n: number, f: number): number {
   let quorum = 1;
   while (2 * quorum - n <= f) quorum++;
   return quorum;

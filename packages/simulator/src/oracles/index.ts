@@ -16,6 +16,7 @@ import { executionOracle } from "./execution.ts";
 import { leasesOracle } from "./leases.ts";
 import { linearizabilityOracle, type ApplicationReport } from "./linearizability.ts";
 import { linearizabilitySearchOracle } from "./linearizability-search.ts";
+import { modelOracle, type ModelOptions } from "./model.ts";
 import { nonEquivocationOracle } from "./non-equivocation.ts";
 import type { Oracle } from "./oracle.ts";
 import { receiptsOracle } from "./receipts.ts";
@@ -39,6 +40,7 @@ export const ORACLE_NAMES = [
   "epochs",
   "receipts",
   "leases",
+  "model",
 ] as const;
 export type OracleName = (typeof ORACLE_NAMES)[number];
 
@@ -50,6 +52,7 @@ export interface OracleOptions {
   /** True if no replica is faulty and no client misbehaves. Then no replica may be accused. */
   readonly allCorrect: boolean;
   readonly isCorrect: (id: ReplicaId, view: number) => boolean;
+  readonly isWatched: ModelOptions["isWatched"];
   /** True in a run of the feature "leases", whose links and disks are quick. */
   readonly hasLeases?: boolean;
   /** Returns the virtual time. */
@@ -80,6 +83,7 @@ const FACTORIES: Readonly<Record<OracleName, (o: OracleOptions) => Oracle>> = {
   receipts: receiptsOracle,
   leases: ({ now, parameters }) => leasesOracle(now, parameters),
   accusation: accusationOracle,
+  model: modelOracle,
 };
 
 /** Returns whether an oracle fits the run. The search needs a model of the application, which only the counter has. */

@@ -11,12 +11,13 @@ import type {
   StableCheckpoint,
 } from "@narses/core";
 import type { Answer, SimBlock, State } from "../engine/app.ts";
-import type { WatchedDisk, WatchedLog } from "../node.ts";
+import type { WatchedDisk, WatchedEngine, WatchedLog } from "../node.ts";
 import { Violation } from "../base/violation.ts";
 
 export interface Watched {
   readonly id: ReplicaId;
   readonly name: string;
+  readonly engine?: WatchedEngine | undefined;
 }
 
 export interface Oracle {

@@ -1,6 +1,6 @@
 /**
  * Checks views and watermarks. Byzantine replicas cannot move a correct replica to a view that no correct replica asked
- * for. A replica never proposes or votes in a view whose NEW-VIEW it lacks, or for a slot outside its window.
+ * for. A replica never proposes or votes for a slot outside its window.
  */
 import type { Effect, LogRecord } from "@narses/core";
 import type { EpochBook } from "../epochs/book.ts";
@@ -26,20 +26,14 @@ export function viewsOracle(book: EpochBook): Oracle {
     if (seq <= h || seq > h + logWindow)
       fail("views", `${replica.name} ${what} slot ${seq}, which is outside its window ${h + 1} … ${h + logWindow}`);
   };
-  const inView = (replica: Watched, what: string, view: number): void => {
-    const last = entered.get(replica.name) ?? 0;
-    if (view > last) fail("views", `${replica.name} ${what} in view ${view}, but has no new-view beyond view ${last}`);
-  };
   const onEffect = (replica: Watched, effect: Effect): void => {
     switch (effect.type) {
       case "truncate":
         low.set(replica.name, effect.seq);
         return;
       case "vote":
-        inView(replica, `sends a ${effect.vote.phase} vote`, effect.vote.view);
         return inWindow(replica, `sends a ${effect.vote.phase} vote for`, effect.vote.seq);
       case "pre-prepare":
-        inView(replica, "proposes", effect.view);
         return inWindow(replica, "proposes", effect.seq);
       case "view-left":
         // A replica may skip at most f silent primaries.

@@ -26,7 +26,7 @@ import { ProcessFiles } from "../disks/process-files.ts";
 import { ProcessBackend, ProcessBlocks, type Latency } from "../disks/process-stores.ts";
 import { ReplicaDisk } from "../disks/replica-disk.ts";
 import type { Accepted, Caller } from "../links/client-transport.ts";
-import type { Head, Machine, SimNode } from "../node.ts";
+import type { Head, Machine, SimNode, WatchedEngine } from "../node.ts";
 import { Process } from "../base/process.ts";
 import { NodeSockets } from "./node-sockets.ts";
 import type { ReplicaNodeOptions, ReplicaNodeWorld } from "./replica-node-world.ts";
@@ -109,6 +109,10 @@ export class ReplicaNode implements SimNode {
 
   get paused(): boolean {
     return this.main?.paused ?? false;
+  }
+
+  get engine(): WatchedEngine | undefined {
+    return this.instance?.engine;
   }
 
   get head(): Head | undefined {
