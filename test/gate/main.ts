@@ -32,7 +32,7 @@ async function checkAddon({ hasRustTests }: Plan): Promise<void> {
 }
 
 async function simulate({ hasBasics, mutants, seed }: Plan): Promise<void> {
-  if (hasBasics) await scripts("sim:ci");
+  if (hasBasics) await scripts("prove", "sim:ci");
   await scripts(`sim kill --part ${mutants}`);
   if (seed === undefined) return;
   await scripts(`sim run ${seed} --seeds 500`, `sim run ${seed} --seeds 2000 --depth engine`, `sim:crash ${seed} 2000`);
