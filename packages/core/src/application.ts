@@ -133,7 +133,12 @@ export interface AppMembership {
    * The cluster's id, which only a restore changes, and the public keys (in hex) of its replicas. It is absent while a
    * founder reviews the genesis.
    */
-  readonly cluster?: { readonly id: string; readonly replicaKeys: readonly string[] };
+  readonly cluster?: {
+    readonly id: string;
+    readonly replicaKeys: readonly string[];
+    /** The agreed time of the backup from which this cluster was restored. Any other cluster has none. */
+    readonly backupTime?: number;
+  };
 }
 
 /** Something in the application's state that the operators of all parties should know. */

@@ -3,12 +3,12 @@
  * leases, long jobs and grants. Start with `defineServiceMachine`. It loads no command and no server.
  */
 export {
+  adoptState,
   ALL_NAMES,
   attach,
   attachedNames,
   budgetOf,
   contains,
-  counterAfterRestore,
   defineJobQueue,
   defineServiceMachine,
   deleteBytes,

@@ -74,7 +74,11 @@ export async function answerRead(call: Call, reader: Reader): Promise<Reply> {
   const mode = modeOf(call, datacenter);
   const startMs = performance.now();
   if (mode !== "stale") await datacenter.sync();
-  const read = (view: View): Steps<Result> => reader.read(view, datacenter);
+  function* read(view: View): Steps<Result> {
+    const found = yield* reader.read(view, datacenter);
+    // A client may wait with the index of a change that a restore has undone.
+    return { ...found, index: Math.max(found.index, view.meta.restoredIndex ?? 0) };
+  }
   let result: Result | undefined;
   if (index !== "0") {
     const jitterMs = Math.random() * Math.min(JITTER_MS_MAX, waitMs / 16);

@@ -1,11 +1,5 @@
 /** The replicated state machine of the Consul service. It writes, and gateways read from their mirrors. */
-import {
-  budgetOf,
-  counterAfterRestore,
-  defineServiceMachine,
-  expireLeases,
-  type Signer,
-} from "narses/coordination/machine";
+import { adoptState, budgetOf, defineServiceMachine, expireLeases, type Signer } from "narses/coordination/machine";
 import type { Application, AppStore } from "narses";
 import { allow, deregister, register, report } from "./catalog.ts";
 import { continueSweeps, rotateSweeps } from "./entries.ts";
@@ -68,8 +62,10 @@ function expire(work: Work): void {
 
 /** After a restore, new changes get indexes above all that a client can have seen. */
 function adopt({ meta, context }: Work, cluster: string): void {
-  if (meta.cluster !== null && meta.cluster !== cluster) meta.index = counterAfterRestore(meta.index, context.time);
-  meta.cluster = cluster;
+  const index = adoptState(context, meta, cluster, meta.index);
+  if (index === undefined) return;
+  meta.index = index;
+  if (context.version > 1) meta.restoredIndex = index;
 }
 
 function dispatch(operation: Operation, work: Work, listener: Listener | undefined): Outcome {

@@ -42,6 +42,8 @@ export interface Meta {
   leases: number;
   /** The cluster in which the state was last served. */
   cluster: string | null;
+  /** The index at which the last restore continued. No answer has a lower one. */
+  restoredIndex?: number;
 }
 
 export const metaOf = (store: AppReader): Meta => store.get(META_KEY) as Meta;

@@ -1,5 +1,5 @@
 /** Takes over data from elsewhere: from a snapshot of etcd, or from a backup of this service. Revisions never go back. */
-import { counterAfterRestore, getLease, grantLease, nameOf, pauseLeaseClock } from "narses/coordination/machine";
+import { adoptState, getLease, grantLease, nameOf, pauseLeaseClock } from "narses/coordination/machine";
 import { toHex } from "narses";
 import { skipTo } from "./compaction.ts";
 import { leaseBytes, type Meta } from "./meta.ts";
@@ -9,9 +9,8 @@ import { refusal } from "./refusals.ts";
 
 /** Notes the cluster that serves the store. If it was another one before, clients may have seen later revisions. */
 export function adopt(context: Context, meta: Meta, cluster: string): void {
-  if (meta.cluster !== null && meta.cluster !== cluster)
-    skipTo(context, meta, counterAfterRestore(meta.revision, context.time));
-  meta.cluster = cluster;
+  const revision = adoptState(context, meta, cluster, meta.revision);
+  if (revision !== undefined) skipTo(context, meta, revision);
 }
 
 function begin(context: Context, meta: Meta, snapshot: string): void {

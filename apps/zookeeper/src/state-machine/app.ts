@@ -1,8 +1,8 @@
 /** The replicated state machine of the ZooKeeper service. */
-import { defineServiceMachine, renewLeases, type Signer } from "narses/coordination/machine";
+import { adoptState, defineServiceMachine, renewLeases, type Signer } from "narses/coordination/machine";
 import { AppRejection, type Application } from "narses";
 import { TERMS } from "./grants.ts";
-import { adopt, beginImport, importNode, plantTree } from "./moving-in.ts";
+import { beginImport, importNode, plantTree } from "./moving-in.ts";
 import { operationSchema, type Context, type Operation, type OperationOf, type Outcome } from "./operations.ts";
 import { planReaping, postponeReaping, reap } from "./reaper.ts";
 import { checkAttachment, cleanUps, continueCleanUp, end, expire, open, resume } from "./sessions.ts";
@@ -79,7 +79,7 @@ function dispatch(
       end(context, work, operation.session);
       break;
     case "adopt":
-      adopt(work, operation.cluster);
+      work.meta.zxid = adoptState(context, work.meta, operation.cluster, work.meta.zxid) ?? work.meta.zxid;
       break;
     case "lease-tick":
       expire(context, work);

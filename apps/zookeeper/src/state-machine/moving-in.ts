@@ -1,5 +1,4 @@
-/** Creates the first tree, and takes over one from ZooKeeper or from a backup. Zxids never go back. */
-import { counterAfterRestore } from "narses/coordination/machine";
+/** Creates the first tree, and takes over one from ZooKeeper. Zxids never go back. */
 import { AppRejection, type AppStore } from "narses";
 import { OPEN_ACL, storedAcl } from "./acl.ts";
 import { blankNode, nodeAt, saveNode, sizeOf, storeData } from "./nodes.ts";
@@ -20,12 +19,6 @@ export function plantTree(store: AppStore, quotaBytes: number): void {
     saveNode({ store, meta, notes: [], time: 0 }, path === "/zookeeper/config" ? config : node, undefined);
   }
   saveMeta(store, meta);
-}
-
-/** Notes the cluster that serves the tree. If it was another one before, clients may have seen later zxids. */
-export function adopt({ meta, time }: Work, cluster: string): void {
-  if (meta.cluster !== null && meta.cluster !== cluster) meta.zxid = counterAfterRestore(meta.zxid, time);
-  meta.cluster = cluster;
 }
 
 export function beginImport({ meta }: Work): void {

@@ -30,6 +30,6 @@ export {
   type Lease,
   type LeaseTick,
 } from "./leases.ts";
-export { counterAfterRestore } from "./restore.ts";
+export { adoptState, counterAfterRestore } from "./restore.ts";
 export { defineServiceMachine } from "./service-machine.ts";
 export type { Signer } from "./signer.ts";

@@ -1,6 +1,6 @@
 /** Tells the application who runs the cluster. */
 import { approversOf } from "@narses/membership/internal";
-import type { ClusterConfig, AppMembership } from "@narses/core";
+import { originOf, type ClusterConfig, type AppMembership } from "@narses/core";
 
 const known = new WeakMap<ClusterConfig, AppMembership>();
 
@@ -11,7 +11,8 @@ export function membershipOf(cluster: ClusterConfig, id: string): AppMembership 
     const { keys, needed } = approversOf(cluster);
     const approvers = Object.freeze({ keys: Object.freeze([...keys]), needed });
     const replicaKeys = Object.freeze(cluster.replicas.map(({ publicKey }) => publicKey));
-    const identity = Object.freeze({ id, replicaKeys });
+    const origin = originOf(cluster);
+    const identity = Object.freeze({ id, replicaKeys, ...(origin && { backupTime: origin.timestampMs }) });
     membership = Object.freeze({ n: cluster.replicas.length, f: cluster.f, approvers, cluster: identity });
     known.set(cluster, membership);
   }
