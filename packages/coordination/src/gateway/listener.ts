@@ -9,6 +9,7 @@ export interface TlsFlags {
   readonly keyFile?: string;
   readonly trustedCaFile?: string;
   readonly clientCertAuth?: boolean;
+  readonly clientCrlFile?: string;
 }
 
 export function addTlsOptions(command: Command): Command {
@@ -16,6 +17,7 @@ export function addTlsOptions(command: Command): Command {
     .option("--tls-cert, --cert-file <FILE>", "serve TLS with this certificate (PEM); changes are reloaded")
     .option("--tls-key, --key-file <FILE>", "private key of the certificate (PEM)")
     .option("--tls-ca, --trusted-ca-file <FILE>", "admit only clients with a certificate from this authority (PEM)")
+    .option("--client-crl-file <FILE>", "refuse the client certificates in this revocation list (PEM or DER)")
     .option("--client-cert-auth", "treat the common name of a client's certificate as its user name");
 }
 
@@ -27,7 +29,10 @@ export interface ListenerOptions extends PortOptions {
   readonly isPublic?: boolean;
 }
 
-function tlsFilesOf({ certFile, keyFile, trustedCaFile, clientCertAuth }: TlsFlags): CertificateFiles | undefined {
+function tlsFilesOf(flags: TlsFlags): CertificateFiles | undefined {
+  const { certFile, keyFile, trustedCaFile, clientCertAuth, clientCrlFile } = flags;
+  if (clientCrlFile !== undefined && trustedCaFile === undefined)
+    throw usage("--client-crl-file needs --tls-ca, the authority that signs the clients", "trusted-ca-file");
   if ((certFile ?? keyFile ?? trustedCaFile ?? clientCertAuth) === undefined) return undefined;
   if (certFile === undefined || keyFile === undefined)
     throw usage("TLS needs both --tls-cert and --tls-key", certFile === undefined ? "cert-file" : "key-file");
@@ -54,7 +59,8 @@ function requireProtection({ address, checksTokens }: ListenerOptions, secure: C
 export async function openListener(options: ListenerOptions): Promise<Listener> {
   const tls = tlsFilesOf(options.tls);
   if (options.isPublic !== true) requireProtection(options, tls);
-  return listen({ ...options, tls, namesClients: options.tls.clientCertAuth }).catch((error: unknown) => {
+  const { clientCrlFile: crl, clientCertAuth: namesClients } = options.tls;
+  return listen({ ...options, tls, crl, namesClients }).catch((error: unknown) => {
     const { code, exit, message, data } = failureOf(error);
     throw "address" in data ? new CommandError(code, exit, message, data) : error;
   });

@@ -2,20 +2,11 @@
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { connect, type ConnectionOptions } from "node:tls";
 import { silentLogger } from "@narses/runtime";
 import { expect, onTestFinished, test } from "vitest";
 import { openListener } from "../../src/gateway/listener.ts";
 import { temporaryDirectory } from "../../../../test/support/directories.ts";
-
-function visit(options: ConnectionOptions) {
-  const seen = { answer: "", isResumed: false, session: undefined as Buffer | undefined };
-  const socket = connect(options, () => (seen.isResumed = socket.isSessionReused()));
-  socket.on("session", (session: Buffer) => (seen.session = session));
-  socket.on("data", (chunk: Buffer) => (seen.answer += chunk.toString()));
-  socket.on("error", () => socket.destroy());
-  return new Promise<typeof seen>((resolve) => socket.on("close", () => resolve(seen)));
-}
+import { visit } from "./visit.ts";
 
 test.each(["TLSv1.2", "TLSv1.3"] as const)(
   "with %s, a client without a trusted certificate is refused on its second connection too",

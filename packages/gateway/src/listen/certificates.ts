@@ -31,7 +31,7 @@ interface SecureServer {
   once(event: "close", listener: () => void): unknown;
 }
 
-function checked<T>(file: string, advice: string, make: () => T): T {
+export function checked<T>(file: string, advice: string, make: () => T): T {
   try {
     return make();
   } catch (cause) {
@@ -43,6 +43,29 @@ function checked<T>(file: string, advice: string, make: () => T): T {
 const read = (file: string): string => checked(file, "cannot be read", () => readFileSync(file, "utf8"));
 const parse = (file: string, text: string): X509Certificate =>
   checked(file, "pass a certificate in PEM", () => new X509Certificate(text));
+
+/** OpenSSL's note behind a certificate, which says that it is trusted to sign clients. */
+const TRUSTED_FOR_CLIENTS = Buffer.from("300c300a06082b06010505070302", "hex");
+const BEGIN = "-----BEGIN CERTIFICATE-----";
+const END = "-----END CERTIFICATE-----";
+
+/**
+ * OpenSSL follows a chain up to a self-signed root, unless a certificate is marked as trusted. To add that root would
+ * admit the clients of all its other authorities, so each intermediate authority in the file gets the mark.
+ */
+function asAnchors(file: string, text: string): string {
+  const [head, ...entries] = text.split(BEGIN);
+  const marked = entries.map((entry) => {
+    const { raw, subject, issuer } = parse(file, BEGIN + entry);
+    if (subject === issuer) return BEGIN + entry;
+    const lines = Buffer.concat([raw, TRUSTED_FOR_CLIENTS])
+      .toString("base64")
+      .replace(/.{1,64}/g, "$&\n");
+    const rest = entry.slice(entry.indexOf(END) + END.length);
+    return `-----BEGIN TRUSTED CERTIFICATE-----\n${lines}-----END TRUSTED CERTIFICATE-----${rest}`;
+  });
+  return head + marked.join("");
+}
 
 /** Returns the time at which a certificate expires. */
 export const expiryOf = ({ cert }: Certificate): Date => new Date(new X509Certificate(cert).validTo);
@@ -69,7 +92,7 @@ export function readCertificate(files: CertificateFiles): Certificate {
   // OpenSSL accepts a file without any certificate, and then refuses every client.
   const ca = read(files.ca);
   parse(files.ca, ca);
-  return { ...own, ca };
+  return { ...own, ca: asAnchors(files.ca, ca) };
 }
 
 /**

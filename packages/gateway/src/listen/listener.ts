@@ -1,10 +1,18 @@
 /** Opens a port for any protocol. It does the TLS handshake, bounds the connections, and closes them at shutdown. */
+import { constants } from "node:crypto";
 import { once } from "node:events";
 import { createServer, type AddressInfo, type Server, type Socket } from "node:net";
 import { createServer as createTlsServer, TLSSocket } from "node:tls";
 import { NarsesError, type Logger } from "@narses/core";
 import { formatAddress, type Address } from "./address.ts";
-import { readCertificate, reloadCertificate, type Certificate, type CertificateFiles } from "./certificates.ts";
+import {
+  CREDENTIALS_POLL_MS,
+  readCertificate,
+  reloadCertificate,
+  type Certificate,
+  type CertificateFiles,
+} from "./certificates.ts";
+import { Revocations } from "./revocations.ts";
 
 /** The most connections to the gateway of a service. A further one is closed at once. */
 const CONNECTIONS_MAX = 16_384;
@@ -46,6 +54,8 @@ export interface PortOptions {
 export interface ListenOptions extends PortOptions {
   /** Serves TLS, and reloads these files. With `ca`, a client needs a certificate from that authority. */
   readonly tls?: CertificateFiles | undefined;
+  /** The file that lists revoked client certificates. It is reloaded too. */
+  readonly crl?: string | undefined;
   /** A certificate that never changes, in place of `tls`. */
   readonly certificate?: Certificate | undefined;
   /** Passes the common name of each client to the handler. */
@@ -88,9 +98,15 @@ function serverOf(options: ListenOptions): Server {
   if (certificate === undefined) return createServer(tcp);
   const handshake = { ALPNProtocols: [...protocols], handshakeTimeout: handshakeMs };
   const clients = { requestCert: tls?.ca !== undefined, rejectUnauthorized: options.admitsProbes !== true };
-  const server = createTlsServer({ ...tcp, ...handshake, ...clients, ...certificate });
+  // A resumed session shows no chain, and so would hide a revoked authority.
+  const sessions = options.crl === undefined ? {} : { secureOptions: constants.SSL_OP_NO_TICKET };
+  const server = createTlsServer({ ...tcp, ...sessions, ...handshake, ...clients, ...certificate });
   const report = (text: string, isProblem: boolean): void => logger[isProblem ? "warn" : "info"]({}, text);
-  if (tls !== undefined) server.once("listening", () => reloadCertificate(server, tls, report));
+  const renewing = {
+    setSecureContext: (renewed: Certificate) => server.setSecureContext({ ...renewed, ...sessions }),
+    once: server.once.bind(server),
+  };
+  if (tls !== undefined) server.once("listening", () => reloadCertificate(renewing, tls, report));
   const warn = throttled((problem) =>
     logger.warn({ problem }, "a client failed the TLS handshake; check that it uses TLS and the right certificates"),
   );
@@ -135,6 +151,8 @@ export async function listen(options: ListenOptions): Promise<Listener> {
   const { address, logger } = options;
   const isSecure = (options.tls ?? options.certificate) !== undefined;
   const server = serverOf(options);
+  const revocations = options.crl === undefined ? undefined : new Revocations(options.crl);
+  const warn = throttled((client) => logger.warn({ client }, "a client with a revoked certificate was refused"));
   const sockets = boundedSockets(server, options);
   const waiting = new Map<Socket, NodeJS.Timeout>();
   let handler: ConnectionHandler | undefined;
@@ -143,6 +161,10 @@ export async function listen(options: ListenOptions): Promise<Listener> {
 
   server.on(isSecure ? "secureConnection" : "connection", (socket: Socket) => {
     socket.on("error", () => socket.destroy());
+    if (socket instanceof TLSSocket && revocations?.refuses(socket) === true) {
+      warn(String(socket.remoteAddress));
+      return void socket.destroy();
+    }
     if (handler !== undefined) return handOver(socket);
     const refuse = (): void => {
       waiting.delete(socket);
@@ -156,6 +178,7 @@ export async function listen(options: ListenOptions): Promise<Listener> {
     });
   });
   await bind(server, options);
+  const reloading = revocations && setInterval(() => revocations.reload(logger), CREDENTIALS_POLL_MS).unref();
   const report = throttled((problem) => logger.error({ problem }, "the server could not accept a connection"));
   server.on("error", ({ message }) => report(message));
   return {
@@ -170,6 +193,7 @@ export async function listen(options: ListenOptions): Promise<Listener> {
       waiting.clear();
     },
     close: async () => {
+      clearInterval(reloading);
       const closed = new Promise((resolve) => server.close(resolve));
       for (const socket of sockets) socket.destroy();
       await closed;
