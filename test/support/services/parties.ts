@@ -19,6 +19,7 @@ export interface Grants {
   number: number;
   quotaBytes: number;
   parties: ReturnType<typeof partyOf>[];
+  repair?: string;
 }
 
 interface Answer {
@@ -27,10 +28,10 @@ interface Answer {
 }
 
 /** Blocks hold signatures over this, so the tests spell the format out. */
-function fingerprintOf({ number, quotaBytes, parties }: Grants): string {
+function fingerprintOf({ number, quotaBytes, parties, repair }: Grants): string {
   const rows = parties.map(({ name, keys, prefixes, rights }) => [name, keys, prefixes, rights]);
   return createHash("sha256")
-    .update(JSON.stringify([number, quotaBytes, rows]))
+    .update(JSON.stringify([number, quotaBytes, rows, ...(repair === undefined ? [] : [repair])]))
     .digest("hex");
 }
 

@@ -27,6 +27,11 @@ export const CONSUL: Service<GenesisFlags, ServeFlags> = {
   notReadyAnswer: NOT_READY_ANSWER,
   loadApp: () => Promise.resolve(createConsulApp as () => StateMachine),
   terms: TERMS,
+  repairOption: {
+    flags: "--manager <PUBLIC_KEY>",
+    subject: "the manager",
+    description: "replace all keys that may change every node and run `allow` with this one",
+  },
   addGenesisOptions: (command) => {
     const quota = "size of the data at which writes are refused (default: 2 GiB)";
     command

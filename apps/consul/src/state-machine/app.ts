@@ -160,6 +160,7 @@ export function createConsulApp(): ConsulApp {
     },
     metaOf,
     setQuota: (store, quotaBytes) => saveMeta(store, { ...metaOf(store), quotaBytes }),
+    repair: (store, key) => saveMeta(store, { ...metaOf(store), managers: [key] }),
   });
   return {
     ...app,

@@ -8,6 +8,10 @@ import type { Work } from "./work.ts";
 export const TERMS: GrantTerms = {
   rights: { queries: "create, change and delete all prepared queries" },
   remaining: "take any free name for a node, and register an instance of any service on its own nodes",
+  repair: {
+    pattern: /^[0-9a-f]{64}$/,
+    describe: (key) => `makes ${key} the only key that may change all nodes, while the cluster has no grants`,
+  },
 };
 
 function holderOf({ store }: Work, entry: Entry | undefined): string | undefined {

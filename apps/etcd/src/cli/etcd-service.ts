@@ -1,8 +1,9 @@
 /** Describes the etcd service to the generic commands and to those that all services share. */
+import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { urlOf, type GatewayParts, type Service } from "narses/coordination";
 import type { StateMachine } from "narses";
-import { integerOption } from "narses/cli";
+import { integerOption, usage } from "narses/cli";
 import type { EtcdMirror } from "../service/index.ts";
 import { TERMS } from "../state-machine/grants.ts";
 import { etcdApp, QUOTA_BYTES_DEFAULT, type EtcdGenesis } from "../state-machine/index.ts";
@@ -40,6 +41,15 @@ async function serve(parts: GatewayParts, flags: Partial<ServeFlags>): Promise<(
   };
 }
 
+async function secretIn(file: string): Promise<string> {
+  const [password = ""] = readFileSync(file, "utf8")
+    .replace(/^\uFEFF/, "")
+    .split(/\r?\n/, 1);
+  if (password === "") throw usage(`${file}: put the new password on its first line`, "root-password-file");
+  const { Passwords } = await import("../service/passwords.ts");
+  return new Passwords().secretOf(password);
+}
+
 export const ETCD: Service<GenesisFlags, ServeFlags> = {
   name: "narses-etcd",
   operation: "operation",
@@ -52,6 +62,12 @@ export const ETCD: Service<GenesisFlags, ServeFlags> = {
   protocols: ["http/1.1", "h2"],
   loadApp: () => Promise.resolve(() => etcdApp as StateMachine),
   terms: TERMS,
+  repairOption: {
+    flags: "--root-password-file <FILE>",
+    subject: "root's password",
+    description: "replace a lost password of the user root with the first line of FILE",
+    read: secretIn,
+  },
   addGenesisOptions: (command) => {
     const text = "size of the data at which writes are refused (default: 2 GiB)";
     command.option("--quota-backend-bytes <BYTES>", text, integerOption(1, Number.MAX_SAFE_INTEGER));

@@ -18,7 +18,7 @@ import {
   type CommandContext,
   type Runner,
 } from "narses/cli";
-import { QUOTA_BYTES_DEFAULT, type EtcdGenesis, type Operation, type Outcome } from "../state-machine/index.ts";
+import type { Meta, Operation, Outcome } from "../state-machine/index.ts";
 import { keyOperations, leaseOperations, sizeOf } from "./operations.ts";
 import { invalidSnapshot, readSnapshot, type Snapshot } from "./snapshot.ts";
 
@@ -64,10 +64,15 @@ async function survey(
     found.keys++;
     found.bytes += sizeOf(stored);
   }
-  const quota = (cluster.genesis as EtcdGenesis | null)?.quotaBytes ?? QUOTA_BYTES_DEFAULT;
-  if (found.bytes <= quota) return found;
+  return found;
+}
+
+async function checkQuota({ signal }: CommandContext, client: Client, path: string, found: Contents): Promise<void> {
+  const quota = ((await client.query(null, { signal })).result as Meta).quotaBytes;
+  if (found.bytes <= quota) return;
   const problem = `${path} holds ${count(found.bytes)} bytes of keys and values, but the quota is ${count(quota)}`;
-  throw new CommandError("NO_SPACE", EXIT.refused, `${problem}; run \`init\` with a larger --quota-backend-bytes`);
+  const advice = "raise it with `grants plan --quota-bytes`, or run `init` with a larger --quota-backend-bytes";
+  throw new CommandError("NO_SPACE", EXIT.refused, `${problem}; ${advice}`);
 }
 
 async function submitAll(
@@ -133,9 +138,10 @@ async function importSnapshot(context: CommandContext, path: string, flags: Flag
     const snapshot = await readSnapshot(file, path, { skipHashCheck: flags.skipHashCheck, signal });
     const contents = await survey(context, snapshot, path, cluster);
     const revision = snapshot.revision + flags.bumpRevision;
-    const outcome = await withConnection(flags, { signal, note: output.note }, ({ client }) =>
-      transfer(context, client, snapshot, { ...contents, revision }),
-    );
+    const outcome = await withConnection(flags, { signal, note: output.note }, async ({ client }) => {
+      await checkQuota(context, client, path, contents);
+      return transfer(context, client, snapshot, { ...contents, revision });
+    });
     report(context, snapshot, contents, outcome);
   } finally {
     await file.close();

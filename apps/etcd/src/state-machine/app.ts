@@ -1,7 +1,7 @@
 /** The replicated state machine of the etcd service. It writes, and gateways read from their mirrors. */
 import { defineServiceMachine, renewLeases, type Signer } from "narses/coordination/machine";
 import type { Application } from "narses";
-import { changeAuth } from "./auth.ts";
+import { changeAuth, resetRoot } from "./auth.ts";
 import { compact, skipRecord, sweep } from "./compaction.ts";
 import { continueDeletion, mustWait } from "./deletion.ts";
 import { TERMS } from "./grants.ts";
@@ -102,6 +102,7 @@ export const etcdApp: Application<Operation, Outcome, unknown, Meta> = defineSer
     return outcome ?? { revision: meta.revision };
   },
   metaOf,
+  repair: resetRoot,
   setQuota(store, quotaBytes) {
     const meta = metaOf(store);
     saveMeta(store, { ...meta, quotaBytes, hasNoSpace: meta.hasNoSpace && meta.bytes >= quotaBytes });

@@ -138,3 +138,11 @@ export function changeAuth(store: OrderedStore, operation: OperationOf<"auth">):
   checkRoot(store, operation.caller);
   saveAuthStatus(store, change(store, authStatusOf(store), operation.change));
 }
+
+/** Also gives a password to a root who had only a certificate. It never refuses, so no party can make a change fail. */
+export function resetRoot(store: OrderedStore, secret: string): void {
+  const status = authStatusOf(store);
+  const revision = status.revision + 1;
+  users.put(store, ROOT, { roles: [ROOT], ...users.get(store, ROOT), secret, since: revision });
+  saveAuthStatus(store, { ...status, revision });
+}

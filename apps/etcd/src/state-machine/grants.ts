@@ -20,6 +20,10 @@ export const TERMS: GrantTerms = {
     alarm: "raise or end the alarm that stops all puts",
     import: "import any keys while the store is unused",
   },
+  repair: {
+    pattern: /^scrypt:[A-Za-z0-9+/]{22}==:[A-Za-z0-9+/]{43}=$/,
+    describe: () => "gives the user root a password that the proposal's author knows, and ends root's logins",
+  },
 };
 
 function holderOf(store: OrderedReader, name: string): string | undefined {

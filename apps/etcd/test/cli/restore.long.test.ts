@@ -46,5 +46,6 @@ test("a gateway that was added later serves a restored cluster above every earli
   const { header, kvs } = await post(restored, "kv/range", entry(""));
   expect(kvs).toMatchObject([{ ...entry("saved"), mod_revision: "2" }]);
   expect(Number((header as { revision: string }).revision)).toBeGreaterThan(2 ** 32);
+  expect((header as { revision: string }).revision.length).toBeLessThanOrEqual(14);
   expect(await post(restored, "kv/range", { ...entry(""), revision: 3 })).toMatchObject({ code: 11 });
 });

@@ -1,6 +1,7 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { connect } from "narses";
+import { freePorts } from "narses/cli";
 import { expect, test } from "vitest";
 import { temporaryDirectory } from "../../../../test/support/directories.ts";
 import { ANY_PORT, launch, post, run } from "../cli/program.ts";
@@ -35,11 +36,25 @@ test("an import that was interrupted is finished by the same command, and gives 
   expect(again).toMatchObject({ status: 4, stderr: expect.stringContaining("needs a new cluster") });
 });
 
-test("a snapshot that exceeds the quota or is damaged is refused before the cluster is asked", async () => {
+test("a snapshot that exceeds the quota or is damaged is refused, and fits once the quota is raised", async () => {
   const { directory, path } = prepare();
-  await run("init", directory, "--quota-backend-bytes", "1000");
+  await run(
+    "init",
+    directory,
+    "--quota-backend-bytes",
+    "1000",
+    "--replicas",
+    "1",
+    "--port",
+    String(await freePorts(1)),
+  );
+  const [home, proposal] = [join(directory, "replica-0"), `${path}.json`];
+  await launch(["start", "--home", home]).ready();
   const tooLarge = await run("import", path, "--dir", directory);
   expect(tooLarge).toMatchObject({ status: 4, stderr: expect.stringContaining("--quota-backend-bytes") });
+  await run("grants", "plan", proposal, "--quota-bytes", "100000000", "--dir", directory);
+  await run("grants", "approve", proposal, "--home", home, "--dir", directory);
+  expect(await run("import", path, "--dir", directory)).toMatchObject({ status: 0 });
   writeFileSync(path, SNAPSHOT.subarray(0, -1));
   expect(await run("import", path, "--dir", directory)).toMatchObject({ status: 7 });
 });

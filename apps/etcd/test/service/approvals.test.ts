@@ -101,3 +101,15 @@ test("an old cluster keeps its results until it upgrades, and keeps only the new
   decide({ parties: [ALICE] });
   expect(renew()).toEqual([0, 5_000]);
 });
+
+test("one party can neither reset root's password nor slip a reset into another proposal", async () => {
+  const { bench, approval, approve, propose, send } = await found();
+  const secretOf = (letter: string) => `scrypt:${letter.repeat(22)}==:${letter.repeat(43)}=`;
+  const [plain, honest, own] = [propose({}), propose({ repair: secretOf("a") }), propose({ repair: secretOf("b") })];
+  expect([approve(3, own), approve(0, plain), approve(1, honest)]).toEqual([false, false, false]);
+  expect(send({ ...approval(2, plain), proposal: own })).toBe("GRANTS_UNSIGNED");
+  expect(approve(2, propose({ repair: "x".repeat(100_000) }))).toBe("GRANTS_INVALID");
+  expect(bench.store.get("user/root")).toBeUndefined();
+  expect(approve(2, honest)).toBe(true);
+  expect(bench.store.get("user/root")).toMatchObject({ secret: honest.repair });
+});

@@ -1,6 +1,8 @@
 /** Tests that revisions never go back when data comes from a snapshot of etcd or from a backup. */
 import { expect, test } from "vitest";
 import { bytes, newBench, serve } from "./on-bench.ts";
+import { etcdApp } from "../../src/state-machine/index.ts";
+import { foundService } from "../../../../test/support/services/parties.ts";
 
 const LEASE = Uint8Array.of(0, 0, 0, 0, 0, 0, 0, 9);
 const KEY = { key: bytes("k"), value: bytes("v"), createRevision: 4, modRevision: 70, position: 2, version: 3 };
@@ -46,4 +48,31 @@ test("each restore of one backup continues above what the cluster before it can 
   expect(second.meta().revision).toBeGreaterThanOrEqual(header!.revision! + 99_000);
   await second.advance(1_000);
   expect((await second.range("k")).kvs).toMatchObject([{ mod_revision: 2 }]);
+});
+
+/** Imports up to a revision, takes a backup in 2030 before any gateway has run, and restores it. */
+async function revisionAfterRestore(revision: number, laterMs: number, version = 2) {
+  const { bench, cluster } = await foundService(etcdApp, {}, version);
+  bench.outage(Date.UTC(2030, 0) - bench.time);
+  bench.apply({ type: "import-begin" });
+  bench.apply({ type: "import-end", revision });
+  Object.assign(cluster, { id: "restored", backupTime: bench.time });
+  bench.outage(laterMs);
+  const restored = bench.apply({ type: "adopt", cluster: "restored" }).revision;
+  expect(bench.apply({ type: "adopt", cluster: "restored" }).revision).toBe(restored);
+  return restored;
+}
+
+test.each([80, 5e13])(
+  "a backup at revision %i that no gateway has served continues higher, within 14 digits",
+  async (revision) => {
+    const [first, second] = [await revisionAfterRestore(revision, 1_000), await revisionAfterRestore(revision, 2_000)];
+    expect(first).toBeGreaterThanOrEqual(revision + 100_000);
+    expect(second).toBeGreaterThanOrEqual(first + 100_000);
+    expect(second).toBeLessThan(1e14);
+  },
+);
+
+test("version 1 of the rules still overlooks that restore, so that its blocks replay", async () => {
+  expect(await revisionAfterRestore(80, 1_000, 1)).toBe(81);
 });

@@ -42,6 +42,11 @@ export const ZOOKEEPER: Service<GenesisFlags, ServeFlags> = {
   protocols: [],
   loadApp: () => Promise.resolve(createZooKeeperApp as () => StateMachine),
   terms: TERMS,
+  repairOption: {
+    flags: "--super-digest <USER:HASH>",
+    subject: "the super user",
+    description: 'let this user of the scheme digest pass every ACL; "none" removes the super user',
+  },
   addGenesisOptions: (command) => {
     const text = "size of the tree at which writes are refused (default: 2 GiB)";
     command.option("--quota-bytes <BYTES>", text, integerOption(1, Number.MAX_SAFE_INTEGER));

@@ -31,6 +31,7 @@ export class Backend {
   queuedBytes = 0;
   /** The zxid of the mirror's state. */
   zxid = 0;
+  superDigest: string | undefined;
 
   constructor(mirror: ZooKeeperMirror, logger: Logger, settings: Settings) {
     this.mirror = mirror;

@@ -30,7 +30,8 @@ export interface ZooKeeperService {
 function handOut({ watches }: Backend, served: ReadonlyMap<string, Session>, note: Note): void {
   if (note.type === "change") {
     for (const watcher of watches.fire(note.event, note.path))
-      if (allows(note.acl, watcher.identities, PERMISSION.READ)) watcher.notify(note.event, note.path);
+      if (watcher.isSuper || allows(note.acl, watcher.identities, PERMISSION.READ))
+        watcher.notify(note.event, note.path);
     return;
   }
   const session = served.get(note.session);
@@ -47,22 +48,25 @@ function followNotes({ app, mirror }: ServiceOptions, backend: Backend, served: 
   const dropFrom = (number: number): void => {
     while ((pending.at(-1)?.number ?? 0) >= number) pending.pop();
   };
-  const readMeta = (): Meta => mirror.read(({ store }) => metaOf(store));
+  const takeMeta = (): Meta => {
+    const meta = mirror.read(({ store }) => metaOf(store));
+    backend.zxid = meta.zxid;
+    backend.superDigest = meta.superDigest;
+    return meta;
+  };
   app.listen((number, notes) => {
     dropFrom(number);
     if (notes.length > 0) pending.push({ number, notes });
   });
   mirror.onBlock(() => {
-    const { zxid, operations } = readMeta();
-    backend.zxid = zxid;
-    dropFrom(operations + 1);
+    dropFrom(takeMeta().operations + 1);
     for (const { notes } of pending.splice(0)) for (const note of notes) handOut(backend, served, note);
   });
   mirror.onReset(() => {
-    backend.zxid = readMeta().zxid;
+    takeMeta();
     for (const session of served.values()) session.close("the gateway fell behind and has missed some changes");
   });
-  backend.zxid = readMeta().zxid;
+  takeMeta();
 }
 
 /** No client may see a restored tree before its zxid has been raised. */

@@ -19,6 +19,7 @@ const MULTI_READ_BYTES_MAX: number = 16 << 20;
 export interface Reader {
   readonly session: string;
   readonly identities: readonly Identity[];
+  readonly isSuper: boolean;
   notify(event: EventType, path: string): void;
 }
 
@@ -73,8 +74,8 @@ function* descendantsOf(store: OrderedReader, top: TreeNode): Steps<number> {
 }
 
 /** Without the permission admin, a client does not see the digests of passwords. */
-function shownAcl({ acl }: TreeNode, identities: readonly Identity[]): Acl {
-  if (allows(acl, identities, PERMISSION.ADMIN)) return acl;
+function shownAcl({ acl }: TreeNode, { identities, isSuper }: Reader): Acl {
+  if (isSuper || allows(acl, identities, PERMISSION.ADMIN)) return acl;
   return acl.map(([permissions, scheme, id]) => [
     permissions,
     scheme,
@@ -92,7 +93,7 @@ function lookUp({ store, reader, watches }: Reading, { op, path, watch }: PathRe
   }
   if (node === undefined) return ERROR.NO_NODE;
   const permissions = op === OP.GET_ACL ? PERMISSION.READ | PERMISSION.ADMIN : PERMISSION.READ;
-  if (!allows(node.acl, reader.identities, permissions)) return ERROR.NO_AUTH;
+  if (!reader.isSuper && !allows(node.acl, reader.identities, permissions)) return ERROR.NO_AUTH;
   if (watch) watches.add(reader, path, op === OP.GET_DATA ? WATCH.DATA : WATCH.CHILDREN);
   return node;
 }
@@ -103,7 +104,7 @@ function* writeNode(writer: JuteWriter, { store, reader }: Reading, op: number, 
     yield lengthOf(node.data ?? 0);
     writer.buffer(dataOf(store, node));
   }
-  if (op === OP.GET_ACL) writer.acl(shownAcl(node, reader.identities));
+  if (op === OP.GET_ACL) writer.acl(shownAcl(node, reader));
   if (op === OP.GET_CHILDREN || op === OP.GET_CHILDREN2)
     yield* writeList(
       writer,

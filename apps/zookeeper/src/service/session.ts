@@ -18,6 +18,7 @@ import type { Backend } from "./backend.ts";
 import { Liveness } from "./liveness.ts";
 import { Outbox } from "./outbox.ts";
 import { answerLocally, type Reader, type Reading } from "./reads.ts";
+import { isSuper } from "../state-machine/acl.ts";
 
 /** A connection is not read while this many of its requests wait, or while they have this many bytes. */
 const QUEUED_REQUESTS_MAX = 4_096;
@@ -87,6 +88,10 @@ export class Session implements Reader {
 
   get queued(): number {
     return this.#queue.length;
+  }
+
+  get isSuper(): boolean {
+    return isSuper(this.#backend.superDigest, this.identities);
   }
 
   /** Queues the answer to the greeting. Like every frame, it waits if the session has not been renewed recently. */

@@ -35,6 +35,9 @@ function matches([, scheme, id]: AclEntry, identities: readonly Identity[]): boo
 export const allows = (acl: Acl, identities: readonly Identity[], permissions: number): boolean =>
   acl.some((entry) => (entry[0] & permissions) !== 0 && matches(entry, identities));
 
+export const isSuper = (superDigest: string | undefined, identities: readonly Identity[]): boolean =>
+  identities.some(([scheme, id]) => scheme === "digest" && id === superDigest);
+
 /** Returns what an entry stands for. The scheme auth stands for every user that the connection has logged in as. */
 function expand(entry: AclEntry, identities: readonly Identity[]): Acl {
   const [permissions, scheme, id] = entry;

@@ -1,6 +1,7 @@
 /** The replicated state machine of the ZooKeeper service. */
 import { adoptState, defineServiceMachine, renewLeases, type Signer } from "narses/coordination/machine";
 import { AppRejection, type Application } from "narses";
+import { isSuper } from "./acl.ts";
 import { TERMS } from "./grants.ts";
 import { beginImport, importNode, plantTree } from "./moving-in.ts";
 import { operationSchema, type Context, type Operation, type OperationOf, type Outcome } from "./operations.ts";
@@ -30,8 +31,9 @@ export interface ZooKeeperApp extends Application<Operation, Outcome, unknown, M
 function write({ charge }: Context, work: Work, operation: OperationOf<"write">, signer: Signer): void {
   const { session, generation, identities } = operation;
   checkAttachment(work, operation, signer);
+  const writer = { session, identities, isSuper: isSuper(work.meta.superDigest, identities), signer, charge };
   for (const own of operation.writes) {
-    const answer = execute(work, { session, identities, signer, charge }, own);
+    const answer = execute(work, writer, own);
     work.notes.push({ type: "answer", session, generation, zxid: work.meta.zxid, answer });
   }
 }
@@ -128,6 +130,13 @@ export function createZooKeeperApp(): ZooKeeperApp {
     },
     metaOf,
     setQuota: (store, quotaBytes) => saveMeta(store, { ...metaOf(store), quotaBytes }),
+    repair(store, superDigest) {
+      const meta = metaOf(store);
+      delete meta.superDigest;
+      saveMeta(store, superDigest === "none" ? meta : { ...meta, superDigest });
+    },
+    powerIn: (store) =>
+      metaOf(store).superDigest && "a super user passes every ACL; remove it with `grants plan --super-digest none`",
   });
   return {
     ...app,

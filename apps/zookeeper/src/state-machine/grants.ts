@@ -8,6 +8,11 @@ import { PERMISSION } from "./vocabulary.ts";
 export const TERMS: GrantTerms = {
   hasPaths: true,
   rights: { import: "import any nodes while the tree is unused" },
+  repair: {
+    pattern: /^(?:none|[\w.@-]{1,64}:[A-Za-z0-9+/]{27}=)$/,
+    describe: (digest) =>
+      digest === "none" ? "removes the super user" : `lets whoever knows the password of ${digest} pass every ACL`,
+  },
 };
 
 const bytesOf = (path: string): string => textOf(Buffer.from(path));

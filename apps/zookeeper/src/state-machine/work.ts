@@ -24,6 +24,8 @@ export interface Meta {
   isImporting: boolean;
   /** The cluster in which the tree was last served. */
   cluster: string | null;
+  /** The digest of the user who passes every ACL. Only a repair sets it. */
+  superDigest?: string;
 }
 
 export const metaOf = (store: AppReader): Meta => store.get(META_KEY) as Meta;

@@ -17,6 +17,8 @@ export const BUILT_IN: readonly string[] = ["/", "/zookeeper", "/zookeeper/confi
 export interface Writer {
   readonly session: string;
   readonly identities: readonly Identity[];
+  /** The super user passes every ACL, but not the grants. */
+  readonly isSuper: boolean;
   readonly signer: Signer;
   readonly charge: Context["charge"];
 }
@@ -39,7 +41,7 @@ const exceedsQuota = ({ meta }: Work, added: number): boolean => added > 0 && me
 /** Returns the node, or the error if it is missing, forbidden or has another version. */
 function reach(
   node: TreeNode | undefined,
-  { identities, charge }: Writer,
+  { identities, isSuper, charge }: Writer,
   {
     permission,
     version = -1,
@@ -49,7 +51,7 @@ function reach(
   if (node === undefined) return ERROR.NO_NODE;
   // The store does not see this work, and in a multi it does not even see most reads.
   charge?.(node.acl.length * (1 + identities.length));
-  if (!allows(node.acl, identities, permission)) return ERROR.NO_AUTH;
+  if (!isSuper && !allows(node.acl, identities, permission)) return ERROR.NO_AUTH;
   return version === -1 || version === node[field] ? node : ERROR.BAD_VERSION;
 }
 

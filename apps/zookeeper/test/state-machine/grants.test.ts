@@ -101,3 +101,13 @@ test("an import needs its right, and a grant must be a path", async () => {
   for (const path of ["", "a", "/a/", "/a//b"])
     expect(approve(0, propose({ parties: [partyOf("alice", [path])] }))).toBe("GRANTS_INVALID");
 });
+
+test("a party that claims the super user's digest stays within its grants", async () => {
+  const { service } = await withSession({ parties });
+  const repair = `super:${"a".repeat(27)}=`;
+  service.decide({ repair });
+  const { nodes } = metaOf(service.bench.store);
+  const writes = [create("/shared"), create("/foreign")];
+  service.bench.apply({ type: "write", session: SESSION, generation: 0, identities: [["digest", repair]], writes });
+  expect(metaOf(service.bench.store).nodes).toBe(nodes + 1);
+});

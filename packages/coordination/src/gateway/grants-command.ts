@@ -9,6 +9,7 @@ import {
   examples,
   EXIT,
   integerOption,
+  Option,
   readPassphrase,
   requireNewFile,
   usage,
@@ -65,6 +66,7 @@ function grantsText(grants: Grants, inForce: Grants, terms: GrantTerms): string 
     `Change ${grants.number} has the fingerprint ${fingerprintOf(grants)}.`,
     ...[...after].map((line) => `${before.has(line) ? " " : "+"} ${line}`),
     ...[...before].filter((line) => !after.has(line)).map((line) => `- ${line}`),
+    ...(grants.repair === undefined ? [] : [`! this change ${terms.repair?.describe(grants.repair)}`]),
   ];
   return lines.map(visible).join("\n");
 }
@@ -81,14 +83,16 @@ function show({ output, connection, grants, ballot, terms }: Run, [file]: Args):
   output.result({ ...shown, fingerprint: fingerprintOf(shown), pending }, lines.join("\n"));
 }
 
-async function plan({ output, flags, grants, program, terms }: Run, args: Args): Promise<void> {
+async function plan({ output, flags, grants, program, terms }: Run, args: Args, repair?: string): Promise<void> {
   const file = argument(args, 0);
   const members = await Promise.all((flags.member ?? []).map(loadMember));
-  const proposal: Grants = {
+  const draft = {
     number: grants.number + 1,
     quotaBytes: flags.quotaBytes ?? grants.quotaBytes,
     parties: extendParties(grants.parties, members, flags, terms),
+    repair,
   };
+  const proposal = checked("the proposal", () => parseGrants(draft, terms));
   for (const { name } of members)
     if (grants.parties.some((party) => party.name === name))
       output.note(
@@ -138,7 +142,8 @@ async function withdraw(run: Run): Promise<void> {
   run.output.result({ number }, `This replica now approves no proposal. Change ${number} stays in force.`);
 }
 
-export function addGrants(parent: Command, runner: Runner, { name: program }: Service, terms: GrantTerms): void {
+export function addGrants(parent: Command, runner: Runner, service: Service, terms: GrantTerms): void {
+  const { name: program, repairOption } = service;
   const add = (syntax: string, text: string, example: string, act: (run: Run, args: Args) => unknown): Command => {
     const command = addClusterOptions(parent.command(syntax).description(text), { signs: true });
     examples(command, [`${program} grants ${example} --dir ./acme`]);
@@ -154,15 +159,20 @@ export function addGrants(parent: Command, runner: Runner, { name: program }: Se
     return command;
   };
   add("show [FILE]", "show the grants in force or those of a proposal, and the pending approvals", "show", show);
-  const planning = add(
+  const repairing = repairOption && new Option(repairOption.flags, repairOption.description);
+  const planning: Command = add(
     "plan <FILE>",
     "write a proposal that extends the grants in force",
     `plan grants.json --right acme=${Object.keys(terms.rights)[0]}`,
-    plan,
+    async (run, args) => {
+      const given = repairing && (planning.getOptionValue(repairing.attributeName()) as string | undefined);
+      await plan(run, args, given && (await (repairOption?.read?.(given) ?? given)));
+    },
   );
   addGrantOptions(planning, terms)
     .option("--member <FILE>", "add the party of this member.json, or replace its keys; may be repeated", repeated)
     .option("--quota-bytes <BYTES>", "set the quota", integerOption(1, Number.MAX_SAFE_INTEGER));
+  if (repairing !== undefined) planning.addOption(repairing);
   const home = ["--home <DIR>", "home directory of your replica, whose key signs"] as const;
   add(
     "approve <FILE>",

@@ -32,9 +32,10 @@ import type { Service } from "./service.ts";
  * runProgram(argv, surroundings, { name, description, version, commands: serviceCommands(service, [importCommand]) });
  */
 export function serviceCommands(service: Service, own: readonly Register[]): readonly Register[] {
-  const { terms } = service;
+  const { terms, repairOption } = service;
   const grants: Register = (program, runner) => {
-    const description = "show or change what each party may do, and the quota";
+    const rest = repairOption === undefined ? "and the quota" : `the quota, and ${repairOption.subject}`;
+    const description = `show or change what each party may do, ${rest}`;
     if (terms !== undefined) addGrants(program.command("grants").description(description), runner, service, terms);
   };
   const generic =

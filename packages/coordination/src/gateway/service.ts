@@ -33,6 +33,15 @@ export interface Service<GenesisFlags extends object = object, ServeFlags extend
   readonly notReadyAnswer?: string;
   /** The terms of a state machine from `defineServiceMachine`. With them, the commands offer grants. */
   readonly terms?: GrantTerms;
+  /** The option of `grants plan` that proposes the repair in `terms`. */
+  readonly repairOption?: {
+    readonly flags: string;
+    /** A few words for the list of commands, such as "root's password". */
+    readonly subject: string;
+    readonly description: string;
+    /** Turns the option's argument into the repair. By default, they are the same. */
+    read?(argument: string): Promise<string>;
+  };
   /** Adds the options that `genesisOf` reads. */
   addGenesisOptions(command: Command): void;
   /** `admin` is the public key of the cluster's admin, in hex. */

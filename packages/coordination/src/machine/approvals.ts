@@ -34,6 +34,8 @@ export interface Ballot {
   /** The cluster in which the votes were cast. A backup may hold an approval that was withdrawn later. */
   readonly cluster: string;
   readonly votes: readonly Vote[];
+  /** The repair of the change in force, which is part of its fingerprint. */
+  readonly repair?: string;
 }
 
 export interface Electorate {
@@ -51,9 +53,10 @@ export const approvalsNeeded = ({ replicaKeys, f }: Electorate): number => quoru
 export const votesOf = ({ cluster, votes }: Ballot, { id, replicaKeys }: Electorate): readonly Vote[] =>
   cluster === id ? votes.filter(({ replica }) => replicaKeys.includes(replica)) : [];
 
-export function fingerprintOf({ number, quotaBytes, parties }: Grants): string {
+export function fingerprintOf({ number, quotaBytes, parties, repair }: Grants): string {
   const rows = parties.map(({ name, keys, prefixes, rights }) => [name, keys, prefixes, rights]);
-  return toHex(sha256(Buffer.from(JSON.stringify([number, quotaBytes, rows]))));
+  const fields = [number, quotaBytes, rows, ...(repair === undefined ? [] : [repair])];
+  return toHex(sha256(Buffer.from(JSON.stringify(fields))));
 }
 
 type Choice = Pick<Approval, "replica" | "proposal">;
@@ -98,9 +101,15 @@ export function approve(
   const votes = [...votesOf(ballot, cluster).filter((other) => other.replica !== replica), vote];
   const alike = votes.filter(({ fingerprint }) => fingerprint === vote.fingerprint);
   if (proposal === null || alike.length < approvalsNeeded(cluster)) {
-    store.put(BALLOT_KEY, { number: ballot.number, cluster: cluster.id, votes } satisfies Ballot);
+    store.put(BALLOT_KEY, { ...ballot, cluster: cluster.id, votes } satisfies Ballot);
     return undefined;
   }
-  store.put(BALLOT_KEY, { number: proposal.number, cluster: cluster.id, votes: [] } satisfies Ballot);
+  const { number, repair } = proposal;
+  store.put(BALLOT_KEY, {
+    number,
+    cluster: cluster.id,
+    votes: [],
+    ...(repair !== undefined && { repair }),
+  } satisfies Ballot);
   return proposal;
 }

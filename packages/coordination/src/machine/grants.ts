@@ -32,6 +32,13 @@ export interface GrantTerms {
   readonly hasPaths?: boolean;
   /** What every party can do despite the grants, besides what holds for all services. */
   readonly remaining?: string;
+  /** The repair that a proposal may carry, which lets operators back in after they have locked themselves out. */
+  readonly repair?: {
+    /** Matches the valid values. It must bound their length. */
+    readonly pattern: RegExp;
+    /** Tells the parties what they approve. */
+    describe(value: string): string;
+  };
 }
 
 export interface Grants {
@@ -40,6 +47,8 @@ export interface Grants {
   readonly quotaBytes: number;
   /** Without parties, every key that the cluster admits may do everything. */
   readonly parties: readonly Party[];
+  /** The repair that runs once, when this change takes effect. */
+  readonly repair?: string;
 }
 
 export const partiesIn = (store: AppReader): readonly Party[] => (store.get(PARTIES_KEY) ?? []) as readonly Party[];
@@ -98,10 +107,21 @@ export function parseParties(value: unknown, terms: GrantTerms): readonly Party[
 
 /** The fields of the result have a fixed order. @throws AppRejection GRANTS_INVALID. */
 export function parseGrants(value: unknown, terms: GrantTerms): Grants {
-  const { number, quotaBytes, parties } = fieldsOf(value, "a proposal", ["number", "quotaBytes", "parties"]);
+  const { number, quotaBytes, parties, repair } = fieldsOf(value, "a proposal", [
+    "number",
+    "quotaBytes",
+    "parties",
+    "repair",
+  ]);
   const isPositive = (count: unknown): count is number => Number.isSafeInteger(count) && (count as number) > 0;
   demand(isPositive(number) && isPositive(quotaBytes), "number and quotaBytes must be positive integers");
-  return { number, quotaBytes, parties: parseParties(parties, terms) };
+  const grants = { number, quotaBytes, parties: parseParties(parties, terms) };
+  if (repair === undefined) return grants;
+  demand(
+    typeof repair === "string" && terms.repair?.pattern.test(repair) === true,
+    "the repair has the wrong form; see `grants plan --help`",
+  );
+  return { ...grants, repair };
 }
 
 /** Returns the parties that a genesis value names. @throws AppRejection GRANTS_INVALID. */

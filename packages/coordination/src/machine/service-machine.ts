@@ -49,6 +49,10 @@ interface ServiceDefinition<Op extends Typed, Result, Meta> {
   /** Returns the counters, which answer every question but the one for the grants. */
   metaOf(store: AppReader): Meta;
   setQuota(store: AppStore, quotaBytes: number): void;
+  /** Applies a repair that f + 1 replicas have approved. The value matches `terms.repair`. */
+  repair?(store: OperationContext["store"], value: string): void;
+  /** Describes the power that a repair has left with somebody, for `status`. */
+  powerIn?(store: AppReader): string | undefined;
 }
 
 function clusterOf({ membership }: Pick<OperationContext, "membership">): Electorate {
@@ -89,7 +93,11 @@ export function defineServiceMachine<Op extends Typed, Result, Meta extends { re
   function answerOf(store: AppReader): GrantsAnswer {
     const ballot = ballotIn(store);
     const { quotaBytes } = service.metaOf(store);
-    return { grants: { number: ballot.number, quotaBytes, parties: partiesIn(store) }, ballot };
+    const { number, repair } = ballot;
+    return {
+      grants: { number, quotaBytes, parties: partiesIn(store), ...(repair !== undefined && { repair }) },
+      ballot,
+    };
   }
 
   const app = defineStateMachine({
@@ -110,7 +118,9 @@ export function defineServiceMachine<Op extends Typed, Result, Meta extends { re
     notices({ store, version, membership }) {
       if (version < GRANTS_VERSION) return [{ kind: "warning", text: OLD_RULES }];
       const pending = membership.cluster === undefined ? [] : pendingIn(ballotIn(store), clusterOf({ membership }));
-      return [...pending, ...powersOf(partiesIn(store), terms)];
+      const text = atOnce(service.powerIn?.(store), "powerIn must be synchronous");
+      const own = text === undefined ? [] : [{ kind: "power", text } as const];
+      return [...pending, ...own, ...powersOf(partiesIn(store), terms)];
     },
     query: (question: unknown, { store, version }) =>
       question === GRANTS_QUESTION && version >= GRANTS_VERSION ? answerOf(store) : service.metaOf(store),
@@ -126,6 +136,8 @@ export function defineServiceMachine<Op extends Typed, Result, Meta extends { re
     if (decided === undefined) return false;
     saveParties(context.store, decided.parties);
     atOnce(service.setQuota(context.store, decided.quotaBytes), "setQuota must be synchronous");
+    if (decided.repair !== undefined)
+      atOnce(service.repair?.(context.store, decided.repair), "repair must be synchronous");
     return true;
   }
 

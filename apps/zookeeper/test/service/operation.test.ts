@@ -1,0 +1,33 @@
+/** Tests what an operator does to a running service. */
+import { createHash } from "node:crypto";
+import { expect, test } from "vitest";
+import { decide } from "../../../../test/support/services/operator.ts";
+import { runCommandLine } from "../../src/cli/program.ts";
+import { OP } from "../../src/protocol/requests.ts";
+import { OPEN_ACL } from "../../src/state-machine/acl.ts";
+import { ERROR, PERMISSION, type Acl } from "../../src/state-machine/vocabulary.ts";
+import { call, create, getData, logIn, SYNC } from "../support/calls.ts";
+import { Client } from "../support/client.ts";
+import { startGateway, startLoneReplica } from "../support/in-process.ts";
+
+test("an approved super user unlocks the root, and loses its power with the next repair", async () => {
+  const directory = await startLoneReplica();
+  const { port } = await startGateway(directory);
+  const [user, operator] = [await Client.connect(port), await Client.connect(port)];
+  const lost: Acl = [[PERMISSION.ALL, "digest", "lost:password"]];
+  const setRoot = (acl: Acl) => call(OP.SET_ACL, "/", { acl }, -1);
+  const denied = { error: ERROR.NO_AUTH };
+  await user.must(create("/private", "", 0, lost), setRoot(lost), logIn("super:guess"));
+  await operator.must(logIn("super:secret"));
+  expect(await operator.send(setRoot(OPEN_ACL))).toMatchObject(denied);
+
+  const hash = createHash("sha1").update("super:secret").digest("base64");
+  await decide(runCommandLine, directory, "--super-digest", `super:${hash}`);
+  expect(await user.send(setRoot(OPEN_ACL))).toMatchObject(denied);
+  await operator.must(setRoot(OPEN_ACL), getData("/private"));
+  await user.must(create("/kafka"));
+
+  await decide(runCommandLine, directory, "--super-digest", "none");
+  await operator.must(SYNC);
+  expect(await operator.send(getData("/private"))).toMatchObject(denied);
+});
