@@ -1,12 +1,14 @@
 /** Names what is counted, and for which clusters. */
 
-export type Protocol = "pbft" | "linear" | "raft" | "paxos";
+/** "classic" is PBFT without the parameter `compactViewChange`. */
+export type Protocol = "pbft" | "linear" | "raft" | "paxos" | "classic";
 
 export const PROTOCOLS: Readonly<Record<Protocol, { readonly title: string; readonly messages: string }>> = {
   pbft: { title: "PBFT", messages: "2n(n − 1)" },
   linear: { title: "PBFT, linear mode", messages: "5(n − 1)" },
   raft: { title: "Raft", messages: "2(n − 1)" },
   paxos: { title: "Multi-Paxos", messages: "2(n − 1)" },
+  classic: { title: "PBFT, classic", messages: "2n(n − 1)" },
 };
 
 export type CostName = "messages" | "bytes" | "signaturesMade" | "signaturesChecked" | "diskWaits" | "delays";

@@ -30,6 +30,7 @@ export {
   batchOf,
   faultsOf,
   isByzantine,
+  isCompact,
   loadBytes,
   parametersOf,
   problemOfCase,

@@ -11,6 +11,7 @@ import {
   type Parameters,
   type Quorums,
 } from "@narses/core";
+import { compactLogWindowMax } from "@narses/core/internal";
 import { RESULT } from "./clusters/executed.ts";
 import { PROTOCOLS, type Cluster, type Load, type Protocol } from "./costs.ts";
 import { bundleBytes, shapeOf, sum, type BatchShape } from "./theory/sizes.ts";
@@ -43,8 +44,10 @@ export type Step =
   /** Discards what was counted so far. */
   | { readonly type: "count" };
 
-export const isByzantine = (protocol: Protocol): protocol is "pbft" | "linear" =>
-  protocol === "pbft" || protocol === "linear";
+export const isByzantine = (protocol: Protocol): protocol is "pbft" | "linear" | "classic" =>
+  protocol !== "raft" && protocol !== "paxos";
+
+export const isCompact = (protocol: Protocol): boolean => protocol === "pbft" || protocol === "linear";
 
 /** Returns the size of the smallest cluster that tolerates `f` faults. */
 export const replicasFor = (protocol: Protocol, f: number): number => (isByzantine(protocol) ? 3 : 2) * f + 1;
@@ -70,11 +73,14 @@ export const loadBytes = (load: Load): number =>
 /** Returns a new cluster's defaults, except that the primary proposes at once and the first checkpoint comes early. */
 export function parametersOf(one: Case): Parameters {
   const { protocol, scenario, slots } = one;
-  const defaults = defaultParameters(quorumsOf(one), isByzantine(protocol) ? undefined : protocol);
+  const defaults = isCompact(protocol)
+    ? DEFAULT_PARAMETERS
+    : defaultParameters(quorumsOf(one), isByzantine(protocol) ? undefined : protocol);
   return {
     ...defaults,
     batchDelayTicks: 0,
     linear: protocol === "linear",
+    compactViewChange: isCompact(protocol),
     ...(scenario === "view-change" && { checkpointInterval: Math.min(2, defaults.checkpointInterval) }),
     ...(scenario === "checkpoint" && { checkpointInterval: slots, logWindow: 2 * slots, pipelineDepth: 1 }),
   };
@@ -98,7 +104,9 @@ export function problemOfCase(one: Case): string | undefined {
   const { logWindow, pipelineDepth } = parametersOf(one);
   if (slots > logWindow) return `its log window holds only ${logWindow} slots, so lower --slots`;
   if (open > pipelineDepth) return `at most ${pipelineDepth} of its slots can be open, so lower --open`;
-  const windowMax = isByzantine(protocol) ? logWindowMax(quorumsOf(one)) : Infinity;
+  const windowMax = isByzantine(protocol)
+    ? (isCompact(protocol) ? compactLogWindowMax : logWindowMax)(quorumsOf(one))
+    : Infinity;
   return logWindow > windowMax
     ? `its checkpoints are at most ${windowMax >> 1} slots apart, so lower --slots`
     : undefined;

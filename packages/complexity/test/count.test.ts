@@ -37,19 +37,33 @@ test("a bundle above 8 KiB travels from its client to every replica, and the pro
   expect(ofSize(8_193)).toMatchObject({ requests: { messages: 4 }, counted: { bytes: 3_078 }, busiestBytes: 882 });
 });
 
-test.each<Protocol>(["pbft", "linear", "raft", "paxos"])("%s meets the closed forms of every scenario", (protocol) => {
-  for (const settings of [
-    { operations: 260 }, // This batch has a large bundle and a small one.
-    { scenario: "checkpoint", slots: 3 },
-    { scenario: "view-change" },
-    { scenario: "view-change", slots: 3, open: 1, operations: 100 },
-    { scenario: "view-change", slots: 40, open: 8 },
-  ] as const) {
-    for (const size of [{}, { n: 8, crashed: 1 }]) {
-      const { counted, closedForm } = countCase({ ...FOUR, protocol, ...size, ...settings });
-      expect(closedForm, JSON.stringify(settings)).toMatchObject({ messages: counted.messages, bytes: counted.bytes });
+test.each<Protocol>(["pbft", "linear", "raft", "paxos", "classic"])(
+  "%s meets the closed forms of every scenario",
+  (protocol) => {
+    for (const settings of [
+      { operations: 260 }, // This batch has a large bundle and a small one.
+      { scenario: "checkpoint", slots: 3 },
+      { scenario: "view-change" },
+      { scenario: "view-change", slots: 3, open: 1, operations: 100 },
+      { scenario: "view-change", slots: 40, open: 8 },
+    ] as const) {
+      for (const size of [{}, { n: 8, crashed: 1 }]) {
+        const { counted, closedForm } = countCase({ ...FOUR, protocol, ...size, ...settings });
+        expect(closedForm, JSON.stringify(settings)).toMatchObject({
+          messages: counted.messages,
+          bytes: counted.bytes,
+        });
+      }
     }
-  }
+  },
+);
+
+test("a view change of 16 replicas with 8 open slots takes less than a megabyte, however many are decided", () => {
+  const bytesAfter = (slots: number) =>
+    countCase({ ...FOUR, protocol: "pbft", n: 16, scenario: "view-change", slots, open: 8 }).counted.bytes;
+  const bytes = bytesAfter(8);
+  expect(bytes).toBeLessThan(1e6);
+  expect(bytesAfter(30)).toBe(bytes);
 });
 
 test("the fitted exponent is that of n, whatever the x axis shows, and needs two sizes", () => {

@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { connect, Epochs, type Client } from "@narses/client";
 import type { Protocol } from "@narses/complexity";
+import { isByzantine, isCompact } from "@narses/complexity/internal";
 import { DEFAULT_PARAMETERS, toHex, type ClusterConfig, type Parameters as ClusterParameters } from "@narses/core";
 import { generateSeed, signingKeyFromSeed } from "@narses/crypto";
 import { createCluster } from "@narses/host";
@@ -94,13 +95,14 @@ export async function withProcesses<T>(
   try {
     const slowdown = slowdownOf(n);
     const { cluster, homes } = await createCluster(join(directory, "bench"), {
-      engine: protocol === "linear" ? "pbft" : protocol,
+      engine: isByzantine(protocol) ? "pbft" : protocol,
       replicas: n,
       port: await portsFor(n),
       parameters: {
         // A lost connection is noticed about as soon as without the slowdown.
         disconnectTimeoutTicks: Math.ceil(DEFAULT_PARAMETERS.disconnectTimeoutTicks / slowdown),
         linear: protocol === "linear",
+        compactViewChange: isCompact(protocol),
         ...options.parameters,
       },
       genesis: genesisFor(options.genesis, keys),

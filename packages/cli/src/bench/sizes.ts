@@ -19,9 +19,10 @@ function engines(text: string): Protocol[] {
 }
 
 export const enginesOption = (): Option =>
-  new Option("--engine <NAMES>", "pbft, linear (PBFT in linear mode), raft or paxos, separated by commas").argParser(
-    engines,
-  );
+  new Option(
+    "--engine <NAMES>",
+    "pbft, linear (PBFT in linear mode), classic (PBFT without compactViewChange), raft or paxos, separated by commas",
+  ).argParser(engines);
 
 /** `sizes` names the option that this one replaces. */
 export const faultsOption = (sizes: string): Option =>

@@ -2,7 +2,7 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { getHeapStatistics } from "node:v8";
 import { Option, type Command } from "commander";
-import { bundleBytes, PROTOCOLS, type Protocol } from "@narses/complexity";
+import { bundleBytes, type Protocol } from "@narses/complexity";
 import {
   counting,
   isByzantine,
@@ -30,7 +30,7 @@ import { count, plural } from "../table.ts";
 import { addLoadBenchmarks } from "./bench-load.ts";
 
 const { batchBytesMax, batchOperationsMax, bundleBytesMax, logWindow, pipelineDepth } = DEFAULT_PARAMETERS;
-/** The log window of 64 replicas still holds the slots of the view change. */
+/** The classic log window of 64 replicas still holds the slots of the view change. */
 const DEFAULT_SLOTS = { batch: 0, "view-change": 16, checkpoint: 1 } as const;
 
 interface Flags {
@@ -82,7 +82,7 @@ const heapOf = ({ protocol, n, slots, open, operations }: Case): number =>
 function memoryOf(one: Case, real: boolean): number {
   const batches = one.n * loadBytes(one) * (1 + 3 * one.open);
   // Every real replica holds its own copy of all VIEW-CHANGE messages.
-  const reports = isByzantine(one.protocol) && one.scenario === "view-change" ? one.n * heapOf(one) : 0;
+  const reports = one.protocol === "classic" && one.scenario === "view-change" ? one.n * heapOf(one) : 0;
   return (
     heapOf(one) + (isByzantine(one.protocol) ? 0 : batches) + (real ? processesBytes(one.n) + batches + reports / 2 : 0)
   );
@@ -136,7 +136,7 @@ export function addBench(group: Command, runner: Runner): void {
     .description("count the messages, bytes, signatures, disk waits and delays of a protocol, beside the closed forms")
     .option("--n <SIZES>", "numbers of replicas, separated by commas", numbersOption(REPLICAS_MAX), [4, 7, 16, 31])
     .addOption(faultsOption("n"))
-    .addOption(enginesOption().default(Object.keys(PROTOCOLS)))
+    .addOption(enginesOption().default(["pbft", "linear", "raft", "paxos"]))
     .addOption(new Option("--scenario <NAME>", "what to count").choices(SCENARIOS).default("batch"))
     .option(
       "--slots <N>",
@@ -155,7 +155,7 @@ export function addBench(group: Command, runner: Runner): void {
     .option("--csv <FILE>", "write the counts to FILE, and beside it as .json, as a page (.html) and as plots (.svg)");
   examples(command, [
     "narses bench complexity --f 1,2,5,10 --csv out.csv",
-    "narses bench complexity --n 4,7,16 --scenario view-change --slots 100 --open 8",
+    "narses bench complexity --n 4,7,16 --engine pbft,classic --scenario view-change --slots 100 --open 8",
     "narses bench complexity --n 4 --batch 100 --real",
   ]);
   runner.run(command, (context, _args, flags: Flags) => complexity(context, command, flags));

@@ -53,6 +53,6 @@ function crashTolerant({ protocol, n, crashed }: Cluster, shape: BatchShape): Co
 }
 
 export function closedFormOf(cluster: Cluster, shape: BatchShape): Costs {
-  if (cluster.protocol === "pbft") return pbft(cluster, shape);
+  if (cluster.protocol === "pbft" || cluster.protocol === "classic") return pbft(cluster, shape);
   return cluster.protocol === "linear" ? linear(cluster, shape) : crashTolerant(cluster, shape);
 }

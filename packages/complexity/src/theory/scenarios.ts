@@ -11,20 +11,48 @@ import { batchBytes, CHECKPOINT_BYTES, VOTE_BYTES, VOTE_FRAME_OVERHEAD_BYTES, vo
 /** Multi-Paxos adds at most this much to each batch when it fills a message. */
 const SLOT_OVERHEAD_BYTES = 64;
 
-/** Every slot since the checkpoint is reported with its certificate, and gets new votes, whether or not it is open. */
-function viewChange({ protocol, n, crashed, slots }: Case): Volume {
+/** A compact VIEW-CHANGE takes this much, and `CLAIM_BYTES` for each open slot. */
+const REPORT_BYTES = 92;
+const CLAIM_BYTES = 16;
+/** The header of a frame that wraps a signed message. */
+const WRAPPER_BYTES = 6;
+
+/** Returns the size of a classic VIEW-CHANGE with certificates for so many slots, and without a checkpoint's proof. */
+const withCertificates = (n: number, slots: number): number =>
+  viewChangeBytes(n, slots, { count: slots * (quorums(n).strong - 1), bytes: voteFrameBytes(1) });
+
+/** Every slot since the checkpoint is reported to everybody with its certificate, whether or not it is open. */
+function classicReports({ n, slots }: Case, m: number): Volume {
+  const report = withCertificates(n, slots) + quorums(n).strong * CHECKPOINT_BYTES;
+  return { messages: (m + 1) * (n - 1), bytes: (n - 1) * (m * report + newViewBytes(n, slots, report)) };
+}
+
+/** The certificates of the open slots go from each backup to the new primary, and from it to everybody. */
+function compactReports({ n, open }: Case, m: number): Volume {
+  const report = REPORT_BYTES + open * CLAIM_BYTES;
+  // An empty list of certificates has two counts of four bytes.
+  const certificates = withCertificates(n, open) - withCertificates(n, 0) + 8;
+  const backed = open > 0 ? m - 1 : 0;
+  return {
+    messages: (m + 1) * (n - 1) + backed,
+    bytes:
+      (n - 1) * (m * report + newViewBytes(n, open, report) + certificates) +
+      backed * (WRAPPER_BYTES + report + certificates),
+  };
+}
+
+/** The reported slots get new votes. */
+function viewChange(one: Case): Volume {
+  const { protocol, n, crashed } = one;
   const m = n - crashed - 1;
-  const { strong } = quorums(n);
-  const prepares = { count: slots * (strong - 1), bytes: voteFrameBytes(1) };
-  const report = viewChangeBytes(n, slots, prepares) + strong * CHECKPOINT_BYTES;
+  const [slots, reports] =
+    protocol === "classic" ? [one.slots, classicReports(one, m)] : [one.open, compactReports(one, m)];
   const frames = Math.ceil(slots / votesPerFrameMax(n));
   // In linear mode, a backup sends these votes to the primary first, and then to everybody.
   const copies = (2 * m - 1) * (n - 1) + (protocol === "linear" ? 2 * (m - 1) : 0);
   return {
-    messages: (m + 1) * (n - 1) + copies * frames,
-    bytes:
-      (n - 1) * (m * report + newViewBytes(n, slots, report)) +
-      copies * (frames * VOTE_FRAME_OVERHEAD_BYTES + slots * VOTE_BYTES),
+    messages: reports.messages + copies * frames,
+    bytes: reports.bytes + copies * (frames * VOTE_FRAME_OVERHEAD_BYTES + slots * VOTE_BYTES),
   };
 }
 
