@@ -128,7 +128,13 @@ export async function createSuccessor(
     // new cluster starts at that number, so it cannot mistake any of those records for its own next epoch.
     epoch: old.epoch + 1,
     // The state keeps its layout, so `orderedKeys` must keep its value.
-    parameters: { workMax: 0, idempotencyMs: 0, ...old.parameters, orderedKeys: old.parameters.orderedKeys === true },
+    parameters: {
+      workMax: 0,
+      idempotencyMs: 0,
+      compactViewChange: false,
+      ...old.parameters,
+      orderedKeys: old.parameters.orderedKeys === true,
+    },
   });
   beginApproval(directory, made.cluster, epochs);
   return { ...made, origin };

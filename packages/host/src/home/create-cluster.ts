@@ -109,6 +109,17 @@ const NEW_CLUSTERS: Partial<Parameters> = {
   workMax: 250_000,
   idempotencyMs: 7 * 86_400_000,
 };
+/** Without the compact view change, the defaults of these parameters shrink in a large cluster. */
+const WINDOW = ["checkpointInterval", "logWindow", "pipelineDepth"] as const;
+
+function newParameters({ engine, parameters = {} }: CreateClusterOptions): Partial<Parameters> {
+  const compactViewChange = parameters.compactViewChange ?? !isEngineName(engine);
+  // A window or an interval that is given alone must still fit the default of the other one.
+  const isNormal = compactViewChange && (parameters.logWindow ?? parameters.checkpointInterval) === undefined;
+  const window = isNormal ? Object.fromEntries(WINDOW.map((name) => [name, PARAMETER_DEFAULTS[name]])) : {};
+  return { ...NEW_CLUSTERS, ...window, ...parameters, compactViewChange };
+}
+
 export const IGNORED: string = `# Keys and data stay out of commits. cluster.json is public.
 data/
 gateway/
@@ -222,7 +233,7 @@ function configOf(
     ...(options.admins !== undefined && { admins: options.admins }),
     clientKeys: clients === "listed" || reads === "listed" ? [...new Set([admin, ...clientKeys])] : clientKeys,
     ...(options.appVersion !== undefined && { appVersion: options.appVersion }),
-    parameters: { ...NEW_CLUSTERS, ...options.parameters },
+    parameters: newParameters(options),
     genesis: typeof genesis === "function" ? (genesis as (admin: string) => unknown)(admin) : genesis,
   };
   return parseCluster(file, "new cluster");
@@ -249,9 +260,15 @@ async function existing(
     );
   const { publicKey: admin } = JSON.parse(readFileSync(paths.adminKeyPath, "utf8")) as { readonly publicKey: string };
   const replicas = cluster.replicas.map((replica, i) => ({ ...replica, addresses: addressesOf(endpoints[i]) }));
-  // Release 0.2 made clusters with listed clients and open reads. The options that made them must still match.
+  // Earlier releases made clusters with listed clients and open reads, and with the classic view change. The options
+  // that made them must still match.
   const reads = options.reads ?? cluster.reads ?? "open";
-  const differing = differences(cluster, configOf(directory, { ...options, reads }, admin, replicas), options);
+  const parameters = { compactViewChange: cluster.parameters.compactViewChange === true, ...options.parameters };
+  const differing = differences(
+    cluster,
+    configOf(directory, { ...options, reads, parameters }, admin, replicas),
+    options,
+  );
   if (differing.length > 0) throw another(directory, differing);
   return { cluster, ...paths, adminPublicKey: admin, created: false };
 }
