@@ -14,8 +14,10 @@ export type Input<P extends Protocol = Pbft> =
    *
    * `monotonicMs` measures leases, and shows when the wall clock is set. Ticks serve for neither, because most ticks
    * are dropped after a stall. Both clock readings may be slightly old, but are never ahead.
+   *
+   * `ticks` says how many ticks have passed while the replica slept. Only an engine that has `idleTicks` gets it.
    */
-  | { readonly type: "tick"; readonly wallMs: number; readonly monotonicMs?: number }
+  | { readonly type: "tick"; readonly wallMs: number; readonly monotonicMs?: number; readonly ticks?: number }
   /** A client's bundle that the runtime has admitted. Its signature is valid, and it is not fully executed yet. */
   | {
       readonly type: "request";

@@ -16,4 +16,3 @@ export {
 export type { Report } from "./messages.ts";
 export { claimsOf, compactContents, reportOf, type Reporting } from "./report.ts";
 export { compactLogWindowMax } from "./message-limits.ts";
-export { takesStatusTurns } from "./vote-route.ts";

@@ -39,6 +39,8 @@ export interface OrderingEngine<P extends Protocol = Pbft> {
    * one now. An engine whose leader confirms reads has no marks.
    */
   readMark?(): SeqNum | undefined;
+  /** Returns how many ticks the engine can do without, unless another input comes. It is 0 while there is work. */
+  idleTicks?(): number;
 }
 
 /** The engine's state as plain data, for the `status` and `why` calls. */
@@ -55,6 +57,8 @@ export interface EngineStatus {
   readonly executedSeq: SeqNum;
   /** The highest slot that may be proposed before the next checkpoint becomes stable. */
   readonly highWatermark: SeqNum;
+  /** In a large PBFT cluster, an idle backup tells one peer at a time. Each peer then hears from it this seldom. */
+  readonly statusRoundMs?: number;
   /** The number of client bundles that wait to be executed. */
   readonly pendingBundles: number;
   /** The number of slots that are proposed or decided but not executed. */

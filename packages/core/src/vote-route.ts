@@ -1,4 +1,4 @@
-/** Decides where a PBFT replica sends its votes and its STATUS. */
+/** Decides where a PBFT replica sends its votes. */
 import type { Parameters } from "./parameters.ts";
 import type { ReplicaId } from "./ids.ts";
 import type { Vote } from "./messages.ts";
@@ -12,7 +12,3 @@ export function receiversOfVotes(
 ): readonly ReplicaId[] | "all" {
   return linear === true ? [...new Set(votes.map(({ view }) => primaryOf(view, n)))] : "all";
 }
-
-/** Returns whether idle backups send STATUS to one peer at a time, so that only the primary is heard every second. */
-export const takesStatusTurns = (n: number, { compactViewChange }: Parameters): boolean =>
-  compactViewChange === true && n > 7;

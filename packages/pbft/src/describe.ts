@@ -3,6 +3,7 @@ import type { Digest, EngineStatus, PeerClaim, ReplicaId, SlotStatus, VoteStatus
 import { primaryOf, replicaId, view as toView } from "@narses/core";
 import { complainers, viewRequestOf } from "./complaint.ts";
 import { describeSilence } from "./memory.ts";
+import { statusRoundMs } from "./pace.ts";
 import type { Peer, Slot } from "./records.ts";
 import { hasPayload, matchingVotes } from "./slots.ts";
 import { highWatermark, lacksBase, n, primary, type Replica, slotsOpen, strong, weak } from "./state.ts";
@@ -19,6 +20,7 @@ export function describe(r: Replica): EngineStatus {
   const slots = open.slice(0, SENTENCES_MAX).map((slot) => describeSlot(r, slot));
   const timer = ticksLeft(r);
   const silence = describeSilence(r);
+  const roundMs = statusRoundMs(r);
   return {
     view: r.view,
     active: r.active,
@@ -26,6 +28,7 @@ export function describe(r: Replica): EngineStatus {
     stableSeq: r.stable.seq,
     executedSeq: r.executed,
     highWatermark: highWatermark(r),
+    ...(roundMs !== undefined && { statusRoundMs: roundMs }),
     pendingBundles: r.waiting.size,
     openSlots: open.filter((slot) =>
       [slot.proposal, slot.committed, slot.announced].some((known) => known !== undefined),

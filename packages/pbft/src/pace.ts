@@ -3,8 +3,7 @@
  * parameter `compactViewChange`, because replicas of earlier releases expect a STATUS from every peer each second.
  */
 import type { ReplicaId } from "@narses/core";
-import { replicaId } from "@narses/core";
-import { takesStatusTurns } from "@narses/core/internal";
+import { replicaId, TICK_MS } from "@narses/core";
 import { isLinear } from "./collector.ts";
 import { sendStatus } from "./position.ts";
 import { isCompact, isPrimary, lacksBase, n, type Replica, slotsOpen, weak } from "./state.ts";
@@ -14,11 +13,23 @@ import { oldestPendingTick } from "./suspicion.ts";
 export const IDLE_FACTOR = 10;
 /** A quiet replica asks its peers for their votes after this many status intervals without progress. */
 const QUIET_INTERVALS = 3;
+/** A cluster of at most this size can afford a STATUS from everybody to everybody. */
+const SMALL_CLUSTER_MAX = 7;
 
-const isSparing = (r: Replica): boolean => takesStatusTurns(n(r), r.config.parameters);
+const isSparing = (r: Replica): boolean => isCompact(r) && n(r) > SMALL_CLUSTER_MAX;
 const idleInterval = (r: Replica): number => IDLE_FACTOR * r.config.parameters.statusIntervalTicks;
 
 export const hasBeenIdle = (r: Replica): boolean => r.tick - r.telling.busyTick >= idleInterval(r);
+
+/** Returns the time in which an idle backup tells each peer once, or undefined if it tells them all together. */
+export const statusRoundMs = (r: Replica): number | undefined =>
+  isSparing(r) ? (n(r) - 1) * idleInterval(r) * TICK_MS : undefined;
+
+/** Returns the ticks until the next STATUS of an idle replica, and 0 if the replica is not idle. */
+export function ticksUntilStatus(r: Replica): number {
+  if (isOutstanding(r)) return 0;
+  return n(r) === 1 ? idleInterval(r) : r.lastStatusTick + idleInterval(r) - r.tick;
+}
 
 function claimingToBeAhead(r: Replica): readonly ReplicaId[] {
   const found: ReplicaId[] = [];

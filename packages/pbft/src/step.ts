@@ -39,7 +39,7 @@ import { onRequest, proposeReady } from "./request.ts";
 import { screen } from "./screen.ts";
 import { primary, reject, type Replica } from "./state.ts";
 import { onPeer, onStatus } from "./status.ts";
-import { onTick, onTickEnd } from "./timer.ts";
+import { idleTicks, onTick, onTickEnd } from "./timer.ts";
 import { onTransferred } from "./transfer.ts";
 import { leaveView, nextReport, onOwnViewChange, onViewChange } from "./view-change.ts";
 import { decideReady, onVotes, checkTouchedSlots } from "./vote.ts";
@@ -56,6 +56,7 @@ export function createEngine(config: EngineConfig, tools: EngineTools, recovered
     screen: (message: PeerMessage): Rejection | undefined => screen(r, message),
     status: (): EngineStatus => describe(r),
     readMark: () => readMark(r),
+    idleTicks: () => idleTicks(r),
     nextReport: () => nextReport(r),
   };
   return engine;
@@ -88,7 +89,7 @@ function dispatch(r: Replica, input: Input): void {
     case "start":
       return onStart(r, input.wallMs);
     case "tick":
-      return onTick(r, input.wallMs);
+      return onTick(r, input.wallMs, input.ticks ?? 1);
     case "request":
       return onRequest(r, input.bundle);
     case "message":

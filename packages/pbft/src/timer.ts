@@ -1,12 +1,13 @@
 /** Advances the tick counter and fires the engine's timers. */
 import type { View } from "@narses/core";
-import { view as toView } from "@narses/core";
+import { TICK_MS, view as toView } from "@narses/core";
 import { collectorTick } from "./collector.ts";
 import { complaintTick } from "./complaint.ts";
 import { pullDecisions, pullReported } from "./decisions.ts";
 import { dueTick } from "./due.ts";
 import { forwardTick } from "./forward.ts";
 import { memoryTick } from "./memory.ts";
+import { ticksUntilStatus } from "./pace.ts";
 import { sendStatus } from "./position.ts";
 import { heartbeat } from "./request.ts";
 import { isPrimary, type Replica, weak } from "./state.ts";
@@ -16,8 +17,8 @@ import { newViewTicksLeft, scaled } from "./synchroniser.ts";
 import { transferTick } from "./transfer.ts";
 import { leaveView, onNewViewTimeout } from "./view-change.ts";
 
-export function onTick(r: Replica, wallMs: number): void {
-  r.tick++;
+export function onTick(r: Replica, wallMs: number, ticks: number): void {
+  r.tick += ticks;
   r.wallMs = wallMs;
   if (isBehind(r)) {
     r.behindTick = r.tick;
@@ -58,6 +59,17 @@ export function onTickEnd(r: Replica): void {
 function isBehind(r: Replica): boolean {
   const claims = [...r.peers.values()].map((peer) => peer.claimedExecuted).sort((a, b) => b - a);
   return (claims[weak(r) - 1] ?? 0) > r.executed + 2 * r.config.parameters.pipelineDepth;
+}
+
+/** Returns the ticks until the next STATUS, heartbeat or timer of the application, and 0 while any work waits. */
+export function idleTicks(r: Replica): number {
+  const untilStatus = ticksUntilStatus(r);
+  if (untilStatus <= 0 || r.silence !== undefined || r.transfer !== undefined || isRotationDue(r)) return 0;
+  if (r.forwarding.size > 0 || r.watch.relays.owed.size > 0 || oldestPendingTick(r) !== undefined) return 0;
+  const { heartbeatTicks } = r.config.parameters;
+  const untilHeartbeat = heartbeatTicks === 0 ? Infinity : r.watch.proposedTick + heartbeatTicks - r.tick;
+  const untilDue = r.due === undefined ? Infinity : Math.floor((r.due.atMs - r.wallMs) / TICK_MS);
+  return Math.max(0, Math.min(untilStatus, untilHeartbeat, untilDue));
 }
 
 /** Returns the running request or new-view timer, if any, and the ticks until it expires. `status` reports it. */

@@ -1,7 +1,6 @@
 /** Starts and stops one replica on the ports that its host has opened. The files in `wiring` create its parts. */
 import { describeError } from "@narses/core";
-import type { Timer } from "./base/scheduler.ts";
-import { startTicker, wholeMs } from "./base/ticker.ts";
+import { startTicker, type Ticker, wholeMs } from "./base/ticker.ts";
 import type { Observer } from "./diagnostics/observer.ts";
 import type { ReplicaParts } from "./parts.ts";
 import { resign } from "./resign.ts";
@@ -52,9 +51,7 @@ export async function runReplica(parts: ReplicaParts): Promise<RunningCore> {
 function assembleReplica(parts: ReplicaParts, stored: Stored, onFatal: (error: unknown) => void): Wired {
   const ordering = createOrdering(parts, stored, onFatal);
   const lower = { ...ordering, ...createExecuting(ordering) };
-  const wired = { ...lower, ...createServing(lower) };
-  wired.loop.onTurn(turnOf(wired));
-  return wired;
+  return { ...lower, ...createServing(lower) };
 }
 
 function createReplica(parts: ReplicaParts, stored: Stored): RunningCore & { start(): Promise<void> } {
@@ -67,8 +64,15 @@ function createReplica(parts: ReplicaParts, stored: Stored): RunningCore & { sta
   );
   const { loop, observer, execution, scheduler } = wired;
   const { transport, clock, logger } = wired.parts;
-  let ticker: Timer | undefined;
+  let ticker: Ticker | undefined;
   let stopping: Promise<void> | undefined;
+  const turn = turnOf(wired);
+  loop.onTurn(() => {
+    ticker?.catchUp();
+    // The ticks may have found the disk full.
+    if (!wired.diskSpace.frozen && !loop.isStopped()) turn();
+    if (!loop.isStopped()) ticker?.plan();
+  });
 
   async function start(): Promise<void> {
     const { header, hash } = stored.heads.durable;
@@ -81,7 +85,7 @@ function createReplica(parts: ReplicaParts, stored: Stored): RunningCore & { sta
     execution.tellDue();
     await transport.start(inputs);
     wired.epochEnd.resume(hash);
-    if (!loop.isStopped()) ticker = startTicker(clock, scheduler, inputs.onTicks);
+    if (!loop.isStopped()) ticker = startTicker(clock, scheduler, inputs);
   }
 
   async function shutDown(): Promise<void> {

@@ -114,9 +114,10 @@ describe("ticks", () => {
     try {
       const seen: number[] = [];
       let now = 0;
-      const ticker = startTicker({ monotonicMs: () => now, wallMs: () => 0 }, systemScheduler, (ticks) =>
-        seen.push(ticks),
-      );
+      const ticker = startTicker({ monotonicMs: () => now, wallMs: () => 0 }, systemScheduler, {
+        onTicks: (ticks) => seen.push(ticks),
+        idleTicks: () => 0,
+      });
       for (const pause of [10, 20, 5, 5, 5_000, 10]) {
         now += pause;
         vi.advanceTimersByTime(10);

@@ -37,6 +37,7 @@ const STATUS = z.object({
     active: z.boolean(),
     primary: whole,
     stableSeq: whole,
+    statusRoundMs: whole.optional(),
     silence: z.object({ reason: z.string() }).optional(),
   }),
   head: z.object({ seq: whole, block: hash, stateRoot: hash }),
@@ -259,7 +260,10 @@ export class ClusterWatch {
       const traces = await this.#trace(replica, former?.traces);
       const rejections = turn % DETAILS_EVERY === 0 ? await this.#details(replica) : (former?.rejections ?? []);
       const misses = peers.flatMap((peer) =>
-        peer.connected && (peer.silentMs ?? 0) < SILENT_MS ? [] : [peer.replica],
+        peer.connected &&
+        (peer.silentMs ?? 0) < SILENT_MS + (peer.replica === engine.primary ? 0 : (engine.statusRoundMs ?? 0))
+          ? []
+          : [peer.replica],
       );
       return {
         replica,

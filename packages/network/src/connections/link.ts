@@ -16,6 +16,14 @@ const STEADY_MS = 2_000;
 /** `poke` does not abort a dial that is younger than this. */
 const DIAL_STALE_MS = 1_000;
 
+/** A replica that starts dials this many peers at once, and then one more after each `FIRST_DIAL_GAP_MS`. */
+const FIRST_DIALS = 6;
+const FIRST_DIAL_GAP_MS = 50;
+
+/** Spreads the n(n − 1) handshakes of a cluster that starts. Each replica begins with the peers that follow it. */
+export const firstDialMs = (self: number, peer: number, n: number): number =>
+  Math.max(0, ((peer - self + n) % n) - FIRST_DIALS) * FIRST_DIAL_GAP_MS;
+
 interface LinkOptions {
   readonly node: Libp2p;
   readonly context: StreamContext;
@@ -81,8 +89,8 @@ export class Link {
     return this.#problem;
   }
 
-  start(): void {
-    if (this.#state === "idle") this.#wait(0);
+  start(delayMs: number = 0): void {
+    if (this.#state === "idle") this.#wait(delayMs);
   }
 
   send(frame: Uint8Array): boolean {

@@ -32,7 +32,7 @@ import {
 } from "../framing/hello.ts";
 import { Inbound, type ClientTotals } from "./inbound.ts";
 import { resolveLimits } from "../limits.ts";
-import { Link } from "../connections/link.ts";
+import { firstDialMs, Link } from "../connections/link.ts";
 import { addressesMax, isSameMember, membersOf, parseAddress, type Member } from "../connections/members.ts";
 import { identityFromSeed } from "../libp2p/identity.ts";
 import { createNode, startNode, stopNode } from "../libp2p/node.ts";
@@ -260,7 +260,7 @@ class Libp2pTransport implements LastingTransport {
     clock.start(() => this.#tick());
     for (const peer of this.#peers.values()) {
       peer.link = this.#createLink(node, peer);
-      peer.link.start();
+      peer.link.start(firstDialMs(self, peer.member.replica, cluster.replicas.length));
     }
     const addresses = this.addresses().join(" ");
     this.#logger.info({ replica: self, addresses }, `replica ${self} listens on ${listen.join(", ") || "no address"}`);

@@ -33,6 +33,8 @@ export interface Inbox {
   penalise(source: ReplicaId | ClientConnection): void;
   /** The number of sources that are currently penalised. */
   readonly penalised: number;
+  /** Returns whether a source is throttled, so that only a tick lets more of its frames be read. */
+  needsTicks(): boolean;
   /** Yields the items of one turn, local inputs first. An item's cost is charged when the next item is requested. */
   take(): Iterable<Item>;
 }
@@ -186,9 +188,9 @@ export function createInbox(counters: Counters): Inbox {
   const refillAllowances = (signatures: number): void => {
     for (const { allowance } of peers.values()) allowance.refill(signatures);
   };
-  const onTick = (): void => {
-    tick++;
-    refillAllowances(STATEMENTS_PER_TICK);
+  const onTick = (ticks: number): void => {
+    tick += ticks;
+    refillAllowances(ticks * STATEMENTS_PER_TICK);
     for (const source of penalised) {
       source.tick(tick);
       if (!source.penalised) penalised.delete(source);
@@ -201,8 +203,9 @@ export function createInbox(counters: Counters): Inbox {
     get penalised() {
       return penalised.size;
     },
+    needsTicks: () => penalised.size > 0 || [...peers.values()].some(({ allowance }) => allowance.spent),
     input(input) {
-      if (input.type === "tick") onTick();
+      if (input.type === "tick") onTick(input.ticks ?? 1);
       if (input.type === "executed") refillAllowances(STATEMENTS_PER_SLOT);
       // The engine must learn of an installed state before any other input. Otherwise it could name a target for a
       // transfer that has already ended.
@@ -210,6 +213,8 @@ export function createInbox(counters: Counters): Inbox {
       // last slot limits how the engine reacts to that state.
       if (input.type === "transferred")
         inputs = [...inputs.filter(endsEpoch), { type: "input", input }, ...inputs.filter((item) => !endsEpoch(item))];
+      // These ticks passed before the input that ended the sleep, and must not count towards its timers.
+      else if (input.type === "tick" && input.ticks !== undefined) inputs.unshift({ type: "input", input });
       else inputs.push({ type: "input", input });
     },
     peer(from, frame) {

@@ -68,6 +68,8 @@ export interface Backfill {
   message(from: ReplicaId, part: Part): void;
   peer(replica: ReplicaId, connected: boolean): void;
   tick(): void;
+  /** Returns whether work is under way that ticks pace. */
+  needsTicks(): boolean;
   /** Undefined when no block is missing. */
   readonly status: BackfillStatus | undefined;
   /** Resolves when nothing is being read or written. */
@@ -148,6 +150,10 @@ class GapFiller implements Backfill {
   peer(replica: ReplicaId, connected: boolean): void {
     const donor = this.#donors.find((one) => one.replica === replica);
     if (donor !== undefined) donor.connected = connected;
+  }
+
+  needsTicks(): boolean {
+    return this.#gap !== undefined;
   }
 
   tick(): void {

@@ -41,6 +41,8 @@ export interface DonorOptions {
 export interface Donor {
   request(from: ReplicaId, request: Request): void;
   tick(): void;
+  /** Returns whether work is under way that ticks pace. */
+  needsTicks(): boolean;
   /** Resolves when no read is under way. */
   idle(): Promise<void>;
 }
@@ -97,6 +99,8 @@ export function createDonor(options: DonorOptions): Donor {
       receiver.waiting.push(request);
       serve(from, receiver);
     },
+    needsTicks: () =>
+      [...receivers.values()].some(({ budget, serving }) => budget < DONOR_BURST_BYTES || serving !== undefined),
     tick() {
       for (const [to, receiver] of receivers) {
         receiver.budget = Math.min(DONOR_BURST_BYTES, receiver.budget + DONOR_BYTES_PER_TICK);

@@ -42,6 +42,8 @@ export interface PrunerOptions {
 
 export interface Pruner {
   tick(): void;
+  /** Returns whether work is under way that ticks pace. */
+  needsTicks(): boolean;
   /** Resolves when nothing is being removed. */
   idle(): Promise<void>;
 }
@@ -139,6 +141,7 @@ export function createPruner(options: PrunerOptions): Pruner {
   }
 
   return {
+    needsTicks: () => work !== undefined,
     tick() {
       if (keep === undefined || work !== undefined || doneAt === circumstances() || options.paused() || !hasRoom())
         return;

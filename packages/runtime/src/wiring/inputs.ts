@@ -1,16 +1,13 @@
 /** Routes what comes from the clock and from the network to the parts of a replica. */
-import { type ReplicaId, type TransportHandlers } from "@narses/core";
+import type { ReplicaId, TransportHandlers } from "@narses/core";
 import type { Input } from "../base/port.ts";
-import { wholeMs } from "../base/ticker.ts";
+import { wholeMs, type Ticked } from "../base/ticker.ts";
 import { createFrozenCalls } from "../calls/frozen-calls.ts";
 import { createTimeAlarm, timeAheadMs } from "../diagnostics/agreed-time.ts";
 import { createBehindHints } from "../epochs/behind-hints.ts";
 import type { Wired } from "./serving.ts";
 
-export interface Inputs extends TransportHandlers {
-  /** Takes the number of ticks that are due. */
-  readonly onTicks: (due: number) => void;
-}
+export type Inputs = TransportHandlers & Ticked;
 
 /** While the disk is full, only the pruner gets ticks, and the last connection event of each peer is held back. */
 export function createInputs(wired: Wired): Inputs {
@@ -27,9 +24,13 @@ export function createInputs(wired: Wired): Inputs {
   const heldBack = new Map<ReplicaId, Input>();
 
   return {
-    onTicks(due) {
+    idleTicks() {
+      const isBusy = diskSpace.frozen || [inbox, donor, backfill, pruner].some((part) => part.needsTicks());
+      return isBusy ? 0 : (wired.engine.idleTicks?.() ?? 0);
+    },
+    onTicks(due, slept) {
       frozenCalls.tick();
-      access.tick();
+      for (let i = 0; i < (slept ? due : 1); i++) access.tick();
       diskSpace.check();
       if (diskSpace.frozen) {
         wired.counters.ticksLost += due;
@@ -39,8 +40,10 @@ export function createInputs(wired: Wired): Inputs {
       for (const input of heldBack.values()) loop.input(input);
       heldBack.clear();
       timeAlarm.check();
+      const tick = { type: "tick", wallMs: wholeMs(clock), monotonicMs: clock.monotonicMs() } as const;
+      if (slept) loop.input({ ...tick, ticks: due });
       for (let i = 0; i < due; i++) {
-        loop.input({ type: "tick", wallMs: wholeMs(clock), monotonicMs: clock.monotonicMs() });
+        if (!slept) loop.input(tick);
         for (const part of ticked) part?.tick();
       }
     },

@@ -28,6 +28,8 @@ export function watchedEngine(name: EngineName | undefined, watch: EngineWatch):
     return {
       name: engine.name,
       screen: (message) => engine.screen(message),
+      // Replicas sleep only in runs that draw features, so that the other seeds keep their runs.
+      idleTicks: () => (config.parameters.compactViewChange === true ? (engine.idleTicks?.() ?? 0) : 0),
       status: () => engine.status(),
       readMark: () => engine.readMark?.(),
       step: (input) => {
