@@ -2,6 +2,7 @@
  * Tests that evidence convicts a replica only by its own signatures, and that edited or mixed evidence proves nothing.
  */
 import type { epoch } from "@narses/core";
+import { claimsOf, compactContents } from "@narses/core/internal";
 import {
   digest,
   replicaId,
@@ -267,4 +268,16 @@ describe("forged certificates are proven by the signature over them", () => {
       expect.stringContaining("did not sign"),
     ]);
   });
+});
+
+it("a compact view change is evidence only if its NEW-VIEW holds a false certificate", () => {
+  const report = cluster.sign(2, {
+    ...viewChange(2).body,
+    ...compactContents({ done: seqNum(0), claims: claimsOf([prepared()]) }),
+  });
+  const showing = (certificate: PreparedCertificate) =>
+    cluster.sign(1, { ...newView(1, [report]).body, certificates: [certificate] });
+  expect(
+    [report, showing(prepared()), showing(prepared([1]))].map((signed) => verdict(bytesOf({ type: "forged", signed }))),
+  ).toEqual(["EVIDENCE_INVALID", "EVIDENCE_INVALID", [1, "forged-certificate", expect.any(String)]]);
 });

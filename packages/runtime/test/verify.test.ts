@@ -14,6 +14,7 @@ import {
   type StableCheckpoint,
   type ViewChange,
 } from "@narses/core";
+import { claimsOf, compactContents } from "@narses/core/internal";
 import { hasher, verifyingKey } from "@narses/crypto";
 import { describe, expect, test } from "vitest";
 import { newCounters, type Counters } from "../src/telemetry/counters.ts";
@@ -333,5 +334,36 @@ describe("each signature is verified once", () => {
     const votes = tools.votes(3, [{ phase: "commit", view: view(0), seq: seqNum(128), digest: D }]);
     expect(outcome(verifier.message(peer, { type: "votes", signed: votes }))).toBe("ok");
     expect(counters.signaturesVerified).toBe(1);
+  });
+});
+
+describe("the certificates of a compact view change", () => {
+  const contents = compactContents({ done: seqNum(128), claims: claimsOf([prepared]) });
+  const signed = tools.sign({ ...tools.viewChange(1, 1, { stable, prepared: [] }).body, ...contents });
+  const certificates = [{ ...prepared, prePrepare: forge(prepared.prePrepare) }];
+
+  test("a forged attachment counts against the replica that delivered it, and is no evidence against the signer", () => {
+    const { verifier } = setUp();
+    expect(outcome(verifier.message(peer, { type: "view-change", signed, certificates: [prepared] }))).toBe("ok");
+    const judgement = verifier.message(peer, { type: "view-change", signed, certificates });
+    expect(outcome(judgement)).toEqual(["SIGNATURE_INVALID", [peer]]);
+    expect(judgement).not.toHaveProperty("evidence");
+  });
+
+  test("a forged certificate in a NEW-VIEW is evidence against its primary", () => {
+    const { epoch, sender } = signed.body;
+    const newView = tools.sign({
+      type: "new-view",
+      epoch,
+      sender,
+      view: view(1),
+      viewChanges: [signed],
+      prePrepares: [],
+      certificates,
+    });
+    expect(setUp().verifier.message(peer, { type: "new-view", signed: newView })).toMatchObject({
+      ok: false,
+      evidence: { type: "forged" },
+    });
   });
 });

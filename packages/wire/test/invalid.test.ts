@@ -14,6 +14,7 @@ await import("./invalid/damage.ts");
 await import("./invalid/frames.ts");
 await import("./invalid/state.ts");
 await import("./invalid/signed.ts");
+await import("./invalid/reports.ts");
 await import("./invalid/payload.ts");
 await import("./invalid/raft.ts");
 await import("./invalid/paxos.ts");

@@ -39,7 +39,7 @@ describe.each([...frames, ...raftFrames, ...paxosFrames])("$name", (sample) => {
   });
 
   test("with a tag that is unused, or of something else, is refused", () => {
-    for (const tag of [0, 7, 15, 63, 80, 96, 255]) refusal(sample, patch(bytes, 1, tag));
+    for (const tag of [0, 9, 15, 63, 80, 96, 255]) refusal(sample, patch(bytes, 1, tag));
     for (const other of [...frames, ...raftFrames, ...paxosFrames])
       if (other.bytes[1] !== bytes[1]) refusal(sample, patch(bytes, 1, other.bytes[1] ?? 0));
   });

@@ -22,6 +22,7 @@ import {
   type ViewChange,
   type Vote,
 } from "@narses/core";
+import { claimsOf, compactContents } from "@narses/core/internal";
 import type { Decoded } from "../../src/index.ts";
 import { codec, EPOCH, fakeKey, sign } from "./cluster.ts";
 
@@ -108,6 +109,24 @@ export const newView = sign({
   viewChanges: [sign(viewChangeBody(0)), sign(viewChangeBody(1)), sign(viewChangeBody(3))],
   prePrepares: [prePrepare(9), prePrepare(10, hash(0xd2))],
 });
+
+const certificates = viewChangeBody(1).prepared;
+export const report = (sender: number) =>
+  sign({ ...viewChangeBody(sender), ...compactContents({ done: seqNum(8), claims: claimsOf(certificates) }) });
+const grounds = { viewChanges: [0, 1, 3].map(report), certificates };
+const compactNewView = sign({ ...newView.body, ...grounds });
+
+export const compactMessages: Readonly<Record<string, PeerMessage>> = {
+  "compact view-change": { type: "view-change", signed: report(1) },
+  "backed view-change": { type: "view-change", signed: report(1), certificates },
+  "compact new-view": { type: "new-view", signed: compactNewView },
+};
+export const compactRecords: Readonly<Record<string, LogRecord>> = {
+  "record compact view-left": { type: "view-left", view: view(4), stable, prepared: certificates, done: seqNum(8) },
+  "record compact new-view": { type: "new-view", view: view(4), ...grounds, signed: compactNewView },
+  "record unsigned compact new-view": { type: "new-view", view: view(4), ...grounds },
+  "record rejoined": { type: "amnesia", view: view(3), floor: { view: view(4), seq: seqNum(8) }, base: seqNum(11) },
+};
 
 export const commitCertificate = {
   view: view(3),
@@ -291,7 +310,11 @@ export interface Sample {
 
 /** Every frame that decodes to `Decoded`. */
 export const frames: readonly Sample[] = [
-  ...stateMessages.map(([name, m]) => ({ name, bytes: codec.encodePeer(m), decode: codec.decodePeer })),
+  ...[...stateMessages, ...Object.entries(compactMessages)].map(([name, m]) => ({
+    name,
+    bytes: codec.encodePeer(m),
+    decode: codec.decodePeer,
+  })),
   ...peers.map((m) => ({ name: m.type, bytes: codec.encodePeer(m), decode: codec.decodePeer })),
   { name: "request", bytes: codec.encodeClient({ type: "request", bundle: bundle(1) }), decode: codec.decodeClient },
   {
@@ -343,6 +366,11 @@ export interface StoredSample {
 /** Every value that a replica reads back from its disk. */
 export const stored: readonly StoredSample[] = [
   ...records.map((r) => ({ name: `record ${r.type}`, bytes: codec.encodeRecord(r), decode: codec.decodeRecord })),
+  ...Object.entries(compactRecords).map(([name, r]) => ({
+    name,
+    bytes: codec.encodeRecord(r),
+    decode: codec.decodeRecord,
+  })),
   { name: "block", bytes: codec.encodeBlock(block), decode: codec.decodeBlock },
 ];
 
