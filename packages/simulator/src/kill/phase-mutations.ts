@@ -179,7 +179,7 @@ export const PHASE_MUTATIONS: readonly Mutation[] = [
     faults: ["network", "all"],
     edits: [
       edit(
-        "pbft/src/new-view.ts",
+        "pbft/src/selection.ts",
         "held === undefined || body.view > held.view",
         "held === undefined || body.view < held.view",
       ),
@@ -191,13 +191,7 @@ export const PHASE_MUTATIONS: readonly Mutation[] = [
     // The reports must name different checkpoints, which frequent checkpoints on a lossy network make likely.
     faults: ["network"],
     options: { n: 4, parameters: { checkpointInterval: 1, logWindow: 2, pipelineDepth: 1 } },
-    edits: [
-      edit(
-        "pbft/src/new-view.ts",
-        "for (const vc of viewChanges) if (vc.stable.seq > stable.seq) stable = vc.stable;",
-        "",
-      ),
-    ],
+    edits: [edit("pbft/src/selection.ts", "Math.max(...viewChanges.map(", "Math.max(...viewChanges.slice(0, 1).map(")],
   },
   {
     name: "VIEW-CHANGE reports nothing prepared",
@@ -316,7 +310,7 @@ export const PHASE_MUTATIONS: readonly Mutation[] = [
     name: "STATUS is not answered with VIEW-CHANGEs",
     seedsMax: 200,
     faults: ["network", "all"],
-    edits: [edit("pbft/src/view-answers.ts", "!isHeld && sender !== to", "!isHeld && sender < 0")],
+    edits: [edit("pbft/src/view-answers.ts", "isHeld || sender === to", "isHeld || sender >= 0")],
   },
   {
     // With the smallest window and one replica that sends no CHECKPOINTs, a few lost messages fill every log.
