@@ -1,50 +1,58 @@
 /** Turns the bytes of a DNS question into those of its answer, within the size that the client can take. */
 import dns, { type Answer, type OptAnswer, type Packet } from "dns-packet";
-import { startOfAuthority, type Asked, type Item } from "./records.ts";
-import type { Resolution } from "./resolver.ts";
+import { startOfAuthority, type Items, type Resolve } from "./records.ts";
+import { HEADER_BYTES, MessageWriter } from "./writer.ts";
 
-const HEADER_BYTES = 12;
-/** The largest answer over UDP for a client without EDNS. A larger one is truncated. */
+/** The largest answer over UDP for a client without EDNS. Further records are left out. */
 const PLAIN_UDP_BYTES_MAX = 512;
-/** The largest answer over UDP for a client with EDNS. A larger one is truncated. */
-const UDP_BYTES_MAX = 4_096;
-/** The largest message that DNS over TCP can carry. A larger answer is truncated. */
+/** The largest answer over UDP, whatever a client offers with EDNS, as in Consul. Further records are left out. */
+const UDP_BYTES_MAX = 65_467;
+/** The largest message that DNS over TCP can carry. Further records are left out. */
 const TCP_BYTES_MAX = 65_535;
 
 const RCODES = { NOERROR: 0, FORMERR: 1, SERVFAIL: 2, NXDOMAIN: 3, NOTIMP: 4, REFUSED: 5 } as const;
 const OPCODE_BITS = 0x7800;
 const RESPONSE_BIT = 0x8000;
 
-export type Resolve = (asked: Asked) => Resolution | Promise<Resolution>;
-
-const EDNS = { type: "OPT", name: ".", udpPayloadSize: UDP_BYTES_MAX } as OptAnswer;
-
-const sizeOf = (answers: readonly Answer[]): number => dns.encodingLength({ answers: [...answers] }) - HEADER_BYTES;
-
-/** Adds records while they fit. Additional records are optional, so only a missing answer counts as truncation. */
-function fill(packet: Record<"answers" | "additionals", Answer[]>, items: Iterable<Item>, room: number): boolean {
-  const additionals: Answer[] = [];
-  let left = room;
-  let isTruncated = false;
-  for (const item of items) {
-    const size = sizeOf([item.answer]);
-    isTruncated = size > left;
-    if (isTruncated) break;
-    left -= size;
-    packet.answers.push(item.answer);
-    additionals.push(...item.additionals);
+/** Adds the metadata of each node once, while it fits. */
+function addMetadata(writer: MessageWriter, lists: Iterable<readonly Answer[]>, limit: number): void {
+  for (const records of lists) {
+    for (const record of records) {
+      if (writer.length + writer.sizeOf(record) > limit) return;
+      writer.add("additionals", record);
+    }
   }
-  const seen = new Set<string>();
-  // The addresses of SRV targets matter more than the metadata of their nodes.
-  for (const record of additionals.sort((a, b) => Number(a.type === "TXT") - Number(b.type === "TXT"))) {
-    const id = `${record.name} ${String((record as { data: unknown }).data)}`;
-    if (seen.has(id)) continue;
-    seen.add(id);
-    left -= sizeOf([record]);
-    if (left < 0) break;
-    packet.additionals.push(record);
+}
+
+/**
+ * Adds answers while they fit together with their addresses, and returns whether the message counts as truncated. As in
+ * Consul, a part of the instances does not, because clients such as HAProxy discard such a message and never try TCP.
+ */
+async function fill(writer: MessageWriter, items: Items, limit: number): Promise<boolean> {
+  const addresses: Answer[] = [];
+  const hosts = new Set<string>();
+  const metadata = new Map<string, readonly Answer[]>();
+  let reserved = 0;
+  let isEmpty = true;
+  for await (const { answer, additionals } of items) {
+    writer.add("answers", answer);
+    const own = additionals.filter(({ type, name }) => type !== "TXT" && !hosts.has(name));
+    for (const record of own) reserved += writer.sizeOf(record);
+    if (writer.length + reserved > limit) {
+      writer.removeLast("answers");
+      if (isEmpty || answer.type === "TXT") return true;
+      break;
+    }
+    isEmpty = false;
+    addresses.push(...own);
+    for (const { name } of own) hosts.add(name);
+    const texts = additionals.filter(({ type }) => type === "TXT");
+    if (texts[0] !== undefined) metadata.set(texts[0].name, texts);
   }
-  return isTruncated;
+  if (isEmpty) writer.add("authorities", startOfAuthority());
+  for (const record of addresses) writer.add("additionals", record);
+  addMetadata(writer, metadata.values(), limit);
+  return false;
 }
 
 /** Returns undefined unless the message holds one question whose name the answer can repeat unchanged. */
@@ -71,22 +79,16 @@ export async function answerMessage(message: Buffer, isTcp: boolean, resolve: Re
   if (question === undefined) return dns.encode({ ...header, flags: echoed | RCODES.FORMERR });
 
   const offer = query?.additionals?.find((record) => record.type === "OPT")?.udpPayloadSize;
-  const packet = {
-    ...header,
-    questions: [question],
-    answers: [] as Answer[],
-    additionals: offer === undefined ? [] : [EDNS as Answer],
-  };
-  const resolution = await resolve({ name: question.name, type: question.type, ttl: 0 });
-  if (resolution === "REFUSED" || resolution === "SERVFAIL")
-    return dns.encode({ ...packet, flags: echoed | RCODES[resolution] });
-  const limit = isTcp ? TCP_BYTES_MAX : Math.min(UDP_BYTES_MAX, Math.max(PLAIN_UDP_BYTES_MAX, offer ?? 0));
-  const isTruncated = resolution !== "NXDOMAIN" && fill(packet, resolution, limit - dns.encodingLength(packet));
-  const code = RCODES[resolution === "NXDOMAIN" ? resolution : "NOERROR"];
-  const flags = echoed | dns.AUTHORITATIVE_ANSWER | (isTruncated ? dns.TRUNCATED_RESPONSE : 0) | code;
-  return dns.encode({
-    ...packet,
-    flags,
-    authorities: packet.answers.length === 0 && !isTruncated ? [startOfAuthority()] : [],
-  });
+  const udpPayloadSize = Math.min(UDP_BYTES_MAX, Math.max(PLAIN_UDP_BYTES_MAX, offer ?? 0));
+  const edns = offer === undefined ? undefined : ({ type: "OPT", name: ".", udpPayloadSize } as OptAnswer);
+  const writer = new MessageWriter({ ...header, flags: echoed, questions: [question] });
+  const found = await resolve({ name: question.name, type: question.type, ttl: 0 });
+  let flags: number = RCODES[typeof found === "string" ? found : "NOERROR"];
+  if (found !== "REFUSED" && found !== "SERVFAIL") {
+    const limit = (isTcp ? TCP_BYTES_MAX : udpPayloadSize) - (edns === undefined ? 0 : writer.sizeOf(edns));
+    const isTruncated = await fill(writer, found === "NXDOMAIN" ? [] : found, limit);
+    flags |= dns.AUTHORITATIVE_ANSWER | (isTruncated ? dns.TRUNCATED_RESPONSE : 0);
+  }
+  if (edns !== undefined) writer.add("additionals", edns);
+  return writer.finish(flags);
 }

@@ -20,6 +20,14 @@ export interface Asked {
   readonly ttl: number;
 }
 
+export type Failure = "NXDOMAIN" | "SERVFAIL" | "REFUSED";
+export type Items = (Iterable<Item> | AsyncIterable<Item>) & object;
+
+/** Returns the records of a name that exists, which may be none, or else the error code of the answer. */
+export type Resolve = (asked: Asked) => Items | Failure | Promise<Items | Failure>;
+
+export const isAddress = ({ type }: Answer): boolean => type === "A" || type === "AAAA";
+
 const isHostName = (name: string): boolean => name.length <= 200 && /^[\w-]{1,63}(?:\.[\w-]{1,63})*\.?$/.test(name);
 
 export function startOfAuthority(): Answer {

@@ -6,6 +6,7 @@ import { healthOf, shuffled, tagsOf } from "../service/instances.ts";
 import { execute } from "../service/prepared-queries.ts";
 import { nodeOf } from "../state-machine/catalog-records.ts";
 import { fold } from "../state-machine/names.ts";
+import { withAliases } from "./aliases.ts";
 import {
   addressOfHex,
   addressRecord,
@@ -14,11 +15,12 @@ import {
   serviceItems,
   startOfAuthority,
   type Asked,
+  type Failure,
   type Item,
+  type Items,
 } from "./records.ts";
 
-/** Either the records of a name that exists, which may be none, or the error code of the answer. */
-export type Resolution = (Iterable<Item> & object) | "NXDOMAIN" | "SERVFAIL" | "REFUSED";
+type Resolution = (Iterable<Item> & object) | Failure;
 
 const KINDS = ["service", "node", "query", "addr"];
 /** The longest TTL that DNS allows. */
@@ -74,7 +76,7 @@ function resolveAddress(asked: Asked, labels: readonly string[]): Resolution {
   return answer === undefined ? [] : [{ answer, additionals: [] }];
 }
 
-export function resolve(all: Datacenters, asked: Asked): Resolution | Promise<Resolution> {
+function resolveName(all: Datacenters, asked: Asked): Resolution | Promise<Resolution> {
   const labels = fold(asked.name).split(".");
   if (labels.pop() !== DOMAIN) return "REFUSED";
   if (labels.length === 0) return asked.type === "SOA" ? [{ answer: startOfAuthority(), additionals: [] }] : [];
@@ -89,4 +91,9 @@ export function resolve(all: Datacenters, asked: Asked): Resolution | Promise<Re
   if (name.kind === "query") return resolveQuery(asked, name.labels, all, datacenter);
   const node = datacenter.read(({ store }) => nodeOf(store, name.labels.join(".")));
   return node === undefined ? "NXDOMAIN" : nodeItems(asked, node.spec);
+}
+
+export async function resolve(all: Datacenters, asked: Asked): Promise<Items | Failure> {
+  const found = await resolveName(all, asked);
+  return typeof found === "string" ? found : withAliases(asked, found, (target) => resolveName(all, target));
 }

@@ -1,11 +1,11 @@
 /** Serves DNS over UDP and TCP on one port. */
-import { createSocket, type Socket as UdpSocket } from "node:dgram";
 import { lookup } from "node:dns/promises";
-import { once } from "node:events";
 import type { Socket } from "node:net";
 import { formatAddress, openListener, type Address, type Listener } from "narses/coordination";
 import { NarsesError, type Logger } from "narses";
-import { answerMessage, type Resolve } from "./messages.ts";
+import { answerMessage } from "./messages.ts";
+import type { Resolve } from "./records.ts";
+import { UdpPort } from "./udp-port.ts";
 
 /** The most DNS connections over TCP. A further one is closed at once. */
 const DNS_CONNECTIONS_MAX = 1_024;
@@ -37,20 +37,23 @@ async function serveConnection(socket: Socket, answer: Answerer): Promise<void> 
   }
 }
 
-async function bind({ host, port }: Address, attempts: number, logger: Logger): Promise<[Listener, UdpSocket]> {
+async function bind(
+  { host, port }: Address,
+  answer: Answerer,
+  attempts: number,
+  logger: Logger,
+): Promise<[Listener, UdpPort]> {
   const limits = { connectionsMax: DNS_CONNECTIONS_MAX, allowHalfOpen: true, isPublic: true };
   const tcp = await openListener({ ...limits, address: { host, port }, flag: "dns-listen", tls: {}, logger });
-  let udp: UdpSocket | undefined;
+  const udp = new UdpPort(tcp.address.port, (message) => answer(message, false), logger);
   try {
-    const { address, family } = await lookup(host);
-    udp = createSocket(family === 6 ? "udp6" : "udp4");
-    await once(udp.bind(tcp.address.port, address), "listening");
+    await udp.listen((await lookup(host)).address);
     return [tcp, udp];
   } catch (error) {
     await tcp.close();
-    udp?.close();
+    udp.close();
     const { code, message } = error as NodeJS.ErrnoException;
-    if (code === "EADDRINUSE" && port === 0 && attempts > 1) return bind({ host, port }, attempts - 1, logger);
+    if (code === "EADDRINUSE" && port === 0 && attempts > 1) return bind({ host, port }, answer, attempts - 1, logger);
     const address = formatAddress({ host, port });
     const problem = `the gateway cannot serve DNS on ${address} (${message}); pass another address to --dns-listen, or --no-dns`;
     throw new NarsesError(code === "EADDRINUSE" ? "PORT_IN_USE" : "CONFIG_INVALID", problem, { address });
@@ -59,7 +62,6 @@ async function bind({ host, port }: Address, attempts: number, logger: Logger): 
 
 /** @throws NarsesError PORT_IN_USE or CONFIG_INVALID if the address cannot be used. */
 export async function serveDns(address: Address, resolve: Resolve, logger: Logger): Promise<DnsServer> {
-  const [tcp, udp] = await bind(address, PORT_ATTEMPTS, logger);
   const noteDefect = (error: unknown): undefined => {
     if (!(error instanceof NarsesError))
       logger.error({ stack: (error as Error).stack }, "a DNS question failed unexpectedly; please report this defect");
@@ -69,24 +71,14 @@ export async function serveDns(address: Address, resolve: Resolve, logger: Logge
     answerMessage(message, isTcp, resolve).catch(
       (error: unknown) => noteDefect(error) ?? answerMessage(message, isTcp, () => "SERVFAIL"),
     );
-  let isClosed = false;
-
-  udp.on("message", (message, client) => {
-    void answer(message, false).then((reply) => {
-      // Sending to port 0 throws. A client that has gone away is no error of the gateway.
-      if (reply !== undefined && !isClosed && client.port !== 0)
-        udp.send(reply, client.port, client.address, () => undefined);
-    });
-  });
+  const [tcp, udp] = await bind(address, answer, PORT_ATTEMPTS, logger);
   tcp.accept((socket) => {
     const end = (): void => void socket.destroy();
     serveConnection(socket.setTimeout(DNS_IDLE_MS, end), answer).then(end, end);
   });
-  udp.on("error", ({ message }) => logger.error({ problem: message }, "the DNS port failed"));
   return {
     address: tcp.address,
     close() {
-      isClosed = true;
       udp.close();
       void tcp.close();
     },

@@ -1,7 +1,13 @@
 /** Tests the DNS port, and prepared queries across two datacenters. */
+import { createSocket } from "node:dgram";
+import { once } from "node:events";
+import os from "node:os";
 import type { Answer } from "dns-packet";
-import { expect, test } from "vitest";
+import { silentLogger } from "narses";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { eventually } from "../../../../test/support/wait.ts";
+import { answerMessage } from "../../src/dns/messages.ts";
+import { serveDns } from "../../src/dns/server.ts";
 import { ask, askOverTcp, dataOf, decoded, exchange, questionOf, type Api } from "../support/api.ts";
 import { startGateway, startInProcess, startLoneReplica } from "../support/in-process.ts";
 
@@ -54,7 +60,7 @@ test("a template answers for the names that begin with its own, and the longest 
   expect(answers.map((answer) => dataOf(answer.answers))).toEqual([["10.0.0.2"], ["10.0.0.2"], ["127.0.0.1"], []]);
 });
 
-test("a large answer is truncated to what the client can take, and is whole over TCP", async () => {
+test("a large answer has the instances that fit, each with its address, and no truncation flag", async () => {
   const api = await startInProcess();
   const port = await api.dnsPort();
   await Promise.all(
@@ -62,16 +68,75 @@ test("a large answer is truncated to what the client can take, and is whole over
       register(api, { ID: `w${i}`, Service: "web", Address: `10.0.1.${i}`, Port: 80 }),
     ),
   );
-  const edns = [{ type: "OPT", name: ".", udpPayloadSize: 1_232 } as Answer];
-  for (const [limit, additionals] of [
-    [512, []],
-    [1_232, edns],
+  for (const [type, udpPayloadSize, count] of [
+    ["A", 512, 29],
+    ["A", 4_096, 80],
+    ["SRV", 512, 7],
+    ["SRV", 8_192, 80],
   ] as const) {
-    const answer = await exchange(port, questionOf("web.service.consul", "A", [...additionals]));
-    expect([decoded(answer).flag_tc, answer.length <= limit, answer.length > limit - 40]).toEqual([true, true, true]);
+    const edns = udpPayloadSize === 512 ? [] : [{ type: "OPT", name: ".", udpPayloadSize } as Answer];
+    const message = await exchange(port, questionOf("web.service.consul", type, edns));
+    const { flag_tc, answers = [], additionals = [] } = decoded(message);
+    expect([flag_tc, answers.length, message.length <= udpPayloadSize]).toEqual([false, count, true]);
+    const targets = answers.flatMap((record) => (record.type === "SRV" ? record.data.target : []));
+    expect(additionals.flatMap((record) => (record.type === "A" ? record.name : []))).toEqual(targets);
   }
   const whole = await askOverTcp(port, "web.service.consul", "SRV");
   expect([whole.flag_tc, whole.answers?.length, whole.additionals?.length]).toEqual([false, 80, 80]);
+});
+
+test("names stay right beyond the reach of a pointer, and a record that cannot fit sets the flag", async () => {
+  const name = "web.service.consul";
+  const hosts = Array.from({ length: 2_000 }, (_, i) => `host-${i}.node.consul`);
+  const items = hosts.map((target) => ({
+    answer: { type: "SRV", name, data: { port: 80, target } } as const,
+    additionals: [{ type: "A", name: target, data: "10.0.0.1" } as const],
+  }));
+  const message = (await answerMessage(questionOf(name, "SRV"), true, () => items))!;
+  const { answers = [], additionals = [] } = decoded(message);
+  expect([message.length > 65_400, message.length <= 65_535]).toEqual([true, true]);
+  expect(additionals.map((record) => record.name)).toEqual(hosts.slice(0, answers.length));
+
+  const answer: Answer = { type: "TXT", name, data: Array(3).fill("x".repeat(200)) };
+  const cut = await answerMessage(questionOf(name, "TXT"), false, () => [{ answer, additionals: [] }]);
+  expect(decoded(cut!)).toMatchObject({ flag_tc: true, answers: [] });
+});
+
+test("an alias under consul comes with its address, and neither a loop nor many aliases are followed far", async () => {
+  const api = await startInProcess();
+  const port = await api.dnsPort();
+  await register(api, { ID: "a", Service: "db", Address: "ext.node.consul" });
+  await register(api, { ID: "b", Service: "store", Address: "db.service.consul." });
+  await register(api, { ID: "c", Service: "loop", Address: "loop.service.consul" });
+  const chain = ["db.service.consul", "ext.node.consul", "10.0.0.1"];
+  expect(dataOf((await ask(port, "store.service.consul")).answers)).toEqual(chain);
+  expect(dataOf((await ask(port, "store.service.consul", "SRV")).additionals)).toEqual(chain.slice(1));
+  expect(dataOf((await ask(port, "loop.service.consul")).answers)).toEqual(["loop.service.consul"]);
+
+  const Tags = Array.from({ length: 10 }, (_, i) => `t${i}`);
+  await register(api, { ID: "d", Service: "end", Tags });
+  await Promise.all(Tags.map((ID) => register(api, { ID, Service: "many", Address: `${ID}.end.service.consul` })));
+  const { answers, additionals } = await askOverTcp(port, "many.service.consul", "SRV");
+  expect([answers?.length, additionals?.length]).toEqual([10, 8]);
+});
+
+test.runIf(process.platform === "linux")("a wildcard port replies from the asked address, also a new one", async () => {
+  const interfaces = vi.spyOn(os, "networkInterfaces").mockReturnValue({});
+  const server = await serveDns({ host: "0.0.0.0", port: 0 }, () => "NXDOMAIN", silentLogger);
+  const client = createSocket("udp4").bind(0, "127.0.0.1");
+  onTestFinished(() => {
+    server.close();
+    client.close();
+    interfaces.mockRestore();
+  });
+  interfaces.mockReturnValue({ added: [{ address: "127.0.9.9" } as os.NetworkInterfaceInfo] });
+  for (const address of ["127.0.0.2", "127.0.9.9"]) {
+    await eventually(async () => {
+      client.send(questionOf("x.consul"), server.address.port, address);
+      const [, sender] = await once(client, "message", { signal: AbortSignal.timeout(200) });
+      expect(sender.address).toBe(address);
+    });
+  }
 });
 
 test("a malformed packet gets FORMERR or no answer, and the port goes on", async () => {
