@@ -3,28 +3,49 @@ import { once } from "node:events";
 import { request as requestHttp, type IncomingMessage } from "node:http";
 import { request as requestHttps } from "node:https";
 import { connect } from "node:net";
+import { checkServerIdentity, type ConnectionOptions } from "node:tls";
 import { OUTPUT_LENGTH_MAX } from "../protocol/registrations.ts";
 import type { Status } from "../state-machine/operations.ts";
+import { trustedAuthorities } from "./authorities.ts";
 import type { HttpProbe, TcpProbe } from "./definitions.ts";
 
 /** The most redirects that a check follows, as in Consul. After more, the check is critical. */
 const REDIRECTS_MAX = 10;
 const REDIRECTS = [301, 302, 303, 307, 308];
+/** The most bytes of the headers of an answer to a check. With more, the check is critical. */
+const CHECK_HEAD_BYTES_MAX: number = 256 << 10;
 
 export interface Finding {
   readonly status: Status;
   readonly output: string;
 }
 
+function tlsOptionsOf({ serverName, skipsVerification }: HttpProbe, url: URL): ConnectionOptions {
+  const consulName = serverName || url.hostname.replace(/^\[|\]$/g, "");
+  return {
+    secureContext: trustedAuthorities(),
+    rejectUnauthorized: !skipsVerification,
+    ...(serverName !== "" && { servername: serverName }),
+    // Node expects the name in a Host header, and Consul the one in the URL. The registration names both.
+    checkServerIdentity: (name, certificate) =>
+      checkServerIdentity(name, certificate) && checkServerIdentity(consulName, certificate),
+  };
+}
+
 function send(probe: HttpProbe, signal: AbortSignal): Promise<IncomingMessage> {
   const url = new URL(probe.url);
   const headers = Object.fromEntries(probe.headers.map(([name, values]) => [name.toLowerCase(), values.join(", ")]));
+  // Without this, Node sends the body of a GET with nothing that announces it.
+  if (probe.body !== "" && !("transfer-encoding" in headers))
+    headers["content-length"] = String(Buffer.byteLength(probe.body));
   const options = {
     method: probe.method,
     headers: { "user-agent": "Consul Health Check", accept: "text/plain, text/*, */*", ...headers },
     agent: false,
-    rejectUnauthorized: !probe.skipsVerification,
-    ...(probe.serverName !== "" && { servername: probe.serverName }),
+    // Go accepts the loose HTTP of shell scripts. The connection carries one answer, so nothing can be smuggled.
+    insecureHTTPParser: true,
+    maxHeaderSize: CHECK_HEAD_BYTES_MAX,
+    ...(url.protocol === "https:" && tlsOptionsOf(probe, url)),
     signal,
   };
   return new Promise((resolve, reject) => {
@@ -38,15 +59,20 @@ function send(probe: HttpProbe, signal: AbortSignal): Promise<IncomingMessage> {
 function redirected(probe: HttpProbe, status: number, location: string): HttpProbe {
   const url = new URL(location, probe.url);
   const headers = url.origin === new URL(probe.url).origin ? probe.headers : [];
-  return { ...probe, url: url.href, headers, ...(status < 307 && { method: "GET", body: "" }) };
+  const method = probe.method === "HEAD" ? "HEAD" : "GET";
+  return { ...probe, url: url.href, headers, ...(status < 307 && { method, body: "" }) };
 }
 
 /** Reads only the beginning, so that an endless answer ends the probe too. */
 async function beginningOf(response: IncomingMessage): Promise<string> {
   let text = "";
-  for await (const chunk of response.setEncoding("utf8")) {
-    text += chunk as string;
-    if (text.length >= OUTPUT_LENGTH_MAX) break;
+  try {
+    for await (const chunk of response.setEncoding("utf8")) {
+      text += chunk as string;
+      if (text.length >= OUTPUT_LENGTH_MAX) break;
+    }
+  } catch {
+    // As in Consul, only the status counts, even if the body breaks off or outlasts the timeout.
   }
   return text;
 }
