@@ -2,6 +2,8 @@
 import { EventEmitter } from "node:events";
 import type { Socket } from "node:net";
 import { answerMessage } from "../../apps/consul/src/dns/messages.ts";
+import { Filter } from "../../apps/consul/src/filter/filter.ts";
+import { SERVICE } from "../../apps/consul/src/filter/selectors.ts";
 import { parseDuration } from "../../apps/consul/src/protocol/durations.ts";
 import { ConsulError } from "../../apps/consul/src/protocol/errors.ts";
 import { Fields, parseJson } from "../../apps/consul/src/protocol/fields.ts";
@@ -140,6 +142,11 @@ export const TARGETS: Readonly<Record<string, Target>> = {
     parse: async (bytes) => (await answerMessage(bytes, true, () => "NXDOMAIN"))?.readUInt16BE(4) === 1,
   },
   "Consul's durations": { samples: ["1h30m10.50s"], parse: (bytes) => parseDuration(String(bytes)) !== undefined },
+  "Consul's filters": {
+    samples: ['not (Port == 80 or "a" in Tags) and Meta["k"] matches `^(v|w){1,2}$` and Tags is not empty'],
+    parse: (bytes) => new Filter(String(bytes), SERVICE).select({ Tags: ["b"], Meta: { k: "v" } }),
+    errors: [ConsulError],
+  },
   "Consul's registrations": {
     samples: ['{"Name":"web","Tags":["a","b"],"Port":80,"Meta":{"k":"v"},"Proxy":{"a":[]}}'],
     parse: (bytes) => Fields.read(parseJson(String(bytes)), (fields) => readService(fields, "Name")),

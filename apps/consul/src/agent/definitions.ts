@@ -18,6 +18,13 @@ const DEREGISTER_MS_MIN = 60_000;
 /** The longest time that a timer of Node can wait, which is about 24 days. A longer duration counts as this one. */
 const DURATION_MS_MAX: number = 2 ** 31 - 1;
 
+/** Each of these applies only to some kinds of check. Consul accepts them on the others, where they change nothing. */
+const PROBE_SETTINGS = [
+  ...["Interval", "Timeout", "SuccessBeforePassing", "FailuresBeforeWarning", "FailuresBeforeCritical"],
+  ...["Method", "Header", "Body", "DisableRedirects", "TLSSkipVerify", "TLSServerName"],
+  ...["Shell", "GRPCUseTLS", "H2PingUseTLS"],
+];
+
 export interface Schedule {
   readonly intervalMs: number;
   readonly timeoutMs: number;
@@ -57,6 +64,8 @@ export interface CheckDefinition {
   readonly probe: Probe;
   /** With 0, the service is never removed. */
   readonly deregisterAfterMs: number;
+  /** The registration's own limit on the length of the output. */
+  readonly outputLength?: number;
 }
 
 export interface Definitions {
@@ -81,6 +90,7 @@ function readSchedule(fields: Fields): Schedule {
 }
 
 function readHeaderValues(values: unknown, path: string): readonly string[] {
+  if (values === null) return [];
   if (Array.isArray(values) && values.every((value) => typeof value === "string")) return values;
   throw undecodable(`${path} must be a list of strings`);
 }
@@ -124,6 +134,7 @@ function readProbe(fields: Fields): Probe {
     throw unsupported("script checks", "let the script update a TTL check instead");
   for (const name of ["GRPC", "UDP", "H2PING", "OSService", "AliasService", "AliasNode"])
     if (fields.isSet(name)) throw unsupported(`checks with ${name}`, "use an HTTP, TCP or TTL check");
+  fields.ignore(...PROBE_SETTINGS);
   const kinds = ["HTTP", "TCP", "TTL"].filter((name) => fields.isSet(name));
   if (kinds.length > 1) throw invalid(`${kinds.join(" and ")} cannot both be specified`);
   if (kinds[0] === "HTTP" || kinds[0] === "TCP") {
@@ -132,14 +143,14 @@ function readProbe(fields: Fields): Probe {
   }
   const ttlMs = millisecondsIn(fields, "TTL");
   if (ttlMs === 0) throw invalid("TTL must be > 0 for TTL checks");
-  // These only apply to the other kinds of check, and Consul accepts them too.
-  fields.ignore("Interval", "Timeout", "TLSSkipVerify", "Method");
   return { type: "ttl", ttlMs };
 }
 
 function readCheckBody(fields: Fields, id: string, serviceId: string): CheckDefinition {
   if (fold(id) === fold(HEARTBEAT_CHECK)) throw invalid(`the id ${HEARTBEAT_CHECK} belongs to the gateway itself`);
   const deregisterAfterMs = millisecondsIn(fields, "DeregisterCriticalServiceAfter");
+  const outputLength = fields.integer("OutputMaxSize");
+  fields.ignore("Token");
   return checkSize("check", {
     id,
     name: fields.text("Name"),
@@ -148,6 +159,7 @@ function readCheckBody(fields: Fields, id: string, serviceId: string): CheckDefi
     status: readStatus(fields),
     probe: readProbe(fields),
     deregisterAfterMs: deregisterAfterMs && Math.max(DEREGISTER_MS_MIN, deregisterAfterMs),
+    ...(outputLength > 0 && { outputLength }),
   });
 }
 
@@ -174,7 +186,10 @@ export function readServiceWithChecks(fields: Fields): Definitions {
   const spec = withDefaultAddresses(readService(fields, "Name"));
   if (fold(spec.id) === GATEWAY_SERVICE)
     throw badRequest(`the service id ${GATEWAY_SERVICE} belongs to the gateway itself`);
+  // Consul's agent shows this token to its servers. A gateway signs with its own key instead.
+  fields.ignore("Token");
   const read = (check: Fields): CheckDefinition => {
+    check.ignore("ServiceID");
     const [id, checkId] = [check.text("ID"), check.text("CheckID")];
     return readCheckBody(check, checkId || id, spec.id);
   };

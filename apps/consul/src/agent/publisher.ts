@@ -112,6 +112,7 @@ export class Publisher {
     if (failures.length === 0) for (const service of publishing) held.unpublished.delete(service);
     if (mustJoin) {
       await datacenter.submit({ type: "join", node: this.#node, sentAt: Date.now() }, timeoutMs);
+      await datacenter.removeFormerNames(this.#node.name);
       this.#mustJoin = false;
     }
     return failures[0];

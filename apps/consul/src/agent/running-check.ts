@@ -103,7 +103,7 @@ export class RunningCheck {
   }
 
   #set({ status, output }: Finding): void {
-    this.#current = { status, output: cutOutput(output) };
+    this.#current = { status, output: cutOutput(output.slice(0, this.definition.outputLength)) };
     this.#watchForAbandonment();
     const isFirstOutput = this.#published.output === "" && output !== "";
     if (status !== this.#published.status || isFirstOutput) this.#publish();

@@ -1,5 +1,6 @@
 /** The endpoints under /v1/agent/ that register services and checks with this gateway. */
 import { readCheck, readServiceWithChecks } from "../agent/definitions.ts";
+import { CHECK, SERVICE } from "../filter/selectors.ts";
 import { badRequest, ConsulError } from "../protocol/errors.ts";
 import { cutOutput, statusOf } from "../protocol/registrations.ts";
 import { checkShape, serviceFields } from "../protocol/shapes.ts";
@@ -7,7 +8,9 @@ import { fold } from "../state-machine/names.ts";
 import { STATUSES, type ServiceSpec, type Status } from "../state-machine/operations.ts";
 import {
   EMPTY,
+  filterOf,
   json,
+  jsonText,
   readBody,
   subjectOf,
   switchOf,
@@ -16,6 +19,7 @@ import {
   type Reply,
   type Routes,
 } from "./call.ts";
+import { objectOf } from "./json-steps.ts";
 
 /** Makes the handler of a change, which answers with an empty body. */
 const change = (make: (call: Call) => Promise<void>): { readonly PUT: Handler } => ({
@@ -27,16 +31,20 @@ const shapeOf = ({ gateway }: Call, service: ServiceSpec): object => ({
   Datacenter: gateway.datacenters.local.name,
 });
 
-function listServices(call: Call): Reply {
-  return json(Object.fromEntries(call.gateway.agent.services.map((service) => [service.id, shapeOf(call, service)])));
+async function listServices(call: Call): Promise<Reply> {
+  const filter = filterOf(call, SERVICE);
+  const steps = objectOf(call.gateway.agent.services, (service) => [service.id, filter.select(shapeOf(call, service))]);
+  return jsonText(await call.answer.run(steps));
 }
 
-function listChecks({ gateway: { agent } }: Call): Reply {
+async function listChecks(call: Call): Promise<Reply> {
+  const { agent } = call.gateway;
+  const filter = filterOf(call, CHECK);
   const shapes = agent.checks.map((spec) => {
     const service = spec.serviceId === "" ? undefined : agent.serviceOf(spec.serviceId);
-    return [spec.id, checkShape(agent.node.name, { spec }, service)];
+    return [spec.id, checkShape(agent.node.name, { spec }, service)] as const;
   });
-  return json(Object.fromEntries(shapes));
+  return jsonText(await call.answer.run(objectOf(shapes, ([id, shape]) => [id, filter.select(shape)])));
 }
 
 const STATUS_CODES: Readonly<Record<Status, number>> = { passing: 200, warning: 429, critical: 503 };
@@ -80,7 +88,7 @@ function update(call: Call): Promise<void> {
 }
 
 export const AGENT_ROUTES: Routes = {
-  "/v1/agent/services": { GET: listServices },
+  "/v1/agent/services": { GET: listServices, hasFilter: true },
   "/v1/agent/service/": {
     GET: (call) => json(shapeOf(call, call.gateway.agent.serviceOf(subjectOf(call, "service ID")))),
   },
@@ -94,7 +102,7 @@ export const AGENT_ROUTES: Routes = {
   "/v1/agent/maintenance": change((call) => setMaintenance(call, "")),
   "/v1/agent/health/service/id/": { GET: (call) => localHealth(call, "id") },
   "/v1/agent/health/service/name/": { GET: (call) => localHealth(call, "name") },
-  "/v1/agent/checks": { GET: listChecks },
+  "/v1/agent/checks": { GET: listChecks, hasFilter: true },
   "/v1/agent/check/register": change((call) =>
     call.gateway.agent.register({ services: [], checks: [readBody(call, readCheck)] }),
   ),

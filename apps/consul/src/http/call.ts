@@ -1,6 +1,8 @@
 /** What the handler of an HTTP endpoint receives and returns. */
 import type { AnswerBuilder } from "narses/coordination";
 import type { Agent } from "../agent/agent.ts";
+import { Filter } from "../filter/filter.ts";
+import type { FieldType } from "../filter/selectors.ts";
 import { badRequest } from "../protocol/errors.ts";
 import { Fields, parseJson } from "../protocol/fields.ts";
 import type { Datacenter } from "../service/datacenter.ts";
@@ -44,7 +46,10 @@ export type Handler = (call: Call) => Reply | Promise<Reply>;
 export type Routes = Readonly<
   Record<
     string,
-    Partial<Readonly<Record<"GET" | "PUT" | "POST" | "DELETE", Handler>>> & { readonly mayOnlyRead?: true }
+    Partial<Readonly<Record<"GET" | "PUT" | "POST" | "DELETE", Handler>>> & {
+      readonly mayOnlyRead?: true;
+      readonly hasFilter?: true;
+    }
   >
 >;
 
@@ -84,3 +89,6 @@ export function splitPair(text: string): readonly [string, string] {
 }
 
 export const nodeMetaOf = ({ query }: Call): Pairs => query.getAll("node-meta").map(splitPair);
+
+/** Only a route with `hasFilter` gets calls with this option. */
+export const filterOf = ({ query }: Call, type: FieldType): Filter => new Filter(query.get("filter") ?? "", type);

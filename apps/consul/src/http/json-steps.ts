@@ -41,14 +41,17 @@ export function* listOf<T>(items: Iterable<T>, shapeOf: (item: T) => unknown): S
   return yield* joined(yield* textsOf(items, shapeOf));
 }
 
-/** Returns a JSON object with one field for each item. */
+/** Returns a JSON object with one field for each item. A field whose value is undefined is left out. */
 export function* objectOf<T>(
   items: Iterable<T>,
   fieldOf: (item: T) => [string, unknown],
   before = "",
   after = "",
 ): Steps<string | Buffer> {
-  const objects = yield* textsOf(items, (item) => Object.fromEntries([fieldOf(item)]));
+  const objects = yield* textsOf(items, (item) => {
+    const field = fieldOf(item);
+    return field[1] === undefined ? undefined : Object.fromEntries([field]);
+  });
   return yield* joined(
     objects.map((text) => text.slice(1, -1)),
     `${before}{`,

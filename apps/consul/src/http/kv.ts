@@ -3,6 +3,7 @@ import { AnswerBuilder, type Steps } from "narses/coordination";
 import { badRequest, ConsulError } from "../protocol/errors.ts";
 import { parseUint64 } from "../protocol/fields.ts";
 import { entryJson } from "../protocol/shapes.ts";
+import type { Datacenter } from "../service/datacenter.ts";
 import type { Result } from "../service/waiting-queries.ts";
 import {
   entriesUnder,
@@ -17,8 +18,10 @@ import { KEY_LENGTH_MAX, type Step } from "../state-machine/operations.ts";
 import type { View } from "../state-machine/work.ts";
 import { datacenterOf, json, subjectOf, type Call, type Reply, type Routes } from "./call.ts";
 import { joined } from "./json-steps.ts";
-import { answerRead } from "./reads.ts";
+import { cleanPath, redirectTo } from "./paths.ts";
+import { answerRead, modeOf, type Reader } from "./reads.ts";
 
+const KV_PATH = "/v1/kv/";
 /** The largest answer about a prefix. A larger one gets status 500. */
 const ANSWER_BYTES_MAX: number = 128 << 20;
 /** The memory that a listed entry takes besides its text. */
@@ -70,12 +73,17 @@ function* readOne(view: View, key: string, isRaw: boolean): Steps<Result> {
 }
 
 /** `list` returns undefined for an entry that the answer leaves out. */
-function* readMany(view: View, prefix: string, list: (entry: Entry) => Listed | undefined): Steps<Result> {
-  let index = indexOfDeletions(view, prefix);
+function* readMany(
+  view: View,
+  { quietPrefixes }: Datacenter,
+  prefix: string,
+  list: (entry: Entry) => Listed | undefined,
+): Steps<Result> {
   const items: Listed[] = [];
-  let bytes = 0;
+  let [bytes, count, newest] = [0, 0, 0];
   for (const entry of entriesUnder(view, prefix)) {
-    index = Math.max(index, entry?.modifyIndex ?? 0);
+    if (entry !== undefined) count++;
+    newest = Math.max(newest, entry?.modifyIndex ?? 0);
     const item = entry && list(entry);
     yield item === undefined ? 0 : ITEM_BYTES + item.text.length;
     if (item === undefined) continue;
@@ -87,12 +95,14 @@ function* readMany(view: View, prefix: string, list: (entry: Entry) => Listed | 
       );
     items.push(item);
   }
+  const reading = { count, newest, index: Math.max(newest, indexOfDeletions(view, prefix)) };
+  const index = quietPrefixes.indexOf(prefix, reading, view.meta.floor);
   return { index, body: items.length === 0 ? undefined : yield* joined(yield* inKeyOrder(items)) };
 }
 
-function* readKeys(view: View, prefix: string, separator: string): Steps<Result> {
+function* readKeys(view: View, datacenter: Datacenter, prefix: string, separator: string): Steps<Result> {
   const seen = new Set<string>();
-  const { index, body } = yield* readMany(view, prefix, (entry) => {
+  const { index, body } = yield* readMany(view, datacenter, prefix, (entry) => {
     const at = separator === "" ? -1 : entry.key.indexOf(separator, prefix.length);
     const key = at < 0 ? entry.key : entry.key.slice(0, at + separator.length);
     if (seen.has(key)) return undefined;
@@ -103,22 +113,51 @@ function* readKeys(view: View, prefix: string, separator: string): Steps<Result>
   return { index, body: body ?? (prefix === "" ? "[]" : undefined) };
 }
 
-function get(call: Call): Promise<Reply> {
+function readerOf(call: Call, key: string): Reader {
   const { query } = call;
-  const key = checkKey(call.rest);
   const topic = KEYS + key;
   if (query.has("keys")) {
     const separator = query.get("separator") ?? query.get("seperator") ?? "";
-    return answerRead(call, { topic, isPrefix: true, read: (view) => readKeys(view, key, separator) });
+    return { topic, isPrefix: true, read: (view, datacenter) => readKeys(view, datacenter, key, separator) };
   }
   if (query.has("recurse")) {
-    const read = (view: View): Steps<Result> =>
-      readMany(view, key, (entry) => ({ key: entry.key, text: entryJson(entry, valueOf(view, entry)) }));
-    return answerRead(call, { topic, isPrefix: true, read });
+    const read: Reader["read"] = (view, datacenter) =>
+      readMany(view, datacenter, key, (entry) => ({ key: entry.key, text: entryJson(entry, valueOf(view, entry)) }));
+    return { topic, isPrefix: true, read };
   }
   subjectOf(call, "key name");
   const isRaw = query.has("raw");
-  return answerRead(call, { topic, read: (view) => readOne(view, key, isRaw), ...(isRaw && { headers: RAW_HEADERS }) });
+  return { topic, read: (view) => readOne(view, key, isRaw), ...(isRaw && { headers: RAW_HEADERS }) };
+}
+
+/** Returns the index until which a key or prefix had data. It is infinite if there is data now. */
+function* lastUseOf(view: View, key: string, isPrefix: boolean): Steps<number> {
+  for (const entry of isPrefix ? entriesUnder(view, key) : [entryOf(view, key)]) {
+    if (entry !== undefined) return Infinity;
+    yield 0;
+  }
+  return isPrefix ? indexOfDeletions(view, key) : indexOfAbsence(view, key);
+}
+
+/** Consul always redirects to the clean path. Here keys such as "a//b" can be written, and they must stay readable. */
+async function redirectOf(call: Call, isPrefix: boolean): Promise<Reply | undefined> {
+  const clean = cleanPath(call.path);
+  if (clean === call.path || !clean.startsWith(KV_PATH)) return undefined;
+  const datacenter = datacenterOf(call);
+  if (modeOf(call, datacenter) !== "stale") await datacenter.sync();
+  const meansClean = await datacenter.readInTurns(function* (view) {
+    const asWritten = yield* lastUseOf(view, call.rest, isPrefix);
+    return (yield* lastUseOf(view, clean.slice(KV_PATH.length), isPrefix)) > asWritten;
+  });
+  return meansClean ? redirectTo(clean, call.query) : undefined;
+}
+
+async function get(call: Call): Promise<Reply> {
+  const key = checkKey(call.rest);
+  const reader = readerOf(call, key);
+  const { isPrefix = false } = reader;
+  if (isPrefix) datacenterOf(call).quietPrefixes.noteClientIndex(key, Number(call.query.get("index")));
+  return (await redirectOf(call, isPrefix)) ?? answerRead(call, reader);
 }
 
 function numberOf({ query }: Call, name: string): string {
@@ -156,4 +195,4 @@ function remove(call: Call): Promise<Reply> {
   return submit(call, { verb, value: NO_BYTES, flags: "0", session: "" });
 }
 
-export const KV_ROUTES: Routes = { "/v1/kv/": { GET: get, PUT: put, DELETE: remove } };
+export const KV_ROUTES: Routes = { [KV_PATH]: { GET: get, PUT: put, DELETE: remove } };

@@ -1,10 +1,21 @@
 /** The endpoints that describe the gateway, the other gateways and the state of the cluster. */
 import { formatAddress } from "narses/coordination";
 import { toHex } from "narses";
+import { MEMBER } from "../filter/selectors.ts";
 import { ConsulError } from "../protocol/errors.ts";
 import { checkOf, GATEWAY_SERVICE, HEARTBEAT_CHECK, nodeOf } from "../state-machine/catalog-records.ts";
 import type { NodeSpec } from "../state-machine/operations.ts";
-import { datacenterOf, EMPTY, json, jsonText, subjectOf, type Call, type Reply, type Routes } from "./call.ts";
+import {
+  datacenterOf,
+  EMPTY,
+  filterOf,
+  json,
+  jsonText,
+  subjectOf,
+  type Call,
+  type Reply,
+  type Routes,
+} from "./call.ts";
 import { listOf } from "./json-steps.ts";
 
 /** The release of Consul whose answers the gateway gives. Some clients choose their calls by it. */
@@ -44,12 +55,14 @@ function self({ gateway: { agent, datacenters, port, dnsAddress } }: Call): Repl
   });
 }
 
-async function members({ gateway: { datacenters }, answer }: Call): Promise<Reply> {
-  const { local } = datacenters;
+async function members(call: Call): Promise<Reply> {
+  const { gateway, answer } = call;
+  const { local } = gateway.datacenters;
+  const filter = filterOf(call, MEMBER);
   const instances = await local.readInTurns((view) => local.instancesOf(view, GATEWAY_SERVICE), answer);
   const shapes = listOf(instances, ({ node, service, checks }) => {
     const isAlive = checks.some(({ spec }) => spec.id === HEARTBEAT_CHECK && spec.status === "passing");
-    return memberShape(node.spec, service.spec.port, local.name, isAlive);
+    return filter.select(memberShape(node.spec, service.spec.port, local.name, isAlive));
   });
   return jsonText(await answer.run(shapes));
 }
@@ -76,7 +89,7 @@ function leaderOf(call: Call): string {
 
 export const MEMBER_ROUTES: Routes = {
   "/v1/agent/self": { GET: self },
-  "/v1/agent/members": { GET: members },
+  "/v1/agent/members": { GET: members, hasFilter: true },
   "/v1/agent/force-leave/": { PUT: forceLeave },
   "/v1/status/leader": { GET: (call) => json(leaderOf(call)) },
   "/v1/status/peers": { GET: (call) => json([leaderOf(call)].filter(Boolean)) },

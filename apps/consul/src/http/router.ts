@@ -6,6 +6,7 @@ import { CATALOG_ROUTES } from "./catalog.ts";
 import { HEALTH_ROUTES } from "./health.ts";
 import { KV_ROUTES } from "./kv.ts";
 import { MEMBER_ROUTES } from "./members.ts";
+import { cleanPath } from "./paths.ts";
 import { QUERY_ROUTES } from "./prepared-queries.ts";
 import { SESSION_ROUTES } from "./sessions.ts";
 import { TXN_ROUTES } from "./txn.ts";
@@ -40,7 +41,6 @@ const UNSUPPORTED_PATHS: readonly (readonly [RegExp, string])[] = [
 
 /** Each of these options would change the answer. The values beside it change nothing. */
 const UNSUPPORTED_OPTIONS: ReadonlyMap<string, readonly string[]> = new Map([
-  ["filter", [""]],
   ["near", [""]],
   ["hash", [""]],
   ["peer", [""]],
@@ -53,13 +53,24 @@ const UNSUPPORTED_OPTIONS: ReadonlyMap<string, readonly string[]> = new Map([
   ["merge-central-config", []],
 ]);
 
-export function checkOptions(query: URLSearchParams): void {
+export function checkOptions(query: URLSearchParams, { hasFilter }: Routes[string]): void {
+  if (query.get("filter") && hasFilter !== true) throw unsupported("the option ?filter on this path");
   for (const [name, value] of query)
     if (UNSUPPORTED_OPTIONS.get(name)?.includes(value) === false) throw unsupported(`the option ?${name}`);
 }
 
+const find = (path: string): (typeof ROUTES)[number] | undefined =>
+  ROUTES.find(([known]) => (known.endsWith("/") ? path.startsWith(known) : path === known));
+
+/** Returns the path that a client means if its own has no route only because of its slashes or dots. */
+export function correctionOf(path: string): string | undefined {
+  if (find(path) !== undefined) return undefined;
+  const clean = cleanPath(path);
+  return [clean, `${clean}/`].find((candidate) => find(candidate) !== undefined);
+}
+
 export function routeOf(path: string): { readonly route: Routes[string]; readonly rest: string } {
-  const found = ROUTES.find(([known]) => (known.endsWith("/") ? path.startsWith(known) : path === known));
+  const found = find(path);
   if (found !== undefined) return { route: found[1], rest: path.slice(found[0].length) };
   const feature = UNSUPPORTED_PATHS.find(([pattern]) => pattern.test(path))?.[1];
   if (feature !== undefined) throw new ConsulError(501, `narses-consul does not support ${feature}`);

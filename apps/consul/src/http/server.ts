@@ -16,7 +16,8 @@ import { badRequest, ConsulError, translate } from "../protocol/errors.ts";
 import { VALUE_BYTES_MAX } from "../state-machine/operations.ts";
 import { JSON_TYPE, type Call, type Gateway, type Reply } from "./call.ts";
 import { indented } from "./json-steps.ts";
-import { checkOptions, routeOf } from "./router.ts";
+import { redirectTo } from "./paths.ts";
+import { checkOptions, correctionOf, routeOf } from "./router.ts";
 import { TXN_BYTES_MAX } from "./txn.ts";
 
 /** The most bytes of all request bodies that a gateway holds at once. A further request gets status 429. */
@@ -112,6 +113,9 @@ class Server {
       if (!mayWrite) throw new ConsulError(403, "Permission denied: this token may only read");
     };
     const path = decodePath(encoded);
+    // Many clients follow a redirect with GET, and would take a lost write for a success.
+    const corrected = request.method === "GET" ? correctionOf(path) : undefined;
+    if (corrected !== undefined) return redirectTo(corrected, query);
     const { route, rest } = routeOf(path);
     const method = METHODS.find((known) => known === request.method);
     const handler = method && route[method];
@@ -119,7 +123,7 @@ class Server {
       response.setHeader("allow", METHODS.filter((known) => known in route).join(","));
       throw new ConsulError(405, `method ${request.method} not allowed`);
     }
-    checkOptions(query);
+    checkOptions(query, route);
     if (method !== "GET" && route.mayOnlyRead !== true) requireWriter();
     const limit = path === "/v1/txn" ? TXN_BYTES_MAX : VALUE_BYTES_MAX;
     const body = method === "PUT" || method === "POST" ? await this.#readBody(request, limit, held) : NO_BODY;

@@ -37,6 +37,7 @@ function readServiceCheck(fields: Fields): string {
 }
 
 function readSession(fields: Fields, ownNode: string): SessionSpec {
+  fields.ignore("ID", "CreateIndex", "ModifyIndex");
   const behavior = fields.text("Behavior") || "release";
   if (behavior !== "release" && behavior !== "delete")
     throw new ConsulError(500, `Invalid Behavior setting '${behavior}'`);

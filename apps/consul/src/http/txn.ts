@@ -28,7 +28,8 @@ const isWrite = ({ verb }: Step): boolean => WRITE_VERBS.some((known) => known =
 
 function readStep(fields: Fields): Step {
   const name = fields.text("Verb");
-  const verb = VERBS.find((known) => known === name);
+  const orEmpty = name === "get-or-empty";
+  const verb = orEmpty ? "get" : VERBS.find((known) => known === name);
   if (verb === undefined) throw unsupported(`the verb ${JSON.stringify(name)}`);
   const key = checkKey(fields.text("Key"));
   if (key === "" && !verb.endsWith("-tree")) throw badRequest("Must provide key");
@@ -41,8 +42,9 @@ function readStep(fields: Fields): Step {
       413,
       `Value for key ${JSON.stringify(key)} is too large (${value.length} > ${VALUE_BYTES_MAX} bytes)`,
     );
+  fields.ignore("LockIndex", "CreateIndex", "ModifyIndex");
   const [flags, index] = [fields.uint64("Flags"), indexFrom(fields.uint64("Index"))];
-  return { verb, key, value, flags, index, session: sessionFrom(fields.text("Session")) };
+  return { verb, key, value, flags, index, session: sessionFrom(fields.text("Session")), ...(orEmpty && { orEmpty }) };
 }
 
 function readOperation(fields: Fields): Step | undefined {
@@ -63,10 +65,11 @@ function readSteps({ body }: Call): Step[] {
   });
 }
 
-function sentenceOf(failure: StepFailure, { verb, key: plainKey, index, session }: Step): string {
+function sentenceOf(failure: StepFailure, { verb, key: plainKey, index, session, orEmpty }: Step): string {
   const key = `key ${JSON.stringify(plainKey)}`;
   switch (failure.reason) {
     case "missing":
+      if (orEmpty === true) return "get-or-empty beside a write needs version 2 of the rules; upgrade the cluster";
       return `${verb === "get" ? "" : `failed to ${verb.replace("-", " ")}, `}${key} doesn't exist`;
     case "exists":
       return `${key} exists`;

@@ -24,6 +24,10 @@ function isEmpty(value: unknown, depth = 0): boolean {
   return depth < EMPTY_DEPTH_MAX && Object.values(value).every((part) => isEmpty(part, depth + 1));
 }
 
+/** The default namespace and partition are the only ones, so naming them changes nothing. */
+const isDefaultScope = (name: string, value: unknown): boolean =>
+  value === "default" && ["namespace", "partition"].includes(normal(name));
+
 export function parseJson(text: string, parse: (text: string) => unknown = JSON.parse): unknown {
   try {
     return parse(text);
@@ -45,7 +49,7 @@ export class Fields {
     for (const [name, field] of Object.entries(value)) {
       if (field === null) continue;
       this.#values.set(normal(name), field);
-      if (!isEmpty(field)) this.#unread.set(normal(name), name);
+      if (!isEmpty(field) && !isDefaultScope(name, field)) this.#unread.set(normal(name), name);
     }
   }
 
@@ -131,6 +135,7 @@ export class Fields {
 
   texts(name: string): string[] {
     return this.#list(name).map((value) => {
+      if (value === null) return "";
       if (typeof value !== "string") throw this.#wrong(name, "a list of strings");
       return wellFormed(value);
     });
@@ -156,6 +161,7 @@ export class Fields {
 
   pairs(name: string): Pairs {
     return this.map(name, (value, path) => {
+      if (value === null) return "";
       if (typeof value !== "string") throw undecodable(`${path} must be a string`);
       return wellFormed(value);
     });

@@ -27,7 +27,7 @@ export function entryJson(entry: Entry, value: Uint8Array | undefined): string {
   const base64 = value?.length
     ? `"${Buffer.from(value.buffer, value.byteOffset, value.length).toString("base64")}"`
     : "null";
-  const session = holder === null ? "" : `"Session":"${holder.session}",`;
+  const session = holder === null ? "" : `"Session":${JSON.stringify(holder.session)},`;
   const indexes = `"CreateIndex":${createIndex},"ModifyIndex":${modifyIndex}`;
   return `{"LockIndex":${lockIndex},"Key":${JSON.stringify(key)},"Flags":${flags},"Value":${base64},${session}${indexes}}`;
 }

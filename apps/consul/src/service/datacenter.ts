@@ -15,7 +15,9 @@ import {
 } from "../state-machine/operations.ts";
 import type { Collector } from "../state-machine/steps.ts";
 import { metaOf, type Meta, type View } from "../state-machine/work.ts";
+import { FormerNames } from "./former-names.ts";
 import { InstanceCache } from "./instances.ts";
+import { QuietPrefixes } from "./quiet-prefixes.ts";
 import { WaitingQueries } from "./waiting-queries.ts";
 
 /** A call that the cluster has not answered after this long gets status 500. A write may still take effect. */
@@ -28,6 +30,8 @@ export class Datacenter {
   readonly mirror: ConsulMirror;
   readonly quorum: QuorumMonitor;
   readonly waiting: WaitingQueries = new WaitingQueries((read, answer) => this.#read(read, answer));
+  readonly quietPrefixes: QuietPrefixes = new QuietPrefixes();
+  readonly #formerNames = new FormerNames();
   readonly #renewals: Renewals;
   readonly #instances = new InstanceCache();
   /** Each of the gateway's own transactions makes a collector when the mirror executes it. */
@@ -127,6 +131,16 @@ export class Datacenter {
     });
     for (const service of ids) await this.submit({ ...operation, service });
     return this.submit(operation);
+  }
+
+  /** Call this after registering a node. As in Consul, a node that is renamed loses all that it had. */
+  async removeFormerNames(name: string): Promise<void> {
+    for (const node of await this.readInTurns((view) => this.#formerNames.of(view, name))) {
+      await this.deregister({ node, service: "", check: "" }).catch((error: unknown) => {
+        // The node of another running gateway stays.
+        if (refusalIn(error) !== "FORBIDDEN") throw error;
+      });
+    }
   }
 
   /** Resolves once the mirror shows the operation. */

@@ -31,6 +31,11 @@ export interface Step {
   readonly flags: string;
   readonly index: number;
   readonly session: string;
+  /**
+   * From version 2 of the rules on, `true` lets a "get" succeed on a missing key. A new verb or a stricter type would
+   * change the schema's refusals, which blocks store.
+   */
+  readonly orEmpty?: unknown;
 }
 
 export interface SessionSpec {
@@ -155,6 +160,7 @@ const step = z.object({
   flags: text.regex(/^(?:0|[1-9]\d{0,19})$/),
   index: count,
   session: text,
+  orEmpty: z.unknown().optional(),
 });
 const session = z.object({
   id,

@@ -38,8 +38,8 @@ function lock(work: Work, { key, value, flags, session }: Step, old: Entry | und
   return undefined;
 }
 
-export function check({ verb, index, session }: Step, entry: Entry | undefined): Failure | undefined {
-  if (verb === "get-tree") return undefined;
+export function check({ verb, index, session, orEmpty }: Step, entry: Entry | undefined): Failure | undefined {
+  if (verb === "get-tree" || (verb === "get" && orEmpty === true)) return undefined;
   if (verb === "check-not-exists") return entry === undefined ? undefined : { reason: "exists" };
   if (entry === undefined) return { reason: "missing" };
   if (verb === "check-index" && entry.modifyIndex !== index) return { reason: "other-index", index: entry.modifyIndex };
@@ -76,7 +76,7 @@ function execute(work: Work, step: Step): Failure | undefined {
       deleteTree(work, key);
       return undefined;
     default:
-      return check(step, old);
+      return check(work.context.version > 1 ? step : { ...step, orEmpty: false }, old);
   }
 }
 
@@ -89,10 +89,18 @@ export function write(work: Work, step: Step): boolean {
   return failure === undefined;
 }
 
+/** As in Consul, the result for a missing key repeats the fields of its step. */
+function emptyEntry({ key, flags, index, session }: Step): Entry {
+  const holder = session === "" ? null : { session, lease: "" };
+  return { key, value: new Uint8Array(), flags, lockIndex: 0, holder, createIndex: 0, modifyIndex: index, era: 0 };
+}
+
 /** Each entry that is read but left out gives undefined. */
-export function* resultsOf(view: View, { verb, key }: Step): Generator<StepResult | undefined> {
+export function* resultsOf(view: View, step: Step): Generator<StepResult | undefined> {
+  const { verb, key } = step;
   if (verb.startsWith("delete")) return;
-  for (const entry of verb === "get-tree" ? entriesUnder(view, key) : [entryOf(view, key)])
+  const ifMissing = verb === "get" ? emptyEntry(step) : undefined;
+  for (const entry of verb === "get-tree" ? entriesUnder(view, key) : [entryOf(view, key) ?? ifMissing])
     yield entry && [entry, verb.startsWith("get") ? valueOf(view, entry) : undefined];
 }
 

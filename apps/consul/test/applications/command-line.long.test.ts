@@ -13,7 +13,7 @@ const optionsFor = ({ address }: Api) => ({
   cwd: temporaryDirectory(),
 });
 
-test.runIf(hasPrograms("consul"))("consul kv import moves the keys of a real Consul in", async () => {
+test.runIf(hasPrograms("consul"))("consul kv import moves the keys of a real Consul in, and back", async () => {
   const [old, api] = await Promise.all([startConsul(), startDev()]);
   await old.put("kv/app/binary?flags=18446744073709551615", Buffer.from([0, 255, 10]));
   await old.put(`kv/${encodeURI("app/é + 100%")}`, "text");
@@ -24,6 +24,10 @@ test.runIf(hasPrograms("consul"))("consul kv import moves the keys of a real Con
   await run("consul", ["kv", "import", "@keys.json"], options);
   expect(await run("consul", ["kv", "export", "app"], options)).toBe(exported);
   expect(JSON.parse(exported)).toHaveLength(3);
+  await old.put("kv/?recurse", "", "DELETE");
+  writeFileSync(join(options.cwd, "back.json"), await run("consul", ["kv", "export"], options));
+  await run("consul", ["kv", "import", `-http-addr=${old.address}`, "@back.json"], options);
+  expect(await run("consul", ["kv", "export"], optionsFor(old))).toBe(exported);
   await run("consul", ["kv", "delete", "-recurse", "app/f"], options);
   expect(await run("consul", ["kv", "get", "-keys", "app/"], options)).toBe("app/binary\napp/é + 100%\n");
 });

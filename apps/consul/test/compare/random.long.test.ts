@@ -2,6 +2,7 @@
 import { expect, test } from "vitest";
 import { hasPrograms } from "../../../../test/support/programs.ts";
 import type { Api } from "../support/api.ts";
+import { registerInstances, SELECTIONS, selectionsOf } from "../support/filters.ts";
 import { startConsul, startDev } from "../support/servers.ts";
 import { Ids, withoutIndexes } from "./comparable.ts";
 import { randomCalls, type RandomCall } from "./random-calls.ts";
@@ -81,3 +82,9 @@ test.runIf(hasPrograms("consul")).each(SEEDS)(
   },
   300_000,
 );
+
+test.runIf(hasPrograms("consul"))("a real Consul selects what the tests of filters expect", async () => {
+  const api = await startConsul();
+  await registerInstances(api);
+  expect(await selectionsOf(api)).toEqual(SELECTIONS);
+});

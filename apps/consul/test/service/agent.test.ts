@@ -203,6 +203,21 @@ test("a gateway cannot take another's node, and the owner repairs changes to its
   );
 });
 
+test("a known ID with a new name renames the node, but never the node of another gateway", async () => {
+  const { homes } = await startLoneReplica();
+  const [first, other] = await Promise.all([startGateway(homes[0], { node: "before" }), startGateway(homes[1])]);
+  const names = async () => (await other.get("catalog/nodes")).json.map(({ Node }: { Node: string }) => Node);
+  const node = { ID: "11111111-2222-3333-4444-555555555555", Address: "10.0.0.1", Service: { Service: "db" } };
+  for (const Node of ["old", "old", "new", "new"]) await first.put("catalog/register", { ...node, Node });
+  await other.put("catalog/register", { ...node, Node: "copy" });
+  expect((await first.call("PUT", "catalog/register", { ...node, Node: "gateway-1" })).status).toBe(403);
+  expect(await names()).toEqual(["before", "copy", "gateway-1", "new"]);
+
+  await first.stop();
+  await startGateway(homes[0], { node: "after" });
+  expect(await names()).toEqual(["after", "copy", "gateway-1", "new"]);
+});
+
 describe("a settings file", () => {
   const text = '\ufeff{"services": [{"name": "wéb", "checks": [{"ttl": "5s"}, {"tcp": ":80", "interval": "5s"}]}]}\r\n';
 

@@ -91,3 +91,21 @@ test("without a quorum, only stale reads are answered, and they say how old they
   expect([text, headers["x-consul-knownleader"], (await api.get("status/leader")).json]).toEqual(["1", "false", ""]);
   expect(Number(headers["x-consul-lastcontact"])).toBeGreaterThanOrEqual(5_000);
 });
+
+test("forgotten deletions move the index only of the prefixes that they have changed", {
+  timeout: 60_000,
+}, async () => {
+  const api = await startInProcess();
+  for (const key of ["quiet/a", "busy/a", "busy/b"]) await api.put(`kv/${key}`, "x");
+  const indexOf = async (prefix: string, more = "") => (await api.get(`kv/${prefix}/?recurse${more}`)).index;
+  const [quiet, empty, busy] = [await indexOf("quiet"), await indexOf("empty"), await indexOf("busy")];
+  await api.put("kv/busy/a", "", "DELETE");
+  const churn = Array.from({ length: 128 }, (_, i) => ({
+    KV: { Verb: i < 64 ? "set" : "delete", Key: `job/${i % 64}` },
+  }));
+  await Promise.all(Array.from({ length: 65 }, () => api.put("txn", churn)));
+  expect([await indexOf("quiet"), await indexOf("empty")]).toEqual([quiet, empty]);
+  expect(await indexOf("busy")).toBeGreaterThan(busy);
+  // This client has seen more at another gateway, so it must not wait for a deletion that has already happened.
+  expect(await indexOf("quiet", `&index=${quiet + 1}`)).toBeGreaterThan(quiet + 1);
+});

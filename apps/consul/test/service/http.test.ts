@@ -53,8 +53,9 @@ const REFUSALS: [request: string, body: unknown, status: number, text: string][]
     400,
     "this variable",
   ],
+  ["PUT agent/service/register", service({ Namespace: "team" }), 400, "the field Namespace"],
   ["GET query/none/execute", undefined, 404, "Query not found"],
-  ["GET health/service/web?filter=Service.Port==1", undefined, 400, "the option ?filter"],
+  ["GET session/list?filter=Name==a", undefined, 400, "the option ?filter"],
   ["GET catalog/nodes?near=_agent", undefined, 400, "the option ?near"],
   ["GET agent/connect/ca/roots", undefined, 501, "the service mesh"],
   ["PUT acl/bootstrap", "", 501, "--tokens"],
@@ -93,6 +94,48 @@ test("flags above 2^63 and the largest value keep every bit, also in a transacti
     true,
     true,
   ]);
+});
+
+test("fields that change no answer are accepted, and a check keeps its own limit on the output", async () => {
+  const api = await startInProcess();
+  const Checks = [
+    { CheckID: "ttl", TTL: "1h", FailuresBeforeCritical: 3, ServiceID: "web", OutputMaxSize: 4 },
+    { TCP: api.address, Interval: "1h", TLSSkipVerify: true, Method: "GET", OutputMaxSize: 4_096 },
+  ];
+  await api.put(
+    "agent/service/register",
+    service({ token: "any", Namespace: "default", Meta: { zone: null }, Checks }),
+  );
+  await api.put("agent/check/pass/ttl?note=123456");
+  expect((await api.get("agent/service/web")).json.Meta).toEqual({ zone: "" });
+  expect((await api.get("agent/checks")).json.ttl.Output).toBe("1234");
+  await api.put("catalog/register", { Node: "ext", Address: "10.0.0.1", WriteRequest: { Token: "any" } });
+});
+
+test("get-or-empty answers for a missing key, alone and beside a write", async () => {
+  const api = await startInProcess();
+  const read = { KV: { Verb: "get-or-empty", Key: "k" } };
+  const empty = { KV: { Key: "k", Value: null, Flags: 0, LockIndex: 0, CreateIndex: 0, ModifyIndex: 0 } };
+  expect((await api.put("txn", [read])).Results).toEqual([empty]);
+  const { Results } = await api.put("txn", [read, { KV: { Verb: "set", Key: "k", Value: "eA==" } }, read]);
+  expect(Results).toMatchObject([empty, {}, { KV: { Value: "eA==" } }]);
+});
+
+test("a read with doubled slashes is redirected, unless a key was written with them", async () => {
+  const api = await startInProcess();
+  await api.put("kv/config/a%3F", "clean");
+  for (const [path, target] of [
+    ["kv//config/a%3F", "kv/config/a%3F"],
+    ["kv/config/.//?recurse=1", "kv/config/?recurse=1"],
+    ["kv?keys=1", "kv/?keys=1"],
+    ["/catalog//nodes", "catalog/nodes"],
+  ] as const)
+    expect(await api.get(path)).toMatchObject({ status: 301, headers: { location: `/v1/${target}` } });
+  expect((await api.get("kv/config//none")).status).toBe(404);
+  await api.put("kv/config//a%3F", "doubled");
+  expect((await api.get("kv/config//a%3F?raw")).text).toBe("doubled");
+  await api.put("kv/config/a%3F", "", "DELETE");
+  expect((await api.get("kv//config/a%3F")).status).toBe(301);
 });
 
 test("names that mean something to JavaScript stay plain names", async () => {

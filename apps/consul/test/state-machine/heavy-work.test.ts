@@ -138,3 +138,8 @@ test("locks, new nodes and the outputs of checks can pass the quota only by the 
   bench.apply({ type: "report", node: "n1", check: "serfHealth", status: "warning", output: "x".repeat(4_000) });
   expect(checkOf(bench.store, "n1", "serfHealth")?.spec).toMatchObject({ status: "warning", output: "" });
 });
+
+test("version 1 still fails a get of a missing key, whatever else its step holds", async () => {
+  const { write } = await start({ version: 1 });
+  expect([true, "other"].map((orEmpty) => write("get", "missing", { orEmpty }))).toEqual([false, false]);
+});
