@@ -24,6 +24,11 @@ const COMMANDS = serviceCommands(ZOOKEEPER, [
     "fill an empty cluster from a running ZooKeeper, with its versions, ACLs and sequence counters",
     async () => (await import("../import/command.ts")).addImport,
   ),
+  lazily(
+    "export <DIR>",
+    "write the tree into a new data directory for ZooKeeper",
+    async () => (await import("../export/command.ts")).addExport,
+  ),
 ]);
 
 /** Runs the command line `argv` (without node and script) and returns the exit status; never throws. */

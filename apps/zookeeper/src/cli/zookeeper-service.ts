@@ -2,7 +2,8 @@
 import { fileURLToPath } from "node:url";
 import { formatAddress, type GatewayParts, type Service } from "narses/coordination";
 import type { StateMachine } from "narses";
-import { integerOption } from "narses/cli";
+import { integerOption, usage } from "narses/cli";
+import { BUNDLE_RESERVE_BYTES, REQUEST_BYTES_MAX } from "../protocol/frames.ts";
 import { openService, type ZooKeeperMirror } from "../service/index.ts";
 import { createZooKeeperApp, type ZooKeeperApp, type ZooKeeperGenesis } from "../state-machine/app.ts";
 import { TERMS } from "../state-machine/grants.ts";
@@ -17,6 +18,14 @@ interface GenesisFlags {
 
 interface ServeFlags {
   readonly tickTime: number;
+  readonly maxRequestBytes: number;
+}
+
+function checkRequestBytes({ client }: GatewayParts["mirror"], bytes: number | undefined): number | undefined {
+  const most = client.epochs.current.cluster.parameters.bundleBytesMax - BUNDLE_RESERVE_BYTES;
+  if (bytes === undefined || bytes <= most) return bytes;
+  const advice = `pass at most ${most}, or first raise bundleBytesMax with \`cluster plan --set\``;
+  throw usage(`--max-request-bytes ${bytes} does not fit into the cluster's bundles; ${advice}`, "max-request-bytes");
 }
 
 async function serve({ mirror, app, listener, logger }: GatewayParts, flags: Partial<ServeFlags>): Promise<() => void> {
@@ -25,6 +34,7 @@ async function serve({ mirror, app, listener, logger }: GatewayParts, flags: Par
     app: app as ZooKeeperApp,
     logger,
     tickMs: flags.tickTime ?? TICK_MS_DEFAULT,
+    requestBytesMax: checkRequestBytes(mirror, flags.maxRequestBytes),
     port: listener.address.port,
   });
   listener.accept((socket) => service.accept(socket));
@@ -55,6 +65,8 @@ export const ZOOKEEPER: Service<GenesisFlags, ServeFlags> = {
   addServeOptions: (command) => {
     const text = `session timeouts are kept between 2 and 20 ticks of this length (default: ${TICK_MS_DEFAULT})`;
     command.option("--tick-time <MS>", text, integerOption(500, 600_000));
+    const size = `size of the longest request, like jute.maxbuffer (default: ${REQUEST_BYTES_MAX})`;
+    command.option("--max-request-bytes <BYTES>", size, integerOption(1_024, 2 ** 31 - 1));
   },
   endpointOf: ({ address }) => formatAddress(address),
   hasUserNames: false,

@@ -1,7 +1,6 @@
 /** `import`: fills an empty cluster from a running ZooKeeper, and reports what it could not copy. */
 import { readFileSync } from "node:fs";
 import { addressOption, type Address } from "narses/coordination";
-import type { Client } from "narses";
 import {
   addClusterOptions,
   argument,
@@ -13,10 +12,11 @@ import {
   type ClientFlags,
   type Command,
   type CommandContext,
+  type Connection,
   type Exit,
   type Runner,
 } from "narses/cli";
-import { REQUEST_BYTES_MAX } from "../protocol/frames.ts";
+import { BUNDLE_RESERVE_BYTES } from "../protocol/frames.ts";
 import { sizeOf } from "../state-machine/nodes.ts";
 import { IMPORTED_NODES_MAX, type ImportedNode, type Operation, type Outcome } from "../state-machine/operations.ts";
 import { ERROR } from "../state-machine/vocabulary.ts";
@@ -68,10 +68,15 @@ class Report {
   }
 }
 
-async function copy({ output, signal }: CommandContext, client: Client, source: Source): Promise<Report> {
+async function copy(
+  { output, signal }: CommandContext,
+  { client, epochs }: Connection,
+  source: Source,
+): Promise<Report> {
   const report = new Report();
   const submit = async (operation: Operation): Promise<Outcome> =>
     (await client.submit(operation, { signal })).result as Outcome;
+  const nodeBytesMax = epochs.current.cluster.parameters.bundleBytesMax - BUNDLE_RESERVE_BYTES;
   const batch: ImportedNode[] = [];
   let bytes = 0;
   const send = async (): Promise<void> => {
@@ -88,7 +93,8 @@ async function copy({ output, signal }: CommandContext, client: Client, source: 
     for await (const visit of walk(source)) {
       if (visit.kind === "ephemeral") report.ephemerals++;
       else if (visit.kind === "unread") report.miss(visit.path, visit.reason);
-      else if ((visit.node.data?.length ?? 0) > REQUEST_BYTES_MAX) report.miss(visit.node.path, "it has over 1 MiB");
+      else if (sizeOf(visit.node) > nodeBytesMax)
+        report.miss(visit.node.path, `it has over ${nodeBytesMax} bytes; raise the cluster's bundleBytesMax`);
       else {
         if (batch.length === IMPORTED_NODES_MAX || bytes + sizeOf(visit.node) > OPERATION_BYTES) await send();
         batch.push(visit.node);
@@ -128,8 +134,8 @@ async function importTree(context: CommandContext, address: string, flags: Flags
   const source = new Source(addressIn(address), signal);
   try {
     await source.open(logins);
-    const report = await withConnection(flags, { signal, note: output.note }, ({ client }) =>
-      copy(context, client, source),
+    const report = await withConnection(flags, { signal, note: output.note }, (connection) =>
+      copy(context, connection, source),
     );
     output.result({ ...report }, report.text);
     return report.missed === 0 ? EXIT.ok : EXIT.input;

@@ -1,7 +1,9 @@
 /** Splits the bytes of a connection into frames. Each frame follows its length. */
 
-/** The longest request, as ZooKeeper's default `jute.maxbuffer`. A longer one closes the connection. */
+/** The longest request without `--max-request-bytes`, as in ZooKeeper. A longer one closes the connection. */
 export const REQUEST_BYTES_MAX = 1_048_575;
+/** A bundle needs this much besides a request, mostly for the logins of its connection. */
+export const BUNDLE_RESERVE_BYTES: number = 32 << 10;
 
 export class FrameSplitter {
   readonly #bytesMax: number;

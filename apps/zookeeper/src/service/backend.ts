@@ -15,6 +15,7 @@ export type ZooKeeperMirror = Mirror<Operation, Outcome, unknown, Meta>;
 export interface Settings {
   /** A session's timeout is kept between 2 and 20 ticks. */
   readonly tickMs: number;
+  readonly requestBytesMax?: number | undefined;
   readonly port: number;
 }
 

@@ -20,7 +20,7 @@ export class Connection {
   readonly #sessions: Map<string, Session>;
   readonly #socket: Socket;
   readonly #client: string;
-  readonly #splitter = new FrameSplitter(REQUEST_BYTES_MAX);
+  readonly #splitter: FrameSplitter;
   readonly #greetingTimer: NodeJS.Timeout;
   /** The first bytes, until there are four. They may be a word instead of a length. */
   #start: Buffer | undefined = Buffer.alloc(0);
@@ -33,6 +33,7 @@ export class Connection {
     this.#backend = backend;
     this.#sessions = served;
     this.#socket = socket;
+    this.#splitter = new FrameSplitter(backend.settings.requestBytesMax ?? REQUEST_BYTES_MAX);
     this.#client = `${socket.remoteAddress}:${socket.remotePort}`;
     this.#greetingTimer = setTimeout(() => this.#close("the client sent no greeting"), GREETING_MS);
     socket.on("data", (chunk: Buffer) => this.#onData(chunk));

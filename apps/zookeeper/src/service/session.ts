@@ -308,13 +308,15 @@ export class Session implements Reader {
   #order(operation: Operation, requests: number): void {
     this.#underWay = requests;
     this.#backend.mirror.client.submit(operation, { timeoutMs: this.timeoutMs }).catch((error: unknown) => {
-      const isTooMuch = error instanceof NarsesError && error.data["code"] === "WORK_EXCEEDED";
-      if (isTooMuch && operation.type === "write") this.#splitOrRefuse(String(error.data["message"]));
+      // The parts of a multi take more bytes in an operation than in their request.
+      const isTooMuch =
+        error instanceof NarsesError && (error.data["code"] === "WORK_EXCEEDED" || error.code === "REQUEST_TOO_LARGE");
+      if (isTooMuch && operation.type === "write") this.#splitOrRefuse(String(error.data["message"] ?? error.message));
       else this.#fail(error);
     });
   }
 
-  /** The writes changed nothing. Only one that exceeds the budget alone fails, and ZooKeeper's errors carry no text. */
+  /** The writes changed nothing. Only one that exceeds a limit alone fails, and ZooKeeper's errors carry no text. */
   #splitOrRefuse(reason: string): void {
     if (this.#underWay > 1) {
       this.#batchSize = this.#underWay >> 1;

@@ -41,7 +41,9 @@ export function importNode(work: Work, { path, data, acl: given, stat }: Importe
     return ERROR.QUOTA_EXCEEDED;
   const { czxid, mzxid, pzxid, ctime, mtime, version, aversion } = stat;
   const before = old ?? blankNode(path, acl, 0, 0);
-  const creates = Math.floor((stat.cversion + stat.numChildren) / 2);
+  // Clients see twice the counter in 32 bits, so the sum turns negative after 2^30 creates.
+  const doubled = stat.cversion + stat.numChildren;
+  const creates = rules > 1 ? doubled >>> 1 : Math.floor(doubled / 2);
   const history = { czxid, mzxid, pzxid, ctime, mtime, version, aversion, creates };
   saveNode(work, { ...before, ...history, acl, data: storeData(store, before, data) }, old);
   if (old === undefined) saveNode(work, { ...parent, children: parent.children + 1 }, parent);

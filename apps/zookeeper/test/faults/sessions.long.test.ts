@@ -64,7 +64,7 @@ test("a lock's holder has given up before the next one gets it, while its gatewa
   for (const [fault, [begin, end]] of Object.entries(faults)) {
     const lock = create(`/${fault}`, "", MODE.EPHEMERAL);
     const holder = await eventually(() => Client.connect(ports[0], { timeoutMs: HOLDER_TIMEOUT_MS }));
-    await holder.must(lock);
+    const [, own] = await holder.must(lock, exists(`/${fault}`));
     expect(await contender.send(lock)).toMatchObject({ error: ERROR.NODE_EXISTS });
     await holder.must(PING);
     begin();
@@ -75,6 +75,8 @@ test("a lock's holder has given up before the next one gets it, while its gatewa
     await holder.closed;
     expect(holder.heardAtMs + (2 * HOLDER_TIMEOUT_MS) / 3, fault).toBeLessThan(takenAtMs);
     expect(await new Client(ports[1], holder.resumption).greeted).toMatchObject({ session: "" });
+    // The manual offers the czxid as a fencing token for clients that do not give up in time.
+    expect((await contender.send(exists(`/${fault}`))).stat?.czxid).toBeGreaterThan(own!.stat!.czxid);
     await contender.must(remove(`/${fault}`));
   }
 });

@@ -60,6 +60,20 @@ test("a frame that is too large, negative or cut short closes the connection, an
   expect((await client.send(getData("/a"))).data === largest).toBe(true);
 });
 
+test("the size of a request can be raised as far as a bundle allows, even with the most logins", async () => {
+  const maxRequestBytes = 2_064_384;
+  await expect(startInProcess({}, { maxRequestBytes: maxRequestBytes + 1 })).rejects.toMatchObject({ exit: 2 });
+  const client = await Client.connect((await startInProcess({}, { maxRequestBytes })).port);
+  for (let login = 0; login < 31; login++) await client.must(logIn(`${"€".repeat(256)}:${login}`));
+  const largest = "x".repeat(maxRequestBytes - 22);
+  await client.must(create("/a"), setData("/a", largest), setData("/a", largest));
+  const parts = Array.from({ length: 4_000 }, () => setData("/a", "x".repeat(493)));
+  expect(await client.send(multi(parts))).toMatchObject({ error: -8 });
+  expect((await client.send(getData("/a"))).data === largest).toBe(true);
+  void client.send(setData("/a", `${largest}x`));
+  await client.closed;
+});
+
 test("a greeting may come byte by byte, with requests behind it, and other first bytes get no answer", async () => {
   const { port, log } = await startInProcess();
   const socket = dial(port);

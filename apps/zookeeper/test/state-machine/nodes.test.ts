@@ -152,3 +152,16 @@ test("an import admits no session until it ends, can be repeated, and needs an e
   const answers = tree.write(tree.open(), [create("/a/n-", { flags: 2 }), setData("/a", null)]);
   expect(answers).toMatchObject([{ path: "/a/n-0000000010" }, { stat: { version: -(2 ** 31) } }]);
 });
+
+test.each([
+  [2, 1_200_000_000, "1200000000"],
+  [2, 2 ** 31 - 1, "2147483647"],
+  [1, 1_200_000_000, "-947483648"],
+])("version %i continues an imported counter of %i with %s", async (version, creates, next) => {
+  const { bench, ...tree } = await newTree({}, version);
+  const stat = { ...statOf(tree.node("/")!), cversion: (2 * creates - 3) | 0, numChildren: 3 };
+  bench.apply({ type: "import-begin" });
+  bench.apply({ type: "import-nodes", nodes: [{ path: "/log", data: null, acl: OPEN_ACL, stat }] });
+  bench.apply({ type: "import-end", zxid: 1 });
+  expect(tree.write(tree.open(), [create("/log/n", { flags: 2 })])).toMatchObject([{ path: `/log/n${next}` }]);
+});

@@ -16,11 +16,11 @@ export const create = (path: string, more: Partial<Create> = {}): Create => ({
 export const remove = (path: string): Part => ({ type: "delete", path, version: -1 });
 export const setData = (path: string, data: Uint8Array | null): Part => ({ type: "set-data", path, data, version: -1 });
 
-export async function newTree(genesis: ZooKeeperGenesis = {}) {
+export async function newTree(genesis: ZooKeeperGenesis = {}, version = 2) {
   const app = createZooKeeperApp();
   const notes = new Map<number, readonly Note[]>();
   app.listen((number, own) => void notes.set(number, own));
-  const bench = await createTestBench(app, { genesis, guard: true });
+  const bench = await createTestBench(app, { genesis, version, guard: true });
   let sessions = 0;
   const tree = {
     bench,

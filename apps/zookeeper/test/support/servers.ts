@@ -28,13 +28,17 @@ export function writeProperties(directory: string, properties: Readonly<Record<s
 }
 
 /** Starts a real ZooKeeper, and returns its port. */
-export async function startZooKeeper(): Promise<number> {
-  const dataDir = temporaryDirectory();
+export async function startZooKeeper(dataDir = temporaryDirectory(), ...flags: readonly string[]): Promise<number> {
   const [clientPort = 0] = await reservePorts(1);
   const settings = { dataDir, clientPort, clientPortAddress: "127.0.0.1", tickTime: 2_000 };
   const switches = { "admin.enableServer": false, extendedTypesEnabled: true, forceSync: "no" };
   const file = writeProperties(dataDir, { ...settings, ...switches });
-  new Child("zookeeper-java", [...LEAN_JAVA, "org.apache.zookeeper.server.ZooKeeperServerMain", file]).logOnFailure();
+  new Child("zookeeper-java", [
+    ...LEAN_JAVA,
+    ...flags,
+    "org.apache.zookeeper.server.ZooKeeperServerMain",
+    file,
+  ]).logOnFailure();
   await eventually(async () => {
     // ZooKeeper may never answer a word that arrives while it starts.
     const socket = dial(clientPort).setTimeout(2_000, () => socket.destroy());
