@@ -130,6 +130,7 @@ export const SECTIONS: readonly Section[] = [
       "consul",
       "consul-differences",
       "grants",
+      "leaving",
     ],
   },
   {
