@@ -174,11 +174,19 @@ function dropStaleProposals(r: Replica): void {
   }
 }
 
+/** Installs the entries of O that a crash interrupted, or that were beyond this replica's log when the view began. */
+export function installMissing(r: Replica): void {
+  if (!r.active || r.newView === undefined) return;
+  for (const prePrepare of r.newView.body.prePrepares) {
+    if (r.slots.get(prePrepare.body.seq)?.proposal?.view !== r.view) installProposal(r, prePrepare);
+  }
+}
+
 /**
  * Handles one entry of O as a pre-prepare of the new view. The slot is prepared and committed again, but is not
  * executed twice.
  */
-export function installProposal(r: Replica, signed: Signed<PrePrepare>): void {
+function installProposal(r: Replica, signed: Signed<PrePrepare>): void {
   const { seq, digest, view } = signed.body;
   // Either a stable checkpoint covers the slot, or this replica is too far behind to vote on it.
   if (seq <= lowWatermark(r) || seq > storeLimit(r)) return;
@@ -186,9 +194,9 @@ export function installProposal(r: Replica, signed: Signed<PrePrepare>): void {
   const decided = slot.committed;
   if (decided !== undefined && decided.digest !== digest) {
     // A later view, which this replica has not seen begin, may have decided differently a slot that this view left
-    // open. There is then nothing to vote for.
+    // open. So may this view, if its primary gave the others another NEW-VIEW. There is then nothing to vote for.
     assert(
-      decided.view > view,
+      decided.view >= view,
       `new-view ${view} re-proposes seq ${seq} with ${digest}, but ${decided.digest} is decided: more than f = ${r.config.quorums.f} replicas are faulty`,
     );
     return;

@@ -1,5 +1,5 @@
 /** Resends the messages that may have been sent before a restart, or that were dropped during a silence. */
-import { installProposal, resignNewView } from "./new-view.ts";
+import { installMissing, resignNewView } from "./new-view.ts";
 import type { Slot } from "./records.ts";
 import { slotsAscending } from "./slots.ts";
 import { emit, isPrimary, type Replica } from "./state.ts";
@@ -16,12 +16,7 @@ export function resendOwnMessages(r: Replica): void {
   resendCheckpoints(r);
   if (r.leaving !== undefined) emit(r, { type: "view-change", view: r.view, ...r.leaving });
   for (const slot of slotsAscending(r)) repeat(r, slot);
-  // The crash may have happened between logging the NEW-VIEW and logging the pre-prepares that it carries.
-  if (r.active && r.newView !== undefined) {
-    for (const prePrepare of r.newView.body.prePrepares) {
-      if (r.slots.get(prePrepare.body.seq)?.proposal?.view !== r.view) installProposal(r, prePrepare);
-    }
-  }
+  installMissing(r);
 }
 
 export function resendCheckpoints(r: Replica): void {

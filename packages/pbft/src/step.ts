@@ -30,7 +30,7 @@ import { onFetchBatch, onFetchBundles } from "./fetch.ts";
 import { checkInvariants } from "./invariants.ts";
 import { onBatch, onDecision } from "./learn.ts";
 import { considerResuming, onRecall, onRecalled } from "./memory.ts";
-import { onNewView, settleView } from "./new-view.ts";
+import { installMissing, onNewView, settleView } from "./new-view.ts";
 import { onCompactPrePrepare, onOwnPrePrepare, onPrePrepare, takeEarly } from "./pre-prepare.ts";
 import { readMark } from "./read-mark.ts";
 import { freshReplica, onStart } from "./recover.ts";
@@ -72,7 +72,11 @@ export function step(r: Replica, input: Input): readonly Effect[] {
   const { stable } = r;
   dispatch(r, input);
   if (input.type === "request" && input.more === true) return out; // The last request of the turn runs the steps below.
-  if (r.stable !== stable) takeEarly(r); // This runs before `checkTouchedSlots`, because the votes may have arrived already.
+  // This runs before `checkTouchedSlots`, because the votes may have arrived already.
+  if (r.stable !== stable) {
+    takeEarly(r);
+    installMissing(r);
+  }
   checkTouchedSlots(r);
   decideReady(r);
   executeReady(r);

@@ -334,6 +334,8 @@ export function noteExecuted(r: Replica, slot: Slot | undefined, bundles: readon
   if (isFull(r)) watch.fullTick = r.tick;
   if (!isPrimary(r)) countOvertaking(r, slot, bundles);
   if (slot?.committed === undefined || slot.committed.view !== r.view || !r.active) return;
+  // The primary has given this replica a higher base than the others, which keeps it from voting.
+  if (slot.seq <= r.base) return;
   watch.progressTick = r.tick;
   // NEW-VIEW carried this slot over, so the backups could finish it without the primary.
   if (slot.seq <= r.newViewMaxSeq) return;
