@@ -119,3 +119,13 @@ test.each([
   await expect(createCluster(directory, options)).rejects.toThrow(message);
   expect(existsSync(directory)).toBe(false);
 });
+
+test("a large cluster gets the normal window, and the options of an earlier release still match its cluster", async () => {
+  const made = async (name: string, parameters: object) =>
+    (await createCluster(join(root, name), { replicas: 22, parameters })).cluster.parameters;
+  expect(await made("large", {})).toMatchObject({ compactViewChange: true, checkpointInterval: 128, logWindow: 256 });
+  expect(await made("narrow", { logWindow: 128 })).toMatchObject({ checkpointInterval: 64 });
+  const earlier = await made("earlier", { compactViewChange: false });
+  expect(earlier.logWindow).toBe(128);
+  expect(await made("earlier", {})).toEqual(earlier);
+});
