@@ -1,6 +1,7 @@
 /** Checks that every file and test that the rule tables of test/pbft-rules.md name exists. */
 import { existsSync, readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
+import { actionsOf } from "../packages/simulator/src/model/spec.ts";
 
 const root = new URL("..", import.meta.url).pathname;
 const page = readFileSync(`${root}test/pbft-rules.md`, "utf8");
@@ -34,6 +35,11 @@ describe("the rule table of pbft-rules.md", () => {
       held === "–" ? !tests.startsWith("not built: ") : named(held).length === 0 || named(tests).length === 0,
     );
     expect(loose.map((r) => r.id)).toEqual([]);
+  });
+
+  test("it names every guard of the model", () => {
+    const guards = [...actionsOf().values()].flatMap((action) => action.guards.map(([name]) => name));
+    expect(guards.filter((name) => !page.includes(`\`${name}\``))).toEqual([]);
   });
 
   test("every file it names exists", () => {

@@ -15,7 +15,7 @@ export const HELP = `Usage: .ci/run [--since COMMIT] [--share K] [--list]
   --list          print the plan and run no check`;
 
 export interface Plan {
-  /** Whether the run has the static checks, `npm test` and the addon. */
+  /** Whether the run has the static checks, `npm test`, the proof and the addon. */
   readonly hasBasics: boolean;
   /** Whether the run has the Rust tests of the addon, which compile all its crates a second time. */
   readonly hasRustTests: boolean;

@@ -167,6 +167,7 @@ export const SECTIONS: readonly Section[] = [
       "pbft-liveness",
       "pbft-catch-up",
       "pbft-amnesia",
+      "proof",
       "pbft-linear",
       "raft",
       "multi-paxos",
