@@ -1,6 +1,4 @@
 /** The parsers that read bytes from outside, each with valid inputs and with the errors that it may throw. */
-import { EventEmitter } from "node:events";
-import type { Socket } from "node:net";
 import { answerMessage } from "../../apps/consul/src/dns/messages.ts";
 import { Filter } from "../../apps/consul/src/filter/filter.ts";
 import { SERVICE } from "../../apps/consul/src/filter/selectors.ts";
@@ -12,7 +10,7 @@ import { decode, encode } from "../../apps/etcd/src/protocol/binary-codec.ts";
 import { fromJson, splitObjects } from "../../apps/etcd/src/protocol/json-codec.ts";
 import { schemaOf } from "../../apps/etcd/src/protocol/schema.ts";
 import { EtcdError } from "../../apps/etcd/src/protocol/service.ts";
-import { repairAuthority } from "../../apps/etcd/src/protocol/url-authority.ts";
+import { HeaderRewriter } from "../../apps/etcd/src/protocol/plain-headers.ts";
 import { readPaymentFile } from "../../apps/ledger/src/files/payment-file.ts";
 import { FrameSplitter } from "../../apps/zookeeper/src/protocol/frames.ts";
 import { JuteWriter } from "../../apps/zookeeper/src/protocol/jute.ts";
@@ -43,18 +41,9 @@ async function* streamOf(bytes: Buffer): AsyncGenerator<Buffer> {
   for (let at = 0; at < bytes.length; at += 64) yield bytes.subarray(at, at + 64);
 }
 
-function openHttp2(bytes: Buffer): boolean {
-  const unread: Buffer[] = [];
-  const methods = { read: () => unread.pop() ?? null, write: ignore, unshift: ignore, destroy: ignore };
-  const socket = Object.assign(new EventEmitter(), methods);
-  let isOpen = false;
-  repairAuthority(socket as unknown as Socket, () => (isOpen = true));
-  for (const piece of piecesOf(bytes)) {
-    unread.push(piece);
-    socket.emit("readable");
-  }
-  socket.emit("close");
-  return isOpen;
+function openHttp2(bytes: Buffer): void {
+  const rewriter = new HeaderRewriter("1");
+  for (const piece of piecesOf(bytes)) rewriter.rewrite(piece);
 }
 
 const paymentFile = (...samples: string[]): Target => ({
@@ -117,11 +106,12 @@ export const TARGETS: Readonly<Record<string, Target>> = {
     },
     errors: [EtcdError],
   },
-  "the opening of HTTP/2": {
+  "the headers of HTTP/2": {
     samples: [
       hex(`${"00".repeat(24)} 000000 04 00 00000000 000000 04 01 00000000 000008 01 04 00000001 41869d29aee30c00`),
     ],
     parse: openHttp2,
+    errors: [RangeError],
   },
   "ZooKeeper's frames": {
     samples: JUTE_FRAMES,

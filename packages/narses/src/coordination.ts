@@ -13,9 +13,11 @@ export {
   openListener,
   QuorumMonitor,
   Renewals,
+  RequestMetrics,
   requireGatewayHome,
   serviceCommands,
   startServiceGateway,
+  stateMetrics,
   WatchHub,
   WatchStream,
   whyPageIsRefused,
@@ -28,5 +30,14 @@ export {
   type Steps,
   type Watcher,
 } from "@narses/coordination/gateway";
-export { createHttpServer, gatewayPages, readBody, sendPage, urlOf, whenAnswered } from "@narses/gateway/internal";
+export {
+  createHttpServer,
+  gatewayPages,
+  readBody,
+  sendPage,
+  urlOf,
+  whenAnswered,
+  type Metric,
+  type Pages,
+} from "@narses/gateway/internal";
 export { replaceFile } from "@narses/storage";

@@ -72,7 +72,7 @@ export async function serve(parts: GatewayParts, flags: Flags): Promise<() => Pr
     const agent = await startAgent(parts, flags, local);
     cleanUps.unshift(() => agent.close());
     const gateway = { datacenters, agent, port: listener.address.port, dnsAddress: dns && formatAddress(dns.address) };
-    cleanUps.unshift(serveHttp(listener, gateway, flags.tokens, logger));
+    cleanUps.unshift(serveHttp(listener, gateway, flags.tokens, logger, parts.setPages));
     return stop;
   } catch (error) {
     await stop();

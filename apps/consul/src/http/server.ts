@@ -3,12 +3,13 @@ import type { IncomingMessage, ServerResponse } from "node:http";
 import {
   AnswerBuilder,
   createHttpServer,
-  gatewayPages,
   readBody,
+  RequestMetrics,
   sendPage,
   whenAnswered,
   whyPageIsRefused,
   type Listener,
+  type Pages,
 } from "narses/coordination";
 import type { Logger } from "narses";
 import type { Tokens } from "narses/cli";
@@ -19,6 +20,7 @@ import { indented } from "./json-steps.ts";
 import { redirectTo } from "./paths.ts";
 import { checkOptions, correctionOf, routeOf } from "./router.ts";
 import { TXN_BYTES_MAX } from "./txn.ts";
+import { monitoringPages } from "./metrics.ts";
 
 /** The most bytes of all request bodies that a gateway holds at once. A further request gets status 429. */
 const BODIES_BYTES_MAX: number = 128 << 20;
@@ -66,25 +68,33 @@ function tooLarge(bytes: number, limit: number): ConsulError {
   return new ConsulError(413, `Request body(${bytes} bytes) too large, max size: ${limit} bytes. ${see}`);
 }
 
+/** Node's parser admits only known methods. Blocking queries are apart, because their time is no latency. */
+const labelsOf = ({ method, url = "" }: IncomingMessage): string =>
+  `method="${method}",blocking="${/[?&]index=[1-9]/.test(url)}"`;
+
 class Server {
   readonly #gateway: Gateway;
   readonly #tokens: Tokens | undefined;
   readonly #logger: Logger;
-  readonly #pages = gatewayPages(() => this.#gateway.datacenters.local.quorum.hasQuorum);
+  readonly #requests = new RequestMetrics();
+  readonly pages: Pages;
   #bodiesBytes = 0;
 
   constructor(gateway: Gateway, tokens: Tokens | undefined, logger: Logger) {
     this.#gateway = gateway;
     this.#tokens = tokens;
     this.#logger = logger;
+    this.pages = monitoringPages(gateway.datacenters.local, this.#requests);
   }
 
   async serve(request: IncomingMessage, response: ServerResponse): Promise<void> {
+    const startMs = performance.now();
     const held = { bytes: 0 };
     const { status, headers, body } = await this.#answer(request, response, held).catch((error) =>
       this.#explain(error),
     );
     this.#bodiesBytes -= held.bytes;
+    this.#requests.add(labelsOf(request), status, performance.now() - startMs);
     const policy = this.#tokens === undefined ? "allow" : "deny";
     sendPage(response, { status, headers: { ...headers, "x-consul-default-acl-policy": policy }, body });
   }
@@ -105,7 +115,7 @@ class Server {
     if (refusal !== undefined) throw new ConsulError(403, refusal);
     const [, encoded = "", search] = /^([^?]*)\??(.*)$/s.exec(request.url ?? "") ?? [];
     const query = new URLSearchParams(search);
-    const page = request.method === "GET" ? this.#pages.get(encoded) : undefined;
+    const page = request.method === "GET" || request.method === "HEAD" ? this.pages.get(encoded) : undefined;
     if (encoded === "/metrics") authenticate(request, query, this.#tokens);
     if (page !== undefined) return (await page()) as Reply;
     const mayWrite = authenticate(request, query, this.#tokens);
@@ -160,8 +170,10 @@ export function serveHttp(
   gateway: Gateway,
   tokens: Tokens | undefined,
   logger: Logger,
+  setPages?: (pages: Pages) => void,
 ): () => void {
   const server = new Server(gateway, tokens, logger);
+  setPages?.(server.pages);
   const options = {
     requestTimeout: REQUEST_MS,
     headersTimeout: REQUEST_MS,

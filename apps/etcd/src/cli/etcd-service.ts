@@ -3,11 +3,12 @@ import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { urlOf, type GatewayParts, type Service } from "narses/coordination";
 import type { StateMachine } from "narses";
-import { integerOption, usage } from "narses/cli";
+import { integerOption, Option, usage } from "narses/cli";
+import { STARTING_PAGES } from "../protocol/monitoring.ts";
 import type { EtcdMirror } from "../service/index.ts";
 import { TERMS } from "../state-machine/grants.ts";
 import { etcdApp, QUOTA_BYTES_DEFAULT, type EtcdGenesis } from "../state-machine/index.ts";
-import { durationOption, urlsOption } from "./options.ts";
+import { durationOption, retentionOf, urlsOption } from "./options.ts";
 
 interface GenesisFlags {
   readonly quotaBackendBytes: number;
@@ -18,11 +19,13 @@ interface ServeFlags {
   readonly advertiseClientUrls: readonly string[];
   /** In milliseconds. */
   readonly watchProgressNotifyInterval: number;
+  readonly autoCompactionMode: string;
+  readonly autoCompactionRetention: string;
 }
 
 async function serve(parts: GatewayParts, flags: Partial<ServeFlags>): Promise<() => void> {
   const { mirror, listener, logger } = parts;
-  const { name = parts.name, advertiseClientUrls = [urlOf(listener)], watchProgressNotifyInterval } = flags;
+  const { name = parts.name, advertiseClientUrls, watchProgressNotifyInterval } = flags;
   const [{ openService }, { serveEtcd }] = await Promise.all([
     import("../service/index.ts"),
     import("../protocol/server.ts"),
@@ -33,8 +36,10 @@ async function serve(parts: GatewayParts, flags: Partial<ServeFlags>): Promise<(
     clientUrls: advertiseClientUrls,
     logger,
     progressNotifyMs: watchProgressNotifyInterval,
+    retention: retentionOf(flags),
+    seal: parts.loadSeal?.(),
   });
-  const stopServers = serveEtcd(listener, service, logger);
+  const stopServers = serveEtcd(listener, service, logger, parts.setPages);
   return () => {
     stopServers();
     service.close();
@@ -81,8 +86,20 @@ export const ETCD: Service<GenesisFlags, ServeFlags> = {
         "--watch-progress-notify-interval <DURATION>",
         "time between the progress notices of an idle watch (default: 10m)",
         durationOption,
+      )
+      .option(
+        "--auto-compaction-retention <AMOUNT>",
+        "history to keep, as hours, a duration or revisions (default: 0, which keeps all)",
+      )
+      .addOption(
+        new Option(
+          "--auto-compaction-mode <MODE>",
+          "whether the retention is a time or revisions (default: periodic)",
+        ).choices(["periodic", "revision"]),
       );
   },
+  checkFlags: (flags) => void retentionOf(flags),
+  startingPages: STARTING_PAGES,
   endpointOf: urlOf,
   serve,
 };

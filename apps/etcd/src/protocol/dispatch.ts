@@ -1,5 +1,5 @@
 /** Runs calls on the service, in the same way for gRPC and for JSON. It bounds them and applies backpressure. */
-import { AnswerBuilder } from "narses/coordination";
+import { AnswerBuilder, RequestMetrics, type Metric } from "narses/coordination";
 import type { Logger } from "narses";
 import { checkSize, type Method, type StreamMethod, type UnaryMethod } from "./methods.ts";
 import { EtcdError, type Call, type Outlet } from "./service.ts";
@@ -10,17 +10,28 @@ const WAITING_BYTES_MAX = 256 * 2 ** 20;
 /** A stream is congested while the socket has not taken this many bytes. */
 const UNSENT_BYTES_MAX = 256 * 2 ** 10;
 
+/** Go's names of the status codes, which etcd's dashboards match on. */
+const CODE_NAMES = (
+  "OK Canceled Unknown InvalidArgument DeadlineExceeded NotFound AlreadyExists PermissionDenied ResourceExhausted " +
+  "FailedPrecondition Aborted OutOfRange Unimplemented Internal Unavailable DataLoss Unauthenticated"
+).split(" ");
+
+/** What all calls of one connection share. */
+export type Peer = Pick<Call, "commonName" | "url">;
+
 export class OpenCall implements Call {
   readonly token: string | undefined;
   readonly commonName: string | undefined;
+  readonly url: string | undefined;
   readonly requireLeader: boolean;
   readonly answer: AnswerBuilder = new AnswerBuilder();
   #controller: AbortController | undefined;
   #isOver = false;
 
-  constructor(token: string | undefined, commonName: string | undefined, requireLeader: boolean) {
+  constructor(token: string | undefined, peer: Peer | undefined, requireLeader: boolean) {
     this.token = token?.replace(/^Bearer /, "");
-    this.commonName = commonName;
+    this.commonName = peer?.commonName;
+    this.url = peer?.url;
     this.requireLeader = requireLeader;
   }
 
@@ -63,6 +74,8 @@ class StreamOutlet implements Outlet<object> {
   readonly #call: OpenCall;
   readonly #explain: (error: unknown) => EtcdError;
   readonly #listeners: (() => void)[] = [];
+  /** The status with which the stream has ended. It stays "canceled" if the client ends it. */
+  code = 1;
   #unsentBytes = 0;
   #isCongested = false;
   #wakeReader: (() => void) | undefined;
@@ -93,6 +106,7 @@ class StreamOutlet implements Outlet<object> {
 
   end(error?: EtcdError): void {
     if (this.#call.isOver) return;
+    this.code = error?.code ?? 0;
     this.#call.abort();
     this.#sink.end(error);
   }
@@ -121,6 +135,12 @@ class StreamOutlet implements Outlet<object> {
 
 export class Dispatcher {
   readonly #logger: Logger;
+  readonly #started = new Map<Method, number>();
+  readonly #ended = new RequestMetrics({
+    total: "grpc_server_handled_total",
+    seconds: "grpc_server_handling_seconds",
+    code: "grpc_code",
+  });
   #calls = 0;
   #waitingBytes = 0;
 
@@ -128,8 +148,13 @@ export class Dispatcher {
     this.#logger = logger;
   }
 
-  get openCalls(): number {
-    return this.#calls;
+  get metrics(): readonly Metric[] {
+    const started = new Map([...this.#started].map(([{ labels }, count]) => [`{${labels}}`, count]));
+    return [
+      ["narses_etcd_open_calls", "Calls and streams that are open.", this.#calls],
+      ["grpc_server_started_total", "Calls and streams that have begun.", started, "counter"],
+      ...this.#ended.metrics,
+    ];
   }
 
   /** Returns the error for the client. An unexpected one goes to the log, because it may hold other clients' data. */
@@ -140,7 +165,26 @@ export class Dispatcher {
     return new EtcdError(13, "etcdserver: internal error; the gateway's log has the details");
   }
 
-  async unary(method: UnaryMethod, call: OpenCall, { request, bytes }: Received): Promise<object> {
+  async unary(method: UnaryMethod, call: OpenCall, received: Received): Promise<object> {
+    const end = this.#begin(method);
+    try {
+      const response = await this.#run(method, call, received);
+      end(0);
+      return response;
+    } catch (error) {
+      end(error instanceof EtcdError ? error.code : 13);
+      throw error;
+    }
+  }
+
+  /** Counts a call, and returns the function that counts its end. */
+  #begin(method: Method): (code: number) => void {
+    const startMs = performance.now();
+    this.#started.set(method, (this.#started.get(method) ?? 0) + 1);
+    return (code) => this.#ended.add(method.labels, CODE_NAMES[code] ?? code, performance.now() - startMs);
+  }
+
+  async #run(method: UnaryMethod, call: OpenCall, { request, bytes }: Received): Promise<object> {
     checkSize(method, request, bytes);
     this.#admit(bytes);
     try {
@@ -160,6 +204,8 @@ export class Dispatcher {
   ): Promise<void> {
     if (call.isOver) return;
     const outlet = new StreamOutlet(sink, call, (error) => this.explain(method, error));
+    const end = this.#begin(method);
+    call.signal.addEventListener("abort", () => end(outlet.code));
     try {
       this.#admit(0);
       call.signal.addEventListener("abort", () => this.#calls--);

@@ -9,7 +9,8 @@ import {
   type ServerWritableStream,
 } from "@grpc/grpc-js";
 import { decode, encode, encodeInSteps } from "./binary-codec.ts";
-import { OpenCall, type Dispatcher, type Received } from "./dispatch.ts";
+import { OpenCall, type Dispatcher, type Peer, type Received } from "./dispatch.ts";
+import { withPlainHeaders } from "./plain-headers.ts";
 import { REQUEST_BYTES_MAX, type Method, type StreamMethod, type UnaryMethod } from "./methods.ts";
 import { EtcdError } from "./service.ts";
 
@@ -50,9 +51,9 @@ export class GrpcServer {
   });
   // The listener has already done the TLS handshake.
   readonly #injector = this.#server.createConnectionInjector(ServerCredentials.createInsecure());
-  /** These maps are keyed by the client's address and port, which is all that a call shows of its connection. */
-  readonly #commonNames = new Map<string, string>();
-  readonly #unreadBytes = new Map<string, number>();
+  /** The open connections by their numbers, which each call carries in place of its authority. */
+  readonly #connections = new Map<string, Peer & { unreadBytes: number }>();
+  #accepted = 0;
 
   constructor(methods: readonly Method[], dispatcher: Dispatcher) {
     this.#dispatcher = dispatcher;
@@ -65,15 +66,12 @@ export class GrpcServer {
     }
   }
 
-  accept(socket: Socket, commonName: string | undefined): void {
-    if (commonName !== undefined) {
-      const peer = `${socket.remoteAddress}:${socket.remotePort}`;
-      // A client may dial two of this machine's addresses from one port, and would then take the other's name.
-      if (this.#commonNames.has(peer)) return void socket.destroy();
-      this.#commonNames.set(peer, commonName);
-      socket.once("close", () => this.#commonNames.delete(peer));
-    }
-    this.#injector.injectConnection(socket);
+  accept(socket: Socket, peer: Peer): void {
+    if (socket.destroyed) return;
+    const number = String(++this.#accepted);
+    this.#connections.set(number, { ...peer, unreadBytes: 0 });
+    socket.once("close", () => this.#connections.delete(number));
+    this.#injector.injectConnection(withPlainHeaders(socket, number));
   }
 
   close(): void {
@@ -83,8 +81,8 @@ export class GrpcServer {
   #open(call: UnaryCall | Stream): OpenCall {
     const { metadata } = call;
     const token = metadata.get("token")[0] ?? metadata.get("authorization")[0];
-    const commonName = this.#commonNames.size === 0 ? undefined : this.#commonNames.get(call.getPeer());
-    return new OpenCall(token?.toString(), commonName, metadata.get("hasleader")[0] === "true");
+    const peer = this.#connections.get(call.getHost());
+    return new OpenCall(token?.toString(), peer, metadata.get("hasleader")[0] === "true");
   }
 
   async #unary(method: UnaryMethod, call: UnaryCall, respond: sendUnaryData<Buffer>): Promise<void> {
@@ -111,15 +109,12 @@ export class GrpcServer {
 
   /** @throws EtcdError UNAVAILABLE, which tells a client that a write may have been applied. */
   #countUnread(call: UnaryCall, bytes: number): void {
-    const peer = call.getPeer();
-    const unread = this.#unreadBytes.get(peer) ?? 0;
-    if (unread >= UNREAD_BYTES_MAX) throw new EtcdError(14, "etcdserver: this connection has too many unread answers");
-    this.#unreadBytes.set(peer, unread + bytes);
-    call.once("cancelled", () => {
-      const left = (this.#unreadBytes.get(peer) ?? 0) - bytes;
-      if (left > 0) this.#unreadBytes.set(peer, left);
-      else this.#unreadBytes.delete(peer);
-    });
+    const connection = this.#connections.get(call.getHost());
+    if (connection === undefined) return;
+    if (connection.unreadBytes >= UNREAD_BYTES_MAX)
+      throw new EtcdError(14, "etcdserver: this connection has too many unread answers");
+    connection.unreadBytes += bytes;
+    call.once("cancelled", () => (connection.unreadBytes -= bytes));
   }
 
   #stream(method: StreamMethod, stream: Stream): Promise<void> {

@@ -2,7 +2,7 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { sendPage, whenAnswered } from "narses/coordination";
 import { encode } from "./binary-codec.ts";
-import { OpenCall, type Dispatcher, type Received, type Sink } from "./dispatch.ts";
+import { OpenCall, type Dispatcher, type Peer, type Received, type Sink } from "./dispatch.ts";
 import { fromJson, JsonTooLarge, splitObjects, toJson, toJsonInSteps } from "./json-codec.ts";
 import type { Method } from "./methods.ts";
 import { EtcdError } from "./service.ts";
@@ -23,7 +23,7 @@ function sendText(response: ServerResponse, status: number, text: string): void 
   sendPage(response, { status, headers: HEADERS, body: Buffer.from(text) });
 }
 
-export function sendJson(response: ServerResponse, status: number, value: unknown): void {
+function sendJson(response: ServerResponse, status: number, value: unknown): void {
   sendText(response, status, JSON.stringify(value));
 }
 
@@ -82,15 +82,15 @@ function sinkOf(method: Method, response: ServerResponse): Sink {
 export interface JsonCall {
   readonly request: IncomingMessage;
   readonly response: ServerResponse;
-  readonly commonName: string | undefined;
+  readonly peer: Peer | undefined;
 }
 
 /** Answers one call. It never rejects. */
 export async function serveJson(dispatcher: Dispatcher, method: Method, json: JsonCall): Promise<void> {
-  const { request, response, commonName } = json;
+  const { request, response, peer } = json;
   // Patroni reads its state from a watch without a time limit, so the watch must end when the gateway is cut off.
   const requireLeader = method.name === "Watch.Watch" || request.headers["grpc-metadata-hasleader"] === "true";
-  const call = new OpenCall(request.headers.authorization, commonName, requireLeader);
+  const call = new OpenCall(request.headers.authorization, peer, requireLeader);
   whenAnswered(response, () => {
     if (!response.writableEnded) call.abort();
     call.answer.release();

@@ -172,6 +172,9 @@ export interface LeaderRequest {
 export interface ResignRequest {
   readonly leader?: LeaderKey | undefined;
 }
+export interface HealthCheckRequest {
+  readonly service: string;
+}
 export interface Compare {
   readonly result: "EQUAL" | "GREATER" | "LESS" | "NOT_EQUAL";
   readonly target: "VERSION" | "CREATE" | "MOD" | "VALUE" | "LEASE";
@@ -222,6 +225,9 @@ export interface RangeResponse {
   readonly kvs?: readonly KeyValue[] | undefined;
   readonly more?: boolean | undefined;
   readonly count?: number | undefined;
+}
+export interface RangeStreamResponse {
+  readonly range_response?: RangeResponse | undefined;
 }
 export interface PutResponse {
   readonly header?: ResponseHeader | undefined;
@@ -420,6 +426,9 @@ export interface LeaderResponse {
 export interface ResignResponse {
   readonly header?: ResponseHeader | undefined;
 }
+export interface HealthCheckResponse {
+  readonly status?: "UNKNOWN" | "SERVING" | "NOT_SERVING" | "SERVICE_UNKNOWN" | undefined;
+}
 export interface ResponseHeader {
   readonly cluster_id?: bigint | undefined;
   readonly member_id?: bigint | undefined;
@@ -466,6 +475,7 @@ export interface DowngradeInfo {
 export interface Services {
   KV: {
     Range: ["unary", RangeRequest, RangeResponse];
+    RangeStream: ["stream", RangeRequest, RangeStreamResponse];
     Put: ["unary", PutRequest, PutResponse];
     DeleteRange: ["unary", DeleteRangeRequest, DeleteRangeResponse];
     Txn: ["unary", TxnRequest, TxnResponse];
@@ -527,5 +537,9 @@ export interface Services {
     Leader: ["unary", LeaderRequest, LeaderResponse];
     Observe: ["stream", LeaderRequest, LeaderResponse];
     Resign: ["unary", ResignRequest, ResignResponse];
+  };
+  Health: {
+    Check: ["unary", HealthCheckRequest, HealthCheckResponse];
+    Watch: ["stream", HealthCheckRequest, HealthCheckResponse];
   };
 }

@@ -8,6 +8,8 @@ interface Described {
   /** The service and the method, such as "KV.Range". */
   readonly name: string;
   readonly grpcPath: string;
+  /** The labels of the method in metrics. */
+  readonly labels: string;
   readonly routes: readonly string[];
   readonly request: Schema;
   readonly response: Schema;
@@ -27,6 +29,9 @@ export const REQUEST_BYTES_MAX: number = 2 * 2 ** 20;
 
 /** The routes below /v3/. Any other method has the route SERVICE/METHOD, in lower case. */
 const ROUTES: Readonly<Record<string, readonly string[]>> = {
+  "KV.RangeStream": [],
+  "Health.Check": [],
+  "Health.Watch": [],
   "KV.Compact": ["kv/compaction"],
   "Watch.Watch": ["watch"],
   "Lease.LeaseGrant": ["lease/grant"],
@@ -65,13 +70,17 @@ function methodOf(service: EtcdService, group: protobuf.Service, method: protobu
   const handlers = (service as unknown as Handlers)[group.name];
   const routes = ROUTES[name] ?? [name.replace(".", "/").toLowerCase()];
   const streaming = method.requestStream === true ? "bidi" : "serverStream";
+  const kind = method.responseStream === true ? streaming : "unary";
+  const type = { unary: "unary", serverStream: "server_stream", bidi: "bidi_stream" }[kind];
+  const fullName = group.fullName.slice(1).replace("healthpb", "grpc.health.v1");
   return {
     name,
-    grpcPath: `/${group.fullName.slice(1)}/${method.name}`,
+    grpcPath: `/${fullName}/${method.name}`,
+    labels: `grpc_method="${method.name}",grpc_service="${fullName}",grpc_type="${type}"`,
     routes: routes.map((route) => `/v3/${route}`),
     request: schemaOf(method.resolvedRequestType?.fullName ?? ""),
     response: schemaOf(method.resolvedResponseType?.fullName ?? ""),
-    kind: method.responseStream === true ? streaming : "unary",
+    kind,
     run: handlers?.[method.name]?.bind(handlers),
   } as Method;
 }

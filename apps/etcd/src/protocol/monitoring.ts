@@ -1,40 +1,70 @@
-/** The pages that probes and Prometheus fetch from the client port. */
-import type { ServerResponse } from "node:http";
-import { gatewayPages, sendPage } from "narses/coordination";
-import type { Dispatcher } from "./dispatch.ts";
-import { sendJson } from "./json-gateway.ts";
-import { ETCD_VERSION, type EtcdService } from "./service.ts";
+/** The pages that probes and Prometheus fetch, and gRPC's health service. */
+import { gatewayPages, type Metric, type Pages } from "narses/coordination";
+import { ETCD_VERSION, EtcdError, type EtcdService, type Monitored } from "./service.ts";
 
-export type Page = (response: ServerResponse, query: URLSearchParams) => void | Promise<void>;
+type PageMaker = NonNullable<ReturnType<Pages["get"]>>;
+type Page = Awaited<ReturnType<PageMaker>>;
 
-const UNHEALTHY = "the gateway cannot read from the cluster, or an alarm is raised";
+/** Only the linearizable read can fail. A damaged gateway exits, and a restart would not help one that is waiting. */
+const CHECKS = {
+  "/livez": ["serializable_read"],
+  "/readyz": ["data_corruption", "serializable_read", "linearizable_read", "non_learner"],
+};
+const NO_LEADER = "RAFT NO LEADER";
 
-function sendText(response: ServerResponse, status: number, text: string): void {
-  response.writeHead(status, { "content-type": "text/plain; charset=utf-8" }).end(`${text}\n`);
+const pageOf = (passes: boolean, type: string, body: string): Page => ({
+  status: passes ? 200 : 503,
+  headers: { "content-type": type, "x-content-type-options": "nosniff" },
+  body,
+});
+const jsonPage = (passes: boolean, value: object): Page => pageOf(passes, "application/json", JSON.stringify(value));
+
+async function checksPage(service: Monitored, checks: readonly string[], query?: URLSearchParams): Promise<Page> {
+  const chosen = checks.filter((name) => query?.getAll("exclude").includes(name) !== true);
+  const passes = !chosen.includes("linearizable_read") || (await service.condition()) !== "unreadable";
+  const lines = chosen.map((name) =>
+    passes || name !== "linearizable_read"
+      ? `[+]${name} ok\n`
+      : `[-]${name} failed: the gateway cannot read from the cluster\n`,
+  );
+  const details = !passes || query?.has("verbose") === true ? lines.join("") : "";
+  return pageOf(passes, "text/plain; charset=utf-8", passes ? `${details}ok\n` : details);
 }
 
-/** Returns the pages by their paths. */
-export function monitoringPages(service: EtcdService, dispatcher: Dispatcher): ReadonlyMap<string, Page> {
-  const metrics = (): Record<string, number> => ({ ...service.stats(), narses_etcd_open_calls: dispatcher.openCalls });
-  const common = [...gatewayPages(() => service.isHealthy(), metrics)];
-  return new Map<string, Page>([
-    ...common.map(([path, page]): [string, Page] => [path, async (response) => sendPage(response, await page())]),
-    ["/version", (response) => sendJson(response, 200, { etcdserver: ETCD_VERSION, etcdcluster: ETCD_VERSION })],
-    ["/livez", (response) => sendText(response, 200, "ok")],
-    [
-      "/readyz",
-      async (response) => {
-        if (await service.isHealthy()) sendText(response, 200, "ok");
-        else sendText(response, 503, UNHEALTHY);
-      },
-    ],
-    [
-      "/health",
-      async (response, query) => {
-        // Liveness probes ask for a serializable check, because a restart does not bring a quorum back.
-        const isHealthy = query.get("serializable") === "true" || (await service.isHealthy());
-        sendJson(response, isHealthy ? 200 : 503, { health: String(isHealthy), reason: isHealthy ? "" : UNHEALTHY });
-      },
-    ],
-  ]);
+async function healthPage(service: Monitored, query?: URLSearchParams): Promise<Page> {
+  // Liveness probes ask for a serializable check, because a restart brings back neither a quorum nor space.
+  const condition = query?.get("serializable") === "true" ? "healthy" : await service.condition();
+  const full = query?.getAll("exclude").includes("NOSPACE") === true ? "" : "ALARM NOSPACE";
+  const reason = { healthy: "", unreadable: NO_LEADER, full }[condition];
+  return jsonPage(reason === "", { health: String(reason === ""), reason });
 }
+
+export function monitoringPages(service: Monitored, calls: { readonly metrics: readonly Metric[] }): Pages {
+  const metrics = async (): Promise<Metric[]> => [
+    ["etcd_server_has_leader", "1 while the gateway reaches a quorum.", Number(service.hasQuorum())],
+    ...(await service.metrics()),
+    ...calls.metrics,
+  ];
+  const pages = new Map<string, PageMaker>(gatewayPages(() => service.hasQuorum(), metrics));
+  pages.set("/version", async () => jsonPage(true, { etcdserver: ETCD_VERSION, etcdcluster: ETCD_VERSION }));
+  pages.set("/health", (query) => healthPage(service, query));
+  for (const [path, checks] of Object.entries(CHECKS)) {
+    pages.set(path, (query) => checksPage(service, checks, query));
+    for (const name of checks) pages.set(`${path}/${name}`, (query) => checksPage(service, [name], query));
+  }
+  return pages;
+}
+
+export const STARTING_PAGES: Pages = monitoringPages(
+  { hasQuorum: () => false, condition: async () => "unreadable", metrics: async () => [] },
+  { metrics: [] },
+);
+
+/** As in etcd, only the empty name is known, and it is serving even without a quorum. */
+export const HEALTH: EtcdService["Health"] = {
+  async Check({ service }) {
+    if (service !== "") throw new EtcdError(5, "unknown service");
+    return { status: "SERVING" };
+  },
+  Watch: ({ service }, _call, outlet) => void outlet.send({ status: service === "" ? "SERVING" : "SERVICE_UNKNOWN" }),
+};

@@ -3,6 +3,7 @@
  *
  * They come from etcd 3.6.0 (https://github.com/etcd-io/etcd), Copyright The etcd Authors, under the Apache License 2.0
  * (https://www.apache.org/licenses/LICENSE-2.0). Options, comments and messages that no client call uses were removed.
+ * RangeStream comes from etcd 3.7.
  */
 
 const MVCCPB = `
@@ -41,6 +42,7 @@ syntax = "proto3";
 package etcdserverpb;
 service KV {
   rpc Range(RangeRequest) returns (RangeResponse);
+  rpc RangeStream(RangeRequest) returns (stream RangeStreamResponse);
   rpc Put(PutRequest) returns (PutResponse);
   rpc DeleteRange(DeleteRangeRequest) returns (DeleteRangeResponse);
   rpc Txn(TxnRequest) returns (TxnResponse);
@@ -111,6 +113,7 @@ message RangeRequest {
   int64 max_create_revision = 13;
 }
 message RangeResponse { ResponseHeader header = 1; repeated mvccpb.KeyValue kvs = 2; bool more = 3; int64 count = 4; }
+message RangeStreamResponse { RangeResponse range_response = 1; }
 message PutRequest {
   bytes key = 1;
   bytes value = 2;
@@ -355,4 +358,19 @@ package leasepb;
 message Lease { int64 ID = 1; int64 TTL = 2; }
 `;
 
-export const PROTO_FILES: readonly string[] = [MVCCPB, AUTHPB, ETCDSERVERPB, V3LOCKPB, V3ELECTIONPB, LEASEPB];
+/** gRPC's health service. Its package is grpc.health.v1 on the wire. */
+const HEALTHPB = `
+syntax = "proto3";
+package healthpb;
+service Health {
+  rpc Check(HealthCheckRequest) returns (HealthCheckResponse);
+  rpc Watch(HealthCheckRequest) returns (stream HealthCheckResponse);
+}
+message HealthCheckRequest { string service = 1; }
+message HealthCheckResponse {
+  enum ServingStatus { UNKNOWN = 0; SERVING = 1; NOT_SERVING = 2; SERVICE_UNKNOWN = 3; }
+  ServingStatus status = 1;
+}
+`;
+
+export const PROTO_FILES: readonly string[] = [MVCCPB, AUTHPB, ETCDSERVERPB, V3LOCKPB, V3ELECTIONPB, LEASEPB, HEALTHPB];

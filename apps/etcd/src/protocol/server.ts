@@ -2,15 +2,14 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Socket } from "node:net";
 import { TLSSocket } from "node:tls";
-import { createHttpServer, whyPageIsRefused, type Listener } from "narses/coordination";
+import { createHttpServer, sendPage, urlOf, whyPageIsRefused, type Listener, type Pages } from "narses/coordination";
 import type { Logger } from "narses";
-import { Dispatcher } from "./dispatch.ts";
+import { Dispatcher, type Peer } from "./dispatch.ts";
 import { GrpcServer } from "./grpc-server.ts";
 import { sendError, serveJson } from "./json-gateway.ts";
 import { methodsOf } from "./methods.ts";
 import { monitoringPages } from "./monitoring.ts";
 import { EtcdError, type EtcdService } from "./service.ts";
-import { repairAuthority } from "./url-authority.ts";
 
 /** No method of HTTP/1.1 begins like the preface of HTTP/2. */
 const PREFACE = "PRI";
@@ -34,13 +33,26 @@ function detectProtocol(socket: Socket, onKnown: (isHttp2: boolean) => void): vo
   socket.on("readable", onReadable);
 }
 
+/** A wildcard is no address that a client can dial. The name or address that this client has used is one. */
+function dialledUrl(listener: Listener, socket: Socket & { readonly servername?: string | false }): string {
+  if (!/^[0.:]+$/.test(listener.address.host)) return urlOf(listener);
+  const host = socket.servername || (socket.localAddress ?? "").replace(/^::ffff:/, "");
+  return urlOf({ ...listener, address: { ...listener.address, host } });
+}
+
 /** Serves `service` on the listener's connections. Returns a function that stops the servers, but not the listener. */
-export function serveEtcd(listener: Listener, service: EtcdService, logger: Logger): () => void {
+export function serveEtcd(
+  listener: Listener,
+  service: EtcdService,
+  logger: Logger,
+  setPages?: (pages: Pages) => void,
+): () => void {
   const dispatcher = new Dispatcher(logger);
   const methods = methodsOf(service);
   const routes = new Map(methods.flatMap((method) => method.routes.map((route) => [route, method] as const)));
   const pages = monitoringPages(service, dispatcher);
-  const commonNames = new WeakMap<Socket, string | undefined>();
+  setPages?.(pages);
+  const peers = new WeakMap<Socket, Peer>();
 
   async function answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const refusal = whyPageIsRefused(request);
@@ -49,10 +61,11 @@ export function serveEtcd(listener: Listener, service: EtcdService, logger: Logg
     const method = routes.get(path.replace(/^\/v3beta\//, "/v3/"));
     const page = pages.get(path);
     if (method !== undefined && request.method === "POST")
-      return serveJson(dispatcher, method, { request, response, commonName: commonNames.get(request.socket) });
-    if (page !== undefined && request.method === "GET") return page(response, new URLSearchParams(query));
+      return serveJson(dispatcher, method, { request, response, peer: peers.get(request.socket) });
+    if (page !== undefined && (request.method === "GET" || request.method === "HEAD"))
+      return sendPage(response, await page(new URLSearchParams(query)));
     if (method === undefined && page === undefined) return sendError(response, new EtcdError(5, "Not Found"));
-    response.setHeader("allow", page === undefined ? "POST" : "GET");
+    response.setHeader("allow", page === undefined ? "POST" : "GET, HEAD");
     sendError(response, new EtcdError(12, "Method Not Allowed"), 405);
   }
 
@@ -62,8 +75,9 @@ export function serveEtcd(listener: Listener, service: EtcdService, logger: Logg
   const grpc = new GrpcServer(methods, dispatcher);
   listener.accept((socket, commonName) =>
     detectProtocol(socket, (isHttp2) => {
-      if (isHttp2) return repairAuthority(socket, () => grpc.accept(socket, commonName));
-      commonNames.set(socket, commonName);
+      const peer = { commonName, url: dialledUrl(listener, socket) };
+      if (isHttp2) return grpc.accept(socket, peer);
+      peers.set(socket, peer);
       http.emit("connection", socket);
     }),
   );

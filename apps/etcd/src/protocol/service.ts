@@ -1,5 +1,5 @@
 /** The contract between the network servers and the code that answers etcd's calls. */
-import type { AnswerBuilder } from "narses/coordination";
+import type { AnswerBuilder, Metric } from "narses/coordination";
 import type * as pb from "./messages.ts";
 
 /** The version that the service reports. Clients choose features by it. */
@@ -22,6 +22,8 @@ export interface Call {
   readonly token: string | undefined;
   /** The common name of the verified client certificate, with `--client-cert-auth`. */
   readonly commonName: string | undefined;
+  /** The URL under which this client has reached the gateway. */
+  readonly url?: string | undefined;
   /** The client wants an error instead of waiting while the cluster has no leader. */
   readonly requireLeader: boolean;
   /** Aborts when the call is cancelled, passes its deadline or loses its connection, and when a stream has ended. */
@@ -58,10 +60,14 @@ type Handlers = {
   readonly [S in keyof pb.Services]: { readonly [M in keyof pb.Services[S]]: HandlerOf<pb.Services[S][M]> };
 };
 
+export interface Monitored {
+  hasQuorum(): boolean;
+  /** Makes a linearizable read. "full" means that the alarm NOSPACE is raised. */
+  condition(): Promise<"healthy" | "full" | "unreadable">;
+  metrics(): Promise<readonly Metric[]>;
+}
+
 /** Every call of etcd, by the names of its services and methods. */
-export interface EtcdService extends Handlers {
-  isHealthy(): Promise<boolean>;
-  /** Returns the gauges for `/metrics`, by their Prometheus names. */
-  stats(): Readonly<Record<string, number>>;
+export interface EtcdService extends Handlers, Monitored {
   close(): void;
 }

@@ -76,7 +76,9 @@ export function authService(backend: Backend): EtcdService["Auth"] {
   return {
     AuthEnable: changing(() => ({ type: "enable" })),
     AuthDisable: changing(() => ({ type: "disable" })),
-    AuthStatus: reading((store) => {
+    AuthStatus: reading((store, caller) => {
+      // The call needs no login, but a void token is refused.
+      if (caller !== null) rightsOf(store, caller);
       const { isEnabled, revision } = authStatusOf(store);
       return { enabled: isEnabled, authRevision: revision };
     }),

@@ -7,7 +7,7 @@ import { metaOf, recordedRevision, type Meta } from "../state-machine/meta.ts";
 import type { Operation, Outcome } from "../state-machine/operations.ts";
 import { refusal } from "../state-machine/refusals.ts";
 import { noLeader, noSpace, refusalIn, translate } from "./errors.ts";
-import { Tokens } from "./tokens.ts";
+import { Tokens, type Seal } from "./tokens.ts";
 
 /** A call that the cluster has not answered after this long fails with "request timed out". etcd waits as long. */
 const REQUEST_TIMEOUT_MS = 7_000;
@@ -31,14 +31,15 @@ export type LongRead<T> = (store: OrderedReader, meta: Meta) => Steps<T>;
 
 export class Backend {
   readonly mirror: EtcdMirror;
-  readonly tokens: Tokens = new Tokens();
+  readonly tokens: Tokens;
   readonly conditions: Conditions;
   readonly quorum: QuorumMonitor;
   readonly cluster: string;
   readonly memberId: bigint;
   readonly #clusterId: bigint;
 
-  constructor(mirror: EtcdMirror, logger: Logger) {
+  constructor(mirror: EtcdMirror, logger: Logger, seal?: Seal) {
+    this.tokens = new Tokens(seal);
     this.mirror = mirror;
     this.conditions = new Conditions(mirror);
     this.quorum = new QuorumMonitor(mirror, logger);

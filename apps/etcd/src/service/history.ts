@@ -145,15 +145,19 @@ function* namesAt(store: OrderedReader, span: Span, before: RecordId): Steps<str
 }
 
 /** The keys of a span at one point of the history. Each version is read only when it is asked for. */
-interface Found {
+export interface Found {
   readonly count: number;
-  at(index: number): Steps<KeyRecord>;
+  /** A later state serves too, as long as it keeps that point of the history. */
+  at(index: number, later?: OrderedReader): Steps<KeyRecord>;
 }
 
 export function* find(store: OrderedReader, span: Span, before: RecordId): Steps<Found> {
   if (!isSingle(span)) {
     const names = yield* namesAt(store, span, before);
-    return { count: names.length, at: (index) => versionOf(store, names[index] as string, before) as Steps<KeyRecord> };
+    return {
+      count: names.length,
+      at: (index, later = store) => versionOf(later, names[index] as string, before) as Steps<KeyRecord>,
+    };
   }
   const name = nameOf(span.key);
   const record = goneAt(store, before)?.(name) === true ? undefined : yield* versionOf(store, name, before);

@@ -1,14 +1,18 @@
 /** Answers every call of etcd from a mirror, which trusts no single replica. */
+import { stateMetrics, type Metric } from "narses/coordination";
 import type { Logger } from "narses";
+import { HEALTH } from "../protocol/monitoring.ts";
 import type { EtcdService } from "../protocol/service.ts";
 import { metaOf } from "../state-machine/meta.ts";
 import { authService } from "./auth.ts";
+import { compactAutomatically, type Retention } from "./auto-compaction.ts";
 import { Backend, type EtcdMirror } from "./backend.ts";
 import { openHub } from "./changes.ts";
 import { electionService, lockService } from "./concurrency.ts";
 import { kvService } from "./kv.ts";
 import { leaseService } from "./lease.ts";
 import { clusterService, maintenanceService, type Member } from "./maintenance.ts";
+import type { Seal } from "./tokens.ts";
 import { WatchService } from "./watch.ts";
 
 export type { EtcdMirror } from "./backend.ts";
@@ -21,6 +25,9 @@ export interface ServiceOptions extends Member {
   readonly mirror: EtcdMirror;
   readonly logger: Logger;
   readonly progressNotifyMs?: number | undefined;
+  readonly retention?: Retention | undefined;
+  /** Without it, only this gateway accepts its tokens. */
+  readonly seal?: Seal | undefined;
 }
 
 /** No client may see a restored store before its revision has been raised. */
@@ -29,25 +36,32 @@ async function adoptStore(backend: Backend): Promise<void> {
   if (cluster !== backend.cluster) await backend.submit({ type: "adopt", cluster: backend.cluster });
 }
 
-function statsOf(backend: Backend, watch: WatchService): Record<string, number> {
-  const meta = backend.mirror.read(({ store }) => metaOf(store));
-  return {
-    etcd_server_has_leader: Number(backend.quorum.hasQuorum),
-    etcd_server_quota_backend_bytes: meta.quotaBytes,
-    etcd_mvcc_db_total_size_in_bytes: meta.bytes,
-    etcd_mvcc_db_total_size_in_use_in_bytes: meta.bytes,
-    etcd_debugging_mvcc_keys_total: meta.keys,
-    etcd_debugging_mvcc_current_revision: meta.revision,
-    etcd_debugging_mvcc_compact_revision: meta.compactRevision,
-    etcd_debugging_mvcc_watcher_total: watch.watches,
-    etcd_debugging_mvcc_watch_stream_total: watch.hub.streams,
-  };
+function metricsOf({ mirror }: Backend, watch: WatchService): EtcdService["metrics"] {
+  return stateMetrics(mirror, (store) => {
+    const meta = metaOf(store);
+    const own: Metric[] = [
+      ["etcd_server_quota_backend_bytes", "Size of the data at which writes are refused.", meta.quotaBytes],
+      ["etcd_mvcc_db_total_size_in_bytes", "Size of the data that counts against the quota.", meta.bytes],
+      ["etcd_mvcc_db_total_size_in_use_in_bytes", "Size of the data that is in use, which is all.", meta.bytes],
+      ["etcd_debugging_mvcc_keys_total", "Keys in the store.", meta.keys],
+      ["etcd_debugging_mvcc_current_revision", "Newest revision.", meta.revision],
+      ["etcd_debugging_mvcc_compact_revision", "Revision of the last compaction.", meta.compactRevision],
+      ["etcd_debugging_mvcc_watcher_total", "Watches of this gateway.", watch.watches],
+      ["etcd_debugging_mvcc_watch_stream_total", "Watch streams of this gateway.", watch.hub.streams],
+    ];
+    return { ...meta, watches: watch.watches, own };
+  });
+}
+
+async function conditionOf(backend: Backend): ReturnType<EtcdService["condition"]> {
+  if (!backend.quorum.hasQuorum) return "unreadable";
+  return backend.read((_store, meta) => (meta.hasNoSpace ? "full" : "healthy")).catch(() => "unreadable" as const);
 }
 
 /** Resolves after the first linearizable read. */
 export async function openService(options: ServiceOptions): Promise<EtcdService> {
   const { mirror, logger, progressNotifyMs = PROGRESS_NOTIFY_MS_DEFAULT } = options;
-  const backend = new Backend(mirror, logger);
+  const backend = new Backend(mirror, logger, options.seal);
   try {
     await adoptStore(backend);
   } catch (error) {
@@ -56,6 +70,7 @@ export async function openService(options: ServiceOptions): Promise<EtcdService>
   }
   const hub = openHub(backend, logger);
   const watch = new WatchService(backend, hub, progressNotifyMs);
+  const stopCompacting = options.retention && compactAutomatically(backend, options.retention, logger);
   return {
     KV: kvService(backend),
     Watch: { Watch: (call, outlet) => watch.open(call, outlet) },
@@ -65,9 +80,12 @@ export async function openService(options: ServiceOptions): Promise<EtcdService>
     Auth: authService(backend),
     Lock: lockService(backend),
     Election: electionService(backend, hub),
-    isHealthy: () => backend.read((_store, meta) => !meta.hasNoSpace).catch(() => false),
-    stats: () => statsOf(backend, watch),
+    Health: HEALTH,
+    hasQuorum: () => backend.quorum.hasQuorum,
+    condition: () => conditionOf(backend),
+    metrics: metricsOf(backend, watch),
     close() {
+      stopCompacting?.();
       watch.close();
       backend.close();
     },

@@ -9,22 +9,13 @@ import { metaOf, type Meta } from "../state-machine/meta.ts";
 import type { Comparison, Outcome, Txn } from "../state-machine/operations.ts";
 import { checkSpan, checkTxn, rightsOf } from "../state-machine/permissions.ts";
 import { recordId } from "../state-machine/records.ts";
-import { JOB_TIMEOUT_MS, type Backend, type LongRead } from "./backend.ts";
-import { etcdError, refusalIn } from "./errors.ts";
+import { JOB_TIMEOUT_MS, type Backend } from "./backend.ts";
+import { etcdError } from "./errors.ts";
 import { find } from "./history.ts";
-import { readRange } from "./range.ts";
+import { rangeStream } from "./range-stream.ts";
+import { readAs, readRange } from "./range.ts";
 import { checkKey, txnOf } from "./txn-request.ts";
 import { responseOf } from "./txn-response.ts";
-
-/** A serializable read asks no replica. But a revision that this mirror has not reached may exist already. */
-async function readAs<T>(backend: Backend, call: Call, isSerializable: boolean, read: LongRead<T>): Promise<T> {
-  try {
-    if (isSerializable) return await backend.readLocalInTurns(call, read);
-  } catch (error) {
-    if (refusalIn(error)?.code !== "FUTURE_REVISION") throw error;
-  }
-  return backend.readInTurns(call, read);
-}
 
 function range(backend: Backend, request: pb.RangeRequest, call: Call): Promise<pb.RangeResponse> {
   checkKey(request.key);
@@ -75,7 +66,7 @@ export async function transact(backend: Backend, request: pb.TxnRequest, call: C
   const operations = [...request.success, ...request.failure];
   const isSerializable = operations.length > 0 && operations.every(({ request_range }) => request_range?.serializable);
   return readAs(backend, call, isSerializable, function* (store, meta) {
-    checkTxn(store, rightsOf(store, caller), txn);
+    checkTxn(rightsOf(store, caller), txn);
     return yield* respond(store, meta, { revision: meta.revision, path: yield* evaluate(store, meta, txn) });
   });
 }
@@ -101,6 +92,7 @@ async function compact(backend: Backend, request: pb.CompactionRequest, call: Ca
 
 export const kvService = (backend: Backend): EtcdService["KV"] => ({
   Range: backend.unary((request, call) => range(backend, request, call)),
+  RangeStream: rangeStream(backend),
   Put: backend.unary((request_put, call) => alone(backend, { operation: { request_put }, name: "response_put", call })),
   DeleteRange: backend.unary((request_delete_range, call) =>
     alone(backend, { operation: { request_delete_range }, name: "response_delete_range", call }),

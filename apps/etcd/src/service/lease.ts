@@ -5,7 +5,7 @@ import { attachedNames, getLease, leaseIds, leaseTimeAt, type Lease } from "nars
 import type * as pb from "../protocol/messages.ts";
 import type { Call, EtcdService, Inlet, Outlet } from "../protocol/service.ts";
 import { LEASE_TTL_MAX, RENEWALS_MAX } from "../state-machine/operations.ts";
-import { checkSpan, rightsOf } from "../state-machine/permissions.ts";
+import { checkLeaseKeys, checkSpan, rightsOf } from "../state-machine/permissions.ts";
 import { keyNamed } from "../state-machine/records.ts";
 import { NO_BYTES } from "../state-machine/spans.ts";
 import type { Backend } from "./backend.ts";
@@ -63,9 +63,10 @@ function timeToLive(
 
 function list(backend: Backend, call: Call): Promise<pb.LeaseLeasesResponse> {
   return backend.readInTurns(call, function* (store, meta) {
-    rightsOf(store, backend.tokens.callerOf(call));
+    const rights = rightsOf(store, backend.tokens.callerOf(call));
     const all: { readonly ID: bigint; readonly deadline: number }[] = [];
     for (const id of leaseIds(store)) {
+      checkLeaseKeys(store, rights, id, "READ");
       all.push({ ID: leaseNumberOf(id), deadline: (getLease(store, id) as Lease).deadline });
       yield 128;
     }
@@ -97,7 +98,9 @@ function keepAlive(
   return {
     async receive({ ID }) {
       try {
-        backend.readLocal((store) => rightsOf(store, backend.tokens.callerOf(call)));
+        backend.readLocal((store) =>
+          checkLeaseKeys(store, rightsOf(store, backend.tokens.callerOf(call)), leaseIdOf(ID)),
+        );
       } catch (error) {
         throw translate(error);
       }

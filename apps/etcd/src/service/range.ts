@@ -5,6 +5,9 @@ import type * as pb from "../protocol/messages.ts";
 import { recordId, revisionOf, type KeyRecord, type RecordId } from "../state-machine/records.ts";
 import { NO_BYTES } from "../state-machine/spans.ts";
 import { find, keyValueOf, memoryOf } from "./history.ts";
+import type { Call } from "../protocol/service.ts";
+import type { Backend, LongRead } from "./backend.ts";
+import { refusalIn } from "./errors.ts";
 
 type Order = (a: pb.KeyValue, b: pb.KeyValue) => number;
 
@@ -60,4 +63,14 @@ export function* readRange(
   if (more) kvs = kvs.slice(0, limit);
   if (keys_only && withValues) kvs = kvs.map((kv) => ({ ...kv, value: undefined }));
   return { header, kvs, more, count: found.count };
+}
+
+/** A serializable read asks no replica. But a revision that this mirror has not reached may exist already. */
+export async function readAs<T>(backend: Backend, call: Call, isSerializable: boolean, read: LongRead<T>): Promise<T> {
+  try {
+    if (isSerializable) return await backend.readLocalInTurns(call, read);
+  } catch (error) {
+    if (refusalIn(error)?.code !== "FUTURE_REVISION") throw error;
+  }
+  return backend.readInTurns(call, read);
 }

@@ -57,7 +57,7 @@ export function doomedIn(store: OrderedReader): (key: Uint8Array) => boolean {
   // The end of a lease is the only job of its revision.
   if (typeof first === "string") return (key) => headOf(store, nameOf(key))?.lease === first;
   const covers = coverOf((subjects as Span[]).map(rangeOf));
-  return (key) => covers(rangeOf({ key, end: NO_BYTES }));
+  return (key) => covers(rangeOf({ key, end: NO_BYTES })) !== undefined;
 }
 
 /** Returns whether a transaction compares and writes only single keys that no job would delete. */

@@ -3,7 +3,7 @@ import { expireLeases, getLease, grantLease, type Signer } from "narses/coordina
 import { closeRevision, deletionBudget, endLease } from "./deletion.ts";
 import { leaseBytes, type Meta } from "./meta.ts";
 import type { Context, OperationOf, Outcome } from "./operations.ts";
-import { checkLeaseKeys, rightsOf } from "./permissions.ts";
+import { checkEachKey, checkLeaseKeys, rightsOf } from "./permissions.ts";
 import { refusal } from "./refusals.ts";
 
 export function grant(
@@ -24,7 +24,8 @@ export function grant(
 
 export function revoke(context: Context, meta: Meta, { caller, id }: OperationOf<"revoke">, signer: Signer): Outcome {
   const { store } = context;
-  checkLeaseKeys(store, rightsOf(store, caller), id);
+  const check = context.version > 1 ? checkLeaseKeys : checkEachKey;
+  check(store, rightsOf(store, caller), id);
   const lease = getLease(store, id);
   if (lease === undefined) throw refusal("LEASE_NOT_FOUND");
   if (!signer.owns(lease.owner)) throw refusal("PERMISSION_DENIED");

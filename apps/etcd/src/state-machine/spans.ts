@@ -27,8 +27,8 @@ export function firstWhere<T>(sorted: readonly T[], passes: (item: T) => boolean
   return low;
 }
 
-/** Returns a test of whether these ranges together cover another without a gap. Each test is a binary search. */
-export function coverOf(ranges: readonly ByteRange[]): (wanted: ByteRange) => boolean {
+/** Joins the ranges that touch, and returns a binary search for the joined range that covers another. */
+export function coverOf(ranges: readonly ByteRange[]): (wanted: ByteRange) => ByteRange | undefined {
   const reaches = (end: ByteRange["to"], other: ByteRange["to"]): boolean =>
     end === undefined || (other !== undefined && Buffer.compare(end, other) >= 0);
   const joined: ByteRange[] = [];
@@ -39,6 +39,6 @@ export function coverOf(ranges: readonly ByteRange[]): (wanted: ByteRange) => bo
   }
   return ({ from, to }) => {
     const range = joined[firstWhere(joined, (own) => Buffer.compare(own.from, from) > 0) - 1];
-    return range !== undefined && contains(range, from) && reaches(range.to, to);
+    return range !== undefined && contains(range, from) && reaches(range.to, to) ? range : undefined;
   };
 }

@@ -7,7 +7,7 @@ import { closeRevision, deleteSpan } from "./deletion.ts";
 import { isGranted } from "./grants.ts";
 import type { Meta } from "./meta.ts";
 import type { Context, OperationOf, Outcome, PutStep, Step } from "./operations.ts";
-import { checkTxn, rightsOf } from "./permissions.ts";
+import { checkLeaseKeys, checkSharing, checkTxn, rightsOf } from "./permissions.ts";
 import { headOf, putKey, recordId, recordOf, sizeOf, valueIn, type Head } from "./records.ts";
 import { refusal } from "./refusals.ts";
 
@@ -37,7 +37,10 @@ function put(store: OrderedStore, meta: Meta, { key, value, lease }: PutStep, st
 
 export function write(context: Context, meta: Meta, { caller, txn }: OperationOf<"write">, signer: Signer): Outcome {
   const { store } = context;
-  checkTxn(store, rightsOf(store, caller), txn);
+  const rights = rightsOf(store, caller);
+  const leases = new Set<string>();
+  checkTxn(rights, txn, (lease) => (context.version > 1 ? leases.add(lease) : checkSharing(store, rights, lease)));
+  for (const lease of leases) checkLeaseKeys(store, rights, lease);
   const { path, steps } = planOf(store, txn);
   if (!steps.every((step) => isGranted(store, signer, step))) throw refusal("PERMISSION_DENIED");
   const added = steps.reduce((sum, step) => sum + checkStep(store, meta, step), 0);

@@ -1,7 +1,8 @@
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { loadCluster, loadKeyFile } from "narses";
 import { expect, test } from "vitest";
-import { durationOption, urlsOption } from "../../src/cli/options.ts";
+import { durationOption, retentionOf, urlsOption } from "../../src/cli/options.ts";
 import { runCommandLine } from "../../src/cli/program.ts";
 import { temporaryDirectory } from "../../../../test/support/directories.ts";
 import type { Ended } from "../../../../test/support/processes.ts";
@@ -50,7 +51,27 @@ test("a wrong home, an open address and other options for a stored cluster are r
     [["dev", "--data-dir", directory, "--replicas", "4", ...ANY_PORT], 3, "holds a cluster with replicas 3"],
     [["dev", "--data-dir", directory, "--engine", "pbft", ...ANY_PORT], 3, 'engine "raft"'],
     [["dev", "--data-dir", directory, "--quota-backend-bytes", "9", ...ANY_PORT], 3, "quotaBytes"],
+    [["dev", "--auto-compaction-mode", "revision", "--auto-compaction-retention", "5m", ...ANY_PORT], 2, "revisions"],
+    [["dev", "--listen-metrics-urls", "2381", ...ANY_PORT], 2, "URLs"],
+    [["dev", "--client-crl-file", "crl", ...ANY_PORT], 2, "--tls-ca"],
   ] as const;
   for (const [args, status, advice] of refusals)
     expect(await runHere(...args)).toMatchObject({ status, stderr: expect.stringContaining(advice) });
+});
+
+test("a retention is hours, a duration or revisions, as in etcd", () => {
+  const periodic = (text: string) => retentionOf({ autoCompactionRetention: text });
+  expect(["0", "0s", "72", "5m0s"].map(periodic)).toEqual([undefined, undefined, { ms: 259_200_000 }, { ms: 300_000 }]);
+  expect(retentionOf({ autoCompactionMode: "revision", autoCompactionRetention: "72" })).toEqual({ revisions: 72 });
+  for (const bad of ["-1", "1d", "1ms"]) expect(() => periodic(bad)).toThrow(bad);
+});
+
+test("deploy writes a unit for each gateway, and starts only one, because they share a port", async () => {
+  const [directory, out] = [temporaryDirectory(), temporaryDirectory()];
+  await runHere("init", directory, "--replicas", "1", "--gateways", "2");
+  const { files, commands } = JSON.parse(
+    (await runHere("deploy", "systemd", out, "--dir", directory, "--json")).stdout,
+  );
+  expect(readFileSync(files[2], "utf8")).toContain(`"gateway" "--home" "${join(directory, "gateway-1")}"`);
+  expect(commands.at(-1)).toMatch(/gateway-0\.service$/);
 });

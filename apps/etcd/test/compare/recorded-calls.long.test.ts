@@ -13,7 +13,7 @@ interface Step {
 
 interface Recorded {
   readonly n: number;
-  readonly call: MethodName | "KV.RangeStream";
+  readonly call: MethodName;
   readonly request?: object;
   readonly response?: object;
   readonly error?: Failure;
@@ -36,8 +36,6 @@ const DIFFERENCES: Readonly<Record<number, (recorded: Recorded) => Answer>> = {
   1: ({ response }) => ({
     response: { ...response, version: "3.6.0", storageVersion: "3.6.0", dbSize: undefined, dbSizeInUse: undefined },
   }),
-  // RangeStream is new in 3.7. kube-apiserver falls back to Range when it gets this code.
-  33: () => ({ error: { code: 12, message: expect.any(String) as string } }),
   // The text comes from the gRPC library, and clients look only at the code.
   38: () => ({ error: { code: 8, message: expect.stringMatching(/larger than max/) as string } }),
   // A backup is a snapshot that the replicas certify, and not a bbolt file.
@@ -87,8 +85,7 @@ class Replay {
 
   async answerTo({ n, call, request = {}, stream }: Recorded): Promise<Answer> {
     const client = this.#client;
-    if (call === "KV.RangeStream")
-      return outcomeOf(client.callMethod({ ...methodOf("KV.Range"), path: "/etcdserverpb.KV/RangeStream" }, request));
+    if (call === "KV.RangeStream") return { received: [await this.#firstOf(call, request)] };
     if (stream !== undefined) return { received: await this.#converse(n, call, stream) };
     if (call === "Maintenance.Snapshot") return outcomeOf(this.#firstOf(call));
     if (n === 65) for (const ID of [2001, 2002]) await client.call("Lease.LeaseGrant", { ID, TTL: 600 });
@@ -100,9 +97,9 @@ class Replay {
     return outcome;
   }
 
-  #firstOf(call: MethodName): Promise<object> {
+  #firstOf(call: MethodName, request = {}): Promise<object> {
     const stream = this.#client.stream(call) as Stream<object, object>;
-    stream.send({});
+    stream.send(request);
     stream.end();
     return stream.next();
   }

@@ -7,6 +7,7 @@ import type { WatchResponse } from "../../src/protocol/messages.ts";
 import { methodsOf, type UnaryMethod } from "../../src/protocol/methods.ts";
 import { EtcdError, type Call, type EtcdService, type Outlet } from "../../src/protocol/service.ts";
 import { bytes, grpcClient, stubServer, type StubServer } from "./stub-server.ts";
+import { HEALTH } from "../../src/protocol/monitoring.ts";
 
 const RANGE = "/etcdserverpb.KV/Range";
 const PUT = "/etcdserverpb.KV/Put";
@@ -17,7 +18,7 @@ const PATIENCE = { timeout: 60_000 };
 
 /** The client of grpc-js reads ahead, so a client that stops reading needs plain HTTP/2. */
 function rawSession({ url }: StubServer): ClientHttp2Session {
-  const session = connect(url);
+  const session = connect(url, { maxSendHeaderBlockLength: 4 * MIB });
   onTestFinished(() => session.destroy());
   return session;
 }
@@ -58,7 +59,7 @@ test("an EtcdError reaches the client, and any other error only the log", async 
     details: expect.not.stringMatching("secret"),
   });
   await expect(client.call(PUT, Buffer.of(0x0a, 0x7f))).rejects.toMatchObject({ code: 13 });
-  await expect(client.call("/etcdserverpb.KV/RangeStream", {})).rejects.toMatchObject({ code: 12 });
+  await expect(client.call("/etcdserverpb.KV/Unknown", {})).rejects.toMatchObject({ code: 12 });
   expect(server.errors).toEqual([expect.stringContaining("a secret")]);
 });
 
@@ -198,12 +199,53 @@ test("a connection that reads no answers gets no more large ones, and its pings 
   expect(statuses).toEqual([...Array<undefined>(16).fill(undefined), "14"]);
 });
 
-test.each(["http", "https"])("a client may send an %s URL as the authority, as etcdctl 3.4 does", async (scheme) => {
+const statusOf = async (stream: ClientHttp2Stream): Promise<unknown> =>
+  (await once(stream.resume(), "trailers"))[0]["grpc-status"];
+
+test.each(["http://127.0.0.1:2379", "#initially=[a:2379;b:2379]"])(
+  "a Go client may send the authority %s in every call",
+  async (authority) => {
+    const session = rawSession(await stubServer({ KV: { Range: async () => ({}) } }));
+    // The filler pushes the authority out of the table of headers, so later calls spell it out again.
+    for (let round = 0; round < 8; round++)
+      expect(
+        await statusOf(rawCall(session, RANGE, { ":authority": authority, filler: `${round}`.repeat(1_500) })),
+      ).toBe("0");
+  },
+);
+
+test("the first of repeated headers counts, among any number of others", async () => {
+  const Range = vi.fn(async (_request: object, _call: Call) => ({}));
+  const session = rawSession(await stubServer({ KV: { Range } }));
+  const others = Object.fromEntries(Array.from({ length: 300 }, (_, i) => [`trace-${i}`, "x".repeat(400)]));
+  // The padding makes the Huffman code the shorter form, and the rest is every visible character.
+  const token = "a".repeat(300) + String.fromCharCode(...Array.from({ length: 95 }, (_, i) => 32 + i));
+  await statusOf(rawCall(session, RANGE, { ...others, token: [token, "second"], hasleader: ["true", "true"] }));
+  await statusOf(rawCall(session, RANGE, { token: "x".repeat(20_000) }));
+  expect(Range.mock.calls.map(([, call]) => call)).toMatchObject([{ token, requireLeader: true }, { token: "?" }]);
+});
+
+test("a deadline in a month does not end the call at once", async () => {
+  // Timers fire in order, so this one follows a deadline that has overflowed.
+  const Range = () => new Promise<object>((resolve) => setTimeout(resolve, 2, {}));
+  const session = rawSession(await stubServer({ KV: { Range } }));
+  const [headers] = await once(rawCall(session, RANGE, { "grpc-timeout": "2592000S" }), "response");
+  expect(headers).not.toHaveProperty("grpc-status");
+});
+
+test("headers of over 1 MiB close only their own connection", async () => {
   const server = await stubServer({ KV: { Range: async () => ({}) } });
-  const session = rawSession(server);
-  // The second call refers to the header table.
-  for (let round = 0; round < 2; round++) {
-    const stream = rawCall(session, RANGE, { ":authority": `${scheme}://127.0.0.1:${server.port}` });
-    expect((await once(stream.resume(), "trailers"))[0]).toMatchObject({ "grpc-status": "0" });
-  }
+  const [session, other] = [rawSession(server).on("error", () => undefined), rawSession(server)];
+  rawCall(
+    session,
+    RANGE,
+    Object.fromEntries(Array.from({ length: 40 }, (_, i) => [`h${i}`, "~".repeat(30_000)])),
+  ).resume();
+  await vi.waitFor(() => expect(session.destroyed).toBe(true), PATIENCE);
+  expect(await statusOf(rawCall(other, RANGE))).toBe("0");
+});
+
+test("gRPC's health check passes", async () => {
+  const stream = rawCall(rawSession(await stubServer({ Health: HEALTH })), "/grpc.health.v1.Health/Check");
+  expect(Buffer.concat(await stream.toArray()).toString("hex")).toBe("00000000020801");
 });

@@ -118,18 +118,22 @@ test("a web page cannot use the gateway", async () => {
   expect((await ask(`${url}/v3/kv/put`, "{}", { host: `localhost:${port}` }))[0]).toBe(200);
 });
 
-test("the monitoring pages tell a live gateway from a healthy one", async () => {
-  let isHealthy = true;
-  const { url } = await stubServer({ isHealthy: async () => isHealthy, stats: () => ({ etcd_keys: 3 }) });
-  const statuses = (): Promise<number[]> =>
-    Promise.all(
-      ["health", "readyz", "livez", "health?serializable=true"].map(async (page) => (await ask(`${url}/${page}`))[0]),
-    );
-  expect(await ask(`${url}/health`)).toEqual([200, '{"health":"true","reason":""}']);
-  expect(await statuses()).toEqual([200, 200, 200, 200]);
-  isHealthy = false;
-  expect(await statuses()).toEqual([503, 503, 200, 200]);
-  expect((await ask(`${url}/metrics`))[1]).toContain("# TYPE etcd_keys gauge\netcd_keys 3\n");
+test.each([
+  ["healthy", []],
+  ["full", ["health"]],
+  ["unreadable", ["health", "health?exclude=NOSPACE", "readyz", "readyz/linearizable_read"]],
+] as const)("while the store is %s, the probes that fail are %j", async (condition, expected) => {
+  const { url } = await stubServer({ condition: async () => condition });
+  const pages = [
+    ...["health", "health?exclude=NOSPACE", "health?serializable=true", "livez", "livez/serializable_read"],
+    ...["readyz", "readyz/linearizable_read", "readyz?exclude=linearizable_read"],
+  ];
+  for (const method of ["GET", "HEAD"])
+    for (const page of pages)
+      expect((await fetch(`${url}/${page}`, { method })).status, page).toBe(
+        expected.some((own) => own === page) ? 503 : 200,
+      );
+  expect(await (await fetch(`${url}/health`)).json()).toMatchObject({ health: String(condition === "healthy") });
 });
 
 test("a request is recognised when it arrives byte by byte, and a GET may have a body", async () => {

@@ -69,3 +69,15 @@ test("a password that is changed through another gateway voids the token, and th
   );
   expect(JSON.stringify(bench.store.range())).not.toMatch(/secret of|another secret/);
 });
+
+test("from version 2 of the rules on, a put checks all keys of its lease, and not only the first", async () => {
+  const { bench, etcd, root, ann } = await withUsers();
+  await etcd.Lease.LeaseGrant({ ID: 1n, TTL: 60 }, root);
+  const foreign = "c".repeat(300);
+  for (const key of ["a", "b".repeat(300), foreign, "g"]) await etcd.put(key, "v", { lease: 1n }, root);
+  await etcd.put("b", "v", { lease: 1n }, ann);
+  bench.upgrade();
+  await expect(etcd.put("b", "v", { lease: 1n }, ann)).rejects.toMatchObject({ code: 7 });
+  await etcd.put(foreign, "v", {}, root);
+  await etcd.put("b", "v", { lease: 1n }, ann);
+});

@@ -5,7 +5,7 @@ import { createTestBench } from "narses/testing";
 import { onTestFinished, vi } from "vitest";
 import type { Event, PutRequest, RangeRequest, RequestOp, WatchResponse } from "../../src/protocol/messages.ts";
 import type { Call } from "../../src/protocol/service.ts";
-import { openService } from "../../src/service/index.ts";
+import { openService, type ServiceOptions } from "../../src/service/index.ts";
 import { etcdApp, type Operation } from "../../src/state-machine/index.ts";
 
 export const bytes = (text: string) => Buffer.from(text, "latin1");
@@ -101,11 +101,17 @@ function mirrorOf(bench: Bench, clusterId: string) {
 
 export const newBench = (genesis: unknown = null, guard = false) => createTestBench(etcdApp, { genesis, guard });
 
-export async function serve(bench: Bench, clusterId = "ab".repeat(32)) {
+export async function serve(bench: Bench, clusterId = "ab".repeat(32), more: Partial<ServiceOptions> = {}) {
   // The gateway's clock is the bench's, unless a test says otherwise.
   const clock = vi.spyOn(Date, "now").mockImplementation(() => bench.time);
   const mirror = mirrorOf(bench, clusterId);
-  const service = await openService({ mirror: mirror as never, logger: silentLogger, name: "test", clientUrls: [] });
+  const service = await openService({
+    mirror: mirror as never,
+    logger: silentLogger,
+    name: "test",
+    clientUrls: [],
+    ...more,
+  });
   onTestFinished(() => {
     service.close();
     clock.mockRestore();

@@ -28,7 +28,10 @@ function checkRequestBytes({ client }: GatewayParts["mirror"], bytes: number | u
   throw usage(`--max-request-bytes ${bytes} does not fit into the cluster's bundles; ${advice}`, "max-request-bytes");
 }
 
-async function serve({ mirror, app, listener, logger }: GatewayParts, flags: Partial<ServeFlags>): Promise<() => void> {
+async function serve(
+  { mirror, app, listener, logger, setPages }: GatewayParts,
+  flags: Partial<ServeFlags>,
+): Promise<() => void> {
   const service = await openService({
     mirror: mirror as ZooKeeperMirror,
     app: app as ZooKeeperApp,
@@ -37,6 +40,7 @@ async function serve({ mirror, app, listener, logger }: GatewayParts, flags: Par
     requestBytesMax: checkRequestBytes(mirror, flags.maxRequestBytes),
     port: listener.address.port,
   });
+  setPages?.(service.pages);
   listener.accept((socket) => service.accept(socket));
   return () => service.close();
 }

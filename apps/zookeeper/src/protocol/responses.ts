@@ -14,6 +14,9 @@ const NO_TYPE = -1;
 export const reply = (xid: number, zxid: number, error: number = ERROR.OK): JuteWriter =>
   new JuteWriter().int(xid).long(zxid).int(error);
 
+/** Returns the error of a finished answer, which follows the length, the xid and the zxid. */
+export const errorIn = (frame: Buffer): number => frame.readInt32BE(16);
+
 export interface Granted {
   readonly timeoutMs: number;
   readonly session: string;

@@ -1,5 +1,5 @@
 /** What the connections of one gateway share. */
-import { QuorumMonitor, Renewals } from "narses/coordination";
+import { QuorumMonitor, Renewals, RequestMetrics } from "narses/coordination";
 import { NarsesError, type Logger, type Mirror } from "narses";
 import { RENEWALS_MAX, type Operation, type Outcome } from "../state-machine/operations.ts";
 import type { Meta } from "../state-machine/work.ts";
@@ -28,6 +28,7 @@ export class Backend {
   readonly watches: Watches<Reader> = new Watches();
   readonly packets: { received: number; sent: number } = { received: 0, sent: 0 };
   readonly latency: Latency = new Latency();
+  readonly requests: RequestMetrics = new RequestMetrics();
   /** The bytes of requests that wait in all connections. */
   queuedBytes = 0;
   /** The zxid of the mirror's state. */

@@ -1,5 +1,6 @@
 /** Serves ZooKeeper's clients from a mirror, which trusts no single replica. */
 import type { Socket } from "node:net";
+import type { Pages } from "narses/coordination";
 import { NarsesError, type Logger } from "narses";
 import { allows } from "../state-machine/acl.ts";
 import type { ZooKeeperApp } from "../state-machine/app.ts";
@@ -7,6 +8,7 @@ import { PERMISSION } from "../state-machine/vocabulary.ts";
 import { metaOf, type Meta, type Note } from "../state-machine/work.ts";
 import { Backend, type Settings, type ZooKeeperMirror } from "./backend.ts";
 import { Connection } from "./connection.ts";
+import { monitoringPages } from "./metrics.ts";
 import type { Session } from "./session.ts";
 
 export type { ZooKeeperMirror } from "./backend.ts";
@@ -22,6 +24,7 @@ export interface ServiceOptions extends Settings {
 }
 
 export interface ZooKeeperService {
+  readonly pages: Pages;
   accept(socket: Socket): void;
   close(): void;
 }
@@ -89,6 +92,7 @@ export async function openService(options: ServiceOptions): Promise<ZooKeeperSer
     for (const session of served.values()) session.checkDeadline(nowMs);
   }, DEADLINE_CHECK_MS);
   return {
+    pages: monitoringPages(backend, served),
     accept: (socket) => void new Connection(backend, served, socket),
     close() {
       clearInterval(timer);

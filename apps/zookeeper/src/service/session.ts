@@ -9,7 +9,7 @@ import type { Socket } from "node:net";
 import { AnswerBuilder } from "narses/coordination";
 import { NarsesError } from "narses";
 import type { Body, Local, Request, WriteBody } from "../protocol/requests.ts";
-import { answerFrame, eventFrame, reply } from "../protocol/responses.ts";
+import { answerFrame, errorIn, eventFrame, reply } from "../protocol/responses.ts";
 import { nodeAt } from "../state-machine/nodes.ts";
 import { IDENTITIES_MAX, WRITES_MAX, type Attachment, type Operation } from "../state-machine/operations.ts";
 import { ERROR, type EventType, type Identity } from "../state-machine/vocabulary.ts";
@@ -31,6 +31,8 @@ const BATCH_BYTES_MAX: number = 256 << 10;
 const USER_LENGTH_MAX = 256;
 /** A session yields to the others after answering for this long. */
 const TURN_MS = 10;
+/** Clients report this error for the requests that a closed connection leaves unanswered. */
+const CONNECTION_LOSS = -4;
 
 interface Queued extends Request {
   readonly arrivedAtMs: number;
@@ -159,7 +161,7 @@ export class Session implements Reader {
   cleaned(zxid: number): void {
     const [request] = this.#queue;
     if (request?.body.kind !== "close") return this.close("the session has ended");
-    this.#send(reply(request.xid, zxid).finish());
+    this.#finish(reply(request.xid, zxid).finish());
     this.#outbox.flush();
     this.close();
   }
@@ -174,6 +176,7 @@ export class Session implements Reader {
 
   /** Frees everything. The connection calls this when it has closed. */
   end(): void {
+    if (!this.#isEnded) for (const request of this.#queue) this.#record(request, CONNECTION_LOSS);
     this.#isEnded = true;
     this.#read?.release();
     this.#count(-this.#queuedBytes);
@@ -205,10 +208,15 @@ export class Session implements Reader {
   /** Answers the oldest request. */
   #finish(frame: Buffer): void {
     if (this.#isEnded) return;
-    const { bytes, arrivedAtMs } = this.#queue.shift() as Queued;
-    this.#count(-bytes);
-    this.#backend.latency.add(performance.now() - arrivedAtMs);
+    const oldest = this.#queue.shift() as Queued;
+    this.#count(-oldest.bytes);
+    this.#backend.latency.add(performance.now() - oldest.arrivedAtMs);
+    this.#record(oldest, errorIn(frame));
     this.#send(frame);
+  }
+
+  #record({ body, arrivedAtMs }: Queued, error: number): void {
+    this.#backend.requests.add(`kind="${body.kind}"`, error, performance.now() - arrivedAtMs);
   }
 
   /** Answers with an error and closes. If the session may have expired, the client sees only the closing. */

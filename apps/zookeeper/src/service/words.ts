@@ -7,9 +7,10 @@ import type { Session } from "./session.ts";
 /** The version that the service reports. Clients choose features by its numbers, and some parsers need a date. */
 const VERSION = "3.8.0-narses, built on 01/01/1970 00:00 GMT";
 
-type Served = ReadonlyMap<string, Session>;
+export type Served = ReadonlyMap<string, Session>;
 
-const outstanding = (served: Served): number => [...served.values()].reduce((sum, { queued }) => sum + queued, 0);
+export const outstanding = (served: Served): number =>
+  [...served.values()].reduce((sum, { queued }) => sum + queued, 0);
 
 const clientLines = (served: Served, isDetailed: boolean): string[] =>
   Array.from(served.values(), ({ client, queued, session, timeoutMs }) => {

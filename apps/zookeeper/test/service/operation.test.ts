@@ -1,7 +1,7 @@
 /** Tests what an operator does to a running service. */
 import { createHash } from "node:crypto";
 import { expect, test } from "vitest";
-import { decide } from "../../../../test/support/services/operator.ts";
+import { decide, probePort } from "../../../../test/support/services/operator.ts";
 import { runCommandLine } from "../../src/cli/program.ts";
 import { OP } from "../../src/protocol/requests.ts";
 import { OPEN_ACL } from "../../src/state-machine/acl.ts";
@@ -30,4 +30,19 @@ test("an approved super user unlocks the root, and loses its power with the next
   await decide(runCommandLine, directory, "--super-digest", "none");
   await operator.must(SYNC);
   expect(await operator.send(getData("/private"))).toMatchObject(denied);
+});
+
+test("the port for probes counts requests, errors, watches and sessions", async () => {
+  const probes = await probePort();
+  const client = await Client.connect((await startGateway(await startLoneReplica(), {}, probes.flags)).port);
+  await client.pipeline([create("/a"), getData("/a", true), getData("/missing")]);
+  expect(await probes.statuses("/live", "/ready")).toEqual([200, 200]);
+  expect(await probes.metrics()).toMatchObject({
+    'narses_gateway_requests_total{code="0",kind="write"}': 1,
+    'narses_gateway_requests_total{code="-101",kind="read"}': 1,
+    'narses_gateway_request_seconds_count{kind="read"}': 2,
+    narses_gateway_leases: 1,
+    watch_count: 1,
+    znode_count: 5,
+  });
 });

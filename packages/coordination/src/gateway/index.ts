@@ -7,6 +7,7 @@ export { requireGatewayHome } from "./gateway-command.ts";
 export { endWithParent } from "./lifetime.ts";
 export { openListener } from "./listener.ts";
 export { whyPageIsRefused, type Listener } from "@narses/gateway/internal";
+export { RequestMetrics, stateMetrics } from "./metrics.ts";
 export { serviceCommands } from "./program.ts";
 export { QuorumMonitor } from "./quorum-monitor.ts";
 export { Renewals } from "./renewals.ts";

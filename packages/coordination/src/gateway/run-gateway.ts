@@ -1,23 +1,26 @@
 /** Starts and stops a gateway: its mirror, and the service's protocol on its port. */
 import { basename, resolve } from "node:path";
 import { follow } from "@narses/connect";
-import { NarsesError, type Logger, type StateMachine } from "@narses/core";
+import { atOnce, NarsesError, type Logger, type StateMachine } from "@narses/core";
+import { loadKeyFile, signingKeyFromSeed } from "@narses/crypto";
 import { createFileLogger } from "@narses/host";
 import type { Mirror } from "@narses/mirror";
 import { silentLogger } from "@narses/runtime";
 import { addressOption, CommandError, EXIT, failureOf, integerOption, Option, type Command } from "@narses/cli";
 import { formatAddress, type Address } from "@narses/gateway";
-import { addTlsOptions, openListener, type TlsFlags } from "./listener.ts";
-import type { Listener } from "@narses/gateway/internal";
+import { addTlsOptions, openListener } from "./listener.ts";
+import { gatewayPages, type Listener, type Pages } from "@narses/gateway/internal";
 import { gatewayFiles } from "./service-cluster.ts";
 import type { GatewayParts, Service } from "./service.ts";
+import { partySeal } from "./party-seal.ts";
+import { openProbePorts, probeUrlsOption, type ProbeFlags } from "./probe-ports.ts";
 
 /** A gateway may start before its replicas, and waits this long for them. */
 const START_MS = 3_600_000;
 
 type LogLevel = keyof Logger | "silent";
 
-export interface GatewayFlags extends TlsFlags {
+export interface GatewayFlags extends ProbeFlags {
   readonly listen: Address;
   readonly logLevel: LogLevel;
   readonly logFile?: string;
@@ -34,6 +37,7 @@ export function addGatewayOptions(command: Command, service: Service, logLevel: 
   service.addServeOptions(command);
   const cache = "bytes of the gateway's state to keep in memory (default: 64 MiB)";
   command
+    .option("--listen-metrics-urls <URL,…>", "also serve probes and metrics here, from the start", probeUrlsOption)
     .option("--cache-bytes <BYTES>", cache, integerOption(2 ** 20, Number.MAX_SAFE_INTEGER))
     .addOption(level.choices(["debug", "info", "warn", "error", "silent"]).default(logLevel))
     .option("--log-file <FILE>", "append the log (JSON lines) to FILE (default: stderr)");
@@ -43,8 +47,9 @@ export const loggerOf = ({ logLevel, logFile }: GatewayFlags): Logger =>
   logLevel === "silent" ? silentLogger : createFileLogger(logFile ?? process.stderr.fd, logLevel);
 
 /** The port is opened before anything else starts, so that a wrong option or a port in use fails at once. */
-export const listenFor = (service: Service, flags: GatewayFlags, logger: Logger): Promise<Listener> =>
-  openListener({
+export function listenFor(service: Service, flags: GatewayFlags, logger: Logger): Promise<Listener> {
+  atOnce(service.checkFlags?.(flags), "checkFlags must be synchronous");
+  return openListener({
     address: flags.listen,
     tls: flags,
     protocols: service.protocols,
@@ -52,6 +57,7 @@ export const listenFor = (service: Service, flags: GatewayFlags, logger: Logger)
     checksTokens: service.checksTokens?.(flags),
     logger,
   });
+}
 
 export interface GatewayOptions {
   readonly home: string;
@@ -115,12 +121,31 @@ function followFrom(app: StateMachine, { home, passphrase, flags, logger, signal
  * await gateway.stop();
  */
 export async function startServiceGateway(service: Service, options: GatewayOptions): Promise<RunningGateway> {
-  const { home, listener, flags, logger } = options;
+  let pages = service.startingPages ?? gatewayPages(() => false);
+  const closePorts = await openProbePorts(options.flags, options.logger, () => pages);
+  try {
+    const gateway = await startServing(service, options);
+    pages = gateway.pages;
+    return { failed: gateway.failed, stop: () => closePorts().then(() => gateway.stop()) };
+  } catch (error) {
+    await closePorts();
+    throw error;
+  }
+}
+
+async function startServing(
+  service: Service,
+  options: GatewayOptions,
+): Promise<RunningGateway & { readonly pages: Pages }> {
+  const { home, listener, flags, logger, passphrase } = options;
   if (flags.clientCertAuth === true && service.hasUserNames === false)
     logger.warn({}, `--client-cert-auth has no effect on ${service.name}; --tls-ca alone requires client certificates`);
   const createApp = await service.loadApp();
   const app = createApp();
   const mirror = await followFrom(app, options);
+  let pages = gatewayPages(
+    () => mirror.client.status().connected.length >= mirror.client.epochs.current.quorums.strong,
+  );
   const parts: GatewayParts = {
     name: basename(resolve(home)),
     home,
@@ -129,12 +154,20 @@ export async function startServiceGateway(service: Service, options: GatewayOpti
     listener,
     logger,
     follow: (otherHome, otherApp, signal) => followFrom(otherApp, { ...options, home: otherHome, signal }),
+    setPages(own) {
+      pages = own;
+    },
+    loadSeal() {
+      const { seed } = loadKeyFile(gatewayFiles(home).key, passphrase === undefined ? {} : { passphrase });
+      return partySeal(mirror, signingKeyFromSeed(seed));
+    },
   };
   const stopServing = await service.serve(parts, flags).catch(async (error: unknown) => {
     await mirror.close();
     throw error;
   });
   return {
+    pages,
     failed: new Promise((report) => void mirror.stopped.then((cause) => cause && report(explainStop(home, cause)))),
     stop: async () => {
       await stopServing();

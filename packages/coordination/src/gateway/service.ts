@@ -3,7 +3,8 @@ import type { Logger, StateMachine } from "@narses/core";
 import type { Mirror } from "@narses/mirror";
 import type { Command, Product } from "@narses/cli";
 import type { GrantTerms } from "../machine/grants.ts";
-import type { Listener } from "@narses/gateway/internal";
+import type { Listener, Pages } from "@narses/gateway/internal";
+import type { PartySeal } from "./party-seal.ts";
 
 /** The parts that a running gateway gives to the service's protocol. */
 export interface GatewayParts {
@@ -18,6 +19,10 @@ export interface GatewayParts {
   readonly logger: Logger;
   /** Follows another cluster with the key and the cluster file in another gateway home. The caller closes the mirror. */
   follow(home: string, app: StateMachine, signal: AbortSignal): Promise<Mirror>;
+  /** Sets the pages that the ports of `--listen-metrics-urls` serve once the gateway has started. */
+  setPages?(pages: Pages): void;
+  /** Loads the gateway's key, to sign texts for the other gateways of its party. */
+  loadSeal?(): PartySeal;
 }
 
 /** `GenesisFlags` and `ServeFlags` are the values of the service's own options, each of which is optional. */
@@ -31,6 +36,8 @@ export interface Service<GenesisFlags extends object = object, ServeFlags extend
   readonly protocols: readonly string[];
   /** The bytes that tell a client that the gateway has not started yet. Without them, its connection is only closed. */
   readonly notReadyAnswer?: string;
+  /** The pages for probes while the gateway starts. By default, they are those of `gatewayPages`. */
+  readonly startingPages?: Pages;
   /** The terms of a state machine from `defineServiceMachine`. With them, the commands offer grants. */
   readonly terms?: GrantTerms;
   /** The option of `grants plan` that proposes the repair in `terms`. */
@@ -48,6 +55,8 @@ export interface Service<GenesisFlags extends object = object, ServeFlags extend
   genesisOf(flags: Partial<GenesisFlags>, admin?: string): object;
   /** Adds the options that `serve` reads. */
   addServeOptions(command: Command): void;
+  /** Throws if the options contradict each other. It runs before anything starts. */
+  checkFlags?(flags: Partial<ServeFlags>): void;
   /** Returns whether the service asks every client for a token. TLS then needs no client certificates. */
   checksTokens?(flags: Partial<ServeFlags>): boolean;
   /** False if the service takes no user names from certificates. `--client-cert-auth` then causes a warning. */

@@ -101,8 +101,8 @@ export function removeLease(store: AppStore, id: string): void {
 
 export const attach = (store: AppStore, id: string, name: string): void => store.put(attachedPrefix(id) + name, true);
 export const detach = (store: AppStore, id: string, name: string): void => store.delete(attachedPrefix(id) + name);
-export const attachedNames = (store: OrderedReader, id: string): Iterable<string> =>
-  namesIn(store, attachedPrefix(id), ALL_NAMES);
+export const attachedNames = (store: OrderedReader, id: string, from = ""): Iterable<string> =>
+  namesIn(store, attachedPrefix(id), { from, to: null });
 
 /**
  * Advances the lease clock, calls `expire` for each lease whose deadline has passed, and sets the timer again. `expire`

@@ -18,17 +18,30 @@ export const jsonPage = (status: number, value: unknown): Page =>
 
 export const probePage = (passes: boolean, verdict: object): Page => jsonPage(passes ? 200 : 503, verdict);
 
-type Metrics = Readonly<Record<string, number>>;
+/** The pages of a server, by their paths. */
+export type Pages = ReadonlyMap<string, (query?: URLSearchParams) => Promise<Page>>;
 
-function metricsPage(own: Metrics): Page {
+/** A metric has one value, or several under what follows its name, such as `{code="200"}`. The default type is gauge. */
+export type Metric = readonly [
+  name: string,
+  help: string,
+  value: number | ReadonlyMap<string, number>,
+  type?: "counter" | "histogram",
+];
+
+function metricsPage(isReady: boolean, own: readonly Metric[] = []): Page {
   const { user, system } = process.cpuUsage();
-  const usage = {
-    process_cpu_seconds_total: (user + system) / 1e6,
-    process_resident_memory_bytes: process.memoryUsage.rss(),
-  };
-  const lines = Object.entries({ ...own, ...usage }).map(
-    ([name, value]) => `# TYPE ${name} ${name.endsWith("seconds_total") ? "counter" : "gauge"}\n${name} ${value}\n`,
-  );
+  const metrics: readonly Metric[] = [
+    ["narses_gateway_ready", "1 while the gateway serves and reaches a quorum.", Number(isReady)],
+    ...own,
+    ["process_cpu_seconds_total", "User and system CPU time.", (user + system) / 1e6, "counter"],
+    ["process_resident_memory_bytes", "Resident memory.", process.memoryUsage.rss()],
+    ["process_start_time_seconds", "Unix time at which the process started.", performance.timeOrigin / 1_000],
+  ];
+  const lines = metrics.flatMap(([name, help, value, type = "gauge"]) => [
+    `# HELP ${name} ${help}\n# TYPE ${name} ${type}\n`,
+    ...(typeof value === "number" ? [["", value]] : [...value]).map(([rest, sample]) => `${name}${rest} ${sample}\n`),
+  ]);
   return textPage(200, lines.join(""));
 }
 
@@ -38,12 +51,12 @@ function metricsPage(own: Metrics): Page {
  */
 export function gatewayPages(
   isReady: () => boolean | Promise<boolean>,
-  metrics?: () => Metrics,
-): ReadonlyMap<string, () => Promise<Page>> {
+  metrics?: () => Promise<readonly Metric[]>,
+): Pages {
   const readyPage = (ready: boolean): Page => probePage(ready, { ready });
   return new Map([
     ["/live", async () => probePage(true, { live: true })],
     ["/ready", async () => readyPage(await isReady())],
-    ["/metrics", async () => metricsPage(metrics?.() ?? { narses_gateway_ready: Number(await isReady()) })],
+    ["/metrics", async () => metricsPage(await isReady(), await metrics?.())],
   ]);
 }

@@ -1,4 +1,4 @@
-/** Tests what an operator does to a running service. */
+/** Tests the indexes and the manager of a restored cluster. */
 import { copyFileSync } from "node:fs";
 import { join } from "node:path";
 import { loadKeyFile, silentLogger, startReplica } from "narses";
