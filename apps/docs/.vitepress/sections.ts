@@ -129,6 +129,7 @@ export const SECTIONS: readonly Section[] = [
       "zookeeper",
       "consul",
       "consul-differences",
+      "service-monitoring",
       "grants",
       "leaving",
     ],
