@@ -5,6 +5,7 @@ import { LEASE_MUTATIONS } from "./lease-mutations.ts";
 import { LINEAR_MUTATIONS } from "./linear-mutations.ts";
 import { WORK_MUTATIONS } from "./work-mutations.ts";
 import { MIRROR_MUTATIONS } from "./mirror-mutations.ts";
+import { MODEL_MUTATIONS } from "./model-mutations.ts";
 import type { Mutation } from "./mutation.ts";
 import { PHASE_MUTATIONS } from "./phase-mutations.ts";
 import { STATE_MUTATIONS } from "./state-mutations.ts";
@@ -20,4 +21,5 @@ export const MUTATIONS: readonly Mutation[] = [
   ...LINEAR_MUTATIONS,
   ...STATE_MUTATIONS,
   ...ABANDON_MUTATIONS,
+  ...MODEL_MUTATIONS,
 ];
