@@ -22,7 +22,7 @@ await askAll(obligations(actionsOf()));
 const theorems = all("theorem").map(([name]) => name);
 if (counts.failed === 0) print(`${counts.passed} obligations prove the theorems ${theorems.join(" and ")}`);
 await askAll(searches());
-await solver.close();
 if (counts.failed > 0) print('See "Changing the model" in apps/docs/internals/proof.md.');
 print(`${counts.passed} passed, ${counts.failed} failed`);
-process.exitCode = counts.failed === 0 ? 0 : 1;
+// Z3's threads end with the process. Closing the solver first can print a stray message from one of them.
+process.stdout.write("", () => process.exit(counts.failed === 0 ? 0 : 1));
