@@ -186,7 +186,7 @@ describe.each([false, true])("with linear mode %s", (linear) => {
     cluster.crash(3);
     cluster.start(3);
     expect(cluster.views()).toEqual(["1", "1", "1"]);
-    expect(cluster.shell(3)["engine"].readMark?.()).toBe(1);
+    expect(cluster.shell(3).engine.readMark?.()).toBe(1);
     cluster.run(TIMEOUT + 5);
     cluster.request(2, cluster.makeBundle());
     cluster.pass();
@@ -259,7 +259,7 @@ test("a replica that lost its disk votes only after it has executed the base, an
   disk?.withLog(disk.records.filter(({ type }) => type !== "committed"));
   cluster.start(3);
   cluster.leave(3);
-  expect([cluster.positions[3], cluster.shell(3)["engine"].readMark?.()]).toEqual([0, 2]);
+  expect([cluster.positions[3], cluster.shell(3).engine.readMark?.()]).toEqual([0, 2]);
   expect(cluster.sent("view-change", 3).signed.body.report).toEqual({ done: 2, claims: [] });
 });
 
@@ -306,7 +306,7 @@ describe("an idle cluster", () => {
 
   test("needs no tick before its next timer, and every tick while a request waits", () => {
     const cluster = idle(4);
-    const idleTicks = () => cluster.shell(0)["engine"].idleTicks?.();
+    const idleTicks = () => cluster.shell(0).engine.idleTicks?.();
     cluster.input(0, { type: "due", atMs: STAGE_WALL_MS + 70 });
     expect(idleTicks()).toBe(7);
     cluster.request(0, cluster.makeBundle());
