@@ -159,7 +159,7 @@ export class Agent {
       throw badRequest(`a node has at most ${NODE_ITEMS_MAX} services and checks together`);
     for (const owner of new Set(checks.map(({ serviceId }) => fold(serviceId)))) {
       if (owner !== "" && !serviceIds.has(owner))
-        throw new ConsulError(500, `ServiceID ${JSON.stringify(owner)} does not exist`);
+        throw new ConsulError(404, `ServiceID ${JSON.stringify(owner)} does not exist`);
       const count = [...owners.values()].filter((other) => other === owner).length + Number(owner === "");
       if (count > CHECKS_MAX) throw badRequest(`a service or a node has at most ${CHECKS_MAX} checks`);
     }

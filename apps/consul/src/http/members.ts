@@ -3,6 +3,7 @@ import { formatAddress } from "narses/coordination";
 import { toHex } from "narses";
 import { MEMBER } from "../filter/selectors.ts";
 import { ConsulError } from "../protocol/errors.ts";
+import type { Datacenter } from "../service/datacenter.ts";
 import { checkOf, GATEWAY_SERVICE, HEARTBEAT_CHECK, nodeOf } from "../state-machine/catalog-records.ts";
 import type { NodeSpec } from "../state-machine/operations.ts";
 import {
@@ -27,7 +28,8 @@ function memberShape({ id, name, address }: NodeSpec, port: number, datacenter: 
   return { Name: name, Addr: address, Port: port, Tags, Status: MEMBER_STATUS[isAlive ? "alive" : "failed"] };
 }
 
-function self({ gateway: { agent, datacenters, port, dnsAddress } }: Call): Reply {
+function self(call: Call): Reply {
+  const { agent, datacenters, port, dnsAddress } = call.gateway;
   const { local } = datacenters;
   const { node } = agent;
   const { index, bytes, quotaBytes } = local.read(({ meta }) => meta);
@@ -50,7 +52,10 @@ function self({ gateway: { agent, datacenters, port, dnsAddress } }: Call): Repl
     },
     DebugConfig: { DNSAddrs: dnsAddress === undefined ? [] : [`tcp://${dnsAddress}`, `udp://${dnsAddress}`] },
     Member: memberShape(node, port, local.name, true),
-    Stats: { narses: Object.fromEntries(Object.entries(narses).map(([name, value]) => [name, String(value)])) },
+    Stats: {
+      consul: { leader_addr: leaderOf(call, local) },
+      narses: Object.fromEntries(Object.entries(narses).map(([name, value]) => [name, String(value)])),
+    },
     Meta: Object.fromEntries(node.meta),
   });
 }
@@ -82,9 +87,9 @@ async function forceLeave(call: Call): Promise<Reply> {
 }
 
 /** No client may talk to a replica, so the gateway names itself as the leader while it reaches a quorum. */
-function leaderOf(call: Call): string {
+function leaderOf(call: Call, { quorum }: Datacenter = datacenterOf(call)): string {
   const { agent, port } = call.gateway;
-  return datacenterOf(call).quorum.hasQuorum ? formatAddress({ host: agent.node.address, port }) : "";
+  return quorum.hasQuorum ? formatAddress({ host: agent.node.address, port }) : "";
 }
 
 export const MEMBER_ROUTES: Routes = {

@@ -28,7 +28,7 @@ export const ROUTES: readonly (readonly [path: string, route: Routes[string]])[]
 const MESH = "the service mesh";
 const UNSUPPORTED_PATHS: readonly (readonly [RegExp, string])[] = [
   [/^\/v1\/(?:connect|config|discovery-chain|(?:agent|catalog|health)\/(?:connect|ingress|gateway-services))\b/, MESH],
-  [/^\/v1\/acl\b/, "Consul's ACLs; start the gateway with --tokens"],
+  [/^\/v1\/(?:acl|agent\/token)\b/, "Consul's ACLs; start the gateway with --tokens"],
   [/^\/v1\/snapshot\b/, "Consul's snapshots; use narses-consul snapshot save, or consul kv export"],
   [/^\/v1\/(?:operator|agent\/join)\b/, "Consul's Raft and gossip; use narses-consul status and narses-consul cluster"],
   [/^\/v1\/agent\/(?:reload|leave)\b/, "this way to reload or stop a gateway; send it SIGTERM, and start it again"],
@@ -36,7 +36,7 @@ const UNSUPPORTED_PATHS: readonly (readonly [RegExp, string])[] = [
   [/^\/v1\/event\b/, "events; watch a key instead"],
   [/^\/v1\/coordinate\b/, "network coordinates"],
   [/^\/v1\/peerings?\b/, "cluster peering; start the gateway with --peer"],
-  [/^\/(?:ui\b|$)/, "Consul's web pages; it serves the API under /v1/"],
+  [/^\/ui\b/, "Consul's web pages; it serves the API under /v1/"],
 ];
 
 /** Each of these options would change the answer. The values beside it change nothing. */

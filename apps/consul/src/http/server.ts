@@ -123,6 +123,9 @@ class Server {
       if (!mayWrite) throw new ConsulError(403, "Permission denied: this token may only read");
     };
     const path = decodePath(encoded);
+    // Health checks ask for this page, which Consul also answers when its web pages are off.
+    if (path === "/" && request.method === "GET")
+      return { status: 200, headers: TEXT_HEADERS, body: "Consul Agent: narses-consul serves the API under /v1/" };
     // Many clients follow a redirect with GET, and would take a lost write for a success.
     const corrected = request.method === "GET" ? correctionOf(path) : undefined;
     if (corrected !== undefined) return redirectTo(corrected, query);

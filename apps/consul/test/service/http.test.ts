@@ -43,7 +43,7 @@ const REFUSALS: [request: string, body: unknown, status: number, text: string][]
   ["PUT agent/service/register", service({ Check: { HTTP: "file:///tmp/x", Interval: "1s" } }), 400, "must be a URL"],
   ["PUT agent/service/register", service({ Checks: Array(33).fill({ TTL: "1s" }) }), 400, "at most 32 checks"],
   ["PUT agent/check/register", { Name: "serfHealth", TTL: "1s" }, 400, "belongs to the gateway"],
-  ["PUT agent/check/register", { Name: "c", ServiceID: "none", TTL: "1s" }, 500, 'ServiceID "none" does not exist'],
+  ["PUT agent/check/register", { Name: "c", ServiceID: "none", TTL: "1s" }, 404, 'ServiceID "none" does not exist'],
   ["PUT agent/check/pass/none", "", 404, 'Unknown check ID "none"'],
   ["PUT agent/force-leave/gateway-0", "", 500, "is alive"],
   ["POST query", { Service: { Service: "web" }, Template: { Regexp: "^a" } }, 400, "the field Template.Regexp"],
@@ -59,6 +59,7 @@ const REFUSALS: [request: string, body: unknown, status: number, text: string][]
   ["GET catalog/nodes?near=_agent", undefined, 400, "the option ?near"],
   ["GET agent/connect/ca/roots", undefined, 501, "the service mesh"],
   ["PUT acl/bootstrap", "", 501, "--tokens"],
+  ["PUT agent/token/default", "", 501, "--tokens"],
   ["GET snapshot", undefined, 501, "narses-consul snapshot save"],
 ];
 
@@ -110,6 +111,12 @@ test("fields that change no answer are accepted, and a check keeps its own limit
   expect((await api.get("agent/service/web")).json.Meta).toEqual({ zone: "" });
   expect((await api.get("agent/checks")).json.ttl.Output).toBe("1234");
   await api.put("catalog/register", { Node: "ext", Address: "10.0.0.1", WriteRequest: { Token: "any" } });
+});
+
+test("the root page answers, and the gateway's statistics name the leader", async () => {
+  const api = await startInProcess();
+  expect((await fetch(`http://${api.address}/`)).status).toBe(200);
+  expect((await api.get("agent/self")).json.Stats.consul.leader_addr).toBe(api.address);
 });
 
 test("get-or-empty answers for a missing key, alone and beside a write", async () => {
