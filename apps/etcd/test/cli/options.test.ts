@@ -75,3 +75,8 @@ test("deploy writes a unit for each gateway, and starts only one, because they s
   expect(readFileSync(files[2], "utf8")).toContain(`"gateway" "--home" "${join(directory, "gateway-1")}"`);
   expect(commands.at(-1)).toMatch(/gateway-0\.service$/);
 });
+
+test("init creates a gateway for each of 64 hosts", async () => {
+  const { stdout } = await runHere("init", join(temporaryDirectory(), "cluster"), "--gateways", "64", "--json");
+  expect(JSON.parse(stdout).gateways).toHaveLength(64);
+});

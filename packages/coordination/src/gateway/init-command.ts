@@ -18,8 +18,8 @@ import { addGrantOptions, extendParties, type GrantFlags } from "./grant-options
 import { createServiceCluster, describeTolerance, rulesFor, type ServiceCluster } from "./service-cluster.ts";
 import type { Service } from "./service.ts";
 
-/** The most gateways that `init` creates. Each is a mirror, and the cost of more than these is not measured. */
-const GATEWAYS_MAX = 16;
+/** The most gateways that `init` creates. Each holds a connection and a waiting call at every replica. */
+const GATEWAYS_MAX = 256;
 
 interface Flags extends InitFlags, GrantFlags {
   readonly gateways: number;
