@@ -75,7 +75,8 @@ function drawFeatures(plan: RunPlan, options: SimOptions, depth: Depth, hasLease
   const given: Partial<Record<Feature, boolean | undefined>> = {
     "linear mode": options.parameters?.linear,
     "checkpoint roots": options.parameters?.checkpointRoots,
-    "compact view change": options.parameters?.compactViewChange ?? (plan.oracles === undefined ? undefined : false),
+    "compact view change":
+      options.parameters?.compactViewChange ?? (plan.oracles?.includes("model") === false ? false : undefined),
     abandon: plan.oracles?.includes("receipts"),
     leases: hasLeases,
     "work budget": plan.oracles === undefined ? undefined : false,
