@@ -8,6 +8,7 @@ import { rejection, type Outcome, type Rejection, type ReplicaId, type SeqNum, t
 import { setBounded } from "../support/bounded.ts";
 import { isSignedBy, type Membership } from "../cluster/membership.ts";
 import type { CheckedReply } from "./reply.ts";
+import { refusalOfBundle } from "./result.ts";
 
 /** The maximum number of verified outcomes that the client caches. The oldest is dropped first. */
 export const VERIFIED_OUTCOMES_MAX = 4_096;
@@ -35,15 +36,22 @@ function refusals({ reply }: CheckedReply): number {
   return count;
 }
 
+/** These refusals use no request id, so a later block can give another answer, and replicas then repeat only that one. */
+const PASSING: readonly unknown[] = ["OUT_OF_ORDER", "OUT_OF_WINDOW", "SESSION_UNKNOWN", "SESSION_FULL"];
+
+const passingRefusals = ({ reply }: CheckedReply): number =>
+  reply.results.filter((result) => PASSING.includes(refusalOfBundle(result))).length;
+
 /**
  * Returns whether `newer` should replace the reply held from the same replica.
  *
  * A bundle may be executed in one block and refused as a duplicate in a later one. Both answers are certified, but the
- * caller wants the execution. The reply with fewer refusals therefore wins, and on a tie the earlier block.
+ * caller wants the execution. The reply with fewer refusals therefore wins. On a tie, the one with fewer passing
+ * refusals wins, and then the earlier block.
  */
 export function supersedes(newer: CheckedReply, held: CheckedReply | undefined): boolean {
   if (held === undefined) return true;
-  const difference = refusals(newer) - refusals(held);
+  const difference = refusals(newer) - refusals(held) || passingRefusals(newer) - passingRefusals(held);
   return difference < 0 || (difference === 0 && newer.reply.header.seq < held.reply.header.seq);
 }
 
