@@ -341,7 +341,7 @@ const checkpointsDue = ({ clients, habits, parameters }: RunPlan): number =>
   Math.ceil(((clients + habits.length) * OUTSTANDING_MAX) / parameters.checkpointInterval);
 
 /** The assumed maximum time for a quorum to store a checkpoint, as a multiple of one disk's mean time. */
-const SLOWEST_DISK = 3;
+export const SLOWEST_DISK = 3;
 
 /**
  * Returns the virtual milliseconds that the cluster may take after healing to answer every bundle and converge. The

@@ -1,7 +1,14 @@
 /** Drives a run through its phases: faults under load, healing, and the wait until the cluster has converged. */
 import { isServed } from "./clients/habits.ts";
 import { Nemesis, TROUBLES, type Trouble } from "./faults/nemesis.ts";
-import { type FaultKind, livenessBudgetMs, OUTSTANDING_MAX, viewsBudget, votingBudgetMs } from "./options.ts";
+import {
+  type FaultKind,
+  livenessBudgetMs,
+  SLOWEST_DISK,
+  OUTSTANDING_MAX,
+  viewsBudget,
+  votingBudgetMs,
+} from "./options.ts";
 import { Violation } from "./base/violation.ts";
 import type { World } from "./world.ts";
 
@@ -96,6 +103,16 @@ function keepSubmitting(world: World, index: number, load: { over: boolean }): v
   retry();
 }
 
+/**
+ * Returns the time for the checkpoints that the slowest replica has still to write. The budget counts only the slots
+ * of the scripted clients, and only the disks of a quorum, so it is extended once by this much.
+ */
+function backlogUs({ correct, book, plan }: World): number {
+  const heads = correct.flatMap(({ head }) => head?.seq ?? []);
+  const slots = Math.max(0, Math.max(...heads) - Math.min(...heads));
+  return Math.ceil(slots / book.current.parameters.checkpointInterval) * SLOWEST_DISK * plan.checkpointMeanUs;
+}
+
 /** Runs until every bundle of a correct client is answered and all correct replicas hold the same state. */
 function* settle(world: World, healedUs: number, load: { readonly over: boolean }): Generator<undefined, number> {
   const { scheduler, plan } = world;
@@ -103,6 +120,7 @@ function* settle(world: World, healedUs: number, load: { readonly over: boolean 
   const budgetMs = (): number =>
     book.all.reduce((sum, { quorums, parameters }) => sum + livenessBudgetMs({ ...plan, quorums, parameters }), 0) *
     (book.isEnding ? 2 : 1);
+  let graceUs: number | undefined;
   const atHealing = highestView(world);
   const viewsMax = viewsBudget(plan);
   for (;;) {
@@ -119,7 +137,11 @@ function* settle(world: World, healedUs: number, load: { readonly over: boolean 
     }
     // Run a batch of events between two checks, because a check costs more than an event.
     for (let i = 0; i < 50; i++) {
-      if (!scheduler.next(healedUs + budgetMs() * 1000)) {
+      if (!scheduler.next(healedUs + budgetMs() * 1000 + (graceUs ?? 0))) {
+        if (graceUs === undefined) {
+          graceUs = backlogUs(world);
+          continue;
+        }
         throw new Violation(
           "liveness",
           "liveness",
