@@ -7,16 +7,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { connect, type Client } from "@narses/client";
-import {
-  NULL_DIGEST,
-  replicaId,
-  type Digest,
-  type PrePrepare,
-  type Signed,
-  type SignedBody,
-  type SigningKey,
-  type VoteRef,
-} from "@narses/core";
+import { replicaId, type PrePrepare, type Signed, type SignedBody, type SigningKey, type VoteRef } from "@narses/core";
 import { deriveReplicaSeeds, hasher, sha256, signingKeyFromSeed } from "@narses/crypto";
 import { createClientTransport, createTransport, type NetworkTransport } from "@narses/network";
 import { clusterId as clusterIdOf, createCodec, type Codec } from "@narses/wire";
@@ -58,7 +49,6 @@ export class Scene {
   /** The proposals that the Byzantine replica received for the first slots. `prepares` holds a PREPARE for each. */
   readonly proposals: Map<number, Signed<PrePrepare>> = new Map();
   readonly prepares: Map<number, VoteRef> = new Map();
-  genesis: Digest = NULL_DIGEST;
   /** The last slot proposed. */
   seq = 0;
   readonly #homes: Homes;
@@ -109,7 +99,6 @@ export class Scene {
       scene.transport.peers().every(({ connected }) => connected),
     );
     const client = await scene.connect("steady");
-    scene.genesis = ((await client.call(0, "head")) as { readonly block: Digest }).block;
     for (let i = 0; i < slots; i++) await Promise.all(Array.from({ length: 8 }, () => client.submit({ add: 1 })));
     return scene;
   }

@@ -1,6 +1,7 @@
 /** The floods that a Byzantine replica or any client can send. */
 import { setImmediate as turn } from "node:timers/promises";
 import { epoch, seqNum, toHex, view, type Digest, type PreparedCertificate, type Vote } from "@narses/core";
+import { claimsOf, compactContents } from "@narses/core/internal";
 import { CORRECT, BYZANTINE, OPERATIONS, seedOf, type Flood, type Scene } from "./flood-scene.ts";
 import { until } from "./seats.ts";
 
@@ -96,22 +97,14 @@ export const viewChanges: Start = async (scene) => {
         ];
       }),
   );
-  const stable = { seq: seqNum(0), root: scene.genesis, proof: [] };
-  // This makes 50 messages of 100 kB a second, which is more than a replica can verify.
-  return sendFrames(
-    scene,
-    Array.from(
-      { length: OPERATIONS / 4 },
-      (_, i) =>
-        scene.sign({
-          type: "view-change",
-          ...author,
-          view: view(1_000 + i),
-          stable,
-          prepared: certificates[i % certificates.length] ?? [],
-        }).bytes,
-    ),
-  );
+  // This makes 50 messages of 100 kB a second, which is more than a replica can verify. Replica 0 leads all these views.
+  const frames = Array.from({ length: OPERATIONS / 4 }, (_, i) => {
+    const attached = certificates[i % certificates.length] ?? [];
+    const contents = compactContents({ done: seqNum(0), claims: claimsOf(attached) });
+    const signed = scene.sign({ type: "view-change", ...author, view: view(1_000 + 4 * i), ...contents });
+    return scene.codec.encodePeer({ type: "view-change", signed, certificates: attached });
+  });
+  return sendFrames(scene, frames);
 };
 
 /** One connection asks each replica again as soon as it has answered. */

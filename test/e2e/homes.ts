@@ -96,7 +96,7 @@ export async function makeHomes({ engine, parameters = {}, listen }: HomesOption
     replicas: keys.map((key, id) => ({ id: replicaId(id), ...key, addresses: [loopback(listen[id])] })),
     clients: "open",
     clientKeys: [],
-    parameters: { ...DEFAULT_PARAMETERS, ...parameters },
+    parameters: { ...DEFAULT_PARAMETERS, ...(engine === undefined && { compactViewChange: true }), ...parameters },
     genesis: null,
   };
   for (const [id, home] of homes.entries()) {
