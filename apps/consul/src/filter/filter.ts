@@ -21,7 +21,9 @@ function sizeOfPattern(pattern: string): number {
   const wideRanges = /\(\?[a-zU-]*i/.test(pattern) ? count(/-(?:\\x\{|\\?\P{ASCII})/gu) : 0;
   let size = pattern.length + 64 * count(/\\p/gi) + 256 * wideRanges;
   let factor = 1;
-  for (const [, groupEnd, least, most] of pattern.matchAll(/(\)|\\E)?\{(\d+)(?:,(\d*))?\}/g)) {
+  // The braces of a character code such as \x{2013} are no repetition.
+  const plain = pattern.replace(/\\(?:\\(?!E)|x\{)/g, "x");
+  for (const [, groupEnd, least, most] of plain.matchAll(/(\)|\\E)?\{(\d+)(?:,(\d*))?\}/g)) {
     const times = Math.max(1, Number(most || least));
     if (groupEnd === undefined) size += times;
     else factor *= times;
@@ -143,7 +145,9 @@ export class Filter {
   #pattern(source: string): Test {
     this.#patternsSize += sizeOfPattern(source);
     if (this.#patternsSize > PATTERNS_SIZE_MAX)
-      throw invalidFilter(`its patterns may have ${PATTERNS_SIZE_MAX} characters, with repetitions written out`);
+      throw invalidFilter(
+        `its patterns may have ${PATTERNS_SIZE_MAX} characters, with repetitions written out; the count of each repeated group multiplies its whole pattern`,
+      );
     try {
       const pattern = RE2JS.compile(source);
       // `pattern.test` would build an automaton of up to 8 MB.

@@ -31,7 +31,9 @@ function unquote(token: string): string {
   try {
     return JSON.parse(token) as string;
   } catch {
-    throw invalidFilter(`the string ${token} has an unknown escape; put it between backticks`);
+    throw invalidFilter(
+      `the string ${token} has an escape that JSON lacks; write the text between backticks, without escapes`,
+    );
   }
 }
 

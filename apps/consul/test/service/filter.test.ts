@@ -57,6 +57,10 @@ test.each([
   expect(() => new Filter(text, SERVICE)).toThrow(REFUSED);
 });
 
+test("the code of a character does not count as a repetition", () => {
+  expect(new Filter("ID matches `\\x{2013}`", SERVICE).select({ ID: "a–b" })).toEqual({ ID: "a–b" });
+});
+
 test("a pattern never backtracks, and the work on one record and on all is limited", () => {
   const nested = new Filter("ID matches `^(a+)+$`", SERVICE);
   expect(nested.select({ ID: `${"a".repeat(5_000)}!` })).toBeUndefined();

@@ -1,7 +1,7 @@
 /** Tests what an operator does to a running service. */
 import { createHash } from "node:crypto";
 import { expect, test } from "vitest";
-import { decide, probePort } from "../../../../test/support/services/operator.ts";
+import { decide, probePort, succeed } from "../../../../test/support/services/operator.ts";
 import { runCommandLine } from "../../src/cli/program.ts";
 import { OP } from "../../src/protocol/requests.ts";
 import { OPEN_ACL } from "../../src/state-machine/acl.ts";
@@ -26,6 +26,10 @@ test("an approved super user unlocks the root, and loses its power with the next
   expect(await user.send(setRoot(OPEN_ACL))).toMatchObject(denied);
   await operator.must(setRoot(OPEN_ACL), getData("/private"));
   await user.must(create("/kafka"));
+
+  await decide(runCommandLine, directory, "--quota-bytes", "3000000000");
+  for (const command of [["status"], ["grants", "show"]])
+    expect(await succeed(runCommandLine, ...command, "--dir", directory)).toContain("--super-digest none");
 
   await decide(runCommandLine, directory, "--super-digest", "none");
   await operator.must(SYNC);

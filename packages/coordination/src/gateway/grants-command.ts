@@ -76,11 +76,12 @@ function readProposal(file: string, terms: GrantTerms): Grants {
   return checked(file, () => parseGrants(JSON.parse(text), terms));
 }
 
-function show({ output, connection, grants, ballot, terms }: Run, [file]: Args): void {
+function show({ output, connection, grants, ballot, power, terms }: Run, [file]: Args): void {
   const shown = file === undefined ? grants : readProposal(file, terms);
   const pending = pendingIn(ballot, electorateOf(connection));
   const lines = [grantsText(shown, grants, terms), ...pending.map(({ text }) => `pending: ${text}`)];
-  output.result({ ...shown, fingerprint: fingerprintOf(shown), pending }, lines.join("\n"));
+  if (power !== undefined) lines.push(`warning: ${power}`);
+  output.result({ ...shown, fingerprint: fingerprintOf(shown), pending, power }, lines.join("\n"));
 }
 
 async function plan({ output, flags, grants, program, terms }: Run, args: Args, repair?: string): Promise<void> {
@@ -129,6 +130,10 @@ async function approve(run: Run, args: Args): Promise<void> {
       `${file} is change ${proposal.number}, but the next is ${grants.number + 1}; run \`grants plan\` again`,
       "file",
     );
+  if (wasInForce && proposal.repair !== undefined)
+    output.note(
+      `change ${grants.number} took effect earlier, and its repair does not run again; use \`grants plan\` for another`,
+    );
   const isInForce = wasInForce || (await vote(run, proposal));
   const outcome = isInForce
     ? "These grants are in force."
@@ -150,9 +155,9 @@ export function addGrants(parent: Command, runner: Runner, service: Service, ter
     runner.run(command, (context, args, flags: Flags) =>
       withConnection(flags, { signal: context.signal, note: context.output.note }, async (connection) => {
         const { result } = await connection.client.query(GRANTS_QUESTION, { signal: context.signal });
-        const { grants, ballot } = result as Partial<GrantsAnswer>;
+        const { grants, ballot, ...rest } = result as Partial<GrantsAnswer>;
         if (grants === undefined || ballot === undefined) throw new CommandError("APP_VERSION", EXIT.setup, OLD_RULES);
-        await act({ ...context, grants, ballot, connection, flags, program, terms }, args);
+        await act({ ...context, ...rest, grants, ballot, connection, flags, program, terms }, args);
         return undefined;
       }),
     );

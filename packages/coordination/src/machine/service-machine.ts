@@ -24,6 +24,8 @@ const SIGNATURE_WORK = 2_000;
 export interface GrantsAnswer {
   readonly grants: Grants;
   readonly ballot: Ballot;
+  /** The power that an earlier repair has left with somebody. */
+  readonly power?: string;
 }
 
 /** The keys that may submit an operation in a cluster with grants. Timers may apply every operation. */
@@ -90,13 +92,18 @@ export function defineServiceMachine<Op extends Typed, Result, Meta extends { re
     if (reason !== undefined) throw service.deny(reason);
   }
 
+  const powerIn = (store: AppReader): string | undefined =>
+    atOnce(service.powerIn?.(store), "powerIn must be synchronous");
+
   function answerOf(store: AppReader): GrantsAnswer {
     const ballot = ballotIn(store);
     const { quotaBytes } = service.metaOf(store);
     const { number, repair } = ballot;
+    const power = powerIn(store);
     return {
       grants: { number, quotaBytes, parties: partiesIn(store), ...(repair !== undefined && { repair }) },
       ballot,
+      ...(power !== undefined && { power }),
     };
   }
 
@@ -118,8 +125,8 @@ export function defineServiceMachine<Op extends Typed, Result, Meta extends { re
     notices({ store, version, membership }) {
       if (version < GRANTS_VERSION) return [{ kind: "warning", text: OLD_RULES }];
       const pending = membership.cluster === undefined ? [] : pendingIn(ballotIn(store), clusterOf({ membership }));
-      const text = atOnce(service.powerIn?.(store), "powerIn must be synchronous");
-      const own = text === undefined ? [] : [{ kind: "power", text } as const];
+      const text = powerIn(store);
+      const own = text === undefined ? [] : [{ kind: "warning", text } as const];
       return [...pending, ...own, ...powersOf(partiesIn(store), terms)];
     },
     query: (question: unknown, { store, version }) =>
