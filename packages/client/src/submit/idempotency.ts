@@ -13,7 +13,8 @@ import type { Epochs } from "../epochs/epochs.ts";
 import { untilAborted } from "../support/abort.ts";
 import { TIMER_MS_MAX, type Timers } from "../support/timers.ts";
 import { encodeOperation } from "./bundle-size.ts";
-import { refusalOfBundle, settleWithResult } from "./result.ts";
+import { refusalOfBundle } from "./reply.ts";
+import { settleWithResult } from "./result.ts";
 import type { Submitted } from "./unit.ts";
 
 /** The longest idempotency key that `submit` accepts, in characters. */

@@ -12,7 +12,7 @@ import {
   type Reply,
 } from "@narses/core";
 import { hasher, merkleVerify } from "@narses/crypto";
-import { blockHash, encodedResultLeaf, resultLeaf, type Decoded } from "@narses/wire";
+import { decodeResult, blockHash, encodedResultLeaf, resultLeaf, type Decoded } from "@narses/wire";
 
 /**
  * A reply whose header, Merkle path and results match each other and the bundle. Replies with the same `claim` report
@@ -96,4 +96,13 @@ export function checkReply(
     return bad("CERTIFICATE_INVALID", `results do not lead to the result root of block ${header.seq}`);
   }
   return { ok: true, value: { reply, claim: `${block} ${leafIndex} ${toHex(leaf)}` } };
+}
+
+/**
+ * Returns the code if the given result says "not executed". Eviction and FIFO order apply to a whole bundle, so its
+ * first result is enough to detect them.
+ */
+export function refusalOfBundle(bytes: Uint8Array | undefined): string | undefined {
+  const decoded = bytes === undefined ? undefined : decodeResult(bytes);
+  return decoded?.ok === true && decoded.value.status === "not-executed" ? decoded.value.code : undefined;
 }

@@ -77,12 +77,3 @@ export function refusalIn(error: unknown): AppRefusal | undefined {
   const { code, message, data } = (isAgreed ? error.data : error) as AppRefusal;
   return { code, message, data };
 }
-
-/**
- * Returns the code if the given result says "not executed". Eviction and FIFO order apply to a whole bundle, so its
- * first result is enough to detect them.
- */
-export function refusalOfBundle(bytes: Uint8Array | undefined): string | undefined {
-  const decoded = bytes === undefined ? undefined : decodeResult(bytes);
-  return decoded?.ok === true && decoded.value.status === "not-executed" ? decoded.value.code : undefined;
-}

@@ -7,8 +7,7 @@
 import { rejection, type Outcome, type Rejection, type ReplicaId, type SeqNum, type Signed } from "@narses/core";
 import { setBounded } from "../support/bounded.ts";
 import { isSignedBy, type Membership } from "../cluster/membership.ts";
-import type { CheckedReply } from "./reply.ts";
-import { refusalOfBundle } from "./result.ts";
+import { refusalOfBundle, type CheckedReply } from "./reply.ts";
 
 /** The maximum number of verified outcomes that the client caches. The oldest is dropped first. */
 export const VERIFIED_OUTCOMES_MAX = 4_096;
