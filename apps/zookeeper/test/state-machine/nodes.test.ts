@@ -46,13 +46,16 @@ test("a TTL node lives from its last change, and for as long as it has a child",
   expect([tree.node("/b"), tree.node("/far")?.path]).toEqual([undefined, "/far"]);
 });
 
-test("300 TTL nodes that expire during an outage go in bounded steps", async () => {
-  const { bench, ...tree } = await newTree();
+test.each([
+  [1, 128],
+  [2, 42],
+])("under version %i, TTL nodes that expire during an outage go in steps of %i", async (version, step) => {
+  const { bench, ...tree } = await newTree({}, version);
   const nodes = Array.from({ length: 300 }, () => create("/t", { flags: 6, ttl: 1_000 }));
   tree.write(tree.open(), nodes);
   bench.outage(HOUR_MS);
   tree.open();
-  expect(tree.meta().dueNodes).toBe(300 - 128);
+  expect(tree.meta().dueNodes).toBe(300 - step);
   bench.advance(0);
   expect([tree.meta().nodes, tree.keys("due/")]).toEqual([4, []]);
 });

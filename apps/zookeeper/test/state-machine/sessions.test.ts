@@ -38,7 +38,6 @@ test("an outage of an hour costs a session one second", async () => {
 
 test("a session lasts its whole timeout although the primary dates its renewal back by 50 seconds", async () => {
   const { bench, ...tree } = await newTree();
-  bench.upgrade();
   bench.apply({ type: "renew", ids: [tree.open(4_000).session], sentAt: bench.time + 50_000 });
   bench.advance(53_999 + SESSION_GRACE_MS);
   expect(tree.meta().sessions).toBe(1);
@@ -105,8 +104,8 @@ test("150 sessions that expire together all end", async () => {
   expect(tree.meta()).toMatchObject({ sessions: 0, ephemerals: 0, nodes: 4 });
 });
 
-test("a restore raises the zxid once, and no session of the backup can be resumed", async () => {
-  const { bench, ...tree } = await newTree();
+test("under version 1, a restore raises the zxid once, and no session of the backup can be resumed", async () => {
+  const { bench, ...tree } = await newTree({}, 1);
   bench.apply({ type: "adopt", cluster: "first" });
   const own = tree.open(4_000);
   tree.write(own, [create("/lock", { flags: 1 })]);

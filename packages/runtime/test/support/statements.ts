@@ -62,9 +62,13 @@ export class Statements {
   }
 }
 
-function concealed({ commits }: SenderHistory, { sender, view, stable, prepared }: ViewChange): readonly string[] {
+function concealed(
+  { commits }: SenderHistory,
+  { sender, view, stable, prepared, report }: ViewChange,
+): readonly string[] {
   return [...commits].flatMap(([seq, commit]) => {
-    if (seq <= stable.seq || commit.view >= view) return [];
+    if (seq <= (report?.done ?? stable.seq) || commit.view >= view) return [];
+    if (report?.claims.some((claim) => claim.seq === seq && claim.view >= commit.view)) return [];
     const shown = prepared.find(({ prePrepare }) => prePrepare.body.seq === seq)?.prePrepare.body;
     const reported =
       shown !== undefined &&
