@@ -43,6 +43,7 @@ export function addressOption(text: string): Address {
 /** The values of the options that `addListenOptions` adds. */
 export interface ListenFlags extends TlsFlags, Address {
   readonly listen?: Address;
+  readonly listenMetricsUrls?: string;
   readonly tlsCa?: string;
   readonly tokens?: string;
 }
@@ -56,7 +57,8 @@ export function addListenOptions(command: Command, port: number): Command {
   command
     .addOption(listen.argParser(addressOption).conflicts(["host", "port"]))
     .option("--host <HOST>", "only the host of --listen", "127.0.0.1")
-    .option("--port <PORT>", "only the port of --listen; 0 picks a free port", integerOption(0, 65_535), port);
+    .option("--port <PORT>", "only the port of --listen; 0 picks a free port", integerOption(0, 65_535), port)
+    .option("--listen-metrics-urls <URL,…>", "also serve probes and metrics here, without a token");
   return addTlsOptions(command)
     .option("--tls-ca <FILE>", "admit only clients with a certificate from this authority (PEM)")
     .option("--tokens <FILE>", "file of access tokens; each line has a role (reader or writer) and a token");
@@ -66,8 +68,16 @@ export function addListenOptions(command: Command, port: number): Command {
  * Turns the flags into options of `startGateway`.
  * @example await startGateway({ ...readListenOptions(flags), connection, note });
  */
-export function readListenOptions(flags: ListenFlags): Pick<GatewayOptions, "host" | "port" | "tlsFiles" | "tokens"> {
+export function readListenOptions(
+  flags: ListenFlags,
+): Pick<GatewayOptions, "host" | "port" | "tlsFiles" | "tokens" | "metricsUrls"> {
   const { host, port } = flags.listen ?? flags;
   const tlsFiles = tlsFilesOf(flags, flags.tlsCa);
-  return { host, port, tlsFiles, tokens: flags.tokens === undefined ? undefined : readTokens(flags.tokens) };
+  return {
+    host,
+    port,
+    tlsFiles,
+    metricsUrls: flags.listenMetricsUrls,
+    tokens: flags.tokens === undefined ? undefined : readTokens(flags.tokens),
+  };
 }

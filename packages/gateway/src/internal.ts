@@ -13,5 +13,15 @@ export { CREDENTIALS_POLL_MS } from "./listen/certificates.ts";
 export { parseAddress } from "./listen/address.ts";
 export { createHttpServer, readBody, sendPage, whenAnswered, whyPageIsRefused } from "./listen/http.ts";
 export { hasTrustedCertificate, listen, urlOf, type Listener, type PortOptions } from "./listen/listener.ts";
-export { gatewayPages, jsonPage, probePage, textPage, type Metric, type Page, type Pages } from "./listen/pages.ts";
+export {
+  gatewayPages,
+  jsonPage,
+  probePage,
+  replicaMetrics,
+  textPage,
+  type Metric,
+  type Page,
+  type Pages,
+} from "./listen/pages.ts";
+export { openProbePorts, parseProbeUrls } from "./listen/probe-ports.ts";
 export { bearerToken, parseSingleToken, parseTokens, readTokenFile, type KeyedTokens } from "./listen/tokens.ts";

@@ -28,7 +28,7 @@ export async function probePort() {
   const [port = 0] = await reservePorts(1);
   const url = `http://127.0.0.1:${port}`;
   return {
-    flags: { listenMetricsUrls: [{ address: { host: "127.0.0.1", port }, isSecure: false }] },
+    flags: { listenMetricsUrls: `http://127.0.0.1:${port}` },
     statuses: (...paths: string[]) => Promise.all(paths.map(async (path) => (await fetch(url + path)).status)),
     async metrics(): Promise<Record<string, number>> {
       const text = await (await fetch(`${url}/metrics`)).text();

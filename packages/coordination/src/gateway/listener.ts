@@ -29,7 +29,7 @@ export interface ListenerOptions extends PortOptions {
   readonly isPublic?: boolean;
 }
 
-function tlsFilesOf(flags: TlsFlags): CertificateFiles | undefined {
+export function tlsFilesOf(flags: TlsFlags): CertificateFiles | undefined {
   const { certFile, keyFile, trustedCaFile, clientCertAuth, clientCrlFile } = flags;
   if (clientCrlFile !== undefined && trustedCaFile === undefined)
     throw usage("--client-crl-file needs --tls-ca, the authority that signs the clients", "trusted-ca-file");

@@ -1,6 +1,6 @@
 /** The metrics that the gateways of all services have. */
 import { atOnce, NarsesError, type OrderedReader } from "@narses/core";
-import type { Metric } from "@narses/gateway/internal";
+import { replicaMetrics, type Metric } from "@narses/gateway/internal";
 import type { Mirror } from "@narses/mirror";
 import { leaseIds } from "../machine/leases.ts";
 import { AnswerBuilder, type Steps } from "./answer-builder.ts";
@@ -63,12 +63,6 @@ interface Usage {
   readonly watches: number;
   /** The metrics that have the original server's names. */
   readonly own: readonly Metric[];
-}
-
-function replicaMetrics({ client }: Pick<Mirror, "client">): readonly Metric[] {
-  const { connected, missing } = client.status();
-  const each = new Map([...connected, ...missing].map((id) => [`{replica="${id}"}`, Number(connected.includes(id))]));
-  return [["narses_gateway_replica_reachable", "1 while the gateway is connected to this replica.", each]];
 }
 
 /**

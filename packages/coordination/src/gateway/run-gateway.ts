@@ -8,19 +8,19 @@ import type { Mirror } from "@narses/mirror";
 import { silentLogger } from "@narses/runtime";
 import { addressOption, CommandError, EXIT, failureOf, integerOption, Option, type Command } from "@narses/cli";
 import { formatAddress, type Address } from "@narses/gateway";
-import { addTlsOptions, openListener } from "./listener.ts";
-import { gatewayPages, type Listener, type Pages } from "@narses/gateway/internal";
+import { addTlsOptions, openListener, tlsFilesOf, type TlsFlags } from "./listener.ts";
+import { gatewayPages, openProbePorts, parseProbeUrls, type Listener, type Pages } from "@narses/gateway/internal";
 import { gatewayFiles } from "./service-cluster.ts";
 import type { GatewayParts, Service } from "./service.ts";
 import { partySeal } from "./party-seal.ts";
-import { openProbePorts, probeUrlsOption, type ProbeFlags } from "./probe-ports.ts";
 
 /** A gateway may start before its replicas, and waits this long for them. */
 const START_MS = 3_600_000;
 
 type LogLevel = keyof Logger | "silent";
 
-export interface GatewayFlags extends ProbeFlags {
+export interface GatewayFlags extends TlsFlags {
+  readonly listenMetricsUrls?: string;
   readonly listen: Address;
   readonly logLevel: LogLevel;
   readonly logFile?: string;
@@ -37,7 +37,7 @@ export function addGatewayOptions(command: Command, service: Service, logLevel: 
   service.addServeOptions(command);
   const cache = "bytes of the gateway's state to keep in memory (default: 64 MiB)";
   command
-    .option("--listen-metrics-urls <URL,…>", "also serve probes and metrics here, from the start", probeUrlsOption)
+    .option("--listen-metrics-urls <URL,…>", "also serve probes and metrics here, from the start")
     .option("--cache-bytes <BYTES>", cache, integerOption(2 ** 20, Number.MAX_SAFE_INTEGER))
     .addOption(level.choices(["debug", "info", "warn", "error", "silent"]).default(logLevel))
     .option("--log-file <FILE>", "append the log (JSON lines) to FILE (default: stderr)");
@@ -49,6 +49,7 @@ export const loggerOf = ({ logLevel, logFile }: GatewayFlags): Logger =>
 /** The port is opened before anything else starts, so that a wrong option or a port in use fails at once. */
 export function listenFor(service: Service, flags: GatewayFlags, logger: Logger): Promise<Listener> {
   atOnce(service.checkFlags?.(flags), "checkFlags must be synchronous");
+  if (flags.listenMetricsUrls !== undefined) parseProbeUrls(flags.listenMetricsUrls);
   return openListener({
     address: flags.listen,
     tls: flags,
@@ -122,7 +123,9 @@ function followFrom(app: StateMachine, { home, passphrase, flags, logger, signal
  */
 export async function startServiceGateway(service: Service, options: GatewayOptions): Promise<RunningGateway> {
   let pages = service.startingPages ?? gatewayPages(() => false);
-  const closePorts = await openProbePorts(options.flags, options.logger, () => pages);
+  const { flags, logger } = options;
+  const secure = { tls: tlsFilesOf(flags), crl: flags.clientCrlFile };
+  const closePorts = await openProbePorts(flags.listenMetricsUrls, { ...secure, logger, pages: () => pages });
   try {
     const gateway = await startServing(service, options);
     pages = gateway.pages;

@@ -12,7 +12,7 @@ import { openApiDocument } from "./openapi.ts";
 import type { GatewayOptions } from "./options.ts";
 import { addRoutes } from "./routes.ts";
 import { sendPage } from "../listen/http.ts";
-import { gatewayPages } from "../listen/pages.ts";
+import { gatewayPages, replicaMetrics, type Pages } from "../listen/pages.ts";
 import { hasQuorum } from "./quorum.ts";
 
 /** The largest request body of a gateway, unless its program sets another limit. A larger one gets the status 413. */
@@ -62,6 +62,7 @@ async function outlastingUpload(response: Response, { incoming, outgoing }: Http
 export interface GatewayApp {
   readonly fetch: (request: Request, env: unknown) => Response | Promise<Response>;
   readonly routes: Hono["routes"];
+  readonly pages: Pages;
   /** Ends the event streams. */
   readonly close: () => void;
 }
@@ -72,7 +73,10 @@ export function createApp(options: GatewayOptions): GatewayApp {
   const guard = createGuard(options);
   const streams = new EventStreams();
   const further = atOnce(options.routes?.(guard), "startGateway: `routes` must be synchronous");
-  const pages = gatewayPages(async () => hasQuorum(await connection()));
+  const pages = gatewayPages(
+    async () => hasQuorum(await connection()),
+    async () => replicaMetrics(await connection()),
+  );
   app.onError(async (thrown, context) => {
     const cluster = async (): Promise<ClusterConfig> => (await connection()).epochs.file;
     const { status, error } = await answerTo(thrown, { cluster, refusalStatus, note });
@@ -112,5 +116,5 @@ export function createApp(options: GatewayOptions): GatewayApp {
   });
   const fetch: GatewayApp["fetch"] = async (request, env) =>
     outlastingUpload(await app.fetch(request, env), env as HttpBindings);
-  return { fetch, routes: app.routes, close: () => streams.close() };
+  return { fetch, routes: app.routes, pages, close: () => streams.close() };
 }

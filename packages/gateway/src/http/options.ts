@@ -82,6 +82,8 @@ export interface GatewayOptions {
   readonly tls?: { readonly cert: string; readonly key: string } | undefined;
   /** The paths of those two files, in place of `tls`. They are reloaded. With `ca`, clients need a certificate. */
   readonly tlsFiles?: CertificateFiles | undefined;
+  /** Further URLs, with commas between them, that serve only probes and metrics and ask for no token. */
+  readonly metricsUrls?: string | undefined;
   /** Declares that a proxy in front of the gateway terminates TLS. */
   readonly behindProxy?: boolean | undefined;
   /** The origins whose pages may use the gateway, such as "http://localhost:5173". */

@@ -5,6 +5,7 @@ import { isLoopback } from "../listen/address.ts";
 import type { GatewayOptions } from "./options.ts";
 import { createHttpServer } from "../listen/http.ts";
 import { listen, urlOf } from "../listen/listener.ts";
+import { openProbePorts } from "../listen/probe-ports.ts";
 
 /** The time limits for a request's headers and for the whole request, in milliseconds. */
 const LIMITS = { headersTimeout: 10_000, requestTimeout: 30_000 };
@@ -61,7 +62,7 @@ function startError(error: Error, port: number): CommandError {
 export async function startGateway(options: GatewayOptions): Promise<Gateway> {
   checkExposure(options);
   const [{ getRequestListener }, { createApp }] = await Promise.all([import("@hono/node-server"), import("./app.ts")]);
-  const { fetch, close } = createApp(options);
+  const { fetch, pages, close } = createApp(options);
   const { host, port, tls: certificate, tlsFiles: tls, note } = options;
   const log: Logger["info"] = ({ problem }, text) =>
     unawaited(note(typeof problem === "string" ? `${text} (${problem})` : text));
@@ -70,14 +71,20 @@ export async function startGateway(options: GatewayOptions): Promise<Gateway> {
   const listener = await listen(listening).catch((error: Error) => Promise.reject(startError(error, port)));
   if (!listener.isSecure && !isLoopback(host))
     unawaited(note(`warning: ${host} is served without TLS, so let only your TLS proxy reach this port`));
+  const closePorts = await openProbePorts(options.metricsUrls, { tls, logger, pages: () => pages }).catch(
+    async (error: unknown) => {
+      await listener.close();
+      throw error;
+    },
+  );
   const http = createHttpServer(LIMITS, logger, getRequestListener(fetch));
   listener.accept((socket) => http.emit("connection", socket));
   return {
     url: urlOf(listener),
-    close() {
+    async close() {
       close();
       http.close();
-      return listener.close();
+      await Promise.all([listener.close(), closePorts()]);
     },
   };
 }

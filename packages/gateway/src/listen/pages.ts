@@ -1,4 +1,5 @@
 /** The pages that probes and Prometheus fetch from every HTTP server. */
+import type { Client } from "@narses/client";
 
 /** A whole HTTP answer. */
 export interface Page {
@@ -28,6 +29,12 @@ export type Metric = readonly [
   value: number | ReadonlyMap<string, number>,
   type?: "counter" | "histogram",
 ];
+
+export function replicaMetrics({ client }: { readonly client: Pick<Client, "status"> }): readonly Metric[] {
+  const { connected, missing } = client.status();
+  const each = new Map([...connected, ...missing].map((id) => [`{replica="${id}"}`, Number(connected.includes(id))]));
+  return [["narses_gateway_replica_reachable", "1 while the gateway is connected to this replica.", each]];
+}
 
 function metricsPage(isReady: boolean, own: readonly Metric[] = []): Page {
   const { user, system } = process.cpuUsage();

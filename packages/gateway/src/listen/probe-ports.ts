@@ -1,17 +1,11 @@
-/** Serves probes and metrics on ports of their own, also while the gateway waits for its replicas. */
-import { InvalidArgumentError, usage } from "@narses/cli";
+/** Serves a gateway's probes and metrics on ports of their own. */
 import type { Logger } from "@narses/core";
-import type { Address } from "@narses/gateway";
-import {
-  createHttpServer,
-  parseAddress,
-  sendPage,
-  textPage,
-  urlOf,
-  type Listener,
-  type Pages,
-} from "@narses/gateway/internal";
-import { openListener, type TlsFlags } from "./listener.ts";
+import { CommandError, failureOf, usage } from "@narses/core/internal";
+import { parseAddress, type Address } from "./address.ts";
+import type { CertificateFiles } from "./certificates.ts";
+import { createHttpServer, sendPage } from "./http.ts";
+import { listen, urlOf, type Listener } from "./listener.ts";
+import { textPage, type Pages } from "./pages.ts";
 
 const FLAG = "listen-metrics-urls";
 /** The most connections to a gateway's port for probes. The oldest makes room, unless the port checks certificates. */
@@ -23,26 +17,29 @@ interface ProbeUrl {
   readonly isSecure: boolean;
 }
 
-export interface ProbeFlags extends TlsFlags {
-  readonly listenMetricsUrls?: readonly ProbeUrl[];
+interface ProbeOptions {
+  readonly tls: CertificateFiles | undefined;
+  readonly crl?: string | undefined;
+  readonly logger: Logger;
+  readonly pages: () => Pages;
 }
 
-export function probeUrlsOption(text: string): readonly ProbeUrl[] {
+export function parseProbeUrls(text: string): readonly ProbeUrl[] {
   return text.split(",").map((url) => {
     const [, scheme, rest = ""] = /^(https?):\/\/(.*)$/.exec(url.trim()) ?? [];
     const address = parseAddress(rest);
     if (address === undefined)
-      throw new InvalidArgumentError("It must be URLs with commas between them, such as http://127.0.0.1:2381.");
+      throw usage(`--${FLAG} must be URLs with commas between them, such as http://127.0.0.1:2381`, FLAG);
     return { address, isSecure: scheme === "https" };
   });
 }
 
 /** Returns a function that closes the ports. They show no keys or values, so they may be open to the network. */
 export async function openProbePorts(
-  flags: ProbeFlags,
-  logger: Logger,
-  pages: () => Pages,
+  list: string | undefined,
+  { tls, crl, logger, pages }: ProbeOptions,
 ): Promise<() => Promise<void>> {
+  const urls = list === undefined ? [] : parseProbeUrls(list);
   const limits = { requestTimeout: REQUEST_MS, headersTimeout: REQUEST_MS };
   const http = createHttpServer(limits, logger, async ({ method, url = "" }, response) => {
     const [path = "", query] = url.split("?");
@@ -58,19 +55,18 @@ export async function openProbePorts(
     await Promise.all(listeners.map((listener) => listener.close()));
   };
   try {
-    for (const { address, isSecure } of flags.listenMetricsUrls ?? []) {
-      if (isSecure && flags.certFile === undefined)
-        throw usage(`--${FLAG} with https needs --tls-cert and --tls-key`, FLAG);
-      const tls: TlsFlags = isSecure ? flags : {};
-      const bounds = { connectionsMax: PROBE_CONNECTIONS_MAX, admitsProbes: tls.trustedCaFile === undefined };
-      const listener = await openListener({ ...bounds, address, tls, flag: FLAG, isPublic: true, logger });
+    for (const { address, isSecure } of urls) {
+      if (isSecure && tls === undefined) throw usage(`--${FLAG} with https needs --tls-cert and --tls-key`, FLAG);
+      const bounds = { connectionsMax: PROBE_CONNECTIONS_MAX, admitsProbes: !isSecure || tls?.ca === undefined };
+      const listener = await listen({ ...bounds, ...(isSecure && { tls, crl }), address, flag: FLAG, logger });
       listeners.push(listener);
       listener.accept((socket) => http.emit("connection", socket));
       logger.info({ url: urlOf(listener) }, "the gateway serves probes and metrics");
     }
   } catch (error) {
     await close();
-    throw error;
+    const { code, exit, message, data } = failureOf(error);
+    throw "address" in data ? new CommandError(code, exit, message, data) : error;
   }
   return close;
 }
