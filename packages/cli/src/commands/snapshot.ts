@@ -43,6 +43,11 @@ export function registerSnapshot(program: Command, runner: Runner, product: Prod
     .command("save <FILE>")
     .description("make a checkpoint, and verify and save its state; or save the last checkpoint of a stopped replica")
     .option("--from-replica <N>", "replica to save from (default: any)", integerOption(0, 255))
+    .option(
+      "--keep <N>",
+      "treat FILE as a directory: add a dated snapshot, and keep only the latest N",
+      integerOption(1, 100_000),
+    )
     .option("--home <DIR>", "read from the home directory of a stopped replica instead; needs no network");
   runner.run(
     examples(addClusterOptions(save, { signs: true }), [

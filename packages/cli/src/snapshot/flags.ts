@@ -2,6 +2,7 @@
 import type { ClientFlags } from "../options.ts";
 
 export interface SnapshotFlags extends ClientFlags {
+  readonly keep?: number;
   readonly fromReplica?: number;
   readonly home?: string;
   readonly newCluster?: string;

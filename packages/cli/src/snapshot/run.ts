@@ -1,5 +1,5 @@
 /** Implements `snapshot save` and `snapshot verify`. */
-import type { AppClient } from "@narses/client";
+import { Epochs, type AppClient } from "@narses/client";
 import { saveSnapshot, type SavedSnapshot } from "@narses/admin/internal";
 import { verifySnapshot } from "@narses/host";
 import { openConnection, type Connection } from "../connection.ts";
@@ -10,6 +10,7 @@ import { requireNewFile } from "../receipts/new-file.ts";
 import { argument, type Args, type CommandContext } from "../context.ts";
 import { fields, seconds } from "../table.ts";
 import { progressOf, snapshotFields } from "./format.ts";
+import { nextInSeries, pruneSeries } from "./series.ts";
 import type { SnapshotFlags } from "./flags.ts";
 import { adminOptions, withClient } from "../administration.ts";
 
@@ -43,15 +44,21 @@ export async function save(
   flags: SnapshotFlags,
   { name }: Product,
 ): Promise<undefined> {
-  const file = argument(args, 0);
+  if (flags.home !== undefined && flags.keep !== undefined)
+    throw usage("--keep saves from the running cluster; leave out --home", "keep");
   if (flags.home !== undefined && flags.fromReplica !== undefined)
     throw usage("--home and --from-replica cannot be combined: pass only one", "home");
+  const target = argument(args, 0);
+  const file = flags.keep === undefined ? target : nextInSeries(target, new Epochs(await readCluster(flags)).clusterId);
   requireNewFile(file);
   const started = performance.now();
   const info =
     flags.home === undefined
       ? await saveFromCluster(context, file, flags)
       : await saveFromHome(context, file, flags.home, flags);
+  // A replica that is behind or lies may serve an old state, which must not push out newer ones.
+  if (flags.keep !== undefined && info.lacking === 0)
+    for (const old of pruneSeries(file, flags.keep)) context.output.note(`removed ${old}`);
   const saved = ["saved", `${file}, from ${info.source} (${seconds(performance.now() - started)})`] as const;
   const by = info.cluster;
   const keep =
