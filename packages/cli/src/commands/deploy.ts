@@ -5,6 +5,8 @@ import type { DeployFlags, Platform } from "../deploy/deployment.ts";
 import { examples, integerOption } from "../options.ts";
 import { addAppOption, appExample, type Product } from "../product.ts";
 
+const repeated = (value: string, earlier: readonly string[] = []): readonly string[] => [...earlier, value];
+
 /**
  * Adds the command group `deploy`, with the commands `systemd`, `compose` and `kubernetes`.
  * @example
@@ -29,19 +31,29 @@ export function registerDeploy(program: Command, runner: Runner, product: Produc
         integerOption(1, 65_280),
         9_100,
       )
-      .option("--passphrase-file <FILE>", "file with the passphrase of the keys, if they are encrypted");
+      .option("--passphrase-file <FILE>", "file with the passphrase of the keys, if they are encrypted")
+      .option(
+        "--gateway <'HOST:PORT OPTIONS'>",
+        "also run a gateway at this address, with these options of its command; may be repeated",
+        repeated,
+      )
+      .option(
+        `--snapshot <'${platform === "kubernetes" ? "CLAIM" : "DIR"} OPTIONS'>`,
+        "save a snapshot there every day, with these options of `snapshot save`; it keeps 7 by default",
+      )
+      .option("--force", "overwrite the files in OUT that differ, even if you have edited them");
     if (platform !== "systemd") {
       command.option(
         "--include <PATH>",
         "a file or folder that the image needs besides the application and its imports; may be repeated",
-        (path: string, earlier: readonly string[] = []) => [...earlier, path],
+        repeated,
       );
     }
     examples(addAppOption(command, product, true), [
       `${product.name} deploy ${platform} ./deploy --dir ${product.directory}${appExample(product)}`,
     ]);
     runner.run(command, async (context, args, flags: DeployFlags) =>
-      (await import("../deploy/run.ts")).deploy(context, { platform, out: argument(args, 0), flags, product }),
+      (await import("../deploy/run.ts")).deploy(context, { platform, program, out: argument(args, 0), flags, product }),
     );
     return command;
   };

@@ -1,5 +1,6 @@
 /** Describes what is to be deployed, for the three platforms alike. */
 import { isAbsolute, relative, resolve, sep } from "node:path";
+import { formatAddress, type Address } from "@narses/gateway";
 import type { HomeFiles } from "@narses/host";
 import type { AppFlags, Product } from "../product.ts";
 import { readJsonFile } from "@narses/admin/internal";
@@ -16,7 +17,66 @@ export interface DeployFlags extends AppFlags {
   readonly user?: string;
   readonly image?: string;
   readonly include?: readonly string[];
+  readonly gateway?: readonly string[];
+  readonly snapshot?: string;
+  readonly force?: boolean;
 }
+
+/** In a container, a job finds its files in this read-only folder. Other users must not be able to read them. */
+export const JOB_FILES = "/secret";
+/** In a container, a job has its persistent volume here. */
+export const JOB_STATE = "/state";
+
+/** A file that a job reads: a cluster file, a key, a passphrase, tokens or a certificate. */
+export interface JobFile {
+  /** The name is unique within the job, and is valid as a key of a Kubernetes Secret. */
+  readonly name: string;
+  /** The absolute path on this machine. */
+  readonly source: string;
+  /**
+   * The path at which the job opens it. In a container, that is its name within JOB_FILES. Only the gateway of a
+   * service has two files within JOB_STATE, which is its home.
+   */
+  readonly path: string;
+}
+
+/** A process beside the replicas. It gets these files and this directory, and nothing of a replica. */
+export interface Job {
+  /** "gateway-N" or "snapshot". */
+  readonly name: string;
+  /** The program's arguments, with the paths of the platform. */
+  readonly args: readonly string[];
+  readonly files: readonly JobFile[];
+  /** The job's writable directory on this machine. For snapshots on Kubernetes, it is the name of a volume claim. */
+  readonly directory: string;
+}
+
+/**
+ * Only one process may run a gateway at a time. Its alerts need the target label narses_role="gateway", within the
+ * scrape job of the replicas.
+ */
+export interface GatewayJob extends Job {
+  readonly listen: Address;
+  /** Consul's gateway also answers DNS here, over UDP and TCP. */
+  readonly dns: Address | undefined;
+  /**
+   * Serves /live, /ready and /metrics over plain HTTP, without a token. `serve` opens it once it has connected, and
+   * exits with status 5 if that takes longer than its --timeout of 30 seconds.
+   */
+  readonly probePort: number;
+}
+
+/** Returns all arguments of a gateway. The platform chooses the hosts on which it listens. */
+export function gatewayArgs(
+  { args, listen, probePort }: GatewayJob,
+  hosts: { readonly clients: string; readonly probes: string },
+): readonly string[] {
+  const probes = `http://${formatAddress({ host: hosts.probes, port: probePort })}`;
+  return [...args, "--listen", formatAddress({ ...listen, host: hosts.clients }), "--listen-metrics-urls", probes];
+}
+
+export const appOnHost = ({ app }: AppFlags): readonly string[] =>
+  app === undefined ? [] : ["--app", app.startsWith("narses:") ? app : resolve(app)];
 
 export interface Deployment {
   readonly out: string;
@@ -28,6 +88,9 @@ export interface Deployment {
   readonly homes: readonly [HomeFiles, ...HomeFiles[]];
   /** The files of the project that go into the image. */
   readonly contents: readonly string[];
+  readonly gateways: readonly GatewayJob[];
+  /** The platform runs this job once a day. It saves one snapshot, removes the oldest, and exits. */
+  readonly snapshot: Job | undefined;
 }
 
 /** What a platform makes of a deployment. */

@@ -2,6 +2,7 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { loadHomeFiles, type HomeFiles } from "@narses/host";
+import type { Command } from "commander";
 import type { CommandContext } from "../context.ts";
 import { CommandError, EXIT, usage } from "../failure.ts";
 import { homesIn } from "../locations.ts";
@@ -10,6 +11,7 @@ import { plural } from "../table.ts";
 import { composeFiles } from "./compose.ts";
 import { labelOf, type Deployment, type Platform } from "./deployment.ts";
 import { imageContents } from "./image-contents.ts";
+import { gatewaysOf, isEncrypted, snapshotOf } from "./jobs.ts";
 import { kubernetesFiles } from "./kubernetes.ts";
 import { systemdFiles } from "./systemd.ts";
 
@@ -37,27 +39,37 @@ async function readHomes(directory: string): Promise<Deployment["homes"]> {
 
 export async function deploy(
   { output }: CommandContext,
-  { platform, ...given }: Pick<Deployment, "out" | "flags" | "product"> & { readonly platform: Platform },
+  {
+    platform,
+    program,
+    ...given
+  }: Pick<Deployment, "out" | "flags" | "product"> & { readonly platform: Platform; readonly program: Command },
 ): Promise<undefined> {
   const { out, flags, product } = given;
   const homes = await readHomes(flags.dir);
   await appOf(product, flags);
-  const isEncrypted = homes.some(({ keyPath }) => readFileSync(keyPath, "utf8").includes('"scrypt"'));
-  if (isEncrypted && flags.passphraseFile === undefined)
+  if (homes.some(({ keyPath }) => isEncrypted(keyPath)) && flags.passphraseFile === undefined)
     throw usage("the keys are encrypted, so the replicas need --passphrase-file to start", "passphrase-file");
+  const setting = { platform, program, flags, homes };
+  const jobs = { gateways: await gatewaysOf(setting), snapshot: await snapshotOf(setting) };
   const contents = platform === "systemd" ? [] : await imageContents({ flags, homes });
   const {
     files,
     commands,
     warnings = [],
-  } = PLATFORMS[platform]({ ...given, homes, contents, name: labelOf(homes[0].cluster.name) });
+  } = PLATFORMS[platform]({ ...given, ...jobs, homes, contents, name: labelOf(homes[0].cluster.name) });
   const paths = [...files].map(([file, text]) => ({ path: join(out, file), text }));
   const edited = paths.find(({ path, text }) => existsSync(path) && readFileSync(path, "utf8") !== text);
-  if (edited !== undefined) {
+  if (edited !== undefined && flags.force !== true) {
     const problem = `${edited.path} exists with other contents, which may be your edits; nothing was written`;
-    throw new CommandError("FILE_EXISTS", EXIT.setup, `${problem}. Choose another directory, and compare the two`, {
-      file: edited.path,
-    });
+    throw new CommandError(
+      "FILE_EXISTS",
+      EXIT.setup,
+      `${problem}. Choose another directory and compare the two, or pass --force`,
+      {
+        file: edited.path,
+      },
+    );
   }
   for (const { path, text } of paths) {
     mkdirSync(dirname(path), { recursive: true });

@@ -1,0 +1,196 @@
+/** Turns `--gateway` and `--snapshot` into jobs. Each job gets only the files that its own options name. */
+import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
+import { basename, dirname, extname, join, resolve } from "node:path";
+import { readJsonFile } from "@narses/admin/internal";
+import { Epochs } from "@narses/client";
+import { isLoopback, type Address } from "@narses/gateway";
+import { parseAddress, readTokenFile } from "@narses/gateway/internal";
+import { loadCluster, type HomeFiles } from "@narses/host";
+import type { Command } from "commander";
+import { usage } from "../failure.ts";
+import { appOnHost, JOB_FILES, JOB_STATE } from "./deployment.ts";
+import type { DeployFlags, GatewayJob, Job, JobFile, Platform } from "./deployment.ts";
+import { appInImage } from "./image.ts";
+import { JobOptions } from "./job-options.ts";
+
+/** Gateway N serves its probes on the port of `--admin-port` plus this plus N. */
+const PROBE_PORT_OFFSET = 100;
+const SNAPSHOTS_KEPT = 7;
+
+interface Setting {
+  readonly platform: Platform;
+  readonly flags: DeployFlags;
+  readonly homes: readonly HomeFiles[];
+  /** The root command, whose commands the jobs run. */
+  readonly program: Command;
+}
+
+const commandIn = (group: Command | undefined, name: string): Command | undefined =>
+  group?.commands.find((command) => command.name() === name);
+
+export const isEncrypted = (keyPath: string): boolean => readFileSync(keyPath, "utf8").includes('"scrypt"');
+
+function unlock({ flags }: Setting, options: JobOptions, key: string): void {
+  if (options.has("--passphrase-file") || !isEncrypted(key)) return;
+  if (flags.passphraseFile === undefined) throw options.refuse(`${key} is encrypted; add --passphrase-file FILE`);
+  options.setDefault("--passphrase-file", flags.passphraseFile, "FILE");
+}
+
+/** A job never falls back to admin.key or replica.key, because those keys can do much more than it needs. */
+async function addAccess(setting: Setting, options: JobOptions, signs: boolean): Promise<void> {
+  const beside = join(setting.flags.dir, "cluster.json");
+  const [first] = setting.homes;
+  const fallback = first === undefined || existsSync(beside) ? beside : join(first.home, "cluster.json");
+  const file = options.existing(options.setDefault("--cluster", fallback, "FILE"));
+  const { current, clusterId } = new Epochs(await loadCluster(file));
+  if (first !== undefined && first.epochs.clusterId !== clusterId)
+    throw options.refuse(`${file} belongs to another cluster than replica ${first.self}; add the right --cluster FILE`);
+  const key = options.get("--key");
+  if (key === undefined) {
+    const known = [current, ...setting.homes].map(({ cluster }) => cluster);
+    if (!signs && known.every(({ clients, reads }) => clients === "open" && reads === undefined)) return;
+    const reason = signs ? "without --forward-only, this gateway signs requests" : "the cluster admits only known keys";
+    throw options.refuse(`${reason}; make a key for it with \`key new\`, and add --key FILE within the quotes`);
+  }
+  const { kind, publicKey = "" } = (readJsonFile(options.existing(key)) ?? {}) as Partial<Record<string, string>>;
+  if (kind !== "client") throw options.refuse(`${key} is not the key of a client; make one with \`key new\``);
+  if (current.cluster.clients === "listed" && !current.cluster.clientKeys.includes(publicKey)) {
+    const advice = `admit it with \`cluster plan --admit ${publicKey}\`, or add --cluster with a newer cluster file`;
+    throw options.refuse(`${file} does not list ${key}; ${advice}`);
+  }
+  unlock(setting, options, key);
+}
+
+/** Writes the options with the paths at which the platform's process finds their files. */
+function render({ platform }: Setting, options: JobOptions): Pick<Job, "args" | "files"> {
+  const files: JobFile[] = [];
+  const isOnHost = platform === "systemd";
+  const args = options.given.flatMap(({ flag, value, kind }, index) => {
+    if (value === undefined) return [flag];
+    if (flag === "--home" || flag === "--state") return [flag, isOnHost ? resolve(value) : JOB_STATE];
+    if (kind === "NAME=DIR") {
+      if (!isOnHost) throw options.refuse(`${flag} needs a second volume; leave it out, and add both to the files`);
+      return [flag, value.replace(/(?<==).*/, (path) => options.existing(path))];
+    }
+    if (kind !== "FILE" && kind !== "PATH") return [flag, value];
+    const source = options.existing(value);
+    if (statSync(source).isDirectory() && (kind === "FILE" || platform === "kubernetes"))
+      throw options.refuse(`${flag} ${value} is a directory; name a file`);
+    const isRepeated = options.given.findIndex((each) => each.flag === flag) < index;
+    const name = `${flag.slice(2)}${isRepeated ? index : ""}${extname(source) === ".json" ? ".json" : ""}`;
+    const path = isOnHost ? source : `${JOB_FILES}/${name}`;
+    files.push({ name, source, path });
+    return [flag, path];
+  });
+  return { args, files };
+}
+
+/** The gateway would refuse the same at its start, but then on another machine and in a log. */
+function requireProtection(options: JobOptions, { host }: Address): void {
+  const isService = options.offers("--home");
+  const hasTls = options.has(isService ? "--cert-file" : "--tls-cert");
+  if (hasTls !== options.has(isService ? "--key-file" : "--tls-key"))
+    throw options.refuse("add both --tls-cert and --tls-key");
+  if (isLoopback(host) && !options.has("--behind-proxy")) return;
+  const exposed = "other machines could reach this gateway";
+  if (!options.has("--tokens") && !options.has("--trusted-ca-file"))
+    throw options.refuse(`${exposed}; add ${options.offers("--tokens") ? "--tokens" : "--tls-ca"} FILE`);
+  // The ledger's gateway has no --behind-proxy, and assumes a proxy if it has no certificate.
+  const needsTls = isService || (options.offers("--behind-proxy") && !options.has("--behind-proxy"));
+  if (needsTls && !hasTls) throw options.refuse(`${exposed}; add --tls-cert and --tls-key`);
+}
+
+/** Returns the gateway homes of a service in `directory`, or that directory itself if it is one. */
+function gatewayHomesIn(directory: string): readonly string[] {
+  const entries = existsSync(directory) ? readdirSync(directory).filter((entry) => /^gateway-\d+$/.test(entry)) : [];
+  return [".", ...entries.sort((a, b) => a.localeCompare(b, "en", { numeric: true }))]
+    .map((entry) => join(directory, entry))
+    .filter((home) => existsSync(join(home, "gateway.key")));
+}
+
+function serviceGateway(setting: Setting, options: JobOptions, index: number): Omit<Job, "name"> {
+  const { flags, platform } = setting;
+  const home = options.get("--home") ?? gatewayHomesIn(flags.dir)[index];
+  if (home === undefined) throw options.refuse(`${flags.dir} has no home left for this gateway; add --home DIR`);
+  const directory = resolve(options.setDefault("--home", home));
+  const own = ["gateway.key", "cluster.json"].map((name) => {
+    const source = options.existing(join(home, name));
+    return { name, source, path: platform === "systemd" ? source : `${JOB_STATE}/${name}` };
+  });
+  unlock(setting, options, join(home, "gateway.key"));
+  // A gateway is named after its home, which has the same path in every container.
+  if (platform !== "systemd")
+    for (const flag of ["--name", "--node"]) if (options.offers(flag)) options.setDefault(flag, basename(directory));
+  const { args, files } = render(setting, options);
+  return { directory, args: ["gateway", ...args], files: [...own, ...files] };
+}
+
+async function httpGateway(setting: Setting, options: JobOptions, index: number): Promise<Omit<Job, "name">> {
+  const { flags, platform } = setting;
+  const canSign = options.offers("--forward-only");
+  await addAccess(setting, options, canSign && !options.has("--forward-only"));
+  // The first gateway takes over the state of one that was started by hand with the same --dir.
+  const folder = `${canSign ? "gateway" : "statements"}${index === 0 ? "" : `-${index}`}`;
+  const directory = resolve(options.setDefault("--state", join(flags.dir, folder)));
+  const tokens = options.get("--tokens");
+  const keys = tokens === undefined ? [] : [...readTokenFile(options.existing(tokens), { withKeys: canSign }).keyFiles];
+  for (const key of keys) unlock(setting, options, key);
+  const { args, files } = render(setting, options);
+  const tokenKeys = keys.map((source) => {
+    const name = basename(source);
+    if (platform === "systemd") return { name, source, path: source };
+    const isBeside = dirname(source) === resolve(tokens ?? "", "..") && /^[\w.-]+\.key$/.test(name);
+    if (isBeside && !readFileSync(tokens ?? "", "utf8").includes(source))
+      return { name, source, path: `${JOB_FILES}/${name}` };
+    throw options.refuse(`a container would not find ${source}; keep it beside ${tokens}, and write it as NAME.key`);
+  });
+  const app = platform === "systemd" ? appOnHost(flags) : appInImage(flags);
+  return { directory, args: ["serve", ...app, ...args], files: [...files, ...tokenKeys] };
+}
+
+export async function gatewaysOf(setting: Setting): Promise<readonly GatewayJob[]> {
+  const { program, flags, platform } = setting;
+  const service = commandIn(program, "gateway");
+  const command = service ?? commandIn(program, "serve");
+  if (command?.options.some(({ long }) => long === "--listen-metrics-urls") !== true) {
+    if (flags.gateway === undefined) return [];
+    throw usage(`${program.name()} has no gateway that \`deploy\` can run; leave out --gateway`, "gateway");
+  }
+  // A service is of no use without a gateway, and a gateway on loopback needs no options.
+  const hasDefault = service !== undefined && platform === "systemd" && gatewayHomesIn(flags.dir).length > 0;
+  const texts = flags.gateway ?? (hasDefault ? [String((service.getOptionValue("listen") as Address).port)] : []);
+  const gateways: GatewayJob[] = [];
+  for (const [index, text] of texts.entries()) {
+    const options = new JobOptions("gateway", text, command);
+    const listen = parseAddress(options.subject);
+    if (listen === undefined || listen.port === 0) throw options.refuse("begin with HOST:PORT, such as 127.0.0.1:7070");
+    requireProtection(options, listen);
+    const job = service ? serviceGateway(setting, options, index) : await httpGateway(setting, options, index);
+    if (gateways.some(({ directory }) => directory === job.directory))
+      throw options.refuse(`another gateway already uses ${job.directory}; give each its own directory`);
+    const given = parseAddress(options.get("--dns-listen") ?? "");
+    const dns = options.has("--no-dns") ? undefined : (given ?? (command.opts()["dnsListen"] as Address | undefined));
+    const probePort = flags.adminPort + PROBE_PORT_OFFSET + index;
+    gateways.push({ ...job, name: `gateway-${index}`, listen, dns, probePort });
+  }
+  return gateways;
+}
+
+export async function snapshotOf(setting: Setting): Promise<Job | undefined> {
+  const { program, flags, platform, homes } = setting;
+  if (flags.snapshot === undefined) return undefined;
+  const command = commandIn(commandIn(program, "snapshot"), "save");
+  if (command === undefined) throw usage(`${program.name()} cannot save snapshots; leave out --snapshot`, "snapshot");
+  const options = new JobOptions("snapshot", flags.snapshot, command);
+  if (options.has("--home")) throw options.refuse("leave out --home, which works only for a stopped replica");
+  await addAccess(setting, options, false);
+  options.setDefault("--keep", String(SNAPSHOTS_KEPT));
+  // Only the replica that provides a snapshot reports it, and a party's alerts see only its own replicas.
+  const [first] = homes;
+  if (first !== undefined && homes.length < first.cluster.replicas.length)
+    options.setDefault("--from-replica", String(first.self));
+  const directory = platform === "kubernetes" ? options.subject : resolve(options.subject);
+  const { args, files } = render(setting, options);
+  const target = platform === "systemd" ? directory : JOB_STATE;
+  return { name: "snapshot", directory, args: ["snapshot", "save", target, ...args], files };
+}
