@@ -113,6 +113,18 @@ function backlogUs({ correct, book, plan }: World): number {
   return Math.ceil(slots / book.current.parameters.checkpointInterval) * SLOWEST_DISK * plan.checkpointMeanUs;
 }
 
+const headSeqs = ({ correct }: World): readonly number[] => correct.map(({ head }) => head?.seq ?? 0);
+
+/**
+ * Heartbeats can cause checkpoints faster than the disks write them, so that the last blocks never coincide. It then
+ * suffices that every replica has passed the last slot with work.
+ */
+function chasesHeartbeats(world: World, servedSeq = Infinity): boolean {
+  const { heartbeatTicks, checkpointInterval } = world.book.current.parameters;
+  const intervalUs = heartbeatTicks * checkpointInterval * 10_000;
+  return intervalUs > 0 && intervalUs < world.plan.checkpointMeanUs && Math.min(...headSeqs(world)) > servedSeq;
+}
+
 /** Runs until every bundle of a correct client is answered and all correct replicas hold the same state. */
 function* settle(world: World, healedUs: number, load: { readonly over: boolean }): Generator<undefined, number> {
   const { scheduler, plan } = world;
@@ -121,10 +133,14 @@ function* settle(world: World, healedUs: number, load: { readonly over: boolean 
     book.all.reduce((sum, { quorums, parameters }) => sum + livenessBudgetMs({ ...plan, quorums, parameters }), 0) *
     (book.isEnding ? 2 : 1);
   let graceUs: number | undefined;
+  /** The highest slot at the moment when nothing was left to order. */
+  let servedSeq: number | undefined;
   const atHealing = highestView(world);
   const viewsMax = viewsBudget(plan);
   for (;;) {
-    if (load.over && unsettled(world).length === 0) return (scheduler.now - healedUs) / 1000;
+    const isAllServed = load.over && unserved(world).length === 0;
+    if (isAllServed && differentHeads(world).length === 0) return (scheduler.now - healedUs) / 1000;
+    servedSeq = isAllServed ? (servedSeq ?? Math.max(...headSeqs(world))) : undefined;
     const highest = highestView(world);
     const views = changesOf(world, highest - Math.max(atHealing, book.ofView(highest).firstView));
     if (views > viewsMax) {
@@ -142,6 +158,7 @@ function* settle(world: World, healedUs: number, load: { readonly over: boolean 
           graceUs = backlogUs(world);
           continue;
         }
+        if (chasesHeartbeats(world, servedSeq)) return (scheduler.now - healedUs) / 1000;
         throw new Violation(
           "liveness",
           "liveness",
@@ -198,8 +215,8 @@ const highestView = (world: World): number => Math.max(0, ...world.correct.map((
 const changesOf = ({ plan }: World, views: number): number =>
   plan.engine === undefined ? views : Math.floor(views / plan.quorums.n);
 
-/** Describes everything that must still happen before the run has converged. The list is empty if nothing is left. */
-function unsettled(world: World): readonly string[] {
+/** Describes the work that the cluster has still to do. The list is empty if nothing is left. */
+function unserved(world: World): readonly string[] {
   const pending = [...world.pending];
   for (const client of world.clients) {
     if (isServed(client.options.habit) && client.waitingCount > 0)
@@ -212,18 +229,19 @@ function unsettled(world: World): readonly string[] {
       `some replicas have not entered epoch ${world.book.current.number}: ` +
         `${late.map(({ name, epoch }) => `${name} is in ${epoch ?? "none"}`).join(", ")}`,
     );
-  const heads = new Set(world.correct.map((node) => node.head?.head));
-  if (heads.size > 1)
-    pending.push(
-      "correct replicas have different last blocks: " +
-        `${world.correct.map((node) => `${node.name} n${node.head?.seq}`).join(", ")}`,
-    );
   return pending;
+}
+
+function differentHeads({ correct }: World): readonly string[] {
+  if (new Set(correct.map((node) => node.head?.head)).size <= 1) return [];
+  return [
+    `correct replicas have different last blocks: ${correct.map((node) => `${node.name} n${node.head?.seq}`).join(", ")}`,
+  ];
 }
 
 /** Describes a run that has not converged, with what each replica waits for. */
 function stallText(world: World): string {
-  const pending = [...unsettled(world)];
+  const pending = [...unserved(world), ...differentHeads(world)];
   for (const node of world.correct) {
     const status = node.status();
     if (status === undefined) continue;
