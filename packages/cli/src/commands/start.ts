@@ -8,6 +8,7 @@ import { untilCaughtUp } from "../cluster/catch-up.ts";
 import { EXIT, usage, type Exit } from "../failure.ts";
 import { examples, integerOption, readPassphrase } from "../options.ts";
 import { requireHome } from "../locations.ts";
+import { pause, repairOf } from "../pod-repair.ts";
 import { addAppOption, appExample, appOf, type AppFlags, type Product } from "../product.ts";
 import type { Runner, CommandContext } from "../context.ts";
 import { tracerFromEnvironment } from "../tracer.ts";
@@ -220,6 +221,11 @@ export function registerStart(program: Command, runner: Runner, product: Product
       `${name} start --home ${directory}/replica-0${appExample(product)}`,
       `${name} start --home ${directory}/replica-0${appExample(product)} --log-file replica-0.log --log-level warn`,
     ]),
-    (context, _args, flags: StartFlags) => start(context, flags, product),
+    async (context, _args, flags: StartFlags) => {
+      const repair = repairOf(context);
+      if (repair.pause !== true) return start(context, { ...flags, ...repair }, product);
+      await pause(context);
+      return EXIT.ok;
+    },
   );
 }
