@@ -26,7 +26,10 @@ const ALL_UP = /(?:\bup\b[^]*){4}all replicas answer and have the same state roo
 
 const project = new Project();
 const operator = new Follower(
-  readdirSync(RUNBOOKS).map((page) => join(RUNBOOKS, page)),
+  // The commands for Kubernetes need its controllers, which test/e2e/deploy-kubernetes.long.test.ts runs.
+  readdirSync(RUNBOOKS)
+    .filter((page) => page !== "on-kubernetes.md")
+    .map((page) => join(RUNBOOKS, page)),
   project.directory,
 );
 operator.prelude = `npx() { shift; "${process.execPath}" "${root}packages/narses/bin/narses.js" "$@"; }`;

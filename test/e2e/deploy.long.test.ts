@@ -1,9 +1,6 @@
-/**
- * Gives the files of `deploy` to the tools that read them. No container can run here, so the pods of the chart run as
- * plain processes, with the chart's own command, environment, mounts and probes.
- */
+/** Gives the files of `deploy` to the tools that read them. */
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { describe, expect, test } from "vitest";
 import { parseAllDocuments } from "yaml";
@@ -11,9 +8,7 @@ import { hasPrograms } from "../support/programs.ts";
 import { ApiServer } from "../../apps/etcd/test/applications/kubernetes.ts";
 import { temporaryDirectory } from "../support/directories.ts";
 import { Child, run } from "../support/processes.ts";
-import { eventually } from "../support/wait.ts";
 import { startServer } from "../../apps/etcd/test/support/servers.ts";
-import { reservePorts } from "../support/ports.ts";
 
 const NARSES = fileURLToPath(new URL("../../packages/narses/bin/narses.js", import.meta.url));
 const HOSTS = [0, 1, 2, 3].map((id) => `bank-${id}.bank`).join(",");
@@ -110,7 +105,7 @@ describe.runIf(hasPrograms("systemd-analyze", "docker-compose", "helm", "kube-ap
     );
     const { volumes } = full.find(({ kind }) => kind === "StatefulSet").spec.template.spec;
     expect(volumes.at(-1).secret).toMatchObject({ secretName: "token", items: [{ key: "token", path: "token" }] });
-    const plain = await render(cwd, "out/chart");
+    const plain = await render(cwd, "out/chart", "guard.enabled=false");
     expect(plain.map(({ kind }) => kind).sort()).toEqual([
       "ConfigMap",
       "PodDisruptionBudget",
@@ -134,77 +129,9 @@ describe.runIf(hasPrograms("systemd-analyze", "docker-compose", "helm", "kube-ap
       "replicas[0].id=0,replicas[0].ports={30100}",
     );
     expect(nodePort.find(({ spec }) => spec?.type === "NodePort").spec.ports).toMatchObject([{ nodePort: 30_100 }]);
+    await expect(render(cwd, "out/chart", "expose.type=NodePort")).rejects.toThrow("7100");
+    await api.call("POST", "/api/v1/namespaces/default/serviceaccounts", { metadata: { name: "bank-guard" } });
     for (const object of [...plain, ...full, ...nodePort])
-      if (!object.apiVersion.startsWith("monitoring.")) await create(object);
-  });
-
-  test("the chart's pods form a cluster, and their probes are right without a quorum, while joining and when retired", async () => {
-    const { cwd, narses } = newProject();
-    const [port = 0, ...ports] = await reservePorts(12);
-    // Linux leads 0.0.0.0 to this machine, so it stands in for the names of the pods.
-    await narses(
-      `init cluster --name bank --host 0.0.0.0 --port ${port} --set checkpointInterval=8 --set logWindow=16`,
-    );
-    await narses(`member new cluster/replica-4 --host 0.0.0.0:${port + 4} --cluster cluster/cluster.json --as 4`);
-    await narses("deploy kubernetes out --dir cluster --app app.ts");
-
-    const podOf = async (id: number) => {
-      const objects = await render(cwd, "out/chart", `adminPort=${ports[5 + id]}`);
-      const { spec } = objects.find(({ kind }) => kind === "StatefulSet");
-      expect(spec.podManagementPolicy).toBe("Parallel");
-      const [{ command, args, env, volumeMounts, ports: named, ...probes }] = spec.template.spec.containers;
-      expect([command, env[0].valueFrom.fieldRef.fieldPath]).toEqual([["narses"], "metadata.name"]);
-      const root = temporaryDirectory();
-      const inPod = (text: string) =>
-        text.replace(/(?<=^|["=])\/(config|secret|data|marker)\b/g, `${root}/$1`).replace(/^\/app/, () => cwd);
-      const volumes: Record<string, Record<string, string>> = {
-        config: objects.find(({ kind }) => kind === "ConfigMap").data,
-        keys: { [`bank-${id}.key`]: readFileSync(join(cwd, `cluster/replica-${id}/replica.key`), "utf8") },
-      };
-      for (const { name, mountPath, subPath, subPathExpr } of volumeMounts) {
-        const entry = subPath ?? subPathExpr?.replace(`$(${env[0].name})`, `bank-${id}`);
-        mkdirSync(entry === undefined ? inPod(mountPath) : dirname(inPod(mountPath)), { recursive: true });
-        if (entry !== undefined) writeFileSync(inPod(mountPath), inPod(volumes[name]?.[entry] ?? ""), { mode: 0o400 });
-      }
-      const probe = async (name: string) =>
-        (await fetch(`http://127.0.0.1:${named[0].containerPort}${probes[name].httpGet.path}`)).status;
-      const phase = async () =>
-        ((await (await fetch(`http://127.0.0.1:${named[0].containerPort}/live`)).json()) as { phase: string }).phase;
-      return {
-        start: () =>
-          new Child(process.execPath, [NARSES, ...args.map(inPod)], {
-            env: { [env[0].name]: `bank-${id}` },
-          }).logOnFailure(),
-        reaches: (wanted: string, readiness: number) =>
-          eventually(async () => {
-            const found = [phase(), ...["startupProbe", "livenessProbe", "readinessProbe"].map(probe)];
-            expect(await Promise.all(found)).toEqual([wanted, 200, 200, readiness]);
-          }),
-      };
-    };
-    const change = async (file: string, flags: string, signers: number[]) => {
-      await narses(`cluster plan ${file} --dir cluster ${flags}`);
-      for (const id of signers)
-        await narses(`cluster sign ${file} --home cluster/replica-${id} --cluster cluster/cluster.json`);
-      await narses(`cluster apply ${file} --dir cluster --timeout 120`);
-    };
-
-    const [first, fifth, ...others] = await Promise.all([podOf(0), podOf(4), podOf(1), podOf(2), podOf(3)]);
-    first.start();
-    await first.reaches("running", 503);
-    for (const pod of others) pod.start();
-    for (const pod of [first, ...others]) await pod.reaches("running", 200);
-    expect(await narses("submit 7 --dir cluster --json")).toContain('"result":7');
-
-    const joining = fifth.start();
-    await fifth.reaches("joining", 503);
-    await change("grow.json", "--member cluster/replica-4/member.json", [0, 1, 2, 4]);
-    await fifth.reaches("running", 200);
-    await change("shrink.json", "--replicas 4", [0, 1, 2, 3]);
-    await fifth.reaches("retired", 503);
-    await joining.kill("SIGTERM");
-    expect(await joining.exited).toBe(0);
-    fifth.start();
-    await fifth.reaches("retired", 503);
+      if (!object.apiVersion.startsWith("monitoring.") && object.kind !== "ServiceAccount") await create(object);
   });
 });

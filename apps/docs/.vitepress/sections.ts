@@ -97,6 +97,7 @@ export const SECTIONS: readonly Section[] = [
       "replica-behind",
       "replace-a-replica",
       "lost-disk",
+      "on-kubernetes",
       "damaged-data",
       "disk-full",
       "endless-operation",

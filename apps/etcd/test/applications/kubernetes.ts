@@ -27,12 +27,12 @@ export interface WatchedChange {
 export class ApiServer {
   readonly #directory = temporaryDirectory();
   readonly #token = randomUUID();
-  readonly #address: string;
+  readonly address: string;
   readonly #flags: readonly string[];
   #child: Child | undefined;
 
   private constructor(address: string, flags: readonly string[]) {
-    this.#address = address;
+    this.address = address;
     this.#flags = flags;
     const { privateKey } = generateKeyPairSync("ec", { namedCurve: "P-256" });
     writeFileSync(join(this.#directory, "accounts.key"), privateKey.export({ type: "sec1", format: "pem" }));
@@ -49,7 +49,7 @@ export class ApiServer {
   /** Kills the process if it runs, starts a new one, and waits until that is ready. */
   async restart(): Promise<void> {
     await this.#child?.kill();
-    const [host = "", port = ""] = this.#address.split(":");
+    const [host = "", port = ""] = this.address.split(":");
     const args = [
       ...this.#flags,
       `--bind-address=${host}`,
@@ -72,7 +72,7 @@ export class ApiServer {
   /** Writes the file with which another component of Kubernetes reaches this server, and returns its path. */
   writeKubeconfig(): string {
     const file = join(this.#directory, "kubeconfig");
-    const cluster = { server: `https://${this.#address}`, "certificate-authority": "apiserver.crt" };
+    const cluster = { server: `https://${this.address}`, "certificate-authority": "apiserver.crt" };
     const config = {
       apiVersion: "v1",
       kind: "Config",
@@ -102,11 +102,13 @@ export class ApiServer {
   #open(method: string, path: string, body?: object): Promise<IncomingMessage> {
     const ca = readFileSync(join(this.#directory, "apiserver.crt"));
     const type = method === "PATCH" ? "application/merge-patch+json" : "application/json";
-    const headers = { authorization: `Bearer ${this.#token}`, "content-type": type };
+    const content = body === undefined ? "" : JSON.stringify(body);
+    const length = Buffer.byteLength(content);
+    const headers = { authorization: `Bearer ${this.#token}`, "content-type": type, "content-length": length };
     return new Promise((resolve, reject) => {
-      request(`https://${this.#address}${path}`, { method, headers, ca, agent: false }, resolve)
+      request(`https://${this.address}${path}`, { method, headers, ca, agent: false }, resolve)
         .on("error", reject)
-        .end(body === undefined ? undefined : JSON.stringify(body));
+        .end(content);
     });
   }
 }

@@ -1,52 +1,32 @@
 /** Writes the Helm chart, with the values and the settings of the given homes. No key is written. */
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { originOf, quorums } from "@narses/core";
-import { isLoopbackAddress, type HomeFiles } from "@narses/host";
-import { usage } from "../failure.ts";
+import { quorums } from "@narses/core";
+import { isLoopback } from "@narses/gateway";
+import type { HomeFiles } from "@narses/host";
+import { CACHE_BYTES_DEFAULT } from "@narses/storage";
 import {
   addressesOf,
+  JOB_STATE,
   settingsIn,
   shellWord,
   socketOf,
   TEMPLATES,
   type Deployment,
+  type GatewayJob,
   type Written,
 } from "./deployment.ts";
 import { appInImage, imageFiles, imageWarnings } from "./image.ts";
+import { checkPodLayout, podNamedBy, podOf, setOf } from "./pod-layout.ts";
 
 const CHART = new URL("chart/", TEMPLATES);
 const ALERTS = new URL("../../replica/monitoring/alerts.yml", TEMPLATES);
 /** These settings of replica.json name paths and addresses of another machine, so the chart has its own. */
 const REPLACED = ["cluster", "key", "data", "marker", "listen", "admin", "adminTls", "adminTokenFile"];
-
-/** Refuses homes that cannot become the pods of one StatefulSet. */
-function checkHomes({ homes, name, product }: Deployment): void {
-  const [first] = homes;
-  if (homes.some(({ self }, index) => self !== first.self + index))
-    throw usage(
-      `the replica ids ${homes.map(({ self }) => self).join(", ")} have a gap, but the pods are numbered without one`,
-      "dir",
-    );
-  if (originOf(first.cluster) !== undefined)
-    throw usage(
-      "this cluster begins with a snapshot, which the chart cannot restore into its volumes; use systemd or compose",
-      "dir",
-    );
-  for (const home of homes) {
-    if (addressesOf(home).some(isLoopbackAddress)) {
-      const hosts = homes.map(({ self }) => `${name}-${self}.${name}`).join(",");
-      const advice = `create the cluster with the names of the pods: ${product.name} init DIR --name ${name} --host ${hosts}`;
-      throw usage(`replica ${home.self} has a loopback address, at which no other pod reaches it; ${advice}`, "dir");
-    }
-    // A pod has new volumes, so it could not notice that its key has voted before.
-    if (existsSync(join(home.markerDirectory, "replica.voted")))
-      throw usage(
-        `${home.home} has already run, and its key must not start again without its data; replace it by a new member`,
-        "dir",
-      );
-  }
-}
+/** This is a quarter more than the peak of `bench state`, which has 1 GB of state and the default cache. */
+const MEMORY_MIB = 1_280;
+/** A cached page takes about this many times its size. */
+const CACHE_OVERHEAD = 4;
 
 function settingsOf(home: HomeFiles): object {
   return {
@@ -60,10 +40,27 @@ function settingsOf(home: HomeFiles): object {
   };
 }
 
+function memoryOf({ homes }: Deployment): string {
+  const moreCache = Math.max(0, ...homes.map(({ cacheBytes }) => cacheBytes - CACHE_BYTES_DEFAULT));
+  return `${MEMORY_MIB + Math.ceil((CACHE_OVERHEAD * moreCache) / 2 ** 20)}Mi`;
+}
+
+/** A gateway on loopback may lack tokens and TLS, so it stays on loopback in its pod. */
+function gatewayValues({ name, args, files, listen, dns, probePort }: GatewayJob): object {
+  return {
+    name,
+    args,
+    port: listen.port,
+    probePort,
+    ...(isLoopback(listen.host) && { loopback: listen.host.includes(":") ? `[${listen.host}]` : listen.host }),
+    ...(dns !== undefined && !isLoopback(dns.host) && { dnsPort: dns.port }),
+    homeFiles: files.filter(({ path }) => path.startsWith(`${JOB_STATE}/`)).map((file) => file.name),
+  };
+}
+
 /** Fills the lines of values.yaml that depend on the cluster. JSON is valid YAML. */
-function valuesOf({ homes, name, flags, product }: Deployment): string {
-  const [{ cluster }] = homes;
-  const { replicas, f } = cluster;
+function valuesOf(deployment: Deployment): string {
+  const { homes, name, flags, product, gateways, snapshot } = deployment;
   const filled: Readonly<Record<string, unknown>> = {
     name,
     image: flags.image ?? `${name}:latest`,
@@ -71,28 +68,64 @@ function valuesOf({ homes, name, flags, product }: Deployment): string {
     extraArgs: appInImage(flags),
     replicas: homes.map((home) => ({
       id: home.self,
+      ...(setOf(deployment, home) !== name && { set: setOf(deployment, home) }),
       ports: addressesOf(home).map((address) => socketOf(address).port),
     })),
-    maxUnavailable: replicas.length - quorums(replicas.length, f).strong,
     passphraseSecret: flags.passphraseFile === undefined ? "" : `${name}-passphrase`,
     adminPort: flags.adminPort,
+    ipv6: homes.flatMap(addressesOf).every((address) => /^\/(?:ip6|dns6)\//.test(address)),
+    resources: { requests: { cpu: "500m", memory: memoryOf(deployment) } },
+    gateways: gateways.map(gatewayValues),
+    snapshotJob: snapshot === undefined ? {} : { claim: snapshot.directory, args: snapshot.args },
   };
   return readFileSync(new URL("values.yaml", CHART), "utf8").replace(/^(\w+): .*$/gm, (line, field: string) =>
     Object.hasOwn(filled, field) ? `${field}: ${JSON.stringify(filled[field])}` : line,
   );
 }
 
+function warningsOf(deployment: Deployment): readonly string[] {
+  const { name, homes, flags, gateways, snapshot } = deployment;
+  const { replicas, f } = homes[0].cluster;
+  const warnings: string[] = [];
+  if (flags.image === undefined)
+    warnings.push(`the image ${name}:latest names no registry; pass --image REGISTRY/NAME:TAG`);
+  if (homes.some(({ adminTls, adminTokenFile }) => (adminTls ?? adminTokenFile) !== undefined))
+    warnings.push(
+      "the pods ignore adminTls and adminTokenFile of replica.json; set admin.tlsSecret and admin.tokenSecret",
+    );
+  if (quorums(replicas.length, f).strong === replicas.length && !homes.some(({ joins }) => joins))
+    warnings.push("this cluster can spare no replica, so updates and drains wait until you delete a pod yourself");
+  for (const home of homes) {
+    const [address = ""] = addressesOf(home);
+    if (socketOf(address).host.startsWith(`${podOf(deployment, home)}.${name}`)) continue;
+    const advice = `set expose.type in values.yaml, and lead that address to the Service ${name}-${home.self}`;
+    warnings.push(`replica ${home.self} is reached at ${address}; ${advice}`);
+  }
+  for (const { id, addresses } of replicas) {
+    const [address = ""] = addresses;
+    const isLocal = socketOf(address).host === `${podNamedBy(deployment, address)}.${name}`;
+    if (isLocal && !homes.some(({ self }) => self === id))
+      warnings.push(`replica ${id} has the name of a pod that this chart lacks; if it is still a member, add its home`);
+  }
+  for (const gateway of gateways.filter(({ listen }) => isLoopback(listen.host)))
+    warnings.push(`${gateway.name} listens on loopback, so only \`kubectl port-forward\` reaches it; use 0.0.0.0:PORT`);
+  if (snapshot !== undefined)
+    warnings.push(`the snapshots need the volume claim ${snapshot.directory}; create it, if it does not exist yet`);
+  return warnings;
+}
+
 export function kubernetesFiles(deployment: Deployment): Written {
-  checkHomes(deployment);
-  const { name, out, homes, flags } = deployment;
+  checkPodLayout(deployment);
+  const { name, out, homes, flags, gateways, snapshot } = deployment;
   const json = (value: unknown): string => `${JSON.stringify(value, undefined, 2)}\n`;
-  const copied = ["Chart.yaml", ...readdirSync(new URL("templates", CHART)).map((file) => `templates/${file}`)];
+  const filesIn = (folder: string): string[] => readdirSync(new URL(folder, CHART)).map((file) => `${folder}/${file}`);
+  const copied = ["Chart.yaml", ...filesIn("templates"), ...filesIn("guard")];
   const files = new Map([
     ...copied.map((path) => [`chart/${path}`, readFileSync(new URL(path, CHART), "utf8")] as const),
     ["chart/values.yaml", valuesOf(deployment)],
     ["chart/alerts.yml", readFileSync(ALERTS, "utf8")],
     ["chart/config/cluster.json", json(homes[0].epochs.file)],
-    ...homes.map((home) => [`chart/config/${name}-${home.self}.json`, json(settingsOf(home))] as const),
+    ...homes.map((home) => [`chart/config/${podOf(deployment, home)}.json`, json(settingsOf(home))] as const),
     ...imageFiles(deployment),
   ]);
   // Unlike `create` alone, this also updates a Secret when the cluster grows.
@@ -100,30 +133,24 @@ export function kubernetesFiles(deployment: Deployment): Written {
   const secret = (suffix: string, entries: readonly string[]): string =>
     `kubectl create secret generic ${name}-${suffix} ${entries.map((entry) => shellWord(`--from-file=${entry}`)).join(" ")} ${apply}`;
   const image = shellWord(flags.image ?? `${name}:latest`);
-  const outside = homes.filter(
-    (home) => !socketOf(addressesOf(home)[0] ?? "").host.startsWith(`${name}-${home.self}.${name}`),
-  );
+  const jobs = snapshot === undefined ? gateways : [...gateways, snapshot];
   return {
     files,
     commands: [
       `docker build --file ${shellWord(join(out, "Dockerfile"))} --tag ${image} . && docker push ${image}`,
       secret(
         "keys",
-        homes.map(({ self, keyPath }) => `${name}-${self}.key=${keyPath}`),
+        homes.map((home) => `${podOf(deployment, home)}.key=${home.keyPath}`),
       ),
       ...(flags.passphraseFile === undefined ? [] : [secret("passphrase", [`passphrase=${flags.passphraseFile}`])]),
+      ...jobs.map((job) =>
+        secret(
+          job.name,
+          job.files.map((file) => `${file.name}=${file.source}`),
+        ),
+      ),
       `helm upgrade --install ${name} ${shellWord(join(out, "chart"))}`,
     ],
-    warnings: [
-      ...imageWarnings(),
-      ...(flags.image === undefined ? [`the image ${image} names no registry; pass --image REGISTRY/NAME:TAG`] : []),
-      ...(homes.some(({ adminTls, adminTokenFile }) => (adminTls ?? adminTokenFile) !== undefined)
-        ? ["the pods ignore adminTls and adminTokenFile of replica.json; set admin.tlsSecret and admin.tokenSecret"]
-        : []),
-      ...outside.map((home) => {
-        const advice = `set expose.type in values.yaml, and lead that address to the Service ${name}-${home.self}`;
-        return `replica ${home.self} is reached at ${addressesOf(home)[0]}; ${advice}`;
-      }),
-    ],
+    warnings: [...imageWarnings(), ...warningsOf(deployment)],
   };
 }

@@ -6,3 +6,51 @@ app.kubernetes.io/instance: {{ .Values.name | quote }}
 {{- define "narses.scheme" -}}
 {{ if .Values.admin.tlsSecret }}https{{ else }}http{{ end }}
 {{- end }}
+
+{{/* The labels of pods that are no replicas. The replicas' selectors must not match them. Takes (list $ PART). */}}
+{{- define "narses.partLabels" -}}
+app.kubernetes.io/name: narses-{{ last . }}
+app.kubernetes.io/instance: {{ (first .).Values.name | quote }}
+{{- end }}
+
+{{/* Takes (list $ REPLICA). */}}
+{{- define "narses.podName" -}}
+{{ (last .).set | default (first .).Values.name }}-{{ (last .).id }}
+{{- end }}
+
+{{- define "narses.podNames" -}}
+{{- $names := list }}
+{{- range .Values.replicas }}{{ $names = append $names (include "narses.podName" (list $ .)) }}{{ end }}
+{{- toJson $names }}
+{{- end }}
+
+{{- define "narses.anyHost" -}}
+{{ if .Values.ipv6 }}[::]{{ else }}0.0.0.0{{ end }}
+{{- end }}
+
+{{- define "narses.podDefaults" -}}
+enableServiceLinks: false
+imagePullSecrets: {{ toJson .Values.imagePullSecrets }}
+nodeSelector: {{ toJson .Values.nodeSelector }}
+tolerations: {{ toJson .Values.tolerations }}
+securityContext:
+  runAsNonRoot: true
+  runAsUser: 1000
+  runAsGroup: 1000
+  fsGroup: 1000
+  fsGroupChangePolicy: OnRootMismatch
+  seccompProfile: { type: RuntimeDefault }
+{{- end }}
+
+{{- define "narses.containerDefaults" -}}
+image: {{ quote .Values.image }}
+securityContext:
+  allowPrivilegeEscalation: false
+  readOnlyRootFilesystem: true
+  capabilities: { drop: [ALL] }
+{{- end }}
+
+{{/* The kubelet would expand $(NAME) in an argument. */}}
+{{- define "narses.args" -}}
+{{ toJson . | replace "$" "$$" }}
+{{- end }}

@@ -19,6 +19,22 @@ spec:
       authorization:
         credentials: { name: {{ quote . }}, key: token }
       {{- end }}
+{{- if .Values.gateways }}
+---
+apiVersion: monitoring.coreos.com/v1
+kind: PodMonitor
+metadata:
+  name: {{ .Values.name }}-gateways
+  labels: {{ toJson .Values.monitoring.labels }}
+spec:
+  jobLabel: app.kubernetes.io/instance
+  # The alerts tell gateways from replicas by this label.
+  podTargetLabels: [narses_role]
+  selector:
+    matchLabels: {{- include "narses.partLabels" (list . "gateway") | nindent 6 }}
+  podMetricsEndpoints:
+    - port: probes
+{{- end }}
 ---
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule

@@ -1,23 +1,38 @@
 {{- $scheme := include "narses.scheme" . }}
+{{- /* A StatefulSet numbers its pods without a gap, so each run of ids has its own. */}}
+{{- $sets := dict }}
+{{- range .Values.replicas }}
+  {{- $set := .set | default $.Values.name }}
+  {{- $ids := get $sets $set | default list }}
+  {{- if and $ids (ne (add1 (last $ids)) (int64 .id)) }}
+    {{- fail (printf "replica %v does not follow replica %v in `replicas`; run `deploy kubernetes` again" .id (last $ids)) }}
+  {{- end }}
+  {{- $_ := set $sets $set (append $ids .id) }}
+{{- end }}
+{{- range $set, $ids := $sets }}
+{{- with $ }}
+{{- $labels := include "narses.labels" . | fromYaml }}
+{{- if ne $set .Values.name }}{{ $_ := set $labels "narses/set" $set }}{{ end }}
+---
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
-  name: {{ .Values.name }}
-  labels: {{- include "narses.labels" . | nindent 4 }}
+  name: {{ $set }}
+  labels: {{ toJson $labels }}
 spec:
   serviceName: {{ .Values.name }}
-  replicas: {{ len .Values.replicas }}
+  replicas: {{ len $ids }}
   ordinals:
-    start: {{ (first .Values.replicas).id }}
+    start: {{ first $ids }}
   # Pods that start in order would wait for ever, because the first is not ready without a quorum.
   podManagementPolicy: Parallel
-  # An update takes the next replica down only after the previous one has been ready for this long.
-  minReadySeconds: 10
+  # A rolling update of parallel pods ignores unready pods and the disruption budget. The guard replaces pods instead.
+  updateStrategy: { type: OnDelete, rollingUpdate: null }
   selector:
-    matchLabels: {{- include "narses.labels" . | nindent 6 }}
+    matchLabels: {{ toJson $labels }}
   template:
     metadata:
-      labels: {{- include "narses.labels" . | nindent 8 }}
+      labels: {{ toJson $labels }}
       annotations:
         # An annotation cannot carry the token.
         prometheus.io/scrape: {{ not .Values.admin.tokenSecret | quote }}
@@ -25,18 +40,8 @@ spec:
         prometheus.io/scheme: {{ $scheme }}
     spec:
       automountServiceAccountToken: false
-      enableServiceLinks: false
       terminationGracePeriodSeconds: 60
-      imagePullSecrets: {{ toJson .Values.imagePullSecrets }}
-      nodeSelector: {{ toJson .Values.nodeSelector }}
-      tolerations: {{ toJson .Values.tolerations }}
-      securityContext:
-        runAsNonRoot: true
-        runAsUser: 1000
-        runAsGroup: 1000
-        fsGroup: 1000
-        fsGroupChangePolicy: OnRootMismatch
-        seccompProfile: { type: RuntimeDefault }
+      {{- include "narses.podDefaults" . | nindent 6 }}
       affinity:
         podAntiAffinity:
           {{- $selector := dict "matchLabels" (include "narses.labels" . | fromYaml) }}
@@ -48,12 +53,12 @@ spec:
           {{- end }}
       containers:
         - name: replica
-          image: {{ quote .Values.image }}
+          {{- include "narses.containerDefaults" . | nindent 10 }}
           command: {{ toJson .Values.command }}
           args:
             - start
             - --home=/config
-            - --admin=0.0.0.0:{{ .Values.adminPort }}
+            - --admin={{ include "narses.anyHost" . }}:{{ .Values.adminPort }}
             - --idle-when-retired
             {{- if .Values.passphraseSecret }}
             - --passphrase-file=/passphrase/passphrase
@@ -71,6 +76,9 @@ spec:
           env:
             - name: POD_NAME
               valueFrom: { fieldRef: { fieldPath: metadata.name } }
+            # The annotation concerns one pod and ends with it. The kubelet reads it whenever the container starts.
+            - name: NARSES_REPAIR
+              valueFrom: { fieldRef: { fieldPath: "metadata.annotations['narses/repair']" } }
           ports:
             - { name: admin, containerPort: {{ .Values.adminPort }} }
           # A replica that joins, catches up, lacks a quorum or is retired is alive but not ready. A restart cures none
@@ -91,10 +99,6 @@ spec:
             timeoutSeconds: 5
             failureThreshold: 2
           resources: {{ toJson .Values.resources }}
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities: { drop: [ALL] }
           volumeMounts:
             - { name: config, mountPath: /config/cluster.json, subPath: cluster.json, readOnly: true }
             - { name: config, mountPath: /config/replica.json, subPathExpr: $(POD_NAME).json, readOnly: true }
@@ -142,3 +146,5 @@ spec:
         {{- end }}
         resources: { requests: { storage: {{ $size }} } }
     {{- end }}
+{{- end }}
+{{- end }}

@@ -23,7 +23,7 @@ spec:
   type: {{ $.Values.expose.type }}
   publishNotReadyAddresses: true
   selector:
-    statefulset.kubernetes.io/pod-name: {{ $.Values.name }}-{{ .id }}
+    statefulset.kubernetes.io/pod-name: {{ include "narses.podName" (list $ .) }}
   ports:
     {{- range .ports }}
     - { name: tcp-{{ . }}, port: {{ . }}{{ if eq $.Values.expose.type "NodePort" }}, nodePort: {{ . }}{{ end }} }

@@ -1,0 +1,95 @@
+/** Asks the API server and the replicas. Tokens and certificates are read for each request, because they are renewed. */
+import { X509Certificate } from "node:crypto";
+import { existsSync, readFileSync } from "node:fs";
+import http from "node:http";
+import https from "node:https";
+
+const ACCOUNT = "/var/run/secrets/kubernetes.io/serviceaccount";
+const ADMIN_CERTIFICATE = "/tls/tls.crt";
+const ADMIN_TOKEN = "/token/token";
+const TIMEOUT_MS = 3_000;
+/** A longer answer is dropped. A list of 256 pods fits. */
+const ANSWER_BYTES_MAX = 8 << 20;
+
+/** @param {string} file */
+const read = (file) => readFileSync(file, "utf8").trim();
+
+/**
+ * @param {https.RequestOptions} options
+ * @param {object} [body]
+ * @returns {Promise<{ code: number, body: any }>}
+ */
+async function ask(options, body) {
+  const { request } = options.ca === undefined ? http : https;
+  const text = body === undefined ? "" : JSON.stringify(body);
+  /** @type {http.IncomingMessage} */
+  const response = await new Promise((resolve, reject) => {
+    request({ ...options, signal: AbortSignal.timeout(TIMEOUT_MS) }, resolve)
+      .on("error", reject)
+      .setHeader("content-length", Buffer.byteLength(text))
+      .end(text);
+  });
+  const chunks = [];
+  let bytes = 0;
+  for await (const chunk of response) {
+    bytes += chunk.length;
+    if (bytes > ANSWER_BYTES_MAX) throw new RangeError(`${options.host} sent more than ${ANSWER_BYTES_MAX} bytes`);
+    chunks.push(chunk);
+  }
+  return { code: response.statusCode ?? 0, body: JSON.parse(Buffer.concat(chunks).toString()) };
+}
+
+/**
+ * Returns the answer of the API server, or throws its refusal.
+ * @param {string} method
+ * @param {string} resource The path within the pod's namespace.
+ * @param {object} [content]
+ */
+export async function askKubernetes(method, resource, content) {
+  const group = resource.startsWith("pods") ? "api/v1" : "apis/apps/v1";
+  const options = {
+    method,
+    host: process.env["KUBERNETES_SERVICE_HOST"],
+    port: process.env["KUBERNETES_SERVICE_PORT"],
+    path: `/${group}/namespaces/${read(`${ACCOUNT}/namespace`)}/${resource}`,
+    ca: read(`${ACCOUNT}/ca.crt`),
+    headers: {
+      authorization: `Bearer ${read(`${ACCOUNT}/token`)}`,
+      "content-type": method === "PATCH" ? "application/merge-patch+json" : "application/json",
+    },
+  };
+  const { code, body } = await ask(options, content);
+  if (code >= 300) throw new RangeError(`Kubernetes refused ${method} ${resource}: ${body.message}`);
+  return body;
+}
+
+/** A certificate does not name a pod's IP address, so the replica must show exactly the one in the Secret. */
+function pinnedCertificate() {
+  const ca = read(ADMIN_CERTIFICATE);
+  /** @type {typeof import("node:tls").checkServerIdentity} */
+  const checkServerIdentity = (host, { raw }) =>
+    raw.equals(new X509Certificate(ca).raw) ? undefined : new RangeError(`${host} does not use admin.tlsSecret`);
+  return { ca, allowPartialTrustChain: true, checkServerIdentity };
+}
+
+/** The file holds a single token, or a role and a token on each line. */
+function adminToken() {
+  const [first, second] = /^\s*([^#\s][^#\n]*)/m.exec(read(ADMIN_TOKEN))?.[1]?.trim().split(/\s+/) ?? [];
+  return second ?? first;
+}
+
+/**
+ * Asks a pod for `/status`. An outdated pod may have another port or scheme than the chart has now.
+ * @param {any} pod
+ */
+export async function askReplica({ spec, status }) {
+  const { ports, readinessProbe } = spec.containers.find((/** @type {any} */ { name }) => name === "replica");
+  return ask({
+    host: status.podIP,
+    port: ports[0].containerPort,
+    path: "/status",
+    agent: false,
+    ...(readinessProbe.httpGet.scheme === "HTTPS" && pinnedCertificate()),
+    ...(existsSync(ADMIN_TOKEN) && { headers: { authorization: `Bearer ${adminToken()}` } }),
+  });
+}

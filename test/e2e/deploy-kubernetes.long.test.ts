@@ -1,0 +1,251 @@
+/** Operates the chart with helm and kubectl under the real controllers. Plain processes stand in for the containers. */
+import { readdirSync } from "node:fs";
+import { join } from "node:path";
+import { setTimeout as delay } from "node:timers/promises";
+import type { ReplicaStatus } from "@narses/runtime";
+import { describe, expect, onTestFinished, test } from "vitest";
+import { openConnection } from "../../packages/cli/src/connection.ts";
+import { reservePorts } from "../support/ports.ts";
+import { Child } from "../support/processes.ts";
+import { hasPrograms } from "../support/programs.ts";
+import { eventually } from "../support/wait.ts";
+import { volumeOf, type Probe } from "./kubernetes/container.ts";
+import { ControlPlane, scriptOf } from "./kubernetes/control-plane.ts";
+import { ask, Kubelet } from "./kubernetes/kubelet.ts";
+
+const SLOWLY = { pollMs: 250 };
+const PAYMENT_INTERVAL_MS = 100;
+const FOUR = ["bank-0", "bank-1", "bank-2", "bank-3"];
+const NEW = ["bank-4", "bank-5", "bank-6"];
+const CLAIM = { accessModes: ["ReadWriteOnce"], resources: { requests: { storage: "1Gi" } } };
+
+/** Returns what the tests see of the pods, and what they wait for. */
+function watch(plane: ControlPlane, kubelet: Kubelet) {
+  const containerOf = (name: string) => kubelet.get(name).pod.spec.containers[0];
+  const page = (name: string, path?: string) => ask(kubelet.get(name), containerOf(name).livenessProbe as Probe, path);
+  const guardLog = () => kubelet.get("bank-guard").child?.stdout.trim().split("\n").at(-1);
+  return {
+    page,
+    imagesOf: (names: readonly string[]) => names.map((name) => containerOf(name).image),
+    ready: (names: readonly string[], image: string) =>
+      eventually(() => {
+        for (const name of names)
+          expect([kubelet.get(name).isReady, containerOf(name).image], name).toEqual([true, image]);
+      }),
+    /** Waits until the pod is alive in this phase, but not ready. */
+    idles: (name: string, phase: string) =>
+      eventually(async () => {
+        const { status, body } = await page(name);
+        expect([status, JSON.parse(body).phase, kubelet.get(name).isReady]).toEqual([200, phase, false]);
+      }, SLOWLY),
+    evictable: (name: string, may: boolean) =>
+      eventually(async () => expect(await plane.mayEvict(name)).toBe(may), SLOWLY),
+    /** Waits until the guard of this image has seen the pod or replicas that `cause` names. */
+    guardNames: (image: string, cause: string) =>
+      eventually(() =>
+        expect([containerOf("bank-guard").image, guardLog()]).toEqual([image, expect.stringContaining(cause)]),
+      ),
+  };
+}
+
+/** Pays one euro after another until `stop`. No payment may fail. */
+async function startPaying(dir: string) {
+  const connection = await openConnection({ dir, timeout: 120 });
+  onTestFinished(() => connection.close());
+  const { client } = connection;
+  await client.submit({ type: "account.create", id: "alice", opening: [{ asset: "EUR", amount: "100000.00" }] });
+  await client.submit({ type: "account.create", id: "bob" });
+  const load = { payments: 0, longestMs: 0 };
+  const stopping = new AbortController();
+  const pay = async () => {
+    while (!stopping.signal.aborted) {
+      const began = performance.now();
+      const payment = { type: "transfer", from: "alice", to: "bob", asset: "EUR", amount: "1.00" };
+      await client.submit({ ...payment, idempotencyKey: `payment-${load.payments}` }, { timeoutMs: 60_000 });
+      load.payments++;
+      load.longestMs = Math.max(load.longestMs, Math.round(performance.now() - began));
+      await delay(PAYMENT_INTERVAL_MS);
+    }
+  };
+  const failure = pay().catch((error: unknown) => error);
+  return async function stop() {
+    stopping.abort();
+    expect(await failure).toBeUndefined();
+    return load;
+  };
+}
+
+/** Whenever Kubernetes stops a replica, this records how many more replicas still vote than a quorum needs. */
+function recordMargins(kubelet: Kubelet, { page }: ReturnType<typeof watch>): readonly number[] {
+  const margins: number[] = [];
+  const isReplica = (name: string) => /^bank-\d+$/.test(name);
+  kubelet.onStopped = async (name) => {
+    if (!isReplica(name)) return;
+    const answers = await Promise.all([...kubelet.pods.keys()].filter(isReplica).map((pod) => page(pod, "/status")));
+    const running = answers.filter(({ status }) => status === 200).map(({ body }) => JSON.parse(body) as ReplicaStatus);
+    margins.push(running.filter(({ engine }) => engine.silence === undefined).length - (running[0]?.quorum ?? 1));
+  };
+  return margins;
+}
+
+async function reconfigure(plane: ControlPlane, plan: string, flags: string, signers: readonly number[]) {
+  await plane.shell(`narses-ledger cluster plan ${plan} --dir c ${flags}`);
+  for (const id of signers)
+    await plane.shell(`narses-ledger cluster sign ${plan} --home c/replica-${id} --cluster c/cluster.json`);
+  await plane.shell(`narses-ledger cluster apply ${plan} --dir c --timeout 120`);
+}
+
+describe.runIf(hasPrograms("etcd", "helm", "kubectl", "kube-apiserver", "kube-controller-manager"))("the chart", () => {
+  test("a ledger under load keeps its quorum and every payment", { timeout: 900_000 }, async () => {
+    const plane = await ControlPlane.start();
+    await using kubelet = new Kubelet(plane);
+    const pods = watch(plane, kubelet);
+    const [port = 0, ...ports] = await reservePorts(9);
+    const values = `--set guard.turnSeconds=1,adminPort=${ports[6]}`;
+    const jobs = `--gateway '0.0.0.0:${ports[7]} --tokens tokens' --snapshot backups`;
+    const upgrade = (chart: string, more: string) => plane.shell(`helm upgrade bank ${chart}/chart ${values},${more}`);
+
+    // All pods start at once. Linux leads 0.0.0.0 to this machine, so it stands in for the names of the pods.
+    await plane.shell(`narses-ledger init c --name bank --clients open --host 0.0.0.0 --port ${port}`);
+    await plane.shell("echo read 0123456789abcdef0123456789abcdef > tokens");
+    await plane.deploy(`narses-ledger deploy kubernetes four --dir c --image bank:1 ${jobs}`, values);
+    await pods.ready([...FOUR, "bank-gateway-0"], "bank:1");
+    const stopPaying = await startPaying(join(plane.cwd, "c"));
+    const margins = recordMargins(kubelet, pods);
+
+    // An upgrade waits while one pod is not ready.
+    await plane.shell("kubectl annotate pod bank-0 narses/repair=pause");
+    await kubelet.get("bank-0").child?.kill("SIGTERM");
+    await upgrade("four", "image=bank:2,extraArgs={--mistake}");
+    await pods.guardNames("bank:2", "bank-0");
+    await pods.evictable("bank-0", true);
+    expect(await plane.mayEvict("bank-3")).toBe(false);
+    expect(pods.imagesOf(FOUR)).toEqual(["bank:1", "bank:1", "bank:1", "bank:1"]);
+
+    // It begins with that pod, stops at the mistake in its arguments, and goes on once that is corrected.
+    await plane.shell("kubectl annotate pod bank-0 narses/repair-");
+    await eventually(() => expect(kubelet.get("bank-0").exits).toEqual([2, 2]));
+    expect(pods.imagesOf(FOUR)).toEqual(["bank:2", "bank:1", "bank:1", "bank:1"]);
+    await upgrade("four", "image=bank:3");
+    await pods.ready(FOUR, "bank:3");
+
+    // A drain takes one replica, the guard and the gateway. A second drain has to wait.
+    await plane.shell("kubectl drain node-1 --timeout 120s");
+    await expect(plane.shell("kubectl drain node-2 --timeout 4s")).rejects.toThrow("disruption budget");
+    await plane.shell("kubectl uncordon node-1 node-2");
+    await pods.ready(FOUR, "bank:3");
+
+    // A pod that has lost its data refuses to start, until the operator confirms the loss.
+    await plane.shell("kubectl delete persistentvolumeclaim/data-bank-2 pod/bank-2");
+    await eventually(() => expect(kubelet.get("bank-2").child?.stderr).toContain("DATA_CORRUPT"));
+    await plane.shell("kubectl annotate pod bank-2 narses/repair=rejoin");
+    await pods.ready(FOUR, "bank:3");
+    await plane.shell("kubectl annotate pod bank-2 narses/repair-");
+
+    // The cluster grows to seven, which restarts no replica.
+    const stopsBefore = margins.length;
+    for (const id of [4, 5, 6])
+      await plane.shell(
+        `narses-ledger member new c/replica-${id} --host 0.0.0.0:${port + id} --cluster c/cluster.json --as ${id}`,
+      );
+    await plane.deploy(`narses-ledger deploy kubernetes seven --dir c --image bank:3 ${jobs}`, values);
+    for (const name of NEW) await pods.idles(name, "joining");
+    const members = [4, 5, 6].map((id) => `--member c/replica-${id}/member.json`).join(" ");
+    await reconfigure(plane, "grow.json", members, [0, 1, 2, 3, 4, 5, 6]);
+    await pods.ready([...FOUR, ...NEW], "bank:3");
+    await pods.evictable("bank-6", true);
+
+    // The earlier chart would take three of the seven away.
+    await expect(upgrade("four", "image=bank:3")).rejects.toThrow("bank-4");
+    await expect(plane.shell("helm rollback bank")).rejects.toThrow("bank-check-rollback");
+    expect(margins).toHaveLength(stopsBefore);
+
+    // It fits again once the cluster has shrunk.
+    await reconfigure(plane, "shrink.json", "--replicas 4", [0, 1, 2, 3, 4]);
+    for (const name of NEW) await pods.idles(name, "retired");
+    await kubelet.get("bank-6").child?.kill("SIGTERM");
+    await pods.idles("bank-6", "retired");
+    await upgrade("four", "image=bank:3");
+    await plane.shell("kubectl drain node-3 --timeout 120s");
+    expect(await plane.mayEvict("bank-2")).toBe(false);
+    await plane.shell("kubectl uncordon node-3");
+
+    await plane.call("POST", "persistentvolumeclaims", { metadata: { name: "backups" }, spec: CLAIM });
+    await plane.shell("kubectl create job now --from cronjob/bank-snapshot");
+    await plane.shell("kubectl wait job/now --for condition=complete --timeout 120s");
+    expect(readdirSync(await volumeOf(plane, "backups"))).toContainEqual(expect.stringMatching(/\.snapshot$/));
+    const load = await stopPaying();
+    expect(Math.min(...margins)).toBe(0);
+    const peakMegabytes = ["bank-0", "bank-gateway", "bank-guard"].map((name) =>
+      kubelet.get(name).child?.peakMegabytes(),
+    );
+    process.stdout.write(`${JSON.stringify({ ...load, margins, peakMegabytes })}\n`);
+
+    // After a cold start of all pods, the gateway still shows every payment.
+    await plane.shell("kubectl delete pods --all");
+    await pods.ready([...FOUR, "bank-gateway-0"], "bank:3");
+    const url = `http://${kubelet.get("bank-gateway-0").ip}:${ports[7]}/api/v1/accounts/bob`;
+    const answer = await fetch(url, { headers: { authorization: "Bearer 0123456789abcdef0123456789abcdef" } });
+    expect(await answer.text()).toContain(`"${load.payments}.00"`);
+    expect((await pods.page("bank-gateway-0", "/metrics")).status).toBe(200);
+  });
+
+  test("a party with one of four replicas waits for another party's replica, over IPv6 and with TLS", async () => {
+    const plane = await ControlPlane.start();
+    await using kubelet = new Kubelet(plane, "::1");
+    const pods = watch(plane, kubelet);
+    const [port = 0, ...ports] = await reservePorts(5);
+    const values = `--set guard.turnSeconds=1,adminPort=${ports[3]},admin.tlsSecret=tls,admin.tokenSecret=token`;
+    const startOther = (id: number) =>
+      new Child(process.execPath, [scriptOf("narses-ledger"), "start", "--home", `c/replica-${id}`], {
+        cwd: plane.cwd,
+      });
+    const certify = "openssl req -x509 -newkey ed25519 -nodes";
+    await plane.shell(`${certify} -subj /CN=authority -keyout ca.key -out ca.crt`);
+    await plane.shell(`${certify} -subj /CN=bank -keyout tls.key -out tls.crt -CA ca.crt -CAkey ca.key`);
+    await plane.shell("kubectl create secret tls tls --cert tls.crt --key tls.key");
+    await plane.shell("kubectl create secret generic token --from-literal token=0123456789abcdef0123456789abcdef");
+    await plane.shell(`narses-ledger init c --name bank --clients listed --host :: --port ${port}`);
+    await plane.deploy("narses-ledger deploy kubernetes own --dir c/replica-1 --image bank:1", values);
+    await pods.idles("bank-1", "running");
+    const others = [0, 2, 3].map(startOther);
+    await pods.ready(["bank-1"], "bank:1");
+    await pods.evictable("bank-1", true);
+
+    await others[2]?.kill();
+    await pods.evictable("bank-1", false);
+    await plane.shell(`helm upgrade bank own/chart ${values},image=bank:2`);
+    await pods.guardNames("bank:2", "[0, 1, 2]");
+    expect([pods.imagesOf(["bank-1"]), await plane.mayEvict("bank-1")]).toEqual([["bank:1"], false]);
+    startOther(3);
+    await pods.ready(["bank-1"], "bank:2");
+
+    // A rollback that keeps all pods is an update like any other.
+    await plane.shell("helm rollback bank");
+    await pods.ready(["bank-1"], "bank:1");
+  });
+
+  test("a party runs replicas 1 and 5 of seven under one budget, with a gateway of the etcd service", async () => {
+    const plane = await ControlPlane.start();
+    await using kubelet = new Kubelet(plane);
+    const pods = watch(plane, kubelet);
+    const [port = 0, ...ports] = await reservePorts(9);
+    const values = `--set guard.turnSeconds=1,adminPort=${ports[6]}`;
+    await plane.shell(`narses-etcd init c --name bank --replicas 7 --host 0.0.0.0 --port ${port}`);
+    await plane.shell("mkdir own && mv c/replica-1 c/replica-5 c/gateway-0 own");
+    // Replica 6 stays down, so the cluster can spare only one more.
+    for (const id of [0, 2, 3, 4])
+      new Child(process.execPath, [scriptOf("narses-etcd"), "start", "--home", `c/replica-${id}`], { cwd: plane.cwd });
+    await plane.deploy(
+      `narses-etcd deploy kubernetes both --dir own --image bank:1 --gateway 127.0.0.1:${ports[7]}`,
+      values,
+    );
+    await pods.ready(["bank-1", "bank-from5-5", "bank-gateway-0"], "bank:1");
+    await plane.shell("kubectl drain node-5 --timeout 120s");
+    await pods.guardNames("bank:1", "bank-from5-5");
+    expect(await plane.mayEvict("bank-1")).toBe(false);
+    await plane.shell("kubectl uncordon node-5");
+    await plane.shell(`helm upgrade bank both/chart ${values},image=bank:2`);
+    await pods.ready(["bank-1", "bank-from5-5", "bank-gateway-0"], "bank:2");
+  });
+});
