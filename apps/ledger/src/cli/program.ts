@@ -20,6 +20,7 @@ import {
   type Register,
   type Surroundings,
 } from "narses/cli";
+import { addServe } from "./commands/serve.ts";
 import { PRODUCT } from "./product.ts";
 
 const EXIT_STATUS = `
@@ -80,11 +81,9 @@ const COMMANDS: readonly Register[] = [
     async () => (await import("./commands/journal.ts")).addJournal,
   ),
   (program, runner) => registerStatus(program, runner, PRODUCT),
-  lazily(
-    "serve",
-    "serve the explorer page and an HTTP gateway",
-    async () => (await import("./commands/serve.ts")).addServe,
-  ),
+  // This command is not lazy, because `deploy --gateway` reads its options.
+  (program, runner) =>
+    addServe(program.command("serve").description("serve the explorer page and an HTTP gateway"), runner),
   lazily("block", "look at blocks", async () => (await import("./commands/block.ts")).addBlock),
   lazily("verify", VERIFY_DESCRIPTION, async () => (await import("./commands/verify.ts")).addVerify),
   lazily("asset", "create and list assets", async () => (await import("./commands/governance.ts")).addAsset),

@@ -1,7 +1,6 @@
 /** `serve` runs the HTTP gateway and the explorer page until it receives a signal. */
 import { once } from "node:events";
 import { dirname, join } from "node:path";
-import { clusterIdOf } from "narses";
 import {
   addClusterOptions,
   addListenOptions,
@@ -15,9 +14,6 @@ import {
   type ListenFlags,
   type Runner,
 } from "narses/cli";
-import { startGateway } from "../../gateway/server.ts";
-import { readSite } from "../../gateway/site.ts";
-import { withConnection } from "../connection.ts";
 
 interface ServeFlags extends ClientFlags, ListenFlags {
   readonly blocks: number;
@@ -34,6 +30,9 @@ async function serve(
   _args: readonly (string | undefined)[],
   flags: ServeFlags,
 ): Promise<undefined> {
+  const { startGateway } = await import("../../gateway/server.ts");
+  const { readSite } = await import("../../gateway/site.ts");
+  const { withConnection } = await import("../connection.ts");
   const { note } = context.output;
   const listening = readListenOptions(flags);
   const site = await readSite();
@@ -48,7 +47,7 @@ async function serve(
       const gateway = await startGateway(connection, { ...listening, ...folder, blocks: flags.blocks, site, note });
       note(`The gateway keeps the history of payments in ${gateway.historyDirectory}`);
       // The page checks the gateway's cluster file against the id in this URL. The terminal is a trusted source for it.
-      const page = `${gateway.url}/#cluster=${clusterIdOf(connection.cluster)}`;
+      const page = `${gateway.url}/#cluster=${connection.epochs.clusterId}`;
       context.output.result({ ready: true, url: gateway.url, page }, `ready ${page}`);
       if (!context.signal.aborted) await once(context.signal, "abort");
       await gateway.close();
