@@ -37,9 +37,9 @@ async function scrape({ id, adminUrl }: RunningReplica, steps: number): Promise<
 }
 
 /** Returns the alerts that fire after `hours`. The free space of the test machine is none of their business. */
-async function firingAfter(hours: number): Promise<readonly string[]> {
+async function firingAfter(hours: number, scraped = site.replicas): Promise<readonly string[]> {
   const steps = (hours * 60) / STEP_MINUTES;
-  const scrapes = await Promise.all(site.replicas.map((replica) => scrape(replica, steps)));
+  const scrapes = await Promise.all(scraped.map((replica) => scrape(replica, steps)));
   expect(scrapes.flat().length).toBeGreaterThan(20);
   const expr = 'count by (alertname) (ALERTS{alertstate="firing",alertname!="NarsesDiskLow"})';
   const interval = `${STEP_MINUTES}m`;
@@ -67,6 +67,7 @@ describe.runIf(hasPromtool)("the alert rules on a real scrape", () => {
     await site.createCluster({ engine }, { admin: "0" });
     await allHealthy();
     expect(await firingAfter(1)).toEqual([]);
+    expect(await firingAfter(1, site.replicas.slice(1, 2))).toEqual([]);
   });
 
   test("a snapshot is missed only after one was saved, and a lost replica is noticed", async () => {
@@ -87,6 +88,7 @@ describe.runIf(hasPromtool)("the alert rules on a real scrape", () => {
     await site.replicas.pop()?.stop();
     await allHealthy();
     expect(await firingAfter(1)).toEqual(["NarsesMarginGone", "NarsesPeerNotReached"]);
+    expect(await firingAfter(1, site.replicas.slice(1, 2))).toEqual(["NarsesMarginGone", "NarsesPeerNotReached"]);
   });
 
   test("two frozen replicas of four fail `status`, the health of all four and the quorum alert", async () => {

@@ -1,4 +1,5 @@
-# Alerts for clusters of Narses: load it under rule_files. Use one scrape job per cluster, with all of its replicas.
+# Alerts for clusters of Narses: load it under rule_files. Use one scrape job per cluster, with the replicas
+# that you run. Put gateways into the same job, with the target label narses_role="gateway".
 # Severity "page" needs an operator now, and "ticket" can wait for working hours. Thresholds fit the default timeouts.
 # The annotation "runbook" is the path of the page that helps, from the root of the package (node_modules/narses).
 groups:
@@ -14,27 +15,40 @@ groups:
           runbook: apps/docs/runbooks/nothing-is-ordered.md
 
       - alert: NarsesNoQuorum
-        # Replicas that are not scraped count as unhealthy. If none is scraped, the rule remembers the cluster for an
-        # hour, or for a week while Prometheus still tries to scrape it.
+        # A party may scrape only its own replicas, so the rule also asks them how many others vote. If none is scraped,
+        # it remembers them for an hour, or for a week while Prometheus still tries. It then fires only if the cluster
+        # cannot do without them.
         expr: >-
-          sum by (job) (narses_healthy) < max by (job) (narses_quorum)
-          or (
+          (
+            sum by (job) (narses_healthy) < max by (job) (narses_quorum)
+            unless (
+              max by (job) (narses_voters) >= max by (job) (narses_quorum)
+              and sum by (job) (1 - narses_healthy) <= max by (job) (narses_replicas - narses_quorum)
+            )
+          ) or (
             0 * max by (job) (
               last_over_time(narses_quorum[1h])
               or (last_over_time(narses_quorum[7d]) and on (job, instance) up == 0)
             )
             unless on (job) narses_quorum
+            unless count by (job) (count by (job, replica) (last_over_time(narses_info[7d])))
+              <= min by (job) (last_over_time(narses_replicas[7d]) - last_over_time(narses_quorum[7d]))
           )
         for: 15s
         labels: { severity: page }
         annotations:
-          summary: "{{ $labels.job }}: only {{ $value }} replicas are healthy, too few to order anything"
+          summary: "{{ $labels.job }}: too few replicas vote, as far as the scraped ones can tell"
           description: Start the replicas that are down. Run `narses why` on a running replica to see what it waits for.
           runbook: apps/docs/runbooks/nothing-is-ordered.md
 
       - alert: NarsesMarginGone
         expr: >-
-          sum by (job) (narses_healthy) == max by (job) (narses_quorum)
+          sum by (job) (narses_healthy) <= max by (job) (narses_quorum)
+          and (
+            max by (job) (narses_voters) == max by (job) (narses_quorum)
+            or sum by (job) (1 - narses_healthy) == max by (job) (narses_replicas - narses_quorum)
+          )
+          and max by (job) (narses_voters) >= max by (job) (narses_quorum)
           and max by (job) (narses_replicas) > max by (job) (narses_quorum)
         for: 2m
         labels: { severity: ticket }
@@ -44,9 +58,10 @@ groups:
           runbook: apps/docs/runbooks/replica-down.md
 
       - alert: NarsesReplicaGone
+        # A pod comes back with another address, so the rule looks for the replica's id.
         expr: >-
           (last_over_time(narses_info[1h]) or (last_over_time(narses_info[7d]) and on (job, instance) up == 0))
-          unless on (job, instance) narses_info
+          unless on (job, replica) narses_info
         for: 2m
         labels: { severity: ticket }
         annotations:
@@ -208,3 +223,30 @@ groups:
           summary: "{{ $labels.instance }}: the certificate of the admin endpoint expires within 14 days"
           description: A replica does not start with an expired certificate. Replace the files, which needs no restart.
           runbook: apps/docs/runbooks/replica-down.md
+
+      - alert: NarsesGatewayDown
+        expr: max by (job, instance) (up{narses_role="gateway"} == 0 or narses_gateway_ready == 0)
+        for: 2m
+        labels: { severity: page }
+        annotations:
+          summary: "{{ $labels.instance }}: the gateway does not serve its clients"
+          description: It is down, is still starting, or reaches no quorum. Look at its log, and run `status` on its machine.
+          runbook: apps/docs/runbooks/gateway.md
+
+      - alert: NarsesGatewayLacksReplica
+        expr: count by (job, replica) (narses_gateway_replica_reachable == 0)
+        for: 5m
+        labels: { severity: ticket }
+        annotations:
+          summary: "{{ $labels.job }}: {{ $value }} gateways cannot reach replica {{ $labels.replica }}"
+          description: Run `status` on a gateway's machine to see the connection error.
+          runbook: apps/docs/runbooks/gateway.md
+
+      - alert: NarsesQuotaLow
+        expr: max by (job) (narses_gateway_used_bytes / (narses_gateway_quota_bytes > 0)) > 0.8
+        for: 10m
+        labels: { severity: ticket }
+        annotations:
+          summary: "{{ $labels.job }}: the service uses {{ $value | humanizePercentage }} of its quota"
+          description: A full service refuses writes. Delete or compact data, or raise the quota.
+          runbook: apps/docs/runbooks/gateway.md

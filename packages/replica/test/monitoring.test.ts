@@ -38,6 +38,9 @@ test("every metric that an alert or a panel asks for exists", async () => {
   });
   const exposition = (await metrics.render()) + certificateMetric(0);
   const known = new Set([...exposition.matchAll(/^# TYPE (\S+)/gm)].map(([, name]) => name));
+  // The tests of the gateways check that they export these metrics. `narses_role` is a label.
+  for (const name of ["ready", "replica_reachable", "used_bytes", "quota_bytes"]) known.add(`narses_gateway_${name}`);
+  known.add("narses_role");
   const expressions = [...alerts.matchAll(/^ +expr: (?:>-\n)?([^]*?)\n +(?:for|labels):/gm)].map(
     ([, expr = ""]) => expr,
   );

@@ -1,6 +1,6 @@
 # Checks which alerts fire in each scenario. Run it with: promtool test rules monitoring.test.yml
 rule_files: [../monitoring/alerts.yml]
-evaluation_interval: 30s
+evaluation_interval: 1m
 tests:
   - name: four replicas are healthy, and one of them is behind for a moment
     interval: 15s
@@ -30,6 +30,7 @@ tests:
       - { series: 'narses_healthy{job="bank",instance="d"}', values: 1x8 stale }
       - { series: 'narses_quorum{job="bank",instance="a"}', values: 3x60 stale }
       - { series: 'narses_replicas{job="bank",instance="a"}', values: 4x60 stale }
+      - { series: 'narses_voters{job="bank",instance="a"}', values: 4x8 3x31 2x19 stale }
     alert_rule_test:
       - eval_time: 8m
         alertname: NarsesMarginGone
@@ -53,7 +54,7 @@ tests:
         exp_alerts:
           - exp_labels: { job: bank, severity: page }
             exp_annotations:
-              summary: "bank: only 2 replicas are healthy, too few to order anything"
+              summary: "bank: too few replicas vote, as far as the scraped ones can tell"
               description: &start Start the replicas that are down. Run `narses why` on a running replica to see what it waits for.
               runbook: apps/docs/runbooks/nothing-is-ordered.md
       - eval_time: 17m
@@ -61,7 +62,7 @@ tests:
         exp_alerts:
           - exp_labels: { job: bank, severity: page }
             exp_annotations:
-              summary: "bank: only 0 replicas are healthy, too few to order anything"
+              summary: "bank: too few replicas vote, as far as the scraped ones can tell"
               description: *start
               runbook: apps/docs/runbooks/nothing-is-ordered.md
 
@@ -201,3 +202,82 @@ tests:
         eval_time: 15m
         exp_samples:
           - { labels: '{job="bank",alertname="NarsesCertificateExpires"}', value: 1 }
+
+  - name: a party with one of four sees two others fail, and then loses its own
+    interval: 1m
+    input_series:
+      - { series: 'narses_info{job="bank",instance="a",replica="0"}', values: 1x29 stale }
+      - { series: 'narses_replicas{job="bank",instance="a"}', values: 4x29 stale }
+      - { series: 'narses_quorum{job="bank",instance="a"}', values: 3x29 stale }
+      - { series: 'narses_voters{job="bank",instance="a"}', values: 4x9 3x9 2x9 stale }
+      - { series: 'narses_healthy{job="bank",instance="a"}', values: 1x19 0x9 stale }
+    promql_expr_test:
+      - { expr: *firing, eval_time: 9m }
+      - expr: *firing
+        eval_time: 19m
+        exp_samples:
+          - { labels: '{job="bank",alertname="NarsesMarginGone"}', value: 1 }
+      - expr: *firing
+        eval_time: 29m
+        exp_samples:
+          - { labels: '{job="bank",alertname="NarsesNoQuorum"}', value: 1 }
+      - expr: *firing
+        eval_time: 39m
+        exp_samples:
+          - { labels: '{job="bank",alertname="NarsesReplicaGone"}', value: 1 }
+
+  - name: a party with two of seven has one cut off, and then sees two others fail
+    interval: 1m
+    input_series:
+      - { series: 'narses_info{job="bank",instance="a",replica="0"}', values: 1x29 stale }
+      - { series: 'narses_replicas{job="bank",instance="a"}', values: 7x29 stale }
+      - { series: 'narses_quorum{job="bank",instance="a"}', values: 5x29 stale }
+      - { series: 'narses_voters{job="bank",instance="a"}', values: 6x9 5x9 4x9 stale }
+      - { series: 'narses_healthy{job="bank",instance="a"}', values: 1x19 0x9 stale }
+      - { series: 'narses_info{job="bank",instance="b",replica="1"}', values: 1x29 stale }
+      - { series: 'narses_replicas{job="bank",instance="b"}', values: 7x29 stale }
+      - { series: 'narses_quorum{job="bank",instance="b"}', values: 5x29 stale }
+      - { series: 'narses_voters{job="bank",instance="b"}', values: 1x29 stale }
+      - { series: 'narses_healthy{job="bank",instance="b"}', values: 0x29 stale }
+    promql_expr_test:
+      - { expr: *firing, eval_time: 9m }
+      - expr: *firing
+        eval_time: 19m
+        exp_samples:
+          - { labels: '{job="bank",alertname="NarsesMarginGone"}', value: 1 }
+      - expr: *firing
+        eval_time: 29m
+        exp_samples:
+          - { labels: '{job="bank",alertname="NarsesNoQuorum"}', value: 1 }
+
+  - name: a pod comes back with another address
+    interval: 1m
+    input_series:
+      - { series: 'narses_info{job="bank",instance="a",replica="0"}', values: 1x5 stale }
+      - { series: 'narses_info{job="bank",instance="b",replica="0"}', values: _x6 1x9 }
+    promql_expr_test:
+      - { expr: *firing, eval_time: 14m }
+
+  - name: a gateway fails to start, serves, nears its quota, and then loses its replicas
+    interval: 1m
+    input_series:
+      - { series: 'up{job="bank",instance="g",narses_role="gateway"}', values: 0x4 1x40 }
+      - { series: 'narses_gateway_ready{job="bank",instance="g",narses_role="gateway"}', values: _x5 1x24 0x9 }
+      - { series: 'narses_gateway_replica_reachable{job="bank",instance="g",narses_role="gateway",replica="1"}', values: _x5 1x24 0x9 }
+      - { series: 'narses_gateway_used_bytes{job="bank",instance="g",narses_role="gateway"}', values: _x5 90x19 10x14 }
+      - { series: 'narses_gateway_quota_bytes{job="bank",instance="g",narses_role="gateway"}', values: _x5 100x34 }
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 4m
+        exp_samples:
+          - { labels: '{job="bank",alertname="NarsesGatewayDown"}', value: 1 }
+      - { expr: *firing, eval_time: 9m }
+      - expr: *firing
+        eval_time: 20m
+        exp_samples:
+          - { labels: '{job="bank",alertname="NarsesQuotaLow"}', value: 1 }
+      - expr: *firing
+        eval_time: 38m
+        exp_samples:
+          - { labels: '{job="bank",alertname="NarsesGatewayDown"}', value: 1 }
+          - { labels: '{job="bank",alertname="NarsesGatewayLacksReplica"}', value: 1 }
