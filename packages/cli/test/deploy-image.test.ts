@@ -1,5 +1,6 @@
 /** An image gets only named files, whichever ignore file its builder reads. */
-import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
+import { execFileSync } from "node:child_process";
+import { mkdirSync, readFileSync, statSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { createKeyFile } from "@narses/crypto";
 import { afterAll, beforeAll, expect, test } from "vitest";
@@ -49,6 +50,15 @@ test.each(["compose", "kubernetes"])(
     expect(ignored).toEqual(["*", ...Object.keys(NEEDED).map((file) => `!${file}`)]);
   },
 );
+
+test("the image's build opens the files that a strict umask has closed", async () => {
+  await site.ok("deploy compose strict --dir cluster --app @app.mjs");
+  const steps = readFileSync("strict/Dockerfile", "utf8").match(/(?<=^RUN ).*/gm) ?? [];
+  mkdirSync("image/src", { recursive: true, mode: 0o700 });
+  writeFileSync("image/src/app.js", "", { mode: 0o600 });
+  execFileSync("sh", ["-ec", ["npm() { :; }", ...steps].join("\n")], { cwd: "image" });
+  expect(["image/src", "image/src/app.js"].map((path) => statSync(path).mode & 0o777)).toEqual([0o755, 0o644]);
+});
 
 test("a replica's container does not see the other keys in its home", async () => {
   mkdirSync("cluster/replica-0/gateways");
