@@ -10,6 +10,7 @@ const FOLDERS = ["packages/*/test", "apps/*/test", "test", "bench"];
  */
 const ALONE = [
   "packages/cli/test/deploy-image.test.ts", // It changes the working directory, which esbuild remembers.
+  "packages/cli/test/deploy-layout.test.ts",
   "packages/crypto/test/without-sodium.test.ts",
   "packages/host/test/log.test.ts",
   "packages/host/test/synced-files.test.ts",

@@ -66,14 +66,16 @@ test("a retention is hours, a duration or revisions, as in etcd", () => {
   for (const bad of ["-1", "1d", "1ms"]) expect(() => periodic(bad)).toThrow(bad);
 });
 
-test("deploy writes a unit for each gateway, and starts only one, because they share a port", async () => {
-  const [directory, out] = [temporaryDirectory(), temporaryDirectory()];
+test("deploy runs the first gateway by default, and gives each --gateway the next home", async () => {
+  const directory = temporaryDirectory();
   await runHere("init", directory, "--replicas", "1", "--gateways", "2");
-  const { files, commands } = JSON.parse(
-    (await runHere("deploy", "systemd", out, "--dir", directory, "--json")).stdout,
-  );
-  expect(readFileSync(files[2], "utf8")).toContain(`"gateway" "--home" "${join(directory, "gateway-1")}"`);
-  expect(commands.at(-1)).toMatch(/gateway-0\.service$/);
+  const deploy = async (...flags: string[]) =>
+    JSON.parse(
+      (await runHere("deploy", "systemd", temporaryDirectory(), "--dir", directory, "--json", ...flags)).stdout,
+    );
+  expect((await deploy()).commands.at(-1)).toMatch(/gateway-0\.service$/);
+  const { files } = await deploy("--gateway", "2379", "--gateway", "2479");
+  expect(readFileSync(files[2], "utf8")).toContain(`"${join(directory, "gateway-1")}" "--listen" "127.0.0.1:2479"`);
 });
 
 test("init creates a gateway for each of 64 hosts", async () => {

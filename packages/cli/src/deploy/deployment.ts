@@ -93,6 +93,9 @@ export interface Deployment {
   readonly snapshot: Job | undefined;
 }
 
+/** Under systemd and Compose, a machine may run gateways or the snapshot without any replica. */
+export type HostDeployment = Omit<Deployment, "homes"> & { readonly homes: readonly HomeFiles[] };
+
 /** What a platform makes of a deployment. */
 export interface Written {
   /** The contents of the files, by their paths within OUT. */

@@ -5,7 +5,7 @@ import type { HomeFiles } from "@narses/host";
 import { readSources } from "@narses/simulator/loader";
 import { usage } from "../failure.ts";
 import { readJsonFile } from "@narses/admin/internal";
-import { isInside, pathsOf, type Deployment } from "./deployment.ts";
+import { isInside, pathsOf, type HostDeployment, type JobFile } from "./deployment.ts";
 
 type Packages = Readonly<Record<string, { readonly resolved?: string; readonly link?: boolean }>>;
 
@@ -80,11 +80,15 @@ function included(path: string): readonly string[] {
 }
 
 /** Returns the paths within the project, with forward slashes. @throws CommandError if one of them is a secret. */
-export async function imageContents({ flags, homes }: Pick<Deployment, "flags" | "homes">): Promise<readonly string[]> {
+export async function imageContents(
+  { flags, homes }: Pick<HostDeployment, "flags" | "homes">,
+  jobFiles: readonly JobFile[],
+): Promise<readonly string[]> {
   const wanted = [...localPackages(), ...(await sourcesOf(flags.app)), ...(flags.include ?? []).flatMap(included)];
   const files = wanted.filter((path) => isInside(".", path)).map((path) => relative(".", path).split(sep).join("/"));
   const secrets = [
     flags.passphraseFile ?? [],
+    jobFiles.filter(({ name }) => !name.startsWith("cluster")).map(({ source }) => source),
     homes.flatMap((home) => pathsOf(home).filter((path) => path !== home.markerDirectory)),
   ]
     .flat()

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { posix, relative, sep } from "node:path";
 import { usage } from "../failure.ts";
 import type { AppFlags } from "../product.ts";
-import { isInside, TEMPLATES, type Deployment } from "./deployment.ts";
+import { isInside, TEMPLATES, type HostDeployment } from "./deployment.ts";
 import { lockedPackages } from "./image-contents.ts";
 
 /** Returns the `--app` option inside the image, which holds the working directory as /app. */
@@ -32,7 +32,7 @@ export function imageWarnings(): readonly string[] {
 }
 
 /** Builders differ in the ignore file that they read, so the Dockerfile itself names every file. */
-export function imageFiles({ contents }: Deployment): readonly (readonly [string, string])[] {
+export function imageFiles({ contents }: HostDeployment): readonly (readonly [string, string])[] {
   // Each COPY is a layer, and an image has room for only about a hundred.
   const copies = [...new Set(contents.map((file) => posix.dirname(file)))].map((folder) => {
     const files = contents.filter((file) => posix.dirname(file) === folder);

@@ -70,7 +70,10 @@ function render({ platform }: Setting, options: JobOptions): Pick<Job, "args" | 
     if (flag === "--home" || flag === "--state") return [flag, isOnHost ? resolve(value) : JOB_STATE];
     if (kind === "NAME=DIR") {
       if (!isOnHost) throw options.refuse(`${flag} needs a second volume; leave it out, and add both to the files`);
-      return [flag, value.replace(/(?<==).*/, (path) => options.existing(path))];
+      const split = value.indexOf("=") + 1;
+      const home = options.existing(value.slice(split));
+      files.push({ name: `home${index}`, source: home, path: home });
+      return [flag, value.slice(0, split) + home];
     }
     if (kind !== "FILE" && kind !== "PATH") return [flag, value];
     const source = options.existing(value);
@@ -170,6 +173,8 @@ export async function gatewaysOf(setting: Setting): Promise<readonly GatewayJob[
       throw options.refuse(`another gateway already uses ${job.directory}; give each its own directory`);
     const given = parseAddress(options.get("--dns-listen") ?? "");
     const dns = options.has("--no-dns") ? undefined : (given ?? (command.opts()["dnsListen"] as Address | undefined));
+    if (dns !== undefined && !isLoopback(dns.host) && !options.has("--dns-public"))
+      throw options.refuse("DNS has no tokens and no TLS; add --dns-public to serve it beyond loopback");
     const probePort = flags.adminPort + PROBE_PORT_OFFSET + index;
     gateways.push({ ...job, name: `gateway-${index}`, listen, dns, probePort });
   }

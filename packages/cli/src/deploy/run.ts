@@ -1,7 +1,7 @@
 /** Reads the homes, lets a platform describe its files, and writes them. */
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { loadHomeFiles, type HomeFiles } from "@narses/host";
+import { loadCluster, loadHomeFiles, type HomeFiles } from "@narses/host";
 import type { Command } from "commander";
 import type { CommandContext } from "../context.ts";
 import { CommandError, EXIT, usage } from "../failure.ts";
@@ -9,22 +9,37 @@ import { homesIn } from "../locations.ts";
 import { appOf } from "../product.ts";
 import { plural } from "../table.ts";
 import { composeFiles } from "./compose.ts";
-import { labelOf, type Deployment, type Platform } from "./deployment.ts";
+import {
+  addressesOf,
+  labelOf,
+  socketOf,
+  type Deployment,
+  type HostDeployment,
+  type Platform,
+  type Written,
+} from "./deployment.ts";
 import { imageContents } from "./image-contents.ts";
 import { gatewaysOf, isEncrypted, snapshotOf } from "./jobs.ts";
 import { kubernetesFiles } from "./kubernetes.ts";
 import { systemdFiles } from "./systemd.ts";
 
-const PLATFORMS = { systemd: systemdFiles, compose: composeFiles, kubernetes: kubernetesFiles } as const;
+const noHome = (directory: string): CommandError =>
+  usage(
+    `--dir ${directory} holds no home of a replica; pass a directory of \`init\`, or one that \`member join\` has completed`,
+    "dir",
+  );
 
-async function readHomes(directory: string): Promise<Deployment["homes"]> {
+function filesFor(platform: Platform, deployment: HostDeployment): Written {
+  if (platform !== "kubernetes") return (platform === "systemd" ? systemdFiles : composeFiles)(deployment);
+  const [first, ...others] = deployment.homes;
+  if (first === undefined) throw noHome(deployment.flags.dir);
+  return kubernetesFiles({ ...deployment, homes: [first, ...others] });
+}
+
+async function readHomes(directory: string): Promise<readonly HomeFiles[]> {
   const found: readonly HomeFiles[] = await Promise.all(homesIn(directory).map((home) => loadHomeFiles(home)));
   const [first, ...others] = found.toSorted((a, b) => a.self - b.self);
-  if (first === undefined)
-    throw usage(
-      `--dir ${directory} holds no home of a replica; pass a directory of \`init\`, or one that \`member join\` has completed`,
-      "dir",
-    );
+  if (first === undefined) return [];
   const misfit = others.find(
     ({ self, epochs }, index) =>
       epochs.clusterId !== first.epochs.clusterId || self === (others[index - 1] ?? first).self,
@@ -37,6 +52,24 @@ async function readHomes(directory: string): Promise<Deployment["homes"]> {
   return [first, ...others];
 }
 
+function requireOwnFiles(home: HomeFiles, homes: readonly HomeFiles[], platform: Platform): void {
+  if (!existsSync(home.keyPath))
+    throw usage(`replica ${home.self} has no key at ${home.keyPath}; pass only the homes that you run`, "dir");
+  // Each pod has its own volumes, and each unit may go to the host of its replica.
+  const hostOf = (each: HomeFiles): string => socketOf(addressesOf(each)[0] ?? "").host;
+  const neighbours = homes.filter(
+    (each) => platform !== "kubernetes" && each !== home && hostOf(each) === hostOf(home),
+  );
+  for (const field of ["keyPath", "dataDirectory", "markerDirectory"] as const) {
+    const other = neighbours.find((each) => each[field] === home[field]);
+    if (other !== undefined)
+      throw usage(
+        `replica ${home.self} shares ${home[field]} with replica ${other.self}; give each its own in replica.json`,
+        "dir",
+      );
+  }
+}
+
 export async function deploy(
   { output }: CommandContext,
   {
@@ -47,17 +80,20 @@ export async function deploy(
 ): Promise<undefined> {
   const { out, flags, product } = given;
   const homes = await readHomes(flags.dir);
+  for (const home of homes) requireOwnFiles(home, homes, platform);
   await appOf(product, flags);
   if (homes.some(({ keyPath }) => isEncrypted(keyPath)) && flags.passphraseFile === undefined)
     throw usage("the keys are encrypted, so the replicas need --passphrase-file to start", "passphrase-file");
   const setting = { platform, program, flags, homes };
   const jobs = { gateways: await gatewaysOf(setting), snapshot: await snapshotOf(setting) };
-  const contents = platform === "systemd" ? [] : await imageContents({ flags, homes });
-  const {
-    files,
-    commands,
-    warnings = [],
-  } = PLATFORMS[platform]({ ...given, ...jobs, homes, contents, name: labelOf(homes[0].cluster.name) });
+  const all = [...jobs.gateways, ...(jobs.snapshot === undefined ? [] : [jobs.snapshot])];
+  if (homes.length + all.length === 0 || !existsSync(flags.dir)) throw noHome(flags.dir);
+  const jobFiles = all.flatMap(({ files }) => files);
+  const contents = platform === "systemd" ? [] : await imageContents({ flags, homes }, jobFiles);
+  const cluster =
+    homes[0]?.cluster ?? (await loadCluster(jobFiles.find(({ name }) => name.startsWith("cluster"))?.source ?? ""));
+  const deployment = { ...given, ...jobs, homes, contents, name: labelOf(cluster.name) };
+  const { files, commands, warnings = [] } = filesFor(platform, deployment);
   const paths = [...files].map(([file, text]) => ({ path: join(out, file), text }));
   const edited = paths.find(({ path, text }) => existsSync(path) && readFileSync(path, "utf8") !== text);
   if (edited !== undefined && flags.force !== true) {
@@ -77,7 +113,7 @@ export async function deploy(
   }
   for (const warning of warnings) output.note(`warning: ${warning}`);
   const lines = [
-    `${out}/ has the files for ${plural(homes.length, "replica")}. Next:`,
+    `${out}/ has the files for ${plural(homes.length, "replica")}, ${plural(jobs.gateways.length, "gateway")} (--gateway) and ${jobs.snapshot === undefined ? "no" : "a"} daily snapshot (--snapshot). Next:`,
     ...commands.map((command) => `  ${command}`),
   ];
   output.result({ files: paths.map(({ path }) => path), commands, warnings }, lines.join("\n"));

@@ -1,9 +1,21 @@
-/** Writes a systemd service unit for the home of each replica, and of each gateway of a service. */
-import { existsSync, readdirSync, realpathSync, statSync } from "node:fs";
+/** Writes a systemd service for each replica and gateway, and a service with a timer for the daily snapshot. */
+import { existsSync, realpathSync, statSync } from "node:fs";
 import { join, resolve } from "node:path";
+import { formatAddress } from "@narses/gateway";
 import type { HomeFiles } from "@narses/host";
 import { usage } from "../failure.ts";
-import { pathsOf, shellWord, type Deployment, type Written } from "./deployment.ts";
+import { appOnHost, gatewayArgs, isInside, pathsOf, shellWord } from "./deployment.ts";
+import type { HostDeployment, Job, Written } from "./deployment.ts";
+import {
+  adminOnHost,
+  checkPorts,
+  directoryCommands,
+  hasPrivilegedPort,
+  jobsOf,
+  jobWarnings,
+  ownerOf,
+} from "./layout.ts";
+import { monitoringFiles, targetsOnHost } from "./monitoring.ts";
 
 /** In every setting, systemd expands what follows a percent sign. A line break cannot be written at all. */
 function setting(text: string): string {
@@ -17,62 +29,92 @@ const quoted = (text: string): string => `"${setting(text).replace(/["\\]/g, "\\
 /** Quotes one word of a command line, in which systemd also expands variables. */
 const word = (text: string): string => quoted(text).replaceAll("$", () => "$$");
 
-/** Gateway N serves its probes on the port of `--admin-port` plus this plus N. */
-const GATEWAY_PORT_OFFSET = 100;
+const SERVER = `Type=exec
+# A removed replica exits with status 0, and stays down. So does a process with wrong options, whose status is 2.
+# Other causes may pass, such as a port that is still taken, a locked data directory or a full disk.
+Restart=on-failure
+RestartSec=5
+RestartPreventExitStatus=2
+# systemd counts these signals as a clean exit.
+RestartForceExitStatus=SIGHUP SIGPIPE
+
+[Install]
+WantedBy=multi-user.target`;
+
+const DAILY = `Type=oneshot
+# The timer does not start a service that still runs, so a run that hangs must end.
+TimeoutStartSec=12h
+Restart=on-failure
+RestartSec=10min`;
+
+const timerOf = ({ name }: HostDeployment): string => `[Unit]
+Description=Daily snapshot of ${name}
+
+[Timer]
+OnCalendar=*-*-* 03:00:00 UTC
+RandomizedDelaySec=30min
+Persistent=true
+
+[Install]
+WantedBy=timers.target
+`;
 
 interface Unit {
-  readonly file: string;
   readonly title: string;
-  readonly home: string;
-  /** The paths that it needs besides its home. */
+  readonly uid: number;
+  /** The files and folders that it needs. */
   readonly paths: readonly string[];
+  readonly hidden: readonly string[];
   readonly args: readonly string[];
 }
 
-function replicaUnit({ name, flags: { app, adminPort } }: Deployment, files: HomeFiles): Unit {
-  const { home, self, admin } = files;
+function replicaUnit(deployment: HostDeployment, files: HomeFiles): Unit {
+  const { flags } = deployment;
+  const home = resolve(files.home);
+  const passphrase = flags.passphraseFile === undefined ? [] : [resolve(flags.passphraseFile)];
   const args = [
-    ...["start", "--home", resolve(home)],
-    ...(app === undefined ? [] : ["--app", app.startsWith("narses:") ? app : resolve(app)]),
-    ...(admin === undefined ? ["--admin", `127.0.0.1:${adminPort + self}`] : []),
+    ...["start", "--home", home, ...appOnHost(flags)],
+    ...(files.admin === undefined ? ["--admin", formatAddress(adminOnHost(deployment, files))] : []),
+    ...passphrase.flatMap((file) => ["--passphrase-file", file]),
   ];
-  return { file: `${name}-${self}.service`, title: `Replica ${self}`, home, paths: pathsOf(files), args };
+  const paths = [home, ...pathsOf(files), ...passphrase];
+  return { title: `Replica ${files.self}`, uid: statSync(home).uid, paths, hidden: [], args };
 }
 
-function gatewayUnits({ name, product, flags: { dir, adminPort } }: Deployment): readonly Unit[] {
-  // Only the program of a service has the command `gateway`.
-  if (product.clientKeyFiles?.includes(join("gateway-0", "gateway.key")) !== true) return [];
-  return readdirSync(dir)
-    .sort()
-    .flatMap((entry) => {
-      const [, number] = /^gateway-(\d{1,4})$/.exec(entry) ?? [];
-      const home = resolve(dir, entry);
-      if (number === undefined || !existsSync(join(home, "gateway.key"))) return [];
-      const probes = `http://127.0.0.1:${adminPort + GATEWAY_PORT_OFFSET + Number(number)}`;
-      const args = ["gateway", "--home", home, "--listen-metrics-urls", probes];
-      return { file: `${name}-${entry}.service`, title: `Gateway ${number}`, home, paths: [], args };
-    });
+function jobUnit(deployment: HostDeployment, job: Job, args: readonly string[]): Unit {
+  const { flags, homes } = deployment;
+  const paths = [job.directory, ...job.files.map(({ source }) => source)];
+  const secrets = [
+    join(flags.dir, "admin.key"),
+    flags.passphraseFile,
+    ...homes.flatMap((home) => [home.keyPath, join(home.home, "admin.key"), home.adminTls?.key, home.adminTokenFile]),
+    ...jobsOf(deployment).flatMap(({ files }) => files.map(({ source }) => source)),
+  ].flatMap((path) => (path !== undefined && existsSync(path) ? realpathSync(path) : []));
+  const own = job.files.map(({ source }) => realpathSync(source));
+  const hidden = [...new Set(secrets)].filter(
+    (secret) => !own.some((path) => isInside(secret, path) || isInside(path, secret)),
+  );
+  return { title: `The ${job.name}`, uid: ownerOf(deployment, job).uid, paths, hidden, args };
 }
 
-function textOf({ name, flags, product }: Deployment, { title, home, paths, args }: Unit): string {
-  const unlock = flags.passphraseFile === undefined ? [] : ["--passphrase-file", resolve(flags.passphraseFile)];
-  const command = [process.execPath, realpathSync(process.argv[1] ?? ""), ...args, ...unlock];
+function textOf(
+  { name, flags, product }: HostDeployment,
+  { title, uid, paths, hidden, args }: Unit,
+  kind: string,
+): string {
+  const command = [process.execPath, realpathSync(process.argv[1] ?? ""), ...args];
+  const hiding = hidden.map((path) => `InaccessiblePaths=${quoted(`-${path}`)}\n`).join("");
   return `# Written by \`${product.name} deploy systemd\`.
 [Unit]
 Description=${title} of ${name}
 Wants=network-online.target
 After=network-online.target time-sync.target
-RequiresMountsFor=${[resolve(home), ...paths].map(quoted).join(" ")}
+RequiresMountsFor=${paths.map(quoted).join(" ")}
 StartLimitIntervalSec=0
 
 [Service]
-Type=exec
-User=${setting(flags.user ?? String(statSync(home).uid))}
+User=${setting(flags.user ?? String(uid))}
 ExecStart=${command.map(word).join(" ")}
-# A removed replica exits with status 0, and stays down. So does one whose options, files or disk need an operator.
-Restart=on-failure
-RestartSec=2
-RestartPreventExitStatus=2 3
 TimeoutStopSec=60
 LimitNOFILE=65536
 UMask=0077
@@ -82,14 +124,12 @@ ProtectKernelModules=yes
 ProtectControlGroups=yes
 PrivateDevices=yes
 RestrictSUIDSGID=yes
-
-[Install]
-WantedBy=multi-user.target
+${hiding}${kind}
 `;
 }
 
 /** The user may not exist yet, so the homes' owner is not compared with it. */
-function ownerWarnings({ flags: { user, dir }, homes }: Deployment): readonly string[] {
+function ownerWarnings({ flags: { user, dir }, homes }: HostDeployment): readonly string[] {
   if (user !== undefined)
     return [
       `${user} must own the homes, and be able to read the program: chown -R ${shellWord(user)} ${shellWord(dir)}`,
@@ -98,20 +138,31 @@ function ownerWarnings({ flags: { user, dir }, homes }: Deployment): readonly st
   return isRoot ? ["the replicas would run as root; give the homes to another user, and pass --user"] : [];
 }
 
-export function systemdFiles(deployment: Deployment): Written {
-  const { out, homes } = deployment;
-  const gateways = gatewayUnits(deployment);
-  const all = [...homes.map((home) => replicaUnit(deployment, home)), ...gateways];
-  const files = new Map(all.map((unit) => [unit.file, textOf(deployment, unit)]));
-  const units = [...files.keys()].slice(0, homes.length + 1);
-  const clash = "the commands start only the first gateway; give each other one its own machine, or its own --listen";
+export function systemdFiles(deployment: HostDeployment): Written {
+  const { name, out, homes, gateways, snapshot } = deployment;
+  const clashes = checkPorts(deployment, true);
+  const units = new Map<string, string>();
+  const add = (suffix: string | number, unit: Unit, kind: string): void =>
+    void units.set(`${name}-${suffix}.service`, textOf(deployment, unit, kind));
+  for (const home of homes) add(home.self, replicaUnit(deployment, home), SERVER);
+  for (const gateway of gateways) {
+    const args = gatewayArgs(gateway, { clients: gateway.listen.host, probes: "127.0.0.1" });
+    const capability = hasPrivilegedPort(gateway) ? "AmbientCapabilities=CAP_NET_BIND_SERVICE\n" : "";
+    add(gateway.name, jobUnit(deployment, gateway, args), capability + SERVER);
+  }
+  if (snapshot !== undefined) {
+    add(snapshot.name, jobUnit(deployment, snapshot, snapshot.args), DAILY);
+    units.set(`${name}-snapshot.timer`, timerOf(deployment));
+  }
+  const names = [...units.keys()];
   return {
-    files,
+    files: new Map([...units, ...monitoringFiles(deployment, targetsOnHost(deployment))]),
     commands: [
-      `sudo cp ${units.map((unit) => shellWord(join(out, unit))).join(" ")} /etc/systemd/system/`,
+      ...directoryCommands(deployment),
+      `sudo install -m 644 ${names.map((unit) => shellWord(join(out, unit))).join(" ")} /etc/systemd/system/`,
       "sudo systemctl daemon-reload",
-      `sudo systemctl enable --now ${units.join(" ")}`,
+      `sudo systemctl enable --now ${names.filter((unit) => unit !== `${name}-snapshot.service`).join(" ")}`,
     ],
-    warnings: [...ownerWarnings(deployment), ...(gateways.length > 1 ? [clash] : [])],
+    warnings: [...ownerWarnings(deployment), ...jobWarnings(deployment), ...clashes],
   };
 }
