@@ -17,6 +17,7 @@ const SLOWLY = { pollMs: 250 };
 const PAYMENT_INTERVAL_MS = 100;
 const FOUR = ["bank-0", "bank-1", "bank-2", "bank-3"];
 const NEW = ["bank-4", "bank-5", "bank-6"];
+const ROLLING = JSON.stringify({ type: "RollingUpdate", rollingUpdate: { partition: 0 } });
 const CLAIM = { accessModes: ["ReadWriteOnce"], resources: { requests: { storage: "1Gi" } } };
 
 /** Returns what the tests see of the pods, and what they wait for. */
@@ -107,7 +108,7 @@ describe.runIf(hasPrograms("etcd", "helm", "kubectl", "kube-apiserver", "kube-co
 
     // All pods start at once. Linux leads 0.0.0.0 to this machine, so it stands in for the names of the pods.
     await plane.shell(`narses-ledger init c --name bank --clients open --host 0.0.0.0 --port ${port}`);
-    await plane.shell("echo read 0123456789abcdef0123456789abcdef > tokens");
+    await plane.shell("echo read 0123456789abcdef0123456789abcdef > tokens && chmod 600 tokens");
     await plane.deploy(`narses-ledger deploy kubernetes four --dir c --image bank:1 ${jobs}`, values);
     await pods.ready([...FOUR, "bank-gateway-0"], "bank:1");
     const stopPaying = await startPaying(join(plane.cwd, "c"));
@@ -245,6 +246,11 @@ describe.runIf(hasPrograms("etcd", "helm", "kubectl", "kube-apiserver", "kube-co
     await pods.guardNames("bank:1", "bank-from5-5");
     expect(await plane.mayEvict("bank-1")).toBe(false);
     await plane.shell("kubectl uncordon node-5");
+
+    // The chart of release 0.3 had a rolling update. The upgrade names the command that turns it off.
+    await plane.shell(`kubectl patch statefulset bank --patch '{"spec":{"updateStrategy":${ROLLING}}}'`);
+    const refusal = await plane.shell(`helm upgrade bank both/chart ${values}`).catch(String);
+    await plane.shell(/kubectl patch.*/.exec(refusal)?.[0] ?? "false");
     await plane.shell(`helm upgrade bank both/chart ${values},image=bank:2`);
     await pods.ready(["bank-1", "bank-from5-5", "bank-gateway-0"], "bank:2");
   });

@@ -38,3 +38,13 @@
     {{- end }}
   {{- end }}
 {{- end }}
+
+{{- /* Server-side apply, which helm 4 uses, cannot remove the default that Kubernetes gave an older chart's strategy. */}}
+{{- with $installed := lookup "apps/v1" "StatefulSet" .Release.Namespace .Values.name }}
+  {{- range .metadata.managedFields }}
+    {{- if and (eq .operation "Apply") $installed.spec.updateStrategy.rollingUpdate }}
+      {{- $patch := `{"spec":{"updateStrategy":{"type":"OnDelete","rollingUpdate":null}}}` }}
+      {{- fail (printf "the installed chart has a rolling update; turn it off, which restarts no pod, and upgrade again: kubectl patch statefulset %s --namespace %s --patch '%s'" $.Values.name $.Release.Namespace $patch) }}
+    {{- end }}
+  {{- end }}
+{{- end }}
