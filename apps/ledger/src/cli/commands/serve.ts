@@ -30,6 +30,7 @@ async function serve(
   _args: readonly (string | undefined)[],
   flags: ServeFlags,
 ): Promise<undefined> {
+  const { clusterIdOf } = await import("narses");
   const { startGateway } = await import("../../gateway/server.ts");
   const { readSite } = await import("../../gateway/site.ts");
   const { withConnection } = await import("../connection.ts");
@@ -47,7 +48,7 @@ async function serve(
       const gateway = await startGateway(connection, { ...listening, ...folder, blocks: flags.blocks, site, note });
       note(`The gateway keeps the history of payments in ${gateway.historyDirectory}`);
       // The page checks the gateway's cluster file against the id in this URL. The terminal is a trusted source for it.
-      const page = `${gateway.url}/#cluster=${connection.epochs.clusterId}`;
+      const page = `${gateway.url}/#cluster=${clusterIdOf(connection.cluster)}`;
       context.output.result({ ready: true, url: gateway.url, page }, `ready ${page}`);
       if (!context.signal.aborted) await once(context.signal, "abort");
       await gateway.close();
