@@ -96,6 +96,8 @@ const SECOND_ENTRIES: ReadonlySet<string> = new Set([
   "coordination/gateway",
   "coordination/machine",
   "gateway/internal",
+  "host/internal",
+  "storage/internal",
   "membership/internal",
   "mirror/core",
   "simulator/loader",

@@ -50,13 +50,24 @@ test("a truncated or damaged marker still means that the key may have voted, so 
   expect(await readMark(voter())).toEqual({ path: path(), view: 6 });
 });
 
-test("every flipped bit makes the marker damaged, and never gives another view or another owner", async () => {
+test("no flipped bit gives another view or owner, and each is damage unless it raises a number", async () => {
   await markVoted(voter(), view(2), 7);
   const whole = await readFile(path());
   for (let bit = 0; bit < 8 * whole.length; bit++) {
     await writeFile(path(), whole.with(bit >>> 3, whole.readUInt8(bit >>> 3) ^ (1 << (bit & 7))));
-    expect(await readMark(voter()), `bit ${bit}`).toMatchObject({ view: undefined, damage: { code: "DATA_CORRUPT" } });
+    const mark = await readMark(voter());
+    expect(mark, `bit ${bit}`).toMatchObject({ view: undefined });
+    const [, last, starts] = /view (\d{16})\nstarts (\d{16})/.exec(await readFile(path(), "utf8")) ?? [];
+    const isRaised = Number(last) > 2 || Number(starts) > 7;
+    expect(isRaised || mark?.damage?.code === "DATA_CORRUPT", `bit ${bit}`).toBe(true);
   }
+});
+
+test("a marker that release 0.2 has updated in place is not damage, and still shows that the key has voted", async () => {
+  await markVoted(voter(), view(2), 7);
+  const text = await readFile(path(), "utf8");
+  await writeFile(path(), text.replace("02\nstarts", "41\nstarts").replace("07\ncheck", "10\ncheck"));
+  expect(await readMark(voter())).toEqual({ path: path(), view: undefined });
 });
 
 test("a marker of release 0.2 is read, and gets its checksum at the next start", async () => {

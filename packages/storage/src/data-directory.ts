@@ -12,7 +12,14 @@ import { dataCorrupt } from "./errors.ts";
 import { attempt, errnoOf, joinPath, syncParent } from "./files/file-system.ts";
 import { nodeFileSystem } from "./files/node-file-system.ts";
 import { loadDatabase, openLevel, type Level } from "./level/open.ts";
-import { createSuperblock, readSuperblock, superblockExists, updateSuperblock, type Superblock } from "./superblock.ts";
+import {
+  createSuperblock,
+  raiseFormat,
+  readSuperblock,
+  superblockExists,
+  updateSuperblock,
+  type Superblock,
+} from "./superblock.ts";
 
 export interface Identity {
   readonly clusterId: Digest;
@@ -164,8 +171,29 @@ class Held implements DataDirectory {
   }
 }
 
-/** Checks that the directory belongs to `identity`, or claims it if it is new, and increments the instance counter. */
+/**
+ * Makes programs that lack `format` refuse the directory with DATA_VERSION. The process that runs on the directory calls
+ * it before it writes anything that they would take for damage. It is durable on return, and never lowers the format.
+ */
+export function raiseDataFormat(directory: string, format: number): void {
+  if (superblockExists(nodeFileSystem, directory)) raiseFormat(nodeFileSystem, directory, format);
+}
+
+/** Claims the directory if it is new, and increments the instance counter. */
 function enter(directory: string, identity: Identity): Superblock {
+  const found = peekAtDataDirectory(directory, identity);
+  if (found === undefined) {
+    const block: Superblock = { ...identity, instance: 1, initialized: false, votesLost: false, view: undefined };
+    createSuperblock(nodeFileSystem, directory, block);
+    return block;
+  }
+  const next = { ...found, instance: found.instance + 1 };
+  updateSuperblock(nodeFileSystem, directory, next);
+  return next;
+}
+
+/** Makes the checks of `lockDataDirectory` without a lock or a write. Returns undefined for a new directory. */
+export function peekAtDataDirectory(directory: string, identity: Identity): Superblock | undefined {
   const files = nodeFileSystem;
   if (!superblockExists(files, directory)) {
     const store = STORES.find((name) => files.exists(joinPath(directory, name)));
@@ -177,9 +205,7 @@ function enter(directory: string, identity: Identity): Superblock {
         file: joinPath(directory, "superblock"),
       });
     }
-    const block: Superblock = { ...identity, instance: 1, initialized: false, votesLost: false, view: undefined };
-    createSuperblock(files, directory, block);
-    return block;
+    return undefined;
   }
   const block = readSuperblock(files, directory);
   const { clusterId, replica } = identity;
@@ -192,9 +218,7 @@ function enter(directory: string, identity: Identity): Superblock {
       { path: directory, found, expected: { clusterId, replica } },
     );
   }
-  const next = { ...block, instance: block.instance + 1 };
-  updateSuperblock(files, directory, next);
-  return next;
+  return block;
 }
 
 async function takeLock(directory: string, lockPath: string): Promise<Level> {

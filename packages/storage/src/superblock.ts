@@ -5,6 +5,7 @@
  */
 import { crc32 } from "node:zlib";
 import {
+  assert,
   digest,
   fromHex,
   replicaId,
@@ -18,7 +19,11 @@ import { getU32, getU64, putU32, putU64 } from "./bytes.ts";
 import { dataCorrupt, dataVersion } from "./errors.ts";
 import { attempt, joinPath, syncParent, type File, type FileSystem } from "./files/file-system.ts";
 
-export const DATA_FORMAT_VERSION = 1;
+/**
+ * The newest format that this program opens. A directory begins with format 1, and keeps it until `raiseDataFormat`.
+ * Format 2 may hold epochs and votes that release 0.3 cannot read.
+ */
+export const DATA_FORMAT_VERSION = 2;
 
 export interface Superblock {
   readonly clusterId: Digest;
@@ -40,10 +45,10 @@ const MAGIC = 0x4e52_5342; // "NRSB"
 const INITIALIZED = 1;
 const VOTES_LOST = 2;
 
-function encode(block: Superblock, update: number, copy: number): Uint8Array {
+function encode(block: Superblock, update: number, copy: number, format = 1): Uint8Array {
   const bytes = new Uint8Array(COPY_BYTES);
   putU32(bytes, 0, MAGIC);
-  putU32(bytes, 4, DATA_FORMAT_VERSION);
+  putU32(bytes, 4, format);
   putU64(bytes, 8, update);
   putU32(bytes, 16, copy);
   bytes.set(fromHex(block.clusterId), 20);
@@ -56,6 +61,7 @@ function encode(block: Superblock, update: number, copy: number): Uint8Array {
 }
 
 interface Copy {
+  readonly format: number;
   readonly update: number;
   readonly block: Superblock;
 }
@@ -69,7 +75,7 @@ function decode(bytes: Uint8Array, copy: number, path: string): Copy | undefined
   if (getU32(bytes, 0) !== MAGIC || getU32(bytes, 16) !== copy) return undefined;
   if (getU32(bytes, FIELDS_BYTES - 4) !== crc32(bytes.subarray(0, FIELDS_BYTES - 4))) return undefined;
   const version = getU32(bytes, 4);
-  if (version !== DATA_FORMAT_VERSION) throw dataVersion(path, version, DATA_FORMAT_VERSION);
+  if (version < 1 || version > DATA_FORMAT_VERSION) throw dataVersion(path, version, DATA_FORMAT_VERSION);
   const block = {
     clusterId: digest(toHex(bytes.subarray(20, 52))),
     replica: replicaId(getU32(bytes, 52)),
@@ -78,7 +84,7 @@ function decode(bytes: Uint8Array, copy: number, path: string): Copy | undefined
     votesLost: (getU32(bytes, 64) & VOTES_LOST) !== 0,
     view: getU32(bytes, 68) === 0 ? undefined : toView(getU32(bytes, 68) - 1),
   };
-  return { update: getU64(bytes, 8), block };
+  return { format: version, update: getU64(bytes, 8), block };
 }
 
 const superblockPath = (directory: string): string => joinPath(directory, "superblock");
@@ -134,11 +140,22 @@ export function createSuperblock(files: FileSystem, directory: string, block: Su
 /** Rewrites every copy, including damaged ones. The update is durable on return. */
 export function updateSuperblock(files: FileSystem, directory: string, block: Superblock): void {
   const path = superblockPath(directory);
-  const { update, order } = readNewest(files, path);
+  rewrite(files, path, { ...readNewest(files, path), block });
+}
+
+/** Raises the format, and never lowers it. An older program refuses the directory once a single copy is written. */
+export function raiseFormat(files: FileSystem, directory: string, format: number): void {
+  assert(format <= DATA_FORMAT_VERSION, "a program opens the format that it writes");
+  const path = superblockPath(directory);
+  const newest = readNewest(files, path);
+  if (newest.format < format) rewrite(files, path, { ...newest, format });
+}
+
+function rewrite(files: FileSystem, path: string, { block, format, update, order }: Newest): void {
   attempt("update", path, () =>
     withFile(files.open(path, "existing"), (file) => {
       for (const copy of order) {
-        file.write([encode(block, update + 1, copy)], copy * COPY_BYTES);
+        file.write([encode(block, update + 1, copy, format)], copy * COPY_BYTES);
         file.sync();
       }
     }),

@@ -4,7 +4,13 @@ import { crc32 } from "node:zlib";
 import { digest, replicaId, view } from "@narses/core";
 import { describe, expect, test } from "vitest";
 import { lockDataDirectory, MemoryFileSystem } from "../src/index.ts";
-import { createSuperblock, readSuperblock, updateSuperblock } from "../src/superblock.ts";
+import {
+  createSuperblock,
+  DATA_FORMAT_VERSION,
+  raiseFormat,
+  readSuperblock,
+  updateSuperblock,
+} from "../src/superblock.ts";
 import { expectCode, startChild, temporaryDirectory } from "./helpers.ts";
 
 const CLUSTER = "ab".repeat(32);
@@ -148,13 +154,24 @@ describe("superblock", () => {
     }
   });
 
+  test("keeps format 1 until it is raised, and never goes back", () => {
+    const files = new MemoryFileSystem({}, made());
+    const formats = () => [0, 1, 2, 3].map((copy) => files.contents().get(PATH)?.[copy * 4_096 + 7]);
+    updateSuperblock(files, "/data", block);
+    expect(formats()).toEqual([1, 1, 1, 1]);
+    raiseFormat(files, "/data", 2);
+    raiseFormat(files, "/data", 1);
+    updateSuperblock(files, "/data", block);
+    expect([formats(), readSuperblock(files, "/data")]).toEqual([[2, 2, 2, 2], block]);
+  });
+
   test("stops the replica if all copies are damaged or have another format version", async () => {
     const contents = made();
     contents.get(PATH)?.fill(1);
     await expectCode("DATA_CORRUPT", () => readSuperblock(new MemoryFileSystem({}, contents), "/data"));
     const newer = made();
     const bytes = newer.get(PATH) ?? new Uint8Array(0);
-    bytes[7] = 2;
+    bytes[7] = DATA_FORMAT_VERSION + 1;
     new DataView(bytes.buffer).setUint32(72, crc32(bytes.subarray(0, 72)));
     await expectCode("DATA_VERSION", () => readSuperblock(new MemoryFileSystem({}, newer), "/data"));
   });

@@ -9,6 +9,7 @@ import { join } from "node:path";
 import { bytesEqual, NarsesError, type ClusterConfig } from "@narses/core";
 import { Epochs } from "@narses/client";
 import { nodeFileSystem, replaceFile } from "@narses/storage";
+import { raiseDataFormat } from "@narses/storage/internal";
 
 const DIRECTORY = "epochs";
 const pathOf = (directory: string, epoch: number): string => join(directory, DIRECTORY, `${epoch}.link`);
@@ -78,12 +79,21 @@ export interface LinkStore {
   readonly markerDirectory: string;
 }
 
+/** Release 0.3 would skip a link with one of these parameters, and then take the later data for damage. */
+function dataFormatOf({ parameters }: ClusterConfig): number {
+  const { compactViewChange, workMax, idempotencyMs } = parameters;
+  return [compactViewChange, workMax, idempotencyMs].some(Boolean) ? 2 : 1;
+}
+
 /**
  * Writes every link of `epochs` that is missing or damaged in either directory. The links are durable on return.
+ * It first raises the format of the data directory to the one that these epochs need.
  * @throws NarsesError DISK_FAILED
  */
 export function keepLinks({ epochs, dataDirectory, markerDirectory }: LinkStore): void {
   const first = epochs.first.cluster.epoch;
+  const known = Array.from({ length: epochs.count }, (_, i) => epochs.of(first + i) ?? epochs.current);
+  raiseDataFormat(dataDirectory, Math.max(...known.map(({ cluster }) => dataFormatOf(cluster))));
   for (const [index, link] of epochs.linksAfter(first).entries()) {
     keepLink(dataDirectory, first + 1 + index, link);
     keepLink(markerDirectory, first + 1 + index, link);

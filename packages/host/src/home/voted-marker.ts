@@ -51,11 +51,31 @@ function textOf(voter: Voter, view: View, starts: number | undefined): string {
   return lines + checkLine(lines);
 }
 
+/** How many earlier texts of a marker are compared with its checksum, and how many starts they reach back. */
+const EARLIER_TEXTS = 16_384;
+const EARLIER_STARTS = 32;
+
+/** Release 0.2 raises the numbers in place, and leaves the checksum of the earlier numbers behind them. */
+function hasEarlierChecksum(voter: Voter, check: string, view: number, starts: number | undefined): boolean {
+  const startsTried = starts === undefined ? 1 : EARLIER_STARTS;
+  if (check.length !== checkLine("").length || view > 0xffff_ffff) return false;
+  for (let i = 0; i < Math.min(EARLIER_TEXTS, (view + 1) * startsTried); i++) {
+    const earlierStarts = starts === undefined ? undefined : Math.max(0, starts - (i % startsTried));
+    if (textOf(voter, toView(view - Math.floor(i / startsTried)), earlierStarts).endsWith(check)) return true;
+  }
+  return false;
+}
+
 /** Releases up to 0.2 wrote no checksum, so a marker may lack one. */
 function parseMark(voter: Voter, text: string): Mark | undefined {
   const path = pathOf(voter);
   const [lines, first, last, starts] = LINES.exec(text) ?? [];
   if (lines === undefined || (text !== lines && text !== lines + checkLine(lines))) {
+    const check = text.slice(lines?.length);
+    const count = starts === undefined ? undefined : Number(starts);
+    // A flipped bit can raise a number too, so the numbers are not trusted.
+    if (first === votedLine(voter) && last !== undefined && hasEarlierChecksum(voter, check, Number(last), count))
+      return { path, view: undefined };
     return { path, view: undefined, damage: new NarsesError("DATA_CORRUPT", `${path} is damaged`, { path }) };
   }
   if (first !== votedLine(voter)) return undefined;

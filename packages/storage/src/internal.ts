@@ -1,0 +1,2 @@
+/** What other packages of Narses need from this one. No release promises these names. */
+export { peekAtDataDirectory, raiseDataFormat } from "./data-directory.ts";
