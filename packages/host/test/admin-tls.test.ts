@@ -1,5 +1,6 @@
 /** Tests the admin endpoint's TLS and authentication with real certificates. */
 import { execFileSync } from "node:child_process";
+import { generateKeyPairSync } from "node:crypto";
 import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { Agent, get, type RequestOptions } from "node:https";
 import { join } from "node:path";
@@ -89,6 +90,20 @@ test("a renewed certificate is used without a restart, and half a renewal leaves
   expect((await ask("/live")).server).toBe("first");
   cpSync(path("second.key"), path("live.key"));
   await vi.waitFor(async () => expect((await ask("/live")).server).toBe("second"), PATIENCE);
+});
+
+test.each([
+  ["an empty key", ""],
+  [
+    "a key of another algorithm",
+    generateKeyPairSync("ec", { namedCurve: "P-256" }).privateKey.export({ type: "pkcs8", format: "pem" }),
+  ],
+])("a renewal that leaves %s keeps the old certificate", async (_, key) => {
+  for (const ending of ["crt", "key"]) cpSync(path(`first.${ending}`), path(`live.${ending}`));
+  const { ask, logger } = await serve({ tls: filesOf("live") });
+  writeFileSync(path("live.key"), key);
+  await vi.waitFor(() => expect(JSON.stringify(logger.lines)).toContain("live.key"), PATIENCE);
+  expect((await ask("/live")).server).toBe("first");
 });
 
 test("the metrics of a replica say when its certificate expires", async () => {

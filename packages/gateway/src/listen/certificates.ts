@@ -1,5 +1,5 @@
 /** Reads TLS certificates, and gives a running server the new ones when their files change. */
-import { X509Certificate } from "node:crypto";
+import { createPrivateKey, X509Certificate } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { createSecureContext } from "node:tls";
 import { NarsesError } from "@narses/core";
@@ -79,8 +79,14 @@ export const expiryOf = ({ cert }: Certificate): Date => new Date(new X509Certif
  */
 export function readCertificate(files: CertificateFiles): Certificate {
   const own = { cert: read(files.cert), key: read(files.key) };
-  const { validFrom, validTo } = parse(files.cert, own.cert);
-  checked(`${files.cert} and ${files.key}`, "pass a certificate and its key in PEM", () => createSecureContext(own));
+  const leaf = parse(files.cert, own.cert);
+  const { validFrom, validTo } = leaf;
+  checked(`${files.cert} and ${files.key}`, "pass a certificate and its key in PEM", () => {
+    createSecureContext(own);
+    // Node accepts an empty key, or one of another algorithm, and then fails every handshake.
+    if (!leaf.checkPrivateKey(createPrivateKey(own.key)))
+      throw new RangeError("the key belongs to another certificate");
+  });
   const refuse = (problem: string, date: string): NarsesError => {
     const advice = "so every client would refuse it; renew it, or correct this machine's clock";
     const message = `${files.cert}: the certificate ${problem} ${new Date(date).toISOString()}, ${advice}`;

@@ -141,7 +141,7 @@ async function bind(server: Server, { address, flag = "listen" }: ListenOptions)
     const isInUse = code === "EADDRINUSE";
     const problem = isInUse
       ? `${data.address} is in use; stop the program that listens there, or pass another address to --${flag}`
-      : `this process cannot listen on ${data.address} (${message}); pass an address of this machine to --${flag}`;
+      : `this process cannot listen on ${data.address} (${message}); pass an address of this machine to --${flag}, or start again once it is up`;
     throw new NarsesError(isInUse ? "PORT_IN_USE" : "CONFIG_INVALID", problem, data, { cause });
   }
 }
