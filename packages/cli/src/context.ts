@@ -2,6 +2,8 @@
 import { dirname } from "node:path";
 import type { Command } from "commander";
 import { NarsesError } from "@narses/core";
+import { keepingOwners } from "./as-root.ts";
+import { survivingHangUp } from "./hang-up.ts";
 import { EXIT, type Exit } from "./failure.ts";
 import type { Output } from "./output.ts";
 
@@ -45,6 +47,18 @@ function explainLocked(error: unknown, command: Command, home: string | undefine
   return new NarsesError(error.code, `${error.message}. To stop it: ${advice}`, error.data, { cause: error });
 }
 
+/** The commands that run until they are stopped. */
+const SERVERS = new Set(["start", "serve", "gateway", "archive"]);
+/** The commands that open the stores in `--home` or `--survivor`. */
+const OPENING_STORES = new Set(["start", "gateway", "doctor", "save", "restore", "plan"]);
+
+function homesOpenedBy(command: Command): readonly string[] {
+  const { home, survivor } = command.opts<Record<string, unknown>>();
+  const isJoin = command.name() === "join" && command.parent?.name() === "member";
+  if (isJoin) return command.args;
+  return OPENING_STORES.has(command.name()) ? [home, survivor].flat().filter((path) => typeof path === "string") : [];
+}
+
 /** Creates a `Runner`. `runProgram` does this itself, so call it only if you build the root command yourself. */
 export function createRunner(openContext: OpenContext): Runner {
   let exit: Exit = EXIT.ok;
@@ -59,8 +73,10 @@ export function createRunner(openContext: OpenContext): Runner {
       command.action(async () => {
         const flags: Flags & { readonly json?: boolean; readonly home?: string } = command.optsWithGlobals();
         const context = openContext(flags.json === true);
+        const work = (): Promise<Exit | undefined> =>
+          keepingOwners(homesOpenedBy(command), () => handler(context, command.processedArgs as Args, flags));
         try {
-          exit = (await handler(context, command.processedArgs as (string | undefined)[], flags)) ?? EXIT.ok;
+          exit = (await (SERVERS.has(command.name()) ? survivingHangUp(work) : work())) ?? EXIT.ok;
         } catch (error) {
           exit = context.output.fail(explainLocked(error, command, flags.home));
         }

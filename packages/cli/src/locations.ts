@@ -30,6 +30,7 @@ export const homesIn = (directory: string): readonly string[] =>
 export interface HomePaths {
   readonly replica: number | null;
   readonly data: string;
+  readonly marker: string;
   readonly key: string;
 }
 
@@ -41,10 +42,11 @@ export function peekAtHome(home: string): HomePaths {
   } catch {
     file = {};
   }
-  const { replica, data, key } = file;
+  const { replica, data, marker, key } = file;
   return {
     replica: typeof replica === "number" ? replica : null,
     data: resolve(home, typeof data === "string" ? data : "data"),
+    marker: resolve(home, typeof marker === "string" ? marker : "."),
     key: resolve(home, typeof key === "string" ? key : "replica.key"),
   };
 }

@@ -137,8 +137,13 @@ export async function freshBundle() {
   try {
     const directory = join(cache, heldBundle() ?? (await newBundle()));
     const mark = markIn(directory);
-    writeFileSync(mark, "");
-    process.once("exit", () => rmSync(mark, { force: true }));
+    try {
+      writeFileSync(mark, "");
+      process.once("exit", () => rmSync(mark, { force: true }));
+    } catch (error) {
+      // Another user may run the bundle that the checkout's owner has made.
+      if (error.code !== "EACCES" && error.code !== "EROFS") throw error;
+    }
     return pathToFileURL(`${directory}/`);
   } catch (error) {
     const missing = error.code === "ERR_MODULE_NOT_FOUND" ? "; install the dependencies: npx pnpm@10.34.8 install" : "";

@@ -4,23 +4,25 @@ import { readdirSync, statSync } from "node:fs";
 import { createServer } from "node:net";
 import { join } from "node:path";
 import { checkProtection, expiryOf, holderOf, openAccessOf, readCertificate, type HomeFiles } from "@narses/host";
+import { userOf } from "@narses/host/internal";
 import { attempt, finding, type Finding } from "./finding.ts";
 
 const EXPIRES_SOON_MS = 14 * 86_400_000;
 
 /** Applies the rule by which a key is loaded: its group may read it only if another user owns it. */
-function isExposed(path: string): boolean {
+function isExposed(path: string, user: number | undefined): boolean {
   const { mode, uid } = statSync(path);
-  return (mode & (uid === process.getuid?.() ? 0o077 : 0o037)) !== 0;
+  return (mode & (uid === user ? 0o077 : 0o037)) !== 0;
 }
 
-function checkPermissions({ home, keyPath, adminTls, adminTokenFile }: HomeFiles): Finding {
+function checkPermissions(files: HomeFiles): Finding {
+  const { home, keyPath, adminTls, adminTokenFile } = files;
   if (process.platform === "win32") return finding("key files", "ok", "permissions are not checked on Windows");
   const beside = readdirSync(home)
     .filter((name) => name === "admin.key")
     .map((name) => join(home, name));
   const secrets = [keyPath, ...beside, adminTls?.key, adminTokenFile].filter((path) => path !== undefined);
-  const exposed = secrets.filter(isExposed);
+  const exposed = secrets.filter((path) => isExposed(path, userOf(files)?.uid ?? process.getuid?.()));
   if (exposed.length === 0) return finding("key files", "ok", "no other user can read them");
   return finding("key files", "failure", `other users can read or change them; run: chmod 600 ${exposed.join(" ")}`);
 }

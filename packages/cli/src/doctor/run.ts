@@ -1,6 +1,7 @@
 /** Runs the checks of `doctor`, and prints what they found. */
-import type { SigningKey } from "@narses/core";
-import { loadHome, loadHomeFiles, type HomeFiles } from "@narses/host";
+import type { StateMachine } from "@narses/core";
+import { loadHome, loadHomeFiles, type HomeFiles, type ReplicaHome } from "@narses/host";
+import { dryStart } from "@narses/host/internal";
 import type { CommandContext } from "../context.ts";
 import { EXIT, failureOf, type Exit } from "../failure.ts";
 import { readPassphrase } from "../options.ts";
@@ -19,23 +20,34 @@ export interface DoctorFlags extends AppFlags {
 
 const COLOURS = { ok: "green", warning: "yellow", failure: "red" } as const;
 
+function checkStart(home: ReplicaHome, app: StateMachine | undefined): Promise<Finding> {
+  return attempt("start", async () => {
+    const damage = await dryStart(home, app);
+    if (damage !== undefined) return finding("start", "warning", `${damage.message}. The next start repairs this`);
+    const more = app === undefined ? "; pass --app to check the application's version too" : "";
+    return finding("start", "ok", `the files and the data pass the checks of a start${more}`);
+  });
+}
+
 async function checkReplica(
   { output, signal }: CommandContext,
   home: HomeFiles,
   flags: DoctorFlags,
+  app: StateMachine | undefined,
 ): Promise<readonly Finding[]> {
-  let key: SigningKey | undefined;
+  let opened: ReplicaHome | undefined;
   const keyFinding = await attempt("replica key", async () => {
-    key = (await loadHome(home.home, readPassphrase(flags.passphraseFile))).signingKey;
+    opened = await loadHome(home.home, readPassphrase(flags.passphraseFile));
     return finding(
       "replica key",
       "ok",
       `it can be read, and belongs to replica ${home.self} of ${JSON.stringify(home.cluster.name)}`,
     );
   });
-  const own = await checkHome(home);
+  const own = [...(await checkHome(home))];
+  if (opened !== undefined) own.push(await checkStart(opened, app));
   output.progress(`asking the peers for up to ${flags.timeout} s`, false);
-  return [keyFinding, ...own, ...(await checkPeers(home, key, flags.timeout * 1_000, signal))];
+  return [keyFinding, ...own, ...(await checkPeers(home, opened?.signingKey, flags.timeout * 1_000, signal))];
 }
 
 export async function doctor(context: CommandContext, flags: DoctorFlags, product: Product): Promise<Exit> {
@@ -45,13 +57,15 @@ export async function doctor(context: CommandContext, flags: DoctorFlags, produc
     void findings.push(finding("home", "failure", failureOf(error).message));
   const home = flags.home === undefined ? undefined : await loadHomeFiles(flags.home).catch(unreadable);
   findings.unshift(...(await checkMachine(home?.dataDirectory ?? ".", home?.diskReserveBytes ?? 0)));
+  let app = flags.app === undefined && home !== undefined ? await appOf(product, flags) : undefined;
   if (flags.app !== undefined)
     findings.push(
-      await attempt("application", () =>
-        appOf(product, flags).then(() => finding("application", "ok", `${flags.app} loads`)),
-      ),
+      await attempt("application", async () => {
+        app = await appOf(product, flags);
+        return finding("application", "ok", `${flags.app} loads`);
+      }),
     );
-  if (home !== undefined) findings.push(...(await checkReplica(context, home, flags)));
+  if (home !== undefined) findings.push(...(await checkReplica(context, home, flags, app)));
   const [failures = 0, warnings = 0] = ["failure", "warning"].map(
     (wanted) => findings.filter(({ level }) => level === wanted).length,
   );

@@ -1,5 +1,6 @@
 /** Turns host names and ports into the addresses at which replicas are reached, and those on which they listen. */
 import { isIPv4, isIPv6 } from "node:net";
+import { networkInterfaces } from "node:os";
 import { isEngineName, NarsesError, REPLICAS_MAX } from "@narses/core";
 
 /** The port of a replica whose host names none. */
@@ -101,4 +102,26 @@ export const isLoopbackAddress = (address: string): boolean =>
 export function listenAddressOf(address: string): string {
   if (isLoopbackAddress(address)) return address;
   return address.replace(/^\/[^/]+\/[^/]+/, address.startsWith("/ip6/") ? "/ip6/::" : "/ip4/0.0.0.0");
+}
+
+function hasIPv4(): boolean {
+  try {
+    return Object.values(networkInterfaces())
+      .flat()
+      .some((each) => each?.family === "IPv4" && !each.internal);
+  } catch {
+    return true; // A sandbox may hide the interfaces.
+  }
+}
+
+/**
+ * Adds IPv6 to each listener on all IPv4 interfaces, if others can reach the `published` name only over IPv6. It is not
+ * added elsewhere, because the machine's firewall may cover only IPv4. A joining replica has published nothing yet.
+ */
+export function withIPv6(listen: readonly string[], published: readonly string[] | undefined): readonly string[] {
+  const isNeeded =
+    published?.some((address) => address.startsWith("/dns6/") || (address.startsWith("/dns/") && !hasIPv4())) ??
+    !hasIPv4();
+  if (!isNeeded || listen.some((address) => address.startsWith("/ip6/"))) return listen;
+  return [...new Set([...listen, ...listen.map((address) => address.replace("/ip4/0.0.0.0/", "/ip6/::/"))])];
 }

@@ -47,6 +47,10 @@ export interface OpenStores {
   close(): Promise<void>;
 }
 
+/** An error that names neither a store nor a slot is about an empty store, whose loss the operator must confirm. */
+export const callsForRepair = (error: unknown): error is NarsesError =>
+  isDamage(error) && (error.data["path"] ?? error.data["seq"]) !== undefined;
+
 /** @throws NarsesError DATA_CORRUPT if the replica cannot run with the damage, and the errors of `openHeads`. */
 export async function openRepairedStores(options: StoresOptions): Promise<OpenStores> {
   let cause = options.damage.takePending();
@@ -58,8 +62,7 @@ export async function openRepairedStores(options: StoresOptions): Promise<OpenSt
     try {
       return await open(options, repairs > 0);
     } catch (error) {
-      // An error that names neither a store nor a slot is about an empty store.
-      if (!isDamage(error) || (error.data["path"] ?? error.data["seq"]) === undefined) throw error;
+      if (!callsForRepair(error)) throw error;
       const obstacle = options.damage.status.damage?.obstacle;
       const isSameStore = cause !== undefined && cause.data["path"] === error.data["path"];
       if (obstacle !== undefined && isSameStore) throw unrepairable(error, obstacle);

@@ -6,7 +6,9 @@ import { createClientTransport } from "@narses/network";
 import { Incidents, pacedLogger, rememberProblems, systemClock, withFields, type Observer } from "@narses/runtime";
 import { ProcessAdmin } from "../admin/process-admin.ts";
 import { openAccessOf } from "../home/open-access.ts";
-import { loadHome, type ReplicaHome } from "../home/home.ts";
+import { withIPv6 } from "../home/endpoints.ts";
+import { checkFileAccess } from "../home/file-access.ts";
+import { isMember, loadHome, type ReplicaHome } from "../home/home.ts";
 import { DamageRecord } from "../repair/damage-record.ts";
 import { checkReplicaOptions, type ReplicaOptions } from "./replica-options.ts";
 import { startEpochHost, type EpochHost } from "./epoch-host.ts";
@@ -81,7 +83,8 @@ export async function startReplica<Op, Result, Question, Answer>(
   options: ReplicaOptions<Op, Result, Question, Answer>,
 ): Promise<RunningReplica<Op, Result, Question, Answer>> {
   checkReplicaOptions(options);
-  const home = await loadHome(options.home, options.passphrase);
+  const home = reachable(await loadHome(options.home, options.passphrase));
+  checkFileAccess(home);
   const clock = options.clock ?? systemClock;
   const incidents = new Incidents(() => clock.monotonicMs());
   const paced = pacedLogger(
@@ -103,6 +106,14 @@ export async function startReplica<Op, Result, Question, Answer>(
     admin,
   });
   return running(home, host, admin, options);
+}
+
+function reachable(home: ReplicaHome): ReplicaHome {
+  const { cluster, self, ownListen } = home;
+  if (ownListen === undefined) return home;
+  const published = cluster.moved?.[self] ?? cluster.replicas[self]?.addresses;
+  const listen = withIPv6(ownListen, isMember(home) ? published : undefined);
+  return { ...home, listen, ownListen: listen };
 }
 
 /**

@@ -1,9 +1,9 @@
 /**
  * Writes log lines to a file or a descriptor that may be full, closed or unread. Writing never throws, blocks or keeps
  * the process alive. Lines wait in a bounded queue, and lines that do not fit are dropped. Once writing works again, an
- * extra line reports how many were dropped.
+ * extra line reports how many were dropped. A file that is rotated is opened again.
  */
-import { closeSync, constants, fstatSync, mkdirSync, openSync, write, writeSync } from "node:fs";
+import { closeSync, constants, fstatSync, mkdirSync, openSync, statSync, write, writeSync } from "node:fs";
 import { dirname } from "node:path";
 import { isMainThread } from "node:worker_threads";
 import { NarsesError } from "@narses/core";
@@ -18,6 +18,8 @@ export interface LogDestination {
 
 /** The error codes of a full disk. They do not prevent a start, and lines wait or are dropped until there is space. */
 const FULL = new Set(["ENOSPC", "EDQUOT"]);
+/** The path may name a pipe, so it is opened as non-blocking. */
+const APPEND = constants.O_WRONLY | constants.O_APPEND | constants.O_CREAT | (constants.O_NONBLOCK ?? 0);
 
 /**
  * Opens a log destination. `target` is a descriptor, or a path whose missing directories are created.
@@ -90,12 +92,21 @@ class Lines implements LogDestination {
 
   #open(path: string): number {
     mkdirSync(dirname(path), { recursive: true });
-    // The path may name a pipe, so it is opened as non-blocking.
-    return (this.#fd = openSync(
-      path,
-      constants.O_WRONLY | constants.O_APPEND | constants.O_CREAT | (constants.O_NONBLOCK ?? 0),
-      0o666,
-    ));
+    return (this.#fd = openSync(path, APPEND, 0o666));
+  }
+
+  /** Opens the path again if its file was renamed or removed. This needs no signal, so it works in any program. */
+  #followRotation(): void {
+    const old = this.#fd;
+    if (this.#path === undefined || old === undefined) return;
+    try {
+      const named = statSync(this.#path, { bigint: true, throwIfNoEntry: false });
+      if (named?.ino === fstatSync(old, { bigint: true }).ino) return;
+      this.#fd = openSync(this.#path, APPEND, 0o666);
+      closeSync(old);
+    } catch {
+      // The lines go to the old file until the new one can be opened.
+    }
   }
 
   write(line: string): void {
@@ -133,6 +144,7 @@ class Lines implements LogDestination {
   #writeNow(): string | undefined {
     const all = this.#take();
     let written = 0;
+    this.#followRotation();
     try {
       const fd = this.#fd ?? this.#open(this.#path ?? "");
       while (written < all.length) written += writeSync(fd, all, written);

@@ -1,0 +1,3 @@
+/** What other packages of Narses need from this one. No release promises these names. */
+export { userOf } from "./home/file-access.ts";
+export { dryStart } from "./start/dry-start.ts";
