@@ -5,11 +5,13 @@ import {
   addMemberCommands,
   argument,
   collectReports,
+  CommandError,
   count,
   examples,
   EXIT,
   integerOption,
   readPassphrase,
+  refusalOf,
   refuseOldPrograms,
   table,
   usage,
@@ -24,7 +26,7 @@ import { formatForPeople, formatMinor } from "../../amount.ts";
 import { SWITCH_RULES } from "../../state-machine/notices.ts";
 import { ROLES, type Role } from "../../state-machine/operations.ts";
 import { RULES } from "../../state-machine/rules.ts";
-import { administer } from "../administer.ts";
+import { administer, submitApproval } from "../administer.ts";
 import { withConnection, withLedger } from "../connection.ts";
 
 type Args = readonly (string | undefined)[];
@@ -34,13 +36,20 @@ async function createAsset(
   args: Args,
   flags: ClientFlags & { readonly decimals: number; readonly issuer?: string; readonly name?: string },
 ): Promise<undefined> {
-  return withLedger(context, flags, async ({ ledger }) => {
-    const { result, seq } = await administer(ledger, {
+  return withLedger(context, flags, async ({ ledger, publicKey }) => {
+    const operation = {
       type: "asset.create",
       code: argument(args, 0),
       decimals: flags.decimals,
       issuer: flags.issuer,
       name: flags.name,
+    } as const;
+    const { result, seq } = await ledger.submit(operation).catch((error: unknown) => {
+      if (refusalOf(error)?.code !== "APPROVAL_NEEDED") throw error;
+      if (flags.issuer !== undefined) return submitApproval(ledger, operation);
+      const advice = `each must name the same issuer. To propose your own key, add: --issuer ${publicKey}`;
+      const message = `several admins must approve a new asset, and ${advice}`;
+      throw new CommandError("APPROVAL_NEEDED", EXIT.refused, message, { field: "issuer" });
     });
     context.output.result(
       { ...result, block: seq },
@@ -110,13 +119,19 @@ async function setMember(
       throw usage(`--role ${JSON.stringify(role)} is unknown; use ${ROLES.join(" or ")}`, "role");
     return known;
   });
-  return withLedger(context, flags, async ({ ledger }) => {
+  return withLedger(context, flags, async ({ ledger, epochs }) => {
     const { result, seq } = await administer(ledger, {
       type: "member.set",
       publicKey: argument(args, 0),
       name: flags.name,
       roles,
     });
+    const { clients, clientKeys } = epochs.current.cluster;
+    if (roles.length > 0 && clients === "listed" && !clientKeys.includes(result.publicKey))
+      context.output.note(
+        "this cluster lists its clients, and refuses the key until this plan is signed and applied: " +
+          `narses-ledger cluster plan admit.json --admit ${result.publicKey}`,
+      );
     context.output.result(
       { ...result, block: seq },
       `key ${result.publicKey.slice(0, 16)}… has ` +
