@@ -68,6 +68,8 @@ export const SECTIONS: readonly Section[] = [
     pages: [
       "deployment",
       "founding",
+      "as-a-party",
+      "users-and-files",
       "configuration",
       "networking",
       "kubernetes",

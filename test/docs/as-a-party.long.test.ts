@@ -1,0 +1,120 @@
+/** Follows the page for parties, and the ledger's administration with one owner and with four. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { expect, onTestFinished, test } from "vitest";
+import { temporaryDirectory } from "../support/directories.ts";
+import { reservePorts } from "../support/ports.ts";
+import { Follower, type Edit } from "./follower.ts";
+
+const root = fileURLToPath(new URL("../../", import.meta.url));
+const ADMINISTRATION = "applications/ledger-administration.md";
+const READY = /^ready/m;
+const PENDING = /APPROVAL_PENDING/;
+
+function readerOf(...pages: readonly string[]): Follower {
+  const reader = new Follower(
+    pages.map((page) => join(root, "apps/docs", page)),
+    temporaryDirectory(),
+  );
+  const program = `"${process.execPath}" "${root}apps/ledger/bin/narses-ledger.js"`;
+  reader.prelude = `umask 077; export NARSES_DIR=acme; npx() { shift; ${program} "$@"; }`;
+  onTestFinished(() => reader.stopAll());
+  return reader;
+}
+
+const keyIn = ({ directory }: Follower, file: string, field = "publicKey"): string =>
+  JSON.parse(readFileSync(join(directory, file), "utf8"))[field];
+
+/** With `admit`, the ledger is a founded one, which needs two approvals and lists its clients. */
+async function administer(reader: Follower, admit?: (key: string) => Promise<void>): Promise<void> {
+  const approve = async (command: string, ...edits: readonly Edit[]) => {
+    if (admit) await reader.follow(command, ...edits, ["npx", "NARSES_DIR=birch npx"]).ends(PENDING, 4);
+    return reader.follow(command, ...edits).ends();
+  };
+  await reader.follow("key create").ends();
+  const carol = keyIn(reader, "carol.key");
+  const output = await approve("member set", ["PUBLIC_KEY", carol]);
+  expect(output.includes(`--admit ${carol}`)).toBe(admit !== undefined);
+  await admit?.(carol);
+  await reader.follow("account create carol").ends();
+  await approve("asset create", ["ISSUER_KEY", keyIn(reader, "acme/admin.key")]);
+  await reader.follow("issue alice").ends();
+  for (const command of ["overdraft", "freeze", "unfreeze"]) await approve(`account ${command}`);
+}
+
+test("one owner administers a ledger", async () => {
+  const reader = readerOf(ADMINISTRATION);
+  const [port] = await reservePorts(1);
+  await reader.shell(`npx narses-ledger init acme --replicas 1 --port ${port}`).ends();
+  await reader.shell("npx narses-ledger start --home acme/replica-0").prints(READY);
+  await reader.shell("npx narses-ledger account create alice").ends();
+  await administer(reader);
+  expect(reader.notRun).toEqual([]);
+});
+
+test("four parties found and administer a ledger, replace a party and restore a backup", {
+  timeout: 1_800_000,
+}, async () => {
+  const reader = readerOf("operate/as-a-party.md", ADMINISTRATION);
+  const ports = [...(await reservePorts(9))];
+  const host = (name: string): Edit => [`${name}.example`, `127.0.0.1:${ports.pop()}`];
+  const as = (party: string, command: string, ...edits: readonly Edit[]) =>
+    reader.follow(command, ...edits, ["acme", party]);
+  const staying = ["acme", "birch", "cobalt"];
+  const joinAndStart = async (party: string, home: string) => {
+    const review = await as(party, `member review ${home} `, ["--cluster", "--json --cluster"]).ends();
+    const [, fingerprint = ""] = /"fingerprint": ?"([^"]+)"/.exec(review) ?? [];
+    await as(party, `member join ${home} `, ["FINGERPRINT", fingerprint]).ends();
+    await as(party, `start --home ${home}`).prints(READY);
+  };
+  const apply = async (plan: string, signers = staying) => {
+    for (const party of signers) await as(party, "cluster sign", ["rules.json", plan]).ends();
+    await as("birch", "cluster apply", ["rules.json", `${plan} --timeout 120`]).ends();
+  };
+
+  for (const party of [...staying, "delta"]) {
+    await as(party, "member new acme ", host("acme")).ends();
+    await reader.shell(`cp ${party}/member.json ${party}.json`).ends();
+  }
+  const likeRelease3 = "--set workMax=0 --set idempotencyMs=0 --set compactViewChange=false";
+  await reader.follow("init founding", ["founding", `founding ${likeRelease3}`]).ends();
+  await Promise.all([...staying, "delta"].map((party) => joinAndStart(party, "acme")));
+  for (const command of ["create alice", "create bob", "bob 30.00", "plan rules.json"])
+    await reader.follow(command).ends();
+  await apply("rules.json");
+  await reader.shell("npx narses-ledger asset create USD --decimals 2").ends(/--issuer [0-9a-f]{64}/, 4);
+  await administer(reader, async (key) => {
+    await reader.shell(`npx narses-ledger cluster plan admit.json --admit ${key}`).ends();
+    await apply("admit.json");
+  });
+
+  await reader.follow("cluster show").ends();
+  await reader.follow("member new elm", host("elm"), ["cluster.json", "acme/cluster.json"]).ends();
+  const elm = reader.follow("start --home elm");
+  await elm.prints(/waiting until/);
+  await reader.shell("cp elm/member.json elm.json").ends();
+  await reader.follow("plan elm-joins", ["DELTA_KEY", keyIn(reader, "delta.json", "adminKey")]).ends();
+  const parties = [...staying, "elm"];
+  await apply("elm-joins.json", parties);
+  await elm.prints(READY);
+  await reader.follow("admins set", ["delta", "elm"]).ends(PENDING, 4);
+  await reader.follow("admins set", ["delta", "elm"], ["--dir acme", "--dir birch"]).ends();
+
+  await as("elm", "snapshot save").ends();
+  await reader.shell("npx narses-ledger stop --home cobalt; rm -r cobalt/data").ends();
+  await as("cobalt", "monday.snapshot --home").ends();
+  await as("cobalt", "--rejoin").prints(READY);
+
+  await reader.stopAll();
+  for (const party of parties) {
+    await as(party, "member new acme-2", host("acme"), ["--name acme", `--name ${party}`]).ends();
+    await reader.shell(`cp ${party}-2/member.json ${party}.json`).ends();
+  }
+  await reader.follow("--new-cluster").ends();
+  for (const party of staying) await as(party, "recover sign").ends();
+  await Promise.all(parties.map((party) => joinAndStart(party, "acme-2")));
+  await reader.follow("bob 1.00").ends();
+  await reader.shell("npx narses-ledger account show bob --dir elm-2").ends(/31\.00/);
+  expect(reader.notRun).toEqual([]);
+});
