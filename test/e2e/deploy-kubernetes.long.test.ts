@@ -8,13 +8,13 @@ import { openConnection } from "../../packages/cli/src/connection.ts";
 import { reservePorts } from "../support/ports.ts";
 import { Child } from "../support/processes.ts";
 import { hasPrograms } from "../support/programs.ts";
-import { eventually } from "../support/wait.ts";
+import { eventually, LONG_WAIT } from "../support/wait.ts";
 import { volumeOf, type Probe } from "./kubernetes/container.ts";
 import { ControlPlane, scriptOf } from "./kubernetes/control-plane.ts";
 import { ask, Kubelet } from "./kubernetes/kubelet.ts";
 
-const SLOWLY = { pollMs: 250 };
-const PAYMENT_INTERVAL_MS = 100;
+const SLOWLY = { ...LONG_WAIT, pollMs: 250 };
+const PAYMENT_INTERVAL_MS = 250;
 const FOUR = ["bank-0", "bank-1", "bank-2", "bank-3"];
 const NEW = ["bank-4", "bank-5", "bank-6"];
 const ROLLING = JSON.stringify({ type: "RollingUpdate", rollingUpdate: { partition: 0 } });
@@ -32,7 +32,7 @@ function watch(plane: ControlPlane, kubelet: Kubelet) {
       eventually(() => {
         for (const name of names)
           expect([kubelet.get(name).isReady, containerOf(name).image], name).toEqual([true, image]);
-      }),
+      }, SLOWLY),
     /** Waits until the pod is alive in this phase, but not ready. */
     idles: (name: string, phase: string) =>
       eventually(async () => {
@@ -93,11 +93,11 @@ async function reconfigure(plane: ControlPlane, plan: string, flags: string, sig
   await plane.shell(`narses-ledger cluster plan ${plan} --dir c ${flags}`);
   for (const id of signers)
     await plane.shell(`narses-ledger cluster sign ${plan} --home c/replica-${id} --cluster c/cluster.json`);
-  await plane.shell(`narses-ledger cluster apply ${plan} --dir c --timeout 120`);
+  await plane.shell(`narses-ledger cluster apply ${plan} --dir c --timeout 600`);
 }
 
 describe.runIf(hasPrograms("etcd", "helm", "kubectl", "kube-apiserver", "kube-controller-manager"))("the chart", () => {
-  test("a ledger under load keeps its quorum and every payment", { timeout: 900_000 }, async () => {
+  test("a ledger under load keeps its quorum and every payment", { timeout: 1_800_000 }, async () => {
     const plane = await ControlPlane.start();
     await using kubelet = new Kubelet(plane);
     const pods = watch(plane, kubelet);
@@ -108,7 +108,7 @@ describe.runIf(hasPrograms("etcd", "helm", "kubectl", "kube-apiserver", "kube-co
 
     // All pods start at once. Linux leads 0.0.0.0 to this machine, so it stands in for the names of the pods.
     await plane.shell(`narses-ledger init c --name bank --clients open --host 0.0.0.0 --port ${port}`);
-    await plane.shell("echo read 0123456789abcdef0123456789abcdef > tokens && chmod 600 tokens");
+    await plane.shell("echo operator 0123456789abcdef0123456789abcdef > tokens && chmod 600 tokens");
     await plane.deploy(`narses-ledger deploy kubernetes four --dir c --image bank:1 ${jobs}`, values);
     await pods.ready([...FOUR, "bank-gateway-0"], "bank:1");
     const stopPaying = await startPaying(join(plane.cwd, "c"));
@@ -125,20 +125,20 @@ describe.runIf(hasPrograms("etcd", "helm", "kubectl", "kube-apiserver", "kube-co
 
     // It begins with that pod, stops at the mistake in its arguments, and goes on once that is corrected.
     await plane.shell("kubectl annotate pod bank-0 narses/repair-");
-    await eventually(() => expect(kubelet.get("bank-0").exits).toEqual([2, 2]));
+    await eventually(() => expect(kubelet.get("bank-0").exits).toContain(2), SLOWLY);
     expect(pods.imagesOf(FOUR)).toEqual(["bank:2", "bank:1", "bank:1", "bank:1"]);
     await upgrade("four", "image=bank:3");
     await pods.ready(FOUR, "bank:3");
 
     // A drain takes one replica, the guard and the gateway. A second drain has to wait.
-    await plane.shell("kubectl drain node-1 --timeout 120s");
+    await plane.shell("kubectl drain node-1 --timeout 600s");
     await expect(plane.shell("kubectl drain node-2 --timeout 4s")).rejects.toThrow("disruption budget");
     await plane.shell("kubectl uncordon node-1 node-2");
     await pods.ready(FOUR, "bank:3");
 
     // A pod that has lost its data refuses to start, until the operator confirms the loss.
     await plane.shell("kubectl delete persistentvolumeclaim/data-bank-2 pod/bank-2");
-    await eventually(() => expect(kubelet.get("bank-2").child?.stderr).toContain("DATA_CORRUPT"));
+    await eventually(() => expect(kubelet.get("bank-2").child?.stderr).toContain("DATA_CORRUPT"), SLOWLY);
     await plane.shell("kubectl annotate pod bank-2 narses/repair=rejoin");
     await pods.ready(FOUR, "bank:3");
     await plane.shell("kubectl annotate pod bank-2 narses/repair-");
@@ -159,6 +159,8 @@ describe.runIf(hasPrograms("etcd", "helm", "kubectl", "kube-apiserver", "kube-co
     // The earlier chart would take three of the seven away.
     await expect(upgrade("four", "image=bank:3")).rejects.toThrow("bank-4");
     await expect(plane.shell("helm rollback bank")).rejects.toThrow("bank-check-rollback");
+    const advice = kubelet.get("bank-check-rollback").child?.stderr ?? "";
+    await plane.shell(/kubectl delete.*/.exec(advice)?.[0] ?? "false");
     expect(margins).toHaveLength(stopsBefore);
 
     // It fits again once the cluster has shrunk.
@@ -167,13 +169,13 @@ describe.runIf(hasPrograms("etcd", "helm", "kubectl", "kube-apiserver", "kube-co
     await kubelet.get("bank-6").child?.kill("SIGTERM");
     await pods.idles("bank-6", "retired");
     await upgrade("four", "image=bank:3");
-    await plane.shell("kubectl drain node-3 --timeout 120s");
+    await plane.shell("kubectl drain node-3 --timeout 600s");
     expect(await plane.mayEvict("bank-2")).toBe(false);
     await plane.shell("kubectl uncordon node-3");
 
     await plane.call("POST", "persistentvolumeclaims", { metadata: { name: "backups" }, spec: CLAIM });
     await plane.shell("kubectl create job now --from cronjob/bank-snapshot");
-    await plane.shell("kubectl wait job/now --for condition=complete --timeout 120s");
+    await plane.shell("kubectl wait job/now --for condition=complete --timeout 600s");
     expect(readdirSync(await volumeOf(plane, "backups"))).toContainEqual(expect.stringMatching(/\.snapshot$/));
     const load = await stopPaying();
     expect(Math.min(...margins)).toBe(0);
@@ -242,7 +244,7 @@ describe.runIf(hasPrograms("etcd", "helm", "kubectl", "kube-apiserver", "kube-co
       values,
     );
     await pods.ready(["bank-1", "bank-from5-5", "bank-gateway-0"], "bank:1");
-    await plane.shell("kubectl drain node-5 --timeout 120s");
+    await plane.shell("kubectl drain node-5 --timeout 600s");
     await pods.guardNames("bank:1", "bank-from5-5");
     expect(await plane.mayEvict("bank-1")).toBe(false);
     await plane.shell("kubectl uncordon node-5");

@@ -8,7 +8,7 @@ import type { Child } from "../../support/processes.ts";
 import { startContainer, type Pod, type Probe } from "./container.ts";
 import type { ControlPlane } from "./control-plane.ts";
 
-const SYNC_MS = 500;
+const SYNC_MS = 1_000;
 const RESTART_MS = 4_000;
 
 export interface RunningPod {

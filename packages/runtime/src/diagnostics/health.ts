@@ -41,7 +41,8 @@ export function healthOf(status: ReplicaStatus, parameters: Parameters): Health 
   if (behind > parameters.checkpointInterval) unready.push(`${behind} slots behind: executed ${status.head.seq}`);
   else if (status.transfer !== null) unready.push("fetches the state from its peers");
   // An orchestrator stops the next replica once this one is ready, so this one must vote by then.
-  if (engine.silence?.cause === "recalling") unready.push(`does not vote yet: ${engine.silence.reason}`);
+  if (engine.silence?.cause === "recalling" && problems.length === 0)
+    unready.push(`does not vote yet: ${engine.silence.reason}`);
   if (status.pendingBundles >= parameters.pendingBundlesMax) {
     unready.push(`${status.pendingBundles} request bundles are pending, which is the limit, so new ones are refused`);
   }

@@ -7,7 +7,8 @@ import https from "node:https";
 const ACCOUNT = "/var/run/secrets/kubernetes.io/serviceaccount";
 const ADMIN_CERTIFICATE = "/tls/tls.crt";
 const ADMIN_TOKEN = "/token/token";
-const TIMEOUT_MS = 3_000;
+const KUBERNETES_TIMEOUT_MS = 15_000;
+const REPLICA_TIMEOUT_MS = 3_000;
 /** A longer answer is dropped. A list of 256 pods fits. */
 const ANSWER_BYTES_MAX = 8 << 20;
 
@@ -24,10 +25,7 @@ async function ask(options, body) {
   const text = body === undefined ? "" : JSON.stringify(body);
   /** @type {http.IncomingMessage} */
   const response = await new Promise((resolve, reject) => {
-    request({ ...options, signal: AbortSignal.timeout(TIMEOUT_MS) }, resolve)
-      .on("error", reject)
-      .setHeader("content-length", Buffer.byteLength(text))
-      .end(text);
+    request(options, resolve).on("error", reject).setHeader("content-length", Buffer.byteLength(text)).end(text);
   });
   const chunks = [];
   let bytes = 0;
@@ -49,6 +47,7 @@ export async function askKubernetes(method, resource, content) {
   const group = resource.startsWith("pods") ? "api/v1" : "apis/apps/v1";
   const options = {
     method,
+    signal: AbortSignal.timeout(KUBERNETES_TIMEOUT_MS),
     host: process.env["KUBERNETES_SERVICE_HOST"],
     port: process.env["KUBERNETES_SERVICE_PORT"],
     path: `/${group}/namespaces/${read(`${ACCOUNT}/namespace`)}/${resource}`,
@@ -89,6 +88,7 @@ export async function askReplica({ spec, status }) {
     port: ports[0].containerPort,
     path: "/status",
     agent: false,
+    signal: AbortSignal.timeout(REPLICA_TIMEOUT_MS),
     ...(readinessProbe.httpGet.scheme === "HTTPS" && pinnedCertificate()),
     ...(existsSync(ADMIN_TOKEN) && { headers: { authorization: `Bearer ${adminToken()}` } }),
   });
