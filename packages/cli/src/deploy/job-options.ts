@@ -41,7 +41,7 @@ export class JobOptions {
       throw this.refuse(message.replace(/^error: /, ""));
     });
     for (const option of command.options) {
-      const kind = /<(.+)>/.exec(option.flags)?.[1];
+      const kind = /<([^<>]+)>/.exec(option.flags)?.[1];
       const record = (value?: string): void => void this.given.push({ flag: `--${option.name()}`, value, kind });
       parser.addOption(option).on(`option:${option.name()}`, record);
     }

@@ -73,7 +73,7 @@ function pinnedCertificate() {
 
 /** The file holds a single token, or a role and a token on each line. */
 function adminToken() {
-  const [first, second] = /^\s*([^#\s][^#\n]*)/m.exec(read(ADMIN_TOKEN))?.[1]?.trim().split(/\s+/) ?? [];
+  const [first, second] = /^[ \t]*([^#\s][^#\n]*)/m.exec(read(ADMIN_TOKEN))?.[1]?.trim().split(/\s+/) ?? [];
   return second ?? first;
 }
 
