@@ -43,13 +43,16 @@ const LEVELS = ["debug", "info", "warn", "error", "silent"];
  * does not need. Such an option may have been meant for another machine.
  */
 function startNote(
-  { first, now: { replica, disk, engine, halted } }: { readonly first: ReplicaStatus; readonly now: ReplicaStatus },
+  { first, now }: { readonly first: ReplicaStatus; readonly now: ReplicaStatus },
   { rejoin, trustSurvivors }: StartFlags,
   name: string,
 ): string | undefined {
+  const { replica, disk, engine, halted, transfer } = now;
   if (typeof disk?.frozenMs === "number")
     return `replica ${replica} is frozen, because its disk is full; to see how much space it needs, run: ${name} why`;
-  if (halted !== null) return `replica ${replica} executes nothing: ${halted}; to see what to do, run: ${name} why`;
+  // A state transfer also halts execution, but it needs no operator.
+  if (halted !== null && transfer === null)
+    return `replica ${replica} executes nothing: ${halted}; to see what to do, run: ${name} why`;
   if (engine.silence?.cause === "amnesia")
     return `replica ${replica} does not vote yet; to see why, and what it is waiting for, run: ${name} why`;
   const hadVoteLog = first.engine.silence?.cause === "recalling";
