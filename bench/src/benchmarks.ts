@@ -24,6 +24,7 @@ import {
   sizesParts,
   throughputParts,
 } from "./presets.ts";
+import { replay } from "./replay/replay.ts";
 import { writeResult } from "./write.ts";
 import { worstRequests } from "./worst/worst-requests.ts";
 
@@ -123,6 +124,12 @@ const WORST: Benchmark = {
   seconds: ({ tiny }) => (tiny ? 90 : 360),
   run: worstRequests,
 };
+const REPLAY: Benchmark = {
+  name: "replay",
+  title: "The same slots on one replica of each variant, in lock-step",
+  seconds: (flags) => byLength(flags, 10, 40, 120),
+  run: replay,
+};
 
 export const BENCHMARKS: readonly Benchmark[] = [
   COMPLEXITY,
@@ -130,6 +137,7 @@ export const BENCHMARKS: readonly Benchmark[] = [
   LATENCY,
   TARGETS,
   RATIOS,
+  REPLAY,
   SIZES,
   LEDGER,
   MIRRORS,

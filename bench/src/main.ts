@@ -8,6 +8,7 @@ import { compare } from "./compare.ts";
 import { readOrders } from "./load/standing-orders.ts";
 import { isInterrupted } from "./presets.ts";
 import { REFERENCE, writeReadme, writeTargets } from "./reference.ts";
+import { REPLAYS } from "./replay/replay.ts";
 import { SUBJECTS } from "./worst/worst-requests.ts";
 
 const program = new Command("bench")
@@ -36,6 +37,11 @@ function clusterSizes(text: string): readonly number[] {
   throw new InvalidArgumentError(`Give numbers from 4 to ${REPLICAS_MAX}, such as 4,16,64.`);
 }
 
+function positive(text: string): number {
+  if (/^[1-9]\d{0,9}$/.test(text)) return Number(text);
+  throw new InvalidArgumentError("Give a whole number of at least 1.");
+}
+
 for (const benchmark of BENCHMARKS) {
   const command = lengths(program.command(benchmark.name).description(benchmark.title))
     .option("--out <directory>", "the directory for the report (default: bench/results/<time>-<name>)")
@@ -53,6 +59,13 @@ for (const benchmark of BENCHMARKS) {
     command
       .option("--baseline <directory>", "a checkout of the release to compare with", (path) => resolve(path))
       .option("--baseline-node <program>", "the Node program for that release (default: this one)");
+  if (benchmark.name === "replay")
+    command
+      .option("--baseline <directory>", "a checkout of the release to compare with", (path) => resolve(path))
+      .option("--variant <settings...>", "further variants, each like stateBits=20,cacheMib=256,checkout=DIR")
+      .addOption(new Option("--only <loads...>", "replay only these").choices(Object.keys(REPLAYS)))
+      .option("--operations <count>", "the operations of each load, of which the last third is measured", positive)
+      .option("--cache-mib <size>", "the cache of all variants (default: each release's own)", positive);
   if (benchmark.name === "worst")
     command.addOption(
       new Option("--only <products...>", "measure only these").choices(SUBJECTS.map(({ name }) => name)),

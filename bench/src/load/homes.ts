@@ -1,11 +1,11 @@
-/** Creates the files of a temporary local cluster: keys, the cluster file and a home directory per replica. */
-import { mkdirSync, mkdtempSync, writeFileSync } from "node:fs";
+/** Creates a temporary local cluster with the product's own `init`, so that it has the defaults that users get. */
+import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { freePorts } from "@narses/cli";
-import { faultsTolerated, type ClusterConfig, type EngineName, type Parameters } from "@narses/core";
-import { createKeyFile } from "@narses/crypto";
+import type { ClusterConfig, EngineName } from "@narses/core";
 import { loadCluster } from "@narses/host";
+import { runCommand, settingsOf, type Variant } from "./variant.ts";
 
 export interface Homes {
   /** The directory that holds everything. The caller removes it at the end. */
@@ -15,35 +15,16 @@ export interface Homes {
   readonly homes: readonly string[];
 }
 
-/**
- * Creates the homes of `n` replicas. `engine` defaults to PBFT. The other engines tolerate no Byzantine replica, so
- * they get `f` = 0.
- */
-export async function createHomes(n: number, parameters: Partial<Parameters>, engine?: EngineName): Promise<Homes> {
+/** Creates the homes of `n` replicas. `engine` defaults to PBFT. */
+export async function createHomes(product: string, n: number, variant: Variant, engine?: EngineName): Promise<Homes> {
   const directory = mkdtempSync(join(tmpdir(), "narses-bench-"));
-  const port = await freePorts(n);
-  const homes = Array.from({ length: n }, (_, id) => join(directory, `replica-${id}`));
-  const replicas = homes.map((home, id) => {
-    mkdirSync(home, { mode: 0o700 });
-    const key = createKeyFile(join(home, "replica.key"), { kind: "replica" });
-    return {
-      id,
-      publicKey: key.publicKey,
-      networkKey: key.kind === "replica" ? key.networkKey : "",
-      addresses: [`/ip4/127.0.0.1/tcp/${port + id}`],
-    };
-  });
-  const json = JSON.stringify({
-    version: 1,
-    name: "bench",
-    ...(engine !== undefined && { engine }),
-    f: engine === undefined ? faultsTolerated(n) : 0,
-    replicas,
-    parameters,
-  });
-  homes.forEach((home, id) => {
-    writeFileSync(join(home, "cluster.json"), json);
-    writeFileSync(join(home, "replica.json"), JSON.stringify({ replica: id }));
-  });
-  return { directory, cluster: await loadCluster(join(homes[0] ?? directory, "cluster.json")), homes };
+  try {
+    const flags = ["--replicas", String(n), "--port", String(await freePorts(n)), "--engine", engine ?? "pbft"];
+    await runCommand(product, variant, ["init", directory, ...flags, ...settingsOf(variant)]);
+    const homes = Array.from({ length: n }, (_, id) => join(directory, `replica-${id}`));
+    return { directory, cluster: await loadCluster(join(directory, "cluster.json")), homes };
+  } catch (error) {
+    rmSync(directory, { recursive: true, force: true });
+    throw error;
+  }
 }

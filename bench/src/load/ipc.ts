@@ -116,6 +116,32 @@ export class Child {
     });
   }
 
+  /** Waits for `work`, but fails with the child's output as soon as the child ends. */
+  whileRunning<T>(work: Promise<T>): Promise<T> {
+    const id = this.#nextId++;
+    return new Promise<T>((resolve, reject) => {
+      this.#open.set(id, { resolve: () => undefined, reject });
+      work.then(resolve, reject);
+      if (!this.running) reject(new NarsesError("CLOSED", `${this.name} has ended: ${this.#output}`));
+    }).finally(() => this.#open.delete(id));
+  }
+
+  /** Waits until the child prints a text that matches. */
+  printed(pattern: RegExp): Promise<void> {
+    return this.whileRunning(
+      new Promise((resolve) => {
+        this.#process.stdout?.on("data", () => {
+          if (pattern.test(this.#output)) resolve();
+        });
+      }),
+    );
+  }
+
+  /** Suspends or continues the child, on the systems that can. */
+  signal(signal: "SIGSTOP" | "SIGCONT"): void {
+    if (process.platform !== "win32") this.#process.kill(signal);
+  }
+
   /** Lets the child exit by itself, so it writes its CPU profile. Kills it if it has not exited after `END_MS`. */
   async end(): Promise<void> {
     if (this.#process.connected) this.#process.disconnect();

@@ -63,7 +63,7 @@ export function argumentsOf(
 }
 
 /** With NARSES_BENCH_PROFILE=<directory> every child writes a CPU profile there when it ends. */
-function profiling(): readonly string[] {
+export function profiling(): readonly string[] {
   const directory = process.env["NARSES_BENCH_PROFILE"];
   return directory === undefined ? [] : ["--cpu-prof", `--cpu-prof-dir=${directory}`];
 }

@@ -79,7 +79,7 @@ export class Stage {
   static async open(options: StageOptions): Promise<Stage> {
     const { n, engine, clients, bundlesInFlight } = options;
     const parameters = { ...options.parameters, ...options.variant?.parameters };
-    const stage = new Stage(options, await createHomes(n, parameters, engine));
+    const stage = new Stage(options, await createHomes("narses", n, { ...options.variant, parameters }, engine));
     try {
       await Promise.all([stage.load, ...stage.replicas].map((child) => child.ready));
       await stage.#untilMeshed();

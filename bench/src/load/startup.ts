@@ -15,7 +15,7 @@ export interface Startup {
 }
 
 export async function startup(program: Program, n: number): Promise<Startup> {
-  const homes = await createHomes(n, {});
+  const homes = await createHomes("narses", n, {});
   const load = loadChild(program);
   const replicas: Child[] = [];
   try {

@@ -123,7 +123,7 @@ async function measure(store: EtcdStore, home: string, options: BenchOptions): P
 }
 
 export async function state(options: BenchOptions): Promise<Measured> {
-  const { directory, homes } = await createHomes(1, PARAMETERS);
+  const { directory, homes } = await createHomes("narses", 1, { parameters: PARAMETERS });
   const [home = directory] = homes;
   writeFileSync(join(home, "replica.json"), JSON.stringify(SETTINGS));
   try {
