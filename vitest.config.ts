@@ -15,6 +15,7 @@ const ALONE = [
   "packages/host/test/log.test.ts",
   "packages/host/test/synced-files.test.ts",
   "packages/host/test/without-leveldb.test.ts",
+  "packages/storage/test/page-log.test.ts",
   "packages/wire/test/browser.test.ts",
   "packages/wire/test/fuzz.test.ts",
   "packages/wire/test/invalid.test.ts",

@@ -38,6 +38,7 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     "paxos",
     "raft",
     "storage/portable",
+    "storage/internal",
     "network/frames",
     "execution",
     "client",

@@ -77,7 +77,7 @@ test("four parties found and administer a ledger, replace a party and restore a 
     await as(party, "member new acme ", host("acme")).ends();
     await reader.shell(`cp ${party}/member.json ${party}.json`).ends();
   }
-  const likeRelease3 = "--set workMax=0 --set idempotencyMs=0 --set compactViewChange=false";
+  const likeRelease3 = "--set workMax=0 --set idempotencyMs=0 --set compactViewChange=false --set pageLog=false";
   await reader.follow("init founding", ["founding", `founding ${likeRelease3}`]).ends();
   await Promise.all([...staying, "delta"].map((party) => joinAndStart(party, "acme")));
   for (const command of ["create alice", "create bob", "bob 30.00", "plan rules.json"])

@@ -7,6 +7,7 @@ export const CHOSEN_PARAMETERS: readonly string[] = [
   "workMax",
   "idempotencyMs",
   "compactViewChange",
+  "pageLog",
   "bundleBytesMax",
   "sessionsMax",
   "requestTimeoutTicks",

@@ -96,7 +96,12 @@ export async function makeHomes({ engine, parameters = {}, listen }: HomesOption
     replicas: keys.map((key, id) => ({ id: replicaId(id), ...key, addresses: [loopback(listen[id])] })),
     clients: "open",
     clientKeys: [],
-    parameters: { ...DEFAULT_PARAMETERS, ...(engine === undefined && { compactViewChange: true }), ...parameters },
+    parameters: {
+      ...DEFAULT_PARAMETERS,
+      pageLog: true,
+      ...(engine === undefined && { compactViewChange: true }),
+      ...parameters,
+    },
     genesis: null,
   };
   for (const [id, home] of homes.entries()) {

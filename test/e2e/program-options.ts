@@ -2,6 +2,7 @@
  * The crash points at which a replica kills itself. A row names a record and the message that may be sent only once
  * that record is durable. A moment is a point in that sequence of writing, syncing and sending.
  */
+import type { CleaningMoment } from "./cleaning-kills.ts";
 
 export const MOMENTS = [
   "before the record is written",
@@ -50,5 +51,7 @@ export interface CrashSpec {
 
 /** The second argument of replica-program.ts, which is passed as JSON. */
 export interface ProgramOptions {
+  /** The moment of cleaning the page log at which the replica dies. It then also has the smallest cache. */
+  readonly cleaning?: CleaningMoment;
   readonly crash?: CrashSpec;
 }

@@ -19,10 +19,11 @@ import { silentLogger, type ReplicaTransport } from "@narses/runtime";
 import { nodeFileSystem, openVoteLog, type File, type FileSystem, type VoteLogOptions } from "@narses/storage";
 import { clusterId as clusterIdOf, createCodec } from "@narses/wire";
 import type { CrashSpec, ProgramOptions } from "./program-options.ts";
+import { dieWhileCleaning } from "./cleaning-kills.ts";
 import { counter } from "./homes.ts";
 
 const [home = "", json = "{}"] = process.argv.slice(2);
-const { crash: spec } = JSON.parse(json) as ProgramOptions;
+const { crash: spec, cleaning } = JSON.parse(json) as ProgramOptions;
 const { cluster, self } = await loadHomeFiles(home);
 const n = cluster.replicas.length;
 const { checkpointInterval } = cluster.parameters;
@@ -206,7 +207,9 @@ function announcedBy(frame: Uint8Array): boolean {
   return decoded.ok && armed?.announces(decoded.value) === true;
 }
 
+if (cleaning !== undefined) dieWhileCleaning(cleaning, die);
 const replica = await startReplica({
+  ...(cleaning && { cacheBytes: 1 << 20 }),
   home,
   app,
   logger: silentLogger,

@@ -99,8 +99,8 @@ export class Seats {
     this.#here.delete(id);
   }
 
-  spawn(id: number, crash?: CrashSpec): Child {
-    const options: ProgramOptions = crash === undefined ? {} : { crash };
+  spawn(id: number, crash?: CrashSpec, cleaning?: ProgramOptions["cleaning"]): Child {
+    const options: ProgramOptions = { ...(crash && { crash }), ...(cleaning && { cleaning }) };
     const args = [this.homes.homes[id] ?? "", JSON.stringify(options)];
     const process_ = spawn(process.execPath, [...this.#program.argv, ...args], {
       env: this.#proxy?.audit(id),

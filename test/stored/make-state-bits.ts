@@ -1,7 +1,7 @@
 /**
  * Makes a sample, FILE.tar.gz, for `state-bits.test.ts`: the home of a replica with `stateBits: 20`, whose state holds
  * pages that were written ahead of their checkpoint. Run it when one of these formats is new, and keep older samples.
- * With `--checkpoint-roots` after the file, the cluster also has that parameter.
+ * With `--checkpoint-roots` or `--page-log` after the file, the cluster also has that parameter.
  * node --import tsx --conditions=@narses/source test/stored/make-state-bits.ts FILE.tar.gz
  */
 import { spawnSync } from "node:child_process";
@@ -14,16 +14,17 @@ import { rules } from "./rules.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "narses-sample-"));
 const checkpointRoots = process.argv.includes("--checkpoint-roots");
-const parameters = { stateBits: 20, checkpointRoots, checkpointInterval: 16, logWindow: 32 };
+const pageLog = process.argv.includes("--page-log");
+const parameters = { stateBits: 20, checkpointRoots, pageLog, checkpointInterval: 16, logWindow: 32 };
 const {
   homes: [home = ""],
   adminKeyPath,
 } = await createCluster(join(directory, "cluster"), { replicas: 1, port: (await reservePorts(1))[0] ?? 0, parameters });
 const replica = await startReplica({ home, app: rules, logger: silentLogger, cacheBytes: 1 << 20 });
 const client = await replica.client(signingKeyFromSeed(loadKeyFile(adminKeyPath).seed));
-for (let i = 0; i < 16; i++) await client.submit({ put: `k${String(i)}`, value: i });
+for (let i = 0; i < 16; i++) await client.submit({ put: `k${String(i)}`, value: String(i).repeat(100 * i) });
 // These values are enough for an early write. Most replace pages of the checkpoint, and the last ones make new pages.
-for (let i = 10; i < 20; i++) await client.submit({ put: `k${String(i)}`, value: "x".repeat(60_000) });
+for (let i = 10; i < 20; i++) await client.submit({ put: `k${String(i)}`, value: "x".repeat(120_000) });
 const { head } = replica.status();
 await client.close();
 await replica.stop();

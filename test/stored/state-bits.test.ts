@@ -1,6 +1,6 @@
 /**
- * The home of a cluster with `stateBits: 20` must keep opening, also with pages that are ahead of its checkpoint, and
- * with blocks that repeat the root of that checkpoint.
+ * The home of a cluster with `stateBits: 20` must keep opening, also with pages that are ahead of its checkpoint,
+ * with blocks that repeat the root of that checkpoint, and with the page log.
  */
 import { spawnSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
@@ -25,6 +25,10 @@ const SAMPLES = Object.entries({
   "checkpoint-roots-1": {
     clusterId: "beb57b0c85e46b09f42b6523f2aba511c9c4c67078ca354d47a99c2296faed74",
     head: { seq: 26, block: "5fdec683a22769c8e4dfeccff57dcbcfa239392aec658025cccd7efded769969" },
+  },
+  "page-log-1": {
+    clusterId: "8c0d96b0353f407c698cee44211fb28476281d9f2161b9d696626320d257e3d2",
+    head: { seq: 26, block: "042be2506812eb8ca1f2ed59a29293317ea95b9d1e834b5c86b145c3e054523c" },
   },
 });
 

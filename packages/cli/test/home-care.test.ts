@@ -29,7 +29,10 @@ const inHome = (name: string) => site.path(`${HOME}/${name}`);
 const remove = (name: string) => rmSync(inHome(name), { recursive: true });
 beforeEach(async () => {
   site = new Site();
-  await site.createCluster({ replicas: 1, parameters: { workMax: 0, idempotencyMs: 0, compactViewChange: false } });
+  await site.createCluster({
+    replicas: 1,
+    parameters: { workMax: 0, idempotencyMs: 0, compactViewChange: false, pageLog: false },
+  });
   await site.submit("old", 8);
   await site.stable(8);
   await site.stop();

@@ -154,6 +154,11 @@ export interface Parameters {
    * The replicas also send fewer STATUS messages. New clusters have it.
    */
   readonly compactViewChange?: boolean;
+  /**
+   * Lets replicas and mirrors keep large pages of the state in append-only files, so that a large state costs far fewer
+   * writes. New clusters have it. A directory that has used it keeps this format, even if it is switched off.
+   */
+  readonly pageLog?: boolean;
 }
 
 export const TICK_MS = 10;
@@ -209,6 +214,7 @@ export const LATER_PARAMETERS: Readonly<
       | "workMax"
       | "idempotencyMs"
       | "compactViewChange"
+      | "pageLog"
     >
   >
 > = {
@@ -221,6 +227,7 @@ export const LATER_PARAMETERS: Readonly<
   workMax: 0,
   idempotencyMs: 0,
   compactViewChange: false,
+  pageLog: false,
 };
 
 /** Every parameter that a cluster file may name, with its default for small clusters. */
@@ -307,7 +314,14 @@ export function checkParameters(p: Parameters): void {
   range("parameters.timestampDelayMs", p.timestampDelayMs, 0, 86_400_000);
   if (typeof p.fastReads !== "boolean")
     throw invalid("parameters.fastReads", `must be true or false, got ${String(p.fastReads)}`);
-  for (const name of ["orderedKeys", "eventsOnce", "linear", "checkpointRoots", "compactViewChange"] as const) {
+  for (const name of [
+    "orderedKeys",
+    "eventsOnce",
+    "linear",
+    "checkpointRoots",
+    "compactViewChange",
+    "pageLog",
+  ] as const) {
     const value: unknown = p[name];
     if (value === undefined || typeof value === "boolean") continue;
     throw invalid(`parameters.${name}`, `must be true or false, got ${String(value)}`);

@@ -1,5 +1,5 @@
 /** Tests what a replica reports about damage on its disk, what it fetches, and what it does if no peer can help. */
-import { readdirSync, readFileSync } from "node:fs";
+import { readdirSync, readFileSync, rmSync } from "node:fs";
 import { crc32 } from "node:zlib";
 import { expect, test } from "vitest";
 import { openLevel, type Level } from "../../storage/src/level/open.ts";
@@ -83,6 +83,27 @@ test("a client's request that meets a damaged page starts a repair, which fetche
   expect(damage?.what).toMatch(/^page \d+ of state .* does not match its hash$/);
   expect(lastTransfer?.bytes).toBeLessThan(1_000);
   expect(cluster.log(3)).not.toContain("VOTES LOST");
+});
+
+test.for([
+  ["deleted", "stopped"],
+  ["deleted", "running"],
+  ["changed", "running"],
+])("a page file that is %s in a %s replica is found, and repaired from the peers", async ([damage, when]) => {
+  const cluster = await withHistory({}, "tcp");
+  await eventually(() => expect(cluster.replica(3).status().engine.stableSeq).toBe(24));
+  if (when === "stopped") await cluster.stop(3);
+  const file = firstFile(cluster, 3, "state", ".pages");
+  if (damage === "deleted") rmSync(file);
+  else flipBit(file, 8 * readFileSync(file).indexOf("note/"));
+  if (when === "stopped") await cluster.start(3);
+  else await cluster.replica(3).scrub();
+  await cluster.expectNoWrongAnswer(3);
+  await eventually(() => expect(cluster.replica(3).status().damage?.repaired).toBe(true));
+  await cluster.expectWhole(3, 0);
+  expect(cluster.replica(3).status().damage?.what).toContain(damage === "deleted" ? file : "does not match its hash");
+  await cluster.stop(2);
+  await cluster.order(2);
 });
 
 test("blocks that are missing without a trace, as release 0.2 left them, come back with block 0", async () => {

@@ -28,7 +28,11 @@ import {
 import { eventually } from "../../../test/support/wait.ts";
 
 const digestOf = (text: string): string => createHash("sha256").update(text).digest("hex");
-const noteOf = (number: number): string => [1, 2, 3, 4].map((part) => digestOf(`${number}/${part}`)).join(" and ");
+/** Every fifth note is so long that its page goes to the page log. */
+const noteOf = (number: number): string =>
+  numbers(number % 5 === 0 ? 9 : 2)
+    .map((part) => digestOf(`${number}/${part}`))
+    .join(" and ");
 const numbers = (count: number): readonly number[] => Array.from({ length: count }, (_, number) => number);
 
 interface Summary {

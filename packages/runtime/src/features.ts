@@ -16,6 +16,7 @@ const FEATURES: readonly string[] = [
   "work-budget",
   "idempotency-keys",
   "compact-view-change",
+  "page-log",
 ];
 
 /** Adds "may-read" if the state machine can decide who reads. Without that, `reads: "application"` admits no client. */

@@ -50,6 +50,7 @@ const REQUIREMENTS: readonly Requirement[] = [
     description: "the parameter compactViewChange",
     isUsedBy: ({ next }) => next.parameters.compactViewChange === true,
   },
+  { name: "page-log", description: "the parameter pageLog", isUsedBy: ({ next }) => next.parameters.pageLog === true },
 ];
 
 export function featuresNeededBy(step: PlanStep): readonly NeededFeature[] {

@@ -93,6 +93,7 @@ const NEWER_PARAMETERS = [
   "workMax",
   "idempotencyMs",
   "compactViewChange",
+  "pageLog",
 ] as const;
 
 /** Returns whether the change names a setting that release 0.2 does not know and that the cluster does not use yet. */

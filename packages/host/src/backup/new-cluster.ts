@@ -132,6 +132,7 @@ export async function createSuccessor(
       workMax: 0,
       idempotencyMs: 0,
       compactViewChange: false,
+      pageLog: false,
       ...old.parameters,
       orderedKeys: old.parameters.orderedKeys === true,
     },
@@ -164,7 +165,8 @@ export async function restoreHome(home: string, file: string, options: SnapshotO
   });
   try {
     refuseUsed(files, directory);
-    return { as: "genesis", origin, ...(await restoreGenesis(directory, file, origin, options)) };
+    const { pageLog } = files.cluster.parameters;
+    return { as: "genesis", origin, ...(await restoreGenesis(directory, file, origin, { ...options, pageLog })) };
   } finally {
     await directory.release();
   }

@@ -82,6 +82,7 @@ export async function restoreMember(home: string, file: string, options: Snapsho
         directory: directory.state,
         hasher,
         bucketBits: cluster.parameters.stateBits,
+        pageLog: cluster.parameters.pageLog,
       });
       try {
         await stagePages(await state.stage(), snapshot.pages(options));

@@ -43,10 +43,10 @@ export async function restoreGenesis(
   directory: Pick<DataDirectory, "state" | "clusterId">,
   file: string,
   origin: Origin,
-  { onProgress, signal }: SnapshotOptions,
+  { onProgress, signal, pageLog }: SnapshotOptions & { readonly pageLog?: boolean | undefined },
 ): Promise<RestoredGenesis> {
   const snapshot = await openSnapshotFile(file);
-  const state = await openStateStore({ directory: directory.state, hasher, bucketBits: origin.bits });
+  const state = await openStateStore({ directory: directory.state, hasher, bucketBits: origin.bits, pageLog });
   try {
     refuseOther(file, snapshot.clusterId, origin);
     const certified = { hasher, bits: origin.bits, root: origin.stateRoot };

@@ -108,7 +108,10 @@ const NEW_CLUSTERS: Partial<Parameters> = {
   eventsOnce: true,
   workMax: 250_000,
   idempotencyMs: 7 * 86_400_000,
+  pageLog: true,
 };
+/** An earlier release made its clusters without these, and the options that made them must still match. */
+const NEWER_DEFAULTS = ["workMax", "eventsOnce", "idempotencyMs", "pageLog", "checkpointRoots", "stateBits"];
 /** Without the compact view change, the defaults of these parameters shrink in a large cluster. */
 const WINDOW = ["checkpointInterval", "logWindow", "pipelineDepth"] as const;
 
@@ -172,9 +175,8 @@ function differences(
   wanted: ClusterConfig,
   { parameters }: CreateClusterOptions,
 ): readonly string[] {
-  // An earlier release made its clusters without these, and the options that made them must still match.
   const isCompared = (name: keyof Parameters): boolean =>
-    !["workMax", "eventsOnce", "idempotencyMs"].includes(name) || parameters?.[name] !== undefined;
+    !NEWER_DEFAULTS.includes(name) || parameters?.[name] !== undefined;
   const show = (value: unknown): string => {
     const text = value === undefined ? "none" : JSON.stringify(value);
     return text.length > 80 ? `${text.slice(0, 80)}…` : text;

@@ -81,8 +81,8 @@ export interface LinkStore {
 
 /** Release 0.3 would skip a link with one of these parameters, and then take the later data for damage. */
 function dataFormatOf({ parameters }: ClusterConfig): number {
-  const { compactViewChange, workMax, idempotencyMs } = parameters;
-  return [compactViewChange, workMax, idempotencyMs].some(Boolean) ? 2 : 1;
+  const { compactViewChange, workMax, idempotencyMs, pageLog } = parameters;
+  return [compactViewChange, workMax, idempotencyMs, pageLog].some(Boolean) ? 2 : 1;
 }
 
 /**

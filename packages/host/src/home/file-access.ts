@@ -52,7 +52,7 @@ function* needsOf({ home, keyPath, dataDirectory, markerDirectory, epochs }: Hom
     yield [directory, CREATE];
     // LevelDB never reads its diary LOG, and writes to no old file but LOCK.
     for (const name of readdirSync(directory).filter((each) => !/^LOG|^lost\+found$|\.new$/.test(each)))
-      yield [join(directory, name), store === votes || name === "LOCK" ? WRITE : READ];
+      yield [join(directory, name), store === votes || name === "LOCK" || name.endsWith(".pages") ? WRITE : READ];
   }
 }
 

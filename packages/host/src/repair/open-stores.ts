@@ -95,8 +95,15 @@ async function open(options: StoresOptions, isRepaired: boolean): Promise<OpenSt
     },
   };
   try {
-    const bucketBits = cluster.parameters.stateBits;
-    const state = await openStateStore({ ...shared, directory: directory.state, hasher, bucketBits, cacheBytes });
+    const { stateBits: bucketBits, pageLog } = cluster.parameters;
+    const state = await openStateStore({
+      ...shared,
+      directory: directory.state,
+      hasher,
+      bucketBits,
+      cacheBytes,
+      pageLog,
+    });
     resources.add(state, () => state.close());
     const blocks = await openBlockStore({ ...shared, directory: directory.blocks, codec: codecOf(epochs) });
     resources.add(blocks, () => blocks.close());

@@ -64,8 +64,9 @@ async function checkGenesis(client: AppClient, stateRoot: string): Promise<void>
 async function openState(client: AppClient, { dir, cacheBytes }: MirrorOptions): Promise<AuthenticatedState> {
   if (cacheBytes !== undefined && !(Number.isSafeInteger(cacheBytes) && cacheBytes >= CACHE_BYTES_MIN))
     throw new TypeError(`follow: \`cacheBytes\` must be an integer of at least ${CACHE_BYTES_MIN}, got ${cacheBytes}`);
-  const layout = { hasher, cacheBytes, bucketBits: client.epochs.current.cluster.parameters.stateBits };
-  return dir === undefined ? memoryStateStore(layout) : openStateStore({ ...layout, directory: dir });
+  const { stateBits: bucketBits, pageLog } = client.epochs.current.cluster.parameters;
+  const layout = { hasher, cacheBytes, bucketBits };
+  return dir === undefined ? memoryStateStore(layout) : openStateStore({ ...layout, directory: dir, pageLog });
 }
 
 /** Resolves when the mirror is up to date. The mirror owns the client, which is closed even if the start fails. */

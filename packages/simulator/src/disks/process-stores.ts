@@ -3,12 +3,15 @@
  * that is in progress when the process dies is applied completely or not at all, like a synced LevelDB batch.
  */
 import { bytesEqual, NarsesError, type Block, type BlockGap, type BlockStore, type SeqNum } from "@narses/core";
-import type {
-  BackendSnapshot,
-  MemoryBackend,
-  MemoryBlockStore,
-  StateBackend,
-  StateWrite,
+import { openPageLog } from "@narses/storage/internal";
+import {
+  MemoryFileSystem,
+  type BackendSnapshot,
+  type MemoryBackend,
+  type MemoryBlockStore,
+  type PageBackend,
+  type StateBackend,
+  type StateWrite,
 } from "@narses/storage/portable";
 import type { Codec } from "@narses/wire";
 import type { Random } from "../base/random.ts";
@@ -35,11 +38,15 @@ function rotted(bytes: Uint8Array): Uint8Array {
 export class ProcessBackend implements StateBackend {
   readonly name = "state";
   private readonly inner: MemoryBackend;
-  private readonly disk: Pick<ReplicaDisk, "rottenPages" | "misreadPages" | "health">;
+  private readonly disk: Pick<ReplicaDisk, "rottenPages" | "misreadPages" | "health" | "pageFiles">;
   private readonly latency: Latency;
   private readonly underWay: StateWrite[] = [];
+  private buckets = 0;
 
-  constructor(disk: Pick<ReplicaDisk, "state" | "rottenPages" | "misreadPages" | "health">, latency: Latency) {
+  constructor(
+    disk: Pick<ReplicaDisk, "state" | "rottenPages" | "misreadPages" | "health" | "pageFiles">,
+    latency: Latency,
+  ) {
     this.inner = disk.state;
     this.disk = disk;
     this.latency = latency;
@@ -92,6 +99,30 @@ export class ProcessBackend implements StateBackend {
         }),
       close: () => snapshot.close(),
     };
+  }
+
+  /** Returns the backend of the state store. A disk that has used the page log keeps using it. */
+  async withPageLog(isOn: boolean, bucketBits: number): Promise<PageBackend> {
+    if (!this.latency.alive() || (!isOn && this.disk.pageFiles === undefined)) return this;
+    // Each instance gets its own copy, so the unfinished work of an earlier one cannot reach the disk.
+    const files = new MemoryFileSystem({}, this.disk.pageFiles?.contents());
+    this.disk.pageFiles = files;
+    this.buckets = 2 ** bucketBits;
+    const sizes = { inlineBytes: 32, fileBytes: 512, stepBytes: 256 };
+    return openPageLog(this, {
+      files,
+      directory: "/state",
+      openFilesMax: 2,
+      sizes,
+      yieldToEventLoop: () => Promise.resolve(),
+    });
+  }
+
+  async *pagesFrom(first: number): AsyncGenerator<readonly [number, Uint8Array][]> {
+    for (let bucket = first; bucket < this.buckets; bucket++) {
+      const value = this.inner.page(bucket);
+      if (value !== undefined) yield [[bucket, value]];
+    }
   }
 
   /** Handles the death of the process. A random prefix of the pending writes takes effect. */

@@ -8,6 +8,7 @@ import { DiskHealth, rot } from "./disk-health.ts";
 interface Backup {
   readonly files: ReadonlyMap<string, Uint8Array>;
   readonly state: MemoryBackend;
+  readonly pageFiles: ReadonlyMap<string, Uint8Array> | undefined;
   readonly blocks: MemoryBlockStore;
   readonly initialized: boolean;
   readonly openedIn: number;
@@ -28,6 +29,8 @@ export class ReplicaDisk {
   readonly health: DiskHealth;
   files: MemoryFileSystem = new MemoryFileSystem();
   state: MemoryBackend = new MemoryBackend();
+  /** The files of the page log, once this disk has used it. */
+  pageFiles: MemoryFileSystem | undefined;
   blocks: MemoryBlockStore = memoryBlockStore();
   /** True if the stores have been opened before, so an empty store means lost data. Setting it is durable. */
   initialized = false;
@@ -57,6 +60,7 @@ export class ReplicaDisk {
     this.executing = {};
     this.files = new MemoryFileSystem();
     this.state = new MemoryBackend();
+    this.pageFiles = undefined;
     this.blocks = memoryBlockStore();
     this.initialized = false;
     this.openedIn = -1;
@@ -89,6 +93,7 @@ export class ReplicaDisk {
     if (kind !== "kill") {
       const survival = random.pick([0, 0.5, 0.9]);
       this.files = this.files.crash(() => random.chance(survival));
+      this.pageFiles = this.pageFiles?.crash(() => random.chance(survival));
     }
     // The block store sometimes flushes in the background.
     if (random.chance(0.3)) void this.blocks.sync();
@@ -163,6 +168,7 @@ export class ReplicaDisk {
     this.backup = {
       files: this.files.contents(),
       state: this.state.fork(),
+      pageFiles: this.pageFiles?.contents(),
       blocks: this.blocks.reopen(),
       initialized,
       openedIn,
@@ -176,6 +182,7 @@ export class ReplicaDisk {
     if (backup === undefined) return false;
     this.files = new MemoryFileSystem({}, backup.files);
     this.state = backup.state.fork();
+    this.pageFiles = backup.pageFiles && new MemoryFileSystem({}, backup.pageFiles);
     this.blocks = backup.blocks.reopen();
     this.initialized = backup.initialized;
     this.openedIn = backup.openedIn;

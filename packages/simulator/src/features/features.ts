@@ -16,6 +16,7 @@ export const FEATURES = [
   "work budget",
   "idempotency keys",
   "compact view change",
+  "page log",
 ] as const;
 export type Feature = (typeof FEATURES)[number];
 
@@ -76,6 +77,7 @@ export function parametersIn(plan: FeaturePlan | undefined, epoch: number, param
   // A configuration leaves out these parameters while they are off.
   delete next.workMax;
   delete next.linear;
+  delete next.pageLog;
   delete next.compactViewChange;
   delete next.checkpointRoots;
   return {
@@ -85,6 +87,7 @@ export function parametersIn(plan: FeaturePlan | undefined, epoch: number, param
     ...(isOn(plan, "linear mode", epoch) && { linear: true, fastReads: false }),
     ...(isOn(plan, "checkpoint roots", epoch) && { checkpointRoots: true }),
     ...(isOn(plan, "compact view change", epoch) && { compactViewChange: true }),
+    ...(isOn(plan, "page log", epoch) && { pageLog: true }),
   };
 }
 

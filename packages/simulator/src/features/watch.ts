@@ -31,6 +31,7 @@ const IS_ALLOWED: Readonly<Record<Feature, (rules: EpochRules) => boolean>> = {
   "work budget": ({ parameters }) => parameters.workMax !== undefined,
   "idempotency keys": ({ parameters }) => parameters.idempotencyMs !== undefined,
   "compact view change": ({ parameters }) => parameters.compactViewChange === true,
+  "page log": ({ parameters }) => parameters.pageLog === true,
 };
 
 export class FeatureWatch implements Oracle {
@@ -66,6 +67,7 @@ export class FeatureWatch implements Oracle {
       this.occurred("rotation", this.book.ofView(effect.view));
     if (effect.type === "view-left" && this.hasLeases) this.occurred("leases", this.book.ofView(effect.view));
     if (effect.type === "view-entered") this.occurred("compact view change", this.book.ofView(effect.view));
+    if (effect.type === "checkpoint") this.occurred("page log", this.book.at(effect.seq));
     if (effect.type === "send" && effect.message.type === "prepared")
       this.occurred("linear mode", this.book.ofView(effect.message.certificate.prePrepare.body.view));
   }

@@ -16,6 +16,8 @@ export interface File {
   read(target: Uint8Array, position: number): number;
   /** Calls fdatasync, which makes all earlier writes and the file's size durable. */
   sync(): void;
+  /** Does the same as `sync` without blocking the event loop. */
+  syncInBackground?(): Promise<void>;
   size(): number;
   close(): void;
 }

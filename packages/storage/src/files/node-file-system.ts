@@ -1,6 +1,7 @@
 import {
   closeSync,
   existsSync,
+  fdatasync,
   fdatasyncSync,
   fstatSync,
   fsyncSync,
@@ -13,6 +14,7 @@ import {
   writeSync,
   writevSync,
 } from "node:fs";
+import { promisify } from "node:util";
 import type { File, FileSystem } from "./file-system.ts";
 
 class NodeFile implements File {
@@ -60,6 +62,10 @@ class NodeFile implements File {
 
   sync(): void {
     fdatasyncSync(this.#fd);
+  }
+
+  syncInBackground(): Promise<void> {
+    return promisify(fdatasync)(this.#fd);
   }
 
   size(): number {

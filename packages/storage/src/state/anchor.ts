@@ -13,8 +13,8 @@ export interface StateAnchor {
   readonly blocksKept: SeqNum;
 }
 
-const ANCHOR_VERSION = 1;
-const ANCHOR_BYTES = 16 + 176 + 4;
+export const ANCHOR_VERSION = 1;
+export const ANCHOR_BYTES: number = 16 + 176 + 4;
 const DIGESTS = ["parent", "batchDigest", "bundleRoot", "resultRoot", "stateRoot"] as const;
 
 export function encodeAnchor({ header, blocksKept }: StateAnchor, bits: number): Uint8Array {
@@ -29,12 +29,15 @@ export function encodeAnchor({ header, blocksKept }: StateAnchor, bits: number):
   return bytes;
 }
 
+export const isIntactAnchor = (bytes: Uint8Array): boolean =>
+  bytes.length === ANCHOR_BYTES && getU32(bytes, ANCHOR_BYTES - 4) === crc32(bytes.subarray(0, ANCHOR_BYTES - 4));
+
 /** @throws NarsesError DATA_CORRUPT, DATA_VERSION. */
 export function decodeAnchor(
   bytes: Uint8Array,
   store: string,
 ): { readonly anchor: StateAnchor; readonly bits: number } {
-  if (bytes.length !== ANCHOR_BYTES || getU32(bytes, ANCHOR_BYTES - 4) !== crc32(bytes.subarray(0, ANCHOR_BYTES - 4))) {
+  if (!isIntactAnchor(bytes)) {
     throw dataCorrupt(`state ${store} has a damaged record of the state it fetched`, FETCH_STATE, { path: store });
   }
   const version = getU32(bytes, 0);

@@ -6,15 +6,21 @@
  * - "q" ‖ u32: a staged page
  * - "u" ‖ u32: an undo page
  *
+ * With the page log, a large page of any of these three kinds is stored as a pointer.
+ *
  * Keys that begin with "k/" are an index of release 0.1. They are neither read nor written.
  */
 import { setImmediate as turn } from "node:timers/promises";
 import { STATE_BITS_MAX, type NarsesError } from "@narses/core";
-import { putU32 } from "../bytes.ts";
-import { storedValues } from "../level/files.ts";
+import { getU32, putU32 } from "../bytes.ts";
+import { nodeFileSystem } from "../files/node-file-system.ts";
+import { namesIn, storedValues } from "../level/files.ts";
 import { LevelGuard, type DamageOptions } from "../level/guard.ts";
 import { limitMappings } from "../level/mappings.ts";
 import { levelFailed, openLevel, plain, type Level } from "../level/open.ts";
+import { isMarked } from "../page-log/mark.ts";
+import { isPageFile } from "../page-log/page-files.ts";
+import { openPageLog, type PointerDatabase } from "../page-log/page-log.ts";
 import type { BackendSnapshot, PageBackend, RecordKind, StateWrite } from "./backend.ts";
 import { Reclaimer } from "./reclaimer.ts";
 
@@ -33,6 +39,13 @@ const ENTRIES_PER_TURN = 256;
 const WRITE_BUFFER_BYTES = 8 << 20;
 /** A compaction makes one system call for each block that it reads or writes. A read of a page takes a whole block. */
 const TABLE_BLOCK_BYTES = 16 << 10;
+const POINTER_BLOCK_BYTES = 4 << 10;
+const READ_BATCH_ENTRIES = 1_024;
+const READ_BATCH_BYTES = 256 << 10;
+/** Reads of a snapshot are synchronous, which is much cheaper. They yield to the event loop after this long. */
+const READ_MS_PER_TURN = 2;
+/** The page files get this share of the open files. */
+const PAGE_FILES_SHARE = 1 / 4;
 /** Execution reads from all tables of a large state all the time, and waits while one of them is verified. */
 const CHECKED_BYTES_PER_SECOND = 8 << 20;
 /** The approximate size of one batch of pages that {@link stageAllPages} moves. */
@@ -52,12 +65,13 @@ const rangeOf = (kind: number): { readonly gte: Uint8Array; readonly lte: Uint8A
   lte: numbered(kind, 0xffff_ffff),
 });
 
-class LevelBackend implements PageBackend {
+class LevelBackend implements PointerDatabase {
   readonly name: string;
   readonly #db: Level;
   readonly #guard: LevelGuard;
   readonly #reclaimer: Reclaimer;
   #isClosing = false;
+  #yieldedMs = 0;
 
   constructor(directory: string, db: Level, guard: LevelGuard) {
     this.name = directory;
@@ -102,12 +116,27 @@ class LevelBackend implements PageBackend {
     return this.#numbered(UNDO);
   }
 
+  pagesFrom(bucket: number): AsyncGenerator<readonly (readonly [number, Uint8Array])[]> {
+    return this.#batches(PAGE, bucket);
+  }
+
   async *#numbered(kind: number): AsyncGenerator<readonly [number, Uint8Array]> {
-    const range = rangeOf(kind);
+    for await (const batch of this.#batches(kind, 0)) yield* batch;
+  }
+
+  async *#batches(kind: number, from: number): AsyncGenerator<readonly (readonly [number, Uint8Array])[]> {
+    const range = { ...rangeOf(kind), gte: numbered(kind, from) };
     try {
       this.#guard.beforeRead(range.gte, range.lte);
-      for await (const [key, value] of this.#db.iterator(range)) {
-        yield [new DataView(key.buffer, key.byteOffset).getUint32(1), plain(value) ?? NOTHING];
+      const iterator = this.#db.iterator({ ...range, highWaterMarkBytes: READ_BATCH_BYTES });
+      try {
+        for (;;) {
+          const entries = await iterator.nextv(READ_BATCH_ENTRIES);
+          if (entries.length === 0) return;
+          yield entries.map(([key, value]) => [getU32(key, 1), plain(value) ?? NOTHING]);
+        }
+      } finally {
+        await iterator.close();
       }
     } catch (error) {
       throw this.#guard.failed("reading", error);
@@ -179,9 +208,13 @@ class LevelBackend implements PageBackend {
     this.#reclaimer.check();
     return {
       page: (bucket) =>
-        this.#rethrow("reading", async () =>
-          plain(await this.#db.get(this.#checked(numbered(PAGE, bucket)), { snapshot })),
-        ),
+        this.#rethrow("reading", async () => {
+          const page = plain(this.#db.getSync(this.#checked(numbered(PAGE, bucket)), { snapshot }));
+          if (performance.now() < this.#yieldedMs + READ_MS_PER_TURN) return page;
+          await turn();
+          this.#yieldedMs = performance.now();
+          return page;
+        }),
       close: () => snapshot.close().then(unpin),
     };
   }
@@ -224,16 +257,35 @@ export interface LevelBackendOptions extends DamageOptions {
   readonly mustExist?: boolean;
   /** The approximate number of files that the database keeps open. The default is 1,000. */
   readonly openFilesMax?: number;
+  /** Keeps large pages in files beside the database. A directory that has begun to do so always continues. */
+  readonly pageLog?: boolean | undefined;
 }
 
 export async function openLevelBackend(options: LevelBackendOptions): Promise<PageBackend> {
-  const { directory, mustExist, onDamage, openFilesMax: maxOpenFiles = 1_000 } = options;
+  const { directory, mustExist, onDamage, openFilesMax = 1_000 } = options;
   const guard = new LevelGuard(directory, { onDamage, bytesPerSecond: CHECKED_BYTES_PER_SECOND });
   guard.beforeOpen(false);
   await limitMappings(guard.tableBytes);
-  const settings = { writeBufferSize: WRITE_BUFFER_BYTES, blockSize: TABLE_BLOCK_BYTES, maxOpenFiles };
-  const db = await openLevel(directory, settings, mustExist);
-  return new LevelBackend(directory, db, guard);
+  const hasPageLog = options.pageLog === true || namesIn(directory).some(isPageFile);
+  const openPageFiles = Math.ceil(PAGE_FILES_SHARE * openFilesMax);
+  const settings = {
+    writeBufferSize: WRITE_BUFFER_BYTES,
+    blockSize: hasPageLog ? POINTER_BLOCK_BYTES : TABLE_BLOCK_BYTES,
+    maxOpenFiles: hasPageLog ? openFilesMax - openPageFiles : openFilesMax,
+  };
+  const database = new LevelBackend(directory, await openLevel(directory, settings, mustExist), guard);
+  try {
+    if (!hasPageLog && !isMarked(await database.record("install"))) return database;
+  } catch (error) {
+    await database.close();
+    throw error;
+  }
+  return openPageLog(database, {
+    files: nodeFileSystem,
+    directory,
+    openFilesMax: openPageFiles,
+    yieldToEventLoop: turn,
+  });
 }
 
 /**

@@ -1,0 +1,353 @@
+/**
+ * Keeps large pages in append-only files, and only pointers to them in the database. Pages are placed by hash, so the
+ * database's compactions would otherwise rewrite them again and again. The invariants are:
+ * - A page and the name of its file are durable before any pointer to them is written.
+ * - A file stays while a live page, a staged page, an undo page or an open snapshot points into it.
+ * - After a failed write nothing is written or removed, because the database may or may not hold that write.
+ */
+import { NarsesError, STATE_BITS_MAX } from "@narses/core";
+import { dataCorrupt, FETCH_STATE } from "../errors.ts";
+import type { BackendSnapshot, PageBackend, RecordKind, StateWrite } from "../state/backend.ts";
+import { filesToEmpty } from "./cleaning.ts";
+import { isMarked, marked, unmarked } from "./mark.ts";
+import { PageFiles, type PageFilesOptions } from "./page-files.ts";
+import { placeOf, Places, pointerTo, type Place } from "./places.ts";
+
+type Stored = readonly [bucket: number, value: Uint8Array];
+
+export interface PointerDatabase extends PageBackend {
+  /** Yields the stored values of the live pages in ascending batches, from a bucket on. None is outdated. */
+  pagesFrom(bucket: number): AsyncIterable<readonly Stored[]>;
+}
+
+interface Sizes {
+  /** A page of up to this size stays in the database. */
+  readonly inlineBytes: number;
+  /** A file takes pages until it has this size, or its share of a large state. */
+  readonly fileBytes: number;
+  /** A step of cleaning copies this much, or as much as the last write appended. */
+  readonly stepBytes: number;
+}
+
+export interface PageLogOptions extends PageFilesOptions {
+  readonly yieldToEventLoop: () => Promise<void>;
+  /** Tests and the simulator pass small sizes. */
+  readonly sizes?: Sizes;
+}
+
+const SIZES: Sizes = { inlineBytes: 512, fileBytes: 1 << 20, stepBytes: 4 << 20 };
+const FILE_SHARE_OF_STATE = 1 / 16;
+/** A write yields to the event loop each time it has appended this much. */
+const BYTES_PER_TURN = 512 << 10;
+
+class PageLog implements PageBackend {
+  readonly name: string;
+  /** It is absent if the database has no undo pages, which tells the state store not to write early. */
+  readonly undoPages?: () => AsyncIterable<Stored>;
+  readonly #database: PointerDatabase;
+  readonly #files: PageFiles;
+  readonly #sizes: Sizes;
+  readonly #yield: () => Promise<void>;
+  /** These three hold the pointers that the database has durably. */
+  readonly #live = new Places();
+  readonly #staged = new Places();
+  readonly #undo = new Places();
+  /** The files that each open snapshot may point into. */
+  readonly #pins = new Set<ReadonlySet<number>>();
+  /** The write in flight may point into this file and all later ones. */
+  #fillingFrom = Infinity;
+  /** The first bucket that may still have a large page in the database, from before the page log was switched on. */
+  #unmovedFrom: number | undefined;
+  #isMarked = false;
+  /** Writes and steps of cleaning run one at a time, so a copy never replaces a newer page. */
+  #queue: Promise<void> = Promise.resolve();
+  #appendedBytes = 0;
+  #isCleaningPlanned = false;
+  #isClosing = false;
+  #failure: unknown;
+
+  constructor(database: PointerDatabase, options: PageLogOptions) {
+    this.name = database.name;
+    this.#database = database;
+    this.#files = new PageFiles(options);
+    this.#sizes = options.sizes ?? SIZES;
+    this.#yield = options.yieldToEventLoop;
+    if (database.undoPages !== undefined) this.undoPages = () => this.#followAll(database.undoPages?.() ?? []);
+  }
+
+  async load(): Promise<void> {
+    const database = this.#database;
+    this.#files.load();
+    const note = (places: Places, [bucket, value]: Stored): Place | undefined => {
+      const place = bucket < 2 ** STATE_BITS_MAX ? placeOf(value) : undefined;
+      places.set(bucket, place);
+      this.#files.reserve(place?.file ?? 0);
+      return place;
+    };
+    for await (const batch of database.pagesFrom(0)) {
+      for (const stored of batch) {
+        const place = note(this.#live, stored);
+        if (place !== undefined && !this.#files.covers(place)) throw this.#lost(place);
+        if (this.#isLarge(stored[1])) this.#unmovedFrom ??= stored[0];
+      }
+    }
+    for await (const stored of database.staged()) note(this.#staged, stored);
+    for await (const stored of database.undoPages?.() ?? []) note(this.#undo, stored);
+    this.#isMarked = isMarked(await database.record("install"));
+    // Without the mark, the database is damaged or of a later format, and its files are left alone for now.
+    if (this.#isMarked) this.#removeUnused();
+  }
+
+  async record(kind: RecordKind): Promise<Uint8Array | undefined> {
+    const stored = await this.#database.record(kind);
+    return kind === "install" ? unmarked(stored) : stored;
+  }
+
+  leaves(): AsyncIterable<Stored> {
+    return this.#database.leaves();
+  }
+
+  page(bucket: number): Uint8Array | undefined {
+    const place = this.#live.get(bucket);
+    if (place !== undefined && !this.#isClosing) return this.#read(place);
+    const value = this.#database.page(bucket);
+    return value && this.#follow(value);
+  }
+
+  *versions(bucket: number): Generator<Uint8Array> {
+    for (const value of this.#database.versions?.(bucket) ?? []) yield this.#follow(value);
+  }
+
+  staged(): AsyncIterable<Stored> {
+    return this.#followAll(this.#database.staged());
+  }
+
+  write(write: StateWrite): Promise<void> {
+    return this.#inTurn(async () => {
+      // A staged page that moves into place and an undo page are in a file already, so only their pointers are written.
+      const pages = await this.#append(write.pages ?? [], (bucket) =>
+        write.staged?.has(bucket) === true ? this.#staged.get(bucket) : undefined,
+      );
+      const staged = await this.#append(write.staged ?? []);
+      const undo = new Map(write.undo);
+      const undone: [number, Place | undefined][] = [];
+      for (const [bucket, read] of undo) {
+        const place = read && this.#live.get(bucket);
+        if (place !== undefined) undo.set(bucket, () => pointerTo(place));
+        undone.push([bucket, place]);
+      }
+      await this.#commit({ ...write, pages, staged, undo, growth: 0 }, undone);
+    });
+  }
+
+  snapshot(): BackendSnapshot {
+    const snapshot = this.#database.snapshot();
+    const pinned = new Set(
+      [...this.#files.sizes.keys()].filter((id) => this.#live.bytesIn(id) > 0 || id >= this.#fillingFrom),
+    );
+    this.#pins.add(pinned);
+    const reads = new Set<Promise<unknown>>();
+    return {
+      page: async (bucket) => {
+        const read = this.#pageOf(snapshot, bucket);
+        reads.add(read);
+        return read.finally(() => reads.delete(read));
+      },
+      close: async () => {
+        await Promise.allSettled(reads);
+        await snapshot.close();
+        this.#pins.delete(pinned);
+        if (this.#isMarked) this.#inBackground(async () => this.#removeUnused());
+      },
+    };
+  }
+
+  damaged(error: NarsesError): void {
+    this.#database.damaged?.(error);
+  }
+
+  async close(): Promise<void> {
+    this.#isClosing = true;
+    await this.#queue;
+    try {
+      await this.#database.close();
+    } finally {
+      this.#files.close();
+    }
+  }
+
+  async #pageOf(snapshot: BackendSnapshot, bucket: number): Promise<Uint8Array | undefined> {
+    const value = await snapshot.page(bucket);
+    const place = placeOf(value);
+    if (place === undefined) return value;
+    if (this.#isClosing) throw this.#closed();
+    this.#files.checkName(place.file); // The scrub reads through a snapshot, and must find a deleted file.
+    return this.#live.get(bucket)?.file === place.file ? this.#read(place) : (this.#files.read(place) ?? value);
+  }
+
+  /** Returns the page of a stored value. A pointer that leads nowhere stands for itself, and matches no leaf hash. */
+  #follow(value: Uint8Array): Uint8Array {
+    const place = placeOf(value);
+    return (place && this.#files.read(place)) ?? value;
+  }
+
+  async *#followAll(values: AsyncIterable<Stored> | Iterable<Stored>): AsyncGenerator<Stored> {
+    for await (const [bucket, value] of values) yield [bucket, this.#follow(value)];
+  }
+
+  #read(place: Place): Uint8Array {
+    const page = this.#files.read(place);
+    if (page === undefined) throw this.#lost(place);
+    return page;
+  }
+
+  #lost({ file: id, offset }: Place): NarsesError {
+    const file = this.#files.pathOf(id);
+    const error = dataCorrupt(`page file ${file} is missing or too short`, FETCH_STATE, {
+      path: this.name,
+      file,
+      offset,
+    });
+    this.damaged(error);
+    return error;
+  }
+
+  #closed(): NarsesError {
+    return new NarsesError("CLOSED", `state ${this.name} was closed`, { path: this.name });
+  }
+
+  #isLarge(page: Uint8Array): boolean {
+    return page.length > this.#sizes.inlineBytes;
+  }
+
+  #inTurn(work: () => Promise<void>): Promise<void> {
+    if (this.#isClosing) return Promise.reject(this.#closed());
+    const done = this.#queue.then(() => {
+      if (this.#failure !== undefined) throw this.#failure;
+      this.#fillingFrom = this.#files.nextId;
+      return work();
+    });
+    this.#queue = done.catch((error: unknown) => {
+      this.#failure ??= error;
+    });
+    return done;
+  }
+
+  #inBackground(work: () => Promise<void>): void {
+    this.#inTurn(work).catch(() => undefined); // The next write reports the failure.
+  }
+
+  /** Appends the large pages, and returns the values that the database must store. */
+  async #append<Page extends Uint8Array | undefined>(
+    pages: Iterable<readonly [number, Page]>,
+    knownPlace?: (bucket: number) => Place | undefined,
+  ): Promise<Map<number, Page | Uint8Array>> {
+    const values = new Map<number, Page | Uint8Array>();
+    let bytes = 0;
+    for (const [bucket, page] of pages) {
+      if (page === undefined || !this.#isLarge(page)) {
+        values.set(bucket, page);
+        continue;
+      }
+      values.set(bucket, pointerTo(knownPlace?.(bucket) ?? this.#files.append(page)));
+      this.#appendedBytes += page.length;
+      bytes += page.length;
+      if (bytes < BYTES_PER_TURN) continue;
+      bytes = 0;
+      await this.#files.flush();
+      await this.#yield();
+    }
+    return values;
+  }
+
+  /** Makes the appended pages durable, and then the write that points to them. */
+  async #commit(write: StateWrite, undone: readonly [number, Place | undefined][] = []): Promise<void> {
+    const records = new Map(write.records);
+    if (records.has("install")) records.set("install", marked(records.get("install")));
+    else if (!this.#isMarked) records.set("install", marked(await this.record("install")));
+    await this.#files.sync();
+    await this.#database.write({ ...write, records });
+    this.#isMarked = true;
+    for (const [bucket, place] of undone) this.#undo.set(bucket, place);
+    for (const [bucket, value] of write.pages ?? []) this.#live.set(bucket, placeOf(value));
+    for (const [bucket, value] of write.staged ?? []) this.#staged.set(bucket, placeOf(value));
+    this.#fillingFrom = Infinity;
+    const usedBytes = [...this.#files.sizes.keys()].reduce((sum, id) => sum + this.#usedBytes(id), 0);
+    this.#files.endFileAt(Math.max(this.#sizes.fileBytes, FILE_SHARE_OF_STATE * usedBytes));
+    this.#removeUnused();
+    if (this.#isCleaningPlanned) return;
+    this.#isCleaningPlanned = true;
+    this.#inBackground(() => this.#clean());
+  }
+
+  #usedBytes(id: number): number {
+    return this.#live.bytesIn(id) + this.#staged.bytesIn(id) + this.#undo.bytesIn(id);
+  }
+
+  #removeUnused(): void {
+    const pins = [...this.#pins];
+    for (const id of this.#files.sizes.keys()) {
+      const isNeeded = id === this.#files.nextId || this.#usedBytes(id) > 0 || pins.some((pinned) => pinned.has(id));
+      if (!isNeeded) this.#files.remove(id);
+    }
+  }
+
+  /** Makes one bounded step. Its commit plans the next step, so cleaning goes on while nothing else is written. */
+  async #clean(): Promise<void> {
+    this.#isCleaningPlanned = false;
+    if (this.#isClosing) return;
+    const budgetBytes = Math.max(this.#sizes.stepBytes, this.#appendedBytes);
+    const candidates = [...this.#files.sizes]
+      .filter(([id]) => id !== this.#files.nextId && this.#live.bytesIn(id) > 0)
+      // Each restart leaves a short file. It counts as a whole one, which bounds the number of files.
+      .map(([id, size]) => ({ id, size: Math.max(size, this.#sizes.fileBytes), usedBytes: this.#usedBytes(id) }));
+    const chosen = filesToEmpty(candidates, budgetBytes);
+    if (chosen.size > 0)
+      await this.#commit({ pages: await this.#append(this.#pagesIn(chosen, budgetBytes)), growth: 0 });
+    else if (this.#unmovedFrom !== undefined) await this.#moveOutOfDatabase(this.#unmovedFrom);
+    this.#appendedBytes = 0;
+  }
+
+  /** The copies are not verified. A damaged page stays damaged, and its next reader finds that. */
+  *#pagesIn(files: ReadonlySet<number>, budgetBytes: number): Generator<Stored> {
+    let left = budgetBytes;
+    for (const bucket of this.#live.bucketsIn(files)) {
+      const place = this.#live.get(bucket);
+      if (place === undefined || left <= 0) return;
+      left -= place.length;
+      yield [bucket, this.#read(place)];
+    }
+  }
+
+  async #moveOutOfDatabase(from: number): Promise<void> {
+    const large: Stored[] = [];
+    let readBytes = 0;
+    this.#unmovedFrom = undefined;
+    for await (const batch of this.#database.pagesFrom(from)) {
+      if (readBytes >= this.#sizes.stepBytes) {
+        this.#unmovedFrom = batch[0]?.[0];
+        break;
+      }
+      large.push(...batch.filter(([, value]) => this.#isLarge(value)));
+      readBytes += bytesOf(batch);
+    }
+    await this.#commit({ pages: await this.#append(large), growth: -bytesOf(large) });
+  }
+}
+
+const bytesOf = (values: readonly Stored[]): number => values.reduce((sum, [, value]) => sum + value.length, 0);
+
+/**
+ * Puts the page log in front of a database, which it then owns. A database without pointers opens as it is.
+ * @throws NarsesError DATA_CORRUPT if the file of a live page is missing or too short, or DISK_FAILED.
+ */
+export async function openPageLog(database: PointerDatabase, options: PageLogOptions): Promise<PageBackend> {
+  const log = new PageLog(database, options);
+  try {
+    await log.load();
+  } catch (error) {
+    await log.close();
+    throw error;
+  }
+  return log;
+}
