@@ -52,12 +52,13 @@ export async function createServiceCluster(
     const { key } = gatewayFiles(home);
     return { home, seed: existsSync(key) ? loadKeyFile(key, secret).seed : generateSeed() };
   });
+  const isNew = !existsSync(join(directory, "cluster.json"));
   const made = await createCluster(directory, {
     ...options,
     clients: "listed",
     reads: "listed",
     clientKeys: gateways.map(({ seed }) => toHex(signingKeyFromSeed(seed).publicKey)),
-    parameters: { ...PARAMETERS, ...options.parameters },
+    parameters: { ...PARAMETERS, ...(isNew && { checkpointRoots: true }), ...options.parameters },
   });
   const cluster = { ...made, gateways: gateways.map(({ home }) => home) };
   if (!made.created) return cluster;

@@ -1,6 +1,7 @@
 /** `init` creates the keys, genesis and configuration of a new cluster. */
 import { existsSync, readdirSync } from "node:fs";
 import { isIP } from "node:net";
+import { join } from "node:path";
 import {
   createCluster,
   ENGINE_TITLES,
@@ -114,6 +115,9 @@ function genesisOf(
   });
 }
 
+/** Every payment leaves a key in the state, so a ledger needs many pages to keep each of them small. */
+const NEW_LEDGERS = { stateBits: 20, checkpointRoots: true };
+
 /** Creates the cluster's files, after validating all options. The demo also uses this function. */
 export function initialize(directory: string, given: InitOptions): Promise<CreatedCluster> {
   checkOptions(directory, given);
@@ -123,13 +127,14 @@ export function initialize(directory: string, given: InitOptions): Promise<Creat
   if (twice !== undefined) throw usage(`--asset names ${twice.code} twice`, "asset");
   const { members } = options;
   const needed = approvals ?? (members === undefined ? 0 : (options.f ?? faultsTolerated(members.length))) + 1;
+  const isNew = !existsSync(join(directory, "cluster.json"));
   return createCluster(directory, {
     name: "ledger",
     appVersion: RULES,
     ...options,
     genesis: (adminKey: string) => genesisOf(members ?? [{ name: "admin", adminKey }], assets, needed),
     // The ledger makes no range queries, and the key index would cost extra writes.
-    parameters: { orderedKeys: false, ...options.parameters },
+    parameters: { orderedKeys: false, ...(isNew && NEW_LEDGERS), ...options.parameters },
   });
 }
 
