@@ -55,8 +55,12 @@ export const SCRUB_BYTES_PER_SECOND: number = 4 << 20;
 export const SCRUB_STEP_BYTES_MIN: number = 16 << 10;
 /** The delay between the start of a replica and its first scrub. */
 export const SCRUB_FIRST_MS = 10_000;
-/** The rest between two passes of the scrub. */
-export const SCRUB_REST_MS = 60_000;
+/** After a pass, the scrub rests this many times as long as the pass took. */
+export const SCRUB_REST_FACTOR = 20;
+/** The shortest rest between two passes of the scrub. */
+export const SCRUB_REST_MS_MIN = 60_000;
+/** The longest rest between two passes of the scrub. */
+export const SCRUB_REST_MS_MAX = 86_400_000;
 /** How often a replica checks whether it has fetched everything that damage had cost it. */
 export const REPAIR_POLL_MS = 100;
 /** A running replica repairs its stores at most this often in an hour. It then stops with DATA_CORRUPT. */

@@ -4,7 +4,7 @@ import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:f
 import { join } from "node:path";
 import { seqNum, type Block, type BlockStore, type NarsesError } from "@narses/core";
 import { hasher } from "@narses/crypto";
-import { describe, expect, test } from "vitest";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
 import {
   openBlockStore,
   openStateStore,
@@ -17,7 +17,7 @@ import {
 import { CHECKED_AT_OPEN_BYTES } from "../src/level/guard.ts";
 import { encodeLog, readLog } from "../src/level/log-file.ts";
 import { block, expectCode, hex, jsonCodec as codec, temporaryDirectory } from "./helpers.ts";
-import { eventually } from "../../../test/support/wait.ts";
+import { TABLE_TRUSTED_MS } from "../src/level/guard.ts";
 
 const BLOCKS = 200;
 
@@ -135,7 +135,10 @@ test("a table that is damaged while its store is open is reported by a read and 
   // LevelDB has read the footer already, so only the guard can notice this.
   flip(file, -1);
   await expectCode("DATA_CORRUPT", () => [...scrubFiles(directory)]);
-  await eventually(() => expectCode("DATA_CORRUPT", () => blocks.get(seqNum(7))));
+  const laterMs = performance.now() + TABLE_TRUSTED_MS;
+  const now = vi.spyOn(performance, "now").mockReturnValue(laterMs);
+  onTestFinished(() => now.mockRestore());
+  await expectCode("DATA_CORRUPT", () => blocks.get(seqNum(7)));
   expect(reported.map(({ data }) => data["file"])).toEqual([file]);
   await blocks.close();
 });

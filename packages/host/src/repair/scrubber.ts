@@ -7,7 +7,9 @@ import {
   REPAIR_POLL_MS,
   SCRUB_BYTES_PER_SECOND,
   SCRUB_FIRST_MS,
-  SCRUB_REST_MS,
+  SCRUB_REST_FACTOR,
+  SCRUB_REST_MS_MAX,
+  SCRUB_REST_MS_MIN,
   SCRUB_STEP_BYTES_MIN,
 } from "../limits.ts";
 import { isDamage, type DamageRecord } from "./damage-record.ts";
@@ -30,6 +32,11 @@ export interface Scrubber {
 
 /** A paced pass pauses each time it has read this much. */
 const BYTES_PER_PAUSE = 256 << 10;
+
+/** Returns how long the scrub rests after a pass, in milliseconds. */
+export function restAfter(passMs: number): number {
+  return Math.min(SCRUB_REST_MS_MAX, Math.max(SCRUB_REST_MS_MIN, SCRUB_REST_FACTOR * passMs));
+}
 
 export function startScrubber(options: ScrubberOptions): Scrubber {
   const { directory, state, blocks, damage, logger } = options;
@@ -73,8 +80,9 @@ export function startScrubber(options: ScrubberOptions): Scrubber {
   async function scrubForEver(): Promise<void> {
     await pause(SCRUB_FIRST_MS);
     while (!signal.aborted) {
+      const startMs = performance.now();
       await pass(true);
-      await pause(SCRUB_REST_MS);
+      await pause(restAfter(performance.now() - startMs));
     }
   }
 

@@ -12,7 +12,9 @@ import { refuseHalfRebuilt } from "./salvage.ts";
 /** Opening verifies this much of the newest tables. Older tables are verified when they are read. */
 export const CHECKED_AT_OPEN_BYTES: number = 64 << 20;
 /** A verified table is trusted for at least this long. LevelDB meanwhile reads it from the page cache. */
-export const TABLE_TRUSTED_MS = 1_000;
+export const TABLE_TRUSTED_MS = 60_000;
+/** Reads may verify at once as many bytes as the rate allows in this time. */
+const BURST_MS = 1_000;
 /** If a process ended this soon after opening a database, a table may have aborted it, so all tables are verified. */
 const EARLY_END_MS = 600_000;
 /** This empty file exists while a database is open whose tables were not all verified. */
@@ -94,7 +96,7 @@ export class LevelGuard {
 
   /** All tables fall due at once. Without this check, one slot would verify a whole large state. */
   #mayVerifyAgain(): boolean {
-    return this.#paidMs <= performance.now() + TABLE_TRUSTED_MS;
+    return this.#paidMs <= performance.now() + BURST_MS;
   }
 
   #msFor(bytes: number): number {
