@@ -16,6 +16,7 @@ import {
   type SigningKey,
 } from "@narses/core";
 import { BUNDLE_OVERHEAD_BYTES, fitsOneBundle, loweredLimitsText, operationBytes } from "../submit/bundle-size.ts";
+import { BundleTiming } from "../submit/bundle-timing.ts";
 import { DeferredOperations } from "../submit/deferred.ts";
 import { Dispatcher } from "../submit/dispatcher.ts";
 import { answerMissing } from "../submit/flight.ts";
@@ -83,12 +84,12 @@ export class Session {
   readonly #deferred = new DeferredOperations();
   readonly #dispatcher: Dispatcher;
   readonly #forwarding: Forwarding;
+  readonly #timing: BundleTiming;
   #session: number;
   #ids = new SessionIds();
   /** True while the client asks the replicas which session to use. No new bundle is sent meanwhile. */
   #asking = false;
   #lastUseMs: number;
-  #flushPlanned = false;
   /** The operations that wait for an asynchronous signer. No other bundle is made meanwhile, so they keep their ids. */
   #signing: readonly Submission[] | undefined;
   #signerWait = new AbortController();
@@ -101,6 +102,7 @@ export class Session {
     this.#session = session;
     this.#ask = ask;
     this.#lastUseMs = options.timers.now();
+    this.#timing = new BundleTiming(options.timers, () => this.#flush());
     this.#forwarding = new Forwarding({ membership, links, options, onForged });
     this.#dispatcher = new Dispatcher({
       membership,
@@ -114,7 +116,7 @@ export class Session {
           if (evicted) this.#replace();
           else this.#ids.answered(ridFirst, operationCount);
         }
-        this.#flushSoon();
+        this.#timing.flushSoon();
       },
     });
   }
@@ -144,7 +146,7 @@ export class Session {
       submitting: tracer && { atMs: tracer.nowMs(), caller: tracer.caller?.() },
     });
     this.#outbox.add(unit);
-    this.#flushSoon();
+    this.#timing.flushSoon();
     return unit.settled;
   }
 
@@ -197,12 +199,13 @@ export class Session {
       submission.reject(new NarsesError("REQUEST_TOO_LARGE", text, { sent: false }));
     this.#dispatcher.onEpoch();
     this.#forwarding.onEpoch();
-    this.#flushSoon();
+    this.#timing.flushSoon();
   }
 
   close(reason: Error): void {
     this.#closed ??= reason;
     for (const submission of [...this.#deferred.groups.flat(), ...this.#outbox.drain()]) submission.reject(reason);
+    this.#timing.endHold();
     this.#signerWait.abort(reason);
     this.#dispatcher.close(reason);
     this.#forwarding.close(reason);
@@ -246,16 +249,6 @@ export class Session {
     );
   }
 
-  /** Flushes in a microtask, so that operations submitted in the same turn share a bundle. */
-  #flushSoon(): void {
-    if (this.#flushPlanned) return;
-    this.#flushPlanned = true;
-    queueMicrotask(() => {
-      this.#flushPlanned = false;
-      this.#flush();
-    });
-  }
-
   /** Replaces the evicted session. Its other bundles in flight get their own EVICTED answers. */
   #replace(): void {
     const evicted = this.#session;
@@ -294,7 +287,7 @@ export class Session {
       .finally(() => {
         this.#asking = false;
         this.#lastUseMs = this.#options.timers.now();
-        this.#flushSoon();
+        this.#timing.flushSoon();
       });
   }
 
@@ -322,8 +315,11 @@ export class Session {
         bytesMax: bundleBytesFor(this.#options.key, parameters) - BUNDLE_OVERHEAD_BYTES,
         bytesOf: operationBytes,
       };
+      const mayHold = this.#dispatcher.size > 0 && this.#deferred.isEmpty;
+      if (mayHold && this.#timing.holds(this.#outbox, limits)) return;
       const submissions = this.#deferred.take(limits) ?? this.#outbox.take(limits);
       if (submissions.length === 0) return;
+      this.#timing.endHold();
       this.#signAndSend(submissions);
     }
   }
@@ -356,7 +352,7 @@ export class Session {
     void signed.then(send, fail).finally(() => {
       this.#signing = undefined;
       this.#signerWait = new AbortController();
-      this.#flushSoon();
+      this.#timing.flushSoon();
     });
   }
 
