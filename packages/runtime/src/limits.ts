@@ -270,7 +270,11 @@ export const PRUNE_BYTES: number = 32 << 20;
 /** The most snapshots that are taken from one replica at once. Further ones are refused with OVERLOADED. */
 export const SNAPSHOT_TAKERS_MAX = 16;
 /** Average bytes per second sent to all clients that take a snapshot. Further pages are delayed. */
-export const SNAPSHOT_BYTES_PER_SECOND_MAX: number = 32 << 20;
+export const SNAPSHOT_BYTES_PER_SECOND_MAX: number = 128 << 20;
+/** Share of this process's time for reading and sending all snapshots, in addition to CALL_BUSY_SHARE. */
+export const SNAPSHOT_BUSY_SHARE = 0.5;
+/** After reading snapshot pages for this long, the replica yields to the event loop. */
+export const SNAPSHOT_SLICE_MS = 5;
 /**
  * Bytes of pages in one snapshot answer, and entries of the page table in one answer. The page that crosses the byte
  * bound is still included.
@@ -280,7 +284,7 @@ export const SNAPSHOT_TABLE_ENTRIES_MAX = 16_384;
 /** The most pages that a mirror may ask for by number in one call. */
 export const SNAPSHOT_BUCKETS_MAX = 1_024;
 /**
- * Snapshot pages read concurrently, and the time that one answer spends gathering pages. On a busy replica each read
+ * Snapshot pages read in one step, and the time that one answer spends gathering pages. On a busy replica each slice
  * waits for a turn, and thousands of small pages fit in one answer.
  */
 export const SNAPSHOT_READS_MAX = 16;

@@ -11,6 +11,7 @@ import { newCounters } from "../src/telemetry/counters.ts";
 import { createExecutor } from "../../execution/src/executor/executor.ts";
 import { genesisHeader } from "../src/startup/genesis.ts";
 import { CALL_BUSY_SHARE, CALL_DEBT_MS_MAX, CALL_PARAMS_BYTES_MAX, CALLS_PER_CONNECTION_MAX } from "../src/limits.ts";
+import { createTimeShare, type TimeShare } from "../src/base/time-share.ts";
 import { apply, testCluster } from "../../execution/test/support/cluster.ts";
 import { FakeBlocks, FakeConnection, FakeState, recordingLogger } from "./support/fakes.ts";
 
@@ -32,6 +33,7 @@ interface SetUp {
   readonly localQueries?: boolean;
   readonly machine?: StateMachine;
   readonly status?: () => unknown;
+  readonly snapshotTime?: TimeShare;
   readonly hasEnded?: () => boolean;
   readonly nowMs?: () => number;
   readonly after?: (ms: number, run: () => void) => void;
@@ -82,7 +84,12 @@ function setUp(options: SetUp = {}): {
     mark: async () => ({ epoch: 0, mark: 1 }),
     attest: async () => new Uint8Array(1),
     archiveMark: { report: () => null },
-    snapshots: { answer: async (question) => question, release: () => undefined, last: undefined },
+    snapshots: {
+      answer: async (question) => question,
+      release: () => undefined,
+      last: undefined,
+      time: options.snapshotTime ?? createTimeShare(1, 0, () => 0),
+    },
     provenReads: {
       proveRange: async () => new Uint8Array(1),
       prove: async (key) => new TextEncoder().encode(`proof of ${key}`),
@@ -197,6 +204,16 @@ describe("control calls", () => {
     }
     expect(asked).toEqual(Array.from({ length: CALLS_PER_CONNECTION_MAX }, (_, i) => i + 1));
     expect(busyMs).toBeLessThanOrEqual(CALL_BUSY_SHARE * ms + CALL_DEBT_MS_MAX + 5);
+  });
+
+  test("snapshots that have used up their time wait, and other calls do not", async () => {
+    const snapshotTime = createTimeShare(0.5, 0, () => 0);
+    snapshotTime.charge(100);
+    const { control, call } = setUp({ snapshotTime, after: () => undefined });
+    const taker = new FakeConnection();
+    control.call(taker, { id: 1, method: "snapshot", params: encodePayload({ part: "head" }) });
+    expect(await call("status", {})).toMatchObject({ ok: true });
+    expect(taker.frames).toEqual([]);
   });
 
   test("parameters are bounded and strict", async () => {

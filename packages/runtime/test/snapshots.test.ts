@@ -5,6 +5,8 @@ import { memoryStateStore, treeOf } from "@narses/storage";
 import { describe, expect, test } from "vitest";
 import { genesisHeader } from "../src/startup/genesis.ts";
 import {
+  CALL_DEBT_MS_MAX,
+  SNAPSHOT_BUSY_SHARE,
   SNAPSHOT_BYTES_PER_SECOND_MAX,
   SNAPSHOT_CHUNK_MS_MAX,
   SNAPSHOT_IDLE_MS_MAX,
@@ -20,7 +22,10 @@ const tools = testCluster(4);
 async function setUp(readMs = 0): Promise<{
   readonly snapshots: Snapshots;
   readonly header: BlockHeader;
+  readonly emptyBucket: number;
   pass(ms: number): void;
+  /** Advances the clock until the work ends. Returns the time that has passed outside of reads. */
+  pausedFor(work: Promise<unknown>): Promise<number>;
   moveOn(): Promise<void>;
 }> {
   const state = await memoryStateStore({ hasher, bucketBits: 8 });
@@ -54,16 +59,24 @@ async function setUp(readMs = 0): Promise<{
       },
     },
   });
+  function pass(ms: number): void {
+    for (const end = nowMs + ms; nowMs < end; ) {
+      nowMs = Math.min(end, nowMs + 1_000);
+      const due = waiting.filter(({ atMs }) => atMs <= nowMs);
+      waiting = waiting.filter(({ atMs }) => atMs > nowMs);
+      for (const { run } of due) run();
+    }
+  }
   return {
     snapshots,
     header,
-    pass(ms) {
-      for (const end = nowMs + ms; nowMs < end; ) {
-        nowMs = Math.min(end, nowMs + 1_000);
-        const due = waiting.filter(({ atMs }) => atMs <= nowMs);
-        waiting = waiting.filter(({ atMs }) => atMs > nowMs);
-        for (const { run } of due) run();
-      }
+    pass,
+    emptyBucket: Array.from({ length: 256 }).findIndex((_, bucket) => checkpoint.nodes.nextPage(bucket) !== bucket),
+    async pausedFor(work) {
+      const turn = (): Promise<boolean> => new Promise((resolve) => setImmediate(resolve, false));
+      let ms = 0;
+      for (; !(await Promise.race([work.then(() => true), turn()])); ms++) pass(1);
+      return ms;
     },
     async moveOn() {
       for (const seq of [2, 3, 4]) {
@@ -162,6 +175,39 @@ describe("the state served for a snapshot", () => {
     pass(Math.ceil((2_000_000 / SNAPSHOT_BYTES_PER_SECOND_MAX) * 1_000));
     await second;
     expect(came).toBe(true);
+  });
+
+  test("keeps its rate under many requests at once, which do not hold up another client", async () => {
+    const rig = await setUp();
+    const [greedy, modest] = [{}, {}] as ClientConnection[];
+    for (const taker of [greedy, modest]) await rig.snapshots.answer({ part: "head" }, taker);
+    const served: unknown[] = [];
+    const answers = [...Array.from({ length: 20 }, () => greedy), modest].map(async (taker) => {
+      await rig.snapshots.answer({ part: "pages", seq: 1, from: 0 }, taker);
+      served.push(taker);
+    });
+    expect(await rig.pausedFor(Promise.all(answers))).toBeGreaterThan((20e6 / SNAPSHOT_BYTES_PER_SECOND_MAX) * 1_000);
+    expect(served.indexOf(modest)).toBe(1);
+  });
+
+  test("keeps to its share of time within one answer, even if the pages are empty", async () => {
+    const rig = await setUp(1);
+    await rig.snapshots.answer({ part: "head" });
+    const buckets = new Array<number>(1_000).fill(rig.emptyBucket);
+    const pausedMs = await rig.pausedFor(rig.snapshots.answer({ part: "buckets", seq: 1, buckets }));
+    expect(SNAPSHOT_BUSY_SHARE * (1_000 + pausedMs)).toBeGreaterThan(1_000 - 2 * CALL_DEBT_MS_MAX);
+    expect(SNAPSHOT_BUSY_SHARE * (1_000 + pausedMs)).toBeLessThan(1_000);
+  });
+
+  test("refuses the waiting requests of a client that has left, and serves the next client", async () => {
+    const { snapshots } = await setUp();
+    const taker = {} as ClientConnection;
+    await snapshots.answer({ part: "head" }, taker);
+    const waiting = snapshots.answer({ part: "pages", seq: 1, from: 0 }, taker);
+    snapshots.release(taker);
+    await expect(waiting).rejects.toMatchObject({ code: "NOT_FOUND" });
+    await snapshots.answer({ part: "head" });
+    expect(await snapshots.answer({ part: "pages", seq: 1, from: 0 })).toHaveProperty("pages");
   });
 
   test("is not served for a malformed request", async () => {

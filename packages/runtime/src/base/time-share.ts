@@ -7,14 +7,15 @@ export interface TimeShare {
   readonly waitMs: number;
   /** Runs the work regardless of the budget, and charges the time that it takes. */
   run<T>(work: () => T): T;
+  /** Charges for work that the caller has timed, and that has just ended. */
+  charge(ms: number): void;
 }
 
 /** Creates a time budget. `share` is a fraction of elapsed time, from 0 to 1. `nowMs` must be monotonic. */
 export function createTimeShare(share: number, burstMs: number, nowMs: () => number): TimeShare {
   let debtMs = 0;
   let atMs = nowMs();
-  const refill = (): number => {
-    const now = nowMs();
+  const refill = (now: number = nowMs()): number => {
     debtMs = Math.max(0, debtMs - (now - atMs) * share);
     atMs = now;
     return now;
@@ -23,6 +24,10 @@ export function createTimeShare(share: number, burstMs: number, nowMs: () => num
     get waitMs() {
       refill();
       return Math.max(0, debtMs - burstMs) / share;
+    },
+    charge(ms) {
+      refill(Math.max(atMs, nowMs() - ms));
+      debtMs += ms;
     },
     run(work) {
       const startMs = refill();

@@ -41,6 +41,8 @@ export interface ServingOptions {
   readonly codec: Pick<Codec, "encodeToClient">;
   /** Absent only on a joining replica, which serves no data. */
   readonly access?: Pick<Access, "admit" | "refusal" | "onRevoked">;
+  /** Snapshots have their own share of time. A joining replica serves none. */
+  readonly snapshots?: { readonly time: TimeShare };
   readonly scheduler: Pick<Scheduler, "after">;
   /** Returns whether the replica instance has stopped. */
   readonly stopped?: () => boolean;
@@ -62,9 +64,9 @@ class Budget {
   readonly #scheduler: ServingOptions["scheduler"];
   #turn: Promise<void> | undefined;
 
-  constructor(openMax: number, share: number, { scheduler, nowMs }: ServingOptions) {
+  constructor(openMax: number, time: TimeShare, { scheduler }: ServingOptions) {
     this.openMax = openMax;
-    this.time = createTimeShare(share, CALL_DEBT_MS_MAX, nowMs);
+    this.time = time;
     this.#scheduler = scheduler;
   }
 
@@ -101,15 +103,18 @@ class CallServer implements Control {
   readonly #readers: Budget;
   /** Connections that may not read have a budget of their own, so they cannot use up the readers' budget. */
   readonly #strangers: Budget;
-  /** Mirrors call for every block, which must not delay the other calls. */
-  readonly #followers: Budget;
+  /** Mirrors call for every block, and snapshots are large. Neither may delay the other calls. */
+  readonly #byMethod = new Map<string, Budget>();
 
   constructor(methods: ReadonlyMap<string, Method>, options: ServingOptions) {
     this.#methods = methods;
     this.#options = options;
-    this.#readers = new Budget(CALLS_MAX, CALL_BUSY_SHARE, options);
-    this.#followers = new Budget(CALLS_MAX, FOLLOW_BUSY_SHARE, options);
-    this.#strangers = new Budget(PUBLIC_CALLS_MAX, PUBLIC_CALL_BUSY_SHARE, options);
+    const timeOf = (share: number): TimeShare => createTimeShare(share, CALL_DEBT_MS_MAX, options.nowMs);
+    this.#readers = new Budget(CALLS_MAX, timeOf(CALL_BUSY_SHARE), options);
+    this.#strangers = new Budget(PUBLIC_CALLS_MAX, timeOf(PUBLIC_CALL_BUSY_SHARE), options);
+    this.#byMethod.set(FOLLOW_CALL, new Budget(CALLS_MAX, timeOf(FOLLOW_BUSY_SHARE), options));
+    if (options.snapshots !== undefined)
+      this.#byMethod.set("snapshot", new Budget(CALLS_MAX, options.snapshots.time, options));
     options.access?.onRevoked((connection, refusal) => this.#cancel(connection, refusal));
   }
 
@@ -117,8 +122,7 @@ class CallServer implements Control {
     this.#options.counters.calls++;
     if (call.method === AUTHENTICATE_CALL) return this.#answerAtOnce(connection, call);
     const refusal = this.#options.access?.admit(connection);
-    if (refusal === undefined)
-      return this.#begin(connection, call, call.method === FOLLOW_CALL ? this.#followers : this.#readers);
+    if (refusal === undefined) return this.#begin(connection, call, this.#byMethod.get(call.method) ?? this.#readers);
     if (PUBLIC_CALLS.has(call.method)) return this.#begin(connection, call, this.#strangers);
     this.#fail(connection, call, refusal);
   }

@@ -1,15 +1,14 @@
 /**
  * Streams the newest certified state to a client that saves a snapshot. The state is held until the client has read it.
  *
- * The clients share one bounded rate, so that voting is not delayed. A client need not trust the replica, because
- * it verifies everything against the certificate.
+ * The clients share one rate and one share of time, so that voting goes on. A client need not trust the replica,
+ * because it verifies everything against the certificate.
  */
 import type { ClientConnection, SnapshotHead } from "@narses/core";
 import { tableEntries, type StateCheckpoint } from "@narses/storage/portable";
 import * as z from "zod";
 import {
   SNAPSHOT_BUCKETS_MAX,
-  SNAPSHOT_BYTES_PER_SECOND_MAX,
   SNAPSHOT_CHUNK_BYTES_MAX,
   SNAPSHOT_CHUNK_MS_MAX,
   SNAPSHOT_IDLE_MS_MAX,
@@ -23,6 +22,8 @@ import type { ProvenReads } from "./proven-read.ts";
 import type { Scheduler } from "../base/scheduler.ts";
 import { CallError } from "../base/call-error.ts";
 import type { SavedSnapshot } from "../base/stores.ts";
+import type { TimeShare } from "../base/time-share.ts";
+import { ended, SnapshotPace } from "./snapshot-pace.ts";
 
 export interface SnapshotsOptions {
   readonly codec: Pick<Codec, "encodeSnapshotHead">;
@@ -43,6 +44,8 @@ export interface Snapshots {
   release(taker: ClientConnection): void;
   /** The last snapshot that a client reported as saved and verified. The replica cannot check that claim. */
   readonly last: SavedSnapshot | undefined;
+  /** The share of time for snapshots. Whoever sends the answers charges that work to it too. */
+  readonly time: TimeShare;
 }
 
 const seq = z.int().min(0);
@@ -64,6 +67,8 @@ interface Held {
   usedMs: number;
   /** The connection that asked last. */
   taker: ClientConnection | undefined;
+  /** Resolves when the last request for pages of this snapshot is answered. */
+  queue: Promise<void>;
 }
 
 interface Gathered {
@@ -79,23 +84,25 @@ const readsAfter = (found: readonly Uint8Array[]): number => Math.min(SNAPSHOT_R
  * Reads the non-empty pages from bucket `from` onwards, until one answer's bytes or time are used up. `next` is null
  * after the last page.
  */
-async function gather(checkpoint: StateCheckpoint, from: number, nowMs: () => number): Promise<Gathered> {
+async function gather(
+  pace: SnapshotPace,
+  checkpoint: StateCheckpoint,
+  from: number,
+  hasTime: () => boolean,
+): Promise<Gathered> {
   const found: Uint8Array[] = [];
   let bytes = 0;
   const { nodes } = checkpoint;
   let bucket = nodes.nextPage(from);
-  const untilMs = nowMs() + SNAPSHOT_CHUNK_MS_MAX;
-  while (bucket < 2 ** nodes.bits && bytes < SNAPSHOT_CHUNK_BYTES_MAX && (found.length === 0 || nowMs() < untilMs)) {
+  while (bucket < 2 ** nodes.bits && bytes < SNAPSHOT_CHUNK_BYTES_MAX && (found.length === 0 || hasTime())) {
     const wanted: number[] = [];
     while (bucket < 2 ** nodes.bits && wanted.length < readsAfter(found)) {
       wanted.push(bucket);
       bucket = nodes.nextPage(bucket + 1);
     }
-    for (const { at, page } of await Promise.all(
-      wanted.map(async (one) => ({ at: one, page: await checkpoint.page(one) })),
-    )) {
+    for (const [i, page] of (await pace.read(checkpoint, wanted)).entries()) {
       if (bytes >= SNAPSHOT_CHUNK_BYTES_MAX) {
-        bucket = at;
+        bucket = wanted[i] ?? bucket;
         break;
       }
       found.push(page);
@@ -106,12 +113,16 @@ async function gather(checkpoint: StateCheckpoint, from: number, nowMs: () => nu
 }
 
 /** Reads the named pages in order, until one answer's bytes are used up. */
-async function gatherNamed(checkpoint: StateCheckpoint, buckets: readonly number[]): Promise<Gathered> {
+async function gatherNamed(
+  pace: SnapshotPace,
+  checkpoint: StateCheckpoint,
+  buckets: readonly number[],
+): Promise<Gathered> {
   const found: Uint8Array[] = [];
   let bytes = 0;
   while (found.length < buckets.length && bytes < SNAPSHOT_CHUNK_BYTES_MAX) {
     const wanted = buckets.slice(found.length, found.length + readsAfter(found));
-    for (const page of await Promise.all(wanted.map((bucket) => checkpoint.page(bucket)))) {
+    for (const page of await pace.read(checkpoint, wanted)) {
       if (bytes >= SNAPSHOT_CHUNK_BYTES_MAX) break;
       found.push(page);
       bytes += page.length;
@@ -120,11 +131,18 @@ async function gatherNamed(checkpoint: StateCheckpoint, buckets: readonly number
   return { found, bytes, next: null };
 }
 
+function notHeld(seq: number): CallError {
+  return new CallError(
+    "NOT_FOUND",
+    `the state of block ${seq} is not held any more: ` +
+      `a snapshot may take at most ${SNAPSHOT_MS_MAX / 60_000} minutes; begin again`,
+  );
+}
+
 export function createSnapshots({ codec, provenReads, scheduler, nowMs, wallMs }: SnapshotsOptions): Snapshots {
   const held = new Set<Held>();
   let last: SavedSnapshot | undefined;
-  /** The time before which the rate limit allows no more pages. */
-  let paidMs = -Infinity;
+  const pace = new SnapshotPace(scheduler, nowMs);
 
   async function end(one: Held): Promise<void> {
     held.delete(one);
@@ -147,7 +165,14 @@ export function createSnapshots({ codec, provenReads, scheduler, nowMs, wallMs }
       const problem = `${held.size} snapshots are being taken from this replica`;
       throw new CallError("OVERLOADED", `${problem}; ask another replica, or try again in a minute`);
     }
-    const mine = { checkpoint, release: checkpoint.hold(), beganMs: nowMs(), usedMs: nowMs(), taker };
+    const mine = {
+      checkpoint,
+      release: checkpoint.hold(),
+      beganMs: nowMs(),
+      usedMs: nowMs(),
+      taker,
+      queue: Promise.resolve(),
+    };
     held.add(mine);
     watch(mine);
     const head: SnapshotHead = { header, checkpoints, bits: checkpoint.nodes.bits };
@@ -158,27 +183,30 @@ export function createSnapshots({ codec, provenReads, scheduler, nowMs, wallMs }
   function use(seq: number, taker: ClientConnection | undefined): Held {
     const fitting = [...held].filter(({ checkpoint }) => checkpoint.seq === seq).sort((a, b) => a.usedMs - b.usedMs);
     const open = fitting.find((one) => one.taker === taker) ?? fitting[0];
-    if (open === undefined) {
-      throw new CallError(
-        "NOT_FOUND",
-        `the state of block ${seq} is not held any more: ` +
-          `a snapshot may take at most ${SNAPSHOT_MS_MAX / 60_000} minutes; begin again`,
-      );
-    }
+    if (open === undefined) throw notHeld(seq);
     open.usedMs = nowMs();
     open.taker = taker;
     return open;
   }
 
-  async function pages(read: () => Promise<Gathered>): Promise<unknown> {
-    const waitMs = paidMs - nowMs();
-    if (waitMs > 0) await new Promise<void>((resolve) => void scheduler.after(Math.ceil(waitMs), resolve));
-    const { found, bytes, next } = await read();
-    paidMs = Math.max(paidMs, nowMs()) + (bytes / SNAPSHOT_BYTES_PER_SECOND_MAX) * 1_000;
+  /** The clients divide the time of one answer, so that none of them times out while it waits for the others. */
+  function timeOfAnswer(): () => boolean {
+    const untilMs = nowMs() + SNAPSHOT_CHUNK_MS_MAX / held.size;
+    return () => nowMs() < untilMs;
+  }
+
+  /** Each snapshot has one request in the shared queue, so a client gains nothing by sending many at once. */
+  async function pages(open: Held, read: () => Promise<Gathered>): Promise<unknown> {
+    const readIfHeld = (): Promise<Gathered> =>
+      held.has(open) ? read() : Promise.reject(notHeld(open.checkpoint.seq));
+    const answer = open.queue.then(() => pace.inTurn(readIfHeld));
+    open.queue = ended(answer);
+    const { found, next } = await answer;
     return { pages: found, next };
   }
 
   return {
+    time: pace.time,
     get last() {
       return last;
     },
@@ -193,8 +221,9 @@ export function createSnapshots({ codec, provenReads, scheduler, nowMs, wallMs }
         if (question.saved) last = { seq: open.checkpoint.seq, savedMs: wallMs() };
         return end(open).then(() => null);
       }
-      if (question.part === "pages") return pages(() => gather(open.checkpoint, question.from, nowMs));
-      if (question.part === "buckets") return pages(() => gatherNamed(open.checkpoint, question.buckets));
+      if (question.part === "pages")
+        return pages(open, () => gather(pace, open.checkpoint, question.from, timeOfAnswer()));
+      if (question.part === "buckets") return pages(open, () => gatherNamed(pace, open.checkpoint, question.buckets));
       const { entries, next } = tableEntries(open.checkpoint.nodes, question.from, SNAPSHOT_TABLE_ENTRIES_MAX);
       return { entries, next: next ?? null };
     },

@@ -1,0 +1,60 @@
+/** Bounds the bytes and the time that a replica spends on snapshots, however many requests arrive at once. */
+import type { StateCheckpoint } from "@narses/storage/portable";
+import type { Scheduler } from "../base/scheduler.ts";
+import { createTimeShare, type TimeShare } from "../base/time-share.ts";
+import { CALL_DEBT_MS_MAX, SNAPSHOT_BUSY_SHARE, SNAPSHOT_BYTES_PER_SECOND_MAX, SNAPSHOT_SLICE_MS } from "../limits.ts";
+
+export class SnapshotPace {
+  readonly time: TimeShare;
+  readonly #scheduler: Pick<Scheduler, "after">;
+  readonly #nowMs: () => number;
+  /** Resolves when the last queued answer is gathered. The limit of open calls bounds this queue. */
+  #queue: Promise<unknown> = Promise.resolve();
+  /** The time before which the rate allows no more pages. */
+  #paidMs = -Infinity;
+  /** The time spent on reading since the last pause. */
+  #sliceMs = 0;
+
+  constructor(scheduler: Pick<Scheduler, "after">, nowMs: () => number) {
+    this.time = createTimeShare(SNAPSHOT_BUSY_SHARE, CALL_DEBT_MS_MAX, nowMs);
+    this.#scheduler = scheduler;
+    this.#nowMs = nowMs;
+  }
+
+  /** Gathers one answer after all earlier ones, as soon as the rate and the share of time allow it. */
+  inTurn<T extends { readonly bytes: number }>(gather: () => Promise<T>): Promise<T> {
+    const answer = this.#queue.then(async () => {
+      const waitMs = Math.max(this.#paidMs - this.#nowMs(), this.time.waitMs);
+      if (waitMs > 0) await this.#pause(waitMs);
+      const startMs = Math.max(this.#paidMs, this.#nowMs());
+      const gathered = await gather();
+      this.#paidMs = startMs + (1_000 * gathered.bytes) / SNAPSHOT_BYTES_PER_SECOND_MAX;
+      return gathered;
+    });
+    this.#queue = ended(answer);
+    return answer;
+  }
+
+  /** Reads a few pages. The store reads synchronously, so only the pauses here let the replica vote meanwhile. */
+  async read(checkpoint: StateCheckpoint, buckets: readonly number[]): Promise<readonly Uint8Array[]> {
+    if (this.#sliceMs >= SNAPSHOT_SLICE_MS) await this.#pause(this.time.waitMs);
+    const startMs = this.#nowMs();
+    try {
+      return await Promise.all(buckets.map((bucket) => checkpoint.page(bucket)));
+    } finally {
+      const tookMs = this.#nowMs() - startMs;
+      this.#sliceMs += tookMs;
+      this.time.charge(tookMs);
+    }
+  }
+
+  #pause(ms: number): Promise<void> {
+    this.#sliceMs = 0;
+    return new Promise((resolve) => void this.#scheduler.after(Math.ceil(ms), resolve));
+  }
+}
+
+/** Resolves when the work has succeeded or failed, and does not keep its result alive. */
+export async function ended(work: Promise<unknown>): Promise<void> {
+  await Promise.allSettled([work]);
+}
