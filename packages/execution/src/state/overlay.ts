@@ -3,6 +3,7 @@
  * state, and if the state has no room for the buffered writes, none of them is applied.
  */
 import type { StateReader, StateStore } from "@narses/core";
+import { INDEX_PREFIX } from "@narses/wire";
 import { isOfApplication } from "./state-keys.ts";
 
 /**
@@ -10,6 +11,8 @@ import { isOfApplication } from "./state-keys.ts";
  * check costs more than it saves.
  */
 const UNDOS_UNCHECKED_MAX = 64;
+/** The most unchanged nodes of key indexes that an overlay keeps. With more, it forgets them all. */
+const NODES_KEPT_MAX = 128;
 
 export class Overlay implements StateReader {
   readonly #base: StateReader;
@@ -25,6 +28,8 @@ export class Overlay implements StateReader {
   /** The keys in the undo log. The set is built only once the log has `UNDOS_UNCHECKED_MAX` entries. */
   #noted: Set<string> | undefined;
   #running = false;
+  /** The index nodes that were read from the base, which must not change them before `flush`. */
+  #nodes: Map<string, Uint8Array> | undefined;
 
   constructor(base: StateReader) {
     this.#base = base;
@@ -32,7 +37,18 @@ export class Overlay implements StateReader {
 
   get(key: string): Uint8Array | undefined {
     const written = this.#writes.get(key);
-    return written === undefined ? this.#base.get(key) : (written ?? undefined);
+    if (written !== undefined) return written ?? undefined;
+    return key.startsWith(INDEX_PREFIX) ? this.#node(key) : this.#base.get(key);
+  }
+
+  /** Returns the same array each time, so that the index neither copies nor parses a node again for every key. */
+  #node(key: string): Uint8Array | undefined {
+    const kept = this.#nodes?.get(key);
+    if (kept !== undefined) return kept;
+    const node = this.#base.get(key);
+    if (this.#nodes === undefined || this.#nodes.size >= NODES_KEPT_MAX) this.#nodes = new Map();
+    if (node !== undefined) this.#nodes.set(key, node);
+    return node;
   }
 
   put(key: string, value: Uint8Array): void {
@@ -91,6 +107,7 @@ export class Overlay implements StateReader {
    * @throws a failure of the state store.
    */
   flush(state: Pick<StateStore, "begin" | "put" | "delete" | "commit" | "rollback">): boolean {
+    this.#nodes = undefined;
     if (this.#writes.size === 0) return true;
     state.begin();
     try {

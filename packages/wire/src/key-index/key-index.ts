@@ -26,9 +26,24 @@ type Writable = StateReader & Pick<StateStore, "put" | "delete">;
 
 const nodeKey = (name: string, id: number): string => `${INDEX_PREFIX}${name}/${id}`;
 
+/** The most parsed nodes that are kept for one state. A node's id chooses its place. */
+const PARSED_NODES_MAX = 61;
+/** A parsed node is used only while the state returns the very array that it has, so every read still takes place. */
+const parsedByState = new WeakMap<StateReader, Map<number, IndexNode>>();
+
+function keep(state: StateReader, id: number, node: IndexNode): IndexNode {
+  const parsed = parsedByState.get(state) ?? new Map<number, IndexNode>();
+  if (parsed.size === 0) parsedByState.set(state, parsed);
+  parsed.set(id % PARSED_NODES_MAX, node);
+  return node;
+}
+
 function readNode(state: StateReader, name: string, id: number): IndexNode {
   const bytes = state.get(nodeKey(name, id));
-  if (bytes !== undefined) return new IndexNode(bytes);
+  if (bytes !== undefined) {
+    const known = parsedByState.get(state)?.get(id % PARSED_NODES_MAX);
+    return known?.bytes === bytes ? known : keep(state, id, new IndexNode(bytes));
+  }
   if (id === ROOT) return EMPTY_NODE;
   throw new NarsesError(
     "DATA_CORRUPT",
@@ -184,7 +199,8 @@ class Change {
   }
 
   #write(id: number, node: IndexNode): void {
-    this.#state.put(nodeKey(this.#name, id), node.withNext(id === ROOT ? this.#next : 0).bytes);
+    const { bytes } = keep(this.#state, id, node.withNext(id === ROOT ? this.#next : 0));
+    this.#state.put(nodeKey(this.#name, id), bytes);
   }
 
   #drop(id: number): void {

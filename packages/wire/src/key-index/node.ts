@@ -4,7 +4,7 @@
  *   header  kind u8 (1 leaf, 2 inner), next id u32 (0 except in the root), count u16
  *   entry   key length u16, key (UTF-8), child id u32 (inner nodes only)
  */
-import { NarsesError } from "@narses/core";
+import { NarsesError, piece } from "@narses/core";
 import { fromUtf8 } from "../binary/host.ts";
 
 const LEAF = 1;
@@ -22,11 +22,16 @@ const corrupt = (): NarsesError =>
 export class IndexNode {
   readonly bytes: Uint8Array;
   /** The offset of each entry, followed by the offset of the end. */
-  readonly #starts: number[];
+  readonly #starts: readonly number[];
 
   /** @throws NarsesError DATA_CORRUPT for malformed bytes, because only this class writes the values of index keys. */
-  constructor(bytes: Uint8Array) {
+  constructor(bytes: Uint8Array, starts?: readonly number[]) {
     this.bytes = bytes;
+    this.#starts = starts ?? this.#parse();
+  }
+
+  #parse(): readonly number[] {
+    const { bytes } = this;
     const kind = bytes[0];
     if (bytes.length < HEADER_BYTES || (kind !== LEAF && kind !== INNER)) throw corrupt();
     const tail = kind === INNER ? CHILD_BYTES : 0;
@@ -40,7 +45,7 @@ export class IndexNode {
     }
     if (at !== bytes.length) throw corrupt();
     starts[count] = at;
-    this.#starts = starts;
+    return starts;
   }
 
   static #of(kind: number, entries: readonly Uint8Array[]): IndexNode {
@@ -62,8 +67,8 @@ export class IndexNode {
   }
 
   static #entry(key: Uint8Array, child: number | undefined): Uint8Array {
-    const bytes = new Uint8Array(2 + key.length + (child === undefined ? 0 : CHILD_BYTES));
-    const view = new DataView(bytes.buffer);
+    const bytes = piece(2 + key.length + (child === undefined ? 0 : CHILD_BYTES));
+    const view = new DataView(bytes.buffer, bytes.byteOffset);
     view.setUint16(0, key.length);
     bytes.set(key, 2);
     if (child !== undefined) view.setUint32(2 + key.length, child);
@@ -92,7 +97,7 @@ export class IndexNode {
     if (next === this.next) return this;
     const bytes = this.bytes.slice();
     new DataView(bytes.buffer).setUint32(1, next);
-    return new IndexNode(bytes);
+    return new IndexNode(bytes, this.#starts);
   }
 
   keyBytes(i: number): Uint8Array {
@@ -133,11 +138,29 @@ export class IndexNode {
   }
 
   insert(i: number, key: Uint8Array, child?: number): IndexNode {
-    return this.#with([this.#part(0, i), IndexNode.#entry(key, child), this.#part(i, this.count)]);
+    return this.#spliced(i, i, IndexNode.#entry(key, child));
   }
 
   remove(i: number): IndexNode {
-    return this.#with([this.#part(0, i), this.#part(i + 1, this.count)]);
+    return this.#spliced(i, i + 1);
+  }
+
+  /** Replaces the entries from `from` up to `to` with one entry or none, without parsing the result. */
+  #spliced(from: number, to: number, entry?: Uint8Array): IndexNode {
+    const at = this.#start(from);
+    const rest = this.#start(to);
+    const growth = (entry?.length ?? 0) - (rest - at);
+    const bytes = piece(this.bytes.length + growth);
+    bytes[0] = this.bytes[0] ?? LEAF;
+    bytes.set(this.#part(0, from), HEADER_BYTES);
+    if (entry !== undefined) bytes.set(entry, at);
+    bytes.set(this.#part(to, this.count), rest + growth);
+    const starts = this.#starts.slice(0, entry === undefined ? from : from + 1);
+    for (let i = to; i <= this.count; i++) starts.push(this.#start(i) + growth);
+    const count = starts.length - 1;
+    bytes[5] = count >>> 8;
+    bytes[6] = count;
+    return new IndexNode(bytes, starts);
   }
 
   slice(from: number, to: number): IndexNode {
