@@ -5,7 +5,7 @@
 import fc from "fast-check";
 import { Packr } from "msgpackr/pack";
 import { describe, expect, test } from "vitest";
-import { decodePayload, encodePayload, encodeResult } from "../src/index.ts";
+import { decodePayload, encodePayload, encodeResult, PAYLOAD_LIMITS } from "../src/index.ts";
 
 const packr = new Packr({
   useRecords: false,
@@ -83,19 +83,26 @@ describe("plain payloads", () => {
 
   test("match msgpackr at the sizes where the format or the encoder changes", () => {
     const text = (length: number): string => "x".repeat(length);
-    const sizes = [15, 16, 17, 31, 32, 33, 255, 256, 257, 4_080, 4_090, 4_093, 4_094, 4_095, 4_096, 4_097, 70_000];
+    const sizes = [15, 16, 17, 31, 32, 33, 255, 256, 257, 4_096, 65_531, 65_532, 65_533, 65_534, 65_535, 65_536];
     for (const size of sizes) {
       for (const value of [
         text(size),
         [text(size)],
         new Array(size).fill(1),
         [new Uint8Array(size)],
+        { value: Buffer.alloc(size, 7), after: 1.5 },
         [new Array(size).fill([])],
         { [text(size)]: size },
       ]) {
-        expect(encodePayload(value)).toEqual(general(value));
+        expect(Buffer.compare(encodePayload(value), general(value)), `size ${size}`).toBe(0);
       }
     }
+  });
+
+  test("are refused beyond each limit that the caller gives", () => {
+    const value = [[new Uint8Array(300), 1]];
+    for (const limit of [{ bytesMax: 300 }, { depthMax: 1 }, { elementsMax: 2 }])
+      expect(() => encodePayload(value, { ...PAYLOAD_LIMITS, ...limit })).toThrow(/^payload/);
   });
 
   test("are encoded correctly when a getter calls the encoder", () => {

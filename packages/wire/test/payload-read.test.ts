@@ -65,6 +65,15 @@ describe("the decoder of plain payloads", () => {
     expect(decoded).toBeGreaterThan(3_000);
   });
 
+  test.each([0, 255, 256, 3_000, 65_532])("copies a string of %i bytes, and refuses it if it is cut", (length) => {
+    const bytes = new Uint8Array(4 + length).fill(7);
+    bytes.set([0x91, 0xc5, length >>> 8, length]);
+    expect(agrees(bytes)).toBe(true);
+    for (const end of [2, 3, bytes.length - 1]) expect(decodePlain(bytes, 0, end)).toBeUndefined();
+    const decoded = decodePlain(bytes)?.value as Uint8Array[];
+    expect(decoded[0]?.buffer.byteLength).toBe(length);
+  });
+
   test("reads a slice of a larger buffer, and nothing after it", () => {
     fc.assert(
       fc.property(

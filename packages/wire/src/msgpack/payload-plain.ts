@@ -6,8 +6,8 @@
 
 import { pieceOf } from "@narses/core";
 
-/** Larger payloads go to the general encoder. */
-const SCRATCH_BYTES = 4 << 10;
+/** Larger payloads go to the general encoder. Every length below this fits two bytes and the limit of elements. */
+const SCRATCH_BYTES = 64 << 10;
 const DEPTH_MAX = 8;
 const KEYS_MAX = 15;
 const STRING_LENGTH_MAX = 255;
@@ -96,8 +96,9 @@ function putText(text: string): boolean {
 
 function putBytes(bytes: Uint8Array): boolean {
   const { length } = bytes;
-  if (length > 0xff || at + 2 + length > SCRATCH_BYTES) return false;
-  putInteger(0xc4, length, 1);
+  if (at + 3 + length > SCRATCH_BYTES) return false;
+  if (length < 0x100) putInteger(0xc4, length, 1);
+  else putInteger(0xc5, length, 2);
   scratch.set(bytes, at);
   at += length;
   return true;
@@ -115,7 +116,7 @@ function putArray(values: readonly unknown[], depth: number): boolean {
 function putLiteral(value: object, depth: number): boolean {
   if (Object.getPrototypeOf(value) !== Object.prototype || value.constructor !== Object) return false;
   const keys = Object.keys(value);
-  if (keys.length > KEYS_MAX) return false;
+  if (keys.length > KEYS_MAX || at > SCRATCH_BYTES) return false;
   putByte(0x80 | keys.length);
   for (const key of keys)
     if (key === "__proto__" || !putText(key) || !put((value as Record<string, unknown>)[key], depth + 1)) return false;

@@ -8,8 +8,8 @@ import { fromUtf8, plain } from "../binary/host.ts";
 import { FORBIDDEN_KEY } from "./payload-rules.ts";
 import { follower, noteFollower, startOf, type Field } from "./shapes.ts";
 
-/** Larger payloads go to the general decoder. */
-const BYTES_MAX = 4 << 10;
+/** Larger payloads go to the general decoder. A payload of this size cannot exceed the limit of elements. */
+const BYTES_MAX = 64 << 10;
 const DEPTH_MAX = 8;
 
 /** Signals that the input needs the general decoder. No payload decodes to this value. */
@@ -62,6 +62,8 @@ function read(depth: number, field: Field | undefined): unknown {
       return true;
     case 0xc4:
       return readBytes(unsigned(1));
+    case 0xc5:
+      return readBytes(unsigned(2));
     case 0xcb:
       return readFloat();
     case 0xcc:

@@ -125,7 +125,9 @@ function checkValue(value: unknown, check: Check): void {
  * @throws RangeError above `bytesMax` or `elementsMax`.
  */
 export function encodePayload(value: unknown, limits: PayloadLimits = PAYLOAD_LIMITS): Uint8Array {
-  const bytes = encodeScalar(value) ?? encodePlain(value);
+  // The fast path keeps within the usual limits, and knows no others.
+  const isStricter = limits.depthMax < PAYLOAD_LIMITS.depthMax || limits.elementsMax < PAYLOAD_LIMITS.elementsMax;
+  const bytes = encodeScalar(value) ?? (isStricter ? undefined : encodePlain(value));
   if (bytes !== undefined) return withinLimit(bytes, limits);
   try {
     checkValue(value, { limits, path: [], elements: 0 });
