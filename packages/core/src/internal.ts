@@ -16,3 +16,4 @@ export {
 export type { Report } from "./messages.ts";
 export { claimsOf, compactContents, reportOf, type Reporting } from "./report.ts";
 export { compactLogWindowMax } from "./message-limits.ts";
+export { withoutLargeSlab } from "./slab.ts";

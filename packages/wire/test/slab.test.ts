@@ -53,3 +53,13 @@ test("a value decodes the same after any earlier decode, even a failed one", () 
     rejection: expect.objectContaining({ detail: expect.stringContaining("at byte 0:") as unknown }) as unknown,
   });
 });
+
+test("encodings of a few kilobytes share buffers, but not with small ones or with results", () => {
+  const made = Array.from({ length: 40 }, (_, i) => encodePayload(new Uint8Array(8_000).fill(i)));
+  const buffers = new Set(made.map(({ buffer }) => buffer));
+  expect(buffers.size).toBeLessThan(10);
+  expect(made.every((bytes, i) => bytes[0] === 0xc5 && bytes.subarray(3).every((byte) => byte === i))).toBe(true);
+  expect(buffers.has(encodePayload(1).buffer)).toBe(false);
+  const result = encodeResult({ status: "ok", value: new Uint8Array(3_000) });
+  expect(result.buffer.byteLength).toBe(result.length);
+});

@@ -11,6 +11,7 @@
  * outside the window. Status 5 repeats the result of an operation that was executed earlier.
  */
 import { assertNever } from "@narses/core";
+import { withoutLargeSlab } from "@narses/core/internal";
 import { concat } from "../binary/context.ts";
 import { RESULT_BYTES_MAX } from "../limits.ts";
 import { decoding, type Decoded } from "../binary/malformed.ts";
@@ -46,7 +47,7 @@ function tagged(status: number, value: unknown): Uint8Array {
   if (bytes === undefined || bytes.length > RESULT_BYTES_MAX)
     return concat([Uint8Array.of(status), encodePayload(value, LIMITS)]);
   bytes[0] = status;
-  return bytes;
+  return withoutLargeSlab(bytes); // A result lives as long as its block.
 }
 
 const okOf = (value: unknown): Uint8Array => tagged(STATUS_OK, value ?? null);
