@@ -1,11 +1,12 @@
 /** A mirror on ports. It opens no files or sockets, so the simulator runs the same code as a real process. */
 import { NarsesError, type Application, type Logger, type QueryContext } from "@narses/core";
 import type { AppClient, SubmitOptions, Submitted, Timers } from "@narses/client";
-import { decodeAgreedBlock, Signal, type AgreedBlock } from "@narses/client/internal";
+import { Signal, type AgreedBlock } from "@narses/client/internal";
 import type { AuthenticatedState } from "@narses/storage/portable";
 import { Deliveries, type ListenerScope } from "./deliveries.ts";
 import { Follower } from "./follower.ts";
 import { Freshness } from "./freshness.ts";
+import { lazyBlock } from "./lazy-block.ts";
 import type { LocalChain } from "./local-chain.ts";
 import type { Mirror, MirrorAnswer, MirrorListeners, MirrorQueryOptions } from "./mirror-api.ts";
 
@@ -94,7 +95,7 @@ export class RunningMirror implements Mirror {
       onBlock: (agreed) => {
         this.#seq = agreed.block.header.seq;
         if (this.#blockListeners.size === 0) return;
-        const [decoded, bytes] = [decodeAgreedBlock(agreed), bytesOf(agreed)];
+        const [decoded, bytes] = [lazyBlock(agreed), bytesOf(agreed)];
         for (const listener of [...this.#blockListeners]) this.#deliveries.deliver("block", listener, decoded, bytes);
       },
       onReset: (seq) => {
