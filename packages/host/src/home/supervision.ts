@@ -9,11 +9,11 @@
 import { closeSync, constants, fdatasyncSync, openSync, readFileSync, unlinkSync, writeSync } from "node:fs";
 import { uptime } from "node:os";
 import { join } from "node:path";
-import { createContext, Script, type Context } from "node:vm";
 import { fromHex, NarsesError, toHex, type ClientId } from "@narses/core";
 import type { Attempt, Supervision } from "@narses/runtime";
 import { replaceFile } from "@narses/storage";
 import * as z from "zod";
+import { within } from "./time-limit.ts";
 
 const LINE_BYTES = 640;
 /** Replaces the boot in the last line of an instance, after which no note can have been lost. */
@@ -75,24 +75,6 @@ function lineOf({ operation, ...attempt }: Attempt & z.infer<typeof finishedSche
   const line = Buffer.alloc(LINE_BYTES, " ");
   line.write(JSON.stringify({ ...attempt, operation: operation && { ...operation, timer } }));
   return line;
-}
-
-const CALL = new Script("run()");
-let context: Context | undefined;
-
-/** The time limit of `node:vm` is the only way to end a running function and keep the process. */
-function within<T>(limitMs: number, run: () => T): { readonly value: T } | undefined {
-  if (limitMs === 0) return { value: run() };
-  context ??= createContext();
-  context["run"] = run;
-  try {
-    return { value: CALL.runInContext(context, { timeout: limitMs, displayErrors: false }) as T };
-  } catch (error) {
-    if ((error as { code?: unknown } | null)?.code === "ERR_SCRIPT_EXECUTION_TIMEOUT") return undefined;
-    throw error;
-  } finally {
-    context["run"] = undefined;
-  }
 }
 
 export interface SupervisionOptions {
