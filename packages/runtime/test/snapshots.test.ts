@@ -19,7 +19,10 @@ import { testCluster } from "../../execution/test/support/cluster.ts";
 const tools = testCluster(4);
 
 /** Creates a state with pages of 100 kB, and a clock that only the test advances. */
-async function setUp(readMs = 0): Promise<{
+async function setUp(
+  readMs = 0,
+  yields = false,
+): Promise<{
   readonly snapshots: Snapshots;
   readonly header: BlockHeader;
   readonly emptyBucket: number;
@@ -38,7 +41,7 @@ async function setUp(readMs = 0): Promise<{
   const read = checkpoint.page.bind(checkpoint);
   checkpoint.page = (bucket) => {
     nowMs += readMs;
-    return read(bucket);
+    return yields ? new Promise((resolve) => setImmediate(resolve)).then(() => read(bucket)) : read(bucket);
   };
   let waiting: { readonly atMs: number; readonly run: () => void }[] = [];
   const snapshots = createSnapshots({
@@ -53,6 +56,7 @@ async function setUp(readMs = 0): Promise<{
       }),
     },
     scheduler: {
+      soon: (run) => void setImmediate(run),
       after: (ms, run) => {
         waiting.push({ atMs: nowMs + ms, run });
         return { stop: () => undefined };
@@ -197,6 +201,14 @@ describe("the state served for a snapshot", () => {
     const pausedMs = await rig.pausedFor(rig.snapshots.answer({ part: "buckets", seq: 1, buckets }));
     expect(SNAPSHOT_BUSY_SHARE * (1_000 + pausedMs)).toBeGreaterThan(1_000 - 2 * CALL_DEBT_MS_MAX);
     expect(SNAPSHOT_BUSY_SHARE * (1_000 + pausedMs)).toBeLessThan(1_000);
+  });
+
+  test("is not charged for other work that runs while the store yields", async () => {
+    const { snapshots, pass } = await setUp(0, true);
+    await snapshots.answer({ part: "head" });
+    setImmediate(() => pass(1_000));
+    await snapshots.answer({ part: "buckets", seq: 1, buckets: [0] });
+    expect(snapshots.time.waitMs).toBe(0);
   });
 
   test("refuses the waiting requests of a client that has left, and serves the next client", async () => {

@@ -6,7 +6,7 @@ import { CALL_DEBT_MS_MAX, SNAPSHOT_BUSY_SHARE, SNAPSHOT_BYTES_PER_SECOND_MAX, S
 
 export class SnapshotPace {
   readonly time: TimeShare;
-  readonly #scheduler: Pick<Scheduler, "after">;
+  readonly #scheduler: Pick<Scheduler, "after" | "soon">;
   readonly #nowMs: () => number;
   /** Resolves when the last queued answer is gathered. The limit of open calls bounds this queue. */
   #queue: Promise<unknown> = Promise.resolve();
@@ -15,7 +15,7 @@ export class SnapshotPace {
   /** The time spent on reading since the last pause. */
   #sliceMs = 0;
 
-  constructor(scheduler: Pick<Scheduler, "after">, nowMs: () => number) {
+  constructor(scheduler: Pick<Scheduler, "after" | "soon">, nowMs: () => number) {
     this.time = createTimeShare(SNAPSHOT_BUSY_SHARE, CALL_DEBT_MS_MAX, nowMs);
     this.#scheduler = scheduler;
     this.#nowMs = nowMs;
@@ -35,17 +35,26 @@ export class SnapshotPace {
     return answer;
   }
 
-  /** Reads a few pages. The store reads synchronously, so only the pauses here let the replica vote meanwhile. */
+  /**
+   * Reads a few pages, and charges the time. The store reads synchronously, but may then yield to the event loop. The
+   * other work of that turn is not charged, or a busy replica would hardly serve snapshots.
+   */
   async read(checkpoint: StateCheckpoint, buckets: readonly number[]): Promise<readonly Uint8Array[]> {
     if (this.#sliceMs >= SNAPSHOT_SLICE_MS) await this.#pause(this.time.waitMs);
-    const startMs = this.#nowMs();
-    try {
-      return await Promise.all(buckets.map((bucket) => checkpoint.page(bucket)));
-    } finally {
-      const tookMs = this.#nowMs() - startMs;
+    let sinceMs = this.#nowMs();
+    const charge = (): void => {
+      const tookMs = this.#nowMs() - sinceMs;
+      sinceMs += tookMs;
       this.#sliceMs += tookMs;
       this.time.charge(tookMs);
-    }
+    };
+    // If the store yields, this runs just before the store goes on.
+    this.#scheduler.soon(() => {
+      sinceMs = this.#nowMs();
+    });
+    const pages = Promise.all(buckets.map((bucket) => checkpoint.page(bucket)));
+    charge();
+    return pages.finally(charge);
   }
 
   #pause(ms: number): Promise<void> {

@@ -28,7 +28,7 @@ import { ended, SnapshotPace } from "./snapshot-pace.ts";
 export interface SnapshotsOptions {
   readonly codec: Pick<Codec, "encodeSnapshotHead">;
   readonly provenReads: Pick<ProvenReads, "newest">;
-  readonly scheduler: Pick<Scheduler, "after">;
+  readonly scheduler: Pick<Scheduler, "after" | "soon">;
   /** `nowMs` returns monotonic milliseconds, and `wallMs` returns Unix milliseconds. */
   readonly nowMs: () => number;
   readonly wallMs: () => number;
