@@ -1,5 +1,6 @@
 /** Serves HTTP/1.1 on the connections of a listener. */
 import { createServer, type IncomingMessage, type Server, type ServerOptions, type ServerResponse } from "node:http";
+import type { Socket } from "node:net";
 import { finished } from "node:stream";
 import { TLSSocket } from "node:tls";
 import { atOnce, type Logger } from "@narses/core";
@@ -10,6 +11,17 @@ import { jsonPage, type Page } from "./pages.ts";
 
 /** A refused client that still uploads after this long is disconnected. */
 const DRAIN_MS = 60_000;
+
+/**
+ * After a pause of the process, Node runs its timers before it reads. It would then reset a kept-alive connection on
+ * which a request has arrived in time, so the connection gets one more turn of the event loop.
+ */
+function closeIfIdle(socket: Socket): void {
+  const { bytesRead } = socket;
+  setImmediate(() => {
+    if (socket.bytesRead === bytesRead) socket.destroy();
+  });
+}
 
 /**
  * Creates a server without a port. If `answer` rejects, the server logs the cause and answers with status 500.
@@ -33,6 +45,7 @@ export function createHttpServer(
       else sendPage(response, jsonPage(500, { error: "the request failed; see the server's log for the cause" }));
     });
   });
+  server.on("timeout", closeIfIdle);
   // Node enforces the time limits only after this event.
   server.emit("listening");
   return server;

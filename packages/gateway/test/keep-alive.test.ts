@@ -1,0 +1,24 @@
+/** A kept-alive connection ends when it is idle, but not when the server was too busy to read from it. */
+import { once } from "node:events";
+import { connect, createServer, type AddressInfo, type Socket } from "node:net";
+import { setTimeout as timersPhase } from "node:timers/promises";
+import { silentLogger } from "@narses/core";
+import { expect, onTestFinished, test } from "vitest";
+import { createHttpServer } from "../src/listen/http.ts";
+
+test("a request that is still unread when the idle time ends gets its answer", async () => {
+  const http = createHttpServer({ keepAliveTimeout: 1 }, silentLogger, async (_, response) => void response.end());
+  const port = createServer((socket) => http.emit("connection", socket)).listen(0, "127.0.0.1");
+  onTestFinished(() => {
+    http.close();
+    port.close();
+  });
+  await once(port, "listening");
+  const client = connect((port.address() as AddressInfo).port, "127.0.0.1");
+  const [[accepted]] = await Promise.all([once(port, "connection"), once(client, "connect")]);
+  await timersPhase(0);
+  client.write("GET / HTTP/1.1\r\nhost: localhost\r\n\r\n");
+  (accepted as Socket).emit("timeout");
+  expect(String(await once(client, "data"))).toMatch(/^HTTP\/1.1 200/);
+  await once(client, "close");
+});
