@@ -15,15 +15,22 @@ groups:
           runbook: apps/docs/runbooks/nothing-is-ordered.md
 
       - alert: NarsesNoQuorum
-        # A party may scrape only its own replicas, so the rule also asks them how many others vote. If none is scraped,
-        # it remembers them for an hour, or for a week while Prometheus still tries. It then fires only if the cluster
-        # cannot do without them.
+        # A party may scrape only its own replicas, so the rule also asks them how many others vote. One of them may lie,
+        # so each target counts once, and more than half must see a quorum. The last one that answers is not trusted if
+        # too many targets are down. If none is scraped, the rule remembers them for an hour, or for a week while
+        # Prometheus still tries. It then fires only if the cluster cannot do without them.
         expr: >-
           (
-            sum by (job) (narses_healthy) < max by (job) (narses_quorum)
+            sum by (job) (min by (job, instance) (narses_healthy == bool 1)) < max by (job) (narses_quorum)
             unless (
-              max by (job) (narses_voters) >= max by (job) (narses_quorum)
-              and sum by (job) (1 - narses_healthy) <= max by (job) (narses_replicas - narses_quorum)
+              avg by (job) (min by (job, instance) (narses_voters >= bool narses_quorum)) > 0.5
+              and sum by (job) (max by (job, instance) (narses_healthy != bool 1))
+                <= min by (job) (narses_replicas - narses_quorum)
+            )
+          ) or (
+            count by (job) (count by (job, instance) (narses_quorum)) == 1
+            and count by (job) (up == 0 and on (job, instance) last_over_time(narses_quorum[7d])) > min by (job) (
+              last_over_time(narses_replicas[7d]) - last_over_time(narses_quorum[7d]) and on (job, instance) up == 0
             )
           ) or (
             0 * max by (job) (
@@ -42,14 +49,15 @@ groups:
           runbook: apps/docs/runbooks/nothing-is-ordered.md
 
       - alert: NarsesMarginGone
+        # A series that a target has invented has an instance, so it cannot pass for the alert above.
         expr: >-
-          sum by (job) (narses_healthy) <= max by (job) (narses_quorum)
-          and (
-            max by (job) (narses_voters) == max by (job) (narses_quorum)
-            or sum by (job) (1 - narses_healthy) == max by (job) (narses_replicas - narses_quorum)
+          (
+            avg by (job) (min by (job, instance) (narses_voters > bool narses_quorum)) <= 0.5
+            or sum by (job) (max by (job, instance) (narses_healthy != bool 1))
+              >= min by (job) (narses_replicas - narses_quorum)
           )
-          and max by (job) (narses_voters) >= max by (job) (narses_quorum)
-          and max by (job) (narses_replicas) > max by (job) (narses_quorum)
+          and max by (job) (narses_replicas - narses_quorum) > 0
+          unless on (job) ALERTS{alertname="NarsesNoQuorum", alertstate="firing", instance=""}
         for: 2m
         labels: { severity: ticket }
         annotations:
@@ -58,10 +66,11 @@ groups:
           runbook: apps/docs/runbooks/replica-down.md
 
       - alert: NarsesReplicaGone
-        # A pod comes back with another address, so the rule looks for the replica's id.
+        # A pod comes back with another address, so the rule looks for the replica's id. Any replica can claim that id,
+        # so the claim does not excuse a target that is down.
         expr: >-
-          (last_over_time(narses_info[1h]) or (last_over_time(narses_info[7d]) and on (job, instance) up == 0))
-          unless on (job, replica) narses_info
+          (last_over_time(narses_info[1h]) unless on (job, replica) narses_info)
+          or (last_over_time(narses_info[7d]) and on (job, instance) up == 0)
         for: 2m
         labels: { severity: ticket }
         annotations:
@@ -170,8 +179,10 @@ groups:
 
       - alert: NarsesSnapshotOld
         # This fires only in clusters that save snapshots. A restart resets the metric, so the rule looks back a week.
-        # Replicas of release 0.2 report 0 until the first snapshot.
-        expr: time() - max by (job) (max_over_time(narses_snapshot_saved_timestamp_seconds[7d]) > 0) > 26 * 3600
+        # Replicas of release 0.2 report 0 until the first snapshot. A time in the future would hide all others.
+        expr: >-
+          time() - max by (job) ((max_over_time(narses_snapshot_saved_timestamp_seconds[7d]) > 0) < time() + 3600)
+          > 26 * 3600
         for: 10m
         labels: { severity: ticket }
         annotations:

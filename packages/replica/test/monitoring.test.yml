@@ -72,6 +72,8 @@ tests:
       # A replica of release 0.2 reports 0 for a snapshot that was never saved.
       - { series: 'narses_snapshot_saved_timestamp_seconds{job="new",instance="a"}', values: 0x1700 }
       - { series: 'narses_snapshot_saved_timestamp_seconds{job="bank",instance="b"}', values: 600x5 stale }
+      # This replica reports a time in the future.
+      - { series: 'narses_snapshot_saved_timestamp_seconds{job="bank",instance="c"}', values: 9999999x1700 }
     alert_rule_test:
       - { eval_time: 26h19m, alertname: NarsesSnapshotOld }
       - eval_time: 26h30m
@@ -120,7 +122,11 @@ tests:
     input_series:
       - { series: 'narses_quorum{job="bank",instance="g"}', values: 5x5 stale }
       - { series: 'narses_quorum{job="bank",instance="a"}', values: 5x5 3x30 }
-      - { series: 'narses_healthy{job="bank",instance="a"}', values: 7x5 4x30 }
+      - { series: 'narses_healthy{job="bank",instance="a"}', values: 1x36 }
+      - { series: 'narses_healthy{job="bank",instance="b"}', values: 1x36 }
+      - { series: 'narses_healthy{job="bank",instance="c"}', values: 1x36 }
+      - { series: 'narses_healthy{job="bank",instance="d"}', values: 1x36 }
+      - { series: 'narses_healthy{job="bank",instance="g"}', values: 1x5 stale }
     alert_rule_test:
       - { eval_time: 20m, alertname: NarsesNoQuorum }
 
@@ -226,7 +232,7 @@ tests:
         exp_samples:
           - { labels: '{job="bank",alertname="NarsesReplicaGone"}', value: 1 }
 
-  - name: a party with two of seven has one cut off, and then sees two others fail
+  - name: a party with two of seven sees three others fail, although one of its own denies it
     interval: 1m
     input_series:
       - { series: 'narses_info{job="bank",instance="a",replica="0"}', values: 1x29 stale }
@@ -237,8 +243,8 @@ tests:
       - { series: 'narses_info{job="bank",instance="b",replica="1"}', values: 1x29 stale }
       - { series: 'narses_replicas{job="bank",instance="b"}', values: 7x29 stale }
       - { series: 'narses_quorum{job="bank",instance="b"}', values: 5x29 stale }
-      - { series: 'narses_voters{job="bank",instance="b"}', values: 1x29 stale }
-      - { series: 'narses_healthy{job="bank",instance="b"}', values: 0x29 stale }
+      - { series: 'narses_voters{job="bank",instance="b"}', values: 7x29 stale }
+      - { series: 'narses_healthy{job="bank",instance="b"}', values: 1x29 stale }
     promql_expr_test:
       - { expr: *firing, eval_time: 9m }
       - expr: *firing
@@ -249,6 +255,69 @@ tests:
         eval_time: 29m
         exp_samples:
           - { labels: '{job="bank",alertname="NarsesNoQuorum"}', value: 1 }
+
+  - name: a liar gains no weight from large values or further series
+    interval: 1m
+    input_series:
+      - { series: 'narses_replicas{job="bank",instance="a"}', values: 4x9 }
+      - { series: 'narses_quorum{job="bank",instance="a"}', values: 3x9 }
+      - { series: 'narses_voters{job="bank",instance="a"}', values: 2x9 }
+      - { series: 'narses_healthy{job="bank",instance="a"}', values: 0x9 }
+      - { series: 'narses_replicas{job="bank",instance="b"}', values: 4x9 }
+      - { series: 'narses_quorum{job="bank",instance="b"}', values: 3x9 }
+      - { series: 'narses_voters{job="bank",instance="b"}', values: 4x9 }
+      - { series: 'narses_healthy{job="bank",instance="b"}', values: 100x9 }
+      - { series: 'narses_quorum{job="bank",instance="b",copy="1"}', values: 3x9 }
+      - { series: 'narses_voters{job="bank",instance="b",copy="1"}', values: 4x9 }
+      - { series: 'narses_healthy{job="bank",instance="b",copy="1"}', values: 1x9 }
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 9m
+        exp_samples:
+          - { labels: '{job="bank",alertname="NarsesNoQuorum"}', value: 1 }
+
+  - name: one of three scraped replicas is cut off, which pages nobody
+    interval: 1m
+    input_series:
+      - { series: 'narses_replicas{job="bank",instance="a"}', values: 4x9 }
+      - { series: 'narses_quorum{job="bank",instance="a"}', values: 3x9 }
+      - { series: 'narses_voters{job="bank",instance="a"}', values: 3x9 }
+      - { series: 'narses_healthy{job="bank",instance="a"}', values: 1x9 }
+      - { series: 'narses_replicas{job="bank",instance="b"}', values: 4x9 }
+      - { series: 'narses_quorum{job="bank",instance="b"}', values: 3x9 }
+      - { series: 'narses_voters{job="bank",instance="b"}', values: 3x9 }
+      - { series: 'narses_healthy{job="bank",instance="b"}', values: 1x9 }
+      - { series: 'narses_replicas{job="bank",instance="c"}', values: 4x9 }
+      - { series: 'narses_quorum{job="bank",instance="c"}', values: 3x9 }
+      - { series: 'narses_voters{job="bank",instance="c"}', values: 1x9 }
+      - { series: 'narses_healthy{job="bank",instance="c"}', values: 0x9 }
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 9m
+        exp_samples:
+          - { labels: '{job="bank",alertname="NarsesMarginGone"}', value: 1 }
+
+  - name: the last replica that answers claims to be a quorum, and to be another replica
+    interval: 1m
+    input_series:
+      - { series: 'narses_replicas{job="bank",instance="a"}', values: 4x9 }
+      - { series: 'narses_quorum{job="bank",instance="a"}', values: 1x9 }
+      - { series: 'narses_voters{job="bank",instance="a"}', values: 4x9 }
+      - { series: 'narses_healthy{job="bank",instance="a"}', values: 1x9 }
+      - { series: 'narses_info{job="bank",instance="a",replica="1"}', values: 1x9 }
+      - { series: 'narses_info{job="bank",instance="b",replica="1"}', values: 1 stale }
+      - { series: 'narses_replicas{job="bank",instance="b"}', values: 4 stale }
+      - { series: 'narses_quorum{job="bank",instance="b"}', values: 3 stale }
+      - { series: 'up{job="bank",instance="b"}', values: 1 0x8 }
+      - { series: 'narses_replicas{job="bank",instance="c"}', values: 4 stale }
+      - { series: 'narses_quorum{job="bank",instance="c"}', values: 3 stale }
+      - { series: 'up{job="bank",instance="c"}', values: 1 0x8 }
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 9m
+        exp_samples:
+          - { labels: '{job="bank",alertname="NarsesNoQuorum"}', value: 1 }
+          - { labels: '{job="bank",alertname="NarsesReplicaGone"}', value: 1 }
 
   - name: a pod comes back with another address
     interval: 1m
