@@ -91,6 +91,7 @@ test.each([
   ["two --gateway [0.0.0.0:7070 --forward-only]", /--tokens/],
   ["two --gateway [0.0.0.0:7070 --forward-only --tokens users]", /--tls-cert/],
   ["two --gateway [7070 --forward-only --tokens users] --include users", /secret/],
+  ["two --gateway [7070 --forward-only --tls-ca users]", /both --tls-cert and --tls-key/],
   ["seven --gateway [7070 --forward-only]", /0.0.0.0:7070/],
   ["listed --snapshot saved", /--key/],
   ["listed --snapshot [saved --key web.key]", /--admit [0-9a-f]{64}/],
@@ -101,7 +102,7 @@ test.each([
   expect(existsSync("refused")).toBe(false);
 });
 
-test("--keep removes only this cluster's oldest snapshots, and none for a snapshot that lacks blocks", async () => {
+test("--keep removes only this cluster's oldest snapshots, also while new ones lack blocks", async () => {
   await site.createCluster();
   await site.submit("old", 1);
   const save = async (flags = "") => {
@@ -110,12 +111,14 @@ test("--keep removes only this cluster's oldest snapshots, and none for a snapsh
   };
   const [oldest = ""] = await save();
   const foreign = ["0".repeat(16) + oldest.slice(16), "monday.snapshot"];
-  for (const file of [...foreign, `${oldest}.cluster.json`, `${oldest}.part`]) writeFileSync(`series/${file}`, "");
+  for (const file of [...foreign, `${oldest}.part`]) writeFileSync(`series/${file}`, "");
+  cpSync("old/cluster.json", `series/${oldest}.cluster.json`);
+  writeFileSync(`series/${oldest.slice(0, 17)}99990101T000000000Z.snapshot`, "damaged");
   utimesSync(`series/${oldest}.part`, 0, 0);
   expect(await save()).toContain(oldest);
   const kept = await save();
   expect(kept).toEqual([foreign[0], expect.not.stringContaining(oldest), expect.any(String), foreign[1]]);
   await site.submit("old", 1);
   await Promise.all(site.replicas.splice(2).map((replica) => replica.stop()));
-  expect(await save("--timeout 2")).toHaveLength(kept.length + 1);
+  expect(await save("--timeout 2")).toHaveLength(kept.length);
 });

@@ -1,5 +1,5 @@
 /** Saves a snapshot from a running cluster or a stopped replica. */
-import { Epochs, EPOCHS_CALL, linksOf, type AppClient, type Client } from "@narses/client";
+import { Epochs, EPOCHS_CALL, linksOf, verifySnapshotHead, type AppClient, type Client } from "@narses/client";
 import { requestCheckpoint } from "@narses/client/internal";
 import { NarsesError, type ClusterConfig } from "@narses/core";
 import {
@@ -49,6 +49,13 @@ async function fileOf(client: Client, replica: number, file: ClusterConfig): Pro
   return epochs.file;
 }
 
+/** A replica that claims the highest block is asked first, so it could otherwise make every snapshot an old one. */
+function requireBlock(head: Uint8Array, cluster: ClusterConfig, needed: number): void {
+  const { seq } = verifySnapshotHead(head, cluster);
+  if (seq >= needed) return;
+  throw new NarsesError("SNAPSHOT_INVALID", `it claimed to have block ${needed}, but its state ends at block ${seq}`);
+}
+
 /** `head` is the newest block that was known at the start, and `cause` says why the snapshot may end before it. */
 function finish(
   job: Job,
@@ -92,6 +99,8 @@ async function saveFromCluster(client: AppClient, job: Job): Promise<SavedSnapsh
       let info: SnapshotInfo | undefined;
       try {
         const latest = await fileOf(client, replica, epochs.file);
+        const hasChoice = job.replica === undefined && checkpoint.replicas.some((id) => !asked.includes(id));
+        if (hasChoice) requireBlock(source.head, latest, checkpoint.seq);
         info = await writeSnapshot(file, source, latest, { onProgress: job.onPages, signal });
         return finish(job, info, latest, { source: source.name, head: checkpoint.seq, cause });
       } finally {

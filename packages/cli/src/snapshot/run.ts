@@ -56,9 +56,8 @@ export async function save(
     flags.home === undefined
       ? await saveFromCluster(context, file, flags)
       : await saveFromHome(context, file, flags.home, flags);
-  // A replica that is behind or lies may serve an old state, which must not push out newer ones.
-  if (flags.keep !== undefined && info.lacking === 0)
-    for (const old of pruneSeries(file, flags.keep)) context.output.note(`removed ${old}`);
+  if (flags.keep !== undefined)
+    await pruneSeries(file, { keep: flags.keep, cluster: await readCluster(flags), note: context.output.note });
   const saved = ["saved", `${file}, from ${info.source} (${seconds(performance.now() - started)})`] as const;
   const by = info.cluster;
   const keep =
