@@ -6,7 +6,7 @@ export { KeyJournal } from "./http/key-journal.ts";
 export { keyConflict, operationHash } from "./http/keyed-submits.ts";
 export { executedSeq } from "./http/quorum.ts";
 export { RECEIPT_TYPE, receiptDocument } from "./http/receipts.ts";
-export { checkExposure } from "./http/server.ts";
+export { checkExposure, checkServiceExposure } from "./listen/exposure.ts";
 export { createSigner } from "./http/signer.ts";
 export { createSignerPool, type ClosingSigner } from "./http/signer-pool.ts";
 export { CREDENTIALS_POLL_MS } from "./listen/certificates.ts";

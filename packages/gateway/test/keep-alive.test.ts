@@ -2,12 +2,12 @@
 import { once } from "node:events";
 import { connect, createServer, type AddressInfo, type Socket } from "node:net";
 import { setTimeout as timersPhase } from "node:timers/promises";
-import { silentLogger } from "@narses/core";
 import { expect, onTestFinished, test } from "vitest";
+import { recordingLogger } from "../../runtime/test/support/fakes.ts";
 import { createHttpServer } from "../src/listen/http.ts";
 
 test("a request that is still unread when the idle time ends gets its answer", async () => {
-  const http = createHttpServer({ keepAliveTimeout: 1 }, silentLogger, async (_, response) => void response.end());
+  const http = createHttpServer({ keepAliveTimeout: 1 }, recordingLogger(), async (_, response) => void response.end());
   const port = createServer((socket) => http.emit("connection", socket)).listen(0, "127.0.0.1");
   onTestFinished(() => {
     http.close();

@@ -4,10 +4,11 @@ import { basename, dirname, extname, join, resolve } from "node:path";
 import { readJsonFile } from "@narses/admin/internal";
 import { Epochs } from "@narses/client";
 import { isLoopback, type Address } from "@narses/gateway";
-import { parseAddress, readTokenFile } from "@narses/gateway/internal";
+import { checkExposure, checkServiceExposure, parseAddress, readTokenFile } from "@narses/gateway/internal";
 import { loadCluster, type HomeFiles } from "@narses/host";
 import type { Command } from "commander";
-import { usage } from "../failure.ts";
+import { CommandError, usage } from "../failure.ts";
+import { tlsFilesOf } from "../listen-options.ts";
 import { appOnHost, JOB_FILES, JOB_STATE } from "./deployment.ts";
 import type { DeployFlags, GatewayJob, Job, JobFile, Platform } from "./deployment.ts";
 import { appInImage } from "./image.ts";
@@ -88,19 +89,23 @@ function render({ platform }: Setting, options: JobOptions): Pick<Job, "args" | 
   return { args, files };
 }
 
-/** The gateway would refuse the same at its start, but then on another machine and in a log. */
-function requireProtection(options: JobOptions, { host }: Address): void {
-  const isService = options.offers("--home");
-  const hasTls = options.has(isService ? "--cert-file" : "--tls-cert");
-  if (hasTls !== options.has(isService ? "--key-file" : "--tls-key"))
-    throw options.refuse("add both --tls-cert and --tls-key");
-  if (isLoopback(host) && !options.has("--behind-proxy")) return;
-  const exposed = "other machines could reach this gateway";
-  if (!options.has("--tokens") && !options.has("--trusted-ca-file"))
-    throw options.refuse(`${exposed}; add ${options.offers("--tokens") ? "--tokens" : "--tls-ca"} FILE`);
-  // The ledger's gateway has no --behind-proxy, and assumes a proxy if it has no certificate.
-  const needsTls = isService || (options.offers("--behind-proxy") && !options.has("--behind-proxy"));
-  if (needsTls && !hasTls) throw options.refuse(`${exposed}; add --tls-cert and --tls-key`);
+/** Runs the gateway's own checks now, because its start would fail on another machine and in a log. */
+function checkGateway(options: JobOptions, address: Address, isService: boolean): void {
+  const flags = isService
+    ? ["--cert-file", "--key-file", "--trusted-ca-file"]
+    : ["--tls-cert", "--tls-key", "--tls-ca"];
+  const [tlsCert, tlsKey, ca] = flags.map((flag) => options.get(flag));
+  const tokens = options.get("--tokens");
+  const checksTokens = options.offers("--tokens") ? tokens !== undefined : undefined;
+  // The ledger's gateway has no --behind-proxy, and assumes a proxy if it has tokens.
+  const behindProxy = options.offers("--behind-proxy") ? options.has("--behind-proxy") : checksTokens;
+  try {
+    const tlsFiles = tlsFilesOf({ ...(tlsCert && { tlsCert }), ...(tlsKey && { tlsKey }) }, ca);
+    if (isService) checkServiceExposure({ address, checksTokens }, tlsFiles);
+    else checkExposure({ host: address.host, tokens, tlsFiles, behindProxy });
+  } catch (error) {
+    throw error instanceof CommandError ? options.refuse(error.message) : error;
+  }
 }
 
 /** Returns the gateway homes of a service in `directory`, or that directory itself if it is one. */
@@ -167,7 +172,7 @@ export async function gatewaysOf(setting: Setting): Promise<readonly GatewayJob[
     const options = new JobOptions("gateway", text, command);
     const listen = parseAddress(options.subject);
     if (listen === undefined || listen.port === 0) throw options.refuse("begin with HOST:PORT, such as 127.0.0.1:7070");
-    requireProtection(options, listen);
+    checkGateway(options, listen, service !== undefined);
     const job = service ? serviceGateway(setting, options, index) : await httpGateway(setting, options, index);
     if (gateways.some(({ directory }) => directory === job.directory))
       throw options.refuse(`another gateway already uses ${job.directory}; give each its own directory`);

@@ -1,7 +1,7 @@
 /** Opens the port of a service's gateway, and refuses to expose it without protection. */
 import { CommandError, failureOf, usage, type Command } from "@narses/cli";
-import { formatAddress, isLoopback, type CertificateFiles } from "@narses/gateway";
-import { listen, type Listener, type PortOptions } from "@narses/gateway/internal";
+import type { CertificateFiles } from "@narses/gateway";
+import { checkServiceExposure, listen, type Listener, type PortOptions } from "@narses/gateway/internal";
 
 /** The fields have the names of etcd's flags. */
 export interface TlsFlags {
@@ -41,16 +41,6 @@ export function tlsFilesOf(flags: TlsFlags): CertificateFiles | undefined {
   return { cert: certFile, key: keyFile, ca: trustedCaFile };
 }
 
-/** A gateway acts with its own key for whoever reaches it, so beyond loopback it must know its clients. */
-function requireProtection({ address, checksTokens }: ListenerOptions, secure: CertificateFiles | undefined): void {
-  if (isLoopback(address.host) || (secure !== undefined && (secure.ca !== undefined || checksTokens === true))) return;
-  const [proof, flag] =
-    checksTokens === undefined ? ["with client certificates", "--tls-ca"] : ["and tokens", "--tokens"];
-  const problem = `other machines could reach the gateway, so it needs TLS ${proof}`;
-  const advice = `pass --tls-cert, --tls-key and ${flag}, or listen on 127.0.0.1`;
-  throw usage(`--listen ${formatAddress(address)}: ${problem}; ${advice}`, "listen");
-}
-
 /**
  * Opens the port.
  * @throws CommandError for unsafe options or an unusable address, and NarsesError for a wrong certificate.
@@ -58,7 +48,7 @@ function requireProtection({ address, checksTokens }: ListenerOptions, secure: C
  */
 export async function openListener(options: ListenerOptions): Promise<Listener> {
   const tls = tlsFilesOf(options.tls);
-  if (options.isPublic !== true) requireProtection(options, tls);
+  if (options.isPublic !== true) checkServiceExposure(options, tls);
   const { clientCrlFile: crl, clientCertAuth: namesClients } = options.tls;
   return listen({ ...options, tls, crl, namesClients }).catch((error: unknown) => {
     const { code, exit, message, data } = failureOf(error);

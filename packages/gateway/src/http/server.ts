@@ -1,8 +1,9 @@
-/** Runs the gateway's HTTP server, and refuses to expose it without tokens or encryption. */
+/** Runs the gateway's HTTP server. */
 import { CommandError, EXIT, unawaited } from "@narses/core/internal";
 import { NarsesError, type Logger } from "@narses/core";
 import { isLoopback } from "../listen/address.ts";
 import type { GatewayOptions } from "./options.ts";
+import { checkExposure } from "../listen/exposure.ts";
 import { createHttpServer } from "../listen/http.ts";
 import { listen, urlOf } from "../listen/listener.ts";
 import { openProbePorts } from "../listen/probe-ports.ts";
@@ -18,23 +19,6 @@ export interface Gateway {
   readonly url: string;
   /** Closes the server and its connections. The connection to the cluster stays open. */
   close(): Promise<void>;
-}
-
-/** @throws CommandError TOKENS_NEEDED or TLS_NEEDED if other machines could use the gateway, or read its traffic. */
-export function checkExposure(
-  options: Pick<GatewayOptions, "host" | "tokens" | "tls" | "tlsFiles" | "behindProxy">,
-): void {
-  const { host, tokens, tls, tlsFiles, behindProxy = false } = options;
-  if (isLoopback(host) && !behindProxy) return;
-  const exposed = `${isLoopback(host) ? "a gateway behind a proxy" : `the address ${host}`} can be reached from other machines`;
-  if (tokens === undefined) {
-    const advice = 'pass --tokens FILE, with a line "reader TOKEN" or "writer TOKEN" for each user';
-    throw new CommandError("TOKENS_NEEDED", EXIT.usage, `${exposed}; ${advice}`, { field: "tokens" });
-  }
-  if ((tls ?? tlsFiles) !== undefined || behindProxy) return;
-  const advice = "pass --tls-cert and --tls-key, or --behind-proxy if a proxy terminates TLS";
-  const message = `${exposed}, and tokens would travel unencrypted; ${advice}`;
-  throw new CommandError("TLS_NEEDED", EXIT.usage, message, { field: "tls-cert" });
 }
 
 /** Gives a failure of `listen` the code that `startGateway` promises. */
