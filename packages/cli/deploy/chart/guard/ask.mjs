@@ -12,6 +12,36 @@ const REPLICA_TIMEOUT_MS = 3_000;
 /** A longer answer is dropped. A list of 256 pods fits. */
 const ANSWER_BYTES_MAX = 8 << 20;
 
+/**
+ * These types have only the fields of Kubernetes' objects that the guard reads.
+ *
+ * @typedef {object} Metadata
+ * @property {string} name
+ * @property {string} uid
+ * @property {string} resourceVersion
+ * @property {number} [generation]
+ * @property {string} [deletionTimestamp]
+ * @property {Record<string, string>} labels
+ * @property {Record<string, string>} [annotations]
+ *
+ * @typedef {object} Container
+ * @property {string} name
+ * @property {[{ containerPort: number }]} ports
+ * @property {{ httpGet: { scheme: string } }} readinessProbe
+ *
+ * @typedef {object} PodStatus
+ * @property {string} [podIP]
+ * @property {{ type: string, status: string }[]} [conditions]
+ * @property {{ name: string, state: { running?: object } }[]} [containerStatuses]
+ *
+ * @typedef {{ metadata: Metadata, spec: { containers: Container[] }, status: PodStatus }} PodObject
+ *
+ * @typedef {object} StatefulSet
+ * @property {Metadata} metadata
+ * @property {{ replicas: number, ordinals?: { start?: number } }} spec
+ * @property {{ observedGeneration?: number, updateRevision?: string }} status
+ */
+
 /** @param {string} file */
 const read = (file) => readFileSync(file, "utf8").trim();
 
@@ -79,10 +109,12 @@ function adminToken() {
 
 /**
  * Asks a pod for `/status`. An outdated pod may have another port or scheme than the chart has now.
- * @param {any} pod
+ * @param {PodObject} pod
  */
 export async function askReplica({ spec, status }) {
-  const { ports, readinessProbe } = spec.containers.find((/** @type {any} */ { name }) => name === "replica");
+  const container = spec.containers.find(({ name }) => name === "replica");
+  if (container === undefined) throw new RangeError('the pod has no container named "replica"');
+  const { ports, readinessProbe } = container;
   return ask({
     host: status.podIP,
     port: ports[0].containerPort,

@@ -64,7 +64,7 @@ export class Decider {
     const observers = ready.length > 0 ? ready : pods.filter(({ state }) => state === "unready");
     for (const { name, id, state, status } of observers) {
       if (status === undefined) return `${name} does not report its status`;
-      if (state === "ready" && !status.voters.includes(id)) return `${name} does not vote yet`;
+      if (state === "ready" && !status.voters.some((voter) => voter === id)) return `${name} does not vote yet`;
       const staying = status.voters.filter((voter) => !absent.includes(voter) && this.#keepsUp(name, status, voter));
       // While a member's pod is not ready, the disruption budget lets only that pod go.
       const needed = status.quorum + (absent.some((other) => other < status.n) ? 0 : 1);

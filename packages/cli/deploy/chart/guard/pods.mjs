@@ -1,30 +1,33 @@
 /** Reads the condition of the chart's replicas. */
 import { askKubernetes, askReplica } from "./ask.mjs";
 
+/** @import { PodObject, StatefulSet } from "./ask.mjs" */
+
 /**
  * @typedef {import("./decide.mjs").Pod & { preconditions?: object, problem?: string }} SeenPod
  * With `preconditions`, Kubernetes deletes the pod only if it has not changed since it was seen.
  */
 
 /**
- * @param {"pods" | "statefulsets"} kind
+ * @template {"pods" | "statefulsets"} Kind
+ * @param {Kind} kind
  * @param {string} name The chart's value `name`.
- * @returns {Promise<any[]>}
+ * @returns {Promise<{ pods: PodObject[], statefulsets: StatefulSet[] }[Kind]>}
  */
 export async function list(kind, name) {
   const selector = encodeURIComponent(`app.kubernetes.io/name=narses,app.kubernetes.io/instance=${name}`);
   return (await askKubernetes("GET", `${kind}?labelSelector=${selector}`)).items;
 }
 
-/** @param {{ status: { conditions?: { type: string, status: string }[] } }} pod */
+/** @param {PodObject} pod */
 export const isReady = (pod) => pod.status.conditions?.find(({ type }) => type === "Ready")?.status === "True";
 
 /**
- * @param {any} pod
+ * @param {PodObject} pod
  * @returns {Promise<Pick<SeenPod, "state" | "status" | "problem">>}
  */
 async function conditionOf(pod) {
-  const container = pod.status.containerStatuses?.find((/** @type {any} */ { name }) => name === "replica");
+  const container = pod.status.containerStatuses?.find(({ name }) => name === "replica");
   const state = isReady(pod) ? "ready" : "unready";
   if (state === "unready" && container?.state.running === undefined) return { state: "idle" };
   try {
@@ -38,9 +41,9 @@ async function conditionOf(pod) {
 }
 
 /**
- * @param {any} set
+ * @param {StatefulSet} set
  * @param {number} id
- * @param {readonly any[]} pods
+ * @param {readonly PodObject[]} pods
  * @returns {Promise<SeenPod>}
  */
 async function seePod(set, id, pods) {
