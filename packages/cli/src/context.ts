@@ -23,6 +23,14 @@ export type Args = readonly (string | undefined)[];
 /** Creates the context for one command run. `json` is known only after the options are parsed. */
 export type OpenContext = (json: boolean) => CommandContext;
 
+/** What a command declares about itself. */
+interface CommandTraits<Flags> {
+  /** The command runs until it is stopped, so SIGHUP ends it only if its terminal has closed. */
+  readonly isServer?: boolean;
+  /** Returns the homes whose stores the command opens. If root runs it, new files there go to the homes' owners. */
+  readonly homes?: (flags: Flags, args: Args) => readonly (string | undefined)[];
+}
+
 /** Connects command handlers to commands. It prints whatever a handler throws, and records the exit status. */
 export interface Runner {
   /**
@@ -32,6 +40,7 @@ export interface Runner {
   run<Flags>(
     command: Command,
     handler: (context: CommandContext, args: Args, flags: Flags) => Promise<Exit | undefined>,
+    traits?: CommandTraits<Flags>,
   ): void;
   /** The exit status of the command that ran. */
   readonly exit: Exit;
@@ -47,18 +56,6 @@ function explainLocked(error: unknown, command: Command, home: string | undefine
   return new NarsesError(error.code, `${error.message}. To stop it: ${advice}`, error.data, { cause: error });
 }
 
-/** The commands that run until they are stopped. */
-const SERVERS = new Set(["start", "serve", "gateway", "archive"]);
-/** The commands that open the stores in `--home` or `--survivor`. */
-const OPENING_STORES = new Set(["start", "gateway", "doctor", "save", "restore", "plan"]);
-
-function homesOpenedBy(command: Command): readonly string[] {
-  const { home, survivor } = command.opts<Record<string, unknown>>();
-  const isJoin = command.name() === "join" && command.parent?.name() === "member";
-  if (isJoin) return command.args;
-  return OPENING_STORES.has(command.name()) ? [home, survivor].flat().filter((path) => typeof path === "string") : [];
-}
-
 /** Creates a `Runner`. `runProgram` does this itself, so call it only if you build the root command yourself. */
 export function createRunner(openContext: OpenContext): Runner {
   let exit: Exit = EXIT.ok;
@@ -69,14 +66,18 @@ export function createRunner(openContext: OpenContext): Runner {
     run: <Flags>(
       command: Command,
       handler: (context: CommandContext, args: Args, flags: Flags) => Promise<Exit | undefined>,
+      { isServer = false, homes }: CommandTraits<Flags> = {},
     ) => {
       command.action(async () => {
         const flags: Flags & { readonly json?: boolean; readonly home?: string } = command.optsWithGlobals();
         const context = openContext(flags.json === true);
-        const work = (): Promise<Exit | undefined> =>
-          keepingOwners(homesOpenedBy(command), () => handler(context, command.processedArgs as Args, flags));
+        const args = command.processedArgs as Args;
+        const work = (): Promise<Exit | undefined> => {
+          const opened = homes?.(flags, args).filter((home) => home !== undefined) ?? [];
+          return keepingOwners(opened, () => handler(context, args, flags));
+        };
         try {
-          exit = (await (SERVERS.has(command.name()) ? survivingHangUp(work) : work())) ?? EXIT.ok;
+          exit = (await (isServer ? survivingHangUp(work) : work())) ?? EXIT.ok;
         } catch (error) {
           exit = context.output.fail(explainLocked(error, command, flags.home));
         }

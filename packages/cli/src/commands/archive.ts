@@ -25,5 +25,6 @@ export function registerArchive(program: Command, runner: Runner, { name, direct
     ]),
     async (context, args, flags: ArchiveFlags) =>
       (await import("../archive/run.ts")).archive(context, argument(args, 0), flags),
+    { isServer: true },
   );
 }

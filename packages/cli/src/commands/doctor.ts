@@ -22,7 +22,9 @@ export function registerDoctor(program: Command, runner: Runner, product: Produc
     `${name} doctor`,
     `${name} doctor --home ${directory}/replica-0${appExample(product)}`,
   ]);
-  runner.run(command, async (context, _args, flags: DoctorFlags) =>
-    (await import("../doctor/run.ts")).doctor(context, flags, product),
+  runner.run(
+    command,
+    async (context, _args, flags: DoctorFlags) => (await import("../doctor/run.ts")).doctor(context, flags, product),
+    { homes: ({ home }) => [home] },
   );
 }

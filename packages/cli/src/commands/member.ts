@@ -23,8 +23,11 @@ export function addMemberCommands(group: Command, runner: Runner, product: Produ
       command,
       lines.map((line) => `${product.name} member ${name} ./acme ${line}`),
     );
-    runner.run(command, async (context, args, flags: PartyFlags) =>
-      (await import("../founding/party.ts"))[action](context, argument(args, 0), flags, product),
+    runner.run(
+      command,
+      async (context, args, flags: PartyFlags) =>
+        (await import("../founding/party.ts"))[action](context, argument(args, 0), flags, product),
+      { homes: (_flags, args) => (action === "join" ? args : []) },
     );
     return command;
   };

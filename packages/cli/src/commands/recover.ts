@@ -30,8 +30,11 @@ export function registerRecover(program: Command, runner: Runner, product: Produ
       command,
       lines.map((line) => `${product.name} recover ${action} ./again --cluster old/cluster.json${line}`),
     );
-    runner.run(command, async (context, args, flags: RecoverFlags) =>
-      (await import("../snapshot/recover.ts"))[action](context, argument(args, 0), flags, product),
+    runner.run(
+      command,
+      async (context, args, flags: RecoverFlags) =>
+        (await import("../snapshot/recover.ts"))[action](context, argument(args, 0), flags, product),
+      { homes: ({ survivor = [] }) => survivor },
     );
     return command;
   };

@@ -106,5 +106,6 @@ export function registerServe(program: Command, runner: Runner, product: Product
       "curl -N 'http://127.0.0.1:7070/events?from=1'",
     ]),
     (context, _args, flags: ServeFlags) => serve(context, flags, product),
+    { isServer: true },
   );
 }

@@ -55,6 +55,7 @@ export function registerSnapshot(program: Command, runner: Runner, product: Prod
       `${name} snapshot save monday.snapshot --home ${directory}/replica-2`,
     ]),
     run("save"),
+    { homes: ({ home }) => [home] },
   );
   const verify = group
     .command("verify <FILE>")
@@ -85,5 +86,6 @@ export function registerSnapshot(program: Command, runner: Runner, product: Prod
         `in both sites"`,
     ]),
     run("restore"),
+    { homes: ({ home }) => [home] },
   );
 }

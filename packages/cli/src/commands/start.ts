@@ -230,5 +230,6 @@ export function registerStart(program: Command, runner: Runner, product: Product
       await pause(context);
       return EXIT.ok;
     },
+    { isServer: true, homes: ({ home }) => [home] },
   );
 }

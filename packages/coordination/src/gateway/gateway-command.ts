@@ -73,5 +73,8 @@ export function addGateway(command: Command, runner: Runner, service: Service): 
     line,
     `${line} --listen 10.0.0.5:${service.port} --tls-cert server.crt --tls-key server.key --tls-ca ca.crt`,
   ]);
-  runner.run(command, (context, _args, flags: Flags) => runGateway(context, flags, service));
+  runner.run(command, (context, _args, flags: Flags) => runGateway(context, flags, service), {
+    isServer: true,
+    homes: ({ home }) => [home],
+  });
 }

@@ -72,5 +72,6 @@ export function addServe(command: Command, runner: Runner): void {
       "narses-ledger serve --listen 0.0.0.0:8080 --tokens gateway.tokens --tls-cert web.crt --tls-key web.key",
     ]),
     serve,
+    { isServer: true },
   );
 }
