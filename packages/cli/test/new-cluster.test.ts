@@ -149,6 +149,8 @@ describe("a new cluster restored from a snapshot", () => {
       exit: 0,
     });
     expect((await run("status", "--dir", path("new"))).out).toMatch(/approval NOT CHECKED.*recover verify/);
+    const inHome = await run("status", "--dir", join(path("new"), "replica-0"));
+    expect(inHome.out).toContain("recover verify DIR_WITH_RECOVERY_JSON");
     expect(await run("verify", "chain", "--dir", path("new"))).toMatchObject({ exit: 0 });
   });
 

@@ -2,6 +2,7 @@
  * Says what is known about the approval of a recovered cluster. Anybody can write a cluster file that names a
  * predecessor, and only the predecessor's file can show who may approve it. So nothing here ever reports an approval.
  */
+import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
 import type { Product } from "../product.ts";
 import { readJsonFile } from "@narses/admin/internal";
@@ -19,7 +20,10 @@ export function approvalBeside(clusterFile: string): Approval {
 }
 
 export function approvalText(clusterFile: string, { name }: Pick<Product, "name">): string {
-  const operands = `${dirname(clusterFile)} --cluster OLD_CLUSTER_FILE`;
+  const directory = dirname(clusterFile);
+  // A home has the cluster file, but not the signatures.
+  const hasSignatures = existsSync(join(directory, "recovery.json"));
+  const operands = `${hasSignatures ? directory : "DIR_WITH_RECOVERY_JSON"} --cluster OLD_CLUSTER_FILE`;
   return approvalBeside(clusterFile) === "unsigned"
     ? `NOT APPROVED: nobody has signed for this recovery in recovery.json; to sign, run: ${name} recover sign ${operands}`
     : `approval NOT CHECKED: this origin is only the cluster file's claim; run: ${name} recover verify ${operands}`;
