@@ -18,13 +18,13 @@ export interface Report {
   readonly seconds: Record<string, number>;
 }
 
-type Errors = readonly { readonly message: string; readonly actual?: string }[];
+type Errors = readonly { readonly message: string; readonly actual?: unknown }[];
 
 const MESSAGE_LENGTH_MAX = 1_000;
 
 /** Vitest shortens the values in a message, so the whole received value follows it. */
 function failure(where: string, [first]: Errors): string {
-  const received = first?.actual === undefined ? "" : `; it received ${first.actual.replaceAll(/\s+/g, " ")}`;
+  const received = typeof first?.actual !== "string" ? "" : `; it received ${first.actual.replaceAll(/\s+/g, " ")}`;
   return `${where}: ${`${first?.message}${received}`.slice(0, MESSAGE_LENGTH_MAX)}`;
 }
 
