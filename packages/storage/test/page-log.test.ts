@@ -1,6 +1,7 @@
 /** Tests the page log with LevelDB and real files: disk space, old directories, short writes and damage. */
 import { randomBytes } from "node:crypto";
 import { readdirSync, readFileSync, rmSync, statSync, truncateSync, writeFileSync, writevSync } from "node:fs";
+import type * as Fs from "node:fs";
 import { join } from "node:path";
 import { seqNum } from "@narses/core";
 import { expect, onTestFinished, test, vi } from "vitest";
@@ -12,7 +13,7 @@ import { expectCode, hasher, hex, temporaryDirectory } from "./helpers.ts";
 
 // Every write of several pages is short in this file.
 vi.mock("node:fs", async (original) => {
-  const real = await original<typeof import("node:fs")>();
+  const real = await original<typeof Fs>();
   const short = (fd: number, [first]: [Uint8Array], position: number) => real.writeSync(fd, first, 0, 7, position);
   return { ...real, writevSync: vi.fn(short) };
 });
