@@ -4,15 +4,15 @@ import { fileURLToPath } from "node:url";
 import { observeEnvironment, resultOf, type BenchResult, type Outcome } from "@narses/complexity/internal";
 import { commit } from "./commit.ts";
 import { furtherCounts } from "./complexity/run.ts";
-import { consulService, consulServiceSeconds } from "./load/consul-service.ts";
-import { etcdService, etcdServiceSeconds } from "./load/etcd-service.ts";
-import { ledger, ledgerSeconds } from "./load/ledger.ts";
-import { mirrors, mirrorsSeconds } from "./load/mirrors.ts";
+import { figures } from "./figures/figures.ts";
+import { measureParts, RATIO_PARTS } from "./figures/parts.ts";
+import { consulService } from "./load/consul-service.ts";
+import { etcdService } from "./load/etcd-service.ts";
+import { ledger } from "./load/ledger.ts";
+import { mirrors } from "./load/mirrors.ts";
 import { prepare, type Program } from "./load/program.ts";
-import { ratios, ratiosSeconds } from "./load/ratios.ts";
-import { state, stateSeconds } from "./load/state.ts";
-import { targets, targetsSeconds } from "./load/targets.ts";
-import { zooKeeperService, zooKeeperServiceSeconds } from "./load/zookeeper-service.ts";
+import { sideBySide } from "./load/side-by-side.ts";
+import { zooKeeperService } from "./load/zookeeper-service.ts";
 import type { BenchOptions } from "./load/shapes.ts";
 import { unreplicated } from "./load/unreplicated.ts";
 import {
@@ -24,7 +24,9 @@ import {
   sizesParts,
   throughputParts,
 } from "./presets.ts";
+import { growth } from "./replay/growth.ts";
 import { replay } from "./replay/replay.ts";
+import { state } from "./replay/state.ts";
 import { writeResult } from "./write.ts";
 import { worstRequests } from "./worst/worst-requests.ts";
 
@@ -37,18 +39,22 @@ export interface Flags {
   readonly n?: readonly number[];
   readonly only?: readonly string[];
   readonly baseline?: string;
-  readonly baselineNode?: string;
+  /** The directory for the report. The default is a new directory below `results`. */
+  readonly out?: string | undefined;
 }
 
 export interface Benchmark {
   readonly name: string;
   readonly title: string;
-  /** Estimates the duration on two idle cores. */
-  readonly seconds: (flags: Flags) => number;
   readonly run: (flags: Flags, progress: (text: string) => void) => Promise<Outcome>;
 }
 
-const COMPLEXITY: Benchmark = {
+interface Preset extends Benchmark {
+  /** Estimates the duration on two idle cores. */
+  readonly seconds: (flags: Flags) => number;
+}
+
+const COMPLEXITY: Preset = {
   name: "complexity",
   title: "Message complexity",
   seconds: (flags) => byLength(flags, 10, 60, 300),
@@ -59,7 +65,7 @@ const onProgram =
   (measure: (options: BenchOptions) => Promise<Outcome>): Benchmark["run"] =>
   async (flags, progress) =>
     measure({ ...flags, program: await programOf(progress), progress });
-const THROUGHPUT: Benchmark = {
+const THROUGHPUT: Preset = {
   name: "throughput",
   title: "Throughput and CPU per operation",
   seconds: (flags) => byLength(flags, 15, 110, 450),
@@ -68,87 +74,40 @@ const THROUGHPUT: Benchmark = {
       unreplicated(await programOf(progress), flags.tiny ? 50 : 1_000),
     ),
 };
-const LATENCY: Benchmark = {
+const LATENCY: Preset = {
   name: "latency",
   title: "Latency and failover",
   seconds: (flags) => byLength(flags, 10, 50, 480),
   run: (flags, progress) => runParts(latencyParts(flags), progress),
 };
-const TARGETS: Benchmark = { name: "targets", title: "Targets", seconds: targetsSeconds, run: onProgram(targets) };
-const RATIOS: Benchmark = {
-  name: "ratios",
-  title: "Ratios to etcd, CometBFT and an earlier release",
-  seconds: ratiosSeconds,
-  run: onProgram(ratios),
-};
-const LEDGER: Benchmark = {
-  name: "ledger",
-  title: "Payments of the ledger",
-  seconds: ledgerSeconds,
-  run: (flags, progress) => ledger({ ...flags, progress }),
-};
-const MIRRORS: Benchmark = {
-  name: "mirrors",
-  title: "Reads from a mirror, and what mirrors cost a replica",
-  seconds: mirrorsSeconds,
-  run: onProgram(mirrors),
-};
-const ETCD_SERVICE: Benchmark = {
-  name: "etcd",
-  title: "narses-etcd beside three etcd servers",
-  seconds: etcdServiceSeconds,
-  run: onProgram(etcdService),
-};
-const CONSUL_SERVICE: Benchmark = {
-  name: "consul",
-  title: "narses-consul beside three Consul servers",
-  seconds: consulServiceSeconds,
-  run: onProgram(consulService),
-};
-const ZOOKEEPER_SERVICE: Benchmark = {
-  name: "zookeeper",
-  title: "narses-zookeeper beside three ZooKeeper servers",
-  seconds: zooKeeperServiceSeconds,
-  run: onProgram(zooKeeperService),
-};
-const SIZES: Benchmark = {
-  name: "sizes",
-  title: "Plain PBFT and linear mode as the cluster grows",
-  seconds: (flags) => byLength(flags, 15, 120, 900),
-  run: (flags, progress) => runParts(sizesParts(flags), progress),
-};
-const STATE: Benchmark = { name: "state", title: "A large state", seconds: stateSeconds, run: onProgram(state) };
-const WORST: Benchmark = {
-  name: "worst",
-  title: "The most expensive valid requests",
-  seconds: ({ tiny }) => (tiny ? 90 : 360),
-  run: worstRequests,
-};
-const REPLAY: Benchmark = {
-  name: "replay",
-  title: "The same slots on one replica of each variant, in lock-step",
-  seconds: (flags) => byLength(flags, 10, 40, 120),
-  run: replay,
-};
+
+/** The benchmarks that `bench all` runs. */
+export const WHOLE: readonly Preset[] = [COMPLEXITY, THROUGHPUT, LATENCY];
 
 export const BENCHMARKS: readonly Benchmark[] = [
-  COMPLEXITY,
-  THROUGHPUT,
-  LATENCY,
-  TARGETS,
-  RATIOS,
-  REPLAY,
-  SIZES,
-  LEDGER,
-  MIRRORS,
-  ETCD_SERVICE,
-  ZOOKEEPER_SERVICE,
-  CONSUL_SERVICE,
-  STATE,
-  WORST,
+  { name: "figures", title: "All figures of the manual", run: onProgram(figures) },
+  {
+    name: "ratios",
+    title: "Ratios to an earlier release",
+    run: onProgram((options) => measureParts(options.only ?? RATIO_PARTS, { ...options, onlyTargets: true })),
+  },
+  { name: "replay", title: "The same slots on one replica of each variant, in lock-step", run: replay },
+  ...WHOLE,
+  { name: "peers", title: "Narses beside etcd and CometBFT", run: onProgram(sideBySide) },
+  {
+    name: "sizes",
+    title: "Plain PBFT and linear mode as the cluster grows",
+    run: (flags, progress) => runParts(sizesParts(flags), progress),
+  },
+  { name: "ledger", title: "Payments of the ledger", run: ledger },
+  { name: "growth", title: "One replica of the ledger as its state grows", run: growth },
+  { name: "mirrors", title: "Reads from a mirror, and what mirrors cost a replica", run: onProgram(mirrors) },
+  { name: "etcd", title: "narses-etcd beside three etcd servers", run: onProgram(etcdService) },
+  { name: "zookeeper", title: "narses-zookeeper beside three ZooKeeper servers", run: onProgram(zooKeeperService) },
+  { name: "consul", title: "narses-consul beside three Consul servers", run: onProgram(consulService) },
+  { name: "state", title: "A large state", run: onProgram(state) },
+  { name: "worst", title: "The most expensive valid requests", run: worstRequests },
 ];
-/** The benchmarks that `bench all` and `bench reference` run. */
-export const WHOLE: readonly Benchmark[] = [COMPLEXITY, THROUGHPUT, LATENCY];
 
 let prepared: Promise<Program> | undefined;
 
@@ -157,15 +116,13 @@ const programOf = (progress: (text: string) => void): Promise<Program> => (prepa
 
 const minutes = (seconds: number): string =>
   seconds < 90 ? `${Math.ceil(seconds)} seconds` : `${Math.ceil(seconds / 60)} minutes`;
-export const estimate = (benchmarks: readonly Benchmark[], flags: Flags): string =>
+export const estimate = (benchmarks: readonly Preset[], flags: Flags): string =>
   `about ${minutes(benchmarks.reduce((sum, { seconds }) => sum + seconds(flags), 0))} on two quiet cores`;
 
 const flagsOf = ({ quick, tiny, orders }: Flags): string =>
   `${quick ? " --quick" : ""}${tiny ? " --tiny" : ""}${orders === undefined ? "" : ` --orders ${basename(orders)}`}`;
 
 export interface RunOptions extends Flags {
-  /** The directory for the report. The default is a new directory below `results`. */
-  readonly out?: string;
   /** The command that was typed after `pnpm bench`, if it is not the benchmark's name. */
   readonly command?: string;
 }
@@ -177,7 +134,7 @@ export async function runBenchmark(
 ): Promise<BenchResult> {
   const finish = observeEnvironment(`pnpm bench ${command}${flagsOf(flags)}`, flags, commit());
   const startedMs = performance.now();
-  const outcome = await run(flags, (text) =>
+  const outcome = await run({ ...flags, out }, (text) =>
     process.stderr.write(`${((performance.now() - startedMs) / 1_000).toFixed(1).padStart(6)} s  ${text}\n`),
   );
   const result = resultOf(name, title, finish(), outcome);
@@ -199,7 +156,7 @@ export async function runBenchmark(
 
 /** Runs the benchmarks one after another, each with its own directory below `out`. */
 export async function runAll(
-  benchmarks: readonly Benchmark[],
+  benchmarks: readonly Preset[],
   out: string,
   command: string,
   flags: Flags,

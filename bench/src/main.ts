@@ -1,13 +1,14 @@
 /** The benchmarks of a checkout. `pnpm bench --help` lists them. */
-import { cpSync, rmSync } from "node:fs";
-import { join, relative, resolve } from "node:path";
+import { existsSync } from "node:fs";
+import { join, resolve } from "node:path";
 import { REPLICAS_MAX } from "@narses/core";
 import { Command, InvalidArgumentError, Option } from "commander";
 import { BENCHMARKS, RESULTS, runAll, runBenchmark, WHOLE, type Flags, type RunOptions } from "./benchmarks.ts";
 import { compare } from "./compare.ts";
+import { writePages } from "./figures/pages.ts";
+import { PARTS, RATIO_PARTS } from "./figures/parts.ts";
 import { readOrders } from "./load/standing-orders.ts";
-import { isInterrupted } from "./presets.ts";
-import { REFERENCE, writeReadme, writeTargets } from "./reference.ts";
+import { scriptOf } from "./load/variant.ts";
 import { REPLAYS } from "./replay/replay.ts";
 import { SUBJECTS } from "./worst/worst-requests.ts";
 
@@ -18,7 +19,7 @@ const program = new Command("bench")
   .showHelpAfterError();
 const lengths = (command: Command): Command =>
   command
-    .option("--quick", "measure fewer points with shorter runs (one to two minutes per benchmark)", false)
+    .option("--quick", "measure fewer points with shorter runs", false)
     .option("--tiny", "run for a few seconds as a smoke test; the figures are meaningless", false);
 
 /** Validates the orders file while the arguments are parsed, so a bad file does not fail minutes into the run. */
@@ -42,37 +43,45 @@ function positive(text: string): number {
   throw new InvalidArgumentError("Give a whole number of at least 1.");
 }
 
+function checkout(path: string): string {
+  if (existsSync(scriptOf("narses", { checkout: path })) && existsSync(join(path, "node_modules")))
+    return resolve(path);
+  throw new InvalidArgumentError("Give a checkout of Narses in which `pnpm install` has run.");
+}
+
+/** What `--only` can select in each benchmark. */
+const CHOICES: Readonly<Record<string, readonly string[]>> = {
+  figures: Object.keys(PARTS),
+  ratios: RATIO_PARTS,
+  replay: Object.keys(REPLAYS),
+  worst: SUBJECTS.map(({ name }) => name),
+};
+
 for (const benchmark of BENCHMARKS) {
   const command = lengths(program.command(benchmark.name).description(benchmark.title))
     .option("--out <directory>", "the directory for the report (default: bench/results/<time>-<name>)")
-    .action(async ({ readme, ...options }: RunOptions & { readonly readme?: true }) => {
-      const result = await runBenchmark(benchmark, options);
-      if (readme === true) process.stdout.write(`written: ${relative(process.cwd(), writeTargets(result))}\n`);
+    .action(async (options: RunOptions) => {
+      await runBenchmark(benchmark, options);
     });
-  if (["targets", "ratios", "ledger"].includes(benchmark.name))
+  const choices = CHOICES[benchmark.name];
+  if (choices !== undefined) command.addOption(new Option("--only <parts...>", "measure only these").choices(choices));
+  if (["figures", "ledger"].includes(benchmark.name))
     command.option(
       "--orders <file>",
       "a CSV file with one month of standing orders (default: synthetic orders)",
       ordersFile,
     );
-  if (benchmark.name === "ratios")
-    command
-      .option("--baseline <directory>", "a checkout of the release to compare with", (path) => resolve(path))
-      .option("--baseline-node <program>", "the Node program for that release (default: this one)");
+  if (["figures", "ratios", "replay"].includes(benchmark.name)) {
+    const baseline = new Option("--baseline <directory>", "a checkout of the release to compare with");
+    command.addOption(baseline.argParser(checkout).makeOptionMandatory(benchmark.name === "ratios"));
+  }
   if (benchmark.name === "replay")
     command
-      .option("--baseline <directory>", "a checkout of the release to compare with", (path) => resolve(path))
       .option("--variant <settings...>", "further variants, each like stateBits=20,cacheMib=256,checkout=DIR")
-      .addOption(new Option("--only <loads...>", "replay only these").choices(Object.keys(REPLAYS)))
       .option("--operations <count>", "the operations of each load, of which the last third is measured", positive)
       .option("--cache-mib <size>", "the cache of all variants (default: each release's own)", positive);
-  if (benchmark.name === "worst")
-    command.addOption(
-      new Option("--only <products...>", "measure only these").choices(SUBJECTS.map(({ name }) => name)),
-    );
   if (benchmark.name === "sizes")
     command.option("--n <sizes>", "the numbers of replicas (default: 4,7,16,31,64)", clusterSizes);
-  if (benchmark.name === "targets") command.option("--readme", "write the result tables into bench/results/README.md");
 }
 lengths(program.command("all").description(`Runs ${WHOLE.map(({ name }) => name).join(", ")} in sequence`))
   .option("--out <directory>", "the parent directory for the reports (default: bench/results/<time>-all)")
@@ -85,23 +94,9 @@ lengths(program.command("all").description(`Runs ${WHOLE.map(({ name }) => name)
     );
   });
 program
-  .command("reference")
-  .description("Runs `bench all`, stores the results in results/reference, and updates bench/results/README.md")
-  .option("--from <directory>", "use the results of an earlier `bench all` instead of running it")
-  .option("--tables-only", "only update the tables, from the existing results/reference", false)
-  .action(async ({ from, tablesOnly }: { readonly from?: string; readonly tablesOnly: boolean }) => {
-    if (!tablesOnly) {
-      const out = from ?? join(RESULTS, "reference-run");
-      if (from === undefined) await runAll(WHOLE, out, "reference", { quick: false, tiny: false });
-      // An unfinished run must not replace the reference.
-      if (isInterrupted()) return;
-      rmSync(REFERENCE, { recursive: true, force: true });
-      // The PNG files are left out, because the reports use the SVG versions.
-      cpSync(out, REFERENCE, { recursive: true, filter: (file) => !file.endsWith(".png") });
-      if (from === undefined) rmSync(out, { recursive: true, force: true });
-    }
-    process.stdout.write(`written: ${relative(process.cwd(), writeReadme())}\n`);
-  });
+  .command("pages")
+  .description("Writes the tables and plots of the manual and the README from bench/figures.json")
+  .action(writePages);
 program
   .command("compare")
   .description("Compares the results of two runs")

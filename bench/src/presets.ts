@@ -139,9 +139,14 @@ export async function runParts(
     all.push(report ? named(part, report) : { sections: [{ title: part.name, text: ["This part finished no row."] }] });
   }
   if (rest !== undefined && !isInterrupted()) all.push(await rest());
+  return joinOutcomes(all);
+}
+
+export function joinOutcomes(all: readonly Outcome[]): Outcome {
   return {
     summary: all.flatMap(({ summary = [] }) => summary),
     sections: all.flatMap(({ sections = [] }) => sections),
+    targets: all.flatMap(({ targets = [] }) => targets),
     checks: all.flatMap(({ checks = [] }) => checks),
     metrics: Object.fromEntries(all.flatMap(({ metrics = {} }) => Object.entries(metrics))),
   };

@@ -4,13 +4,10 @@ import { once } from "node:events";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { freePorts } from "@narses/cli";
-import { mainThreadUs } from "./sample.ts";
-import type { Variant } from "./variant.ts";
+import { scriptOf } from "./variant.ts";
 
-const ROOT = fileURLToPath(new URL("../../..", import.meta.url));
-const LEDGER = "apps/ledger/bin/narses-ledger.js";
+const LEDGER = scriptOf("ledger");
 const N = 4;
 const OUTPUT_BYTES_MAX = 64 << 20;
 
@@ -19,7 +16,6 @@ const OUTPUT_BYTES_MAX = 64 << 20;
  */
 export interface BankSample {
   readonly cpuSeconds: number;
-  readonly mainThreadsUs: readonly number[];
   /** The resident memory of the largest replica. */
   readonly rssBytes: number;
 }
@@ -28,31 +24,14 @@ export class Bank {
   readonly directory: string = mkdtempSync(join(tmpdir(), "narses-bench-bank-"));
   readonly #replicas: ChildProcess[] = [];
   #adminPort = 0;
-  readonly #node: string;
-  readonly #script: string;
-  readonly #env: NodeJS.ProcessEnv;
+  readonly #env: NodeJS.ProcessEnv = { ...process.env, NARSES_DIR: join(this.directory, "bank") };
 
-  private constructor({ checkout = ROOT, node = process.execPath, env }: Variant) {
-    this.#node = node;
-    this.#script = join(checkout, LEDGER);
-    this.#env = { ...process.env, ...env, NARSES_DIR: join(this.directory, "bank") };
-  }
-
-  static async open(variant: Variant = {}): Promise<Bank> {
-    const bank = new Bank(variant);
-    const settings = Object.entries(variant.parameters ?? {}).flatMap(([name, value]) => ["--set", `${name}=${value}`]);
+  static async open(): Promise<Bank> {
+    const bank = new Bank();
     try {
       const port = await freePorts(2 * N);
       bank.#adminPort = port + N;
-      await bank.run(
-        "init",
-        join(bank.directory, "bank"),
-        "--base-port",
-        String(port),
-        "--asset",
-        "CZK:2",
-        ...settings,
-      );
+      await bank.run("init", join(bank.directory, "bank"), "--base-port", String(port), "--asset", "CZK:2");
       await Promise.all(Array.from({ length: N }, (_, id) => bank.#start(id)));
       return bank;
     } catch (error) {
@@ -68,8 +47,8 @@ export class Bank {
   run(...args: readonly string[]): Promise<unknown> {
     return new Promise((resolve, reject) => {
       execFile(
-        this.#node,
-        [this.#script, ...args, "--json"],
+        process.execPath,
+        [LEDGER, ...args, "--json"],
         { env: this.#env, maxBuffer: OUTPUT_BYTES_MAX },
         (error, stdout, stderr) => {
           if (error === null) resolve(JSON.parse(stdout));
@@ -92,7 +71,6 @@ export class Bank {
       metrics.map((text) => Number(new RegExp(`^${name}(?:\\{[^}{]*\\})? (\\S+)$`, "m").exec(text)?.[1]));
     return {
       cpuSeconds: values("process_cpu_seconds_total").reduce((sum, value) => sum + value, 0),
-      mainThreadsUs: this.#replicas.map(({ pid }) => mainThreadUs(pid)),
       rssBytes: Math.max(...values("process_resident_memory_bytes")),
     };
   }
@@ -111,7 +89,7 @@ export class Bank {
   /** Starts a replica. Resolves when the replica is listening. */
   #start(id: number): Promise<void> {
     const args = [
-      this.#script,
+      LEDGER,
       "start",
       "--home",
       join(this.directory, "bank", `replica-${id}`),
@@ -120,7 +98,7 @@ export class Bank {
       "--log-level",
       "error",
     ];
-    const replica = spawn(this.#node, args, { env: this.#env, stdio: ["ignore", "pipe", "inherit"] });
+    const replica = spawn(process.execPath, args, { env: this.#env, stdio: ["ignore", "pipe", "inherit"] });
     this.#replicas.push(replica);
     return new Promise((resolve, reject) => {
       replica.stdout.on("data", (chunk: Buffer) => {

@@ -19,6 +19,7 @@ const SETTINGS = {
   CMT_MEMPOOL_CACHE_SIZE: "100000",
   CMT_RPC_MAX_REQUEST_BATCH_SIZE: "0",
 };
+/** The default gossip is made for wide networks, and would keep CometBFT waiting on one machine. */
 const TUNED = {
   CMT_CONSENSUS_PEER_GOSSIP_SLEEP_DURATION: "5ms",
   CMT_P2P_FLUSH_THROTTLE_TIMEOUT: "1ms",
@@ -28,7 +29,7 @@ const TUNED = {
 
 const run = (...args: readonly string[]): string => execFileSync("cometbft", args, { encoding: "utf8" }).trim();
 
-export const cometBft = (gossip: "as shipped" | "tuned"): Peer => ({
+export const COMET_BFT: Peer = {
   program: "cometbft",
   client: "cometbft",
   versionArgument: "version",
@@ -62,8 +63,8 @@ export const cometBft = (gossip: "as shipped" | "tuned"): Peer => ({
         "--p2p.persistent_peers",
         peers.filter((_, other) => other !== i).join(","),
       ],
-      env: { ...SETTINGS, ...(gossip === "tuned" && TUNED) },
+      env: { ...SETTINGS, ...TUNED },
     }));
   },
   serves: async (address) => (await heightOf(address)) > 0,
-});
+};

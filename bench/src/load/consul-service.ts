@@ -1,21 +1,12 @@
 /** Runs `bench consul`, which compares `narses-consul` with three Consul servers. */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
+import type { Outcome } from "@narses/complexity/internal";
 import { takesLoad, WATCHERS } from "./consul-client.ts";
 import { versionOf, type Peer } from "./peer.ts";
 import { servicePeer } from "./service-peer.ts";
-import {
-  COLUMNS,
-  inTurns,
-  secondsOf,
-  serversUs,
-  targetOf,
-  withClusters,
-  type Case,
-  type Measurements,
-  type Plan,
-} from "./service-turns.ts";
-import type { BenchOptions, Measured } from "./shapes.ts";
+import { COLUMNS, inTurns, withClusters, type Case, type Measurements } from "./service-turns.ts";
+import type { BenchOptions } from "./shapes.ts";
 
 const IN_FLIGHT = 64;
 const VALUE_BYTES = 128;
@@ -29,12 +20,6 @@ const CASES: readonly Case[] = [
   { name: "DNS answers", ...LOAD, reads: "dns" },
   { name: "wakings", ...LOAD, arrival: { type: "open", operationsPerSecond: 1 }, reads: "event" },
 ];
-
-/** The most CPU time that a call may take, relative to Consul. */
-const RATIOS_MAX = {
-  Raft: { reads: 1.5, "DNS answers": 1.5, writes: 2.5 },
-  PBFT: { reads: 1.5, "DNS answers": 1.5, writes: 5 },
-} as const;
 
 /** The benchmark reserves its ports by binding them for UDP on 127.0.0.1, and Consul needs UDP itself. */
 const UDP_HOST = "127.0.0.2";
@@ -75,41 +60,27 @@ const CONSUL: Peer = {
     }),
 };
 
-function planOf({ quick, tiny }: Pick<BenchOptions, "quick" | "tiny">): Plan {
-  if (tiny) return { warmUpMs: 100, measureMs: 400, repeats: 1 };
-  return quick ? { warmUpMs: 4_000, measureMs: 2_000, repeats: 1 } : { warmUpMs: 10_000, measureMs: 4_000, repeats: 3 };
-}
-
-export const consulServiceSeconds = (options: Pick<BenchOptions, "quick" | "tiny">): number =>
-  secondsOf(CASES, planOf(options));
-
-function reportOf(measurements: Measurements, baseline: string): Measured {
-  const targets = Object.entries(RATIOS_MAX).flatMap(([system, limits]) =>
-    Object.entries(limits).map(([kind, most]) => {
-      const ratio = measurements.ratio(system, "Consul", kind, serversUs);
-      return targetOf(`CPU of ${kind} with ${system}, relative to Consul`, ratio, "at most", most);
-    }),
-  );
+function reportOf(measurements: Measurements, baseline: string): Outcome {
   const table = {
     title: `Calls with values of ${VALUE_BYTES} bytes, ${IN_FLIGHT} in flight. A waking is a write that wakes ${WATCHERS} queries`,
     columns: COLUMNS,
     rows: measurements.rows(),
     note: `Raft has three replicas and PBFT has four. Their CPU time includes the gateway's. ${baseline}`,
   };
-  return { summary: [table], sections: [], targets, metrics: measurements.metrics() };
+  return { summary: [table], metrics: measurements.metrics() };
 }
 
-export function consulService(options: BenchOptions): Promise<Measured> {
+export function consulService(options: BenchOptions): Promise<Outcome> {
   const consul = versionOf(CONSUL);
   const baseline =
     "version" in consul
       ? `Consul ${consul.version} has three servers, and its leader takes the load.`
-      : `${consul.absent}.`;
+      : `Consul was not measured, because ${consul.absent}.`;
   const systems = new Map<string, Peer>("version" in consul ? [["Consul", CONSUL]] : []);
   const flags = ["--dns-listen", "127.0.0.1:0"];
   systems.set("Raft", servicePeer("consul", "raft", PROTOCOL, flags));
   systems.set("PBFT", servicePeer("consul", "pbft", PROTOCOL, flags));
   return withClusters(systems, options, async (clusters) =>
-    reportOf(await inTurns(clusters, CASES, planOf(options), options), baseline),
+    reportOf(await inTurns(clusters, CASES, options), baseline),
   );
 }

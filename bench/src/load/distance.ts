@@ -2,24 +2,22 @@
  * Measures the latency of one operation at a time over a delayed network. It compares the message delays that an
  * operation waits for with the protocol's minimum.
  */
-import type { Cell, Metric } from "@narses/complexity/internal";
+import type { Cell, Metric, Outcome } from "@narses/complexity/internal";
 import { isInterrupted, runPart } from "../presets.ts";
-import type { Measured } from "./shapes.ts";
 
-export const DELAYS_MS: readonly number[] = [0, 10, 50];
+const DELAYS_MS = [0, 50];
 /**
  * Each cluster with its minimum number of message delays. PBFT needs request, pre-prepare, prepare, commit and reply.
  * Raft needs request, append, acknowledgement and reply.
  */
 const CLUSTERS = [
-  ["n = 4", "pbft, n = 4", 5],
-  ["n = 3, Raft", "raft, n = 3", 4],
+  ["PBFT", "pbft, n = 4", 5],
+  ["Raft", "raft, n = 3", 4],
 ] as const;
 
-export async function distance(durationMs: number): Promise<Measured> {
+export async function distance(seconds: number): Promise<Outcome> {
   const rows: Cell[][] = [];
   const metrics: Record<string, Metric> = {};
-  const seconds = Math.ceil(durationMs / 1_000);
   for (const delayMs of DELAYS_MS) {
     if (isInterrupted()) break;
     const line = `latency --engine pbft,raft --delay ${delayMs} --warm-up ${seconds} --rounds 1 --seconds ${seconds}`;
@@ -38,5 +36,5 @@ export async function distance(durationMs: number): Promise<Measured> {
     rows,
     note: "The round trips are what the delay adds to p50, divided by twice the delay.",
   };
-  return { summary: [table], sections: [], targets: [], metrics };
+  return { summary: [table], metrics };
 }

@@ -32,8 +32,6 @@ export interface ChildCommand {
   readonly name: string;
   readonly args: readonly string[];
   readonly cwd?: string;
-  /** The Node program. The default is the one that runs this process. */
-  readonly node?: string | undefined;
   /** Environment variables to add to those of this process. */
   readonly env?: Readonly<Record<string, string>>;
 }
@@ -55,9 +53,9 @@ export class Child {
   #nextId = 1;
   #output = "";
 
-  constructor({ name, args, cwd, env, node = process.execPath }: ChildCommand) {
+  constructor({ name, args, cwd, env }: ChildCommand) {
     this.name = name;
-    this.#process = spawn(node, [...args], {
+    this.#process = spawn(process.execPath, [...args], {
       stdio: ["ignore", "pipe", "pipe", "ipc"],
       serialization: "advanced",
       ...(cwd !== undefined && { cwd }),

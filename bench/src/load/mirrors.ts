@@ -3,14 +3,13 @@
  * The cases take turns on one cluster, so a change in the machine's load affects them alike.
  */
 import { NarsesError } from "@narses/core";
-import { figure, median, type Metric } from "@narses/complexity/internal";
+import { figure, median, type Metric, type Outcome } from "@narses/complexity/internal";
 import type { FollowRequest, LoadRequest } from "./load-spec.ts";
-import { STAGE_SECONDS, withStage, type BenchOptions, type Measured } from "./shapes.ts";
+import { withStage, type BenchOptions } from "./shapes.ts";
 import { Stage, type Usage } from "./stage.ts";
 
 const N = 4;
 const CONCURRENT = 64;
-const RATIO_MAX = 1 / 5;
 const MIRRORS = [0, 1, 16] as const;
 /** The default of `connect`. The client bundles concurrent calls, which makes ordered reads as cheap as they get. */
 const BUNDLES_IN_FLIGHT = 4;
@@ -38,12 +37,7 @@ const WRITES: readonly Case[] = MIRRORS.flatMap((mirrors) =>
 
 function planOf({ quick, tiny }: Pick<BenchOptions, "quick" | "tiny">): Plan {
   if (tiny) return { warmUpMs: 100, measureMs: 300, repeats: 1 };
-  return quick ? { warmUpMs: 3_000, measureMs: 2_000, repeats: 1 } : { warmUpMs: 5_000, measureMs: 3_000, repeats: 3 };
-}
-
-export function mirrorsSeconds(options: Pick<BenchOptions, "quick" | "tiny">): number {
-  const { warmUpMs, measureMs, repeats } = planOf(options);
-  return ((READS.length + WRITES.length) * (warmUpMs + repeats * measureMs)) / 1_000 + (repeats + 2) * STAGE_SECONDS;
+  return { warmUpMs: 1_500, measureMs: 1_000, repeats: quick ? 1 : 3 };
 }
 
 /** Returns the measurements of each case. The first turn warms the processes up and is not counted. */
@@ -79,7 +73,7 @@ const totalUs = ({ cpuPer100k }: Usage): number => 10 * cpuPer100k;
 const replicaUs = ({ cpuPer100k, clientCpuPer100k }: Usage): number => (10 * (cpuPer100k - clientCpuPer100k)) / N;
 const cpu = (value: number): Metric => ({ value, unit: "µs", kind: "cpu", better: "lower" });
 
-export function mirrors(options: BenchOptions): Promise<Measured> {
+export function mirrors(options: BenchOptions): Promise<Outcome> {
   const opening = Stage.open({ program: options.program, n: N, clients: 1, bundlesInFlight: BUNDLES_IN_FLIGHT });
   return withStage(opening, async (stage) => {
     const rowsOf = async (cases: readonly Case[], cost: typeof totalUs): Promise<(readonly [string, number])[]> => {
@@ -88,7 +82,6 @@ export function mirrors(options: BenchOptions): Promise<Measured> {
     };
     const reads = await rowsOf(READS, totalUs);
     const writes = await rowsOf(WRITES, replicaUs);
-    const [ordered = NaN, mirrored = NaN] = reads.map(([, us]) => us);
     const tables = [
       {
         title: `${CONCURRENT} concurrent linearizable reads, ${N} PBFT replicas, no writes`,
@@ -103,15 +96,6 @@ export function mirrors(options: BenchOptions): Promise<Measured> {
     ];
     return {
       summary: tables,
-      sections: [],
-      targets: [
-        {
-          name: "CPU of a read from a mirror, relative to an ordered read",
-          target: "at most 1/5",
-          measured: `1/${figure(ordered / mirrored)}`,
-          met: mirrored / ordered <= RATIO_MAX,
-        },
-      ],
       metrics: Object.fromEntries([...reads, ...writes].map(([name, us]) => [`${name} CPU`, cpu(us)])),
     };
   });

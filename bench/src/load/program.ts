@@ -1,23 +1,13 @@
-/**
- * Selects the form in which the child processes run:
- * - `bundled`: one file each, as a daemon is shipped.
- * - `compiled`: the compiled packages, as a library is installed.
- * - `sources`: the sources through tsx.
- *
- * The benchmarks measure the bundled form. For the other two they only compare the start-up time.
- */
-import { spawnSync } from "node:child_process";
-import { existsSync } from "node:fs";
+/** Selects the form in which the child processes run: one bundled file each, as a daemon is shipped, or the sources. */
+import { execFile } from "node:child_process";
+import { join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { promisify } from "node:util";
+import { ROOT } from "./variant.ts";
 
-export type Program = "bundled" | "compiled" | "sources";
+export type Program = "bundled" | "sources";
 
-const NAMES = ["replica-process", "load-process", "state-process"] as const;
-
-const ROOT = fileURLToPath(new URL("../../..", import.meta.url));
-const COMPILER = `${ROOT}node_modules/typescript/bin/tsc`;
-const BUNDLED = fileURLToPath(new URL("../../dist/bundle/", import.meta.url));
-const COMPILED = fileURLToPath(new URL("../../dist/load/", import.meta.url));
+const NAMES = ["replica-process", "load-process"] as const;
 
 /**
  * Bundles the programs and returns the form to measure. If bundling fails it falls back to the sources, which cost more
@@ -37,29 +27,17 @@ export async function prepare(progress: (text: string) => void): Promise<Program
   }
 }
 
-/** Returns the forms whose start-up time can be compared, beginning with the measured one. */
-export function startable(measured: Program, progress: (text: string) => void): readonly Program[] {
-  if (measured === "sources") return ["sources"];
-  return compile(progress) ? ["bundled", "compiled", "sources"] : ["bundled", "sources"];
-}
-
-function compile(progress: (text: string) => void): boolean {
-  if (!existsSync(COMPILER)) return false;
-  progress("compiling the packages, to measure start-up in their installed form");
-  const { status, stdout } = spawnSync(process.execPath, [COMPILER, "-b", "bench"], { cwd: ROOT, encoding: "utf8" });
-  if (status !== 0) progress(`  the packages do not compile: ${stdout.slice(0, 500)}`);
-  return status === 0;
+/** Lets another checkout bundle its own programs. */
+export async function prepareCheckout(cwd: string): Promise<void> {
+  const code = `import("./bench/src/load/bundle.ts").then(({ bundle }) => bundle(${JSON.stringify(NAMES)}))`;
+  await promisify(execFile)(process.execPath, ["--import", "tsx", "--eval", code], { cwd });
 }
 
 /** Returns the arguments for Node. `name` is a file of this directory, without its extension. */
-export function argumentsOf(
-  program: Program,
-  name: (typeof NAMES)[number],
-  ...args: readonly string[]
-): readonly string[] {
-  if (program === "bundled") return [...profiling(), `${BUNDLED}${name}.mjs`, ...args];
-  if (program === "compiled") return [...profiling(), `${COMPILED}${name}.js`, ...args];
-  return [...process.execArgv, ...profiling(), fileURLToPath(new URL(`./${name}.ts`, import.meta.url)), ...args];
+export function argumentsOf(program: Program, name: (typeof NAMES)[number], checkout?: string): readonly string[] {
+  if (program === "bundled" || checkout !== undefined)
+    return [...profiling(), join(checkout ?? ROOT, `bench/dist/bundle/${name}.mjs`)];
+  return [...process.execArgv, ...profiling(), fileURLToPath(new URL(`./${name}.ts`, import.meta.url))];
 }
 
 /** With NARSES_BENCH_PROFILE=<directory> every child writes a CPU profile there when it ends. */

@@ -1,8 +1,8 @@
 /** Describes the cluster of a service, such as `narses-etcd`, so that it is measured like the system that it replaces. */
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import type { Peer } from "./peer.ts";
+import { scriptOf } from "./variant.ts";
 
 /** Describes the replicas and one gateway, which listens on the first member's address for clients. */
 export function servicePeer(
@@ -10,8 +10,9 @@ export function servicePeer(
   engine: "raft" | "pbft",
   protocol: Pick<Peer, "client" | "serves">,
   gatewayFlags: readonly string[] = [],
+  checkout?: string,
 ): Peer {
-  const script = fileURLToPath(new URL(`../../../apps/${name}/bin/narses-${name}.js`, import.meta.url));
+  const script = scriptOf(name, { checkout });
   return {
     ...protocol,
     program: process.execPath,

@@ -3,24 +3,25 @@
  * affects them alike.
  */
 import { NarsesError } from "@narses/core";
-import { figure, median, type Metric, type Target } from "@narses/complexity/internal";
+import { figure, median, type Metric } from "@narses/complexity/internal";
 import type { LoadRequest } from "./load-spec.ts";
 import { PeerCluster, type Peer, type PeerMeasurement } from "./peer.ts";
-import { STAGE_SECONDS, type BenchOptions } from "./shapes.ts";
+import type { BenchOptions } from "./shapes.ts";
 import { loadChild } from "./stage.ts";
+import { BASELINE } from "./variant.ts";
 
-export type Plan = Readonly<Record<"warmUpMs" | "measureMs" | "repeats", number>>;
-export type Case = Pick<LoadRequest, "arrival" | "payloadBytes" | "reads"> & { readonly name: string };
+const WARM_UP_MS = 3_000;
+
+export type Case = Pick<LoadRequest, "arrival" | "payloadBytes" | "reads"> & {
+  readonly name: string;
+  readonly turnMs?: number;
+};
 export type Clusters = ReadonlyMap<string, PeerCluster>;
 type Figure = (measured: PeerMeasurement) => number;
 
-/** Returns how long three systems take. */
-export const secondsOf = (cases: readonly Case[], { warmUpMs, measureMs, repeats }: Plan): number =>
-  3 * (STAGE_SECONDS + (cases.length * (warmUpMs + repeats * measureMs)) / 1_000);
-
 /** One CPU second per 100,000 operations is 10 µs per operation. */
 export const serversUs: Figure = ({ cpuPer100k = NaN, clientCpuPer100k }) => 10 * (cpuPer100k - clientCpuPer100k);
-export const rateOf: Figure = ({ operationsPerSecond }) => operationsPerSecond;
+const rateOf: Figure = ({ operationsPerSecond }) => operationsPerSecond;
 
 /** The measurements, by names such as "Raft reads". */
 export class Measurements {
@@ -32,10 +33,6 @@ export class Measurements {
     return all === undefined ? NaN : median(all.map(what));
   }
 
-  ratio(system: string, baseline: string, kind: string, what: Figure): number {
-    return this.median(`${system} ${kind}`, what) / this.median(`${baseline} ${kind}`, what);
-  }
-
   /** Returns a row for each case: its name, CPU time, rate and latencies. */
   rows(): (string | number)[][] {
     const figures: readonly Figure[] = [
@@ -44,7 +41,8 @@ export class Measurements {
       ({ load }) => load.latency.p50,
       ({ load }) => load.latency.p99,
     ];
-    return [...this.byName.keys()].map((name) => [name, ...figures.map((what) => this.median(name, what))]);
+    const names = [...this.byName.keys()].filter((name) => !name.startsWith(BASELINE));
+    return names.map((name) => [name, ...figures.map((what) => this.median(name, what))]);
   }
 
   metrics(): Record<string, Metric> {
@@ -61,28 +59,22 @@ export class Measurements {
 /** The headings for `Measurements.rows`. */
 export const COLUMNS: readonly string[] = ["calls", "CPU µs per call, all servers", "calls/s", "p50 ms", "p99 ms"];
 
-export function targetOf(name: string, ratio: number, bound: "at most" | "at least", limit: number): Target {
-  const target = { name, target: `${bound} ${limit}` };
-  if (Number.isNaN(ratio)) return { ...target, measured: "not measured", met: undefined };
-  return { ...target, measured: figure(ratio), met: bound === "at most" ? ratio <= limit : ratio >= limit };
-}
-
 /** The first turn warms the processes up and is not counted. */
 export async function inTurns(
   clusters: Clusters,
   cases: readonly Case[],
-  plan: Plan,
   options: BenchOptions,
 ): Promise<Measurements> {
+  const repeats = options.tiny || options.quick ? 1 : 3;
   const measurements = new Measurements();
-  for (let turn = 0; turn <= plan.repeats; turn++) {
-    for (const { name: kind, ...load } of cases) {
+  for (let turn = 0; turn <= repeats; turn++) {
+    for (const { name: kind, turnMs = 1_200, ...load } of cases) {
       for (const [system, cluster] of clusters) {
         const name = `${system} ${kind}`;
         const measured = await cluster.measure({
           ...load,
           unit: 1,
-          durationMs: turn === 0 ? plan.warmUpMs : plan.measureMs,
+          durationMs: options.tiny ? 300 : turn === 0 ? WARM_UP_MS : turnMs,
         });
         const { failed, firstFailure, operations } = measured.load;
         if (failed > 0) throw new NarsesError("CALL_FAILED", `${name}: ${String(firstFailure)}`);

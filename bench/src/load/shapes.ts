@@ -1,6 +1,5 @@
 /** Defines shapes. A shape is a load together with the cluster that it runs on. */
 import type { EngineName } from "@narses/core";
-import type { Metric, Section, Table, Target } from "@narses/complexity/internal";
 import type { Program } from "./program.ts";
 import { Stage } from "./stage.ts";
 import type { LoadRequest } from "./load-spec.ts";
@@ -12,15 +11,14 @@ export interface BenchOptions {
   readonly tiny: boolean;
   /** A file of standing orders for the ledger. Without it, synthetic orders are used. */
   readonly orders?: string;
+  /** A checkout of the release to compare with. */
+  readonly baseline?: string;
+  /** Leaves out the systems and loads that no target needs. */
+  readonly onlyTargets?: true;
+  /** The parts to run. The default is all of them. */
+  readonly only?: readonly string[];
   readonly program: Program;
   readonly progress: (text: string) => void;
-}
-
-export interface Measured {
-  readonly summary: readonly Table[];
-  readonly sections: readonly Section[];
-  readonly targets: readonly Target[];
-  readonly metrics: Readonly<Record<string, Metric>>;
 }
 
 export interface Shape {
@@ -86,6 +84,3 @@ export async function withStage<T>(stage: Promise<Stage>, use: (stage: Stage) =>
     await opened.close();
   }
 }
-
-/** The approximate time to open and close a stage, for the estimates of duration. */
-export const STAGE_SECONDS = 3;

@@ -1,10 +1,12 @@
-/** Compares PBFT and Raft with etcd and CometBFT under the same three loads. The systems take turns under each load. */
-import { median, type Metric, type Table } from "@narses/complexity/internal";
-import { cometBft } from "./cometbft.ts";
+/** Runs `bench peers`, in which PBFT, Raft, etcd and CometBFT take turns under the same three loads. */
+import { figure, median, type Metric, type Outcome, type Table, type Target } from "@narses/complexity/internal";
+import { byLength } from "../presets.ts";
+import { COMET_BFT } from "./cometbft.ts";
 import { ETCD } from "./etcd.ts";
-import { GOALS, measuredGoals, unmeasured, type Goal } from "./goals.ts";
 import { versionOf } from "./peer.ts";
-import { onRaft, type BenchOptions, type Measured } from "./shapes.ts";
+import { prepareCheckout } from "./program.ts";
+import { onRaft, type BenchOptions } from "./shapes.ts";
+import { targetOf, type TargetName } from "./targets.ts";
 import {
   ALONE,
   BUNDLED,
@@ -16,101 +18,116 @@ import {
   type OpenContender,
   type Rounds,
   type Turn,
-  type TurnPlan,
 } from "./turns.ts";
+import { BASELINE } from "./variant.ts";
 
-interface Figure extends Omit<Metric, "value"> {
-  readonly of: keyof Turn;
-  /** Converts the figure of a turn to `unit`. */
-  readonly factor?: number;
+const FIGURES: Readonly<Record<keyof Turn, Omit<Metric, "value">>> = {
+  p50: { unit: "median latency, ms", kind: "time", better: "lower" },
+  p99: { unit: "99th percentile, ms", kind: "time", better: "lower" },
+  rate: { unit: "operations/s", kind: "time", better: "higher" },
+  cpuUs: { unit: "CPU µs per operation", kind: "cpu", better: "lower" },
+  mainThreadUs: { unit: "busiest main thread, µs", kind: "cpu", better: "lower" },
+  rssMb: { unit: "memory, MB", kind: "memory", better: "lower" },
+};
+
+interface Comparison {
+  readonly load: NamedLoad;
+  /** The first row also gives the ratio of PBFT to etcd. */
+  readonly rows: readonly [keyof Turn, ...(keyof Turn)[]];
+  readonly target?: readonly [TargetName, keyof Turn];
 }
 
-const P50: Figure = { unit: "p50 ms", kind: "time", better: "lower", of: "p50" };
-const P99: Figure = { ...P50, unit: "p99 ms", of: "p99" };
-const RATE: Figure = { unit: "op/s", kind: "time", better: "higher", of: "rate" };
-const CPU: Figure = { unit: "CPU-s / 100k", kind: "cpu", better: "lower", of: "cpuUs", factor: 0.1 };
-const CPU_EACH: Figure = { ...CPU, unit: "CPU-ms / op", factor: 0.001 };
-const RSS: Figure = { unit: "RSS MB", kind: "memory", better: "lower", of: "rssMb" };
-
-/** The rows of the table. A row's goal applies to PBFT. */
-const ROWS: readonly (readonly [NamedLoad, Figure, Goal?])[] = [
-  [SINGLE, P50, GOALS.p50],
-  [SINGLE, P99, GOALS.p99],
-  [SINGLE, CPU_EACH, GOALS.singleCpu],
-  [ALONE, RATE],
-  [ALONE, CPU, GOALS.alone],
-  [ALONE, P50],
-  [BUNDLED, RATE, GOALS.bundledRate],
-  [BUNDLED, CPU, GOALS.bundledCpu],
-  [BUNDLED, RSS],
+const COMPARISONS: readonly Comparison[] = [
+  { load: BUNDLED, rows: ["rate", "cpuUs", "mainThreadUs", "rssMb"], target: ["Rate of bundles of 100", "rate"] },
+  { load: ALONE, rows: ["rate", "p50", "cpuUs", "mainThreadUs"] },
+  { load: SINGLE, rows: ["p50", "p99", "cpuUs"], target: ["CPU of a lone operation", "cpuUs"] },
 ];
 
-const PBFT = "PBFT, n = 4";
-const ETCD_NAME = "etcd, n = 3";
-const PEERS = [
-  [ETCD_NAME, ETCD],
-  ["CometBFT, n = 4", cometBft("as shipped")],
-  ["CometBFT, gossip tuned", cometBft("tuned")],
-] as const;
+const PBFT = "Narses PBFT";
 
-/**
- * Measures every system under every load. A system that is absent or fails is noted below the table, and the rest
- * continue.
- */
-export async function sideBySide({ program, progress }: BenchOptions, plan: TurnPlan): Promise<Measured> {
-  const systems = new Map<string, (load: NamedLoad) => OpenContender>([
-    [PBFT, (load) => narsesContender(program, load, plan)],
-    ["Raft, n = 3", (load) => narsesContender(program, { ...load, shape: onRaft(load.shape) }, plan)],
-  ]);
-  const notes = new Set([
-    `Medians of ${plan.repeats} turns of ${plan.measureMs / 1_000} s. CPU of servers and clients, memory of the largest server`,
-  ]);
-  for (const [name, peer] of PEERS) {
+function systemsOf(options: BenchOptions): {
+  systems: Map<string, (load: NamedLoad) => OpenContender>;
+  notes: string[];
+} {
+  const { program, onlyTargets, baseline: checkout } = options;
+  const plan = { warmUpMs: byLength(options, 100, 3_000, 5_000), measureMs: byLength(options, 300, 1_000, 1_500) };
+  const systems = new Map([[PBFT, (load: NamedLoad) => narsesContender(program, load, plan)]]);
+  if (checkout !== undefined) systems.set(BASELINE, (load) => narsesContender(program, load, plan, { checkout }));
+  if (!onlyTargets)
+    systems.set("Narses Raft", (load) => narsesContender(program, { ...load, shape: onRaft(load.shape) }, plan));
+  const notes = Object.entries({ etcd: ETCD, ...(!onlyTargets && { CometBFT: COMET_BFT }) }).map(([name, peer]) => {
     const found = versionOf(peer);
-    notes.add("absent" in found ? found.absent : `${peer.program} ${found.version}`);
-    if ("version" in found) systems.set(name, (load) => peerContender(program, load, plan, peer));
-  }
-  const measured = new Map<NamedLoad, Rounds>();
-  for (const load of [SINGLE, ALONE, BUNDLED]) {
-    progress(`  ${load.name}`);
-    const rounds = await takeTurns(
-      new Map([...systems].map(([name, open]) => [name, open(load)])),
-      plan.repeats,
-      progress,
-    );
-    measured.set(load, rounds);
-    for (const [name, failure] of rounds.failures) notes.add(`${name}, ${load.name} failed: ${failure}`);
-  }
-  const value = (name: string, load: NamedLoad, { of, factor = 1 }: Figure): number =>
-    factor * (measured.get(load)?.median(name, of) ?? NaN);
+    if ("absent" in found) return `${name} was not measured, because ${found.absent}.`;
+    systems.set(name, (load) => peerContender(program, load, plan, peer));
+    return `${name} had version ${found.version}.`;
+  });
+  return { systems, notes };
+}
+
+function headlineOf(measured: ReadonlyMap<Comparison, Rounds>): Table {
+  const rows = [...measured].map(
+    ([
+      {
+        load,
+        rows: [of],
+      },
+      rounds,
+    ]) => {
+      const ratios = rounds.ratios(PBFT, "etcd", of);
+      const range = `${figure(Math.min(...ratios))} to ${figure(Math.max(...ratios))}`;
+      return [
+        load.name,
+        of === "rate" ? "rate" : "median latency",
+        median(ratios),
+        ratios.length === 0 ? "not measured" : range,
+      ];
+    },
+  );
+  const columns = ["load", "measure", "times etcd's", "range of the rounds"];
+  return { title: "Four PBFT replicas relative to three etcd servers", columns, rows };
+}
+
+/** A system that is absent or fails is noted below the table, and the rest continue. */
+export async function sideBySide(options: BenchOptions): Promise<Outcome> {
+  const { baseline, onlyTargets, progress } = options;
+  if (baseline !== undefined) await prepareCheckout(baseline);
+  const { systems, notes } = systemsOf(options);
+  const shown = [...systems.keys()].filter((name) => name !== BASELINE);
+  const measured = new Map<Comparison, Rounds>();
   const metrics: Record<string, Metric> = {};
-  for (const [load, figure] of ROWS) {
-    const { unit, kind, better } = figure;
-    for (const name of measured.get(load)?.turns.keys() ?? [])
-      metrics[`${name}, ${load.name}, ${unit}`] = { unit, kind, better, value: value(name, load, figure) };
+  const targets: Target[] = [];
+  for (const comparison of COMPARISONS) {
+    const { load, rows, target } = comparison;
+    if (onlyTargets && target === undefined) continue;
+    progress(load.name);
+    const contenders = new Map([...systems].map(([name, open]) => [name, open(load)]));
+    if (target === undefined) contenders.delete(BASELINE);
+    const rounds = await takeTurns(contenders, byLength(options, 1, 3, target === undefined ? 3 : 5), progress);
+    measured.set(comparison, rounds);
+    for (const name of shown) {
+      if (rounds.failures.has(name)) notes.push(`${name} failed under the load "${load.name}".`);
+      for (const of of rows) {
+        const value = rounds.median(name, of);
+        if (!Number.isNaN(value)) metrics[`${name}, ${load.name}, ${FIGURES[of].unit}`] = { ...FIGURES[of], value };
+      }
+    }
+    if (target === undefined || baseline === undefined) continue;
+    const [name, of] = target;
+    targets.push(
+      targetOf(name, rounds.median(PBFT, of), rounds.median(BASELINE, of), median(rounds.ratios(PBFT, BASELINE, of))),
+    );
   }
-  const table: Table = {
-    title: "Beside etcd and CometBFT, 128-byte operations",
-    columns: ["load", "", ...systems.keys()],
-    note: `${[...notes].join(". ")}.`,
-    rows: ROWS.map(([load, figure]) => [
-      load.name,
-      figure.unit,
-      ...[...systems.keys()].map((name) => value(name, load, figure)),
-    ]),
+  const table = {
+    title: "Operations of 128 bytes",
+    columns: ["load", "measure", ...shown],
+    rows: [...measured].flatMap(([{ load, rows }, rounds]) =>
+      rows.map((of, i) => [
+        i === 0 ? load.name : "",
+        FIGURES[of].unit,
+        ...shown.map((name) => rounds.median(name, of)),
+      ]),
+    ),
+    note: notes.join(" "),
   };
-  const goals = ROWS.flatMap(([load, figure, goal]) =>
-    goal === undefined ? [] : [[goal, value(PBFT, load, figure)] as const],
-  );
-  goals.push([GOALS.p50ToEtcd, median(measured.get(SINGLE)?.ratios(PBFT, ETCD_NAME, "p50") ?? [])]);
-  const known = measuredGoals(goals.filter(([, found]) => !Number.isNaN(found)));
-  const unknown = goals.flatMap(([goal, found]) =>
-    Number.isNaN(found) ? [unmeasured(goal, "not measured, see below")] : [],
-  );
-  return {
-    summary: [table],
-    sections: [],
-    targets: [...known.targets, ...unknown],
-    metrics: { ...known.metrics, ...metrics },
-  };
+  return { summary: [headlineOf(measured), table], targets, metrics };
 }

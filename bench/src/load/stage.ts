@@ -3,7 +3,6 @@
  * those processes before and after a load.
  */
 import { rmSync } from "node:fs";
-import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import type { EngineName, Parameters } from "@narses/core";
 import { createHomes, type Homes } from "./homes.ts";
@@ -11,7 +10,7 @@ import { Child } from "./ipc.ts";
 import type { LoadReport, LoadRequest, OpenRequest } from "./load-spec.ts";
 import { argumentsOf, type Program } from "./program.ts";
 import { mainThreadUs, type ReplicaSample, type Sample } from "./sample.ts";
-import { REPLICA_BUNDLE, type Variant } from "./variant.ts";
+import type { Variant } from "./variant.ts";
 
 const WARM_UP_STEP_MS = 1_000;
 /** For each replica, the longest wait for all connections between replicas, and the pause between two looks. */
@@ -47,21 +46,10 @@ export interface Measurement {
   readonly operationsPerSecond: number;
 }
 
-export const replicaChild = (
-  program: Program,
-  id: number,
-  home: string,
-  { checkout, node, env }: Variant = {},
-): Child =>
-  new Child({
-    name: `replica ${id}`,
-    node,
-    args:
-      checkout === undefined ? argumentsOf(program, "replica-process", home) : [join(checkout, REPLICA_BUNDLE), home],
-    env: { ...env },
-  });
-export const loadChild = (program: Program): Child =>
-  new Child({ name: "load", args: argumentsOf(program, "load-process") });
+export const replicaChild = (program: Program, id: number, home: string, { checkout }: Variant = {}): Child =>
+  new Child({ name: `replica ${id}`, args: [...argumentsOf(program, "replica-process", checkout), home] });
+export const loadChild = (program: Program, { checkout }: Variant = {}): Child =>
+  new Child({ name: "load", args: argumentsOf(program, "load-process", checkout) });
 
 export class Stage {
   readonly n: number;
@@ -72,7 +60,7 @@ export class Stage {
   private constructor({ n, program, variant }: StageOptions, homes: Homes) {
     this.n = n;
     this.homes = homes;
-    this.load = loadChild(program);
+    this.load = loadChild(program, variant);
     this.replicas = homes.homes.map((home, id) => replicaChild(program, id, home, variant));
   }
 
@@ -111,11 +99,6 @@ export class Stage {
     const endMs = performance.now() + longestMs;
     for (let done = 0; done < slots && performance.now() < endMs; )
       done += (await this.measure({ ...request, durationMs: Math.min(longestMs, WARM_UP_STEP_MS) })).usage.batches;
-  }
-
-  async primary(): Promise<number> {
-    const sample = await this.#running[0]?.call<ReplicaSample>("sample");
-    return sample?.status.engine.primary ?? 0;
   }
 
   async close(): Promise<void> {

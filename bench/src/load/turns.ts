@@ -3,8 +3,6 @@
  * round are divided by each other.
  */
 import { median } from "@narses/complexity/internal";
-import { Bank } from "./bank.ts";
-import { importMonths } from "./ledger.ts";
 import type { LoadRequest } from "./load-spec.ts";
 import { PeerCluster, type Peer, type PeerMeasurement } from "./peer.ts";
 import type { Program } from "./program.ts";
@@ -21,7 +19,6 @@ export interface TurnPlan {
   /** The longest warm-up. One operation at a time gets four times as long, to reach `WARM_UP_SLOTS`. */
   readonly warmUpMs: number;
   readonly measureMs: number;
-  readonly repeats: number;
 }
 
 export interface NamedLoad {
@@ -44,8 +41,8 @@ export const SINGLE: NamedLoad = {
   clients: 1,
   inFlight: 1,
 };
-export const ALONE: NamedLoad = saturated("each alone", shapeOf(4, 1, 128));
-export const BUNDLED: NamedLoad = saturated("100 together", shapeOf(4, 100, 128));
+export const ALONE: NamedLoad = saturated("each signed alone", shapeOf(4, 1, 128));
+export const BUNDLED: NamedLoad = saturated("bundles of 100", shapeOf(4, 100, 128));
 
 /** The figures of one turn. A figure that a system does not have is NaN. */
 export type Turn = Readonly<Record<"rate" | "cpuUs" | "mainThreadUs" | "p50" | "p99" | "rssMb", number>>;
@@ -104,20 +101,6 @@ export const peerContender =
       await child.end();
       throw error;
     }
-  };
-
-/** A turn imports `months` months of standing orders. Its CPU time is that of the replicas alone. */
-export const ledgerContender =
-  (orders: readonly string[], months: number, variant: Variant): OpenContender =>
-  async () => {
-    const bank = await Bank.open(variant);
-    let first = 0;
-    const turn = async (): Promise<Turn> => {
-      const { rate, cpuPer100k, mainThreadUs, rssMb } = await importMonths(bank, orders, first, months);
-      first += months;
-      return { rate, cpuUs: 10 * cpuPer100k, mainThreadUs, rssMb, p50: NaN, p99: NaN };
-    };
-    return { warmUp: turn, turn, close: () => bank.close() };
   };
 
 /** The turns of each system, in the order of the rounds. */

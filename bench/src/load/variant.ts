@@ -8,12 +8,9 @@ export const ROOT: string = fileURLToPath(new URL("../../..", import.meta.url));
 export const THIS = "this checkout";
 export const BASELINE = "the baseline";
 
-export const REPLICA_BUNDLE = "bench/dist/bundle/replica-process.mjs";
-
 export interface Variant {
   /** Another checkout, whose programs run instead of this one's. */
   readonly checkout?: string | undefined;
-  readonly node?: string | undefined;
   readonly env?: Readonly<Record<string, string>>;
   /** These replace the defaults that the checkout's `init` writes. */
   readonly parameters?: Readonly<Record<string, string | number | boolean>>;

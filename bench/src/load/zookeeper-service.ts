@@ -1,23 +1,12 @@
 /** Runs `bench zookeeper`, which compares `narses-zookeeper` with three ZooKeeper servers. */
-import { existsSync, mkdirSync, realpathSync, writeFileSync } from "node:fs";
-import { basename, join } from "node:path";
-import type { Table } from "@narses/complexity/internal";
+import { spawnSync } from "node:child_process";
+import { existsSync, mkdirSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import type { Outcome, Table } from "@narses/complexity/internal";
 import type { Peer } from "./peer.ts";
 import { servicePeer } from "./service-peer.ts";
-import {
-  COLUMNS,
-  inTurns,
-  rateOf,
-  secondsOf,
-  serversUs,
-  targetOf,
-  withClusters,
-  type Case,
-  type Clusters,
-  type Measurements,
-  type Plan,
-} from "./service-turns.ts";
-import type { BenchOptions, Measured } from "./shapes.ts";
+import { COLUMNS, inTurns, withClusters, type Case, type Clusters, type Measurements } from "./service-turns.ts";
+import type { BenchOptions } from "./shapes.ts";
 import { takesWrites } from "./zookeeper-client.ts";
 
 /** Debian's package zookeeper installs this file, whose manifest names the other libraries. */
@@ -60,15 +49,12 @@ const ZOOKEEPER: Peer = {
   },
 };
 
-function planOf({ quick, tiny }: Pick<BenchOptions, "quick" | "tiny">): Plan {
-  if (tiny) return { warmUpMs: 100, measureMs: 400, repeats: 1 };
-  return quick ? { warmUpMs: 5_000, measureMs: 2_000, repeats: 1 } : { warmUpMs: 15_000, measureMs: 4_000, repeats: 3 };
+function version(): string {
+  const { stdout } = spawnSync("java", ["-cp", JAR, "org.apache.zookeeper.version.VersionInfoMain"]);
+  return /version ([\d.]+)/.exec(String(stdout))?.[1] ?? "of an unknown version";
 }
 
-export const zooKeeperServiceSeconds = (options: Pick<BenchOptions, "quick" | "tiny">): number =>
-  secondsOf(CASES, planOf(options));
-
-function reportOf(clusters: Clusters, measurements: Measurements, baseline: string): Measured {
+function reportOf(clusters: Clusters, measurements: Measurements, baseline: string): Outcome {
   const calls: Table = {
     title: `Calls of one session, with values of ${VALUE_BYTES} bytes`,
     columns: COLUMNS,
@@ -83,25 +69,17 @@ function reportOf(clusters: Clusters, measurements: Measurements, baseline: stri
       return [system, rssBytes / 1e6, totalRssBytes / 1e6, startUpMs];
     }),
   };
-  const targets = Object.entries({ Raft: 1, PBFT: 0.5 }).flatMap(([system, least]) => {
-    const reads = measurements.ratio(system, "ZooKeeper", "reads", serversUs);
-    const writes = measurements.ratio(system, "ZooKeeper", "pipelined writes", rateOf);
-    return [
-      targetOf(`CPU of a read with ${system}, relative to ZooKeeper`, reads, "at most", 1.5),
-      targetOf(`Rate of pipelined writes with ${system}, relative to ZooKeeper`, writes, "at least", least),
-    ];
-  });
-  return { summary: [calls, processes], sections: [], targets, metrics: measurements.metrics() };
+  return { summary: [calls, processes], metrics: measurements.metrics() };
 }
 
-export function zooKeeperService(options: BenchOptions): Promise<Measured> {
+export function zooKeeperService(options: BenchOptions): Promise<Outcome> {
   const systems = new Map<string, Peer>(existsSync(JAR) ? [["ZooKeeper", ZOOKEEPER]] : []);
   const baseline = systems.has("ZooKeeper")
-    ? `${basename(realpathSync(JAR), ".jar")} has three servers, and its leader takes the load.`
+    ? `ZooKeeper ${version()} has three servers, and its leader takes the load.`
     : `ZooKeeper was not measured, because ${JAR} is missing.`;
   systems.set("Raft", servicePeer("zookeeper", "raft", PROTOCOL));
   systems.set("PBFT", servicePeer("zookeeper", "pbft", PROTOCOL));
   return withClusters(systems, options, async (clusters) =>
-    reportOf(clusters, await inTurns(clusters, CASES, planOf(options), options), baseline),
+    reportOf(clusters, await inTurns(clusters, CASES, options), baseline),
   );
 }

@@ -29,7 +29,7 @@ export async function submitOpening(solo: Solo, { opening }: Workload): Promise<
 }
 
 /** Returns the operations of the slot that begins with number `first`. */
-export const slotOf = (workload: Workload, first: number, end: number): readonly unknown[] =>
+const slotOf = (workload: Workload, first: number, end: number): readonly unknown[] =>
   Array.from({ length: Math.min(workload.perSlot, end - first) }, (_, i) => workload.operation(first + i));
 
 /**
@@ -81,4 +81,12 @@ export async function measureInLockStep(
   const started = await Promise.all(solos.map(async (solo) => ({ solo, before: await solo.settle() })));
   await inLockStep(solos, workload, first, end);
   return Promise.all(started.map(async ({ solo, before }) => costsOf(before, await solo.settle(), end - first)));
+}
+
+/** Executes the operations on one replica. Two bundles are in flight, so that the client works while the replica does. */
+export async function overlapped(solo: Solo, workload: Workload, first: number, end: number): Promise<void> {
+  const submitFrom = async (start: number): Promise<void> => {
+    for (let next = start; next < end; next += 2 * workload.perSlot) await solo.submit(slotOf(workload, next, end));
+  };
+  await Promise.all([submitFrom(first), submitFrom(first + workload.perSlot)]);
 }

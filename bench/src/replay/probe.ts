@@ -6,13 +6,14 @@ import crypto from "node:crypto";
 import fs from "node:fs";
 import { syncBuiltinESMExports } from "node:module";
 import { monitorEventLoopDelay } from "node:perf_hooks";
+import timers from "node:timers/promises";
 import { isMainThread } from "node:worker_threads";
 import { serve } from "../load/ipc.ts";
 import { sampleProcess, type Sample } from "../load/sample.ts";
 
 export interface Counts {
   readonly hashes: number;
-  /** The pages of the state that an operation did not find in the cache. */
+  /** The pages of the state that were looked up on disk, by operations or by the scrub. */
   readonly reads: number;
   /** The syncs of files, including the vote log, and LevelDB's batches, each of which is synced. */
   readonly syncs: number;
@@ -62,7 +63,15 @@ function writtenBytes(): number {
   return Number(/wchar: (\d+)/.exec(fs.readFileSync("/proc/self/io", "utf8"))?.[1]);
 }
 
+/** The scrub begins after a pause that keeps no process alive. Without it, counts do not depend on the machine's speed. */
+function postponeScrub(): void {
+  const { setTimeout } = timers;
+  timers.setTimeout = (ms = 1, value, options) =>
+    setTimeout(options?.ref === false && ms >= 5_000 ? 2 ** 30 : ms, value, options);
+}
+
 if (isMainThread) {
+  if (process.env["NARSES_BENCH_SCRUB"] === "off") postponeScrub();
   await countCalls();
   const pauses = monitorEventLoopDelay({ resolution: 5 });
   serve({

@@ -42,8 +42,8 @@ export async function replay(options: ReplayOptions, progress: (text: string) =>
     const title = `${load}: each of the operations ${figure(first)} to ${figure(end)}, ${workload.perSlot} in a slot`;
     progress(load);
     const rows = await withSolos(workload.product, cached, async (solos) => {
-      for (const solo of solos) await submitOpening(solo, workload);
-      await inLockStep(solos, workload, 0, first);
+      await Promise.all(solos.map((solo) => submitOpening(solo, workload)));
+      await Promise.all(solos.map((solo) => inLockStep([solo], workload, 0, first)));
       const costs = await measureInLockStep(solos, workload, first, end);
       const sizes = await Promise.all(
         solos.map(async (solo) => [(await solo.sample()).rssBytes / 1e6, solo.diskBytes() / 1e6]),

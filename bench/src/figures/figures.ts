@@ -1,0 +1,43 @@
+/** Runs `bench figures`, which measures every figure of the manual and stores them in one result file. */
+import { mkdirSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { observeEnvironment, type Outcome } from "@narses/complexity/internal";
+import { commit, isProductOf } from "../commit.ts";
+import type { BenchOptions } from "../load/shapes.ts";
+import { byLength } from "../presets.ts";
+import { FIGURES_FILE, readFigures, writePages, type Figures } from "./pages.ts";
+import { measureParts, PARTS } from "./parts.ts";
+
+/** JSON has no NaN, and no measurement is good to more than six digits. */
+function stored(_key: string, value: unknown): unknown {
+  if (typeof value !== "number" || Number.isInteger(value)) return value;
+  return Number.isFinite(value) ? Number(value.toPrecision(6)) : "–";
+}
+
+/** Returns the figures to which a run with `--only` adds. */
+function earlierFigures(file: string, now: Figures): Figures {
+  const earlier = readFigures(file);
+  const conditionsOf = ({ length, environment }: Figures): string =>
+    [length, environment.processor, environment.node, environment.signatures].join();
+  if (conditionsOf(earlier) === conditionsOf(now) && isProductOf(earlier.environment.commit ?? "")) return earlier;
+  throw new RangeError(`${file} comes from other code, another machine or another length of run; leave out --only`);
+}
+
+/** The result file and the pages are written after each part. With `out`, the checkout stays as it is. */
+export function figures(options: BenchOptions & { readonly out?: string | undefined }): Promise<Outcome> {
+  const { out, only } = options;
+  const file = out === undefined ? FIGURES_FILE : join(out, "figures.json");
+  const length = byLength<Figures["length"]>(options, "tiny", "quick", "full");
+  const observe = observeEnvironment(`pnpm bench figures${length === "full" ? "" : ` --${length}`}`, {}, commit());
+  const platform = `${process.platform} ${process.arch}`;
+  const empty = (): Figures => ({ environment: { ...observe(), platform }, length, parts: {} });
+  const earlier = only === undefined ? undefined : earlierFigures(file, empty());
+  const parts = { ...earlier?.parts };
+  mkdirSync(dirname(file), { recursive: true });
+  return measureParts(only ?? Object.keys(PARTS), options, (name, outcome) => {
+    const plots = outcome?.sections?.flatMap((section) => section.plots ?? []) ?? [];
+    parts[name] = outcome === undefined ? "failed" : { tables: outcome.summary ?? [], plots };
+    writeFileSync(file, `${JSON.stringify({ ...(earlier ?? empty()), parts }, stored, 1)}\n`);
+    if (out === undefined) writePages();
+  });
+}

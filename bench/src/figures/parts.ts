@@ -1,0 +1,95 @@
+/** Lists the parts of `bench figures` and `bench ratios`, and runs them so that one failure does not lose the others. */
+import { markdownTable, type Cell, type Outcome } from "@narses/complexity/internal";
+import { consulService } from "../load/consul-service.ts";
+import { distance } from "../load/distance.ts";
+import { etcdService } from "../load/etcd-service.ts";
+import { ledger } from "../load/ledger.ts";
+import { mirrors } from "../load/mirrors.ts";
+import type { BenchOptions } from "../load/shapes.ts";
+import { sideBySide } from "../load/side-by-side.ts";
+import { startup } from "../load/startup.ts";
+import { targetOf } from "../load/targets.ts";
+import { BASELINE, THIS } from "../load/variant.ts";
+import { zooKeeperService } from "../load/zookeeper-service.ts";
+import { byLength, isInterrupted, joinOutcomes, runPart } from "../presets.ts";
+import { growth } from "../replay/growth.ts";
+import { replay } from "../replay/replay.ts";
+import { state } from "../replay/state.ts";
+import { worstRequests } from "../worst/worst-requests.ts";
+
+/** Both releases get the default cache of release 0.3. */
+const SAME_CACHE_MIB = 64;
+
+async function payments(options: BenchOptions): Promise<Outcome> {
+  if (options.baseline === undefined) return {};
+  const { metrics = {} } = await replay({ ...options, only: ["payments"], cacheMib: SAME_CACHE_MIB }, options.progress);
+  const cpuOf = (variant: string): number => metrics[`${variant}, payments, CPU`]?.value ?? NaN;
+  return { targets: [targetOf("CPU of a payment at 500,000, same cache", cpuOf(THIS), cpuOf(BASELINE))] };
+}
+
+async function sizes(options: BenchOptions): Promise<Outcome> {
+  const rounds = options.tiny ? "--warm-up 0 --rounds 1" : "--warm-up 5 --rounds 3";
+  const replicas = byLength(options, "4", "4,7", "4,16");
+  const line = `latency ${rounds} --seconds 1 --engine pbft,linear --replicas ${replicas} --kill-primary --timeout 120`;
+  const report = await runPart({ name: "sizes", line });
+  if (report === undefined) throw new RangeError(`\`narses bench ${line}\` finished no row`);
+  return { summary: report.summary, metrics: report.metrics };
+}
+
+/** Keeps the request of each application that made the second client wait longest. */
+async function worst({ tiny, progress }: BenchOptions): Promise<Outcome> {
+  const { summary, targets, metrics } = await worstRequests({ tiny, ...(tiny && { only: ["kv"] }) }, progress);
+  const tables = summary.map((table) => {
+    const column = table.columns.findIndex((name) => name.includes("longest wait"));
+    const byWait = (a: readonly Cell[], b: readonly Cell[]): number => Number(a[column]) - Number(b[column]);
+    const longest = new Map([...table.rows].sort(byWait).map((row) => [row[0], row]));
+    const changes = targets.find(({ name }) => name === "view changes")?.measured;
+    const note = `${table.note} All requests together caused ${changes} view changes.`;
+    return { ...table, note, rows: table.rows.filter((row) => longest.get(row[0]) === row) };
+  });
+  return { summary: tables, sections: [{ title: "All expensive requests", tables: summary }], metrics };
+}
+
+export const PARTS: Readonly<Record<string, (options: BenchOptions) => Promise<Outcome>>> = {
+  peers: sideBySide,
+  etcd: etcdService,
+  payments,
+  state,
+  growth: (options) => growth(options, options.progress),
+  ledger,
+  zookeeper: zooKeeperService,
+  consul: consulService,
+  mirrors,
+  startup,
+  distance: ({ tiny }) => distance(tiny ? 1 : 2),
+  sizes,
+  worst,
+};
+
+/** The parts that compare this checkout with a baseline. */
+export const RATIO_PARTS: readonly string[] = ["peers", "etcd", "payments", "state"];
+
+/** Runs the named parts. `onPart` gets each outcome at once, or undefined if the part has failed. */
+export async function measureParts(
+  names: readonly string[],
+  options: BenchOptions,
+  onPart?: (name: string, outcome: Outcome | undefined) => void,
+): Promise<Outcome> {
+  const all: Outcome[] = [];
+  for (const name of names) {
+    const progress = (text: string): void => options.progress(`${name}: ${text}`);
+    const outcome = await PARTS[name]?.({ ...options, progress }).catch((error: unknown) => {
+      progress(`failed: ${String(error)}`);
+      all.push({ sections: [{ title: name, text: [`This part failed: ${String(error)}`] }] });
+      process.exitCode ??= 1;
+      return undefined;
+    });
+    if (isInterrupted()) break;
+    for (const table of outcome?.summary ?? []) progress(`${markdownTable(table)}\n`);
+    for (const one of outcome?.targets ?? []) progress(`${one.name}: ${one.measured} (target ${one.target})`);
+    onPart?.(name, outcome);
+    const metrics = Object.entries(outcome?.metrics ?? {}).map(([key, metric]) => [`${name}: ${key}`, metric] as const);
+    all.push({ ...outcome, metrics: Object.fromEntries(metrics) });
+  }
+  return joinOutcomes(all);
+}

@@ -1,0 +1,28 @@
+import { readFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { fillPage, pagesOf, readFigures } from "../src/figures/pages.ts";
+
+const figures = readFigures();
+const pageOf = (name: string): string => `before\n<!-- figures: ${name} -->\nstale\n<!-- end of figures -->\nafter\n`;
+
+test("the manual and the README show the result file, as `pnpm bench pages` writes them", () => {
+  for (const [file, text] of pagesOf(figures)) expect(readFileSync(file, "utf8"), file).toBe(text);
+});
+
+test("the manual shows each measured part once", () => {
+  const text = [...pagesOf(figures).values()].join();
+  for (const [name, part] of Object.entries(figures.parts)) {
+    if (part !== "failed" && part.tables.length > 0) expect(text.split(`figures: ${name} -->`), name).toHaveLength(2);
+  }
+});
+
+test("a failed part loses its old figures, and the text around them stays", () => {
+  const page = fillPage(pageOf("state"), { ...figures, parts: { state: "failed" } });
+  expect(page).toBe(pageOf("state").replace("stale", "\nThis benchmark failed in the run, so it has no figures.\n"));
+  expect(() => fillPage("<!-- figures: state -->\nprose", figures)).toThrow(/must end with/);
+});
+
+test.each(["run", "headline"])("the %s says when the figures come from a tiny run", (name) => {
+  expect(fillPage(pageOf(name), { ...figures, length: "tiny" })).toContain("tiny trial run");
+  expect(fillPage(pageOf(name), { ...figures, length: "full" })).not.toContain("tiny trial run");
+});
