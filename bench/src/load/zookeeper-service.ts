@@ -50,7 +50,7 @@ const ZOOKEEPER: Peer = {
 };
 
 function version(): string {
-  const { stdout } = spawnSync("java", ["-cp", JAR, "org.apache.zookeeper.version.VersionInfoMain"]);
+  const { stdout } = spawnSync(ZOOKEEPER.program, ["-cp", JAR, "org.apache.zookeeper.version.VersionInfoMain"]);
   return /version ([\d.]+)/.exec(String(stdout))?.[1] ?? "of an unknown version";
 }
 
