@@ -28,9 +28,9 @@ import {
 import { eventually } from "../../../test/support/wait.ts";
 
 const digestOf = (text: string): string => createHash("sha256").update(text).digest("hex");
-/** Every fifth note is so long that its page goes to the page log. */
+/** Every second note is so long that its page goes to the page log. */
 const noteOf = (number: number): string =>
-  numbers(number % 5 === 0 ? 9 : 2)
+  numbers(number % 2 === 0 ? 7 : 1)
     .map((part) => digestOf(`${number}/${part}`))
     .join(" and ");
 const numbers = (count: number): readonly number[] => Array.from({ length: count }, (_, number) => number);

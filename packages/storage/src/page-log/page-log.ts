@@ -35,7 +35,7 @@ export interface PageLogOptions extends PageFilesOptions {
   readonly sizes?: Sizes;
 }
 
-const SIZES: Sizes = { inlineBytes: 512, fileBytes: 1 << 20, stepBytes: 4 << 20 };
+const SIZES: Sizes = { inlineBytes: 128, fileBytes: 1 << 20, stepBytes: 4 << 20 };
 const FILE_SHARE_OF_STATE = 1 / 16;
 /** A write yields to the event loop each time it has appended this much. */
 const BYTES_PER_TURN = 512 << 10;
