@@ -10,7 +10,7 @@ import { Stage, type Usage } from "./stage.ts";
 
 const N = 4;
 const CONCURRENT = 64;
-const MIRRORS = [0, 1, 16] as const;
+const MIRRORS = [0, 1, 16, 64] as const;
 /** The default of `connect`. The client bundles concurrent calls, which makes ordered reads as cheap as they get. */
 const BUNDLES_IN_FLIGHT = 4;
 

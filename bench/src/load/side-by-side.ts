@@ -50,7 +50,7 @@ function systemsOf(options: BenchOptions): {
   notes: string[];
 } {
   const { program, onlyTargets, baseline: checkout } = options;
-  const plan = { warmUpMs: byLength(options, 100, 3_000, 5_000), measureMs: byLength(options, 300, 1_000, 1_500) };
+  const plan = { warmUpMs: byLength(options, 100, 3_000, 10_000), measureMs: byLength(options, 300, 1_000, 1_000) };
   const systems = new Map([[PBFT, (load: NamedLoad) => narsesContender(program, load, plan)]]);
   if (checkout !== undefined) systems.set(BASELINE, (load) => narsesContender(program, load, plan, { checkout }));
   if (!onlyTargets)
@@ -102,7 +102,7 @@ export async function sideBySide(options: BenchOptions): Promise<Outcome> {
     progress(load.name);
     const contenders = new Map([...systems].map(([name, open]) => [name, open(load)]));
     if (target === undefined) contenders.delete(BASELINE);
-    const rounds = await takeTurns(contenders, byLength(options, 1, 3, target === undefined ? 3 : 5), progress);
+    const rounds = await takeTurns(contenders, byLength(options, 1, 3, target === undefined ? 3 : 9), progress);
     measured.set(comparison, rounds);
     for (const name of shown) {
       if (rounds.failures.has(name)) notes.push(`${name} failed under the load "${load.name}".`);

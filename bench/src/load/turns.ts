@@ -14,9 +14,11 @@ import type { Variant } from "./variant.ts";
 const WARM_UP_SLOTS = 4_000;
 /** The other systems have no JIT compiler, so they get at most this warm-up. */
 const PEER_WARM_UP_MS = 2_000;
+/** The systems also warm up in turns. V8 shrinks the heap of a process that waits long, which makes it slower. */
+const WARM_UP_TURNS = 10;
 
 export interface TurnPlan {
-  /** The longest warm-up. One operation at a time gets four times as long, to reach `WARM_UP_SLOTS`. */
+  /** The longest warm-up. One operation at a time gets twice as long, to reach `WARM_UP_SLOTS`. */
   readonly warmUpMs: number;
   readonly measureMs: number;
 }
@@ -47,8 +49,9 @@ export const BUNDLED: NamedLoad = saturated("bundles of 100", shapeOf(4, 100, 12
 /** The figures of one turn. A figure that a system does not have is NaN. */
 export type Turn = Readonly<Record<"rate" | "cpuUs" | "mainThreadUs" | "p50" | "p99" | "rssMb", number>>;
 
-/** A running system. Its first turn is the warm-up. */
+/** A running system. */
 interface Contender {
+  /** Takes one of the turns of the warm-up. */
   warmUp(): Promise<unknown>;
   turn(): Promise<Turn>;
   close(): Promise<void>;
@@ -75,8 +78,9 @@ export const narsesContender =
   (program: Program, load: NamedLoad, plan: TurnPlan, variant?: Variant): OpenContender =>
   async () => {
     const stage = await openStage(program, load.shape, load.clients, variant);
+    const longestMs = (load.inFlight === 1 ? 2 : 1) * plan.warmUpMs;
     return {
-      warmUp: () => stage.warmUp(saturating(load.shape), WARM_UP_SLOTS, (load.inFlight === 1 ? 4 : 1) * plan.warmUpMs),
+      warmUp: () => stage.warmUp(saturating(load.shape), WARM_UP_SLOTS / WARM_UP_TURNS, longestMs / WARM_UP_TURNS),
       async turn() {
         const { usage, ...measured } = await stage.measure(requestOf(load, plan.measureMs));
         return turnOf({ ...measured, ...usage }, usage.mainThreadUs);
@@ -93,7 +97,7 @@ export const peerContender =
       await child.ready;
       const cluster = await PeerCluster.open(peer, child, load.clients);
       return {
-        warmUp: () => cluster.run(requestOf(load, Math.min(PEER_WARM_UP_MS, plan.warmUpMs))),
+        warmUp: () => cluster.run(requestOf(load, Math.min(PEER_WARM_UP_MS, plan.warmUpMs) / WARM_UP_TURNS)),
         turn: async () => turnOf(await cluster.measure(requestOf(load, plan.measureMs))),
         close: () => cluster.close().finally(() => child.end()),
       };
@@ -130,7 +134,7 @@ export async function takeTurns(
 ): Promise<Rounds> {
   const rounds = new Rounds();
   const running = new Map<string, Contender>();
-  const attempt = async (name: string, step: () => Promise<void>): Promise<void> => {
+  const attempt = async (name: string, step: () => Promise<unknown>): Promise<void> => {
     if (rounds.failures.has(name)) return;
     await step().catch((error: unknown) => {
       rounds.failures.set(name, String(error).slice(0, 300));
@@ -140,14 +144,16 @@ export async function takeTurns(
   };
   try {
     for (const [name, open] of systems) {
-      progress(`  warming up ${name}`);
+      progress(`  starting ${name}`);
       await attempt(name, async () => {
         const contender = await open();
         running.set(name, contender);
         rounds.turns.set(name, []);
-        await contender.warmUp();
       });
     }
+    progress("  warming up");
+    for (let turn = 0; turn < WARM_UP_TURNS; turn++)
+      for (const [name, contender] of running) await attempt(name, () => contender.warmUp());
     for (let round = 0; round < repeats; round++) {
       progress(`  round ${round + 1} of ${repeats}`);
       // The order alternates, so that a steady drift favours no system.

@@ -44,6 +44,7 @@ function count(what: keyof typeof counts, owner: object, names: readonly string[
 
 async function countCalls(): Promise<void> {
   count("hashes", crypto, ["hash", "createHash"]);
+  count("reads", fs, ["readSync"]);
   count("syncs", fs, ["fsync", "fsyncSync", "fdatasync", "fdatasyncSync"]);
   const file = await fs.promises.open(process.execPath);
   count("syncs", Object.getPrototypeOf(file) as object, ["sync", "datasync"]);

@@ -16,7 +16,7 @@ passphraseSecret: ""
 adminPort: 9100
 # With true, the pods listen on IPv6. Set it if pods have only IPv6 addresses, or if IPv6 is their first family.
 ipv6: false
-# The resources of a replica. With 1 GB of state and the default cache, a replica used at most 1,074 MB.
+# The resources of a replica. The manual's page on Kubernetes explains the request for memory.
 resources: {}
 # These come from --gateway and --snapshot. Each has a Secret with its files, such as NAME-gateway-0.
 gateways: []
