@@ -86,9 +86,12 @@ export class Watchdog {
   within<T>(limitMs: number, run: () => T): { readonly value: T } | undefined {
     let outcome: Outcome<T> | undefined;
     Atomics.store(this.#cells, LIMIT, Math.ceil(limitMs / this.#lookMs));
-    this.#running = () => {
+    // V8 puts a function literal that is assigned to a property into the old generation, where it would keep the
+    // results of every slot alive until a full collection.
+    const running = (): void => {
       outcome = this.#watched(run);
     };
+    this.#running = running;
     try {
       this.#session.post("Runtime.evaluate", this.#evaluation);
     } finally {
