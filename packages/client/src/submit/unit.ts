@@ -76,7 +76,7 @@ export class Unit {
   readonly outcomes: (PromiseSettledResult<Submitted> | undefined)[];
   readonly submitting: Submitting | undefined;
   readonly #options: UnitOptions;
-  readonly #resolve: (outcomes: readonly PromiseSettledResult<Submitted>[]) => void;
+  #resolve: ((outcomes: readonly PromiseSettledResult<Submitted>[]) => void) | undefined;
   readonly #ignoreAbort: (() => void) | undefined;
   #timer: unknown;
   #open: number;
@@ -89,9 +89,10 @@ export class Unit {
     this.#open = operations.length;
     this.outcomes = operations.map(() => undefined);
     this.submissions = operations.map((operation, index) => new Submission(operation, this, index));
-    let resolve: ((outcomes: readonly PromiseSettledResult<Submitted>[]) => void) | undefined;
-    this.settled = new Promise((done) => (resolve = done));
-    this.#resolve = (outcomes) => resolve?.(outcomes);
+    // A function literal that is assigned to a field would keep all operations alive until a full garbage collection.
+    this.settled = new Promise((resolve) => {
+      this.#resolve = resolve;
+    });
     if (timeoutMs !== Number.POSITIVE_INFINITY) this.#timer = timers.set(timeoutMs, () => this.#giveUp(timeoutError));
     this.#ignoreAbort = signal && onAbort(signal, () => this.#giveUp(() => signal.reason));
   }
@@ -103,7 +104,7 @@ export class Unit {
     if (--this.#open > 0) return;
     if (this.#timer !== undefined) this.#options.timers.clear(this.#timer);
     this.#ignoreAbort?.();
-    this.#resolve(this.outcomes as readonly PromiseSettledResult<Submitted>[]);
+    this.#resolve?.(this.outcomes as readonly PromiseSettledResult<Submitted>[]);
   }
 
   #giveUp(reason: (submission: Submission) => unknown): void {
