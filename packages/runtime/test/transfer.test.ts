@@ -177,10 +177,15 @@ test("a disk that fills up freezes a transfer, which then finishes its checkpoin
   for (const id of [0, 1, 2]) await c.start(id);
   const client = await c.client();
   await order(client, "before", 16);
-  let chunks = 0;
-  c.tamper = (_from, to, frame) => (to === 3 && frame[1] === TAG.STATE_PAGES && ++chunks > 1 ? undefined : frame);
+  // Only one piece is withheld, so one donor after another times out. Once all had, the transfer would change its target.
+  let withheld: Uint8Array | undefined;
+  c.tamper = (_from, to, frame) => {
+    if (to !== 3 || frame[1] !== TAG.STATE_PAGES) return frame;
+    withheld ??= frame;
+    return Buffer.compare(frame, withheld) === 0 ? undefined : frame;
+  };
   await c.start(3);
-  await until("some pages are staged", () => (status(c, 3).transfer?.pagesHere ?? 0) >= 60 && chunks > 2);
+  await until("some pages are staged", () => (status(c, 3).transfer?.pagesHere ?? 0) > 0);
   disk.free = 17;
   await until("it is frozen", () => status(c, 3).disk?.frozenMs !== null);
   const { seq = 0, pagesHere } = status(c, 3).transfer ?? {};
