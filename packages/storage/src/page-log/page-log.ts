@@ -125,10 +125,10 @@ class PageLog implements PageBackend {
   write(write: StateWrite): Promise<void> {
     return this.#inTurn(async () => {
       // A staged page that moves into place and an undo page are in a file already, so only their pointers are written.
-      const pages = await this.#append(write.pages ?? [], (bucket) =>
+      const pages = await this.#append(ascending(write.pages), (bucket) =>
         write.staged?.has(bucket) === true ? this.#staged.get(bucket) : undefined,
       );
-      const staged = await this.#append(write.staged ?? []);
+      const staged = await this.#append(ascending(write.staged));
       const undo = new Map(write.undo);
       const undone: [number, Place | undefined][] = [];
       for (const [bucket, read] of undo) {
@@ -334,6 +334,10 @@ class PageLog implements PageBackend {
     await this.#commit({ pages: await this.#append(large), growth: -bytesOf(large) });
   }
 }
+
+/** Snapshots and the scrub read by bucket. If each write has that order, the operating system can read ahead. */
+const ascending = <Page>(pages: ReadonlyMap<number, Page> | undefined): readonly [number, Page][] =>
+  [...(pages ?? [])].sort((a, b) => a[0] - b[0]);
 
 const bytesOf = (values: readonly Stored[]): number => values.reduce((sum, [, value]) => sum + value.length, 0);
 
