@@ -20,6 +20,15 @@ export interface PointerDatabase extends PageBackend {
   pagesFrom(bucket: number): AsyncIterable<readonly Stored[]>;
 }
 
+/** An open snapshot of the database. */
+interface View {
+  readonly snapshot: BackendSnapshot;
+  /** The number of the last commit before it. */
+  readonly commit: number;
+  /** The lowest bucket that was read from each file. */
+  readonly lowestBuckets: Map<number, number>;
+}
+
 interface Sizes {
   /** A page of up to this size stays in the database. */
   readonly inlineBytes: number;
@@ -39,6 +48,8 @@ const SIZES: Sizes = { inlineBytes: 128, fileBytes: 1 << 20, stepBytes: 4 << 20 
 const FILE_SHARE_OF_STATE = 1 / 16;
 /** A write yields to the event loop each time it has appended this much. */
 const BYTES_PER_TURN = 512 << 10;
+/** Reads of a snapshot are synchronous, and yield to the event loop after this many. */
+const READS_PER_TURN = 32;
 
 class PageLog implements PageBackend {
   readonly name: string;
@@ -59,6 +70,9 @@ class PageLog implements PageBackend {
   /** The first bucket that may still have a large page in the database, from before the page log was switched on. */
   #unmovedFrom: number | undefined;
   #isMarked = false;
+  /** The number of commits since the start. */
+  #commits = 0;
+  #snapshotReads = 0;
   /** Writes and steps of cleaning run one at a time, so a copy never replaces a newer page. */
   #queue: Promise<void> = Promise.resolve();
   #appendedBytes = 0;
@@ -147,9 +161,10 @@ class PageLog implements PageBackend {
     );
     this.#pins.add(pinned);
     const reads = new Set<Promise<unknown>>();
+    const view = { snapshot, commit: this.#commits, lowestBuckets: new Map<number, number>() };
     return {
       page: async (bucket) => {
-        const read = this.#pageOf(snapshot, bucket);
+        const read = this.#pageOf(view, bucket);
         reads.add(read);
         return read.finally(() => reads.delete(read));
       },
@@ -176,13 +191,21 @@ class PageLog implements PageBackend {
     }
   }
 
-  async #pageOf(snapshot: BackendSnapshot, bucket: number): Promise<Uint8Array | undefined> {
-    const value = await snapshot.page(bucket);
-    const place = placeOf(value);
+  async #pageOf({ snapshot, commit, lowestBuckets }: View, bucket: number): Promise<Uint8Array | undefined> {
+    // Asking the database for the pointer costs more than reading the page, so only a changed page needs it.
+    const unchanged = this.#live.asOf(bucket, commit);
+    const value = unchanged === undefined ? await snapshot.page(bucket) : undefined;
+    const place = unchanged ?? placeOf(value);
     if (place === undefined) return value;
     if (this.#isClosing) throw this.#closed();
-    this.#files.checkName(place.file); // The scrub reads through a snapshot, and must find a deleted file.
-    return this.#live.get(bucket)?.file === place.file ? this.#read(place) : (this.#files.read(place) ?? value);
+    // The scrub reads a snapshot in ascending order. Each pass thus checks each file once, and finds a deleted one.
+    if (bucket <= (lowestBuckets.get(place.file) ?? bucket)) {
+      lowestBuckets.set(place.file, bucket);
+      this.#files.checkName(place.file);
+    }
+    const page = this.#live.get(bucket)?.file === place.file ? this.#read(place) : (this.#files.read(place) ?? value);
+    if (++this.#snapshotReads % READS_PER_TURN === 0) await this.#yield();
+    return page;
   }
 
   /** Returns the page of a stored value. A pointer that leads nowhere stands for itself, and matches no leaf hash. */
@@ -268,8 +291,9 @@ class PageLog implements PageBackend {
     await this.#files.sync();
     await this.#database.write({ ...write, records });
     this.#isMarked = true;
+    this.#commits++;
     for (const [bucket, place] of undone) this.#undo.set(bucket, place);
-    for (const [bucket, value] of write.pages ?? []) this.#live.set(bucket, placeOf(value));
+    for (const [bucket, value] of write.pages ?? []) this.#live.set(bucket, placeOf(value), this.#commits);
     for (const [bucket, value] of write.staged ?? []) this.#staged.set(bucket, placeOf(value));
     this.#fillingFrom = Infinity;
     const usedBytes = [...this.#files.sizes.keys()].reduce((sum, id) => sum + this.#usedBytes(id), 0);

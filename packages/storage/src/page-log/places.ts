@@ -10,7 +10,7 @@ import { getU32, putU32 } from "../bytes.ts";
 
 const POINTER_TAG = 255;
 const POINTER_BYTES = 13;
-const FIELDS = 3;
+const FIELDS = 4;
 
 export interface Place {
   /** The number of the file. The first file has number 1. */
@@ -46,7 +46,12 @@ export class Places {
     return file === 0 ? undefined : { file, offset: fields[at + 1] ?? 0, length: fields[at + 2] ?? 0 };
   }
 
-  set(bucket: number, place: Place | undefined): void {
+  /** Returns the place only if the commit with this number, or an earlier one, has set it. */
+  asOf(bucket: number, commit: number): Place | undefined {
+    return (this.#fields[FIELDS * bucket + 3] ?? 0) <= commit ? this.get(bucket) : undefined;
+  }
+
+  set(bucket: number, place: Place | undefined, commit = 0): void {
     const at = FIELDS * bucket;
     const old = this.get(bucket);
     if (old !== undefined) {
@@ -62,6 +67,7 @@ export class Places {
     this.#fields[at] = place.file;
     this.#fields[at + 1] = place.offset;
     this.#fields[at + 2] = place.length;
+    this.#fields[at + 3] = commit;
     this.#count(place.file, place.length);
   }
 
