@@ -56,12 +56,18 @@ async function stageMissing(ask: Ask, tree: HashTree, staging: StateStaging, onP
     new Map(differing.filter((bucket) => !tree.hasPage(bucket)).map((bucket) => [bucket, new Uint8Array()])),
   );
   const missing = differing.filter((bucket) => tree.hasPage(bucket));
+  const bucketsFrom = (done: number): readonly number[] => missing.slice(done, done + SNAPSHOT_BUCKETS_MAX);
+  let coming: Promise<unknown> | undefined;
   for (let done = 0; done < missing.length; ) {
-    const buckets = missing.slice(done, done + SNAPSHOT_BUCKETS_MAX);
-    const { pages } = pagesAnswer.parse(await ask({ part: "buckets", buckets }));
+    const buckets = bucketsFrom(done);
+    const { pages } = pagesAnswer.parse(await (coming ?? ask({ part: "buckets", buckets })));
     const size = pages.reduce((sum, { length }) => sum + length, 0);
     if (pages.length < buckets.length && size < SNAPSHOT_CHUNK_BYTES_MAX)
       throw invalid("it sends too few pages at once");
+    done += pages.length;
+    // The donor reads the next pages while these are verified and written.
+    if (done < missing.length) coming = ask({ part: "buckets", buckets: bucketsFrom(done) });
+    coming?.catch(() => undefined); // The next iteration awaits this promise and sees its error.
     const verified = new Map<number, Uint8Array>();
     for (const [i, page] of pages.entries()) {
       const bucket = buckets[i];
@@ -71,7 +77,6 @@ async function stageMissing(ask: Ask, tree: HashTree, staging: StateStaging, onP
     }
     await staging.put(verified);
     onPages();
-    done += pages.length;
   }
 }
 
