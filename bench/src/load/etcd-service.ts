@@ -16,7 +16,7 @@ const VALUE_BYTES = 3_000;
 const LOAD = { arrival: { type: "closed", inFlight: IN_FLIGHT }, payloadBytes: VALUE_BYTES } as const;
 const CASES: readonly Case[] = [
   // A checkpoint does much of the work of the puts before it, so a short turn would often miss that work.
-  { name: "put", ...LOAD, turnMs: 4_000 },
+  { name: "put", ...LOAD, turnMs: 4_000, runsAlone: true },
   { name: "get", ...LOAD, reads: "peer" },
 ];
 

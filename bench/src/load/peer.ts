@@ -141,7 +141,14 @@ export class PeerCluster {
     };
   }
 
+  /** Suspends or continues all processes, on the systems that can. */
+  signal(signal: "SIGSTOP" | "SIGCONT"): void {
+    if (process.platform !== "win32") for (const server of this.#servers) server.kill(signal);
+    this.#load.signal(signal);
+  }
+
   async close(): Promise<void> {
+    this.signal("SIGCONT");
     await this.#load.call("close").catch(() => undefined);
     await Promise.all(
       this.#servers.map(

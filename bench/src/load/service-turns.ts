@@ -15,6 +15,8 @@ const WARM_UP_MS = 3_000;
 export type Case = Pick<LoadRequest, "arrival" | "payloadBytes" | "reads"> & {
   readonly name: string;
   readonly turnMs?: number;
+  /** Suspends the other clusters, which would otherwise finish their background work outside their own turns. */
+  readonly runsAlone?: boolean;
 };
 export type Clusters = ReadonlyMap<string, PeerCluster>;
 type Figure = (measured: PeerMeasurement) => number;
@@ -68,9 +70,10 @@ export async function inTurns(
   const repeats = options.tiny || options.quick ? 1 : 3;
   const measurements = new Measurements();
   for (let turn = 0; turn <= repeats; turn++) {
-    for (const { name: kind, turnMs = 1_200, ...load } of cases) {
+    for (const { name: kind, turnMs = 1_200, runsAlone = false, ...load } of cases) {
       for (const [system, cluster] of clusters) {
         const name = `${system} ${kind}`;
+        for (const other of clusters.values()) other.signal(runsAlone && other !== cluster ? "SIGSTOP" : "SIGCONT");
         const measured = await cluster.measure({
           ...load,
           unit: 1,

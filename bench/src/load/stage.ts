@@ -101,7 +101,13 @@ export class Stage {
       done += (await this.measure({ ...request, durationMs: Math.min(longestMs, WARM_UP_STEP_MS) })).usage.batches;
   }
 
+  /** Suspends or continues all processes. */
+  signal(signal: "SIGSTOP" | "SIGCONT"): void {
+    for (const child of [...this.replicas, this.load]) child.signal(signal);
+  }
+
   async close(): Promise<void> {
+    this.signal("SIGCONT");
     await Promise.all([this.load, ...this.replicas].map((child) => child.end()));
     rmSync(this.homes.directory, { recursive: true, force: true });
   }

@@ -1,6 +1,6 @@
 /**
  * Lets several systems take turns under one load. A machine's speed drifts within minutes, so only figures of the same
- * round are divided by each other.
+ * round are divided by each other. The waiting systems are suspended, so that each pays for its own background work.
  */
 import { median } from "@narses/complexity/internal";
 import type { LoadRequest } from "./load-spec.ts";
@@ -54,6 +54,7 @@ interface Contender {
   /** Takes one of the turns of the warm-up. */
   warmUp(): Promise<unknown>;
   turn(): Promise<Turn>;
+  signal(signal: "SIGSTOP" | "SIGCONT"): void;
   close(): Promise<void>;
 }
 
@@ -85,6 +86,7 @@ export const narsesContender =
         const { usage, ...measured } = await stage.measure(requestOf(load, plan.measureMs));
         return turnOf({ ...measured, ...usage }, usage.mainThreadUs);
       },
+      signal: (signal) => stage.signal(signal),
       close: () => stage.close(),
     };
   };
@@ -99,6 +101,7 @@ export const peerContender =
       return {
         warmUp: () => cluster.run(requestOf(load, Math.min(PEER_WARM_UP_MS, plan.warmUpMs) / WARM_UP_TURNS)),
         turn: async () => turnOf(await cluster.measure(requestOf(load, plan.measureMs))),
+        signal: (signal) => cluster.signal(signal),
         close: () => cluster.close().finally(() => child.end()),
       };
     } catch (error) {
@@ -142,6 +145,10 @@ export async function takeTurns(
       progress(`  ${name} failed: ${String(error).slice(0, 300)}`);
     });
   };
+  const alone = (name: string, step: () => Promise<unknown>): Promise<void> => {
+    for (const [other, contender] of running) contender.signal(other === name ? "SIGCONT" : "SIGSTOP");
+    return attempt(name, step);
+  };
   try {
     for (const [name, open] of systems) {
       progress(`  starting ${name}`);
@@ -153,12 +160,12 @@ export async function takeTurns(
     }
     progress("  warming up");
     for (let turn = 0; turn < WARM_UP_TURNS; turn++)
-      for (const [name, contender] of running) await attempt(name, () => contender.warmUp());
+      for (const [name, contender] of running) await alone(name, () => contender.warmUp());
     for (let round = 0; round < repeats; round++) {
       progress(`  round ${round + 1} of ${repeats}`);
       // The order alternates, so that a steady drift favours no system.
       for (const [name, contender] of round % 2 === 0 ? running : [...running].reverse())
-        await attempt(name, async () => void rounds.turns.get(name)?.push(await contender.turn()));
+        await alone(name, async () => void rounds.turns.get(name)?.push(await contender.turn()));
     }
     return rounds;
   } finally {
