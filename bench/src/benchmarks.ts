@@ -88,7 +88,7 @@ export const BENCHMARKS: readonly Benchmark[] = [
   { name: "figures", title: "All figures of the manual", run: onProgram(figures) },
   {
     name: "ratios",
-    title: "Ratios to an earlier release",
+    title: "Ratios to etcd and to an earlier release",
     run: onProgram((options) => measureParts(options.only ?? RATIO_PARTS, { ...options, onlyTargets: true })),
   },
   { name: "replay", title: "The same slots on one replica of each variant, in lock-step", run: replay },

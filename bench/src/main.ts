@@ -71,10 +71,11 @@ for (const benchmark of BENCHMARKS) {
       "a CSV file with one month of standing orders (default: synthetic orders)",
       ordersFile,
     );
-  if (["figures", "ratios", "replay"].includes(benchmark.name)) {
-    const baseline = new Option("--baseline <directory>", "a checkout of the release to compare with");
-    command.addOption(baseline.argParser(checkout).makeOptionMandatory(benchmark.name === "ratios"));
-  }
+  if (["figures", "ratios", "replay"].includes(benchmark.name))
+    command.option("--baseline <directory>", "a checkout of the release to compare with", checkout);
+  // These are the names of release 0.3.
+  if (benchmark.name === "ratios") command.alias("targets");
+  if (benchmark.name === "figures") command.alias("reference");
   if (benchmark.name === "replay")
     command
       .option("--variant <settings...>", "further variants, each like stateBits=20,cacheMib=256,checkout=DIR")
