@@ -39,6 +39,7 @@ export interface Flags {
   readonly n?: readonly number[];
   readonly only?: readonly string[];
   readonly baseline?: string;
+  readonly variant?: readonly string[];
   /** The directory for the report. The default is a new directory below `results`. */
   readonly out?: string | undefined;
 }
@@ -119,8 +120,16 @@ const minutes = (seconds: number): string =>
 export const estimate = (benchmarks: readonly Preset[], flags: Flags): string =>
   `about ${minutes(benchmarks.reduce((sum, { seconds }) => sum + seconds(flags), 0))} on two quiet cores`;
 
-const flagsOf = ({ quick, tiny, orders }: Flags): string =>
-  `${quick ? " --quick" : ""}${tiny ? " --tiny" : ""}${orders === undefined ? "" : ` --orders ${basename(orders)}`}`;
+function flagsOf({ quick, tiny, orders, only, variant }: Flags): string {
+  const words = [
+    quick && "--quick",
+    tiny && "--tiny",
+    orders && `--orders ${basename(orders)}`,
+    only && `--only ${only.join(" ")}`,
+    variant && `--variant ${variant.join(" ")}`,
+  ];
+  return words.map((word) => (word ? ` ${word}` : "")).join("");
+}
 
 export interface RunOptions extends Flags {
   /** The command that was typed after `pnpm bench`, if it is not the benchmark's name. */

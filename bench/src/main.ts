@@ -1,7 +1,7 @@
 /** The benchmarks of a checkout. `pnpm bench --help` lists them. */
 import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { REPLICAS_MAX } from "@narses/core";
+import { NarsesError, REPLICAS_MAX } from "@narses/core";
 import { Command, InvalidArgumentError, Option } from "commander";
 import { BENCHMARKS, RESULTS, runAll, runBenchmark, WHOLE, type Flags, type RunOptions } from "./benchmarks.ts";
 import { compare } from "./compare.ts";
@@ -107,4 +107,7 @@ program
   .action((a: string, b: string, { threshold }: { threshold: string }) => {
     process.stdout.write(compare(a, b, Number(threshold)));
   });
-await program.parseAsync();
+await program.parseAsync().catch((error: unknown) => {
+  if (!(error instanceof NarsesError || error instanceof RangeError)) throw error;
+  program.showHelpAfterError(false).error(`error: ${error.message}`);
+});

@@ -104,6 +104,13 @@ describe("benchmarks", () => {
     expect(metrics["distance: Raft, 50 ms apart, p50"]?.value).toBeGreaterThan(4 * 50);
   });
 
+  test.each([
+    ["pageLgo=false", /there is no parameter pageLgo \[USAGE\]\n$/],
+    ["cacheMib=abc", /^error: --variant needs a whole number for cacheMib, but got "abc"\n$/],
+  ])("the wrong variant %s is explained without a stack trace", async (variant, message) => {
+    await expect(bench("replay", "--tiny", "--variant", variant)).rejects.toThrow(message);
+  });
+
   test("compare finds nothing between a run and itself, and refuses different benchmarks", () => {
     const a = join(directory, "complexity");
     expect(compare(a, a, 5)).not.toMatch(/better|Different conditions/);

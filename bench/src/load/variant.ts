@@ -3,6 +3,7 @@ import { execFile } from "node:child_process";
 import { join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
+import { NarsesError } from "@narses/core";
 
 export const ROOT: string = fileURLToPath(new URL("../../..", import.meta.url));
 export const THIS = "this checkout";
@@ -30,6 +31,8 @@ function parseVariant(text: string): Variant {
     return [setting.slice(0, at), setting.slice(at + 1)] as const;
   });
   const { checkout, cacheMib, ...parameters } = Object.fromEntries(pairs.filter(([name]) => !/^[A-Z]/.test(name)));
+  if (cacheMib !== undefined && !/^\d+$/.test(cacheMib))
+    throw new RangeError(`--variant needs a whole number for cacheMib, but got "${cacheMib}"`);
   return {
     checkout: checkout === undefined ? undefined : resolve(checkout),
     cacheMib: cacheMib === undefined ? undefined : Number(cacheMib),
@@ -58,5 +61,10 @@ export const settingsOf = ({ parameters = {} }: Variant): readonly string[] =>
 /** Runs a command to completion. The error of a failed command has its output. */
 export async function runCommand(product: string, variant: Variant, args: readonly string[]): Promise<void> {
   const env = { ...process.env, ...variant.env };
-  await promisify(execFile)(process.execPath, [scriptOf(product, variant), ...args], { env });
+  try {
+    await promisify(execFile)(process.execPath, [scriptOf(product, variant), ...args], { env });
+  } catch (cause) {
+    const output = (cause as { readonly stderr?: string }).stderr?.trim() || String(cause);
+    throw new NarsesError("CALL_FAILED", `\`${args[0]}\` of ${product} failed: ${output}`, {}, { cause });
+  }
 }

@@ -137,7 +137,7 @@ function ledgerRequests(client: AppClient, accounts: number): readonly WorstRequ
       send: () => answers(client.query({ type: "sum", asset: "AAA", ...page })),
     },
     {
-      name: "a bundle of 16 audits of them",
+      name: "a bundle of 16 audits of the largest accounts",
       send: () => answers(...times(16, () => client.query({ type: "audit", ...page }))),
     },
     { name: "250,000 empty legs", send: () => answers(pay(objects(250_000))) },

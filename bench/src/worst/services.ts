@@ -220,7 +220,7 @@ function consulRequests(base: string, tiny: boolean): readonly WorstRequest[] {
     },
     { name: "16 such reads at once", send: () => together(times(16, () => get("kv/l?recurse"))) },
     {
-      name: "a transaction that overwrites them all",
+      name: "a transaction that overwrites all large values",
       send: () => txn(values, (i) => ({ Verb: "set", Key: `l/${i}` })),
     },
     {
