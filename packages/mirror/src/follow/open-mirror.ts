@@ -31,7 +31,7 @@ function explainIn(directory: string | undefined): (error: unknown) => Error {
     if (!(error instanceof NarsesError) || directory === undefined) return error as Error;
     const what = String(error.data["damage"] ?? error.message);
     const problems: Partial<Record<typeof error.code, string>> = {
-      DATA_CORRUPT: `is damaged: ${what}; delete it, and the mirror fetches the state again at its next start`,
+      DATA_CORRUPT: `is damaged: ${what}; delete that directory, and the mirror fetches the state again at its next start`,
       DATA_DIR_FOREIGN: `cannot be used: ${what}; pass another \`dir\``,
       ...(error.data["field"] === "bucketBits" && { CONFIG_INVALID: "belongs to another cluster; pass another `dir`" }),
       DATA_DIR_LOCKED: "is in use; close the mirror that has it open, or pass another `dir`",
