@@ -28,6 +28,8 @@ const RECORDS = readRecords<Recorded>("etcdctl-3.7.4.jsonl");
 const RECORDED_LEASE = "066ea286ccdbd168";
 /** `check perf` and `check datascale` write for more than a minute, so they run only with NARSES_E2E=full. */
 const LOAD_CHECKS = [42, 43];
+/** The verdict of `check perf` depends on the machine's speed. A failed write would add lines to this report. */
+const PERF_REPORT = /^\w+: Throughput [a-z :]+[1-9]\d* writes\/s\n.*Slowest request .*\n.*Stddev .*\n(PASS|FAIL)\n$/;
 
 /** The recorded store had been used before, so its counters are higher than those of a new store. */
 const COUNTERS = [
@@ -41,7 +43,7 @@ const COUNTERS = [
 const VARYING = [
   /(?<="(cluster_id|member_id|raft_term|leader|raftIndex|raftTerm|raftAppliedIndex|dbSize|dbSizeInUse)":)\d+/g,
   /(?<="(ClusterID|MemberID|RaftTerm)" : )\d+/g,
-  /(?<=took |took = |Stddev is |Throughput is |memory used : |remaining\(|^ENDPOINT, )-?[\d.]+(µs|ms|s)?/gm,
+  /(?<=took |took = |memory used : |remaining\(|^ENDPOINT, )-?[\d.]+(µs|ms|s)?/gm,
   /(?<=^c\/el\/)[0-9a-f]+$/gm,
   /^[0-9a-f]+(?=, started)/gm,
 ];
@@ -89,6 +91,10 @@ test.runIf(hasPrograms(ETCDCTL))("the recorded commands print the recorded outpu
       COUNTERS.reduce((result, [recorded, ours]) => result.replaceAll(recorded, ours), text);
     const args = record.args.map((arg) => renumbered(arg).replace(RECORDED_LEASE, lease).replace("SCRATCH", scratch));
     const result = await resultOf(address, { ...record, args });
+    if (args[1] === "perf") {
+      expect.soft(result.stdout).toMatch(PERF_REPORT);
+      continue;
+    }
     lease = /^lease (\w+) granted/.exec(result.stdout)?.[1] ?? lease;
     const stdout = result.stdout
       .replaceAll(lease, RECORDED_LEASE)
