@@ -204,3 +204,19 @@ test("a snapshot that is taken during a step of cleaning keeps the files that th
   expect(await snapshots[0]?.page(0)).toEqual(page(1));
   await log.close();
 });
+
+test.each([
+  { bytes: 200, readsPerTurn: 32 },
+  { bytes: 300_000, readsPerTurn: 2 },
+])("a snapshot yields after $readsPerTurn pages of $bytes bytes", async ({ bytes, readsPerTurn }) => {
+  const log = await logOver(databaseOf(emptyTables()), new MemoryFileSystem());
+  await log.write({ pages: new Map([[0, payload(1, bytes)]]), growth: 0 });
+  const snapshot = log.snapshot();
+  const loop = { hasTurned: false };
+  setImmediate(() => (loop.hasTurned = true));
+  let reads = 0;
+  for (; !loop.hasTurned && reads < 100; reads++) await snapshot.page(0);
+  expect(reads).toBe(readsPerTurn);
+  await snapshot.close();
+  await log.close();
+});

@@ -46,10 +46,10 @@ export interface PageLogOptions extends PageFilesOptions {
 
 const SIZES: Sizes = { inlineBytes: 128, fileBytes: 1 << 20, stepBytes: 4 << 20 };
 const FILE_SHARE_OF_STATE = 1 / 16;
-/** A write yields to the event loop each time it has appended this much. */
+/** A write or a snapshot yields to the event loop each time it has appended or read this much. */
 const BYTES_PER_TURN = 512 << 10;
-/** Reads of a snapshot are synchronous, and yield to the event loop after this many. */
-const READS_PER_TURN = 32;
+/** Any read may wait for the disk, so a smaller page counts as this much. */
+const READ_BYTES_MIN = 16 << 10;
 
 class PageLog implements PageBackend {
   readonly name: string;
@@ -72,7 +72,7 @@ class PageLog implements PageBackend {
   #isMarked = false;
   /** The number of commits since the start. */
   #commits = 0;
-  #snapshotReads = 0;
+  #bytesReadInTurn = 0;
   /** Writes and steps of cleaning run one at a time, so a copy never replaces a newer page. */
   #queue: Promise<void> = Promise.resolve();
   #appendedBytes = 0;
@@ -204,7 +204,11 @@ class PageLog implements PageBackend {
       this.#files.checkName(place.file);
     }
     const page = this.#live.get(bucket)?.file === place.file ? this.#read(place) : (this.#files.read(place) ?? value);
-    if (++this.#snapshotReads % READS_PER_TURN === 0) await this.#yield();
+    this.#bytesReadInTurn += Math.max(place.length, READ_BYTES_MIN);
+    if (this.#bytesReadInTurn >= BYTES_PER_TURN) {
+      this.#bytesReadInTurn = 0;
+      await this.#yield();
+    }
     return page;
   }
 
