@@ -15,7 +15,7 @@ const LEASED_SEEDS = 30;
 export const LONG_SEEDS = FULL ? 3_000 : 200;
 /** The number of seeds, counted from its `from`, within which a mutant must be detected. */
 const MUTANT_SEEDS_MAX = 3_000;
-export const LONG_TIMEOUT_MS = 600_000;
+export const LONG_TIMEOUT_MS = FULL ? 1_800_000 : 600_000;
 
 /** Defines the short tests. */
 export function testSeededRuns(adapter: EngineAdapter): void {
