@@ -1,4 +1,4 @@
-/** Checks what the clients and the watchers of a run have seen. */
+/** Checks what the clients and the watchers of a run have seen. A slow run has a long history, so no check is quadratic. */
 import { expect } from "vitest";
 import { checkLinearizable, type Model } from "../../../../test/histories.ts";
 import type { WatchEvent } from "../support/client.ts";
@@ -22,10 +22,20 @@ const REGISTER: Model<Input, Output, string> = {
 
 /** Across all keys, no answer may show an older revision than an answer that came before its call. */
 function expectRealTimeOrder(entries: Entries): void {
-  const answered = entries.flatMap(({ returned, ...call }) => (returned ? [{ ...call, ...returned }] : []));
-  for (const { id, invokedAt, output } of answered) {
-    const newer = answered.find((other) => other.at < invokedAt && other.output.revision > output.revision);
-    expect(newer, `an answer before the call ${id}, which saw revision ${output.revision}`).toBeUndefined();
+  const moments = entries.flatMap(({ id, invokedAt, returned }) => {
+    if (returned === undefined) return [];
+    const { revision } = returned.output;
+    return [
+      { id, revision, at: invokedAt, isAnswer: false },
+      { id, revision, at: returned.at, isAnswer: true },
+    ];
+  });
+  // A call comes before an answer of the same instant, so the two count as concurrent.
+  moments.sort((a, b) => a.at - b.at || Number(a.isAnswer) - Number(b.isAnswer));
+  let newest = 0;
+  for (const { id, revision, isAnswer } of moments) {
+    if (isAnswer) newest = Math.max(newest, revision);
+    else expect(revision, `the revision that the call ${id} saw`).toBeGreaterThanOrEqual(newest);
   }
 }
 
@@ -38,14 +48,16 @@ function expectEventsOf(entries: Entries, events: readonly WatchEvent[]): void {
     after: kv?.value ?? "",
   }));
   const unexplained = new Set(changes);
+  const eventsByKey = new Map<string | undefined, readonly WatchEvent[]>();
+  for (const event of events) eventsByKey.set(event.kv?.key, [...(eventsByKey.get(event.kv?.key) ?? []), event]);
   for (const { input, returned } of entries) {
     if (returned === undefined) continue;
     const { before, revision } = returned.output;
     const after = valueAfter(before, input);
     const change = changes[revision - 2];
     if (after === before) {
-      const latest = changes.slice(0, revision - 1).findLast(({ key }) => key === input.key);
-      expect(before, `${input.key} at revision ${revision}`).toBe(latest?.after ?? "");
+      const latest = eventsByKey.get(input.key)?.findLast(({ kv }) => (kv?.mod_revision ?? 0) <= revision);
+      expect(before, `${input.key} at revision ${revision}`).toBe(latest?.kv?.value ?? "");
       continue;
     }
     expect(change, `the event of revision ${revision}`).toEqual({ key: input.key, before, after });

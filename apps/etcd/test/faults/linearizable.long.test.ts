@@ -12,6 +12,7 @@ import { startCluster } from "../support/servers.ts";
 
 const ROUNDS = FULL ? 5 : 1;
 const CALLS = 40;
+const TIMEOUT_MS = FULL ? 1_200_000 : 600_000;
 
 type Fault = (cluster: Cluster, traffic: Traffic, gateway: number) => Promise<void>;
 
@@ -78,4 +79,5 @@ test.each(["pbft", "raft", "paxos"] as const)(
     await traffic.finish();
     expectCorrect(traffic);
   },
+  TIMEOUT_MS,
 );
