@@ -61,7 +61,10 @@ export class Measurements {
 /** The headings for `Measurements.rows`. */
 export const COLUMNS: readonly string[] = ["calls", "CPU µs per call, all servers", "calls/s", "p50 ms", "p99 ms"];
 
-/** The first turn warms the processes up and is not counted. */
+/**
+ * A case has all its turns before the next case, so the background work that a turn leaves counts for the same case.
+ * The first turn warms the processes up and is not counted.
+ */
 export async function inTurns(
   clusters: Clusters,
   cases: readonly Case[],
@@ -69,8 +72,8 @@ export async function inTurns(
 ): Promise<Measurements> {
   const repeats = options.tiny || options.quick ? 1 : 3;
   const measurements = new Measurements();
-  for (let turn = 0; turn <= repeats; turn++) {
-    for (const { name: kind, turnMs = 1_200, runsAlone = false, ...load } of cases) {
+  for (const { name: kind, turnMs = 1_200, runsAlone = false, ...load } of cases) {
+    for (let turn = 0; turn <= repeats; turn++) {
       for (const [system, cluster] of clusters) {
         const name = `${system} ${kind}`;
         for (const other of clusters.values()) other.signal(runsAlone && other !== cluster ? "SIGSTOP" : "SIGCONT");
