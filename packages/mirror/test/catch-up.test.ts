@@ -1,11 +1,11 @@
 /** Fetches the state of a real replica through a donor that fails while the next pages are on their way. */
-import { clusterIdOf, connect, type Client } from "@narses/client";
+import { clusterIdOf, connect, type AppClient } from "@narses/client";
 import { defineStateMachine, NarsesError } from "@narses/core";
 import { generateSeed, hasher, signingKeyFromSeed } from "@narses/crypto";
 import { createCluster, startReplica, type RunningReplica } from "@narses/host";
 import { createClientTransport } from "@narses/network";
 import { silentLogger } from "@narses/runtime";
-import { memoryStateStore, type AuthenticatedState } from "../../storage/src/state/state-store.ts";
+import { memoryStateStore, type AuthenticatedState } from "@narses/storage";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { suiteDirectory } from "../../../test/support/directories.ts";
 import { reservePorts } from "../../../test/support/ports.ts";
@@ -21,7 +21,7 @@ const app = defineStateMachine<unknown, null>({
 
 const directory = suiteDirectory();
 let replica: RunningReplica;
-let client: Client;
+let client: AppClient;
 
 beforeAll(async () => {
   const [port = 0] = await reservePorts(1);
@@ -47,7 +47,7 @@ type Answer = "honest" | "forged" | "lost";
 /** The donor treats the requests for pages as `answers` says, and is honest after that. */
 function catchUp(state: AuthenticatedState, answers: readonly Answer[]) {
   const asked: number[][] = [];
-  const call: Client["call"] = async (donor, method, question) => {
+  const call: AppClient["call"] = async (donor, method, question) => {
     const { buckets } = question as { buckets?: number[] };
     const kind = buckets && answers[asked.push(buckets) - 1];
     if (kind === "lost") throw new NarsesError("UNAVAILABLE", "the donor is gone");
