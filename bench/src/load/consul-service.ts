@@ -5,7 +5,7 @@ import type { Outcome } from "@narses/complexity/internal";
 import { takesLoad, WATCHERS } from "./consul-client.ts";
 import { versionOf, type Peer } from "./peer.ts";
 import { servicePeer } from "./service-peer.ts";
-import { COLUMNS, inTurns, withClusters, type Case, type Measurements } from "./service-turns.ts";
+import { COLD_START_MS, COLUMNS, inTurns, withClusters, type Case, type Measurements } from "./service-turns.ts";
 import type { BenchOptions } from "./shapes.ts";
 
 const IN_FLIGHT = 64;
@@ -15,7 +15,7 @@ const PROTOCOL = { client: "consul", serves: takesLoad } as const;
 
 /** The wakings come once a second, so that all queries are waiting again before the next one. */
 const CASES: readonly Case[] = [
-  { name: "writes", ...LOAD },
+  { name: "writes", ...LOAD, warmUpMs: COLD_START_MS },
   { name: "reads", ...LOAD, reads: "peer" },
   { name: "DNS answers", ...LOAD, reads: "dns" },
   { name: "wakings", ...LOAD, arrival: { type: "open", operationsPerSecond: 1 }, reads: "event" },

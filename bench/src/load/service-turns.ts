@@ -11,9 +11,12 @@ import { loadChild } from "./stage.ts";
 import { BASELINE } from "./variant.ts";
 
 const WARM_UP_MS = 3_000;
+/** The JIT compilers of Node and Java need about this long under load. Before that, calls cost much more. */
+export const COLD_START_MS = 45_000;
 
 export type Case = Pick<LoadRequest, "arrival" | "payloadBytes" | "reads"> & {
   readonly name: string;
+  readonly warmUpMs?: number;
   readonly turnMs?: number;
   /** Suspends the other clusters, which would otherwise finish their background work outside their own turns. */
   readonly runsAlone?: boolean;
@@ -72,7 +75,8 @@ export async function inTurns(
 ): Promise<Measurements> {
   const repeats = options.tiny || options.quick ? 1 : 3;
   const measurements = new Measurements();
-  for (const { name: kind, turnMs = 1_200, runsAlone = false, ...load } of cases) {
+  for (const { name: kind, warmUpMs = WARM_UP_MS, turnMs = 1_200, runsAlone = false, ...load } of cases) {
+    const firstTurnMs = options.quick ? WARM_UP_MS : warmUpMs;
     for (let turn = 0; turn <= repeats; turn++) {
       for (const [system, cluster] of clusters) {
         const name = `${system} ${kind}`;
@@ -80,7 +84,7 @@ export async function inTurns(
         const measured = await cluster.measure({
           ...load,
           unit: 1,
-          durationMs: options.tiny ? 300 : turn === 0 ? WARM_UP_MS : turnMs,
+          durationMs: options.tiny ? 300 : turn === 0 ? firstTurnMs : turnMs,
         });
         const { failed, firstFailure, operations } = measured.load;
         if (failed > 0) throw new NarsesError("CALL_FAILED", `${name}: ${String(firstFailure)}`);

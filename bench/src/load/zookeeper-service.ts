@@ -5,7 +5,15 @@ import { join } from "node:path";
 import type { Outcome, Table } from "@narses/complexity/internal";
 import type { Peer } from "./peer.ts";
 import { servicePeer } from "./service-peer.ts";
-import { COLUMNS, inTurns, withClusters, type Case, type Clusters, type Measurements } from "./service-turns.ts";
+import {
+  COLD_START_MS,
+  COLUMNS,
+  inTurns,
+  withClusters,
+  type Case,
+  type Clusters,
+  type Measurements,
+} from "./service-turns.ts";
 import type { BenchOptions } from "./shapes.ts";
 import { takesWrites } from "./zookeeper-client.ts";
 
@@ -21,7 +29,7 @@ const load = (inFlight: number): Omit<Case, "name"> => ({
 
 /** The writes come first, because they give the nodes their data. */
 const CASES: readonly Case[] = [
-  { name: "pipelined writes", ...load(1_000) },
+  { name: "pipelined writes", ...load(1_000), warmUpMs: COLD_START_MS },
   { name: "single writes", ...load(1) },
   { name: "reads", ...load(64), reads: "peer" },
   { name: "watch events", ...load(1), reads: "event" },
