@@ -1,9 +1,9 @@
 /** Runs `bench growth`, which follows the costs of one replica of the ledger up to five million payments. */
-import { figure, type Outcome } from "@narses/complexity/internal";
+import { figure, type Outcome, type Table } from "@narses/complexity/internal";
 import { byLength, type Length } from "../presets.ts";
-import { costsOf, overlapped, submitOpening } from "./lock-step.ts";
+import { costsOf, measureInLockStep, overlapped, submitOpening, type Costs } from "./lock-step.ts";
 import { Solo } from "./solo.ts";
-import { payments } from "./workloads.ts";
+import { payments, type Workload } from "./workloads.ts";
 
 /** The rows of the table, in hundredths of all payments. */
 const MARKS = [2, 4, 7, 10, 15, 20, 30, 40, 50, 60, 70, 80, 90, 100];
@@ -15,12 +15,46 @@ const PLOTS = [
 ];
 /** The last payments may cost this many times as much as those at a tenth of the way. */
 const RATIO_MAX = 1.5;
+/** The young replica is measured between these marks, so it has a tenth of all payments on average. */
+const YOUNG = { from: 7, to: 13 };
+
+interface Comparison {
+  readonly table: Table;
+  readonly ratio: number;
+}
+
+/**
+ * Gives the same new payments to a young replica and to the old one. The rows of the growth cannot give this ratio,
+ * because they are many minutes apart, and a machine's speed drifts in that time.
+ */
+async function besideYoung(old: Solo, workload: Workload, total: number): Promise<Comparison> {
+  const youngPayments = (YOUNG.from * total) / 100;
+  const count = ((YOUNG.to - YOUNG.from) * total) / 100;
+  const young = await Solo.open(workload.product, {});
+  let costs: readonly Costs[];
+  try {
+    await submitOpening(young, workload);
+    await overlapped(young, workload, 0, youngPayments);
+    costs = await measureInLockStep([young, old], workload, total, total + count);
+  } finally {
+    await young.close();
+  }
+  const rows = costs.map(({ cpuUs, hashes, reads, writtenBytes }, i) => {
+    const first = i === 0 ? youngPayments : total;
+    return [`${figure(first)} to ${figure(first + count)}`, cpuUs, hashes, reads, writtenBytes];
+  });
+  const ratio = (costs[1]?.cpuUs ?? NaN) / (costs[0]?.cpuUs ?? NaN);
+  const columns = ["payments", "CPU µs", "hashes", "reads of pages", "bytes written"];
+  const note = `A payment takes ${figure(ratio)} times as much CPU time on the old replica.`;
+  return { table: { title: "One payment on a young and an old replica, in lock-step", columns, rows, note }, ratio };
+}
 
 export async function growth(length: Length, progress: (text: string) => void): Promise<Outcome> {
   const total = byLength(length, 5_000, 1_000_000, 5_000_000);
   const workload = payments(250);
   const rows: number[][] = [];
   const solo = await Solo.open(workload.product, {});
+  let comparison: Comparison;
   try {
     await submitOpening(solo, workload);
     let before = await solo.sample();
@@ -35,6 +69,8 @@ export async function growth(length: Length, progress: (text: string) => void): 
       before = after;
       first = end;
     }
+    progress("comparing the replica with a young one");
+    comparison = await besideYoung(solo, workload, total);
   } finally {
     await solo.close();
   }
@@ -47,11 +83,11 @@ export async function growth(length: Length, progress: (text: string) => void): 
       points: rows.map((row) => ({ x: row[0] ?? NaN, y: row[i] ?? NaN })),
     })),
   }));
-  const ratio = (rows.at(-1)?.[1] ?? NaN) / (rows[MARKS.indexOf(10)]?.[1] ?? NaN);
+  const { table, ratio } = comparison;
   const name = `CPU of a payment at ${figure(total)}, relative to ${figure(total / 10)}`;
   const note = "The CPU time is the mean since the row above.";
   return {
-    summary: [{ title: "One replica of the ledger", columns: COLUMNS, rows, note }],
+    summary: [{ title: "One replica of the ledger", columns: COLUMNS, rows, note }, table],
     sections: [{ title: "Plots", plots }],
     targets: [{ name, target: `at most ${RATIO_MAX}`, measured: figure(ratio), met: ratio <= RATIO_MAX }],
   };
