@@ -114,6 +114,13 @@ describe.runIf(chromium !== undefined)("the explorer page", () => {
     return title.innerText();
   }
 
+  /** Waits for the change to take effect, because the demo refuses a second liar until then. */
+  async function makeHonest(): Promise<void> {
+    const button = page.getByRole("button", { name: "Make it honest" });
+    await button.click();
+    await button.waitFor({ state: "detached" });
+  }
+
   test("shows every replica and marks the primary", async () => {
     await page.getByRole("heading", { name: "All 4 replicas vote" }).waitFor();
     expect(await page.locator(".replica .badge").allInnerTexts()).toEqual(["primary"]);
@@ -284,16 +291,23 @@ describe.runIf(chromium !== undefined)("the explorer page", () => {
     expect(await page.locator("#exposed").innerText()).toMatch(/Replica \d (cast two|proposed two)/);
     await page.getByRole("heading", { name: /^Replica \d was caught lying/ }).waitFor();
     await picture("exposed");
-    await page.getByRole("button", { name: "Make it honest" }).click();
+    await makeHonest();
   });
 
   test("forged replies are rejected and reported", async () => {
+    // A client ignores the replies after f + 1 matching ones, so it never notices a liar that lags.
+    // While another backup is paused, every quorum needs the liar, and the others cannot run ahead of it.
+    await page.locator(".replica:not(.leads)").last().getByRole("button", { name: "Pause" }).click();
+    await page.getByRole("button", { name: "Resume" }).waitFor();
     await page.locator(".replica:not(.leads) select").first().selectOption("forge-reply");
+    await page.locator(".events").getByText("now forges replies").waitFor();
     await page
       .locator("#exposed")
       .getByText(/gave clients \d+ answers? that w/)
       .waitFor();
-    await page.getByRole("button", { name: "Make it honest" }).click();
+    await makeHonest();
+    await page.getByRole("button", { name: "Resume" }).click();
+    await page.getByRole("button", { name: "Resume" }).waitFor({ state: "detached" });
   });
 
   test("contacts only its gateway, and reports no errors", () => {
