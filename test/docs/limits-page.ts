@@ -6,6 +6,7 @@
 import { readdirSync, readFileSync, statSync } from "node:fs";
 import { join, relative } from "node:path";
 import ts from "typescript";
+import { SWITCHES, type Switch } from "@narses/core/internal";
 import { APP_KEY_BYTES_MAX } from "../../packages/execution/src/state/state-keys.ts";
 import { CHOSEN_PARAMETERS, USER_LIMITS } from "./for-users.ts";
 import { page, table } from "./markdown.ts";
@@ -90,19 +91,15 @@ function constants(path: string): readonly Bound[] {
   return found;
 }
 
-/** Returns the fields of an interface, with their default values from the named objects. */
-function fields(path: string, interfaceName: string, ...defaultsNames: readonly string[]): readonly Bound[] {
+/** Returns the fields of an interface, with their default values from the named object. */
+function fields(path: string, interfaceName: string, defaultsName: string): readonly Bound[] {
   const file = parse(path);
   const defaults = new Map<string, string>();
   const found: Bound[] = [];
   for (const statement of file.statements) {
     if (!ts.isVariableStatement(statement)) continue;
     for (const { name, initializer } of statement.declarationList.declarations) {
-      if (
-        !defaultsNames.includes(name.getText()) ||
-        initializer === undefined ||
-        !ts.isObjectLiteralExpression(initializer)
-      )
+      if (name.getText() !== defaultsName || initializer === undefined || !ts.isObjectLiteralExpression(initializer))
         continue;
       for (const property of initializer.properties)
         if (ts.isPropertyAssignment(property))
@@ -144,7 +141,10 @@ function find(bounds: readonly Bound[], key: string): Bound {
 }
 
 export function settingSections(): readonly Section[] {
-  const parameters = fields(at("core/src/parameters.ts"), "Parameters", "DEFAULT_PARAMETERS", "LATER_PARAMETERS");
+  const parameters = fields(at("core/src/parameters.ts"), "Parameters", "DEFAULT_PARAMETERS").map((parameter) => {
+    const row = SWITCHES.find(({ name }) => name === parameter.name);
+    return row === undefined ? parameter : { ...parameter, value: readable(String(row.current ?? row.absent)) };
+  });
   return [
     {
       title: "Parameters that you choose",
@@ -179,10 +179,27 @@ export function settingSections(): readonly Section[] {
 export const allLimits = (): readonly Bound[] =>
   PACKAGES.flatMap((name) => sourcesOf(at(`${name}/src`)).flatMap(constants));
 
+const profileRow = ({ name, since, absent, without = "" }: Switch): readonly string[] => [
+  `\`${name}\``,
+  since,
+  readable(String(absent)),
+  without,
+];
+
 export const settingsPage = (): string =>
   page(
     "Settings",
     "This page lists the tunable parameters. [Configuration](../operate/configuration.md) describes the files that hold them.",
+    "## Profiles",
+    "A profile is what `init` of one release writes. The defaults on this page are those of the current profile. An older\n" +
+      "cluster lacks the switches of later releases until it [adopts them](../operate/upgrades.md).",
+    table(
+      ["switch", "on since", "value if the file omits it", "what happens without it"],
+      SWITCHES.filter(({ current }) => current !== undefined).map(profileRow),
+    ),
+    "Set the environment variable `NARSES_PROFILE` to a release, such as `0.3`, to make `init`, `dev` and `createCluster`\n" +
+      "use its profile. The variable never changes an existing cluster. The ledger and the services add their own settings\n" +
+      "and their newest rules to any profile.",
     ...settingSections().flatMap(({ title, intro, bounds }) => [
       `## ${title}`,
       intro,

@@ -3,6 +3,7 @@ import { invalid, range } from "./config-invalid.ts";
 import { traitsOf, type EngineName } from "./engines.ts";
 import { logWindowMax, STATE_BITS_MAX } from "./message-limits.ts";
 import type { Quorums } from "./quorum.ts";
+import { SWITCHES, type SwitchName } from "./switches.ts";
 
 /**
  * The protocol parameters. A tick lasts `TICK_MS` milliseconds. Every bound is enforced, and the manual lists them
@@ -106,7 +107,7 @@ export interface Parameters {
    */
   readonly fastReads: boolean;
 
-  // The remaining parameters are optional, because older cluster files lack them. See `LATER_PARAMETERS`.
+  // The remaining parameters are optional, because older cluster files lack them. Each has a row in switches.ts.
   /**
    * Keeps an index of the application's keys in the state, which `store.range` needs. Adding or deleting a key then
    * costs an extra write. It affects the layout of the state, so it can be chosen only when the cluster is created.
@@ -201,34 +202,9 @@ export const DEFAULT_PARAMETERS: Parameters = {
  * configuration holds them only if they differ from these values. Adding a parameter therefore never changes the id of
  * an existing cluster.
  */
-export const LATER_PARAMETERS: Readonly<
-  Required<
-    Pick<
-      Parameters,
-      | "orderedKeys"
-      | "leaseTicks"
-      | "eventsOnce"
-      | "stateBits"
-      | "linear"
-      | "checkpointRoots"
-      | "workMax"
-      | "idempotencyMs"
-      | "compactViewChange"
-      | "pageLog"
-    >
-  >
-> = {
-  orderedKeys: false,
-  leaseTicks: 0,
-  eventsOnce: false,
-  stateBits: 16,
-  linear: false,
-  checkpointRoots: false,
-  workMax: 0,
-  idempotencyMs: 0,
-  compactViewChange: false,
-  pageLog: false,
-};
+export const LATER_PARAMETERS: Readonly<Required<Pick<Parameters, SwitchName>>> = Object.fromEntries(
+  SWITCHES.map(({ name, absent }) => [name, absent]),
+) as Required<Pick<Parameters, SwitchName>>;
 
 /** Every parameter that a cluster file may name, with its default for small clusters. */
 export const PARAMETER_DEFAULTS: Readonly<Required<Parameters>> = { ...DEFAULT_PARAMETERS, ...LATER_PARAMETERS };
@@ -314,14 +290,7 @@ export function checkParameters(p: Parameters): void {
   range("parameters.timestampDelayMs", p.timestampDelayMs, 0, 86_400_000);
   if (typeof p.fastReads !== "boolean")
     throw invalid("parameters.fastReads", `must be true or false, got ${String(p.fastReads)}`);
-  for (const name of [
-    "orderedKeys",
-    "eventsOnce",
-    "linear",
-    "checkpointRoots",
-    "compactViewChange",
-    "pageLog",
-  ] as const) {
+  for (const { name } of SWITCHES.filter(({ absent }) => typeof absent === "boolean")) {
     const value: unknown = p[name];
     if (value === undefined || typeof value === "boolean") continue;
     throw invalid(`parameters.${name}`, `must be true or false, got ${String(value)}`);

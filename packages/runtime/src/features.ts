@@ -1,4 +1,5 @@
 import type { Application } from "@narses/core";
+import { SWITCHES } from "@narses/core/internal";
 
 /**
  * Features that change how a replica judges an ordered operation. A replica that lacks one would compute another
@@ -9,14 +10,8 @@ const FEATURES: readonly string[] = [
   "plan-expiry",
   "plan-withdrawal",
   "restricted-reads",
-  "events-once",
-  "linear",
-  "checkpoint-roots",
   "plan-steps",
-  "work-budget",
-  "idempotency-keys",
-  "compact-view-change",
-  "page-log",
+  ...SWITCHES.flatMap(({ feature }) => feature ?? []),
 ];
 
 /** Adds "may-read" if the state machine can decide who reads. Without that, `reads: "application"` admits no client. */

@@ -1,5 +1,6 @@
 /** Finds the features that every replica's program needs before a plan may be ordered. */
 import { termsOf } from "@narses/client";
+import { isSwitchedOn, SWITCHES, type Switch } from "@narses/core/internal";
 import type { NeededFeature } from "../cluster/old-programs.ts";
 import type { PlanStep } from "./plan-file.ts";
 
@@ -8,6 +9,12 @@ export const PLAN_WITHDRAWAL: NeededFeature = { name: "plan-withdrawal", descrip
 
 interface Requirement extends NeededFeature {
   readonly isUsedBy: (step: PlanStep) => boolean;
+}
+
+function requirementsOf({ name, feature }: Switch): readonly Requirement[] {
+  if (feature === undefined) return [];
+  const isUsedBy = ({ next }: PlanStep): boolean => isSwitchedOn(next.parameters, name);
+  return [{ name: feature, description: `the parameter ${name}`, isUsedBy }];
 }
 
 /** Every field of a plan or a configuration that release 0.2 does not know needs an entry here. */
@@ -24,33 +31,7 @@ const REQUIREMENTS: readonly Requirement[] = [
     description: "--reads application, because its state machine has no mayRead",
     isUsedBy: ({ next }) => next.reads === "application",
   },
-  {
-    name: "events-once",
-    description: "the parameter eventsOnce",
-    isUsedBy: ({ next }) => next.parameters.eventsOnce === true,
-  },
-  { name: "linear", description: "the parameter linear", isUsedBy: ({ next }) => next.parameters.linear === true },
-  {
-    name: "checkpoint-roots",
-    description: "the parameter checkpointRoots",
-    isUsedBy: ({ next }) => next.parameters.checkpointRoots === true,
-  },
-  {
-    name: "work-budget",
-    description: "the parameter workMax",
-    isUsedBy: ({ next }) => (next.parameters.workMax ?? 0) > 0,
-  },
-  {
-    name: "idempotency-keys",
-    description: "the parameter idempotencyMs",
-    isUsedBy: ({ next }) => (next.parameters.idempotencyMs ?? 0) > 0,
-  },
-  {
-    name: "compact-view-change",
-    description: "the parameter compactViewChange",
-    isUsedBy: ({ next }) => next.parameters.compactViewChange === true,
-  },
-  { name: "page-log", description: "the parameter pageLog", isUsedBy: ({ next }) => next.parameters.pageLog === true },
+  ...SWITCHES.flatMap(requirementsOf),
 ];
 
 export function featuresNeededBy(step: PlanStep): readonly NeededFeature[] {

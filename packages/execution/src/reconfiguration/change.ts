@@ -13,6 +13,7 @@ import {
   type StateReader,
   type View,
 } from "@narses/core";
+import { isAfter, SWITCHES } from "@narses/core/internal";
 import {
   approversOf,
   changeIdOf,
@@ -85,16 +86,7 @@ function firstViewAfter({ cluster, start }: EpochRules, { replicas }: ClusterCon
  */
 const notUnderstood = (): Uint8Array => rejected("CHANGE_INVALID", "the next configuration is not a valid one");
 
-const NEWER_PARAMETERS = [
-  "stateBits",
-  "linear",
-  "eventsOnce",
-  "checkpointRoots",
-  "workMax",
-  "idempotencyMs",
-  "compactViewChange",
-  "pageLog",
-] as const;
+const NEWER_PARAMETERS = SWITCHES.filter(({ since }) => isAfter(since, "0.2")).map(({ name }) => name);
 
 /** Returns whether the change names a setting that release 0.2 does not know and that the cluster does not use yet. */
 function addsNewerSetting({ config }: ClusterChange, cluster: ClusterConfig): boolean {

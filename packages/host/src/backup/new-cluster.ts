@@ -14,6 +14,7 @@ import {
   type Origin,
   type SnapshotHead,
 } from "@narses/core";
+import { isAfter, SWITCHES } from "@narses/core/internal";
 import { hasher } from "@narses/crypto";
 import { lockDataDirectory, openSnapshotFile } from "@narses/storage";
 import { blockHash } from "@narses/wire";
@@ -69,6 +70,16 @@ export function checkReason(reason: string): void {
     "characters; it is recorded permanently in the cluster file";
   throw new NarsesError("CONFIG_INVALID", message, { field: "reason" });
 }
+
+/**
+ * The switches that a successor has only if the old cluster had them, so that the state keeps its layout and the
+ * operations keep their results. Release 0.3 already gave `eventsOnce` to every successor.
+ */
+const KEPT_OFF = Object.fromEntries(
+  SWITCHES.filter(({ since, isFixedAtCreation }) => isFixedAtCreation === true || isAfter(since, "0.3")).map(
+    ({ name, absent }) => [name, absent],
+  ),
+);
 
 /**
  * Creates the cluster that begins with the state after `header`. It has new keys and addresses, and takes its other
@@ -127,15 +138,7 @@ export async function createSuccessor(
     // The state may record epochs of the old cluster up to `old.epoch + 1`, which was decided but had not begun. The
     // new cluster starts at that number, so it cannot mistake any of those records for its own next epoch.
     epoch: old.epoch + 1,
-    // The state keeps its layout, so `orderedKeys` must keep its value.
-    parameters: {
-      workMax: 0,
-      idempotencyMs: 0,
-      compactViewChange: false,
-      pageLog: false,
-      ...old.parameters,
-      orderedKeys: old.parameters.orderedKeys === true,
-    },
+    parameters: { ...KEPT_OFF, ...old.parameters },
   });
   beginApproval(directory, made.cluster, epochs);
   return { ...made, origin };

@@ -19,6 +19,7 @@ import { loadCluster, parseCluster } from "./cluster-file.ts";
 import { addressesOf, endpointsOf, type Endpoint } from "./endpoints.ts";
 import { checkMembers, clientKeysOf, type MemberFile } from "./member-file.ts";
 import { keyAt } from "./new-key.ts";
+import { isNewerDefault, newParameters } from "./new-parameters.ts";
 
 /** The options of `createCluster`. */
 export interface CreateClusterOptions {
@@ -72,7 +73,10 @@ export interface CreateClusterOptions {
   readonly epoch?: number;
   /** The initial version of the state machine's rules. The default is the oldest version that the program has. */
   readonly appVersion?: number;
-  /** The parameters that differ from the defaults. `orderedKeys` defaults to true here, and cannot be changed later. */
+  /**
+   * The parameters that differ from the current profile, or from that of the release which the environment variable
+   * `NARSES_PROFILE` names. `orderedKeys` and `stateBits` cannot be changed later.
+   */
   readonly parameters?: Partial<Parameters>;
   /** Encrypts every key file with this passphrase. */
   readonly passphrase?: string;
@@ -100,27 +104,6 @@ export interface CreatedCluster {
   readonly adminPublicKey: string;
   /** False if the directory already held this cluster. */
   readonly created: boolean;
-}
-
-/** The parameters that new clusters turn on unless the options say otherwise. */
-const NEW_CLUSTERS: Partial<Parameters> = {
-  orderedKeys: true,
-  eventsOnce: true,
-  workMax: 250_000,
-  idempotencyMs: 7 * 86_400_000,
-  pageLog: true,
-};
-/** An earlier release made its clusters without these, and the options that made them must still match. */
-const NEWER_DEFAULTS = ["workMax", "eventsOnce", "idempotencyMs", "pageLog", "checkpointRoots", "stateBits"];
-/** Without the compact view change, the defaults of these parameters shrink in a large cluster. */
-const WINDOW = ["checkpointInterval", "logWindow", "pipelineDepth"] as const;
-
-function newParameters({ engine, parameters = {} }: CreateClusterOptions): Partial<Parameters> {
-  const compactViewChange = parameters.compactViewChange ?? !isEngineName(engine);
-  // A window or an interval that is given alone must still fit the default of the other one.
-  const isNormal = compactViewChange && (parameters.logWindow ?? parameters.checkpointInterval) === undefined;
-  const window = isNormal ? Object.fromEntries(WINDOW.map((name) => [name, PARAMETER_DEFAULTS[name]])) : {};
-  return { ...NEW_CLUSTERS, ...window, ...parameters, compactViewChange };
 }
 
 export const IGNORED: string = `# Keys and data stay out of commits. cluster.json is public.
@@ -175,8 +158,7 @@ function differences(
   wanted: ClusterConfig,
   { parameters }: CreateClusterOptions,
 ): readonly string[] {
-  const isCompared = (name: keyof Parameters): boolean =>
-    !NEWER_DEFAULTS.includes(name) || parameters?.[name] !== undefined;
+  const isCompared = (name: keyof Parameters): boolean => !isNewerDefault(name) || parameters?.[name] !== undefined;
   const show = (value: unknown): string => {
     const text = value === undefined ? "none" : JSON.stringify(value);
     return text.length > 80 ? `${text.slice(0, 80)}…` : text;
@@ -235,11 +217,17 @@ function configOf(
     ...(options.admins !== undefined && { admins: options.admins }),
     clientKeys: clients === "listed" || reads === "listed" ? [...new Set([admin, ...clientKeys])] : clientKeys,
     ...(options.appVersion !== undefined && { appVersion: options.appVersion }),
-    parameters: newParameters(options),
+    parameters: newParameters(engine, options.parameters),
     genesis: typeof genesis === "function" ? (genesis as (admin: string) => unknown)(admin) : genesis,
   };
   return parseCluster(file, "new cluster");
 }
+
+/** Earlier releases made clusters with the classic view change and its smaller window. Their options must still match. */
+const asCreated = (found: ClusterConfig, options: CreateClusterOptions): CreateClusterOptions => ({
+  ...options,
+  parameters: { compactViewChange: found.parameters.compactViewChange === true, ...options.parameters },
+});
 
 /** Returns the cluster that the directory already holds, provided that it matches the options. */
 async function existing(
@@ -262,15 +250,10 @@ async function existing(
     );
   const { publicKey: admin } = JSON.parse(readFileSync(paths.adminKeyPath, "utf8")) as { readonly publicKey: string };
   const replicas = cluster.replicas.map((replica, i) => ({ ...replica, addresses: addressesOf(endpoints[i]) }));
-  // Earlier releases made clusters with listed clients and open reads, and with the classic view change. The options
-  // that made them must still match.
+  // Release 0.2 made clusters with listed clients and open reads. The options that made them must still match.
   const reads = options.reads ?? cluster.reads ?? "open";
-  const parameters = { compactViewChange: cluster.parameters.compactViewChange === true, ...options.parameters };
-  const differing = differences(
-    cluster,
-    configOf(directory, { ...options, reads, parameters }, admin, replicas),
-    options,
-  );
+  const wanted = configOf(directory, asCreated(cluster, { ...options, reads }), admin, replicas);
+  const differing = differences(cluster, wanted, options);
   if (differing.length > 0) throw another(directory, differing);
   return { cluster, ...paths, adminPublicKey: admin, created: false };
 }
@@ -309,20 +292,20 @@ async function assemble(
     networkKey,
     addresses,
   }));
-  const cluster = configOf(directory, completed, adminKey, replicas);
   const clusterPath = join(directory, "cluster.json");
-  const created = !existsSync(clusterPath);
-  if (created) {
+  const paths = { clusterPath, homes: [], adminKeyPath: "", adminPublicKey: adminKey };
+  if (!existsSync(clusterPath)) {
+    const cluster = configOf(directory, completed, adminKey, replicas);
     makeSyncedDirectory(directory);
     replaceFile(clusterPath, json(cluster));
-  } else {
-    const found = await loadCluster(clusterPath);
-    const keysOf = (of: ClusterConfig): string => of.replicas.map(({ publicKey }) => publicKey).join();
-    const differing =
-      keysOf(found) === keysOf(cluster) ? differences(found, cluster, options) : ["it has other members"];
-    if (differing.length > 0) throw another(directory, differing);
+    return { cluster, ...paths, created: true };
   }
-  return { cluster, clusterPath, homes: [], adminKeyPath: "", adminPublicKey: adminKey, created };
+  const found = await loadCluster(clusterPath);
+  const wanted = configOf(directory, asCreated(found, completed), adminKey, replicas);
+  const keysOf = (of: ClusterConfig): string => of.replicas.map(({ publicKey }) => publicKey).join();
+  const differing = keysOf(found) === keysOf(wanted) ? differences(found, wanted, options) : ["it has other members"];
+  if (differing.length > 0) throw another(directory, differing);
+  return { cluster: found, ...paths, created: false };
 }
 
 type Paths = Pick<CreatedCluster, "clusterPath" | "adminKeyPath" | "homes">;

@@ -7,6 +7,7 @@
 import { mkdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { bytesEqual, NarsesError, type ClusterConfig } from "@narses/core";
+import { isSwitchedOn, SWITCHES } from "@narses/core/internal";
 import { Epochs } from "@narses/client";
 import { nodeFileSystem, replaceFile } from "@narses/storage";
 import { raiseDataFormat } from "@narses/storage/internal";
@@ -79,10 +80,10 @@ export interface LinkStore {
   readonly markerDirectory: string;
 }
 
-/** Release 0.3 would skip a link with one of these parameters, and then take the later data for damage. */
+/** An older release would skip a link with a switch that it lacks, and then take the later data for damage. */
 function dataFormatOf({ parameters }: ClusterConfig): number {
-  const { compactViewChange, workMax, idempotencyMs, pageLog } = parameters;
-  return [compactViewChange, workMax, idempotencyMs, pageLog].some(Boolean) ? 2 : 1;
+  const on = SWITCHES.filter(({ name }) => isSwitchedOn(parameters, name));
+  return Math.max(1, ...on.map(({ dataFormat = 1 }) => dataFormat));
 }
 
 /**

@@ -1,0 +1,111 @@
+/**
+ * Declares each parameter that was added after release 0.1. The feature checks, the data format, the profiles and the
+ * reference all derive from this table. A released row decides cluster ids and stored results, so it must not change.
+ */
+
+/** The releases of Narses, from the oldest to the one that this program belongs to. */
+export const RELEASES = ["0.1", "0.2", "0.3", "0.4", "0.5"] as const;
+export type Release = (typeof RELEASES)[number];
+
+export const isAfter = (release: Release, other: Release): boolean =>
+  RELEASES.indexOf(release) > RELEASES.indexOf(other);
+
+/** The optional members of `Parameters`. `PARAMETER_DEFAULTS` does not compile if one is missing here. */
+export type SwitchName =
+  | "orderedKeys"
+  | "leaseTicks"
+  | "eventsOnce"
+  | "stateBits"
+  | "linear"
+  | "checkpointRoots"
+  | "workMax"
+  | "idempotencyMs"
+  | "compactViewChange"
+  | "pageLog";
+
+export interface Switch {
+  readonly name: SwitchName;
+  /** The first release that knows the parameter. */
+  readonly since: Release;
+  /** The value that applies when a cluster file omits the parameter. */
+  readonly absent: boolean | number;
+  /** The value that `init` writes since that release. Without one, the switch is a choice and in no profile. */
+  readonly current?: boolean | number;
+  /** A clause that tells operators what happens in a cluster without the switch. */
+  readonly without?: string;
+  /** The name that a replica lists in its status if it knows the switch. */
+  readonly feature?: string;
+  /** The format of a data directory that has seen the switch on. It keeps older releases from misreading the data. */
+  readonly dataFormat?: number;
+  /** The only engine whose profiles have the switch. */
+  readonly only?: "pbft";
+  /** Whether the switch sets the layout of the state, so that no reconfiguration can change it. */
+  readonly isFixedAtCreation?: boolean;
+  /** Whether `init` of the ledger or of a service sets the switch on top of the profile. */
+  readonly isSetByApplications?: boolean;
+}
+
+const TABLE: Readonly<Record<SwitchName, Omit<Switch, "name">>> = {
+  orderedKeys: {
+    since: "0.2",
+    absent: false,
+    current: true,
+    without: "the application cannot read ranges of keys",
+    isFixedAtCreation: true,
+  },
+  leaseTicks: { since: "0.2", absent: 0 },
+  eventsOnce: {
+    since: "0.3",
+    absent: false,
+    current: true,
+    without: "subscribers can get an event twice",
+    feature: "events-once",
+  },
+  stateBits: { since: "0.3", absent: 16, isFixedAtCreation: true, isSetByApplications: true },
+  linear: { since: "0.3", absent: false, feature: "linear" },
+  checkpointRoots: { since: "0.3", absent: false, feature: "checkpoint-roots", isSetByApplications: true },
+  workMax: {
+    since: "0.4",
+    absent: 0,
+    current: 250_000,
+    without: "one expensive request can stall every replica",
+    feature: "work-budget",
+    dataFormat: 2,
+  },
+  idempotencyMs: {
+    since: "0.4",
+    absent: 0,
+    current: 7 * 86_400_000,
+    without: "the cluster refuses idempotency keys",
+    feature: "idempotency-keys",
+    dataFormat: 2,
+  },
+  compactViewChange: {
+    since: "0.4",
+    absent: false,
+    current: true,
+    without: "a view change sends every certificate to every replica",
+    feature: "compact-view-change",
+    dataFormat: 2,
+    only: "pbft",
+  },
+  pageLog: {
+    since: "0.4",
+    absent: false,
+    current: true,
+    without: "a large state costs many more writes",
+    feature: "page-log",
+    dataFormat: 2,
+  },
+};
+
+export const SWITCHES: readonly Switch[] = Object.entries(TABLE).map(([name, row]) => ({
+  name: name as SwitchName,
+  ...row,
+}));
+
+/** Returns whether the switch has another value than it has when a cluster file omits it. */
+export function isSwitchedOn(parameters: Partial<Record<SwitchName, unknown>>, name: SwitchName): boolean {
+  const value = parameters[name];
+  return value !== undefined && value !== TABLE[name].absent;
+}

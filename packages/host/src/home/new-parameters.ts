@@ -1,0 +1,26 @@
+/** Chooses the parameters of a new cluster: a profile, and the caller's values on top of it. */
+import { PARAMETER_DEFAULTS, type EngineName, type Parameters } from "@narses/core";
+import { isAfter, profileNamed, SWITCHES, switchesOf } from "@narses/core/internal";
+
+/** Without the compact view change, the defaults of these parameters shrink in a large cluster. */
+const WINDOW = ["checkpointInterval", "logWindow", "pipelineDepth"] as const;
+
+/** @throws NarsesError CONFIG_INVALID if `NARSES_PROFILE` names no profile. */
+export function newParameters(
+  engine: EngineName | "pbft" | undefined,
+  given: Partial<Parameters> = {},
+): Partial<Parameters> {
+  const switches = switchesOf(profileNamed(process.env["NARSES_PROFILE"] || "current", "NARSES_PROFILE"), engine);
+  const compactViewChange = given.compactViewChange ?? switches.compactViewChange === true;
+  // A window or an interval that is given alone must still fit the default of the other one.
+  const isNormal = compactViewChange && (given.logWindow ?? given.checkpointInterval) === undefined;
+  const window = isNormal ? Object.fromEntries(WINDOW.map((name) => [name, PARAMETER_DEFAULTS[name]])) : {};
+  return { ...switches, ...window, ...given, compactViewChange };
+}
+
+/** Returns whether the default has changed since release 0.2 introduced `createCluster`. */
+export const isNewerDefault = (parameter: keyof Parameters): boolean =>
+  SWITCHES.some(
+    ({ name, since, current, isSetByApplications }) =>
+      name === parameter && isAfter(since, "0.2") && (current !== undefined || isSetByApplications === true),
+  );
