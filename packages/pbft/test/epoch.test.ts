@@ -8,6 +8,7 @@ import {
   acts,
   batchOf,
   bench,
+  type Bench,
   codes,
   committedOf,
   configOf,
@@ -15,8 +16,7 @@ import {
   prePrepare,
   recoveredOf,
   stableOf,
-  viewChangeOf,
-  type Bench,
+  under,
 } from "./helpers.ts";
 
 /** Returns the configuration of an epoch that starts after slot 8, in view 16, whose primary is replica 0. */
@@ -57,8 +57,9 @@ describe("an epoch begins", () => {
     expect(acts(b.from(0, prePrepare(16, 9, batchOf("a"), 0))).map(({ type }) => type)).toEqual(["persist", "vote"]);
   });
 
-  test("and accepts no view-change with a checkpoint from an earlier epoch", () => {
-    const b = bench(later(1), recoveredOf(8));
+  test("and accepts no view-change with a checkpoint from an earlier epoch (profile 0.3)", () => {
+    const { configOf, viewChangeOf } = under("0.3");
+    const b = bench({ ...later(1), parameters: configOf(1).parameters }, recoveredOf(8));
     const stable = { seq: seqNum(8), root: GENESIS_ROOT, proof: [] };
     expect(codes(b.from(2, { type: "view-change", signed: viewChangeOf(2, 17, [], stableOf(6, [0, 1, 2])) }))).toEqual([
       "VIEW_CHANGE_INVALID",

@@ -9,7 +9,6 @@ import {
   type Checkpoint,
   type ClientId,
   type CommitCertificate,
-  DEFAULT_PARAMETERS,
   type Digest,
   type Effect,
   type EngineConfig,
@@ -44,6 +43,7 @@ import {
   type VoteRef,
   type Votes,
 } from "@narses/core";
+import { claimsOf, compactContents, parametersOf, type Profile } from "@narses/core/internal";
 import { createEngine, selectProposals } from "../src/index.ts";
 
 export const EPOCH = epoch(0);
@@ -53,8 +53,7 @@ export const digestOf = (label: string): Digest => createHash("sha256").update(l
 export const GENESIS_ROOT: Digest = digestOf("genesis");
 
 /** Small parameters for tests. STATUS is sent only every 1,000 ticks, so it does not disturb them. */
-export const PARAMETERS: Parameters = {
-  ...DEFAULT_PARAMETERS,
+const SMALL = {
   checkpointInterval: 2,
   logWindow: 4,
   pipelineDepth: 2,
@@ -66,18 +65,7 @@ export const PARAMETERS: Parameters = {
   batchDelayTicks: 0,
 };
 
-export const configOf = (
-  self: number,
-  n = 4,
-  parameters: Partial<Parameters> = {},
-  f: number = faultsTolerated(n),
-): EngineConfig => ({
-  self: replicaId(self),
-  epoch: EPOCH,
-  quorums: quorums(n, f),
-  parameters: { ...PARAMETERS, ...parameters },
-  genesisRoot: GENESIS_ROOT,
-});
+export const PARAMETERS: Parameters = { ...parametersOf("current"), ...SMALL };
 
 export function makeBatch(e: typeof EPOCH, timestampMs: number, bundles: readonly Bundle[]): Batch {
   const digest = digestOf(`batch ${e} ${timestampMs} ${bundles.map((b) => b.digest).join(",")}`);
@@ -157,20 +145,85 @@ export const GENESIS: StableCheckpoint = { seq: seqNum(0), root: GENESIS_ROOT, p
 /** Returns the root that every correct replica has after slot `n`. */
 export const rootOf = (n: number): Digest => digestOf(`root ${n}`);
 
-export const viewChangeOf = (
-  sender: number,
-  v: number,
-  prepared: readonly PreparedCertificate[] = [],
-  stable: StableCheckpoint = GENESIS,
-): Signed<ViewChange> =>
-  sign({ type: "view-change", epoch: EPOCH, sender: replicaId(sender), view: view(v), stable, prepared });
-/** Returns the NEW-VIEW of the primary of `v`, with the proposals that follow from `viewChanges`. */
-export function newViewOf(v: number, viewChanges: readonly Signed<ViewChange>[], n = 4): Signed<NewView> {
-  const sender = primaryOf(view(v), n);
-  const { proposals } = selectProposals(viewChanges.map((vc) => vc.body));
-  const prePrepares = proposals.map((p) => prePrepareOf(v, p.seq, p.digest, sender));
-  return sign({ type: "new-view", epoch: EPOCH, sender, view: view(v), viewChanges, prePrepares });
+// ── what depends on the profile ──
+
+/** The current profile has the compact view change. Release 0.3 is the last one with the classic view change. */
+export const BOTH_FORMS = ["current", "0.3"] as const;
+
+/** A compact VIEW-CHANGE only claims its certificates, so the builders remember them here. */
+const claimed = new WeakMap<ViewChange, readonly PreparedCertificate[]>();
+
+/** Returns the message with which a VIEW-CHANGE reaches the new primary. A compact one has its certificates attached. */
+export function toPrimary(signed: Signed<ViewChange>): PeerMessage {
+  const certificates = claimed.get(signed.body) ?? [];
+  return { type: "view-change", signed, ...(certificates.length > 0 && { certificates }) };
 }
+
+/** Returns what a NEW-VIEW and its record rest on, in the form that the VIEW-CHANGEs have. */
+export function groundsFor(viewChanges: readonly Signed<ViewChange>[]): Pick<NewView, "viewChanges" | "certificates"> {
+  if (viewChanges.every(({ body }) => body.report === undefined)) return { viewChanges };
+  const base = Math.max(...viewChanges.map(({ body }) => body.report?.done ?? 0));
+  const ascending = viewChanges
+    .flatMap(({ body }) => claimed.get(body) ?? [])
+    .filter(({ prePrepare: { body } }) => body.seq > base)
+    .sort(({ prePrepare: x }, { prePrepare: y }) => x.body.seq - y.body.seq || x.body.view - y.body.view);
+  const highest = new Map(ascending.map((certificate) => [certificate.prePrepare.body.seq, certificate]));
+  return { viewChanges, certificates: [...highest.values()] };
+}
+
+/** Returns the NEW-VIEW of the primary of `v`, with the proposals that follow from these grounds, valid or not. */
+export function newViewOn(v: number, grounds: Pick<NewView, "viewChanges" | "certificates">, n = 4): Signed<NewView> {
+  const sender = primaryOf(view(v), n);
+  const bodies = grounds.viewChanges.map((vc) => vc.body);
+  const { proposals } = selectProposals(bodies, grounds.certificates);
+  const prePrepares = proposals.map((p) => prePrepareOf(v, p.seq, p.digest, sender));
+  return sign({ type: "new-view", epoch: EPOCH, sender, view: view(v), ...grounds, prePrepares });
+}
+
+/** Returns the NEW-VIEW that a correct primary of `v` makes of `viewChanges`. */
+export const newViewOf = (v: number, viewChanges: readonly Signed<ViewChange>[], n = 4): Signed<NewView> =>
+  newViewOn(v, groundsFor(viewChanges), n);
+
+/** Only the compact form has `done`, the last executed slot. By default it is the slot of the stable checkpoint. */
+type Position = [prepared?: readonly PreparedCertificate[], stable?: StableCheckpoint, done?: number | undefined];
+
+export interface Builders {
+  readonly configOf: (self: number, n?: number, parameters?: Partial<Parameters>, f?: number) => EngineConfig;
+  readonly viewChangeOf: (sender: number, v: number, ...position: Position) => Signed<ViewChange>;
+  /** Returns the effects of leaving for view `v`: the durable record, and then the message. */
+  readonly leaving: (v: number, ...position: Position) => readonly Effect[];
+}
+
+export function under(profile: Profile): Builders {
+  const isCompact = parametersOf(profile).compactViewChange === true;
+  return {
+    configOf: (self, n = 4, parameters = {}, f = faultsTolerated(n)) => ({
+      self: replicaId(self),
+      epoch: EPOCH,
+      quorums: quorums(n, f),
+      parameters: { ...parametersOf(profile), ...SMALL, ...parameters },
+      genesisRoot: GENESIS_ROOT,
+    }),
+    viewChangeOf: (sender, v, prepared = [], stable = GENESIS, done = stable.seq) => {
+      const head = { type: "view-change", epoch: EPOCH, sender: replicaId(sender), view: view(v) } as const;
+      if (!isCompact) return sign({ ...head, stable, prepared });
+      const body = { ...head, ...compactContents({ done: seqNum(done), claims: claimsOf(prepared) }) };
+      claimed.set(body, prepared);
+      return sign(body);
+    },
+    leaving: (v, prepared = [], stable = GENESIS, done = stable.seq) => {
+      const position = { view: view(v), stable, prepared, ...(isCompact && { done: seqNum(done) }) };
+      return [
+        { type: "persist", lazy: false, record: { type: "view-left", ...position } },
+        { type: "view-change", ...position },
+      ];
+    },
+  };
+}
+
+export const configOf: Builders["configOf"] = under("current").configOf;
+export const viewChangeOf: Builders["viewChangeOf"] = under("current").viewChangeOf;
+export const leaving: Builders["leaving"] = under("current").leaving;
 
 // ── an engine under test ──
 
@@ -335,15 +388,6 @@ export const types = (effects: readonly Effect[]): readonly string[] => effects.
 /** Filters out the effects that only report something, because they contain free text. */
 export const acts = (effects: readonly Effect[]): readonly Effect[] =>
   effects.filter((e) => e.type !== "rejected" && e.type !== "view-left" && e.type !== "view-entered");
-/** Returns the effects of leaving for view `v`: the durable record, and then the message. */
-export const leaving = (
-  v: number,
-  prepared: readonly PreparedCertificate[] = [],
-  stable: StableCheckpoint = GENESIS,
-): readonly Effect[] => [
-  { type: "persist", lazy: false, record: { type: "view-left", view: view(v), stable, prepared } },
-  { type: "view-change", view: view(v), stable, prepared },
-];
 
 // ── common scenarios ──
 

@@ -14,11 +14,13 @@ import {
   type Recalled,
   type StableCheckpoint,
 } from "@narses/core";
+import type { Profile } from "@narses/core/internal";
 import { describe, expect, test } from "vitest";
 import {
   batchOf,
   bench,
   type Bench,
+  BOTH_FORMS,
   castVote,
   codes,
   commit,
@@ -27,6 +29,7 @@ import {
   decideSlot,
   digestOf,
   frameOf,
+  groundsFor,
   newViewOf,
   PARAMETERS,
   prepare,
@@ -35,6 +38,7 @@ import {
   prePrepareOf,
   recoveredOf,
   stableOf,
+  under,
   viewChangeOf,
   vote,
 } from "./helpers.ts";
@@ -45,8 +49,11 @@ const L = PARAMETERS.logWindow;
 const a = batchOf("a");
 const other = digestOf("other");
 
-const memoryBench = (records: readonly LogRecord[], memory: Partial<Memory> = {}, executed = 0, self = 1): Bench =>
-  bench(configOf(self), { ...recoveredOf(executed, ...records), memory: { nonce: NONCE, ...memory } });
+const memoryBenchUnder =
+  (profile: Profile) =>
+  (records: readonly LogRecord[], memory: Partial<Memory> = {}, executed = 0, self = 1): Bench =>
+    bench(under(profile).configOf(self), { ...recoveredOf(executed, ...records), memory: { nonce: NONCE, ...memory } });
+const memoryBench = memoryBenchUnder("current");
 const recalled = (fields: Partial<Recalled> = {}): PeerMessage => ({
   type: "recalled",
   recalled: {
@@ -81,7 +88,10 @@ const ACCEPTED: LogRecord = {
 };
 const PREPARED: LogRecord = { type: "prepared", certificate: preparedOf(0, 1, a.digest, [1, 2]) };
 
-describe("a restarted replica", () => {
+describe.each(BOTH_FORMS)("a restarted replica (profile %s)", (profile) => {
+  const { configOf, viewChangeOf } = under(profile);
+  const memoryBench = memoryBenchUnder(profile);
+
   test("asks every peer, signs nothing, and repeats its votes once all have answered", () => {
     const b = memoryBench([ACCEPTED, PREPARED]);
     expect(asked(b.started)).toEqual([0, 2, 3]);
@@ -136,7 +146,7 @@ describe("a restarted replica", () => {
       }),
     );
     const b = memoryBench(
-      [{ type: "new-view", view: view(1), viewChanges: signed.body.viewChanges, signed }, ...decided],
+      [{ type: "new-view", view: view(1), ...groundsFor(signed.body.viewChanges), signed }, ...decided],
       {},
       2,
       2,
@@ -188,7 +198,10 @@ describe("a restarted replica", () => {
   });
 });
 
-describe("a log that lacks messages which the replica signed", () => {
+describe.each(BOTH_FORMS)("a log that lacks messages which the replica signed (profile %s)", (profile) => {
+  const { leaving, viewChangeOf } = under(profile);
+  const memoryBench = memoryBenchUnder(profile);
+
   test.each<[string, Partial<Recalled>]>([
     ["a prepare at a slot that the log lacks", { votes: [frameOf(1, vote("prepare", 0, 2, other))] }],
     ["a prepare of another digest", { votes: [frameOf(1, vote("prepare", 0, 1, other))] }],
@@ -229,11 +242,11 @@ describe("a log that lacks messages which the replica signed", () => {
   });
 
   test("a message at or below the stable checkpoint, or from a view that the replica has left, causes no amnesia", () => {
-    const records: LogRecord[] = [
+    const log: LogRecord[] = [
       { type: "stable", stable: stableOf(2, [0, 2, 3]) },
-      { type: "view-left", view: view(1), stable: stableOf(2, [0, 2, 3]), prepared: [] },
+      ...records(leaving(1, [], stableOf(2, [0, 2, 3]))),
     ];
-    const b = memoryBench(records, {}, 2);
+    const b = memoryBench(log, {}, 2);
     b.from(0, recalled({ votes: [frameOf(1, vote("commit", 1, 2, other))] }));
     b.from(2, recalled({ votes: [frameOf(1, vote("commit", 0, 3, other))] }));
     expect(memories(b.from(3, recalled({ viewChange: viewChangeOf(1, 1) })))).toEqual([]);
@@ -242,7 +255,7 @@ describe("a log that lacks messages which the replica signed", () => {
 
   test("the proposals of the replica's own NEW-VIEW count as remembered, although the log holds only its view-changes", () => {
     const vcs = [1, 2, 3].map((id) => viewChangeOf(id, 1, [preparedOf(0, 1, a.digest, [1, 2])]));
-    const b = memoryBench([{ type: "new-view", view: view(1), viewChanges: vcs }]);
+    const b = memoryBench([{ type: "new-view", view: view(1), ...groundsFor(vcs) }]);
     expect(memories(b.from(0, recalled({ prePrepares: [prePrepareOf(1, 1, a.digest, 1)] })))).toEqual([]);
   });
 });
@@ -302,7 +315,10 @@ test("answers are checked even when late, against everything the replica has sig
   expect(late({ votes: [frameOf(1, vote("prepare", 0, 1, a.digest))] }).status().silence).toBeUndefined();
 });
 
-describe("amnesia", () => {
+describe.each(BOTH_FORMS)("amnesia (profile %s)", (profile) => {
+  const { configOf, leaving, viewChangeOf } = under(profile);
+  const memoryBench = memoryBenchUnder(profile);
+
   const LOST = { lost: { view: undefined } };
   const claim = (v: number, n: number, sure = true): PeerMessage => recalled({ view: view(v), seq: seqNum(n), sure });
 
@@ -470,7 +486,7 @@ describe("amnesia", () => {
       [
         record,
         { type: "stable", stable: stableOf(2 + L, [0, 2, 3]) },
-        { type: "view-left", view: view(2), stable: stableOf(2 + L, [0, 2, 3]), prepared: [] },
+        ...records(leaving(2, [], stableOf(2 + L, [0, 2, 3]))),
       ],
       {},
       2 + L,

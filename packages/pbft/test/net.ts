@@ -21,8 +21,9 @@ import {
   type StableCheckpoint,
   type View,
 } from "@narses/core";
+import { claimsOf, compactContents, type Profile } from "@narses/core/internal";
 import { createEngine } from "../src/index.ts";
-import { bundle, configOf, digestOf, EPOCH, recoveredOf, rootOf, tools, WALL_MS } from "./helpers.ts";
+import { bundle, digestOf, EPOCH, recoveredOf, rootOf, tools, under, WALL_MS } from "./helpers.ts";
 
 /** Returns the ticks that a message takes, or undefined if it is lost. */
 export type Delay = (at: {
@@ -33,6 +34,7 @@ export type Delay = (at: {
 }) => number | undefined;
 
 export interface NetOptions {
+  readonly profile?: Profile;
   readonly n?: number;
   readonly f?: number;
   readonly parameters?: Partial<Parameters>;
@@ -126,8 +128,8 @@ export class Net {
   }
 
   private configOf(id: number): EngineConfig {
-    const { n = 4, f, parameters } = this.options;
-    return configOf(id, n, { statusIntervalTicks: 5, ...parameters }, f);
+    const { n = 4, f, parameters, profile = "current" } = this.options;
+    return under(profile).configOf(id, n, { statusIntervalTicks: 5, ...parameters }, f);
   }
 
   private wallMs(id: number): number {
@@ -176,16 +178,12 @@ export class Net {
         ];
       case "checkpoint":
         return [this.broadcast(id, { ...head, type: "checkpoint", seq: effect.seq, root: effect.root })];
-      case "view-change":
-        return [
-          this.broadcast(id, {
-            ...head,
-            type: "view-change",
-            view: effect.view,
-            stable: effect.stable,
-            prepared: effect.prepared,
-          }),
-        ];
+      case "view-change": {
+        const { view, stable, prepared, done } = effect;
+        const contents =
+          done === undefined ? { stable, prepared } : compactContents({ done, claims: claimsOf(prepared) });
+        return [this.broadcast(id, { ...head, type: "view-change", view, ...contents })];
+      }
       case "new-view": {
         const prePrepares = effect.proposals.map(({ seq, digest }) =>
           sign({ ...head, type: "pre-prepare" as const, view: effect.view, seq, digest }),
@@ -197,6 +195,7 @@ export class Net {
             view: effect.view,
             viewChanges: effect.viewChanges,
             prePrepares,
+            ...(effect.certificates && { certificates: effect.certificates }),
           }),
         ];
       }

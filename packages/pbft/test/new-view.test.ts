@@ -19,27 +19,28 @@ import {
   batchOf,
   bench,
   type Bench,
+  BOTH_FORMS,
   bundle,
   castVote,
   codes,
   commit,
   committedOf,
-  configOf,
   decideSlot,
   digestOf,
   executeOf,
   frameOf,
-  leaving,
+  groundsFor,
   newViewOf,
   persistPrePrepared,
   preparedOf,
-  prePrepareOf,
   prepareSlot,
+  prePrepareOf,
   send,
   sign,
   stableOf,
+  toPrimary,
   types,
-  viewChangeOf,
+  under,
   vote,
 } from "./helpers.ts";
 
@@ -47,19 +48,23 @@ const a = batchOf("a");
 const c = batchOf("c");
 const p = (v: number, n: number, digest = a.digest): PreparedCertificate =>
   preparedOf(v, n, digest, [0, 1, 2, 3].filter((id) => id !== v % 4).slice(0, 2));
-const bodies = (...list: readonly Signed<ViewChange>[]): readonly ViewChange[] => list.map((vc) => vc.body);
+const select = (...list: readonly Signed<ViewChange>[]): ReturnType<typeof selectProposals> =>
+  selectProposals(
+    list.map((vc) => vc.body),
+    groundsFor(list).certificates,
+  );
 const newView = (b: Bench, signed: Signed<NewView>, from = 1): ReturnType<Bench["from"]> =>
   b.from(from, { type: "new-view", signed });
 
-describe("selecting O", () => {
+describe.each(BOTH_FORMS)("selecting O (profile %s)", (profile) => {
+  const { viewChangeOf } = under(profile);
+
   test("nothing is proposed if nothing was prepared", () => {
-    expect(selectProposals(bodies(viewChangeOf(0, 1), viewChangeOf(1, 1), viewChangeOf(3, 1))).proposals).toEqual([]);
+    expect(select(viewChangeOf(0, 1), viewChangeOf(1, 1), viewChangeOf(3, 1)).proposals).toEqual([]);
   });
 
   test("a prepared slot keeps its digest; gaps below the highest become null", () => {
-    const { proposals } = selectProposals(
-      bodies(viewChangeOf(0, 1), viewChangeOf(1, 1, [p(0, 3)]), viewChangeOf(3, 1)),
-    );
+    const { proposals } = select(viewChangeOf(0, 1), viewChangeOf(1, 1, [p(0, 3)]), viewChangeOf(3, 1));
     expect(proposals).toEqual([
       { seq: 1, digest: NULL_DIGEST },
       { seq: 2, digest: NULL_DIGEST },
@@ -68,29 +73,30 @@ describe("selecting O", () => {
   });
 
   test("a slot that was prepared in several views gets the digest of the highest view", () => {
-    const { proposals } = selectProposals(
-      bodies(
-        viewChangeOf(0, 4, [p(1, 1, c.digest)]),
-        viewChangeOf(1, 4, [p(2, 1)]),
-        viewChangeOf(3, 4, [p(0, 1, c.digest)]),
-      ),
+    const { proposals } = select(
+      viewChangeOf(0, 4, [p(1, 1, c.digest)]),
+      viewChangeOf(1, 4, [p(2, 1)]),
+      viewChangeOf(3, 4, [p(0, 1, c.digest)]),
     );
     expect(proposals).toEqual([{ seq: 1, digest: a.digest }]);
   });
 
   test("min-s is the highest stable checkpoint of all V; certificates at or below it are settled", () => {
     const stable = stableOf(2, [0, 1, 3]);
-    const { stable: chosen, proposals } = selectProposals(
-      bodies(viewChangeOf(0, 1, [p(0, 1), p(0, 2)]), viewChangeOf(1, 1, [p(0, 3)], stable), viewChangeOf(3, 1)),
+    const { stable: chosen, proposals } = select(
+      viewChangeOf(0, 1, [p(0, 1), p(0, 2)]),
+      viewChangeOf(1, 1, [p(0, 3)], stable),
+      viewChangeOf(3, 1),
     );
-    expect(chosen).toEqual(stable);
+    // A compact report names its slot, and no checkpoint.
+    expect(chosen).toEqual(profile === "current" ? { seq: 0, root: NULL_DIGEST, proof: [] } : stable);
     expect(proposals).toEqual([{ seq: 3, digest: a.digest }]);
   });
 
   test("two digests certified in one view stop the replica, because more than f are faulty", () => {
-    expect(() =>
-      selectProposals(bodies(viewChangeOf(0, 1, [p(0, 1)]), viewChangeOf(1, 1, [p(0, 1, c.digest)]))),
-    ).toThrow(InvariantViolation);
+    const conflicting = [p(0, 1), p(0, 1, c.digest)];
+    const reports = conflicting.map((certificate, id) => viewChangeOf(id, 1, [certificate]).body);
+    expect(() => selectProposals(reports, profile === "current" ? conflicting : undefined)).toThrow(InvariantViolation);
   });
 
   test("V is never empty", () => {
@@ -107,20 +113,19 @@ describe("selecting O", () => {
     const digestAt = (v: number, n: number): ReturnType<typeof digestOf> => digestOf(`d ${v} ${n}`);
     fc.assert(
       fc.property(fc.array(viewChange, { minLength: 3, maxLength: 4 }), fc.infiniteStream(fc.nat()), (list, order) => {
-        const vcs = list.map(
-          (vc) =>
-            viewChangeOf(
-              vc.sender,
-              9,
-              [...vc.slots].sort((x, y) => x.seq - y.seq).map((s) => p(s.view, s.seq, digestAt(s.view, s.seq))),
-            ).body,
+        const vcs = list.map((vc) =>
+          viewChangeOf(
+            vc.sender,
+            9,
+            [...vc.slots].sort((x, y) => x.seq - y.seq).map((s) => p(s.view, s.seq, digestAt(s.view, s.seq))),
+          ),
         );
-        const { proposals } = selectProposals(vcs);
+        const { proposals } = select(...vcs);
         const shuffled = vcs
           .map((vc) => ({ vc, key: order.next().value as number }))
           .sort((x, y) => x.key - y.key)
           .map((x) => x.vc);
-        expect(selectProposals(shuffled).proposals).toEqual(proposals);
+        expect(select(...shuffled).proposals).toEqual(proposals);
         const highest = new Map<number, number>();
         for (const { slots: all } of list)
           for (const s of all) highest.set(s.seq, Math.max(s.view, highest.get(s.seq) ?? -1));
@@ -137,7 +142,8 @@ describe("selecting O", () => {
   });
 });
 
-describe("the new primary", () => {
+describe.each(BOTH_FORMS)("the new primary (profile %s)", (profile) => {
+  const { configOf, viewChangeOf } = under(profile);
   /** Replica 1, which leads view 1, has left view 0. */
   const leader = (): Bench => {
     const b = bench(configOf(1));
@@ -148,12 +154,17 @@ describe("the new primary", () => {
 
   test("persists V and then sends NEW-VIEW once it holds a quorum of VIEW-CHANGEs, including its own", () => {
     const b = leader();
-    b.from(0, { type: "view-change", signed: viewChangeOf(0, 1, [p(0, 1)]) });
+    b.from(0, toPrimary(viewChangeOf(0, 1, [p(0, 1)])));
     b.from(3, { type: "view-change", signed: viewChangeOf(3, 1) });
     const viewChanges = [viewChangeOf(0, 1, [p(0, 1)]), viewChangeOf(1, 1), viewChangeOf(3, 1)];
     expect(b.own(viewChangeOf(1, 1))).toEqual([
-      { type: "persist", lazy: false, record: { type: "new-view", view: view(1), viewChanges } },
-      { type: "new-view", view: view(1), viewChanges, proposals: [{ seq: seqNum(1), digest: a.digest }] },
+      { type: "persist", lazy: false, record: { type: "new-view", view: view(1), ...groundsFor(viewChanges) } },
+      {
+        type: "new-view",
+        view: view(1),
+        ...groundsFor(viewChanges),
+        proposals: [{ seq: seqNum(1), digest: a.digest }],
+      },
     ]);
   });
 
@@ -175,14 +186,14 @@ describe("the new primary", () => {
   test("installs its own NEW-VIEW when it is signed, and proposes what waits above max-s", () => {
     const b = leader();
     const vcs = [viewChangeOf(0, 1), viewChangeOf(1, 1), viewChangeOf(3, 1, [p(0, 1)])];
-    for (const vc of vcs) if (vc.body.sender !== 1) b.from(vc.body.sender, { type: "view-change", signed: vc });
+    for (const vc of vcs) if (vc.body.sender !== 1) b.from(vc.body.sender, toPrimary(vc));
     b.own(viewChangeOf(1, 1));
     const signed = newViewOf(1, vcs);
     const effects = b.own(signed);
     expect(effects[0]).toEqual({
       type: "persist",
       lazy: false,
-      record: { type: "new-view", view: view(1), viewChanges: vcs, signed },
+      record: { type: "new-view", view: view(1), ...groundsFor(vcs), signed },
     });
     expect(effects[1]).toEqual({ type: "view-entered", view: view(1), primary: replicaId(1) });
     expect(effects).toContainEqual(send(2, { type: "fetch-batch", digest: a.digest }));
@@ -196,14 +207,16 @@ describe("the new primary", () => {
   });
 });
 
-describe("installing", () => {
+describe.each(BOTH_FORMS)("installing (profile %s)", (profile) => {
+  const { configOf, viewChangeOf } = under(profile);
+
   test("the NEW-VIEW is persisted first, and each proposal of O is persisted before its PREPARE", () => {
     const b = bench(configOf(2));
     const certificate = prepareSlot(b, 2, 0, 1, a);
     const vcs = [viewChangeOf(0, 1), viewChangeOf(1, 1), viewChangeOf(2, 1, [certificate])];
     const signed = newViewOf(1, vcs);
     expect(newView(b, signed)).toEqual([
-      { type: "persist", lazy: false, record: { type: "new-view", view: view(1), viewChanges: vcs, signed } },
+      { type: "persist", lazy: false, record: { type: "new-view", view: view(1), ...groundsFor(vcs), signed } },
       { type: "view-entered", view: view(1), primary: replicaId(1) },
       persistPrePrepared(1, 1, a, prePrepareOf(1, 1, a.digest)),
       castVote("prepare", 1, 1, a.digest),
@@ -281,7 +294,9 @@ describe("installing", () => {
     );
     expect(effects.filter((e) => e.type === "vote")).toEqual([]);
     expect([b.status().stableSeq, b.status().executedSeq]).toEqual([0, 0]);
-    expect(b.status().waitingFor.join("; ")).toContain("decided slots up to the stable checkpoint 4");
+    expect(b.status().waitingFor.join("; ")).toContain(
+      profile === "current" ? "decided slots up to 4 from primary 1" : "decided slots up to the stable checkpoint 4",
+    );
   });
 
   test("an O that contradicts a decided slot stops the replica, because more than f are faulty", () => {
@@ -308,68 +323,80 @@ describe("installing", () => {
   });
 });
 
-describe("an invalid NEW-VIEW for the awaited view is refused, and the replica tries the next view at once", () => {
-  const vcs = [viewChangeOf(0, 1), viewChangeOf(1, 1, [p(0, 1), p(0, 2, c.digest)]), viewChangeOf(3, 1)];
-  const good = newViewOf(1, vcs).body;
-  const pp = (n: number, digest: typeof NULL_DIGEST): NewView["prePrepares"][number] => prePrepareOf(1, n, digest);
+describe.each(BOTH_FORMS)(
+  "an invalid NEW-VIEW for the awaited view is refused, and the replica tries the next view at once (profile %s)",
+  (profile) => {
+    const { configOf, leaving, viewChangeOf } = under(profile);
+    const vcs = [viewChangeOf(0, 1), viewChangeOf(1, 1, [p(0, 1), p(0, 2, c.digest)]), viewChangeOf(3, 1)];
+    const good = newViewOf(1, vcs).body;
+    const pp = (n: number, digest: typeof NULL_DIGEST): NewView["prePrepares"][number] => prePrepareOf(1, n, digest);
 
-  test.each<readonly [string, Partial<NewView>]>([
-    ["Q−1 view-changes", { viewChanges: vcs.slice(1) }],
-    [
-      "one sender twice",
-      { viewChanges: [vcs[0] as Signed<ViewChange>, vcs[1] as Signed<ViewChange>, viewChangeOf(0, 1, [p(0, 1)])] },
-    ],
-    ["one sender twice, beside a quorum", { viewChanges: [...vcs, viewChangeOf(0, 1)] }],
-    [
-      "an invalid view-change that changes nothing in O",
-      { viewChanges: [viewChangeOf(0, 1, [preparedOf(0, 1, a.digest, [1])]), ...vcs.slice(1)] },
-    ],
-    [
-      "a view-change of another epoch",
-      { viewChanges: [sign({ ...viewChangeOf(0, 1).body, epoch: epoch(1) }), ...vcs.slice(1)] },
-    ],
-    ["a view-change to another view", { viewChanges: [viewChangeOf(0, 2), ...vcs.slice(1)] }],
-    ["an invalid view-change", { viewChanges: [viewChangeOf(0, 1, [], stableOf(2, [0, 1])), ...vcs.slice(1)] }],
-    ["a certified slot dropped at the end", { prePrepares: good.prePrepares.slice(0, 1) }],
-    ["a certified slot dropped at the start", { prePrepares: good.prePrepares.slice(1) }],
-    ["null for a certified slot", { prePrepares: [pp(1, a.digest), pp(2, NULL_DIGEST)] }],
-    ["another digest for a certified slot", { prePrepares: [pp(1, digestOf("x")), pp(2, c.digest)] }],
-    ["O shifted by one", { prePrepares: [pp(2, a.digest), pp(3, c.digest)] }],
-    ["one proposal too many", { prePrepares: [...good.prePrepares, pp(3, NULL_DIGEST)] }],
-    ["a proposal of another view", { prePrepares: [prePrepareOf(2, 1, a.digest, 1), pp(2, c.digest)] }],
-    ["a proposal signed by another", { prePrepares: [prePrepareOf(1, 1, a.digest, 3), pp(2, c.digest)] }],
-    [
-      "a proposal of another epoch",
-      { prePrepares: [sign({ ...pp(1, a.digest).body, epoch: epoch(1) }), pp(2, c.digest)] },
-    ],
-  ])("%s", (_name, change) => {
-    const b = bench(configOf(2));
-    b.request("x");
-    b.tick(10);
-    const effects = newView(b, sign({ ...good, ...change }));
-    expect(codes(effects)).toEqual(["NEW_VIEW_INVALID"]);
-    expect(acts(effects)).toEqual(leaving(2));
-  });
+    test.each<readonly [string, Partial<NewView>]>([
+      ["Q−1 view-changes", { viewChanges: vcs.slice(1) }],
+      [
+        "one sender twice",
+        { viewChanges: [vcs[0] as Signed<ViewChange>, vcs[1] as Signed<ViewChange>, viewChangeOf(0, 1, [p(0, 1)])] },
+      ],
+      ["one sender twice, beside a quorum", { viewChanges: [...vcs, viewChangeOf(0, 1)] }],
+      [
+        "an invalid view-change that changes nothing in O",
+        {
+          viewChanges: [
+            viewChangeOf(0, 1, profile === "current" ? [p(0, 1), p(0, 1)] : [preparedOf(0, 1, a.digest, [1])]),
+            ...vcs.slice(1),
+          ],
+        },
+      ],
+      [
+        "a view-change of another epoch",
+        { viewChanges: [sign({ ...viewChangeOf(0, 1).body, epoch: epoch(1) }), ...vcs.slice(1)] },
+      ],
+      ["a view-change to another view", { viewChanges: [viewChangeOf(0, 2), ...vcs.slice(1)] }],
+      [
+        "a view-change whose position leaves no room for O",
+        { viewChanges: [viewChangeOf(0, 1, [], stableOf(2, [0, 1])), ...vcs.slice(1)] },
+      ],
+      ["a certified slot dropped at the end", { prePrepares: good.prePrepares.slice(0, 1) }],
+      ["a certified slot dropped at the start", { prePrepares: good.prePrepares.slice(1) }],
+      ["null for a certified slot", { prePrepares: [pp(1, a.digest), pp(2, NULL_DIGEST)] }],
+      ["another digest for a certified slot", { prePrepares: [pp(1, digestOf("x")), pp(2, c.digest)] }],
+      ["O shifted by one", { prePrepares: [pp(2, a.digest), pp(3, c.digest)] }],
+      ["one proposal too many", { prePrepares: [...good.prePrepares, pp(3, NULL_DIGEST)] }],
+      ["a proposal of another view", { prePrepares: [prePrepareOf(2, 1, a.digest, 1), pp(2, c.digest)] }],
+      ["a proposal signed by another", { prePrepares: [prePrepareOf(1, 1, a.digest, 3), pp(2, c.digest)] }],
+      [
+        "a proposal of another epoch",
+        { prePrepares: [sign({ ...pp(1, a.digest).body, epoch: epoch(1) }), pp(2, c.digest)] },
+      ],
+    ])("%s", (_name, change) => {
+      const b = bench(configOf(2));
+      b.request("x");
+      b.tick(10);
+      const effects = newView(b, sign({ ...good, ...change }));
+      expect(codes(effects)).toEqual(["NEW_VIEW_INVALID"]);
+      expect(acts(effects)).toEqual(leaving(2));
+    });
 
-  test("an invalid NEW-VIEW for a view far ahead moves nobody", () => {
-    const b = bench(configOf(2));
-    const far = sign({ ...good, view: view(1_000_001), viewChanges: [], prePrepares: [] });
-    expect(acts(newView(b, far))).toEqual([]);
-    expect(b.status().view).toBe(0);
-  });
+    test("an invalid NEW-VIEW for a view far ahead moves nobody", () => {
+      const b = bench(configOf(2));
+      const far = sign({ ...good, view: view(1_000_001), viewChanges: [], prePrepares: [] });
+      expect(acts(newView(b, far))).toEqual([]);
+      expect(b.status().view).toBe(0);
+    });
 
-  test("a NEW-VIEW from the wrong sender, another epoch or an old view has no effect", () => {
-    const b = bench(configOf(2));
-    expect(codes(newView(b, sign({ ...good, sender: replicaId(3) })))).toEqual(["NOT_PRIMARY"]);
-    expect(codes(newView(b, sign({ ...good, epoch: epoch(1) })))).toEqual(["EPOCH_FOREIGN"]);
-    newView(
-      b,
-      newViewOf(
-        5,
-        [0, 1, 3].map((id) => viewChangeOf(id, 5)),
-      ),
-    );
-    expect(newView(b, newViewOf(1, vcs))).toEqual([]);
-    expect(b.status().view).toBe(5);
-  });
-});
+    test("a NEW-VIEW from the wrong sender, another epoch or an old view has no effect", () => {
+      const b = bench(configOf(2));
+      expect(codes(newView(b, sign({ ...good, sender: replicaId(3) })))).toEqual(["NOT_PRIMARY"]);
+      expect(codes(newView(b, sign({ ...good, epoch: epoch(1) })))).toEqual(["EPOCH_FOREIGN"]);
+      newView(
+        b,
+        newViewOf(
+          5,
+          [0, 1, 3].map((id) => viewChangeOf(id, 5)),
+        ),
+      );
+      expect(newView(b, newViewOf(1, vcs))).toEqual([]);
+      expect(b.status().view).toBe(5);
+    });
+  },
+);

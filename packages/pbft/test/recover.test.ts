@@ -10,19 +10,24 @@ import {
   type Signed,
   view,
 } from "@narses/core";
+import type { Profile } from "@narses/core/internal";
 import {
   acts,
   batchOf,
   bench,
+  BOTH_FORMS,
   castVote,
   codes,
   commit,
   committedOf,
   configOf,
+  digestOf,
   executeOf,
   frameOf,
   GENESIS,
+  groundsFor,
   newViewOf,
+  ownCheckpoint,
   persistPrepared,
   prepare,
   preparedOf,
@@ -31,10 +36,8 @@ import {
   recoveredOf,
   stableOf,
   types,
-  viewChangeOf,
+  under,
   vote,
-  ownCheckpoint,
-  digestOf,
 } from "./helpers.ts";
 
 const a = batchOf("a");
@@ -61,12 +64,15 @@ const proposed = (v: number, n: number, batch = a): LogRecord => ({
   batch,
 });
 const prepared = (certificate: PreparedCertificate): LogRecord => ({ type: "prepared", certificate });
-const left = (v: number, list: readonly PreparedCertificate[] = [], stable = GENESIS): LogRecord => ({
-  type: "view-left",
-  view: view(v),
-  stable,
-  prepared: list,
-});
+const leftUnder =
+  (profile: Profile) =>
+  (v: number, list: readonly PreparedCertificate[] = []): LogRecord => ({
+    type: "view-left",
+    view: view(v),
+    stable: GENESIS,
+    prepared: list,
+    ...(profile === "current" && { done: seqNum(0) }),
+  });
 const stable = (n: number): LogRecord => ({ type: "stable", stable: stableOf(n, [0, 1, 3]) });
 
 describe("when little or nothing survived", () => {
@@ -89,112 +95,121 @@ describe("when little or nothing survived", () => {
   });
 });
 
-describe("a crash after a record is durable, whether or not its message was sent", () => {
-  test("after its own proposal, the primary resends the same PRE-PREPARE and does not reuse the slot", () => {
-    const b = bench(configOf(0), recoveredOf(0, proposed(0, 1)));
-    expect(b.started).toEqual([{ type: "pre-prepare", view: view(0), seq: seqNum(1), digest: D, batch: a }]);
-    expect(b.request("b").find((e: Effect) => e.type === "pre-prepare")).toMatchObject({ seq: 2 });
-  });
+describe.each(BOTH_FORMS)(
+  "a crash after a record is durable, whether or not its message was sent (profile %s)",
+  (profile) => {
+    const { configOf, leaving, viewChangeOf } = under(profile);
+    const left = leftUnder(profile);
 
-  test("after an accepted proposal, a backup resends the same PREPARE and accepts no other proposal for the slot", () => {
-    const b = bench(configOf(1), recoveredOf(0, accepted(0, 1)));
-    expect(b.started).toEqual([castVote("prepare", 0, 1, D)]);
-    expect(codes(b.from(0, prePrepare(0, 1, c)))).toEqual(["EQUIVOCATION"]);
-  });
-
-  test("after a prepared certificate, the replica resends PREPARE and COMMIT", () => {
-    const b = bench(configOf(1), recoveredOf(0, accepted(0, 1), prepared(preparedOf(0, 1, D, [1, 2]))));
-    expect(b.started).toEqual([castVote("prepare", 0, 1, D), castVote("commit", 0, 1, D)]);
-  });
-
-  test("after a prepared certificate, the replica's VIEW-CHANGE reports it", () => {
-    const certificate = preparedOf(0, 1, D, [1, 2]);
-    const b = bench(configOf(1), recoveredOf(0, accepted(0, 1), prepared(certificate)));
-    expect(b.tick(10).find((e: Effect) => e.type === "view-change")).toEqual({
-      type: "view-change",
-      view: view(1),
-      stable: GENESIS,
-      prepared: [certificate],
+    test("after its own proposal, the primary resends the same PRE-PREPARE and does not reuse the slot", () => {
+      const b = bench(configOf(0), recoveredOf(0, proposed(0, 1)));
+      expect(b.started).toEqual([{ type: "pre-prepare", view: view(0), seq: seqNum(1), digest: D, batch: a }]);
+      expect(b.request("b").find((e: Effect) => e.type === "pre-prepare")).toMatchObject({ seq: 2 });
     });
-  });
 
-  test("after leaving a view, the replica restarts inactive, resends the same VIEW-CHANGE and casts no vote", () => {
-    const certificate = preparedOf(0, 1, D, [1, 2]);
-    const b = bench(configOf(2), recoveredOf(0, accepted(0, 1), prepared(certificate), left(1, [certificate])));
-    expect(b.started).toEqual([{ type: "view-change", view: view(1), stable: GENESIS, prepared: [certificate] }]);
-    expect([b.status().view, b.status().active]).toEqual([1, false]);
-    expect(acts(b.from(0, prePrepare(0, 2, c)))).toEqual([]);
-  });
+    test("after an accepted proposal, a backup resends the same PREPARE and accepts no other proposal for the slot", () => {
+      const b = bench(configOf(1), recoveredOf(0, accepted(0, 1)));
+      expect(b.started).toEqual([castVote("prepare", 0, 1, D)]);
+      expect(codes(b.from(0, prePrepare(0, 1, c)))).toEqual(["EQUIVOCATION"]);
+    });
 
-  test("after choosing V, the primary rebuilds the same NEW-VIEW before it sends anything else", () => {
-    const viewChanges = [viewChangeOf(0, 1, [preparedOf(0, 1, D, [2, 3])]), viewChangeOf(1, 1), viewChangeOf(3, 1)];
-    const b = bench(configOf(1), recoveredOf(0, left(1), { type: "new-view", view: view(1), viewChanges }));
-    expect(b.started).toEqual([
-      { type: "new-view", view: view(1), viewChanges, proposals: [{ seq: seqNum(1), digest: D }] },
-    ]);
-    expect(b.status().active).toBe(false);
-    expect(types(b.own(newViewOf(1, viewChanges)))).toContain("view-entered");
-    expect(b.status().active).toBe(true);
-  });
+    test("after a prepared certificate, the replica resends PREPARE and COMMIT", () => {
+      const b = bench(configOf(1), recoveredOf(0, accepted(0, 1), prepared(preparedOf(0, 1, D, [1, 2]))));
+      expect(b.started).toEqual([castVote("prepare", 0, 1, D), castVote("commit", 0, 1, D)]);
+    });
 
-  test("after a NEW-VIEW, the replica is active in that view and accepts its proposals", () => {
-    const viewChanges = [viewChangeOf(0, 1), viewChangeOf(1, 1, [preparedOf(0, 1, D, [2, 3])]), viewChangeOf(3, 1)];
-    const signed = newViewOf(1, viewChanges);
-    const b = bench(
-      configOf(2),
-      recoveredOf(0, accepted(0, 1), left(1), { type: "new-view", view: view(1), viewChanges, signed }),
-    );
-    expect([b.status().view, b.status().active]).toEqual([1, true]);
-    expect(b.started).toContainEqual(castVote("prepare", 1, 1, D));
-    expect(b.started).not.toContainEqual(castVote("prepare", 0, 1, D));
-  });
+    test("after a prepared certificate, the replica's VIEW-CHANGE reports it", () => {
+      const certificate = preparedOf(0, 1, D, [1, 2]);
+      const b = bench(configOf(1), recoveredOf(0, accepted(0, 1), prepared(certificate)));
+      expect(b.tick(10).find((e: Effect) => e.type === "view-change")).toEqual(leaving(1, [certificate])[1]);
+    });
 
-  test("after a NEW-VIEW and its proposals, the primary does not propose the settled slots anew", () => {
-    const viewChanges = [viewChangeOf(0, 1), viewChangeOf(1, 1, [preparedOf(0, 1, D, [2, 3])]), viewChangeOf(3, 1)];
-    const signed = newViewOf(1, viewChanges);
-    const b = bench(
-      configOf(1),
-      recoveredOf(
-        0,
-        left(1),
-        { type: "new-view", view: view(1), viewChanges },
-        { type: "new-view", view: view(1), viewChanges, signed },
-        accepted(1, 1),
-      ),
-    );
-    expect(b.started).toEqual([]);
-    expect(b.request("b").find((e: Effect) => e.type === "pre-prepare")).toMatchObject({ view: 1, seq: 2 });
-  });
+    test("after leaving a view, the replica restarts inactive, resends the same VIEW-CHANGE and casts no vote", () => {
+      const certificate = preparedOf(0, 1, D, [1, 2]);
+      const b = bench(configOf(2), recoveredOf(0, accepted(0, 1), prepared(certificate), left(1, [certificate])));
+      expect(b.started).toEqual(leaving(1, [certificate]).slice(1));
+      expect([b.status().view, b.status().active]).toEqual([1, false]);
+      expect(acts(b.from(0, prePrepare(0, 2, c)))).toEqual([]);
+    });
 
-  test("after a checkpoint, the replica signs it again when the runtime reports it", () => {
-    const b = bench(configOf(1), recoveredOf(2, accepted(0, 1)));
-    expect(b.checkpointed(2)).toEqual(ownCheckpoint(2));
-  });
+    test("after choosing V, the primary rebuilds the same NEW-VIEW before it sends anything else", () => {
+      const viewChanges = [viewChangeOf(0, 1, [preparedOf(0, 1, D, [2, 3])]), viewChangeOf(1, 1), viewChangeOf(3, 1)];
+      const b = bench(
+        configOf(1),
+        recoveredOf(0, left(1), { type: "new-view", view: view(1), ...groundsFor(viewChanges) }),
+      );
+      expect(b.started).toEqual([
+        { type: "new-view", view: view(1), ...groundsFor(viewChanges), proposals: [{ seq: seqNum(1), digest: D }] },
+      ]);
+      expect(b.status().active).toBe(false);
+      expect(types(b.own(newViewOf(1, viewChanges)))).toContain("view-entered");
+      expect(b.status().active).toBe(true);
+    });
 
-  test("after a checkpoint proof, the records below it are ignored even if the log was not truncated", () => {
-    const b = bench(
-      configOf(1),
-      recoveredOf(
-        2,
-        accepted(0, 1),
-        accepted(0, 2),
-        prepared(preparedOf(0, 2, D, [1, 2])),
-        stable(2),
-        accepted(0, 3, c),
-      ),
-    );
-    expect(b.started).toEqual([castVote("prepare", 0, 3, c.digest)]);
-    expect([b.status().stableSeq, b.status().highWatermark]).toEqual([2, 6]);
-  });
+    test("after a NEW-VIEW, the replica is active in that view and accepts its proposals", () => {
+      const viewChanges = [viewChangeOf(0, 1), viewChangeOf(1, 1, [preparedOf(0, 1, D, [2, 3])]), viewChangeOf(3, 1)];
+      const signed = newViewOf(1, viewChanges);
+      const b = bench(
+        configOf(2),
+        recoveredOf(0, accepted(0, 1), left(1), {
+          type: "new-view",
+          view: view(1),
+          ...groundsFor(viewChanges),
+          signed,
+        }),
+      );
+      expect([b.status().view, b.status().active]).toEqual([1, true]);
+      expect(b.started).toContainEqual(castVote("prepare", 1, 1, D));
+      expect(b.started).not.toContainEqual(castVote("prepare", 0, 1, D));
+    });
 
-  test("after a decision that the durable state lacks, the slot is executed again from the log", () => {
-    const certificate = committedOf(0, 3, D, [0, 2, 3]);
-    const b = bench(configOf(1), recoveredOf(2, stable(2), accepted(0, 3), { type: "committed", certificate }));
-    expect(b.started).toEqual([executeOf(certificate, a, false)]);
-    const learned = bench(configOf(1), recoveredOf(2, stable(2), { type: "committed", certificate, batch: a }));
-    expect(learned.started).toEqual([executeOf(certificate, a, false)]);
-  });
-});
+    test("after a NEW-VIEW and its proposals, the primary does not propose the settled slots anew", () => {
+      const viewChanges = [viewChangeOf(0, 1), viewChangeOf(1, 1, [preparedOf(0, 1, D, [2, 3])]), viewChangeOf(3, 1)];
+      const signed = newViewOf(1, viewChanges);
+      const b = bench(
+        configOf(1),
+        recoveredOf(
+          0,
+          left(1),
+          { type: "new-view", view: view(1), ...groundsFor(viewChanges) },
+          { type: "new-view", view: view(1), ...groundsFor(viewChanges), signed },
+          accepted(1, 1),
+        ),
+      );
+      expect(b.started).toEqual([]);
+      expect(b.request("b").find((e: Effect) => e.type === "pre-prepare")).toMatchObject({ view: 1, seq: 2 });
+    });
+
+    test("after a checkpoint, the replica signs it again when the runtime reports it", () => {
+      const b = bench(configOf(1), recoveredOf(2, accepted(0, 1)));
+      expect(b.checkpointed(2)).toEqual(ownCheckpoint(2));
+    });
+
+    test("after a checkpoint proof, the records below it are ignored even if the log was not truncated", () => {
+      const b = bench(
+        configOf(1),
+        recoveredOf(
+          2,
+          accepted(0, 1),
+          accepted(0, 2),
+          prepared(preparedOf(0, 2, D, [1, 2])),
+          stable(2),
+          accepted(0, 3, c),
+        ),
+      );
+      expect(b.started).toEqual([castVote("prepare", 0, 3, c.digest)]);
+      expect([b.status().stableSeq, b.status().highWatermark]).toEqual([2, 6]);
+    });
+
+    test("after a decision that the durable state lacks, the slot is executed again from the log", () => {
+      const certificate = committedOf(0, 3, D, [0, 2, 3]);
+      const b = bench(configOf(1), recoveredOf(2, stable(2), accepted(0, 3), { type: "committed", certificate }));
+      expect(b.started).toEqual([executeOf(certificate, a, false)]);
+      const learned = bench(configOf(1), recoveredOf(2, stable(2), { type: "committed", certificate, batch: a }));
+      expect(learned.started).toEqual([executeOf(certificate, a, false)]);
+    });
+  },
+);
 
 describe("a log that reaches far beyond the durable state", () => {
   // With a slow state disk, this replica followed many decisions while its own checkpoint never became durable.
@@ -211,7 +226,10 @@ describe("a log that reaches far beyond the durable state", () => {
   });
 });
 
-describe("after the restart", () => {
+describe.each(BOTH_FORMS)("after the restart (profile %s)", (profile) => {
+  const { configOf, viewChangeOf } = under(profile);
+  const left = leftUnder(profile);
+
   test("the repeated votes count again, and the slot completes", () => {
     const b = bench(configOf(1), recoveredOf(0, accepted(0, 1)));
     b.own(frameOf(1, vote("prepare", 0, 1, D)));
@@ -230,7 +248,7 @@ describe("after the restart", () => {
     const records = [
       accepted(0, 1, c),
       left(1),
-      { type: "new-view", view: view(1), viewChanges, signed: newViewOf(1, viewChanges) } as const,
+      { type: "new-view", view: view(1), ...groundsFor(viewChanges), signed: newViewOf(1, viewChanges) } as const,
       proposed(1, 1),
     ];
     const b = bench(configOf(1), recoveredOf(0, ...records));
@@ -244,7 +262,12 @@ describe("after the restart", () => {
 
   test("the highest view in the log counts, whatever the order of the records", () => {
     const viewChanges = [0, 1, 3].map((id) => viewChangeOf(id, 1));
-    const entered: LogRecord = { type: "new-view", view: view(1), viewChanges, signed: newViewOf(1, viewChanges) };
+    const entered: LogRecord = {
+      type: "new-view",
+      view: view(1),
+      ...groundsFor(viewChanges),
+      signed: newViewOf(1, viewChanges),
+    };
     for (const records of [
       [left(2), entered, left(1)],
       [entered, left(1), left(2)],
@@ -260,7 +283,12 @@ describe("after the restart", () => {
 
   test("a proposal of a later view replaces that of an earlier one, whatever their order", () => {
     const viewChanges = [0, 1, 3].map((id) => viewChangeOf(id, 1));
-    const entered: LogRecord = { type: "new-view", view: view(1), viewChanges, signed: newViewOf(1, viewChanges) };
+    const entered: LogRecord = {
+      type: "new-view",
+      view: view(1),
+      ...groundsFor(viewChanges),
+      signed: newViewOf(1, viewChanges),
+    };
     for (const records of [
       [accepted(0, 1, c), entered, accepted(1, 1)],
       [accepted(1, 1), entered, accepted(0, 1, c)],
@@ -270,7 +298,8 @@ describe("after the restart", () => {
   });
 });
 
-describe("every crash point", () => {
+describe.each(BOTH_FORMS)("every crash point (profile %s)", (profile) => {
+  const { configOf, viewChangeOf } = under(profile);
   /**
    * Takes replica 2 through a proposal, a prepared certificate, a view change and a new view. Returns the effects in
    * order.

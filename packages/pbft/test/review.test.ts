@@ -5,6 +5,7 @@ import {
   acts,
   batchOf,
   bench,
+  BOTH_FORMS,
   checkpointOf,
   codes,
   commit,
@@ -13,17 +14,20 @@ import {
   decideSlot,
   digestOf,
   GENESIS,
+  groundsFor,
   newViewOf,
   persistPrePrepared,
+  preparedOf,
+  prepareSlot,
   prePrepare,
   prePrepareOf,
-  prepareSlot,
-  preparedOf,
   recoveredOf,
   rootOf,
   stableOf,
   statusOf,
+  toPrimary,
   types,
+  under,
   viewChangeOf,
 } from "./helpers.ts";
 
@@ -31,35 +35,41 @@ const B1 = batchOf("a");
 const B2 = batchOf("b");
 const EVIL = batchOf("evil");
 
-describe("a replica remembers its votes while its own checkpoint lags behind a certified one", () => {
-  /** Replica 3 has executed 1 and 2; the others certified checkpoint 2 while its own state is still being written. */
-  function waiting(): ReturnType<typeof bench> {
-    const b = bench(configOf(3));
-    decideSlot(b, 3, 0, 1, B1);
-    decideSlot(b, 3, 0, 2, B2);
-    for (const id of [0, 1, 2]) b.from(id, { type: "checkpoint", signed: checkpointOf(id, 2, rootOf(2)) });
-    expect(b.status()).toMatchObject({ stableSeq: 0, executedSeq: 2 });
-    return b;
-  }
+describe.each(BOTH_FORMS)(
+  "a replica remembers its votes while its own checkpoint lags behind a certified one (profile %s)",
+  (profile) => {
+    const { configOf } = under(profile);
+    /** Replica 3 has executed 1 and 2; the others certified checkpoint 2 while its own state is still being written. */
+    function waiting(): ReturnType<typeof bench> {
+      const b = bench(configOf(3));
+      decideSlot(b, 3, 0, 1, B1);
+      decideSlot(b, 3, 0, 2, B2);
+      for (const id of [0, 1, 2]) b.from(id, { type: "checkpoint", signed: checkpointOf(id, 2, rootOf(2)) });
+      expect(b.status()).toMatchObject({ stableSeq: 0, executedSeq: 2 });
+      return b;
+    }
 
-  test("a second proposal for a slot it voted in is equivocation, not a new slot", () => {
-    const effects = waiting().from(0, prePrepare(0, 2, EVIL));
-    expect(codes(effects)).toEqual(["EQUIVOCATION"]);
-    expect(types(effects)).not.toContain("vote");
-  });
+    test("a second proposal for a slot it voted in is equivocation, not a new slot", () => {
+      const effects = waiting().from(0, prePrepare(0, 2, EVIL));
+      expect(codes(effects)).toEqual(["EQUIVOCATION"]);
+      expect(types(effects)).not.toContain("vote");
+    });
 
-  test("its view-change still reports the certificates above its stable checkpoint", () => {
-    const b = waiting();
-    const left = acts(b.from(0, prePrepare(0, 1, EVIL))).find(
-      (e): e is Extract<Effect, { type: "view-change" }> => e.type === "view-change",
-    );
-    expect(left?.stable).toEqual(GENESIS);
-    expect(left?.prepared.map((p) => [p.prePrepare.body.seq, p.prePrepare.body.digest])).toEqual([
-      [1, B1.digest],
-      [2, B2.digest],
-    ]);
-  });
-});
+    test("its view-change still covers the slots above its stable checkpoint", () => {
+      const b = waiting();
+      const left = acts(b.from(0, prePrepare(0, 1, EVIL))).find(
+        (e): e is Extract<Effect, { type: "view-change" }> => e.type === "view-change",
+      );
+      expect(left?.stable).toEqual(GENESIS);
+      const listed = [
+        [1, B1.digest],
+        [2, B2.digest],
+      ];
+      const prepared = left?.prepared.map((p) => [p.prePrepare.body.seq, p.prePrepare.body.digest]);
+      expect([left?.done, prepared]).toEqual(profile === "current" ? [2, []] : [undefined, listed]);
+    });
+  },
+);
 
 test("slots that it only learnt, and that a certified checkpoint covers, are dropped while it catches up", () => {
   const b = bench(configOf(3));
@@ -126,7 +136,7 @@ test("after a restart, an own proposal is never paired with the pre-prepare of a
   const newView = {
     type: "new-view" as const,
     view: view(1),
-    viewChanges: [0, 1, 2].map((id) => viewChangeOf(id, 1)),
+    ...groundsFor([0, 1, 2].map((id) => viewChangeOf(id, 1))),
     signed: newViewOf(
       1,
       [0, 1, 2].map((id) => viewChangeOf(id, 1)),
@@ -137,16 +147,18 @@ test("after a restart, an own proposal is never paired with the pre-prepare of a
   expect(types(b.started)).toContain("pre-prepare");
 });
 
-describe("screening, before any signature is checked", () => {
+describe.each(BOTH_FORMS)("screening, before any signature is checked (profile %s)", (profile) => {
+  const { configOf, viewChangeOf } = under(profile);
+
   test("drops invalid certificates and messages about settled slots", () => {
     const b = bench(configOf(3));
     const screen = (message: Parameters<typeof b.engine.screen>[0]): string | undefined =>
       b.engine.screen(message)?.code;
     const short = preparedOf(0, 1, B1.digest, [1]);
-    expect(screen({ type: "view-change", signed: viewChangeOf(1, 1, [short]) })).toBe("VIEW_CHANGE_INVALID");
-    expect(
-      screen({ type: "view-change", signed: viewChangeOf(1, 1, [preparedOf(0, 1, B1.digest, [1, 2])]) }),
-    ).toBeUndefined();
+    expect(screen(toPrimary(viewChangeOf(1, 3, [short])))).toBe(
+      profile === "current" ? "CERTIFICATE_INVALID" : "VIEW_CHANGE_INVALID",
+    );
+    expect(screen(toPrimary(viewChangeOf(1, 3, [preparedOf(0, 1, B1.digest, [1, 2])])))).toBeUndefined();
     expect(screen({ type: "decision", certificate: committedOf(0, 1, B1.digest, [0, 0, 1]), batch: B1 })).toBe(
       "CERTIFICATE_INVALID",
     );
@@ -171,7 +183,9 @@ describe("screening, before any signature is checked", () => {
       5,
       [0, 1, 2].map((id) => viewChangeOf(id, 5)),
     );
-    const forged = { ...honest, body: { ...honest.body, viewChanges: conflicting } };
+    const certificates = [B1, B2].map(({ digest }) => preparedOf(0, 1, digest, [1, 2]));
+    const grounds = { viewChanges: conflicting, ...(profile === "current" && { certificates }) };
+    const forged = { ...honest, body: { ...honest.body, ...grounds } };
     expect(b.engine.screen({ type: "new-view", signed: forged })?.code).toBe("NEW_VIEW_INVALID");
   });
 

@@ -13,24 +13,24 @@ import {
   batchOf,
   bench,
   type Bench,
+  BOTH_FORMS,
   bundle,
   checkpointOf,
   commit,
   committedOf,
-  configOf,
   decideSlot,
   frameOf,
   newViewOf,
   preparedOf,
+  prepareSlot,
   prePrepare,
   prePrepareOf,
-  prepareSlot,
   rootOf,
   send,
   stableOf,
   statusOf,
   types,
-  viewChangeOf,
+  under,
   vote,
 } from "./helpers.ts";
 
@@ -43,7 +43,9 @@ const answers = (b: Bench, from: number, fields: Partial<Status>): readonly Peer
   b.from(from, statusOf(fields)).flatMap((e) => (e.type === "send" && e.to === from ? [e.message] : []));
 const flags = (...list: readonly number[]): { readonly slots: Uint8Array } => ({ slots: Uint8Array.from(list) });
 
-describe("sending STATUS", () => {
+describe.each(BOTH_FORMS)("sending STATUS (profile %s)", (profile) => {
+  const { configOf, viewChangeOf } = under(profile);
+
   test("happens every interval while something is outstanding, and a tenth as often while idle", () => {
     const b = bench(configOf(1, 4, parameters));
     expect(statuses(b.tickAll(100))).toHaveLength(2);
@@ -99,7 +101,9 @@ describe("sending STATUS", () => {
   });
 });
 
-describe("answering", () => {
+describe.each(BOTH_FORMS)("answering (profile %s)", (profile) => {
+  const { configOf, viewChangeOf } = under(profile);
+
   test("a peer that is up to date gets nothing", () => {
     const b = bench(configOf(1));
     decideSlot(b, 1, 0, 1, a);

@@ -1,6 +1,5 @@
 /** Tests the engine's side of state transfer: when it asks for a state, what it does meanwhile, and how it resumes. */
 import {
-  DEFAULT_PARAMETERS,
   digest,
   epoch,
   mintVerified,
@@ -25,19 +24,27 @@ import {
   type Vote,
   type Votes,
 } from "@narses/core";
+import { parametersOf, type Profile } from "@narses/core/internal";
 import { describe, expect, test } from "vitest";
 import { createEngine } from "../src/index.ts";
+import { BOTH_FORMS } from "./helpers.ts";
 
 const K = 4;
 const L = 8;
 const root = (mark: number): Digest => digest(mark.toString(16).padStart(64, "0"));
-const config: EngineConfig = {
+const configUnder = (profile: Profile): EngineConfig => ({
   self: replicaId(3),
   epoch: epoch(0),
   quorums: quorums(4),
-  parameters: { ...DEFAULT_PARAMETERS, checkpointInterval: K, logWindow: L, pipelineDepth: 4, requestTimeoutTicks: 20 },
+  parameters: {
+    ...parametersOf(profile),
+    checkpointInterval: K,
+    logWindow: L,
+    pipelineDepth: 4,
+    requestTimeoutTicks: 20,
+  },
   genesisRoot: root(0),
-};
+});
 const tools: EngineTools = {
   makeBatch: () => {
     throw new TypeError("a backup makes no batch");
@@ -81,8 +88,9 @@ const transferred = (s: StableCheckpoint): Input => ({ type: "transferred", stab
 function started(
   records: readonly LogRecord[] = [],
   executedSeq = 0,
+  profile: Profile = "current",
 ): { engine: OrderingEngine; first: readonly Effect[] } {
-  const engine = createEngine(config, tools, { records, executedSeq: seqNum(executedSeq) });
+  const engine = createEngine(configUnder(profile), tools, { records, executedSeq: seqNum(executedSeq) });
   return { engine, first: engine.step({ type: "start", wallMs: 0 }) };
 }
 
@@ -104,6 +112,11 @@ const adopted = (s: StableCheckpoint): readonly Effect[] => [
   { type: "persist", record: { type: "stable", stable: s }, lazy: false },
   { type: "truncate", seq: s.seq },
 ];
+/** A compact report promises the decisions of the executed slots, so they are made durable after a transfer. */
+const remembered = (profile: Profile, slots: readonly number[]): readonly Effect[] =>
+  profile === "current"
+    ? slots.map((seq) => ({ type: "persist", record: { type: "committed", certificate: committed(seq) }, lazy: false }))
+    : [];
 
 /** Executes null slots `first` … `last` with their checkpoints. Each root is the slot's number plus `wrong`. */
 function execute(engine: OrderingEngine, first: number, last: number, wrong = 0): readonly Effect[] {
@@ -260,27 +273,31 @@ describe("a replica that is behind", () => {
     ]);
   });
 
-  test("executes nothing during the transfer, and afterwards executes the slots decided above the target", () => {
-    const { engine } = started();
-    engine.step(stableFrom(0, stable(12)));
-    expect(
-      [decision(13), decision(14), decision(1)].flatMap((input) =>
-        quiet(engine.step(input)).filter((e) => e.type !== "persist"),
-      ),
-    ).toEqual([]);
-    const effects = engine.step(transferred(stable(12)));
-    expect(effects).toEqual([
-      ...adopted(stable(12)),
-      ...[13, 14].map((seq) => ({
-        type: "execute",
-        seq,
-        batch: undefined,
-        certificate: committed(seq),
-        checkpoint: false,
-      })),
-    ]);
-    expect(engine.step(executed(13))).toEqual([]);
-  });
+  test.each(BOTH_FORMS)(
+    "executes nothing during the transfer, and afterwards executes the slots decided above the target (profile %s)",
+    (profile) => {
+      const { engine } = started([], 0, profile);
+      engine.step(stableFrom(0, stable(12)));
+      expect(
+        [decision(13), decision(14), decision(1)].flatMap((input) =>
+          quiet(engine.step(input)).filter((e) => e.type !== "persist"),
+        ),
+      ).toEqual([]);
+      const effects = engine.step(transferred(stable(12)));
+      expect(effects).toEqual([
+        ...remembered(profile, [13, 14]),
+        ...adopted(stable(12)),
+        ...[13, 14].map((seq) => ({
+          type: "execute",
+          seq,
+          batch: undefined,
+          certificate: committed(seq),
+          checkpoint: false,
+        })),
+      ]);
+      expect(engine.step(executed(13))).toEqual([]);
+    },
+  );
 
   test("does not suspect the primary during the transfer", () => {
     const { engine } = started();
@@ -325,26 +342,30 @@ describe("a diverged replica", () => {
     expect(engine.step({ type: "checkpointed", seq: seqNum(8), root: root(908) })).toEqual([]);
   });
 
-  test("returns to the certified slot after the repair, executes again, and signs no second root for a slot", () => {
-    const { engine } = started();
-    const effects = execute(engine, 1, 9, 900);
-    expect(effects.filter((e) => e.type === "checkpoint")).toEqual([
-      { type: "checkpoint", seq: 4, root: root(904) },
-      { type: "checkpoint", seq: 8, root: root(908) },
-    ]);
-    engine.step(stableFrom(0, stable(4)));
-    expect(engine.step(transferred(stable(4)))).toMatchObject([
-      ...adopted(stable(4)),
-      ...[5, 6, 7, 8, 9].map((seq) => ({ type: "execute", seq })),
-    ]);
-    for (let seq = 5; seq <= 8; seq++) engine.step(executed(seq));
-    expect(engine.step({ type: "checkpointed", seq: seqNum(8), root: root(8) })).toEqual([]);
-    expect(engine.step(stableFrom(0, stable(8)))).toEqual(adopted(stable(8)));
-    engine.step(executed(9));
-    expect(execute(engine, 10, 12).filter((e) => e.type === "checkpoint")).toEqual([
-      { type: "checkpoint", seq: 12, root: root(12) },
-    ]);
-  });
+  test.each(BOTH_FORMS)(
+    "returns to the certified slot after the repair, executes again, and signs no second root for a slot (profile %s)",
+    (profile) => {
+      const { engine } = started([], 0, profile);
+      const effects = execute(engine, 1, 9, 900);
+      expect(effects.filter((e) => e.type === "checkpoint")).toEqual([
+        { type: "checkpoint", seq: 4, root: root(904) },
+        { type: "checkpoint", seq: 8, root: root(908) },
+      ]);
+      engine.step(stableFrom(0, stable(4)));
+      expect(engine.step(transferred(stable(4)))).toMatchObject([
+        ...remembered(profile, [5, 6, 7, 8, 9]),
+        ...adopted(stable(4)),
+        ...[5, 6, 7, 8, 9].map((seq) => ({ type: "execute", seq })),
+      ]);
+      for (let seq = 5; seq <= 8; seq++) engine.step(executed(seq));
+      expect(engine.step({ type: "checkpointed", seq: seqNum(8), root: root(8) })).toEqual([]);
+      expect(engine.step(stableFrom(0, stable(8)))).toEqual(adopted(stable(8)));
+      engine.step(executed(9));
+      expect(execute(engine, 10, 12).filter((e) => e.type === "checkpoint")).toEqual([
+        { type: "checkpoint", seq: 12, root: root(12) },
+      ]);
+    },
+  );
 });
 
 describe("after a restart", () => {

@@ -357,7 +357,7 @@ class Play {
           >
         ).signed;
       case "view-change":
-        return viewChangeOf(self, effect.view, effect.prepared, effect.stable);
+        return viewChangeOf(self, effect.view, effect.prepared, effect.stable, effect.done);
       default:
         return undefined;
     }
