@@ -960,6 +960,9 @@ importers:
         specifier: workspace:*
         version: link:..
     devDependencies:
+      '@vitest/runner':
+        specifier: 4.1.12
+        version: 4.1.12
       esbuild:
         specifier: 0.28.2
         version: 0.28.2
