@@ -17,7 +17,6 @@ import { Recorded } from "./paper-stage.ts";
 
 const TIMEOUT = 30;
 const PARAMETERS = {
-  compactViewChange: true,
   checkpointInterval: 8,
   logWindow: 16,
   statusIntervalTicks: 4,

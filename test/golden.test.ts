@@ -2,7 +2,7 @@
  * Replays the scenarios under golden/ and compares them with their recorded outcomes. `GOLDEN_REWRITE=1 pnpm vitest run
  * test/golden.test.ts` records the outcomes again.
  */
-import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { LEGEND } from "@narses/simulator";
 import { replay } from "./golden/script.ts";
@@ -17,9 +17,16 @@ describe("golden traces", () => {
   test.each(files)("%s", (name) => {
     const url = new URL(name, directory);
     const text = readFileSync(url, "utf8");
-    const replayed = replay(text);
+    const replayed = replay(text, "current");
     if (rewrite) writeFileSync(url, replayed);
     else expect(replayed).toBe(text);
+  });
+
+  // The folder 0.3 holds the traces that differ under that release. They are never recorded again.
+  test.each(files)("%s (profile 0.3)", (name) => {
+    const released = new URL(`0.3/${name}`, directory);
+    const text = readFileSync(existsSync(released) ? released : new URL(name, directory), "utf8");
+    expect(replay(text, "0.3")).toBe(text);
   });
 
   test("every file explains its purpose and has at least three outcomes", () => {

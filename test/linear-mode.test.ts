@@ -2,7 +2,7 @@
 import { NULL_DIGEST, replicaId, seqNum, view, type Votes } from "@narses/core";
 import type { Envelope } from "@narses/simulator";
 import { describe, expect, test } from "vitest";
-import { Recorded } from "./paper-stage.ts";
+import { BOTH_FORMS, Recorded } from "./paper-stage.ts";
 
 const PARAMETERS = {
   linear: true,
@@ -154,6 +154,9 @@ test.each(["committed", "decision"] as const)("a primary relays what it learns f
 });
 
 describe("the slots that a new view carries over", () => {
+  const isOldNews = ({ message }: Envelope) =>
+    message.type === "decision" || (message.type === "votes" && message.signed.body.votes[0]?.view === 0);
+
   /** Replaces the primary, and stops the clocks as soon as view 1 has begun. Returns the messages that were sent. */
   function failOver(stage: Recorded, isLost: (envelope: Envelope) => boolean = () => false) {
     const sent: Envelope["message"][] = [];
@@ -172,28 +175,43 @@ describe("the slots that a new view carries over", () => {
     return sent;
   }
 
-  test("need no relayed certificates, and the new primary is not blamed for that", () => {
+  test.each(BOTH_FORMS)(
+    "need no relayed certificates, and the new primary is not blamed for that (profile %s)",
+    (profile) => {
+      const stage = new Recorded(4, { profile, parameters: PARAMETERS });
+      orderSlowly(stage, 20, () => false);
+      const relayed = failOver(stage).flatMap((message) =>
+        message.type === "prepared" ? [message.certificate.prePrepare.body.seq] : [],
+      );
+      expect(new Set(relayed)).toEqual(new Set([21]));
+      for (let tick = 0; tick < 200; tick++) {
+        for (const id of [1, 2, 3]) stage.tick(id);
+        stage.pass();
+      }
+      expect([stage.executed(3).length, stage.shell(3).status().view]).toEqual([21, 1]);
+    },
+  );
+
+  test("are decided without a relayed certificate if no backup had decided them", () => {
     const stage = stageOf(4);
-    orderSlowly(stage, 20, () => false);
-    const relayed = failOver(stage).flatMap((message) =>
-      message.type === "prepared" ? [message.certificate.prePrepare.body.seq] : [],
-    );
-    expect(new Set(relayed)).toEqual(new Set([21]));
-    for (let tick = 0; tick < 200; tick++) {
-      for (const id of [1, 2, 3]) stage.tick(id);
-      stage.pass();
-    }
-    expect([stage.executed(3).length, stage.shell(3).status().view]).toEqual([21, 1]);
+    stage.pass();
+    stage.request(0, stage.makeBundle());
+    stage.pass(({ message }) => message.type !== "committed");
+    stage.drop();
+    const sent = failOver(stage, isOldNews);
+    expect(stage.votes(3, "commit")).toContain("v1 n1");
+    expect(sent.filter((message) => message.type === "committed" && message.certificate.seq === 1)).toEqual([]);
+    expect(stage.executed(3)).toEqual([1, 2]);
   });
 
-  test("are decided at once by the backups, even if the new primary had already decided them", () => {
-    const stage = stageOf(4);
+  test("are decided at once by the backups, even if the new primary had already decided them (profile 0.3)", () => {
+    // The compact form does not carry over a slot that the new primary has executed. It sends the decision instead.
+    const stage = new Recorded(4, { profile: "0.3", parameters: PARAMETERS });
     stage.pass();
     stage.request(0, stage.makeBundle());
     stage.pass(({ to, message }) => message.type !== "committed" || to === 1);
     stage.drop();
-    const isOldVote = ({ message }: Envelope) => message.type === "votes" && message.signed.body.votes[0]?.view === 0;
-    failOver(stage, (envelope) => envelope.message.type === "decision" || isOldVote(envelope));
+    failOver(stage, isOldNews);
     expect(stage.executed(3)).toEqual([1, 2]);
   });
 });

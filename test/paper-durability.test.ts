@@ -3,14 +3,15 @@
  */
 import { describe, expect, test } from "vitest";
 import type { Effect } from "@narses/core";
-import { Recorded } from "./paper-stage.ts";
+import type { Profile } from "@narses/core/internal";
+import { BOTH_FORMS, Recorded } from "./paper-stage.ts";
 
 /**
  * Returns a run with every kind of signed message. It has three batches, a checkpoint, a view change with a prepared
  * slot, and one more batch.
  */
-function eventful(): Recorded {
-  const stage = new Recorded(4);
+function eventful(profile: Profile): Recorded {
+  const stage = new Recorded(4, { profile });
   for (let i = 0; i < 3; i++) stage.order();
   stage.request(0, stage.makeBundle());
   stage.pass(({ message }) => !(message.type === "votes" && message.signed.body.votes[0]?.phase === "commit"));
@@ -41,8 +42,8 @@ function precedes(
   return count;
 }
 
-describe("the order of persisting and sending", () => {
-  const stage = eventful();
+describe.each(BOTH_FORMS)("the order of persisting and sending (profile %s)", (profile) => {
+  const stage = eventful(profile);
 
   test("(v, n, D) and its payload are durable before PRE-PREPARE is sent", () => {
     expect(
@@ -125,7 +126,7 @@ describe("the order of persisting and sending", () => {
   });
 
   test("CHECKPOINT is sent only after the runtime reports that the state is durable", () => {
-    const held = new Recorded(4, { holdCheckpoints: true });
+    const held = new Recorded(4, { profile, holdCheckpoints: true });
     for (let i = 0; i < 2; i++) held.order();
     expect(held.acts(0).some((e) => e.type === "checkpoint")).toBe(false);
     held.checkpointDurable(0);

@@ -16,6 +16,7 @@ import {
   type ViewChange,
   type Votes,
 } from "@narses/core";
+import { compactContents, type Profile, switchesOf } from "@narses/core/internal";
 import { Stage, STAGE_WALL_MS, type StageOptions } from "@narses/simulator";
 
 /** Small parameters for tests, with K = 2 and L = 4. STATUS is sent so rarely that it does not disturb them. */
@@ -29,12 +30,18 @@ const PARAMETERS = {
   statusIntervalTicks: 1_000,
 };
 
+/** The current profile has the compact view change. Release 0.3 is the last one with the view change of the paper. */
+export const BOTH_FORMS = ["current", "0.3"] as const;
+
 export class Recorded extends Stage {
   readonly effects: ReadonlyMap<ReplicaId, Effect[]>;
   readonly signed: ReadonlyMap<ReplicaId, SignedBody[]>;
   readonly answered: (readonly [ReplicaId, Digest, string])[];
 
-  constructor(n: number, options: Partial<StageOptions> = {}) {
+  constructor(
+    n: number,
+    { profile = "current", ...options }: Partial<StageOptions> & { readonly profile?: Profile } = {},
+  ) {
     const ids = Array.from({ length: n }, (_, id) => replicaId(id));
     const effects = new Map(ids.map((id) => [id, [] as Effect[]]));
     const signed = new Map(ids.map((id) => [id, [] as SignedBody[]]));
@@ -42,7 +49,7 @@ export class Recorded extends Stage {
     super({
       n,
       ...options,
-      parameters: { ...PARAMETERS, ...options.parameters },
+      parameters: { ...switchesOf(profile), ...PARAMETERS, ...options.parameters },
       onEffect: (id, effect) => void effects.get(id)?.push(effect),
       onSigned: (id, { body }) => void signed.get(id)?.push(body),
       onAnswer: (id, { answer }) => void answered.push([id, answer.bundle, answer.result]),
@@ -155,7 +162,7 @@ export class Recorded extends Stage {
   }
 
   viewChange(from: number, v: number): PeerMessage {
-    const { epoch, genesisRoot } = this.config(from);
+    const { epoch, genesisRoot, parameters } = this.config(from);
     const body: ViewChange = {
       type: "view-change",
       epoch,
@@ -163,6 +170,7 @@ export class Recorded extends Stage {
       view: view(v),
       stable: { seq: seqNum(0), root: genesisRoot, proof: [] },
       prepared: [],
+      ...(parameters.compactViewChange === true && compactContents({ done: seqNum(0), claims: [] })),
     };
     return { type: "view-change", signed: this.signer(from).sign(body) };
   }

@@ -5,6 +5,7 @@
  */
 import { describe, expect, test } from "vitest";
 import type { PeerMessage, ReplicaId } from "@narses/core";
+import { switchesOf } from "@narses/core/internal";
 import { Stage } from "@narses/simulator";
 
 const BATCHES = 20;
@@ -27,7 +28,7 @@ function run(n: number, mergeVotes = false): Counts {
   const stage = new Stage({
     n,
     mergeVotes,
-    parameters: { checkpointInterval: K, logWindow: 2 * K, pipelineDepth: 1 },
+    parameters: { ...switchesOf("current"), checkpointInterval: K, logWindow: 2 * K, pipelineDepth: 1 },
     onSigned: (_id: ReplicaId, signed) => bump(signatures, signed.body.type),
   });
   for (let i = 0; i < BATCHES; i++) {

@@ -31,6 +31,7 @@ import {
   seqNum,
   view,
 } from "@narses/core";
+import { type Profile, switchesOf } from "@narses/core/internal";
 import {
   formatEffect,
   formatInput,
@@ -47,6 +48,7 @@ import {
 const SILENT: ReadonlySet<Input["type"]> = new Set(["start", "tick", "own", "executed"]);
 
 class Interpreter {
+  private readonly profile: Profile;
   private stage: Stage | undefined;
   private lines: string[] = [];
   private loud = true;
@@ -55,6 +57,10 @@ class Interpreter {
   private header: string | undefined;
   private readonly names = new Map<Digest, string>();
   private readonly bundles = new Map<string, Bundle>();
+
+  constructor(profile: Profile) {
+    this.profile = profile;
+  }
 
   /** Runs one command; returns the lines it led to. */
   run(command: string): readonly string[] {
@@ -166,6 +172,7 @@ class Interpreter {
       mergeVotes: given.has("merge"),
       holdCheckpoints: given.has("hold"),
       parameters: {
+        ...switchesOf(this.profile),
         checkpointInterval: number("K", 2),
         logWindow: number("L", 4),
         pipelineDepth: number("depth", 1),
@@ -261,8 +268,8 @@ function filter(words: readonly string[]): (envelope: Envelope) => boolean {
  * Runs the script and returns it with fresh outcomes. The result equals the argument exactly when no outcome has
  * changed.
  */
-export function replay(text: string): string {
-  const interpreter = new Interpreter();
+export function replay(text: string, profile: Profile): string {
+  const interpreter = new Interpreter(profile);
   const out: string[] = [];
   let commands: string[] = [];
   let inOutcome = false;
