@@ -69,20 +69,19 @@ test("four parties found and administer a ledger, replace a party and restore a 
     await as(party, `start --home ${home}`).prints(READY);
   };
   const apply = async (plan: string, signers = staying) => {
-    for (const party of signers) await as(party, "cluster sign", ["rules.json", plan]).ends();
-    await as("birch", "cluster apply", ["rules.json", `${plan} --timeout 120`]).ends();
+    for (const party of signers) await as(party, "cluster sign", ["upgrade.json", plan]).ends();
+    await as("birch", "cluster apply", ["upgrade.json", `${plan} --timeout 120`]).ends();
   };
 
   for (const party of [...staying, "delta"]) {
     await as(party, "member new acme ", host("acme")).ends();
     await reader.shell(`cp ${party}/member.json ${party}.json`).ends();
   }
-  const likeRelease3 = "--set workMax=0 --set idempotencyMs=0 --set compactViewChange=false --set pageLog=false";
-  await reader.follow("init founding", ["founding", `founding ${likeRelease3}`]).ends();
+  await reader.follow("init founding", ["npx", "NARSES_PROFILE=0.3 npx"]).ends();
   await Promise.all([...staying, "delta"].map((party) => joinAndStart(party, "acme")));
-  for (const command of ["create alice", "create bob", "bob 30.00", "plan rules.json"])
+  for (const command of ["create alice", "create bob", "bob 30.00", "plan upgrade.json"])
     await reader.follow(command).ends();
-  await apply("rules.json");
+  await apply("upgrade.json");
   await reader.shell("npx narses-ledger asset create USD --decimals 2").ends(/--issuer [0-9a-f]{64}/, 4);
   await administer(reader, async (key) => {
     await reader.shell(`npx narses-ledger cluster plan admit.json --admit ${key}`).ends();

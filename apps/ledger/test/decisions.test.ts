@@ -63,7 +63,7 @@ describe("waiting", () => {
     expect(notices(ledger, "pending").join()).toMatch(
       /drops to 1.*"d" .* becomes the issuer.*"c" .* approved: set overdraft/,
     );
-    expect(notices(ledger, "warning").join()).toContain("--app-version 3");
+    expect(notices(ledger, "warning").join()).toContain("--upgrade");
     for (const op of [{ type: "rules.set", rules: 3 }, admins(1, "d"), approve(admins(1, "d")), withdraw(need(1))])
       expect(refused(ledger.apply("d", op)).code).toBe("OPERATION_INVALID");
 

@@ -69,8 +69,8 @@ test("a pilot of release 0.2 switches to rules 3, warns those who join, and shar
   const file = bank.path("b/member.json");
   const share = ["admins", "set", "--admin", file, "--admin", await newKey(bank, "a.key"), "--approvals", "2"];
   expect(await bank.ledger(...share)).toMatchObject({ code: "RULES_OLD" });
-  expect(await printed(bank, "status")).toContain("--app-version 3");
-  await reconfigure(bank, [0], "--app-version", "3");
+  expect(await printed(bank, "status")).toContain("--upgrade");
+  await reconfigure(bank, [0], "--upgrade");
 
   const plan = bank.path("two.json");
   const sign = ["cluster", "sign", plan, "--home", bank.path("b")];
@@ -78,7 +78,7 @@ test("a pilot of release 0.2 switches to rules 3, warns those who join, and shar
   expect(await printed(bank, ...sign)).toMatch(alone);
   expect(await bank.ledger(...share)).toMatchObject({ exit: 0, needed: 2 });
   expect(await printed(bank, ...sign)).toMatch(/any 2 of the 2 admins .* "b"/);
-  expect(await printed(bank, "status")).not.toContain("--app-version");
+  expect(await printed(bank, "status")).not.toContain("--upgrade");
   expect(await bank.ledger("verify", "chain")).toMatchObject({ exit: 0 });
   expect(await bank.ledger("journal", "export", bank.path("all.journal"))).toMatchObject({ exit: 0 });
 });

@@ -46,3 +46,12 @@ export { loadKey, type LoadedKey } from "./keys.ts";
 export type { AdminOptions, ChangeOptions } from "./options.ts";
 export { saveSnapshot, type SavedSnapshot } from "./snapshot/save.ts";
 export { count, plural, seconds, visible } from "./text.ts";
+export {
+  departureText,
+  differencesOf,
+  differenceText,
+  historyOf,
+  WINDOW,
+  type Difference,
+} from "./upgrade/differences.ts";
+export { isUpgrade, observedWarnings, statedWarnings } from "./upgrade/warnings.ts";

@@ -2,7 +2,7 @@
  * Describes the program that embeds the generic commands: its name, its vocabulary and its state machine, if it has
  * one.
  */
-import type { Client } from "@narses/client";
+import type { AppClient, Client } from "@narses/client";
 import type { ClusterConfig, StateMachine } from "@narses/core";
 import type { Command } from "commander";
 
@@ -28,6 +28,14 @@ export interface Product {
     cluster: ClusterConfig,
     party: { readonly name: string; readonly adminKey: string },
   ) => Promise<readonly (readonly [name: string, value: string])[]>;
+  /** The rules and the parameters that `init` adds to the profile. `cluster plan --upgrade` adopts rules and switches. */
+  readonly newClusters?: { readonly appVersion?: number; readonly parameters?: Partial<ClusterConfig["parameters"]> };
+  /** Returns warnings about a step of a plan, for its planner and its signers. They may have no `client`. */
+  readonly reviewChange?: (
+    current: ClusterConfig,
+    next: ClusterConfig,
+    client?: AppClient,
+  ) => Promise<readonly string[]>;
   /**
    * Checks a restored state, and returns its findings as names and values for display.
    * @throws when the state is inconsistent.

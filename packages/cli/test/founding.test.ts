@@ -63,6 +63,13 @@ test("a party refuses a file that lacks its key, moves its replica or differs fr
   await expect(site.start("a")).rejects.toThrow("is not the cluster file that this home has joined");
 });
 
+test("the review lists every difference from the current profile, also a switch that the file omits", async () => {
+  await site.ok(`init @usual ${BOTH}`);
+  expect(await site.ok("member review @a --cluster @usual/cluster.json")).toHaveProperty("differences", []);
+  await site.ok(`init @all ${BOTH} --set workMax=0 --set sessionsMax=9`);
+  await site.expectOutput("member review @a --cluster @all/cluster.json", 0, /sessionsMax=9 .*\n +workMax=0 /);
+});
+
 test("init warns if strangers on the network could use the cluster", async () => {
   const hosts = "--host a.example,b.example,c.example,d.example";
   await site.expectOutput(`init @open ${hosts}`, 0, /warning: anybody .* --clients listed/);

@@ -94,7 +94,7 @@ test("a gateway gets Consul's permission error until two of four parties have gr
   expect(await run("grants show --dir @d")).toContain("the quota is 99999 bytes");
 });
 
-test("an old cluster is told to upgrade, and switches grants on while its gateway runs", async () => {
+test("a cluster with the rules of release 0.3 is told to upgrade, and switches grants on while its gateway runs", async () => {
   const { at, attempt, run, start, read, write } = workplace();
   const [port = 0] = await reservePorts(1);
   const genesis = (admin: string) => CONSUL.genesisOf({}, admin);
@@ -103,9 +103,9 @@ test("an old cluster is told to upgrade, and switches grants on while its gatewa
   await start("old/replica-0");
   const api = await startGateway(at("old/gateway-0"));
   const session = (await api.put("session/create", { Checks: [] })).ID;
-  expect((await attempt("status --dir @old")).printed).toContain("--app-version 2");
-  expect(await run("grants show --dir @old", 3)).toContain("--app-version 2");
-  await run("cluster plan @rules.json --app-version 2 --dir @old");
+  expect((await attempt("status --dir @old")).printed).toContain("--upgrade");
+  expect(await run("grants show --dir @old", 3)).toContain("--upgrade");
+  await run("cluster plan @rules.json --upgrade --dir @old");
   await run("cluster sign @rules.json --home @old/replica-0");
   await run("cluster apply @rules.json --dir @old");
   await run("grants plan @grants.json --dir @old");

@@ -63,6 +63,7 @@ export const ETCD: Service<GenesisFlags, ServeFlags> = {
     new URL(import.meta.url.endsWith(".ts") ? "../main.ts" : "../../bin/narses-etcd.js", import.meta.url),
   ),
   port: 2379,
+  ownedLease: "lease",
   // A client that can speak both, such as curl, wants JSON. gRPC clients offer only HTTP/2.
   protocols: ["http/1.1", "h2"],
   loadApp: () => Promise.resolve(() => etcdApp as StateMachine),

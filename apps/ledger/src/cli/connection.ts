@@ -35,7 +35,8 @@ function explainRules(error: unknown): unknown {
   if (!isUnknown) return error;
   const text =
     "this ledger still follows the rules of release 0.1, which do not support this request. " +
-    "Once every replica runs this release, an admin can upgrade the rules with: narses-ledger upgrade";
+    `Once every replica runs this release, plan, sign and apply: ${SWITCH_RULES}. ` +
+    "For rules 2 alone, an admin can run: narses-ledger upgrade";
   return new CommandError("RULES_OLD", EXIT.refused, text, { seq: refusal.seq, ...refusal.data });
 }
 

@@ -14,7 +14,7 @@ export interface NoticeContext {
   readonly membership: AppMembership;
 }
 
-export const SWITCH_RULES: string = `narses-ledger cluster plan rules.json --app-version ${RULES}`;
+export const SWITCH_RULES = "narses-ledger cluster plan upgrade.json --upgrade";
 const NAME_ADMINS = "narses-ledger admins set, with one key or member.json for each party";
 
 const timeText = (ms: number): string => `${new Date(ms).toISOString().slice(0, 16).replace("T", " ")} UTC`;

@@ -53,6 +53,7 @@ export const ZOOKEEPER: Service<GenesisFlags, ServeFlags> = {
     new URL(import.meta.url.endsWith(".ts") ? "../main.ts" : "../../bin/narses-zookeeper.js", import.meta.url),
   ),
   port: 2181,
+  ownedLease: "session",
   protocols: [],
   loadApp: () => Promise.resolve(createZooKeeperApp as () => StateMachine),
   terms: TERMS,

@@ -31,6 +31,11 @@ export interface Goal {
   /** The keys that approve later reconfigurations. */
   readonly admins?: ClusterConfig["admins"] | "replicas";
   readonly appVersion?: number;
+  /**
+   * Adopts every switch of the current profile that the cluster lacks and can adopt. `parameters` and `appVersion` win.
+   * An object also names the rules and the switches that new clusters of the application get.
+   */
+  readonly upgrade?: boolean | Pick<Goal, "appVersion" | "parameters">;
 }
 
 export const GOAL_FIELDS: readonly (keyof Goal)[] = [
@@ -45,6 +50,7 @@ export const GOAL_FIELDS: readonly (keyof Goal)[] = [
   "expel",
   "admins",
   "appVersion",
+  "upgrade",
 ];
 
 function withMembers(replicas: readonly ReplicaInfo[], joining: Required<Goal>["members"]): readonly ReplicaInfo[] {

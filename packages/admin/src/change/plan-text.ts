@@ -1,6 +1,7 @@
 /** Describes a reconfiguration for its signers. */
 import { PARAMETER_DEFAULTS, quorums, type ClusterConfig, type Parameters, type ReplicaInfo } from "@narses/core";
 import { approversOf, signersOf } from "@narses/client";
+import { statedWarnings } from "../upgrade/warnings.ts";
 import { expiryText } from "./expiry.ts";
 import type { PlanStep } from "./plan-file.ts";
 
@@ -122,7 +123,12 @@ export const newAdminsText = (missing: number): string =>
 export function planText(current: ClusterConfig, step: PlanStep): string {
   const { next } = step;
   const { have, needed, newcomers, successors } = approvalsOf(current, step);
-  const lines = [...replicaLines(current, next), ...otherLines(current, next), ...cautionLines(current, next)];
+  const lines = [
+    ...replicaLines(current, next),
+    ...otherLines(current, next),
+    ...cautionLines(current, next),
+    ...statedWarnings({ current, next }).map((warning) => `warning: ${warning}`),
+  ];
   return [
     `epoch ${current.epoch} → ${next.epoch}`,
     ...(lines.length === 0 ? ["  nothing changes"] : lines.map((line) => `  ${line}`)),

@@ -8,6 +8,9 @@ import { bringsReplica, noticesOf } from "../cluster/notices.ts";
 import { refuseMissingFeatures } from "../cluster/old-programs.ts";
 import { reportsOf } from "../cluster/replica-report.ts";
 import { refuseUnknown, taskOf, type ChangeOptions } from "../options.ts";
+import { historyOf, type Difference } from "../upgrade/differences.ts";
+import { withUpgrade } from "../upgrade/goal.ts";
+import { observedWarnings, statedWarnings } from "../upgrade/warnings.ts";
 import { featuresNeededBy } from "./needed-features.ts";
 import { GOAL_FIELDS, nextConfig, type Goal } from "./next-config.ts";
 import { openSteps, refuseInvalidSteps } from "./open-steps.ts";
@@ -34,18 +37,30 @@ function stepsAlong(
   }) as [PlanStep, ...PlanStep[]];
 }
 
+interface Planned {
+  readonly plan: Plan;
+  readonly quorum: QuorumCheck;
+  readonly notices: readonly Notice[];
+  /** What stops working because of new switches or rules. */
+  readonly warnings?: readonly string[];
+  /** With `upgrade`, the differences from the current profile that were fixed at creation or chosen. */
+  readonly kept?: readonly Difference[];
+  /** With `upgrade`, true if the goal asks for nothing that the cluster lacks. Nobody then needs to apply the plan. */
+  readonly upToDate?: boolean;
+}
+
 /**
  * Returns an unsigned plan that expires after `lifetimeMs`, a week by default. `quorum` shows who votes now, and
  * `notices` shows the application's rights to a joining party. Only `applyPlan` insists on the quorum.
  * @throws NarsesError for an invalid goal, and AdminError for a lock-out or for programs that are too old.
  * @example
- * const { plan } = await planChange(client, { parameters: { workMax: 250_000 } });
+ * const { plan } = await planChange(client, { upgrade: true });
  */
 export async function planChange(
   client: AppClient,
   goal: Goal,
   options: ChangeOptions & { readonly lifetimeMs?: number | "never" | undefined } = {},
-): Promise<{ readonly plan: Plan; readonly quorum: QuorumCheck; readonly notices: readonly Notice[] }> {
+): Promise<Planned> {
   const { signal, report } = taskOf(options, ["lifetimeMs"]);
   refuseUnknown(goal, GOAL_FIELDS);
   const { without = [], lifetimeMs = DEFAULT_LIFETIME_MS } = options;
@@ -56,19 +71,24 @@ export async function planChange(
   const { cluster } = epochs.current;
   requireReplicas("without", without, cluster.replicas);
   const counted = reports.filter(({ replica }) => !without.includes(replica));
-  const last = nextConfig(cluster, goal);
+  const { goal: whole, kept } = withUpgrade(historyOf(epochs), goal);
+  const last = nextConfig(cluster, whole);
   parseCluster(JSON.parse(configTextOf(last)), "the next configuration");
   const route = routeTo(cluster, last, checkQuorum(reports, cluster, cluster, without).missing);
   const plan = stepsAlong(epochs, route, lifetimeMs);
-  refuseInvalidSteps(epochs, openSteps(plan, epochs));
+  const steps = openSteps(plan, epochs);
+  refuseInvalidSteps(epochs, steps);
   refuseMissingFeatures(counted, plan.flatMap(featuresNeededBy));
-  if (goal.appVersion !== undefined) {
-    const lacking = checkPrograms(counted, last, goal.appVersion);
-    if (lacking === undefined) report("note", `all replicas have version ${goal.appVersion} of the state machine`);
+  if (whole.appVersion !== undefined) {
+    const lacking = checkPrograms(counted, last, whole.appVersion);
+    if (lacking === undefined) report("note", `all replicas have version ${whole.appVersion} of the state machine`);
     else report("warning", lacking);
   }
   if (goal.expel !== undefined && last.clients === "open")
     report("warning", 'an expelled key can still submit, because the cluster takes any key; set clients to "listed"');
   const notices = bringsReplica(cluster, last) ? noticesOf(reports, cluster) : [];
-  return { plan, quorum: checkQuorum(reports, cluster, plan[0].next, without), notices };
+  const quorum = checkQuorum(reports, cluster, plan[0].next, without);
+  const warnings = steps.flatMap((step) => [...statedWarnings(step), ...observedWarnings(step, counted)]);
+  const upToDate = configTextOf(last) === configTextOf({ ...cluster, epoch: last.epoch });
+  return { plan, quorum, notices, warnings, ...(Boolean(goal.upgrade) && { kept, upToDate }) };
 }

@@ -1,10 +1,12 @@
 /** `cluster plan` writes the steps that lead to the configuration which the options describe. */
 import { existsSync } from "node:fs";
+import type { AppClient } from "@narses/client";
 import type { ReplicaInfo } from "@narses/core";
 import { loadMember, type MemberFile } from "@narses/host";
 import {
   approvalsOfSteps,
   bringsReplica,
+  differenceText,
   expiryText,
   GOAL_FIELDS,
   noticeLines,
@@ -13,7 +15,6 @@ import {
   planChange,
   quorumText,
   readJsonFile,
-  stepsText,
   writePlan,
   type Goal,
 } from "@narses/admin/internal";
@@ -24,6 +25,7 @@ import type { Product } from "../product.ts";
 import { currentEpochs } from "./current-epochs.ts";
 import { pair, settingsOf } from "../parameter-settings.ts";
 import { adminOptions, replicaIn, withClient } from "../administration.ts";
+import { warnedText, withOwnWarnings } from "./warnings.ts";
 
 export interface PlanningFlags extends Omit<Goal, "admins">, ClientFlags {
   readonly member?: readonly string[];
@@ -68,13 +70,35 @@ async function goalOf({ member = [], address = [], set = [], admins, ...same }: 
   };
 }
 
+/** During a rolling upgrade from release 0.2, a plan gets no default expiry, so that scripts keep working. */
+async function planFor(
+  context: CommandContext,
+  client: AppClient,
+  goal: Goal,
+  flags: PlanningFlags,
+): ReturnType<typeof planChange> {
+  const options = { ...adminOptions(context, flags), lifetimeMs: flags.expires };
+  try {
+    return await planChange(client, goal, options);
+  } catch (error) {
+    const { feature, replicas } = failureOf(error).data;
+    // Release 0.2 cannot run an upgraded cluster, so only a lying replica would gain from an upgrade without an expiry.
+    if (feature !== PLAN_EXPIRY.name || flags.expires !== undefined || flags.upgrade === true) throw error;
+    context.output.note(
+      `this plan never expires, because the program of replica ${String(replicas)} does not support an expiry`,
+    );
+    return planChange(client, goal, { ...options, lifetimeMs: "never" });
+  }
+}
+
 export async function plan(
   context: CommandContext,
   file: string,
   flags: PlanningFlags,
-  { name }: Product,
+  product: Product,
 ): Promise<undefined> {
   const { output, signal } = context;
+  const { name, newClusters = true } = product;
   if (existsSync(file))
     throw new CommandError(
       "FILE_EXISTS",
@@ -84,21 +108,19 @@ export async function plan(
     );
   const epochs = await currentEpochs(flags, signal);
   const { cluster } = epochs.current;
-  const goal = await goalOf(flags);
+  const goal = { ...(await goalOf(flags)), upgrade: flags.upgrade === true && newClusters };
   const opening = { cluster: epochs.file, anonymous: true, replicasNeeded: 1, signal };
-  const planned = await withClient(flags, opening, (client) => {
-    const options = { ...adminOptions(context, flags), lifetimeMs: flags.expires };
-    return planChange(client, goal, options).catch((error: unknown) => {
-      // During a rolling upgrade from release 0.2, a plan gets no default expiry, so that scripts keep working.
-      const { feature, replicas } = failureOf(error).data;
-      if (feature !== PLAN_EXPIRY.name || flags.expires !== undefined) throw error;
-      output.note(
-        `this plan never expires, because the program of replica ${String(replicas)} does not support an expiry`,
-      );
-      return planChange(client, goal, { ...options, lifetimeMs: "never" });
-    });
+  const planned = await withClient(flags, opening, async (client) => {
+    const { warnings = [], ...made } = await planFor(context, client, goal, flags);
+    return { ...made, warnings: await withOwnWarnings(warnings, openSteps(made.plan, epochs), product, client) };
   });
-  const { plan: steps, quorum, notices } = planned;
+  const { plan: steps, quorum, notices, warnings, kept, upToDate } = planned;
+  const keptLines = (kept ?? []).map((difference) => `note: ${differenceText(difference)}`);
+  if (upToDate === true) {
+    const nothing = "nothing to do: the cluster has all that it can adopt, so no plan was written";
+    output.result({ upToDate, kept }, [nothing, ...keptLines].join("\n"));
+    return undefined;
+  }
   const { next } = steps.at(-1) ?? steps[0];
   const open = openSteps(steps, epochs);
   writePlan(file, steps);
@@ -115,8 +137,10 @@ export async function plan(
       steps: steps.length,
       expires: expiryText(steps[0]),
       ...(notices.length > 0 && { notices }),
+      ...(warnings.length > 0 && { warnings }),
+      ...(kept !== undefined && { upToDate, kept }),
     },
-    [stepsText(open), quorumText(quorum), ...rights, nextStep].join("\n"),
+    [warnedText(open, warnings), ...keptLines, quorumText(quorum), ...rights, nextStep].join("\n"),
   );
   return undefined;
 }

@@ -1,30 +1,33 @@
 /** `cluster sign` adds one approver's signatures to a plan, and `cluster merge` adds those of other copies. */
-import { Epochs } from "@narses/client";
+import { Epochs, type AppClient } from "@narses/client";
 import type { Notice } from "@narses/core";
 import { noticesAsFounded } from "../cluster/notices.ts";
 import {
   approvalsOfSteps,
   bringsReplica,
   collectReports,
+  isUpgrade,
   noticesOf,
   noticeLines,
+  observedWarnings,
   openSteps,
   readMerged,
   readPlan,
   refuseOtherCluster,
   reviewPlan,
   signPlan,
-  stepsText,
+  statedWarnings,
   writePlan,
   type OpenStep,
   type Plan,
 } from "@narses/admin/internal";
-import { withConnection } from "../connection.ts";
+import { openConnection, type Connection } from "../connection.ts";
 import type { CommandContext } from "../context.ts";
 import type { ClientFlags } from "../options.ts";
 import type { Product } from "../product.ts";
 import { currentEpochs } from "./current-epochs.ts";
 import { keyOf } from "./signer-key.ts";
+import { warnedText, withOwnWarnings } from "./warnings.ts";
 import { clusterOf } from "./withdraw.ts";
 
 export interface SignFlags extends ClientFlags {
@@ -42,7 +45,22 @@ async function review({ signal }: CommandContext, steps: Plan, flags: SignFlags)
   return epochs;
 }
 
-/** A signer may be offline, or not yet admitted as a reader. It is then shown the rights at the founding. */
+/** An offline signer waits this long before it goes on without the replicas' reports. */
+const ASKING_SECONDS = 3;
+
+/** Returns undefined if the signer is offline, or not yet admitted as a reader. */
+async function tryToConnect(epochs: Epochs, flags: SignFlags, signal: AbortSignal): Promise<Connection | undefined> {
+  const reader = { ...flags, ...(flags.home !== undefined && { dir: flags.home }), timeout: ASKING_SECONDS };
+  const opening = { cluster: epochs.file, anonymous: true, replicasNeeded: 1, signal };
+  try {
+    return await openConnection(reader, opening);
+  } catch {
+    signal.throwIfAborted();
+    return undefined;
+  }
+}
+
+/** A signer that cannot ask the cluster is shown the rights at the founding. */
 async function noticesFor(
   epochs: Epochs,
   flags: SignFlags,
@@ -51,21 +69,49 @@ async function noticesFor(
 ): Promise<readonly Notice[]> {
   const founded = await noticesAsFounded(product, epochs.file);
   if (founded === undefined) return [];
-  const reader = { ...flags, ...(flags.home !== undefined && { dir: flags.home }), timeout: 2 };
-  const opening = { cluster: epochs.file, anonymous: true, replicasNeeded: 1, signal };
-  const reports = await withConnection(reader, opening, (connection) => collectReports(connection)).catch(() => []);
-  signal.throwIfAborted();
+  const connection = await tryToConnect(epochs, flags, signal);
+  if (connection === undefined) return founded;
+  const reports = await collectReports(connection).finally(() => connection.close());
   const { cluster } = epochs.current;
   const reporting = reports.filter(({ status }) => status?.notices !== undefined);
   return reporting.length > cluster.f ? noticesOf(reports, cluster) : founded;
 }
 
-function report({ output }: CommandContext, file: string, open: readonly OpenStep[], { name }: Product): undefined {
+/** Repeats the planner's checks, because the signer need not trust the planner, and the state may have changed. */
+async function warningsFor(
+  open: readonly OpenStep[],
+  product: Product,
+  connect: () => Promise<Connection | undefined>,
+): Promise<readonly string[]> {
+  if (!open.some(isUpgrade)) return withOwnWarnings([], open, product);
+  const stated = open.flatMap(statedWarnings);
+  const connection = await connect();
+  if (connection === undefined) {
+    const unchecked = "the cluster could not be asked, so its replicas and its pending decisions were not checked";
+    return withOwnWarnings([...stated, unchecked], open, product);
+  }
+  try {
+    const reports = await collectReports(connection);
+    const observed = open.flatMap((step) => observedWarnings(step, reports));
+    return await withOwnWarnings([...stated, ...observed], open, product, connection.client as AppClient);
+  } finally {
+    await connection.close();
+  }
+}
+
+function report(
+  { output }: CommandContext,
+  file: string,
+  open: readonly OpenStep[],
+  { name }: Product,
+  warnings: readonly string[] = [],
+): undefined {
   const { have, ...approvals } = approvalsOfSteps(open);
   const next = approvals.complete
     ? `complete: ${name} cluster apply ${file}`
     : `${file}: send it back to whoever applies the plan, or pass it on to the next signer`;
-  output.result({ file, signed: have, ...approvals, counts: true }, `${stepsText(open)}\n${next}`);
+  const value = { file, signed: have, ...approvals, counts: true, ...(warnings.length > 0 && { warnings }) };
+  output.result(value, `${warnedText(open, warnings)}\n${next}`);
   return undefined;
 }
 
@@ -83,14 +129,16 @@ export async function sign(
     const notices = await noticesFor(epochs, flags, product, context.signal);
     for (const line of noticeLines(notices, goal)) context.output.note(line);
   }
+  const warnings = await warningsFor(open, product, () => tryToConnect(epochs, flags, context.signal));
+  context.signal.throwIfAborted();
   if (flags.dryRun === true) {
-    const value = { file, ...approvalsOfSteps(open), next: goal };
-    context.output.result(value, `${stepsText(open)}\nnothing was signed`);
+    const value = { file, ...approvalsOfSteps(open), next: goal, ...(warnings.length > 0 && { warnings }) };
+    context.output.result(value, `${warnedText(open, warnings)}\nnothing was signed`);
     return undefined;
   }
   const signed = await signPlan(epochs.file, steps, { key: await keyOf(flags) });
   writePlan(file, signed);
-  return report(context, file, openSteps(signed, epochs), product);
+  return report(context, file, openSteps(signed, epochs), product, warnings);
 }
 
 export async function merge(

@@ -166,6 +166,7 @@ export function addClusterCommands(cluster: Command, runner: Runner, product: Pr
       .description("write a plan with the safe steps to a new configuration, and show its effects"),
     { signs: true },
   )
+    .option("--upgrade", "adopt all that a new cluster has and this one can adopt; --set and --app-version win")
     .option(
       "--member <FILE>",
       "member.json of a replica that joins, or that replaces the replica with the same id; may be repeated",
@@ -185,6 +186,7 @@ export function addClusterCommands(cluster: Command, runner: Runner, product: Pr
     .option("--expel <KEY>", "remove this public key from the listed clients", list)
     .option("--app-version <N>", "switch the state machine to version N", integerOption(1, 0xffff_ffff))
     .option("--admins <K:KEY,…>", "let K of these keys approve later reconfigurations instead of the replicas")
+    .option("--without <N>", "ignore what replica N reports, and count it as down; may be repeated", list)
     .option(
       "--expires <DURATION>",
       'how long the plan can be applied: 30m, 12h, 7d or "never" (default: 7d)',
@@ -193,7 +195,7 @@ export function addClusterCommands(cluster: Command, runner: Runner, product: Pr
   runner.run(
     examples(
       planning,
-      [`--member new-3/member.json`, "--set requestTimeoutTicks=200", "--replicas 4"].map(
+      ["--upgrade", `--member new-3/member.json`, "--set requestTimeoutTicks=200", "--replicas 4"].map(
         (flags) => `${name} cluster plan change.json ${flags} ${dir}`,
       ),
     ),

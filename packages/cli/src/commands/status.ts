@@ -1,8 +1,18 @@
 /** `status` shows each replica's report and a verdict on the cluster's health. */
 import type { Command } from "commander";
-import { noticesOf, obstacleOf, visible, type ReplicaReport, type ReplicaState } from "@narses/admin/internal";
+import {
+  differencesOf,
+  differenceText,
+  historyOf,
+  noticesOf,
+  obstacleOf,
+  visible,
+  type Difference,
+  type ReplicaReport,
+  type ReplicaState,
+} from "@narses/admin/internal";
 import { leaseMs, originOf, quorums, traitsOf, type ClusterConfig } from "@narses/core";
-import type { AppClient } from "@narses/client";
+import type { AppClient, Epochs } from "@narses/client";
 import { withConnection } from "../connection.ts";
 import { failureOf, EXIT, type Exit } from "../failure.ts";
 import { addClusterOptions, clusterPath, examples, type ClientFlags } from "../options.ts";
@@ -17,8 +27,8 @@ import { verdictOf } from "../cluster/verdict.ts";
 
 interface Reports {
   readonly reports: readonly ReplicaReport[];
-  /** The latest configuration that could be discovered. */
-  readonly cluster: ClusterConfig;
+  /** The epochs that could be discovered. */
+  readonly epochs: Epochs;
 }
 
 /** Collects the reports. An unreachable cluster is reported as a finding, not thrown as an error. */
@@ -33,19 +43,19 @@ async function reportsOf(flags: ClientFlags, note: (text: string) => void): Prom
     const { clusterHealth } = await import("@narses/admin/internal");
     return await withConnection(flags, opening, async (connection) => {
       const { reports } = await clusterHealth(connection.client as AppClient);
-      return { reports, cluster: connection.epochs.current.cluster };
+      return { reports, epochs: connection.epochs };
     });
   } catch (error) {
     const { code, data } = failureOf(error);
     if (code !== "NOT_CONNECTED") throw error;
     const problems = Array.isArray(data["problems"]) ? (data["problems"] as readonly (string | undefined)[]) : [];
-    const { current } = new (await import("@narses/client")).Epochs(await readCluster(flags));
-    const reports = current.cluster.replicas.map(({ id, addresses }) => ({
+    const epochs = new (await import("@narses/client")).Epochs(await readCluster(flags));
+    const reports = epochs.current.cluster.replicas.map(({ id, addresses }) => ({
       replica: id,
       status: undefined,
       problem: problems[id] ?? `not reached at ${addresses.join(", ")}`,
     }));
-    return { reports, cluster: current.cluster };
+    return { reports, epochs };
   }
 }
 
@@ -94,8 +104,27 @@ function accessWarning({ clients, reads }: ClusterConfig, { name }: Product): st
   return `${problem}. To restrict reading too: ${name} cluster plan FILE --reads listed`;
 }
 
+const quoted = (path: string): string => (/^[\w./:@-]+$/.test(path) ? path : `'${path.replaceAll("'", "'\\''")}'`);
+
+/** Returns the command that upgrades the cluster which these flags name. */
+function upgradeCommand({ dir, cluster, key, passphraseFile }: ClientFlags, { name }: Product): string {
+  const paths = Object.entries({ dir, cluster, key, "passphrase-file": passphraseFile });
+  const options = paths.flatMap(([option, path]) => (path === undefined ? [] : [`--${option}`, quoted(path)]));
+  return [`${name} cluster plan upgrade.json --upgrade`, ...options].join(" ");
+}
+
+function profileText(differences: readonly Difference[], upgrade: string | undefined, output: Output): string {
+  if (differences.length === 0) return "";
+  return [
+    `\n${output.style("yellow", "note")}: the cluster differs from the current profile, which new clusters get:`,
+    ...differences.map((difference) => `  ${differenceText(difference)}`),
+    ...(upgrade === undefined ? [] : [`One plan adopts what is missing: ${upgrade}`]),
+  ].join("\n");
+}
+
 async function status(context: CommandContext, flags: ClientFlags, product: Product): Promise<Exit> {
-  const { reports, cluster } = await reportsOf(flags, context.output.note);
+  const { reports, epochs } = await reportsOf(flags, context.output.note);
+  const { cluster } = epochs.current;
   const tolerated = { ...quorums(cluster.replicas.length, cluster.f), crashes: traitsOf(cluster).faults === "crash" };
   const { n, f } = tolerated;
   const head = Math.max(0, ...reports.map((report) => report.status?.seq ?? 0));
@@ -129,15 +158,12 @@ async function status(context: CommandContext, flags: ClientFlags, product: Prod
   const noticed = notices
     .filter(({ kind, parties = 1 }) => kind !== "power" || parties <= f)
     .map((notice) => `\n${context.output.style("yellow", notice.kind)}: ${visible(notice.text)}`);
-  const unbounded =
-    cluster.parameters.workMax === undefined
-      ? `\n${context.output.style("yellow", "note")}: the work of a request has no bound, so one client can stall the cluster. ` +
-        "Set one with `cluster plan change.json --set workMax=250000`"
-      : "";
+  const differences = differencesOf(historyOf(epochs), product.newClusters);
+  const upgrade = differences.some(({ kind }) => kind === "missing") ? upgradeCommand(flags, product) : undefined;
   const human = `cluster ${cluster.name}: n = ${n}, ${tolerance}${reads}${history}\n\n${table(
     columns,
     reports.map((report) => row(report, head, cluster, context.output)),
-  )}\n\n${text}${warned}${unbounded}${noticed.join("")}`;
+  )}\n\n${text}${warned}${noticed.join("")}${profileText(differences, upgrade, context.output)}`;
   context.output.result(
     {
       cluster: cluster.name,
@@ -149,6 +175,8 @@ async function status(context: CommandContext, flags: ClientFlags, product: Prod
       reads: cluster.reads ?? "open",
       ...(warning !== undefined && { warning }),
       ...(notices.length > 0 && { notices }),
+      ...(differences.length > 0 && { differences }),
+      ...(upgrade !== undefined && { upgrade }),
       ...(origin !== undefined && { restoredFrom: origin, approval: approvalBeside(clusterPath(flags)) }),
       replicas: reports.map(({ replica, status: state, problem }) => ({
         replica,

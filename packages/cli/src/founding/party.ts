@@ -20,7 +20,7 @@ import { usage } from "../failure.ts";
 import { readPassphrase } from "../options.ts";
 import { appExample, type Product } from "../product.ts";
 import { originText, progressOf } from "../snapshot/format.ts";
-import { reviewText, type GenesisFindings } from "./text.ts";
+import { departuresOf, reviewText, type GenesisFindings } from "./text.ts";
 
 /** Each command requires the options that it needs. */
 export interface PartyFlags {
@@ -89,6 +89,7 @@ export async function review(
   const { member, id } = await placeIn(home, cluster);
   const findings = await reviewGenesis(product, cluster, member);
   const notices = await genesisNotices(product, cluster);
+  const differences = departuresOf(cluster, product);
   const fingerprint = fingerprintOf(cluster);
   const origin = originOf(cluster);
   const warning = openAccessOf(
@@ -97,7 +98,7 @@ export async function review(
   );
   const snapshot = origin === undefined ? "" : " --snapshot FILE";
   const lines = [
-    reviewText(cluster, [member.publicKey, ...clientKeysOf(member)], findings),
+    reviewText(cluster, [member.publicKey, ...clientKeysOf(member)], findings, differences),
     "",
     ...(warning === undefined ? [] : [`warning: ${warning}`]),
     ...noticeLines(notices ?? [], cluster),
@@ -107,7 +108,17 @@ export async function review(
     `  ${product.name} member join ${home} --cluster ${flags.cluster} --fingerprint ${fingerprint}${snapshot}`,
   ];
   output.result(
-    { home, replica: id, fingerprint, clusterId: clusterIdOf(cluster), warning, findings, notices, cluster },
+    {
+      home,
+      replica: id,
+      fingerprint,
+      clusterId: clusterIdOf(cluster),
+      warning,
+      findings,
+      notices,
+      differences,
+      cluster,
+    },
     lines.join("\n"),
   );
   return undefined;

@@ -8,8 +8,9 @@ import {
   type ClusterConfig,
   type Parameters,
 } from "@narses/core";
+import { switchesOf } from "@narses/core/internal";
 import { fields } from "../table.ts";
-import { visible } from "@narses/admin/internal";
+import { departureText, differencesOf, visible, WINDOW, type Difference } from "@narses/admin/internal";
 import type { Product } from "../product.ts";
 
 /** The longest genesis that a review prints. The fingerprint covers a longer one too. */
@@ -35,15 +36,39 @@ function genesisLines({ genesis }: ClusterConfig): readonly string[] {
   return [...text.slice(0, GENESIS_LENGTH_MAX).split("\n").map(visible), ...rest];
 }
 
+type Departure = Omit<Difference, "kind">;
+
+/** Compares the rules and every parameter with what this program's `init` writes under the current profile. */
+export function departuresOf(cluster: ClusterConfig, { newClusters }: Product): readonly Departure[] {
+  const { replicas, f, engine, parameters } = cluster;
+  const expected = {
+    ...PARAMETER_DEFAULTS,
+    ...defaultParameters(quorums(replicas.length, f), engine),
+    ...switchesOf("current", engine),
+    ...Object.fromEntries(WINDOW.map((name) => [name, PARAMETER_DEFAULTS[name]])),
+    ...newClusters?.parameters,
+  };
+  const compared = (Object.keys(expected) as (keyof Parameters)[]).map((name) => ({
+    name,
+    value: parameters[name] ?? PARAMETER_DEFAULTS[name],
+    profile: expected[name],
+  }));
+  const rules = differencesOf([cluster], newClusters).filter(({ name }) => name === "appVersion");
+  return [...rules, ...compared.filter(({ value, profile }) => value !== profile)];
+}
+
 /** What a program has found in the genesis, as names and values. */
 export type GenesisFindings = readonly (readonly [name: string, value: string])[];
 
 /** Lists everything that the fingerprint covers. `own` are the reviewer's public keys. */
-export function reviewText(cluster: ClusterConfig, own: readonly string[], findings: GenesisFindings): string {
-  const { replicas, f, engine, admins, parameters, clients, reads = "open", appVersion } = cluster;
+export function reviewText(
+  cluster: ClusterConfig,
+  own: readonly string[],
+  findings: GenesisFindings,
+  departures: readonly Departure[],
+): string {
+  const { replicas, f, admins, clients, reads = "open", appVersion } = cluster;
   const marked = (key: string): string => (own.includes(key) ? `${key} (yours)` : key);
-  const defaults = { ...PARAMETER_DEFAULTS, ...defaultParameters(quorums(replicas.length, f), engine) };
-  const changed = Object.entries(parameters).filter(([name, value]) => value !== defaults[name as keyof Parameters]);
   const approvers =
     admins === undefined
       ? `${quorums(replicas.length, f).strong} of the replicas`
@@ -61,7 +86,8 @@ export function reviewText(cluster: ClusterConfig, own: readonly string[], findi
     ["reads", reads],
     ...cluster.clientKeys.map((key) => ["listed client", marked(key)] as const),
     ...(appVersion === undefined ? [] : [["application", `version ${appVersion}`] as const]),
-    ["parameters", changed.map(([name, value]) => `${name}=${String(value)}`).join(", ") || "the defaults"],
+    ["parameters", `those of the current profile${departures.length === 0 ? "" : ", except:"}`],
+    ...departures.map((departure) => ["", departureText(departure)] as const),
     ...genesisLines(cluster).map((line, index) => [index === 0 ? "genesis" : "", line] as const),
     ...findings.map(([name, value]) => [visible(name), visible(value)] as const),
   ] as const;

@@ -40,7 +40,7 @@ export function encodeApply(epochs: Epochs, value: unknown, key: string | undefi
   if ((epochs.current.cluster.parameters.idempotencyMs ?? 0) === 0) {
     const message =
       "this cluster remembers no idempotency keys, so nothing was sent; " +
-      "switch them on with `cluster plan change.json --set idempotencyMs=604800000`";
+      "switch them on with `cluster plan upgrade.json --upgrade`, or set the parameter idempotencyMs";
     throw new NarsesError("CONFIG_INVALID", message, { field: "parameters.idempotencyMs" });
   }
   return { ...operation, idempotency: Uint8Array.of(...hashOf([key, index]), ...hashOf(withSortedFields(value))) };

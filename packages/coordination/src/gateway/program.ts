@@ -18,12 +18,14 @@ import {
   VERIFY_DESCRIPTION,
   type Register,
 } from "@narses/cli";
+import { GRANTS_VERSION } from "../machine/grants.ts";
 import { addDev } from "./dev-command.ts";
 import { addGateway } from "./gateway-command.ts";
 import { addGrants } from "./grants-command.ts";
 import { addInit } from "./init-command.ts";
+import { changeReviewOf } from "./review-change.ts";
 import { reviewGrants } from "./review-grants.ts";
-import { gatewayFiles, gatewayHome, KEEP_BLOCKS } from "./service-cluster.ts";
+import { gatewayFiles, gatewayHome, KEEP_BLOCKS, NEW_PARAMETERS } from "./service-cluster.ts";
 import type { Service } from "./service.ts";
 
 /**
@@ -44,7 +46,9 @@ export function serviceCommands(service: Service, own: readonly Register[]): rea
       register(program, runner, {
         ...(terms !== undefined && {
           reviewGenesis: (cluster, party) => Promise.resolve(reviewGrants(cluster, party, terms)),
+          reviewChange: changeReviewOf(service),
         }),
+        newClusters: { parameters: NEW_PARAMETERS, ...(terms !== undefined && { appVersion: GRANTS_VERSION }) },
         ...service,
         keepBlocksByDefault: KEEP_BLOCKS,
         clientKeyFiles: [gatewayFiles(gatewayHome(".", 0)).key],

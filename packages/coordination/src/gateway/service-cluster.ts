@@ -19,6 +19,9 @@ const PARAMETERS: CreateClusterOptions["parameters"] = {
   timestampPrecisionMs: 1_000,
 };
 
+/** `init` can be repeated on a cluster of release 0.3, so only a new cluster gets the later switches. */
+export const NEW_PARAMETERS: Partial<ClusterConfig["parameters"]> = { ...PARAMETERS, checkpointRoots: true };
+
 /** Blocks hold every value that was ever written, so compaction frees the disk only if old blocks are removed. */
 export const KEEP_BLOCKS = 10_000;
 
@@ -58,7 +61,7 @@ export async function createServiceCluster(
     clients: "listed",
     reads: "listed",
     clientKeys: gateways.map(({ seed }) => toHex(signingKeyFromSeed(seed).publicKey)),
-    parameters: { ...PARAMETERS, ...(isNew && { checkpointRoots: true }), ...options.parameters },
+    parameters: { ...(isNew ? NEW_PARAMETERS : PARAMETERS), ...options.parameters },
   });
   const cluster = { ...made, gateways: gateways.map(({ home }) => home) };
   if (!made.created) return cluster;

@@ -16,7 +16,7 @@ export const LEASE_LAG_MS_MAX = 3_900_000;
 /** Version 1 of the rules adds no more lag than this, and refuses nothing. */
 const VERSION_1_LAG_MS = 30_000;
 
-const LEASES = "lease/";
+export const LEASES = "lease/";
 /** The leases in order of `listedAt`. A renewal leaves this list alone, and the timer moves the entry when it is due. */
 const DUE = "lease-due/";
 const DEADLINE_DIGITS = 12;

@@ -1,12 +1,12 @@
 /** Tells operators and founders what one party can do alone, and what is being decided. */
 import type { Notice } from "@narses/core";
 import { approvalsNeeded, votesOf, type Ballot, type Electorate } from "./approvals.ts";
-import { GRANTS_VERSION, type GrantTerms, type Party } from "./grants.ts";
+import type { GrantTerms, Party } from "./grants.ts";
 
 export const OLD_RULES: string =
   "the service runs version 1 of its rules, in which any gateway or admin key can change all data and feign a restore, " +
   "a timer that fails stays dead, and a faulty primary can cut a lease short. " +
-  `Upgrade all replicas and gateways, and apply \`cluster plan FILE --app-version ${GRANTS_VERSION}\`. ` +
+  "Upgrade all replicas and gateways, and run `cluster plan FILE --upgrade` with the service's own program. " +
   "If several parties run the cluster, then give each its rights with `grants plan`";
 
 export const NO_GRANTS: string =

@@ -33,7 +33,7 @@ import { ASSET_CODE_PATTERN } from "../../state-machine/operations.ts";
 import { readGenesis, type LedgerGenesis } from "../../state-machine/genesis.ts";
 import { RULES } from "../../state-machine/rules.ts";
 import { DECIMALS_MAX } from "../../amount.ts";
-import { PRODUCT } from "../product.ts";
+import { ALL_LEDGERS, NEW_LEDGERS, PRODUCT } from "../product.ts";
 
 interface Flags extends InitFlags {
   readonly basePort?: number;
@@ -115,9 +115,6 @@ function genesisOf(
   });
 }
 
-/** Every payment leaves a key in the state, so a ledger needs many pages to keep each of them small. */
-const NEW_LEDGERS = { stateBits: 20, checkpointRoots: true };
-
 /** Creates the cluster's files, after validating all options. The demo also uses this function. */
 export function initialize(directory: string, given: InitOptions): Promise<CreatedCluster> {
   checkOptions(directory, given);
@@ -133,8 +130,7 @@ export function initialize(directory: string, given: InitOptions): Promise<Creat
     appVersion: RULES,
     ...options,
     genesis: (adminKey: string) => genesisOf(members ?? [{ name: "admin", adminKey }], assets, needed),
-    // The ledger makes no range queries, and the key index would cost extra writes.
-    parameters: { orderedKeys: false, ...(isNew && NEW_LEDGERS), ...options.parameters },
+    parameters: { ...ALL_LEDGERS, ...(isNew && NEW_LEDGERS), ...options.parameters },
   });
 }
 

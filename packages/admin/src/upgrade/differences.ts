@@ -1,0 +1,99 @@
+/**
+ * Compares a cluster with the current profile. Only the agreed configurations and this program count, so no replica's
+ * report can influence what an upgrade adopts.
+ */
+import type { Epochs } from "@narses/client";
+import { defaultParameters, PARAMETER_DEFAULTS, quorums, type ClusterConfig, type Parameters } from "@narses/core";
+import { isSwitchedOn, SWITCHES, switchesOf, type Switch } from "@narses/core/internal";
+
+/** What `init` of an application writes on top of the current profile. */
+export interface ApplicationProfile {
+  readonly appVersion?: number;
+  readonly parameters?: Partial<Parameters>;
+}
+
+/** The field names appear in the JSON output. */
+export interface Difference {
+  readonly name: keyof Parameters | "appVersion";
+  readonly value: boolean | number;
+  /** The value that a new cluster gets. */
+  readonly profile: boolean | number;
+  /** An upgrade adopts only what is "missing". */
+  readonly kind: "missing" | "chosen" | "fixed";
+}
+
+/** The configurations of all epochs, beginning with the current one. */
+export type History = readonly [ClusterConfig, ...ClusterConfig[]];
+
+export function historyOf(epochs: Epochs): History {
+  const { cluster } = epochs.current;
+  const earlier = Array.from({ length: epochs.count - 1 }, (_, age) => epochs.of(cluster.epoch - 1 - age));
+  return [cluster, ...earlier.flatMap((epoch) => epoch?.cluster ?? [])];
+}
+
+export const WINDOW: readonly (keyof Parameters)[] = ["checkpointInterval", "logWindow", "pipelineDepth"];
+
+/** A file omits a switch that is off, so only an earlier epoch can show that somebody has chosen that. */
+function kindOf(history: History, { name, isFixedAtCreation }: Switch): Difference["kind"] {
+  if (isFixedAtCreation === true) return "fixed";
+  return history.some(({ parameters }) => isSwitchedOn(parameters, name)) ? "chosen" : "missing";
+}
+
+function switchDifferences(history: History, application: ApplicationProfile): readonly Difference[] {
+  const [{ engine, parameters }] = history;
+  const wanted = { ...switchesOf("current", engine), ...application.parameters };
+  return SWITCHES.filter(({ name }) => isSwitchedOn(wanted, name)).flatMap((row) => {
+    const { name, absent } = row;
+    const value = parameters[name] ?? absent;
+    const profile = wanted[name] ?? absent;
+    return value === profile ? [] : [{ name, value, profile, kind: kindOf(history, row) }];
+  });
+}
+
+/** Returns whether the parameter still has the default that an epoch with the classic view change gave it. */
+function hasClassicDefault(history: History, name: keyof Parameters): boolean {
+  const value = history[0].parameters[name];
+  for (const { parameters, replicas, f, engine } of history) {
+    if (parameters[name] !== value) return false;
+    const classic = defaultParameters(quorums(replicas.length, f), engine);
+    if (parameters.compactViewChange !== true && classic[name] === value) return true;
+  }
+  return false;
+}
+
+function windowDifferences(history: History): readonly Difference[] {
+  const shrunk = WINDOW.filter((name) => hasClassicDefault(history, name));
+  // The window and the interval must fit each other, so a choice of one keeps both.
+  if (!shrunk.includes("logWindow") || !shrunk.includes("checkpointInterval")) return [];
+  return shrunk.flatMap((name) => {
+    const profile = PARAMETER_DEFAULTS[name];
+    const value = history[0].parameters[name] ?? profile;
+    return value === profile ? [] : [{ name, value, profile, kind: "missing" }];
+  });
+}
+
+function rulesDifferences([cluster]: History, { appVersion: profile = 1 }: ApplicationProfile): readonly Difference[] {
+  const value = cluster.appVersion ?? 1;
+  return value < profile ? [{ name: "appVersion", value, profile, kind: "missing" }] : [];
+}
+
+export function differencesOf(history: History, application: ApplicationProfile = {}): readonly Difference[] {
+  const switches = switchDifferences(history, application);
+  const staysClassic = switches.some(({ name, kind }) => name === "compactViewChange" && kind === "chosen");
+  return [...rulesDifferences(history, application), ...switches, ...(staysClassic ? [] : windowDifferences(history))];
+}
+
+/** Describes a value that differs from the profile, with its consequence. */
+export function departureText({ name, value, profile }: Omit<Difference, "kind">): string {
+  if (name === "appVersion") return `the application's rules are older than version ${String(profile)}`;
+  const without = SWITCHES.find((row) => row.name === name && row.absent === value)?.without;
+  return `${name}=${String(value)} instead of ${String(profile)}${without === undefined ? "" : `, so ${without}`}`;
+}
+
+const REMARKS: Readonly<Record<Difference["kind"], string>> = {
+  missing: "",
+  chosen: "; the cluster chose this, and an upgrade keeps it",
+  fixed: "; this was fixed at creation, and no plan can change it",
+};
+
+export const differenceText = (difference: Difference): string => departureText(difference) + REMARKS[difference.kind];

@@ -1,0 +1,81 @@
+/**
+ * Names what stops working when a step turns on switches or new rules. A plan file holds no warnings. Each signer's
+ * program derives them, so the planner cannot leave one out.
+ */
+import type { ClusterConfig } from "@narses/core";
+import { isAfter, isSwitchedOn, RELEASES, SWITCHES, type Release, type SwitchName } from "@narses/core/internal";
+import { noticesOf } from "../cluster/notices.ts";
+import type { ReplicaReport } from "../cluster/replica-report.ts";
+import { count, visible } from "../text.ts";
+
+interface Step {
+  readonly current: ClusterConfig;
+  readonly next: ClusterConfig;
+}
+
+const turnsOn = ({ current, next }: Step, name: SwitchName): boolean =>
+  isSwitchedOn(next.parameters, name) && !isSwitchedOn(current.parameters, name);
+
+const raisesRules = ({ current, next }: Step): boolean => (next.appVersion ?? 1) > (current.appVersion ?? 1);
+
+export const isUpgrade = (step: Step): boolean => raisesRules(step) || SWITCHES.some(({ name }) => turnsOn(step, name));
+
+/** Returns the oldest release that knows all switches of the configuration. */
+function releaseNeededBy({ parameters }: ClusterConfig): Release {
+  const on = SWITCHES.filter(({ name }) => isSwitchedOn(parameters, name));
+  return RELEASES.findLast((release) => on.some(({ since }) => since === release)) ?? RELEASES[0];
+}
+
+function* stated(step: Step): Generator<string> {
+  const { current, next } = step;
+  const release = releaseNeededBy(next);
+  if (isAfter(release, releaseNeededBy(current))) {
+    yield `clients, mirrors, gateways and commands older than release ${release} stop working. ` +
+      "The plan cannot see their releases, so upgrade them first";
+    yield `no replica can go back to a release before ${release}, even if a later plan switches the parameters off`;
+  }
+  if (raisesRules(step))
+    yield `mirrors and gateways that execute the state machine stop unless they have version ${next.appVersion}, ` +
+      "and the cluster cannot return to older rules";
+  if (turnsOn(step, "workMax"))
+    yield `an operation, timer or question above ${count(next.parameters.workMax ?? 0)} units of work fails with ` +
+      "WORK_EXCEEDED. Measure your largest ones on the test bench, and set a higher workMax if they need it";
+  if (turnsOn(step, "idempotencyMs"))
+    yield "an idempotency key that `narses serve` took before the switch holds only at that gateway";
+  if (turnsOn(step, "pageLog"))
+    yield "each replica and mirror needs free space of twice its state, plus what three checkpoint intervals write";
+  if (turnsOn(step, "checkpointRoots"))
+    yield "blocks between checkpoints repeat a state root, so a wrong state with right results is noticed later";
+  if (isUpgrade(step) && next.parameters.logWindow > current.parameters.logWindow)
+    yield "reconfigurations take longer with the larger logWindow, because each fills a whole window";
+}
+
+/** Returns the warnings that follow from the two configurations alone. */
+export const statedWarnings = (step: Step): readonly string[] => [...stated(step)];
+
+function pendingWarnings(reports: readonly ReplicaReport[], cluster: ClusterConfig): readonly string[] {
+  const onlyPending = reports.map(({ status, ...report }) => ({
+    ...report,
+    status: status && { ...status, notices: status.notices?.filter(({ kind }) => kind === "pending") },
+  }));
+  return noticesOf(onlyPending, cluster).map(({ kind, text }) =>
+    kind === "pending" ? `this is still pending under the old rules: ${visible(text)}` : text,
+  );
+}
+
+function* observed(step: Step, reports: readonly ReplicaReport[]): Generator<string> {
+  const { current, next } = step;
+  const silent = reports.filter(({ status }) => status === undefined).map(({ replica }) => replica);
+  if (silent.length > 0)
+    yield `replica ${silent.join(", ")} did not answer, so its release is unknown. Start it only with the new program`;
+  if (raisesRules(step)) yield* pendingWarnings(reports, current);
+  // More than f replicas report at least this version, so a correct one has it.
+  const version = reports.map(({ status }) => status?.appVersion ?? 1).sort((a, b) => b - a)[current.f] ?? 1;
+  if (version > (next.appVersion ?? 1))
+    yield `the replicas have version ${version} of the state machine, and this step does not ask for it. ` +
+      "Upgrade a ledger or a service with its own program, and switch your own rules with --app-version";
+}
+
+/** Returns the warnings that follow from the replicas' reports. A claim counts only if more than f replicas make it. */
+export const observedWarnings = (step: Step, reports: readonly ReplicaReport[]): readonly string[] =>
+  isUpgrade(step) ? [...observed(step, reports)] : [];

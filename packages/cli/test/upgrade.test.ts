@@ -1,0 +1,52 @@
+/** Follows the advice of `status` on a cluster of release 0.3. */
+import { existsSync } from "node:fs";
+import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { ConnectedClient } from "@narses/client/internal";
+import { Site } from "./site.ts";
+
+const PLAN = "cluster plan @upgrade.json --upgrade --dir @old";
+const SIGN = "cluster sign @upgrade.json --home @old/replica-0";
+
+let site: Site;
+beforeEach(() => {
+  site = new Site();
+  vi.stubEnv("NARSES_PROFILE", "0.3");
+});
+afterEach(() => {
+  vi.unstubAllEnvs();
+  vi.restoreAllMocks();
+  return site.close();
+});
+
+test("one plan adopts what `status` lists, warns an offline signer too, and leaves nothing to do", async () => {
+  await site.createCluster({ replicas: 1, parameters: { orderedKeys: false } });
+  await site.expectOutput("status --dir @old", 0, /workMax=0[^]*narses cluster plan upgrade.json --upgrade --dir /);
+  const { warnings } = (await site.ok(PLAN)) as { warnings: string[] };
+  expect(warnings.join()).toContain("WORK_EXCEEDED");
+  await site.stop();
+  expect(await site.ok(SIGN)).toMatchObject({ warnings: [...warnings, expect.stringContaining("not checked")] });
+  await site.start("old");
+  await site.expectOutput("cluster apply @upgrade.json --dir @old", 0, /WORK_EXCEEDED/);
+
+  const kept = [{ name: "orderedKeys", value: false, profile: true, kind: "fixed" }];
+  const { differences, upgrade } = await site.ok("status --dir @old");
+  expect([differences, upgrade]).toEqual([kept, undefined]);
+  expect(await site.ok("cluster plan @again.json --upgrade --dir @old")).toEqual({ upToDate: true, kept });
+  expect(existsSync(site.path("again.json"))).toBe(false);
+  await site.ok("cluster plan @again.json --upgrade --set workMax=500000 --dir @old");
+  expect(existsSync(site.path("again.json"))).toBe(true);
+});
+
+test("a replica that denies a feature can neither weaken the plan nor block it for good", async () => {
+  await site.createCluster();
+  const { next } = await site.ok("cluster plan @honest.json --upgrade --dir @old");
+  const ask = Reflect.get(ConnectedClient.prototype, "call");
+  let denied = "";
+  vi.spyOn(ConnectedClient.prototype, "call").mockImplementation(async function (this: ConnectedClient, ...args) {
+    const answer = (await ask.apply(this, args)) as { features: string[] };
+    if (args[0] !== 3 || args[1] !== "status") return answer;
+    return { ...answer, features: answer.features.filter((feature) => feature !== denied) };
+  });
+  for (denied of ["plan-expiry", "work-budget"]) await site.expectOutput(PLAN, 3, /replica 3 .*PROGRAM_OLD/);
+  expect(await site.ok(`${PLAN} --without 3`)).toHaveProperty("next", next);
+});
