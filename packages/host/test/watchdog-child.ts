@@ -26,6 +26,14 @@ function stubborn(): void {
   }
 }
 
+/** Returns the modules that Node loads because a state machine uses these globals. */
+function loadedByGlobals(): readonly string[] {
+  const { moduleLoadList } = process as unknown as { moduleLoadList: readonly string[] };
+  const before = moduleLoadList.length;
+  ok(performance.now() > 0 && typeof crypto === "object" && new TextEncoder().encode(btoa("a")).length > 0);
+  return moduleLoadList.slice(before);
+}
+
 const CASES: Readonly<Record<string, () => Promise<void>>> = {
   async endless() {
     const watchdog = await started(1);
@@ -53,6 +61,14 @@ const CASES: Readonly<Record<string, () => Promise<void>>> = {
       ms *= watchdog.within(1, () => spin(ms)) === undefined ? 0.95 : 1.05;
       if (i % 3 === 0) await turn();
     }
+  },
+
+  async globals() {
+    deepEqual((await started()).within(60_000, loadedByGlobals), { value: [] });
+  },
+
+  async globalsInVm() {
+    deepEqual(within(60_000, loadedByGlobals), { value: [] });
   },
 
   async stopped() {

@@ -3,6 +3,7 @@
  * a thread for each call. The process's watchdog is cheaper, so it takes over wherever it can.
  */
 import { createContext, Script, type Context } from "node:vm";
+import { loadLazyGlobals } from "./lazy-globals.ts";
 import { startWatchdog, type Watchdog } from "./watchdog.ts";
 
 const CALL = new Script("run()");
@@ -20,6 +21,7 @@ export function within<T>(limitMs: number, run: () => T): { readonly value: T } 
 }
 
 function withinVm<T>(limitMs: number, run: () => T): { readonly value: T } | undefined {
+  if (context === undefined) loadLazyGlobals();
   context ??= createContext();
   context["run"] = run;
   try {

@@ -9,6 +9,7 @@ import { randomUUID } from "node:crypto";
 import { once } from "node:events";
 import type * as Inspector from "node:inspector";
 import { isMainThread, Worker } from "node:worker_threads";
+import { loadLazyGlobals } from "./lazy-globals.ts";
 
 /** The time between two looks at the counter. The thread counts looks, so a stopped process uses up only one. */
 const LOOK_MS = 100;
@@ -51,6 +52,7 @@ export class Watchdog {
   #isWatching = false;
 
   constructor(inspector: typeof Inspector, lookMs: number) {
+    loadLazyGlobals();
     this.#inspector = inspector;
     this.#lookMs = lookMs;
     this.#session = new inspector.Session();
