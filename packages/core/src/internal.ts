@@ -19,3 +19,5 @@ export { compactLogWindowMax } from "./message-limits.ts";
 export { withoutLargeSlab } from "./slab.ts";
 export { parametersOf, profileNamed, switchesOf, type Profile } from "./profiles.ts";
 export { isAfter, isSwitchedOn, RELEASES, SWITCHES, type Release, type Switch, type SwitchName } from "./switches.ts";
+export { adviceOn } from "./work-advice.ts";
+export { IF_NEWER } from "./config-invalid.ts";

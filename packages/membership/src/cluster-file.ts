@@ -22,6 +22,7 @@ import {
   type Parameters,
   type ReplicaInfo,
 } from "@narses/core";
+import { IF_NEWER } from "@narses/core/internal";
 import { hasher, verifyingKey } from "@narses/crypto";
 import { clusterId } from "@narses/wire";
 
@@ -53,7 +54,7 @@ class ObjectReader {
 
   only(names: readonly string[]): this {
     const extra = Object.keys(this.#fields).find((name) => !names.includes(name));
-    if (extra !== undefined) throw this.#wrong(extra, "is not a field of this file");
+    if (extra !== undefined) throw this.#wrong(extra, `is not a field of this file; ${IF_NEWER}`);
     return this;
   }
 
@@ -86,7 +87,10 @@ class ObjectReader {
     const value = this.#valueOf(name, fallback);
     const found = allowed.find((candidate) => candidate === value);
     if (found === undefined)
-      throw this.#wrong(name, `must be ${allowed.map((candidate) => JSON.stringify(candidate)).join(" or ")}`);
+      throw this.#wrong(
+        name,
+        `must be ${allowed.map((candidate) => JSON.stringify(candidate)).join(" or ")}; ${IF_NEWER}`,
+      );
     return found;
   }
 

@@ -1,5 +1,6 @@
 /** Defines the answers to a query. Each answer reports its consistency and its slot. */
 import { NarsesError, seqNum, type ReplicaId, type SeqNum } from "@narses/core";
+import { adviceOn } from "@narses/core/internal";
 import { decodeResult } from "@narses/wire";
 import type { Agreed } from "./fast-read.ts";
 import type { Submitted } from "../submit/unit.ts";
@@ -55,7 +56,7 @@ export function fastAnswer({ result: bytes, seq, replicas }: Agreed): FastAnswer
   const data = result.status === "rejected" ? result.data : {};
   throw new NarsesError(
     "APP_REJECTED",
-    `the state machine refused the question after slot ${seq}: ${code}: ${message}`,
+    `the state machine refused the question after slot ${seq}: ${code}: ${message}${adviceOn(code)}`,
     { code, message, data, seq, consistency: "fast" },
   );
 }

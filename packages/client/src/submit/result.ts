@@ -1,5 +1,6 @@
 /** Turns an accepted result into the value or the error that the caller receives. */
 import { AppRejection, InvariantViolation, NarsesError } from "@narses/core";
+import { adviceOn } from "@narses/core/internal";
 import { decodeResult } from "@narses/wire";
 import { EVICTED, inDoubt } from "./flight.ts";
 import type { Submission, Submitted } from "./unit.ts";
@@ -33,7 +34,7 @@ export function settleWithResult(
       submission.reject(
         new NarsesError(
           "APP_REJECTED",
-          `the state machine refused the operation in block ${seq}: ${code}: ${message}`,
+          `the state machine refused the operation in block ${seq}: ${code}: ${message}${adviceOn(code)}`,
           { code, message, data, ...certified },
         ),
       );

@@ -21,6 +21,7 @@ import {
   type Parameters,
   type VerifyingKey,
 } from "@narses/core";
+import { IF_NEWER } from "@narses/core/internal";
 import { verifyingKey } from "@narses/crypto";
 import * as z from "zod";
 
@@ -91,7 +92,8 @@ export function shapeError(source: string, error: z.ZodError): NarsesError {
   const issue = error.issues[0];
   const extra = issue?.code === "unrecognized_keys" ? issue.keys[0] : undefined;
   const field = fieldOf([...(issue?.path ?? []), ...(extra === undefined ? [] : [extra])]);
-  const problem = extra === undefined ? (issue?.message ?? "is invalid") : "is not a field of this file";
+  const found = extra === undefined ? (issue?.message ?? "is invalid") : "is not a field of this file";
+  const problem = extra !== undefined || issue?.code === "invalid_value" ? `${found}; ${IF_NEWER}` : found;
   return invalid(source, field === "" ? problem : `${field}: ${problem}`, field);
 }
 

@@ -20,6 +20,7 @@ import { addressesOf, endpointsOf, type Endpoint } from "./endpoints.ts";
 import { checkMembers, clientKeysOf, type MemberFile } from "./member-file.ts";
 import { keyAt } from "./new-key.ts";
 import { isNewerDefault, newParameters } from "./new-parameters.ts";
+import { warnOfUnknownOptions } from "./unknown-options.ts";
 
 /** The options of `createCluster`. */
 export interface CreateClusterOptions {
@@ -117,10 +118,31 @@ ${PRIVATE_FILES}`;
 const invalid = (message: string, data: Readonly<Record<string, unknown>>): NarsesError =>
   new NarsesError("CONFIG_INVALID", message, data);
 
+const KNOWN_OPTIONS = {
+  engine: true,
+  replicas: true,
+  f: true,
+  hosts: true,
+  port: true,
+  websocketPort: true,
+  name: true,
+  genesis: true,
+  clients: true,
+  reads: true,
+  clientKeys: true,
+  admins: true,
+  epoch: true,
+  appVersion: true,
+  parameters: true,
+  passphrase: true,
+  members: true,
+} as const;
+
 /** Checks the types of the options. A number from the environment is a string, and `+` would concatenate it. */
 function checkOptions(options: CreateClusterOptions): void {
   if (typeof options !== "object" || options === null)
     throw invalid(`createCluster: the options must be an object, got ${JSON.stringify(options)}`, {});
+  warnOfUnknownOptions("createCluster", options, KNOWN_OPTIONS);
   for (const field of ["port", "websocketPort", "replicas", "f"] as const) {
     const value: unknown = options[field];
     if (value === undefined || Number.isSafeInteger(value)) continue;

@@ -6,6 +6,7 @@ import { makeSyncedDirectory, replaceFile } from "@narses/storage";
 import { IGNORED, json } from "./create-cluster.ts";
 import { endpointOf, PORT_DEFAULT, readHost } from "./endpoints.ts";
 import { keyAt } from "./new-key.ts";
+import { warnOfUnknownOptions } from "./unknown-options.ts";
 
 export interface CreateMemberOptions {
   /** The cluster as it was founded, from the cluster file that its replicas and clients hold. */
@@ -23,7 +24,9 @@ export interface CreateMemberOptions {
  * returns the same entry. If the replica starts before the cluster has admitted it, it waits.
  * @throws NarsesError CONFIG_INVALID, KEY_INVALID or KEY_PASSPHRASE.
  */
-export function createMember(home: string, { cluster, replica, host, passphrase }: CreateMemberOptions): ReplicaInfo {
+export function createMember(home: string, options: CreateMemberOptions): ReplicaInfo {
+  warnOfUnknownOptions("createMember", options, { cluster: true, replica: true, host: true, passphrase: true });
+  const { cluster, replica, host, passphrase } = options;
   const id = replicaId(replica);
   const at = readHost(host);
   const { address, listen } = endpointOf(

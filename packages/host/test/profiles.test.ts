@@ -1,0 +1,53 @@
+/** A new cluster follows a profile, and input that this release does not know is explained. */
+import { join } from "node:path";
+import { parseClusterFile } from "@narses/client";
+import { parametersOf, RELEASES } from "@narses/core/internal";
+import { afterEach, expect, test, vi } from "vitest";
+import { suiteDirectory } from "../../../test/support/directories.ts";
+import { createCluster, createMember, parseCluster } from "../src/index.ts";
+
+const root = suiteDirectory("profiles");
+
+afterEach(() => {
+  vi.unstubAllEnvs();
+  vi.restoreAllMocks();
+});
+
+test.each(RELEASES)("NARSES_PROFILE=%s creates the cluster of that release", async (release) => {
+  vi.stubEnv("NARSES_PROFILE", release);
+  expect((await createCluster(join(root, release))).cluster.parameters).toEqual(parametersOf(release));
+});
+
+test("a parameter that is given wins over the profile, and the profile changes no existing cluster", async () => {
+  const { cluster } = await createCluster(join(root, "existing"));
+  expect(cluster.parameters).toEqual(parametersOf("current"));
+  vi.stubEnv("NARSES_PROFILE", "0.3");
+  expect((await createCluster(join(root, "existing"))).cluster).toEqual(cluster);
+  const given = await createCluster(join(root, "given"), { parameters: { workMax: 50_000 } });
+  expect(given.cluster.parameters).toEqual({ ...parametersOf("0.3"), workMax: 50_000 });
+});
+
+test("the profile of a newer release asks for an upgrade", async () => {
+  vi.stubEnv("NARSES_PROFILE", "7.0");
+  await expect(createCluster(join(root, "newer"))).rejects.toThrow(/NARSES_PROFILE.*upgrade Narses/);
+});
+
+test("both parsers answer the cluster file of a newer release with the advice to upgrade", async () => {
+  const { cluster } = await createCluster(join(root, "file"));
+  for (const added of [{ version: 2 }, { engine: "future" }, { future: 1 }, { parameters: { future: true } }]) {
+    expect(() => parseCluster({ ...cluster, ...added })).toThrow(/upgrade Narses/);
+    expect(() => parseClusterFile(JSON.stringify({ ...cluster, ...added }))).toThrow(/upgrade Narses/);
+  }
+});
+
+test("a misspelt option gets a warning that does not show its value", async () => {
+  const warn = vi.spyOn(process, "emitWarning").mockReturnValue();
+  const misspelt = { passPhrase: "secret" };
+  const { cluster } = await createCluster(join(root, "misspelt"), { replicas: 1, ...misspelt });
+  createMember(join(root, "member"), { cluster, replica: 1, host: "127.0.0.1", ...misspelt });
+  expect(warn.mock.calls).toEqual([
+    [expect.stringMatching(/^createCluster .*"passPhrase".* passphrase/)],
+    [expect.stringMatching(/^createMember .*"passPhrase".* passphrase/)],
+  ]);
+  expect(warn.mock.calls.join()).not.toContain("secret");
+});
