@@ -96,6 +96,7 @@ const SECOND_ENTRIES: ReadonlySet<string> = new Set([
   "connect/anywhere",
   "coordination/gateway",
   "coordination/machine",
+  "execution/internal",
   "gateway/internal",
   "host/internal",
   "storage/internal",

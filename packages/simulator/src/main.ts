@@ -5,6 +5,7 @@
  */
 import process from "node:process";
 import type { EngineName } from "@narses/core";
+import type { Profile } from "@narses/core/internal";
 import { Command, CommanderError, InvalidArgumentError } from "commander";
 import { POLICY_NAMES } from "./adversaries/index.ts";
 import { EXIT, type ExitCode } from "./cli/exit.ts";
@@ -16,7 +17,7 @@ import { minimiseSeed, replayFile } from "./cli/replay.ts";
 import { run } from "./cli/run.ts";
 import { ToolError } from "./cli/tool-error.ts";
 import { twins } from "./cli/twins.ts";
-import { depth, engine, faultKind, integer, leaders, oracles, policies } from "./cli/values.ts";
+import { depth, engine, faultKind, integer, leaders, oracles, policies, profile } from "./cli/values.ts";
 import { serve } from "./cli/worker.ts";
 import type { FeatureOptions } from "./features/draw.ts";
 import { FAULT_KINDS, type FaultKind, type SimOptions } from "./options.ts";
@@ -37,6 +38,7 @@ const checked =
   };
 
 interface RunCommand {
+  readonly profile?: Profile;
   readonly engine?: EngineName | "pbft";
   readonly seeds: number;
   readonly trace: number;
@@ -69,6 +71,11 @@ function addRun(program: Command, done: (code: ExitCode) => void): Command {
     .argument("[seed]", "the seed that determines every random decision (default: 1)", checked(integer("seed", 0)))
     .option("--seed <S>", "the seed, as an alternative to the argument", checked(integer("--seed", 0)))
     .option("--app <file>", "a module that exports a state machine as `app`, and `operation(random, client)`")
+    .option(
+      "--profile <name>",
+      "simulate the cluster that init creates, and draw no features: current, or a release such as 0.3",
+      checked(profile),
+    )
     .option("--seeds <N>", "run N seeds: seed, seed+1, …", checked(integer("--seeds", 1)), 1)
     .option("--engine <name>", "the consensus engine: pbft, raft or paxos (default: pbft)", checked(engine))
     .option("--faults <kind>", `the faults to inject: ${FAULT_KINDS.join(", ")} (default: random)`, checked(faultKind))
@@ -133,6 +140,7 @@ function addRun(program: Command, done: (code: ExitCode) => void): Command {
     .action(async (argument: number | undefined, o: RunCommand) => {
       const seed = argument ?? o.seed ?? 1;
       const repeated: Readonly<Record<string, unknown>> = {
+        profile: o.profile,
         engine: o.engine,
         faults: o.faults,
         n: o.n,
@@ -181,6 +189,7 @@ function addTwins(program: Command, done: (code: ExitCode) => void): void {
       checked(integer("--twins", 0)),
       1,
     )
+    .option("--profile <name>", "the release whose view change runs, such as 0.3 (default: current)", checked(profile))
     .option("--rounds <R>", "the number of rounds in each scenario", checked(integer("--rounds", 1)), 7)
     .option(
       "--leaders <who>",
@@ -195,6 +204,7 @@ function addTwins(program: Command, done: (code: ExitCode) => void): void {
         readonly n: number;
         readonly twins: number;
         readonly rounds: number;
+        readonly profile?: Profile;
         readonly leaders: Leaders;
         readonly workers?: number;
         readonly state?: string;
@@ -204,6 +214,7 @@ function addTwins(program: Command, done: (code: ExitCode) => void): void {
             n: o.n,
             twins: o.twins,
             rounds: o.rounds,
+            profile: o.profile,
             leaders: o.leaders,
             workers: o.workers,
             state: o.state,
@@ -274,6 +285,7 @@ function addScenarios(program: Command, done: (code: ExitCode) => void): void {
     .argument("<seed>", "the failing seed", checked(integer("seed", 0)))
     .requiredOption("--out <file>", "the scenario file to write")
     .option("--app <file>", "the same value as in the failing run")
+    .option("--profile <name>", "the same value as in the failing run", checked(profile))
     .option("--faults <kind>", "the same value as in the failing run", checked(faultKind))
     .option("--n <N>", "the same value as in the failing run", checked(integer("--n", 1)))
     .option("--byzantine <B>", "the same value as in the failing run", checked(integer("--byzantine", 0)))
@@ -301,7 +313,8 @@ function addScenarios(program: Command, done: (code: ExitCode) => void): void {
 }
 
 const simOptions = (o: Partial<RunCommand>): Omit<FeatureOptions, "seed"> => ({
-  drawsFeatures: o.features !== false && o.app === undefined,
+  drawsFeatures: o.features !== false && o.app === undefined && o.profile === undefined,
+  ...(o.profile !== undefined && { profile: o.profile }),
   ...(o.engine !== undefined && o.engine !== "pbft" && { engine: o.engine }),
   ...(o.faults !== undefined && { faults: o.faults }),
   ...(o.n !== undefined && { n: o.n }),

@@ -8,10 +8,17 @@ import {
   quorums,
   type Quorums,
 } from "@narses/core";
+import { isSwitchedOn, profileNamed, SWITCHES, switchesOf, type Profile } from "@narses/core/internal";
 import { SESSION_WINDOW } from "./engine/app.ts";
 import type { Fault } from "./faults/budget.ts";
 import { type Habit, HABITS } from "./clients/habits.ts";
-import { LINEAR_POLICY_NAMES, POLICY_NAMES, type PolicyName } from "./adversaries/index.ts";
+import {
+  COMPACT_POLICY_NAMES,
+  LINEAR_POLICY_NAMES,
+  POLICY_NAMES,
+  PROFILE_POLICY_NAMES,
+  type PolicyName,
+} from "./adversaries/index.ts";
 import type { OracleName } from "./oracles/index.ts";
 import { CLOCK_SKEW_MS_MAX, describeFeatures, type FeaturePlan } from "./features/features.ts";
 import { Random } from "./base/random.ts";
@@ -22,6 +29,11 @@ export type FaultKind = (typeof FAULT_KINDS)[number];
 
 export interface SimOptions {
   readonly seed: number | string;
+  /**
+   * Turns on the switches that `init` of this release writes, such as the budget of work. Pass "current" to test a new
+   * cluster. Without a profile, a run has the rules of release 0.3. `parameters` take precedence.
+   */
+  readonly profile?: Profile;
   /**
    * The ordering engine. The default is PBFT. With "raft" and "paxos", f is 0 and only clients may misbehave.
    * `simulateEngine` does not support this option.
@@ -72,6 +84,7 @@ export interface SimOptions {
 /** The options of a run after every random choice has been made. */
 export interface RunPlan {
   readonly seed: string;
+  readonly profile?: Profile;
   readonly engine?: EngineName;
   readonly quorums: Quorums;
   readonly faults: FaultKind;
@@ -136,6 +149,7 @@ const FAULTY_AS: Readonly<Record<FaultKind, readonly Exclude<Fault, "none">[]>> 
  * Turns options into a complete plan without running it. Every option that is not given is drawn from the seed, so the
  * same options always give the same plan.
  * @throws RangeError if `n`, `f` or `byzantine` is out of range.
+ * @throws NarsesError CONFIG_INVALID if the profile is unknown.
  */
 export function planRun(options: SimOptions): RunPlan {
   const seed = String(options.seed);
@@ -161,17 +175,21 @@ export function planRun(options: SimOptions): RunPlan {
   const isLinear = options.parameters?.linear === true;
   if (isLinear && engine !== undefined) throw new RangeError(`linear mode is for PBFT, and not for ${engine}`);
   const drawn = drawParameters(random.split("parameters"), hostile);
-  const parameters = { ...drawn, ...(isLinear && { fastReads: false }), ...options.parameters };
+  const profile = options.profile === undefined ? undefined : profileNamed(options.profile, "profile");
+  const switches = profile && switchesOf(profile, engine);
+  const given = { ...drawn, ...switches, ...(isLinear && { fastReads: false }), ...options.parameters };
+  const parameters = profile === undefined ? given : withoutIdleSwitches(given);
   // A reconfiguration needs a quorum, which is not guaranteed when the faults exceed the budget.
   const wanted = options.changes ?? random.split("changes").pick([0, 0, 1, 2, 3]);
   const changes = byzantine + wipes > losable ? 0 : Math.max(wanted, options.upgrade === true ? 1 : 0);
   return {
     seed,
+    ...(profile !== undefined && { profile }),
     ...(engine !== undefined && { engine }),
     quorums: quorums(n, f),
     faults,
     byzantine,
-    policies: options.policies ?? [...POLICY_NAMES, ...(isLinear ? LINEAR_POLICY_NAMES : []), "twins"],
+    policies: options.policies ?? defaultPolicies(parameters, profile),
     wipes,
     ...(changes > 0 && { changes }),
     ...(options.upgrade === true && { upgrade: true }),
@@ -206,6 +224,34 @@ export function planRun(options: SimOptions): RunPlan {
   };
 }
 
+/** A configuration leaves out a switch of a profile while it is off. */
+function withoutIdleSwitches(parameters: Parameters): Parameters {
+  const kept = { ...parameters };
+  for (const { name, current } of SWITCHES) if (current !== undefined && !isSwitchedOn(kept, name)) delete kept[name];
+  return kept;
+}
+
+const defaultPolicies = (
+  { linear, compactViewChange }: Parameters,
+  profile: Profile | undefined,
+): RunPlan["policies"] => [
+  ...POLICY_NAMES,
+  ...(linear === true ? LINEAR_POLICY_NAMES : []),
+  ...(profile !== undefined && compactViewChange === true ? COMPACT_POLICY_NAMES : []),
+  ...(profile === undefined ? [] : PROFILE_POLICY_NAMES),
+  "twins",
+];
+
+/** Returns the switches that every epoch keeps. A run without a profile keeps only those that decide results. */
+function lastingSwitches(parameters: Parameters, profile: Profile | undefined): Partial<Parameters> {
+  const lasting = SWITCHES.filter(({ name, current, isFixedAtCreation }) => {
+    if (isFixedAtCreation === true) return true;
+    return profile === undefined ? name === "eventsOnce" || name === "workMax" : current !== undefined;
+  });
+  const on = lasting.filter(({ name }) => isSwitchedOn(parameters, name));
+  return Object.fromEntries(on.map(({ name }) => [name, parameters[name]]));
+}
+
 /** Enables leader leases in half of the runs whose timeouts allow them, unless `leaseTicks` is given. */
 function withLeases(random: Random, { leaseTicks, ...parameters }: Parameters): Parameters {
   const { statusIntervalTicks, requestTimeoutTicks: most } = parameters;
@@ -236,17 +282,9 @@ const drawHabits = (random: Random): readonly Habit[] =>
 export function drawNextParameters(
   random: Random,
   current: Parameters,
-  { faults, engine, parameters }: RunPlan,
+  { faults, engine, parameters, profile }: RunPlan,
 ): Parameters {
-  const {
-    orderedKeys,
-    eventsOnce,
-    stateBits,
-    bundleBytesMax,
-    largeBundleBytes,
-    sessionWindow,
-    checkpointInterval: before,
-  } = current;
+  const { bundleBytesMax, largeBundleBytes, sessionWindow, checkpointInterval: before } = current;
   const drawn = drawParameters(random, faults === "byzantine" || faults === "all");
   // Choose an interval with which the checkpoints of both epochs soon coincide.
   const checkpointInterval = random.pick([before, before, 1, before <= 10 ? 2 * before : before]);
@@ -259,9 +297,7 @@ export function drawNextParameters(
     bundleBytesMax,
     largeBundleBytes,
     sessionWindow: Math.max(sessionWindow, drawn.sessionWindow),
-    ...(orderedKeys !== undefined && { orderedKeys }),
-    ...(eventsOnce !== undefined && { eventsOnce }),
-    ...(stateBits !== undefined && { stateBits }),
+    ...lastingSwitches(current, profile),
     // A run that began with roots at checkpoints sometimes switches them off, and may switch them on again.
     ...(parameters.checkpointRoots === true && random.split("roots").chance(0.6) && { checkpointRoots: true }),
   };
@@ -404,6 +440,7 @@ export function describePlan(plan: RunPlan): readonly string[] {
     `request timeout ${p.requestTimeoutTicks} ticks, new-view timeout ${p.viewChangeTimeoutTicks} ticks, backoff up to 2^${p.backoffExponentMax}`,
     `mean times: sync ${plan.syncMeanUs} µs, execution ${plan.executionMeanUs} µs, ` +
       `checkpoint ${plan.checkpointMeanUs} µs; clock skew up to ${plan.clockSkewMaxMs} ms`,
+    ...(plan.profile === undefined ? [] : [`profile: ${plan.profile}`]),
     ...(p.leaseTicks === undefined ? [] : [`leases of ${p.leaseTicks} ticks: a client sends unordered reads`]),
     ...(p.linear === true ? ["linear mode: the primary collects the votes and relays certificates"] : []),
     ...(p.checkpointRoots === true ? ["the state is hashed only at checkpoints"] : []),

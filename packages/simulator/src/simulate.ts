@@ -4,6 +4,7 @@
  */
 import process from "node:process";
 import { oldestVersionOf, versionOf, type StateMachine } from "@narses/core";
+import { switchesOf } from "@narses/core/internal";
 import { isStateMachine, type Application, type Invariant, type NextOperation } from "./application.ts";
 import { diskId } from "./coverage/catalogue.ts";
 import type { Counts } from "./coverage/coverage.ts";
@@ -16,6 +17,7 @@ import { type FailureKind, Violation } from "./base/violation.ts";
 import type { Counters, World } from "./world.ts";
 import { assemble } from "./cast.ts";
 import { runPhases } from "./phases.ts";
+import { BUDGET_WARNING, exceededUsualBudget, OVER_USUAL_BUDGET, USUAL_BUDGET } from "./history/usual-budget.ts";
 
 export interface SimResult {
   readonly outcome: "ok" | FailureKind;
@@ -68,7 +70,7 @@ export function simulate(options: SimOptions): Promise<SimResult>;
  * @throws TypeError if `app` has no `apply` function or `options.operation` is not a function.
  * @throws RangeError if an option is out of range.
  * @example
- * const result = await simulate(app, { seed: 42, operation: (random) => ({ type: "add", amount: random.int(1, 9) }) });
+ * const result = await simulate(app, { seed: 42, profile: "current", operation });
  * if (result.outcome !== "ok") throw new Error(result.detail);
  */
 export function simulate(app: StateMachine, options: AppOptions): Promise<SimResult>;
@@ -80,10 +82,11 @@ export async function simulate(first: StateMachine | SimOptions, second?: AppOpt
   const warning =
     result.outcome === "ok" && result.version !== undefined ? nothingSucceeded(result.results) : undefined;
   if (warning !== undefined) process.emitWarning(`seed ${result.plan.seed}: ${warning}`);
+  if (exceededUsualBudget(result.coverage)) process.emitWarning(`seed ${result.plan.seed}: ${BUDGET_WARNING}`);
   return result;
 }
 
-/** Simulates an application, and leaves it to the caller to warn if no operation succeeded. */
+/** Simulates an application, and leaves it to the caller to warn. */
 export function simulateQuietly(app: unknown, options: AppOptions | undefined): Promise<SimResult> {
   return simulateWith(applicationOf(app, options), options as AppOptions);
 }
@@ -130,8 +133,10 @@ async function simulateWith(
 }
 
 async function runReplicas(plan: RunPlan, application?: Application): Promise<SimResult> {
-  // Enable the same features as `narses init`, so that an application can use all of them.
-  const parameters = { ...plan.parameters, eventsOnce: true, ...(application !== undefined && { orderedKeys: true }) };
+  // Without a profile, a seed keeps the run that it had in release 0.3. The counter needed no key index there.
+  const { orderedKeys: _index, ...forCounter } = switchesOf("0.3");
+  const switches = application === undefined ? forCounter : switchesOf("0.3");
+  const parameters = { ...plan.parameters, ...(plan.profile === undefined && switches) };
   const run = new Run(new ReplicaWorld({ ...plan, parameters }, application));
   for (const step of run.steps()) {
     void step;
@@ -206,6 +211,9 @@ class Run {
       for (const [fault, count] of Object.entries(machine?.disk.health.met ?? {}))
         if (count > 0) world.coverage.sometimes(diskId(fault as keyof DiskHealth["met"]));
     }
+    const { profile, features, parameters } = world.plan;
+    const hasChosenBudget = (profile ?? features ?? parameters.workMax) !== undefined;
+    if (!hasChosenBudget && (world.report.workPeak ?? 0) > USUAL_BUDGET) world.coverage.sometimes(OVER_USUAL_BUDGET);
     const cause = failure?.cause;
     return {
       outcome: failure?.kind ?? "ok",

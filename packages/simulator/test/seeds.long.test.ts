@@ -9,7 +9,8 @@ const failure = (result: SimResult): string | undefined =>
         ...describePlan(result.plan),
         ...result.cast,
         `${result.outcome} (${result.oracle}): ${result.detail}`,
-        `repeat: pnpm sim ${result.plan.seed} --no-features --n ${result.plan.quorums.n} --faults ${result.plan.faults} --chaos ${result.plan.chaosMs}`,
+        `repeat: pnpm sim ${result.plan.seed} ${result.plan.profile ? `--profile ${result.plan.profile}` : "--no-features"} ` +
+          `--n ${result.plan.quorums.n} --faults ${result.plan.faults} --chaos ${result.plan.chaosMs}`,
       ].join("\n");
 
 /** The runs are short so that more seeds fit. `pnpm sim` runs longer ones. */
@@ -23,11 +24,17 @@ interface Sum {
   stable: number;
 }
 
-/** Runs `count` seeds, and returns their failures and summed counters. */
+/** Runs `count` seeds, and returns their failures and summed counters. Every fourth has the classic view change. */
 function runSeeds(faults: FaultKind, n: number | undefined, first: number, count: number): Readonly<Sum> {
   const sum: Sum = { failures: [], viewsLeft: 0, crashes: 0, executed: 0, stable: 0 };
   for (let seed = first; seed < first + count; seed++) {
-    const result = simulateEngine({ seed, faults, chaosMs: CHAOS_MS, ...(n !== undefined && { n }) });
+    const result = simulateEngine({
+      seed,
+      profile: seed % 4 === 0 ? "0.3" : "current",
+      faults,
+      chaosMs: CHAOS_MS,
+      ...(n !== undefined && { n }),
+    });
     const problem = failure(result);
     if (problem !== undefined) sum.failures.push(problem);
     sum.viewsLeft += result.counters.viewsLeft;
@@ -69,7 +76,16 @@ describe("seeds", () => {
   test("f twinned replicas cause no failure", () => {
     for (let seed = 1; seed <= 20; seed++)
       expect(
-        failure(simulateEngine({ seed, n: 4, faults: "byzantine", policies: ["twins"], chaosMs: CHAOS_MS })),
+        failure(
+          simulateEngine({
+            seed,
+            profile: "current",
+            n: 4,
+            faults: "byzantine",
+            policies: ["twins"],
+            chaosMs: CHAOS_MS,
+          }),
+        ),
       ).toBeUndefined();
   });
 });

@@ -31,6 +31,12 @@ const RUNS: readonly (readonly [string, () => Promise<string>])[] = [
     } as const;
     return [`${engine ?? "pbft"} with reconfigurations`, async () => entry(await simulate(options))] as const;
   }),
+  // The runs above name no profile, and so keep the rules of release 0.3.
+  ...[1, 2, 3, 4].map((seed) => {
+    const options = { seed, profile: "current", n: 4, faults: "all", changes: seed % 2, chaosMs: 800 } as const;
+    const run = seed < 3 ? simulateEngine : simulate;
+    return [`current profile ${seed}`, async () => entry(await run(options))] as const;
+  }),
 ];
 
 const recorded = (): Record<string, string> => JSON.parse(readFileSync(RECORD, "utf8")) as Record<string, string>;

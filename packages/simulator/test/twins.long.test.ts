@@ -2,11 +2,12 @@
 import { describe, expect, test } from "vitest";
 import { enumerateTwins, LEADERS } from "../src/twins/enumerate.ts";
 
-describe("twins", () => {
+describe.each(["current", "0.3"] as const)("twins under profile %s", (profile) => {
   test.each([0, 1, 2, 3])(
     "with n = 4, one twin and replica %i leading first, every scenario of three rounds keeps agreement",
     (firstLeader) => {
       const { violations, runs, executedMax, states } = enumerateTwins({
+        profile,
         n: 4,
         twinned: 1,
         rounds: 3,
@@ -28,6 +29,7 @@ describe("twins", () => {
         violations,
         states: [, after],
       } = enumerateTwins({
+        profile,
         n: 4,
         twinned: 1,
         rounds: 2,

@@ -38,7 +38,7 @@ import { app, operation } from "./app.ts";
 
 // The bench runs the real executor, without a cluster.
 test("the total never falls below zero", async () => {
-  const bench = await createTestBench(app);
+  const bench = await createTestBench(app, { profile: "current" });
   assert.equal(bench.apply({ type: "add", amount: 5 }), 5);
   assert.throws(() => bench.apply({ type: "add", amount: -6 }), { code: "TOO_LITTLE" });
   assert.equal(bench.query({ type: "total" }), 5);
@@ -47,6 +47,7 @@ test("the total never falls below zero", async () => {
 // The simulator runs four replicas with crashes, network faults and one Byzantine replica. A seed repeats its run.
 test("the replicas agree under faults", async () => {
   await assertSimulation(app, {
+    profile: "current",
     seeds: 3,
     operation,
     invariant: (store) => Number(store.get("total") ?? 0) >= 0,

@@ -17,6 +17,7 @@ import {
   windowExhaustion,
   wrongRoots,
 } from "./noise.ts";
+import { otherMode } from "./other-mode.ts";
 import { censor, delay, favour, slowPrimary } from "./partiality.ts";
 import type { PolicyFactory } from "./policy.ts";
 import {
@@ -105,6 +106,9 @@ export const LINEAR_POLICY_NAMES = ["hoarding-collector", "false-collector"] as 
 /** These join the default policies only with the compact view change. */
 export const COMPACT_POLICY_NAMES = ["report-liar", "false-attachments", "false-grounds"] as const;
 
+/** These join the default policies only in a run that names a profile. */
+export const PROFILE_POLICY_NAMES = ["other-mode"] as const;
+
 /** Only the runs of the feature "leases" use these. */
 export const LEASE_POLICY_NAMES = ["deaf-primary", "misdating-primary"] as const;
 
@@ -112,6 +116,7 @@ export type PolicyName = (
   | typeof POLICY_NAMES
   | typeof LINEAR_POLICY_NAMES
   | typeof COMPACT_POLICY_NAMES
+  | typeof PROFILE_POLICY_NAMES
   | typeof LEASE_POLICY_NAMES
 )[number];
 
@@ -173,6 +178,7 @@ export const POLICIES: Readonly<Record<PolicyName, PolicyFactory>> = {
   "report-liar": falseReport,
   "false-attachments": falseAttachments,
   "false-grounds": falseGrounds,
+  "other-mode": otherMode,
   "deaf-primary": deafPrimary,
   "misdating-primary": misdatingPrimary,
 };
@@ -200,6 +206,7 @@ const POLICY_WEIGHTS: Readonly<Partial<Record<PolicyName, number>>> = {
   "report-liar": 8,
   "false-attachments": 8,
   "false-grounds": 8,
+  "other-mode": 4,
   "deaf-primary": 2,
   phantom: 2,
   "new-view-liar": 2,

@@ -4,7 +4,6 @@ import { resolve } from "node:path";
 import process from "node:process";
 import { drawChart } from "../chart/chart.ts";
 import { LEGEND } from "../format/format.ts";
-import type { Counts } from "../coverage/coverage.ts";
 import { nothingSucceeded, resultsText } from "../history/results.ts";
 import { SEARCHED } from "../oracles/linearizability-search.ts";
 import type { FeatureOptions } from "../features/draw.ts";
@@ -15,6 +14,7 @@ import { EXIT, type ExitCode } from "./exit.ts";
 import { PROGRAM } from "./program.ts";
 import { simulateAt } from "./seeds.ts";
 import type { Depth } from "../base/depth.ts";
+import { BUDGET_WARNING, exceededUsualBudget } from "../history/usual-budget.ts";
 
 export const LINES_ON_FAILURE = 60;
 /** A campaign with at least this many seeds keeps a state file even without `--state`. */
@@ -58,13 +58,17 @@ async function runOne({ seed, lines, depth, appPath, chart, options, flags, prin
     writeFileSync(chart.path, drawChart(result.trace, { fromMs: chart.fromMs, toMs: chart.toMs ?? result.virtualMs }));
     print(`chart: ${chart.path}`);
   }
-  const isTested = appPath === undefined || result.outcome !== "ok" || printResults(result.results, print);
+  const isTested = appPath === undefined || result.outcome !== "ok" || printResults(result, print);
   print(`repeat: ${PROGRAM} ${seed}${flags} --trace ${Math.max(lines, LINES_ON_FAILURE)}`);
   return isTested ? EXIT[result.outcome] : EXIT.coverage;
 }
 
 /** Prints how the application's operations ended, and returns whether any succeeded. */
-function printResults(results: Counts, print: (line: string) => void): boolean {
+function printResults(
+  { results, coverage }: Pick<SimResult, "results" | "coverage">,
+  print: (line: string) => void,
+): boolean {
+  if (exceededUsualBudget(coverage)) print(`warning: ${BUDGET_WARNING}`);
   const warning = nothingSucceeded(results);
   print(warning ?? `results                ${resultsText(results)}`);
   return warning === undefined;
@@ -109,7 +113,7 @@ async function runMany(flags: RunFlags): Promise<ExitCode> {
     statePath,
     print,
   });
-  const isTested = appPath === undefined || failures.length > 0 || printResults(totals.results, print);
+  const isTested = appPath === undefined || failures.length > 0 || printResults(totals, print);
   const seconds = Number(process.hrtime.bigint() - started) / 1e9;
   const perThousand = ((totals.cpuMs / Math.max(1, totals.events)) * 1000).toFixed(2);
   print(

@@ -4,6 +4,7 @@
  */
 import { readFileSync, rmSync } from "node:fs";
 import process from "node:process";
+import type { Profile } from "@narses/core/internal";
 import type { Leaders, TwinsProgress } from "../twins/enumerate.ts";
 import type { TwinsAnswer, TwinsJob } from "./twins-job.ts";
 import { EXIT, type ExitCode } from "./exit.ts";
@@ -17,6 +18,7 @@ export interface TwinsFlags {
   readonly twins: number;
   readonly rounds: number;
   readonly leaders: Leaders;
+  readonly profile: Profile | undefined;
   readonly workers: number | undefined;
   readonly state: string | undefined;
   readonly print: (line: string) => void;
@@ -27,6 +29,8 @@ type Share = TwinsAnswer & { readonly cpuMs: number };
 /** The contents of the state file: the results of the finished jobs, by first leader. */
 interface Kept {
   readonly flags: string;
+  /** A file without a profile is from a release that searched only the classic view change. */
+  readonly profile?: Profile;
   readonly shares: Readonly<Record<number, Share>>;
 }
 
@@ -41,8 +45,8 @@ const KNOWN: Readonly<
 
 const count = (value: number): string => value.toLocaleString("en");
 
-function load(path: string | undefined, flags: string): Kept {
-  const empty: Kept = { flags, shares: {} };
+function load(path: string | undefined, flags: string, profile: Profile | undefined): Required<Kept> {
+  const empty = { flags, profile: profile ?? "current", shares: {} };
   if (path === undefined) return empty;
   let text: string;
   try {
@@ -56,12 +60,14 @@ function load(path: string | undefined, flags: string): Kept {
   } catch (error) {
     throw new ToolError("STATE_INVALID", `${path} is not JSON: delete it to start over`, { cause: error });
   }
-  if (kept.flags !== flags)
+  const { profile: begun = "0.3" } = kept;
+  if (kept.flags !== flags || begun !== (profile ?? begun))
     throw new ToolError(
       "STATE_INVALID",
-      `${path} belongs to a different enumeration (${kept.flags}): pass another file with --state, or delete this one`,
+      `${path} belongs to a different enumeration (${kept.flags} --profile ${begun}): ` +
+        "pass another file with --state, or delete this one",
     );
-  return kept;
+  return { ...kept, profile: begun };
 }
 
 export async function twins({
@@ -69,6 +75,7 @@ export async function twins({
   twins: twinned,
   rounds,
   leaders,
+  profile,
   workers,
   state,
   print,
@@ -88,7 +95,8 @@ export async function twins({
         "Each further round multiplies the number of states and the running time",
     );
   }
-  let kept = load(state, flags);
+  let kept = load(state, flags, profile);
+  print(`profile: ${kept.profile}`);
   const open = Array.from({ length: n }, (_, i) => i).filter((leader) => kept.shares[leader] === undefined);
   if (open.length < n) print(`resuming from ${state}: the searches for ${n - open.length} first leaders are done`);
   const started = process.hrtime.bigint();
@@ -109,10 +117,10 @@ export async function twins({
     const firstLeader = open.shift();
     return firstLeader === undefined
       ? undefined
-      : { type: "twins", n, twinned, rounds, firstLeader, leaders, stopAtViolation: false };
+      : { type: "twins", n, twinned, rounds, firstLeader, leaders, profile: kept.profile, stopAtViolation: false };
   };
   const done = ({ firstLeader }: TwinsJob, answer: Share): boolean => {
-    kept = { flags, shares: { ...kept.shares, [firstLeader]: answer } };
+    kept = { ...kept, shares: { ...kept.shares, [firstLeader]: answer } };
     if (state !== undefined) writeWhole(state, JSON.stringify(kept));
     running.set(firstLeader, { round: rounds, runs: answer.runs, share: 1 });
     progress.update(Object.keys(kept.shares).length, note());

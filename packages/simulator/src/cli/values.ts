@@ -1,9 +1,16 @@
 /**
- * Parsers for the values of flags. Each throws a RangeError that lists the valid values, and the program turns it into
+ * Parsers for the values of flags. Each throws an error that lists the valid values, and the program turns it into
  * exit code 64.
  */
 import { isEngineName, type EngineName } from "@narses/core";
-import { COMPACT_POLICY_NAMES, LINEAR_POLICY_NAMES, POLICY_NAMES, type PolicyName } from "../adversaries/index.ts";
+import { profileNamed, type Profile } from "@narses/core/internal";
+import {
+  COMPACT_POLICY_NAMES,
+  LINEAR_POLICY_NAMES,
+  POLICY_NAMES,
+  PROFILE_POLICY_NAMES,
+  type PolicyName,
+} from "../adversaries/index.ts";
 import { FAULT_KINDS, type FaultKind } from "../options.ts";
 import { ORACLE_NAMES, type OracleName } from "../oracles/index.ts";
 import { LEADERS, type Leaders } from "../twins/enumerate.ts";
@@ -28,6 +35,8 @@ export function engine(text: string): EngineName | "pbft" {
   if (text !== "pbft" && !isEngineName(text)) throw new RangeError(`--engine must be pbft, raft or paxos, got ${text}`);
   return text;
 }
+
+export const profile = (text: string): Profile => profileNamed(text, "--profile");
 
 export function depth(text: string): Depth {
   if (text !== "replica" && text !== "engine") throw new RangeError(`--depth must be replica or engine, got ${text}`);
@@ -54,6 +63,7 @@ export function policies(text: string): readonly (PolicyName | "twins")[] {
     ...POLICY_NAMES,
     ...LINEAR_POLICY_NAMES,
     ...COMPACT_POLICY_NAMES,
+    ...PROFILE_POLICY_NAMES,
   ];
   return text.split(",").map((name) => {
     const found = known.find((one) => one === name);

@@ -1,5 +1,6 @@
 /** Names the optional features of a cluster that a seed can draw, and applies them to the configuration of an epoch. */
 import type { Parameters, ReadRestriction } from "@narses/core";
+import { SWITCHES, type SwitchName } from "@narses/core/internal";
 
 export const FEATURES = [
   "linear mode",
@@ -35,6 +36,22 @@ export const WORK_BUDGET: number = 2 ** 30;
 export const ONE_SECOND_MS = 1_000;
 /** The maximum difference between the clocks of two replicas. The usual precision of timestamps covers it. */
 export const CLOCK_SKEW_MS_MAX = 50_000;
+
+/** The feature that draws each switch. The plan of a run decides the switches that have none. */
+export const FEATURE_OF: Readonly<Record<SwitchName, Feature | undefined>> = {
+  orderedKeys: undefined,
+  leaseTicks: undefined,
+  eventsOnce: undefined,
+  stateBits: undefined,
+  linear: "linear mode",
+  checkpointRoots: "checkpoint roots",
+  workMax: "work budget",
+  idempotencyMs: "idempotency keys",
+  compactViewChange: "compact view change",
+  pageLog: "page log",
+};
+/** These values replace those of the current profile. */
+const SIMULATED: Partial<Parameters> = { workMax: WORK_BUDGET, idempotencyMs: 86_400_000 };
 
 /** These are not part of the configuration, so no reconfiguration starts or stops them. */
 const FOR_THE_WHOLE_RUN: ReadonlySet<Feature> = new Set([
@@ -74,21 +91,15 @@ export function parametersIn(plan: FeaturePlan | undefined, epoch: number, param
     rotationCheckpoints: isOn(plan, "rotation", epoch) ? plan.rotationCheckpoints : 0,
     timestampPrecisionMs: isOn(plan, "one-second precision", epoch) ? ONE_SECOND_MS : CLOCK_SKEW_MS_MAX,
   };
-  // A configuration leaves out these parameters while they are off.
-  delete next.workMax;
-  delete next.linear;
-  delete next.pageLog;
-  delete next.compactViewChange;
-  delete next.checkpointRoots;
-  return {
-    ...next,
-    ...(isOn(plan, "work budget", epoch) && { workMax: WORK_BUDGET }),
-    ...(isOn(plan, "idempotency keys", 0) && { idempotencyMs: 86_400_000 }),
-    ...(isOn(plan, "linear mode", epoch) && { linear: true, fastReads: false }),
-    ...(isOn(plan, "checkpoint roots", epoch) && { checkpointRoots: true }),
-    ...(isOn(plan, "compact view change", epoch) && { compactViewChange: true }),
-    ...(isOn(plan, "page log", epoch) && { pageLog: true }),
-  };
+  for (const { name, current = true } of SWITCHES) {
+    const feature = FEATURE_OF[name];
+    if (feature === undefined) continue;
+    // A configuration leaves out a switch while it is off.
+    delete next[name];
+    if (isOn(plan, feature, canSwitchOn(feature) ? epoch : 0))
+      Object.assign(next, { [name]: SIMULATED[name] ?? current });
+  }
+  return next.linear === true ? { ...next, fastReads: false } : next;
 }
 
 /** Returns who may read in this epoch, or undefined if anybody may. */

@@ -3,36 +3,32 @@
  * that they reached. Each counter rises at most once, so the sum over a campaign is a number of runs.
  */
 import type { Digest, Effect } from "@narses/core";
+import { isSwitchedOn, SWITCHES } from "@narses/core/internal";
 import type { Coverage } from "../coverage/coverage.ts";
 import type { SimBlock } from "../engine/app.ts";
 import type { EpochBook, EpochRules } from "../epochs/book.ts";
 import type { Oracle, Watched } from "../oracles/oracle.ts";
 import { UPGRADED_EVENT } from "../replica/counter-app.ts";
-import { FEATURES, isEverOn, isOn, ONE_SECOND_MS, type Feature, type FeaturePlan } from "./features.ts";
+import { FEATURE_OF, FEATURES, isEverOn, isOn, ONE_SECOND_MS, type Feature, type FeaturePlan } from "./features.ts";
 
 export const MEASURES = ["drawn", "occurred", "combined", "switched on", "switched off"] as const;
 export type Measure = (typeof MEASURES)[number];
 
 export const featureId = (feature: Feature, measure: Measure): string => `feature: ${feature}, ${measure}`;
 
-/** Each function returns whether the configuration of an epoch allows the feature. */
-const IS_ALLOWED: Readonly<Record<Feature, (rules: EpochRules) => boolean>> = {
-  "linear mode": ({ parameters }) => parameters.linear === true,
-  "checkpoint roots": ({ parameters }) => parameters.checkpointRoots === true,
+/** The conditions of the features that are in the configuration, but are not switches. */
+const SETTINGS: Partial<Record<Feature, (rules: EpochRules) => boolean>> = {
   rotation: ({ parameters }) => parameters.rotationCheckpoints > 0,
   "one-second precision": ({ parameters }) => parameters.timestampPrecisionMs === ONE_SECOND_MS,
   "restricted reading": ({ reads }) => reads !== undefined,
   upgrade: ({ appVersion = 1 }) => appVersion > 1,
-  mirrors: () => true,
-  receipts: () => true,
-  "time limit": () => true,
-  abandon: () => true,
-  leases: () => true,
-  "work budget": ({ parameters }) => parameters.workMax !== undefined,
-  "idempotency keys": ({ parameters }) => parameters.idempotencyMs !== undefined,
-  "compact view change": ({ parameters }) => parameters.compactViewChange === true,
-  "page log": ({ parameters }) => parameters.pageLog === true,
 };
+
+/** Returns whether the configuration of an epoch allows the feature. */
+function isAllowed(feature: Feature, rules: EpochRules): boolean {
+  const row = SWITCHES.find(({ name }) => FEATURE_OF[name] === feature);
+  return row === undefined ? (SETTINGS[feature]?.(rules) ?? true) : isSwitchedOn(rules.parameters, row.name);
+}
 
 export class FeatureWatch implements Oracle {
   readonly name: string = "features";
@@ -54,12 +50,12 @@ export class FeatureWatch implements Oracle {
   /** Records the effect of a feature. It counts only if the configuration of that epoch allows the feature. */
   occurred(feature: Feature, rules: EpochRules): void {
     const seen = this.seen.get(rules.number) ?? new Set<Feature>();
-    if (seen.has(feature) || !IS_ALLOWED[feature](rules)) return;
+    if (seen.has(feature) || !isAllowed(feature, rules)) return;
     this.seen.set(rules.number, seen.add(feature));
     this.count(feature, "occurred");
     if (seen.size > 1) for (const each of seen) this.count(each, "combined");
     const before = this.book.of(rules.number - 1);
-    if (before !== undefined && !IS_ALLOWED[feature](before)) this.count(feature, "switched on");
+    if (before !== undefined && !isAllowed(feature, before)) this.count(feature, "switched on");
   }
 
   onEffect(_replica: Watched, effect: Effect): void {
@@ -83,7 +79,7 @@ export class FeatureWatch implements Oracle {
     if (header.stateRoot === lastBlock?.stateRoot) this.occurred("checkpoint roots", rules);
     if (results.some((line) => line.includes(UPGRADED_EVENT))) this.occurred("upgrade", rules);
     for (const feature of this.seen.get(rules.number - 1) ?? [])
-      if (!IS_ALLOWED[feature](rules)) this.count(feature, "switched off");
+      if (!isAllowed(feature, rules)) this.count(feature, "switched off");
   }
 
   private count(feature: Feature, measure: Measure): void {

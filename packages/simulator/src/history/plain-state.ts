@@ -6,12 +6,14 @@ import {
   compareUtf8,
   keyBounds,
   keysInRange,
+  notCut,
   type AppEntry,
   type ApplyContext,
   type KeyRange,
   type OperationContext,
   type OrderedStore,
 } from "@narses/core";
+import { listPrice, readPrice, TIMER_PRICE, valuePrice, writePrice, type Meter } from "@narses/execution/internal";
 import { decodePayload, encodePayload } from "@narses/wire";
 
 export interface PlainTimer extends Pick<ApplyContext, "client" | "publicKey" | "rid"> {
@@ -60,21 +62,30 @@ export class PlainState implements OrderedStore {
   private events: unknown[] = [];
   /** The version of the rules in force. */
   version: number;
+  /** Counts the work of the running operation. Genesis, upgrades and invariants have no budget. */
+  private meter: Meter | undefined;
 
   constructor(version = 1) {
     this.version = version;
   }
 
   get(key: string): unknown {
-    return decoded(this.values.get(key));
+    const bytes = this.values.get(key);
+    this.meter?.spend(readPrice(bytes));
+    return decoded(bytes);
   }
 
   put(key: string, value: unknown): void {
-    this.values.set(key, encodePayload(value));
+    this.write(key, encodePayload(value));
   }
 
   delete(key: string): void {
-    this.values.set(key, undefined);
+    this.write(key, undefined);
+  }
+
+  private write(key: string, bytes: Uint8Array | undefined): void {
+    this.meter?.spend(writePrice(this.values.get(key), bytes));
+    this.values.set(key, bytes);
   }
 
   range(range?: KeyRange): readonly AppEntry[] {
@@ -83,24 +94,36 @@ export class PlainState implements OrderedStore {
 
   keys(range: KeyRange = {}): readonly string[] {
     const all = this.values.entries().map(([key]) => key);
-    return keysInRange(all, keyBounds(range));
+    const bounds = keyBounds(range);
+    const found = keysInRange(all, { ...bounds, whole: false });
+    this.meter?.spend(listPrice(found));
+    return notCut(found, bounds);
   }
 
   /** Returns the context for the next operation, and clears the emitted events. */
-  contextOf(context: ApplyContext, previousTime: number, timer: string | undefined): OperationContext {
+  contextOf(context: ApplyContext, previousTime: number, timer: string | undefined, meter: Meter): OperationContext {
     const { client, publicKey, rid } = context;
     this.events = [];
+    this.meter = meter;
     return {
       ...context,
       store: this,
       previousTime,
       timer,
       version: this.version,
-      charge: () => undefined,
-      emit: (event) => void this.events.push(decoded(encodePayload(event))),
-      schedule: (id, at, operation) =>
-        this.timers.set(id, { id, at: Math.ceil(at), client, publicKey, rid, payload: encodePayload(operation) }),
+      charge: meter.charge,
+      emit: (event) => {
+        const bytes = encodePayload(event);
+        meter.spend(valuePrice(bytes));
+        this.events.push(decoded(bytes));
+      },
+      schedule: (id, at, operation) => {
+        const payload = encodePayload(operation);
+        meter.spend(TIMER_PRICE + writePrice(undefined, payload));
+        this.timers.set(id, { id, at: Math.ceil(at), client, publicKey, rid, payload });
+      },
       cancel: (id) => {
+        meter.spend(TIMER_PRICE);
         const held = this.timers.get(id) !== undefined;
         this.timers.set(id, undefined);
         return held;
@@ -129,11 +152,13 @@ export class PlainState implements OrderedStore {
   }
 
   keep(): void {
+    this.meter = undefined;
     this.values.keep();
     this.timers.keep();
   }
 
   undo(): void {
+    this.meter = undefined;
     this.values.undo();
     this.timers.undo();
   }

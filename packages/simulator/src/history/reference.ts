@@ -1,8 +1,8 @@
 /**
- * The reference executor. It runs an application over the agreed log, one operation at a time, on plain maps. It uses
- * none of the replicas' code for execution, sessions or storage.
+ * The reference executor. It runs an application over the agreed log, one operation at a time, on plain maps. It shares
+ * the prices of work with the replicas, but none of their code for execution, sessions or storage.
  */
-import type { Application as Rules, Batch, BlockHeader, Bundle } from "@narses/core";
+import type { Application as Rules, ApplyContext, Batch, BlockHeader, Bundle } from "@narses/core";
 import { unawaited } from "@narses/core/internal";
 import { atOnce, oldestVersionOf, requestId, seqNum } from "@narses/core";
 import { hasher } from "@narses/crypto";
@@ -13,9 +13,10 @@ import {
   TIMERS_PER_SLOT_MAX,
   TIMERS_PLACE,
 } from "@narses/execution";
+import { Meter, MINOR_SHARE, valuePrice } from "@narses/execution/internal";
 import { decodePayload, encodeResult } from "@narses/wire";
 import type { Application, Invariant } from "../application.ts";
-import { resultText } from "../replica/executed-block.ts";
+import { DEFERRED, resultText } from "../replica/executed-block.ts";
 import type { Replayed } from "./log-check.ts";
 import { PlainState } from "./plain-state.ts";
 
@@ -25,6 +26,10 @@ export interface AgreedSlot {
    * lies beyond its session's window, or belongs to a closed session.
    */
   readonly idle: readonly ReadonlySet<number>[];
+  /** The request ids for which the replicas had no work left in this slot, by bundle. */
+  readonly deferred: readonly ReadonlySet<number>[];
+  /** The budget of work in this slot, or Infinity. */
+  readonly workMax: number;
   readonly batch: Batch | undefined;
   /** The version of the rules that the cluster switches to before this slot. */
   readonly upgradeTo?: number | undefined;
@@ -36,10 +41,12 @@ export const operationId = ({ client, session }: Bundle, rid: number): string =>
 export const requestIds = (bundle: Bundle): readonly number[] =>
   Array.from({ length: bundle.operationCount }, (_, i) => bundle.ridFirst + i);
 
+const idsWith = (result: string, line: string): ReadonlySet<number> =>
+  new Set(line.split(" ").flatMap((word) => (word.endsWith(`:${result}`) ? [Number.parseInt(word, 10)] : [])));
+
 /** Returns the request ids that a result line marks as not executed. For "3:duplicate 4:17" that is 3. */
-export function idleOf(line: string): ReadonlySet<number> {
-  return new Set(line.split(" ").flatMap((word) => (word.endsWith(":duplicate") ? [Number.parseInt(word, 10)] : [])));
-}
+export const idleOf = (line: string): ReadonlySet<number> => idsWith("duplicate", line);
+export const deferredOf = (line: string): ReadonlySet<number> => idsWith(DEFERRED, line);
 
 /** An error that is not an `AppRejection`. After one in `apply`, replicas undo the operation and answer INTERNAL. */
 export interface Mistake {
@@ -54,6 +61,8 @@ export interface ReplayedLog {
   readonly mistake: Mistake | undefined;
   /** The version of the rules at the end. */
   readonly version: number;
+  /** The most units of work that one operation or timer used. */
+  readonly workPeak: number;
 }
 
 function brokenInvariant(
@@ -104,8 +113,9 @@ export function replayApplication(
   state.keep();
   mistake ??= brokenInvariant(invariant, state, 0, "genesis");
   let previousTime = 0;
+  let workPeak = 0;
   for (let seq = 1; log.has(seq); seq++) {
-    const { batch, header, idle, upgradeTo = 0 } = log.get(seq) as AgreedSlot;
+    const { batch, header, idle, deferred, workMax, upgradeTo = 0 } = log.get(seq) as AgreedSlot;
     const check = (id: string): void => {
       mistake ??= brokenInvariant(invariant, state, header.timestampMs, `${id} in block ${seq}`);
     };
@@ -116,24 +126,30 @@ export function replayApplication(
     }
     const seed = slotSeed(hasher, { batch: header.batchDigest, seq: seqNum(seq), parent: header.parent });
     const slot = { store: state, time: header.timestampMs, seq: seqNum(seq) };
-    for (const [i, timer] of state
-      .due(header.timestampMs, Math.min(TIMERS_PER_SLOT_MAX, bundleOperationsMax))
-      .entries()) {
+    const meter = new Meter(workMax);
+    const run = (id: string, payload: Uint8Array, context: ApplyContext, timer?: string): string => {
+      meter.begin(workMax);
+      if (!meter.allows(valuePrice(payload))) return OUT_OF_WORK;
+      const decoded = decodePayload(payload);
+      if (!decoded.ok) return "!BAD_OPERATION";
+      const apply = (): unknown => app.apply(decoded.value, state.contextOf(context, previousTime, timer, meter));
+      const output = applied(apply, state, meter, (error) => {
+        mistake ??= { of: "apply", id, error };
+      });
+      workPeak = Math.max(workPeak, meter.used);
+      if (invariant !== undefined)
+        check(timer === undefined ? `the operation ${JSON.stringify(decoded.value).slice(0, 200)}` : id);
+      return output;
+    };
+    const due = state.due(header.timestampMs, Math.min(TIMERS_PER_SLOT_MAX, bundleOperationsMax));
+    let timersWork = 0;
+    for (const [i, timer] of due.entries()) {
+      if (timersWork >= workMax * MINOR_SHARE) break;
       const { id, client, publicKey, rid, payload } = timer;
       state.done(timer);
-      const decoded = decodePayload(payload);
-      const context = state.contextOf(
-        { ...slot, client, publicKey, rid, random: randomNumbers(hasher, seed, TIMERS_PLACE, i) },
-        previousTime,
-        id,
-      );
-      if (decoded.ok)
-        applied(
-          () => app.apply(decoded.value, context),
-          state,
-          (error) => void (mistake ??= { of: "apply", id: `timer ${id}`, error }),
-        );
-      check(`timer ${id}`);
+      const random = randomNumbers(hasher, seed, TIMERS_PLACE, i);
+      run(`timer ${id}`, payload, { ...slot, client, publicKey, rid, random }, id);
+      timersWork += meter.used;
     }
     for (const [bundleIndex, bundle] of (batch?.bundles ?? []).entries()) {
       const { operations } = bundle;
@@ -147,36 +163,31 @@ export function replayApplication(
           idle[bundleIndex]?.has(rid) === true
         )
           return;
-        const decoded = decodePayload(operation.payload);
         const { client, publicKey } = bundle;
-        const context = state.contextOf(
-          { ...slot, client, publicKey, rid: requestId(rid), random: randomNumbers(hasher, seed, bundleIndex, i) },
-          previousTime,
-          undefined,
-        );
-        const onMistake = (error: unknown): void => void (mistake ??= { of: "apply", id, error });
-        replayed.set(id, {
-          position: replayed.size,
-          output: decoded.ok ? applied(() => app.apply(decoded.value, context), state, onMistake) : "!BAD_OPERATION",
-        });
-        if (invariant !== undefined && decoded.ok)
-          check(`the operation ${JSON.stringify(decoded.value).slice(0, 200)}`);
+        const random = randomNumbers(hasher, seed, bundleIndex, i);
+        const context = { ...slot, client, publicKey, rid: requestId(rid), random };
+        const output = deferred[bundleIndex]?.has(rid) === true ? DEFERRED : run(id, operation.payload, context);
+        replayed.set(id, { position: replayed.size, output });
       });
     }
     previousTime = header.timestampMs;
   }
-  return { replayed, mistake, version: state.version };
+  return { replayed, mistake, version: state.version, workPeak };
 }
 
-function applied(apply: () => unknown, store: PlainState, onMistake: (error: unknown) => void): string {
+const OUT_OF_WORK = "!WORK_EXCEEDED";
+
+function applied(apply: () => unknown, store: PlainState, meter: Meter, onMistake: (error: unknown) => void): string {
   try {
     const value = atOnce(apply(), "apply returned a promise: it must be synchronous");
+    meter.spend(valuePrice(encodeResult({ status: "ok", value: value ?? null })));
     const events = store.emitted;
     const text = resultText(encodeResult({ status: "ok", value, ...(events.length > 0 && { events }) }));
     store.keep();
     return text;
   } catch (error) {
     store.undo();
+    if (meter.isExceeded) return OUT_OF_WORK;
     const code = refusalCode(error);
     if (code === undefined) onMistake(error);
     return `!${code ?? "INTERNAL"}`;

@@ -1,10 +1,12 @@
 /** Runs simulations as one assertion of a test. */
 import { AssertionError } from "node:assert";
+import process from "node:process";
 import type { Application } from "@narses/core";
 import type { NextOperation } from "../application.ts";
 import { addCounts, type Counts } from "../coverage/coverage.ts";
 import { nothingSucceeded } from "../history/results.ts";
 import { simulateQuietly, type AppOptions } from "../simulate.ts";
+import { BUDGET_WARNING, exceededUsualBudget } from "../history/usual-budget.ts";
 
 /** The options of `assertSimulation`. */
 export interface SimulationOptions<Op = unknown> extends Omit<AppOptions, "seed" | "operation"> {
@@ -29,7 +31,10 @@ export interface SimulationSummary {
  * @throws AssertionError if no operation succeeded in any run, or if no run reached the `upgrade`.
  * @example
  * test("the replicas agree under faults", async () => {
- *   await assertSimulation(app, { operation: (random) => ({ type: "add", amount: random.int(1, 9) }) });
+ *   await assertSimulation(app, {
+ *     profile: "current",
+ *     operation: (random) => ({ type: "add", amount: random.int(1, 9) }),
+ *   });
  * });
  */
 export async function assertSimulation<Op>(
@@ -38,6 +43,7 @@ export async function assertSimulation<Op>(
 ): Promise<SimulationSummary> {
   let results: Counts = {};
   let isUpgraded = false;
+  let isOverBudget = false;
   for (let seed = first; seed < first + seeds; seed++) {
     const run = await simulateQuietly(app, { replicas: 4, faults: "all", ...options, seed });
     if (run.outcome !== "ok") {
@@ -46,7 +52,9 @@ export async function assertSimulation<Op>(
     }
     results = addCounts(results, run.results);
     isUpgraded ||= run.version === (app.version ?? 1);
+    isOverBudget ||= exceededUsualBudget(run.coverage);
   }
+  if (isOverBudget) process.emitWarning(BUDGET_WARNING);
   const warning = nothingSucceeded(results);
   if (warning !== undefined) throw new AssertionError({ message: warning });
   if (options.upgrade === true && !isUpgraded)

@@ -1,9 +1,9 @@
 /** Runs an application on the executor of a real replica, with a state in memory and a clock that the test moves. */
 import { AssertionError } from "node:assert";
+import process from "node:process";
 import {
   AppRejection,
   conforming,
-  DEFAULT_PARAMETERS,
   epoch,
   NULL_DIGEST,
   oldestVersionOf,
@@ -20,8 +20,10 @@ import {
   type Logger,
   type Operation,
   type OrderedReader,
+  type Parameters,
   type ResultOf,
 } from "@narses/core";
+import { parametersOf, profileNamed, type Profile } from "@narses/core/internal";
 import { hasher, namedTestKey } from "@narses/crypto";
 import {
   appVersionIn,
@@ -38,17 +40,22 @@ import {
 } from "@narses/execution";
 import { genesisHeader, silentLogger } from "@narses/runtime";
 import { MemoryBackend, openStateOver, type AuthenticatedState } from "@narses/storage/portable";
-import { blockHash, createCodec, decodeResult, encodePayload, type OperationResult } from "@narses/wire";
+import { blockHash, createCodec, decodeResult, encodePayload, type Codec, type OperationResult } from "@narses/wire";
 import { genesisFor } from "../application.ts";
+import { BUDGET_WARNING, USUAL_BUDGET } from "../history/usual-budget.ts";
 
 /** The default time of a new bench, which is the start of the year 2030. */
 const START_MS = 1_893_456_000_000;
 /** `advance` gives up after this many blocks, because a timer that sets itself again may never let time pass. */
 const TIMER_BLOCKS_MAX = 100_000;
-const PARAMETERS = { ...DEFAULT_PARAMETERS, orderedKeys: true, eventsOnce: true };
 
 /** The options of `createTestBench`. */
 export interface TestBenchOptions {
+  /**
+   * Follows the rules of a cluster that `init` of this release creates. Pass "current" to test a new cluster. Without a
+   * profile, the bench has the rules of release 0.3, and warns of a call that a new cluster would refuse for its work.
+   */
+  readonly profile?: Profile;
   /** The data for the application's `genesis`. A function receives the public keys of alice, bob and carol. */
   readonly genesis?: unknown;
   /** The agreed time at the start, in Unix milliseconds. The default is the start of the year 2030. */
@@ -57,7 +64,7 @@ export interface TestBenchOptions {
   readonly version?: number;
   /** Whether the determinism guard runs each call twice. The default is true. */
   readonly guard?: boolean;
-  /** Refuses calls that need more work than this, as the cluster parameter does. By default the bench only counts. */
+  /** Refuses calls that need more work than this, as the cluster parameter does. The default is the profile's budget. */
   readonly workMax?: number;
 }
 
@@ -139,13 +146,8 @@ class Bench implements TestBench {
   readonly #app: Application;
   readonly #state: AuthenticatedState;
   readonly #executor: Executor;
-  readonly #codec = createCodec({
-    hasher,
-    clusterId: NULL_DIGEST,
-    epoch: epoch(0),
-    replicas: 1,
-    parameters: PARAMETERS,
-  });
+  readonly #codec: Codec;
+  readonly #isOrdered: boolean;
   readonly #lastRids = new Map<string, number>();
   /** The executor logs the causes that it keeps out of results. */
   readonly #failures: string[] = [];
@@ -154,18 +156,25 @@ class Bench implements TestBench {
     error: ({ stack, reason }) => void this.#failures.push(String(stack ?? reason)),
   };
 
-  constructor(app: Application, state: AuthenticatedState, time: number, workMax: number) {
+  constructor(app: Application, state: AuthenticatedState, time: number, given: Parameters, warnsOfWork: boolean) {
     this.#app = app;
     this.#state = state;
     this.time = time;
-    this.store = leaseReader(state, true);
+    this.#isOrdered = given.orderedKeys === true;
+    this.store = leaseReader(state, this.#isOrdered);
+    this.#codec = createCodec({ hasher, clusterId: NULL_DIGEST, epoch: epoch(0), replicas: 1, parameters: given });
     const header = genesisHeader(state.root());
     const head = { header, hash: blockHash(hasher, header) };
+    let mayWarn = warnsOfWork;
     const onWork = (units: number): void => {
       this.work = units;
       this.#workPeak = Math.max(this.#workPeak, units);
+      if (!mayWarn || units <= USUAL_BUDGET) return;
+      mayWarn = false;
+      process.emitWarning(BUDGET_WARNING);
     };
-    const parameters = { ...PARAMETERS, workMax: workMax === 0 ? Infinity : workMax };
+    // The executor counts work only under a budget.
+    const parameters = { ...given, workMax: given.workMax || Infinity };
     this.#executor = createExecutor({ state, app, hasher, head, parameters, onWork, logger: this.#logger });
   }
 
@@ -210,7 +219,7 @@ class Bench implements TestBench {
       const have = `version ${this.version} is in force, and the application's newest is ${versionOf(this.#app)}`;
       throw new RangeError(`cannot upgrade to version ${version}: ${have}. Set \`version\` and \`oldestVersion\``);
     }
-    upgradeApp({ state: this.#state, app: this.#app, ordered: true, logger: this.#logger }, version);
+    upgradeApp({ state: this.#state, app: this.#app, ordered: this.#isOrdered, logger: this.#logger }, version);
     this.#executor.reset(this.#executor.head); // The executor may have cached values that the upgrade has changed.
     this.#throwFailure();
   }
@@ -256,7 +265,7 @@ class Bench implements TestBench {
  *
  * @throws the error of the application's `genesis`, and NarsesError APP_VERSION if it lacks `options.version`.
  * @example
- * const bench = await createTestBench(app);
+ * const bench = await createTestBench(app, { profile: "current" });
  * assert.equal(bench.apply({ type: "add", amount: 5 }, { as: "alice" }), 5);
  * assert.equal(bench.query({ type: "total" }), 5);
  */
@@ -265,17 +274,22 @@ export async function createTestBench<Op, Result, Question, Answer, Types extend
   options: TestBenchOptions = {},
 ): Promise<TestBench<Op, Result, Question, Answer, Types> & { readonly work: number }> {
   const { genesis = null, time = START_MS, version: appVersion = oldestVersionOf(app), guard = true } = options;
+  const { profile, workMax } = options;
+  const parameters = {
+    ...parametersOf(profileNamed(profile ?? "0.3", "profile")),
+    ...(workMax !== undefined && { workMax }),
+  };
   const running: Application = guard ? guardDeterminism(app) : app;
   const state = await openStateOver({ hasher, bucketBits: 10 }, new MemoryBackend());
   noteAppVersion(state, running, { appVersion });
   checkAppVersion(state, running, { appVersion });
-  const store = leaseStore(state, true);
+  const store = leaseStore(state, parameters.orderedKeys === true);
   const made: unknown = running.genesis?.(
     structuredClone(genesisFor(genesis, ["alice", "bob", "carol"].map(testKey))),
     store,
   );
   endLease(store);
   await made; // As on a replica, an async `genesis` fails if it writes after its first await.
-  return new Bench(running, state, time, options.workMax ?? 0) as Bench &
+  return new Bench(running, state, time, parameters, (profile ?? workMax) === undefined) as Bench &
     TestBench<Op, Result, Question, Answer, Types>;
 }

@@ -9,6 +9,7 @@ import type { EpochBook } from "../epochs/book.ts";
 import { checkAgainstLog, type Replayed } from "../history/log-check.ts";
 import {
   type AgreedSlot,
+  deferredOf,
   idleOf,
   type Mistake,
   operationId,
@@ -18,6 +19,7 @@ import {
 import { Violation } from "../base/violation.ts";
 import { clientHistory } from "./client-history.ts";
 import { fail, type Oracle } from "./oracle.ts";
+import { DEFERRED } from "../replica/executed-block.ts";
 
 /** Replays the log on the counter of the minimal runtime. */
 function replayCounter(log: ReadonlyMap<number, AgreedSlot>): ReadonlyMap<string, Replayed<string>> {
@@ -52,6 +54,8 @@ export interface ApplicationReport {
   /** The number of executed operations by result, which is "ok" or the code of a refusal. */
   readonly results: Record<string, number>;
   version?: number | undefined;
+  /** The most units of work that one operation or timer used. */
+  workPeak?: number;
 }
 
 /**
@@ -74,19 +78,23 @@ export function linearizabilityOracle(
     onSubmitted,
     onAccepted,
     onExecuted: (_replica, { header, batch, results }) => {
-      if (!log.has(header.seq)) log.set(header.seq, { batch, header, idle: results.map(idleOf) });
+      if (log.has(header.seq)) return;
+      const workMax = book?.at(header.seq).parameters.workMax || Infinity;
+      log.set(header.seq, { batch, header, workMax, idle: results.map(idleOf), deferred: results.map(deferredOf) });
     },
     atEnd: () => {
       for (const { base, appVersion } of book?.all ?? []) {
         const first = log.get(base + 1);
         if (first !== undefined) log.set(base + 1, { ...first, upgradeTo: appVersion });
       }
-      const { replayed, mistake, version } =
+      const { replayed, mistake, version, workPeak } =
         application === undefined
-          ? { replayed: replayCounter(log), mistake: undefined, version: undefined }
+          ? { replayed: replayCounter(log), mistake: undefined, version: undefined, workPeak: 0 }
           : replayApplication(log, application, bundleOperationsMax);
       report.version = version;
+      report.workPeak = workPeak;
       for (const { output } of replayed.values()) {
+        if (output === DEFERRED) continue;
         const result = output.startsWith("!") ? output.slice(1) : "ok";
         report.results[result] = (report.results[result] ?? 0) + 1;
       }

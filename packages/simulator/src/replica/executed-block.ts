@@ -9,6 +9,9 @@ import type { SimBlock } from "../engine/app.ts";
 /** Formats a value as JSON without whitespace, because spaces separate the results of a bundle. */
 const valueText = (value: unknown): string => (JSON.stringify(value) ?? "null").replaceAll(/\s/g, "_");
 
+/** The result of an operation for which its block had no work left. It uses up the request id, and changes nothing. */
+export const DEFERRED = "deferred";
+
 /** Returns the text by which clients and oracles compare a result. "duplicate" means that nothing was executed. */
 export function resultText(result: Uint8Array): string {
   const decoded = decodeResult(result);
@@ -20,10 +23,9 @@ export function resultText(result: Uint8Array): string {
         ? valueText(value.value)
         : `${valueText(value.value)}+${valueText(value.events)}`;
     case "rejected":
-      // The reference executor counts no work, so it skips an operation that was over its budget.
-      return value.code === "WORK_EXCEEDED" ? "duplicate" : `!${value.code}`;
+      return `!${value.code}`;
     case "not-executed":
-      return "duplicate";
+      return value.code === "WORK_DEFERRED" ? DEFERRED : "duplicate";
   }
 }
 

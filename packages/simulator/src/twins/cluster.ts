@@ -9,6 +9,7 @@
  */
 import type { Effect, EngineConfig, Parameters, PeerMessage, ReplicaId, Signer, StableCheckpoint } from "@narses/core";
 import { DEFAULT_PARAMETERS, epoch, mintVerified, primaryOf, quorums, requestId, rejection, view } from "@narses/core";
+import { switchesOf } from "@narses/core/internal";
 import { GENESIS } from "../engine/app.ts";
 import type { Disk } from "../engine/disk.ts";
 import { agreementOracle } from "../oracles/agreement.ts";
@@ -117,13 +118,13 @@ class Cluster {
   }
 
   private config(id: ReplicaId): EngineConfig {
-    const { n, bug } = this.shape;
+    const { n, bug, profile = "current" } = this.shape;
     const strong = bug?.quorum ?? quorums(n).strong;
     return {
       self: id,
       epoch: epoch(0),
       quorums: { ...quorums(n), strong },
-      parameters: PARAMETERS,
+      parameters: { ...PARAMETERS, ...switchesOf(profile) },
       genesisRoot: GENESIS.hash,
     };
   }

@@ -1,5 +1,6 @@
 /** Describes one node's disk in the form that `symmetry.ts` compares. Each description is computed once and reused. */
 import { type Batch, type Digest, NULL_DIGEST, type PreparedCertificate, type StableCheckpoint } from "@narses/core";
+import { reportOf } from "@narses/core/internal";
 import { isObsolete, type State } from "../engine/app.ts";
 import type { Disk } from "../engine/disk.ts";
 import { type RecoveredLog, recoveredLogOf, type SlotRecords } from "./compact.ts";
@@ -43,6 +44,8 @@ export interface LocalState {
    */
   readonly settled: number;
   readonly carried: readonly { readonly seq: number; readonly digest: Digest; readonly lacks: boolean }[];
+  /** The base of that NEW-VIEW, if it is compact. Its primary must supply the decisions up to there. */
+  readonly base: number | undefined;
   /** The view in which the node restarts. */
   readonly view: number;
   /** Whether the node is active in that view. */
@@ -94,7 +97,7 @@ function batchParts(batch: Batch | undefined, state: State): Part[] {
 function viewParts({ left, entered }: RecoveredLog): { readonly parts: Part[]; readonly certificates: Certificate[] } {
   if (left !== undefined)
     return {
-      parts: ["left", view(left.view), ...stableParts(left.stable)],
+      parts: ["left", view(left.view), ...(left.done === undefined ? stableParts(left.stable) : [slot(left.done)])],
       certificates: left.prepared.map(certificateOf("left")),
     };
   if (entered === undefined) return { parts: ["fresh"], certificates: [] };
@@ -103,9 +106,14 @@ function viewParts({ left, entered }: RecoveredLog): { readonly parts: Part[]; r
     parts: [
       "unsigned",
       view(entered.view),
-      ...entered.viewChanges.flatMap(({ body }) => [String(body.sender), ...stableParts(body.stable)]),
+      ...entered.viewChanges.flatMap(({ body }) => [
+        String(body.sender),
+        ...(body.report === undefined ? stableParts(body.stable) : [slot(body.report.done)]),
+      ]),
     ],
-    certificates: entered.viewChanges.flatMap(({ body }) => body.prepared.map(certificateOf(String(body.sender)))),
+    certificates:
+      entered.certificates?.map(certificateOf("shown")) ??
+      entered.viewChanges.flatMap(({ body }) => body.prepared.map(certificateOf(String(body.sender)))),
   };
 }
 
@@ -136,9 +144,12 @@ const settledBy = ({ entered }: RecoveredLog): number =>
   entered?.signed === undefined
     ? 0
     : Math.max(
-        ...entered.viewChanges.map(({ body }) => body.stable.seq),
+        ...entered.viewChanges.map(({ body }) => reportOf(body).done),
         ...entered.signed.body.prePrepares.map(({ body }) => body.seq),
       );
+
+const baseOf = ({ entered }: RecoveredLog): number | undefined =>
+  entered?.certificates && Math.max(...entered.viewChanges.map(({ body }) => reportOf(body).done));
 
 /** @param disk a compacted disk. */
 export function describe(disk: Disk): LocalState {
@@ -168,6 +179,7 @@ export function describe(disk: Disk): LocalState {
     certificates,
     voted: voted.sort((a, b) => a.seq - b.seq || (a.digest < b.digest ? -1 : 1)),
     settled: settledBy(recovered),
+    base: baseOf(recovered),
     carried: carriedBy(recovered),
     view: now,
     active: left === undefined && (entered === undefined || entered.signed !== undefined),
@@ -180,11 +192,11 @@ export function describe(disk: Disk): LocalState {
 
 const plain = (part: Part): string => (typeof part === "string" ? part : `${part.mark}${part.value}`);
 
-function textOf({ parts, certificates, voted, settled, carried, blocksFrom }: Omit<LocalState, "text">): string {
+function textOf({ parts, certificates, voted, settled, base, carried, blocksFrom }: Omit<LocalState, "text">): string {
   const more = [
     ...certificates.map((one) => `${one.where} ${one.seq} ${one.view} ${one.digest}`),
     ...voted.map((one) => `voted ${one.seq} ${one.digest} ${one.open} ${one.bundles.join(" ")}`),
     ...carried.map((one) => `carried ${one.seq} ${one.digest} ${one.lacks}`),
   ];
-  return `${blocksFrom}|${settled}|${parts.map(plain).join(" ")}|${more.join("|")}`;
+  return `${blocksFrom}|${settled}|${base}|${parts.map(plain).join(" ")}|${more.join("|")}`;
 }

@@ -1,11 +1,14 @@
 /** The nodes of a Twins cluster: the replicas, and a second copy of some of them under the same key. */
 import { type LogRecord, type ReplicaId, replicaId } from "@narses/core";
+import type { Profile } from "@narses/core/internal";
 import { Disk } from "../engine/disk.ts";
 
 export interface TwinsShape {
   readonly n: number;
   /** Replicas 0 … twinned − 1 exist twice. */
   readonly twinned: number;
+  /** The default is the current profile. */
+  readonly profile?: Profile;
   /** A deliberate bug, for testing that the search finds it. */
   readonly bug?: Mutant;
 }

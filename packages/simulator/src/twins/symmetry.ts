@@ -34,6 +34,8 @@
  *   `onNewView`). After a restart its holder reads only the proposals that its own log lacks (`resendOwnMessages`) and the
  *   settled slots above its own stable checkpoint (`restoreView`). For lower slots, `checkHeader` in pre-prepare.ts
  *   refuses first.
+ * - The base of a compact NEW-VIEW, once every node has executed it durably. Nobody then lacks it (`lacksBase` in
+ *   state.ts) or needs its decisions.
  *
  * The numbering of a twin's two copies does not matter either. It only sets the order in which nodes take turns, and so
  * the order of messages (the other nodes answer whichever copy asks first). No such order is special. After each round
@@ -202,6 +204,7 @@ export class Symmetry {
     };
     const words = local.parts.map(word);
     for (const part of newViewParts(local, low, entered)) words.push(word(part));
+    if (local.base !== undefined && local.base >= needed) words.push("base", word(slot(local.base)));
     for (const certificate of local.certificates) words.push(...certificateParts(local, certificate, closed).map(word));
     const shape = `${Math.max(local.blocksFrom, needed) - slots}|${words.join(" ")}`;
     let number = this.skeletonIds.get(shape);

@@ -1,0 +1,4 @@
+/** The entry `@narses/execution/internal`. Other packages of Narses use these names, and no release promises them here. */
+export { Meter } from "./work/meter.ts";
+export { listPrice, readPrice, TIMER_PRICE, valuePrice, writePrice } from "./work/prices.ts";
+export { MINOR_SHARE } from "./work/slot-work.ts";

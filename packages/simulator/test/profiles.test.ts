@@ -1,0 +1,110 @@
+/** With a profile, the bench and the simulator follow the rules of the cluster that `init` creates. */
+import { defineStateMachine } from "@narses/core";
+import { switchesOf } from "@narses/core/internal";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
+import { Random } from "../src/base/random.ts";
+import { policyId } from "../src/coverage/catalogue.ts";
+import { planRun, simulate, simulateEngine, type AppOptions } from "../src/index.ts";
+import { drawNextParameters } from "../src/options.ts";
+import { assertSimulation, createTestBench } from "../src/testing.ts";
+
+const app = defineStateMachine({
+  apply({ keys = 0, units = 0, later }: { keys?: number; units?: number; later?: number }, context) {
+    const { store, charge, schedule, cancel, emit, time } = context;
+    const count = Number(store.get("count") ?? 0) + 1;
+    store.put("count", count);
+    for (let i = 0; i < keys; i++) store.put(`key/${i}`, i);
+    emit(store.range({ limit: 2 }));
+    store.delete("key/0");
+    cancel("none");
+    if (later !== undefined) for (const id of ["a", "b"]) schedule(id + count, time + 1, { units: later });
+    charge?.(units);
+    return count;
+  },
+});
+const SHORT = { seed: 1, n: 1, clients: 3, faults: "none", changes: 0, chaosMs: 1_000 } as const;
+
+function warnings() {
+  const warn = vi.spyOn(process, "emitWarning").mockReturnValue();
+  onTestFinished(() => warn.mockRestore());
+  return warn.mock.calls;
+}
+
+describe("a bench", () => {
+  test("refuses 6,000 keys under the current profile", async () => {
+    const bench = await createTestBench(app, { profile: "current", guard: false });
+    expect(() => bench.apply({ keys: 6_000 })).toThrow(expect.objectContaining({ code: "WORK_EXCEEDED" }));
+    expect(bench.apply({ keys: 5 })).toBe(1);
+  });
+
+  test.each([
+    [{}, 1],
+    [{ profile: "0.3" }, 0],
+    [{ workMax: 0 }, 0],
+    [{ profile: "current", workMax: 0 }, 0],
+  ] as const)("with the options %j executes expensive calls, and gives %i warnings", async (options, count) => {
+    const seen = warnings();
+    const bench = await createTestBench(app, options);
+    expect([bench.apply({ units: 300_000 }), bench.apply({ units: 300_000 })]).toEqual([1, 2]);
+    expect(seen).toHaveLength(count);
+  });
+});
+
+describe("a simulation", () => {
+  const expensive: AppOptions["operation"] = (random) => ({ units: random.pick([1, 150_000, 300_000]) });
+
+  test.each([{ profile: "current" }, { parameters: { workMax: 250_000 } }] as const)(
+    "with %j counts refused operations, and accepts deferred ones",
+    async (options) => {
+      const run = await simulate(app, { ...SHORT, ...options, operation: expensive, traceLines: 10_000 });
+      expect(run.detail).toBeUndefined();
+      expect(Object.keys(run.results).sort()).toEqual(["WORK_EXCEEDED", "ok"]);
+      expect(run.trace.join()).toContain(":deferred");
+    },
+  );
+
+  test("agrees with the replicas on the last unit of a budget", async () => {
+    const bench = await createTestBench(app);
+    bench.apply({ keys: 2 });
+    bench.apply({ keys: 2, later: 1, units: 200_000 });
+    const fitting = 450_000 - bench.work;
+    const operation: AppOptions["operation"] = (random) =>
+      random.chance(0.2) ? { keys: 2 } : { keys: 2, later: 1, units: fitting + random.int(0, 1) };
+    const run = await simulate(app, { ...SHORT, profile: "current", operation });
+    expect(run.detail).toBeUndefined();
+    expect(run.results["WORK_EXCEEDED"]).toBeGreaterThan(3);
+  });
+
+  test("follows timers that exceed the budget or must wait for a later block", async () => {
+    const operation: AppOptions["operation"] = (random) => ({ later: random.pick([1, 100_000, 300_000]) });
+    expect((await simulate(app, { ...SHORT, profile: "current", operation })).detail).toBeUndefined();
+  });
+
+  test("without a profile keeps its results, and warns", async () => {
+    const seen = warnings();
+    expect(Object.keys((await simulate(app, { ...SHORT, operation: expensive })).results)).toEqual(["ok"]);
+    await assertSimulation(app, { ...SHORT, seeds: 2, operation: () => ({ units: 300_000 }) });
+    await simulate(app, { ...SHORT, profile: "0.3", operation: expensive });
+    await simulate(app, { ...SHORT, operation: () => ({ units: 200_000 }) });
+    expect(seen).toEqual([[expect.stringContaining("WORK_EXCEEDED")], [expect.stringContaining("WORK_EXCEEDED")]]);
+  });
+
+  test.each([undefined, "raft"] as const)("with the engine %s keeps its profile in later epochs", (engine) => {
+    const plan = planRun({ seed: 1, profile: "current", ...(engine && { engine }) });
+    expect(drawNextParameters(new Random("next"), plan.parameters, plan)).toMatchObject(switchesOf("current", engine));
+  });
+
+  test.each(["current", "0.3"] as const)("under profile %s survives the messages of the other mode", (profile) => {
+    const options = {
+      profile,
+      n: 4,
+      faults: "network",
+      byzantine: 1,
+      policies: ["other-mode"],
+      chaosMs: 1_500,
+    } as const;
+    const runs = [1, 2, 3].map((seed) => simulateEngine({ seed, ...options }));
+    expect(runs.map(({ detail }) => detail)).toEqual([undefined, undefined, undefined]);
+    expect(runs.some(({ coverage }) => (coverage[policyId("other-mode")] ?? 0) > 0)).toBe(true);
+  });
+});
