@@ -10,7 +10,7 @@ import {
   type Timers,
 } from "@narses/client";
 import { NarsesError, type RangeReceipt, type ReplicaId, type StateMachine, type StateReceipt } from "@narses/core";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { InProcess } from "../packages/runtime/test/support/cluster-in-process.ts";
 import { until } from "./support/wait.ts";
 import { clientKey, testCluster } from "../packages/execution/test/support/cluster.ts";
@@ -184,7 +184,7 @@ describe("a state receipt", () => {
 
 describe("client.readRange", () => {
   const ordered = testCluster(4, {
-    parameters: { checkpointInterval: 4, logWindow: 8, pipelineDepth: 2, orderedKeys: true },
+    parameters: { checkpointInterval: 4, logWindow: 8, pipelineDepth: 2 },
   });
   const app: StateMachine = {
     apply: (keys, { store }) => (keys as string[]).forEach((key) => store.put(key, `value of ${key}`)),
@@ -258,7 +258,18 @@ describe("client.readRange", () => {
   });
 
   it("is refused in a cluster without orderedKeys, and for an invalid range", async () => {
-    await expect((client as AppClient).readRange({ prefix: "t" })).rejects.toThrow(/orderedKeys/);
+    const old = new InProcess(
+      testCluster(1, { profile: "0.1", parameters: { checkpointInterval: 4, logWindow: 8, pipelineDepth: 2 } }),
+    );
+    onTestFinished(() => old.stop());
+    await old.startAll();
+    const asker = await connect({
+      cluster: old.tools.cluster,
+      key: clientKey("reader"),
+      transport: old.network.client(),
+    });
+    onTestFinished(() => asker.close());
+    await expect((asker as AppClient).readRange({ prefix: "t" })).rejects.toThrow(/orderedKeys/);
     await expect(reader.readRange({ limit: 0 })).rejects.toThrow(RangeError);
   });
 });

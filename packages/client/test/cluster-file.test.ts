@@ -1,5 +1,6 @@
 /** Tests the client's parser of cluster files. The tests in `test/browser` compare it with the replica's parser. */
 import { NarsesError, type ClusterConfig } from "@narses/core";
+import { parametersOf } from "@narses/core/internal";
 import { clusterId } from "@narses/wire";
 import { hasher } from "@narses/crypto";
 import { describe, expect, it } from "vitest";
@@ -24,10 +25,12 @@ describe("parseClusterFile", () => {
     expect(parseClusterFile(JSON.stringify(cluster, undefined, 2))).toEqual(cluster);
   });
 
-  it("fills in omitted fields, so that a short file has the same cluster id", () => {
+  it("fills in omitted fields, so that a short file has the cluster id of release 0.1", () => {
     const { version, name, f, replicas } = cluster;
     const short = parseClusterFile(JSON.stringify({ version, name, f, replicas }));
-    expect(idOf(short)).toBe(idOf({ ...cluster, clients: "open", clientKeys: [], genesis: null }));
+    expect(idOf(short)).toBe(
+      idOf({ ...cluster, clients: "open", clientKeys: [], genesis: null, parameters: parametersOf("0.1") }),
+    );
   });
 
   it("keeps the cluster id when replicas have moved", () => {

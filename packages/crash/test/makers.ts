@@ -13,6 +13,7 @@ import {
   replicaId,
   requestId,
 } from "@narses/core";
+import { switchesOf } from "@narses/core/internal";
 
 export const EPOCH = epoch(0);
 export const WALL_MS = 1_700_000_000_000;
@@ -27,6 +28,7 @@ export const nameOf = (digest: Digest): string => Buffer.from(digest.replace(/^f
  */
 export const PARAMETERS: Parameters = {
   ...DEFAULT_PARAMETERS,
+  ...switchesOf("current", "raft"), // Multi-Paxos has the same switches.
   checkpointInterval: 4,
   logWindow: 8,
   pipelineDepth: 4,

@@ -25,7 +25,7 @@ import { DECODED_VALUES_MAX, TIMERS_PER_SLOT_MAX } from "../src/limits.ts";
 import { apply, clientKey, query, testCluster } from "./support/cluster.ts";
 import { FakeState, recordingLogger } from "../../runtime/test/support/fakes.ts";
 
-const tools = testCluster(4, { parameters: { orderedKeys: true } });
+const tools = testCluster(4);
 
 interface Rig {
   readonly state: FakeState;

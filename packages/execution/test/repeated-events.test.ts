@@ -1,6 +1,7 @@
 /** A bundle may be ordered twice, for example after a view change. Its events must reach subscribers once. */
 import { changeTo, Epochs } from "@narses/client";
-import { defineStateMachine, epoch, seqNum, toHex, type CommitCertificate, type Parameters } from "@narses/core";
+import { defineStateMachine, epoch, seqNum, toHex, type CommitCertificate } from "@narses/core";
+import type { Profile } from "@narses/core/internal";
 import { hasher } from "@narses/crypto";
 import { blockHash, decodeResult } from "@narses/wire";
 import { expect, test } from "vitest";
@@ -20,8 +21,8 @@ const app = defineStateMachine({
 });
 
 /** Executes the same bundle in two slots, and returns both blocks. */
-function orderedTwice(given: Partial<Parameters>) {
-  const tools = testCluster(4, { parameters: given });
+function orderedTwice(profile: Profile) {
+  const tools = testCluster(4, { profile });
   const state = new FakeState();
   const header = genesisHeader(state.root());
   const head = { header, hash: blockHash(hasher, header) };
@@ -32,21 +33,21 @@ function orderedTwice(given: Partial<Parameters>) {
 }
 
 test("only the first block has events for subscribers, and both give the client the same result", () => {
-  const blocks = orderedTwice({ eventsOnce: true });
+  const blocks = orderedTwice("current");
   expect(blocks.map((block) => encodeSlotEvents(block) !== undefined)).toEqual([true, false]);
   const result = { ok: true, value: { status: "ok", value: 1, events: ["a"] } };
   expect(blocks.map(({ results }) => decodeResult(results[0]?.[0] ?? new Uint8Array()))).toEqual([result, result]);
 });
 
 test.each([
-  ["as release 0.2 stored it, without the parameter", {}, "04000100000002a16101"],
-  ["with a status of its own, with the parameter", { eventsOnce: true }, "05000100000002a16101"],
-])("a repeated result is stored %s", (_, parameters, stored) => {
-  expect(toHex(orderedTwice(parameters)[1]?.results[0]?.[0] ?? new Uint8Array())).toBe(stored);
+  ["as release 0.2 stored it, without the parameter", "0.2", "04000100000002a16101"],
+  ["with a status of its own, with the parameter", "current", "05000100000002a16101"],
+] as const)("a repeated result is stored %s", (_, profile, stored) => {
+  expect(toHex(orderedTwice(profile)[1]?.results[0]?.[0] ?? new Uint8Array())).toBe(stored);
 });
 
 test("a stranger who submits an unsigned change with the parameter gets the result that release 0.2 gives", () => {
-  const cluster = clusterOf(4);
+  const cluster = clusterOf(4, "0.2");
   const parameters = { ...cluster.parameters, eventsOnce: true };
   const change = changeTo({ ...cluster, epoch: epoch(1), parameters });
   const result = runChange(new FakeState(), seqNum(1), change, new Epochs(cluster).current, 0);

@@ -26,7 +26,8 @@ import { createVerifier } from "../../runtime/src/intake/verify.ts";
 import { apply, testCluster } from "../../execution/test/support/cluster.ts";
 import { recordingLogger } from "../../runtime/test/support/fakes.ts";
 
-const tools = testCluster(4, { parameters: { checkpointInterval: 4, logWindow: 8, pipelineDepth: 2 } });
+const WINDOWS = { checkpointInterval: 4, logWindow: 8, pipelineDepth: 2 };
+const tools = testCluster(4, { parameters: WINDOWS });
 const A = digest("aa".repeat(32));
 const B = digest("bb".repeat(32));
 const genesisRoot = digest("cc".repeat(32));
@@ -34,8 +35,7 @@ const genesisRoot = digest("cc".repeat(32));
 /**
  * Builds a backup's verifier and engine, as the runtime does. The result returns the evidence found in one message.
  */
-function backup(): (from: number, message: PeerMessage) => readonly Evidence[] {
-  const { cluster, codec, replicaKeys } = tools;
+function backup({ cluster, codec, replicaKeys } = tools): (from: number, message: PeerMessage) => readonly Evidence[] {
   const config = {
     self: replicaId(3),
     epoch: cluster.epoch,
@@ -108,21 +108,23 @@ describe("equivocation comes with both signed messages", () => {
   });
 
   test("an invalid certificate accuses its signer and not its sender, and a forged request accuses the primary", () => {
-    const bad = tools.prepared(1, A);
+    // Only the classic VIEW-CHANGE has certificates under its signature.
+    const classic = testCluster(4, { profile: "0.3", parameters: WINDOWS });
+    const bad = classic.prepared(1, A);
     const bytes = bad.prepares[0]?.frame.bytes.slice() ?? new Uint8Array(0);
     bytes[bytes.length - 1] = (bytes[bytes.length - 1] ?? 0) ^ 1;
     const [first, ...rest] = bad.prepares;
     if (first === undefined) throw new TypeError("a certificate has votes");
-    const signed = tools.viewChange(1, 1, {
+    const signed = classic.viewChange(1, 1, {
       stable: genesis,
       prepared: [{ ...bad, prepares: [{ ...first, frame: { ...first.frame, bytes } }, ...rest] }],
     });
-    expect(backup()(2, viewChange(signed))).toMatchObject([{ type: "forged", signed: { body: { sender: 1 } } }]);
+    expect(backup(classic)(2, viewChange(signed))).toMatchObject([{ type: "forged", signed: { body: { sender: 1 } } }]);
     const unsigned = {
       ...signed,
       bytes: signed.bytes.map((byte, i) => (i === signed.bytes.length - 1 ? byte ^ 1 : byte)),
     };
-    expect(backup()(2, viewChange(unsigned))).toEqual([]); // proves nothing about replica 1
+    expect(backup(classic)(2, viewChange(unsigned))).toEqual([]); // proves nothing about replica 1
     const forged = tools.bundle([apply("x")]).bytes.slice();
     forged[forged.length - 1] = (forged[forged.length - 1] ?? 0) ^ 1;
     const bundle = tools.codec.decodeBundle(forged);

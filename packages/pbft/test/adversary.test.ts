@@ -24,7 +24,6 @@ import {
   statusOf,
   types,
   under,
-  viewChangeOf,
   vote,
   WALL_MS,
 } from "./helpers.ts";

@@ -1,5 +1,6 @@
 /** Tests state transfer among full replicas, with empty disks, Byzantine and silent donors, crashes and divergence. */
 import { seqNum, type StateMachine } from "@narses/core";
+import type { Profile } from "@narses/core/internal";
 import { STATE_VALUE_BYTES_MAX } from "@narses/storage";
 import { TAG } from "@narses/wire";
 import { afterEach, describe, expect, test } from "vitest";
@@ -26,9 +27,9 @@ afterEach(async () => {
   running = undefined;
 });
 
-function cluster(): InProcess {
+function cluster(profile: Profile = "current"): InProcess {
   running = new InProcess(
-    testCluster(4, { parameters: { checkpointInterval: 4, logWindow: 8, pipelineDepth: 2 } }),
+    testCluster(4, { profile, parameters: { checkpointInterval: 4, logWindow: 8, pipelineDepth: 2 } }),
     shelf as StateMachine,
   );
   running.bucketBits = 8;
@@ -242,8 +243,8 @@ describe("a diverged state", () => {
     };
   };
 
-  async function diverging(): Promise<{ c: InProcess; client: TestClient; open: () => void }> {
-    const c = cluster();
+  async function diverging(profile?: Profile): Promise<{ c: InProcess; client: TestClient; open: () => void }> {
+    const c = cluster(profile);
     let open = false;
     c.tamper = (_from, to, frame) => (to === 3 && !open && isAnswer(frame) ? undefined : frame);
     for (const id of [0, 1, 2]) await c.start(id);
@@ -306,22 +307,30 @@ describe("a diverged state", () => {
     await until("it is repaired again", () => status(c, 3).counters.repairs === 2);
   });
 
-  test("is repaired from the others, page by page, and names the first key that differed", async () => {
-    const { c, client, open } = await diverging();
-    open();
-    await until("replica 3 is repaired", () => status(c, 3).lastTransfer !== null);
-    const { lastTransfer, halted } = status(c, 3);
-    expect(lastTransfer).toMatchObject({ reason: "diverged", seq: 4, difference: { seq: 4, key: "a/odd", pages: 2 } });
-    expect(lastTransfer?.difference?.header).toEqual(expect.arrayContaining(["stateRoot"]));
-    expect(lastTransfer?.pages).toBe(2); // The repair is incremental, so no other page was fetched.
-    expect(halted).toBeNull();
-    expect(logged(c, 3, "REPAIRED")).toBe(true);
-    expect(logged(c, 3, 'differed in key "a/odd"')).toBe(true);
-    await order(client, "after", 4);
-    await until("all agree", () => agreed(c, 9));
-    await until("its checkpoints are right again", () => status(c, 3).engine.stableSeq >= 8);
-    expect(status(c, 0).counters.rejected.EQUIVOCATION).toBeUndefined();
-  });
+  // Since release 0.2, the extra key also changes a page of the index of ordered keys.
+  test.each([
+    ["current", 3],
+    ["0.2", 3],
+    ["0.1", 2],
+  ] as const)(
+    "is repaired from the others, page by page, and names the first key that differed (profile %s)",
+    async (profile, pages) => {
+      const { c, client, open } = await diverging(profile);
+      open();
+      await until("replica 3 is repaired", () => status(c, 3).lastTransfer !== null);
+      const { lastTransfer, halted } = status(c, 3);
+      expect(lastTransfer).toMatchObject({ reason: "diverged", seq: 4, difference: { seq: 4, key: "a/odd", pages } });
+      expect(lastTransfer?.difference?.header).toEqual(expect.arrayContaining(["stateRoot"]));
+      expect(lastTransfer?.pages).toBe(pages); // The repair is incremental, so no other page was fetched.
+      expect(halted).toBeNull();
+      expect(logged(c, 3, "REPAIRED")).toBe(true);
+      expect(logged(c, 3, 'differed in key "a/odd"')).toBe(true);
+      await order(client, "after", 4);
+      await until("all agree", () => agreed(c, 9));
+      await until("its checkpoints are right again", () => status(c, 3).engine.stableSeq >= 8);
+      expect(status(c, 0).counters.rejected.EQUIVOCATION).toBeUndefined();
+    },
+  );
 
   test("leaves none of its wrong blocks behind, even below a checkpoint that became stable without a comparison", async () => {
     const c = cluster();

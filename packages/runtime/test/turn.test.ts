@@ -351,11 +351,12 @@ describe("a turn", () => {
       onTick([
         { type: "pre-prepare", view: view(0), seq: seqNum(1), digest: batch.digest, batch },
         { type: "checkpoint", seq: seqNum(128), root: D },
-        { type: "view-change", view: view(4), stable, prepared: [tools.prepared(129, batch.digest)] },
+        { type: "view-change", view: view(4), stable, done: stable.seq, prepared: [tools.prepared(129, batch.digest)] },
         {
           type: "new-view",
           view: view(4),
           viewChanges,
+          certificates: [],
           proposals: [
             { seq: seqNum(129), digest: NULL_DIGEST },
             { seq: seqNum(130), digest: D },
@@ -470,6 +471,7 @@ describe("other effects", () => {
       type: "new-view",
       view: view(v),
       viewChanges: [1, 2, 3].map((sender) => tools.viewChange(sender, v, { stable: genesis, prepared: [] })),
+      certificates: [],
     });
     const stable = (seq: number): LogRecord => ({ type: "stable", stable: tools.stable(seq, D) });
     const r = rig(

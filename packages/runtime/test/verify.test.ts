@@ -14,7 +14,6 @@ import {
   type StableCheckpoint,
   type ViewChange,
 } from "@narses/core";
-import { claimsOf, compactContents } from "@narses/core/internal";
 import { hasher, verifyingKey } from "@narses/crypto";
 import { describe, expect, test } from "vitest";
 import { newCounters, type Counters } from "../src/telemetry/counters.ts";
@@ -59,6 +58,10 @@ function forgeBundle(bundle: Bundle): Bundle {
   return decoded.value;
 }
 
+/** Signs the VIEW-CHANGE of release 0.3, which holds its proofs. The verifier reads both forms in every epoch. */
+const classicViewChange: TestCluster["viewChange"] = (sender, to, parts) =>
+  tools.sign({ type: "view-change", epoch: tools.cluster.epoch, sender: replicaId(sender), view: view(to), ...parts });
+
 const outcome = (judgement: Judgement): unknown => (judgement.ok ? "ok" : [judgement.rejection.code, judgement.guilty]);
 
 const bundle = tools.bundle([apply(1)]);
@@ -68,13 +71,13 @@ const prepared = tools.prepared(129, D);
 const certificate = tools.committed(5, batch.digest);
 
 describe("genuine messages pass", () => {
-  const viewChange = tools.viewChange(1, 1, { stable, prepared: [prepared] });
+  const viewChange = classicViewChange(1, 1, { stable, prepared: [prepared] });
   const newView = tools.sign({
     type: "new-view",
     epoch: tools.cluster.epoch,
     sender: replicaId(1),
     view: view(1),
-    viewChanges: [0, 1, 2].map((sender) => tools.viewChange(sender, 1, { stable, prepared: [prepared] })),
+    viewChanges: [0, 1, 2].map((sender) => classicViewChange(sender, 1, { stable, prepared: [prepared] })),
     prePrepares: [tools.prePrepare(129, D, { view: 1 })],
   });
   const messages: readonly PeerMessage[] = [
@@ -116,7 +119,7 @@ describe("a forged signature anywhere fails the message and blames the replica t
     proof: stable.proof.map((signed, i) => (i === 2 ? forge(signed) : signed)),
   };
   const vc = (parts: { stable?: StableCheckpoint; prepared?: readonly PreparedCertificate[] }): Signed<ViewChange> =>
-    tools.viewChange(1, 1, { stable, prepared: [prepared], ...parts });
+    classicViewChange(1, 1, { stable, prepared: [prepared], ...parts });
   const nv = (
     viewChanges: readonly Signed<ViewChange>[],
     prePrepares = [tools.prePrepare(129, D, { view: 1 })],
@@ -131,7 +134,7 @@ describe("a forged signature anywhere fails the message and blames the replica t
       prePrepares,
     }),
   });
-  const good = [0, 1, 2].map((sender) => tools.viewChange(sender, 1, { stable, prepared: [prepared] }));
+  const good = [0, 1, 2].map((sender) => classicViewChange(sender, 1, { stable, prepared: [prepared] }));
   const cases: readonly (readonly [string, PeerMessage])[] = [
     ["pre-prepare", { type: "pre-prepare", signed: forge(tools.prePrepare(1, batch.digest)), batch }],
     [
@@ -155,7 +158,7 @@ describe("a forged signature anywhere fails the message and blames the replica t
     ["new-view: one of its view changes", nv([...good.slice(0, 2), forge(good[2] as Signed<ViewChange>)])],
     [
       "new-view: a certificate in one of its view changes",
-      nv([...good.slice(0, 2), tools.viewChange(2, 1, { stable, prepared: [badFrame(prepared)] })]),
+      nv([...good.slice(0, 2), classicViewChange(2, 1, { stable, prepared: [badFrame(prepared)] })]),
     ],
     ["new-view: one of its pre-prepares", nv(good, [forge(tools.prePrepare(129, D, { view: 1 }))])],
     ["forward", { type: "forward", bundle: forgeBundle(bundle) }],
@@ -286,7 +289,7 @@ describe("each signature is verified once", () => {
       signed: stable.proof[0] as StableCheckpoint["proof"][number],
     });
     expect(counters.signaturesVerified).toBe(3);
-    const viewChanges = [0, 1, 2].map((sender) => tools.viewChange(sender, 1, { stable, prepared: [prepared] }));
+    const viewChanges = [0, 1, 2].map((sender) => classicViewChange(sender, 1, { stable, prepared: [prepared] }));
     viewChanges.forEach((signed) => verifier.message(peer, { type: "view-change", signed }));
     // The new checks are three view changes, one pre-prepare and the other two checkpoints.
     expect(counters.signaturesVerified).toBe(3 + 3 + 1 + 2);
@@ -338,8 +341,7 @@ describe("each signature is verified once", () => {
 });
 
 describe("the certificates of a compact view change", () => {
-  const contents = compactContents({ done: seqNum(128), claims: claimsOf([prepared]) });
-  const signed = tools.sign({ ...tools.viewChange(1, 1, { stable, prepared: [] }).body, ...contents });
+  const signed = tools.viewChange(1, 1, { stable, prepared: [prepared] });
   const certificates = [{ ...prepared, prePrepare: forge(prepared.prePrepare) }];
 
   test("a forged attachment counts against the replica that delivered it, and is no evidence against the signer", () => {

@@ -33,6 +33,7 @@ import {
   type SigningKey,
   type Votes,
 } from "@narses/core";
+import { switchesOf } from "@narses/core/internal";
 import { hasher, merklePath, merkleRoot, signingKeyFromSeed } from "@narses/crypto";
 import {
   blockHash,
@@ -76,7 +77,7 @@ export function clusterConfig(options: FakeClusterOptions = {}): ClusterConfig {
     })),
     clients: options.clients ?? "open",
     clientKeys: options.clientKeys ?? [],
-    parameters: { ...DEFAULT_PARAMETERS, ...options.parameters },
+    parameters: { ...DEFAULT_PARAMETERS, ...switchesOf("current", options.engine), ...options.parameters },
     genesis: null,
   };
 }

@@ -1,6 +1,5 @@
 /** A test cluster with real keys and the real codec, and helpers that sign as its members. */
 import {
-  DEFAULT_PARAMETERS,
   epoch,
   quorums,
   replicaId,
@@ -29,6 +28,7 @@ import {
   type VoteRef,
   type Votes,
 } from "@narses/core";
+import { claimsOf, compactContents, parametersOf, type Profile } from "@narses/core/internal";
 import { deriveReplicaSeeds, hasher, sha256, signingKeyFromSeed, verifyingKey } from "@narses/crypto";
 import { clusterId as clusterIdOf, createCodec, encodePayload, type Codec } from "@narses/wire";
 
@@ -69,6 +69,7 @@ export interface TestCluster {
   committed(seq: number, digest: Digest, inView?: number): CommitCertificate;
   checkpoint(sender: number, seq: number, root: Digest): Signed<Checkpoint>;
   stable(seq: number, root: Digest): StableCheckpoint;
+  /** Signs a VIEW-CHANGE in the form that the cluster uses. */
   viewChange(
     sender: number,
     to: number,
@@ -79,6 +80,7 @@ export interface TestCluster {
 export function testCluster(
   n = 4,
   options: {
+    readonly profile?: Profile;
     readonly parameters?: Partial<Parameters>;
     readonly clients?: readonly SigningKey[];
     readonly genesis?: unknown;
@@ -101,7 +103,7 @@ export function testCluster(
     })),
     clients: options.clients === undefined ? "open" : "listed",
     clientKeys: (options.clients ?? []).map((key) => toHex(key.publicKey)),
-    parameters: { ...DEFAULT_PARAMETERS, ...options.parameters },
+    parameters: { ...parametersOf(options.profile ?? "current"), ...options.parameters },
     genesis: options.genesis ?? null,
   };
   const clusterId = clusterIdOf(hasher, cluster);
@@ -156,8 +158,13 @@ function buildTools(base: Base): TestCluster {
       root,
       proof: seq === 0 ? [] : Array.from({ length: strong }, (_, i) => tools.checkpoint(i, seq, root)),
     }),
-    viewChange: (sender, to, { stable, prepared }) =>
-      sign({ type: "view-change", ...author(sender), view: view(to), stable, prepared }),
+    viewChange: (sender, to, { stable, prepared }) => {
+      const isCompact = tools.cluster.parameters.compactViewChange === true;
+      const contents = isCompact
+        ? compactContents({ done: stable.seq, claims: claimsOf(prepared) })
+        : { stable, prepared };
+      return sign({ type: "view-change", ...author(sender), view: view(to), ...contents });
+    },
   };
   return tools;
 }

@@ -1,6 +1,5 @@
 /** Builds cluster configurations for reconfiguration tests. Each replica's keys are derived from a name. */
 import {
-  DEFAULT_PARAMETERS,
   epoch,
   faultsTolerated,
   replicaId,
@@ -9,6 +8,7 @@ import {
   type ReplicaInfo,
   type SigningKey,
 } from "@narses/core";
+import { parametersOf, type Profile } from "@narses/core/internal";
 import { sha256, signingKeyFromSeed } from "@narses/crypto";
 
 export const keyOf = (name: string): SigningKey => signingKeyFromSeed(sha256(new TextEncoder().encode(name)));
@@ -22,7 +22,7 @@ export const members = (n: number): readonly ReplicaInfo[] => Array.from({ lengt
 export const names = (n: number): readonly string[] => Array.from({ length: n }, (_, index) => `replica ${index}`);
 
 /** Builds a cluster with a checkpoint interval of 8 and a log window of 16. */
-export const clusterOf = (n: number): ClusterConfig => ({
+export const clusterOf = (n: number, profile: Profile = "current"): ClusterConfig => ({
   version: 1,
   name: "changes",
   epoch: epoch(0),
@@ -31,6 +31,6 @@ export const clusterOf = (n: number): ClusterConfig => ({
   clients: "open",
   clientKeys: [],
   genesis: null,
-  parameters: { ...DEFAULT_PARAMETERS, checkpointInterval: 8, logWindow: 16, pipelineDepth: 4 },
+  parameters: { ...parametersOf(profile), checkpointInterval: 8, logWindow: 16, pipelineDepth: 4 },
   replicas: members(n),
 });
