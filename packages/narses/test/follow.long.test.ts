@@ -1,6 +1,7 @@
 /** Tests `follow` and `client.blocks` against real replicas. The simulator covers liars and unlucky schedules. */
 import { readdirSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { setTimeout as delay } from "node:timers/promises";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { until } from "../../../test/support/wait.ts";
 import { flipByte, Site } from "../../cli/test/site.ts";
@@ -295,6 +296,36 @@ test("a mirror that runs ahead of a listener saves none of the blocks that it ha
   expect(seen.splice(0)).toEqual([0, 0, 0, 0]);
   await openMirror({ dir: site.path("mirror"), onBlock: ({ seq }) => seen.push(seq) });
   expect(seen).toEqual(slots(1, 4));
+});
+
+test("many slow calls of a listener do not add up to a timeout, and it still gets every block in order", async () => {
+  await site.createCluster({ replicas: 1 });
+  const seen: number[] = [];
+  // No single call takes a second, but all of them together take longer than a query may wait.
+  let callMs = 800;
+  const mirror = await openMirror({ onBlock: ({ seq }) => delay(callMs).then(() => seen.push(seq)) });
+  for (let i = 0; i < 100; i++) await mirror.client.submit(0);
+  expect((await mirror.query("count")).result).toBe(100);
+  expect(seen.length).toBeLessThan(100);
+  callMs = 0;
+  await until(() => seen.length >= mirror.seq);
+  expect(seen).toEqual(slots(1, mirror.seq));
+});
+
+test("an unfinished listener does not use up the short time limit of a query", async () => {
+  await site.createCluster({ replicas: 1 });
+  const mirror = await openMirror();
+  const answer = new Promise((resolve) => {
+    const called = new Promise((onCall) =>
+      mirror.onBlock(() => {
+        onCall(undefined);
+        return answer;
+      }),
+    );
+    resolve(called.then(() => mirror.query("count", { consistency: "local", timeoutMs: 400 })));
+  });
+  await mirror.client.submit(0);
+  expect(await answer).toMatchObject({ result: 1 });
 });
 
 test("a reset whose listener has failed comes again", async () => {

@@ -8,7 +8,7 @@ import type { Timers } from "@narses/client";
 import { isThenable } from "@narses/core/internal";
 
 /** A listener holds back a mirror's answers for at most this long, because it may be waiting for one of them. */
-const MIRROR_HOLD_MS_MAX = 1_000;
+export const MIRROR_HOLD_MS_MAX = 1_000;
 /** The most bytes of blocks that may wait for a mirror's listeners. The mirror then executes no further block. */
 const MIRROR_BACKLOG_BYTES_MAX = 64 << 20;
 

@@ -3,7 +3,7 @@ import { NarsesError, type Application, type Logger, type QueryContext } from "@
 import type { AppClient, SubmitOptions, Submitted, Timers } from "@narses/client";
 import { Signal, type AgreedBlock } from "@narses/client/internal";
 import type { AuthenticatedState } from "@narses/storage/portable";
-import { Deliveries, type ListenerScope } from "./deliveries.ts";
+import { Deliveries, MIRROR_HOLD_MS_MAX, type ListenerScope } from "./deliveries.ts";
 import { Follower } from "./follower.ts";
 import { Freshness } from "./freshness.ts";
 import { lazyBlock } from "./lazy-block.ts";
@@ -15,6 +15,8 @@ const TIMEOUT_MS_DEFAULT = 30_000;
 export const MIRROR_WAITS_MAX = 65_536;
 /** A closing mirror waits this long for its listeners. It then saves nothing, and the next start repeats their blocks. */
 const MIRROR_CLOSE_MS_MAX = 10_000;
+/** A starting mirror lets its listeners work through the missed blocks for this long. It then runs ahead of them. */
+const MIRROR_START_HOLD_MS_MAX = 300_000;
 /** What a queued call of a listener counts, apart from the content of its block. */
 const CALL_BYTES = 1_024;
 
@@ -36,6 +38,9 @@ interface Waiter {
   seq: number;
   /** A submission has its result already, and has no time limit. */
   readonly isSubmission: boolean;
+  /** Whether listeners have held this caller back. Once it is overdue, it no longer waits for them. */
+  hold: "none" | "held" | "overdue";
+  readonly beginHold: () => void;
   readonly proceed: () => void;
   readonly fail: (error: unknown) => void;
 }
@@ -167,19 +172,19 @@ export class RunningMirror implements Mirror {
         ...(options.signal && { signal: options.signal }),
       },
       () => submitted,
-      true,
+      "submission",
     );
   }
 
   /** Resolves with the value of `read`, which is called while the state is as the options require. */
   when<T>(options: MirrorQueryOptions, read: () => T): Promise<T> {
-    return this.#when(options, read, false);
+    return this.#when(options, read, "read");
   }
 
   #when<T>(
     { consistency, atLeastSeq = 0, timeoutMs = TIMEOUT_MS_DEFAULT, signal }: MirrorQueryOptions,
     read: () => T,
-    isSubmission: boolean,
+    purpose: "read" | "submission" | "start",
   ): Promise<T> {
     const { timers } = this.#parts;
     return new Promise<T>((resolve, reject) => {
@@ -201,9 +206,22 @@ export class RunningMirror implements Mirror {
         for (const cleanUp of cleanUps) cleanUp();
         reject(error);
       };
+      // Many short calls add up, so each caller has its own limit. It leaves the mirror time to catch up.
+      const beginHold = (): void => {
+        waiter.hold = "held";
+        const holdMs = Math.min(timeoutMs / 2, purpose === "start" ? MIRROR_START_HOLD_MS_MAX : MIRROR_HOLD_MS_MAX);
+        const timer = timers.set(holdMs, () => {
+          waiter.hold = "overdue";
+          this.#serve(waiter);
+          this.#changed.notify();
+        });
+        cleanUps.push(() => timers.clear(timer));
+      };
       const waiter: Waiter = {
         seq: consistency === "local" ? atLeastSeq : Infinity,
-        isSubmission,
+        isSubmission: purpose === "submission",
+        hold: "none",
+        beginHold,
         proceed: () => settle(read),
         fail,
       };
@@ -211,6 +229,7 @@ export class RunningMirror implements Mirror {
       if (this.#isReached(waiter, isListener)) return waiter.proceed();
       this.#waiters.add(waiter);
       if (isListener) this.#deliveries.release();
+      if (this.#deliveries.isHolding) beginHold();
       this.#changed.notify();
       if (timeoutMs !== Infinity) {
         const timer = timers.set(timeoutMs, () => fail(this.#timedOut(timeoutMs, atLeastSeq)));
@@ -233,7 +252,7 @@ export class RunningMirror implements Mirror {
     for (;;) {
       const { progress } = this.#follower;
       try {
-        return await this.when(options, read);
+        return await this.#when(options, read, "start");
       } catch (error) {
         const isAdvancing = this.#follower.isInstalling || this.#follower.progress > progress;
         if (!isAdvancing || this.#failure !== undefined || options.signal?.aborted === true) throw error;
@@ -263,22 +282,31 @@ export class RunningMirror implements Mirror {
     return this.close();
   }
 
-  /** The mirror runs ahead of its listeners only for a caller that one of them may be waiting for. */
+  /** The mirror runs ahead of its listeners only for a caller that is overdue, or that one of them may be waiting for. */
   async #waitForListeners(): Promise<void> {
     const deliveries = this.#deliveries;
-    const mayRunAhead = (): boolean => this.#waiters.size > 0 && !deliveries.isHolding && !deliveries.isFull;
+    const mayRunAhead = (): boolean => !deliveries.isFull && [...this.#waiters].some((waiter) => !this.#isHeld(waiter));
     while (this.#failure === undefined && !deliveries.isDone && !mayRunAhead())
       await this.#changed.wait(TIMEOUT_MS_DEFAULT);
   }
 
-  #isReached({ seq, isSubmission }: Waiter, isListener = false): boolean {
-    if (this.#deliveries.isHolding && !isListener) return false;
-    if (this.#deliveries.isFull && isSubmission) return true;
-    return seq <= (this.#follower.chain?.head.header.seq ?? -1);
+  #isHeld({ hold }: Waiter): boolean {
+    return this.#deliveries.isHolding && hold !== "overdue";
+  }
+
+  #isReached(waiter: Waiter, isListener = false): boolean {
+    if (this.#isHeld(waiter) && !isListener) return false;
+    if (this.#deliveries.isFull && waiter.isSubmission) return true;
+    return waiter.seq <= (this.#follower.chain?.head.header.seq ?? -1);
+  }
+
+  #serve(waiter: Waiter): void {
+    if (this.#isReached(waiter)) waiter.proceed();
+    else if (this.#deliveries.isHolding && waiter.hold === "none") waiter.beginHold();
   }
 
   #onProgress(): void {
-    for (const waiter of this.#waiters) if (this.#isReached(waiter)) waiter.proceed();
+    for (const waiter of this.#waiters) this.#serve(waiter);
     this.#freshness.onProgress();
     this.#changed.notify();
   }
