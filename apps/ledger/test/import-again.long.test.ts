@@ -326,6 +326,26 @@ describe("an account that does not exist", () => {
     expect(await bank.ledger("import", file, "--new-accounts", "any", "--dry-run")).toMatchObject({ exit: 0 });
   });
 
+  const paidBy = (payers: readonly string[]): string => {
+    const rows = payers.map((payer, index) => `${payer.slice(0, 4)}${index},${payer},kiosk,1.0${index},EUR`);
+    return bank.file("payers.csv", ["id,from,to,amount,asset", ...rows, ""].join("\n"));
+  };
+
+  it.each([
+    ["mario", "maria"],
+    ["VILLA.", "VILLA"],
+    ["west:2", "WEST:1"],
+    ["kiosk..", "somebody"],
+  ])("%s is opened with a warning beside %s, because release 0.3 opened it", async (rare, usual) => {
+    const { err } = await bank.run("import", paidBy([usual, usual, usual, rare]), "--dir", bank.path("bank"));
+    expect(err).toMatch(/warning: .*payers\.csv:5: /);
+    expect(await bank.balance(rare)).toBe("9998.97");
+  });
+
+  it("is refused if the file also names it in another letter case", async () => {
+    expect(await bank.ledger("import", paidBy(["petra", "Petra"]))).toMatchObject({ exit: 7, code: "FILE_INVALID" });
+  });
+
   it("is refused if its number looks reformatted by a spreadsheet", async () => {
     const refused = await bank.ledger(
       "import",

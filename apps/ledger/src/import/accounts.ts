@@ -6,7 +6,7 @@ import { lineProblem, type LineProblem } from "../csv/problem.ts";
 import { LIST_MAX } from "../state-machine/limits.ts";
 import type { CreateAccount } from "../state-machine/operations.ts";
 import { pipeline } from "./pipeline.ts";
-import { isReformatted, SimilarIds, typosInFile } from "./similar.ts";
+import { folded, isReformatted, SimilarIds, typosInFile } from "./similar.ts";
 
 /**
  * The rules for which accounts an import may open:
@@ -84,18 +84,28 @@ function withoutBank({ payments, existing }: Pick<Opening, "payments" | "existin
   return numbers;
 }
 
-/** Returns a problem for each account that must not be opened, at the line that first names it. Sorted by line. */
+/** Each entry stands at the line that first names its account. */
+interface Doubts {
+  /** The accounts that must not be opened. */
+  readonly problems: readonly LineProblem[];
+  /** The accounts that are opened, although they resemble another. */
+  readonly warnings: readonly LineProblem[];
+}
+
+/** A file that one release has imported must keep importing, so a new kind of suspicion may only be a warning. */
 export async function doubtfulAccounts(
   ledger: LedgerClient,
   { payments, accounts, existing, rule }: Opening,
-): Promise<readonly LineProblem[]> {
-  if (accounts.length === 0 || rule === "any") return [];
+): Promise<Doubts> {
+  if (accounts.length === 0 || rule === "any") return { problems: [], warnings: [] };
   const payers = new Set(payments.map(({ from }) => from));
   const compared = [...(await idsToCompare(ledger)), ...existing];
   const known = new SimilarIds(compared);
+  const knownWithPunctuation = new SimilarIds(compared, folded);
   const numbers = withoutBank({ payments, existing });
   const inFile = typosInFile(payments, compared);
   const problems: LineProblem[] = [];
+  const warnings: LineProblem[] = [];
   for (const { id } of accounts) {
     const near = known.find(id);
     const twin = inFile.get(id);
@@ -108,16 +118,17 @@ export async function doubtfulAccounts(
       isReformatted(id) && ", and its number looks changed by a spreadsheet.",
     ].find((text) => text !== false);
     if (!forbidden && suspicion === undefined) continue;
-    const advice = forbidden
-      ? `--new-accounts ${rule} does not allow opening it`
-      : "Correct it, or open it on purpose with --new-accounts any";
     const line = payments.find(({ from, to }) => from === id || to === id)?.line ?? 1;
-    problems.push(
-      lineProblem(
-        line,
-        `there is no account ${id}, which ${payers.has(id) ? "pays" : "is paid"}${suspicion ?? ";"} ${advice}`,
-      ),
-    );
+    const finding = `there is no account ${id}, which ${payers.has(id) ? "pays" : "is paid"}${suspicion ?? ";"}`;
+    const isRefused =
+      number !== undefined ||
+      isReformatted(id) ||
+      (near !== undefined && knownWithPunctuation.find(id) !== undefined) ||
+      (twin !== undefined && folded(twin) === folded(id));
+    if (forbidden) problems.push(lineProblem(line, `${finding} --new-accounts ${rule} does not allow opening it`));
+    else if (isRefused)
+      problems.push(lineProblem(line, `${finding} Correct it, or open it on purpose with --new-accounts any`));
+    else warnings.push(lineProblem(line, `${finding} The import opens it as a separate account`));
   }
-  return problems.sort((a, b) => a.line - b.line);
+  return { problems, warnings: warnings.sort((a, b) => a.line - b.line) };
 }

@@ -26,6 +26,7 @@ export interface Prepared {
   readonly existing: ReadonlySet<string>;
   /** If there are any problems, nothing may be submitted. */
   readonly problems: readonly LineProblem[];
+  readonly warnings: readonly LineProblem[];
 }
 
 export interface PrepareOptions {
@@ -126,7 +127,7 @@ export async function prepareImport(connection: Connection, options: PrepareOpti
     { payments: payments.filter((payment) => !refused.has(payment)) },
     { opening, batchId, existing, paid, overdrafts },
   );
-  const problems = await doubtfulAccounts(ledger, {
+  const { problems, warnings } = await doubtfulAccounts(ledger, {
     payments: plan.payments,
     accounts: plan.accounts,
     existing: present,
@@ -137,5 +138,5 @@ export async function prepareImport(connection: Connection, options: PrepareOpti
   const hasMemos = due.every(({ memo }) => memo === undefined) || (await allowsMemos(ledger, signal));
   const tooLong = hasMemos ? [] : due.filter(({ memo }) => textInMemo(memo) !== "");
   const all = [...problems, ...uncovered, ...tooLong.map(({ line }) => lineProblem(line, NEEDS_MEMO))];
-  return { plan: { ...plan, hasMemos }, changed, existing, problems: all.sort((a, b) => a.line - b.line) };
+  return { plan: { ...plan, hasMemos }, changed, existing, warnings, problems: all.sort((a, b) => a.line - b.line) };
 }

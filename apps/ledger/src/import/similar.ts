@@ -6,17 +6,22 @@
 
 /**
  * Normalises what a spreadsheet or the shift key may change: letter case, leading zeros, a trailing ".0" and points
- * between thousands. It also drops stray punctuation, which is doubled or stands at either end of a part of the id.
+ * between thousands.
  */
 export const folded = (id: string): string =>
   id
     .toLowerCase()
-    .replace(/[._:@-]+/g, (marks: string, at: number) => {
-      if (at + marks.length === id.length) return "";
-      return marks.includes(":") ? ":" : marks.charAt(0);
-    })
     .replace(/(?<=^|:)\d{1,3}(?:\.\d{3})+(?=:|$)/g, (number) => number.replaceAll(".", ""))
     .replace(/(?<=^|:)0*([1-9]\d*|0)(?:\.0+)?(?=:|$)/g, "$1");
+
+/** Like `folded`, but also drops stray punctuation, which is doubled or stands at either end of a part of the id. */
+function tidied(id: string): string {
+  const withoutStray = id.replace(/[._:@-]+/g, (marks: string, at: number) => {
+    if (at + marks.length === id.length) return "";
+    return marks.includes(":") ? ":" : marks.charAt(0);
+  });
+  return folded(withoutStray);
+}
 
 /**
  * Returns whether the id contains a number that a spreadsheet reformatted, such as 1.0, 87.144.583, or 2-Jan for 1-2.
@@ -74,10 +79,12 @@ function* withoutOne(text: string): Generator<string> {
 export class SimilarIds {
   readonly #folded = new Map<string, string>();
   readonly #parts = new Map<string, string[]>();
+  readonly #fold: (id: string) => string;
 
-  constructor(ids: Iterable<string>) {
+  constructor(ids: Iterable<string>, fold: (id: string) => string = tidied) {
+    this.#fold = fold;
     for (const id of ids) {
-      const key = folded(id);
+      const key = fold(id);
       this.#folded.set(key, id);
       for (const part of withoutOne(key)) this.#parts.set(part, [...(this.#parts.get(part) ?? []), id]);
     }
@@ -85,11 +92,11 @@ export class SimilarIds {
 
   /** Returns a similar existing id. `id` itself must not be among the existing ids. */
   find(id: string): string | undefined {
-    const key = folded(id);
+    const key = this.#fold(id);
     const same = this.#folded.get(key);
     if (same !== undefined || id.length < ID_LENGTH_MIN) return same;
     for (const part of withoutOne(key)) {
-      const near = this.#parts.get(part)?.find((other) => oneTypoApart(key, folded(other)));
+      const near = this.#parts.get(part)?.find((other) => oneTypoApart(key, this.#fold(other)));
       if (near !== undefined) return near;
     }
     return undefined;
@@ -104,8 +111,8 @@ function variantsIn(texts: Iterable<string>): Map<string, string> {
   const first = new Map<string, string>();
   const variants = new Map<string, string>();
   for (const text of texts) {
-    const usual = first.get(folded(text)) ?? text;
-    first.set(folded(text), usual);
+    const usual = first.get(tidied(text)) ?? text;
+    first.set(tidied(text), usual);
     if (usual !== text) variants.set(text, usual);
   }
   return variants;

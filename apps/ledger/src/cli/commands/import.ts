@@ -86,6 +86,12 @@ function requireNoProblems(file: string, problems: readonly LineProblem[]): void
   );
 }
 
+function showWarnings(output: Output, file: string, warnings: readonly LineProblem[]): void {
+  for (const warning of warnings.slice(0, PROBLEMS_SHOWN_MAX)) output.note(`warning: ${formatProblem(file, warning)}`);
+  if (warnings.length > PROBLEMS_SHOWN_MAX)
+    output.note(`… and ${plural(warnings.length - PROBLEMS_SHOWN_MAX, "more warning")}`);
+}
+
 /** Checks the key's rights before anything is submitted, so that one error replaces a refusal for every account. */
 async function requireRights(connection: Connection, plan: ImportPlan): Promise<void> {
   const { ledger, publicKey } = connection;
@@ -312,6 +318,7 @@ async function importFile(
       signal: context.signal,
     });
     requireNoProblems(file, prepared.problems);
+    showWarnings(context.output, file, prepared.warnings);
     const preview = previewOf(prepared.plan, decimals);
     if (flags.dryRun === true) return dryRun(context, { file, parsed, prepared, preview, decimals });
     await requireRights(connection, prepared.plan);
