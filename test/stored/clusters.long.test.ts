@@ -1,17 +1,21 @@
 /**
- * Opens the clusters that releases 0.2 and 0.3 stored, and writes to each. A cluster's ports are part of its id, and the
- * two samples use the same ports, so their tests share this file and never run at the same time.
+ * Opens the clusters that releases 0.2 to 0.4 stored, and writes to each. A cluster's ports are part of its id, and the
+ * samples use the same ports, so their tests share this file and never run at the same time.
  */
+import { renameSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
-import { follow, logApp } from "narses";
+import { fileURLToPath } from "node:url";
+import { connect, follow, logApp, type StateMachine } from "narses";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { create, getData, logIn, MODE } from "../../apps/zookeeper/test/support/calls.ts";
 import { Client } from "../../apps/zookeeper/test/support/client.ts";
 import manifest from "../../package.json" with { type: "json" };
 import { reservePorts } from "../support/ports.ts";
+import { eventually } from "../support/wait.ts";
 import { Sample } from "./sample.ts";
 
 const NO_AUTH = -102;
+const PERMISSION_DENIED = 7;
 const base64 = (text: string) => Buffer.from(text).toString("base64");
 const balance = (sample: Sample, account: string) => sample.run(`narses-ledger account show ${account} --dir bank`);
 
@@ -27,11 +31,18 @@ async function expectLedger(sample: Sample, receipts: string[], before: string, 
   expect(await sample.json("narses-ledger verify chain --dir bank")).toMatchObject({ valid: true });
 }
 
-async function startService(name: string, flags = "") {
+async function startService(release: string, name: string, flags = "") {
   const [port = 0] = await reservePorts(1);
-  await new Sample("0.3").start(`narses-${name} dev --data-dir ${name} --listen 127.0.0.1:${port}${flags}`);
+  await new Sample(release).start(`narses-${name} dev --data-dir ${name} --listen 127.0.0.1:${port}${flags}`);
   return port;
 }
+
+const etcdAt =
+  (port: number) =>
+  async (method: string, key: string, more = {}) => {
+    const body = JSON.stringify({ key: base64(key), ...more });
+    return (await fetch(`http://127.0.0.1:${port}/v3/kv/${method}`, { method: "POST", body })).json();
+  };
 
 describe("the data of release 0.2", () => {
   test("a ledger in its second epoch keeps its balances, proofs and archive", async () => {
@@ -94,11 +105,8 @@ describe("the data of release 0.3", () => {
   });
 
   test("etcd keeps its revisions, history and lease", async () => {
-    const port = await startService("etcd");
-    const call = async (method: string, key: string, more = {}) => {
-      const body = JSON.stringify({ key: base64(key), ...more });
-      return (await fetch(`http://127.0.0.1:${port}/v3/kv/${method}`, { method: "POST", body })).json();
-    };
+    const port = await startService("0.3", "etcd");
+    const call = etcdAt(port);
     expect(await call("range", "/", { range_end: base64("0") })).toMatchObject({
       header: { revision: "6" },
       kvs: [
@@ -108,29 +116,6 @@ describe("the data of release 0.3", () => {
     });
     expect(await call("range", "/a", { revision: 2 })).toMatchObject({ kvs: [{ value: base64("one") }] });
     expect(await call("put", "/new")).toMatchObject({ header: { revision: "7" } });
-  });
-
-  test("ZooKeeper keeps its nodes, counters and ACLs", async () => {
-    const client = await Client.connect(await startService("zookeeper"));
-    expect(await client.send(getData("/a"))).toMatchObject({ data: "two", stat: { version: 1, czxid: 2, mzxid: 3 } });
-    expect(await client.send(create("/queue/job-", "", MODE.SEQUENTIAL))).toMatchObject({
-      path: "/queue/job-0000000002",
-    });
-    expect(await client.send(getData("/private"))).toMatchObject({ error: NO_AUTH });
-    await client.send(logIn("alice:example"));
-    expect(await client.send(getData("/private"))).toMatchObject({ data: "three" });
-  });
-
-  test("Consul keeps its keys, lock and service", async () => {
-    const port = await startService("consul", " --no-dns");
-    const call = async (path: string, init = {}) => (await fetch(`http://127.0.0.1:${port}/v1/${path}`, init)).json();
-    expect(await call("kv/app/a")).toMatchObject([{ Value: base64("two"), Flags: 42, ModifyIndex: 5 }]);
-    const [session] = (await call("session/list")) as [{ ID: string }];
-    expect(session).toMatchObject({ Name: "keeper" });
-    expect(await call("kv/app/lock")).toMatchObject([{ Value: base64("three"), Session: session.ID }]);
-    expect(await call("agent/services")).toMatchObject({ web: { Port: 8080 } });
-    expect(await call("catalog/service/web")).toMatchObject([{ ServicePort: 8080 }]);
-    expect(await call("kv/app/new", { method: "PUT", body: "four" })).toBe(true);
   });
 
   test("an upgraded replica names its new release in its log, its status and its metrics", async () => {
@@ -143,5 +128,115 @@ describe("the data of release 0.3", () => {
     const metrics = await (await fetch(`http://127.0.0.1:${port}/metrics`)).text();
     expect(metrics).toContain(`narses_build_info{version="${version}"} 1`);
     expect(replica.stderr).toContain(`"release":"${version}"`);
+  });
+});
+
+describe("the data of release 0.4", () => {
+  test("a shop ends its view change, and keeps its pages, indexes, idempotency key and mirror", async () => {
+    const sample = new Sample("0.4");
+    const path = (name: string) => join(sample.directory, name);
+    const cluster = path("shop/cluster.json");
+    const editions = "12333444".repeat(5);
+    // A checkout has no built package, and `--app` supplies `narses` only to TypeScript files.
+    renameSync(path("shop.mjs"), path("shop.ts"));
+    symlinkSync(fileURLToPath(new URL("../node_modules", import.meta.url)), path("node_modules"));
+    await sample.run("narses snapshot verify shop.snapshot --dir shop");
+    await sample.startReplicas("narses start --app shop.ts", "shop");
+    await using client = await connect({ cluster, key: path("shop/admin.key") });
+    expect((await client.query({}, { timeoutMs: 120_000 })).result).toBe(editions);
+    expect((await client.query({ customer: "Zoë" })).result).toBe("b d a");
+
+    const order = { type: "order", id: "b", customer: "Zoë", time: -2.5, invoice: "i-2" };
+    const another = { ...order, id: "new", time: 1e9, invoice: "i-new" };
+    const once = { idempotencyKey: "order-17" };
+    expect(await client.submit(order, once)).toMatchObject({ result: 2, seq: 2 });
+    await expect(client.submit(another, once)).rejects.toMatchObject({ code: "IDEMPOTENCY_CONFLICT" });
+    await expect(client.submit({ ...another, invoice: "i-1" })).rejects.toHaveProperty("data.code", "INDEX_DUPLICATE");
+    expect((await client.submit(another)).result).toBe(5);
+    expect(await sample.json("narses verify chain --app shop.ts --dir shop")).toMatchObject({ valid: true });
+
+    const { app } = (await import(path("shop.ts"))) as { readonly app: StateMachine };
+    const seen: (number | "reset")[] = [];
+    await using mirror = await follow({
+      cluster,
+      app,
+      dir: path("mirror"),
+      onBlock: ({ seq }) => seen.push(seq),
+      onReset: () => seen.push("reset"),
+    });
+    expect((await mirror.query({})).result).toBe(editions);
+    expect((await mirror.query({ customer: "Zoë" })).result).toBe("b d a new");
+    expect(seen[0]).toBe(129);
+    expect(seen).not.toContain("reset");
+  });
+
+  test("a pruned ledger keeps its balances, proofs, archive and statements", async () => {
+    const sample = new Sample("0.4");
+    expect(await sample.json("narses-ledger verify chain --archive archive --dir bank")).toMatchObject({ valid: true });
+    await expectLedger(sample, ["first.receipt", "late.receipt"], "982.25", "981.25");
+    expect(await balance(sample, "bob")).toContain("18.75");
+
+    const [port] = await reservePorts(1);
+    await sample.start(`narses-ledger serve --dir bank --port ${port}`);
+    const get = async (path: string) => (await fetch(`http://127.0.0.1:${port}/api/v1/${path}`)).json();
+    await eventually(async () => expect(await get("accounts/bob/statement")).toMatchObject({ catchingUp: false }));
+    const statement = await get("accounts/bob/statement");
+    expect(statement).toMatchObject({ gaps: [] });
+    expect(JSON.stringify(statement)).toMatch(/Invoice 8.*Invoice 7/);
+    expect(await get("search?q=inv-7")).toHaveProperty("hits.length", 1);
+  });
+
+  test("etcd of four parties keeps its history, lease, grants and pending proposal", async () => {
+    const sample = new Sample("0.4");
+    const parties = ["acme", "birch", "cobalt", "delta"];
+    await Promise.all(parties.map((party) => sample.start(`narses-etcd start --home etcd/${party}`)));
+    const [port = 0] = await reservePorts(1);
+    await sample.start(`narses-etcd gateway --home etcd/acme/gateway-0 --listen 127.0.0.1:${port}`);
+    const call = etcdAt(port);
+    expect(await call("range", "/acme/", { range_end: base64("/acme0") })).toMatchObject({
+      header: { revision: "6" },
+      kvs: [
+        { key: base64("/acme/a"), value: base64("two") },
+        { key: base64("/acme/large"), value: base64("large\n".repeat(25_000)) },
+        { key: base64("/acme/late"), value: base64("four") },
+        { key: base64("/acme/leased"), value: base64("three"), lease: "77" },
+      ],
+    });
+    expect(await call("range", "/acme/a", { revision: 2 })).toMatchObject({ kvs: [{ value: base64("one") }] });
+    const lease = await fetch(`http://127.0.0.1:${port}/v3/lease/timetolive`, { method: "POST", body: '{"ID":77}' });
+    expect(await lease.json()).toMatchObject({ grantedTTL: "3000000000" });
+    expect(await call("put", "/acme/new", { lease: 77 })).toMatchObject({ header: { revision: "7" } });
+    expect(await call("put", "/birch/new")).toMatchObject({ code: PERMISSION_DENIED });
+    expect(await call("put", "/orders/new")).toMatchObject({ code: PERMISSION_DENIED });
+    await sample.run("narses-etcd grants approve etcd/pending.json --home etcd/birch --dir etcd/birch");
+    expect(await call("put", "/orders/new")).toMatchObject({ header: { revision: "8" } });
+  });
+});
+
+describe.each([
+  ["0.3", ""],
+  ["0.4", " --node sample"],
+])("the services of release %s", (release, consulFlags) => {
+  test("ZooKeeper keeps its nodes, counters and ACLs", async () => {
+    const client = await Client.connect(await startService(release, "zookeeper"));
+    expect(await client.send(getData("/a"))).toMatchObject({ data: "two", stat: { version: 1, czxid: 2, mzxid: 3 } });
+    expect(await client.send(create("/queue/job-", "", MODE.SEQUENTIAL))).toMatchObject({
+      path: "/queue/job-0000000002",
+    });
+    expect(await client.send(getData("/private"))).toMatchObject({ error: NO_AUTH });
+    await client.send(logIn("alice:example"));
+    expect(await client.send(getData("/private"))).toMatchObject({ data: "three" });
+  });
+
+  test("Consul keeps its keys, lock and service", async () => {
+    const port = await startService(release, "consul", ` --no-dns${consulFlags}`);
+    const call = async (path: string, init = {}) => (await fetch(`http://127.0.0.1:${port}/v1/${path}`, init)).json();
+    expect(await call("kv/app/a")).toMatchObject([{ Value: base64("two"), Flags: 42, ModifyIndex: 5 }]);
+    const [session] = (await call("session/list")) as [{ ID: string }];
+    expect(session).toMatchObject({ Name: "keeper" });
+    expect(await call("kv/app/lock")).toMatchObject([{ Value: base64("three"), Session: session.ID }]);
+    expect(await call("agent/services")).toMatchObject({ web: { Port: 8080 } });
+    expect(await call("catalog/service/web")).toMatchObject([{ ServicePort: 8080 }]);
+    expect(await call("kv/app/new", { method: "PUT", body: "four" })).toBe(true);
   });
 });
