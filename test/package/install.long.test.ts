@@ -163,7 +163,7 @@ describe("from the tarball", () => {
   test.each(["nodenext", "bundler"])(
     "its types check, themselves included, with module resolution %s",
     (moduleResolution) => {
-      const files = ["typed.ts", "tally.ts", "store-doubles.ts"];
+      const files = ["typed.ts", "tally.ts", "store-doubles.ts", "types-0.3.ts", "types-0.4.ts"];
       for (const file of files) copyFileSync(here(file), project.path(file));
       const compilerOptions = {
         strict: true,

@@ -21,6 +21,14 @@ export type With<Result, Answer extends { readonly result: unknown }> = Omit<Ans
 
 type Answers<Answer> = With<Answer, OrderedAnswer> | With<Answer, FastAnswer>;
 
+/**
+ * Lets a variable that holds the outcomes of one `submitMany` take those of another, which may have another length.
+ * The compiler infers `Target` from that variable. A new variable gets the exact tuple.
+ */
+type AssignableTo<Target, Result> = Target extends readonly PromiseSettledResult<With<Result, Submitted>>[]
+  ? Target
+  : unknown;
+
 /** The client that `connect` returns. If `connect` gets no `app`, all types are `unknown`. */
 export interface AppClient<
   Op = unknown,
@@ -79,10 +87,14 @@ export interface AppClient<
    * const outcomes = await client.submitMany([{ type: "add", amount: 1 }, { type: "add", amount: 2 }]);
    * for (const outcome of outcomes) if (outcome.status === "fulfilled") console.log(outcome.value.result);
    */
-  submitMany<Own extends readonly [Op, ...Op[]] | readonly Op[]>(
+  submitMany<Own extends readonly [Op, ...Op[]] | readonly Op[], Target = unknown>(
     operations: Own,
     options?: SubmitOptions,
-  ): Promise<{ readonly [At in keyof Own]: PromiseSettledResult<With<ResultOf<Own[At], Result, Types>, Submitted>> }>;
+  ): Promise<
+    {
+      readonly [At in keyof Own]: PromiseSettledResult<With<ResultOf<Own[At], Result, Types>, Submitted>>;
+    } & AssignableTo<Target, Result>
+  >;
   /** Submits operations whose types are not known one by one. The first overload has an example. */
   submitMany(
     operations: readonly Op[],

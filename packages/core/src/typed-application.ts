@@ -67,14 +67,28 @@ type QuestionHandlers<Question extends { readonly type: string }, Types extends 
   ) => unknown;
 };
 
-/** Makes a handler that can return a promise a type error. An untyped result passes. */
-type Synchronous<Own> = {
-  readonly [Type in keyof Own]: unknown extends ResultsOf<Own>[Type]
+/** Every type fits this one. If a handler returns a promise, the compiler also infers `Callback`. */
+type MaybeAsynchronous<Callback> =
+  | Record<string, (...parameters: never[]) => { then(callback: Callback): unknown }>
+  | NonNullable<unknown>
+  | null
+  | undefined;
+
+/**
+ * Makes a handler that is known to return a promise a type error. The compiler leaves a condition on a generic result
+ * undecided, and then refuses the handler. So this condition always holds, and only its inference counts. `AtCall`
+ * delays that inference until the handlers are known.
+ */
+type Synchronous<Own, AtCall> = (AtCall extends true ? () => Own : never) extends () => MaybeAsynchronous<
+  infer Callback
+>
+  ? unknown extends Callback
     ? unknown
-    : [Extract<ResultsOf<Own>[Type], PromiseLike<unknown>>] extends [never]
-      ? unknown
-      : "a handler must be synchronous";
-};
+    : { readonly "a handler must be synchronous": never }
+  : unknown;
+
+/** The functions let the compiler decide this even if the type of the questions is generic. */
+type LacksQuestions<Asked> = (() => undefined) extends () => Asked ? true : false;
 
 /** The results of the handlers, by type of operation. A client receives null if a handler returns nothing. */
 export type ResultsOf<Own> = {
@@ -168,13 +182,14 @@ export function defineApplication<
   Asked extends QuestionHandlers<Extract<Question, { readonly type: string }>, Types> | undefined =
     | QuestionHandlers<Extract<Question, { readonly type: string }>, Types>
     | undefined,
+  AtCall = true,
 >(
   definition: Omit<Definition<Op, unknown, Question, Answer>, "apply" | "query"> & {
     readonly types?: Types;
     readonly operation: StandardSchema<OpInput, Op>;
-    readonly handlers: Own & NoInfer<Synchronous<Own>>;
+    readonly handlers: Own & NoInfer<Synchronous<Own, AtCall>>;
     readonly question?: StandardSchema<QuestionInput, Question>;
-    readonly questions?: Asked & NoInfer<Synchronous<Asked>>;
+    readonly questions?: Asked & NoInfer<Synchronous<Asked, AtCall>>;
     /** @deprecated Use `questions`, which gives each type of question its own type of answer. */
     query?(question: Question, context: QuestionContext & Refusing<Types>): Answer;
   },
@@ -182,8 +197,10 @@ export function defineApplication<
   OpInput,
   ResultsOf<Own>[keyof Own],
   QuestionInput,
-  undefined extends Asked ? Answer : ResultsOf<Asked>[keyof Asked],
-  Types & { results: ResultsOf<Own> } & (undefined extends Asked ? unknown : { answers: ResultsOf<Asked> & object })
+  LacksQuestions<Asked> extends true ? Answer : ResultsOf<Asked>[keyof Asked],
+  Types & { results: ResultsOf<Own> } & (LacksQuestions<Asked> extends true
+      ? unknown
+      : { answers: ResultsOf<Asked> & object })
 > {
   const { handlers, questions, types: _types, ...rest } = definition;
   if (questions !== undefined && (rest.question === undefined || rest.query !== undefined))
