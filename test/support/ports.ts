@@ -4,6 +4,7 @@
  * on the first port of a block (the guard) may use the others.
  */
 import { createServer, type Server } from "node:net";
+import { until } from "./wait.ts";
 
 /**
  * The first port of the range. The range is below the ephemeral ports (from 32768 on Linux), and apart from the ports
@@ -66,6 +67,18 @@ export function reservePorts(count: number): Promise<readonly number[]> {
   });
   turn = taken.catch(() => undefined);
   return taken;
+}
+
+/**
+ * Waits until no other test file runs the stored clusters, whose ports are part of their ids. Returns the function that
+ * releases those ports. Call it as `beforeAll(reserveStoredPorts, 0)`, because it has its own time limit.
+ */
+export async function reserveStoredPorts(): Promise<() => void> {
+  const guard = await until("the ports of the stored clusters", () => listen(END), {
+    patienceMs: 3_600_000,
+    pollMs: 500,
+  });
+  return () => void guard.close();
 }
 
 /** Returns a loopback host with a reserved port. */
