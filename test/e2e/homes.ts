@@ -3,7 +3,7 @@ import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import {
-  DEFAULT_PARAMETERS,
+  defaultParameters,
   defineStateMachine,
   epoch,
   quorums,
@@ -14,6 +14,7 @@ import {
   type EngineName,
   type Parameters,
 } from "@narses/core";
+import { switchesOf } from "@narses/core/internal";
 import { createKeyFile, deriveReplicaSeeds, sha256, signingKeyFromSeed } from "@narses/crypto";
 import { loopback } from "./fault-proxy.ts";
 
@@ -70,7 +71,7 @@ export interface HomesOptions {
   readonly listen: readonly number[];
 }
 
-/** One home for each port in `listen`. */
+/** Creates one home for each port in `listen`, under the current profile. */
 export async function makeHomes({ engine, parameters = {}, listen }: HomesOptions): Promise<Homes> {
   const n = listen.length;
   const root = await mkdtemp(join(tmpdir(), "narses-e2e-"));
@@ -96,12 +97,7 @@ export async function makeHomes({ engine, parameters = {}, listen }: HomesOption
     replicas: keys.map((key, id) => ({ id: replicaId(id), ...key, addresses: [loopback(listen[id])] })),
     clients: "open",
     clientKeys: [],
-    parameters: {
-      ...DEFAULT_PARAMETERS,
-      pageLog: true,
-      ...(engine === undefined && { compactViewChange: true }),
-      ...parameters,
-    },
+    parameters: { ...defaultParameters(quorums(n), engine), ...switchesOf("current", engine), ...parameters },
     genesis: null,
   };
   for (const [id, home] of homes.entries()) {

@@ -13,7 +13,7 @@ import {
 } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { replaceFile } from "@narses/storage";
-import { afterEach, beforeEach, expect, test } from "vitest";
+import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { Child } from "../../../test/support/processes.ts";
 import type { Finding } from "../src/doctor/finding.ts";
 import { Site } from "./site.ts";
@@ -29,10 +29,7 @@ const inHome = (name: string) => site.path(`${HOME}/${name}`);
 const remove = (name: string) => rmSync(inHome(name), { recursive: true });
 beforeEach(async () => {
   site = new Site();
-  await site.createCluster({
-    replicas: 1,
-    parameters: { workMax: 0, idempotencyMs: 0, compactViewChange: false, pageLog: false },
-  });
+  await site.createCluster({ replicas: 1 });
   await site.submit("old", 8);
   await site.stable(8);
   await site.stop();
@@ -61,6 +58,12 @@ test.each([
 
 test("the data keeps the format of release 0.3 until a new parameter is switched on", async () => {
   const format = () => readFileSync(inHome("data/superblock")).readUInt32BE(4);
+  rmSync(site.path("old"), { recursive: true });
+  vi.stubEnv("NARSES_PROFILE", "0.3");
+  await site.createCluster({ replicas: 1 }).finally(() => vi.unstubAllEnvs());
+  await site.submit("old", 8);
+  await site.stable(8);
+  await site.stop();
   await site.start(HOME);
   expect(format()).toBe(1);
   await site.change("old", "--set workMax=250000", [`${HOME}/replica.key`]);
