@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { createServer } from "node:net";
 import { join } from "node:path";
 import { beforeAll, describe, expect, it, test } from "vitest";
-import { runCommandLine } from "../src/command-line.ts";
+import { run } from "./run.ts";
 import { History } from "../src/dev/history.ts";
 import { readLine } from "../src/dev/prompt.ts";
 import { installable } from "../src/new/source.ts";
@@ -12,24 +12,6 @@ import { suiteDirectory } from "../../../test/support/directories.ts";
 const root = suiteDirectory();
 const path = (name: string): string => join(root, name);
 const cluster = path("cluster");
-
-interface Ran {
-  readonly exit: number;
-  readonly out: string;
-  readonly err: string;
-}
-
-async function run(...args: readonly string[]): Promise<Ran> {
-  let out = "";
-  let err = "";
-  const exit = await runCommandLine(args, {
-    stdout: { write: (text) => void (out += text) },
-    stderr: { write: (text) => void (err += text) },
-    env: { NO_COLOR: "1" },
-    signal: new AbortController().signal,
-  });
-  return { exit, out, err };
-}
 
 beforeAll(async () => {
   expect((await run("init", cluster)).exit).toBe(0);

@@ -10,7 +10,7 @@ import { createCluster, loadCluster, startReplica, type RunningReplica } from "@
 import { silentLogger } from "@narses/runtime";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { reservePorts } from "../../../test/support/ports.ts";
-import { runCommandLine } from "../src/command-line.ts";
+import { run } from "./run.ts";
 import { withoutWaitingNote } from "./waiting-note.ts";
 import { suiteDirectory } from "../../../test/support/directories.ts";
 
@@ -31,20 +31,6 @@ const app: StateMachine = {
   },
   query: (key, { store }) => store.get(key as string) ?? null,
 };
-
-async function run(
-  ...args: readonly string[]
-): Promise<{ readonly exit: number; readonly out: string; readonly err: string }> {
-  let out = "";
-  let err = "";
-  const surroundings = {
-    stdout: { write: (text: string) => void (out += text) },
-    stderr: { write: (text: string) => void (err += text) },
-    env: { NO_COLOR: "1" },
-  };
-  const exit = await runCommandLine(args, { ...surroundings, signal: new AbortController().signal });
-  return { exit, out, err };
-}
 
 async function startAll(directory: string): Promise<void> {
   replicas.push(

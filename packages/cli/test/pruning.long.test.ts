@@ -10,7 +10,7 @@ import { createCluster, startReplica, type CreatedCluster, type RunningReplica }
 import { silentLogger } from "@narses/runtime";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { reservePorts } from "../../../test/support/ports.ts";
-import { runCommandLine } from "../src/command-line.ts";
+import { run } from "./run.ts";
 import { withoutWaitingNote } from "./waiting-note.ts";
 import { LONG_WAIT, until } from "../../../test/support/wait.ts";
 import { suiteDirectory } from "../../../test/support/directories.ts";
@@ -28,20 +28,6 @@ const app: StateMachine = {
     return op;
   },
 };
-
-async function run(
-  ...args: readonly string[]
-): Promise<{ readonly exit: number; readonly out: string; readonly err: string }> {
-  let out = "";
-  let err = "";
-  const surroundings = {
-    stdout: { write: (text: string) => void (out += text) },
-    stderr: { write: (text: string) => void (err += text) },
-    env: { NO_COLOR: "1" },
-  };
-  const exit = await runCommandLine(args, { ...surroundings, signal: new AbortController().signal });
-  return { exit, out, err };
-}
 
 async function start(id: number): Promise<void> {
   replicas[id] = await startReplica({ home: made.homes[id] as string, app, logger: silentLogger });

@@ -7,7 +7,7 @@ import { createCluster, startReplica, type RunningReplica } from "@narses/host";
 import { silentLogger } from "@narses/runtime";
 import { expect, test } from "vitest";
 import { reservePorts } from "../../../test/support/ports.ts";
-import { runCommandLine } from "../src/command-line.ts";
+import { run } from "./run.ts";
 import { withoutWaitingNote } from "./waiting-note.ts";
 import { LONG_WAIT, until } from "../../../test/support/wait.ts";
 import { suiteDirectory } from "../../../test/support/directories.ts";
@@ -21,20 +21,6 @@ const app: StateMachine = {
     return op;
   },
 };
-
-async function run(
-  ...args: readonly string[]
-): Promise<{ readonly exit: number; readonly out: string; readonly err: string }> {
-  let out = "";
-  let err = "";
-  const surroundings = {
-    stdout: { write: (text: string) => void (out += text) },
-    stderr: { write: (text: string) => void (err += text) },
-    env: { NO_COLOR: "1" },
-  };
-  const exit = await runCommandLine(args, { ...surroundings, signal: new AbortController().signal });
-  return { exit, out, err };
-}
 
 test("a snapshot is saved, verifies, passes a drill, and is restored into a replica that lost its disk", async () => {
   const [port = 0] = await reservePorts(3);

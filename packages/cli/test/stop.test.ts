@@ -7,7 +7,7 @@ import { once } from "node:events";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
-import { runCommandLine } from "../src/command-line.ts";
+import { run } from "./run.ts";
 import { LONG_WAIT, until } from "../../../test/support/wait.ts";
 import { suiteDirectory } from "../../../test/support/directories.ts";
 
@@ -16,20 +16,6 @@ const children: ChildProcess[] = [];
 afterAll(() => {
   for (const child of children) child.kill("SIGKILL");
 });
-
-async function run(
-  ...args: readonly string[]
-): Promise<{ readonly exit: number; readonly out: string; readonly err: string }> {
-  let out = "";
-  let err = "";
-  const surroundings = {
-    stdout: { write: (text: string) => void (out += text) },
-    stderr: { write: (text: string) => void (err += text) },
-    env: { NO_COLOR: "1" },
-  };
-  const exit = await runCommandLine(args, { ...surroundings, signal: new AbortController().signal });
-  return { exit, out, err };
-}
 
 const statOf = (pid: number): readonly string[] => {
   const stat = readFileSync(`/proc/${pid}/stat`, "utf8");
