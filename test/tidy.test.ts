@@ -39,6 +39,7 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     "raft",
     "storage/portable",
     "storage/internal",
+    "execution/internal",
     "network/frames",
     "execution",
     "client",

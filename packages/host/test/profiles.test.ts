@@ -6,7 +6,7 @@ import { afterEach, expect, test, vi } from "vitest";
 import { suiteDirectory } from "../../../test/support/directories.ts";
 import { createCluster, createMember, parseCluster } from "../src/index.ts";
 
-const root = suiteDirectory("profiles");
+const root = suiteDirectory();
 
 afterEach(() => {
   vi.unstubAllEnvs();
