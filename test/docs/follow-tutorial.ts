@@ -13,7 +13,7 @@ const PAGES = ["tutorial", "tutorial-clients", "tutorial-simulation", "four-mach
 /** A phase outlasts the test, so it ends only when the test moves the replicas' clock. */
 const PHASE_MS = 3_600_000;
 /** Makes the clock of a process run ahead by the number in the file `ahead`. */
-const MOVABLE_CLOCK = `const { readFileSync } = require("node:fs");
+export const MOVABLE_CLOCK = `const { readFileSync } = require("node:fs");
 const now = Date.now;
 let ahead = 0;
 setInterval(() => (ahead = Math.max(ahead, Number(readFileSync(__dirname + "/ahead", "utf8")))), 50).unref();

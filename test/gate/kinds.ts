@@ -17,6 +17,7 @@ export const KINDS: readonly Kind[] = [
     short: "packages/host/test/after-a-change",
   },
   { name: "old data", files: /^test\/stored\/|-0\.\d+\./, short: "test/stored/clusters" },
+  { name: "old examples", files: /^test\/package\/manuals\./, short: "test/package/manuals" },
   {
     name: "installation",
     files: /^test\/package\//,

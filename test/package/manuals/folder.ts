@@ -1,0 +1,126 @@
+/** A user's folder with recorded examples, in which `narses` and `@narses/*` are today's code. */
+import { cpSync, mkdirSync, symlinkSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { buildSync } from "esbuild";
+import { createCluster } from "narses";
+import { root } from "../../docs/pages.ts";
+import { temporaryDirectory } from "../../support/directories.ts";
+import { reservePorts } from "../../support/ports.ts";
+import { Child } from "../../support/processes.ts";
+import { manifestsOf } from "../exported-names.ts";
+import { userEnvironment } from "../project.ts";
+import type { Examples } from "./collect.ts";
+
+// A process starts much faster from the checkout's bundle than from the sources.
+const checkout = (await import(join(root, "packages/narses/build/checkout.mjs"))) as { freshBundle(): Promise<URL> };
+const bundle = await checkout.freshBundle();
+
+const DEPENDENCIES = ["zod", "express", "libsql", "pg", "@types"];
+
+const TSCONFIG = {
+  extends: join(root, "apps/docs/tsconfig.json"),
+  compilerOptions: {
+    noUnusedLocals: false,
+    noUnusedParameters: false,
+    moduleDetection: "force",
+    typeRoots: [join(root, "node_modules/@types")],
+  },
+  include: ["**/*.ts"],
+};
+
+export class Folder {
+  readonly environment = userEnvironment();
+  readonly #directory = temporaryDirectory();
+  /** The files that have not been translated to JavaScript yet. */
+  readonly #scripts: string[];
+
+  constructor(files: Examples) {
+    this.#scripts = Object.keys(files).filter((name) => /\.[jt]s$/.test(name));
+    for (const [name, text] of Object.entries(files)) this.write(name, text);
+    this.write("package.json", '{ "type": "module" }');
+    this.#installNarses();
+    for (const name of DEPENDENCIES)
+      symlinkSync(join(root, "apps/docs/node_modules", name), this.path(`node_modules/${name}`));
+  }
+
+  path(name: string): string {
+    return join(this.#directory, name);
+  }
+
+  write(name: string, text: string): void {
+    mkdirSync(dirname(this.path(name)), { recursive: true });
+    writeFileSync(this.path(name), text);
+  }
+
+  copy(from: string, to: string): void {
+    cpSync(this.path(from), this.path(to), { recursive: true });
+  }
+
+  /** Returns the compiler's errors. `pnpm types` checks the sources, which are not written for the DOM's types. */
+  async compile(): Promise<readonly string[]> {
+    this.write("tsconfig.json", JSON.stringify(TSCONFIG));
+    const compiler = join(root, "test/node_modules/typescript-native/bin/tsc");
+    const { stdout, stderr } = await this.spawn(process.execPath, compiler, "--pretty", "false").ended();
+    const errors = (stdout + stderr).match(/^\S.*/gm) ?? [];
+    return errors.filter((error) => !/^\.\.\/[^(]*\/src\//.test(error));
+  }
+
+  spawn(program: string, ...args: readonly string[]): Child {
+    return new Child(program, args, { cwd: this.#directory, env: this.environment }).logOnFailure();
+  }
+
+  node(...args: readonly string[]): Child {
+    if (this.#scripts.length > 0) this.#translate();
+    return this.spawn(process.execPath, ...args.map((arg) => arg.replace(/\.ts$/, ".js")));
+  }
+
+  /** Runs one of today's programs, such as `narses status`. */
+  command(line: string): Child {
+    const [program, ...words] = line.split(" ");
+    return this.spawn(process.execPath, fileURLToPath(new URL(`program-${program}.js`, bundle)), ...words);
+  }
+
+  /** Creates a cluster on free ports, because other tests use the default ones. Returns the path of its file. */
+  async createCluster(name: string, replicas = 1): Promise<string> {
+    const [port = 0] = await reservePorts(replicas);
+    return (await createCluster(this.path(name), { replicas, port })).clusterPath;
+  }
+
+  /** Creates the folder `cluster`, and starts its replicas. Returns the path of its file. */
+  async startCluster(app: string, replicas = 1): Promise<string> {
+    const cluster = await this.createCluster("cluster", replicas);
+    const start = (id: number): Child => this.command(`narses start --home cluster/replica-${id} --app ${app}`);
+    await Promise.all(Array.from({ length: replicas }, (_, id) => start(id).printed(/^ready/m)));
+    return cluster;
+  }
+
+  /** Removes the types beforehand, because a loader would slow down the start of every process. */
+  #translate(): void {
+    const { outputFiles } = buildSync({
+      absWorkingDir: this.#directory,
+      entryPoints: this.#scripts.splice(0),
+      outdir: ".",
+      outbase: ".",
+      target: "node20",
+      write: false,
+      logLevel: "error",
+    });
+    for (const { path, text } of outputFiles) writeFileSync(path, text.replaceAll('.ts"', '.js"'));
+  }
+
+  /** Each entry takes its types from the sources, and its code from the bundle. */
+  #installNarses(): void {
+    for (const { name, home, exports = {} } of manifestsOf(root)) {
+      const entries: Record<string, object> = {};
+      for (const [entry, { "@narses/source": source }] of Object.entries(exports)) {
+        if (source === undefined) continue;
+        const file = `package-${name.replace("@narses/", "")}${entry.slice(1).replaceAll("/", "-")}`;
+        this.write(`node_modules/${name}/${file}.d.ts`, `export * from ${JSON.stringify(join(home, source))};`);
+        this.write(`node_modules/${name}/${file}.js`, `export * from "${bundle.href}${file}.js";`);
+        entries[entry] = { types: `./${file}.d.ts`, default: `./${file}.js` };
+      }
+      this.write(`node_modules/${name}/package.json`, JSON.stringify({ name, type: "module", exports: entries }));
+    }
+  }
+}
