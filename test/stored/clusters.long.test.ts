@@ -6,13 +6,15 @@ import { renameSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { connect, follow, logApp, type StateMachine } from "narses";
-import { describe, expect, onTestFinished, test } from "vitest";
+import { beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { create, getData, logIn, MODE } from "../../apps/zookeeper/test/support/calls.ts";
 import { Client } from "../../apps/zookeeper/test/support/client.ts";
 import manifest from "../../package.json" with { type: "json" };
-import { reservePorts } from "../support/ports.ts";
+import { reservePorts, reserveStoredPorts } from "../support/ports.ts";
 import { eventually } from "../support/wait.ts";
 import { Sample } from "./sample.ts";
+
+beforeAll(reserveStoredPorts, 0);
 
 const NO_AUTH = -102;
 const PERMISSION_DENIED = 7;

@@ -1,7 +1,8 @@
 /** Pins what the releases have fixed. These values decide cluster ids and stored results, so they must never change. */
 import { describe, expect, test } from "vitest";
+import manifest from "../../../package.json" with { type: "json" };
 import { DEFAULT_PARAMETERS, LATER_PARAMETERS } from "../src/index.ts";
-import { isAfter, isSwitchedOn, parametersOf, profileNamed, SWITCHES, switchesOf } from "../src/internal.ts";
+import { isAfter, isSwitchedOn, parametersOf, profileNamed, RELEASES, SWITCHES, switchesOf } from "../src/internal.ts";
 
 test("the released switches keep their release, absent value, feature and data format", () => {
   const released = SWITCHES.filter(({ since }) => !isAfter(since, "0.4"));
@@ -19,6 +20,10 @@ test("the released switches keep their release, absent value, feature and data f
       ["pageLog", "0.4", false, "page-log", 2],
     ],
   );
+});
+
+test("the last release is that of this program", () => {
+  expect(RELEASES.at(-1)).toBe(manifest.version.split(".").slice(0, 2).join("."));
 });
 
 test("a switch is off when it is omitted or has its absent value", () => {
