@@ -1,15 +1,16 @@
 /** Tests who repeats the messages of a view change in a large cluster. */
+import type { Profile } from "@narses/core/internal";
 import type { Envelope } from "@narses/simulator";
 import { expect, test } from "vitest";
-import { Recorded } from "./paper-stage.ts";
+import { BOTH_FORMS, Recorded } from "./paper-stage.ts";
 
 const N = 13;
 const LAST = N - 1;
 const parameters = { requestTimeoutTicks: 20, statusIntervalTicks: 4, viewChangeTimeoutTicks: 1_000 };
 
 /** Crashes the primary while a request waits, and lets 100 ticks pass. Returns the messages that were lost. */
-function failOver(isLost: (envelope: Envelope) => boolean) {
-  const stage = new Recorded(N, { parameters });
+function failOver(isLost: (envelope: Envelope) => boolean, profile: Profile = "current") {
+  const stage = new Recorded(N, { profile, parameters });
   const backups = stage.ids.slice(1);
   const bundle = stage.makeBundle();
   const lost: Envelope[] = [];
@@ -43,9 +44,10 @@ test.each([2, 6, 11])("a replica enters the new view even if only replica %i pas
   expect(stage.shell(LAST).status()).toMatchObject({ view: 1, active: true });
 });
 
-test("a VIEW-CHANGE whose author cannot reach the new primary arrives through the other replicas", () => {
+test.each(BOTH_FORMS)("the others relay a VIEW-CHANGE whose author cannot reach the new primary (%s)", (profile) => {
   const { stage } = failOver(
     (envelope) => envelope.to === 1 && envelope.message.type === "view-change" && envelope.from === authorOf(envelope),
+    profile,
   );
   expect(stage.executed(LAST)).toEqual([1]);
 });

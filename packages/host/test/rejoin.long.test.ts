@@ -2,6 +2,7 @@
 import { open, readdir, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { digest, replicaId, view, type LogRecord, type Memory, type StateMachine, type VoteLog } from "@narses/core";
+import type { Profile } from "@narses/core/internal";
 import { createMemoryNetwork, type MemoryNetwork } from "@narses/network";
 import { lockDataDirectory, openVoteLog, type DataDirectory } from "@narses/storage";
 import { afterEach, describe, expect, test } from "vitest";
@@ -59,8 +60,14 @@ class Cluster {
   }
 }
 
-async function cluster(timeouts: { readonly requestTimeoutTicks?: number } = {}): Promise<Cluster> {
-  const tools = testCluster(4, { parameters: { checkpointInterval: K, logWindow: L, pipelineDepth: 2, ...timeouts } });
+async function cluster(
+  timeouts: { readonly requestTimeoutTicks?: number } = {},
+  profile: Profile = "current",
+): Promise<Cluster> {
+  const tools = testCluster(4, {
+    profile,
+    parameters: { checkpointInterval: K, logWindow: L, pipelineDepth: 2, ...timeouts },
+  });
   const c = new Cluster();
   const { homes, remove } = await makeHomes(tools);
   cleanups.push(remove);
@@ -260,31 +267,34 @@ test("an interrupted --rejoin leaves the last view unknown, even if the next sta
 });
 
 describe("a lost data directory", () => {
-  test("is refused with advice, and with --rejoin the replica fetches the state, serves, and later votes again", async () => {
-    const c = await cluster();
-    await c.order(3 * L);
-    await c.replica(3).stop();
-    await rm(join(c.homes[3] ?? "", "data"), { recursive: true });
-    await expect(c.start(3)).rejects.toMatchObject({
-      code: "DATA_CORRUPT",
-      message: expect.stringContaining("--rejoin") as string,
-    });
-    await c.start(3, { rejoin: true });
-    await until("it has caught up", () => c.replica(3).status().head.seq === 3 * L);
-    expect(c.replica(3).status().lastTransfer).toMatchObject({ reason: "behind" });
-    await c.order(2 * L);
-    await until("it follows", () => c.replica(3).status().head.seq === 5 * L);
-    expect(c.logged(3, "VOTES LOST")).toBe(true);
-    // The others change the view for its sake, until it is beyond all that it can have been in.
-    await until("it votes again", () => c.replica(3).status().engine.silence === undefined);
-    expect(c.replica(3).status().engine.view).toBeGreaterThanOrEqual(2);
-    await c.replica(3).stop();
-    await c.start(3);
-    await until("it has recovered its later votes", () => c.replica(3).status().engine.silence === undefined);
-    expect(c.logged(3, "VOTES LOST")).toBe(false);
-    await c.replica(2).stop();
-    await c.order(2); // with its votes, or not at all
-  });
+  test.each(["current", "0.3"] as const)(
+    "is refused with advice, and with --rejoin the replica fetches the state, serves, and later votes again (%s)",
+    async (profile) => {
+      const c = await cluster({}, profile);
+      await c.order(3 * L);
+      await c.replica(3).stop();
+      await rm(join(c.homes[3] ?? "", "data"), { recursive: true });
+      await expect(c.start(3)).rejects.toMatchObject({
+        code: "DATA_CORRUPT",
+        message: expect.stringContaining("--rejoin") as string,
+      });
+      await c.start(3, { rejoin: true });
+      await until("it has caught up", () => c.replica(3).status().head.seq === 3 * L);
+      expect(c.replica(3).status().lastTransfer).toMatchObject({ reason: "behind" });
+      await c.order(2 * L);
+      await until("it follows", () => c.replica(3).status().head.seq === 5 * L);
+      expect(c.logged(3, "VOTES LOST")).toBe(true);
+      // The others change the view for its sake, until it is beyond all that it can have been in.
+      await until("it votes again", () => c.replica(3).status().engine.silence === undefined);
+      expect(c.replica(3).status().engine.view).toBeGreaterThanOrEqual(2);
+      await c.replica(3).stop();
+      await c.start(3);
+      await until("it has recovered its later votes", () => c.replica(3).status().engine.silence === undefined);
+      expect(c.logged(3, "VOTES LOST")).toBe(false);
+      await c.replica(2).stop();
+      await c.order(2); // with its votes, or not at all
+    },
+  );
 
   test("lost state and blocks with intact votes need --rejoin, and the replica then fetches them all and votes at once", async () => {
     const c = await cluster();

@@ -12,9 +12,10 @@ const [BACKUP, PRIMARY] = [
 ] as const;
 
 /** Lost disks are in `boundary.long.test.ts`. */
-test.each([
+test.each<[string, World]>([
   ["a backup", BACKUP],
   ["the primary", PRIMARY],
+  ["a backup under profile 0.3", { ...BACKUP, profile: "0.3" }],
 ])("%s signs nothing for a slot above the last one, whatever happens to it", (_who, world) => {
   const { states, violation } = explore(world);
   expect(violation).toBeUndefined();

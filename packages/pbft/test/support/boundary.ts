@@ -22,14 +22,15 @@ import type {
   SignedBody,
   StableCheckpoint,
 } from "@narses/core";
+import type { Profile } from "@narses/core/internal";
 import { mintVerified, replicaId, seqNum, view } from "@narses/core";
 import { mutantsOf, type Edit } from "../../../crash/test/mutant.ts";
 import {
   batchOf,
+  type Builders,
   bundle,
   checkpointOf,
   committedOf,
-  configOf,
   digestOf,
   frameOf,
   mintMessage,
@@ -39,7 +40,7 @@ import {
   rootOf,
   stableOf,
   tools,
-  viewChangeOf,
+  under,
   WALL_MS,
 } from "../helpers.ts";
 
@@ -47,6 +48,7 @@ import {
 const DECIDED_BY = 1;
 
 export interface World {
+  readonly profile?: Profile;
   /** The replica under test. Replica 0 leads the first view. */
   readonly self: number;
   readonly logWindow: number;
@@ -142,11 +144,13 @@ class Play {
   private readonly config: EngineConfig;
   private readonly create: Create;
   private readonly stepOf: Open["stepOf"];
+  private readonly builders: Builders;
   private readonly slots: readonly number[];
 
   constructor(world: World) {
     this.world = world;
-    this.config = configOf(world.self, 4, { checkpointInterval: 1, logWindow: world.logWindow });
+    this.builders = under(world.profile ?? "current");
+    this.config = this.builders.configOf(world.self, 4, { checkpointInterval: 1, logWindow: world.logWindow });
     this.create = mutants([OPENED, ...(world.mistakes ?? [])]);
     this.stepOf = this.create(this.config, tools).stepOf;
     this.slots = Array.from({ length: world.last }, (_, i) => i + 1);
@@ -249,7 +253,7 @@ class Play {
         viewChange: undefined,
         stable,
       };
-      const changes = others.map((id) => viewChangeOf(id, 3, [], stable));
+      const changes = others.map((id) => this.builders.viewChangeOf(id, 3, [], stable));
       return [
         [
           `others recall, at ${seq}`,
@@ -357,7 +361,7 @@ class Play {
           >
         ).signed;
       case "view-change":
-        return viewChangeOf(self, effect.view, effect.prepared, effect.stable, effect.done);
+        return this.builders.viewChangeOf(self, effect.view, effect.prepared, effect.stable, effect.done);
       default:
         return undefined;
     }
