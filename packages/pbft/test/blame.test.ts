@@ -1,0 +1,224 @@
+/** Tests what a backup holds against the primary or against its own clock, and what it excuses. */
+import { type Batch, seqNum } from "@narses/core";
+import { describe, expect, test } from "vitest";
+import {
+  batchOf,
+  type Bench,
+  bench,
+  complaintOf,
+  configOf,
+  decideSlot,
+  EPOCH,
+  makeBatch,
+  newViewOf,
+  PARAMETERS,
+  prepare,
+  prePrepare,
+  recoveredOf,
+  stableOf,
+  statusOf,
+  types,
+  under,
+  WALL_MS,
+} from "./helpers.ts";
+import { certified, leave } from "./support/changing.ts";
+import {
+  A,
+  backup,
+  beginningOf,
+  decisionOf,
+  enter,
+  enteredRecord,
+  executeTo,
+  only,
+  stabilise,
+  startTransfer,
+} from "./support/steps.ts";
+
+const TIMEOUT = PARAMETERS.requestTimeoutTicks;
+
+/** Lets time pass, and returns the reason for which the replica has left its view or asks to leave it. */
+function complaintAfter(b: Bench, ticks: number): string | undefined {
+  const [left] = only("view-left", b.tickAlone(ticks));
+  return left?.code ?? b.status().complaint?.code;
+}
+
+describe("a replica complains on behalf of a peer", () => {
+  test.each<[string, (b: Bench) => unknown, string | undefined]>([
+    ["that has amnesia", () => undefined, "PEERS_CANNOT_VOTE"],
+    ["unless it fetches the state", startTransfer, undefined],
+    ["unless too few replicas could form a new view", (b) => b.from(1, complaintOf(0, 1)), undefined],
+    ["unless that peer only complains for a third one", (b) => b.from(2, complaintOf(0, 1)), undefined],
+  ])("%s", (_what, act, code) => {
+    const b = backup();
+    b.from(2, complaintOf(0, 2));
+    act(b);
+    expect(complaintAfter(b, 2 * TIMEOUT)).toBe(code);
+  });
+});
+
+describe("a late request", () => {
+  test("is excused while the replica fetches the state", () => {
+    const b = backup();
+    b.request("late");
+    startTransfer(b);
+    expect(complaintAfter(b, TIMEOUT)).toBeUndefined();
+  });
+
+  test.each([
+    ["is excused by a slot that this view decided", 1, 0, undefined],
+    ["is not excused by a slot that another view decided", 0, 0, "REQUEST_LATE"],
+    ["is not excused by a slot at the base of the view", 1, 1, "REQUEST_LATE"],
+  ])("%s", (_what, decidedIn, base, code) => {
+    const b = backup();
+    enter(b, 1, [], base);
+    b.request("late");
+    b.tickAlone();
+    executeTo(b, 1, decidedIn);
+    expect(complaintAfter(b, TIMEOUT - 1)).toBe(code);
+  });
+});
+
+test("a doubled timeout shrinks only with a slot that the active view itself proposed", () => {
+  const b = backup();
+  b.request("late");
+  b.tick(TIMEOUT);
+  executeTo(b, 1, 1);
+  enter(b, 1, [certified(0, 1), certified(0, 2)]);
+  executeTo(b, 2, 1);
+  expect(b.status().timer?.ticksLeft).toBe(2 * TIMEOUT);
+  executeTo(b, 3, 1);
+  expect(b.status().timer?.ticksLeft).toBe(TIMEOUT);
+});
+
+describe("a bundle", () => {
+  function afterServing(batch: Batch): Bench {
+    const b = backup({ overtakenBundlesMax: 1 });
+    b.request("first");
+    b.request("second");
+    b.tickAlone();
+    decideSlot(b, 3, 0, 1, batch);
+    return b;
+  }
+
+  test("is overtaken by later ones that share a batch with an earlier one", () => {
+    expect(complaintAfter(afterServing(batchOf("first", "x", "y")), TIMEOUT - 1)).toBe("REQUEST_OVERTAKEN");
+  });
+
+  test("does not inherit the count of an overtaken one that has been decided", () => {
+    const b = afterServing(batchOf("x", "y"));
+    b.from(2, decisionOf(2, batchOf("first")));
+    expect(complaintAfter(b, TIMEOUT - 1)).toBeUndefined();
+  });
+
+  test.each([
+    ["is overtaken by a slot that was proposed after its relay", 6, 6, "REQUEST_OVERTAKEN"],
+    ["is not overtaken by a slot that was proposed before its relay", 2, 6, undefined],
+    ["is not overtaken by a slot that was executed before its relay", 2, 2, undefined],
+  ])("%s", (_what, proposedTick, executedTick, code) => {
+    // The bundle is large, so it is relayed with the STATUS of tick 5.
+    const b = backup({ overtakenBundlesMax: 1, largeBundleBytes: 50, statusIntervalTicks: 4 });
+    const batch = batchOf("x", "y");
+    b.request("large");
+    b.tickAlone(proposedTick);
+    b.from(0, prePrepare(0, 1, batch));
+    b.tickAlone(executedTick - proposedTick);
+    decideSlot(b, 3, 0, 1, batch);
+    b.tickAlone(TIMEOUT - executedTick);
+    executeTo(b, 2);
+    expect(complaintAfter(b, 5)).toBe(code);
+  });
+});
+
+describe("missing heartbeats are excused", () => {
+  test("while the primary reports that half of its window is used", () => {
+    const b = backup({ heartbeatTicks: 5 });
+    for (const seq of [1, 2]) decideSlot(b, 3, 0, seq, A);
+    stabilise(b, 2);
+    b.tickAlone(TIMEOUT);
+    b.from(0, statusOf({ executedSeq: seqNum(2) }));
+    expect(complaintAfter(b, 5)).toBeUndefined();
+    b.from(0, statusOf({ executedSeq: seqNum(2), stableSeq: seqNum(2) }));
+    expect(complaintAfter(b, 1)).toBe("PRIMARY_SILENT");
+  });
+
+  test("after a restart, while the slots that the NEW-VIEW settled use half of the window", () => {
+    const b = bench(configOf(3, 4, { heartbeatTicks: 5 }), recoveredOf(2, enteredRecord(beginningOf(1, [], 2))));
+    expect(complaintAfter(b, TIMEOUT + 5)).toBeUndefined();
+    stabilise(b, 2);
+    expect(complaintAfter(b, 1)).toBe("PRIMARY_SILENT");
+  });
+});
+
+describe("the decisions up to the base of a view", () => {
+  test("are still owed after a restart", () => {
+    const b = bench(configOf(3), recoveredOf(0, enteredRecord(beginningOf(1, [], 2))));
+    expect(complaintAfter(b, TIMEOUT)).toBe("REQUEST_LATE");
+  });
+
+  test("are no longer awaited after the replica has left the view", () => {
+    const b = backup();
+    enter(b, 1, [], 2);
+    expect(b.status().waitingFor.join()).toContain("decided slots up to 2");
+    leave(b);
+    expect(b.status().waitingFor.join()).not.toContain("decided slots up to 2");
+  });
+
+  test("are not owed under profile 0.3, where a checkpoint proves the base", () => {
+    const classic = under("0.3");
+    const b = bench(classic.configOf(3));
+    const reports = [0, 1, 2].map((id) => classic.viewChangeOf(id, 1, [], stableOf(2, [0, 1, 2])));
+    expect(types(b.from(1, { type: "new-view", signed: newViewOf(1, reports) }))).toContain("view-entered");
+    expect(complaintAfter(b, TIMEOUT)).toBeUndefined();
+  });
+});
+
+describe("rotation", () => {
+  const config = configOf(3, 4, { rotationCheckpoints: 1 });
+
+  test.each([
+    ["the start of the epoch", () => bench({ ...config, baseSeq: seqNum(4) })],
+    ["a restart", () => bench(config, recoveredOf(4, { type: "stable", stable: stableOf(4, [0, 1, 2]) }))],
+  ])("counts the checkpoints since %s", (_what, start) => {
+    const b = start();
+    expect(complaintAfter(b, 1)).toBeUndefined();
+    stabilise(b, 6);
+    expect(complaintAfter(b, 1)).toBe("ROTATION");
+  });
+
+  test("skips no view if a complaint ends the view in the same tick", () => {
+    const b = bench(config);
+    executeTo(b, 2);
+    b.request("late");
+    b.tickAlone(TIMEOUT - 1);
+    b.from(1, complaintOf(0, 0));
+    stabilise(b, 2);
+    expect(only("view-left", b.tickAlone())).toMatchObject([{ view: 1, code: "REQUEST_LATE" }]);
+  });
+});
+
+describe("a replica does not doubt its clock", () => {
+  const future = makeBatch(EPOCH, WALL_MS + 60_000, A.bundles);
+
+  test("until it has refused f + 1 different primaries", () => {
+    const b = backup();
+    const warnedIn = [1, 5, 6].filter((v) => {
+      enter(b, v);
+      return types(b.from(v % 4, prePrepare(v, 1, future))).includes("clock-off");
+    });
+    expect(warnedIn).toEqual([6]);
+  });
+
+  test("after a single refusal, even if f is 0", () => {
+    expect(types(bench(configOf(1, 3)).from(0, prePrepare(0, 1, future)))).toEqual(["rejected"]);
+  });
+
+  test("until the others have accepted a second slot that it refused", () => {
+    const b = backup();
+    for (const seq of [1, 2]) b.from(0, prePrepare(0, seq, future));
+    for (const id of [1, 2]) b.from(id, prepare(id, 0, 1, future.digest));
+    b.tickAlone(TIMEOUT);
+    expect(types(b.from(2, decisionOf(1, future)))).not.toContain("clock-off");
+    expect(types(b.from(2, decisionOf(2, future)))).toContain("clock-off");
+  });
+});
