@@ -3,7 +3,7 @@ import type { Batch, CommitCertificate, ReplicaId } from "@narses/core";
 import { checkCommitted } from "./certificate.ts";
 import { onPayload } from "./pre-prepare.ts";
 import { addPayload, slotAt } from "./slots.ts";
-import { reject, type Replica, storeLimit } from "./state.ts";
+import { decidedSeq, reject, type Replica, storeLimit } from "./state.ts";
 import { decide } from "./vote.ts";
 
 /** Decides a slot from a commit certificate of any view, and stores its payload. This replica need not have voted. */
@@ -14,7 +14,7 @@ export function onDecision(
   batch: Batch | undefined,
 ): void {
   const { seq } = certificate;
-  if (seq <= r.handed) return;
+  if (seq <= decidedSeq(r)) return;
   if (seq > storeLimit(r))
     return reject(r, from, "decision", "SEQ_ABOVE_WINDOW", `seq ${seq} is beyond the limit ${storeLimit(r)}`);
   const problem = checkCommitted(r.config, certificate);

@@ -4,7 +4,7 @@ import { rejection } from "@narses/core";
 import { checkCommitted, checkPrepared } from "./certificate.ts";
 import { isLinear, isOwed, noteRelayed } from "./collector.ts";
 import { slotAt, touch } from "./slots.ts";
-import { lowWatermark, reject, type Replica, storeLimit } from "./state.ts";
+import { decidedSeq, lowWatermark, reject, type Replica, storeLimit } from "./state.ts";
 import { decide } from "./vote.ts";
 
 type Relay = Extract<PeerMessage, { type: "prepared" | "committed" }>;
@@ -14,7 +14,7 @@ function isSettled(r: Replica, message: Relay): boolean {
   if (message.type === "committed") {
     const { view, seq } = message.certificate;
     if (view === r.view && isOwed(r, "commit", seq)) return false;
-    return seq <= Math.max(r.handed, lowWatermark(r)) || r.slots.get(seq)?.committed !== undefined;
+    return seq <= decidedSeq(r) || r.slots.get(seq)?.committed !== undefined;
   }
   const { view, seq } = message.certificate.prePrepare.body;
   if (view !== r.view) return true;
@@ -43,7 +43,7 @@ export function onRelay(r: Replica, from: ReplicaId, message: Relay): void {
   if (message.type === "committed") {
     const { view, seq } = message.certificate;
     if (view === r.view) noteRelayed(r, "commit", seq);
-    if (seq > Math.max(r.handed, lowWatermark(r))) decide(r, slotAt(r, seq), message.certificate, true);
+    if (seq > decidedSeq(r)) decide(r, slotAt(r, seq), message.certificate, true);
     return;
   }
   const { seq } = message.certificate.prePrepare.body;

@@ -12,7 +12,7 @@ import { checkNewView } from "./new-view.ts";
 import { screenRelay } from "./relayed.ts";
 import { hasConflict } from "./selection.ts";
 import { hasPayload } from "./slots.ts";
-import { lowWatermark, n, primary, type Replica, storeLimit } from "./state.ts";
+import { decidedSeq, lowWatermark, n, primary, storeLimit, type Replica } from "./state.ts";
 import { awaitsCertificates, checkViewChange } from "./view-change.ts";
 
 type Verdict = Rejection | undefined;
@@ -151,7 +151,7 @@ function screenNewView(r: Replica, { signed: { body } }: Extract<PeerMessage, { 
 }
 
 function screenDecision(r: Replica, { certificate }: Extract<PeerMessage, { type: "decision" }>): Verdict {
-  if (certificate.seq <= r.handed) return rejection("DUPLICATE", `seq ${certificate.seq} is decided here`);
+  if (certificate.seq <= decidedSeq(r)) return rejection("DUPLICATE", `seq ${certificate.seq} is decided here`);
   if (certificate.seq > storeLimit(r))
     return rejection("SEQ_ABOVE_WINDOW", `seq ${certificate.seq} is beyond the limit ${storeLimit(r)}`);
   return invalid(checkCommitted(r.config, certificate));

@@ -185,6 +185,8 @@ export const isCompact = (r: Replica): boolean => r.config.parameters.compactVie
 export const lowWatermark = (r: Replica): SeqNum => r.stable.seq;
 export const highWatermark = (r: Replica): SeqNum =>
   seqNum(Math.min(r.stable.seq + r.config.parameters.logWindow, r.lastSlot ?? Infinity));
+/** No decision up to this slot is stored. The low watermark is the higher one while a lost state is being fetched. */
+export const decidedSeq = (r: Replica): number => Math.max(r.handed, lowWatermark(r));
 /** Returns the first view of the epoch, which needs no NEW-VIEW. */
 export const firstView = (config: EngineConfig): View => config.firstView ?? view(0);
 /** Returns the highest slot for which anything is stored, whoever sends it. */

@@ -11,14 +11,25 @@ import {
   executeOf,
   persistCommitted,
   prePrepare,
+  recoveredOf,
   stableOf,
   types,
 } from "./helpers.ts";
+import { decisionOf } from "./support/steps.ts";
 
 const a = batchOf("a");
 const certificate = committedOf(3, 1, a.digest, [0, 2, 3]);
 
 describe("decisions", () => {
+  test("old decisions cannot fill the log of a replica that fetches the state of its stable checkpoint", () => {
+    const b = bench(configOf(3), recoveredOf(0, { type: "stable", stable: stableOf(10, [0, 1, 2]) }));
+    for (let seq = 1; seq <= 10; seq++) {
+      expect(b.engine.screen(decisionOf(seq))?.code).toBe("DUPLICATE");
+      expect(b.from(2, decisionOf(seq))).toEqual([]);
+    }
+    expect(b.engine.screen(decisionOf(11))).toBeUndefined();
+  });
+
   test("a commit certificate of any view decides the slot, which is logged with its payload and executed", () => {
     expect(bench(configOf(1)).from(3, { type: "decision", certificate, batch: a })).toEqual([
       persistCommitted(certificate, a),
