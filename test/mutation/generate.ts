@@ -19,7 +19,7 @@ type Site = readonly [node: ts.Node, change: Change];
 const { AmpersandAmpersandToken: AND, BarBarToken: OR, QuestionQuestionToken: ELSE } = ts.SyntaxKind;
 const REFUSING =
   /^(?:reject|refus|invalid|fail|problem|unproven|leaveView|accuse|verdict|finding|\{ (?:ok: false|rejection))/;
-const CHECKING = /^(?:await )?[\w.#]{0,40}?\b(?:check|verify|require|refuse)/;
+const CHECKING = /^(?:await )?[\w.#]{0,40}?\b(?:check|verify|require|refuse)[A-Z(]/;
 const FINDING = /^(?:Problem|Verdict|(?:Rejection|Finding|string) \| undefined)$/;
 const ID_TEXT_MAX = 100;
 
@@ -76,7 +76,8 @@ function towards(value: boolean, given: ts.Node): readonly Site[] {
 
 function isRefusingValue(node: ts.Node): boolean {
   const isText = ts.isStringLiteralLike(node) || ts.isTemplateExpression(node);
-  return REFUSING.test(textOf(node)) || (isText && FINDING.test(returnTypeAt(node)));
+  if (isText) return FINDING.test(returnTypeAt(node));
+  return REFUSING.test(textOf(node)) && !/^\w+\./.test(textOf(node));
 }
 
 /** A statement refuses if it throws, reports a problem, or drops the input silently. */
@@ -87,7 +88,8 @@ function refuses(statement: ts.Statement | undefined): boolean {
   if (!ts.isReturnStatement(statement))
     return ts.isThrowStatement(statement) || ts.isBreakOrContinueStatement(statement);
   const { expression } = statement;
-  if (expression === undefined || textOf(expression) === "false" || isRefusingValue(expression)) return true;
+  if (expression === undefined || isRefusingValue(expression) || returnTypeAt(statement) === "void") return true;
+  if (/^(?:false|true)$/.test(textOf(expression)) || ts.isStringLiteral(expression)) return true;
   // A function that returns a finding accepts with undefined. Any other function refuses with it.
   return (textOf(expression) === "undefined") !== FINDING.test(returnTypeAt(statement));
 }
@@ -100,13 +102,18 @@ function sitesOfIf(node: ts.IfStatement): readonly Site[] {
   const isAccepting = /^(?:return(?: undefined)?|continue);$/.test(textOf(node.thenStatement));
   if (isAccepting && refuses(next)) return towards(true, node.expression);
   if (refuses(node.thenStatement)) return towards(false, node.expression);
-  return refuses(node.elseStatement ?? next) ? towards(true, node.expression) : [];
+  // A function that ends with `if (isValid) act()` drops everything else.
+  const isLast = node.elseStatement === undefined && rest.length === 0 && ts.isFunctionLike(node.parent.parent);
+  return isLast || refuses(node.elseStatement ?? next) ? towards(true, node.expression) : [];
 }
+
+const isFilter = (node: ts.Node): boolean => ts.isCallExpression(node) && node.expression.getText().endsWith(".filter");
 
 function refusalsAt(node: ts.Node): readonly Site[] {
   if (ts.isIfStatement(node)) return sitesOfIf(node);
   if (ts.isConditionalExpression(node) && isRefusingValue(node.whenTrue)) return towards(false, node.condition);
   if (ts.isConditionalExpression(node) && isRefusingValue(node.whenFalse)) return towards(true, node.condition);
+  if (ts.isArrowFunction(node) && isFilter(node.parent) && !ts.isBlock(node.body)) return towards(true, node.body);
   if (ts.isExpressionStatement(node) && CHECKING.test(textOf(node))) return [[node.expression, "skipped"]];
   const result = ts.isReturnStatement(node) ? node.expression : ts.isArrowFunction(node) ? node.body : undefined;
   if (result !== undefined && returnTypeAt(result) === "boolean")
@@ -131,6 +138,7 @@ const isRestored = (value: ts.Node): boolean =>
 
 function restorationsAt(node: ts.Node): readonly Site[] {
   if (ts.isExpressionStatement(node)) return textOf(node).startsWith("assert(") ? [] : [[node.expression, "skipped"]];
+  if (ts.isIfStatement(node) && !refuses(node.thenStatement)) return towards(true, node.expression);
   if (ts.isShorthandPropertyAssignment(node)) return isRestored(node) ? [[node, "blank"]] : [];
   if (!ts.isPropertyAssignment(node) || !isRestored(node.initializer)) return [];
   const reasons = towards(false, node.initializer);

@@ -23,6 +23,9 @@ export interface Outcome {
   readonly tests: readonly { readonly ms: number; readonly reached: readonly string[] }[];
 }
 
+/** A test that passes the probe more often than this is too slow to try. Unlike its time, this count is repeatable. */
+const TEST_CALLS_MAX = 300_000;
+
 const probe = new Probe();
 Object.assign(globalThis, { [PROBE_GLOBAL]: probe });
 // A kill must be repeatable, so property tests draw the same inputs in every trial.
@@ -33,6 +36,7 @@ const hasFailed = (task: Task): boolean => task.result?.state === "fail" && task
 export default class TrialRunner extends TestRunner {
   #isServing = false;
   #hasFailed = false;
+  #callsBefore = 0;
   #reachedBy = new Map<Task, Set<string>>();
   #reachedOutside = new Set<string>();
 
@@ -56,6 +60,7 @@ export default class TrialRunner extends TestRunner {
   override onBeforeRunTask(test: Test): Promise<void> {
     if (this.#hasFailed) test.mode = "skip";
     if (test.mode === "run") {
+      this.#callsBefore = probe.calls;
       probe.reached = new Set();
       this.#reachedBy.set(test, probe.reached);
     }
@@ -64,6 +69,7 @@ export default class TrialRunner extends TestRunner {
 
   override onAfterRunTask(test: Test): void {
     this.#hasFailed ||= hasFailed(test);
+    if (probe.calls - this.#callsBefore > TEST_CALLS_MAX) this.#reachedBy.delete(test);
     probe.reached = this.#reachedOutside;
     super.onAfterRunTask(test);
   }
