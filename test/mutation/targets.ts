@@ -38,14 +38,14 @@ export const TARGETS: readonly Target[] = [
     refusals: inside("packages/client/src/", "verify/ epochs/abandon-rule epochs/bounds epochs/epochs"),
     tests: [
       ...inside("packages/client/test/", "block epoch evidence range-receipt receipt verify"),
-      "packages/runtime/test/control",
+      ...inside("packages/runtime/test/", "control signed-contents"),
       ...EPOCH_TESTS,
     ],
   },
   {
     name: "crypto",
     refusals: inside("packages/crypto/src/", "merkle state-proof"),
-    tests: ["packages/crypto/test/merkle", "packages/storage/test/proof"],
+    tests: [...inside("packages/crypto/test/", "merkle state-proof"), "packages/storage/test/proof"],
   },
   { name: "runtime", refusals: ["packages/runtime/src/intake/verify"], tests: ["packages/runtime/test/verify"] },
   {

@@ -1,0 +1,18 @@
+/** Tests how the chain of epochs takes links that arrive twice, or after a gap. */
+import { InvariantViolation } from "@narses/core";
+import { expect, test } from "vitest";
+import { Epochs } from "../src/epochs/epochs.ts";
+import { twoEpochs } from "./support/two-epochs.ts";
+
+const complete = await twoEpochs();
+const links = complete.linksAfter(0);
+
+test("a link that is adopted twice adds its epoch once", () => {
+  const epochs = new Epochs(complete.first.cluster);
+  for (const link of [...links, ...links]) epochs.adopt(link);
+  expect(epochs.file).toEqual(complete.file);
+});
+
+test("a list of links cannot begin after an epoch that is still unknown", () => {
+  expect(() => new Epochs(complete.first.cluster).follow(links, 1)).toThrow(InvariantViolation);
+});
