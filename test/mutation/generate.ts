@@ -107,12 +107,20 @@ function sitesOfIf(node: ts.IfStatement): readonly Site[] {
   return isLast || refuses(node.elseStatement ?? next) ? towards(true, node.expression) : [];
 }
 
-const isFilter = (node: ts.Node): boolean => ts.isCallExpression(node) && node.expression.getText().endsWith(".filter");
+function sitesOfChoice(node: ts.ConditionalExpression): readonly Site[] {
+  const { condition, whenTrue, whenFalse } = node;
+  if (isRefusingValue(whenTrue)) return towards(false, condition);
+  if (isRefusingValue(whenFalse)) return towards(true, condition);
+  if (textOf(whenFalse) === "undefined") return towards(!FINDING.test(returnTypeAt(node)), condition);
+  return textOf(whenTrue) === "undefined" && FINDING.test(returnTypeAt(node)) ? towards(true, condition) : [];
+}
+
+const isFilter = (node: ts.Node): boolean =>
+  ts.isCallExpression(node) && /\.(?:filter|find)$/.test(node.expression.getText());
 
 function refusalsAt(node: ts.Node): readonly Site[] {
   if (ts.isIfStatement(node)) return sitesOfIf(node);
-  if (ts.isConditionalExpression(node) && isRefusingValue(node.whenTrue)) return towards(false, node.condition);
-  if (ts.isConditionalExpression(node) && isRefusingValue(node.whenFalse)) return towards(true, node.condition);
+  if (ts.isConditionalExpression(node)) return sitesOfChoice(node);
   if (ts.isArrowFunction(node) && isFilter(node.parent) && !ts.isBlock(node.body)) return towards(true, node.body);
   if (ts.isExpressionStatement(node) && CHECKING.test(textOf(node))) return [[node.expression, "skipped"]];
   const result = ts.isReturnStatement(node) ? node.expression : ts.isArrowFunction(node) ? node.body : undefined;
