@@ -23,7 +23,7 @@ import {
   type Parameters,
   type ResultOf,
 } from "@narses/core";
-import { parametersOf, profileNamed, type Profile } from "@narses/core/internal";
+import { parametersOf, profileNamed } from "@narses/core/internal";
 import { hasher, namedTestKey } from "@narses/crypto";
 import {
   appVersionIn,
@@ -43,6 +43,7 @@ import { MemoryBackend, openStateOver, type AuthenticatedState } from "@narses/s
 import { blockHash, createCodec, decodeResult, encodePayload, type Codec, type OperationResult } from "@narses/wire";
 import { genesisFor } from "../application.ts";
 import { BUDGET_WARNING, USUAL_BUDGET } from "../history/usual-budget.ts";
+import type { SimOptions } from "../options.ts";
 
 /** The default time of a new bench, which is the start of the year 2030. */
 const START_MS = 1_893_456_000_000;
@@ -55,7 +56,7 @@ export interface TestBenchOptions {
    * Follows the rules of a cluster that `init` of this release creates. Pass "current" to test a new cluster. Without a
    * profile, the bench has the rules of release 0.3, and warns of a call that a new cluster would refuse for its work.
    */
-  readonly profile?: Profile;
+  readonly profile?: SimOptions["profile"];
   /** The data for the application's `genesis`. A function receives the public keys of alice, bob and carol. */
   readonly genesis?: unknown;
   /** The agreed time at the start, in Unix milliseconds. The default is the start of the year 2030. */
