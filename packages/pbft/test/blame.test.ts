@@ -9,6 +9,7 @@ import {
   configOf,
   decideSlot,
   EPOCH,
+  frameOf,
   makeBatch,
   newViewOf,
   PARAMETERS,
@@ -19,6 +20,7 @@ import {
   statusOf,
   types,
   under,
+  vote,
   WALL_MS,
 } from "./helpers.ts";
 import { certified, leave } from "./support/changing.ts";
@@ -33,9 +35,13 @@ import {
   only,
   stabilise,
   startTransfer,
+  upTo,
+  WIDE_WINDOW,
 } from "./support/steps.ts";
 
 const TIMEOUT = PARAMETERS.requestTimeoutTicks;
+
+const aheadBy = (seconds: number): Batch => makeBatch(EPOCH, WALL_MS + 1_000 * seconds, A.bundles);
 
 /** Lets time pass, and returns the reason for which the replica has left its view or asks to leave it. */
 function complaintAfter(b: Bench, ticks: number): string | undefined {
@@ -55,6 +61,28 @@ describe("a replica complains on behalf of a peer", () => {
     act(b);
     expect(complaintAfter(b, 2 * TIMEOUT)).toBe(code);
   });
+});
+
+test("a replica complains for one peer in at most f + 3 views in a row, and again 60 timeouts after the first", () => {
+  const b = backup();
+  const helpedIn = [4, 8, 12, 16, 20].filter((v) => {
+    enter(b, v);
+    b.from(2, complaintOf(v, 2));
+    return complaintAfter(b, 2 * TIMEOUT) === "PEERS_CANNOT_VOTE";
+  });
+  expect(helpedIn).toEqual([4, 8, 12, 16]);
+  // Eight timeouts have passed since the first complaint.
+  expect(complaintAfter(b, 52 * TIMEOUT - 1)).toBeUndefined();
+  expect(complaintAfter(b, 1)).toBe("PEERS_CANNOT_VOTE");
+});
+
+test("complaints end a view only after it has begun here", () => {
+  const b = backup();
+  leave(b);
+  for (const id of [0, 2]) b.from(id, complaintOf(1, 1));
+  expect(b.status().view).toBe(1);
+  enter(b, 1);
+  expect(complaintAfter(b, 1)).toBe("PEERS_COMPLAINED");
 });
 
 describe("a late request", () => {
@@ -105,6 +133,14 @@ describe("a bundle", () => {
     expect(complaintAfter(afterServing(batchOf("first", "x", "y")), TIMEOUT - 1)).toBe("REQUEST_OVERTAKEN");
   });
 
+  test("is not overtaken by earlier ones", () => {
+    const b = backup({ overtakenBundlesMax: 1 });
+    for (const name of ["x", "y", "last"]) b.request(name);
+    b.tickAlone();
+    decideSlot(b, 3, 0, 1, batchOf("x", "y"));
+    expect(complaintAfter(b, TIMEOUT - 1)).toBeUndefined();
+  });
+
   test("does not inherit the count of an overtaken one that has been decided", () => {
     const b = afterServing(batchOf("x", "y"));
     b.from(2, decisionOf(2, batchOf("first")));
@@ -128,6 +164,83 @@ describe("a bundle", () => {
     executeTo(b, 2);
     expect(complaintAfter(b, 5)).toBe(code);
   });
+});
+
+describe("the allowance for overtaking", () => {
+  /** Lets two bundles overtake a waiting one, and returns the complaint after a timeout. */
+  function overtake(b: Bench): string | undefined {
+    const { view, executedSeq } = b.status();
+    b.request("late");
+    b.tickAlone();
+    decideSlot(b, 3, view, executedSeq + 1, batchOf(`x ${view}`, `y ${view}`));
+    return complaintAfter(b, TIMEOUT - 1);
+  }
+
+  function afterUnfairPrimary(): Bench {
+    const b = backup({ overtakenBundlesMax: 1 });
+    expect(overtake(b)).toBe("REQUEST_OVERTAKEN");
+    b.from(1, complaintOf(0, 0));
+    return b;
+  }
+
+  test("does not grow after a primary that served nobody", () => {
+    const b = backup({ overtakenBundlesMax: 1 });
+    b.request("late");
+    expect(only("view-left", b.tick(TIMEOUT))).toMatchObject([{ code: "REQUEST_LATE" }]);
+    enter(b, 1);
+    expect(overtake(b)).toBe("REQUEST_OVERTAKEN");
+  });
+
+  test("stays doubled if a checkpoint becomes stable during the view change", () => {
+    const b = afterUnfairPrimary();
+    stabilise(b, 2);
+    enter(b, 1, [], 2);
+    expect(overtake(b)).toBeUndefined();
+  });
+
+  test.each([
+    ["stays doubled at a checkpoint if the new view has decided nothing", 0, 2, undefined],
+    ["is reset at a checkpoint if the new view has made progress", 1, 1, "REQUEST_OVERTAKEN"],
+  ])("%s", (_what, decidedIn, base, code) => {
+    const b = afterUnfairPrimary();
+    enter(b, 1, [], base);
+    executeTo(b, 2, decidedIn);
+    stabilise(b, 2);
+    expect(overtake(b)).toBe(code);
+  });
+});
+
+test.each([
+  ["is not excused by proposals that leave room in the pipeline", 8, "PRIMARY_SLOW"],
+  ["is excused by proposals that fill the pipeline", 1, undefined],
+])("the delay of a bundle %s", (_what, pipelineDepth, code) => {
+  const b = backup({ ...WIDE_WINDOW, pipelineDepth, proposalDelayTicksMax: 2 });
+  for (const seq of upTo(8)) b.request(`bundle ${seq}`);
+  for (const seq of upTo(8)) {
+    b.tickAlone();
+    decideSlot(b, 3, 0, seq, batchOf(`bundle ${seq}`));
+  }
+  expect(complaintAfter(b, 1)).toBe(code);
+});
+
+test.each([
+  ["is restarted by a slot whose timestamp reaches the deadline", 0, undefined],
+  ["is not restarted by a slot with an earlier timestamp", 1, "PRIMARY_SILENT"],
+])("the timer for due work %s", (_what, earlyMs, code) => {
+  const b = backup();
+  const atMs = WALL_MS - PARAMETERS.timestampPrecisionMs;
+  b.step({ type: "due", atMs });
+  b.tickAlone(TIMEOUT);
+  decideSlot(b, 3, 0, 1, makeBatch(EPOCH, atMs - earlyMs, A.bundles));
+  expect(complaintAfter(b, 1)).toBe(code);
+});
+
+test("a proposal that was refused for its timestamp counts only against the primary of its view", () => {
+  const b = backup();
+  b.from(0, prePrepare(0, 1, aheadBy(60)));
+  expect(complaintAfter(b, TIMEOUT)).toBe("REQUEST_LATE");
+  enter(b, 1);
+  expect(complaintAfter(b, TIMEOUT)).toBeUndefined();
 });
 
 describe("missing heartbeats are excused", () => {
@@ -198,7 +311,7 @@ describe("rotation", () => {
 });
 
 describe("a replica does not doubt its clock", () => {
-  const future = makeBatch(EPOCH, WALL_MS + 60_000, A.bundles);
+  const future = aheadBy(60);
 
   test("until it has refused f + 1 different primaries", () => {
     const b = backup();
@@ -220,5 +333,31 @@ describe("a replica does not doubt its clock", () => {
     b.tickAlone(TIMEOUT);
     expect(types(b.from(2, decisionOf(1, future)))).not.toContain("clock-off");
     expect(types(b.from(2, decisionOf(2, future)))).toContain("clock-off");
+  });
+});
+
+describe("the warning about clocks", () => {
+  test("stays after f + 1 refused primaries until a slot is decided, even if a later primary agrees", () => {
+    const b = backup();
+    for (const v of [1, 2]) {
+      enter(b, v);
+      b.from(v, prePrepare(v, 1, aheadBy(60)));
+    }
+    enter(b, 4);
+    expect(types(b.from(0, prePrepare(4, 1, A)))).toContain("vote");
+    expect(b.status().waitingFor.join()).toContain("clocks to be set");
+    executeTo(b, 1, 4);
+    expect(b.status().waitingFor.join()).not.toContain("to be set");
+  });
+
+  test("does not go back to an earlier slot for which the same frame has a second vote", () => {
+    const b = backup();
+    for (const seq of upTo(3)) b.from(0, prePrepare(0, seq, aheadBy(60 * seq)));
+    b.from(2, decisionOf(1, aheadBy(60)));
+    b.tickAlone(TIMEOUT);
+    const prepares = [2, 3].map((seq) => vote("prepare", 0, seq, aheadBy(60 * seq).digest));
+    const second = vote("commit", 0, 2, aheadBy(120).digest);
+    for (const id of [1, 2]) b.from(id, { type: "votes", signed: frameOf(id, ...prepares, second) });
+    expect(b.status().waitingFor.join()).toContain("180.0 s behind");
   });
 });

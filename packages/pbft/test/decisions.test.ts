@@ -9,6 +9,7 @@ import {
   decideSlot,
   frameOf,
   GENESIS,
+  prepare,
   recoveredOf,
   statusOf,
   toPrimary,
@@ -21,6 +22,7 @@ import {
   A,
   backup,
   decisionOf,
+  enter,
   executeTo,
   only,
   proveCheckpoint,
@@ -44,6 +46,13 @@ describe("a replica that is far behind", () => {
     expect(upTo(6).map(() => pulls(b.tickAlone()).length)).toEqual([0, 0, 1, 0, 0, 1]);
     startTransfer(b);
     expect(pulls(b.tickAlone(6))).toEqual([]);
+  });
+
+  test("pulls only from peers that are connected", () => {
+    const b = backup();
+    for (const id of [1, 2]) b.from(id, FAR_AHEAD);
+    b.peer(1, false);
+    expect(pulls(b.tickAlone(6))).toMatchObject([{ to: 2 }, { to: 2 }]);
   });
 
   test("pulls after 32 slots, counted from the state with which it restarted", () => {
@@ -78,9 +87,29 @@ describe("when a report claims slots that are not executed here", () => {
     expect(pulls(b.tickAlone())).toEqual([]);
   });
 
+  test("the new primary does not ask a peer whose report is for a later view", () => {
+    const b = changing(1);
+    b.from(3, toPrimary(viewChangeOf(3, 5, [], GENESIS, 2)));
+    expect(pulls(b.tickAlone(2))).toMatchObject([{ to: 0 }, { to: 0 }]);
+  });
+
+  test("a restarted primary whose state is behind its own report does not ask itself", () => {
+    const left: LogRecord = { type: "view-left", view: view(1), stable: GENESIS, prepared: [], done: seqNum(2) };
+    const b = bench(configOf(1), recoveredOf(0, left));
+    b.own(viewChangeOf(1, 1, [], GENESIS, 2));
+    b.from(0, toPrimary(viewChangeOf(0, 1, [], GENESIS, 2)));
+    b.from(2, toPrimary(viewChangeOf(2, 1)));
+    expect(pulls(b.tickAlone(2))).toMatchObject([{ to: 0 }, { to: 0 }]);
+  });
+
   test("a backup does not ask for them", () => {
     expect(pulls(changing(3).tickAlone())).toEqual([]);
   });
+});
+
+test("a backup that enters a view asks the primary for decisions only if it lacks the base", () => {
+  expect(pulls(enter(backup(), 1, [], 2))).toMatchObject([{ to: 1 }]);
+  expect(pulls(enter(backup(), 1))).toEqual([]);
 });
 
 describe("the answer to a peer that is behind", () => {
@@ -89,6 +118,26 @@ describe("the answer to a peer that is behind", () => {
     executeTo(b, 40);
     expect(decided(b.from(2, statusOf()))).toEqual(upTo(40));
     expect(decided(b.from(2, statusOf()))).toEqual([]);
+  });
+
+  test("is sent for at most four pulls in one tick", () => {
+    const b = bench(configOf(3), recoveredOf(200));
+    const isAnswered = (seq: number): boolean => b.from(2, statusOf({ executedSeq: seqNum(seq) })).length > 0;
+    expect([0, 32, 64, 96, 128].filter(isAnswered)).toEqual([0, 32, 64, 96]);
+    b.tickAlone();
+    expect(isAnswered(128)).toBe(true);
+  });
+
+  test("has a reported slot for the new primary once per status interval", () => {
+    const b = backup({ statusIntervalTicks: 2 });
+    executeTo(b, 1);
+    leave(b);
+    const waiting = statusOf({ view: view(1), active: false });
+    expect(decided(b.from(1, waiting))).toEqual([1]);
+    b.tickAlone();
+    expect(decided(b.from(1, waiting))).toEqual([]);
+    b.tickAlone();
+    expect(decided(b.from(1, waiting))).toEqual([1]);
   });
 
   test("has nothing but decisions if the peer pulls", () => {
@@ -177,6 +226,14 @@ describe("with fast reads, a replica forwards", () => {
     b.from(0, { type: "batch", batch });
     expect(decided(b.tickAlone())).toEqual(upTo(count));
     expect(decided(b.tickAlone())).toEqual([count + 1]);
+  });
+
+  test("no decision a second time because of a late vote", () => {
+    const b = deciding(1);
+    b.from(0, { type: "batch", batch: A });
+    expect(decided(b.tickAlone(2))).toEqual([1]);
+    b.from(1, prepare(1, 0, 1, A.digest));
+    expect(decided(b.tickAlone(2))).toEqual([]);
   });
 
   test("only the window of slots after the last one that the peer has executed", () => {

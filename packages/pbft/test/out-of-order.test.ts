@@ -1,5 +1,5 @@
 /** Tests inputs and log records that come too late, too early or twice. */
-import { type LogRecord, seqNum } from "@narses/core";
+import { type LogRecord, seqNum, view } from "@narses/core";
 import { describe, expect, test } from "vitest";
 import { checkStable } from "../src/index.ts";
 import {
@@ -13,6 +13,7 @@ import {
   configOf,
   digestOf,
   GENESIS,
+  groundsFor,
   leaving,
   prepare,
   prePrepare,
@@ -109,6 +110,14 @@ describe("proposals", () => {
     expect(b.from(0, prePrepare(0, 1, A))).toContainEqual(castVote("prepare", 0, 1, A.digest));
   });
 
+  test("a compact proposal of an earlier view does not bind the new primary", () => {
+    const b = backup();
+    const signed = prePrepareOf(0, 1, digestOf("other"));
+    b.from(0, { type: "compact-pre-prepare", signed, timestampMs: WALL_MS, bundles: [digestOf("b")] });
+    enter(b, 1);
+    expect(b.from(1, prePrepare(1, 1, A))).toContainEqual(castVote("prepare", 1, 1, A.digest));
+  });
+
   test("a copy of a proposal has no effect once a decision has brought the payload", () => {
     const b = backup();
     enter(b, 1, [certified(0, 1)]);
@@ -170,6 +179,19 @@ describe("after a restart", () => {
     const records = views.map((v): LogRecord => ({ type: "prepared", certificate: certified(v, 1) }));
     const b = bench(configOf(3), recoveredOf(0, enteredRecord(beginningOf(1)), ...records));
     expect(acts(leave(b))).toEqual(leaving(2, [certified(1, 1)]));
+  });
+
+  test("the highest checkpoint counts, although a lower one follows it in the log", () => {
+    const records = [4, 2].map((seq): LogRecord => ({ type: "stable", stable: stableOf(seq, [0, 1, 2]) }));
+    expect(bench(configOf(3), recoveredOf(4, ...records)).status().stableSeq).toBe(4);
+  });
+
+  test.each<[string, LogRecord]>([
+    ["that of an earlier view", enteredRecord(beginningOf(1))],
+    ["its unsigned form", { type: "new-view", view: view(2), ...groundsFor(beginningOf(2).body.viewChanges) }],
+  ])("a signed NEW-VIEW counts, although %s follows it in the log", (_what, record) => {
+    const b = bench(configOf(2), recoveredOf(0, enteredRecord(beginningOf(2)), record));
+    expect(b.status()).toMatchObject({ view: 2, active: true });
   });
 
   test("a replica casts no vote for a logged proposal while it lacks the NEW-VIEW", () => {

@@ -10,6 +10,7 @@ import {
   commit,
   committedOf,
   digestOf,
+  frameOf,
   GENESIS,
   newViewOf,
   prePrepare,
@@ -19,6 +20,7 @@ import {
   statusOf,
   under,
   viewChangeOf,
+  vote,
   WALL_MS,
 } from "./helpers.ts";
 import { leave } from "./support/changing.ts";
@@ -89,7 +91,7 @@ describe("a replica sends STATUS in every interval", () => {
         b.checkpointed(2);
       },
     ],
-    ["votes", (b) => b.from(0, prePrepare(0, 1, batchOf()))],
+    ["votes", (b) => b.from(0, prePrepare(0, 1, a))],
     [
       "the bundles of a proposal",
       (b) =>
@@ -141,6 +143,23 @@ describe("an idle replica", () => {
 
   test("may always sleep for a whole idle interval if it has no peers", () => {
     expect(started({ n: 1, self: 0 }).engine.idleTicks?.()).toBe(50);
+  });
+
+  test("has no decision to forward for fast reads if it has no peers", () => {
+    const b = started({ n: 1, self: 0, parameters: { fastReads: true } });
+    b.request("a");
+    b.own(prePrepareOf(0, 1, a.digest));
+    b.own(frameOf(0, vote("commit", 0, 1, a.digest)));
+    b.executed(1);
+    expect(b.engine.idleTicks?.()).toBe(50);
+  });
+
+  test("of a large cluster tells everybody once after it was busy, even if its position is the same", () => {
+    const b = started({ n: 8 });
+    claim(b, [0, 1, 3]);
+    expect(ticksOf(b, 5)).toEqual([5]);
+    claim(b, [0, 1, 3], 0);
+    expect(told(b, 100).map(({ to }) => to)).toEqual(["all", 3]);
   });
 
   test("asks a peer that claims to be ahead ever less often, and starts over after progress", () => {

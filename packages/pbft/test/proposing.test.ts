@@ -68,6 +68,25 @@ describe("the primary", () => {
   });
 });
 
+test.each([
+  ["leaves no gap for a proposal of an earlier view", [acceptedRecord(0, 2, A)], 1],
+  [
+    "continues after its highest proposal, wherever the log has it",
+    [acceptedRecord(1, 2, A), acceptedRecord(1, 1, A)],
+    3,
+  ],
+])("a restarted primary %s", (_what, records, seq) => {
+  const b = bench(configOf(1, 4, WIDE_WINDOW), recoveredOf(0, enteredRecord(beginningOf(1)), ...records));
+  expect(proposed(b.request("b"))).toEqual([seq]);
+});
+
+test("a backup relays a bundle again when the primary connects, but not when another backup does", () => {
+  const b = backup();
+  b.request("a");
+  expect(only("forward", sent(b.peer(1, true)))).toEqual([]);
+  expect(only("forward", sent(b.peer(0, true)))).toHaveLength(1);
+});
+
 describe("when the primary connects, a backup", () => {
   test("relays nothing until the view has begun", () => {
     const b = backup();

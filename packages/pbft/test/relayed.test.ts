@@ -9,10 +9,13 @@ import {
   committedOf,
   configOf,
   decideSlot,
+  frameOf,
   preparedOf,
   prepareSlot,
   prePrepare,
+  send,
   statusOf,
+  vote,
 } from "./helpers.ts";
 import { Net } from "./net.ts";
 import { certified, sent } from "./support/changing.ts";
@@ -104,4 +107,14 @@ test("a single replica relays nothing", () => {
   net.request("a");
   expect(net.has(0, "a")).toBe(true);
   expect(sent(net.effects.map(({ effect }) => effect))).toEqual([]);
+});
+
+test("a backup sends its vote for a carried slot to everybody only if the vote is of the current view", () => {
+  const b = backup({ linear: true });
+  b.from(0, prePrepare(0, 1, A));
+  enter(b, 1, [certified(0, 1)]);
+  const late = frameOf(3, vote("prepare", 0, 1, A.digest));
+  const current = frameOf(3, vote("prepare", 1, 1, A.digest));
+  expect(b.own(late)).toEqual([]);
+  expect(b.own(current)).toEqual([send("all", { type: "votes", signed: current })]);
 });

@@ -3,7 +3,7 @@ import { type Effect, seqNum, type Status, view } from "@narses/core";
 import { describe, expect, test } from "vitest";
 import { type Bench, prepare, prepareSlot, prePrepare, statusOf, types } from "./helpers.ts";
 import { certified, sent } from "./support/changing.ts";
-import { A, backup, enter, NONCE, only, recalling, upTo, WIDE_WINDOW } from "./support/steps.ts";
+import { A, backup, enter, NONCE, only, recalling, stabilise, upTo, WIDE_WINDOW } from "./support/steps.ts";
 
 /** Returns the slots for which replica 2 gets votes in answer to this STATUS. */
 function resent(b: Bench, status: Partial<Status>): readonly number[] {
@@ -51,4 +51,24 @@ test.each<[string, (b: Bench, id: number) => readonly Effect[]]>([
   const b = backup();
   b.from(0, prePrepare(0, 1, A));
   expect([2, 3, 4].map((id) => types(act(b, id)))).toEqual([["send"], [], []]);
+});
+
+describe("a peer that is ahead gets a STATUS in return", () => {
+  const answerOf = (b: Bench): readonly string[] =>
+    sent(b.from(2, statusOf({ executedSeq: seqNum(3) }))).map(({ type }) => type);
+
+  test("once per status interval", () => {
+    const b = backup({ statusIntervalTicks: 2 });
+    expect(answerOf(b)).toEqual(["status"]);
+    b.tickAlone();
+    expect(answerOf(b)).toEqual([]);
+    b.tickAlone();
+    expect(answerOf(b)).toEqual(["status"]);
+  });
+
+  test("unless it gets something that it lacks", () => {
+    const b = backup();
+    stabilise(b, 2);
+    expect(answerOf(b)).toEqual(["stable"]);
+  });
 });

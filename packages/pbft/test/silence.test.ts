@@ -56,11 +56,39 @@ describe("RECALL is repeated", () => {
     expect(asked(b.tickAlone(2))).toEqual(peers);
   });
 
+  test("on a new connection, unless that peer has answered", () => {
+    const b = recalling();
+    b.from(0, recalledOf());
+    expect([0, 1].flatMap((id) => asked(b.peer(id, true)))).toEqual([1]);
+  });
+
   test("to a peer whose answer had an invalid checkpoint", () => {
     const b = recalling();
     expect(codes(b.from(0, recalledOf({ stable: stableOf(2, [0]) })))).toEqual(["CERTIFICATE_INVALID"]);
     expect(asked(b.tickAlone(2))).toEqual([0, 1, 2]);
   });
+});
+
+test("the answer to a RECALL has the asker's own VIEW-CHANGE from the NEW-VIEW", () => {
+  const b = bench(configOf(3));
+  enter(b, 1);
+  expect(sent(b.from(2, { type: "recall", nonce: NONCE, view: view(0) }))).toEqual([
+    recalledOf({ view: view(1), viewChange: viewChangeOf(2, 1) }),
+  ]);
+});
+
+test.each([
+  [
+    "names the survivors and the other peers if the survivors are too few",
+    [0, 1],
+    { have: [0, 1], missing: [2], needed: 3 },
+  ],
+  ["names no survivors if they are a quorum", [0, 1, 2], undefined],
+])("the status of a replica with amnesia %s", (_what, intact, survivors) => {
+  const b = recalling([], LOST);
+  for (const id of [0, 1, 2]) b.from(id, recalledOf({ sure: intact.includes(id) }));
+  expect(b.status().silence?.cause).toBe("amnesia");
+  expect(b.status().silence?.survivors).toEqual(survivors);
 });
 
 describe("a silent replica", () => {

@@ -56,6 +56,13 @@ describe.each(BOTH_FORMS)("holding VIEW-CHANGEs (profile %s)", (profile) => {
     expect(b.engine.screen(conflicting)?.code).toBe("DUPLICATE");
   });
 
+  test("a replica's own replayed one does not count towards the f + 1 that it follows", () => {
+    const b = bench(configOf(2));
+    for (const id of [2, 3]) expect(b.from(3, toPrimary(viewChangeOf(id, 5)))).toEqual([]);
+    b.from(0, toPrimary(viewChangeOf(0, 5)));
+    expect(b.status().view).toBe(5);
+  });
+
   test("a replica does not accuse itself", () => {
     const b = bench(configOf(2));
     leave(b);
