@@ -37,7 +37,7 @@ export const TARGETS: readonly Target[] = [
     name: "client",
     refusals: inside("packages/client/src/", "verify/ epochs/abandon-rule epochs/bounds epochs/epochs"),
     tests: [
-      ...inside("packages/client/test/", "block epoch evidence range-receipt receipt verify"),
+      ...inside("packages/client/test/", "abandon-rule block epoch evidence range-receipt receipt verify"),
       ...inside("packages/runtime/test/", "control signed-contents"),
       ...EPOCH_TESTS,
     ],
@@ -46,6 +46,11 @@ export const TARGETS: readonly Target[] = [
     name: "crypto",
     refusals: inside("packages/crypto/src/", "merkle state-proof"),
     tests: [...inside("packages/crypto/test/", "merkle state-proof"), "packages/storage/test/proof"],
+  },
+  {
+    name: "execution",
+    refusals: ["packages/execution/src/executor/abandoned-in-chain"],
+    tests: ["packages/execution/test/abandoned-in-chain", "packages/runtime/test/abandonment"],
   },
   { name: "runtime", refusals: ["packages/runtime/src/intake/verify"], tests: ["packages/runtime/test/verify"] },
   {

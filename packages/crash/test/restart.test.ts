@@ -34,6 +34,12 @@ describe.each(ENGINES)("%s", (_, adapter) => {
     expect(engine.status()).toMatchObject({ stableSeq: 4, executedSeq: 4, silence: { cause: "amnesia" } });
   });
 
+  test("the target of a state transfer becomes the base of the log only if that state has arrived", () => {
+    const target = { seq: seqNum(8), term: 0, root: digestOf("root 8") };
+    const records = [baseAt(4), { type: "target", target }] as const;
+    expect([4, 8].map((executed) => restart(records, executed).engine.status().stableSeq)).toEqual([4, 8]);
+  });
+
   test("a replica counts as blank only if it has neither records nor a state", () => {
     const blank = restart([], 0, { blank: true });
     const withRecords = restart([{ type: "whole" }], 0, { blank: true });

@@ -1,10 +1,14 @@
 /** Verifies a stored snapshot with the right cluster file, and with a wrong one. */
 import { execFileSync } from "node:child_process";
+import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { Epochs } from "@narses/client";
+import type { ClusterConfig } from "@narses/core";
 import { expect, test } from "vitest";
 import { temporaryDirectory } from "../../../test/support/directories.ts";
-import { verifySnapshot } from "../src/backup/verify.ts";
+import { twoEpochs } from "../../client/test/support/two-epochs.ts";
+import { learnFrom, verifySnapshot } from "../src/backup/verify.ts";
 import { loadCluster } from "../src/home/cluster-file.ts";
 
 const SAMPLE = fileURLToPath(new URL("../../../test/stored/growth-1.tar.gz", import.meta.url));
@@ -19,4 +23,18 @@ test("a snapshot needs only its cluster's file, and the error for another file n
     code: "SNAPSHOT_INVALID",
     data: { part: "cluster", found: clusterId },
   });
+});
+
+test("the cluster file beside a snapshot adds epochs only if it is a later file of the same cluster", async () => {
+  const path = join(temporaryDirectory(), "state.snapshot.cluster.json");
+  const { first, file } = await twoEpochs();
+  const epochs = new Epochs(first.cluster);
+  const countAfter = async (beside: ClusterConfig): Promise<number> => {
+    writeFileSync(path, JSON.stringify(beside));
+    await learnFrom(path, epochs);
+    return epochs.count;
+  };
+  expect(await countAfter((await twoEpochs({ name: "another" })).file)).toBe(1);
+  expect(await countAfter(file)).toBe(2);
+  expect(await countAfter(first.cluster)).toBe(2);
 });

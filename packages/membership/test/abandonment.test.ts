@@ -1,6 +1,16 @@
-/** Tests which operations a decision to abandon covers. */
+/** Tests which operations a decision to abandon covers, and who may approve it. */
 import { expect, test } from "vitest";
-import { abandonmentOf, abandons, parseAbandonment, type Abandonment, type OperationPlace } from "../src/internal.ts";
+import { clusterOf, keyOf } from "../../execution/test/support/members.ts";
+import {
+  abandonmentOf,
+  abandons,
+  approvalsFor,
+  clusterIdOf,
+  parseAbandonment,
+  signChange,
+  type Abandonment,
+  type OperationPlace,
+} from "../src/internal.ts";
 
 const decision: Abandonment = { seq: 7, batch: "ab".repeat(32), bundle: 1, index: 1, rest: true };
 
@@ -21,4 +31,12 @@ test.each<[string, Partial<OperationPlace>, boolean]>([
   ["spares another batch in the same slot", { batch: "cd".repeat(32) }, false],
 ])("a decision for the rest of a block %s", (_, place, isCovered) => {
   expect(abandons(decision, { ...decision, ...place })).toBe(isCovered);
+});
+
+test("a valid signature counts as an approval only if an approver made it", () => {
+  const cluster = clusterOf(4);
+  const clusterId = clusterIdOf(cluster);
+  const keys = ["replica 0", "replica 1", "stranger"].map(keyOf);
+  const signed = keys.reduce((partly, key) => signChange(clusterId, partly, key), abandonmentOf(decision));
+  expect(approvalsFor(signed, { clusterId, cluster })).toEqual({ have: 2, needed: 3 });
 });

@@ -1,4 +1,4 @@
-/** Tests the reconfigurations that are refused although every old and new replica has signed them. */
+/** Tests how a reconfiguration is signed, and which ones are refused although every old and new replica has signed. */
 import {
   DEFAULT_PARAMETERS,
   epoch,
@@ -84,4 +84,11 @@ test("the two epochs must share a checkpoint within 2^18 slots", () => {
   const current = { ...cluster, ...every(512) };
   expect(verdict(current, changeOf(current, every(511)))).toBe("accepted");
   expect(verdict(current, changeOf(current, every(513)))).toMatch(/^CHANGE_UNSAFE: .*meet too rarely/);
+});
+
+test("a key that signs again replaces its earlier signature", () => {
+  const sign = (change: ClusterChange): ClusterChange => signChange(clusterIdOf(cluster), change, keyOf("replica 0"));
+  const change = changeOf(cluster);
+  const { signatures } = sign(changeOf(cluster, { appVersion: 3 }));
+  expect(sign({ ...change, signatures })).toEqual(sign(change));
 });

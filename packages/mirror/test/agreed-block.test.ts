@@ -1,10 +1,10 @@
 /** Fetches one block from four scripted replicas, which answer in the order of their ids. */
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { Epochs } from "@narses/client";
-import { digest, NarsesError } from "@narses/core";
+import { digest, epoch, NarsesError } from "@narses/core";
 import { expect, test } from "vitest";
 import { Forger } from "../../execution/test/support/forger.ts";
-import { own } from "../../execution/test/support/links.ts";
+import { linkOf, own } from "../../execution/test/support/links.ts";
 import { clusterOf } from "../../execution/test/support/members.ts";
 import { fetchAgreedBlock } from "../src/fetch/agreed-block.ts";
 
@@ -65,4 +65,13 @@ test("the fetch fails as UNAVAILABLE if neither a block nor an error has f + 1 r
 test("one replica alone cannot name the latest block", async () => {
   const head = { seq: 5, block: OTHER, stateRoot: OTHER };
   expect((await fetchFrom([head, REFUSED, REFUSED, REFUSED], "latest")).outcome).toBe(REFUSED);
+});
+
+test("the replicas are asked again if their epoch turns out to have ended during the fetch", async () => {
+  const learning = new Epochs(clusterOf(4));
+  const link = await linkOf(learning.first, 24, { ...clusterOf(4), epoch: epoch(1) }, own(0, 1, 2));
+  const call = (): Promise<unknown> => Promise.resolve(learning.count === 1 ? otherState : genuine);
+  const fetching = fetchAgreedBlock({ client: { call }, epochs: learning }, 5);
+  learning.add(link);
+  expect((await fetching).bytes).toEqual(genuine);
 });
