@@ -76,7 +76,7 @@ const TABLE: Readonly<Record<SwitchName, Omit<Switch, "name">>> = {
     since: "0.4",
     absent: 0,
     current: 7 * 86_400_000,
-    without: "the cluster refuses idempotency keys",
+    without: "`submit` refuses its option `idempotencyKey`",
     feature: "idempotency-keys",
     dataFormat: 2,
   },

@@ -89,6 +89,16 @@ describe("a simulation", () => {
     expect(seen).toEqual([[expect.stringContaining("WORK_EXCEEDED")], [expect.stringContaining("WORK_EXCEEDED")]]);
   });
 
+  test("in an assertion reports the operations that the budget has refused", async () => {
+    const seen = warnings();
+    const options = { ...SHORT, profile: "current", seeds: 1 } as const;
+    await assertSimulation(app, { ...options, operation: expensive });
+    expect(seen).toEqual([[expect.stringContaining("WORK_EXCEEDED")]]);
+    await expect(assertSimulation(app, { ...options, operation: () => ({ units: 300_000 }) })).rejects.toThrow(
+      /workMax/,
+    );
+  });
+
   test.each([undefined, "raft"] as const)("with the engine %s keeps its profile in later epochs", (engine) => {
     const plan = planRun({ seed: 1, profile: "current", ...(engine && { engine }) });
     expect(drawNextParameters(new Random("next"), plan.parameters, plan)).toMatchObject(switchesOf("current", engine));

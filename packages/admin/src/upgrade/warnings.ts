@@ -31,6 +31,7 @@ function* stated(step: Step): Generator<string> {
   const release = releaseNeededBy(next);
   if (isAfter(release, releaseNeededBy(current))) {
     yield `clients, mirrors, gateways and commands older than release ${release} stop working. ` +
+      "An old client may time out although its operation executes, so a retry can execute it twice. " +
       "The plan cannot see their releases, so upgrade them first";
     yield `no replica can go back to a release before ${release}, even if a later plan switches the parameters off`;
   }

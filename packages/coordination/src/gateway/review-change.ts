@@ -20,7 +20,7 @@ async function hasCheckpoint(client: Reader): Promise<boolean> {
 
 /** The count is proven, but may be stale. It therefore names its block, and never replaces the warning. */
 async function countText(noun: string, client: Reader | undefined): Promise<string> {
-  const unknown = `The ${noun}s could not be counted`;
+  const unknown = `The ${noun}s could not be counted, which needs a checkpoint and the right to read`;
   if (client === undefined || !(await hasCheckpoint(client))) return unknown;
   const proven = await client.readRange({ prefix: LEASES, limit: LEASES_COUNTED }).catch((error: unknown) => {
     if (!(error instanceof NarsesError)) throw error;

@@ -7,7 +7,7 @@ import {
   type Notice,
   type StateReader,
 } from "@narses/core";
-import { membershipOf, readInPlace, type Executor, type FailedTimer } from "@narses/execution";
+import { appVersionIn, membershipOf, readInPlace, type Executor, type FailedTimer } from "@narses/execution";
 import { failedTimerText } from "../base/failed-timer.ts";
 
 /** The most notices in a status. The last one then counts those that are left out. */
@@ -25,6 +25,15 @@ interface NoticeSources {
   readonly wallMs: () => number;
 }
 
+/** In an idle cluster, the old rules would otherwise go on asking for a plan that has been applied. */
+function awaitedRules({ appVersion }: ClusterConfig, state: StateReader): readonly Notice[] {
+  if (appVersion === undefined || appVersionIn(state) >= appVersion) return [];
+  const text =
+    `version ${appVersion} of the rules is approved, and begins with the next operation. Until then, the other notices ` +
+    "describe the old rules. If this notice stays after an operation, the upgrade has failed, and the log says why";
+  return [{ kind: "warning", text }];
+}
+
 function ask({ app, cluster, clusterId, state, executor, execution, wallMs }: NoticeSources): readonly Notice[] {
   const timer = execution?.lastFailedTimer;
   const own: readonly Notice[] = timer === undefined ? [] : [{ kind: "warning", text: failedTimerText(timer) }];
@@ -38,7 +47,7 @@ function ask({ app, cluster, clusterId, state, executor, execution, wallMs }: No
       (context) => atOnce(app.notices?.({ ...context, membership }), "notices must be synchronous"),
       { state, ordered: false, place },
     );
-    return bounded([...own, ...(all ?? [])]);
+    return bounded([...own, ...awaitedRules(cluster, state), ...(all ?? [])]);
   } catch (error) {
     return bounded([
       ...own,

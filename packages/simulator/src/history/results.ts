@@ -11,8 +11,9 @@ export const resultsText = (results: Counts): string =>
 /** Returns a warning if no operation succeeded, because such a run says nothing about the application. */
 export function nothingSucceeded(results: Counts): string | undefined {
   if ((results["ok"] ?? 0) > 0) return undefined;
-  return (
-    `NOTHING SUCCEEDED, so the application was not tested (results: ${resultsText(results)}). ` +
-    "If it refuses unknown keys, make `genesis` a function, which receives the public keys of the simulated clients"
-  );
+  const advice =
+    "WORK_EXCEEDED" in results
+      ? "Split the operations that exceed the budget of work, or raise `workMax`"
+      : "If it refuses unknown keys, make `genesis` a function, which receives the public keys of the simulated clients";
+  return `NOTHING SUCCEEDED, so the application was not tested (results: ${resultsText(results)}). ${advice}`;
 }

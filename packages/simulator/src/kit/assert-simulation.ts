@@ -4,7 +4,7 @@ import process from "node:process";
 import type { Application } from "@narses/core";
 import type { NextOperation } from "../application.ts";
 import { addCounts, type Counts } from "../coverage/coverage.ts";
-import { nothingSucceeded } from "../history/results.ts";
+import { nothingSucceeded, resultsText } from "../history/results.ts";
 import { simulateQuietly, type AppOptions } from "../simulate.ts";
 import { BUDGET_WARNING, exceededUsualBudget } from "../history/usual-budget.ts";
 
@@ -57,6 +57,8 @@ export async function assertSimulation<Op>(
   if (isOverBudget) process.emitWarning(BUDGET_WARNING);
   const warning = nothingSucceeded(results);
   if (warning !== undefined) throw new AssertionError({ message: warning });
+  if ("WORK_EXCEEDED" in results)
+    process.emitWarning(`the budget of work refused some operations (results: ${resultsText(results)})`);
   if (options.upgrade === true && !isUpgraded)
     throw new AssertionError({ message: `no run reached version ${app.version} of the rules; run more seeds` });
   return { results };
