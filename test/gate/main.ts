@@ -35,7 +35,12 @@ async function simulate({ hasBasics, mutants, seed }: Plan): Promise<void> {
   if (hasBasics) await scripts("prove", "sim:ci");
   await scripts(`sim kill --part ${mutants}`);
   if (seed === undefined) return;
-  await scripts(`sim run ${seed} --seeds 500`, `sim run ${seed} --seeds 2000 --depth engine`, `sim:crash ${seed} 2000`);
+  await scripts(
+    `sim run ${seed} --seeds 500`,
+    `sim run ${seed} --seeds 2000 --depth engine`,
+    `sim run ${seed} --seeds 100 --profile current`,
+    `sim:crash ${seed} 2000`,
+  );
 }
 
 async function runLongTests({ cases, seed }: Plan): Promise<void> {
@@ -65,7 +70,8 @@ async function run(plan: Plan): Promise<void> {
   );
   const fuzzing = plan.seed === undefined ? {} : { NARSES_FUZZ_SEED: String(plan.seed) };
   if (plan.hasBasics) await stages.tests("npm test", ["npm", "test"], { ...NO_ADDON, ...fuzzing });
-  await Promise.all([installed, simulate(plan), ...(plan.hasBasics ? [checkAddon(plan)] : [])]);
+  const mutated = plan.generated === undefined ? [] : [scripts(`mutate ${plan.generated}`)];
+  await Promise.all([installed, simulate(plan), ...mutated, ...(plan.hasBasics ? [checkAddon(plan)] : [])]);
   await runLongTests(plan);
 }
 

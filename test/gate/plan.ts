@@ -22,6 +22,8 @@ export interface Plan {
   readonly cases: readonly Case[];
   /** The part of the mutants, as K/N. */
   readonly mutants: string;
+  /** The arguments of `pnpm mutate`, which choose the generated mutants. Without them, none runs. */
+  readonly generated?: string;
   /** The first of the fresh seeds. Only `--all` has them. */
   readonly seed?: number;
   /** The arguments that repeat this run. */
@@ -29,6 +31,7 @@ export interface Plan {
 }
 
 const MUTANT_PARTS = 8;
+const GENERATED_MAX = 100;
 const PARTS_MAX = 32;
 const SEED_MAX = 2 ** 30;
 const OPTIONS = {
@@ -56,6 +59,7 @@ function everything(partText = "1/1", seedText = String(randomInt(1, SEED_MAX)))
     hasRustTests: part === 1,
     cases,
     mutants: partText,
+    ...(part === parts && { generated: "--fresh" }),
     seed,
     repeat: `--all --part ${partText} --seed ${seed}`,
   };
@@ -72,6 +76,7 @@ function quick(since: string | undefined, shareText: string | undefined): Plan {
     hasRustTests: share === SHARES || changed.some((path) => path.startsWith("packages/crypto/addon/")),
     cases: select(longFiles(), changed, share),
     mutants: `${(share % MUTANT_PARTS) + 1}/${MUTANT_PARTS}`,
+    ...(base !== undefined && { generated: `--fresh --since ${base.slice(0, 10)} --max ${GENERATED_MAX}` }),
     repeat: `--share ${share}${base === undefined ? "" : ` --since ${base.slice(0, 10)}`}`,
   };
 }
