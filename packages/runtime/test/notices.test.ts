@@ -1,7 +1,12 @@
 /** A replica passes on the notices of its state machine, within bounds. */
-import type { Application, Notice } from "@narses/core";
+import { NULL_DIGEST, type Application, type Notice } from "@narses/core";
+import { noteAppVersion } from "@narses/execution";
+import { hasher } from "@narses/crypto";
+import { memoryStateStore } from "@narses/storage";
 import { expect, onTestFinished, test } from "vitest";
 import { testCluster } from "../../execution/test/support/cluster.ts";
+import { createNotices } from "../src/diagnostics/notices.ts";
+import { genesisHeader } from "../src/index.ts";
 import { InProcess } from "./support/cluster-in-process.ts";
 
 async function replicaWith(notices: () => readonly Notice[]) {
@@ -25,4 +30,16 @@ test("a state machine that fails to list its notices does not cost the replica i
     throw new TypeError("a bug");
   });
   expect(core.status().notices).toEqual([{ kind: "warning", text: expect.stringContaining("a bug") }]);
+});
+
+test("rules that are approved get a notice until the state follows them", async () => {
+  const app: Application = { apply: () => null, notices: () => [], version: 2, oldestVersion: 1 };
+  const cluster = { ...testCluster(4).cluster, appVersion: 2 };
+  const state = await memoryStateStore({ hasher });
+  onTestFinished(() => state.close());
+  const executor = { head: { header: genesisHeader(NULL_DIGEST), hash: NULL_DIGEST } };
+  const notices = () => createNotices({ app, cluster, clusterId: NULL_DIGEST, state, executor, wallMs: () => 0 })();
+  expect(notices()).toEqual([{ kind: "warning", text: expect.stringContaining("version 2") }]);
+  noteAppVersion(state, app, cluster);
+  expect(notices()).toEqual([]);
 });

@@ -51,7 +51,7 @@ describe("a bench", () => {
 });
 
 describe("a simulation", () => {
-  const expensive: AppOptions["operation"] = (random) => ({ units: random.pick([1, 150_000, 300_000]) });
+  const expensive = (random: Pick<Random, "pick">) => ({ units: random.pick([1, 150_000, 300_000]) });
 
   test.each([{ profile: "current" }, { parameters: { workMax: 250_000 } }] as const)(
     "with %j counts refused operations, and accepts deferred ones",
