@@ -20,8 +20,8 @@ import { writeWhole } from "./files.ts";
 
 /** The seeds that the unmutated copy must pass at both depths. If it fails them, the table means nothing. */
 const UNMUTATED: readonly Mutation[] = [
-  { name: "unmutated code (engine)", edits: [], seedsMax: 20 },
-  { name: "unmutated code (replica)", edits: [], seedsMax: 4, depth: "replica" },
+  { name: "unmutated code (engine)", edits: [], seedsMax: 20, options: { profile: "current" } },
+  { name: "unmutated code (replica)", edits: [], seedsMax: 4, depth: "replica", options: { profile: "current" } },
 ];
 
 /** On these signals a run removes its sandboxes. After a SIGKILL, the next run removes them. */
@@ -123,7 +123,7 @@ export async function kill({ only, part, workers, out, state, print }: KillFlags
     hunted.flatMap(({ name }) => results.get(name) ?? []);
   print(killTable(resultsOf(wanted)));
   if (controls.length > 0) print(`\n${killTable(resultsOf(controls), "control")}`);
-  if (out !== undefined) writeFileSync(out, killPage(resultsOf(wanted), resultsOf(controls), saved.fingerprint));
+  if (out !== undefined) writeFileSync(out, killPage(resultsOf(wanted), resultsOf(controls)));
   return verdict(results, wanted, controls, only === undefined && part === undefined, print);
 }
 

@@ -31,11 +31,6 @@ export function killsRow(): string {
   if (root === undefined) return "mutation tests need a checkout of the repository: pnpm sim kill";
   const path = join(root, KILLS_PAGE);
   if (!existsSync(path)) return `no record: pnpm sim kill --out ${KILLS_PAGE}`;
-  const { dead, all, sources } = summaryOf(readFileSync(path, "utf8"));
-  const here = fingerprint(root);
-  const tested =
-    sources === here
-      ? `these sources (${here})`
-      : `other sources (${sources ?? "an earlier version"}, not ${here}); to renew it, run pnpm sim kill --out ${KILLS_PAGE}`;
-  return `${dead} of ${all} mutants and negative controls were detected, as ${KILLS_PAGE} records for ${tested}`;
+  const { dead, all } = summaryOf(readFileSync(path, "utf8"));
+  return `${dead} of ${all} mutants and negative controls were detected when ${KILLS_PAGE} was last written`;
 }

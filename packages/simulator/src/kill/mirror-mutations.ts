@@ -15,7 +15,7 @@ export const MIRROR_MUTATIONS: readonly Mutation[] = [
   {
     ...MIRRORED,
     name: "a mirror executes a block whose hash only one replica reports",
-    seedsMax: 50,
+    seedsMax: 200,
     options: { n: 4, mirrors: 2, changes: 0 },
     edits: [edit("client/src/blocks/tips.ts", "other === hash).length >= needed", "other === hash).length >= 1")],
   },

@@ -145,6 +145,7 @@ export const QUORUM_MUTATIONS: readonly Mutation[] = [
     seedsMax: 400,
     faults: LIARS,
     options: { policies: ["forged-certificates"] },
+    currentOptions: { policies: ["other-mode", "report-liar", "false-grounds"] },
     edits: [
       edit(
         "pbft/src/view-change.ts",
@@ -175,6 +176,13 @@ export const QUORUM_MUTATIONS: readonly Mutation[] = [
         'const problem = checkNewView(r, body) === "" ? "" : undefined;',
       ),
     ],
+  },
+  {
+    name: "a classic NEW-VIEW is accepted in a compact epoch",
+    seedsMax: 400,
+    faults: ["network"],
+    options: { profile: "current", n: 4, byzantine: 1, policies: ["other-mode"] },
+    edits: [edit("pbft/src/backing.ts", "(certificates !== undefined) !== isCompact(r)", "false")],
   },
   {
     name: "proposals from backups are accepted",

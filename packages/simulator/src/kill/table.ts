@@ -40,11 +40,8 @@ export function killTable(results: readonly HuntResult[], what: string = "mutant
   return [`| ${what} | ${ROW_HEAD[0]}`, `| --- | ${ROW_HEAD[1]}`, ...rows].join("\n");
 }
 
-/** @param sources the fingerprint of the sources that were tested. */
-export const killPage = (bugs: readonly HuntResult[], controls: readonly HuntResult[], sources: string): string =>
-  [HEAD, killTable(bugs), "", CONTROLS_HEAD, killTable(controls, "control"), "", sourcesLine(sources), ""].join("\n");
-
-const sourcesLine = (sources: string): string => `The tested sources have the fingerprint ${sources}.`;
+export const killPage = (bugs: readonly HuntResult[], controls: readonly HuntResult[]): string =>
+  [HEAD, killTable(bugs), "", CONTROLS_HEAD, killTable(controls, "control"), ""].join("\n");
 
 interface Row {
   readonly name: string;
@@ -67,18 +64,10 @@ const isKilled = ({ by, seed, seedsMax }: Row): boolean => !by.includes("SURVIVE
 export const recordedSeeds = (page: string): ReadonlyMap<string, number> =>
   new Map(rowsOf(page).flatMap((row) => (isKilled(row) ? [[row.name, row.seed] as const] : [])));
 
-/** Parses a page and returns its number of killed rows, its total number of rows and its source fingerprint. */
-export function summaryOf(page: string): {
-  readonly dead: number;
-  readonly all: number;
-  readonly sources: string | undefined;
-} {
+/** Parses a page, and returns its number of killed rows and its total number of rows. */
+export function summaryOf(page: string): { readonly dead: number; readonly all: number } {
   const rows = rowsOf(page);
-  return {
-    dead: rows.filter(isKilled).length,
-    all: rows.length,
-    sources: /^The tested sources have the fingerprint ([0-9a-f]+)\.$/m.exec(page)?.[1],
-  };
+  return { dead: rows.filter(isKilled).length, all: rows.length };
 }
 
 /** Checks that a page lists exactly these mutants and controls, each killed within its seeds. Returns the problems. */
