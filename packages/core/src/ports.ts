@@ -72,6 +72,19 @@ export interface EngineStatus {
   readonly viewChange?: VoteStatus;
   /** Why this replica asks for another view, and which replicas also do. It keeps voting until enough of them ask. */
   readonly complaint?: VoteStatus & { readonly code?: ViewChangeCode; readonly reason: string };
+  /** How promptly the primary serves, as a backup of PBFT measures it. */
+  readonly turnaround?: {
+    /** The smoothed time that this replica has lately waited for the primary. It falls to 0 when nothing waits. */
+    readonly waitMs: number;
+    /** The time that the backups need to decide a proposed slot. */
+    readonly commitMs: number;
+    /** The wait that such a commit time explains. A longer one is slow, unless the load explains it. */
+    readonly expectedMs: number;
+    /** The wait beyond which this replica counts time against the primary. It grows if every primary is slow. */
+    readonly allowedMs: number;
+    /** Whether the primary orders so much that requests have to queue. */
+    readonly loaded: boolean;
+  };
   /** The running timeout, if there is one. */
   readonly timer?: { readonly name: string; readonly view: View; readonly ticksLeft: number };
   /** Why the replica is not voting, and when it will resume. It is absent while the replica votes. */
@@ -345,8 +358,11 @@ export interface TransportHandlers {
 export interface Transport {
   /** Starts to listen and to dial the peers. A transport can be started only once. */
   start(handlers: TransportHandlers): Promise<void>;
-  /** Queues a frame until the end of the turn. Returns false if the peer is not connected or the queue is full. */
-  send(to: ReplicaId, frame: Uint8Array): boolean;
+  /**
+   * Queues a frame until the end of the turn. Returns false if the peer is not connected or the queue is full. Other
+   * frames may overtake a `bulk` frame.
+   */
+  send(to: ReplicaId, frame: Uint8Array, bulk?: boolean): boolean;
   /**
    * Sends the queued frames now, before the caller blocks the thread for a long time. Without this method, frames leave
    * at the end of the turn.
