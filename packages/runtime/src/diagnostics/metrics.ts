@@ -72,7 +72,7 @@ export function createMetrics(sources: MetricsSources): Metrics {
       },
     });
   }
-  for (const { name, help, labels = [], read } of COUNTERS) {
+  for (const { name, help, labels = [], read } of [...COUNTERS, rotations(sources.measures)]) {
     new Counter({
       name,
       help,
@@ -160,6 +160,17 @@ const gauges = ({ parameters, logBytes }: MetricsSources): readonly Family[] => 
     name: "narses_disk_free_bytes",
     help: "Free bytes on the file system of the data directory; absent when unknown.",
     read: (s) => s.disk?.freeBytes ?? [],
+  },
+  {
+    name: "narses_slow",
+    help: "1 for each part of the cluster that this replica finds slow; absent for the other parts.",
+    labels: ["part", "replica"],
+    read: (s) => (s.slow ?? []).map(({ part, replica }) => [{ part, replica }, 1]),
+  },
+  {
+    name: "narses_primary_turnaround_seconds",
+    help: "Time that this replica has lately waited for the primary; absent unless it is a PBFT backup.",
+    read: ({ engine }) => (engine.turnaround === undefined ? [] : engine.turnaround.waitMs / 1_000),
   },
   { name: "narses_view", help: "Current view.", read: (s) => s.engine.view },
   { name: "narses_view_active", help: "0 while a view change is under way.", read: (s) => bit(s.engine.active) },
@@ -365,6 +376,12 @@ const COUNTERS: readonly Family[] = [
   plain("narses_replies_resent_total", "repliesResent", "Replies rebuilt from the block store."),
   plain("narses_control_calls_total", "calls", "Control calls."),
 ];
+
+const rotations = ({ viewsLeft }: Measures): Family => ({
+  name: "narses_view_rotations_total",
+  help: "Views that the replica has left as planned, because a PBFT primary handed over or its turn had ended.",
+  read: () => viewsLeft.ROTATION ?? 0,
+});
 
 function histograms({ fsyncSeconds, executionSeconds, batchOperations }: Measures): readonly string[] {
   return [

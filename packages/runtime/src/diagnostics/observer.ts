@@ -6,6 +6,7 @@ import { healthOf, type Health } from "./health.ts";
 import type { Incidents } from "../telemetry/incidents.ts";
 import type { Metrics, MetricsSources } from "./metrics.ts";
 import { createNotices } from "./notices.ts";
+import { watchSlowness } from "./slowness.ts";
 import { statusOf, type ReplicaStatus, type StatusSources } from "./status.ts";
 import { whyOf, type WhyReport } from "./why.ts";
 
@@ -22,9 +23,11 @@ export interface ObserverInputs {
   /** Records that a frame arrived from this peer. */
   heard(from: ReplicaId): void;
   peer(replica: ReplicaId, connected: boolean): void;
+  tick(): void;
 }
 
-export interface ObserverOptions extends Omit<StatusSources, "connected" | "heardMs" | "startedMs" | "notices"> {
+export interface ObserverOptions
+  extends Omit<StatusSources, "connected" | "heardMs" | "startedMs" | "notices" | "slow"> {
   readonly parameters: Parameters;
   readonly incidents: Incidents;
   readonly measures: Measures;
@@ -38,14 +41,15 @@ export function createObserver(options: ObserverOptions): Observer & ObserverInp
   const { incidents, measures, parameters, pending, logBytes, nowMs } = options;
   const connected = new Set<ReplicaId>();
   const heardMs = new Map<ReplicaId, number>();
-  const sources: StatusSources = {
+  const sources = {
     ...options,
     connected,
     heardMs,
     startedMs: nowMs(),
     notices: createNotices(options),
   };
-  const status = (): ReplicaStatus => statusOf(sources);
+  const { tick, slow } = watchSlowness(sources);
+  const status = (): ReplicaStatus => statusOf({ ...sources, slow });
   let metrics: Metrics | undefined;
   return {
     status,
@@ -64,6 +68,7 @@ export function createObserver(options: ObserverOptions): Observer & ObserverInp
       return { ...health, healthy: false, ready: false, stopping: true, reasons };
     },
     metrics: () => (metrics ??= lazyMetrics({ status, parameters, measures, logBytes })),
+    tick,
     heard: (from) => void heardMs.set(from, nowMs()),
     peer(replica, up) {
       if (up) connected.add(replica);

@@ -64,6 +64,19 @@ export interface PeerStatus {
   readonly saysCopied?: boolean;
 }
 
+/** A part of the cluster that one replica finds slow. */
+export interface SlowPart {
+  /**
+   * "disk", "execution" and "uplink" belong to the reporting replica, and "link" is its link to a peer. "primary",
+   * "former-primary" and "backup" mean a peer itself. A later release may add parts.
+   */
+  readonly part: string;
+  /** The replica to which the part belongs, or to which the link leads. */
+  readonly replica: number;
+  /** What was measured. "It" means the reporting replica. */
+  readonly text: string;
+}
+
 /**
  * One replica's view of itself and its peers: its progress, its connections, its pending requests and its counters.
  * It is plain data, which the control call `status` also returns.
@@ -142,6 +155,8 @@ export interface ReplicaStatus extends IntegrityStatus {
   readonly clocksOff?: ClocksOff;
   /** How far the agreed time is ahead of this replica's clock. Absent unless that is more than clocks may differ. */
   readonly timeAheadMs?: number;
+  /** The parts that this replica has lately found slow. Absent if there are none. They do not affect its health. */
+  readonly slow?: readonly SlowPart[];
   /** The last failed timer, and the state machine's `notices`. Absent without either, and while execution is halted. */
   readonly notices?: readonly Notice[];
   /** The number of client connections that have sent a request. */
@@ -173,6 +188,7 @@ export interface StatusSources {
   readonly blocks: Pick<BlockStore, "gaps" | "head" | "pruned">;
   readonly state: Pick<StateStore, "durableSeq" | "get">;
   readonly notices: () => readonly Notice[] | undefined;
+  readonly slow: () => readonly SlowPart[];
   readonly diskSpace: Pick<DiskSpace, "status">;
   readonly connections: ClientConnections;
   readonly pending: PendingBundles;
@@ -227,6 +243,7 @@ export function statusOf(sources: StatusSources): ReplicaStatus {
   const listener = { replica: self, engine: { name: engine.name, ...engineStatus }, uptimeMs };
   const aheadMs = timeAheadMs(header, sources.wallMs(), cluster.parameters);
   const notices = execution.halted === undefined ? sources.notices() : undefined;
+  const slow = sources.slow();
   const archivedSeq = sources.archiveMark.seq;
   const lease = leaseMs(cluster.parameters);
   const stopped = execution.halted !== undefined || typeof diskSpace.status?.frozenMs === "number";
@@ -264,6 +281,7 @@ export function statusOf(sources: StatusSources): ReplicaStatus {
     peers,
     ...(clocks !== undefined && { clocksOff: clocks }),
     ...(aheadMs !== undefined && { timeAheadMs: aheadMs }),
+    ...(slow.length > 0 && { slow }),
     ...(notices !== undefined && { notices }),
     clients: connections.size,
     pendingBundles: pending.size,
@@ -286,8 +304,8 @@ function votersOf(listener: Listener, stopped: boolean, peers: readonly PeerStat
   return [...own, ...voting.map(({ replica }) => replica)].sort((a, b) => a - b);
 }
 
-function peersOf(
-  { self, cluster, connected, heardMs, nowMs, peerStates }: StatusSources,
+export function peersOf(
+  { self, cluster, connected, heardMs, nowMs, peerStates }: Omit<StatusSources, "slow">,
   engine: EngineStatus,
   head: number,
 ): readonly PeerStatus[] {

@@ -20,6 +20,12 @@ const schema = z.object({
   halted: text.nullable(),
   headline: text,
   findings: list(text),
+  // A report may name several parts of each replica.
+  slow: z
+    .array(z.object({ part: text, replica: int, text }))
+    .max(4 * ITEMS_MAX)
+    .exactOptional(),
+  turnaround: z.object({ waitMs: z.number(), expectedMs: z.number() }).exactOptional(),
   view: int,
   active: z.boolean(),
   primary: int,
@@ -101,8 +107,10 @@ export function renderWhy(report: WhyReport): string {
   const unreadable = source === "vote-log" && report.halted !== null;
   const shown = report.slots.length;
   const more = findings.slice(1).map((finding) => `  - ${finding}`);
+  const slow = (report.slow ?? []).map((part) => `  - ${part.text}`);
   const sections = [
     report.headline,
+    section("What this replica finds slow", slow),
     section(
       unreadable ? "According to the readable part of the log, it would be waiting for" : "Also waiting for",
       more,
@@ -132,6 +140,7 @@ function state({
   highWatermark,
   behind,
   timer,
+  turnaround,
   replica,
 }: WhyReport): readonly string[] {
   const who = primary === replica ? "this replica" : `replica ${primary}`;
@@ -140,6 +149,10 @@ function state({
     `  executed    slot ${executedSeq}${behind > 0 ? `, ${counted(behind, "slot")} behind` : ""}`,
     `  watermarks  ${stableSeq} (stable checkpoint) to ${highWatermark}`,
   ];
+  if (turnaround !== undefined && turnaround.waitMs > 0) {
+    const { waitMs, expectedMs } = turnaround;
+    lines.push(`  turnaround  waits ${seconds(waitMs)} for the primary, and expects up to ${seconds(expectedMs)}`);
+  }
   if (timer !== null) {
     const what =
       timer.name === "request"

@@ -12,7 +12,7 @@ import { damageFindings } from "./damage.ts";
 import { spaceNeededText } from "../telemetry/disk-space.ts";
 import type { ProblemIncident, RejectionIncident } from "../telemetry/incidents.ts";
 import type { TransferStatus } from "../transfer/transfer.ts";
-import type { PeerStatus, ReplicaStatus } from "./status.ts";
+import type { PeerStatus, ReplicaStatus, SlowPart } from "./status.ts";
 import { isSilent, silenceText } from "./silent-peers.ts";
 import { muteText, shortageOf, wayOutOf } from "./voters.ts";
 import { counted, listed, seconds } from "../base/words.ts";
@@ -62,6 +62,10 @@ export interface WhyReport {
   readonly headline: string;
   /** Everything that the replica waits for, most important first. The first finding is also in the headline. */
   readonly findings: readonly string[];
+  /** The parts of the cluster that the replica has lately found slow. Absent if there are none. */
+  readonly slow?: readonly SlowPart[];
+  /** How long a PBFT backup has lately waited for the primary, and the wait that the cluster's speed explains. */
+  readonly turnaround?: { readonly waitMs: number; readonly expectedMs: number };
   readonly view: number;
   readonly active: boolean;
   readonly primary: number;
@@ -102,15 +106,18 @@ const REJECTION_EXPLAINS_MS = 60_000;
 const EARLIER_VIEW_EXPLAINS_MS = 1_000;
 /** Duplicate, late and unsolicited messages do not explain a missing vote. */
 const HARMLESS: ReadonlySet<string> = new Set(["DUPLICATE", "SEQ_BELOW_WINDOW", "UNSOLICITED"]);
+/** A replica cannot do without these parts, whereas a quorum can do without one link or backup. */
+const ESSENTIAL_PARTS: ReadonlySet<string> = new Set(["disk", "execution", "uplink", "primary"]);
 
 const explains = ({ code, ageMs }: RejectionIncident): boolean =>
   !HARMLESS.has(code) && ageMs <= (code === "VIEW_OLD" ? EARLIER_VIEW_EXPLAINS_MS : REJECTION_EXPLAINS_MS);
 
 export function whyOf(sources: WhySources): WhyReport {
   const { status, source, clients, rejections, problems } = sources;
-  const { replica, cluster, engine, halted, head, behind, peers } = status;
+  const { replica, cluster, engine, halted, head, behind, peers, slow } = status;
   const findings = [...findingsOf(sources), ...damageFindings(status)];
   const { timer } = engine;
+  const turnaround = source === "live" ? engine.turnaround : undefined;
   return {
     replica,
     cluster,
@@ -118,6 +125,8 @@ export function whyOf(sources: WhySources): WhyReport {
     halted,
     headline: headlineOf(sources, findings),
     findings,
+    ...(slow !== undefined && { slow }),
+    ...(turnaround !== undefined && { turnaround: { waitMs: turnaround.waitMs, expectedMs: turnaround.expectedMs } }),
     view: engine.view,
     active: engine.active,
     primary: engine.primary,
@@ -173,6 +182,9 @@ function headlineOf({ status, source }: WhySources, [first]: readonly string[]):
     peer.mute === undefined ? [] : [`; replica ${peer.replica} ${muteText(peer.mute)}`],
   );
   const aboutPeers = `${peers.length === 0 ? "" : `, ${reach}`}${silent.join("")}${mute.join("")}`;
+  const cause = status.slow?.find(({ part }) => ESSENTIAL_PARTS.has(part));
+  if (cause !== undefined)
+    return `${subject} is waiting for a slow ${cause.part}: ${cause.text}; ${where}${aboutPeers}.`;
   return `${subject} is waiting for nothing: ${where}${aboutPeers}.`;
 }
 
@@ -195,7 +207,9 @@ function findingsOf(sources: WhySources): readonly string[] {
   if (shortage !== undefined) found.push(shortage);
   const clocks = clockFindings(status);
   found.push(...clocks.own);
-  if (engine.complaint !== undefined) found.push(complaintOf(engine.view, engine.complaint));
+  // A distant backup may find the primary slow for ever. It votes meanwhile, so it waits for nothing.
+  if (engine.complaint !== undefined && engine.complaint.code !== "PRIMARY_SLOW")
+    found.push(complaintOf(engine.view, engine.complaint));
   if (engine.silence?.cause === "recalling" && alone.length === 0)
     found.push(`the check of its vote history: ${engine.silence.reason}`);
   if (engine.viewChange !== undefined) found.push(viewChange(sources, engine.viewChange));

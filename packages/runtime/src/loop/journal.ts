@@ -6,7 +6,7 @@
  */
 import { recordSeq, view as toView, type SeqNum, type View, type VoteLog } from "@narses/core";
 import type { Codec, Effect, LogRecord } from "../base/port.ts";
-import type { Counters } from "../telemetry/counters.ts";
+import { count, type Counters } from "../telemetry/counters.ts";
 import { viewNoted } from "./noted-view.ts";
 import type { Measures } from "../telemetry/distribution.ts";
 
@@ -121,6 +121,7 @@ export function createJournal({ log, codec, counters, measures, recovered, noteV
       let urgent = false;
       let last: View | undefined;
       for (const effect of effects) {
+        if (effect.type === "view-left" && effect.code !== undefined) count(measures.viewsLeft, effect.code);
         if (effect.type !== "persist") continue;
         const bytes = codec.encodeRecord(effect.record);
         log.append(bytes, recordSeq(effect.record));

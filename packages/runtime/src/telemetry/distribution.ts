@@ -1,4 +1,5 @@
 /** A histogram of plain numbers. It is cheap enough to update in every turn, and is read at scrape time. */
+import type { ViewChangeCode } from "@narses/core";
 
 export class Distribution {
   /** The inclusive upper bounds of the buckets, in ascending order. */
@@ -24,7 +25,7 @@ export class Distribution {
   }
 }
 
-/** The histograms that a replica keeps in addition to its counters. */
+/** The numbers that a replica keeps in addition to the counters of its status. */
 export interface Measures {
   /** The duration of each sync of the vote log, in seconds. */
   readonly fsyncSeconds: Distribution;
@@ -32,6 +33,8 @@ export interface Measures {
   readonly executionSeconds: Distribution;
   /** The number of operations in each executed slot. */
   readonly batchOperations: Distribution;
+  /** The number of views that the replica has left, by cause. */
+  readonly viewsLeft: Partial<Record<ViewChangeCode, number>>;
   /** Milliseconds from an arbitrary start. */
   readonly nowMs: () => number;
 }
@@ -45,6 +48,7 @@ export function newMeasures(nowMs: () => number): Measures {
       0.000_1, 0.000_25, 0.000_5, 0.001, 0.002_5, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1,
     ]),
     batchOperations: new Distribution([0, 1, 2, 5, 10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000]),
+    viewsLeft: {},
     nowMs,
   };
 }
