@@ -40,6 +40,7 @@ export function createInputs(wired: Wired): Inputs {
       for (const input of heldBack.values()) loop.input(input);
       heldBack.clear();
       timeAlarm.check();
+      observer.tick();
       const tick = { type: "tick", wallMs: wholeMs(clock), monotonicMs: clock.monotonicMs() } as const;
       if (slept) loop.input({ ...tick, ticks: due });
       for (let i = 0; i < due; i++) {
