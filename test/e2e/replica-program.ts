@@ -189,11 +189,11 @@ function watchedTransport(context: TransportContext): ReplicaTransport {
     stop: () => inner.stop(),
     addresses: () => inner.addresses(),
     peers: () => inner.peers(),
-    send(to: ReplicaId, frame: Uint8Array): boolean {
+    send(to: ReplicaId, frame: Uint8Array, bulk?: boolean): boolean {
       if (mute) return true;
       const announced = armed !== undefined && announcedBy(frame);
       if (announced && spec?.row === "CHECKPOINT" && at("synced, nothing sent")) die();
-      const sent = inner.send(to, frame);
+      const sent = inner.send(to, frame, bulk);
       if (!announced) return sent;
       framesSent++;
       if (at("sent to one peer") || (framesSent === n - 1 && at("sent to all"))) endSoon();

@@ -258,14 +258,14 @@ export class Seats {
       stop: () => inner.stop(),
       addresses: () => inner.addresses(),
       peers: () => inner.peers(),
-      send: (to, frame) => {
+      send: (to, frame, bulk) => {
         const decoded = this.codec.decodePeer(frame);
         // A faulty link can lose a vote. Recording it here keeps its resend from looking like a new, late vote.
         if (decoded.ok && "signed" in decoded.value && decoded.value.signed.body.sender === context.self)
           this.contradictions.push(...this.statements.note(decoded.value.signed, `${context.self} for ${to}`));
         if (decoded.ok && !this.delivers(decoded.value)) return true;
         const sent = decoded.ok ? this.tamper(decoded.value, frame, context.self, to) : frame;
-        return sent === undefined || inner.send(replicaId(to), sent);
+        return sent === undefined || inner.send(replicaId(to), sent, bulk);
       },
     };
   }

@@ -60,7 +60,7 @@ export function intercepted(
   const inner = createTransport(context);
   return {
     start: (handlers) => inner.start({ ...handlers, ...replace(handlers) }),
-    send: (to, frame) => inner.send(to, frame),
+    send: (to, frame, bulk) => inner.send(to, frame, bulk),
     flush: () => inner.flush?.(),
     peers: () => inner.peers(),
     stop: () => inner.stop(),

@@ -58,7 +58,7 @@ function lyingTransport(context: TransportContext): ReplicaTransport {
         onClientFrame: (connection, frame) => handlers.onClientFrame(lying(connection), frame),
         onClientGone: (connection) => handlers.onClientGone(lying(connection)),
       }),
-    send: (to, frame) => inner.send(to, frame),
+    send: (to, frame, bulk) => inner.send(to, frame, bulk),
     stop: () => inner.stop(),
     addresses: () => inner.addresses(),
     peers: () => inner.peers(),

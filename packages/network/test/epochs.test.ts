@@ -84,3 +84,14 @@ test("a client is notified that it lost a replaced replica, and then that it rea
   await client.probe.until("a second connection", () => client.probe.transitions.lastIndexOf("+1") > 0);
   expect(client.probe.transitions).toEqual(["+1", "-1", "+1"]);
 });
+
+test("a vote overtakes a bulk frame, but the mark of the next epoch does not", async () => {
+  const cluster = await clusterOf(await reservePorts(2));
+  const [a, b] = await Promise.all([net.replica(cluster, 0), net.replica(cluster, 1)]);
+  await Promise.all([a.probe.untilConnected(id(1)), b.probe.untilConnected(id(0))]);
+  a.transport.send(id(1), new Uint8Array(100_000), true);
+  a.transport.send(id(1), Uint8Array.of(1));
+  enter(a, { ...cluster, epoch: epoch(1) }, 0);
+  await b.probe.until("the mark", () => b.probe.connected.size === 0);
+  expect(b.probe.frames.map(({ frame }) => frame.length)).toEqual([1, 100_000]);
+});

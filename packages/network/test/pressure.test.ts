@@ -5,6 +5,7 @@
 import type { Stream } from "@libp2p/interface";
 import { describe, expect, it } from "vitest";
 import { FrameReader } from "../src/framing/frame-reader.ts";
+import { WRITE_BYTES_MAX } from "../src/framing/write-queue.ts";
 import { CLIENT_PROTOCOL, REPLICA_PROTOCOL } from "../src/index.ts";
 import { clusterOf, seedOf } from "./cluster.ts";
 import { id, numbered, numberOf } from "./frames.ts";
@@ -76,12 +77,12 @@ describe("a peer that does not read", () => {
     while (state().bytesSent !== before) {
       before = state().bytesSent;
       taken += fill((frame) => transport.send(id(1), frame), taken);
-      expect(state().queuedBytes).toBeLessThanOrEqual(queueBytes);
+      expect(state().queuedBytes).toBeLessThanOrEqual(queueBytes + WRITE_BYTES_MAX); // The stream holds one chunk.
       for (let turn = 0; turn < 50; turn++) await new Promise((resolve) => setImmediate(resolve));
     }
     const { dropped } = state();
     expect(dropped).toBeGreaterThan(0);
-    expect(state().queuedBytes).toBeGreaterThan(queueBytes - 17 * KIB);
+    expect(state().queuedBytes).toBeGreaterThan(queueBytes);
     // the window and one chunk, not all we wanted to send
     expect(taken * 16 * KIB).toBeLessThan(queueBytes + 1_024 * KIB);
 

@@ -59,11 +59,11 @@ export class Saboteur {
           onClientFrame: (connection, frame) => handlers.onClientFrame(this.#answering(connection), frame),
           onClientGone: (connection) => handlers.onClientGone(this.#answering(connection)),
         }),
-      send: (to, frame) => {
+      send: (to, frame, bulk) => {
         if (this.cutOff) return true; // The frame counts as sent but never arrives.
-        if (this.lie === undefined) return transport.send(to, frame);
+        if (this.lie === undefined) return transport.send(to, frame, bulk);
         return this.#framesFor(to, frame)
-          .map((each) => transport.send(to, each))
+          .map((each) => transport.send(to, each, bulk))
           .every((taken) => taken);
       },
       stop: () => transport.stop(),

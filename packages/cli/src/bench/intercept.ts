@@ -34,8 +34,8 @@ export function intercept(transport: ReplicaTransport, between: Interceptor): Re
         between.arrive("client", frame, () => handlers.onClientFrame(wrapped(from), frame)),
       onClientGone: (from) => between.arrive("client", undefined, () => handlers.onClientGone(wrapped(from))),
     });
-  transport.send = (to, frame) => {
-    const taken = send(to, frame);
+  transport.send = (to, frame, bulk) => {
+    const taken = send(to, frame, bulk);
     if (taken) between.sent?.(frame);
     return taken;
   };

@@ -20,7 +20,7 @@ export class Network {
         this.#open = own;
         await own?.start(handlers);
       },
-      send: (to, frame) => own?.send(to, frame) ?? false,
+      send: (to, frame, bulk) => own?.send(to, frame, bulk) ?? false,
       flush: () => own?.flush?.(),
       addresses: () => own?.addresses() ?? [],
       peers: () => own?.peers() ?? [],

@@ -117,7 +117,7 @@ export class FramedStream {
   }
 
   get queuedBytes(): number {
-    return this.#queue.bytes;
+    return this.#queue.bytes + this.#stream.writeBufferLength + (this.#fastPath?.queuedBytes ?? 0);
   }
 
   /** Ends the handshake. From now on, incoming frames may have up to `frameBytesMax` bytes. */
@@ -135,9 +135,9 @@ export class FramedStream {
    * Queues a frame, to be written after the current callback. Returns false and drops the frame if the stream is
    * closed, the frame is too large or the queue is full.
    */
-  send(frame: Uint8Array): boolean {
+  send(frame: Uint8Array, bulk = false): boolean {
     if (this.#closed) return false;
-    if (frame.length > this.#options.sendBytesMax || !this.#queue.push(frame)) {
+    if (frame.length > this.#options.sendBytesMax || !this.#queue.push(frame, bulk)) {
       this.counters.dropped += 1;
       return false;
     }
@@ -145,6 +145,11 @@ export class FramedStream {
     // A stream that has yielded is already scheduled.
     if (!this.#yielded) this.#context.turn.soon(this);
     return true;
+  }
+
+  /** Ensures that no later frame overtakes a bulk frame that is queued now. */
+  barrier(): void {
+    this.#queue.barrier();
   }
 
   /** Writes queued bytes until the stream is full or this turn's share is used up. */

@@ -93,8 +93,14 @@ export class Link {
     if (this.#state === "idle") this.#wait(delayMs);
   }
 
-  send(frame: Uint8Array): boolean {
-    return this.#state === "up" && this.#framed !== undefined && this.#framed.send(frame);
+  send(frame: Uint8Array, bulk = false): boolean {
+    return this.#state === "up" && this.#framed !== undefined && this.#framed.send(frame, bulk);
+  }
+
+  /** Sends a frame that overtakes no bulk frame. */
+  sendInOrder(frame: Uint8Array): boolean {
+    this.#framed?.barrier();
+    return this.send(frame);
   }
 
   /** Call this when the peer has proved to be alive. It skips the redial delay, or aborts a dial that has stalled. */

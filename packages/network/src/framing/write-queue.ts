@@ -1,6 +1,8 @@
 /**
  * The outgoing frames for one peer, bounded in bytes. They are taken out in contiguous chunks, with a 4-byte length
  * before each frame. A frame is not copied until its chunk is taken, so callers must not modify it after `push`.
+ *
+ * Bulk frames wait aside, so that other frames overtake them. Frames of the same kind keep their order.
  */
 import { HEADER_BYTES } from "./frame-reader.ts";
 import type { Budget } from "../limits.ts";
@@ -13,6 +15,10 @@ export const WRITE_BYTES_MAX: number = 65_535 - 16 - 12;
 
 /** Consumed frames are removed from the array once there are this many. */
 const COMPACT_AT = 1_024;
+/** The oldest bulk frame lets this many times its own size pass, so bulk gets a quarter of a busy connection. */
+const OVERTAKING_FACTOR = 3;
+/** The most bulk frames that wait aside. Beyond the bound, the oldest can no longer be overtaken. */
+const BULK_FRAMES_MAX = 1_024;
 
 /**
  * Every byte is written before it is read, so Node's uninitialised pool is safe. It saves zeroing and an off-heap
@@ -29,6 +35,9 @@ export class WriteQueue {
   /** Bytes of the head frame already taken, its header included. */
   #taken = 0;
   #bytes = 0;
+  #bulk: Uint8Array[] = [];
+  /** The bytes that have overtaken bulk frames, and for which no bulk frame has had its turn yet. */
+  #overtaken = 0;
 
   constructor(bytesMax: number, budget?: Budget) {
     this.bytesMax = bytesMax;
@@ -42,17 +51,28 @@ export class WriteQueue {
 
   /** Frames not yet taken completely. */
   get length(): number {
-    return this.#frames.length - this.#head;
+    return this.#frames.length - this.#head + this.#bulk.length;
   }
 
   /** Queues a frame. Returns false and queues nothing if the frame would exceed the bound or the shared budget. */
-  push(frame: Uint8Array): boolean {
+  push(frame: Uint8Array, bulk = false): boolean {
     const bytes = HEADER_BYTES + frame.length;
     if (this.#bytes + bytes > this.bytesMax) return false;
     if (this.#budget?.take(bytes) === false) return false;
-    this.#frames.push(frame);
     this.#bytes += bytes;
+    if (bulk) {
+      this.#bulk.push(frame);
+      if (this.#bulk.length > BULK_FRAMES_MAX) this.#admitBulk();
+    } else {
+      this.#frames.push(frame);
+      if (this.#bulk.length > 0) this.#overtake(bytes);
+    }
     return true;
+  }
+
+  /** Ensures that no later frame overtakes a frame that is queued now. */
+  barrier(): void {
+    while (this.#bulk.length > 0) this.#admitBulk();
   }
 
   /**
@@ -65,7 +85,7 @@ export class WriteQueue {
     const buffer = allocate(head + bytes + tail);
     const end = head + bytes;
     for (let filled = head; filled < end; ) {
-      const frame = this.#frames[this.#head];
+      const frame = this.#frames[this.#head] ?? this.#admitBulk();
       if (frame === undefined) break;
       filled = this.#copy(frame, buffer, filled, end);
       if (this.#taken === HEADER_BYTES + frame.length) this.#next();
@@ -82,6 +102,22 @@ export class WriteQueue {
     this.#head = 0;
     this.#taken = 0;
     this.#bytes = 0;
+    this.#bulk = [];
+    this.#overtaken = 0;
+  }
+
+  #overtake(bytes: number): void {
+    this.#overtaken += bytes;
+    while (this.#overtaken >= OVERTAKING_FACTOR * (this.#bulk[0]?.length ?? Infinity)) this.#admitBulk();
+  }
+
+  /** Moves the oldest bulk frame behind the other frames, and returns it. */
+  #admitBulk(): Uint8Array | undefined {
+    const frame = this.#bulk.shift();
+    if (frame === undefined) return undefined;
+    this.#frames.push(frame);
+    this.#overtaken = this.#bulk.length === 0 ? 0 : Math.max(0, this.#overtaken - OVERTAKING_FACTOR * frame.length);
+    return frame;
   }
 
   /** Copies as much of the head frame as fits into `buffer` between `at` and `end`. Returns the next free offset. */

@@ -42,6 +42,8 @@ interface Queued {
 }
 
 interface Socket extends Queued {
+  /** Node's socket. A websocket connection has none. */
+  readonly socket?: { readonly writableLength?: number };
   onData(bytes: Uint8Array): void;
   sendData(bytes: readonly Uint8Array[]): { readonly canSendMore: boolean };
 }
@@ -215,6 +217,12 @@ export class FastPath {
 
   get writable(): boolean {
     return !this.#stream.writableNeedsDrain;
+  }
+
+  /** The bytes that wait in the layers below the stream. Node cannot see the kernel's buffer. */
+  get queuedBytes(): number {
+    const inNode = this.#socket.socket?.writableLength ?? 0;
+    return this.#secured.writeBufferLength + this.#socket.writeBufferLength + inNode;
   }
 
   /** Takes over reading once the socket and noise hold no buffered bytes, which would otherwise arrive out of order. */

@@ -45,7 +45,7 @@ export interface PeerState extends Readonly<Counters> {
   readonly replica: ReplicaId;
   /** True when both directions are up. `send` accepts frames only then. */
   readonly connected: boolean;
-  /** The bytes that wait to be sent to the peer. */
+  /** The bytes that wait in this process to be sent to the peer. The kernel's buffer may hold more. */
   readonly queuedBytes: number;
   /** The reason why the outgoing connection is down. Undefined while it is up. */
   readonly problem: string | undefined;

@@ -160,9 +160,9 @@ class Libp2pTransport implements LastingTransport {
     for (const peer of peers) {
       this.#peers.set(peer.member.replica, peer);
       peer.connected = false;
-      // The mark must precede every frame of the new epoch. A handshake in progress named the old epoch, so it is
+      // The mark must separate the frames of the two epochs. A handshake in progress named the old epoch, so it is
       // dropped.
-      if (peer.link?.send(encodeEpochMark(cluster.epoch)) === false) peer.link.drop("another epoch has begun");
+      if (peer.link?.sendInOrder(encodeEpochMark(cluster.epoch)) === false) peer.link.drop("another epoch has begun");
       (peer.link ??= this.#createLink(node, peer)).start();
     }
     this.#handlers = handlers;
@@ -170,7 +170,7 @@ class Libp2pTransport implements LastingTransport {
     return true;
   }
 
-  send(to: ReplicaId, frame: Uint8Array): boolean {
+  send(to: ReplicaId, frame: Uint8Array, bulk = false): boolean {
     const peer = this.#peers.get(to);
     if (peer === undefined) throw new RangeError(`send: replica ${String(to)} is not another replica of the cluster`);
     if (frame.length === 0) throw new RangeError("send: an empty frame is a ping, not a message");
@@ -182,7 +182,7 @@ class Libp2pTransport implements LastingTransport {
       );
     }
     // A peer counts as connected only when both directions are up, so `send` agrees with the last `onPeer`.
-    return peer.connected && peer.link?.send(frame) === true;
+    return peer.connected && peer.link?.send(frame, bulk) === true;
   }
 
   flush(): void {

@@ -81,8 +81,8 @@ export class Trace {
             handlers.onPeerFrame(from, frame);
           },
         }),
-      send: (to, frame) => {
-        const taken = transport.send(to, frame);
+      send: (to, frame, bulk) => {
+        const taken = transport.send(to, frame, bulk);
         if (taken) this.#note(self, to, frame);
         return taken;
       },

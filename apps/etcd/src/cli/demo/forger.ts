@@ -32,7 +32,7 @@ export class Forger {
           onClientFrame: (connection, frame) => handlers.onClientFrame(wrap(connection), frame),
           onClientGone: (connection) => handlers.onClientGone(wrap(connection)),
         }),
-      send: (to, frame) => inner.send(to, frame),
+      send: (to, frame, bulk) => inner.send(to, frame, bulk),
       stop: () => inner.stop(),
       addresses: () => inner.addresses(),
       peers: () => inner.peers(),
