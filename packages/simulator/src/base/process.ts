@@ -33,6 +33,12 @@ export class Process {
     this.options = options;
   }
 
+  /** The virtual time as this process sees it. It includes the work that the thread has done or is still doing. */
+  get nowUs(): number {
+    const { now } = this.options.scheduler;
+    return this.running ? now + Math.round(this.spentUs) : Math.max(now, this.busyUntilUs);
+  }
+
   /** Adds to the duration of the running task. */
   spend(us: number): void {
     this.spentUs += us;

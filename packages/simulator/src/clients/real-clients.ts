@@ -12,15 +12,16 @@ import {
   type Receipt,
   type SigningKey,
 } from "@narses/core";
-import { connect, verifyReceipt, verifyStateReceipt, type AppClient, type Epochs, type Timers } from "@narses/client";
+import { connect, verifyReceipt, verifyStateReceipt, type AppClient, type Epochs } from "@narses/client";
 import type { Codec } from "@narses/wire";
 import type { Answer } from "../engine/app.ts";
 import { UPGRADED_EVENT } from "../replica/counter-app.ts";
 import { resultLine } from "../replica/executed-block.ts";
 import { Process } from "../base/process.ts";
 import type { Random } from "../base/random.ts";
-import { EPOCH_MS, type Scheduler } from "../base/scheduler.ts";
+import type { Scheduler } from "../base/scheduler.ts";
 import { Violation } from "../base/violation.ts";
+import { clientTimers } from "../clocks/process-timers.ts";
 import type { Submitter } from "./client.ts";
 import { CounterHistory } from "./counter-history.ts";
 import { SimMirror } from "./mirrors.ts";
@@ -236,7 +237,7 @@ export class RealClients {
       bucketBits: options.bucketBits,
       history: this.history,
       random: options.random.split(name),
-      timers: this.timers(),
+      timers: clientTimers(this.process),
       // Each start begins with the first request id, so it needs a session or a key of its own.
       connect: () =>
         options.hasListedKeys
@@ -266,7 +267,7 @@ export class RealClients {
       cluster: world.founded,
       key: options.keyOf(keyName),
       transport,
-      timers: this.timers(),
+      timers: clientTimers(this.process),
       // The client would draw its session from the machine's randomness.
       session,
       order: index === AUDITOR ? "fifo" : "any",
@@ -281,20 +282,6 @@ export class RealClients {
     const { bundle } = message.value;
     this.sent.add(bundle.digest);
     this.world.onSubmitted(submitter(index), bundle);
-  }
-
-  private timers(): Timers {
-    return {
-      now: () => EPOCH_MS + Math.floor(this.world.scheduler.now / 1_000),
-      set: (ms, callback) => {
-        const timer = { active: true };
-        this.process.after(ms * 1_000, () => timer.active && callback());
-        return timer;
-      },
-      clear: (timer) => {
-        if (timer !== undefined) (timer as { active: boolean }).active = false;
-      },
-    };
   }
 
   private sleep(us: number): Promise<void> {

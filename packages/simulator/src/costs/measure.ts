@@ -1,0 +1,92 @@
+/** Measures in simulated time what service a cluster gives, with or without a fault. */
+import { Violation } from "../base/violation.ts";
+import { CostClient } from "./client.ts";
+import type { Fault } from "./faults.ts";
+import { CostReplica } from "./replica.ts";
+import { serviceOf, type Service } from "./service.ts";
+import type { Setting } from "./setting.ts";
+import { CostWorld } from "./world.ts";
+
+export interface Experiment extends Setting {
+  /** The time under load before the fault begins. The default is 1. */
+  readonly warmUpSeconds?: number;
+  readonly fault?: Fault | undefined;
+  /** The length of the run after the warm-up. */
+  readonly seconds: number;
+  /** Rates and latencies are taken from this many seconds at the end. The default is half of `seconds`. */
+  readonly measuredSeconds?: number;
+}
+
+/** All times count from the end of the warm-up. */
+export interface Measurement {
+  /** The service that each group of `load` got. */
+  readonly groups: readonly [Service, ...Service[]];
+  readonly viewChanges: readonly { readonly atMs: number; readonly reason: string }[];
+  /** When another replica first became primary, or undefined if none did. */
+  readonly replacedMs: number | undefined;
+  /** What the oracle `waste` has found. It judges only runs without a fault. */
+  readonly waste: string | undefined;
+  /** The replicas as the run has left them. */
+  readonly replicas: readonly CostReplica[];
+}
+
+const ELECTION_POLL_MS = 50;
+const ELECTION_MS_MAX = 120_000;
+
+/** Runs until one replica leads and all others know it. Raft and Multi-Paxos begin without a leader. */
+async function elected(world: CostWorld, replicas: readonly CostReplica[]): Promise<number> {
+  while (world.nowMs < ELECTION_MS_MAX) {
+    await world.run(ELECTION_POLL_MS);
+    const leader = replicas.findIndex(({ leads }) => leads);
+    if (replicas.every(({ status }) => status.active && status.primary === leader)) return leader;
+  }
+  throw new Violation("liveness", "liveness", `the cluster has no primary after ${ELECTION_MS_MAX} ms`);
+}
+
+function strike({ strikes, begin }: Fault, world: CostWorld, replicas: readonly CostReplica[], primary: number): void {
+  const victim = replicas.at(strikes === "primary" ? primary : primary - 1);
+  for (const replica of replicas) {
+    if (strikes !== "all" && replica !== victim) continue;
+    replica.isFaulty = strikes !== "all";
+    replica.process.run(() => begin(replica, world));
+  }
+}
+
+/**
+ * Runs production replicas and clients on machines whose work and traffic take time. The same experiment always gives
+ * the same measurement.
+ * @throws Violation if a replica or a client fails, or if two replicas disagree.
+ * @example
+ * const { groups, replacedMs } = await measureService({ load: [{ clients: 8 }], fault: FAULTS.crash, seconds: 4 });
+ */
+export async function measureService(experiment: Experiment, signal?: AbortSignal): Promise<Measurement> {
+  const { load, fault, warmUpSeconds = 1, seconds, measuredSeconds = seconds / 2 } = experiment;
+  const world = new CostWorld(experiment);
+  const replicas = world.cluster.replicas.map(({ id }) => new CostReplica(world, id));
+  for (const replica of replicas) await replica.start();
+  for (const replica of replicas) for (const peer of replicas) if (peer !== replica) replica.connect(peer);
+  const firstPrimary = await elected(world, replicas);
+  world.viewsLeft.clear();
+
+  const clients = load.map((one, group) =>
+    Array.from({ length: one.clients }, (_, machine) => new CostClient(world, one, group, machine)),
+  );
+  for (const client of clients.flat()) client.start(replicas);
+  await world.run(1_000 * warmUpSeconds, signal);
+
+  const startMs = world.nowMs;
+  const primary = [...world.viewsEntered.values()].at(-1)?.primary ?? firstPrimary;
+  if (fault !== undefined) strike(fault, world, replicas, primary);
+  await world.run(1_000 * seconds, signal);
+
+  const waits = clients.map((group) => group.flatMap((client) => client.waits));
+  const viewChanges = [...world.viewsLeft.values()].map(({ atMs, reason }) => ({ atMs: atMs - startMs, reason }));
+  const replaced = [...world.viewsEntered.values()].find((view) => view.atMs > startMs && view.primary !== primary);
+  return {
+    groups: waits.map((group) => serviceOf(group, { startMs, seconds, measuredSeconds })) as [Service, ...Service[]],
+    viewChanges,
+    replacedMs: replaced && replaced.atMs - startMs,
+    waste: fault === undefined ? world.waste.verdict(viewChanges) : undefined,
+    replicas,
+  };
+}

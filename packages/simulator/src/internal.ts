@@ -1,0 +1,5 @@
+/** The entry `@narses/simulator/internal`. The benchmarks use these names, and no release promises them. */
+export { FAULTS, type FaultName } from "./costs/faults.ts";
+export { measureService } from "./costs/measure.ts";
+export type { Service } from "./costs/service.ts";
+export { PRICES } from "./costs/setting.ts";
