@@ -20,6 +20,8 @@ const SATURATED_SHARE = 0.6;
 /** A queue stands if it holds this many bytes, and its link needs `STANDING_MS` to send them. */
 const STANDING_BYTES = 16 << 10;
 const STANDING_MS = 50;
+/** Requests queue at a loaded primary if the oldest has waited this much longer than expected. */
+const QUEUEING_MS = 200;
 /** A peer lags if it lacks a slot that this replica had this many samples ago. Its report may be one sample old. */
 const LAG_SAMPLES = 3;
 /** A primary that was replaced as slow is reported for this long. */
@@ -34,6 +36,7 @@ interface Sample {
   readonly syncs: number;
   readonly syncMs: number;
   readonly executionMs: number;
+  readonly pendingOldestMs: number;
   readonly slowViewsLeft: number;
   /** The links to the peers that take part. `why` has better explanations for a peer that is down, hung or mute. */
   readonly links: readonly PeerState[];
@@ -57,9 +60,10 @@ export function watchSlowness(sources: Sources): SlownessWatch {
     const now = sampleOf(sources);
     const before = previous ?? now;
     if (now.slowViewsLeft > before.slowViewsLeft) replacedMs.set(before.engine.primary, now.atMs);
+    const own = [...slowDisk(self, before, now), ...saturatedExecution(self, before, now)];
     const slow = [
-      ...slowDisk(self, before, now),
-      ...saturatedExecution(self, before, now),
+      // Requests also wait at a replica whose own machine is slow.
+      ...(own.length > 0 ? own : busyPrimary(before, now)),
       ...slowPrimary(now.engine),
       ...standingQueues(before, now),
       ...laggingPeers(history.at(-LAG_SAMPLES)?.sample ?? now, now),
@@ -94,6 +98,7 @@ function sampleOf(sources: Sources): Sample {
     syncs: counters.fsyncs,
     syncMs: measures.fsyncSeconds.sum * 1_000,
     executionMs: measures.executionSeconds.sum * 1_000,
+    pendingOldestMs: sources.pending.oldestMs ?? 0,
     slowViewsLeft: measures.viewsLeft.PRIMARY_SLOW ?? 0,
     links: sources.peerStates().filter((link) => peers.some(({ replica }) => replica === link.replica)),
     claims: peers,
@@ -122,13 +127,36 @@ function slowPrimary({ primary, turnaround, complaint }: EngineStatus): readonly
   return [{ part: "primary", replica: primary, text }];
 }
 
+/** A full uplink may keep its whole queue in the sockets' buffers. Only the backups can then see it. */
+function busyPrimary(before: Sample, now: Sample): readonly SlowPart[] {
+  const { primary, turnaround } = now.engine;
+  if (turnaround?.loaded !== true || now.pendingOldestMs < turnaround.expectedMs + QUEUEING_MS) return [];
+  const bytesPerMs = rateOf("bytesReceived", primary, before, now);
+  if (bytesPerMs === undefined) return [];
+  const text =
+    `requests queue for ${seconds(now.pendingOldestMs)} under the load, ` +
+    `and the primary, replica ${primary}, sends it ${rateText(bytesPerMs)}`;
+  return [{ part: "busy-primary", replica: primary, text }];
+}
+
+/** Returns the bytes per millisecond on the link to a peer, or undefined if either sample lacks that link. */
+function rateOf(
+  total: "bytesSent" | "bytesReceived",
+  peer: ReplicaId,
+  before: Sample,
+  now: Sample,
+): number | undefined {
+  const [first, last] = [before, now].map(({ links }) => links.find(({ replica }) => replica === peer));
+  return first && last && (last[total] - first[total]) / Math.max(1, now.atMs - before.atMs);
+}
+
+const rateText = (bytesPerMs: number): string => `${((bytesPerMs * 8) / 1_000).toFixed(1)} Mbit/s`;
+
 function standingQueues(before: Sample, now: Sample): readonly SlowPart[] {
-  return now.links.flatMap(({ replica, queuedBytes, bytesSent }) => {
-    const earlier = before.links.find((link) => link.replica === replica);
-    if (earlier === undefined || queuedBytes < STANDING_BYTES) return [];
-    const bytesPerMs = (bytesSent - earlier.bytesSent) / Math.max(1, now.atMs - before.atMs);
-    if (queuedBytes < bytesPerMs * STANDING_MS) return [];
-    const rate = `${((bytesPerMs * 8) / 1_000).toFixed(1)} Mbit/s`;
+  return now.links.flatMap(({ replica, queuedBytes }) => {
+    const bytesPerMs = rateOf("bytesSent", replica, before, now);
+    if (bytesPerMs === undefined || queuedBytes < STANDING_BYTES || queuedBytes < bytesPerMs * STANDING_MS) return [];
+    const rate = rateText(bytesPerMs);
     const text = `its link to replica ${replica} carries ${rate}, and ${bytesText(queuedBytes)} wait for it`;
     return [{ part: "link", replica, text }];
   });

@@ -68,7 +68,7 @@ export interface PeerStatus {
 export interface SlowPart {
   /**
    * "disk", "execution" and "uplink" belong to the reporting replica, and "link" is its link to a peer. "primary",
-   * "former-primary" and "backup" mean a peer itself. A later release may add parts.
+   * "busy-primary", "former-primary" and "backup" mean a peer itself. A later release may add parts.
    */
   readonly part: string;
   /** The replica to which the part belongs, or to which the link leads. */
