@@ -6,6 +6,7 @@ import type { Command } from "commander";
 import { quorums, type ClusterConfig } from "@narses/core";
 import type { WhyReport } from "@narses/runtime";
 import { setTimeout as delay } from "node:timers/promises";
+import { slowCausesOf, type SlowCause } from "../cluster/slow-causes.ts";
 import { openConnection, type Connection } from "../connection.ts";
 import { CommandError, EXIT, failureOf, usage, type Exit } from "../failure.ts";
 import { addClusterOptions, examples, integerOption, type ClientFlags } from "../options.ts";
@@ -48,8 +49,7 @@ async function ask({ client, transport }: Connection, replicas: readonly number[
 
 interface Answers {
   readonly answers: readonly Answer[];
-  /** Replicas that must answer for anything to be decided. */
-  readonly needed: number;
+  readonly cluster: ClusterConfig;
 }
 
 /**
@@ -63,13 +63,12 @@ async function answersOf(flags: WhyFlags, note: (text: string) => void): Promise
     if (replica < replicas.length) return [replica];
     throw usage(`--replica must be from 0 to ${replicas.length - 1}, got ${replica}`, "replica");
   };
-  const neededIn = ({ replicas, f }: ClusterConfig): number => quorums(replicas.length, f).strong;
   try {
     const timeouts = { connectMs: Math.min(flags.timeout, 3) * 1_000, callMs: 2_000 };
     const connection = await openConnection(flags, { anonymous: true, replicasNeeded: 1, timeouts, note });
     try {
       const { cluster } = connection.epochs.current;
-      return { answers: await ask(connection, wantedOf(cluster)), needed: neededIn(cluster) };
+      return { answers: await ask(connection, wantedOf(cluster)), cluster };
     } finally {
       await connection.close();
     }
@@ -84,7 +83,7 @@ async function answersOf(flags: WhyFlags, note: (text: string) => void): Promise
         report: undefined,
         problem: problems[replica] ?? "not reached",
       })),
-      needed: neededIn(cluster),
+      cluster,
     };
   }
 }
@@ -104,7 +103,9 @@ async function why(context: CommandContext, flags: WhyFlags, name: string): Prom
     context.output.result(report, renderWhy(report));
     return report.halted === null ? EXIT.ok : EXIT.setup;
   }
-  const { answers, needed } = await answersOf(flags, context.output.note);
+  const { answers, cluster } = await answersOf(flags, context.output.note);
+  const needed = quorums(cluster.replicas.length, cluster.f).strong;
+  const slow = slowCausesOf(answers, cluster.f);
   const [only] = answers;
   if (flags.replica !== undefined && only?.report === undefined)
     throw new CommandError(
@@ -115,29 +116,39 @@ async function why(context: CommandContext, flags: WhyFlags, name: string): Prom
     );
   if (flags.replica !== undefined && only?.report !== undefined)
     context.output.result(only.report, renderWhy(only.report));
-  else context.output.result({ replicas: answers }, pageOf(answers, { needed, name, render: renderWhy }));
+  else context.output.result({ replicas: answers, slow }, pageOf(answers, { needed, slow, name, render: renderWhy }));
   return answers.some(({ report }) => report !== undefined) ? EXIT.ok : EXIT.unreachable;
 }
 
 interface Page {
   /** Replicas that must answer for anything to be decided. */
   readonly needed: number;
+  readonly slow: readonly SlowCause[];
   readonly name: string;
   readonly render: (report: WhyReport) => string;
 }
 
-/** Renders each replica's headline, followed by the full reports of the replicas that have findings. */
-function pageOf(answers: readonly Answer[], { needed, name, render }: Page): string {
+/** A headline must begin with its author, or a Byzantine replica could forge another line of the summary. */
+function attributed({ replica, report, problem }: Answer): Answer {
+  if (report === undefined || report.headline.startsWith(`Replica ${replica} `)) return { replica, report, problem };
+  return { replica, report: { ...report, headline: `Replica ${replica} reports: ${report.headline}` }, problem };
+}
+
+/** Renders what is slow and each replica's headline, followed by the full reports that have more to show. */
+export function pageOf(given: readonly Answer[], { needed, slow, name, render }: Page): string {
+  const answers = given.map(attributed);
   const up = answers.filter(({ report }) => report !== undefined).length;
   const verdict =
     `${up === 0 ? "None" : `Only ${up}`} of ${answers.length} replicas ${up === 1 ? "answers" : "answer"}, ` +
     `${needed} are needed to decide anything.`;
   const summary = [
     ...(up < needed ? [verdict] : []),
+    ...slow.map(({ text }) => `Slow: ${text}.`),
     ...answers.map((answer) => answer.report?.headline ?? unanswered(answer)),
   ].join("\n");
-  const pages = answers.flatMap(({ report }) =>
-    report === undefined || report.findings.length === 0 ? [] : [render(report)],
+  const witnesses = new Set(slow.flatMap(({ reportedBy }) => reportedBy));
+  const pages = answers.flatMap(({ replica, report }) =>
+    report === undefined || (report.findings.length === 0 && !witnesses.has(replica)) ? [] : [render(report)],
   );
   const hints = [
     ...(up > 0 ? [`For the full report of one replica, run: ${name} why --replica N`] : []),
