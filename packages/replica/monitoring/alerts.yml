@@ -117,6 +117,21 @@ groups:
           description: Its disk, processor or network is slower than those of the others.
           runbook: apps/docs/runbooks/replica-behind.md
 
+      - alert: NarsesSlow
+        # A replica measures its own machine and links. A single backup that blames a primary may be distant or lying,
+        # so more than a third of the targets must agree on that.
+        expr: >-
+          max_over_time(narses_slow{part!~".*primary"}[1m])
+          or count by (job, part, replica) (
+            max by (job, instance, part, replica) (max_over_time(narses_slow{part=~".*primary"}[1m]))
+          ) > on (job) group_left count by (job) (count by (job, instance) (narses_quorum)) / 3
+        for: 5m
+        labels: { severity: ticket }
+        annotations:
+          summary: "{{ or $labels.instance $labels.job }}: slow {{ $labels.part }} (replica {{ $labels.replica }})"
+          description: Run `narses why` to see what the replicas have measured.
+          runbook: apps/docs/runbooks/replica-behind.md
+
       - alert: NarsesStateRepaired
         # `increase` extrapolates, so one repair counts as slightly more than 1.
         expr: increase(narses_state_repairs_total[1h]) > 1.5
@@ -161,11 +176,14 @@ groups:
           runbook: apps/docs/runbooks/failed-timer.md
 
       - alert: NarsesViewChanges
-        expr: increase(narses_view_changes_total[10m]) > 3.5
+        # Planned changes do not count. Replicas up to release 0.4 do not report them.
+        expr: >-
+          increase(narses_view_changes_total[10m]) > 3.5
+          unless increase(narses_view_changes_total[10m]) - increase(narses_view_rotations_total[10m]) <= 3.5
         labels: { severity: ticket }
         annotations:
           summary: "{{ $labels.instance }}: the primary keeps changing"
-          description: Primaries are slow or unreachable. This is expected if the cluster file sets rotationCheckpoints.
+          description: Primaries are slow or unreachable. This may be harmless if the cluster file sets rotationCheckpoints.
           runbook: apps/docs/runbooks/nothing-is-ordered.md
 
       - alert: NarsesPeerNotReached

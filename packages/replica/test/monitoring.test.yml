@@ -350,3 +350,56 @@ tests:
         exp_samples:
           - { labels: '{job="bank",alertname="NarsesGatewayDown"}', value: 1 }
           - { labels: '{job="bank",alertname="NarsesGatewayLacksReplica"}', value: 1 }
+
+  - name: one backup blames the primary twice over, a link is slow for a moment, and then a disk slows the primary down
+    interval: 1m
+    input_series:
+      - { series: 'narses_quorum{job="bank",instance="a"}', values: 3x30 }
+      - { series: 'narses_quorum{job="bank",instance="b"}', values: 3x30 }
+      - { series: 'narses_quorum{job="bank",instance="c"}', values: 3x30 }
+      - { series: 'narses_quorum{job="bank",instance="d"}', values: 3x30 }
+      - { series: 'narses_slow{job="bank",instance="d",part="primary",replica="0"}', values: 1x30 }
+      - { series: 'narses_slow{job="bank",instance="d",part="primary",replica="0",again="1"}', values: 1x30 }
+      - { series: 'narses_slow{job="bank",instance="d",part="former-primary",replica="1"}', values: 1x30 }
+      - { series: 'narses_slow{job="bank",instance="c",part="link",replica="3"}', values: _x7 1x2 stale }
+      - { series: 'narses_slow{job="bank",instance="b",part="primary",replica="0"}', values: _x10 1x9 stale }
+      - { series: 'narses_slow{job="bank",instance="a",part="disk",replica="0"}', values: _x10 1x9 stale }
+    alert_rule_test:
+      - { eval_time: 9m, alertname: NarsesSlow }
+      - eval_time: 18m
+        alertname: NarsesSlow
+        exp_alerts:
+          - exp_labels: { job: bank, instance: a, part: disk, replica: "0", severity: ticket }
+            exp_annotations:
+              summary: "a: slow disk (replica 0)"
+              description: Run `narses why` to see what the replicas have measured.
+              runbook: apps/docs/runbooks/replica-behind.md
+          - exp_labels: { job: bank, part: primary, replica: "0", severity: ticket }
+            exp_annotations:
+              summary: "bank: slow primary (replica 0)"
+              description: Run `narses why` to see what the replicas have measured.
+              runbook: apps/docs/runbooks/replica-behind.md
+      - { eval_time: 22m, alertname: NarsesSlow }
+
+  - name: a party that scrapes one replica learns of a slow primary that was replaced
+    interval: 1m
+    input_series:
+      - { series: 'narses_quorum{job="bank",instance="b"}', values: 3x9 }
+      - { series: 'narses_slow{job="bank",instance="b",part="former-primary",replica="0"}', values: 1x9 }
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 6m
+        exp_samples:
+          - { labels: '{job="bank",alertname="NarsesSlow"}', value: 1 }
+
+  - name: every primary hands over in a rolling restart, and later four primaries fail
+    interval: 1m
+    input_series:
+      - { series: 'narses_view_changes_total{job="bank",instance="a"}', values: 0x9 1+1x5 6x15 7+1x3 10x3 }
+      - { series: 'narses_view_rotations_total{job="bank",instance="a"}', values: 0x9 1+1x5 6x23 }
+    promql_expr_test:
+      - { expr: *firing, eval_time: 16m }
+      - expr: *firing
+        eval_time: 37m
+        exp_samples:
+          - { labels: '{job="bank",alertname="NarsesViewChanges"}', value: 1 }
