@@ -37,10 +37,11 @@ export interface Timeouts {
   readonly fastReadMs: number;
   /**
    * How long the client waits for an answer before it sends a bundle to all replicas. It waits longer if recent answers
-   * were slow. The delay doubles with each retransmission.
+   * were slow. The delay doubles with each retransmission. With PBFT, a sample of bundles goes to the backups after
+   * 6% of this time.
    */
   readonly retransmitMs: number;
-  /** The longest delay between two retransmissions. */
+  /** The longest delay between two retransmissions, apart from the bundle's own time on a slow link. */
   readonly retransmitMaxMs: number;
   /** How long an asynchronous signer may take. The operations of that bundle then fail with SIGNER_FAILED. */
   readonly signMs?: number;

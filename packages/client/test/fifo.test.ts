@@ -49,7 +49,7 @@ describe("a bundle that was ordered too early", () => {
     const answer = client.submit("a", { timeoutMs: 60_000 });
     expect(await isSettled(answer)).toBe(false);
     expect(client.status().retransmissions).toBe(1);
-    await timers.advance(timers.nextInMs ?? 0);
+    await timers.advance(500);
     expect(client.status().retransmissions).toBe(2);
     cluster.early = () => false;
     await timers.advance(timers.nextInMs ?? 0);

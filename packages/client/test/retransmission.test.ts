@@ -18,10 +18,13 @@ describe("retransmission", () => {
     const answer = client.submit("x", NEVER);
     await turn();
     expect(cluster.requests().map(({ to }) => to)).toEqual([0]);
+    const copyMs = 24;
+    await timers.advance(copyMs);
+    expect(cluster.requests().map(({ to }) => to)).toEqual([0, 1, 2, 3]);
     const delays: number[] = [];
     for (let round = 1; round <= 6; round++) {
       const delay = timers.nextInMs ?? Number.NaN;
-      delays.push(delay);
+      delays.push(round === 1 ? copyMs + delay : delay);
       await timers.advance(delay - 1);
       expect(client.status().retransmissions).toBe(round - 1);
       await timers.advance(1);
@@ -38,7 +41,7 @@ describe("retransmission", () => {
       expect(delays[i]).toBeLessThanOrEqual(full);
     }
     const [first, ...others] = cluster.requests();
-    expect(others).toHaveLength(24);
+    expect(others).toHaveLength(27);
     for (const { frame } of others) expect(frame).toEqual(first?.frame);
     cluster.release();
     expect((await answer).result).toBe("x");

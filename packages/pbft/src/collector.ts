@@ -10,6 +10,9 @@
  *
  * The slots that a NEW-VIEW carries over are the exception: their votes go to everybody. One frame holds the votes for
  * many of them, and a certificate for each slot would repeat those frames each time.
+ *
+ * While slots are slow, the backups also vote directly on a few of them. That shows how fast the cluster is without
+ * its primary (see turnaround.ts).
  */
 import type { CommitCertificate, PreparedCertificate, SeqNum, Signed, Vote, Votes } from "@narses/core";
 import type { Slot, Suspicion } from "./records.ts";
@@ -22,6 +25,8 @@ const CERTIFICATES_JUDGED = 16;
 const CERTIFICATES_MISSING = 4;
 /** The missing certificates are forgiven after this many request timeouts without another one. */
 const FORGIVE_TIMEOUTS = 4;
+/** The direct slots become rarer while slots stay slow, down to one in this many. */
+const DIRECT_INTERVAL_MAX = 256;
 
 type Phase = Vote["phase"];
 
@@ -29,9 +34,25 @@ export const isLinear = (r: Replica): boolean => r.config.parameters.linear === 
 
 const isCollected = (r: Replica, { seq }: Slot): boolean => isLinear(r) && n(r) > 1 && seq > r.newViewMaxSeq;
 
+/** The intervals are powers of two, so backups whose counts differ still choose some of the same slots. */
+function choosesDirect(r: Replica, seq: SeqNum): boolean {
+  const { slowSlots, needsDirect } = r.watch.turnaround;
+  let interval = 2;
+  while (2 * interval <= Math.min(slowSlots, DIRECT_INTERVAL_MAX)) interval *= 2;
+  return needsDirect && seq % interval === 0 && !isPrimary(r) && r.config.parameters.proposalDelayTicksMax > 0;
+}
+
+function goesToAll(r: Replica, { view, seq }: Vote): boolean {
+  if (view !== r.view) return false;
+  if (seq <= r.newViewMaxSeq) return true;
+  const proposal = r.slots.get(seq)?.proposal;
+  if (proposal !== undefined) proposal.isDirect ??= choosesDirect(r, seq);
+  return proposal?.isDirect === true;
+}
+
 /** Call this with each of this replica's own vote frames, which the runtime has sent only to the primary. */
-export function spreadCarriedVotes(r: Replica, signed: Signed<Votes>): void {
-  if (isLinear(r) && signed.body.votes.some(({ view, seq }) => view === r.view && seq <= r.newViewMaxSeq))
+export function spreadVotes(r: Replica, signed: Signed<Votes>): void {
+  if (isLinear(r) && signed.body.votes.filter((vote) => goesToAll(r, vote)).length > 0)
     emit(r, { type: "send", to: "all", message: { type: "votes", signed } });
 }
 

@@ -12,10 +12,12 @@
  * reach the primary, has left alone, or has amnesia and may vote only in a later view. After two request timeouts the
  * others complain on its behalf. They all notice at about the same time, so the view change is orderly and nobody waits
  * for a timer. `mayHelp` keeps a Byzantine replica from forcing view changes without end in this way.
+ *
+ * A primary that is about to stop complains about itself, and the backups join it at once.
  */
 import type { ReplicaId, Status, View } from "@narses/core";
 import { primaryOf, replicaId, view as toView } from "@narses/core";
-import type { Complaint, Peer, ViewRequest } from "./records.ts";
+import type { Complaint, Peer, Suspicion, ViewRequest } from "./records.ts";
 import { n, primary, type Replica, strong, weak } from "./state.ts";
 import { onSuspected, suspicion } from "./suspicion.ts";
 import { leaveView } from "./view-change.ts";
@@ -30,19 +32,24 @@ const HELP_TIMEOUTS = 2;
  * after another, and gets this allowance from each.
  */
 const HELP_AGAIN_TIMEOUTS = 60;
+/** For this many request timeouts, a primary that was replaced as slow is not helped back into office. */
+const DEPOSED_TIMEOUTS = 600;
 
 // ── in STATUS ────────────────────────────────────────────────────────────────────────────────────────────────────
 
 /**
  * Returns the complaint bitmap for the STATUS of an active view. Bit i mod 8 of byte ⌊i/8⌋ is set when this replica
- * asks for another view because of replica i. The bitmap is empty when there is no complaint.
+ * asks for another view because of replica i. The bitmap is empty when there is no complaint. A complaint
+ * that needs no help sets the bits of all other backups, which earlier releases also count without helping.
  */
 export function complaintBits(r: Replica): Uint8Array {
   const about =
     r.silence?.cause === "amnesia" ? r.self : r.silence === undefined ? r.watch.complaint?.about : undefined;
   if (about === undefined) return new Uint8Array(0);
   const bits = new Uint8Array(Math.ceil(n(r) / 8));
-  bits[about >> 3] = 1 << (about & 7);
+  const needsNoHelp = r.silence === undefined && r.watch.complaint?.needsNoHelp === true;
+  for (const id of needsNoHelp ? [...r.peers.keys()].filter((peer) => peer !== about) : [about])
+    bits[id >> 3] = (bits[id >> 3] ?? 0) | (1 << (id & 7));
   return bits;
 }
 
@@ -53,7 +60,8 @@ function kindOf(r: Replica, from: ReplicaId, { view, active, viewChanges }: Stat
   if (!active) return view <= r.view ? undefined : names(from) ? "left" : "amnesia";
   if (names(from)) return "amnesia";
   if (view !== r.view || viewChanges.every((bits) => bits === 0)) return undefined;
-  return names(primary(r)) ? "primary" : "other";
+  if (names(primary(r))) return "primary";
+  return [r.self, ...r.peers.keys()].filter(names).length > 1 ? "replace" : "other";
 }
 
 /** Records whether a peer's STATUS asks for another view, and leaves the view if enough replicas now do. */
@@ -77,6 +85,18 @@ const isUnexpired = (r: Replica, { receivedTick }: ViewRequest): boolean =>
 export const viewRequestOf = (r: Replica, { viewRequest }: Peer): ViewRequest | undefined =>
   viewRequest?.view === r.view && isUnexpired(r, viewRequest) ? viewRequest : undefined;
 
+export function isFoundSlow(r: Replica): boolean {
+  for (const peer of r.peers.values()) if (viewRequestOf(r, peer)?.kind === "replace") return true;
+  return false;
+}
+
+/** Returns whether the primary, which may be this replica, asks to be replaced. */
+export function hasResigned(r: Replica): boolean {
+  const peer = r.peers.get(primary(r));
+  if (peer !== undefined) return viewRequestOf(r, peer)?.kind === "replace";
+  return r.tick - (r.watch.resignedTick ?? -Infinity) <= r.config.parameters.requestTimeoutTicks;
+}
+
 // ── complaining ──────────────────────────────────────────────────────────────────────────────────────────────────
 
 /**
@@ -87,7 +107,7 @@ export const viewRequestOf = (r: Replica, { viewRequest }: Peer): ViewRequest | 
 export function complaintTick(r: Replica): boolean {
   const { watch } = r;
   const held = watch.complaint;
-  const suspected = suspicion(r);
+  const suspected = resignation(r) ?? suspicion(r);
   if (suspected !== undefined) watch.complaint = { ...suspected, about: primary(r), tick: r.tick };
   else
     watch.complaint =
@@ -95,6 +115,12 @@ export function complaintTick(r: Replica): boolean {
       (held !== undefined && r.tick - held.tick <= r.config.parameters.requestTimeoutTicks ? held : undefined);
   considerLeaving(r);
   return r.active && watch.complaint !== undefined && watch.complaint.about !== held?.about;
+}
+
+function resignation(r: Replica): Suspicion | undefined {
+  if (!hasResigned(r)) return undefined;
+  const reason = `primary ${primary(r)} hands over before it stops`;
+  return { code: "ROTATION", reason, wasted: false, slow: false, needsNoHelp: true };
 }
 
 /**
@@ -112,6 +138,7 @@ function complaintForPeer(r: Replica): Complaint | undefined {
   for (const [id, peer] of r.peers) {
     const viewRequest = viewRequestOf(r, peer);
     if (viewRequest === undefined || viewRequest.kind === "other" || viewRequest.sinceTick > dueTick) continue;
+    if (viewRequest.kind === "replace" || isBarred(r, id, peer)) continue;
     if (r.watch.complaint?.about !== id && !mayHelp(r, peer)) continue;
     return {
       code: "PEERS_CANNOT_VOTE",
@@ -123,6 +150,12 @@ function complaintForPeer(r: Replica): Complaint | undefined {
     };
   }
   return undefined;
+}
+
+/** A peer that was a slow primary is helped only if it cannot vote at all, and never into a view that it would lead. */
+function isBarred(r: Replica, id: ReplicaId, peer: Peer): boolean {
+  if (r.tick - peer.deposedTick >= DEPOSED_TIMEOUTS * r.config.parameters.requestTimeoutTicks) return false;
+  return peer.viewRequest?.kind === "primary" || primaryOf(toView(r.view + 1), n(r)) === id;
 }
 
 /** Uses up one view change of the peer's allowance. Returns false if none is left. */
@@ -145,6 +178,7 @@ export function complainers(r: Replica): readonly ReplicaId[] {
     const viewRequest = viewRequestOf(r, peer);
     if (
       viewRequest?.kind === "primary" ||
+      viewRequest?.kind === "replace" ||
       viewRequest?.kind === "other" ||
       (r.viewChanges.get(id)?.body.view ?? 0) > r.view
     )
@@ -157,7 +191,7 @@ export function considerLeaving(r: Replica): void {
   if (!r.active || r.silence !== undefined) return;
   const who = complainers(r);
   if (who.length < weak(r)) return;
-  const { complaint } = r.watch;
+  const complaint = resignation(r) ?? r.watch.complaint;
   if (complaint !== undefined) onSuspected(r, complaint);
   const reason = complaint?.reason ?? `replicas ${who.join(", ")} ask to leave view ${r.view}`;
   leaveView(r, nextView(r), complaint?.code ?? "PEERS_COMPLAINED", reason);

@@ -2,10 +2,11 @@
 import type { ReplicaId, SeqNum, Status } from "@narses/core";
 import { NULL_DIGEST, seqNum } from "@narses/core";
 import { hasBeenIdle } from "./pace.ts";
-import { HAS_COMMITTED, sendStatus } from "./position.ts";
+import { HAS_COMMITTED, HAS_PROPOSAL, sendStatus } from "./position.ts";
 import type { Peer } from "./records.ts";
 import { hasPayload } from "./slots.ts";
 import { emit, isCompact, isPrimary, lacksBase, n, primary, type Replica, weak } from "./state.ts";
+import { HEAVY_BYTES, travelTicks } from "./link.ts";
 
 /** The most decided slots sent in one answer. */
 export const DECISIONS_PER_ANSWER_MAX = 64;
@@ -73,6 +74,7 @@ function sendAtOnce(r: Replica, to: ReplicaId, peer: Peer, status: Status): void
 export function answerPull(r: Replica, from: ReplicaId, peer: Peer, status: Status): boolean {
   const digested = (peer.lastDecisions?.first ?? 1 - PULL_SLOTS) + PULL_SLOTS - 1;
   const isPull = status.executedSeq >= digested && status.executedSeq + PULL_SLOTS < r.executed;
+  if (isMerelyDistant(r, peer, status)) return false;
   if (isPull) sendAtOnce(r, from, peer, status);
   return isPull;
 }
@@ -98,7 +100,28 @@ export function answerDecisions(r: Replica, from: ReplicaId, peer: Peer, status:
   const rank = (((r.self - from + turn) % n(r)) + n(r)) % n(r);
   if (rank > weak(r) && !(isCompact(r) && hasBeenIdle(r))) return;
   if (isSettling(r, status) || wasSent(r, peer, status, DECISIONS_AGAIN_INTERVALS)) return;
-  sendDecisions(r, from, status.executedSeq);
+  if (isMerelyDistant(r, peer, status)) return;
+  const isNear = r.executed - status.executedSeq <= 2 * r.config.parameters.pipelineDepth;
+  if (!isNear || hasBeenIdle(r)) sendDecisions(r, from, status.executedSeq);
+  else if (!isKeepingUp(r, peer, status)) sendDecisions(r, from, status.executedSeq, HEAVY_BYTES);
+}
+
+/**
+ * Returns whether a peer still advances. Its STATUS is one network delay old, so a distant peer always seems to lack
+ * something. A peer that holds its next proposal gets twice the time, because votes can help it more cheaply.
+ */
+export function isKeepingUp(r: Replica, peer: Peer, status: Status): boolean {
+  const holdsProposal = ((status.slots[0] ?? 0) & HAS_PROPOSAL) !== 0;
+  return r.tick - peer.movedTick < (holdsProposal ? 2 : 1) * travelTicks(r);
+}
+
+/** A fast cluster executes many slots during one round trip, and all of them are on their way to a distant peer. */
+const isMerelyDistant = (r: Replica, peer: Peer, status: Status): boolean =>
+  status.executedSeq >= r.trail.older && isKeepingUp(r, peer, status);
+
+export function trailTick(r: Replica): void {
+  const elapsed = r.tick - r.trail.tick;
+  if (elapsed >= travelTicks(r)) r.trail = { older: r.trail.newer, newer: r.executed, tick: r.tick };
 }
 
 /** Returns whether the peer's next slot was sent to it within so many status intervals. */
@@ -121,7 +144,7 @@ function isSettling(r: Replica, status: Status): boolean {
   );
 }
 
-function sendDecisions(r: Replica, to: ReplicaId, after: SeqNum): void {
+function sendDecisions(r: Replica, to: ReplicaId, after: SeqNum, bytesMax = DECISIONS_BYTES_MAX): void {
   const first = seqNum(after + 1);
   const peer = r.peers.get(to);
   if (peer !== undefined) peer.lastDecisions = { first, tick: r.tick };
@@ -133,7 +156,7 @@ function sendDecisions(r: Replica, to: ReplicaId, after: SeqNum): void {
     if (slot?.committed === undefined || !hasPayload(slot, slot.committed.digest)) return;
     const batch = slot.committed.digest === NULL_DIGEST ? undefined : slot.payloads.get(slot.committed.digest);
     bytes += batch?.bytes.length ?? 0;
-    if (bytes > DECISIONS_BYTES_MAX && seq > first) return;
+    if (bytes > bytesMax && seq > first) return;
     emit(r, { type: "send", to, message: { type: "decision", certificate: slot.committed, batch } });
   }
 }

@@ -9,6 +9,7 @@ import { hasPayload, matchingVotes } from "./slots.ts";
 import { highWatermark, lacksBase, n, primary, type Replica, slotsOpen, strong, weak } from "./state.ts";
 import { clockSentence } from "./time.ts";
 import { ticksLeft } from "./timer.ts";
+import { describeTurnaround } from "./turnaround.ts";
 
 /** The limit on the sentences in `waitingFor` and on the entries in `slots`. */
 const SENTENCES_MAX = 16;
@@ -41,6 +42,7 @@ export function describe(r: Replica): EngineStatus {
       r.watch.complaint !== undefined && {
         complaint: { code: r.watch.complaint.code, reason: r.watch.complaint.reason, ...complaints(r) },
       }),
+    ...describeTurnaround(r),
     ...(silence !== undefined && { silence }),
     ...(timer !== undefined && { timer: { name: timer.timer, view: timer.view, ticksLeft: timer.ticks } }),
     peers: [...r.peers]

@@ -8,6 +8,7 @@ import { forget } from "./request.ts";
 import { hasPayload } from "./slots.ts";
 import { emit, type Replica } from "./state.ts";
 import { noteExecuted } from "./suspicion.ts";
+import { resizeWindow } from "./window.ts";
 
 /**
  * Hands over every decided slot that has its payload and no gap before it. It stays within one log window of the last
@@ -42,6 +43,7 @@ export function onExecuted(r: Replica, seq: SeqNum, obsolete: readonly Digest[])
   const bundles = batch?.bundles ?? [];
   if (batch !== undefined) noteDone(r, batch.timestampMs);
   noteExecuted(r, slot, bundles);
+  resizeWindow(r, slot);
   r.executed = seq;
   for (const { digest } of bundles) forget(r, digest);
   for (const digest of obsolete) forget(r, digest);

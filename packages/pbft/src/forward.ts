@@ -7,14 +7,15 @@
  * executed the write would complain (Berger et al., SRDS 2021). So a replica that decides a slot sends the decision to
  * every replica whose COMMIT it has not seen.
  *
- * A COMMIT may simply be in flight, so nothing is forwarded in the tick of the decision. Peers take turns in waves of f
- * + 1. Any f + 1 peers include a correct one, and one copy is enough.
+ * A COMMIT may simply be in flight, so nothing is forwarded in the tick of the decision, and a heavy batch waits longer.
+ * Peers take turns in waves of f + 1. Any f + 1 peers include a correct one, and one copy is enough.
  */
 import type { ReplicaId, SeqNum } from "@narses/core";
 import { NULL_DIGEST } from "@narses/core";
 import type { Slot } from "./records.ts";
 import { hasPayload } from "./slots.ts";
 import { emit, n, type Replica, weak } from "./state.ts";
+import { isHeavy, travelTicks } from "./link.ts";
 
 /**
  * No further wave begins in a tick once this many decisions were forwarded, over all peers. The rest follow in later
@@ -43,7 +44,8 @@ export function forwardTick(r: Replica): void {
     const { digest } = slot.committed;
     if (!hasPayload(slot, digest)) continue;
     const batch = digest === NULL_DIGEST ? undefined : slot.payloads.get(digest);
-    for (; task.wave < waves && task.sinceTick + task.wave < r.tick; task.wave++) {
+    const firstTick = task.sinceTick + (isHeavy(batch) ? travelTicks(r) : 0);
+    for (; task.wave < waves && firstTick + task.wave < r.tick; task.wave++) {
       // The rest follow in the next tick.
       if (sent >= FORWARDS_PER_TICK_MAX || bytes >= FORWARD_BYTES_PER_TICK_MAX) return;
       for (const to of inTheDark(r, slot, task.wave)) {

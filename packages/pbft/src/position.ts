@@ -27,11 +27,15 @@ function makeStatus(r: Replica): Status {
       (committed ? HAS_COMMITTED : 0);
   }
   const viewChanges = r.active ? complaintBits(r) : new Uint8Array(Math.ceil(n(r) / 8));
+  const list = (id: ReplicaId): void => {
+    viewChanges[id >> 3] = (viewChanges[id >> 3] ?? 0) | (1 << (id & 7));
+  };
   for (const [sender, vc] of r.viewChanges) {
     // The sender repeats a report that is not listed, and attaches its certificates again.
-    if (!r.active && vc.body.view === r.view && !lacksCertificates(r, vc.body))
-      viewChanges[sender >> 3] = (viewChanges[sender >> 3] ?? 0) | (1 << (sender & 7));
+    if (!r.active && vc.body.view === r.view && !lacksCertificates(r, vc.body)) list(sender);
   }
+  // The own VIEW-CHANGE may not be signed yet. Without its bit, the peers would conclude that this replica has amnesia.
+  if (!r.active && r.silence === undefined) list(r.self);
   return { view: r.view, active: r.active, stableSeq: r.stable.seq, executedSeq: covered, slots, viewChanges };
 }
 

@@ -1,5 +1,5 @@
 /** Accepts the primary's PRE-PREPARE for a slot and answers it with a PREPARE (PBFT §4.2). */
-import type { Batch, CommitCertificate, PrePrepare, ReplicaId, SeqNum, Signed } from "@narses/core";
+import type { Batch, CommitCertificate, CompactPrePrepare, PrePrepare, ReplicaId, SeqNum, Signed } from "@narses/core";
 import { assert, NULL_DIGEST, primaryOf, view } from "@narses/core";
 import { isDueAt } from "./due.ts";
 import type { Slot } from "./records.ts";
@@ -116,7 +116,7 @@ export function takeEarly(r: Replica): void {
  * the whole pre-prepare. Until then the compact form only binds the primary to its digest and starts the request timer
  * for the slot.
  */
-export function onCompactPrePrepare(r: Replica, from: ReplicaId, signed: Signed<PrePrepare>): void {
+export function onCompactPrePrepare(r: Replica, from: ReplicaId, { signed, bundles }: CompactPrePrepare): void {
   const { body } = signed;
   if (!checkHeader(r, from, signed)) return;
   const slot = slotAt(r, body.seq);
@@ -125,8 +125,11 @@ export function onCompactPrePrepare(r: Replica, from: ReplicaId, signed: Signed<
     slot.early && { ...slot.early, ...slot.early.signed.body },
     slot.announced && { ...slot.announced, ...slot.announced.signed.body },
   ].find((known) => known?.view === body.view);
-  if (held === undefined && body.seq > r.newViewMaxSeq) slot.announced = { signed, sinceTick: r.tick };
-  else if (held !== undefined && held.digest !== body.digest) onEquivocation(r, from, held.signed, signed);
+  if (held === undefined && body.seq > r.newViewMaxSeq) {
+    const named = bundles.slice(0, r.config.parameters.batchOperationsMax);
+    const digests = new Set(named.map((bundle) => (typeof bundle === "string" ? bundle : bundle.digest)));
+    slot.announced = { signed, sinceTick: r.tick, bundles: digests };
+  } else if (held !== undefined && held.digest !== body.digest) onEquivocation(r, from, held.signed, signed);
 }
 
 /** Returns the slot's compact pre-prepare of the current view, whether or not its payload has arrived. */

@@ -37,6 +37,23 @@ export interface Proposal {
    * Whether this replica has persisted the proposal and cast its PREPARE. Invariant: implies that the payload is held.
    */
   prepareCast: boolean;
+  preparedTick?: number;
+  /** In linear mode, whether this replica sends its votes for the proposal to everybody (see collector.ts). */
+  isDirect?: boolean;
+  /** At the primary, when it proposed, and what was in flight together with this proposal. */
+  sent?: { readonly atMs: number; readonly inFlight: Amount };
+}
+
+/** What proposals carry. The bytes leave out large bundles, which a proposal only names. */
+export interface Amount {
+  operations: number;
+  bytes: number;
+}
+
+/** The amount that a primary keeps in flight at most (see window.ts). */
+export interface Window extends Amount {
+  /** The time from proposal to execution while little is in flight. */
+  baseMs: number;
 }
 
 /** One sequence number between the watermarks. */
@@ -65,12 +82,16 @@ export interface Slot {
   relayed: PreparedCertificate | undefined;
   /** The certificate that decided the slot. Invariant: no other digest is ever decided at this sequence number. */
   committed: CommitCertificate | undefined;
+  /** The tick at which the slot was decided here, unless that was before a restart. */
+  decidedTick: number | undefined;
   /** A proposal that this replica refused because of its timestamp. */
   refused: Refused | undefined;
   /** The tick at which the proposal was last resent, by peer. */
   readonly resent: Map<ReplicaId, number>;
-  /** A compact pre-prepare whose payload the runtime is gathering, and the tick at which it arrived. */
-  announced: { readonly signed: Signed<PrePrepare>; readonly sinceTick: number } | undefined;
+  /** A compact pre-prepare whose payload the runtime is gathering, when it arrived, and what it names. */
+  announced:
+    | { readonly signed: Signed<PrePrepare>; readonly sinceTick: number; readonly bundles: ReadonlySet<Digest> }
+    | undefined;
   /**
    * A pre-prepare above the high watermark, kept until the window moves. A fast primary can see a checkpoint become
    * stable before this replica does.
@@ -109,6 +130,8 @@ export interface Peer {
   claimedStable: SeqNum;
   /** The tick at which the peer's last STATUS arrived. */
   claimedTick: number;
+  /** The last tick at which the peer's STATUS showed progress. */
+  movedTick: number;
   lastAnswerTick: number;
   /** How often the peer was answered while it lacked the current view (see view-answers.ts). */
   viewAnswers: number;
@@ -122,6 +145,8 @@ export interface Peer {
   viewRequest: ViewRequest | undefined;
   /** The tick up to which the peer has used its allowance of view changes on its behalf (see `mayHelp`). */
   helpedTick: number;
+  /** The last tick at which a view ended whose primary was this peer, and slow. */
+  deposedTick: number;
   /** The number of RECALLs from this peer in the current status interval. */
   recalls: { readonly interval: number; readonly count: number } | undefined;
   /** The number of pulls from this peer in the current tick. */
@@ -196,7 +221,12 @@ export interface Watch {
     /** The tick of the last periodic STATUS that was sent. */
     statusTick: number;
   };
-  /** Last tick at which the pipeline was seen full. */
+  readonly turnaround: Turnaround;
+  /** The tick up to which relayed large bundles have used their share of the link. */
+  largeRelayTick: number;
+  /** At the primary, the tick at which it was asked to hand over. */
+  resignedTick: number | undefined;
+  /** The last tick at which the pipeline was seen full, or the cluster under load. */
   fullTick: number;
   /** The highest slot proposed in this view. `proposedTick` is the tick of the latest proposal. */
   proposedSeq: SeqNum;
@@ -219,6 +249,53 @@ export interface Watch {
   lenience: number;
 }
 
+/** How promptly the primary of the current view serves (see turnaround.ts). */
+export interface Turnaround {
+  /** For each of the latest slots, the ticks from its proposal until it was prepared, and until it was decided. */
+  prepares: readonly number[];
+  commits: readonly number[];
+  /** In linear mode, the latest commit times of the slots whose votes went to everybody. */
+  directCommits: readonly number[];
+  /** The number of slow slots in this view, and whether one came after the last direct slot. */
+  slowSlots: number;
+  needsDirect: boolean;
+  /** The waiting bundles that were relayed and not proposed, oldest first, with the tick from which they are owed. */
+  readonly relayed: Map<Digest, number>;
+  /** The tick by which a narrow link has carried all relayed bundles. */
+  deliveredTick: number;
+  /** Whether the last large bundles were proposed late. Their clients may be to blame for that. */
+  seemsSlow: boolean;
+  /** The ticks that the primary owes. No tick up to `chargedTick` is charged any more. */
+  debt: number;
+  chargedTick: number;
+  readonly forProposals: Waited;
+  readonly forVotes: Waited;
+}
+
+/** The longest current wait for the primary, its smoothed value, and the last tick at which anything waited. */
+export interface Waited {
+  ticks: number;
+  smoothed: number;
+  tick: number;
+}
+
+/** How often the allowance of turnaround.ts is doubled, since when, and when half of it was last too little. */
+export interface Tolerance {
+  readonly steps: number;
+  readonly sinceTick: number;
+  neededTick: number;
+}
+
+/** How busy the cluster is (see load.ts). */
+export interface Load {
+  /** The smoothed share of time that is in use, from 0 to 1. */
+  share: number;
+  /** The time that the proposals since the last tick stand for. */
+  proposedMs: number;
+  /** The runtime's total of busy time at the last tick. */
+  busyMs: number;
+}
+
 /** Why the primary should be replaced, see suspicion.ts. */
 export interface Suspicion {
   readonly code: ViewChangeCode;
@@ -227,6 +304,8 @@ export interface Suspicion {
   readonly wasted: boolean;
   /** Whether the primary made progress but was too slow or unfair. */
   readonly slow: boolean;
+  /** Set if the others must not complain on this replica's behalf, as when it may merely be far from all of them. */
+  readonly needsNoHelp?: true;
 }
 
 /** This replica's complaint in the current view. */
@@ -246,9 +325,10 @@ export interface ViewRequest {
    * - `primary`: it complains about the primary.
    * - `left`: it has left this view and waits for a later one.
    * - `amnesia`: it has amnesia and cannot vote in this view.
+   * - `replace`: it wants another primary, but needs no help. It finds the primary slow, or is the primary and resigns.
    * - `other`: it complains on behalf of another replica.
    */
-  readonly kind: "primary" | "left" | "amnesia" | "other";
+  readonly kind: "primary" | "left" | "amnesia" | "replace" | "other";
   readonly sinceTick: number;
   readonly receivedTick: number;
 }

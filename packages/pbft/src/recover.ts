@@ -13,6 +13,8 @@ import { emit, firstView, type Replica } from "./state.ts";
 import { freshWatch } from "./suspicion.ts";
 import { freshSynchroniser } from "./synchroniser.ts";
 import { freshClock } from "./time.ts";
+import { freshLoad } from "./load.ts";
+import { freshWindow } from "./window.ts";
 
 /** A tick long before the first. */
 const NEVER = -1_000_000;
@@ -29,12 +31,14 @@ export function freshReplica(config: EngineConfig, tools: EngineTools, recovered
       claimedExecuted: seqNum(0),
       claimedStable: seqNum(0),
       claimedTick: NEVER,
+      movedTick: NEVER,
       lastAnswerTick: NEVER,
       viewAnswers: 0,
       lastDecisions: undefined,
       lastStatusTick: NEVER,
       viewRequest: undefined,
       helpedTick: 0,
+      deposedTick: -Infinity,
       recalls: undefined,
       pulls: undefined,
       fetched: undefined,
@@ -46,6 +50,7 @@ export function freshReplica(config: EngineConfig, tools: EngineTools, recovered
     self: config.self,
     tick: 0,
     wallMs: 0,
+    monotonicMs: 0,
     clock: freshClock(),
     ...freshSynchroniser(firstView(config), true),
     newView: undefined,
@@ -74,11 +79,15 @@ export function freshReplica(config: EngineConfig, tools: EngineTools, recovered
     arrivals: 0,
     due: undefined,
     watch: freshWatch({ tick: 0, stable: base.seq, settled: seqNum(0), lenience: 0 }),
+    tolerance: { steps: 0, sinceTick: 0, neededTick: 0 },
+    load: freshLoad(),
+    window: freshWindow(config),
     peers,
     lastStatusTick: NEVER,
     telling: { busyTick: 0, told: undefined, turns: 0, asked: undefined },
     pulledSeq: executed,
     pulledTick: 0,
+    trail: { older: Infinity, newer: executed, tick: 0 },
     behindTick: 0,
     started: false,
     diverged: false,

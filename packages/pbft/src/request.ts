@@ -1,9 +1,12 @@
-/** Queues client requests, relays them to the primary, and batches them at the primary (PBFT §4.1, §5.1.4). */
-import type { Bundle, ClientId, Digest, SeqNum } from "@narses/core";
+/** Queues client requests, and batches them at the primary (PBFT §4.1, §5.1.4). */
+import type { Bundle, Digest, SeqNum } from "@narses/core";
 import { seqNum } from "@narses/core";
 import type { Slot, Waiting } from "./records.ts";
 import { addPayload, slotAt } from "./slots.ts";
-import { emit, highWatermark, isPrimary, primary, type Replica, slotsOpen } from "./state.ts";
+import { emit, highWatermark, isPrimary, type Replica, slotsOpen } from "./state.ts";
+import { fitsOne, pick } from "./pick.ts";
+import { relayNew, relayOldest } from "./relay.ts";
+import { amountInFlight, isBelow } from "./window.ts";
 
 /**
  * Handles a client's bundle that the runtime has verified and admitted. If `pendingBundlesMax` bundles already wait, it
@@ -14,20 +17,14 @@ export function onRequest(r: Replica, bundle: Bundle): void {
     const waiting: Waiting = { bundle, sinceTick: r.tick, order: ++r.arrivals, relayedTick: undefined };
     r.waiting.set(bundle.digest, waiting);
     if (!isCarriedOver(r, bundle)) enqueue(r, waiting);
-    if (
-      r.active &&
-      !isPrimary(r) &&
-      r.waiting.size <= RELAYED_AT_ONCE_MAX &&
-      !isLarge(r, bundle) &&
-      !isProposed(r, bundle)
-    )
-      relay(r, waiting);
+    relayNew(r, waiting);
   }
 }
 
 /** Removes a bundle that was executed, or that has nothing left to execute. */
 export function forget(r: Replica, digest: Digest): void {
   r.waiting.delete(digest);
+  r.watch.turnaround.relayed.delete(digest);
   dequeue(r, digest);
 }
 
@@ -43,66 +40,6 @@ function dequeue({ queue }: Replica, digest: Digest): void {
   queue.bundles.delete(digest);
   queue.operations -= bundle.operationCount;
   queue.bytes -= bundle.bytes.length;
-}
-
-// ── relaying ─────────────────────────────────────────────────────────────────────────────────────────────────────
-
-/**
- * The most bundles relayed at once. The primary usually has them already, and they must not delay votes. While more
- * than this many wait, only the oldest are relayed, with each STATUS, because extra copies do not help an overloaded
- * cluster.
- */
-const RELAYED_AT_ONCE_MAX = 16;
-
-function relay(r: Replica, waiting: Waiting): void {
-  waiting.relayedTick ??= r.tick;
-  emit(r, { type: "send", to: primary(r), message: { type: "forward", bundle: waiting.bundle } });
-}
-
-/**
- * Returns whether a bundle is large. A client sends a large bundle to every replica, so relaying it at once would
- * deliver it to the primary n times.
- */
-const isLarge = (r: Replica, { bytes }: Bundle): boolean => bytes.length > r.config.parameters.largeBundleBytes;
-
-/** Returns whether an accepted proposal of this view carries the bundle, which shows that the primary has it. */
-function isProposed(r: Replica, { digest }: Bundle): boolean {
-  for (const { proposal, payloads } of slotsOpen(r)) {
-    if (
-      proposal?.view === r.view &&
-      payloads.get(proposal.digest)?.bundles.some((bundle) => bundle.digest === digest) === true
-    )
-      return true;
-  }
-  return false;
-}
-
-/**
- * The bytes of large bundles relayed with one STATUS, oldest first. The bundle that crosses the limit is still sent.
- */
-const LARGE_RELAYED_BYTES_MAX = 256 << 10;
-
-/**
- * Relays the oldest waiting bundles to the primary. It runs on entering a view, on reconnection, and with each STATUS
- * for the bundles that have waited `waitedTicksMin`.
- *
- * Only a few large bundles are relayed, and only after they have waited a status interval. The primary lacks a large
- * bundle only if its client or a link failed.
- */
-export function relayOldest(r: Replica, waitedTicksMin = 0): void {
-  if (!r.active || isPrimary(r)) return;
-  let relayed = 0;
-  let largeBytes = 0;
-  for (const waiting of r.waiting.values()) {
-    const { bundle } = waiting;
-    const waited = r.tick - waiting.sinceTick;
-    if (relayed++ >= RELAYED_AT_ONCE_MAX || waited < waitedTicksMin) return;
-    const large = isLarge(r, bundle);
-    if (large && (waited < r.config.parameters.statusIntervalTicks || largeBytes >= LARGE_RELAYED_BYTES_MAX)) continue;
-    if (isProposed(r, bundle)) continue;
-    if (large) largeBytes += bundle.bytes.length;
-    relay(r, waiting);
-  }
 }
 
 /**
@@ -161,21 +98,10 @@ export function proposeReady(r: Replica): void {
 
 const slotsInFlight = (r: Replica): number => r.nextSeq - 1 - r.executed;
 
-/** Returns the number of operations in slots that are proposed but not executed. */
-function operationsInFlight(r: Replica): number {
-  let operations = 0;
-  for (let seq = r.executed + 1; seq < r.nextSeq; seq++) {
-    const slot = r.slots.get(seqNum(seq));
-    const bundles = slot?.proposal === undefined ? undefined : slot.payloads.get(slot.proposal.digest)?.bundles;
-    for (const bundle of bundles ?? []) operations += bundle.operationCount;
-  }
-  return operations;
-}
-
 /**
  * Returns whether to propose now instead of gathering more. A slot costs the same whatever it carries, so under load a
  * few large slots are cheaper than many small ones. A lone client, however, must not wait for others. The primary
- * proposes when any of these holds:
+ * proposes when its window has room and any of these holds:
  * - Nothing is in flight.
  * - As many operations wait as are in flight. A few slots then share what the network can carry, and no bundle waits
  *   longer than a slot takes.
@@ -185,47 +111,10 @@ function operationsInFlight(r: Replica): number {
 function shouldProposeNow(r: Replica): boolean {
   const { batchDelayTicks } = r.config.parameters;
   const [oldest] = r.queue.bundles.values();
+  const inFlight = amountInFlight(r);
+  if (!isBelow(inFlight, r.window)) return false;
   if (slotsInFlight(r) <= 0 || oldest === undefined || r.tick - oldest.sinceTick >= batchDelayTicks) return true;
-  return !fitsOne(r) || r.queue.operations >= operationsInFlight(r);
-}
-
-/** Returns whether the whole queue fits into one batch. */
-const fitsOne = ({ queue, config: { parameters: p } }: Replica): boolean =>
-  queue.operations <= p.batchOperationsMax && queue.bytes <= p.batchBytesMax;
-
-/**
- * Picks the bundles of the next batch, up to the size limits. When not all fit, clients take turns in the order of
- * their oldest bundles, so a busy client cannot crowd out the others. Each client's bundles stay in order.
- */
-function pick(r: Replica): readonly Bundle[] {
-  if (fitsOne(r)) return [...r.queue.bundles.values()].map(({ bundle }) => bundle);
-  const { batchBytesMax, batchOperationsMax } = r.config.parameters;
-  const picked: Bundle[] = [];
-  let bytes = 0;
-  let operations = 0;
-  for (const bundle of inTurns(r.queue.bundles.values())) {
-    bytes += bundle.bytes.length;
-    operations += bundle.operationCount;
-    if (bytes > batchBytesMax || operations > batchOperationsMax) break;
-    picked.push(bundle);
-  }
-  return picked;
-}
-
-function* inTurns(queue: Iterable<Waiting>): Iterable<Bundle> {
-  const clients = new Map<ClientId, Bundle[]>();
-  for (const { bundle } of queue) {
-    const own = clients.get(bundle.client);
-    if (own === undefined) clients.set(bundle.client, [bundle]);
-    else own.push(bundle);
-  }
-  for (let turn = 0; clients.size > 0; turn++) {
-    for (const [client, own] of clients) {
-      const bundle = own[turn];
-      if (bundle === undefined) clients.delete(client);
-      else yield bundle;
-    }
-  }
+  return !fitsOne(r) || r.queue.operations >= inFlight.operations;
 }
 
 /**
@@ -240,6 +129,7 @@ export function propose(r: Replica, bundles: readonly Bundle[]): void {
   addPayload(slot, batch);
   slot.proposal = { view: r.view, digest: batch.digest, signed: undefined, sinceTick: r.tick, prepareCast: true };
   r.nextSeq = seqNum(seq + 1);
+  slot.proposal.sent = { atMs: r.monotonicMs, inFlight: amountInFlight(r) };
   emit(r, {
     type: "persist",
     record: { type: "pre-prepared", view: r.view, seq, digest: batch.digest, batch },

@@ -18,6 +18,7 @@ export function slotAt(r: Replica, seq: SeqNum): Slot {
       prepared: undefined,
       relayed: undefined,
       committed: undefined,
+      decidedTick: undefined,
       refused: undefined,
       resent: new Map(),
       announced: undefined,

@@ -25,6 +25,7 @@ import type {
   Due,
   Grounds,
   Leaving,
+  Load,
   OwnClock,
   Peer,
   Queue,
@@ -32,8 +33,10 @@ import type {
   Silence,
   Slot,
   Telling,
+  Tolerance,
   Waiting,
   Watch,
+  Window,
 } from "./records.ts";
 import type { Synchroniser } from "./synchroniser.ts";
 
@@ -43,6 +46,8 @@ export interface Replica extends Synchroniser {
   readonly self: ReplicaId;
   tick: number;
   wallMs: number;
+  /** Unlike `tick`, this clock also runs while execution or the disk blocks the replica. */
+  monotonicMs: number;
 
   readonly clock: OwnClock;
 
@@ -119,6 +124,9 @@ export interface Replica extends Synchroniser {
   due: Due | undefined;
   /** What this replica has observed about the primary of the current view. */
   watch: Watch;
+  tolerance: Tolerance;
+  readonly load: Load;
+  readonly window: Window;
 
   // ── peers ──
   readonly peers: Map<ReplicaId, Peer>;
@@ -127,6 +135,8 @@ export interface Replica extends Synchroniser {
   /** The value of `executed` when this replica last pulled decisions. */
   pulledSeq: SeqNum;
   pulledTick: number;
+  /** The values of `executed` at `tick`, and one `travelTicks` before that. */
+  trail: { readonly older: number; readonly newer: number; readonly tick: number };
   /** The last tick at which this replica knew that it was far behind. Request timers start no earlier than this. */
   behindTick: number;
   started: boolean;

@@ -5,16 +5,17 @@
  */
 import type { Digest, PeerMessage, ReplicaId, Signed, Status, Votes } from "@narses/core";
 import { noteViewRequest, viewRequestOf } from "./complaint.ts";
-import { answerDecisions, answerForBase, answerPull } from "./decisions.ts";
+import { answerDecisions, answerForBase, answerPull, isKeepingUp } from "./decisions.ts";
 import { askForPayload } from "./fetch.ts";
 import { recallFrom } from "./memory.ts";
 import { IDLE_FACTOR, tellPeers } from "./pace.ts";
 import { HAS_COMMITTED, HAS_PREPARED, HAS_PROPOSAL, sendStatus } from "./position.ts";
 import type { Slot } from "./records.ts";
-import { relayOldest } from "./request.ts";
+import { relayOldest } from "./relay.ts";
 import { hasPayload, slotsAscending } from "./slots.ts";
 import { emit, isPrimary, n, primary, type Replica } from "./state.ts";
 import { answerView } from "./view-answers.ts";
+import { isHeavy, travelTicks } from "./link.ts";
 
 /** The most slots whose votes and proposals one answer repeats. */
 const SLOTS_PER_ANSWER_MAX = 32;
@@ -26,12 +27,17 @@ export function statusTick(r: Replica): void {
   if (n(r) === 1 || !tellPeers(r)) return;
   let asked = 0;
   for (const slot of slotsAscending(r)) {
+    if (mayBeOnItsWay(r, slot)) continue;
     for (const digest of missingPayloads(slot)) {
       if (asked++ < SLOTS_PER_ANSWER_MAX) askForPayload(r, digest);
     }
   }
   relayOldest(r, r.config.parameters.statusIntervalTicks);
 }
+
+/** The votes of nearby replicas can overtake a proposal, so that a slot is decided before its payload has arrived. */
+const mayBeOnItsWay = (r: Replica, { committed, refused, decidedTick = -Infinity }: Slot): boolean =>
+  committed?.view === r.view && refused === undefined && r.tick - decidedTick < travelTicks(r);
 
 function missingPayloads(slot: Slot): readonly Digest[] {
   const wanted = new Set<Digest>();
@@ -60,6 +66,7 @@ export function onPeer(r: Replica, replica: ReplicaId, connected: boolean): void
 export function onStatus(r: Replica, from: ReplicaId, status: Status): void {
   const peer = r.peers.get(from);
   if (peer === undefined) return;
+  if (peer.claimedExecuted !== status.executedSeq) peer.movedTick = r.tick;
   peer.claimedExecuted = status.executedSeq;
   peer.claimedStable = status.stableSeq;
   peer.claimedTick = r.tick;
@@ -72,7 +79,7 @@ export function onStatus(r: Replica, from: ReplicaId, status: Status): void {
   answerView(r, from, peer, status);
   answerCheckpoints(r, from, status);
   if (status.executedSeq < r.executed) answerDecisions(r, from, peer, status);
-  answerSlots(r, from, status);
+  answerSlots(r, from, status, isKeepingUp(r, peer, status));
   // If the peer is ahead in some respect, it gets this replica's STATUS and can answer in turn.
   const behind =
     status.view > r.view || status.executedSeq > r.executed || (status.active && !r.active && status.view >= r.view);
@@ -97,9 +104,9 @@ function answerCheckpoints(r: Replica, from: ReplicaId, status: Status): void {
 
 /**
  * Sends the proposal and this replica's own votes for each slot that a peer in the same view has not decided. A frame
- * that covers several slots is sent once.
+ * that covers several slots is sent once. A heavy proposal is sent only for the slot at which the peer is stuck.
  */
-function answerSlots(r: Replica, from: ReplicaId, status: Status): void {
+function answerSlots(r: Replica, from: ReplicaId, status: Status, keepsUp: boolean): void {
   if (!r.active || !status.active || status.view !== r.view) return;
   const frames = new Set<Signed<Votes>>();
   let answered = 0;
@@ -113,6 +120,7 @@ function answerSlots(r: Replica, from: ReplicaId, status: Status): void {
       const batch = slot.payloads.get(proposal.digest);
       if (
         batch !== undefined &&
+        (!isHeavy(batch) || (!keepsUp && answered === 1)) &&
         (isPrimary(r) || slot.prepared?.prePrepare.body.view === r.view) &&
         mayResend(r, slot, from)
       ) {

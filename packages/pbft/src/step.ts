@@ -21,7 +21,7 @@ import type {
 import { assert, assertNever, view } from "@narses/core";
 import type { Reporting } from "@narses/core/internal";
 import { onCheckpoint, onCheckpointed, onStableProof } from "./checkpoint.ts";
-import { spreadCarriedVotes } from "./collector.ts";
+import { spreadVotes } from "./collector.ts";
 import { describe } from "./describe.ts";
 import { onDue } from "./due.ts";
 import { onLastSlot } from "./epoch.ts";
@@ -43,6 +43,12 @@ import { idleTicks, onTick, onTickEnd } from "./timer.ts";
 import { onTransferred } from "./transfer.ts";
 import { leaveView, nextReport, onOwnViewChange, onViewChange } from "./view-change.ts";
 import { decideReady, onVotes, checkTouchedSlots } from "./vote.ts";
+import { considerLeaving, hasResigned } from "./complaint.ts";
+
+/** The runtime sends this to a primary that is about to stop. */
+interface HandOver {
+  readonly type: "hand-over";
+}
 
 /**
  * Creates a PBFT engine. Its first input must be `start`.
@@ -62,7 +68,7 @@ export function createEngine(config: EngineConfig, tools: EngineTools, recovered
   return engine;
 }
 
-export function step(r: Replica, input: Input): readonly Effect[] {
+export function step(r: Replica, input: Input | HandOver): readonly Effect[] {
   assert(
     r.started !== (input.type === "start"),
     r.started ? "start comes first and once" : `first input is ${input.type}, not start`,
@@ -88,12 +94,12 @@ export function step(r: Replica, input: Input): readonly Effect[] {
   return out;
 }
 
-function dispatch(r: Replica, input: Input): void {
+function dispatch(r: Replica, input: Input | HandOver): void {
   switch (input.type) {
     case "start":
       return onStart(r, input.wallMs);
     case "tick":
-      return onTick(r, input.wallMs, input.ticks ?? 1);
+      return onTick(r, input);
     case "request":
       return onRequest(r, input.bundle);
     case "message":
@@ -112,6 +118,9 @@ function dispatch(r: Replica, input: Input): void {
       return onLastSlot(r, input.seq);
     case "peer":
       return onPeer(r, input.replica, input.connected);
+    case "hand-over":
+      r.watch.resignedTick = r.tick;
+      return;
     case "misbehaviour":
       reject(r, input.replica, "frame", input.rejection.code, input.rejection.detail);
       if (r.active && input.replica === primary(r))
@@ -132,13 +141,15 @@ function onMessage(r: Replica, from: ReplicaId, message: PeerMessage): void {
     case "pre-prepare":
       return onPrePrepare(r, from, message.signed, message.batch);
     case "compact-pre-prepare":
-      return onCompactPrePrepare(r, from, message.signed);
+      return onCompactPrePrepare(r, from, message);
     case "votes":
       return onVotes(r, from, message.signed);
     case "checkpoint":
       return onCheckpoint(r, from, message.signed);
     case "view-change":
-      return onViewChange(r, from, message.signed, message.certificates);
+      onViewChange(r, from, message.signed, message.certificates);
+      // The join rule would hide that this view change is planned.
+      return hasResigned(r) ? considerLeaving(r) : undefined;
     case "new-view":
       return onNewView(r, from, message.signed);
     case "status":
@@ -175,7 +186,7 @@ function onOwn(r: Replica, signed: OwnMessage): void {
       return onOwnPrePrepare(r, { body, bytes: signed.bytes });
     case "votes": {
       const frame = { body, bytes: signed.bytes };
-      spreadCarriedVotes(r, frame);
+      spreadVotes(r, frame);
       return onVotes(r, r.self, frame);
     }
     case "checkpoint":

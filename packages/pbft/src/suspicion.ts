@@ -15,14 +15,15 @@
  * - delays bundles by more than d = `proposalDelayTicksMax`·2^k, averaged over 8 proposals, with room in its pipeline:
  *   after those 8 proposals. That is at most 8·T for a primary that stays just under the timeout. If commits are slow
  *   too, a delay of 8 times the commit time is allowed, except in linear mode.
+ * - is much slower than the other replicas while the cluster is not under load (turnaround.ts): after about 2·T.
  * - relays too few certificates in linear mode (collector.ts): d after the fourth of 16 was due.
  * - proposes nothing while the application has work due (due.ts): T after the work is due on every clock.
  * - sends no heartbeat, if heartbeats are on: after `heartbeatTicks` + T.
  * - sends more than two empty batches per heartbeat interval, if heartbeats are on: after 8 too many.
  *
- * These rules miss a primary that is slow within d, one whose commits f silent backups help to slow down, and one that
- * keeps some clients waiting for less than T while it serves most at once. Only rotation, if it is on, ends such a
- * view, after `rotationCheckpoints` checkpoints.
+ * These rules miss a primary that is slow within these allowances, one whose commits f silent backups help to slow
+ * down, and one that keeps the cluster under load with its own requests. Only rotation, if it is on, ends such a view,
+ * after `rotationCheckpoints` checkpoints.
  */
 import type { Batch, Bundle, Digest, SeqNum } from "@narses/core";
 import { seqNum } from "@narses/core";
@@ -32,6 +33,8 @@ import type { Slot, Suspicion, Waiting, Watch } from "./records.ts";
 import { isHalfFull } from "./request.ts";
 import { isPrimary, lacksBase, lowWatermark, primary, type Replica, slotsOpen } from "./state.ts";
 import { lengthen, scaled, shorten } from "./synchroniser.ts";
+import { hasRoom, isLoaded } from "./load.ts";
+import { freshTurnaround, noteServed, sluggish } from "./turnaround.ts";
 
 /**
  * Under load a bundle may wait this many request timeouts, as long as slots are executed and few later bundles overtake
@@ -66,6 +69,9 @@ export const freshWatch = (at: {
   delays: [],
   commitTicks: 0,
   relays: { owed: new Map(), missing: [], missedTick: at.tick, statusTick: at.tick },
+  turnaround: freshTurnaround(at.tick),
+  largeRelayTick: at.tick,
+  resignedTick: undefined,
   fullTick: at.tick,
   proposedSeq: at.settled,
   proposedTick: at.tick,
@@ -82,7 +88,7 @@ export const freshWatch = (at: {
  */
 export function suspicion(r: Replica): Suspicion | undefined {
   if (isPrimary(r) || r.transfer !== undefined) return undefined;
-  return overdue(r) ?? unreachable(r) ?? late(r) ?? silent(r) ?? gap(r) ?? slow(r) ?? withholding(r);
+  return overdue(r) ?? unreachable(r) ?? late(r) ?? silent(r) ?? gap(r) ?? slow(r) ?? withholding(r) ?? sluggish(r);
 }
 
 /** Adjusts the backoff and the lenience when this replica leaves a view because of `why`. */
@@ -304,7 +310,8 @@ function slow(r: Replica): Suspicion | undefined {
   return { code: "PRIMARY_SLOW", reason, wasted: false, slow: true };
 }
 
-const isFull = (r: Replica): boolean => r.watch.proposedSeq - r.executed >= r.config.parameters.pipelineDepth;
+const isFull = (r: Replica): boolean =>
+  isLoaded(r) || r.watch.proposedSeq - r.executed >= r.config.parameters.pipelineDepth;
 
 /**
  * Records the first arrival of a proposal of the current view, for a slot that NEW-VIEW did not settle.
@@ -312,6 +319,8 @@ const isFull = (r: Replica): boolean => r.watch.proposedSeq - r.executed >= r.co
  */
 export function noteProposal(r: Replica, seq: SeqNum, { bundles, timestampMs }: Batch, gatheringTicks: number): void {
   const { watch } = r;
+  const announced = r.slots.get(seq)?.announced;
+  noteServed(r, bundles, announced?.signed.body.view === r.view ? announced.sinceTick : r.tick);
   // A bundle's delay counts from when this replica relayed it, since the primary may not have known of it before.
   const waited = bundles.flatMap(({ digest }) => r.waiting.get(digest)?.relayedTick ?? []);
   if (waited.length > 0) {
@@ -350,14 +359,12 @@ export function noteExecuted(r: Replica, slot: Slot | undefined, bundles: readon
 /**
  * Returns whether a slot is no excuse for keeping a bundle waiting. Every slot advances the application's timers, which
  * may end the lease that the bundle renews. While a timer is set, only a batch that may have been full is an excuse.
+ * Under load, the primary may have closed it early (see window.ts).
  */
 function isSpare(r: Replica, bundles: readonly Bundle[]): boolean {
   if (bundles.length === 0) return true;
   if (r.due === undefined) return false;
-  const p = r.config.parameters;
-  const operations = bundles.reduce((sum, bundle) => sum + bundle.operationCount, 0);
-  const bytes = bundles.reduce((sum, bundle) => sum + bundle.bytes.length, 0);
-  return operations + p.bundleOperationsMax <= p.batchOperationsMax && bytes + p.bundleBytesMax <= p.batchBytesMax;
+  return !isLoaded(r) && hasRoom(r, bundles);
 }
 
 /**

@@ -1,9 +1,9 @@
 /** Advances the tick counter and fires the engine's timers. */
-import type { View } from "@narses/core";
+import type { Input, View } from "@narses/core";
 import { TICK_MS, view as toView } from "@narses/core";
 import { collectorTick } from "./collector.ts";
-import { complaintTick } from "./complaint.ts";
-import { pullDecisions, pullReported } from "./decisions.ts";
+import { complaintTick, hasResigned, isFoundSlow } from "./complaint.ts";
+import { pullDecisions, pullReported, trailTick } from "./decisions.ts";
 import { dueTick } from "./due.ts";
 import { forwardTick } from "./forward.ts";
 import { memoryTick } from "./memory.ts";
@@ -16,10 +16,16 @@ import { isRotationDue, oldestPendingTick } from "./suspicion.ts";
 import { newViewTicksLeft, scaled } from "./synchroniser.ts";
 import { transferTick } from "./transfer.ts";
 import { leaveView, onNewViewTimeout } from "./view-change.ts";
+import { loadTick } from "./load.ts";
+import { turnaroundTick } from "./turnaround.ts";
 
-export function onTick(r: Replica, wallMs: number, ticks: number): void {
+export function onTick(r: Replica, tick: Extract<Input, { type: "tick" }>): void {
+  const { wallMs, ticks = 1, monotonicMs = r.monotonicMs + ticks * TICK_MS, busyMs = 0 } = tick;
+  loadTick(r, Math.max(0, monotonicMs - r.monotonicMs), busyMs);
   r.tick += ticks;
   r.wallMs = wallMs;
+  r.monotonicMs = monotonicMs;
+  trailTick(r);
   if (isBehind(r)) {
     r.behindTick = r.tick;
     pullDecisions(r);
@@ -27,6 +33,7 @@ export function onTick(r: Replica, wallMs: number, ticks: number): void {
   if (r.silence !== undefined) memoryTick(r);
   else if (r.active) {
     collectorTick(r);
+    turnaroundTick(r, ticks, isFoundSlow(r));
     if (complaintTick(r)) sendStatus(r, "all");
     if (isRotationDue(r))
       leaveView(
@@ -65,6 +72,7 @@ function isBehind(r: Replica): boolean {
 export function idleTicks(r: Replica): number {
   const untilStatus = ticksUntilStatus(r);
   if (untilStatus <= 0 || r.silence !== undefined || r.transfer !== undefined || isRotationDue(r)) return 0;
+  if (hasResigned(r)) return 0;
   if (r.forwarding.size > 0 || r.watch.relays.owed.size > 0 || oldestPendingTick(r) !== undefined) return 0;
   const { heartbeatTicks } = r.config.parameters;
   const untilHeartbeat = heartbeatTicks === 0 ? Infinity : r.watch.proposedTick + heartbeatTicks - r.tick;

@@ -9,6 +9,7 @@ import type { Leaving } from "./records.ts";
 import { slotsAscending } from "./slots.ts";
 import { emit, firstView, isCompact, isPrimary, pair, primary, reject, type Replica } from "./state.ts";
 import { ask, lengthen, viewToJoin } from "./synchroniser.ts";
+import { settleDebt } from "./turnaround.ts";
 
 /** The highest `done` that a report may claim. The slots above it must still be exact numbers. */
 const DONE_MAX = 2 ** 52;
@@ -37,6 +38,7 @@ export function nextReport(r: Replica): Report | undefined {
  * departure and the prepared certificates are made durable before the VIEW-CHANGE is sent.
  */
 export function leaveView(r: Replica, target: View, code: ViewChangeCode, reason: string): void {
+  if (r.active && r.silence === undefined) settleDebt(r);
   if (r.silence !== undefined || !ask(r, target)) return;
   r.newView = undefined;
   r.newViewPending = undefined;

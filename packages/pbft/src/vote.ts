@@ -7,6 +7,7 @@ import type { Proposal, Slot } from "./records.ts";
 import { addVote, hasPayload, matchingVotes, slotAt, touch } from "./slots.ts";
 import { emit, lowWatermark, n, pair, reject, type Replica, storeLimit, strong } from "./state.ts";
 import { considerClock, noteDecided } from "./time.ts";
+import { noteCommit } from "./turnaround.ts";
 
 /**
  * Handles a vote frame from a peer or from this replica. A replica's own votes count only from here on, because now
@@ -74,6 +75,7 @@ function checkPrepared(r: Replica, slot: Slot): void {
   if (prepares.length < strong(r) - 1) return;
   const certificate: PreparedCertificate = { prePrepare: proposal.signed, prepares };
   slot.prepared = certificate;
+  proposal.preparedTick = r.tick;
   emit(r, { type: "persist", record: { type: "prepared", certificate }, lazy: false });
   emit(r, { type: "vote", vote: { phase: "commit", view: proposal.view, seq: slot.seq, digest: proposal.digest } });
   afterPrepared(r, slot, certificate);
@@ -123,6 +125,8 @@ export function decide(r: Replica, slot: Slot, certificate: CommitCertificate, w
   );
   if (slot.committed !== undefined) return;
   slot.committed = certificate;
+  slot.decidedTick = r.tick;
+  noteCommit(r, slot);
   noteDecided(r);
   considerClock(r, slot);
   persistIfNeeded(r, slot, certificate);

@@ -219,11 +219,12 @@ describe("with fast reads, a replica forwards", () => {
   });
 
   test.each([
-    ["64 decisions", 64, A],
-    ["1 MiB", 1, ofMebibytes(1)],
-  ])("%s in one tick, and the rest in the next", (_what, count, batch) => {
-    const b = deciding(count + 1, WIDE_WINDOW);
+    ["64 decisions", 64, A, 0],
+    ["1 MiB", 1, ofMebibytes(1), 30],
+  ])("%s in one tick, and the rest in the next", (_what, count, batch, travelTicks) => {
+    const b = deciding(count + 1, { ...WIDE_WINDOW, statusIntervalTicks: 10 });
     b.from(0, { type: "batch", batch });
+    expect(decided(b.tickAlone(travelTicks))).toEqual([]);
     expect(decided(b.tickAlone())).toEqual(upTo(count));
     expect(decided(b.tickAlone())).toEqual([count + 1]);
   });

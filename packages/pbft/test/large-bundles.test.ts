@@ -49,12 +49,12 @@ describe("relaying", () => {
     expect(forwarded(request(b, large("exact", LARGE)))).toEqual([bundle("exact").digest]);
   });
 
-  test("the oldest large bundles are relayed with STATUS after one interval, until they exceed 256 KiB", () => {
+  test("the oldest large bundles are relayed with STATUS after one interval, within a share of the link", () => {
     const b = bench(configOf(1, 4, PARAMETERS));
     b.tick(3);
-    for (const name of ["a", "b", "c", "d"]) request(b, large(name, 100 << 10));
+    for (const name of ["a", "b", "c", "d"]) request(b, large(name, 16_000));
     expect(forwarded(b.tick(3))).toEqual([]);
-    for (let i = 0; i < 2; i++) expect(forwarded(b.tick(5))).toEqual(["a", "b", "c"].map((name) => large(name).digest));
+    for (let i = 0; i < 2; i++) expect(forwarded(b.tick(5))).toEqual(["a", "b"].map((name) => large(name).digest));
   });
 
   test("a bundle that a proposal carries is not relayed and does not hold up later bundles", () => {

@@ -14,6 +14,7 @@ import {
   type Parameters,
   type PeerMessage,
   type ReplicaId,
+  receiversOfVotes,
   replicaId,
   type SeqNum,
   type Signed,
@@ -160,7 +161,9 @@ export class Net {
   ): Input {
     const signed = { body, bytes: new Uint8Array(4) };
     const message = { type: body.type, signed, ...(batch && { batch }) } as PeerMessage;
-    for (const to of this.ids) if (to !== id) this.send(id, to, message);
+    const receivers =
+      body.type === "votes" ? receiversOfVotes(body.votes, this.ids.length, this.configOf(id).parameters) : "all";
+    for (const to of receivers === "all" ? this.ids : receivers) if (to !== id) this.send(id, to, message);
     return { type: "own", signed: signed as OwnMessage };
   }
 

@@ -80,7 +80,7 @@ describe.each(BOTH_FORMS)("sending STATUS (profile %s)", (profile) => {
     b.from(0, { type: "view-change", signed: viewChangeOf(0, 1) });
     b.from(3, { type: "view-change", signed: viewChangeOf(3, 1) });
     const [status] = statuses(b.tickAll());
-    expect([status?.active, status?.view, status?.viewChanges]).toEqual([false, 1, Uint8Array.of(0b1001)]);
+    expect([status?.active, status?.view, status?.viewChanges]).toEqual([false, 1, Uint8Array.of(0b1101)]);
   });
 
   test("happens at once on a new connection, and not on a lost one", () => {
@@ -93,6 +93,8 @@ describe.each(BOTH_FORMS)("sending STATUS (profile %s)", (profile) => {
   test("also asks different peers for missing payloads, and relays waiting bundles again", () => {
     const b = bench(configOf(1, 4, parameters));
     for (const id of [0, 2, 3]) b.from(id, commit(id, 0, 1, a.digest));
+    // The proposal may be on its way for three intervals.
+    expect(b.tick(14)).toEqual([]);
     const asked = b.tickAll(30).flatMap((e) => (e.type === "send" && e.message.type === "fetch-batch" ? [e.to] : []));
     expect(asked.length).toBeGreaterThanOrEqual(10);
     expect(new Set(asked)).toEqual(new Set([0, 2, 3]));

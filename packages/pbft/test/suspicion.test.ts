@@ -198,7 +198,7 @@ describe("fairness", () => {
   });
 
   test("after a view was left despite progress, the next gets twice the time, because view changes do not cure overload", () => {
-    const b = bench(configOf(2, 4, { logWindow: 64, checkpointInterval: 32 }));
+    const b = bench(configOf(2, 4, { logWindow: 64, checkpointInterval: 32, proposalDelayTicksMax: 0 }));
     b.request("starved");
     let ticks = 0;
     const busy = (v: number, first: number): number => {

@@ -177,6 +177,20 @@ export const BLOCKS_UNSYNCED_BYTES_MAX: number = 64 << 20;
 export const ANSWER_BYTES_PER_TICK: number = 512 << 10;
 /** The burst allowed on top of the rate `ANSWER_BYTES_PER_TICK`. One message may overdraw it. */
 export const ANSWER_BURST_BYTES: number = 32 << 20;
+/** While this many bytes wait for a peer, it is sent no batch in answer, and no payload again. The peer asks again. */
+export const ANSWER_BACKLOG_BYTES: number = 128 << 10;
+/** Decisions that have filled the link to a peer pause for the same time, but at most for this many ticks. */
+export const DECISIONS_REST_TICKS_MAX = 300;
+/**
+ * A payload of at least `REPEAT_BYTES_MIN` is sent to a peer again only after `REPEAT_WAIT_INTERVALS` status intervals
+ * plus its time at `REPEAT_BYTES_PER_TICK` (2 Mbit/s). The wait doubles each time, up to the maximum.
+ */
+export const REPEAT_BYTES_MIN = 2_048;
+export const REPEAT_WAIT_INTERVALS = 3;
+export const REPEAT_BYTES_PER_TICK = 2_500;
+export const REPEAT_WAIT_TICKS_MAX = 800;
+/** The payloads sent to one peer that are remembered. The oldest is forgotten, and may then be repeated at once. */
+export const REPEATS_REMEMBERED_MAX = 512;
 
 /** Bytes of decided slots sent to one peer in one run. The peer's next STATUS asks for more. */
 export const DECISION_BYTES_MAX: number = 4 << 20;
@@ -189,12 +203,17 @@ export const FETCH_WINDOW = 2;
  * Pages per request while their typical size is unknown. Later requests ask for enough pages to fill a request, up to
  * `PAGES_PER_FETCH_MAX`. A donor may answer with a prefix of the requested pages.
  */
-export const FETCH_PAGES_FIRST = 64;
+export const FETCH_PAGES_FIRST = 8;
 /**
- * The bytes of pages that one request asks a donor for at first. The size doubles after each prompt answer, up to a
- * chunk, and halves after each timeout. An answer that comes too late is dropped, so it must fit the link.
+ * The bytes that one request asks a donor for at first. The size follows the speed of the answers, up to a chunk, and
+ * halves after each timeout. An answer that comes too late is dropped, so it must fit the link.
  */
-export const FETCH_BYTES_MIN: number = 64 << 10;
+export const FETCH_BYTES_MIN: number = 32 << 10;
+/**
+ * The ticks by which an answer with state or blocks may take longer than the donor's quickest. Beyond that, the donor is
+ * asked for less, because its votes wait in the same uplink.
+ */
+export const DONOR_QUEUE_TICKS = 15;
 /**
  * A donor that does not answer within this many ticks is not asked for the same number of ticks. The period doubles
  * with each timeout, up to the maximum.
@@ -227,9 +246,14 @@ export const BACKFILL_BYTES_MAX: number = 16 << 20;
  * A donor that does not answer within the timeout, lacks the block or sends a wrong block is not asked for a rest
  * period. The period doubles each time, up to the maximum.
  */
-export const BACKFILL_TIMEOUT_TICKS = 200;
 export const BACKFILL_REST_TICKS = 100;
 export const BACKFILL_REST_TICKS_MAX = 6_000;
+/**
+ * A block that is not here within the timeout is asked of another donor. The timeout doubles, up to the maximum, each
+ * time that more than f donors have failed.
+ */
+export const BACKFILL_TIMEOUT_TICKS = 200;
+export const BACKFILL_TIMEOUT_TICKS_MAX = 1_600;
 /**
  * Queued requests for state and blocks from one peer. Further requests are dropped, and the peer retries or asks
  * another replica.

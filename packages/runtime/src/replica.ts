@@ -11,12 +11,10 @@ import { createInputs } from "./wiring/inputs.ts";
 import { createOrdering, type Stored } from "./wiring/ordering.ts";
 import { createServing, type Wired } from "./wiring/serving.ts";
 import { turnOf } from "./wiring/turn.ts";
+import { BusyTime } from "./loop/busy-time.ts";
 
 export interface RunningCore extends Observer {
-  /**
-   * Hands the leadership over before a planned stop, and resolves soon. It has no effect if this replica does not
-   * lead, or if the engine replaces its primary by itself.
-   */
+  /** Hands the leadership over before a planned stop, if this replica leads. It resolves soon in any case. */
   resign(): Promise<void>;
   /** Ends the loop at once. Resolves when the transport is down and no work on the stores is under way. */
   stop(): Promise<void>;
@@ -67,16 +65,17 @@ function createReplica(parts: ReplicaParts, stored: Stored): RunningCore & { sta
   let ticker: Ticker | undefined;
   let stopping: Promise<void> | undefined;
   const turn = turnOf(wired);
+  const busyTime = new BusyTime(wired.measures);
   loop.onTurn(() => {
     ticker?.catchUp();
     // The ticks may have found the disk full.
-    if (!wired.diskSpace.frozen && !loop.isStopped()) turn();
+    if (!wired.diskSpace.frozen && !loop.isStopped()) busyTime.count(turn);
     if (!loop.isStopped()) ticker?.plan();
   });
 
   async function start(): Promise<void> {
     const { header, hash } = stored.heads.durable;
-    const inputs = createInputs(wired);
+    const inputs = createInputs(wired, busyTime);
     wired.diskSpace.check();
     loop.input({ type: "start", wallMs: wholeMs(clock) });
     execution.tellLastSlot();
@@ -123,6 +122,7 @@ function createReplica(parts: ReplicaParts, stored: Stored): RunningCore & { sta
     why: () => observer.why(),
     health: () => observer.health(),
     metrics: () => observer.metrics(),
-    resign: () => resign({ status: () => observer.status(), input: loop.input, scheduler }),
+    resign: () =>
+      resign({ status: () => observer.status(), input: loop.input, scheduler, quorums: wired.config.quorums }),
   };
 }

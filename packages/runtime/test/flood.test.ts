@@ -376,7 +376,11 @@ describe("row 46: a peer that claims to lack everything", () => {
       logger: recordingLogger(),
     });
     const batch = tools.batch([tools.bundle([apply("x".repeat(200_000))])]);
-    const ask = (to: number): boolean => outbox.send(replicaId(to), { type: "batch", batch });
+    // The peer reconnects before each request, so that no copy counts as being on its way.
+    const ask = (to: number): boolean => {
+      outbox.forget(replicaId(to));
+      return outbox.send(replicaId(to), { type: "batch", batch });
+    };
     let taken = 0;
     while (ask(1)) taken++;
     const size = batch.bytes.length;

@@ -317,6 +317,8 @@ export class Session {
       };
       const mayHold = this.#dispatcher.size > 0 && this.#deferred.isEmpty;
       if (mayHold && this.#timing.holds(this.#outbox, limits)) return;
+      if (!this.#options.fifo && this.#outbox.operations > parameters.bundleOperationsMax)
+        this.#outbox.postponeLate(this.#dispatcher.answerMs);
       const submissions = this.#deferred.take(limits) ?? this.#outbox.take(limits);
       if (submissions.length === 0) return;
       this.#timing.endHold();

@@ -56,3 +56,9 @@ export function retransmitDelayMs(attempt: number, backoff: Backoff, random: () 
   const exact = full * (1 - JITTER * random());
   return Math.max(1, Math.round(Math.min(full, Math.ceil(exact / GRID_MS) * GRID_MS)));
 }
+
+/** A client's connection is assumed to carry at least this much (1 Mbit/s). */
+const BYTES_PER_MS = 125;
+
+/** Returns how long these bytes may still be leaving, rounded down to the grid. */
+export const sendingMs = (bytes: number): number => Math.floor(bytes / BYTES_PER_MS / GRID_MS) * GRID_MS;

@@ -6,6 +6,7 @@
  */
 import {
   rejection,
+  traitsOf,
   verdict,
   view,
   type Bundle,
@@ -17,7 +18,7 @@ import {
   type SeqNum,
 } from "@narses/core";
 import { digestPrefix, peekReply } from "@narses/wire";
-import { LatencyEstimate, retransmitDelayMs, seededRandom } from "./backoff.ts";
+import { LatencyEstimate, retransmitDelayMs, seededRandom, sendingMs } from "./backoff.ts";
 import { fitsOneBundle } from "./bundle-size.ts";
 import { OversizedBundles, oversizedError } from "./oversized.ts";
 import { createBlockRegistry, recordCertifiedBlock } from "./block-registry.ts";
@@ -43,6 +44,7 @@ import { settleWithResult } from "./result.ts";
 import { createTally, findQuorum, supersedes, type Quorum, type VerifiedOutcomes } from "./tally.ts";
 import { clip } from "../support/text.ts";
 import { presumedPrimary, presumedView, createViewHint, reportView } from "./view-hint.ts";
+import { Witness } from "./witness.ts";
 
 /**
  * The maximum number of settled bundles that the client remembers, to distinguish late replies from unsolicited ones.
@@ -77,6 +79,9 @@ export class Dispatcher {
   readonly #oversized = new OversizedBundles();
   readonly #viewHint;
   readonly #latency = new LatencyEstimate();
+  readonly #witness: Witness;
+  /** The replica that was sent the bundles which have not gone to everybody. */
+  #addressee: ReplicaId | undefined;
   #retransmissions = 0;
 
   constructor({ membership, links, options, onForged, onCompleted, onDeferred }: DispatcherOptions) {
@@ -88,6 +93,7 @@ export class Dispatcher {
     this.#onDeferred = onDeferred;
     this.#random = seededRandom(options.jitterSeed);
     this.#viewHint = createViewHint(membership.quorums.n);
+    this.#witness = new Witness(options, { flights: this.#inFlight, copy: (flight) => this.#copyToBackups(flight) });
   }
 
   get view(): number {
@@ -105,6 +111,11 @@ export class Dispatcher {
 
   get size(): number {
     return this.#inFlight.size;
+  }
+
+  /** The time within which most answers have lately arrived. */
+  get answerMs(): number {
+    return this.#latency.delayMs(0);
   }
 
   get retransmissions(): number {
@@ -130,12 +141,31 @@ export class Dispatcher {
       heldBack: false,
       retransmittedEarly: false,
     };
+    const primary = this.#followPrimary();
     this.#inFlight.set(bundle.digest, flight);
     this.#completed.delete(digestPrefix(bundle.digest));
     // A proposal names a large bundle only by its digest, so every replica needs its own copy.
     const large = bundle.bytes.length > this.#membership.cluster.parameters.largeBundleBytes;
-    if (toAll || large || !this.#links.send(this.primary, flight.frame)) this.#broadcast(flight);
+    if (toAll || large || !this.#links.send(primary, flight.frame)) this.#broadcast(flight);
     this.#arm(flight);
+    if (!traitsOf(this.#membership.cluster).leaderAnswers) this.#witness.watch(flight);
+  }
+
+  /** Returns the presumed primary. If it has changed, it is sent the bundles that only its predecessor has. */
+  #followPrimary(): ReplicaId {
+    const { primary } = this;
+    if (primary === this.#addressee) return primary;
+    this.#addressee = primary;
+    for (const { broadcast, frame } of this.#inFlight.values()) if (!broadcast) this.#links.send(primary, frame);
+    return primary;
+  }
+
+  /** Returns the bytes that were sent. */
+  #copyToBackups(flight: InFlight): number {
+    const backups = this.#links.connected.filter((replica) => replica !== this.#addressee);
+    flight.broadcast = true;
+    for (const replica of backups) this.#links.send(replica, flight.frame);
+    return backups.length * flight.frame.length;
   }
 
   /** Returns true if the frame is a reply to a settled bundle. Only its view is read, as an untrusted hint. */
@@ -227,8 +257,9 @@ export class Dispatcher {
    * they relay the bundles and start their timers.
    */
   onDisconnected(replica: ReplicaId): void {
-    if (replica !== this.primary) return;
-    for (const flight of this.#inFlight.values()) this.#retransmit(flight);
+    if (replica !== this.primary && replica !== this.#addressee) return;
+    const { leaderAnswers } = traitsOf(this.#membership.cluster);
+    for (const flight of this.#inFlight.values()) if (leaderAnswers || !flight.broadcast) this.#retransmit(flight);
   }
 
   /** Stops retransmitting a bundle, whatever its outcome. */
@@ -244,6 +275,7 @@ export class Dispatcher {
       for (const submission of flight.submissions) submission.reject(reason);
     }
     this.#inFlight.clear();
+    this.#witness.stop();
   }
 
   #count(flight: InFlight, claim: string): void {
@@ -270,7 +302,7 @@ export class Dispatcher {
       { firstMs: this.#latency.delayMs(timeouts.retransmitMs), maxMs: timeouts.retransmitMaxMs },
       this.#random,
     );
-    flight.timer = timers.set(delayMs, () => {
+    flight.timer = timers.set(delayMs + sendingMs(flight.frame.length), () => {
       flight.attempt++;
       this.#retransmit(flight);
     });
@@ -282,6 +314,7 @@ export class Dispatcher {
     const block = reply.outcome.body.block;
     recordCertifiedBlock(this.#blocks, header, block);
     this.#latency.answered(this.#options.timers.now() - flight.sentAtMs);
+    this.#witness.answered(leafCount);
     const refusal = refusalOfBundle(results[0]);
     if (refusal === OUT_OF_ORDER) {
       const lost = this.#oversized.lostBefore(flight, header.seq);
@@ -292,6 +325,7 @@ export class Dispatcher {
       ...(refusal !== undefined && { error: refusal }),
     });
     this.#complete(flight, refusal);
+    this.#followPrimary();
     // Deferred operations are always the last ones of their bundle.
     let answered = results.length;
     if (this.#onDeferred !== undefined) {
@@ -374,6 +408,7 @@ export class Dispatcher {
     span?.end({ error: "no answer" });
     this.#options.timers.clear(timer);
     this.#inFlight.delete(bundle.digest);
+    this.#witness.settled(bundle.digest);
     setBounded(this.#completed, digestPrefix(bundle.digest), true, COMPLETED_BUNDLES_MAX);
   }
 }

@@ -6,7 +6,7 @@ import type { Operation } from "@narses/core";
 import type { Submission, Unit as Whole } from "./unit.ts";
 
 /** A unit has at least one submission. */
-type Unit = Pick<Whole, "submissions">;
+type Unit = Pick<Whole, "submissions" | "isTooLate">;
 
 export interface PackLimits {
   readonly operationsMax: number;
@@ -19,6 +19,8 @@ const alive = (unit: Unit): readonly Submission[] => unit.submissions.filter((su
 
 export class Outbox {
   readonly #units = new Set<Unit>();
+  /** The units that `postponeLate` has moved behind all others. */
+  readonly #late = new Set<Unit>();
   #operations = 0;
   #bytes = 0;
 
@@ -39,9 +41,21 @@ export class Outbox {
 
   /** Drops a queued operation whose caller has given up, so that it is not sent. The submission is already settled. */
   forget(unit: Unit, submission: Submission): void {
-    if (!this.#units.has(unit)) return;
+    if (!this.#units.has(unit) && !this.#late.has(unit)) return;
     this.#count(submission.operation, -1);
-    if (alive(unit).length === 0) this.#units.delete(unit);
+    if (alive(unit).length === 0) this.#remove(unit);
+  }
+
+  /**
+   * Lets the other units pass those at the head that would time out before their answer. Otherwise an overloaded client
+   * would send only such units, and the cluster would work for nobody.
+   */
+  postponeLate(answerMs: number): void {
+    for (const unit of this.#units) {
+      if (!unit.isTooLate(answerMs)) return;
+      this.#units.delete(unit);
+      this.#late.add(unit);
+    }
   }
 
   /**
@@ -50,11 +64,11 @@ export class Outbox {
   take(limits: PackLimits): readonly Submission[] {
     const taken: Submission[] = [];
     let bytes = 0;
-    for (const unit of this.#units) {
+    for (const unit of this.#inOrder()) {
       const submissions = alive(unit);
       for (const { operation } of submissions) bytes += limits.bytesOf(operation);
       if (taken.length + submissions.length > limits.operationsMax || bytes > limits.bytesMax) break;
-      this.#units.delete(unit);
+      this.#remove(unit);
       for (const { operation } of submissions) this.#count(operation, -1);
       taken.push(...submissions);
     }
@@ -64,10 +78,10 @@ export class Outbox {
   /** Removes the units that `fits` refuses, and returns their submissions. */
   removeUnless(fits: (operations: readonly Operation[]) => boolean): readonly Submission[] {
     const removed: Submission[] = [];
-    for (const unit of this.#units) {
+    for (const unit of this.#inOrder()) {
       const submissions = alive(unit);
       if (fits(submissions.map(({ operation }) => operation))) continue;
-      this.#units.delete(unit);
+      this.#remove(unit);
       for (const { operation } of submissions) this.#count(operation, -1);
       removed.push(...submissions);
     }
@@ -76,11 +90,21 @@ export class Outbox {
 
   /** Empties the queue. */
   drain(): readonly Submission[] {
-    const drained = [...this.#units].flatMap(alive);
+    const drained = [...this.#inOrder()].flatMap(alive);
     this.#units.clear();
+    this.#late.clear();
     this.#operations = 0;
     this.#bytes = 0;
     return drained;
+  }
+
+  *#inOrder(): Iterable<Unit> {
+    yield* this.#units;
+    yield* this.#late;
+  }
+
+  #remove(unit: Unit): void {
+    if (!this.#units.delete(unit)) this.#late.delete(unit);
   }
 
   #count(operation: Operation, sign: 1 | -1): void {

@@ -78,6 +78,7 @@ export class Unit {
   readonly #options: UnitOptions;
   #resolve: ((outcomes: readonly PromiseSettledResult<Submitted>[]) => void) | undefined;
   readonly #ignoreAbort: (() => void) | undefined;
+  readonly #startedMs: number;
   #timer: unknown;
   #open: number;
 
@@ -86,6 +87,7 @@ export class Unit {
     assert(signal?.aborted !== true, "an operation is only started with a signal that is not aborted");
     this.#options = options;
     this.submitting = options.submitting;
+    this.#startedMs = timers.now();
     this.#open = operations.length;
     this.outcomes = operations.map(() => undefined);
     this.submissions = operations.map((operation, index) => new Submission(operation, this, index));
@@ -95,6 +97,12 @@ export class Unit {
     });
     if (timeoutMs !== Number.POSITIVE_INFINITY) this.#timer = timers.set(timeoutMs, () => this.#giveUp(timeoutError));
     this.#ignoreAbort = signal && onAbort(signal, () => this.#giveUp(() => signal.reason));
+  }
+
+  /** Returns whether most of the timeout has passed, and less is left than an answer takes. */
+  isTooLate(answerMs: number): boolean {
+    const { timers, timeoutMs } = this.#options;
+    return this.#startedMs + timeoutMs - timers.now() < Math.min(answerMs, timeoutMs / 2);
   }
 
   /** Records the outcome of one operation. Only its first outcome counts. */

@@ -5,18 +5,19 @@
  * messages go back to the engine, which counts them only from then on.
  */
 import {
+  isStateMessage,
   NarsesError,
   replicaId,
   type EngineConfig,
   type Logger,
   type ReplicaId,
   type Signer,
-  type Transport,
 } from "@narses/core";
 import { inSendingOrder, seal, type OutgoingEffect, type Unsealed, type VoteFrame } from "@narses/core/internal";
-import type { Codec, Input, ReplicaMessage } from "../base/port.ts";
+import type { Codec, Input, ReplicaMessage, ReplicaTransport } from "../base/port.ts";
 import { count, type Counters } from "../telemetry/counters.ts";
 import { ANSWER_BURST_BYTES, ANSWER_BYTES_PER_TICK } from "../limits.ts";
+import { Pacer, payloadOf } from "./pacer.ts";
 
 export interface Outbox {
   /** Sends the messages, merging votes into shared frames. Returns the replica's own messages as engine inputs. */
@@ -28,6 +29,10 @@ export interface Outbox {
   send(to: ReplicaId, message: ReplicaMessage): boolean;
   /** Transmits the queued messages now instead of after the turn. */
   flush(): void;
+  /** Call this when the connection to a peer changes, because whatever was on its way may be lost. */
+  forget(peer: ReplicaId): void;
+  /** Call this when a view begins, so that its primary is sent the waiting bundles at once. */
+  forgetBundles(): void;
   tick(): void;
 }
 
@@ -51,18 +56,21 @@ export interface OutboxOptions {
   readonly config: Pick<EngineConfig, "self" | "epoch" | "quorums" | "parameters">;
   readonly signer: Signer;
   readonly codec: Pick<Codec, "encodePeer">;
-  readonly transport: Pick<Transport, "send" | "flush">;
+  readonly transport: Pick<ReplicaTransport, "send" | "flush" | "peers">;
   readonly counters: Counters;
   readonly logger: Logger;
 }
 
 export function createOutbox(options: OutboxOptions): Outbox {
-  const messageSender = new MessageSender(options);
+  const pacer = new Pacer(options.transport, options.config.parameters);
+  const messageSender = new MessageSender(options, pacer);
   return {
     sendAll: (outgoing) =>
       inSendingOrder(outgoing, options.config.quorums.n).flatMap((effect) => messageSender.sendEffect(effect)),
     send: (to, message) => messageSender.answer(to, message),
     flush: () => options.transport.flush?.(),
+    forget: (peer) => pacer.forget(peer),
+    forgetBundles: () => pacer.forgetBundles(),
     tick: () => messageSender.tick(),
   };
 }
@@ -72,8 +80,10 @@ class MessageSender {
   readonly #others: readonly ReplicaId[];
   /** Each peer's remaining budget for answers, in bytes. It can be negative. A peer with no entry has a full budget. */
   readonly #answerBytes = new Map<ReplicaId, number>();
+  readonly #pacer: Pacer;
 
-  constructor(options: OutboxOptions) {
+  constructor(options: OutboxOptions, pacer: Pacer) {
+    this.#pacer = pacer;
     this.#options = options;
     const { self, quorums } = options.config;
     this.#others = Array.from({ length: quorums.n }, (_, id) => replicaId(id)).filter((id) => id !== self);
@@ -94,6 +104,12 @@ class MessageSender {
 
   /** Sends to one peer, within that peer's budget for answers. The peer asks again for anything that is dropped. */
   answer(to: ReplicaId, message: ReplicaMessage): boolean {
+    const payload = payloadOf(message);
+    if (payload !== undefined && this.#pacer.isOnItsWay(to, payload)) return true;
+    if (payload !== undefined && !this.#pacer.hasRoom(to, payload)) {
+      this.#options.counters.answersDropped++;
+      return false;
+    }
     if (!ANSWERS.has(message.type)) return this.send([to], message);
     const left = this.#answerBytes.get(to) ?? ANSWER_BURST_BYTES;
     if (left <= 0) {
@@ -107,6 +123,7 @@ class MessageSender {
   }
 
   tick(): void {
+    this.#pacer.tick();
     for (const [to, left] of this.#answerBytes) {
       if (left + ANSWER_BYTES_PER_TICK >= ANSWER_BURST_BYTES) this.#answerBytes.delete(to);
       else this.#answerBytes.set(to, left + ANSWER_BYTES_PER_TICK);
@@ -119,9 +136,12 @@ class MessageSender {
     const receivers = to.filter((replica) => replica !== config.self);
     if (receivers.length === 0) return true;
     const frame = codec.encodePeer(message);
+    const payload = payloadOf(message);
+    const isBulk = isStateMessage(message) || message.type === "decision" || message.type === "batch";
     let taken = true;
     for (const replica of receivers) {
-      if (transport.send(replica, frame)) {
+      if (transport.send(replica, frame, isBulk)) {
+        if (payload !== undefined) this.#pacer.sent(replica, payload);
         count(counters.sent, message.type);
         counters.bytesSent += frame.length;
       } else {

@@ -5,12 +5,13 @@ import { wholeMs, type Ticked } from "../base/ticker.ts";
 import { createFrozenCalls } from "../calls/frozen-calls.ts";
 import { createTimeAlarm, timeAheadMs } from "../diagnostics/agreed-time.ts";
 import { createBehindHints } from "../epochs/behind-hints.ts";
+import type { BusyTime } from "../loop/busy-time.ts";
 import type { Wired } from "./serving.ts";
 
 export type Inputs = TransportHandlers & Ticked;
 
 /** While the disk is full, only the pruner gets ticks, and the last connection event of each peer is held back. */
-export function createInputs(wired: Wired): Inputs {
+export function createInputs(wired: Wired, busyTime: BusyTime): Inputs {
   const { parts, loop, inbox, diskSpace, observer, access, control, hasEnded } = wired;
   const { transfer, donor, backfill, pruner } = wired.stateTransfer;
   const { clock, codec, cluster, onAhead } = parts;
@@ -41,7 +42,12 @@ export function createInputs(wired: Wired): Inputs {
       heldBack.clear();
       timeAlarm.check();
       observer.tick();
-      const tick = { type: "tick", wallMs: wholeMs(clock), monotonicMs: clock.monotonicMs() } as const;
+      const tick = {
+        type: "tick",
+        wallMs: wholeMs(clock),
+        monotonicMs: clock.monotonicMs(),
+        busyMs: busyTime.totalMs,
+      } as const;
       if (slept) loop.input({ ...tick, ticks: due });
       for (let i = 0; i < due; i++) {
         if (!slept) loop.input(tick);
@@ -56,6 +62,7 @@ export function createInputs(wired: Wired): Inputs {
     },
     onPeer(replica, connected) {
       for (const part of [observer, transfer, backfill, hints]) part.peer(replica, connected);
+      wired.outbox.forget(replica);
       const input: Input = { type: "peer", replica, connected };
       if (diskSpace.frozen) heldBack.set(replica, input);
       else loop.input(input);

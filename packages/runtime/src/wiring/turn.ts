@@ -57,6 +57,7 @@ export function turnOf(wired: Wired): () => void {
     onAmnesiaEnded: () => wired.supervisor?.amnesiaEnded(),
     onView(view) {
       wired.view.current = view;
+      outbox.forgetBundles();
     },
   });
 }

@@ -1,0 +1,73 @@
+/** Relays waiting bundles from a backup to the primary, which may not have them (PBFT §4.1). */
+import type { Bundle } from "@narses/core";
+import { isLarge, ticksOnLink } from "./link.ts";
+import { isLoaded } from "./load.ts";
+import type { Waiting } from "./records.ts";
+import { emit, isPrimary, primary, type Replica, slotsOpen } from "./state.ts";
+import { awaitProposal } from "./turnaround.ts";
+
+/**
+ * The most bundles relayed at once. The primary usually has them already, and they must not delay votes. While more
+ * than this many wait, only the oldest are relayed, with each STATUS, because extra copies do not help an overloaded
+ * cluster.
+ */
+const RELAYED_AT_ONCE_MAX = 16;
+/** Large bundles may use this share of a narrow uplink. The primary lacks one only if its client or a link failed. */
+const LARGE_SHARE = 0.25;
+/** The longest pause between two large bundles, in status intervals. It must end well before the request timeout. */
+const LARGE_PAUSE_INTERVALS_MAX = 4;
+
+const hasShareLeft = (r: Replica): boolean => r.watch.largeRelayTick < r.tick + r.config.parameters.statusIntervalTicks;
+
+/**
+ * Relays a bundle that has just arrived. A large one has gone to the primary too, so it is relayed at once only to
+ * time a primary that seems slow.
+ */
+export function relayNew(r: Replica, waiting: Waiting): void {
+  if (!r.active || isPrimary(r) || r.waiting.size > RELAYED_AT_ONCE_MAX) return;
+  const isTimed = r.watch.turnaround.seemsSlow && !isLoaded(r) && hasShareLeft(r);
+  if (!isLarge(r, waiting.bundle) || isTimed) relay(r, waiting);
+}
+
+/**
+ * Relays the oldest waiting bundles to the primary. It runs on entering a view, on reconnection, and with each STATUS
+ * for the bundles that have waited `waitedTicksMin`. The runtime drops the copies that are still on their way.
+ */
+export function relayOldest(r: Replica, waitedTicksMin = 0): void {
+  if (!r.active || isPrimary(r)) return;
+  const { statusIntervalTicks, requestTimeoutTicks } = r.config.parameters;
+  // Under load, a bundle most likely waits in the primary's queue.
+  const isQueued = isLoaded(r) && r.watch.progressed;
+  const largeWaitTicks = isQueued ? requestTimeoutTicks / 2 : statusIntervalTicks;
+  let relayed = 0;
+  for (const waiting of r.waiting.values()) {
+    const waited = r.tick - waiting.sinceTick;
+    if (relayed++ >= RELAYED_AT_ONCE_MAX || waited < waitedTicksMin) return;
+    if (!isLarge(r, waiting.bundle) || (waited >= largeWaitTicks && hasShareLeft(r))) relay(r, waiting);
+  }
+}
+
+function relay(r: Replica, waiting: Waiting): void {
+  const { bundle } = waiting;
+  if (isProposed(r, bundle)) return;
+  if (waiting.relayedTick === undefined) awaitProposal(r, bundle);
+  waiting.relayedTick ??= r.tick;
+  if (isLarge(r, bundle)) {
+    r.watch.largeRelayTick = Math.min(
+      Math.max(r.watch.largeRelayTick, r.tick) + ticksOnLink(bundle.bytes.length) / LARGE_SHARE,
+      r.tick + LARGE_PAUSE_INTERVALS_MAX * r.config.parameters.statusIntervalTicks,
+    );
+  }
+  emit(r, { type: "send", to: primary(r), message: { type: "forward", bundle } });
+}
+
+/** Returns whether a proposal of this view carries or names the bundle, which shows that the primary has it. */
+function isProposed(r: Replica, { digest }: Bundle): boolean {
+  for (const { proposal, payloads, announced, committed } of slotsOpen(r)) {
+    if (proposal?.view === r.view) {
+      if (payloads.get(proposal.digest)?.bundles.some((bundle) => bundle.digest === digest) === true) return true;
+    } else if (committed === undefined && announced?.signed.body.view === r.view && announced.bundles.has(digest))
+      return true;
+  }
+  return false;
+}

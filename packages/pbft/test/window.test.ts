@@ -1,0 +1,70 @@
+/** Tests how much a primary keeps in flight, and whose bundles it picks. */
+import { expect, test } from "vitest";
+import { type Batch, type Bundle, mintVerified } from "@narses/core";
+import { parametersOf } from "@narses/core/internal";
+import { bench, bundle, configOf, WALL_MS } from "./helpers.ts";
+import { decisionOf, only, upTo } from "./support/steps.ts";
+
+/** Returns a primary whose slots finish one after another, each no earlier than `delayMs` after its proposal. */
+function primary(costMs: (bundle: Bundle) => number, delayMs = 0) {
+  const b = bench(configOf(0, 4, parametersOf("current")));
+  const slots: { batch: Batch; atMs: number }[] = [];
+  let nowMs = 0;
+  let executed = 0;
+  function note(effects: ReturnType<typeof b.step>): void {
+    for (const { batch } of only("pre-prepare", effects)) slots.push({ batch: batch as Batch, atMs: nowMs });
+  }
+  return {
+    slots,
+    submit(bundles: readonly Bundle[]): void {
+      for (const one of bundles)
+        note(b.step({ type: "request", bundle: mintVerified(one), more: one !== bundles.at(-1) }));
+    },
+    /** Executes the next slot, and returns how long it was in flight. */
+    finish(): number {
+      const { batch, atMs } = slots[executed++] as (typeof slots)[number];
+      nowMs = Math.max(
+        atMs + delayMs,
+        batch.bundles.reduce((ms, one) => ms + costMs(one), nowMs),
+      );
+      note(b.step({ type: "tick", wallMs: WALL_MS, monotonicMs: nowMs }));
+      note(b.from(1, decisionOf(executed, batch)));
+      note(b.executed(executed));
+      return nowMs - atMs;
+    },
+  };
+}
+
+const many = (count: number, operations: number, bytes: number) =>
+  upTo(count).map((i) => bundle(`${i}`, operations, bytes));
+
+test.each([
+  ["a narrow link", many(1_000, 1, 6_000), 7],
+  ["a very narrow link", many(1_000, 1, 6_000), 20],
+  ["slow execution", many(400, 256, 30_000), 25],
+])("with %s, a slot soon takes about half a request timeout, however long the queue is", (_what, bundles, costMs) => {
+  const p = primary(() => costMs);
+  p.submit(bundles);
+  const times = upTo(30)
+    .map(() => p.finish())
+    .slice(-10);
+  expect(Math.max(...times)).toBeLessThan(650);
+  expect(Math.min(...times)).toBeGreaterThan(250);
+});
+
+test.each([10, 1_500])("batches grow to their full size if every slot takes %i ms, whatever it carries", (delayMs) => {
+  const p = primary(() => 0, delayMs);
+  p.submit(many(4_000, 1, 6_000));
+  for (let i = 0; i < 100 && p.slots.at(-1)?.batch.bundles.length !== 174; i++) p.finish();
+  expect(p.slots.at(-1)?.batch.bundles).toHaveLength(174);
+});
+
+test("light clients pass the queue with an eighth of the batch, and the oldest bundle still leads", () => {
+  const p = primary(() => 1);
+  const heavy = many(32, 250, 30_000);
+  const light = upTo(30).map((i) => bundle(`light ${i}`, 12));
+  const second = { ...bundle("second"), client: (heavy[20] as Bundle).client };
+  p.submit([...heavy, second, ...light]);
+  const expected = [...heavy.slice(0, 1), ...light.slice(0, 20), ...heavy.slice(1, 7)];
+  expect(p.slots[0]?.batch.bundles.map(({ digest }) => digest)).toEqual(expected.map(({ digest }) => digest));
+});
