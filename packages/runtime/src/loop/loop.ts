@@ -188,7 +188,7 @@ function perform(options: TurnOptions, effects: readonly Effect[]): readonly Out
         break;
       case "view-left":
         options.counters.viewChanges++;
-        logger.warn(
+        logger[effect.code === "ROTATION" ? "info" : "warn"](
           { view: effect.view, cause: effect.code, reason: effect.reason },
           viewLines.left(effect.view, effect.reason),
         );
