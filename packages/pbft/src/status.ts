@@ -36,8 +36,8 @@ export function statusTick(r: Replica): void {
 }
 
 /** The votes of nearby replicas can overtake a proposal, so that a slot is decided before its payload has arrived. */
-const mayBeOnItsWay = (r: Replica, { committed, refused, decidedTick = -Infinity }: Slot): boolean =>
-  committed?.view === r.view && refused === undefined && r.tick - decidedTick < travelTicks(r);
+const mayBeOnItsWay = (r: Replica, { committed, proposal, refused, decidedTick = -Infinity }: Slot): boolean =>
+  committed?.view === r.view && (proposal ?? refused) === undefined && r.tick - decidedTick < travelTicks(r);
 
 function missingPayloads(slot: Slot): readonly Digest[] {
   const wanted = new Set<Digest>();
