@@ -3,6 +3,17 @@
 /** The most bundles that a follower forwards to the leader in one step. The rest follow in later steps. */
 export const RELAYED_AT_ONCE_MAX = 64;
 /**
+ * The bytes of forwarded bundles that may be on their way to the leader. Further bundles wait until these are executed
+ * or overdue, because the follower's acknowledgements queue behind them.
+ */
+export const RELAYED_BYTES_MAX: number = 64 << 10;
+/**
+ * The bounds on the bytes of entries in flight to one follower. The window begins at the minimum and follows the speed
+ * of the link. Further entries wait for an answer.
+ */
+export const IN_FLIGHT_BYTES_MIN: number = 64 << 10;
+export const IN_FLIGHT_BYTES_MAX: number = 8 << 20;
+/**
  * The most linearizable reads that may wait for a heartbeat to be answered. Further reads are refused and must be
  * retried.
  */

@@ -1,10 +1,15 @@
 /** Queues client requests. A leader proposes them in batches, and a follower forwards them to the leader. */
 import type { Batch, Bundle, Digest, EngineConfig, SeqNum, View } from "@narses/core";
-import { RELAYED_AT_ONCE_MAX } from "./limits.ts";
+import { RELAYED_AT_ONCE_MAX, RELAYED_BYTES_MAX } from "./limits.ts";
 
 export interface Waiting {
   readonly bundle: Bundle;
   readonly sinceTick: number;
+}
+
+interface Forwarded {
+  readonly waiting: Waiting;
+  readonly tick: number;
 }
 
 /**
@@ -14,6 +19,8 @@ export interface Queue {
   view: View | undefined;
   readonly bundles: Map<Digest, Waiting>;
   operations: number;
+  /** The unexecuted bundles that a follower has forwarded, oldest first, each with the tick at which it left. */
+  forwarded?: Map<Digest, Forwarded>;
 }
 
 export const newQueue = (): Queue => ({ view: undefined, bundles: new Map(), operations: 0 });
@@ -47,6 +54,8 @@ export interface Slots {
   /** The last slot in the log. `stable` is the slot of the last checkpoint. */
   readonly last: SeqNum;
   readonly stable: SeqNum;
+  /** Returns the size of a batch that the leader's links carry in time. */
+  batchBytes?(): number;
   propose(bundles: readonly Bundle[]): void;
 }
 
@@ -65,6 +74,7 @@ export function onRequest(r: Requests, bundle: Bundle, more = false): void {
 /** Removes a bundle that was executed, or that has nothing left to execute. */
 export function forget(r: Requests, digest: Digest): void {
   r.waiting.delete(digest);
+  r.queue.forwarded?.delete(digest);
   dequeue(r, digest);
 }
 
@@ -83,9 +93,12 @@ function dequeue({ queue }: Requests, digest: Digest): void {
 export function requestTick(r: Requests): void {
   // This is set only on ticks, so work that is always due costs at most one slot per tick.
   r.isDue = r.dueMs !== undefined && r.wallMs >= r.dueMs;
-  // A forwarded bundle may be lost before it reaches any log, so a follower forwards everything again after each
-  // request timeout.
-  if (r.role !== "leader" && r.tick % r.config.parameters.requestTimeoutTicks === 0) r.queue.view = undefined;
+  // A forwarded bundle may be lost before it reaches any log. It queues again at the end, so that it blocks no other.
+  for (const [digest, { waiting, tick }] of r.queue.forwarded ?? []) {
+    if (r.tick - tick < r.config.parameters.requestTimeoutTicks) break;
+    r.queue.forwarded?.delete(digest);
+    enqueue(r, waiting);
+  }
 }
 
 /**
@@ -96,6 +109,7 @@ export function startQueue(r: Requests, view: View, open: Open): void {
   if (r.queue.view === view) return;
   r.queue.view = view;
   r.queue.bundles.clear();
+  r.queue.forwarded?.clear();
   r.queue.operations = 0;
   const held = new Map(open.flatMap(({ batch }) => (batch?.bundles ?? []).map((bundle) => [bundle.digest, bundle])));
   for (const [digest, bundle] of held) if (!r.waiting.has(digest)) r.waiting.set(digest, { bundle, sinceTick: r.tick });
@@ -104,8 +118,18 @@ export function startQueue(r: Requests, view: View, open: Open): void {
 
 /** Dequeues and returns the bundles that a follower forwards to the leader in this step. */
 export function handedOn(r: Requests): readonly Bundle[] {
-  const bundles = [...r.queue.bundles.values()].slice(0, RELAYED_AT_ONCE_MAX).map(({ bundle }) => bundle);
-  for (const { digest } of bundles) dequeue(r, digest);
+  if (r.queue.bundles.size === 0) return [];
+  const forwarded = (r.queue.forwarded ??= new Map<Digest, Forwarded>());
+  let bytes = 0;
+  for (const { waiting } of forwarded.values()) bytes += waiting.bundle.bytes.length;
+  const bundles: Bundle[] = [];
+  for (const [digest, waiting] of r.queue.bundles) {
+    if (bundles.length === RELAYED_AT_ONCE_MAX || bytes >= RELAYED_BYTES_MAX) break;
+    dequeue(r, digest);
+    forwarded.set(digest, { waiting, tick: r.tick });
+    bundles.push(waiting.bundle);
+    bytes += waiting.bundle.bytes.length;
+  }
   return bundles;
 }
 
@@ -116,7 +140,7 @@ export function handedOn(r: Requests): readonly Bundle[] {
 export function considerRequests(r: Requests, slots: Slots): void {
   if (r.more) return;
   while (r.queue.bundles.size > 0 && hasRoom(r, slots) && isWorthIt(r, slots.open())) {
-    const bundles = pick(r);
+    const bundles = pick(r, slots.batchBytes?.() ?? Infinity);
     for (const { digest } of bundles) dequeue(r, digest);
     slots.propose(bundles);
   }
@@ -145,7 +169,7 @@ function isWorthIt(r: Requests, open: Open): boolean {
 }
 
 /** Picks the oldest bundles, up to the size limits of a batch. */
-function pick(r: Requests): readonly Bundle[] {
+function pick(r: Requests, linkBytes: number): readonly Bundle[] {
   const { batchBytesMax, batchOperationsMax } = r.config.parameters;
   const picked: Bundle[] = [];
   let bytes = 0;
@@ -153,7 +177,7 @@ function pick(r: Requests): readonly Bundle[] {
   for (const { bundle } of r.queue.bundles.values()) {
     bytes += bundle.bytes.length;
     operations += bundle.operationCount;
-    if (picked.length > 0 && (bytes > batchBytesMax || operations > batchOperationsMax)) break;
+    if (picked.length > 0 && (bytes > Math.min(batchBytesMax, linkBytes) || operations > batchOperationsMax)) break;
     picked.push(bundle);
   }
   return picked;

@@ -69,7 +69,7 @@ export function toolsOf(): EngineTools {
       epoch: e,
       timestampMs,
       bundles,
-      bytes: new Uint8Array(100 * bundles.length),
+      bytes: new Uint8Array(bundles.reduce((sum, { bytes }) => sum + bytes.length, 0)),
     }),
   };
 }

@@ -4,9 +4,10 @@
  * a follower that lacks that slot reports a mismatch.
  */
 import type { ReplicaId, SeqNum } from "@narses/core";
-import { APPEND_BYTES_MAX, seqNum } from "@narses/core";
+import { seqNum } from "@narses/core";
 import { beginHeartbeat, heartbeatTicks } from "@narses/crash";
-import { APPENDS_IN_FLIGHT_MAX, IN_FLIGHT_BYTES_MAX } from "./limits.ts";
+import { hasRoom, messageBytes, noteAcknowledged, noteSent } from "@narses/crash/internal";
+import { APPENDS_IN_FLIGHT_MAX } from "./limits.ts";
 import { entryAt, lastOf, lastWithin, next, termAt } from "./log.ts";
 import type { Appended, Entry, Mismatch, Point } from "./messages.ts";
 import { isDecided, votersWho } from "./quorum.ts";
@@ -53,7 +54,7 @@ export function onAppended(r: Replica, from: ReplicaId, answer: Appended): void 
   if (peer === undefined || answer.match < peer.match) return;
   peer.match = answer.match;
   peer.fetching = answer.fetching;
-  peer.inFlight = peer.inFlight.filter(({ seq }) => seq > peer.match);
+  noteAcknowledged(r, peer, (seq) => seq <= peer.match);
   if (peer.flow === "probe" || peer.next <= peer.match) peer.next = next(peer.match);
   peer.flow = "stream";
 }
@@ -98,28 +99,32 @@ function replicateTo(r: Replica, to: ReplicaId, peer: Peer): void {
     });
   if (isBehind) return;
   let sent = false;
-  while (peer.next <= lastOf(r.log).seq && (peer.flow === "probe" ? !peer.asked : hasRoom(peer))) {
-    const { entries, bytes } = entriesFrom(r, peer.next);
+  while (
+    peer.next <= lastOf(r.log).seq &&
+    (peer.flow === "probe" ? !peer.asked : hasRoom(peer, APPENDS_IN_FLIGHT_MAX))
+  ) {
+    const { entries, bytes } = entriesFrom(r, peer.next, messageBytes(peer));
     append(r, to, peer.next, entries);
     sent = true;
     if (peer.flow === "probe") peer.asked = true;
     else {
       peer.next = seqNum(peer.next + entries.length);
-      peer.inFlight.push({ seq: seqNum(peer.next - 1), bytes });
+      noteSent(r, peer, seqNum(peer.next - 1), bytes);
     }
   }
   if (r.beat && !sent) append(r, to, peer.next, []);
 }
 
-const hasRoom = ({ inFlight }: Peer): boolean =>
-  inFlight.length < APPENDS_IN_FLIGHT_MAX && inFlight.reduce((sum, { bytes }) => sum + bytes, 0) < IN_FLIGHT_BYTES_MAX;
-
-function entriesFrom(r: Replica, first: SeqNum): { readonly entries: readonly Entry[]; readonly bytes: number } {
+function entriesFrom(
+  r: Replica,
+  first: SeqNum,
+  bytesMax: number,
+): { readonly entries: readonly Entry[]; readonly bytes: number } {
   const entries: Entry[] = [];
   let bytes = 0;
   for (let entry = entryAt(r.log, first); entry !== undefined; entry = entryAt(r.log, entry.seq + 1)) {
     const size = ENTRY_BYTES + (entry.batch?.bytes.length ?? 0);
-    if (entries.length > 0 && bytes + size > APPEND_BYTES_MAX) break;
+    if (entries.length > 0 && bytes + size > bytesMax) break;
     entries.push(entry);
     bytes += size;
   }

@@ -2,5 +2,3 @@
 
 /** The most appends in flight to one follower. Further entries wait for an answer. */
 export const APPENDS_IN_FLIGHT_MAX = 64;
-/** The most bytes of entries in flight to one follower. Further entries wait for an answer. */
-export const IN_FLIGHT_BYTES_MAX: number = 8 << 20;

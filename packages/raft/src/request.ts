@@ -1,6 +1,7 @@
 /** Forwards waiting requests to the leader or, at the leader, appends them to the log. It runs in every step. */
 import type { Bundle } from "@narses/core";
 import { considerRequests, handedOn, startQueue } from "@narses/crash";
+import { batchBytes } from "@narses/crash/internal";
 import { lastOf, next } from "./log.ts";
 import type { Entry } from "./messages.ts";
 import { latest, post, type Replica } from "./state.ts";
@@ -25,6 +26,7 @@ function propose(r: Replica): void {
       return lastOf(r.log).seq;
     },
     stable: latest(r).seq,
+    batchBytes: () => batchBytes(r.peers.values(), r.config.quorums.strong),
     propose: (bundles) => void add(r, bundles),
   });
 }

@@ -5,6 +5,7 @@
 import type { Effect, ReplicaId, SeqNum, View } from "@narses/core";
 import { seqNum } from "@narses/core";
 import type { CrashPeer, CrashReplica } from "@narses/crash";
+import { newWindow, type SendWindow } from "@narses/crash/internal";
 import type { Log } from "./log.ts";
 import type { Append, Entry, Point, Raft, RaftMessage, Refusal, Reminder, Target } from "./messages.ts";
 
@@ -12,15 +13,13 @@ import type { Append, Entry, Point, Raft, RaftMessage, Refusal, Reminder, Target
  * What a leader has learned about another replica. The peer's log is durable and matches the leader's up to `match`,
  * which only rises unless the peer loses data.
  */
-export interface Peer extends CrashPeer {
+export interface Peer extends CrashPeer, SendWindow {
   /** The first slot that the next append carries. Invariant: > match. */
   next: SeqNum;
   /** `probe` sends one append at a time until one matches. `stream` sends as many as the window holds. */
   flow: "probe" | "stream";
   /** Whether a probe is in flight. */
   asked: boolean;
-  /** While streaming, the last slot and the size in bytes of each append in flight, in ascending order. */
-  inFlight: { readonly seq: SeqNum; readonly bytes: number }[];
   /**
    * The last heartbeat round begun when the peer reported that it is no voter. Answers to later rounds were sent after
    * that report.
@@ -34,7 +33,7 @@ export const initialProgress = (next: SeqNum, heardTick: number): Omit<Peer, "co
   next,
   flow: "probe",
   asked: false,
-  inFlight: [],
+  ...newWindow(),
   heardTick,
   round: 0,
   fetching: false,

@@ -10,7 +10,7 @@ export const engineWith = mutantsOf<typeof createEngine>("raft");
  * delayed or decided separately.
  */
 export const SMALL_APPENDS: readonly Edit[] = [
-  { file: "flow.ts", find: "bytes + size > APPEND_BYTES_MAX", replace: "bytes + size > 1" },
+  { file: "flow.ts", find: "bytes + size > bytesMax", replace: "bytes + size > 1" },
   { file: "limits.ts", find: "APPENDS_IN_FLIGHT_MAX = 64", replace: "APPENDS_IN_FLIGHT_MAX = 2" },
 ];
 

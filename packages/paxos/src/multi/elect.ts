@@ -16,6 +16,7 @@ import {
   type View,
 } from "@narses/core";
 import { hearsLeader } from "@narses/crash";
+import { PROMISE_BYTES_MAX } from "../limits.ts";
 import { ballotAbove } from "../proposer.ts";
 import { offerAsCandidate } from "./checkpoint.ts";
 import { next, part, put, votesAfter } from "./log.ts";
@@ -77,7 +78,7 @@ export function onPrepare(r: Replica, from: ReplicaId, { type: _, ...to }: Prepa
   if (ballot > r.promised) enterBallot(r, ballot, `replica ${from} stands for election`);
   r.timerTick = r.tick;
   r.electingTick = r.tick;
-  const { taken, more } = part(votesAfter(r.log, after));
+  const { taken, more } = part(votesAfter(r.log, after), PROMISE_BYTES_MAX);
   post(r, from, answer(taken, more));
 }
 

@@ -5,7 +5,8 @@
  */
 import { type Accepted, type PaxosMessage, type PaxosVote, type Proposal, type ReplicaId, seqNum } from "@narses/core";
 import { beginHeartbeat, heartbeatTicks } from "@narses/crash";
-import { IN_FLIGHT_BYTES_MAX, PROPOSALS_IN_FLIGHT_MAX } from "../limits.ts";
+import { hasRoom, messageBytes, noteAcknowledged, noteSent } from "@narses/crash/internal";
+import { MARKS_MAX, PROPOSALS_IN_FLIGHT_MAX } from "../limits.ts";
 import { next, part, votesAfter } from "./log.ts";
 import { isDecided, votersWho } from "./quorum.ts";
 import { noteBallot, stepDown } from "./role.ts";
@@ -32,7 +33,7 @@ export function onAccepted(r: Replica, from: ReplicaId, answer: Accepted): void 
   // Votes that were counted stay counted even if the peer has since forgotten them. Such a peer is no voter until it
   // has voted for this leader's proposals again.
   if (answer.voter) count(peer, answer);
-  advanceNext(peer, answer);
+  advanceNext(r, peer, answer);
 }
 
 function count(peer: Peer, { match, beyond, round }: Accepted): void {
@@ -44,12 +45,13 @@ function count(peer: Peer, { match, beyond, round }: Accepted): void {
  * Updates what to send to the peer. Slots that it holds are skipped, and slots that were sent but are missing are sent
  * again.
  */
-function advanceNext(peer: Peer, { match, beyond, round }: Accepted): void {
-  peer.inFlight = peer.inFlight.filter(({ seq }) => seq > match && !beyond.includes(seq));
+function advanceNext(r: Replica, peer: Peer, { match, beyond, round }: Accepted): void {
+  noteAcknowledged(r, peer, (seq) => seq <= match || beyond.includes(seq));
   if (peer.next <= match) peer.next = next(match);
-  if (peer.mark === undefined || round < peer.mark.round) return;
-  if (next(match) < peer.mark.next) Object.assign(peer, { next: next(match), inFlight: [] });
-  peer.mark = undefined;
+  const mark = peer.marks.findLast((sent) => sent.round <= round);
+  if (mark === undefined) return;
+  peer.marks = peer.marks.filter((sent) => sent.round > round);
+  if (next(match) < mark.next) Object.assign(peer, { next: next(match), inFlight: [], marks: [] });
 }
 
 /** Sends each other replica the proposals, heartbeat or state offer that is due. */
@@ -60,18 +62,19 @@ export function replicate(r: Replica): void {
 
 function replicateTo(r: Replica, to: ReplicaId, peer: Peer): void {
   const { log, beat, round, promised: ballot } = r;
-  if (beat) peer.mark = { round, next: peer.next };
+  // A distant peer answers a heartbeat only after the next ones have left.
+  if (beat) peer.marks = [...peer.marks, { round, next: peer.next }].slice(-MARKS_MAX);
   const isBehind = peer.next <= log.base;
   peer.catchingUp ||= isBehind || peer.fetching;
   const target = r.checkpoints.at(-1);
   if (beat && target !== undefined && (isBehind || peer.fetching))
     emit(r, { type: "send", to, message: { type: "offer", ballot, round, base: log.base, target } });
   let sent = isBehind && target !== undefined;
-  while (!isBehind && peer.next <= log.last && hasRoom(peer)) {
-    const { taken, bytes } = part(votesAfter(log, seqNum(peer.next - 1)));
+  while (!isBehind && peer.next <= log.last && hasRoom(peer, PROPOSALS_IN_FLIGHT_MAX)) {
+    const { taken, bytes } = part(votesAfter(log, seqNum(peer.next - 1)), messageBytes(peer));
     const { seq } = taken.at(-1) as PaxosVote;
     peer.next = next(seq);
-    peer.inFlight = [...peer.inFlight, { seq, bytes }];
+    noteSent(r, peer, seq, bytes);
     emit(r, {
       type: "send",
       to,
@@ -89,7 +92,3 @@ const acceptOf = (
   { promised: ballot, round, commit: decided }: Replica,
   proposals: readonly Proposal[],
 ): PaxosMessage => ({ type: "accept", ballot, round, decided, proposals });
-
-const hasRoom = ({ inFlight }: Peer): boolean =>
-  inFlight.length < PROPOSALS_IN_FLIGHT_MAX &&
-  inFlight.reduce((sum, { bytes }) => sum + bytes, 0) < IN_FLIGHT_BYTES_MAX;

@@ -2,7 +2,7 @@
  * An acceptor's votes by slot, after a base that stands for everything before them. The log may have gaps, because each
  * slot is voted on separately.
  */
-import { APPEND_BYTES_MAX, type Proposal, type SeqNum, seqNum, type PaxosVote } from "@narses/core";
+import { type Proposal, type SeqNum, seqNum, type PaxosVote } from "@narses/core";
 
 export interface Log {
   base: SeqNum;
@@ -41,12 +41,13 @@ export const bytesOf = ({ batch }: Proposal): number => SLOT_BYTES + (batch?.byt
 /** Takes as many leading slots as fit into one message, and at least one. */
 export function part<T extends Proposal>(
   slots: Iterable<T>,
+  bytesMax: number,
 ): { readonly taken: readonly T[]; readonly bytes: number; readonly more: boolean } {
   const taken: T[] = [];
   let bytes = 0;
   for (const slot of slots) {
     const size = bytesOf(slot);
-    if (taken.length > 0 && bytes + size > APPEND_BYTES_MAX) return { taken, bytes, more: true };
+    if (taken.length > 0 && bytes + size > bytesMax) return { taken, bytes, more: true };
     taken.push(slot);
     bytes += size;
   }

@@ -1,6 +1,7 @@
 /** Forwards waiting requests to the leader or, at the leader, proposes them. It runs in every step. */
 import type { Batch } from "@narses/core";
 import { considerRequests, handedOn, startQueue } from "@narses/crash";
+import { batchBytes } from "@narses/crash/internal";
 import { next, put, votesAfter } from "./log.ts";
 import { post, type Replica, stableSeq } from "./state.ts";
 
@@ -15,6 +16,7 @@ export function routeRequests(r: Replica): void {
         return r.log.last;
       },
       stable: stableSeq(r),
+      batchBytes: () => batchBytes(r.peers.values(), r.sizes.decision),
       propose: (bundles) => propose(r, r.tools.makeBatch(r.config.epoch, r.wallMs, bundles)),
     });
 }

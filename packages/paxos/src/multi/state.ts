@@ -18,6 +18,7 @@ import {
   type View,
 } from "@narses/core";
 import type { CrashPeer, CrashReplica } from "@narses/crash";
+import { newWindow, type SendWindow } from "@narses/crash/internal";
 import type { Log } from "./log.ts";
 
 /** The sizes of the two quorums. */
@@ -29,7 +30,7 @@ export interface Sizes {
 }
 
 /** What a leader has learned about another replica since it became leader. */
-export interface Peer extends CrashPeer {
+export interface Peer extends CrashPeer, SendWindow {
   /**
    * The peer has voted for the proposal, or knows the decision, in every slot up to `match` and in the slots in
    * `beyond`. Only answers that it gave as a voter are recorded here.
@@ -37,13 +38,11 @@ export interface Peer extends CrashPeer {
   beyond: ReadonlySet<SeqNum>;
   /** The first slot that has not been sent to the peer, or that must be sent again. */
   next: SeqNum;
-  /** The last slot and the size in bytes of each message of proposals in flight, in ascending order. */
-  inFlight: readonly { readonly seq: SeqNum; readonly bytes: number }[];
   /**
-   * The last heartbeat round, and the value of `next` when it began. If the peer answers that round and lacks an
-   * earlier slot, the slot was lost and must be sent again.
+   * The heartbeat rounds that the peer has yet to answer, each with the value of `next` when it began. If the peer
+   * answers such a round and lacks an earlier slot, the slot was lost and must be sent again.
    */
-  mark: { readonly round: number; readonly next: SeqNum } | undefined;
+  marks: readonly { readonly round: number; readonly next: SeqNum }[];
 }
 
 /** Returns what a new leader assumes about another replica until that replica answers. */
@@ -51,8 +50,8 @@ export const initialProgress = (next: SeqNum, heardTick: number): Omit<Peer, "co
   match: seqNum(0),
   beyond: new Set(),
   next,
-  inFlight: [],
-  mark: undefined,
+  ...newWindow(),
+  marks: [],
   heardTick,
   round: 0,
   fetching: false,

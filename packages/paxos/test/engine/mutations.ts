@@ -13,7 +13,7 @@ export const engineWith = mutantsOf<typeof createEngine>("paxos");
  * delayed or decided separately.
  */
 export const SMALL_MESSAGES: readonly Edit[] = [
-  { file: "multi/log.ts", find: "bytes + size > APPEND_BYTES_MAX", replace: "bytes + size > 1" },
+  { file: "multi/log.ts", find: "bytes + size > bytesMax", replace: "bytes + size > 1" },
   { file: "limits.ts", find: "PROPOSALS_IN_FLIGHT_MAX = 64", replace: "PROPOSALS_IN_FLIGHT_MAX = 3" },
 ];
 
@@ -153,7 +153,7 @@ export const MUTATIONS: readonly Mutation[] = [
   one(
     "a lost proposal is not repeated",
     "multi/lead.ts",
-    "if (next(match) < peer.mark.next) Object.assign(peer, { next: next(match), inFlight: [] });",
+    "if (next(match) < mark.next) Object.assign(peer, { next: next(match), inFlight: [], marks: [] });",
     "",
   ),
   // ── a lost disk ──
