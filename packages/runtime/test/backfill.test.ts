@@ -10,6 +10,7 @@ import {
   BACKFILL_BLOCKS_PER_TICK,
   BACKFILL_REST_TICKS_MAX,
   BACKFILL_TIMEOUT_TICKS,
+  BACKFILL_TIMEOUT_TICKS_MAX,
   BACKFILL_WINDOW,
 } from "../src/limits.ts";
 import { createBackfill, type Backfill } from "../src/transfer/backfill.ts";
@@ -170,13 +171,64 @@ describe("the pace of backfill", () => {
     for (let i = 0; i < 5; i++) await tick();
     expect(sent).toEqual([]);
     pause(false);
-    for (let i = 0; i < 5; i++) await tick();
+    // All blocks but the highest arrive, so none can be stored yet.
+    for (let i = 0; i < 6; i++) {
+      const answered = Math.max(1, sent.length);
+      await tick();
+      for (const { to, seq } of sent.slice(answered)) backfill.message(replicaId(to), part(seq));
+    }
     expect(sent.map(({ seq }) => seq)).toEqual(Array.from({ length: BACKFILL_WINDOW }, (_, i) => 100 - i));
     expect(new Set(sent.map(({ to }) => to))).toEqual(new Set([0, 1, 2]));
-    for (const { to, seq } of [...sent]) backfill.message(replicaId(to), part(seq));
+    for (const { to, seq } of sent.slice(0, 1)) backfill.message(replicaId(to), part(seq));
     await tick();
     expect(store.gaps).toEqual([{ first: 1, last: 100 - BACKFILL_BLOCKS_PER_TICK }]);
     expect(counters.blocksFilled).toBe(BACKFILL_BLOCKS_PER_TICK);
+  });
+
+  /** Fetches 60 blocks from distant donors, whose uplinks need `ticksOf` for each block. */
+  async function fetchFrom(ticksOf: (donor: number) => number) {
+    const { store, backfill, sent, tick, part } = await rig(60);
+    const roundTripTicks = 23;
+    const freeTicks = [0, 0, 0];
+    const answers: { to: number; seq: number; askedTick: number; dueTick: number }[] = [];
+    for (let now = 0; now < 20_000 && store.gaps.length > 0; now++) {
+      await tick();
+      for (const { to, seq } of sent.splice(0)) {
+        const sentTick = Math.max(now, freeTicks[to] ?? 0) + ticksOf(to);
+        freeTicks[to] = sentTick;
+        answers.push({ to, seq, askedTick: now, dueTick: sentTick + roundTripTicks });
+      }
+      for (const { to, seq, dueTick } of answers) if (dueTick === now) backfill.message(replicaId(to), part(seq));
+    }
+    expect(store.gaps).toEqual([]);
+    return answers;
+  }
+
+  test("blocks of 1 MB are fetched once at 20 Mbit/s, and at most two wait in an uplink", async () => {
+    const answers = await fetchFrom(() => 40);
+    expect(answers).toHaveLength(60);
+    expect(Math.max(...answers.map(({ askedTick, dueTick }) => dueTick - askedTick))).toBeLessThan(3 * 40);
+  });
+
+  test("blocks of 1 MB arrive at 2 Mbit/s, although each takes longer than the first timeout", async () => {
+    expect((await fetchFrom(() => 400)).length).toBeLessThan(75);
+  });
+
+  test("one donor cannot earn a longer timeout", async () => {
+    const answers = await fetchFrom((donor) => (donor === 0 ? Infinity : 40));
+    const waits = answers
+      .filter(({ to }) => to === 0)
+      .map(({ seq, askedTick }) => (answers.findLast((again) => again.seq === seq)?.askedTick ?? 0) - askedTick);
+    expect(waits.length).toBeGreaterThan(2);
+    expect(Math.max(...waits)).toBeLessThan(2 * BACKFILL_TIMEOUT_TICKS);
+  });
+
+  test("a donor cannot hold a block back by sending it byte by byte", async () => {
+    const { backfill, sent, tick, part } = await rig(1);
+    while (sent.length === 0) await tick();
+    backfill.message(replicaId(0), { ...part(1), size: 1_000 });
+    await tick();
+    expect(sent.map(({ to }) => to === 0)).toEqual([true, false]);
   });
 
   test("one round of requests is enough to learn that no donor has the blocks", async () => {
@@ -207,7 +259,7 @@ describe("the pace of backfill", () => {
       const pauses = times.slice(1).map((at, i) => at - (times[i] ?? 0));
       expect(pauses.length).toBeGreaterThan(4);
       expect(pauses.at(-1)).toBeGreaterThanOrEqual(BACKFILL_REST_TICKS_MAX);
-      expect(pauses.at(-1)).toBeLessThan(BACKFILL_REST_TICKS_MAX + 2 * BACKFILL_TIMEOUT_TICKS);
+      expect(pauses.at(-1)).toBeLessThan(BACKFILL_REST_TICKS_MAX + 2 * BACKFILL_TIMEOUT_TICKS_MAX);
     }
   });
 });

@@ -13,7 +13,7 @@ import { hasher } from "@narses/crypto";
 import { memoryStateStore, type StateCheckpoint, type StateStaging } from "@narses/storage";
 import { blockHash } from "@narses/wire";
 import { expect, test } from "vitest";
-import { FETCH_BYTES_MIN, FETCH_PAGE_TICKS_MAX, FETCH_TIMEOUT_TICKS, FETCH_WINDOW } from "../src/limits.ts";
+import { FETCH_PAGE_TICKS_MAX, FETCH_TIMEOUT_TICKS, FETCH_WINDOW } from "../src/limits.ts";
 import { DonorState } from "../src/transfer/donors.ts";
 import { Fetch } from "../src/transfer/fetch.ts";
 
@@ -261,13 +261,40 @@ test("a page that arrives chunk by chunk is bounded by its hash and by a deadlin
   expect(byzantine.requests).toEqual([]);
 });
 
-test("the size of a request grows on a fast link, and stays small on a link that could not carry more in time", () => {
-  const sizeAt = (bytesPerTick: number): number => {
-    const donor = new DonorState(replicaId(1));
-    for (let i = 0; i < 10; i++) donor.deliveredAfter((FETCH_WINDOW * donor.requestBytes) / bytesPerTick);
-    return donor.requestBytes;
-  };
-  expect([sizeAt(1_500), sizeAt(10_000), sizeAt(1e6)]).toEqual([FETCH_BYTES_MIN, 256 << 10, STATE_CHUNK_BYTES_MAX]);
+/** Fetches from a donor with one uplink. Returns the longest wait in that uplink, and the share of it that was used. */
+function fetchOver(mbit: number, roundTripTicks: number) {
+  const donor = new DonorState(replicaId(1));
+  const open: { bytes: number; sinceTick: number; dueTick: number }[] = [];
+  const uplink = { freeTick: 0, busyTicks: 0, queueTicks: 0 };
+  donor.deliveredAfter(roundTripTicks, 256); // This is the header.
+  for (let now = 0; now < 3_000; ) {
+    while (open.length < FETCH_WINDOW) {
+      const ticks = donor.requestBytes / (1_250 * mbit);
+      uplink.freeTick = Math.max(now, uplink.freeTick) + ticks;
+      uplink.busyTicks += ticks;
+      uplink.queueTicks = Math.max(uplink.queueTicks, uplink.freeTick - now);
+      open.push({ bytes: donor.requestBytes, sinceTick: now, dueTick: Math.ceil(uplink.freeTick + roundTripTicks) });
+    }
+    const { bytes, sinceTick, dueTick } = open.shift() ?? expect.fail();
+    now = dueTick;
+    donor.deliveredAfter(now - sinceTick, bytes);
+  }
+  return { queueTicks: uplink.queueTicks, used: uplink.busyTicks / uplink.freeTick, requestBytes: donor.requestBytes };
+}
+
+test.each([
+  [20, 2],
+  [20, 9],
+  [20, 23],
+  [2, 9],
+])("at %i Mbit/s and a round trip of %i ticks, a donor's votes wait under 300 ms behind state", (mbit, roundTrip) => {
+  const { queueTicks, used } = fetchOver(mbit, roundTrip);
+  expect(queueTicks).toBeLessThan(30);
+  expect(used).toBeGreaterThan(0.6);
+});
+
+test.each([0, 23, 40])("requests grow to a chunk on a wide link with a round trip of %i ticks", (roundTrip) => {
+  expect(fetchOver(1_000, roundTrip).requestBytes).toBe(STATE_CHUNK_BYTES_MAX);
 });
 
 test("a donor that sent wrong data is asked later for each new target", () => {

@@ -11,6 +11,7 @@ import {
   rejection,
   replicaId,
   seqNum,
+  STATE_CHUNK_BYTES_MAX,
   type Block,
   type BlockGap,
   type BlockStore,
@@ -32,7 +33,9 @@ import {
   BACKFILL_REST_TICKS,
   BACKFILL_REST_TICKS_MAX,
   BACKFILL_TIMEOUT_TICKS,
+  BACKFILL_TIMEOUT_TICKS_MAX,
   BACKFILL_WINDOW,
+  DONOR_QUEUE_TICKS,
 } from "../limits.ts";
 import type { BlockCheck } from "./block-check.ts";
 import type { Settled } from "./settled.ts";
@@ -88,6 +91,11 @@ interface Donor {
    */
   untilTick: number;
   restTicks: number;
+  /** The timeout that this donor seems to need. It doubles with each failure. */
+  timeoutTicks: number;
+  /** The most blocks that the donor may owe. It grows while answers take little longer than `quickestTicks`. */
+  window: number;
+  quickestTicks: number;
   /** The highest block that this donor reported missing. It is cleared when the donor delivers a block. */
   lacks: SeqNum | undefined;
 }
@@ -99,6 +107,12 @@ interface Piece {
   bytes: number;
   whole: boolean;
   sinceTick: number;
+}
+
+function resizeWindow(donor: Donor, answerTicks: number): void {
+  donor.quickestTicks = Math.min(donor.quickestTicks, answerTicks);
+  const isPrompt = answerTicks - donor.quickestTicks <= DONOR_QUEUE_TICKS;
+  donor.window = isPrompt ? Math.min(BACKFILL_WINDOW, donor.window + 1) : Math.ceil(donor.window / 2);
 }
 
 export const createBackfill = (options: BackfillOptions): Backfill => new GapFiller(options);
@@ -125,6 +139,9 @@ class GapFiller implements Backfill {
         connected: false,
         untilTick: 0,
         restTicks: BACKFILL_REST_TICKS,
+        timeoutTicks: BACKFILL_TIMEOUT_TICKS,
+        window: 1,
+        quickestTicks: Infinity,
         lacks: undefined,
       }));
   }
@@ -179,6 +196,13 @@ class GapFiller implements Backfill {
       if (seq >= (this.#next?.seq ?? 0)) this.#rest(piece.from);
       return;
     }
+    // Each part restarts the timeout, so a donor could drag a block out with short parts.
+    if (offset + bytes.length < size && bytes.length < STATE_CHUNK_BYTES_MAX) {
+      this.#drop(seq);
+      this.#rest(piece.from);
+      return count(this.#options.counters.rejected, "STATE_INVALID");
+    }
+    resizeWindow(piece.from, this.#tick - piece.sinceTick);
     piece.parts.push(bytes.slice());
     piece.bytes += bytes.length;
     piece.sinceTick = this.#tick;
@@ -224,6 +248,21 @@ class GapFiller implements Backfill {
     if (donor.untilTick > this.#tick) return;
     donor.untilTick = this.#tick + donor.restTicks;
     donor.restTicks = Math.min(BACKFILL_REST_TICKS_MAX, 2 * donor.restTicks);
+    donor.timeoutTicks = Math.min(BACKFILL_TIMEOUT_TICKS_MAX, 2 * donor.timeoutTicks);
+    donor.window = 1;
+  }
+
+  #hasRoom(donor: Donor): boolean {
+    let owed = 0;
+    for (const { from, whole } of this.#pieces.values()) if (from === donor && !whole) owed++;
+    return owed < donor.window;
+  }
+
+  /** Returns the timeout that more than f donors need, so that faulty donors cannot earn a longer one. */
+  #timeoutTicks(): number {
+    const needed = this.#donors.filter(({ connected }) => connected).map(({ timeoutTicks }) => timeoutTicks);
+    needed.sort((a, b) => b - a);
+    return needed[this.#options.cluster.f] ?? needed.at(-1) ?? BACKFILL_TIMEOUT_TICKS;
   }
 
   /**
@@ -254,8 +293,9 @@ class GapFiller implements Backfill {
 
   #takeOverdue(): void {
     const late = new Set<Donor>();
+    const timeoutTicks = this.#timeoutTicks();
     for (const [seq, { whole, sinceTick, from }] of this.#pieces) {
-      if (whole || (from.connected && this.#tick - sinceTick < BACKFILL_TIMEOUT_TICKS)) continue;
+      if (whole || (from.connected && this.#tick - sinceTick < timeoutTicks)) continue;
       this.#drop(seq);
       late.add(from);
     }
@@ -269,7 +309,10 @@ class GapFiller implements Backfill {
     for (let seq: number = next; seq >= first && seq > next - BACKFILL_WINDOW && (!full || seq === next); seq--) {
       if (this.#pieces.has(seqNum(seq))) continue;
       const able = this.#donors.filter(
-        (donor) => this.#mayAsk(donor) && (donor.lacks === undefined || donor.lacks < seq || donor.lacks >= next),
+        (donor) =>
+          this.#mayAsk(donor) &&
+          this.#hasRoom(donor) &&
+          (donor.lacks === undefined || donor.lacks < seq || donor.lacks >= next),
       );
       const from = able[this.#turn++ % Math.max(1, able.length)];
       if (from === undefined || !send(from.replica, { type: "fetch-block", seq: seqNum(seq), offset: 0 })) return;

@@ -223,7 +223,7 @@ async function pagesOf(
 }
 
 /** Estimates the size of an answer, including an allowance for framing. */
-function bytesOf(message: StateMessage): number {
+export function bytesOf(message: StateMessage): number {
   if (message.type === "state-pages") return message.pages.reduce((sum, { bytes }) => sum + bytes.length + 16, 64);
   if (message.type === "block-part") return message.bytes.length + 64;
   if (message.type === "state-nodes") return message.nodes.reduce((sum, { children }) => sum + children.length + 8, 64);

@@ -7,6 +7,7 @@
 import { STATE_CHUNK_BYTES_MAX, type ReplicaId, type StatePart } from "@narses/core";
 import type { FetchPiece } from "@narses/storage";
 import {
+  DONOR_QUEUE_TICKS,
   FETCH_BACKOFF_TICKS_MAX,
   FETCH_BYTES_MIN,
   FETCH_PAGE_TICKS_MAX,
@@ -43,11 +44,13 @@ export class DonorState {
   chunks = 0;
   timeouts = 0;
   requests: FetchRequest[] = [];
-  /** The bytes of pages to ask for in one request. */
+  /** The bytes of nodes or pages to ask for in one request. */
   requestBytes: number = FETCH_BYTES_MIN;
   /** The request timeout. It doubles with each timeout, so that a slow link remains usable. */
   #patienceTicks = FETCH_TIMEOUT_TICKS;
   #untilTick = 0;
+  /** The time of the quickest answer, which stands for the distance of the donor. */
+  #quickestTicks = Infinity;
 
   constructor(replica: ReplicaId) {
     this.replica = replica;
@@ -66,9 +69,11 @@ export class DonorState {
     this.chunks++;
   }
 
-  /** Records that a request for pages was answered after this many ticks. */
-  deliveredAfter(ticks: number): void {
-    if (3 * ticks < this.#patienceTicks) this.requestBytes = Math.min(STATE_CHUNK_BYTES_MAX, 2 * this.requestBytes);
+  /** Sizes the next requests by the time that an answer of `bytes` took. */
+  deliveredAfter(ticks: number, bytes: number): void {
+    this.#quickestTicks = Math.min(this.#quickestTicks, ticks);
+    const fitting = (bytes * DONOR_QUEUE_TICKS) / Math.max(1, ticks - this.#quickestTicks);
+    this.requestBytes = Math.min(STATE_CHUNK_BYTES_MAX, 2 * this.requestBytes, Math.max(FETCH_BYTES_MIN, fitting));
   }
 
   /** Returns true if a request has timed out. The donor is then not asked for the length of that timeout. */
@@ -107,6 +112,7 @@ export class DonorState {
     this.sentWrongData = false;
     this.gone = false;
     this.requests = [];
+    this.#quickestTicks = Infinity;
   }
 
   status(tick: number): DonorStatus {

@@ -20,6 +20,7 @@ import {
 import { FetchPlan, isTop, type FetchPiece, type StateStaging } from "@narses/storage/portable";
 import { blockHash } from "@narses/wire";
 import { FETCH_PAGES_FIRST, FETCH_UNSTAGED_BYTES_MAX } from "../limits.ts";
+import { bytesOf } from "./donor.ts";
 import type { FetchRequest, DonorState } from "./donors.ts";
 
 export interface FetchOptions {
@@ -39,6 +40,9 @@ export interface FetchOptions {
 }
 
 type Answer = Extract<StateMessage, { type: "state-header" | "state-nodes" | "state-pages" | "state-gone" }>;
+
+/** A tree node has the hashes of 16 children. */
+const NODE_BYTES = 512;
 
 export class Fetch {
   readonly target: StableCheckpoint;
@@ -129,7 +133,8 @@ export class Fetch {
       );
     }
     if (this.#unstagedBytes > FETCH_UNSTAGED_BYTES_MAX) return false;
-    const piece = plan.next(NODES_PER_FETCH_MAX, this.#pagesPerRequest(source));
+    const nodes = Math.min(NODES_PER_FETCH_MAX, Math.floor(source.requestBytes / NODE_BYTES));
+    const piece = plan.next(nodes, this.#pagesPerRequest(source));
     if (piece === undefined) return false;
     const part = piece.kind === "nodes" ? piece : { ...piece, offset: 0 };
     if (this.#send(source, { part, piece, chunks: [], sinceTick: now, pageSinceTick: now })) return true;
@@ -169,6 +174,7 @@ export class Fetch {
     const at = source.requests.findIndex(({ part }) => matches(part, message, this.target.seq));
     const request = source.requests[at];
     if (request === undefined) return undefined;
+    source.deliveredAfter(this.#options.now() - request.sinceTick, bytesOf(message));
     switch (message.type) {
       case "state-header":
         source.requests.splice(at, 1);
@@ -238,7 +244,6 @@ export class Fetch {
       good.set(bucket, page);
     }
     source.requests.splice(at, 1);
-    source.deliveredAfter(this.#options.now() - request.sinceTick);
     this.#giveBackRest(piece, good.size);
     this.#stage(good, plan);
     return undefined;
