@@ -109,3 +109,22 @@ test("a subscription waits for joining replicas that are still fetching the bloc
   await timers.advance(6_000);
   expect(await next).toMatchObject({ value: { event: "paid" } });
 });
+
+test("events that are fetched in place of a slow sender's are fetched once, and not once for each slot", async () => {
+  const events = encodePayload([0, [[null, 0, encodePayload("paid")]]]);
+  const named = Array.from({ length: 20 }, (_, i) => ({ seq: i + 1, digest: hasher.sha256(events) }));
+  let slotsSent = 0;
+  const ask: SubscriptionParts["ask"] = async (replica, { after, full }) => {
+    if (replica === 0) return new Promise(() => undefined);
+    const slots = named.slice(Number(after));
+    if (full !== true) return { through: 20, slots };
+    slotsSent += slots.length;
+    return { through: 20, slots: slots.map((slot) => ({ ...slot, events })) };
+  };
+  const timers = new FakeTimers();
+  const parts = { history: "", members: () => FOUR, timers, ask, onInvalid: () => undefined, closed: () => undefined };
+  const delivered: number[] = [];
+  for await (const { seq } of new ReplicaEvents(parts, { from: 1, to: 20 })) delivered.push(seq);
+  expect(delivered).toEqual(named.map(({ seq }) => seq));
+  expect(slotsSent).toBe(20);
+});

@@ -15,6 +15,8 @@ import { RETRY_MS, Tips, WAIT_MS } from "./tips.ts";
 /** A source that holds back an agreed block is replaced after this time. It doubles while no source is fast enough. */
 const PATIENCE_MS_MIN = 100;
 const PATIENCE_MS_MAX = 10_000;
+/** The blocks of a replaced source are still used if they arrive within this time. */
+const DELIVERY_MS_MAX = 60_000;
 /** A block that seems to be missing counts as gone when too few others have reported it for this long. */
 const GONE_MS = 2_000;
 
@@ -28,8 +30,9 @@ export interface BlockFeedOptions {
   readonly onInvalid?: (replica: number, problem: string) => void;
 }
 
-/** What the current source has sent. The blocks are not verified yet. */
+/** What a source has sent. The blocks are not verified yet. */
 interface Delivery {
+  readonly source: number;
   readonly first: number;
   blocks: readonly Uint8Array[] | undefined;
 }
@@ -40,6 +43,8 @@ export class BlockFeed {
   readonly #changed: Signal;
   #source: number;
   #delivery: Delivery | undefined;
+  /** The sources whose answer is on its way. They are not asked again meanwhile. */
+  readonly #owing = new Set<number>();
   #patienceMs = PATIENCE_MS_MIN;
   /** The time before which no source is asked again. */
   #pausedUntilMs = 0;
@@ -87,9 +92,10 @@ export class BlockFeed {
       this.#tips.moveTo(seq);
       const nowMs = timers.now();
       const hash = this.#tips.agreed(seq);
-      const bytes = this.#delivery?.blocks?.[seq - this.#delivery.first];
-      if (hash !== undefined && bytes !== undefined) {
-        const agreed = this.#verified(bytes, seq, hash);
+      const delivery = this.#delivery;
+      const bytes = delivery?.blocks?.[seq - delivery.first];
+      if (hash !== undefined && delivery !== undefined && bytes !== undefined) {
+        const agreed = this.#verified(delivery, bytes, seq, hash);
         if (agreed !== undefined) return agreed;
         agreedMs = undefined;
       } else if (hash !== undefined) {
@@ -135,7 +141,7 @@ export class BlockFeed {
   }
 
   async #ask(replica: number, question: FollowQuestion): Promise<unknown> {
-    const options = { timeoutMs: question.waitMs + PATIENCE_MS_MAX };
+    const options = { timeoutMs: question.waitMs + (question.full ? DELIVERY_MS_MAX : PATIENCE_MS_MAX) };
     try {
       return await this.#options.call(replica, FOLLOW_CALL, question, options);
     } catch (error) {
@@ -151,10 +157,14 @@ export class BlockFeed {
     if (held !== undefined && (held.blocks === undefined || seq < held.first + held.blocks.length)) return;
     this.#delivery = undefined;
     if (nowMs < this.#pausedUntilMs) return;
-    const delivery: Delivery = { first: seq, blocks: undefined };
+    const { replicas } = this.#options.epochs.current;
+    const inTurn = replicas.map((_, i) => (this.#source + i) % replicas.length);
+    const source = inTurn.find((replica) => !this.#owing.has(replica));
+    if (source === undefined) return;
+    const delivery: Delivery = { source, first: seq, blocks: undefined };
     this.#delivery = delivery;
-    this.#source %= this.#options.epochs.current.quorums.n;
-    const source = this.#source;
+    this.#source = source;
+    this.#owing.add(source);
     const onRefusal = (error: unknown): undefined => {
       if (refusalCodeOf(error) === "BLOCKS_MISSING" && this.#lacking.seq === seq) this.#lacking.sources.add(source);
       return undefined;
@@ -162,12 +172,20 @@ export class BlockFeed {
     void this.#ask(source, { after: seq - 1, full: true, waitMs: WAIT_MS })
       .then(followAnswerOf, onRefusal)
       .then((answer) => {
-        if (this.#delivery !== delivery) return;
+        this.#owing.delete(source);
         delivery.blocks = answer?.blocks;
+        if (this.#delivery !== delivery) return this.#takeLate(delivery);
         if (answer === undefined) this.#replaceSource();
         if ((answer?.blocks.length ?? 0) === 0) this.#pausedUntilMs = this.#options.timers.now() + RETRY_MS / 10;
         this.#changed.notify();
       });
+  }
+
+  /** Uses the answer of a replaced source if it comes first after all. That source does not get its role back. */
+  #takeLate(late: Delivery): void {
+    if (this.#delivery?.blocks !== undefined || late.blocks?.[this.#lacking.seq - late.first] === undefined) return;
+    this.#delivery = late;
+    this.#changed.notify();
   }
 
   #replaceSource(): void {
@@ -177,18 +195,19 @@ export class BlockFeed {
   }
 
   /** Returns the block if it is the agreed one, and otherwise replaces the source. */
-  #verified(bytes: Uint8Array, seq: number, hash: string): AgreedBlock | undefined {
+  #verified({ source, first }: Delivery, bytes: Uint8Array, seq: number, hash: string): AgreedBlock | undefined {
     const { codec } = this.#options.epochs.at(seq);
     let block: Block | undefined;
     try {
       block = codec.decodeBlock(bytes);
       const agreed = acceptBlock(block, { seq, hash });
-      this.#patienceMs = Math.max(PATIENCE_MS_MIN, 0.99 * this.#patienceMs);
+      // The patience is for a whole answer, so it shrinks once for each answer.
+      if (seq === first) this.#patienceMs = Math.max(PATIENCE_MS_MIN, 0.99 * this.#patienceMs);
       this.#reportUndecodable(seq);
       return agreed;
     } catch {
-      if (block !== undefined) this.#options.onInvalid?.(this.#source, `its block ${seq} is not the agreed one`);
-      else this.#undecodable = { source: this.#source, seq, codec };
+      if (block !== undefined) this.#options.onInvalid?.(source, `its block ${seq} is not the agreed one`);
+      else this.#undecodable = { source, seq, codec };
     }
     // The block may belong to an epoch whose link has not arrived yet, so the next source is not asked at once.
     this.#pausedUntilMs = this.#options.timers.now() + RETRY_MS / 10;

@@ -6,25 +6,36 @@ import type { Access } from "./access.ts";
 import type { Links } from "./links.ts";
 import type { Membership } from "../cluster/membership.ts";
 import { checkTimeoutMs } from "../options.ts";
-import { createTimed, type Pending } from "../support/pending.ts";
+import { createTimed, type Timed } from "../support/pending.ts";
 import { clip } from "../support/text.ts";
-import type { Timers } from "../support/timers.ts";
+import { TIMER_MS_MAX, type Timers } from "../support/timers.ts";
 
 /** The options of `Client.call`. */
 export interface CallOptions {
   /** Aborts the call, which then rejects with the signal's reason. */
   readonly signal?: AbortSignal;
-  /** The timeout in milliseconds, or `Infinity` for none. The default is `timeouts.callMs`. */
+  /**
+   * The timeout in milliseconds, or `Infinity` for none. The default is `timeouts.callMs`. A block or a part of a
+   * snapshot gets twice that time, counted from the arrival of the one before it.
+   */
   readonly timeoutMs?: number;
 }
 
 /** Answers may carry whole blocks, so only the frame size limits them. */
 const ANSWER_LIMITS = { ...PAYLOAD_LIMITS, bytesMax: CALL_RESULT_BYTES_MAX };
 
+function hasLargeAnswer(method: string, params: unknown): boolean {
+  if (method !== "snapshot") return method === "block";
+  const { part } = (params ?? {}) as { readonly part?: unknown };
+  return part !== "head" && part !== "end";
+}
+
 interface Call {
   readonly replica: ReplicaId;
   readonly method: string;
-  readonly pending: Pending<unknown>;
+  readonly pending: Timed<unknown>;
+  /** True if the answer may be large and the caller has set no timeout. */
+  readonly isDownload: boolean;
   /** The frame is kept until it has been repeated once, after a proof of the key. */
   frame: Uint8Array | undefined;
 }
@@ -82,7 +93,9 @@ export class Calls {
    */
   async ask(replica: ReplicaId, method: string, params: unknown, options: CallOptions): Promise<unknown> {
     const { links, membership, timers } = this.#options;
-    const timeoutMs = checkTimeoutMs("timeoutMs", options.timeoutMs ?? this.#options.timeoutMs);
+    const usualMs = checkTimeoutMs("timeoutMs", options.timeoutMs ?? this.#options.timeoutMs);
+    const isDownload = options.timeoutMs === undefined && hasLargeAnswer(method, params);
+    const timeoutMs = isDownload && 2 * usualMs <= TIMER_MS_MAX ? 2 * usualMs : usualMs;
     options.signal?.throwIfAborted();
     const id = ++this.#lastId;
     const frame = membership.codec.encodeClient({ type: "call", id, method, params: encodePayload(params) });
@@ -106,7 +119,7 @@ export class Calls {
         }),
       onGivenUp: () => this.#waiting.delete(id),
     });
-    this.#waiting.set(id, { replica, method, pending, frame });
+    this.#waiting.set(id, { replica, method, pending, isDownload, frame });
     return pending.promise;
   }
 
@@ -128,11 +141,18 @@ export class Calls {
       );
     } else if (ok) {
       call.pending.resolve(decoded.value);
+      if (call.isDownload) this.#restartDownloads(from, id);
     } else {
       this.#options.access.onRefused((decoded.value as { readonly code?: unknown } | null)?.code);
       call.pending.reject(callFailed(from, call.method, decoded.value));
     }
     return true;
+  }
+
+  /** Later downloads have waited behind this answer. Earlier ones get no more time, so none can be put off for ever. */
+  #restartDownloads(from: ReplicaId, answered: number): void {
+    for (const [id, { replica, isDownload, pending }] of this.#waiting)
+      if (id > answered && replica === from && isDownload) pending.restart();
   }
 
   /** Returns true if the refusal asked for a proof of the key, and the call was sent again behind that proof. */

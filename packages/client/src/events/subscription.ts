@@ -409,8 +409,11 @@ export class ReplicaEvents<Event> implements Subscription<Event> {
       } catch {
         continue; // Try the next replica.
       }
-      const found = one.slots.get(seq);
-      if (found?.digest === digest) report.events = found.events;
+      // The answer also has the events of later slots, which would otherwise be fetched again for each slot.
+      for (const [slot, found] of one.slots) {
+        const reported = slots.get(slot);
+        if (reported?.digest === found.digest) reported.events ??= found.events;
+      }
       if (report.events !== undefined) break;
     }
     if (!this.#reporters.some(({ slots }) => slots.get(seq)?.events !== undefined)) await this.#pause();

@@ -10,6 +10,11 @@ export interface Pending<T> {
   reject(reason: unknown): void;
 }
 
+export interface Timed<T> extends Pending<T> {
+  /** Counts the timeout from now. The promise must not be settled yet. */
+  restart(): void;
+}
+
 export interface TimedOptions {
   /** The signal must not be aborted yet. */
   readonly signal: AbortSignal | undefined;
@@ -22,7 +27,7 @@ export interface TimedOptions {
   readonly timeoutError: () => Error;
 }
 
-class Settlement<T> implements Pending<T> {
+class Settlement<T> implements Timed<T> {
   readonly promise: Promise<T>;
   readonly #options: TimedOptions;
   #resolve: ((value: T) => void) | undefined;
@@ -31,14 +36,14 @@ class Settlement<T> implements Pending<T> {
   #timer: unknown;
 
   constructor(options: TimedOptions) {
-    const { signal, timers, timeoutMs, timeoutError } = options;
+    const { signal } = options;
     assert(signal?.aborted !== true, "an operation is only started with a signal that is not aborted");
     this.#options = options;
     this.promise = new Promise<T>((resolve, reject) => {
       this.#resolve = resolve;
       this.#reject = reject;
     });
-    if (timeoutMs !== Number.POSITIVE_INFINITY) this.#timer = timers.set(timeoutMs, () => this.#giveUp(timeoutError()));
+    this.restart();
     if (signal === undefined) return;
     this.#onAbort = () => this.#giveUp(signal.reason);
     signal.addEventListener("abort", this.#onAbort, { once: true });
@@ -46,6 +51,12 @@ class Settlement<T> implements Pending<T> {
 
   get settled(): boolean {
     return this.#resolve === undefined;
+  }
+
+  restart(): void {
+    const { timers, timeoutMs, timeoutError } = this.#options;
+    if (this.#timer !== undefined) timers.clear(this.#timer);
+    if (timeoutMs !== Number.POSITIVE_INFINITY) this.#timer = timers.set(timeoutMs, () => this.#giveUp(timeoutError()));
   }
 
   resolve(value: T): void {
@@ -77,4 +88,4 @@ class Settlement<T> implements Pending<T> {
   }
 }
 
-export const createTimed = <T>(options: TimedOptions): Pending<T> => new Settlement<T>(options);
+export const createTimed = <T>(options: TimedOptions): Timed<T> => new Settlement<T>(options);
