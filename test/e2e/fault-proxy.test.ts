@@ -44,6 +44,15 @@ test("bytes arrive late and in order, also when their sender has closed the conn
   expect(performance.now() - lastSentMs).toBeGreaterThanOrEqual(LATENCY.minMs);
 });
 
+test("a limited uplink carries every byte, but no faster than its rate", async () => {
+  const { proxy, received } = await twoMachines();
+  proxy.limitUplinks(20);
+  const startMs = performance.now();
+  connect({ port: proxy.link(0, 1).port, host: "127.0.0.1" }).end("x".repeat(1e6));
+  expect(await received).toHaveLength(1e6);
+  expect(performance.now() - startMs).toBeGreaterThanOrEqual(400);
+});
+
 test("the audit accepts a connection through a proxy, and reports a direct one and an empty record", async () => {
   const { proxy, port } = await twoMachines();
   const program = await bundleProgram(new URL("dial-audit.ts", import.meta.url));

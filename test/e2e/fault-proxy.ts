@@ -41,6 +41,30 @@ const NO_FAULTS: Readonly<LinkFaults> = { delayMs: 0, cut: false, stalled: false
 
 export const loopback = (port: number | undefined): string => `/ip4/127.0.0.1/tcp/${port ?? 0}`;
 
+/** An uplink reads ahead by this time, so that a late timer does not leave it idle. */
+const UPLINK_BUFFER_MS = 20;
+
+/** The one line on which all connections of a machine send, in the order in which their chunks were read. */
+class Uplink {
+  mbit = Infinity;
+  #freeMs = 0;
+
+  /** Returns the time until the chunk has left. Its socket is not read meanwhile, which holds the sender back. */
+  carry(from: Socket, chunk: Buffer): number {
+    const nowMs = performance.now();
+    this.#freeMs = Math.max(nowMs, this.#freeMs) + chunk.length / (125 * this.mbit);
+    const waitMs = this.#freeMs - nowMs;
+    if (waitMs > UPLINK_BUFFER_MS) {
+      from.pause();
+      setTimeout(() => from.resume(), waitMs - UPLINK_BUFFER_MS);
+    }
+    return waitMs;
+  }
+}
+
+/** The uplinks of the machine that dials and of the machine that listens. */
+type Ends = readonly [near: Uplink, far: Uplink];
+
 interface Passing {
   readonly chunk: Buffer;
   readonly dueMs: number;
@@ -103,18 +127,18 @@ export class Link {
   readonly #pipes = new Map<Socket, Pipe>();
   readonly port: number;
 
-  private constructor(server: Server, target: number, latencyMs: () => number) {
+  private constructor(server: Server, target: number, latencyMs: () => number, ends: Ends) {
     this.#server = server;
     this.#latencyMs = latencyMs;
     this.port = (server.address() as AddressInfo).port;
-    server.on("connection", (near) => this.#carry(near, target));
+    server.on("connection", (near) => this.#carry(near, target, ends));
   }
 
-  static open(target: number, latencyMs: () => number): Promise<Link> {
+  static open(target: number, latencyMs: () => number, ends: Ends): Promise<Link> {
     const server = createServer({ noDelay: true });
     return new Promise((resolve, reject) => {
       server.once("error", reject);
-      server.listen(0, "127.0.0.1", () => resolve(new Link(server, target, latencyMs)));
+      server.listen(0, "127.0.0.1", () => resolve(new Link(server, target, latencyMs, ends)));
     });
   }
 
@@ -131,19 +155,19 @@ export class Link {
     return this.#faults.corrupt;
   }
 
-  #carry(near: Socket, target: number): void {
+  #carry(near: Socket, target: number, ends: Ends): void {
     if (this.#faults.cut) {
       near.destroy();
       return;
     }
     const far = dial({ port: target, host: "127.0.0.1", noDelay: true });
-    for (const [from, to] of [
-      [near, far],
-      [far, near],
+    for (const [from, to, uplink] of [
+      [near, far, ends[0]],
+      [far, near, ends[1]],
     ] as const) {
       const pipe = new Pipe(to, this.#faults);
       this.#pipes.set(to, pipe);
-      from.on("data", (chunk: Buffer) => pipe.push(chunk, this.#latencyMs()));
+      from.on("data", (chunk: Buffer) => pipe.push(chunk, uplink.carry(from, chunk) + this.#latencyMs()));
       from.on("error", () => undefined);
       from.on("close", () => {
         this.#pipes.delete(from);
@@ -171,22 +195,26 @@ function delaysBetween(from: number, to: number, { minMs, maxMs, seed = 0 }: Lat
 export class FaultProxy {
   readonly #listen: readonly number[];
   readonly #links: ReadonlyMap<string, Link>;
+  readonly #uplinks: readonly Uplink[];
   readonly #dialLogs = mkdtempSync(join(tmpdir(), "narses-dials-"));
   readonly #audited = new Set<number>();
 
-  private constructor(listen: readonly number[], links: ReadonlyMap<string, Link>) {
+  private constructor(listen: readonly number[], links: ReadonlyMap<string, Link>, uplinks: readonly Uplink[]) {
     this.#listen = listen;
     this.#links = links;
+    this.#uplinks = uplinks;
   }
 
   static async open(listen: readonly number[], latency: Latency): Promise<FaultProxy> {
     const links = new Map<string, Link>();
-    for (const from of listen.keys()) {
-      for (const [to, target] of listen.entries()) {
-        if (from !== to) links.set(`${from}>${to}`, await Link.open(target, delaysBetween(from, to, latency)));
+    const uplinks = listen.map(() => new Uplink());
+    for (const [from, near] of uplinks.entries()) {
+      for (const [to, far] of uplinks.entries()) {
+        if (from === to) continue;
+        links.set(`${from}>${to}`, await Link.open(listen[to] ?? 0, delaysBetween(from, to, latency), [near, far]));
       }
     }
-    return new FaultProxy(listen, links);
+    return new FaultProxy(listen, links, uplinks);
   }
 
   link(from: number, to: number): Link {
@@ -231,6 +259,11 @@ export class FaultProxy {
     for (const from of this.#listen.keys()) {
       for (const to of this.#others(from)) if (which(from, to)) this.link(from, to).set(faults);
     }
+  }
+
+  /** Limits what each machine sends over all its connections together, in Mbit/s. */
+  limitUplinks(mbit: number): void {
+    for (const uplink of this.#uplinks) uplink.mbit = mbit;
   }
 
   /** Ends all faults. The latency stays. */
