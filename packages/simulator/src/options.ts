@@ -11,6 +11,7 @@ import {
 import { isSwitchedOn, profileNamed, SWITCHES, switchesOf, type Profile } from "@narses/core/internal";
 import { SESSION_WINDOW } from "./engine/app.ts";
 import type { Fault } from "./faults/budget.ts";
+import { describeTerrain, drawTerrain, type Terrain } from "./faults/terrain.ts";
 import { type Habit, HABITS } from "./clients/habits.ts";
 import {
   COMPACT_POLICY_NAMES,
@@ -127,6 +128,8 @@ export interface RunPlan {
   readonly executionMeanUs: number;
   readonly checkpointMeanUs: number;
   readonly clockSkewMaxMs: number;
+  /** Distances, narrow links and slow machines. Only some runs with faults under the current profile have them. */
+  readonly terrain?: Terrain;
   /** Creates the root source of randomness for the given path. If it is absent, the run uses a seeded generator. */
   readonly randomOf?: (path: string) => Random;
 }
@@ -182,6 +185,7 @@ export function planRun(options: SimOptions): RunPlan {
   // A reconfiguration needs a quorum, which is not guaranteed when the faults exceed the budget.
   const wanted = options.changes ?? random.split("changes").pick([0, 0, 1, 2, 3]);
   const changes = byzantine + wipes > losable ? 0 : Math.max(wanted, options.upgrade === true ? 1 : 0);
+  const terrain = profile === "current" && faults !== "none" ? drawTerrain(random.split("terrain"), n) : undefined;
   return {
     seed,
     ...(profile !== undefined && { profile }),
@@ -221,6 +225,7 @@ export function planRun(options: SimOptions): RunPlan {
     executionMeanUs: random.pick(faults === "none" ? [0, 50] : [0, 50, 1_000, 20_000]),
     checkpointMeanUs: random.pick(faults === "none" ? [200, 5_000] : [200, 5_000, 50_000, 300_000, 2_000_000]),
     clockSkewMaxMs: random.pick([0, 10, 1_000, CLOCK_SKEW_MS_MAX]),
+    ...(terrain !== undefined && { terrain }),
   };
 }
 
@@ -441,6 +446,7 @@ export function describePlan(plan: RunPlan): readonly string[] {
     `mean times: sync ${plan.syncMeanUs} µs, execution ${plan.executionMeanUs} µs, ` +
       `checkpoint ${plan.checkpointMeanUs} µs; clock skew up to ${plan.clockSkewMaxMs} ms`,
     ...(plan.profile === undefined ? [] : [`profile: ${plan.profile}`]),
+    ...(plan.terrain === undefined ? [] : [describeTerrain(plan.terrain)]),
     ...(p.leaseTicks === undefined ? [] : [`leases of ${p.leaseTicks} ticks: a client sends unordered reads`]),
     ...(p.linear === true ? ["linear mode: the primary collects the votes and relays certificates"] : []),
     ...(p.checkpointRoots === true ? ["the state is hashed only at checkpoints"] : []),

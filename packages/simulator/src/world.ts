@@ -8,6 +8,7 @@ import type { Powers } from "./adversaries/policy.ts";
 import type { Application } from "./application.ts";
 import type { Answer, SimBlock, State } from "./engine/app.ts";
 import { FaultBudget, isAwaited, isChecked, type Fault } from "./faults/budget.ts";
+import { layLinks } from "./faults/terrain.ts";
 import { type ClientBytes, type ClientOptions, SimClient, type Submitter } from "./clients/client.ts";
 import { type Habit, isServed, needsBytes } from "./clients/habits.ts";
 import { HostileClient } from "./clients/hostile.ts";
@@ -218,6 +219,7 @@ export abstract class World {
     this.budget.spend(id, fault);
     const node = this.makeNode({ index: this.nodes.length, id, name: `r${id}${suffix}${MARK[fault]}`, fault, key });
     this.nodes.push(node);
+    if (this.plan.terrain !== undefined && !this.healed) layLinks(this.network, this.plan.terrain, node.options.index);
     return node;
   }
 

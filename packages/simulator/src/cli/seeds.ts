@@ -1,5 +1,6 @@
 /** Runs a chunk of seeds as one job and adds up the results. */
 import process from "node:process";
+import { withCostRun } from "../costs/campaign.ts";
 import { addCounts, type Counts } from "../coverage/coverage.ts";
 import { loadApplication } from "./app-module.ts";
 import { planWithFeatures, type FeatureOptions } from "../features/draw.ts";
@@ -13,7 +14,10 @@ export async function simulateAt(
   appPath: string | undefined,
   options: FeatureOptions,
 ): Promise<SimResult> {
-  if (appPath === undefined) return runPlan(planWithFeatures(options, depth), depth);
+  if (appPath === undefined) {
+    const result = await runPlan(planWithFeatures(options, depth), depth);
+    return depth === "replica" ? withCostRun(result) : result;
+  }
   const { app, ...rest } = await loadApplication(appPath);
   return simulateQuietly(app, { ...options, ...rest });
 }

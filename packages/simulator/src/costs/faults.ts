@@ -143,7 +143,7 @@ export const FAULTS: Readonly<Record<FaultName, ListedFault>> = {
   "excluded-backup": {
     title: "The primary casts no votes and leaves one backup out",
     strikes: "primary",
-    only: BYZANTINE,
+    only: ["pbft", "classic"],
     begin: leaveOneOut,
   },
   "starved-client": {

@@ -10,7 +10,7 @@ const COPIES_MAX = 4;
 function bundlesIn(message: AnyProtocol["message"] | StateMessage): readonly Bundle[] {
   if ("bundle" in message) return [message.bundle];
   if ("batch" in message) return message.batch?.bundles ?? [];
-  if ("bundles" in message) return message.bundles.filter((bundle) => typeof bundle !== "string");
+  if (message.type === "compact-pre-prepare") return message.bundles.filter((bundle) => typeof bundle !== "string");
   if ("entries" in message) return message.entries.flatMap(({ batch }) => batch?.bundles ?? []);
   if ("proposals" in message) return message.proposals.flatMap(({ batch }) => batch?.bundles ?? []);
   return [];

@@ -7,6 +7,7 @@ import { mintVerified, REPLICAS_MAX } from "@narses/core";
 import type { Outgoing } from "../adversaries/policy.ts";
 import { GENESIS, type SimBlock, type State } from "./app.ts";
 import { isChecked } from "../faults/budget.ts";
+import { speedOf } from "../faults/terrain.ts";
 import { FORGED_REPLY } from "../coverage/catalogue.ts";
 import type { SimClient } from "../clients/client.ts";
 import type { EpochBook } from "../epochs/book.ts";
@@ -66,7 +67,7 @@ export class EngineWorld extends World {
 
   protected makeNode({ index, id, name, key, fault }: Seat): SimNode {
     const random = this.random.split(`node ${name}`);
-    const { clockSkewMaxMs, syncMeanUs, executionMeanUs, checkpointMeanUs, mergeVotes } = this.plan;
+    const { clockSkewMaxMs, checkpointMeanUs, mergeVotes } = this.plan;
     const node: EngineNode = new EngineNode(
       {
         index,
@@ -76,8 +77,7 @@ export class EngineWorld extends World {
         fault,
         byzantine: !isChecked(fault),
         mergeVotes,
-        syncMeanUs,
-        executionMeanUs,
+        ...speedOf(this.plan, id),
         checkpointMeanUs,
         signer: this.keyring.signer(id, key),
         config: liveConfig(

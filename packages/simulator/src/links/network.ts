@@ -65,7 +65,9 @@ class Link {
   isCut = false;
   /** The fault that cut the link, for coverage. */
   cutBy: LinkFault | undefined;
-  /** Multiplies the delays. */
+  /** The delay that the distance adds to every message. */
+  distanceUs = 0;
+  /** Multiplies the other delays. */
   slowness = 1;
   /** The bandwidth in bytes per second, or undefined if it is unlimited. */
   bandwidth: number | undefined;
@@ -112,6 +114,10 @@ export class Network {
 
   isCut(from: number, to: number): boolean {
     return this.links.get(key(from, to))?.isCut ?? false;
+  }
+
+  setDistance(from: number, to: number, delayUs: number): void {
+    this.link(from, to).distanceUs = delayUs;
   }
 
   /** Multiplies the delays of a link by `factor`. The normal value is 1. */
@@ -164,6 +170,7 @@ export class Network {
     for (const link of this.links.values()) {
       link.isCut = false;
       link.slowness = 1;
+      link.distanceUs = 0;
       this.widen(link);
       link.clogged = false;
       link.waitingBytes = 0;
@@ -254,7 +261,8 @@ export class Network {
     }
     const delay = Math.min(
       DELAY_MAX_US,
-      (conditions.delayMinUs + this.random.within(link.name, () => this.spread(conditions))) * link.slowness,
+      link.distanceUs +
+        (conditions.delayMinUs + this.random.within(link.name, () => this.spread(conditions))) * link.slowness,
     );
     let at = leaves + delay;
     if (!conditions.reordering) {

@@ -24,6 +24,7 @@ import { CallForger } from "../adversaries/call-forger.ts";
 import type { Outgoing } from "../adversaries/policy.ts";
 import { type Application, COUNTER, RENEWING_COUNTER } from "../application.ts";
 import { isAwaited, isChecked } from "../faults/budget.ts";
+import { speedOf } from "../faults/terrain.ts";
 import type { Answer } from "../engine/app.ts";
 import type { ClientBytes, SimClient, Submitter } from "../clients/client.ts";
 import { Reader } from "../clients/reader.ts";
@@ -181,7 +182,7 @@ export class ReplicaWorld extends World implements ReplicaNodeWorld<ReplicaNode>
 
   protected makeNode({ index, id, name, fault, key }: Seat): SimNode {
     const random = this.random.split(`node ${name}`);
-    const { clockSkewMaxMs, driftMax, syncMeanUs, executionMeanUs, checkpointMeanUs } = this.plan;
+    const { clockSkewMaxMs, driftMax, checkpointMeanUs } = this.plan;
     const signingKey = this.setup.cryptography.replicaKey(key);
     const node = new ReplicaNode(
       {
@@ -191,8 +192,7 @@ export class ReplicaWorld extends World implements ReplicaNodeWorld<ReplicaNode>
         key,
         fault,
         byzantine: !isChecked(fault),
-        syncMeanUs,
-        executionMeanUs,
+        ...speedOf(this.plan, id),
         checkpointMeanUs,
         signingKey,
         bucketBits: this.plan.parameters.stateBits ?? BUCKET_BITS,

@@ -1,0 +1,63 @@
+/**
+ * Adds a run with costs to each seed that has the current profile and no faults. The seed's own run cannot show waste,
+ * because it has tiny bundles, scripted clients and arbitrary timeouts.
+ */
+import { Random } from "../base/random.ts";
+import { Violation } from "../base/violation.ts";
+import { DRAWN_DISTANCES } from "../links/distances.ts";
+import type { RunPlan } from "../options.ts";
+import type { SimResult } from "../simulate.ts";
+import { measureService, type Experiment } from "./measure.ts";
+import type { Load } from "./setting.ts";
+
+/** A much narrower uplink or a much slower machine is a fault, for which a primary is rightly replaced. */
+const MBITS = [20, 20, 50, 100];
+const SLOWNESS = [1, 1, 1.5, 2];
+const LOADS: readonly Load[] = [
+  { clients: 4, thinkMs: 50 },
+  { clients: 1, inFlight: 1_024, payloadBytes: 1_000, mbit: 1_000 },
+  { clients: 4, inFlight: 128, payloadBytes: 1_000 },
+  { clients: 64, payloadBytes: 6_000 },
+];
+/** A backup needs about half of this time to give up on a slow primary. */
+const SECONDS = 5;
+
+function drawExperiment({ seed, engine, quorums: { n }, parameters }: RunPlan): Experiment {
+  const random = new Random(`seed ${seed}`).split("costs");
+  return {
+    seed,
+    n,
+    distances: random.pick(DRAWN_DISTANCES),
+    mbit: random.pick(MBITS),
+    load: [random.pick(LOADS)],
+    slowness: Array.from({ length: n }, () => random.pick(SLOWNESS)),
+    protocol: engine ?? ((parameters.linear ?? random.chance(0.25)) ? "linear" : "pbft"),
+    warmUpSeconds: 0,
+    seconds: SECONDS,
+  };
+}
+
+async function violationOf(experiment: Experiment): Promise<Violation | undefined> {
+  try {
+    const { waste, groups } = await measureService(experiment);
+    if (waste !== undefined) return new Violation("liveness", "waste", waste);
+    return groups[0].rate > 0 ? undefined : new Violation("liveness", "liveness", "the clients got no more answers");
+  } catch (error) {
+    if (error instanceof Violation) return error;
+    throw error;
+  }
+}
+
+/** Returns the result of a seed, changed to a failure if the seed has a run with costs and that run fails. */
+export async function withCostRun(result: SimResult): Promise<SimResult> {
+  const { profile, faults, oracles, quorums } = result.plan;
+  const applies = profile === "current" && faults === "none" && oracles === undefined && quorums.n > 1;
+  if (!applies || result.outcome !== "ok") return result;
+  const experiment = drawExperiment(result.plan);
+  const violation = await violationOf(experiment);
+  if (violation === undefined) return result;
+  const { kind, oracle, message, cause } = violation;
+  const detail = `${message}, in the run with costs ${JSON.stringify(experiment)}`;
+  const stack = cause instanceof Error ? cause.stack : undefined;
+  return { ...result, outcome: kind, oracle, detail, stack, trace: [] };
+}
