@@ -103,6 +103,7 @@ const SECOND_ENTRIES: ReadonlySet<string> = new Set([
   "storage/internal",
   "membership/internal",
   "mirror/core",
+  "simulator/internal",
   "simulator/loader",
   "simulator/testing",
 ]);

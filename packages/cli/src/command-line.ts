@@ -84,7 +84,7 @@ export function runCommandLine(
     registerScenario,
     lazily(
       "bench",
-      "measure message complexity, throughput and latency",
+      "measure message complexity, throughput, latency and the service under faults",
       async () => (await import("./commands/bench.ts")).addBench,
     ),
   ];

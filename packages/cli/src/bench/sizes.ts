@@ -12,17 +12,20 @@ export const numbersOption =
   (text: string): number[] =>
     [...new Set(itemsOf(text).map(integerOption(1, max)))].sort((a, b) => a - b);
 
-function engines(text: string): Protocol[] {
-  const names = [...new Set(itemsOf(text))];
-  if (names.every((name) => Object.hasOwn(PROTOCOLS, name))) return names as Protocol[];
-  throw new InvalidArgumentError(`The engines are ${Object.keys(PROTOCOLS).join(", ")}.`);
-}
+/** Returns a parser for a list of the table's keys. `plural` says what they name. */
+export const namesOption =
+  (table: object, plural: string) =>
+  (text: string): string[] => {
+    const names = [...new Set(itemsOf(text))];
+    if (names.every((name) => Object.hasOwn(table, name))) return names;
+    throw new InvalidArgumentError(`The ${plural} are ${Object.keys(table).join(", ")}.`);
+  };
 
 export const enginesOption = (): Option =>
   new Option(
     "--engine <NAMES>",
     "pbft, linear (PBFT in linear mode), classic (PBFT without compactViewChange), raft or paxos, separated by commas",
-  ).argParser(engines);
+  ).argParser(namesOption(PROTOCOLS, "engines"));
 
 /** `sizes` names the option that this one replaces. */
 export const faultsOption = (sizes: string): Option =>

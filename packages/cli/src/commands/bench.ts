@@ -27,6 +27,7 @@ import type { CommandContext, Runner } from "../context.ts";
 import { usage, type Exit } from "../failure.ts";
 import { examples, integerOption } from "../options.ts";
 import { count, plural } from "../table.ts";
+import { addFaultsBenchmark } from "./bench-faults.ts";
 import { addLoadBenchmarks } from "./bench-load.ts";
 
 const { batchBytesMax, batchOperationsMax, bundleBytesMax, logWindow, pipelineDepth } = DEFAULT_PARAMETERS;
@@ -160,4 +161,5 @@ export function addBench(group: Command, runner: Runner): void {
   ]);
   runner.run(command, (context, _args, flags: Flags) => complexity(context, command, flags));
   addLoadBenchmarks(group, runner);
+  addFaultsBenchmark(group, runner);
 }

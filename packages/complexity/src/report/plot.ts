@@ -39,9 +39,13 @@ export function exponentOf(points: readonly Point[]): number {
 type Curve = Series & { readonly style: number };
 
 /** Returns the curves that can be drawn. A logarithmic axis has no place for zero. */
-export const curvesOf = ({ series }: Plot): readonly Curve[] =>
+export const curvesOf = ({ series, isTimeline = false }: Plot): readonly Curve[] =>
   series
-    .map((one, style) => ({ style, ...one, points: one.points.filter(({ y }) => y > 0 && y < Infinity) }))
+    .map((one, style) => ({
+      style,
+      ...one,
+      points: one.points.filter(({ y }) => (isTimeline || y > 0) && y < Infinity),
+    }))
     .filter(({ points }) => points.length > 0);
 
 type Scale = (value: number) => number;
@@ -105,7 +109,7 @@ function curve({ name, style, points }: Curve, row: number, x: Scale, y: Scale):
 
 /** The plot must have a curve (see `curvesOf`). `origin` says how it was made, and is stored but not drawn. */
 export function toSvg(plot: Plot, origin: string): string {
-  const { title, warning, isLinear = false } = plot;
+  const { title, warning, isTimeline = false, isLinear = isTimeline } = plot;
   const curves = curvesOf(plot);
   const points = curves.flatMap((one) => one.points);
   const across = [...new Set(points.map((point) => point.x))].sort((a, b) => a - b);
@@ -113,7 +117,7 @@ export function toSvg(plot: Plot, origin: string): string {
     points.map((point) => point.y),
     isLinear,
   );
-  const x = scaleOf(across, AREA.left + 14, AREA.right - 14, Math.log);
+  const x = scaleOf(across, AREA.left + 14, AREA.right - 14, isTimeline ? Number : Math.log);
   const y = scaleOf(ticks, AREA.bottom, AREA.top, isLinear ? Number : Math.log);
   const height = LEGEND_TOP + (curves.length + (warning === undefined ? 0 : 1)) * LEGEND_ROW - 4;
   const upright = text(0, 0, "middle", isLinear ? plot.y : `${plot.y} (log)`);
@@ -128,7 +132,7 @@ export function toSvg(plot: Plot, origin: string): string {
     ...ticks.map((tick) => text(AREA.left - 4, y(tick) + 4, "end", short(tick))),
     `<path d="M${AREA.left} ${AREA.top}V${AREA.bottom}H${AREA.right}" stroke="#000" fill="none"/>`,
     ...labelsOf(across, x),
-    text((AREA.left + AREA.right) / 2, AREA.bottom + 28, "middle", `${plot.x} (log)`),
+    text((AREA.left + AREA.right) / 2, AREA.bottom + 28, "middle", isTimeline ? plot.x : `${plot.x} (log)`),
     `<g transform="translate(12 ${(AREA.top + AREA.bottom) / 2}) rotate(-90)">${upright}</g>`,
     ...curves.map((one, row) => curve(one, row, x, y)),
     warning === undefined ? "" : text(WIDTH / 2, height - 5, "middle", warning),

@@ -29,8 +29,10 @@ export interface Plot {
   /** The labels of the axes. */
   readonly x: string;
   readonly y: string;
-  /** Makes the y axis linear. The x axis is always logarithmic. */
+  /** Makes the y axis linear. */
   readonly isLinear?: boolean;
+  /** Makes both axes linear, and draws zeros too. */
+  readonly isTimeline?: boolean;
   /** A line below the legend. */
   readonly warning?: string;
   /** A curve's position selects its marker and dashes, even if the curves before it are empty. */

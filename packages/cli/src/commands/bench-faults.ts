@@ -1,0 +1,125 @@
+/** `bench faults` measures in simulated time what service is left under each fault. */
+import type { Command } from "commander";
+import { bundleBytes, type Protocol } from "@narses/complexity";
+import { faultsOf, nameOf } from "@narses/complexity/internal";
+import { DEFAULT_PARAMETERS, REPLICAS_MAX } from "@narses/core";
+import { FAULTS, measureService, PRICES, type FaultName } from "@narses/simulator/internal";
+import { reportFaults, type FaultPoint, type FaultRow } from "../bench/faults-report.ts";
+import { runBenchmark } from "../bench/runner.ts";
+import { clustersOf, enginesOption, namesOption, numbersOption } from "../bench/sizes.ts";
+import type { CommandContext, Runner } from "../context.ts";
+import { usage, type Exit } from "../failure.ts";
+import { examples, integerOption } from "../options.ts";
+import { count, plural } from "../table.ts";
+
+/** The encoding of a payload adds up to five bytes. */
+const PAYLOAD_BYTES_MAX = DEFAULT_PARAMETERS.bundleBytesMax - bundleBytes(1, 5);
+const WARM_UP_SECONDS = 2;
+/** A replica keeps about this much for each operation beside its payload. */
+const KEPT_BYTES = 500;
+
+interface Flags {
+  readonly n?: readonly number[];
+  readonly engine: readonly Protocol[];
+  readonly fault?: readonly FaultName[];
+  readonly delay: number;
+  readonly bandwidth: number;
+  readonly clients: number;
+  readonly inFlight: number;
+  readonly payloadBytes: number;
+  readonly seconds: number;
+}
+
+const canOccur = (fault: FaultName, protocol: Protocol): boolean => FAULTS[fault].only?.includes(protocol) ?? true;
+
+const measuredSecondsOf = ({ seconds }: Flags): number => Math.ceil(seconds / 3);
+
+/** Each cluster first runs without a fault, because its other runs are compared with that one. */
+function pointsOf({ engine, n, fault: chosen }: Flags): FaultPoint[] {
+  const impossible = chosen?.find((fault) => !engine.some((protocol) => canOccur(fault, protocol)));
+  if (impossible !== undefined)
+    throw usage(`the fault ${impossible} needs --engine ${FAULTS[impossible].only?.join(" or ")}`, "fault");
+  return clustersOf(engine, n, undefined).flatMap((cluster) => {
+    const possible = (chosen ?? (Object.keys(FAULTS) as FaultName[])).filter((one) => canOccur(one, cluster.protocol));
+    // A cluster that is left out gets one note, and not one for each fault.
+    const faults = problemOf(cluster) === undefined ? possible : [];
+    return (["none", ...faults] as const).map((fault) => ({ ...cluster, fault }));
+  });
+}
+
+function problemOf({ protocol, n }: Omit<FaultPoint, "fault">): string | undefined {
+  return faultsOf(protocol, n) === 0 ? "it is too small to tolerate a fault" : undefined;
+}
+
+/** Every replica keeps all blocks in memory. Execution, the latency or the clients' links limit their number. */
+function memoryOf({ n }: FaultPoint, { clients, inFlight, payloadBytes, delay, bandwidth, seconds }: Flags): number {
+  const waiting = clients * inFlight;
+  const rate = Math.min(
+    1e6 / PRICES.operation,
+    (1e6 * waiting) / (4 * (1_000 * delay + PRICES.sync)),
+    (1e6 * clients * bandwidth) / (8 * payloadBytes),
+  );
+  return n * (waiting + rate * (WARM_UP_SECONDS + seconds)) * (payloadBytes + KEPT_BYTES);
+}
+
+async function measure(signal: AbortSignal, point: FaultPoint, flags: Flags): Promise<FaultRow> {
+  const { clients, inFlight, payloadBytes } = flags;
+  const experiment = {
+    ...point,
+    fault: point.fault === "none" ? undefined : FAULTS[point.fault],
+    distances: flags.delay,
+    mbit: flags.bandwidth,
+    load: [{ clients, inFlight, payloadBytes }] as const,
+    warmUpSeconds: WARM_UP_SECONDS,
+    seconds: flags.seconds,
+    measuredSeconds: measuredSecondsOf(flags),
+  };
+  const { groups, replacedMs = NaN, viewChanges, waste } = await measureService(experiment, signal);
+  return { ...point, ...groups[0], replacedMs, viewChanges: viewChanges.length, waste };
+}
+
+function faults(context: CommandContext, command: Command, flags: Flags): Promise<Exit> {
+  const { delay, bandwidth, clients, inFlight, payloadBytes, seconds } = flags;
+  const network = `${delay} ms delay, uplinks of ${count(bandwidth)} Mbit/s`;
+  const load = `${plural(clients, "client")} with ${count(inFlight)} × ${count(payloadBytes)} bytes in flight`;
+  return runBenchmark<FaultPoint, FaultRow>(context, command, {
+    title: `Service under faults, in simulated time: ${network}, ${load}`,
+    points: pointsOf(flags),
+    newline: "\r\n",
+    nameOf: (point) => (point.fault === "none" ? nameOf(point) : `${nameOf(point)}, ${point.fault}`),
+    problemOf,
+    memoryOf: (point) => memoryOf(point, flags),
+    measure: (point) => measure(context.signal, point, flags),
+    report: (rows) => reportFaults(rows, seconds, measuredSecondsOf(flags)),
+  });
+}
+
+export function addFaultsBenchmark(group: Command, runner: Runner): void {
+  const command = group
+    .command("faults")
+    .description("measure in simulated time what service is left when a replica crashes, is slow or lies")
+    .option(
+      "--n <SIZES>",
+      "numbers of replicas, separated by commas (default: 4, and 3 with raft or paxos)",
+      numbersOption(REPLICAS_MAX),
+    )
+    .addOption(enginesOption().default(["pbft"]))
+    .option(
+      "--fault <NAMES>",
+      `${Object.keys(FAULTS).join(", ")}, separated by commas (default: all that the engine can have)`,
+      namesOption(FAULTS, "faults"),
+    )
+    .option("--delay <MS>", "one-way delay of every message, including the clients'", integerOption(0, 1_000), 5)
+    .option("--bandwidth <MBIT>", "uplink of each replica and client, in Mbit/s", integerOption(1, 100_000), 100)
+    .option("--clients <N>", "number of clients, each with its own key and machine", integerOption(1, 1_024), 2)
+    .option("--in-flight <N>", "operations that each client keeps in flight", integerOption(1, 4_096), 1)
+    .option("--payload-bytes <N>", "bytes of each operation", integerOption(0, PAYLOAD_BYTES_MAX), 128)
+    .option("--seconds <N>", "simulated time after each fault begins", integerOption(1, 600), 15)
+    .option("--csv <FILE>", "write the figures to FILE, and beside it as .json, as a page (.html) and as plots (.svg)");
+  examples(command, [
+    "narses bench faults --csv faults.csv",
+    "narses bench faults --engine pbft,linear,raft --n 4,7 --fault crash,slow-primary",
+    "narses bench faults --delay 50 --bandwidth 20 --clients 64 --payload-bytes 6000 --fault hang",
+  ]);
+  runner.run(command, (context, _args, flags: Flags) => faults(context, command, flags));
+}

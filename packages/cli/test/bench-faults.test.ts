@@ -1,0 +1,68 @@
+/** Runs `bench faults` with distant replicas and one client, because such a run has few events. */
+import { existsSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { suiteDirectory } from "../../../test/support/directories.ts";
+import { run } from "./run.ts";
+
+interface Row {
+  readonly protocol: string;
+  readonly fault: string;
+  readonly rate: number;
+  readonly percentLeft: number;
+}
+
+const root = suiteDirectory();
+const bench = (line: string, ...args: string[]) =>
+  run("bench", "faults", ...`--delay 20 --clients 1 --seconds 3 ${line}`.split(" "), ...args);
+
+test("each cluster is compared with itself, under the faults that its engine can have", async () => {
+  const { exit, out } = await bench("--engine pbft,raft --fault crash,false-lag --json");
+  const { time, rows } = JSON.parse(out) as { time: string; rows: Row[] };
+  expect([exit, time]).toEqual([0, "simulated"]);
+  expect(rows).toMatchObject([
+    { protocol: "pbft", n: 4, fault: "none", percentLeft: 100, viewChanges: 0, replacedMs: null },
+    { protocol: "pbft", fault: "crash", viewChanges: 1, replacedMs: expect.any(Number) as number },
+    { protocol: "pbft", fault: "false-lag", viewChanges: 0 },
+    { protocol: "raft", n: 3, fault: "none", percentLeft: 100, viewChanges: 0 },
+    { protocol: "raft", fault: "crash", replacedMs: expect.any(Number) as number },
+  ]);
+});
+
+test("the bandwidth limits the rate", async () => {
+  const { out } = await bench(
+    "--fault slow-backup --bandwidth 20 --clients 32 --payload-bytes 8000 --seconds 1 --json",
+  );
+  const [usual] = (JSON.parse(out) as { rows: Row[] }).rows;
+  // The primary's uplink carries three copies of 104 operations a second, and the answers come in batches.
+  expect(usual?.rate).toBeGreaterThan(104 - 32);
+  expect(usual?.rate).toBeLessThan(104 + 32);
+});
+
+test("a plot shows a second without service, and a later run removes the plots that it does not have", async () => {
+  const csv = join(root, "out.csv");
+  expect(await bench("--fault hang --csv", csv)).toMatchObject({
+    exit: 0,
+    out: expect.stringContaining("simulated") as string,
+  });
+  expect(readFileSync(csv, "utf8")).toMatch(/^engine,n,fault,.*\r\npbft,4,none,.*\r\npbft,4,hang,/);
+  const svg = readFileSync(join(root, "out-hang.svg"), "utf8");
+  expect(svg).not.toMatch(/NaN|Infinity|\(log\)/);
+  // The curve has a point for the start and one for each second.
+  expect(svg.match(/\dL\d/g)).toHaveLength(3);
+  expect(readFileSync(join(root, "out.html"), "utf8")).toContain(svg);
+  await bench("--fault crash --seconds 1 --csv", csv);
+  expect(["hang", "crash"].map((fault) => existsSync(join(root, `out-${fault}.svg`)))).toEqual([false, true]);
+});
+
+test.each([
+  ["--fault toString", "slow-primary"],
+  ["--fault late-certificates", "--engine linear"],
+  ["--fault usurper --engine raft", "--engine pbft"],
+  ["--n 3", "n = 3"],
+  ["--bandwidth 0", "--bandwidth"],
+  ["--payload-bytes 262144", "--payload-bytes"],
+  ["--clients 1024 --in-flight 4096 --payload-bytes 200000", "memory"],
+])("%s is refused", async (line, hint) => {
+  expect(await bench(line)).toMatchObject({ exit: 2, err: expect.stringContaining(hint) as string });
+});
