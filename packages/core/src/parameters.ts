@@ -34,7 +34,8 @@ export interface Parameters {
   readonly batchOperationsMax: number;
   /**
    * The longest time that a primary delays a batch while other slots are in flight. It proposes sooner once as many
-   * operations wait as are in flight. With 0, it proposes at once whenever the pipeline has room.
+   * operations wait as are in flight. With 0, it proposes at once whenever the pipeline has room. Otherwise it
+   * also holds requests back while its link or the execution cannot keep up.
    */
   readonly batchDelayTicks: number;
   /**

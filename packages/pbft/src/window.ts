@@ -15,16 +15,16 @@ import type { Replica } from "./state.ts";
 const QUEUEING_SHARE = 0.4;
 /** The window never shrinks below this. */
 const LEAST: Amount = { operations: 256, bytes: 32 << 10 };
-/** The bytes that all backups together may be sent before the first measurement. */
-const FIRST_BYTES = 1 << 20;
+/** The window before the first measurement. The bytes are those for all backups together. */
+const FIRST: Amount = { operations: 4_096, bytes: 1 << 20 };
 /** The window is spread over this many slots, so that sending, voting and execution overlap. */
 const SLOTS_PER_WINDOW = 4;
 
-export const freshWindow = ({ quorums }: EngineConfig): Window => ({
-  operations: Infinity,
-  bytes: Math.max(LEAST.bytes, FIRST_BYTES / (quorums.n - 1)),
-  baseMs: 0,
-});
+/** With a `batchDelayTicks` of 0, the primary holds nothing back while its pipeline has room. */
+export const freshWindow = ({ quorums, parameters }: EngineConfig): Window =>
+  parameters.batchDelayTicks === 0
+    ? { operations: Infinity, bytes: Infinity, baseMs: 0 }
+    : { operations: FIRST.operations, bytes: Math.max(LEAST.bytes, FIRST.bytes / (quorums.n - 1)), baseMs: 0 };
 
 export const amountOf = (r: Replica, bundles: readonly Bundle[]): Amount => ({
   operations: bundles.reduce((sum, bundle) => sum + bundle.operationCount, 0),
@@ -56,7 +56,7 @@ export function batchGoal({ window, config }: Replica): Amount {
 /** Resizes the window when a slot is executed that this replica proposed in the current view. */
 export function resizeWindow(r: Replica, slot: Slot | undefined): void {
   const sent = slot?.proposal?.view === r.view ? slot.proposal.sent : undefined;
-  if (sent === undefined) return;
+  if (sent === undefined || r.config.parameters.batchDelayTicks === 0) return;
   const { window } = r;
   const { requestTimeoutTicks, bundleOperationsMax } = r.config.parameters;
   const tookMs = Math.max(TICK_MS, r.monotonicMs - sent.atMs);

@@ -6,8 +6,8 @@ import { bench, bundle, configOf, WALL_MS } from "./helpers.ts";
 import { decisionOf, only, upTo } from "./support/steps.ts";
 
 /** Returns a primary whose slots finish one after another, each no earlier than `delayMs` after its proposal. */
-function primary(costMs: (bundle: Bundle) => number, delayMs = 0) {
-  const b = bench(configOf(0, 4, parametersOf("current")));
+function primary(costMs: (bundle: Bundle) => number, delayMs = 0, parameters = {}) {
+  const b = bench(configOf(0, 4, { ...parametersOf("current"), ...parameters }));
   const slots: { batch: Batch; atMs: number }[] = [];
   let nowMs = 0;
   let executed = 0;
@@ -59,12 +59,19 @@ test.each([10, 1_500])("batches grow to their full size if every slot takes %i m
   expect(p.slots.at(-1)?.batch.bundles).toHaveLength(174);
 });
 
+test("a primary with a batch delay of 0 fills its pipeline with full batches, however slow they are", () => {
+  const p = primary(() => 20, 0, { batchDelayTicks: 0 });
+  p.submit(many(2_000, 1, 6_000));
+  p.finish();
+  expect(p.slots.map(({ batch }) => batch.bundles.length)).toEqual(upTo(9).map(() => 174));
+});
+
 test("light clients pass the queue with an eighth of the batch, and the oldest bundle still leads", () => {
   const p = primary(() => 1);
   const heavy = many(32, 250, 30_000);
   const light = upTo(30).map((i) => bundle(`light ${i}`, 12));
   const second = { ...bundle("second"), client: (heavy[20] as Bundle).client };
   p.submit([...heavy, second, ...light]);
-  const expected = [...heavy.slice(0, 1), ...light.slice(0, 20), ...heavy.slice(1, 7)];
+  const expected = [...heavy.slice(0, 1), ...light.slice(0, 10), ...heavy.slice(1, 4)];
   expect(p.slots[0]?.batch.bundles.map(({ digest }) => digest)).toEqual(expected.map(({ digest }) => digest));
 });
