@@ -192,6 +192,8 @@ export const MUTATIONS: readonly Mutation[] = [
     changes: 0.02,
   },
   // ── leases ──
-  ...LEASE_MUTATIONS,
+  ...LEASE_MUTATIONS.map((mutant) =>
+    mutant.name.startsWith("a lease runs from") ? { ...mutant, from: 3281 } : mutant,
+  ),
   whileHandingOver("multi/step.ts"),
 ];
