@@ -51,7 +51,6 @@ export {
   differencesOf,
   differenceText,
   historyOf,
-  WINDOW,
   type Difference,
 } from "./upgrade/differences.ts";
 export { isUpgrade, observedWarnings, statedWarnings } from "./upgrade/warnings.ts";

@@ -17,7 +17,7 @@ export type { Report } from "./messages.ts";
 export { claimsOf, compactContents, reportOf, type Reporting } from "./report.ts";
 export { compactLogWindowMax } from "./message-limits.ts";
 export { withoutLargeSlab } from "./slab.ts";
-export { parametersOf, profileNamed, switchesOf, type Profile } from "./profiles.ts";
+export { parametersOf, profileNamed, switchesOf, WINDOW, type Profile } from "./profiles.ts";
 export { isAfter, isSwitchedOn, RELEASES, SWITCHES, type Release, type Switch, type SwitchName } from "./switches.ts";
 export { adviceOn } from "./work-advice.ts";
 export { IF_NEWER } from "./config-invalid.ts";

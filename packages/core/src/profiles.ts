@@ -6,6 +6,9 @@ import { isAfter, RELEASES, SWITCHES, type Release } from "./switches.ts";
 
 export type Profile = Release | "current";
 
+/** Without the compact view change, the defaults of these parameters shrink in a large cluster. */
+export const WINDOW: readonly (keyof Parameters)[] = ["checkpointInterval", "logWindow", "pipelineDepth"];
+
 /** Returns the switches that the profile turns on for this engine, with their values. */
 export function switchesOf(profile: Profile, engine: EngineName | "pbft" = "pbft"): Partial<Parameters> {
   const known = SWITCHES.filter(({ since }) => profile === "current" || !isAfter(since, profile));

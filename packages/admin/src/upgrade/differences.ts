@@ -4,7 +4,7 @@
  */
 import type { Epochs } from "@narses/client";
 import { defaultParameters, PARAMETER_DEFAULTS, quorums, type ClusterConfig, type Parameters } from "@narses/core";
-import { isSwitchedOn, SWITCHES, switchesOf, type Switch } from "@narses/core/internal";
+import { isSwitchedOn, SWITCHES, switchesOf, WINDOW, type Switch } from "@narses/core/internal";
 
 /** What `init` of an application writes on top of the current profile. */
 export interface ApplicationProfile {
@@ -30,8 +30,6 @@ export function historyOf(epochs: Epochs): History {
   const earlier = Array.from({ length: epochs.count - 1 }, (_, age) => epochs.of(cluster.epoch - 1 - age));
   return [cluster, ...earlier.flatMap((epoch) => epoch?.cluster ?? [])];
 }
-
-export const WINDOW: readonly (keyof Parameters)[] = ["checkpointInterval", "logWindow", "pipelineDepth"];
 
 /** A file omits a switch that is off, so only an earlier epoch can show that somebody has chosen that. */
 function kindOf(history: History, { name, isFixedAtCreation }: Switch): Difference["kind"] {

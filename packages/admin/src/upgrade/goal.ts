@@ -1,8 +1,8 @@
 /** Turns the option `upgrade` into the values that a plan sets. */
-import { invalidOption } from "@narses/core/internal";
+import { invalidOption, WINDOW } from "@narses/core/internal";
 import type { Goal } from "../change/next-config.ts";
 import { refuseUnknown } from "../options.ts";
-import { differencesOf, WINDOW, type Difference, type History } from "./differences.ts";
+import { differencesOf, type Difference, type History } from "./differences.ts";
 
 interface Upgraded {
   readonly goal: Goal;

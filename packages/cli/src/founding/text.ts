@@ -8,9 +8,9 @@ import {
   type ClusterConfig,
   type Parameters,
 } from "@narses/core";
-import { switchesOf } from "@narses/core/internal";
+import { switchesOf, WINDOW } from "@narses/core/internal";
 import { fields } from "../table.ts";
-import { departureText, differencesOf, visible, WINDOW, type Difference } from "@narses/admin/internal";
+import { departureText, differencesOf, visible, type Difference } from "@narses/admin/internal";
 import type { Product } from "../product.ts";
 
 /** The longest genesis that a review prints. The fingerprint covers a longer one too. */

@@ -1,9 +1,6 @@
 /** Chooses the parameters of a new cluster: a profile, and the caller's values on top of it. */
 import { PARAMETER_DEFAULTS, type EngineName, type Parameters } from "@narses/core";
-import { isAfter, profileNamed, SWITCHES, switchesOf } from "@narses/core/internal";
-
-/** Without the compact view change, the defaults of these parameters shrink in a large cluster. */
-const WINDOW = ["checkpointInterval", "logWindow", "pipelineDepth"] as const;
+import { isAfter, profileNamed, SWITCHES, switchesOf, WINDOW } from "@narses/core/internal";
 
 /** @throws NarsesError CONFIG_INVALID if `NARSES_PROFILE` names no profile. */
 export function newParameters(
