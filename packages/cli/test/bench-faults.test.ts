@@ -39,6 +39,12 @@ test("the bandwidth limits the rate", async () => {
   expect(usual?.rate).toBeLessThan(104 + 32);
 });
 
+test("a network that is too slow for an election gives a rate of zero, and no error", async () => {
+  const { exit, out } = await bench("--engine raft --delay 1000 --fault crash --json");
+  expect(exit).toBe(0);
+  expect(JSON.parse(out)).toMatchObject({ rows: [{ rate: 0 }, { rate: 0, percentLeft: null }] });
+});
+
 test("a plot shows a second without service, and a later run removes the plots that it does not have", async () => {
   const csv = join(root, "out.csv");
   expect(await bench("--fault hang --csv", csv)).toMatchObject({

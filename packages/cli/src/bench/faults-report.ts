@@ -81,7 +81,7 @@ const plotsOf = (clusters: readonly string[], rows: readonly ComparedRow[]): Plo
 function warningsOf(row: FaultRow): string[] {
   const name = `Even without a fault (${nameOf(row)})`;
   if (row.fault === "none" && row.rate === 0)
-    return [`${name}, no operation was answered in the measured time. Raise --seconds or lower the load.`];
+    return [`${name}, nothing was answered in the measured time. Raise --seconds, or lower the load or the delay.`];
   return row.waste === undefined ? [] : [`${name}, ${row.waste}. The network may be too slow for this load.`];
 }
 
