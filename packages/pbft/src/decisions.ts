@@ -3,10 +3,10 @@ import type { ReplicaId, SeqNum, Status } from "@narses/core";
 import { NULL_DIGEST, seqNum } from "@narses/core";
 import { hasBeenIdle } from "./pace.ts";
 import { HAS_COMMITTED, HAS_PROPOSAL, sendStatus } from "./position.ts";
-import type { Peer } from "./records.ts";
+import type { Peer, Slot } from "./records.ts";
 import { hasPayload } from "./slots.ts";
 import { emit, isCompact, isPrimary, lacksBase, n, primary, type Replica, weak } from "./state.ts";
-import { HEAVY_BYTES, travelTicks } from "./link.ts";
+import { HEAVY_BYTES, isHeavy, travelTicks } from "./link.ts";
 
 /** The most decided slots sent in one answer. */
 export const DECISIONS_PER_ANSWER_MAX = 64;
@@ -112,7 +112,14 @@ export function answerDecisions(r: Replica, from: ReplicaId, peer: Peer, status:
  */
 export function isKeepingUp(r: Replica, peer: Peer, status: Status): boolean {
   const holdsProposal = ((status.slots[0] ?? 0) & HAS_PROPOSAL) !== 0;
-  return r.tick - peer.movedTick < (holdsProposal ? 2 : 1) * travelTicks(r);
+  const sinceTick = Math.max(peer.movedTick, heavySince(r.slots.get(seqNum(status.executedSeq + 1))));
+  return r.tick - sinceTick < (holdsProposal ? 2 : 1) * travelTicks(r);
+}
+
+/** A peer also stands still while the cluster is idle, so a heavy slot counts only from when it was due there. */
+function heavySince(slot: Slot | undefined): number {
+  if (slot?.proposal === undefined || !isHeavy(slot.payloads.get(slot.proposal.digest))) return -Infinity;
+  return slot.decidedTick ?? slot.proposal.sinceTick;
 }
 
 /** A fast cluster executes many slots during one round trip, and all of them are on their way to a distant peer. */

@@ -33,6 +33,16 @@ test.each([
   expect(upTo(3).flatMap(() => drawn(b, 1, slots))).toEqual([2]);
 });
 
+test("the first heavy slot after a pause is not sent to a peer that stood still during the pause", () => {
+  const b = backup(DEFAULTS);
+  prepareSlot(b, 3, 0, 1, heavy(1));
+  b.tickAlone(30);
+  b.from(1, decisionOf(1, heavy(1)));
+  b.executed(1);
+  expect(upTo(5).flatMap(() => drawn(b, 0, [1]))).toEqual([]);
+  expect(upTo(3).flatMap(() => drawn(b, 0, [1]))).toEqual([1]);
+});
+
 test("a peer that stands still gets only the heavy proposal that it needs next", () => {
   const b = backup(DEFAULTS);
   executeTo(b, 1);
