@@ -15,7 +15,7 @@ export {
 } from "./idempotency.ts";
 export type { Report } from "./messages.ts";
 export { claimsOf, compactContents, reportOf, type Reporting } from "./report.ts";
-export { compactLogWindowMax } from "./message-limits.ts";
+export { compactLogWindowMax, PROMISE_BYTES_MAX } from "./message-limits.ts";
 export { withoutLargeSlab } from "./slab.ts";
 export { parametersOf, profileNamed, switchesOf, WINDOW, type Profile } from "./profiles.ts";
 export { isAfter, isSwitchedOn, RELEASES, SWITCHES, type Release, type Switch, type SwitchName } from "./switches.ts";

@@ -16,6 +16,11 @@ export const RECALL_FRAMES_MAX = 64;
 export const BUNDLES_PER_FETCH_MAX = 256;
 /** The maximum bytes of entries in one Raft APPEND message. A larger entry travels alone. */
 export const APPEND_BYTES_MAX: number = 1 << 20;
+/**
+ * The most bytes of votes in one part of a promise, which must arrive within an election timeout. The candidate asks
+ * for the rest.
+ */
+export const PROMISE_BYTES_MAX: number = 256 << 10;
 /** The maximum number of state tree nodes whose children one message requests. */
 export const NODES_PER_FETCH_MAX = 256;
 /** The maximum number of state pages that one message requests. */

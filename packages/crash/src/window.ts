@@ -6,6 +6,7 @@ import { APPEND_BYTES_MAX, type SeqNum } from "@narses/core";
 import { IN_FLIGHT_BYTES_MAX, IN_FLIGHT_BYTES_MIN } from "./limits.ts";
 import type { CrashReplica } from "./state.ts";
 
+/** A message fills at most this part of the window, so that the follower hears its leader often. */
 const MESSAGES_PER_WINDOW = 4;
 
 interface Sent {
@@ -30,11 +31,16 @@ export const newWindow = (): SendWindow => ({ inFlight: [], windowBytes: IN_FLIG
 
 const bytesInFlight = ({ inFlight }: SendWindow): number => inFlight.reduce((sum, { bytes }) => sum + bytes, 0);
 
-export const hasRoom = (peer: SendWindow, messagesMax: number): boolean =>
-  peer.inFlight.length < messagesMax && bytesInFlight(peer) < peer.windowBytes;
+/** With a `batchDelayTicks` of 0, the leader holds nothing back. */
+const isPaced = (r: CrashReplica): boolean => r.config.parameters.batchDelayTicks > 0;
 
-export const messageBytes = ({ windowBytes }: SendWindow): number =>
-  Math.min(APPEND_BYTES_MAX, windowBytes / MESSAGES_PER_WINDOW);
+const limitOf = (r: CrashReplica, peer: SendWindow): number => (isPaced(r) ? peer.windowBytes : IN_FLIGHT_BYTES_MAX);
+
+export const hasRoom = (r: CrashReplica, peer: SendWindow, messagesMax: number): boolean =>
+  peer.inFlight.length < messagesMax && bytesInFlight(peer) < limitOf(r, peer);
+
+export const messageBytes = (r: CrashReplica, peer: SendWindow): number =>
+  Math.min(APPEND_BYTES_MAX, limitOf(r, peer) / MESSAGES_PER_WINDOW);
 
 export function noteSent({ tick }: CrashReplica, peer: SendWindow, seq: SeqNum, bytes: number): void {
   peer.inFlight.push({ seq, bytes, backlogBytes: bytesInFlight(peer) + bytes, tick, isRepeated: seq <= peer.sentSeq });
@@ -57,8 +63,12 @@ export function noteAcknowledged(r: CrashReplica, peer: SendWindow, isHeld: (seq
 }
 
 /** Returns the size of a batch that suits the fastest `quorum`, of which the leader is one member. */
-export function batchBytes(peers: Iterable<SendWindow & { readonly connected: boolean }>, quorum: number): number {
+export function batchBytes(
+  r: CrashReplica,
+  peers: Iterable<SendWindow & { readonly connected: boolean }>,
+  quorum: number,
+): number {
   const windows = [...peers].map(({ connected, windowBytes }) => (connected ? windowBytes : IN_FLIGHT_BYTES_MIN));
   const window = windows.sort((a, b) => b - a)[quorum - 2] ?? IN_FLIGHT_BYTES_MAX;
-  return window < IN_FLIGHT_BYTES_MAX ? window / MESSAGES_PER_WINDOW : Infinity;
+  return isPaced(r) && window < IN_FLIGHT_BYTES_MAX ? window / MESSAGES_PER_WINDOW : Infinity;
 }

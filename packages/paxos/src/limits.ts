@@ -4,11 +4,6 @@
 export const PAUSE_EXPONENT_MAX = 6;
 /** The most messages with proposals in flight to one replica. Further slots wait for an answer. */
 export const PROPOSALS_IN_FLIGHT_MAX = 64;
-/**
- * The most bytes of votes in one part of a promise, which must arrive within an election timeout. The candidate asks
- * for the rest.
- */
-export const PROMISE_BYTES_MAX: number = 256 << 10;
 /** The most slots above a gap that one answer acknowledges, lowest first. The others are proposed again. */
 export const BEYOND_MAX = 256;
 /** The most unanswered heartbeats that a leader remembers for one replica. The oldest is forgotten. */

@@ -101,9 +101,9 @@ function replicateTo(r: Replica, to: ReplicaId, peer: Peer): void {
   let sent = false;
   while (
     peer.next <= lastOf(r.log).seq &&
-    (peer.flow === "probe" ? !peer.asked : hasRoom(peer, APPENDS_IN_FLIGHT_MAX))
+    (peer.flow === "probe" ? !peer.asked : hasRoom(r, peer, APPENDS_IN_FLIGHT_MAX))
   ) {
-    const { entries, bytes } = entriesFrom(r, peer.next, messageBytes(peer));
+    const { entries, bytes } = entriesFrom(r, peer.next, messageBytes(r, peer));
     append(r, to, peer.next, entries);
     sent = true;
     if (peer.flow === "probe") peer.asked = true;

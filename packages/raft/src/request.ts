@@ -26,7 +26,7 @@ function propose(r: Replica): void {
       return lastOf(r.log).seq;
     },
     stable: latest(r).seq,
-    batchBytes: () => batchBytes(r.peers.values(), r.config.quorums.strong),
+    batchBytes: () => batchBytes(r, r.peers.values(), r.config.quorums.strong),
     propose: (bundles) => void add(r, bundles),
   });
 }

@@ -1,5 +1,6 @@
 /** The closed forms of the scenarios. Below, m replicas run, and they still send to those that have crashed. */
-import { APPEND_BYTES_MAX, quorums, votesPerFrameMax } from "@narses/core";
+import { quorums, votesPerFrameMax } from "@narses/core";
+import { PROMISE_BYTES_MAX } from "@narses/core/internal";
 import type { Volume } from "../clusters/traffic.ts";
 import type { Costs } from "../costs.ts";
 import { batchOf, isByzantine, type Case } from "../scenario.ts";
@@ -66,7 +67,7 @@ export function closedFormOfCase(one: Case): Partial<Costs> {
   }
   if (isByzantine(protocol)) return viewChange(one);
   // Open slots that exceed one message travel in parts, which this form does not describe.
-  if (protocol === "paxos" && open > 1 && open * (batchBytes(batchOf(one)) + SLOT_OVERHEAD_BYTES) > APPEND_BYTES_MAX)
+  if (protocol === "paxos" && open > 1 && open * (batchBytes(batchOf(one)) + SLOT_OVERHEAD_BYTES) > PROMISE_BYTES_MAX)
     return {};
   const voters = n - crashed - 2;
   const { asked, answered } = electionBytes(protocol, batchOf(one), open);

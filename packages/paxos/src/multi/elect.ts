@@ -15,8 +15,8 @@ import {
   view,
   type View,
 } from "@narses/core";
+import { PROMISE_BYTES_MAX } from "@narses/core/internal";
 import { hearsLeader } from "@narses/crash";
-import { PROMISE_BYTES_MAX } from "../limits.ts";
 import { ballotAbove } from "../proposer.ts";
 import { offerAsCandidate } from "./checkpoint.ts";
 import { next, part, put, votesAfter } from "./log.ts";

@@ -70,8 +70,8 @@ function replicateTo(r: Replica, to: ReplicaId, peer: Peer): void {
   if (beat && target !== undefined && (isBehind || peer.fetching))
     emit(r, { type: "send", to, message: { type: "offer", ballot, round, base: log.base, target } });
   let sent = isBehind && target !== undefined;
-  while (!isBehind && peer.next <= log.last && hasRoom(peer, PROPOSALS_IN_FLIGHT_MAX)) {
-    const { taken, bytes } = part(votesAfter(log, seqNum(peer.next - 1)), messageBytes(peer));
+  while (!isBehind && peer.next <= log.last && hasRoom(r, peer, PROPOSALS_IN_FLIGHT_MAX)) {
+    const { taken, bytes } = part(votesAfter(log, seqNum(peer.next - 1)), messageBytes(r, peer));
     const { seq } = taken.at(-1) as PaxosVote;
     peer.next = next(seq);
     noteSent(r, peer, seq, bytes);

@@ -16,7 +16,7 @@ export function routeRequests(r: Replica): void {
         return r.log.last;
       },
       stable: stableSeq(r),
-      batchBytes: () => batchBytes(r.peers.values(), r.sizes.decision),
+      batchBytes: () => batchBytes(r, r.peers.values(), r.sizes.decision),
       propose: (bundles) => propose(r, r.tools.makeBatch(r.config.epoch, r.wallMs, bundles)),
     });
 }
