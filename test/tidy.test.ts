@@ -91,6 +91,7 @@ const SECOND_ENTRIES: ReadonlySet<string> = new Set([
   "storage/portable",
   "network/frames",
   "core/internal",
+  "crash/internal",
   "client/internal",
   "admin/internal",
   "complexity/internal",
