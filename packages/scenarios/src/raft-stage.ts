@@ -123,7 +123,8 @@ export class RaftStage {
       self: replicaId(id),
       epoch: epoch(0),
       quorums: quorums(this.servers.length, 0),
-      parameters: DEFAULT_PARAMETERS,
+      // The stories show the protocol, and not how a leader fits its messages to a link.
+      parameters: { ...DEFAULT_PARAMETERS, batchDelayTicks: 0 },
       genesisRoot: NULL_DIGEST,
     };
     const tools = {
