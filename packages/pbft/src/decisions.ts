@@ -5,7 +5,7 @@ import { hasBeenIdle } from "./pace.ts";
 import { HAS_COMMITTED, HAS_PROPOSAL, sendStatus } from "./position.ts";
 import type { Peer, Slot } from "./records.ts";
 import { hasPayload } from "./slots.ts";
-import { emit, isCompact, isPrimary, lacksBase, n, primary, type Replica, weak } from "./state.ts";
+import { emit, isCompact, isPrimary, lacksBase, n, primary, storeLimit, weak, type Replica } from "./state.ts";
 import { HEAVY_BYTES, isHeavy, travelTicks } from "./link.ts";
 
 /** The most decided slots sent in one answer. */
@@ -112,7 +112,9 @@ export function answerDecisions(r: Replica, from: ReplicaId, peer: Peer, status:
  */
 export function isKeepingUp(r: Replica, peer: Peer, status: Status): boolean {
   const holdsProposal = ((status.slots[0] ?? 0) & HAS_PROPOSAL) !== 0;
-  const sinceTick = Math.max(peer.movedTick, heavySince(r.slots.get(seqNum(status.executedSeq + 1))));
+  // A Byzantine peer may claim the highest sequence number, which has no successor.
+  const next = r.slots.get(seqNum(Math.min(status.executedSeq, storeLimit(r)) + 1));
+  const sinceTick = Math.max(peer.movedTick, heavySince(next));
   return r.tick - sinceTick < (holdsProposal ? 2 : 1) * travelTicks(r);
 }
 

@@ -87,7 +87,7 @@ export function freshReplica(config: EngineConfig, tools: EngineTools, recovered
     telling: { busyTick: 0, told: undefined, turns: 0, asked: undefined },
     pulledSeq: executed,
     pulledTick: 0,
-    trail: { older: Infinity, newer: executed, tick: 0 },
+    trail: { older: Infinity, newer: Infinity, tick: 0 },
     behindTick: 0,
     started: false,
     diverged: false,

@@ -135,7 +135,7 @@ export interface Replica extends Synchroniser {
   /** The value of `executed` when this replica last pulled decisions. */
   pulledSeq: SeqNum;
   pulledTick: number;
-  /** The values of `executed` at `tick`, and one `travelTicks` before that. */
+  /** The values of `executed` at `tick`, and one `travelTicks` before that. They are infinite until known. */
   trail: { readonly older: number; readonly newer: number; readonly tick: number };
   /** The last tick at which this replica knew that it was far behind. Request timers start no earlier than this. */
   behindTick: number;

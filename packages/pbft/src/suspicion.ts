@@ -310,8 +310,7 @@ function slow(r: Replica): Suspicion | undefined {
   return { code: "PRIMARY_SLOW", reason, wasted: false, slow: true };
 }
 
-const isFull = (r: Replica): boolean =>
-  isLoaded(r) || r.watch.proposedSeq - r.executed >= r.config.parameters.pipelineDepth;
+const isFull = (r: Replica): boolean => r.watch.proposedSeq - r.executed >= r.config.parameters.pipelineDepth;
 
 /**
  * Records the first arrival of a proposal of the current view, for a slot that NEW-VIEW did not settle.
@@ -321,6 +320,7 @@ export function noteProposal(r: Replica, seq: SeqNum, { bundles, timestampMs }: 
   const { watch } = r;
   const announced = r.slots.get(seq)?.announced;
   noteServed(r, bundles, announced?.signed.body.view === r.view ? announced.sinceTick : r.tick);
+  if (isLoaded(r)) watch.fullTick = r.tick;
   // A bundle's delay counts from when this replica relayed it, since the primary may not have known of it before.
   const waited = bundles.flatMap(({ digest }) => r.waiting.get(digest)?.relayedTick ?? []);
   if (waited.length > 0) {

@@ -118,7 +118,7 @@ function owedProposal(r: Replica): Owed | undefined {
  */
 function owedVote(r: Replica, hasWitness: boolean): Owed | undefined {
   const slot = r.slots.get(seqNum(r.handed + 1));
-  if (slot?.proposal?.view !== r.view || slot.committed !== undefined) return undefined;
+  if (slot?.proposal?.view !== r.view) return undefined;
   const { sinceTick, preparedTick } = slot.proposal;
   if (isLinear(r)) return { sinceTick: preparedTick ?? sinceTick, usualTicks: commitTicks(r) };
   if (!hasWitness || preparedTick === undefined || slot.commits.get(primary(r))?.view === r.view) return undefined;

@@ -80,7 +80,7 @@ describe("an attachment does not count", () => {
     expect(b.engine.screen(toPrimary(report))?.code).toBe("UNSOLICITED");
     b.from(3, bare(report));
     b.from(0, bare(viewChangeOf(0, 5)));
-    expect(sent(b.peer(3, true))).toMatchObject([{ status: { viewChanges: Uint8Array.of(0b1001) } }]);
+    expect(sent(b.peer(3, true))).toMatchObject([{ status: { viewChanges: Uint8Array.of(0b1101) } }]);
   });
 
   test("for an invalid report", () => {

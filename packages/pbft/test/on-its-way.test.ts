@@ -52,7 +52,7 @@ test("a peer that stands still gets only the heavy proposal that it needs next",
 
 test("a distant peer of a fast cluster gets no decisions, although it is always 40 slots behind", () => {
   const b = backup(DEFAULTS);
-  b.tickAlone(30);
+  b.tickAlone(60);
   for (const interval of upTo(10)) {
     executeTo(b, 40 + 20 * interval);
     expect(drawn(b, 20 * interval)).toEqual([]);

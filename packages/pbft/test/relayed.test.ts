@@ -83,6 +83,16 @@ describe("a backup that has prepared slots without the primary's certificates", 
     expect(upTo(17).filter((seq) => b.engine.screen(prepared(seq)) === undefined)).toEqual(upTo(16));
   });
 
+  test("waits for each as long as for a proposal", () => {
+    const b = backup({ linear: true, proposalDelayTicksMax: 5 });
+    b.tickAlone();
+    prepareSlot(b, 3, 0, 1, A);
+    b.tickAlone(5);
+    expect(b.engine.screen(prepared(1))).toBeUndefined();
+    b.tickAlone();
+    expect(b.engine.screen(prepared(1))?.code).toBe("DUPLICATE");
+  });
+
   test("expects none if it was far behind", () => {
     const b = backup({ linear: true });
     for (const id of [1, 2]) b.from(id, statusOf({ executedSeq: seqNum(100) }));
