@@ -55,7 +55,9 @@ async function open({ cluster, homes }: Made, tracer?: OperationTracer): Promise
       }),
     ),
   );
-  const client = await connect({ cluster, key: clientKey(), transport: network.client(), logger, ...traced });
+  // The backups must get no copy of a bundle, however late its answer is.
+  const timeouts = { retransmitMs: 3_600_000, retransmitMaxMs: 3_600_000 };
+  const client = await connect({ cluster, key: clientKey(), transport: network.client(), logger, timeouts, ...traced });
   const close = async (): Promise<void> => {
     await client.close();
     await Promise.all(replicas.map((replica) => replica.stop()));

@@ -92,7 +92,7 @@ export function noteServed(r: Replica, bundles: readonly Bundle[], announcedTick
     largeBytes += bundle.bytes.length;
     largeSinceTick = Math.min(largeSinceTick, r.waiting.get(bundle.digest)?.sinceTick ?? r.tick);
   }
-  if (largeBytes === 0) return;
+  if (largeBytes === 0 || r.config.parameters.proposalDelayTicksMax === 0) return;
   const allowance = allowed(r, commitTicks(r));
   turnaround.seemsSlow = announcedTick - largeSinceTick > allowance;
   // A primary could name its bundles in time and supply them late.

@@ -184,8 +184,8 @@ describe("large bundles", () => {
     const signed = prePrepareOf(0, seq, batchWith(name).digest);
     b.from(0, { type: "compact-pre-prepare", signed, timestampMs: WALL_MS, bundles: [large(name).digest] });
   }
-  function measured(): Bench {
-    const b = backup(DEFAULTS);
+  function measured(parameters: Partial<Parameters> = {}): Bench {
+    const b = backup({ ...DEFAULTS, ...parameters });
     decideSlot(b, 3, 0, 1, batchOf("first"));
     return b;
   }
@@ -199,6 +199,14 @@ describe("large bundles", () => {
     expect(request(b, "b")).toMatchObject([{ to: 0, message: { type: "forward" } }]);
     b.from(0, prePrepare(0, 4, batchWith("b")));
     expect(request(b, "c")).toEqual([]);
+  });
+
+  test("are never relayed at once by a backup that does not judge the primary's speed", () => {
+    const b = measured({ proposalDelayTicksMax: 0 });
+    request(b, "a");
+    b.tickAlone(5);
+    b.from(0, prePrepare(0, 2, batchWith("a")));
+    expect(request(b, "b")).toEqual([]);
   });
 
   test("are not relayed once the primary has named them", () => {

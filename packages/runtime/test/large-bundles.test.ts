@@ -42,7 +42,7 @@ const large = (client: TestClient, rid: number): Bundle => client.bundle([apply(
 
 describe("large bundles", () => {
   test("go to all replicas, so the primary sends only digests, a fortieth of the bytes, and no replica fetches", async () => {
-    const c = await cluster({ statusIntervalTicks: 1_000 });
+    const c = await cluster({ statusIntervalTicks: 1_000, proposalDelayTicksMax: 0 });
     const client = await known(c);
     const before = counters(c, 0).bytesSent;
     for (let rid = 1; rid <= 4; rid++) {
