@@ -43,7 +43,9 @@ export function relayOldest(r: Replica, waitedTicksMin = 0): void {
   for (const waiting of r.waiting.values()) {
     const waited = r.tick - waiting.sinceTick;
     if (relayed++ >= RELAYED_AT_ONCE_MAX || waited < waitedTicksMin) return;
-    if (!isLarge(r, waiting.bundle) || (waited >= largeWaitTicks && hasShareLeft(r))) relay(r, waiting);
+    // Later bundles must not use up the share of the oldest, because its starvation counts only from its relay.
+    const hasTurn = hasShareLeft(r) || (relayed === 1 && waiting.relayedTick === undefined);
+    if (!isLarge(r, waiting.bundle) || (waited >= largeWaitTicks && hasTurn)) relay(r, waiting);
   }
 }
 
@@ -52,6 +54,8 @@ function relay(r: Replica, waiting: Waiting): void {
   if (isProposed(r, bundle)) return;
   if (waiting.relayedTick === undefined) awaitProposal(r, bundle);
   waiting.relayedTick ??= r.tick;
+  // The timers run in any case, because nothing proves that a compact proposal holds what it names.
+  if (isNamed(r, bundle)) return;
   if (isLarge(r, bundle)) {
     r.watch.largeRelayTick = Math.min(
       Math.max(r.watch.largeRelayTick, r.tick) + ticksOnLink(bundle.bytes.length) / LARGE_SHARE,
@@ -61,13 +65,21 @@ function relay(r: Replica, waiting: Waiting): void {
   emit(r, { type: "send", to: primary(r), message: { type: "forward", bundle } });
 }
 
-/** Returns whether a proposal of this view carries or names the bundle, which shows that the primary has it. */
+/** Returns whether an accepted proposal of this view carries the bundle, which shows that the primary has it. */
 function isProposed(r: Replica, { digest }: Bundle): boolean {
-  for (const { proposal, payloads, announced, committed } of slotsOpen(r)) {
-    if (proposal?.view === r.view) {
-      if (payloads.get(proposal.digest)?.bundles.some((bundle) => bundle.digest === digest) === true) return true;
-    } else if (committed === undefined && announced?.signed.body.view === r.view && announced.bundles.has(digest))
+  for (const { proposal, payloads } of slotsOpen(r)) {
+    if (
+      proposal?.view === r.view &&
+      payloads.get(proposal.digest)?.bundles.some((bundle) => bundle.digest === digest) === true
+    )
       return true;
+  }
+  return false;
+}
+
+function isNamed(r: Replica, { digest }: Bundle): boolean {
+  for (const { announced } of slotsOpen(r)) {
+    if (announced?.signed.body.view === r.view && announced.bundles.has(digest)) return true;
   }
   return false;
 }

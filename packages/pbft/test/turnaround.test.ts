@@ -15,7 +15,7 @@ import {
   WALL_MS,
 } from "./helpers.ts";
 import { type Delay, Net } from "./net.ts";
-import { backup, only } from "./support/steps.ts";
+import { backup, enter, only } from "./support/steps.ts";
 
 const DEFAULTS = parametersOf("current");
 const SECOND = 100;
@@ -214,6 +214,30 @@ describe("large bundles", () => {
     announce(b, 2, "a");
     request(b, "a");
     expect(b.tick(30)).toEqual([]);
+    enter(b, 1, [], 1);
+    expect(b.tick(20)[0]).toMatchObject({ to: 1, message: { type: "forward" } });
+  });
+
+  test("cannot be censored by a primary that keeps naming them falsely", () => {
+    const b = measured();
+    request(b, "victim");
+    for (let seq = 2; seq < 22; seq++) {
+      const signed = prePrepareOf(0, seq, batchOf(`${seq}`).digest);
+      b.from(0, { type: "compact-pre-prepare", signed, timestampMs: WALL_MS, bundles: [large("victim").digest] });
+      b.tickAlone(10);
+      decideSlot(b, 3, 0, seq, batchOf(`${seq}`));
+    }
+    expect(b.status().complaint?.code).toBe("PRIMARY_SLOW");
+  });
+
+  test("cannot keep the oldest one from being relayed", () => {
+    const b = measured();
+    request(b, "victim");
+    request(b, "late");
+    b.tickAlone(5);
+    b.from(0, prePrepare(0, 2, batchWith("late")));
+    expect(b.step({ type: "request", bundle: mintVerified(bundle("filler", 1, 250_000)) })).toHaveLength(1);
+    expect(b.tick(20)).toMatchObject([{ message: { bundle: { digest: large("victim").digest } } }]);
   });
 
   test.each([
