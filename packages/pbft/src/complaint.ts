@@ -138,7 +138,7 @@ function complaintForPeer(r: Replica): Complaint | undefined {
   for (const [id, peer] of r.peers) {
     const viewRequest = viewRequestOf(r, peer);
     if (viewRequest === undefined || viewRequest.kind === "other" || viewRequest.sinceTick > dueTick) continue;
-    if (viewRequest.kind === "replace" || isBarred(r, id, peer)) continue;
+    if (viewRequest.kind === "replace" || (viewRequest.kind === "primary" && wasDeposed(r, peer))) continue;
     if (r.watch.complaint?.about !== id && !mayHelp(r, peer)) continue;
     return {
       code: "PEERS_CANNOT_VOTE",
@@ -152,11 +152,8 @@ function complaintForPeer(r: Replica): Complaint | undefined {
   return undefined;
 }
 
-/** A peer that was a slow primary is helped only if it cannot vote at all, and never into a view that it would lead. */
-function isBarred(r: Replica, id: ReplicaId, peer: Peer): boolean {
-  if (r.tick - peer.deposedTick >= DEPOSED_TIMEOUTS * r.config.parameters.requestTimeoutTicks) return false;
-  return peer.viewRequest?.kind === "primary" || primaryOf(toView(r.view + 1), n(r)) === id;
-}
+const wasDeposed = (r: Replica, { deposedTick }: Peer): boolean =>
+  r.tick - deposedTick < DEPOSED_TIMEOUTS * r.config.parameters.requestTimeoutTicks;
 
 /** Uses up one view change of the peer's allowance. Returns false if none is left. */
 function mayHelp(r: Replica, peer: Peer): boolean {
@@ -198,12 +195,16 @@ export function considerLeaving(r: Replica): void {
 }
 
 /**
- * Returns the next view whose primary has not reported amnesia, since such a primary cannot begin a view. At most f
- * views are skipped.
+ * Returns the next view whose primary has not reported amnesia, since such a primary cannot begin a view. A view
+ * change on behalf of a peer also skips a primary that was deposed as slow. At most f views are skipped.
  */
 function nextView(r: Replica): View {
+  const isForPeer =
+    r.watch.complaint?.code === "PEERS_CANNOT_VOTE" ||
+    [...r.peers.values()].some((peer) => viewRequestOf(r, peer)?.kind === "other");
   for (let next = r.view + 1; next <= r.view + 1 + r.config.quorums.f; next++) {
     const peer = r.peers.get(replicaId(primaryOf(toView(next), n(r))));
+    if (isForPeer && peer !== undefined && wasDeposed(r, peer)) continue;
     if (peer === undefined || viewRequestOf(r, peer)?.kind !== "amnesia") return toView(next);
   }
   return toView(r.view + 1);

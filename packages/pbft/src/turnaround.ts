@@ -25,6 +25,8 @@ const TOLERANCE_MAX = 8;
 /** The allowance halves after a minute in which half of it was enough, and after half an hour in any case. */
 const CALM_TICKS = 6_000;
 const TOLERATED_TICKS_MAX = 180_000;
+/** The longest time that a relayed bundle is assumed to wait behind earlier ones. */
+const BACKLOG_TICKS_MAX = 20;
 /** The smoothed wait is forgotten when nothing has waited for this long. */
 const FORGET_TICKS = 500;
 
@@ -75,7 +77,9 @@ export function noteCommit(r: Replica, { seq, proposal, committed }: Slot): void
 
 /** Starts to time a bundle that is being relayed. Its time on a narrow link does not count. */
 export function awaitProposal({ watch: { turnaround }, tick }: Replica, { digest, bytes }: Bundle): void {
-  turnaround.deliveredTick = Math.max(turnaround.deliveredTick, tick) + ticksOnLink(bytes.length);
+  // A faster link has no such backlog, so the primary must not be able to save one up.
+  const backlogTicks = Math.min(BACKLOG_TICKS_MAX, Math.max(0, turnaround.deliveredTick - tick));
+  turnaround.deliveredTick = tick + backlogTicks + ticksOnLink(bytes.length);
   turnaround.relayed.set(digest, Math.floor(turnaround.deliveredTick));
 }
 
@@ -131,6 +135,7 @@ const debtMax = ({ config: { parameters: p } }: Replica): number =>
 
 /** Adds the time since `sinceTick` to the debt, except for what was added or excused before. */
 function charge(r: Replica, sinceTick: number): void {
+  if (r.config.parameters.proposalDelayTicksMax === 0) return;
   const { turnaround } = r.watch;
   turnaround.debt = Math.min(debtMax(r), turnaround.debt + r.tick - Math.max(sinceTick, turnaround.chargedTick));
   turnaround.chargedTick = r.tick;
@@ -169,8 +174,7 @@ const waitTicks = ({ watch: { turnaround } }: Replica): number =>
 
 export function sluggish(r: Replica): Suspicion | undefined {
   // A debt that was charged between two ticks has had one repayment since.
-  if (r.config.parameters.proposalDelayTicksMax === 0 || r.watch.turnaround.debt < debtMax(r) - REPAID_PER_TICK)
-    return undefined;
+  if (r.watch.turnaround.debt < debtMax(r) - REPAID_PER_TICK) return undefined;
   const reason = `primary ${primary(r)} keeps this replica waiting longer than the speed of the other replicas explains`;
   return { code: "PRIMARY_SLOW", reason, wasted: false, slow: false, needsNoHelp: true };
 }
@@ -179,9 +183,12 @@ export function sluggish(r: Replica): Suspicion | undefined {
 
 /** Call this before an active view ends. Only this replica's own measurements raise its tolerance. */
 export function settleDebt(r: Replica): void {
-  const isIndebted = r.watch.turnaround.debt >= debtMax(r) / 2;
+  const { turnaround, complaint, progressTick } = r.watch;
+  // A primary that hangs runs up a debt too, but shows nothing about the speed of its successors.
+  const wasServing = complaint?.code === "PRIMARY_SLOW" || r.tick - progressTick < debtMax(r) / 2;
+  const isIndebted = wasServing && turnaround.debt >= debtMax(r) / 2;
   const peer = r.peers.get(primary(r));
-  if (peer !== undefined && (isIndebted || r.watch.complaint?.slow === true)) peer.deposedTick = r.tick;
+  if (peer !== undefined && (isIndebted || complaint?.slow === true)) peer.deposedTick = r.tick;
   if (isIndebted) setTolerance(r, Math.min(TOLERANCE_MAX, r.tolerance.steps + TOLERANCE_STEP));
 }
 

@@ -58,10 +58,11 @@ export function resizeWindow(r: Replica, slot: Slot | undefined): void {
   const sent = slot?.proposal?.view === r.view ? slot.proposal.sent : undefined;
   if (sent === undefined || r.config.parameters.batchDelayTicks === 0) return;
   const { window } = r;
-  const { requestTimeoutTicks, bundleOperationsMax } = r.config.parameters;
+  const { requestTimeoutTicks, bundleOperationsMax, largeBundleBytes, bundleBytesMax } = r.config.parameters;
   const tookMs = Math.max(TICK_MS, r.monotonicMs - sent.atMs);
   // A slot that is slow although little was in flight shows a cost that a smaller window cannot lower.
-  const little = { operations: LEAST.operations + bundleOperationsMax, bytes: 2 * LEAST.bytes };
+  const bundleBytes = Math.max(LEAST.bytes, Math.min(largeBundleBytes, bundleBytesMax));
+  const little = { operations: LEAST.operations + bundleOperationsMax, bytes: LEAST.bytes + bundleBytes };
   window.baseMs = isBelow(sent.inFlight, little) ? tookMs : Math.min(window.baseMs, tookMs);
   const goalMs = window.baseMs + Math.max(window.baseMs, QUEUEING_SHARE * requestTimeoutTicks * TICK_MS);
   for (const unit of ["operations", "bytes"] as const) {

@@ -39,7 +39,8 @@ function measured(parameters: Partial<Parameters> = {}): Bench {
 }
 
 /** Ends view 0, and returns what the backup allows the next primary. A debt of 75 ticks raises that from 30 ms. */
-function nextAllowanceMs(b: Bench): number | undefined {
+function nextAllowanceMs(b: Bench, isServing = true): number | undefined {
+  if (isServing) for (const { seq } of only("execute", b.from(2, decisionOf(2)))) b.executed(seq);
   for (const id of [1, 2]) b.from(id, complaintOf(0, 0));
   enter(b, 1);
   b.from(2, decisionOf(b.status().highWatermark, A, 1));
@@ -54,7 +55,6 @@ describe("a relayed bundle that waits for 80 ticks", () => {
       (b) => [1, 2].map((id) => b.from(id, statusOf({ executedSeq: seqNum(50) }))),
       30,
     ],
-    ["does not count during a state transfer", (b) => proveCheckpoint(b, 512), 30],
     ["does not count while the log is full", (b) => b.from(0, prePrepare(0, 256, A)), 30],
   ])("%s", (_what, prepare, allowedMs) => {
     const b = measured();
@@ -62,6 +62,37 @@ describe("a relayed bundle that waits for 80 ticks", () => {
     b.request("waits");
     pass(b, 80);
     expect(nextAllowanceMs(b)).toBe(allowedMs);
+  });
+
+  test("does not count during a state transfer", () => {
+    const b = measured();
+    b.request("waits");
+    pass(b, 60);
+    executeTo(b, 2);
+    proveCheckpoint(b, 512);
+    pass(b, 20);
+    expect(nextAllowanceMs(b)).toBe(30);
+  });
+
+  test("earns the next primary no tolerance if this one hangs", () => {
+    const b = measured();
+    b.request("waits");
+    pass(b, 80);
+    expect(nextAllowanceMs(b, false)).toBe(30);
+  });
+
+  test("counts after a burst of relayed bundles that a narrow link would still be carrying", () => {
+    const b = measured();
+    for (const i of upTo(200)) {
+      const one = bundle(`${i}`, 1, 8_000);
+      b.step({ type: "request", bundle: mintVerified(one) });
+      b.from(2, decisionOf(1 + i, makeBatch(EPOCH, WALL_MS, [one])));
+      b.executed(1 + i);
+    }
+    b.request("waits");
+    pass(b, 20 + 80);
+    executeTo(b, 202);
+    expect(nextAllowanceMs(b)).toBe(120);
   });
 
   test("does not count if a commit takes 30 ticks", () => {
@@ -131,9 +162,10 @@ describe("after a slow primary was replaced", () => {
     const b = measured({ statusIntervalTicks: 100 });
     b.request("waits");
     pass(b, 80);
+    executeTo(b, 2);
     for (const id of [1, 2]) b.from(id, complaintOf(0, 0));
-    enter(b, 1, [], 1);
-    decideSlot(b, 3, 1, 2, batchOf("waits"));
+    enter(b, 1, [], 2);
+    decideSlot(b, 3, 1, 3, batchOf("waits"));
     return b;
   }
 
@@ -150,14 +182,34 @@ describe("after a slow primary was replaced", () => {
     { inView: 2, about: 2, afterTicks: 1, isHelped: false },
     { inView: 2, about: 2, afterTicks: 60_000, isHelped: true },
     { inView: 2, about: 0, afterTicks: 1, isHelped: true },
-    { inView: 3, about: 0, afterTicks: 1, isHelped: false },
+    { inView: 3, about: 0, afterTicks: 1, isHelped: true },
   ])("its complaint about $about in view $inView after $afterTicks ticks finds help: $isHelped", (one) => {
     const b = deposing();
-    enter(b, one.inView, [], 2);
+    enter(b, one.inView, [], 3);
     pass(b, one.afterTicks);
     b.from(0, complaintOf(one.inView, one.about));
     pass(b, 200);
     expect(!b.status().active || b.status().complaint !== undefined).toBe(one.isHelped);
+  });
+
+  test("an accomplice cannot complain it back into office", () => {
+    const b = deposing();
+    enter(b, 3, [], 3);
+    b.from(1, complaintOf(3, 3));
+    pass(b, 200);
+    expect(b.status().view).toBe(5);
+  });
+
+  test.each([
+    ["on behalf of a peer skips its view", 3, 0, 5],
+    ["because of the primary does not skip its view", 3, 3, 4],
+    ["on behalf of a peer skips no other view", 1, 0, 2],
+    ["on behalf of a peer does not skip this replica's view", 2, 0, 3],
+  ])("a view change %s", (_what, inView, about, next) => {
+    const b = deposing();
+    enter(b, inView, [], 3);
+    for (const id of [1, 2]) b.from(id, complaintOf(inView, about));
+    expect(b.status().view).toBe(next);
   });
 });
 

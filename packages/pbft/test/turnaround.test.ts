@@ -114,7 +114,7 @@ test("a cluster whose primaries are all slow settles, and becomes strict again a
 
 test.each([
   ["about the primary", (view: number) => view % 4, 1],
-  ["of amnesia", () => 0, 3],
+  ["of amnesia", () => 0, 6],
 ])("a replica that was deposed as slow does not return by complaining %s", (_what, about, lastView) => {
   const net = cluster(late(/pre-prepare/, 15));
   serve(net, 3 * SECOND);
@@ -124,6 +124,12 @@ test.each([
     net.run(10);
   }
   expect(net.view(1)).toBe(lastView);
+  expect(
+    only(
+      "view-left",
+      net.effects.map(({ effect }) => effect),
+    ).map(({ view }) => view),
+  ).not.toContain(4);
 });
 
 describe("handing over", () => {

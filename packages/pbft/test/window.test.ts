@@ -75,3 +75,10 @@ test("light clients pass the queue with an eighth of the batch, and the oldest b
   const expected = [...heavy.slice(0, 1), ...light.slice(0, 10), ...heavy.slice(1, 4)];
   expect(p.slots[0]?.batch.bundles.map(({ digest }) => digest)).toEqual(expected.map(({ digest }) => digest));
 });
+
+test("slow slots do not shrink the window to one bundle if proposals carry even the largest ones", () => {
+  const p = primary(() => 0, 600, { largeBundleBytes: 256 << 10 });
+  p.submit(many(300, 1, 100_000));
+  for (let i = 0; i < 30; i++) p.finish();
+  expect(p.slots.at(-1)?.batch.bundles).toHaveLength(10);
+});

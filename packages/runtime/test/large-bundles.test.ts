@@ -192,3 +192,16 @@ describe("large bundles", () => {
     expect(Math.min(...views(c))).toBeGreaterThan(0);
   });
 });
+
+test("a bundle that was ordered too early is relayed at once when it returns, so it cannot frame the primary", async () => {
+  const c = await cluster({ statusIntervalTicks: 10_000, requestTimeoutTicks: 100_000 });
+  const client = await known(c);
+  const early = c.tools.bundle([apply("x".repeat(4_000))], { ridFirst: 5, ackLow: 0, fifo: true });
+  for (const times of [1, 2, 3]) {
+    client.send(1, early);
+    await until("the backup has admitted it", () => counters(c, 1).bundlesAdmitted === times);
+    expect(counters(c, 1).sent.forward).toBe(times);
+    const isSettled = () => [0, 1].every((id) => c.member(id).core.status().engine.executedSeq === times);
+    await until("it is ordered", isSettled);
+  }
+});

@@ -49,7 +49,7 @@ export interface TurnOptions {
    * proposals before their own records, so that the disks of the leader and the followers work in parallel.
    */
   readonly sendsEarly: boolean;
-  readonly outbox: Pick<Outbox, "sendAll" | "flush">;
+  readonly outbox: Pick<Outbox, "sendAll" | "flush" | "ordered">;
   readonly execution: Execution;
   readonly decisions: Pick<Decisions, "send">;
   readonly transfer: { start(target: StableCheckpoint, reason: "behind" | "diverged"): void };
@@ -159,6 +159,7 @@ function perform(options: TurnOptions, effects: readonly Effect[]): readonly Out
         if (effect.record.type === "stable") options.onCertified?.(effect.record.stable);
         break;
       case "execute":
+        options.outbox.ordered(effect.batch?.bundles ?? []);
         execution.push(effect);
         break;
       case "truncate":

@@ -8,6 +8,7 @@ import {
   isStateMessage,
   NarsesError,
   replicaId,
+  type Bundle,
   type EngineConfig,
   type Logger,
   type ReplicaId,
@@ -33,6 +34,8 @@ export interface Outbox {
   forget(peer: ReplicaId): void;
   /** Call this when a view begins, so that its primary is sent the waiting bundles at once. */
   forgetBundles(): void;
+  /** Call this with the bundles of each decided slot, which are no longer on their way. */
+  ordered(bundles: readonly Bundle[]): void;
   tick(): void;
 }
 
@@ -71,6 +74,7 @@ export function createOutbox(options: OutboxOptions): Outbox {
     flush: () => options.transport.flush?.(),
     forget: (peer) => pacer.forget(peer),
     forgetBundles: () => pacer.forgetBundles(),
+    ordered: (bundles) => pacer.ordered(bundles),
     tick: () => messageSender.tick(),
   };
 }

@@ -2,7 +2,7 @@
  * Paces the payloads that are sent to a single peer. A live connection loses nothing, so a payload that the peer lacks
  * is usually on its way. Safety never depends on a repetition, every wait here is bounded, and a stuck peer asks again.
  */
-import type { Parameters, ReplicaId } from "@narses/core";
+import type { Bundle, Parameters, ReplicaId } from "@narses/core";
 import type { ReplicaMessage, ReplicaTransport } from "../base/port.ts";
 import {
   ANSWER_BACKLOG_BYTES,
@@ -113,6 +113,14 @@ export class Pacer {
   forgetBundles(): void {
     for (const { sent } of this.#links.values()) {
       for (const [name, { type }] of sent) if (type === "forward") sent.delete(name);
+    }
+  }
+
+  /** A bundle that was ordered without effect can be submitted again, and the primary then lacks it. */
+  ordered(bundles: readonly Bundle[]): void {
+    for (const bundle of bundles) {
+      const payload = payloadOf({ type: "forward", bundle });
+      if (payload !== undefined) for (const { sent } of this.#links.values()) sent.delete(payload.name);
     }
   }
 
