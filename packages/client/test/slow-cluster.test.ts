@@ -45,7 +45,7 @@ it("a large bundle is not repeated while a slow link may still carry it", async 
   expect(await slowly(await open(), 2_200, large)).toHaveLength(8);
 });
 
-it("a new primary is sent the bundles that only its predecessor has", async () => {
+it("with its first bundle, a new primary is sent those that only its predecessor has", async () => {
   const { cluster, client } = await open();
   cluster.holding = true;
   const first = client.submit("a");
@@ -55,7 +55,10 @@ it("a new primary is sent the bundles that only its predecessor has", async () =
   cluster.view = 1;
   cluster.order(cluster.bundles().slice(0, 1));
   await first;
-  expect(cluster.requests().slice(2)).toMatchObject([{ to: 1, digest: cluster.bundles()[1]?.digest }]);
+  expect(cluster.requests()).toHaveLength(2);
+  client.submit("c").catch(() => undefined);
+  await turn();
+  expect(cluster.requests().slice(2)).toMatchObject([{ to: 1, digest: cluster.bundles()[1]?.digest }, { to: 1 }]);
 });
 
 it.each([

@@ -21,6 +21,8 @@ import type { TapOrder, TapSample } from "./tap.ts";
 const UNPACED_BATCHES = 10;
 /** With these, a busy machine does not make the replicas replace their primary. */
 const PATIENT = { requestTimeoutTicks: 6_000, proposalDelayTicksMax: 0, timestampPrecisionMs: 86_400_000 };
+/** With this delay, a client neither repeats a bundle nor copies it to the backups during a count. */
+const NO_COPIES_MS = 86_400_000;
 const NOTHING: Volume = { messages: 0, bytes: 0 };
 
 export interface RealCount extends Volume {
@@ -165,7 +167,7 @@ export function countReal(signal: AbortSignal, one: Case): Promise<RealCount> {
   const options = { ...one, clients: bundles.length, app: "narses:log", genesis: null, parameters };
   return withProcesses(signal, { ...options, conditions: { tapped: true } }, async (processes) => {
     await processes.sample(() => ({ paced: false }));
-    const timeouts = { connectMs: PATIENCE_MS, retransmitMs: PATIENCE_MS, retransmitMaxMs: PATIENCE_MS };
+    const timeouts = { connectMs: PATIENCE_MS, retransmitMs: NO_COPIES_MS, retransmitMaxMs: NO_COPIES_MS };
     const pacer = new Pacer(processes, await processes.connect({ replicasNeeded: one.n, timeouts }));
     await pacer.order(() => ({ paced: true }));
     await pacer.settle();

@@ -325,7 +325,6 @@ export class Dispatcher {
       ...(refusal !== undefined && { error: refusal }),
     });
     this.#complete(flight, refusal);
-    this.#followPrimary();
     // Deferred operations are always the last ones of their bundle.
     let answered = results.length;
     if (this.#onDeferred !== undefined) {
