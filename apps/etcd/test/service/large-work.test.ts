@@ -1,6 +1,6 @@
 /** Tests the work that spans slots, the quota, and clients that read slowly. */
 import { SLOT_WORK_MAX } from "narses/coordination/machine";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { callOf, deleteRequest, newBench, putRequest, rangeRequest, serve, text } from "./on-bench.ts";
 import { eventually } from "../../../../test/support/wait.ts";
 
@@ -114,6 +114,9 @@ test("a revision that is too large for one response comes in fragments", async (
 test("a large range lets writes pass, and still shows the revision at which it began", async () => {
   const etcd = await serve(await newBench());
   for (let i = 10; i < 40; i++) await etcd.put(`k${i}`, "v".repeat(50_000));
+  // On a busy machine, the answer to a write could use up its turn too, and would then wait behind the range.
+  const clock = vi.spyOn(performance, "now").mockReturnValue(performance.now());
+  onTestFinished(() => clock.mockRestore());
   let isAnswered = false;
   const range = etcd.range("k", "l").finally(() => (isAnswered = true));
   await etcd.advance(0);
