@@ -203,9 +203,9 @@ export const FETCH_WINDOW = 2;
  * Pages per request while their typical size is unknown. Later requests ask for enough pages to fill a request, up to
  * `PAGES_PER_FETCH_MAX`. A donor may answer with a prefix of the requested pages.
  */
-export const FETCH_PAGES_FIRST = 8;
+export const FETCH_PAGES_FIRST = 64;
 /**
- * The bytes that one request asks a donor for at first. The size follows the speed of the answers, up to a chunk, and
+ * The fewest bytes of pages that a request asks for. The size follows the speed of the answers, up to a chunk, and
  * halves after each timeout. An answer that comes too late is dropped, so it must fit the link.
  */
 export const FETCH_BYTES_MIN: number = 32 << 10;

@@ -152,16 +152,9 @@ test.each(["kill", "power-cut"] as const)(
     const client = await c.client();
     await order(client, "before", 16);
     let chunks = 0;
-    let pages = 0;
-    // The first chunk is lost, so the transfer cannot finish however large the later chunks are.
-    const somePages: Tamper = (_from, to, frame) => {
-      const decoded = c.tools.codec.decodePeer(frame);
-      if (to !== 3 || !decoded.ok || decoded.value.type !== "state-pages") return frame;
-      if (++chunks === 1 || pages >= 60) return undefined;
-      pages += decoded.value.pages.length;
-      return frame;
-    };
-    c.tamper = somePages;
+    const pagesOnce: Tamper = (_from, to, frame) =>
+      to === 3 && frame[1] === TAG.STATE_PAGES && ++chunks > 1 ? undefined : frame;
+    c.tamper = pagesOnce;
     await c.start(3);
     await until("some pages are staged", () => (status(c, 3).transfer?.pagesHere ?? 0) >= 60 && chunks > 2);
     const before = status(c, 3).transfer;

@@ -44,7 +44,7 @@ export class DonorState {
   chunks = 0;
   timeouts = 0;
   requests: FetchRequest[] = [];
-  /** The bytes of nodes or pages to ask for in one request. */
+  /** The bytes of pages to ask for in one request. */
   requestBytes: number = FETCH_BYTES_MIN;
   /** The request timeout. It doubles with each timeout, so that a slow link remains usable. */
   #patienceTicks = FETCH_TIMEOUT_TICKS;

@@ -41,9 +41,6 @@ export interface FetchOptions {
 
 type Answer = Extract<StateMessage, { type: "state-header" | "state-nodes" | "state-pages" | "state-gone" }>;
 
-/** A tree node has the hashes of 16 children. */
-const NODE_BYTES = 512;
-
 export class Fetch {
   readonly target: StableCheckpoint;
   readonly #options: FetchOptions;
@@ -133,8 +130,7 @@ export class Fetch {
       );
     }
     if (this.#unstagedBytes > FETCH_UNSTAGED_BYTES_MAX) return false;
-    const nodes = Math.min(NODES_PER_FETCH_MAX, Math.floor(source.requestBytes / NODE_BYTES));
-    const piece = plan.next(nodes, this.#pagesPerRequest(source));
+    const piece = plan.next(NODES_PER_FETCH_MAX, this.#pagesPerRequest(source));
     if (piece === undefined) return false;
     const part = piece.kind === "nodes" ? piece : { ...piece, offset: 0 };
     if (this.#send(source, { part, piece, chunks: [], sinceTick: now, pageSinceTick: now })) return true;
