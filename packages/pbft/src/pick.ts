@@ -1,9 +1,10 @@
 /** Chooses the bundles of the primary's next batch. Each client's bundles stay in order. */
 import type { Bundle, ClientId } from "@narses/core";
 import { inlineBytes } from "./link.ts";
+import { hasRoom } from "./load.ts";
 import type { Amount } from "./records.ts";
 import type { Replica } from "./state.ts";
-import { amountOf, batchGoal, isBelow } from "./window.ts";
+import { amountOf, batchGoal, isBelow, LEAST_GOAL } from "./window.ts";
 
 /** The share of a batch that the lightest clients get ahead of their turn. */
 const LIGHT_SHARE = 1 / 8;
@@ -35,6 +36,16 @@ export function pick(r: Replica): readonly Bundle[] {
     picked.push(bundle);
   }
   return picked;
+}
+
+/**
+ * Returns whether `pick` can choose this batch only while no bundle of the client waits, however high the load is.
+ * That holds if the batch lacks the client, and either took the whole queue or gave another client a second turn.
+ */
+export function skipsClient(r: Replica, bundles: readonly Bundle[], client: ClientId): boolean {
+  const clients = new Set(bundles.map((bundle) => bundle.client));
+  if (clients.has(client)) return false;
+  return clients.size < bundles.length || (hasRoom(r, bundles) && isBelow(amountOf(r, bundles), LEAST_GOAL));
 }
 
 /** Returns the smallest of the bundles, as many as fill `LIGHT_SHARE` of a batch. */

@@ -261,6 +261,8 @@ export interface Turnaround {
   needsDirect: boolean;
   /** The waiting bundles that were relayed and not proposed, oldest first, with the tick from which they are owed. */
   readonly relayed: Map<Digest, number>;
+  /** The oldest of them, once it is overdue, and the proposals that have skipped its client since. */
+  skipped: { readonly digest: Digest; readonly proposals: number } | undefined;
   /** The tick by which a narrow link has carried all relayed bundles. */
   deliveredTick: number;
   /** Whether the last large bundles were proposed late. Their clients may be to blame for that. */

@@ -15,7 +15,7 @@
  * - delays bundles by more than d = `proposalDelayTicksMax`·2^k, averaged over 8 proposals, with room in its pipeline:
  *   after those 8 proposals. That is at most 8·T for a primary that stays just under the timeout. If commits are slow
  *   too, a delay of 8 times the commit time is allowed, except in linear mode.
- * - is much slower than the other replicas while the cluster is not under load (turnaround.ts): after about 2·T.
+ * - is much slower than the other replicas, unless load explains that (turnaround.ts): after about 2·T.
  * - relays too few certificates in linear mode (collector.ts): d after the fourth of 16 was due.
  * - proposes nothing while the application has work due (due.ts): T after the work is due on every clock.
  * - sends no heartbeat, if heartbeats are on: after `heartbeatTicks` + T.
@@ -29,6 +29,7 @@ import type { Batch, Bundle, Digest, SeqNum } from "@narses/core";
 import { seqNum } from "@narses/core";
 import { isLinear, withholding } from "./collector.ts";
 import { isDueAt } from "./due.ts";
+import { skipsClient } from "./pick.ts";
 import type { Slot, Suspicion, Waiting, Watch } from "./records.ts";
 import { isHalfFull } from "./request.ts";
 import { isPrimary, lacksBase, lowWatermark, primary, type Replica, slotsOpen } from "./state.ts";
@@ -359,12 +360,14 @@ export function noteExecuted(r: Replica, slot: Slot | undefined, bundles: readon
 /**
  * Returns whether a slot is no excuse for keeping a bundle waiting. Every slot advances the application's timers, which
  * may end the lease that the bundle renews. While a timer is set, only a batch that may have been full is an excuse.
- * Under load, the primary may have closed it early (see window.ts).
+ * Under load, the primary may have closed it early (see window.ts), unless the batch itself shows otherwise.
  */
 function isSpare(r: Replica, bundles: readonly Bundle[]): boolean {
   if (bundles.length === 0) return true;
   if (r.due === undefined) return false;
-  return !isLoaded(r) && hasRoom(r, bundles);
+  if (!isLoaded(r)) return hasRoom(r, bundles);
+  const oldest = oldestWaiting(r);
+  return oldest !== undefined && skipsClient(r, bundles, oldest.bundle.client);
 }
 
 /**

@@ -10,6 +10,7 @@ import { seqNum, TICK_MS } from "@narses/core";
 import { isLinear } from "./collector.ts";
 import { isLarge, ticksOnLink } from "./link.ts";
 import { isLoaded, noteLoad } from "./load.ts";
+import { skipsClient } from "./pick.ts";
 import type { Slot, Suspicion, Turnaround, Waited } from "./records.ts";
 import { highWatermark, isPrimary, n, primary, type Replica } from "./state.ts";
 import { scaled } from "./synchroniser.ts";
@@ -37,6 +38,7 @@ export const freshTurnaround = (tick: number): Turnaround => ({
   slowSlots: 0,
   needsDirect: false,
   relayed: new Map(),
+  skipped: undefined,
   deliveredTick: tick,
   seemsSlow: false,
   debt: 0,
@@ -88,6 +90,7 @@ export function noteServed(r: Replica, bundles: readonly Bundle[], announcedTick
   const { turnaround } = r.watch;
   const gatheringTicks = r.tick - announcedTick;
   noteLoad(r, bundles, gatheringTicks > FLOOR_TICKS);
+  countSkip(r, bundles);
   let largeBytes = 0;
   let largeSinceTick = announcedTick;
   for (const bundle of bundles) {
@@ -103,6 +106,20 @@ export function noteServed(r: Replica, bundles: readonly Bundle[], announcedTick
   if (gatheringTicks > 2 * (allowance + ticksOnLink(largeBytes * (n(r) - 1)))) charge(r, announcedTick);
 }
 
+/** Counts a proposal that a correct primary would not have made while it held the oldest relayed bundle. */
+function countSkip(r: Replica, bundles: readonly Bundle[]): void {
+  const { turnaround } = r.watch;
+  const [digest] = turnaround.relayed.keys();
+  const bundle = digest && r.waiting.get(digest)?.bundle;
+  if (bundle === undefined || !isOverdue(r, owedProposal(r)) || !skipsClient(r, bundles, bundle.client)) return;
+  turnaround.skipped = { digest: bundle.digest, proposals: skips(r) + 1 };
+}
+
+function skips({ watch: { turnaround } }: Replica): number {
+  const { skipped, relayed } = turnaround;
+  return skipped !== undefined && relayed.has(skipped.digest) ? skipped.proposals : 0;
+}
+
 // ── judging ──────────────────────────────────────────────────────────────────────────────────────────────────────
 
 /** Something that the primary owes, with the time that the other replicas need for a comparable step. */
@@ -110,6 +127,9 @@ interface Owed {
   readonly sinceTick: number;
   readonly usualTicks: number;
 }
+
+const isOverdue = (r: Replica, owed: Owed | undefined): boolean =>
+  owed !== undefined && r.tick - owed.sinceTick > allowed(r, owed.usualTicks);
 
 function owedProposal(r: Replica): Owed | undefined {
   const [sinceTick] = r.watch.turnaround.relayed.values();
@@ -141,8 +161,11 @@ function charge(r: Replica, sinceTick: number): void {
   turnaround.chargedTick = r.tick;
 }
 
+/** Load explains a queue, but not a skipped turn. One pipeline of proposals may be older than the relay. */
+const isQueueing = (r: Replica): boolean => isLoaded(r) && skips(r) <= r.config.parameters.pipelineDepth;
+
 const isExcused = (r: Replica): boolean =>
-  isLoaded(r) || r.behindTick === r.tick || r.transfer !== undefined || r.watch.proposedSeq >= highWatermark(r);
+  isQueueing(r) || r.behindTick === r.tick || r.transfer !== undefined || r.watch.proposedSeq >= highWatermark(r);
 
 /** Runs on every tick of an active view. `hasWitness` is true while a peer finds the primary slow. */
 export function turnaroundTick(r: Replica, ticks: number, hasWitness: boolean): void {
@@ -151,9 +174,7 @@ export function turnaroundTick(r: Replica, ticks: number, hasWitness: boolean): 
   const vote = isPrimary(r) ? undefined : owedVote(r, hasWitness);
   noteWait(r, turnaround.forProposals, proposal);
   noteWait(r, turnaround.forVotes, vote);
-  const overdue = [proposal, vote].find(
-    (owed) => owed !== undefined && r.tick - owed.sinceTick > allowed(r, owed.usualTicks),
-  );
+  const overdue = [proposal, vote].find((owed) => isOverdue(r, owed));
   if (isExcused(r)) turnaround.chargedTick = r.tick;
   if (overdue !== undefined && !isExcused(r)) charge(r, overdue.sinceTick);
   else turnaround.debt = Math.max(0, turnaround.debt - REPAID_PER_TICK * ticks);
@@ -213,7 +234,7 @@ export function describeTurnaround(r: Replica): Pick<EngineStatus, "turnaround">
       commitMs: ticks * TICK_MS,
       expectedMs: expected(ticks) * TICK_MS,
       allowedMs: allowed(r, ticks) * TICK_MS,
-      loaded: isLoaded(r),
+      loaded: isQueueing(r),
     },
   };
 }

@@ -1,6 +1,6 @@
 /** Tests on one backup what counts against the primary, and what follows from its debt. */
 import { describe, expect, test } from "vitest";
-import { type Batch, type Effect, mintVerified, type Parameters, seqNum } from "@narses/core";
+import { type Batch, type Bundle, type Effect, mintVerified, type Parameters, seqNum } from "@narses/core";
 import { parametersOf } from "@narses/core/internal";
 import {
   batchOf,
@@ -236,14 +236,17 @@ describe.each([
     expect(b.status().complaint !== undefined).toBe(isIdle);
   });
 
-  test(`small batches that pass a bundle while a timer is set are a reason to complain: ${isIdle}`, () => {
+  test.each([
+    [63, true],
+    [64, isIdle],
+  ])("batches of %i operations that pass a bundle while a timer is set are a reason to complain: %s", (size, is) => {
     const b = backup({ ...DEFAULTS, proposalDelayTicksMax: 0 });
     b.step({ type: "due", atMs: WALL_MS + 60_000 });
     serve(b, 4, (seq) => {
       b.request("waits");
-      return batchOf(`${seq}`);
+      return makeBatch(EPOCH, WALL_MS, [bundle(`${seq}`, size)]);
     });
-    expect(b.status().complaint !== undefined).toBe(isIdle);
+    expect(b.status().complaint !== undefined).toBe(is);
   });
 
   test(`a late large bundle lets one more be relayed at once: ${isIdle}`, () => {
@@ -255,6 +258,55 @@ describe.each([
       return makeBatch(EPOCH, WALL_MS, [bundle(`${seq}`, 1, 9_000)]);
     });
     expect([...request("a", 1 << 20), ...request("b", 1 << 20)]).toHaveLength(isIdle ? 1 : 0);
+  });
+});
+
+describe("under load, a relayed bundle that waits for 80 ticks", () => {
+  const sentBy = (name: string, one: Bundle): Bundle => ({ ...one, client: bundle(name).client });
+  const small = (name: string) => [bundle(name)];
+
+  /** Returns a busy backup that has seen `count` proposals, `afterTicks` after it relayed a bundle. */
+  function passedBy(count: number, bundlesOf: (name: string) => readonly Bundle[], afterTicks = 4): Bench {
+    const b = measured();
+    pass(b, 500, 5_000);
+    b.request("waits");
+    pass(b, afterTicks, 5_000);
+    for (const i of upTo(count)) decideSlot(b, 3, 0, 1 + i, makeBatch(EPOCH, WALL_MS, bundlesOf(`${i}`)));
+    return b;
+  }
+
+  function isBlamed(b: Bench): boolean {
+    pass(b, 80, 6_000);
+    executeTo(b, b.status().executedSeq + 1);
+    return nextAllowanceMs(b, false) === 120;
+  }
+
+  test.each<[string, boolean, [number, (name: string) => readonly Bundle[], number?]]>([
+    ["nine small batches", true, [9, small]],
+    ["eight small batches, which the pipeline may have held", false, [8, small]],
+    ["nine small batches that came before it was overdue", false, [9, small, 3]],
+    ["nine small batches with other bundles of its client", false, [9, (name) => [sentBy("waits", bundle(name))]]],
+    ["nine batches that many operations may have closed", false, [9, (name) => [bundle(name, 64)]]],
+    ["nine batches that many bytes may have closed", false, [9, (name) => [bundle(name, 1, 8_192)]]],
+    [
+      "nine batches that have no room for a large bundle",
+      false,
+      [9, (name) => upTo(4).map((i) => bundle(`${name}.${i}`, 1, 250_000))],
+    ],
+    [
+      "nine large batches in which another client has two turns",
+      true,
+      [9, (name) => upTo(2).map((i) => sentBy("busy", bundle(`${name}.${i}`, 256)))],
+    ],
+  ])("behind %s counts against the primary: %s", (_what, counts, args) => {
+    expect(isBlamed(passedBy(...args))).toBe(counts);
+  });
+
+  test("does not inherit the skips of the bundle before it", () => {
+    const b = passedBy(9, small);
+    b.request("next");
+    decideSlot(b, 3, 0, 11, batchOf("waits"));
+    expect(isBlamed(b)).toBe(false);
   });
 });
 

@@ -172,8 +172,8 @@ describe("a bundle may queue for three seconds", () => {
     Array.from({ length: count }, (_, i) => bundle(`${seq} ${i}`, 1, bytes));
 
   test("while the backup itself is busy", () => {
-    expect(queueBehind(several(1, 100), 0.8)).toBeUndefined();
-    expect(queueBehind(several(1, 100), 0.2)).toBe("PRIMARY_SLOW");
+    expect(queueBehind(several(64, 100), 0.8)).toBeUndefined();
+    expect(queueBehind(several(64, 100), 0.2)).toBe("PRIMARY_SLOW");
   });
 
   test("while proposals fill a narrow uplink, which bundles that they only name do not", () => {

@@ -44,6 +44,12 @@ describe("on a local network", TIMEOUT, () => {
     },
   );
 
+  test("a primary that stalls one client is replaced although the others keep the cluster under load", async () => {
+    const load = [{ clients: 8, payloadBytes: 2_000, thinkMs: 20 }] as const;
+    const { replacedMs } = await measureService({ ...LIGHT, load, fault: FAULTS["starved-client"], seconds: 5 });
+    expect(replacedMs).toBeLessThan(5_000);
+  });
+
   test("a light client waits under a second beside 32 busy keys", async () => {
     const { groups, viewChanges } = await measureService({
       load: [
