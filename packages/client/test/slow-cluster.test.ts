@@ -76,3 +76,19 @@ it.each([
   await Promise.all(answers);
   expect(cluster.executed).toEqual(order);
 });
+
+it("keeps operations that are about to time out in the queue while it waits for another answer", async () => {
+  const options = { limits: { bundlesInFlight: 2 } };
+  const { cluster, timers, client } = await open({ parameters: { bundleOperationsMax: 1 } }, options);
+  cluster.holding = true;
+  const answers = ["first", "second", "late", "later"].map((name) => client.submit(name));
+  await turn();
+  await timers.advance(25_000);
+  cluster.order(cluster.bundles().slice(0, 1));
+  await answers[0];
+  await turn();
+  expect(client.status()).toMatchObject({ bundlesInFlight: 1, queuedOperations: 2 });
+  cluster.release();
+  await Promise.all(answers);
+  expect(cluster.executed.slice(-2)).toEqual(["late", "later"]);
+});

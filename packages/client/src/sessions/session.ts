@@ -24,7 +24,7 @@ import { Forwarding } from "../submit/forwarding.ts";
 import type { Links } from "../connection/links.ts";
 import type { Membership } from "../cluster/membership.ts";
 import { checkTimeoutMs, type ResolvedOptions } from "../options.ts";
-import { Outbox } from "../submit/outbox.ts";
+import { Outbox, type PackLimits } from "../submit/outbox.ts";
 import { chooseSession, isEvicted, randomPart, type SessionAnswer } from "./session-choice.ts";
 import { SessionIds } from "./session-ids.ts";
 import { bundleBytesFor, withSignature } from "../support/signing.ts";
@@ -317,13 +317,22 @@ export class Session {
       };
       const mayHold = this.#dispatcher.size > 0 && this.#deferred.isEmpty;
       if (mayHold && this.#timing.holds(this.#outbox, limits)) return;
-      if (!this.#options.fifo && this.#outbox.operations > parameters.bundleOperationsMax)
-        this.#outbox.postponeLate(this.#dispatcher.answerMs);
-      const submissions = this.#deferred.take(limits) ?? this.#outbox.take(limits);
+      const submissions = this.#deferred.take(limits) ?? this.#takeQueued(limits);
       if (submissions.length === 0) return;
       this.#timing.endHold();
       this.#signAndSend(submissions);
     }
+  }
+
+  /**
+   * In a long queue, operations that would time out before their answer leave only while the client is otherwise idle.
+   * An overloaded client would else send nothing but those, and the cluster would work for nobody.
+   */
+  #takeQueued(limits: PackLimits): readonly Submission[] {
+    const isLong = this.#outbox.operations > this.#membership.cluster.parameters.bundleOperationsMax;
+    if (this.#options.fifo || !isLong) return this.#outbox.take(limits);
+    const timely = this.#outbox.take(limits, this.#dispatcher.answerMs);
+    return timely.length > 0 || this.#dispatcher.size > 0 ? timely : this.#outbox.take(limits);
   }
 
   /** Signing can fail, because the key may live outside this process. That uses no request id. */

@@ -19,8 +19,6 @@ const alive = (unit: Unit): readonly Submission[] => unit.submissions.filter((su
 
 export class Outbox {
   readonly #units = new Set<Unit>();
-  /** The units that `postponeLate` has moved behind all others. */
-  readonly #late = new Set<Unit>();
   #operations = 0;
   #bytes = 0;
 
@@ -41,34 +39,24 @@ export class Outbox {
 
   /** Drops a queued operation whose caller has given up, so that it is not sent. The submission is already settled. */
   forget(unit: Unit, submission: Submission): void {
-    if (!this.#units.has(unit) && !this.#late.has(unit)) return;
+    if (!this.#units.has(unit)) return;
     this.#count(submission.operation, -1);
-    if (alive(unit).length === 0) this.#remove(unit);
-  }
-
-  /**
-   * Lets the other units pass those at the head that would time out before their answer. Otherwise an overloaded client
-   * would send only such units, and the cluster would work for nobody.
-   */
-  postponeLate(answerMs: number): void {
-    for (const unit of this.#units) {
-      if (!unit.isTooLate(answerMs)) return;
-      this.#units.delete(unit);
-      this.#late.add(unit);
-    }
+    if (alive(unit).length === 0) this.#units.delete(unit);
   }
 
   /**
    * Takes the longest prefix of units that fits one bundle. The result is empty if even the first unit does not fit.
+   * With `answerMs`, the units that would time out before such an answer are passed over, and stay in the queue.
    */
-  take(limits: PackLimits): readonly Submission[] {
+  take(limits: PackLimits, answerMs?: number): readonly Submission[] {
     const taken: Submission[] = [];
     let bytes = 0;
-    for (const unit of this.#inOrder()) {
+    for (const unit of this.#units) {
+      if (answerMs !== undefined && unit.isTooLate(answerMs)) continue;
       const submissions = alive(unit);
       for (const { operation } of submissions) bytes += limits.bytesOf(operation);
       if (taken.length + submissions.length > limits.operationsMax || bytes > limits.bytesMax) break;
-      this.#remove(unit);
+      this.#units.delete(unit);
       for (const { operation } of submissions) this.#count(operation, -1);
       taken.push(...submissions);
     }
@@ -78,10 +66,10 @@ export class Outbox {
   /** Removes the units that `fits` refuses, and returns their submissions. */
   removeUnless(fits: (operations: readonly Operation[]) => boolean): readonly Submission[] {
     const removed: Submission[] = [];
-    for (const unit of this.#inOrder()) {
+    for (const unit of this.#units) {
       const submissions = alive(unit);
       if (fits(submissions.map(({ operation }) => operation))) continue;
-      this.#remove(unit);
+      this.#units.delete(unit);
       for (const { operation } of submissions) this.#count(operation, -1);
       removed.push(...submissions);
     }
@@ -90,21 +78,11 @@ export class Outbox {
 
   /** Empties the queue. */
   drain(): readonly Submission[] {
-    const drained = [...this.#inOrder()].flatMap(alive);
+    const drained = [...this.#units].flatMap(alive);
     this.#units.clear();
-    this.#late.clear();
     this.#operations = 0;
     this.#bytes = 0;
     return drained;
-  }
-
-  *#inOrder(): Iterable<Unit> {
-    yield* this.#units;
-    yield* this.#late;
-  }
-
-  #remove(unit: Unit): void {
-    if (!this.#units.delete(unit)) this.#late.delete(unit);
   }
 
   #count(operation: Operation, sign: 1 | -1): void {
