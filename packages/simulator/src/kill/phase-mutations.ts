@@ -291,7 +291,7 @@ export const PHASE_MUTATIONS: readonly Mutation[] = [
   {
     // Either edit alone is harmless, because the other mechanism still gives the new primary its time.
     name: "a new primary is blamed for the delay of the last one",
-    seedsMax: 100,
+    seedsMax: 600,
     edits: [
       edit(
         "pbft/src/request.ts",
