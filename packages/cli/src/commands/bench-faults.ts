@@ -94,6 +94,15 @@ function faults(context: CommandContext, command: Command, flags: Flags): Promis
   });
 }
 
+function faultsHelp(): string {
+  const width = Math.max(...Object.keys(FAULTS).map((name) => name.length));
+  const lines = Object.entries(FAULTS).map(([name, { title, only }]) => {
+    const engines = only === undefined ? "" : `\n  ${" ".repeat(width)}  (only ${only.join(", ")})`;
+    return `  ${name.padEnd(width)}  ${title}${engines}`;
+  });
+  return ["\nFaults:", ...lines].join("\n");
+}
+
 export function addFaultsBenchmark(group: Command, runner: Runner): void {
   const command = group
     .command("faults")
@@ -106,7 +115,7 @@ export function addFaultsBenchmark(group: Command, runner: Runner): void {
     .addOption(enginesOption().default(["pbft"]))
     .option(
       "--fault <NAMES>",
-      `${Object.keys(FAULTS).join(", ")}, separated by commas (default: all that the engine can have)`,
+      "faults from the list below, separated by commas (default: all that the engine can have)",
       namesOption(FAULTS, "faults"),
     )
     .option("--delay <MS>", "one-way delay of every message, including the clients'", integerOption(0, 1_000), 5)
@@ -115,7 +124,8 @@ export function addFaultsBenchmark(group: Command, runner: Runner): void {
     .option("--in-flight <N>", "operations that each client keeps in flight", integerOption(1, 4_096), 1)
     .option("--payload-bytes <N>", "bytes of each operation", integerOption(0, PAYLOAD_BYTES_MAX), 128)
     .option("--seconds <N>", "simulated time after each fault begins", integerOption(1, 600), 15)
-    .option("--csv <FILE>", "write the figures to FILE, and beside it as .json, as a page (.html) and as plots (.svg)");
+    .option("--csv <FILE>", "write the figures to FILE, and beside it as .json, as a page (.html) and as plots (.svg)")
+    .addHelpText("after", faultsHelp());
   examples(command, [
     "narses bench faults --csv faults.csv",
     "narses bench faults --engine pbft,linear,raft --n 4,7 --fault crash,slow-primary",
