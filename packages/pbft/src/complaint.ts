@@ -68,7 +68,10 @@ function kindOf(r: Replica, from: ReplicaId, { view, active, viewChanges }: Stat
 export function noteViewRequest(r: Replica, from: ReplicaId, peer: Peer, status: Status): void {
   const kind = kindOf(r, from, status);
   const { viewRequest } = peer;
-  const continues = viewRequest?.view === r.view && viewRequest.kind === kind && isUnexpired(r, viewRequest);
+  if (kind === "amnesia") peer.amnesiaView ??= r.view;
+  else if (status.active) peer.amnesiaView = undefined;
+  const isSame = viewRequest?.view === r.view && viewRequest.kind === kind && isUnexpired(r, viewRequest);
+  const continues = isSame && !lacksOnlyState(r, peer, status);
   peer.viewRequest = kind && {
     view: r.view,
     kind,
@@ -80,6 +83,14 @@ export function noteViewRequest(r: Replica, from: ReplicaId, peer: Peer, status:
 
 const isUnexpired = (r: Replica, { receivedTick }: ViewRequest): boolean =>
   r.tick - receivedTick <= EXPIRY_INTERVALS * r.config.parameters.statusIntervalTicks;
+
+/**
+ * Returns whether a peer with amnesia has had the f + 2 views that it needs, and is still fetching the state. That can
+ * take hours, and further view changes would not help. Its request counts again from when it has caught up.
+ */
+const lacksOnlyState = (r: Replica, { amnesiaView }: Peer, { stableSeq }: Status): boolean =>
+  r.view >= (amnesiaView ?? Infinity) + r.config.quorums.f + 2 &&
+  stableSeq + r.config.parameters.logWindow < r.stable.seq;
 
 /** Returns the peer's request for another view, if it concerns the current view and has not expired. */
 export const viewRequestOf = (r: Replica, { viewRequest }: Peer): ViewRequest | undefined =>

@@ -147,6 +147,8 @@ export interface Peer {
   helpedTick: number;
   /** The last tick at which a view ended whose primary was this peer, and slow. */
   deposedTick: number;
+  /** The view in which this replica first heard of the peer's present amnesia. */
+  amnesiaView: View | undefined;
   /** The number of RECALLs from this peer in the current status interval. */
   recalls: { readonly interval: number; readonly count: number } | undefined;
   /** The number of pulls from this peer in the current tick. */

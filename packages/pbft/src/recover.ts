@@ -39,6 +39,7 @@ export function freshReplica(config: EngineConfig, tools: EngineTools, recovered
       viewRequest: undefined,
       helpedTick: 0,
       deposedTick: -Infinity,
+      amnesiaView: undefined,
       recalls: undefined,
       pulls: undefined,
       fetched: undefined,
