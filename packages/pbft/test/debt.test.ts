@@ -249,6 +249,14 @@ describe.each([
     expect(b.status().complaint !== undefined).toBe(is);
   });
 
+  test("small batches are no reason to complain while a timer is set and no bundle waits", () => {
+    const b = backup(DEFAULTS);
+    b.step({ type: "due", atMs: WALL_MS + 60_000 });
+    serve(b, 4, (seq) => batchOf(`${seq}`));
+    expect(b.status()).toMatchObject({ executedSeq: 4, active: true });
+    expect(b.status().complaint).toBeUndefined();
+  });
+
   test(`a late large bundle lets one more be relayed at once: ${isIdle}`, () => {
     const b = backup({ ...DEFAULTS, statusIntervalTicks: 100 });
     const request = (name: string, bytes: number) =>
