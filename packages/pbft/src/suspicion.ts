@@ -350,7 +350,7 @@ export function noteExecuted(r: Replica, slot: Slot | undefined, bundles: readon
   // NEW-VIEW carried this slot over, so the backups could finish it without the primary.
   if (slot.seq <= r.newViewMaxSeq) return;
   watch.progressed = true;
-  if (slot.proposal?.view === r.view && isSpare(r, bundles))
+  if (slot.proposal?.view === r.view && isSpare(r, bundles, slot.proposal.sinceTick))
     watch.spareTick = Math.max(watch.spareTick, slot.proposal.sinceTick);
   const took = slot.proposal?.view === r.view ? r.tick - slot.proposal.sinceTick : 0;
   watch.commitTicks += (took - watch.commitTicks) / 4;
@@ -362,12 +362,15 @@ export function noteExecuted(r: Replica, slot: Slot | undefined, bundles: readon
  * may end the lease that the bundle renews. While a timer is set, only a batch that may have been full is an excuse.
  * Under load, the primary may have closed it early (see window.ts), unless the batch itself shows otherwise.
  */
-function isSpare(r: Replica, bundles: readonly Bundle[]): boolean {
+function isSpare(r: Replica, bundles: readonly Bundle[], proposedTick: number): boolean {
   if (bundles.length === 0) return true;
   if (r.due === undefined) return false;
   if (!isLoaded(r)) return hasRoom(r, bundles);
   const oldest = oldestWaiting(r);
-  return oldest !== undefined && skipsClient(r, bundles, oldest.bundle.client);
+  // A skip counts against every later bundle too, so the primary must really have had this one.
+  if (oldest?.relayedTick === undefined) return false;
+  const wasKnown = proposedTick - oldest.relayedTick >= r.config.parameters.requestTimeoutTicks;
+  return wasKnown && skipsClient(r, bundles, oldest.bundle.client);
 }
 
 /**

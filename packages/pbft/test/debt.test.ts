@@ -269,6 +269,27 @@ describe.each([
   });
 });
 
+test.each([
+  ["has not relayed", 1_000],
+  ["has only just relayed", 10],
+])("under load, a skip of a bundle that the backup %s does not count against a later one", (_what, interval) => {
+  const b = backup({ ...DEFAULTS, proposalDelayTicksMax: 0, statusIntervalTicks: interval });
+  b.step({ type: "due", atMs: WALL_MS + 60_000 });
+  pass(b, 1_000, 10_000);
+  // A large bundle is relayed only with the next STATUS.
+  const hidden = bundle("hidden", 1, 9_000);
+  b.step({ type: "request", bundle: mintVerified(hidden) });
+  b.request("queued");
+  const queuedAhead = (name: string) => ({ ...bundle(name), client: bundle("queued").client });
+  for (const seq of upTo(2)) {
+    pass(b, 60, 10_000 + 600 * seq);
+    decideSlot(b, 3, 0, seq, makeBatch(EPOCH, WALL_MS, [queuedAhead(`${seq}a`), queuedAhead(`${seq}b`)]));
+  }
+  decideSlot(b, 3, 0, 3, makeBatch(EPOCH, WALL_MS, [hidden, queuedAhead("3")]));
+  pass(b, 1, 11_210);
+  expect(b.status().complaint).toBeUndefined();
+});
+
 describe("under load, a relayed bundle that waits for 80 ticks", () => {
   const sentBy = (name: string, one: Bundle): Bundle => ({ ...one, client: bundle(name).client });
   const small = (name: string) => [bundle(name)];
