@@ -15,6 +15,7 @@
  * its primary (see turnaround.ts).
  */
 import type { CommitCertificate, PreparedCertificate, SeqNum, Signed, Vote, Votes } from "@narses/core";
+import { isLoaded } from "./load.ts";
 import type { Slot, Suspicion } from "./records.ts";
 import { emit, isPrimary, n, primary, type Replica } from "./state.ts";
 import { scaled } from "./synchroniser.ts";
@@ -95,11 +96,15 @@ export function afterDecided(r: Replica, slot: Slot, certificate: CommitCertific
   else if (!wasRelayed) expectRelay(r, "commit", slot);
 }
 
-/** Counts the owed certificates whose time is over. The primary may delay them as long as it may delay a proposal. */
+/**
+ * Counts the owed certificates whose time is over. The primary may delay them as long as it may delay a proposal. Under
+ * load they also queue behind its window of proposals, which takes less than a request timeout.
+ */
 export function collectorTick(r: Replica): void {
   const { relays, lenience } = r.watch;
   const { proposalDelayTicksMax, requestTimeoutTicks } = r.config.parameters;
-  const allowed = scaled(r, proposalDelayTicksMax || requestTimeoutTicks) * 2 ** lenience;
+  const queueTicks = isLoaded(r) ? requestTimeoutTicks : 0;
+  const allowed = scaled(r, queueTicks + (proposalDelayTicksMax || requestTimeoutTicks)) * 2 ** lenience;
   for (const [name, sinceTick] of relays.owed) {
     if (r.tick - sinceTick <= allowed) continue;
     relays.owed.delete(name);

@@ -24,6 +24,21 @@ describe("without a fault, uplinks of 20 Mbit/s", TIMEOUT, () => {
     expect.soft(waste).toBeUndefined();
     expect(groups[0].rate).toBeGreaterThanOrEqual(rate);
   });
+
+  test("cause no view change in linear mode, whose certificates queue behind the proposals", async () => {
+    const { waste } = await measureService({
+      seed: "471",
+      protocol: "linear",
+      n: 7,
+      distances: 2,
+      mbit: 20,
+      slowness: [1.5, 2, 1, 1.5, 1.5, 2, 2],
+      load: [{ clients: 64, payloadBytes: 6_000 }],
+      warmUpSeconds: 0,
+      seconds: 5,
+    });
+    expect(waste).toBeUndefined();
+  });
 });
 
 describe("on a local network", TIMEOUT, () => {
