@@ -32,13 +32,14 @@ import { READER, RealClients } from "../clients/real-clients.ts";
 import { hasRealClients, type ClusterSetup, clusterSetupOf, restrictsReading } from "./cluster-setup.ts";
 import type { EpochRules } from "../epochs/book.ts";
 import { Changes } from "../epochs/changes.ts";
+import { lateReadIn } from "../epochs/late-reads.ts";
 import { liveConfig } from "../epochs/live-config.ts";
 import { splitAtNewEpoch } from "../epochs/split.ts";
 import { hasSlowOperation, isOn } from "../features/features.ts";
 import { tasksOf } from "../supervision/tasks.ts";
 import { TimeLimit } from "../supervision/time-limit.ts";
 import { BlockReader } from "./executed-block.ts";
-import { SimClientTransport, type Accepted, type Listener } from "../links/client-transport.ts";
+import { SimClientTransport, type Accepted, type Caller, type Listener } from "../links/client-transport.ts";
 import { Connections } from "../links/connections.ts";
 import type { SimNode, WatchedDisk, WatchedLog } from "../node.ts";
 import { drawNextParameters, type RunPlan } from "../options.ts";
@@ -411,7 +412,9 @@ export class ReplicaWorld extends World implements ReplicaNodeWorld<ReplicaNode>
     const onForgedLink = (): void => this.note(undefined, "# is told of an epoch that does not follow");
     const callForger = new CallForger(this.setup.rosters.of(0).codec, random, onForgedLink);
     const listenerOf = (node: ReplicaNode): Listener => {
-      const accept: Listener["accept"] = (caller) => node.accept(`endpoint ${endpoint}`, caller);
+      const isWatched = endpoint === CLIENT_ENDPOINT + READER && !node.byzantine;
+      const accept: Listener["accept"] = (caller) =>
+        node.accept(`endpoint ${endpoint}`, isWatched ? this.watchingReads(node, caller) : caller);
       return callForger.around({ endpoint: node.options.index, accept }, node.policies.length > 0);
     };
     return new SimClientTransport({
@@ -427,6 +430,16 @@ export class ReplicaWorld extends World implements ReplicaNodeWorld<ReplicaNode>
         return holders.length === 0 ? undefined : listenerOf(random.pick(holders));
       },
     });
+  }
+
+  private watchingReads(node: ReplicaNode, caller: Caller): Caller {
+    return {
+      ...caller,
+      deliver: (frame) => {
+        this.failure ??= lateReadIn(frame, node.name, this.codecOf(node), this.book);
+        caller.deliver(frame);
+      },
+    };
   }
 
   // ── epochs ──
