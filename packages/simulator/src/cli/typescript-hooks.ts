@@ -6,8 +6,9 @@
  */
 import { readFile } from "node:fs/promises";
 import type { LoadHook, ResolveHook } from "node:module";
-import { fileURLToPath } from "node:url";
+import { fileURLToPath, pathToFileURL } from "node:url";
 import { transform } from "esbuild";
+import { aliasedPaths } from "./tsconfig.ts";
 
 /** Returns whether a URL names one of the application's own TypeScript files. */
 const isTypeScript = (url: string): boolean =>
@@ -34,8 +35,11 @@ export const resolve: ResolveHook = async (specifier, context, next) => {
   try {
     return await next(specifier, context);
   } catch (error) {
-    if (!specifier.startsWith(".") || context.parentURL === undefined || !isTypeScript(context.parentURL)) throw error;
-    for (const other of otherNames(specifier)) {
+    if (context.parentURL === undefined || !isTypeScript(context.parentURL)) throw error;
+    const meant = specifier.startsWith(".")
+      ? [specifier]
+      : aliasedPaths(specifier, fileURLToPath(context.parentURL)).map((path) => pathToFileURL(path).href);
+    for (const other of meant.flatMap(otherNames)) {
       try {
         return await next(other, context);
       } catch {
