@@ -345,6 +345,9 @@ importers:
       '@narses/network':
         specifier: workspace:*
         version: link:../network
+      '@narses/rules':
+        specifier: workspace:*
+        version: link:../rules
       '@narses/runtime':
         specifier: workspace:*
         version: link:../runtime
@@ -679,6 +682,9 @@ importers:
       '@narses/network':
         specifier: workspace:*
         version: link:../network
+      '@narses/rules':
+        specifier: workspace:*
+        version: link:../rules
       '@narses/runtime':
         specifier: workspace:*
         version: link:../runtime
@@ -791,6 +797,21 @@ importers:
         specifier: workspace:*
         version: link:../runtime
 
+  packages/rules:
+    dependencies:
+      '@narses/core':
+        specifier: workspace:*
+        version: link:../core
+      '@narses/crypto':
+        specifier: workspace:*
+        version: link:../crypto
+      '@narses/execution':
+        specifier: workspace:*
+        version: link:../execution
+      esbuild:
+        specifier: 0.28.2
+        version: 0.28.2
+
   packages/runtime:
     dependencies:
       '@narses/client':
@@ -874,6 +895,9 @@ importers:
       '@narses/raft':
         specifier: workspace:*
         version: link:../raft
+      '@narses/rules':
+        specifier: workspace:*
+        version: link:../rules
       '@narses/runtime':
         specifier: workspace:*
         version: link:../runtime
@@ -889,6 +913,9 @@ importers:
       esbuild:
         specifier: 0.28.2
         version: 0.28.2
+      get-tsconfig:
+        specifier: 4.14.3
+        version: 4.14.3
     devDependencies:
       zod:
         specifier: 4.6.7
@@ -981,6 +1008,12 @@ importers:
       z3-solver:
         specifier: 5.2.0
         version: 5.2.0
+      zod-4.3:
+        specifier: npm:zod@4.3.6
+        version: zod@4.3.6
+      zod-4.5:
+        specifier: npm:zod@4.5.4
+        version: zod@4.5.4
 
 packages:
 
@@ -5023,6 +5056,12 @@ packages:
     resolution: {integrity: sha512-0mGfrkwV/3zKGLy+EPWlHGORWMVZ8BsaiVYxVxuztk28YHRlD1XO0R7Op7g1nc6JX6kG2b8mHwXTuxSFnYQvww==}
     engines: {node: '>=16'}
 
+  zod@4.3.6:
+    resolution: {integrity: sha512-rftlrkhHZOcjDwkGlnUtZZkvaPHCsDATp4pGpuOOMDaTdDDXF91wuVDJoWoPsKX/3YPQ5fHuF3STjcYyKr+Qhg==}
+
+  zod@4.5.4:
+    resolution: {integrity: sha512-sC95tT5iHHH9gtpj6A81kh+NEaRAUFN+qlUPDUbRfOMvNf5QCBqsb3WgvnpVtK5Y+4UfA6KqufotuTvMGiTlsA==}
+
   zod@4.6.7:
     resolution: {integrity: sha512-g8W2D2kU6a8untc053fX1uVBKzM7yqAxW/3zwk83+6RyF2+SKOuV+c0wBDhUwzV1PaGapmZH+rmcUzPf+3CGwg==}
 
@@ -8983,6 +9022,10 @@ snapshots:
   z3-solver@5.2.0:
     dependencies:
       async-mutex: 0.3.2
+
+  zod@4.3.6: {}
+
+  zod@4.5.4: {}
 
   zod@4.6.7: {}
 

@@ -22,6 +22,7 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   membership: ["core", "crypto", "wire"],
   client: ["core", "crypto", "wire", "membership"],
   execution: ["core", "crypto", "wire", "storage/portable", "membership"],
+  rules: ["core", "crypto", "execution/internal"],
   runtime: ["core", "crypto", "wire", "pbft", "paxos", "raft", "storage", "network", "client", "execution"],
   gateway: ["core", "crypto", "wire", "network", "client"],
   host: ["gateway", "core", "crypto", "wire", "storage", "network", "client", "execution", "runtime"],
@@ -45,6 +46,7 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     "client",
     "runtime",
     "mirror/core",
+    "rules",
   ],
   admin: ["core", "crypto", "wire", "storage", "network", "client", "host", "mirror"],
   // The command kit stands above everything that its commands run.
@@ -64,6 +66,7 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     "gateway",
     "scenarios",
     "complexity",
+    "rules",
   ],
   connect: ["core", "crypto", "network", "client", "host", "mirror"],
   coordination: ["gateway", "storage", "cli", "connect", "core", "crypto", "host", "mirror", "runtime"],
@@ -84,6 +87,7 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     "mirror",
     "simulator",
     "cli",
+    "rules",
   ],
 };
 /** Additional entries of packages, for importers that must not load everything in the main entry. */
@@ -104,6 +108,7 @@ const SECOND_ENTRIES: ReadonlySet<string> = new Set([
   "storage/internal",
   "membership/internal",
   "mirror/core",
+  "rules/internal",
   "simulator/internal",
   "simulator/loader",
   "simulator/testing",
@@ -117,6 +122,7 @@ const RUNTIME_LAYERS = [
   "telemetry",
   "parts.ts",
   "supervision",
+  "forks",
   "replies",
   "access",
   "intake",

@@ -62,6 +62,7 @@ const WITH_CLOCK = ["npx narses start", 'NODE_OPTIONS="--require ./clock.cjs" np
 
 async function bidOnOneMachine(reader: Follower): Promise<void> {
   const [port = 0] = await reservePorts(4);
+  await reader.follow("narses build").ends(/v1\.cjs/);
   await reader.follow("init cluster", ["init cluster", `init cluster --port ${port}`]).ends();
   await reader.follow("for i in", WITH_CLOCK).prints(/(?:^ready[^]*){4}/m);
   await reader.follow("for company in").ends(/(?:joined[^]*){4}/);

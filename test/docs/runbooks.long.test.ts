@@ -39,7 +39,7 @@ afterAll(async () => {
 });
 
 const start = (home: string, flags = ""): Promise<void> =>
-  operator.shell(`npx narses start --home ${home} --app app.ts ${flags}`).prints(READY);
+  operator.shell(`npx narses start --home ${home} --app rules ${flags}`).prints(READY);
 const stop = (home: string): Promise<string> => operator.shell(`npx narses stop --home ${home}`).ends();
 
 let total = 0;
@@ -72,13 +72,16 @@ const [port = 0, , , , newPort = 0, recoveredPort = 0] = await reservePorts(9);
 
 test("the commands of the first runbooks do what their pages say", async () => {
   project.write("app.ts", COUNTER);
+  await operator.shell("npx narses build").ends();
   const small = "--set checkpointInterval=4 --set logWindow=32";
-  await operator.shell(`npx narses init cluster --clients listed --port ${port} ${small}; ln -s cluster/* .`).ends();
+  await operator
+    .shell(`npx narses init cluster --app rules --clients listed --port ${port} ${small}; ln -s cluster/* .`)
+    .ends();
 
   // Nothing is ordered while two replicas are down.
   await Promise.all([start("replica-0"), start("replica-1")]);
   await operator.follow("status --dir cluster").ends(/no answer/, 5);
-  await operator.follow("start --home replica-3 --app app.ts").prints(READY);
+  await operator.follow("start --home replica-3 --app rules").prints(READY);
   await start("replica-2");
   for (let i = 0; i < 8; i++) await addOne();
   await expectHealthy();
@@ -100,7 +103,7 @@ test("the commands of the first runbooks do what their pages say", async () => {
   await operator.follow("why --home replica-3").ends(/view/);
   await operator.follow("wal inspect").ends(/live records? in [^]*closed cleanly/);
   await operator.follow("rm -r replica-3/data/state").ends();
-  await operator.follow("start --home replica-3 --app app.ts --rejoin").prints(READY);
+  await operator.follow("start --home replica-3 --app rules --rejoin").prints(READY);
   await expectHealthy();
 });
 
@@ -110,9 +113,9 @@ test("the commands of all other runbooks do so too", { timeout: 1_800_000 }, asy
   await operator.shell("mv ./????-??-??.snapshot monday.snapshot").ends();
   await operator.follow("snapshot verify").ends(/valid, every page has the certified hash/);
   await stop("replica-3");
-  await operator.shell("rm -r replica-3/data").ends();
+  await operator.follow("mv replica-3/data").ends();
   await operator.follow("snapshot restore monday.snapshot --home").ends(/restored +into replica-3/);
-  await operator.follow("start --home replica-3 --app app.ts --rejoin").prints(READY);
+  await operator.follow("start --home replica-3 --app rules --rejoin").prints(READY);
   await expectHealthy();
   await operator.shell("npx narses archive history --dir cluster --key admin.key --json").ends();
 

@@ -47,7 +47,7 @@ beforeAll(async () => {
       .replace("7100", String(port))
       .replace("9100", String(admin))
       .replaceAll("0.0.0.0", "127.0.0.1")
-      .replace("app.ts", "app.mjs");
+      .replace("app/rules", "app/app.mjs");
   const { homes } = await createCluster(join(root, "made"), { replicas: 1, port });
   const home = homes[0] ?? "";
   for (const name of ["config", "secret/..data", "data", "marker", "app"])

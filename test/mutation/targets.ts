@@ -55,7 +55,7 @@ export const TARGETS: readonly Target[] = [
   { name: "runtime", refusals: ["packages/runtime/src/intake/verify"], tests: ["packages/runtime/test/verify"] },
   {
     name: "mirror",
-    refusals: inside("packages/mirror/src/", "verify/ replay/replay fetch/agreed-block"),
+    refusals: inside("packages/mirror/src/", "verify/ replay/ fetch/agreed-block"),
     tests: inside("packages/mirror/test/", "chain replay agreed"),
   },
   { name: "host", refusals: ["packages/host/src/backup/verify"], tests: ["packages/host/test/verify"] },

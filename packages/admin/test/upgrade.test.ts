@@ -94,8 +94,10 @@ describe("the warnings", () => {
     claims.map((status, replica) => ({ replica, status }) as ReplicaReport);
 
   test("name old releases only in the step that shuts them out", () => {
-    expect(statedWarnings({ current, next }).join()).toContain("release 0.4");
-    expect(statedWarnings({ current: clusterOf("0.3", { pageLog: true }), next }).join()).not.toContain("release");
+    expect(statedWarnings({ current, next }).join()).toContain("release 0.5");
+    expect(statedWarnings({ current: clusterOf("0.3", { executionVersion: 2 }), next }).join()).not.toContain(
+      "release",
+    );
     expect(statedWarnings({ current: next, next })).toEqual([]);
   });
 

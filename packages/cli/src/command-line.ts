@@ -3,6 +3,7 @@ import { VERSION } from "@narses/core";
 import type { Exit } from "./failure.ts";
 import { registerCluster } from "./change/register.ts";
 import { registerArchive } from "./commands/archive.ts";
+import { registerBuild } from "./commands/build.ts";
 import { registerDeploy } from "./commands/deploy.ts";
 import { registerDev } from "./commands/dev.ts";
 import { registerDoctor } from "./commands/doctor.ts";
@@ -38,8 +39,9 @@ Start here:
   $ npm run dev                            # runs four local replicas, which restart whenever you save app.ts
 
 Run it for real:
-  $ narses init ./cluster && export NARSES_DIR=./cluster
-  $ for i in 0 1 2 3; do narses start --home ./cluster/replica-$i --app app.ts --log-file replica-$i.log & done
+  $ narses build                           # writes the rules of app.ts as one file into ./rules
+  $ narses init ./cluster --app rules && export NARSES_DIR=./cluster
+  $ for i in 0 1 2 3; do narses start --home ./cluster/replica-$i --app rules --log-file replica-$i.log & done
   $ narses submit '{"type": "add", "amount": 5}' --receipt first.receipt
   $ narses verify receipt first.receipt
   $ narses stop                            # stops the replicas; they resume when you start them again`;
@@ -62,6 +64,7 @@ export function runCommandLine(
   const own = [
     registerNew,
     registerDev,
+    registerBuild,
     registerInit,
     registerMember,
     registerDoctor,

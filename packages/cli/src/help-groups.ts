@@ -5,7 +5,7 @@ import { Command, Help, type Option } from "commander";
 const APPLICATION = "Commands to use the application:";
 
 const GROUPS: Readonly<Record<string, readonly string[]>> = {
-  "Commands to get started:": ["demo", "new", "dev"],
+  "Commands to get started:": ["demo", "new", "dev", "build"],
   "Commands to set up a cluster:": ["init", "member", "key", "doctor", "deploy"],
   "Commands to run and change a cluster:": ["start", "stop", "serve", "gateway", "cluster"],
   [APPLICATION]: [],

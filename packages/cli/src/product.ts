@@ -45,7 +45,7 @@ export interface Product {
 
 /** The `--app` option, which commands have when the `Product` has no state machine of its own. */
 export interface AppFlags {
-  /** The path of the module that exports the state machine. */
+  /** The path of a folder of rules files, or of a module that exports the state machine. */
   readonly app?: string;
 }
 
@@ -54,7 +54,7 @@ export function addAppOption(command: Command, { loadApp }: Product, required: b
   if (loadApp !== undefined) return command;
   const flag = "--app <FILE>";
   const text =
-    "module that exports the state machine as `app` or by default, in TypeScript or JavaScript; narses:log is a built-in log of messages";
+    "folder of rules files from `narses build`, or a module that exports the state machine as `app`; narses:log is a built-in log of messages";
   return required ? command.requiredOption(flag, text) : command.option(flag, text);
 }
 
@@ -62,12 +62,15 @@ export function addAppOption(command: Command, { loadApp }: Product, required: b
  * The program's state machine, or the one that --app names.
  * @throws ToolError APP_INVALID when the file exports none.
  */
-export async function appOf({ loadApp }: Product, { app }: AppFlags): Promise<StateMachine | undefined> {
+export async function appOf(
+  { loadApp }: Product,
+  { app, guard }: AppFlags & { readonly guard?: boolean },
+): Promise<StateMachine | undefined> {
   if (loadApp !== undefined) return (await loadApp())();
   if (app === undefined) return undefined;
   const { loadAppModule } = await import("@narses/simulator/loader");
-  return (await loadAppModule(app)).app;
+  return (await loadAppModule(app, { guard })).app;
 }
 
 /** Returns the `--app` option for help examples, or nothing if the program has its own state machine. */
-export const appExample = ({ loadApp }: Product): string => (loadApp === undefined ? " --app app.ts" : "");
+export const appExample = ({ loadApp }: Product): string => (loadApp === undefined ? " --app rules" : "");

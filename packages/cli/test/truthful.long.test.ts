@@ -63,7 +63,7 @@ test("sign finds the key where replica.json names it", async () => {
 test("member suggests a complete command, and refuses a mistyped IP address", async () => {
   const member = "cluster member @new-4 --as 4 --dir @old --host";
   await site.expectOutput(`${member} 10.0.0.256`, 3, /neither an IP address nor a host name/);
-  await site.expectOutput(`${member} 4.example`, 0, /start --home \S+new-4 --app app.ts$/m);
+  await site.expectOutput(`${member} 4.example`, 0, /start --home \S+new-4 --app rules$/m);
 });
 
 test("verify receipt tells queries and refusals from applied operations", async () => {

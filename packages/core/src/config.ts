@@ -72,6 +72,8 @@ export interface ClusterConfig {
    * version applies.
    */
   readonly appVersion?: number | undefined;
+  /** SHA-256 of the rules file of `appVersion`, as 64 hex digits. Nobody executes that version with another file. */
+  readonly appHash?: string | undefined;
   /** The protocol parameters, which all replicas share. */
   readonly parameters: Parameters;
   /** The JSON value that the state machine's `genesis` function receives once. */
@@ -158,6 +160,8 @@ export function checkCluster(c: ClusterConfig): Quorums {
     range("admins.threshold", c.admins.threshold, 1, c.admins.keys.length);
   }
   if (c.appVersion !== undefined) range("appVersion", c.appVersion, 1, 0xffff_ffff);
+  if (c.appHash !== undefined && (c.appVersion === undefined || !/^[0-9a-f]{64}$/.test(c.appHash)))
+    throw invalid("appHash", "must be 64 lower-case hex digits, and needs an appVersion");
   checkParameters(c.parameters);
   const q = quorums(n, c.f);
   if (traitsOf(c).faults === "crash") return q;

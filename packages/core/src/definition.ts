@@ -56,6 +56,13 @@ export interface Issue {
 /** The maximum number of issues reported for one value. */
 const ISSUES_MAX = 8;
 const REASON_LENGTH_MAX = 200;
+/**
+ * The `schemaPrice` above which a request is large: about 250 objects or 1,000 plain values. A smaller request is far
+ * from overflowing the stack. Results depend on this limit, so it must never change.
+ */
+const DETAILED_PRICE_MAX = 2_048;
+/** The symbol is registered, because the application may have its own copy of this package. */
+const PLAIN_REFUSAL = Symbol.for("narses.plainRefusal");
 
 /**
  * Defines an application with a single `apply` function. New applications use `defineApplication`, unless their
@@ -176,13 +183,24 @@ function agreed(
   try {
     return conforming(what, schema, value);
   } catch (error) {
-    if (!(error instanceof SchemaMismatch)) throw error;
-    throw new SchemaMismatch(
-      what,
-      error.issues.slice(0, 1).map(({ field }) => ({ field, reason: `does not fit the schema of ${what}s` })),
-    );
+    const mismatchAt = (issues: readonly Pick<Issue, "field">[]): SchemaMismatch =>
+      new SchemaMismatch(
+        what,
+        issues.map(({ field }) => ({ field, reason: `does not fit the schema of ${what}s` })),
+      );
+    const failure = error instanceof SchemaMismatch ? mismatchAt(error.issues.slice(0, 1)) : error;
+    if (failure instanceof Error && schemaPrice(value) > DETAILED_PRICE_MAX)
+      Object.defineProperty(failure, PLAIN_REFUSAL, { value: mismatchAt([{ field: "" }]), configurable: true });
+    throw failure;
   }
 }
+
+/**
+ * Returns the refusal that names no field, if `error` is the failure of a schema on a large request. A schema can
+ * overflow the stack on such a request, so the way in which it fails may differ between replicas.
+ */
+export const plainRefusalOf = (error: unknown): SchemaMismatch | undefined =>
+  (error as { readonly [PLAIN_REFUSAL]?: SchemaMismatch } | null | undefined)?.[PLAIN_REFUSAL];
 
 /**
  * Returns the units of work for checking a value. A schema describes every invalid entry of a list, even of a list that

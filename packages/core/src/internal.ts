@@ -13,11 +13,22 @@ export {
   parseFirstUse,
   type FirstUse,
 } from "./idempotency.ts";
-export type { Report } from "./messages.ts";
+export type { ForkReport, Report } from "./messages.ts";
 export { claimsOf, compactContents, reportOf, type Reporting } from "./report.ts";
-export { compactLogWindowMax, PROMISE_BYTES_MAX } from "./message-limits.ts";
+export { compactLogWindowMax, FORK_HASHES_MAX, FORK_RESULTS_MAX, PROMISE_BYTES_MAX } from "./message-limits.ts";
 export { withoutLargeSlab } from "./slab.ts";
 export { parametersOf, profileNamed, switchesOf, WINDOW, type Profile } from "./profiles.ts";
 export { isAfter, isSwitchedOn, RELEASES, SWITCHES, type Release, type Switch, type SwitchName } from "./switches.ts";
 export { adviceOn } from "./work-advice.ts";
 export { IF_NEWER } from "./config-invalid.ts";
+export { plainRefusalOf } from "./definition.ts";
+export {
+  approvalOf,
+  checkRulesFile,
+  combineRules,
+  rulesAt,
+  rulesFileName,
+  rulesFilesOf,
+  type Approval,
+  type RulesFile,
+} from "./rules-files.ts";

@@ -65,3 +65,8 @@ function certificateBytes({ n, strong, f }: Quorums): number {
   const plain = Math.max(0, strong - 1 - f) * (ENVELOPE_BYTES + 2 * VOTE_BYTES);
   return 2 * ENVELOPE_BYTES + padded + plain;
 }
+
+/** The most block hashes in one BLOCK_REPORT. An older fork takes several reports to find. */
+export const FORK_HASHES_MAX = 256;
+/** The most results of one block that two replicas compare. A later difference is reported without its operation. */
+export const FORK_RESULTS_MAX = 4_096;

@@ -402,9 +402,22 @@ export type StateMessage =
       readonly size: number;
       readonly offset: number;
       readonly bytes: Uint8Array;
-    };
+    }
+  /** The sender's last block. `fork` is present if the receiver has reported another hash for some block. */
+  | { readonly type: "block-report"; readonly seq: SeqNum; readonly hash: Digest; readonly fork?: ForkReport };
 
-/** Returns whether a message belongs to state transfer, whichever protocol the other messages use. */
+/** What a replica knows about the lowest block in which it differs from a peer. */
+export interface ForkReport {
+  readonly seq: SeqNum;
+  /** The sender's hashes of consecutive blocks. The last one belongs to block `seq`. */
+  readonly hashes: readonly Digest[];
+  /** The first four bytes of the hash of each result in block `seq`. */
+  readonly results: readonly number[];
+  /** The sender's rules, Node and Narses, in printable ASCII. It is only shown to operators. */
+  readonly program: string;
+}
+
+/** Returns whether a message belongs to state transfer or compares blocks. The runtime handles those for any engine. */
 export const isStateMessage = <M extends { readonly type: string }>(
   message: M | StateMessage,
 ): message is StateMessage => {
@@ -416,6 +429,7 @@ export const isStateMessage = <M extends { readonly type: string }>(
     case "state-gone":
     case "fetch-block":
     case "block-part":
+    case "block-report":
       return true;
     default:
       return false;

@@ -1,5 +1,5 @@
 /** Defines the protocol parameters of a cluster, with their defaults and their bounds. */
-import { invalid, range } from "./config-invalid.ts";
+import { IF_NEWER, invalid, range } from "./config-invalid.ts";
 import { traitsOf, type EngineName } from "./engines.ts";
 import { logWindowMax, STATE_BITS_MAX } from "./message-limits.ts";
 import type { Quorums } from "./quorum.ts";
@@ -161,6 +161,11 @@ export interface Parameters {
    * writes. New clusters have it. A directory that has used it keeps this format, even if it is switched off.
    */
   readonly pageLog?: boolean;
+  /**
+   * The version of Narses' own rules for executing blocks. New clusters have version 2. It gives every large request
+   * that fails its schema the same result, and the replicas compare their block hashes as they go.
+   */
+  readonly executionVersion?: number;
 }
 
 export const TICK_MS = 10;
@@ -303,6 +308,7 @@ export function checkParameters(p: Parameters): void {
     range("parameters.workMax", p.workMax, 10_000, 2 ** 40, " (or 0, for no bound)");
   if (p.idempotencyMs !== undefined && p.idempotencyMs !== 0)
     range("parameters.idempotencyMs", p.idempotencyMs, 1_000, 2 ** 40, " (or 0, for no idempotency keys)");
+  if (p.executionVersion !== undefined) range("parameters.executionVersion", p.executionVersion, 1, 2, `; ${IF_NEWER}`);
   // Heartbeats are at most `statusIntervalTicks` apart, and one must be answered before the previous lease ends.
   const { leaseTicks = 0 } = p;
   if (leaseTicks !== 0)

@@ -21,7 +21,8 @@ export type SwitchName =
   | "workMax"
   | "idempotencyMs"
   | "compactViewChange"
-  | "pageLog";
+  | "pageLog"
+  | "executionVersion";
 
 export interface Switch {
   readonly name: SwitchName;
@@ -96,6 +97,14 @@ const TABLE: Readonly<Record<SwitchName, Omit<Switch, "name">>> = {
     without: "a large state costs many more writes",
     feature: "page-log",
     dataFormat: 2,
+  },
+  executionVersion: {
+    since: "0.5",
+    absent: 1,
+    current: 2,
+    without: "a long invalid request can fork the replicas, and they notice a fork late",
+    feature: "execution-version-2",
+    dataFormat: 3,
   },
 };
 

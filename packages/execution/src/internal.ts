@@ -2,3 +2,5 @@
 export { Meter } from "./work/meter.ts";
 export { listPrice, readPrice, TIMER_PRICE, valuePrice, writePrice } from "./work/prices.ts";
 export { MINOR_SHARE } from "./work/slot-work.ts";
+export { approvalIn } from "./executor/app-version.ts";
+export { noteWhileLoading, watchLoading, type LoadFinding } from "./guard/loading.ts";

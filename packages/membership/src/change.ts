@@ -193,6 +193,11 @@ function unsafeBecause(current: ClusterConfig, next: ClusterConfig, namesPredece
     return "parameters.stateBits sets the layout of the state, and cannot change";
   if ((next.appVersion ?? 1) < (current.appVersion ?? 1))
     return "appVersion can only grow: nobody takes back what the rules of a later version wrote";
+  if (current.appHash !== undefined && next.appHash === undefined)
+    return "appHash cannot be removed: every later version needs its rules file";
+  const raisesVersion = (next.appVersion ?? 1) > (current.appVersion ?? 1);
+  if (next.appHash !== undefined && (next.appHash !== current.appHash) !== raisesVersion)
+    return "appHash and appVersion change together: each version has one rules file";
   if (next.parameters.sessionWindow < current.parameters.sessionWindow)
     return "parameters.sessionWindow can only grow: a smaller one forgets what was executed";
   const moved = next.replicas.find(({ publicKey, networkKey }, id) =>

@@ -199,6 +199,7 @@ export function parseClusterFile(text: string, source = "cluster file"): Cluster
     "clientKeys",
     "admins",
     "appVersion",
+    "appHash",
     "parameters",
     "genesis",
     "moved",
@@ -225,6 +226,7 @@ export function parseClusterFile(text: string, source = "cluster file"): Cluster
     ...(reads !== "open" && { reads }),
     ...(fields.has("admins") && { admins: readAdmins(source, fields.raw("admins")) }),
     ...(fields.has("appVersion") && { appVersion: fields.integer("appVersion", 0xffff_ffff) }),
+    ...(fields.has("appHash") && { appHash: fields.text("appHash") }),
     parameters: readParameters(
       source,
       fields.raw("parameters"),

@@ -35,6 +35,7 @@ export {
   type StoppedReplica,
   type TransportContext,
 } from "@narses/host";
+export { loadRules } from "@narses/rules";
 export {
   parseWhyReport,
   renderWhy,

@@ -132,6 +132,14 @@ groups:
           description: Run `narses why` to see what the replicas have measured.
           runbook: apps/docs/runbooks/replica-behind.md
 
+      - alert: NarsesForked
+        expr: narses_forked == 1
+        labels: { severity: page }
+        annotations:
+          summary: "{{ $labels.instance }}: its block {{ $labels.block }} differs from that of other replicas, in {{ $labels.operation }}"
+          description: "It signs no results until it is repaired. It runs {{ $labels.program }}. The others are {{ $labels.others }}."
+          runbook: apps/docs/runbooks/diverged-state.md
+
       - alert: NarsesStateRepaired
         # `increase` extrapolates, so one repair counts as slightly more than 1.
         expr: increase(narses_state_repairs_total[1h]) > 1.5

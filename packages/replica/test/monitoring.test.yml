@@ -181,6 +181,17 @@ tests:
         exp_samples:
           - { labels: '{job="bank",alertname="NarsesStateRepaired"}', value: 1 }
 
+  - name: a fork raises an alert at once, which names its block
+    interval: 1m
+    input_series:
+      - { series: 'narses_forked{job="bank",instance="a",block="7"}', values: _ 1x2 stale }
+    promql_expr_test:
+      - { expr: *firing, eval_time: 0m }
+      - expr: *firing
+        eval_time: 1m
+        exp_samples:
+          - { labels: '{job="bank",alertname="NarsesForked"}', value: 1 }
+
   - name: repaired damage raises an alert for a day, even across a restart, and unrepaired damage for longer
     interval: 5m
     input_series:

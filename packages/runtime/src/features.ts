@@ -1,5 +1,5 @@
-import type { Application } from "@narses/core";
-import { SWITCHES } from "@narses/core/internal";
+import { oldestVersionOf, versionOf, type Application } from "@narses/core";
+import { rulesFilesOf, SWITCHES } from "@narses/core/internal";
 
 /**
  * Features that change how a replica judges an ordered operation. A replica that lacks one would compute another
@@ -11,10 +11,28 @@ const FEATURES: readonly string[] = [
   "plan-withdrawal",
   "restricted-reads",
   "plan-steps",
+  "rules-files",
   ...SWITCHES.flatMap(({ feature }) => feature ?? []),
 ];
 
 /** Adds "may-read" if the state machine can decide who reads. Without that, `reads: "application"` admits no client. */
 export function featuresOf(app: Application): readonly string[] {
   return app.mayRead === undefined ? FEATURES : [...FEATURES, "may-read"];
+}
+
+/** A status lists only this many of the newest rules files. */
+const FILES_LISTED_MAX = 64;
+
+/** The versions of the application's rules that a program has. */
+export interface AppVersions {
+  readonly oldest: number;
+  readonly latest: number;
+  /** The hash of each rules file, by version. It is absent if the application was not loaded from such files. */
+  readonly hashes?: Readonly<Record<number, string>> | undefined;
+}
+
+export function appVersionsOf(app: Application): AppVersions {
+  const files = rulesFilesOf(app).slice(-FILES_LISTED_MAX);
+  const hashes = Object.fromEntries(files.map((file) => [versionOf(file.app), file.hash]));
+  return { oldest: oldestVersionOf(app), latest: versionOf(app), ...(files.length > 0 && { hashes }) };
 }

@@ -53,3 +53,5 @@ export { createLogLimiter, pacedLogger, silentLogger, withFields } from "./telem
 export { OperationSpans } from "./telemetry/operation-spans.ts";
 export type { Probe } from "./telemetry/probe.ts";
 export { Trace } from "./telemetry/trace.ts";
+export { appVersionsOf, type AppVersions } from "./features.ts";
+export type { Fork } from "./forks/fork.ts";

@@ -394,3 +394,10 @@ export const TRACE_PER_ANSWER_MAX = 2_000;
  * begins with its proposal.
  */
 export const TRACED_BUNDLES_MAX = 1_000;
+
+/** A replica reports its last block to a peer at most this often, so a fork is noticed after about this long. */
+export const BLOCK_REPORT_TICKS = 20;
+/** A replica repeats an unchanged report after this long, because a full queue or a custom transport may lose one. */
+export const BLOCK_REPORT_REPEAT_TICKS = 500;
+/** The number of its latest block hashes that a replica compares reports with. A report of an older block is ignored. */
+export const COMPARED_HASHES_KEPT = 4_096;

@@ -93,7 +93,7 @@ function createReplica(parts: ReplicaParts, stored: Stored): RunningCore & { sta
     ticker?.stop();
     end(undefined);
     await transport.stop();
-    for (const work of [execution, wired.decisions, transfer, donor, backfill, pruner]) await work.idle();
+    for (const work of [execution, wired.decisions, wired.forks, transfer, donor, backfill, pruner]) await work.idle();
   }
 
   function stop(): Promise<void> {

@@ -22,7 +22,7 @@ const BITS = 14;
 const KEYS = 12_000;
 
 type Ask = Extract<StateMessage, { type: "fetch-state" }>;
-type Answer = Exclude<StateMessage, { type: "fetch-state" | "fetch-block" | "block-part" }>;
+type Answer = Exclude<StateMessage, { type: "fetch-state" | "fetch-block" | "block-part" | "block-report" }>;
 
 interface Scene {
   readonly checkpoint: StateCheckpoint;

@@ -2,12 +2,16 @@
  * The entry `@narses/simulator/loader`. It loads an application from a file, for every command that takes `--app`,
  * without loading the simulator itself.
  */
+import { statSync } from "node:fs";
 import { resolve } from "node:path";
 import process from "node:process";
 import { logApp, type StateMachine } from "@narses/core";
+import { watchLoading } from "@narses/execution/internal";
+import { loadRules } from "@narses/rules";
 import type { NextOperation } from "./application.ts";
 import { Random } from "./base/random.ts";
 import { importModule, userDirectory, stateMachineOf } from "./cli/app-module.ts";
+import { compilerConflictOf } from "./cli/tsconfig.ts";
 import { misspeltMembers } from "./cli/misspelt.ts";
 import { ToolError } from "./cli/tool-error.ts";
 
@@ -32,15 +36,24 @@ function builtInModule(name: string): AppModule {
 }
 
 /**
- * Imports a module that exports a state machine as `app` or as its default export.
+ * Loads a folder of rules files, or imports a module that exports a state machine as `app` or as its default export.
+ * With `guard`, it warns of what the module takes from its machine while it loads.
  * @throws ToolError APP_INVALID with a message that names the problem and its location.
  */
-export async function loadAppModule(path: string): Promise<AppModule> {
+export async function loadAppModule(
+  path: string,
+  { guard }: { readonly guard?: boolean | undefined } = {},
+): Promise<AppModule> {
   if (path.startsWith("narses:")) return builtInModule(path);
   const full = appPath(path);
-  const exports = await importModule(full);
+  if (statSync(full, { throwIfNoEntry: false })?.isDirectory() === true)
+    return { app: await loadRules(full), genesis: null };
+  const warn = (text: string): void => process.emitWarning(`${path}: ${text}`);
+  const exports = await (guard ? watchLoading(() => importModule(full), warn) : importModule(full));
+  const conflict = compilerConflictOf(full);
+  if (conflict !== undefined) warn(conflict);
   const app = stateMachineOf(exports, full);
-  for (const text of misspeltMembers(app)) process.emitWarning(`${path}: ${text}`);
+  for (const text of misspeltMembers(app)) warn(text);
   const module = { app, genesis: exports["genesis"] ?? null };
   const { operation } = exports;
   if (typeof operation !== "function") return module;

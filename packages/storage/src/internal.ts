@@ -1,3 +1,4 @@
 /** What other packages of Narses need from this one. No release promises these names. */
 export { peekAtDataDirectory, raiseDataFormat } from "./data-directory.ts";
 export { openPageLog } from "./page-log/page-log.ts";
+export { snapshotInMemory, type StateInMemory } from "./snapshot/in-memory.ts";

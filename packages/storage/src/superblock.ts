@@ -21,9 +21,9 @@ import { attempt, joinPath, syncParent, type File, type FileSystem } from "./fil
 
 /**
  * The newest format that this program opens. A directory begins with format 1, and keeps it until `raiseDataFormat`.
- * Format 2 may hold epochs and votes that release 0.3 cannot read.
+ * Format 2 may hold epochs and votes that release 0.3 cannot read, and format 3 epochs that release 0.4 cannot read.
  */
-export const DATA_FORMAT_VERSION = 2;
+export const DATA_FORMAT_VERSION = 3;
 
 export interface Superblock {
   readonly clusterId: Digest;

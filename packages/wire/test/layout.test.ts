@@ -36,6 +36,7 @@ const GOLDEN: readonly (readonly [name: string, length: number, hash: string])[]
   ["state-gone", 22, "7053af6c4754d1f371d002b6237e8b3b44147c199577d568698f1f60e7eb1d1c"],
   ["fetch-block", 18, "9c44e93f596c943ab7a5a6a196741c45412fe93aa404219c17dc0a6b84bf811e"],
   ["block-part", 25, "1d7ecb8e1d9324c25feed68814885e06fa363b44f7efe597310dc363f231b99c"],
+  ["block-report", 131, "12348c7e5712273bae76963ea014812d73c85a50634befd8ccbc24c2265768bd"],
   ["compact view-change", 124, "37e8ebe7c17efad95764d84477af80796febd91eecb86b412e0ea97bc811e8f2"],
   ["backed view-change", 866, "bd8b9e7f80a9a10ba72a20d0d0bf1f7c0a7929fef60deb613337fedc2c777eaf"],
   ["compact new-view", 1434, "59ad4e71c4c97d6d237e44b0a2834aa3eace005d851161e9463b63e0f44abb61"],

@@ -54,7 +54,7 @@ const refusal = z.object({ message: displayText, code: z.unknown().optional() })
 const readiness: z.ZodType<Readiness> = z.object({
   epoch: z.int(),
   wallMs: z.number(),
-  versions: z.object({ oldest: z.int(), latest: z.int() }),
+  versions: z.object({ oldest: z.int(), latest: z.int(), hashes: z.record(z.string(), displayText).optional() }),
   state: z.object({ version: z.int(), lastSlot: z.int().nullable() }).optional(),
   learning: z.object({ phase: z.enum(["fetching", "done", "refused"]), detail: displayText }).optional(),
   unreached: z.array(z.object({ replica: z.int(), problem: displayText })),

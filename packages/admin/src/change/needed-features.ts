@@ -31,6 +31,7 @@ const REQUIREMENTS: readonly Requirement[] = [
     description: "--reads application, because its state machine has no mayRead",
     isUsedBy: ({ next }) => next.reads === "application",
   },
+  { name: "rules-files", description: "rules files", isUsedBy: ({ next }) => next.appHash !== undefined },
   ...SWITCHES.flatMap(requirementsOf),
 ];
 

@@ -3,14 +3,16 @@ import {
   DEFAULT_PARAMETERS,
   epoch,
   faultsTolerated,
+  oldestVersionOf,
   replicaId,
   withParameters,
   traitsOf,
+  type Application,
   type ClusterConfig,
   type ReplicaInfo,
 } from "@narses/core";
 import { clientKeysOf, type MemberFile } from "@narses/host";
-import { invalidOption } from "@narses/core/internal";
+import { approvalOf, invalidOption, type Approval } from "@narses/core/internal";
 import { requireReplicas } from "./quorum-check.ts";
 
 /** What a reconfiguration changes. Everything else stays as it is. */
@@ -30,6 +32,8 @@ export interface Goal {
   readonly expel?: readonly string[];
   /** The keys that approve later reconfigurations. */
   readonly admins?: ClusterConfig["admins"] | "replicas";
+  /** The result of `loadRules`. The plan switches to the newest file, or to that of `appVersion`, and names its hash. */
+  readonly app?: Application | undefined;
   readonly appVersion?: number;
   /**
    * Adopts every switch of the current profile that the cluster lacks and can adopt. `parameters` and `appVersion` win.
@@ -49,6 +53,7 @@ export const GOAL_FIELDS: readonly (keyof Goal)[] = [
   "admit",
   "expel",
   "admins",
+  "app",
   "appVersion",
   "upgrade",
 ];
@@ -74,6 +79,23 @@ function withMembers(replicas: readonly ReplicaInfo[], joining: Required<Goal>["
 function readsOf(current: ClusterConfig["reads"], { reads, clients }: Goal): ClusterConfig["reads"] {
   if (reads !== undefined) return reads === "open" ? undefined : reads;
   return clients === "open" && current === "listed" ? undefined : current;
+}
+
+/** @throws AdminError unless an approved version follows the current one directly. Its `upgrade` expects that state. */
+function rulesOf(current: Approval, { app, appVersion }: Goal): Approval {
+  if (app === undefined) {
+    if (current.appHash !== undefined && (appVersion ?? current.appVersion) !== current.appVersion)
+      throw invalidOption("app", "this cluster runs rules files, so the plan needs the folder with the new one");
+    return appVersion === undefined ? {} : { appVersion };
+  }
+  const approval = approvalOf(app, appVersion);
+  const held = current.appVersion ?? oldestVersionOf(app);
+  const wanted = approval.appVersion;
+  if (wanted > held + 1)
+    throw invalidOption("app", `the cluster has version ${held}; switch to ${held + 1} first, with --app-version`);
+  if (wanted <= (current.appVersion ?? 1) && approval.appHash !== current.appHash)
+    throw invalidOption("app", `the cluster has run version ${wanted} already; build a higher version for new rules`);
+  return approval;
 }
 
 /**
@@ -110,7 +132,7 @@ export function nextConfig({ moved, reads: currentReads, ...current }: ClusterCo
       (replicas.length === current.replicas.length || traitsOf(current).faults === "crash"
         ? current.f
         : faultsTolerated(replicas.length)),
-    ...(goal.appVersion !== undefined && { appVersion: goal.appVersion }),
+    ...rulesOf(current, goal),
     clients,
     clientKeys: [...new Set(keys)],
     parameters: withParameters(DEFAULT_PARAMETERS, { ...current.parameters, ...goal.parameters }),

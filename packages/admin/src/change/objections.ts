@@ -53,6 +53,11 @@ export function objections(next: ClusterConfig, answers: readonly ReadyAnswer[])
         `the program of replica ${replica} lacks version ${lacking} of the state machine: ` +
           "restart the replica with a program that has this version",
       );
+    else if (next.appHash !== undefined && versions.hashes?.[wanted] !== next.appHash)
+      found.push(
+        `replica ${replica} has ${versions.hashes?.[wanted] ?? "no rules file"} for version ${wanted}, ` +
+          `but the plan approves ${next.appHash}: restart the replica with the approved file`,
+      );
     if (learning?.phase === "fetching")
       found.push(`replica ${replica} is making no progress in fetching the state: ${learning.detail}`);
     return found;

@@ -53,11 +53,16 @@ function otherLines(current: ClusterConfig, next: ClusterConfig): readonly strin
     current.appVersion === next.appVersion
       ? []
       : [`state machine version: ${current.appVersion ?? "initial"} → ${next.appVersion}`];
+  const file =
+    current.appHash === next.appHash
+      ? []
+      : [`rules file: ${next.appHash ?? "none"}; sign only if your own \`narses build\` prints this hash`];
   const whose = next.admins === undefined ? "replicas" : ["administrators:", ...keys].join("\n    ");
   const admins = `later reconfigurations need signatures from ${needed} of ${keys.length} ${whose}`;
   const access = [...who, ...readsLines(current, next), ...admitted, ...expelled];
   return [
     ...rules,
+    ...file,
     ...changed,
     ...access,
     ...(JSON.stringify(current.admins) === JSON.stringify(next.admins) ? [] : [admins]),

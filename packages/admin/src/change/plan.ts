@@ -79,9 +79,10 @@ export async function planChange(
   const steps = openSteps(plan, epochs);
   refuseInvalidSteps(epochs, steps);
   refuseMissingFeatures(counted, plan.flatMap(featuresNeededBy));
-  if (whole.appVersion !== undefined) {
-    const lacking = checkPrograms(counted, last, whole.appVersion);
-    if (lacking === undefined) report("note", `all replicas have version ${whole.appVersion} of the state machine`);
+  if ((whole.app ?? whole.appVersion) !== undefined) {
+    const { appVersion = 1 } = last;
+    const lacking = checkPrograms(counted, last, appVersion);
+    if (lacking === undefined) report("note", `all replicas have version ${appVersion} of the state machine`);
     else report("warning", lacking);
   }
   if (goal.expel !== undefined && last.clients === "open")

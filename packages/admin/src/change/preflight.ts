@@ -32,7 +32,11 @@ const DIALLING_MS = 10_000;
 const timed = z.object({ seq: z.int(), ms: z.number() });
 const dryRunOutcome: z.ZodType<Rehearsal | null> = z.union([
   z.null(),
-  timed.extend({ digest: displayText, writes: z.int() }),
+  timed.extend({
+    digest: displayText,
+    writes: z.int(),
+    refusedTimers: z.object({ count: z.int(), first: displayText }).optional(),
+  }),
   timed.extend({ failure: displayText }),
 ]);
 
@@ -123,7 +127,7 @@ async function askUntilFetched(
 /** Has every member run `upgrade` after the same block without keeping its writes, and compares the outcomes. */
 async function dryRunUpgrade(
   preflight: ClusterChange,
-  { client, members, timeoutMs, signal }: PreflightOptions,
+  { client, members, timeoutMs, signal, report }: PreflightOptions,
 ): Promise<string> {
   const cue = `rehearsal ${randomUUID()}`;
   const outcomes = new Map<number, Rehearsal | string>();
@@ -158,6 +162,13 @@ async function dryRunUpgrade(
     ),
   );
   const done = [...outcomes.values()].filter((outcome) => typeof outcome !== "string" && "digest" in outcome);
+  const refused = done.find(({ refusedTimers }) => refusedTimers !== undefined)?.refusedTimers;
+  if (refused !== undefined)
+    report(
+      "warning",
+      `the new schema refuses ${plural(refused.count, "pending timer")}, first ${refused.first}. ` +
+        "Such a timer fails when it fires, so let the new version accept its operation",
+    );
   const took =
     `${plural(done[0]?.writes ?? 0, "key")} written in ${seconds(Math.max(...done.map(({ ms }) => ms)))}; ` +
     "the cluster will pause for that long";

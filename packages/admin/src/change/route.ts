@@ -27,8 +27,15 @@ function* candidates(current: ClusterConfig, goal: ClusterConfig, down: readonly
         (_, id) => (waiting.includes(id) ? undefined : goal.replicas[id]) ?? (current.replicas[id] as ReplicaInfo),
       );
       // The approvers and the application's rules change only in the last step.
-      const { admins, appVersion } = current;
-      yield { ...goal, admins, appVersion, replicas, f: Math.min(Math.max(current.f, goal.f), faultsTolerated(n)) };
+      const { admins, appVersion, appHash } = current;
+      yield {
+        ...goal,
+        admins,
+        appVersion,
+        appHash,
+        replicas,
+        f: Math.min(Math.max(current.f, goal.f), faultsTolerated(n)),
+      };
     }
   }
 }

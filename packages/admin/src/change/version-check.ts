@@ -13,17 +13,21 @@ export function checkPrograms(
   next: ClusterConfig,
   version: number,
 ): string | undefined {
-  const lacking = reports.filter(({ status }) => (status?.appVersion ?? 1) < version).map(({ replica }) => replica);
+  const { appHash } = next;
+  const lacks = ({ status }: ReplicaReport): boolean =>
+    appHash === undefined ? (status?.appVersion ?? 1) < version : status?.appHashes?.[version] !== appHash;
+  const lacking = reports.filter(lacks).map(({ replica }) => replica);
+  const file = appHash === undefined ? "" : `, whose file has the hash ${appHash}`;
   if (lacking.length === 0) return undefined;
   const { strong } = quorums(next.replicas.length, next.f);
   const who = `${lacking.length === 1 ? "replica" : "replicas"} ${lacking.join(", ")}`;
   if (reports.length - lacking.length >= strong)
     return (
-      `${who} may lack version ${version}; after this reconfiguration, ` +
+      `${who} may lack version ${version}${file}; after this reconfiguration, ` +
       "a replica without it stops until its program is upgraded"
     );
   const text =
     `${who} would stop, but ${strong} replicas must keep running: ` +
-    `restart each in turn with a program that has version ${version} of the state machine, and plan again`;
+    `restart each in turn with a program that has version ${version} of the state machine${file}, and plan again`;
   throw new AdminError("CHANGE_UNSAFE", "version", text, { lacking, needed: strong, version });
 }

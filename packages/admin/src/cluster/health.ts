@@ -21,13 +21,14 @@ export const quorumOf = ({ replicas, f }: ClusterConfig): number => quorums(repl
 
 /** Returns what keeps a replica from ordering operations, or undefined if nothing does. */
 export function obstacleOf(replica: number, status: ReplicaState, cluster: ClusterConfig): Obstacle | undefined {
-  const { frozen, transfer, halted, silence, voters, primary, pendingOldestMs = 0 } = status;
+  const { frozen, transfer, fork, halted, silence, voters, primary, pendingOldestMs = 0 } = status;
   if (frozen === true) return { state: "frozen", detail: "its disk is full" };
   if (transfer !== undefined) {
     const detail = `state of block ${transfer.seq}: ${transfer.pagesHere} of ${transfer.pagesTotal} pages`;
     const state = transfer.reason === "diverged" ? "repairing" : "fetching state";
     return { state, detail: `${detail} (${transfer.phase})` };
   }
+  if (fork !== undefined) return { state: "forked", detail: `it has signed no result after block ${fork.signedSeq}` };
   if (halted !== undefined) return { state: "halted", detail: halted };
   if (silence !== undefined) return { state: "does not vote", detail: silence.reason };
   if (!status.active) return { state: "view change", waitsForOthers: true };
@@ -67,20 +68,20 @@ function orders(up: readonly Answering[], cluster: ClusterConfig): boolean {
   return working.some(({ status }) => !hindered.includes(status.primary));
 }
 
-/** Returns a block after which two replicas report different states. */
+/** Returns the block at which a replica knows of a fork, or else one for which two replicas report different hashes. */
 function splitAt(up: readonly Answering[]): number | undefined {
-  const differs = ({ status }: Answering): boolean =>
-    up.some((other) => other.status.seq === status.seq && other.status.stateRoot !== status.stateRoot);
-  return up.find(differs)?.status.seq;
+  const differs = ({ status: { seq, block, stateRoot } }: Answering): boolean =>
+    up.some(({ status }) => status.seq === seq && (status.stateRoot !== stateRoot || status.block !== block));
+  return up.find(({ status }) => status.fork !== undefined)?.status.fork?.seq ?? up.find(differs)?.status.seq;
 }
 
 /** What the replicas' reports say about the cluster. */
 export interface ClusterHealth {
-  /** True if the cluster orders operations and no states differ. One lying replica can make it false. */
+  /** True if the cluster orders operations and no blocks differ. One lying replica can make it false. */
   readonly healthy: boolean;
   /** True if a quorum reports that it works. A lying replica counts only for itself. */
   readonly ordering: boolean;
-  /** A block after which two replicas report different states. */
+  /** A block that differs between replicas. It is the first one if they have compared their chains. */
   readonly divergedAt: number | undefined;
   readonly reports: readonly ReplicaReport[];
 }

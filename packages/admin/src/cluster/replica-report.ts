@@ -1,6 +1,6 @@
 /** Collects the replicas' status reports. They are not certified, so they are only displayed and compared. */
 import type { AppClient, Client } from "@narses/client";
-import { NarsesError, type Notice } from "@narses/core";
+import { NarsesError, REPLICAS_MAX, type Notice } from "@narses/core";
 import type { NetworkClientTransport } from "@narses/network";
 import { ConnectedClient } from "@narses/client/internal";
 import { untilConnected } from "./choice.ts";
@@ -23,6 +23,8 @@ export interface ReplicaState {
   readonly uptimeMs: number;
   /** The reason why the replica has stopped executing, if it has. */
   readonly halted: string | undefined;
+  /** Present while f + 1 peers contradict the replica's blocks. Releases up to 0.4 report none. */
+  readonly fork?: ReplicaFork | undefined;
   /** The reason why the replica does not vote. Undefined if it votes. */
   readonly silence: { readonly cause: string; readonly reason: string } | undefined;
   /** The state transfer in progress, if any. */
@@ -33,6 +35,8 @@ export interface ReplicaState {
   readonly prunedSeq: number | undefined;
   /** The latest version of the state machine that the replica's program supports. */
   readonly appVersion: number | undefined;
+  /** The hash of each rules file that it has loaded, by version. */
+  readonly appHashes?: Readonly<Record<number, string>> | undefined;
   /** The features that its program lists. Releases up to 0.2 list none. */
   readonly features?: readonly string[] | undefined;
   /** The release of Narses that it runs. Releases up to 0.3 name none. */
@@ -49,6 +53,19 @@ export interface ReplicaState {
   readonly timeAheadMs?: number | undefined;
   /** What its state machine tells operators. Releases up to 0.3 report none. */
   readonly notices?: readonly Notice[] | undefined;
+}
+
+export interface ReplicaFork {
+  /** The lowest block that is known to differ. `isFirst` is false while an earlier one may differ too. */
+  readonly seq: number;
+  readonly isFirst: boolean;
+  readonly operation: string;
+  /** The last block whose results the replica may have signed. */
+  readonly signedSeq: number;
+  /** The replica's rules, Node and Narses. */
+  readonly program: string;
+  /** The peers that differ, each with its program. */
+  readonly others: readonly { readonly replica: number; readonly program: string }[];
 }
 
 export interface ReplicaTransfer {
@@ -81,6 +98,15 @@ const notice = z.object({
   text: z.string().max(1_000),
   parties: number.optional(),
 });
+const line = z.string().regex(/^[ -~]{0,255}$/);
+const fork = z.object({
+  seq: number,
+  isFirst: z.boolean(),
+  operation: line,
+  signedSeq: number,
+  program: line,
+  others: z.array(z.object({ replica: number, program: line })).max(REPLICAS_MAX),
+});
 // The schema is not strict, because a newer replica may send more fields.
 const SCHEMA = z.object({
   uptimeMs: z.number(),
@@ -93,6 +119,7 @@ const SCHEMA = z.object({
   }),
   head: z.object({ seq: number, block: hash, stateRoot: hash }),
   halted: z.string().nullable(),
+  fork: fork.optional(),
   transfer: z
     .object({ reason: z.string(), seq: number, phase: z.string(), pagesTotal: number, pagesHere: number })
     .nullish(),
@@ -105,7 +132,7 @@ const SCHEMA = z.object({
     })
     .nullish(),
   prunedSeq: number.optional(),
-  appVersions: z.object({ latest: number }).optional(),
+  appVersions: z.object({ latest: number, hashes: z.record(z.string(), hash).optional() }).optional(),
   voters: z.array(number).optional(),
   features: z.array(z.string()).optional(),
   release: z
@@ -132,10 +159,12 @@ export async function replicaState(client: Client, replica: number, signal?: Abo
     ...head,
     uptimeMs,
     halted: halted ?? undefined,
+    fork: status.fork,
     transfer: transfer ?? undefined,
     lastTransfer: lastTransfer ?? undefined,
     prunedSeq,
     appVersion: appVersions?.latest,
+    appHashes: appVersions?.hashes,
     voters,
     features,
     release: status.release,

@@ -20,10 +20,11 @@ const raisesRules = ({ current, next }: Step): boolean => (next.appVersion ?? 1)
 
 export const isUpgrade = (step: Step): boolean => raisesRules(step) || SWITCHES.some(({ name }) => turnsOn(step, name));
 
-/** Returns the oldest release that knows all switches of the configuration. */
-function releaseNeededBy({ parameters }: ClusterConfig): Release {
-  const on = SWITCHES.filter(({ name }) => isSwitchedOn(parameters, name));
-  return RELEASES.findLast((release) => on.some(({ since }) => since === release)) ?? RELEASES[0];
+/** Returns the oldest release that knows all settings of the configuration. */
+function releaseNeededBy({ parameters, appHash }: ClusterConfig): Release {
+  const needed = SWITCHES.filter(({ name }) => isSwitchedOn(parameters, name)).map(({ since }) => since);
+  if (appHash !== undefined) needed.push("0.5");
+  return RELEASES.findLast((release) => needed.includes(release)) ?? RELEASES[0];
 }
 
 function* stated(step: Step): Generator<string> {
@@ -74,7 +75,7 @@ function* observed(step: Step, reports: readonly ReplicaReport[]): Generator<str
   const version = reports.map(({ status }) => status?.appVersion ?? 1).sort((a, b) => b - a)[current.f] ?? 1;
   if (version > (next.appVersion ?? 1))
     yield `the replicas have version ${version} of the state machine, and this step does not ask for it. ` +
-      "Upgrade a ledger or a service with its own program, and switch your own rules with --app-version";
+      "Upgrade a ledger or a service with its own program, and switch your own rules with --app or --app-version";
 }
 
 /** Returns the warnings that follow from the replicas' reports. A claim counts only if more than f replicas make it. */

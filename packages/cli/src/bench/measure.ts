@@ -204,7 +204,9 @@ export async function measure(
       code: "TIME_SLOWED",
       message: `${slowdown} replicas shared each core, so their timers ran ${slowdown} times slower.`,
     });
-  const messages = sum(grown(first, last, ({ counters: { sent } }) => sum(Object.values(sent)) - sent.status));
+  const messages = sum(
+    grown(first, last, ({ counters: { sent } }) => sum(Object.values(sent)) - sent.status - sent["block-report"]),
+  );
   const measurement = {
     warmUpSlots,
     rounds,

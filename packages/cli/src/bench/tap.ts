@@ -45,6 +45,9 @@ export interface TapSample {
   readonly socketBytes: number;
 }
 
+/** Reports of blocks follow the clock and not the batches, so they are no part of the cost of a decision. */
+const isPeriodic = (frame: Uint8Array): boolean => frame[1] === TAG.BLOCK_REPORT;
+
 export class Tap implements Interceptor {
   readonly #cluster: ClusterConfig;
   readonly #codec: Codec;
@@ -92,6 +95,7 @@ export class Tap implements Interceptor {
 
   arrive(from: "peer" | "client", frame: Uint8Array | undefined, deliver: () => void): void {
     if (frame === undefined || (from === "client" && frame[1] !== TAG.BUNDLE)) return deliver();
+    if (from === "peer" && isPeriodic(frame)) return deliver();
     if (from === "peer") this.#counts.arrived++;
     else addTo(this.#counts.clients, "requests", { messages: 1, bytes: frame.length });
     if (this.#paced === true) this.#waiting.push({ type: from === "peer" ? this.#typeOf(frame) : "request", deliver });
@@ -104,7 +108,7 @@ export class Tap implements Interceptor {
   }
 
   sent(frame: Uint8Array): void {
-    addTo(this.#counts.sent, this.#typeOf(frame), { messages: 1, bytes: frame.length });
+    if (!isPeriodic(frame)) addTo(this.#counts.sent, this.#typeOf(frame), { messages: 1, bytes: frame.length });
   }
 
   /** Resolves when the engine has got the order's inputs. */

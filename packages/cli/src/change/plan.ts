@@ -2,6 +2,7 @@
 import { existsSync } from "node:fs";
 import type { AppClient } from "@narses/client";
 import type { ReplicaInfo } from "@narses/core";
+import { rulesFilesOf } from "@narses/core/internal";
 import { loadMember, type MemberFile } from "@narses/host";
 import {
   approvalsOfSteps,
@@ -21,13 +22,13 @@ import {
 import type { CommandContext } from "../context.ts";
 import { CommandError, EXIT, failureOf, usage } from "../failure.ts";
 import type { ClientFlags } from "../options.ts";
-import type { Product } from "../product.ts";
+import { appOf, type AppFlags, type Product } from "../product.ts";
 import { currentEpochs } from "./current-epochs.ts";
 import { pair, settingsOf } from "../parameter-settings.ts";
 import { adminOptions, replicaIn, withClient } from "../administration.ts";
 import { warnedText, withOwnWarnings } from "./warnings.ts";
 
-export interface PlanningFlags extends Omit<Goal, "admins">, ClientFlags {
+export interface PlanningFlags extends Omit<Goal, "admins" | "app">, ClientFlags, AppFlags {
   readonly member?: readonly string[];
   readonly address?: readonly string[];
   readonly set?: readonly string[];
@@ -57,6 +58,12 @@ function adminsOf(text: string): Goal["admins"] {
       "admins",
     );
   return { threshold: Number(threshold), keys: keys.split(",") };
+}
+
+/** A program with its own state machine approves a file only if it has one, and is asked for a version. */
+async function rulesOf(flags: PlanningFlags, product: Product): Promise<Goal["app"]> {
+  const app = (flags.app ?? flags.appVersion) === undefined ? undefined : await appOf(product, flags);
+  return flags.app !== undefined || rulesFilesOf(app ?? {}).length > 0 ? app : undefined;
 }
 
 async function goalOf({ member = [], address = [], set = [], admins, ...same }: PlanningFlags): Promise<Goal> {
@@ -108,7 +115,11 @@ export async function plan(
     );
   const epochs = await currentEpochs(flags, signal);
   const { cluster } = epochs.current;
-  const goal = { ...(await goalOf(flags)), upgrade: flags.upgrade === true && newClusters };
+  const goal = {
+    ...(await goalOf(flags)),
+    app: await rulesOf(flags, product),
+    upgrade: flags.upgrade === true && newClusters,
+  };
   const opening = { cluster: epochs.file, anonymous: true, replicasNeeded: 1, signal };
   const planned = await withClient(flags, opening, async (client) => {
     const { warnings = [], ...made } = await planFor(context, client, goal, flags);

@@ -11,14 +11,15 @@ import {
   type KeyRange,
   type Notice,
 } from "@narses/core";
-import { unawaited } from "@narses/core/internal";
+import { rulesAt, unawaited } from "@narses/core/internal";
 import type { Product } from "../product.ts";
 
 const warning = (text: string): Notice => ({ kind: "warning", text });
 
 /** Returns the notices of the cluster's first state, or undefined if the program's state machine never has any. */
 export async function genesisNotices(product: Product, cluster: ClusterConfig): Promise<readonly Notice[] | undefined> {
-  const app: Application | undefined = (await product.loadApp?.())?.();
+  const loaded: Application | undefined = (await product.loadApp?.())?.();
+  const app = loaded && rulesAt(loaded, cluster.appVersion ?? oldestVersionOf(loaded));
   if (typeof app?.notices !== "function") return undefined;
   if (originOf(cluster) !== undefined)
     return [warning("the rights within the application come from a snapshot; `status` shows them after the start")];

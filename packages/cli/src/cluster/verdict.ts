@@ -62,6 +62,25 @@ function lagText(up: readonly Answering[], { parameters }: ClusterConfig): strin
   return `all replicas answer; the slowest is ${count(lag)} blocks behind`;
 }
 
+/** Gives each replica's own account of a fork, because any single one may lie. */
+function splitText(up: readonly Answering[], split: number, { name }: Product): string {
+  const accounts = up.flatMap(({ replica, status: { fork } }) => {
+    if (fork === undefined) return [];
+    const { seq, isFirst, operation, program, others } = fork;
+    const peers = others.map((other) => other.replica).join(", ");
+    const silent = others.filter((other) => !up.some(({ replica: id, status }) => id === other.replica && status.fork));
+    return [
+      `  replica ${replica} differs from ${peers} in block ${seq}${isFirst ? "" : " or earlier"}, in ${operation}`,
+      `    it runs ${program}`,
+      ...silent.map((other) => `    replica ${other.replica} runs ${other.program}`),
+    ];
+  });
+  const advice = `run: ${name} verify chain --from-replica N`;
+  if (accounts.length === 0)
+    return `replicas differ in the state after block ${split}: one of them is faulty; ${advice}`;
+  return ["the replicas have forked:", ...accounts, `To find out which side is right, ${advice}`].join("\n");
+}
+
 /** Sums the reports up in one sentence. The cluster is healthy if it orders operations and no states differ. */
 export async function verdictOf(
   reports: readonly ReplicaReport[],
@@ -70,11 +89,7 @@ export async function verdictOf(
 ): Promise<Verdict> {
   const up = answeringOf(reports, cluster);
   const { ordering, divergedAt: split } = healthOf(reports, cluster);
-  if (split !== undefined) {
-    const advice = `run: ${product.name} verify chain --from-replica N`;
-    const text = `replicas differ in the state after block ${split}: one of them is faulty; ${advice}`;
-    return { healthy: false, text };
-  }
+  if (split !== undefined) return { healthy: false, text: splitText(up, split, product) };
   if (!ordering) return { healthy: false, text: await whyNothingIsOrdered(reports, cluster, product) };
   const n = reports.length;
   const ahead = up.filter(({ status }) => status.timeAheadMs !== undefined).length;

@@ -192,6 +192,8 @@ export function addClusterCommands(cluster: Command, runner: Runner, product: Pr
       'how long the plan can be applied: 30m, 12h, 7d or "never" (default: 7d)',
       lifetimeOption,
     );
+  if (product.loadApp === undefined)
+    planning.option("--app <DIR>", "switch to the newest rules file in this folder, and approve its hash");
   runner.run(
     examples(
       planning,

@@ -107,7 +107,7 @@ export function registerDev(program: Command, runner: Runner, { name }: Product)
     ]);
     try {
       // Load the application before the replica code, so that an error in it is reported at once.
-      const module = await loadAppModule(flags.app);
+      const module = await loadAppModule(flags.app, { guard: true });
       const { hostCluster } = await import("../dev/host.ts");
       return await hostCluster({ ...flags, module }, signal);
     } catch (error) {

@@ -2,13 +2,14 @@
 import { readFileSync } from "node:fs";
 import { Option, type Command } from "commander";
 import { READS_CHOICES, REPLICAS_MAX, type ClusterConfig, type EngineName } from "@narses/core";
+import { approvalOf } from "@narses/core/internal";
 import type { CreateClusterOptions } from "@narses/host";
 import { parseExactJson } from "@narses/gateway/internal";
 import { CommandError, EXIT } from "../failure.ts";
 import { reportInit } from "../founding/report.ts";
 import { examples, hostList, integerOption, list, readPassphrase } from "../options.ts";
 import { settingsOf } from "../parameter-settings.ts";
-import type { Product } from "../product.ts";
+import { appExample, appOf, type AppFlags, type Product } from "../product.ts";
 import { argument, type Args, type CommandContext, type Runner } from "../context.ts";
 
 /** The values of the options that `addInitOptions` adds. */
@@ -25,7 +26,7 @@ export interface InitFlags {
   readonly member?: readonly string[];
 }
 
-interface OwnFlags extends InitFlags {
+interface OwnFlags extends InitFlags, AppFlags {
   readonly clients: "open" | "listed";
   readonly reads?: (typeof READS_CHOICES)[number];
   readonly genesis?: string;
@@ -58,6 +59,8 @@ interface Made {
 interface Wording {
   readonly machines: readonly string[];
   readonly name: string;
+  /** The value of `--app` in the suggested commands. */
+  readonly app: string;
   readonly tolerance: string;
   /** The file with the passphrase of all keys. Every suggested command needs it. */
   readonly passphraseFile: string | undefined;
@@ -65,11 +68,11 @@ interface Wording {
 
 function explain(
   { directory, cluster, homes, created }: Made,
-  { machines, name, tolerance, passphraseFile }: Wording,
+  { machines, name, app, tolerance, passphraseFile }: Wording,
 ): string {
   const hasManyHosts = machines.length > 1;
   const unlock = passphraseFile === undefined ? "" : ` --passphrase-file ${passphraseFile}`;
-  const start = (home: string): string => `${name} start --home ${home} --app app.ts${unlock}`;
+  const start = (home: string): string => `${name} start --home ${home} --app ${app}${unlock}`;
   const at = (i: number): string =>
     (cluster.replicas[i]?.addresses[0] ?? "")
       .split("/")
@@ -120,8 +123,10 @@ async function init(context: CommandContext, args: Args, flags: OwnFlags, produc
   const directory = argument(args, 0);
   const { host, clients, reads, genesis } = flags;
   const { createCluster } = await import("@narses/host");
+  const app = flags.app === undefined ? undefined : await appOf(product, flags);
   const made = await createCluster(directory, {
     ...(await readInitOptions(flags)),
+    ...(app !== undefined && approvalOf(app)),
     clients,
     reads,
     ...(genesis !== undefined && { genesis: readGenesis(genesis) }),
@@ -140,6 +145,7 @@ async function init(context: CommandContext, args: Args, flags: OwnFlags, produc
   const wording = {
     machines: host ?? [],
     name: product.name,
+    app: flags.app ?? "app.ts",
     tolerance: toleranceOf(cluster),
     passphraseFile: flags.passphraseFile,
   };
@@ -208,11 +214,16 @@ export function registerInit(program: Command, runner: Runner, product: Product)
     )
     .addOption(new Option("--reads <WHO>", READS).choices(READS_CHOICES))
     .option("--genesis <FILE>", "JSON file whose content is passed to the state machine's `genesis`");
+  if (product.loadApp === undefined)
+    command.option(
+      "--app <DIR>",
+      "folder of `narses build`; the cluster starts on its newest rules file, and on no other",
+    );
   runner.run(
     examples(
       command,
       [
-        "",
+        appExample(product),
         " --host a.example,b.example,c.example,d.example",
         " --engine raft --replicas 3",
         " --clients listed --member a.json --member b.json --member c.json --member d.json",

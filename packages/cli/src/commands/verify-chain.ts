@@ -23,6 +23,7 @@ export interface ChainFlags extends ClientFlags, AppFlags {
   readonly fromReplica?: number;
   readonly data?: string;
   readonly archive?: string;
+  readonly snapshot?: string;
   readonly receipt?: string;
 }
 
@@ -90,10 +91,12 @@ async function verifySource(
     if (seq % 20 === 0) output.progress(`verified ${count(seq)} blocks`, seq % 1_000 === 0 && seq > 0);
   };
   const { certified, parent, pruned } = source;
-  // A replay must start from genesis, so a pruned or restored chain cannot be replayed.
-  const app = pruned === undefined && originOf(cluster) === undefined ? await appOf(product, flags) : undefined;
+  const { snapshot } = flags;
+  // Without a snapshot, a replay must start from genesis, which a pruned or restored chain lacks.
+  const hasStart = snapshot !== undefined || (pruned === undefined && originOf(cluster) === undefined);
+  const app = hasStart ? await appOf(product, flags) : undefined;
   const wanted = new Set(certified === undefined ? keep : [...keep, certified.seq]);
-  const report = await verifyChain(source.blocks, cluster, app, { onBlock, parent, keep: wanted });
+  const report = await verifyChain(source.blocks, cluster, app, { onBlock, parent, snapshot, keep: wanted });
   requireCertified(source, report);
   return { report, source, executed: app !== undefined };
 }
@@ -125,6 +128,11 @@ const matchText = (receipts: readonly VerifiedReceipt[]): string =>
     ? `block ${receipts[0]?.seq} of this chain matches the receipt`
     : `this chain matches all ${count(receipts.length)} receipts of the file`;
 
+const replayedText = ({ executedAfter, head, operations, bundles }: ChainReport): string =>
+  executedAfter === undefined
+    ? `${plural(operations, "operation")} in ${plural(bundles, "signed bundle")}`
+    : `blocks ${executedAfter + 1} to ${head.seq}, from the snapshot`;
+
 function removedText(pruned: number, certified: CertifiedBlock | undefined): string {
   const signed =
     `replicas ${certified?.signers.join(", ")} signed block ${certified?.seq}, ` +
@@ -138,6 +146,8 @@ export async function chain(context: CommandContext, flags: ChainFlags, product:
     throw usage("--data and --from-replica cannot be combined: pass only one", "data");
   if (flags.archive !== undefined && (flags.data ?? flags.fromReplica) !== undefined)
     throw usage("--archive cannot be combined with --data or --from-replica: pass only one", "archive");
+  if (flags.snapshot !== undefined && (flags.app ?? product.loadApp) === undefined)
+    throw usage("--snapshot is the start of a replay, which needs --app", "snapshot");
   const given = await readCluster(flags);
   const archive = flags.archive === undefined ? undefined : await readArchive(flags.archive, given);
   const cluster = archive?.cluster ?? given;
@@ -158,8 +168,8 @@ export async function chain(context: CommandContext, flags: ChainFlags, product:
     "a running replica has those that were decided";
   const begins =
     originOf(cluster) === undefined
-      ? "a replay needs all blocks from genesis"
-      : "the cluster started from a snapshot, so it cannot be replayed from genesis";
+      ? "a replay needs all blocks from genesis, or --snapshot"
+      : "the cluster started from a snapshot, so it cannot be replayed from genesis; pass a later one as --snapshot";
   const whyNot =
     pruned === undefined && originOf(cluster) === undefined ? "pass --app FILE to replay the blocks" : begins;
   const views = report.views.length > 1 ? `, in views ${report.views.map((view) => view.view).join(", ")}` : "";
@@ -192,8 +202,7 @@ export async function chain(context: CommandContext, flags: ChainFlags, product:
     [
       "executed again",
       executed
-        ? `${plural(report.operations, "operation")} in ${plural(report.bundles, "signed bundle")}: ` +
-          "every result and state root is the same"
+        ? `${replayedText(report)}: every result and state root is the same`
         : `no: the results and state roots in the headers are ${confirmed === true ? "confirmed by f + 1 replicas" : "taken on trust"}; ${whyNot}`,
     ],
     ...(report.abandoned ?? []).map((place) => ["abandoned", `${placeText(place)}, by a signed decision`] as const),

@@ -40,6 +40,7 @@ export function addVerifyCommands(verify: Command, runner: Runner, options: Veri
     .option("--from-replica <N>", "replica to fetch blocks from (default: any)", integerOption(0, 255))
     .option("--data <DIR>", "read the blocks of a stopped replica from its data directory; needs no network")
     .option("--archive <DIR>", "read the blocks that `archive` has stored; needs no network")
+    .option("--snapshot <FILE>", "execute only the blocks after this snapshot, so that a pruned chain can be replayed")
     .option("--receipt <FILE>", "also check that this receipt belongs to the chain");
   runner.run(
     examples(addClusterOptions(addAppOption(chainCommand, options, false), { signs: true }), [
@@ -47,6 +48,7 @@ export function addVerifyCommands(verify: Command, runner: Runner, options: Veri
       `${name} verify chain --from-replica 2 --receipt inv-7.receipt`,
       `${name} verify chain --data ${directory}/replica-0/data --cluster ${directory}/cluster.json`,
       `${name} verify chain --archive ./history --cluster cluster.json${appExample(options)}`,
+      `${name} verify chain --snapshot monday.snapshot${appExample(options)}`,
     ]),
     async (context, _args, flags: ChainFlags) => (await import("./verify-chain.ts")).chain(context, flags, options),
   );

@@ -67,6 +67,7 @@ function manifestsAbove(file: string): readonly string[] {
 
 async function sourcesOf(app: string | undefined): Promise<readonly string[]> {
   if (app === undefined || app.startsWith("narses:")) return [];
+  if (statSync(app).isDirectory()) return filesIn(app).filter((file) => /\.cjs(\.map)?$/.test(file));
   const sources = await readSources(realpathSync(app));
   if ("problem" in sources) throw usage(`the imports of --app ${app} cannot be listed: ${sources.problem}`, "app");
   // The bundler appends import attributes to a file's name.

@@ -1,6 +1,7 @@
 /** Reads the homes, lets a platform describe its files, and writes them. */
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { checkRulesFile } from "@narses/core/internal";
 import { loadCluster, loadHomeFiles, type HomeFiles } from "@narses/host";
 import type { Command } from "commander";
 import type { CommandContext } from "../context.ts";
@@ -81,7 +82,11 @@ export async function deploy(
   const { out, flags, product } = given;
   const homes = await readHomes(flags.dir);
   for (const home of homes) requireOwnFiles(home, homes, platform);
-  await appOf(product, flags);
+  const app = await appOf(product, flags);
+  for (const { epochs } of homes) {
+    const { cluster } = epochs.current;
+    if (app !== undefined && cluster.appHash !== undefined) checkRulesFile(app, cluster);
+  }
   if (homes.some(({ keyPath }) => isEncrypted(keyPath)) && flags.passphraseFile === undefined)
     throw usage("the keys are encrypted, so the replicas need --passphrase-file to start", "passphrase-file");
   const setting = { platform, program, flags, homes };

@@ -67,7 +67,7 @@ export function reviewText(
   findings: GenesisFindings,
   departures: readonly Departure[],
 ): string {
-  const { replicas, f, admins, clients, reads = "open", appVersion } = cluster;
+  const { replicas, f, admins, clients, reads = "open", appVersion, appHash } = cluster;
   const marked = (key: string): string => (own.includes(key) ? `${key} (yours)` : key);
   const approvers =
     admins === undefined
@@ -86,6 +86,9 @@ export function reviewText(
     ["reads", reads],
     ...cluster.clientKeys.map((key) => ["listed client", marked(key)] as const),
     ...(appVersion === undefined ? [] : [["application", `version ${appVersion}`] as const]),
+    ...(appHash === undefined
+      ? []
+      : [["rules file", `${appHash}; compare it with your own \`narses build\``] as const]),
     ["parameters", `those of the current profile${departures.length === 0 ? "" : ", except:"}`],
     ...departures.map((departure) => ["", departureText(departure)] as const),
     ...genesisLines(cluster).map((line, index) => [index === 0 ? "genesis" : "", line] as const),

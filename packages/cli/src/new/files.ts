@@ -9,7 +9,7 @@ import { declareTypes, defineApplication } from "narses";
 import { z } from "zod";
 
 export const app = defineApplication({
-  version: 1, // Increase this if you change the behaviour after a cluster has run this version.
+  version: 1, // Increase this with any change after a cluster has run this version. Keep the old files in rules/.
   types: declareTypes<{ refusal: "TOO_LITTLE" }>(),
   operation: z.discriminatedUnion("type", [z.object({ type: z.literal("add"), amount: z.int() })]),
   handlers: {
@@ -33,12 +33,14 @@ export const operation = (random: { int(min: number, max: number): number }) =>
 
 export const TEST = `import assert from "node:assert/strict";
 import { test } from "node:test";
+import { loadRules } from "narses";
 import { assertSimulation, createTestBench } from "narses/testing";
 import { app, operation } from "./app.ts";
 
-// The bench runs the real executor, without a cluster.
+// The bench runs the real executor, without a cluster. It runs the built file, as a replica does.
 test("the total never falls below zero", async () => {
-  const bench = await createTestBench(app, { profile: "current" });
+  const rules = await loadRules<typeof app>("rules");
+  const bench = await createTestBench(rules, { profile: "current", version: app.version ?? 1 });
   assert.equal(bench.apply({ type: "add", amount: 5 }), 5);
   assert.throws(() => bench.apply({ type: "add", amount: -6 }), { code: "TOO_LITTLE" });
   assert.equal(bench.query({ type: "total" }), 5);
@@ -81,10 +83,14 @@ A replicated state machine, which is defined in [app.ts](app.ts).
 
     npm install
     npm run dev      # runs four local replicas, which restart whenever you save app.ts
-    npm test         # checks the types, tests the rules, and simulates crashes, network faults and a Byzantine replica
+    npm test         # checks the types, builds and tests the rules, and simulates faults and a Byzantine replica
 
 At the prompt of \`npm run dev\`, \`{"type": "add", "amount": 5}\` submits an operation, and \`? {"type": "total"}\` asks a
-question. To run on real machines, see \`npx narses init --help\`.
+question.
+
+\`npx narses build\` bundles each version of the rules into one file in \`rules/\`. Commit those files, and never edit
+them. While no cluster has run a version, \`npx narses build --replace\` rebuilds it. After that, increase \`version\`.
+To run on real machines, see \`npx narses init --help\`.
 `;
 
 /** Returns the project's package.json. `narses` is the dependency specifier: a version, a file or a repository. */
@@ -95,7 +101,11 @@ export const manifest = (name: string, narses: string): string =>
       version: "0.0.0",
       private: true,
       type: "module",
-      scripts: { dev: "narses dev app.ts", test: "tsc && node --import tsx --test app.test.ts" },
+      scripts: {
+        dev: "narses dev app.ts",
+        build: "narses build",
+        test: "tsc && narses build && node --import tsx --test app.test.ts",
+      },
       dependencies: { narses, zod: "^4.6.7" },
       devDependencies: { "@types/node": "^20.19.9", tsx: "^4.23.15", typescript: "^6.0.3" },
     },

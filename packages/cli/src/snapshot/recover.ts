@@ -160,7 +160,17 @@ function printApproval(
   const { cluster, clusterId, origin, old, signed, missing, needed } = approval;
   const approved = signed.length >= needed;
   const valid = signed.length >= accept;
-  const rules = ["engine", "f", "admins", "clients", "clientKeys", "reads", "appVersion", "parameters"] as const;
+  const rules = [
+    "engine",
+    "f",
+    "admins",
+    "clients",
+    "clientKeys",
+    "reads",
+    "appVersion",
+    "appHash",
+    "parameters",
+  ] as const;
   const changed = rules.filter((field) => !isDeepStrictEqual(cluster[field], old[field]));
   const verdict = approved
     ? output.style("green", "approved")

@@ -6,23 +6,25 @@
 import {
   atOnce,
   describeError,
+  fromHex,
   NarsesError,
   oldestVersionOf,
   toHex,
   versionOf,
   type Application,
-  type ClusterConfig,
   type Hasher,
   type Logger,
   type StateMachine,
   type StateReader,
   type StateStore,
 } from "@narses/core";
+import { checkRulesFile, rulesAt, rulesFilesOf, type Approval } from "@narses/core/internal";
 import { decodeOwnPayload, encodePayload } from "@narses/wire";
 import { DeterminismViolation } from "../guard/violation.ts";
 import { endLease, leaseStore } from "../state/app-store.ts";
 import { Overlay } from "../state/overlay.ts";
-import { APP_VERSION_KEY } from "../state/state-keys.ts";
+import { APP_HASH_KEY, APP_VERSION_KEY } from "../state/state-keys.ts";
+import { refusedTimers, type RefusedTimers } from "../timers/refused-timers.ts";
 
 /**
  * Returns the version that the state records. A state that records none, such as a state of release 0.1, has version 1.
@@ -33,25 +35,32 @@ export function appVersionIn(state: StateReader): number {
   return decoded?.ok === true ? Number(decoded.value) : 1;
 }
 
+/** Returns the version that the state records, with the hash of its rules file if one was approved. */
+export function approvalIn(state: StateReader): Approval {
+  const hash = state.get(APP_HASH_KEY);
+  return { appVersion: appVersionIn(state), appHash: hash && toHex(hash) };
+}
+
 /** Records the initial version in the state. This is part of genesis, so pass the cluster's founding configuration. */
 export function noteAppVersion(
   state: Pick<StateStore, "put">,
   app: Application,
-  { appVersion = oldestVersionOf(app) }: Pick<ClusterConfig, "appVersion">,
+  { appVersion = oldestVersionOf(app), appHash }: Approval,
 ): void {
   if (appVersion !== 1) state.put(APP_VERSION_KEY, encodePayload(appVersion));
+  if (appHash !== undefined) state.put(APP_HASH_KEY, fromHex(appHash));
 }
 
 /**
  * Checks that this program has the rules of the state's version and of the version that the configuration asks for.
- * @throws NarsesError APP_VERSION if the program lacks either.
+ * @throws NarsesError APP_VERSION if the program lacks either, or has another file than the approved one.
  */
-export function checkAppVersion(
-  state: StateReader,
-  app: Application,
-  { appVersion = 1 }: Pick<ClusterConfig, "appVersion">,
-): void {
+export function checkAppVersion(state: StateReader, app: Application, { appVersion = 1, appHash }: Approval): void {
   const held = appVersionIn(state);
+  checkRulesFile(app, approvalIn(state));
+  if (appHash !== undefined) checkRulesFile(app, { appVersion, appHash });
+  else if (rulesFilesOf(app).length > 0)
+    for (const step of stepsFrom(held, { appVersion })) checkRulesFile(app, { appVersion: step });
   const version = versionOf(app);
   if (appVersion > version) {
     const what =
@@ -76,6 +85,14 @@ export function checkAppVersion(
   throw new NarsesError("APP_VERSION", `${what}. Either ${remedy}${held < version ? inPlace : ""}`, { held, version });
 }
 
+/**
+ * Lists the versions whose `upgrade` runs on the way to `wanted`. An approved file gets there in one step, so that no
+ * other file runs, and so that it can follow a version whose upgrade has failed.
+ */
+function* stepsFrom(held: number, { appVersion: wanted = 1, appHash }: Approval): Generator<number> {
+  for (let to = appHash === undefined ? held + 1 : Math.max(held + 1, wanted); to <= wanted; to++) yield to;
+}
+
 export interface Upgrading {
   readonly state: StateStore;
   readonly app: StateMachine;
@@ -87,21 +104,26 @@ export interface Upgrading {
  * Upgrades the state to version `wanted`, one version at a time. This runs before anything else in an epoch's first
  * slot. A step that fails does so on every replica, and leaves the state at the version that it had before the step.
  */
-export function upgradeApp(parts: Upgrading, wanted: number): void {
+export function upgradeApp(parts: Upgrading, wanted: number, appHash?: string): void {
   const { state, logger } = parts;
-  for (let to = appVersionIn(state) + 1; to <= wanted; to++) {
+  for (const to of stepsFrom(appVersionIn(state), { appVersion: wanted, appHash })) {
     const writes = new Overlay(state);
     const failure = upgraded(parts, writes, to);
     writes.put(APP_VERSION_KEY, encodePayload(to));
+    if (appHash !== undefined) writes.put(APP_HASH_KEY, fromHex(appHash));
     if (failure === undefined && writes.flush(state)) {
       logger.info({ version: to }, `the state machine now runs the rules of version ${to}`);
       continue;
     }
     const reason = failure ?? "the replicated state has no room for what it writes";
-    const advice = "fix `upgrade`, deploy the fixed program to every replica, and reconfigure the cluster again";
+    const held = appVersionIn(state);
+    const advice =
+      appHash === undefined
+        ? "fix `upgrade`, deploy the fixed program to every replica, and reconfigure the cluster again"
+        : `build and approve version ${to + 1}, whose \`upgrade\` must start from the state of version ${held}`;
     logger.error(
       { version: to, reason },
-      `the state machine cannot upgrade its state to version ${to}: all replicas stay on version ${to - 1}; ${advice}`,
+      `the state machine cannot upgrade its state to version ${to}: all replicas stay on version ${held}; ${advice}`,
     );
     return;
   }
@@ -115,22 +137,27 @@ export interface Rehearsing extends Pick<Upgrading, "app" | "ordered"> {
 /**
  * The outcome of a dry run: the hash of the upgrade's writes and the number of keys written, or the reason it failed.
  */
-export type Rehearsed = { readonly digest: string; readonly writes: number } | { readonly failure: string };
+export type Rehearsed =
+  | { readonly digest: string; readonly writes: number; readonly refusedTimers?: RefusedTimers | undefined }
+  | { readonly failure: string };
 
 /**
  * Performs a dry run of `upgradeApp` without modifying the state.
  * @throws a failure of the state store.
  */
-export function rehearseUpgrade(parts: Rehearsing, wanted: number): Rehearsed {
-  const { state, hasher } = parts;
+export function rehearseUpgrade(parts: Rehearsing, wanted: number, appHash?: string): Rehearsed {
+  const { state, hasher, app } = parts;
   const writes = new Overlay(state);
   try {
-    for (let to = appVersionIn(state) + 1; to <= wanted; to++) {
+    // A file that the parties have not approved must not run, even in a dry run.
+    if (appHash !== undefined) checkRulesFile(app, { appVersion: wanted, appHash });
+    for (const to of stepsFrom(appVersionIn(state), { appVersion: wanted, appHash })) {
       const failure = upgraded(parts, writes, to);
       if (failure !== undefined) return { failure };
     }
   } catch (error) {
-    if (error instanceof DeterminismViolation) return { failure: error.message };
+    if (error instanceof DeterminismViolation || (error instanceof NarsesError && error.code === "APP_VERSION"))
+      return { failure: error.message };
     throw error;
   }
   const lines: string[] = [];
@@ -138,7 +165,9 @@ export function rehearseUpgrade(parts: Rehearsing, wanted: number): Rehearsed {
     void lines.push(JSON.stringify([key, value && toHex(hasher.sha256(value))]));
   const nothing = (): void => undefined;
   writes.flush({ begin: nothing, commit: nothing, rollback: nothing, put: note, delete: note });
-  return { digest: toHex(hasher.sha256(Buffer.from(lines.sort().join()))), writes: lines.length };
+  const digest = toHex(hasher.sha256(Buffer.from(lines.sort().join())));
+  const refused = appHash === undefined ? undefined : refusedTimers(state, rulesAt(app, wanted).operation);
+  return { digest, writes: lines.length, ...(refused !== undefined && { refusedTimers: refused }) };
 }
 
 function upgraded(

@@ -263,6 +263,7 @@ function executeOperations(
     time,
     previousTime,
     version: appVersionIn(writes),
+    executionVersion: parameters.executionVersion,
     seq,
     bundle,
     epoch,

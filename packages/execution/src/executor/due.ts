@@ -99,6 +99,7 @@ function runTimer(
     time,
     previousTime,
     version: appVersionIn(state),
+    executionVersion: parameters.executionVersion,
     seq,
     bundle: { client, publicKey, ridFirst: rid },
     timer: id,

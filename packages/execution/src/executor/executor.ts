@@ -9,7 +9,6 @@ import {
   hasOwnStateRoot,
   NULL_DIGEST,
   toHex,
-  type Application,
   type Batch,
   type Block,
   type BlockHeader,
@@ -24,9 +23,10 @@ import {
   type StateMachine,
   type StateStore,
 } from "@narses/core";
+import { rulesAt } from "@narses/core/internal";
 import { merkleRoot, merkleTree, type MerkleTree } from "@narses/crypto";
 import { blockHash, resultLeaves } from "@narses/wire";
-import { upgradeApp } from "./app-version.ts";
+import { appVersionIn, upgradeApp } from "./app-version.ts";
 import type { EpochRules } from "../reconfiguration/change.ts";
 import { DecodedSessions } from "../sessions/decoded-sessions.ts";
 import { SLOT_RESULT_BYTES_MAX } from "../limits.ts";
@@ -117,13 +117,18 @@ const DIGEST_BYTES = 32;
 
 export function createExecutor(options: ExecutorOptions): Executor {
   const { state, hasher, logger } = options;
-  const tools: Tools = {
+  const lasting = {
     ...options,
     meter: meterFor(options.parameters.workMax),
     table: new SessionTable(state, options.parameters),
     sessions: options.sessions ?? new DecodedSessions(),
-    shared: (options.app as Application).sharesValues === true ? new SharedValues(options.sharedBytes) : undefined,
   };
+  /** Call this again whenever the state may have another version. It also empties the cache of shared values. */
+  function toolsInForce(): Tools {
+    const app = rulesAt(options.app, appVersionIn(state));
+    return { ...lasting, app, shared: app.sharesValues === true ? new SharedValues(options.sharedBytes) : undefined };
+  }
+  let tools = toolsInForce();
   let head = options.head;
   return {
     get head() {
@@ -132,7 +137,7 @@ export function createExecutor(options: ExecutorOptions): Executor {
     reset(to) {
       head = to;
       tools.table.reset();
-      tools.shared?.clear();
+      tools = toolsInForce();
     },
     execute(seq, batch, certificate) {
       const parent = head;
@@ -149,8 +154,8 @@ export function createExecutor(options: ExecutorOptions): Executor {
       const { epoch, parameters } = options;
       const wanted = seq === (epoch?.start.seq ?? 0) + 1 ? epoch?.cluster.appVersion : undefined;
       if (wanted !== undefined) {
-        upgradeApp({ ...options, ordered: parameters.orderedKeys === true }, wanted);
-        tools.shared?.clear();
+        upgradeApp({ ...options, ordered: parameters.orderedKeys === true }, wanted, epoch?.cluster.appHash);
+        tools = toolsInForce();
       }
       const replies = new SlotReplies(state);
       const previousTime = parent.header.timestampMs;

@@ -21,6 +21,7 @@ import {
   type StateMachine,
   type StateReader,
 } from "@narses/core";
+import { plainRefusalOf } from "@narses/core/internal";
 import { decodePart, decodePayload, encodePayload, encodeResult, withEvents, type OperationResult } from "@narses/wire";
 import { runChange, type EpochRules } from "../reconfiguration/change.ts";
 import { membershipOf } from "../reconfiguration/membership.ts";
@@ -51,6 +52,8 @@ export interface BundleContext {
   readonly previousTime: number;
   /** The version of the state machine's rules that is in effect. */
   readonly version: number;
+  /** The cluster's parameter of that name. */
+  readonly executionVersion?: number | undefined;
   readonly seq: SeqNum;
   /** The client that submitted the operations, and the first request id. */
   readonly bundle: Pick<Bundle, "client" | "publicKey" | "ridFirst">;
@@ -240,8 +243,13 @@ const callerOf = ({ bundle }: BundleContext): Caller => ({
   publicKey: bundle.publicKey.slice(),
 });
 
-const infoOf = ({ logger, seq, bundle }: BundleContext, index: number, bytesMax: number): OperationInfo => ({
+const infoOf = (
+  { logger, seq, bundle, executionVersion }: BundleContext,
+  index: number,
+  bytesMax: number,
+): OperationInfo => ({
   logger,
+  executionVersion,
   bytesMax,
   seq,
   rid: bundle.ridFirst + index,
@@ -269,6 +277,8 @@ export interface OperationInfo {
   readonly seq: SeqNum;
   readonly rid?: number;
   readonly client?: ClientId;
+  /** The cluster's parameter of that name. */
+  readonly executionVersion?: number | undefined;
 }
 
 /**
@@ -337,7 +347,7 @@ export function logLater(logger: Logger, fields: LogFields, error: unknown): voi
 }
 
 function encodeFailure(
-  { logger, seq, rid, client }: OperationInfo,
+  { logger, seq, rid, client, executionVersion = 1 }: OperationInfo,
   error: unknown,
   meter: Meter | undefined,
 ): Uint8Array {
@@ -345,7 +355,7 @@ function encodeFailure(
   // stops the replica instead of becoming a result.
   if (error instanceof DeterminismViolation) throw error;
   if (meter?.isExceeded === true) return outOfWork(meter);
-  const refusal = refusalOf(error);
+  const refusal = refusalOf((executionVersion >= 2 ? plainRefusalOf(error) : undefined) ?? error);
   if (refusal !== undefined) {
     try {
       const bytes = encodeResult(refusal);

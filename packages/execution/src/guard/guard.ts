@@ -7,6 +7,7 @@
  */
 import {
   atOnce,
+  versionOf,
   type Application,
   type ApplyContext,
   type AppReader,
@@ -16,6 +17,7 @@ import {
   type StateMachine,
 } from "@narses/core";
 import { AnswersLater, bytesEqual, disown } from "@narses/core";
+import { combineRules, rulesAt, rulesFilesOf } from "@narses/core/internal";
 import { encodePayload } from "@narses/wire";
 import { meterIn, type Meter } from "../work/meter.ts";
 import { ShadowEffects, type Cancelled } from "./shadow-effects.ts";
@@ -56,6 +58,8 @@ const CALL_LENGTH_MAX = 400;
  * outcome, writes, events and timers. When a check fails, the wrapper's method (`genesis`, `upgrade`, `apply`, `query`
  * or `mayRead`) throws a {@link DeterminismViolation} that names the call and the cause. That error stops a replica.
  *
+ * A call that differs between versions of Node is a violation in a rules file, and otherwise gives a process warning.
+ *
  * @example
  * ```ts
  * const app = guardDeterminism(createApp(), { fresh: createApp });
@@ -66,45 +70,63 @@ export function guardDeterminism<Op, Result, Question, Answer>(
   app: StateMachine<Op, Result, Question, Answer>,
   options: GuardOptions = {},
 ): StateMachine<Op, Result, Question, Answer> {
-  const first = app as StateMachine;
-  const second = (): StateMachine =>
-    atOnce(options.fresh?.(), "guardDeterminism: `fresh` must be synchronous") ?? first;
-  const { version, oldestVersion, sharesValues, operation, question, notices } = app as Application;
-  const guarded: Application = {
+  const fresh = (): StateMachine =>
+    atOnce(options.fresh?.(), "guardDeterminism: `fresh` must be synchronous") ?? (app as StateMachine);
+  const files = rulesFilesOf(app).map((file) => {
+    const second = (): StateMachine => rulesAt(fresh(), versionOf(file.app));
+    return { ...file, app: guardOne(file.app, second, undefined) };
+  });
+  const guarded = files.length > 0 ? combineRules(files) : guardOne(app as StateMachine, fresh, warningOnce());
+  return guarded as StateMachine<Op, Result, Question, Answer>;
+}
+
+function warningOnce(): Note {
+  const warned = new Set<string>();
+  return (api, why) => {
+    if (warned.has(api)) return;
+    warned.add(api);
+    process.emitWarning(`the state machine used ${api}: ${why}`, { type: "DeterminismWarning" });
+  };
+}
+
+/** `warn` takes the findings that are no violations, because earlier releases have accepted those calls. */
+function guardOne(first: Application, second: () => StateMachine, warn: Note | undefined): Application {
+  const { version, oldestVersion, sharesValues, operation, question, notices } = first;
+  return {
     ...(version !== undefined && { version }),
     ...(oldestVersion !== undefined && { oldestVersion }),
     ...(sharesValues !== undefined && { sharesValues }),
     ...(operation !== undefined && { operation }),
     ...(question !== undefined && { question }),
-    ...(typeof notices === "function" && { notices: notices.bind(app) }),
-    apply: (op, context) => apply(first, second(), op, context),
+    ...(typeof notices === "function" && { notices: notices.bind(first) }),
+    apply: (op, context) => apply(first, second(), op, context, warn),
     ...(first.genesis !== undefined && {
       genesis: (data: unknown, store: AppStore): void => {
         twice(
           "genesis",
           store,
           (run, shadow) => (run === 1 ? first : second()).genesis?.(structuredClone(data), shadow),
-          { store },
+          { store, warn },
         );
       },
     }),
-    ...((app as Application).upgrade !== undefined && {
+    ...(first.upgrade !== undefined && {
       upgrade: (store: AppStore, to: number): void => {
         twice(
           `upgrade to version ${to}`,
           store,
           (run, shadow) => ((run === 1 ? first : second()) as Application).upgrade?.(shadow, to),
-          { store },
+          { store, warn },
         );
       },
     }),
-    ...((app as Application).mayRead !== undefined && {
+    ...(first.mayRead !== undefined && {
       mayRead: (publicKey: Uint8Array, context: QueryContext): boolean => {
         const ask: Make = (run, shadow) => {
           const instance: Application = run === 1 ? first : second();
           return instance.mayRead?.(publicKey.slice(), { ...context, store: shadow.reader });
         };
-        return twice(named("mayRead", publicKey, context.seq), context.store, ask) === true;
+        return twice(named("mayRead", publicKey, context.seq), context.store, ask, { warn }) === true;
       },
     }),
     ...(first.query !== undefined && {
@@ -117,14 +139,19 @@ export function guardDeterminism<Op, Result, Question, Answer>(
           context.store,
           (run, shadow) =>
             (run === 1 ? first : second()).query?.(structuredClone(question), { ...context, store: shadow.reader }),
-          { meter: meterIn(context) },
+          { meter: meterIn(context), warn },
         ),
     }),
   };
-  return guarded as StateMachine<Op, Result, Question, Answer>;
 }
 
-function apply(first: StateMachine, second: StateMachine, op: unknown, given: ApplyContext): unknown {
+function apply(
+  first: StateMachine,
+  second: StateMachine,
+  op: unknown,
+  given: ApplyContext,
+  warn: Note | undefined,
+): unknown {
   const context = given as OperationContext;
   const meter = meterIn(context);
   const draws: number[] = [];
@@ -151,6 +178,7 @@ function apply(first: StateMachine, second: StateMachine, op: unknown, given: Ap
     context,
     sharesValues,
     meter,
+    warn,
   });
 }
 
@@ -168,27 +196,30 @@ interface Target {
   readonly context?: OperationContext;
   readonly sharesValues?: boolean;
   readonly meter?: Meter | undefined;
+  readonly warn: Note | undefined;
 }
 
 function twice(
   call: string,
   base: AppReader,
   make: Make,
-  { store, context, sharesValues, meter }: Target = {},
+  { store, context, sharesValues, meter, warn }: Target,
 ): unknown {
   const hazards: Hazard[] = [];
   const note = (api: string, why: string): void => {
     if (hazards.length < HAZARDS_MAX && !hazards.some((other) => other.kind === "api" && other.api === api))
       hazards.push({ kind: "api", api, why });
   };
+  const warnings = new Map<string, string>();
+  const noteVersion: Note = warn === undefined ? note : (api, why) => void warnings.set(api, why);
+  const setting = { note, noteVersion, base, meter };
   const workBefore = meter?.used ?? 0;
-  const one = runOnce({ note, base, meter }, sharesValues === true ? "cached" : undefined, (...parts) =>
-    make(1, ...parts),
-  );
+  const one = runOnce(setting, sharesValues === true ? "cached" : undefined, (...parts) => make(1, ...parts));
   if (meter !== undefined) meter.used = workBefore;
-  const two = runOnce({ note, base, meter }, sharesValues === true ? "uncached" : undefined, (...parts) =>
+  const two = runOnce(setting, sharesValues === true ? "uncached" : undefined, (...parts) =>
     deeper(() => make(2, ...parts)),
   );
+  for (const [api, why] of warnings) warn?.(api, why);
   const found = [
     ...hazards.filter((hazard) => !isOfSchema(hazard, one, two)),
     ...differences(one, two, Number.isFinite(meter?.workMax)).slice(0, HAZARDS_MAX),
@@ -222,8 +253,15 @@ function isOfSchema(hazard: Hazard, ...runs: readonly Run[]): boolean {
   );
 }
 
+interface Setting {
+  readonly note: Note;
+  readonly noteVersion: Note;
+  readonly base: AppReader;
+  readonly meter: Meter | undefined;
+}
+
 function runOnce(
-  { note, base, meter }: { readonly note: Note; readonly base: AppReader; readonly meter: Meter | undefined },
+  { note, noteVersion, base, meter }: Setting,
   sharing: Sharing | undefined,
   call: (store: ShadowStore, outside: Outside, effects: (made: ShadowEffects) => ShadowEffects) => unknown,
 ): Run {
@@ -233,7 +271,7 @@ function runOnce(
     try {
       return {
         type: "returned",
-        value: trapped(note, (untrapped) => {
+        value: trapped(note, noteVersion, (untrapped) => {
           const outside: Outside = (framework) => untrapped(() => unmetered(meter, framework));
           store = new ShadowStore(base, outside, sharing, meter);
           return call(store, outside, (made) => (effects = made));

@@ -2,11 +2,12 @@
  * Traps the APIs that a state machine must not use. While a state machine's function runs, each API listed below
  * throws. The use is recorded even if the state machine catches the error. Every API is restored afterwards.
  *
- * Some hazards have nothing to patch: the `**` operator, imports that are already bound (`import { readFileSync } from
+ * Some hazards have nothing to patch: the `**` operator outside a rules file, imports that are already bound (`import { readFileSync } from
  * "node:fs"`), and the order of data that the state machine keeps in memory. The guard's second run finds these only if
  * they change the results or the writes.
  */
 import { createHook } from "node:async_hooks";
+import { setVersionTraps } from "./version-traps.ts";
 
 const CLOCK = "use `time` of the context instead";
 const RANDOM = "use `random()` of the context instead";
@@ -90,11 +91,15 @@ export type Outside = <T>(call: () => T) => T;
 
 interface Trap {
   armed: boolean;
-  readonly trip: (api: string, why: string) => never;
+  /** Is called before the API runs. It throws, unless the use is only observed. */
+  readonly trip: Note;
 }
 
-/** Runs `call` with every trap set, and restores the original APIs even if it throws. */
-export function trapped<T>(note: Note, call: (outside: Outside) => T): T {
+/**
+ * Runs `call` with every trap set, and restores the original APIs even if it throws. `noteVersion` records the calls
+ * that differ between versions of Node. Those calls go on, because an application may only be warned of them.
+ */
+export function trapped<T>(note: Note, noteVersion: Note, call: (outside: Outside) => T): T {
   const trap: Trap = {
     armed: true,
     trip: (api, why) => {
@@ -113,9 +118,8 @@ export function trapped<T>(note: Note, call: (outside: Outside) => T): T {
   const undo: (() => void)[] = [];
   const watch = createHook({ init: (_id, type) => void (trap.armed && noteAsync(note, type)) });
   try {
-    for (const { owner, name, keys, why } of TRAPPED_APIS)
-      for (const key of keys) setTrap(trap, { owner, key, api: `${name}.${key}`, why }, undo);
-    undo.push(trapDate(trap));
+    setTraps(trap, undo);
+    setVersionTraps((api, why) => trap.armed && noteVersion(api, why), undo);
     watch.enable();
     return call(outside);
   } finally {
@@ -123,6 +127,27 @@ export function trapped<T>(note: Note, call: (outside: Outside) => T): T {
     watch.disable();
     for (const restore of undo.reverse()) restore();
   }
+}
+
+function setTraps(trap: Trap, undo: (() => void)[], apis: readonly TrappedApis[] = TRAPPED_APIS): void {
+  for (const { owner, name, keys, why } of apis)
+    for (const key of keys) setTrap(trap, { owner, key, api: `${name}.${key}`, why }, undo);
+  undo.push(trapDate(trap));
+}
+
+/**
+ * Records every use of the clock, randomness, the locale, the time zone and inexact arithmetic, and lets it go on.
+ * Returns the function that restores the original APIs.
+ */
+export function observeMachine(note: Note): () => void {
+  const undo: (() => void)[] = [];
+  const apis = TRAPPED_APIS.filter(({ why }) => [CLOCK, RANDOM, LOCALE, ZONE, FLOAT].includes(why));
+  const trap = { armed: true, trip: note };
+  setTraps(trap, undo, apis);
+  return () => {
+    trap.armed = false; // A module may have kept one of the traps.
+    for (const restore of undo.reverse()) restore();
+  };
 }
 
 function noteAsync(note: Note, type: string): void {
@@ -153,10 +178,9 @@ function setTrap(trap: Trap, { owner, key, api, why }: Target, undo: (() => void
           configurable: true,
           enumerable: descriptor.enumerable === true,
           get(this: unknown) {
-            if (trap.armed)
-              return api === "process.env"
-                ? environment(real as object, () => trap.trip(api, why))
-                : trap.trip(api, why);
+            if (trap.armed && api === "process.env")
+              return environment(real as object, () => trap.trip(api, why) as never);
+            if (trap.armed) trap.trip(api, why);
             return descriptor.get === undefined ? real : (Reflect.apply(descriptor.get, this, []) as unknown);
           },
         };
@@ -186,10 +210,14 @@ const environment = (real: object, trip: () => never): object =>
 
 function tripping(trap: Trap, api: string, why: string): ProxyHandler<object> {
   return {
-    apply: (target, self, args) =>
-      trap.armed ? trap.trip(api, why) : (Reflect.apply(target as () => unknown, self, args) as unknown),
-    construct: (target, args) =>
-      trap.armed ? trap.trip(api, why) : (Reflect.construct(target as new () => object, args) as object),
+    apply(target, self, args) {
+      if (trap.armed) trap.trip(api, why);
+      return Reflect.apply(target as () => unknown, self, args) as unknown;
+    },
+    construct(target, args) {
+      if (trap.armed) trap.trip(api, why);
+      return Reflect.construct(target as new () => object, args) as object;
+    },
   };
 }
 
@@ -205,15 +233,20 @@ function holderOf(owner: object, key: string): object | undefined {
  */
 function trapDate(trap: Trap): () => void {
   const handler: ProxyHandler<DateConstructor> = {
-    apply: (target) => (trap.armed ? trap.trip("Date()", CLOCK) : target()),
+    apply(target) {
+      if (trap.armed) trap.trip("Date()", CLOCK);
+      return target();
+    },
     construct(target, args: readonly unknown[], newTarget) {
       if (trap.armed) checkDate(trap, args);
       return Reflect.construct(target, args, newTarget === guarded ? target : newTarget) as object;
     },
     get(target, key) {
       if (key !== "parse") return Reflect.get(target, key) as unknown;
-      return (text: string): number =>
-        trap.armed && isLocal(text) ? trap.trip(`Date.parse(${JSON.stringify(text)})`, ZONE) : target.parse(text);
+      return (text: string): number => {
+        if (trap.armed && isLocal(text)) trap.trip(`Date.parse(${JSON.stringify(text)})`, ZONE);
+        return target.parse(text);
+      };
     },
   };
   const guarded: DateConstructor = new Proxy(Date, handler);

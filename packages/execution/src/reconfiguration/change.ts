@@ -51,9 +51,11 @@ const retiredKey = (key: string): string => `c/retired/${key}`;
 const HELD = Uint8Array.of(1);
 
 const signature = z.strictObject({ key: z.string().length(64), signature: z.instanceof(Uint8Array) });
+const SIGNATURES_MAX = 512;
 export const changeSchema: z.ZodType<ClusterChange> = z.strictObject({
   config: z.string().max(1 << 20),
-  signatures: z.array(signature).max(512),
+  // The length comes first, because describing every invalid entry of a long list can overflow the stack.
+  signatures: z.array(z.unknown()).max(SIGNATURES_MAX).pipe(z.array(signature)),
 });
 
 const rejected = (code: string, message: string): Uint8Array =>
@@ -93,6 +95,7 @@ function addsNewerSetting({ config }: ClusterChange, cluster: ClusterConfig): bo
   try {
     const next = JSON.parse(config) as { readonly parameters?: object };
     if (cluster.reads === undefined && Object.hasOwn(next, "reads")) return true;
+    if (cluster.appHash === undefined && Object.hasOwn(next, "appHash")) return true;
     // A configuration leaves out a later parameter that has its default.
     return NEWER_PARAMETERS.some(
       (name) => cluster.parameters[name] === undefined && Object.hasOwn(next.parameters ?? {}, name),

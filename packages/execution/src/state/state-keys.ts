@@ -6,6 +6,8 @@ import { APP_STATE_PREFIX, INDEX_PREFIX } from "@narses/wire";
 export const CONFIG_KEY = "c/config";
 /** The key of the state machine's version that applies to the state. If the key is absent, the version is 1. */
 export const APP_VERSION_KEY = "c/app-version";
+/** The key of the hash of that version's rules file. It is absent if the parties have approved none. */
+export const APP_HASH_KEY = "c/app-hash";
 
 /** The prefix of the application's timer records. */
 export const TIMER_PREFIX = "t/";

@@ -6,6 +6,7 @@
 import {
   keyBounds,
   NarsesError,
+  RANGE_LIMIT_MAX,
   requestId,
   type ClientId,
   type RequestId,
@@ -95,6 +96,15 @@ export function dueTimers(state: StateReader, time: number, limit: number): read
     key.slice(TIME_DIGITS),
   );
   return ids.flatMap((id) => readTimer(state, id) ?? []);
+}
+
+/** Yields every timer, earliest first. */
+export function* allTimers(state: StateReader): Generator<Timer> {
+  for (let after: string | undefined = ""; after !== undefined; ) {
+    const keys: readonly string[] = indexedKeys(state, INDEX, keyBounds({ after, limit: RANGE_LIMIT_MAX }));
+    yield* keys.flatMap((key) => readTimer(state, key.slice(TIME_DIGITS)) ?? []);
+    after = keys[RANGE_LIMIT_MAX - 1];
+  }
 }
 
 /**

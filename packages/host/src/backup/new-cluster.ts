@@ -133,6 +133,7 @@ export async function createSuccessor(
     clientKeys: old.clientKeys,
     admins: old.admins,
     ...(old.appVersion !== undefined && { appVersion: old.appVersion }),
+    ...(old.appHash !== undefined && { appHash: old.appHash }),
     genesis: originGenesis(origin),
     reads: old.reads,
     // The state may record epochs of the old cluster up to `old.epoch + 1`, which was decided but had not begun. The

@@ -64,6 +64,7 @@ const schema = z.strictObject({
   reads: z.enum(READS_CHOICES).default("open"),
   admins: z.strictObject({ threshold: z.int(), keys: z.array(z.string()) }).optional(),
   appVersion: z.int().optional(),
+  appHash: z.string().optional(),
   parameters: parameters.default({}),
   genesis: z.json().default(null),
   moved: z.record(z.string(), z.array(z.string().min(1))).optional(),

@@ -9,11 +9,12 @@ import {
   isEngineName,
   NarsesError,
   PARAMETER_DEFAULTS,
+  type Application,
   type ClusterConfig,
   type EngineName,
   type Parameters,
 } from "@narses/core";
-import { PRIVATE_FILES } from "@narses/core/internal";
+import { approvalOf, PRIVATE_FILES, rulesFilesOf, type Approval } from "@narses/core/internal";
 import { makeSyncedDirectory, replaceFile } from "@narses/storage";
 import { loadCluster, parseCluster } from "./cluster-file.ts";
 import { addressesOf, endpointsOf, type Endpoint } from "./endpoints.ts";
@@ -72,8 +73,12 @@ export interface CreateClusterOptions {
   readonly admins?: ClusterConfig["admins"];
   /** The number of the first epoch. It is 0 unless the cluster continues another cluster. */
   readonly epoch?: number;
-  /** The initial version of the state machine's rules. The default is the oldest version that the program has. */
+  /** The result of `loadRules`. The cluster file then names the newest version and the hash of its file. */
+  readonly app?: Application;
+  /** The initial version of the rules. Without `app`, the default is the oldest version that the program has. */
   readonly appVersion?: number;
+  /** The hash of the rules file of `appVersion`, for a founder who does not pass `app`. */
+  readonly appHash?: string;
   /**
    * The parameters that differ from the current profile, or from that of the release which the environment variable
    * `NARSES_PROFILE` names. `orderedKeys` and `stateBits` cannot be changed later.
@@ -132,7 +137,9 @@ const KNOWN_OPTIONS = {
   clientKeys: true,
   admins: true,
   epoch: true,
+  app: true,
   appVersion: true,
+  appHash: true,
   parameters: true,
   passphrase: true,
   members: true,
@@ -193,7 +200,7 @@ function differences(
     [`address of replica ${moved}`, addressOf(found, moved), addressOf(wanted, moved)],
     ["engine", found.engine ?? "pbft", wanted.engine ?? "pbft"],
     ["reads", found.reads ?? "open", wanted.reads ?? "open"],
-    ...(["name", "f", "clients", "clientKeys", "admins", "appVersion", "genesis"] as const).map(
+    ...(["name", "f", "clients", "clientKeys", "admins", "appVersion", "appHash", "genesis"] as const).map(
       (field) => [field, found[field], wanted[field]] as const,
     ),
     ...(Object.keys({ ...found.parameters, ...wanted.parameters }) as (keyof Parameters)[])
@@ -212,6 +219,10 @@ function differences(
     .map(([name, is, asked]) => `${name} is ${show(is)}, but ${show(asked)} was requested`);
 }
 
+/** Release 0.4 ignored the option `app` with a warning, so an application without rules files approves nothing. */
+const approvalIn = ({ app, appVersion, appHash }: CreateClusterOptions): Approval =>
+  rulesFilesOf(app ?? {}).length === 0 ? { appVersion, appHash } : approvalOf(app as Application, appVersion);
+
 function configOf(
   directory: string,
   options: CreateClusterOptions,
@@ -227,6 +238,7 @@ function configOf(
   } = options;
   const { f = isEngineName(engine) ? 0 : faultsTolerated(replicas.length) } = options;
   const { reads = clients } = options;
+  const { appVersion, appHash } = approvalIn(options);
   const file = {
     version: 1,
     name,
@@ -238,7 +250,8 @@ function configOf(
     reads,
     ...(options.admins !== undefined && { admins: options.admins }),
     clientKeys: clients === "listed" || reads === "listed" ? [...new Set([admin, ...clientKeys])] : clientKeys,
-    ...(options.appVersion !== undefined && { appVersion: options.appVersion }),
+    ...(appVersion !== undefined && { appVersion }),
+    ...(appHash !== undefined && { appHash }),
     parameters: newParameters(engine, options.parameters),
     genesis: typeof genesis === "function" ? (genesis as (admin: string) => unknown)(admin) : genesis,
   };

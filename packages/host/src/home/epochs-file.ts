@@ -81,9 +81,9 @@ export interface LinkStore {
 }
 
 /** An older release would skip a link with a switch that it lacks, and then take the later data for damage. */
-function dataFormatOf({ parameters }: ClusterConfig): number {
+function dataFormatOf({ parameters, appHash }: ClusterConfig): number {
   const on = SWITCHES.filter(({ name }) => isSwitchedOn(parameters, name));
-  return Math.max(1, ...on.map(({ dataFormat = 1 }) => dataFormat));
+  return Math.max(appHash === undefined ? 1 : 3, ...on.map(({ dataFormat = 1 }) => dataFormat));
 }
 
 /**

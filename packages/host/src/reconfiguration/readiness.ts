@@ -2,19 +2,12 @@
  * Answers the control call `ready`, with which a member or a joining replica reports on a preflight check. The answer
  * contains only facts, and the caller compares the answers of all replicas.
  */
-import {
-  oldestVersionOf,
-  versionOf,
-  type Application,
-  type ClusterConfig,
-  type ReplicaId,
-  type StateReader,
-} from "@narses/core";
+import { type Application, type ClusterConfig, type ReplicaId, type StateReader } from "@narses/core";
 import type { Epochs } from "@narses/client";
 import { createClientTransport, type Tunnels } from "@narses/network";
 import * as z from "zod";
 import { appVersionIn, changeSchema, nextEpochOf } from "@narses/execution";
-import type { Clock } from "@narses/runtime";
+import { appVersionsOf, type AppVersions, type Clock } from "@narses/runtime";
 import { PREFLIGHT_DIAL_MS } from "../limits.ts";
 import { within } from "./pause.ts";
 import { authorisePreflight, untried } from "./preflight.ts";
@@ -34,7 +27,7 @@ export interface Readiness {
   /** The replica's wall-clock time, in Unix milliseconds. */
   readonly wallMs: number;
   /** The range of versions of the state machine's rules that the replica's program has. */
-  readonly versions: { readonly oldest: number; readonly latest: number };
+  readonly versions: AppVersions;
   /** For a member: the version in effect, and the epoch's last slot once a reconfiguration is decided. */
   readonly state?: { readonly version: number; readonly lastSlot: number | null } | undefined;
   /** For a joining replica: its progress in fetching the state. */
@@ -83,7 +76,7 @@ export function createReadiness(options: ReadinessOptions): (params: unknown) =>
     return {
       epoch: epochs.current.cluster.epoch,
       wallMs: clock.wallMs(),
-      versions: { oldest: oldestVersionOf(app), latest: versionOf(app) },
+      versions: appVersionsOf(app),
       unreached,
       ...(held && { state: held }),
       ...(learning && { learning: learning() }),

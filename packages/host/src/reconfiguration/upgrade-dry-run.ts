@@ -42,20 +42,23 @@ const orders = ({ batch }: Block, cue: string): boolean =>
 export function createUpgradeDryRuns(options: DryRunOptions): UpgradeDryRuns {
   const { epochs, nowMs } = options;
   const time = createTimeShare(DRY_RUN_SHARE, DRY_RUN_BURST_MS, nowMs);
-  const byCue = new Map<string, { readonly version: number; outcome: Rehearsal | null }>();
+  const byCue = new Map<
+    string,
+    { readonly version: number; readonly hash: string | undefined; outcome: Rehearsal | null }
+  >();
   return {
     answer(params) {
       const { trial, cue } = question.parse(params);
       const known = byCue.get(cue);
       if (known !== undefined) return known.outcome;
-      const { appVersion: version = 1 } = authorisePreflight(epochs.current, trial);
+      const { appVersion: version = 1, appHash: hash } = authorisePreflight(epochs.current, trial);
       if (time.waitMs > 0)
         throw new CallError(
           "OVERLOADED",
           "a dry run of an upgrade pauses ordering, and the last one took a long " +
             `time: try again in ${Math.ceil(time.waitMs / 1_000)} s`,
         );
-      byCue.set(cue, { version, outcome: null });
+      byCue.set(cue, { version, hash, outcome: null });
       for (const oldest of byCue.keys()) if (byCue.size > DRY_RUNS_MAX) byCue.delete(oldest);
       return null;
     },
@@ -64,7 +67,7 @@ export function createUpgradeDryRuns(options: DryRunOptions): UpgradeDryRuns {
         if (wanted.outcome !== null || !orders(block, cue) || time.waitMs > 0) continue;
         const startedMs = nowMs();
         wanted.outcome = {
-          ...time.run(() => rehearseUpgrade(options, wanted.version)),
+          ...time.run(() => rehearseUpgrade(options, wanted.version, wanted.hash)),
           seq: block.header.seq,
           ms: Math.round(nowMs() - startedMs),
         };

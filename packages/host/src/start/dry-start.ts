@@ -39,7 +39,8 @@ async function checkStores(
             store.close(),
           )
         : memoryBlockStore();
-    await openHeads({ cluster, clusterId, epochs, app, state, blocks, hasher, logger, mustExist });
+    const isStandIn = app === ANY_APP;
+    await openHeads({ cluster, clusterId, epochs, app, isStandIn, state, blocks, hasher, logger, mustExist });
   } finally {
     await resources.close();
   }

@@ -4,9 +4,16 @@
  */
 import { verifyBlockChain, type VerifiedBlock } from "@narses/client";
 import type { OperationPlace } from "@narses/client/internal";
-import { NULL_DIGEST, type ClusterConfig, type Digest, type SeqNum, type StateMachine } from "@narses/core";
+import {
+  NarsesError,
+  NULL_DIGEST,
+  type ClusterConfig,
+  type Digest,
+  type SeqNum,
+  type StateMachine,
+} from "@narses/core";
 import { codecOf } from "../fetch/codec.ts";
-import { openReplay } from "../replay/replay.ts";
+import { openReplay, openReplayAfter } from "../replay/replay.ts";
 
 /** Describes a chain that `verifyChain` has verified. `endedEpoch` is about its last block. */
 export interface ChainReport extends Pick<VerifiedBlock, "endedEpoch"> {
@@ -28,6 +35,8 @@ export interface ChainReport extends Pick<VerifiedBlock, "endedEpoch"> {
   readonly views: readonly { readonly view: number; readonly firstBlock: number }[];
   /** The operations that the replay skipped because the operators abandoned them. Absent if there are none. */
   readonly abandoned?: readonly OperationPlace[];
+  /** With `snapshot`, the block after which the execution began. */
+  readonly executedAfter?: number;
   /** Hash of each block that was asked for with `keep`. */
   readonly kept: ReadonlyMap<number, Digest>;
 }
@@ -40,6 +49,8 @@ export interface ChainOptions {
   readonly keep?: ReadonlySet<number> | undefined;
   /** The hash of the block before the first one. By default, the chain starts at genesis. */
   readonly parent?: Digest;
+  /** The path of a snapshot. `app` then executes only the blocks after it, so the chain need not start at genesis. */
+  readonly snapshot?: string | undefined;
 }
 
 /**
@@ -54,7 +65,9 @@ export async function verifyChain(
   options: ChainOptions = {},
 ): Promise<ChainReport> {
   const codec = codecOf(cluster);
-  const replay = app === undefined ? undefined : await openReplay(cluster, app);
+  const resumed =
+    app && options.snapshot !== undefined ? await openReplayAfter(options.snapshot, cluster, app) : undefined;
+  const replay = resumed ?? (app && (await openReplay(cluster, app)));
   const counts = { bundles: 0, operations: 0, commits: 0 };
   const views: { view: number; firstBlock: number }[] = [];
   const kept = new Map<number, Digest>();
@@ -82,6 +95,11 @@ export async function verifyChain(
   const { blocks: count, head } = await verifyBlockChain(executed(), cluster, parent).finally(() => replay?.close());
   if (options.keep?.has(head.header.seq) === true) kept.set(head.header.seq, head.hash);
   const { seq, stateRoot, timestampMs } = head.header;
+  const executedAfter = resumed?.start.header.seq;
+  if (executedAfter !== undefined && executedAfter >= seq) {
+    const problem = `the snapshot is that of block ${executedAfter}, and the chain ends at block ${seq}`;
+    throw new NarsesError("BLOCKS_MISSING", `${problem}, so nothing was executed; use an older snapshot`, { seq });
+  }
   const abandoned = replay?.abandoned() ?? [];
   return {
     blocks: count,
@@ -89,6 +107,7 @@ export async function verifyChain(
     head: { seq, hash: head.hash, stateRoot, timestampMs },
     views,
     kept,
+    ...(executedAfter !== undefined && { executedAfter }),
     ...(head.endedEpoch !== undefined && { endedEpoch: head.endedEpoch }),
     ...(abandoned.length > 0 && { abandoned }),
   };

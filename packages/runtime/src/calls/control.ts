@@ -70,6 +70,8 @@ export interface ControlOptions extends WitnessOptions, ServingOptions {
   readonly localQueries: boolean;
   /** Returns why this replica must not answer questions about its state, or undefined if it may. */
   readonly halted: () => Halt | undefined;
+  /** Returns why the latest blocks may be wrong, although the replica still executes. */
+  readonly doubt?: () => Halt | undefined;
   readonly supervisor?: Pick<Supervisor, "queries"> | undefined;
   /** Answers the call `abandon`. It is absent if nothing supervises the state machine. */
   readonly abandon?: Method | undefined;
@@ -212,10 +214,11 @@ function methodsOf(options: ControlOptions): ReadonlyMap<string, Method> {
     ["prove-range", (params) => options.provenReads.proveRange(withoutUndefined(rangeParams.parse(params)))],
     [
       "events",
-      async (params) => {
+      (params) => {
         const { after, ...question } = eventParams.parse(params);
-        requireNotDiverged(options);
-        return options.events.read({ ...question, ...(after !== undefined && { after }) });
+        return unlessDiverged(options, () =>
+          options.events.read({ ...question, ...(after !== undefined && { after }) }),
+        );
       },
     ],
     ["epochs", (params) => linksAfter(options, epochParams.parse(params).after)],
@@ -232,19 +235,13 @@ function methodsOf(options: ControlOptions): ReadonlyMap<string, Method> {
       },
     ],
     ...(options.abandon === undefined ? [] : [[ABANDON_CALL, options.abandon] as const]),
-    [
-      FOLLOW_CALL,
-      (params) => {
-        requireNotDiverged(options);
-        return options.followers.answer(followParams.parse(params));
-      },
-    ],
+    [FOLLOW_CALL, (params) => unlessDiverged(options, () => options.followers.answer(followParams.parse(params)))],
     [MARK_CALL, () => options.mark()],
     [
       ATTEST_CALL,
       (params) => {
         requireState(options);
-        return options.attest(params);
+        return unlessDiverged(options, () => options.attest(params));
       },
     ],
     ...witnessMethods(options),
@@ -276,9 +273,17 @@ function requireState({ halted }: ControlOptions): void {
 }
 
 /** @throws CallError DIVERGED while the latest blocks may be wrong. */
-function requireNotDiverged({ halted }: ControlOptions): void {
-  const halt = halted();
+function requireNotDiverged({ halted, doubt }: ControlOptions): void {
+  const halt = doubt?.() ?? halted();
   if (halt?.code === "DIVERGED") throw new CallError(halt.code, halt.reason);
+}
+
+/** Checks again after the answer, which may have waited for the very block that is wrong. */
+async function unlessDiverged<T>(options: ControlOptions, answer: () => T | Promise<T>): Promise<T> {
+  requireNotDiverged(options);
+  const answered = await answer();
+  requireNotDiverged(options);
+  return answered;
 }
 
 /** Returns the error that explains why a block is missing, and which range of blocks is affected. */
@@ -314,6 +319,7 @@ function runLocalQuery(options: ControlOptions, question: unknown): unknown {
     );
   if (app.query === undefined) throw new CallError("METHOD_UNKNOWN", "this state machine answers no queries");
   requireState(options);
+  requireNotDiverged(options);
   const { header } = executor.head;
   const meter = meterFor(options.workMax);
   const store = leaseReader(state, options.ordered, meter);

@@ -1,6 +1,7 @@
 /** Decides from a status whether a replica is healthy and ready. */
 import { TICK_MS, type Parameters } from "@narses/core";
 import { spaceNeededText } from "../telemetry/disk-space.ts";
+import { forkText } from "../forks/fork.ts";
 import { STALLED_MS } from "../limits.ts";
 import { shortageOf, votesOf, wayOutOf } from "./voters.ts";
 import { seconds } from "../base/words.ts";
@@ -66,6 +67,7 @@ function healthProblems(status: ReplicaStatus, reachable: number, parameters: Pa
   const problems: string[] = [];
   if (disk !== null && disk.frozenMs !== null) problems.push(`frozen, the disk is full: ${spaceNeededText(disk)}`);
   if (halted !== null) problems.push(`halted: ${halted}`);
+  if (status.fork !== undefined) problems.push(`forked: ${forkText(status.fork)}`);
   if (engine.silence?.cause === "amnesia") problems.push(engine.silence.reason);
   for (const problem of [shortageOf(status), wayOutOf(status)])
     if (problem !== undefined) problems.push(`waits for ${problem}`);

@@ -137,6 +137,16 @@ const gauges = ({ parameters, logBytes }: MetricsSources): readonly Family[] => 
     read: (s) => bit(s.halted !== null),
   },
   {
+    name: "narses_forked",
+    help: "1 while f + 1 peers contradict this replica's blocks, and absent otherwise. The labels describe the fork.",
+    labels: ["block", "operation", "program", "others"],
+    read({ fork }) {
+      if (fork === undefined) return [];
+      const others = fork.others.map(({ replica, program }) => `replica ${replica}: ${program}`).join("; ");
+      return [[{ block: fork.seq, operation: fork.operation, program: fork.program, others }, 1]];
+    },
+  },
+  {
     name: "narses_silent",
     help: "1 if the replica does not vote, because it is checking its earlier votes with its peers or has lost them.",
     read: (s) => bit(s.engine.silence !== undefined),

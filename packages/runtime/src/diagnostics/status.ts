@@ -1,8 +1,6 @@
 /** Builds a replica's status as plain data. It is the answer to `status` and the input to `why`, health and metrics. */
 import {
   leaseMs,
-  oldestVersionOf,
-  versionOf,
   originOf,
   quorums,
   traitsOf,
@@ -21,11 +19,13 @@ import {
 } from "@narses/core";
 import type { PeerState } from "@narses/network";
 import type { Executor } from "@narses/execution";
-import { featuresOf } from "../features.ts";
+import { appVersionsOf, featuresOf, type AppVersions } from "../features.ts";
 import type { OrderingEngine } from "../base/port.ts";
 import type { ArchiveMark } from "../transfer/archive-mark.ts";
 import { timeAheadMs } from "./agreed-time.ts";
 import { clocksOff, refusingFor, type ClockAhead, type ClocksOff } from "./clocks.ts";
+import type { Fork } from "../forks/fork.ts";
+import type { ForkWatch } from "../forks/fork-watch.ts";
 import type { Assembly } from "../intake/assembly.ts";
 import type { ClientConnections } from "../replies/client-connections.ts";
 import type { Counters } from "../telemetry/counters.ts";
@@ -58,6 +58,8 @@ export interface PeerStatus {
   readonly mute?: "left" | "amnesia";
   /** How far the peer's clock is ahead of the local clock, according to the peer. Absent if it has not reported. */
   readonly clockAheadMs?: number;
+  /** The lowest block for which the peer has reported another hash than this replica has. Absent if there is none. */
+  readonly differsAt?: number;
   /** True if this replica sees two running processes that use the peer's key. */
   readonly copied?: boolean;
   /** True if the peer reports that another running process uses this replica's key. */
@@ -88,7 +90,7 @@ export interface ReplicaStatus extends IntegrityStatus {
   readonly clusterId: Digest;
   readonly epoch: number;
   /** The versions of the state machine's rules that this program supports. Absent if no program was loaded. */
-  readonly appVersions?: { readonly oldest: number; readonly latest: number };
+  readonly appVersions?: AppVersions;
   /** The features of this replica's program (see `FEATURES`). Releases up to 0.2 omit this field. */
   readonly features?: readonly string[];
   /** The release of Narses that this replica runs. Releases up to 0.3 omit this field. */
@@ -135,6 +137,8 @@ export interface ReplicaStatus extends IntegrityStatus {
   readonly behind: number;
   /** Why execution has halted, or null while it runs. */
   readonly halted: string | null;
+  /** Present while f + 1 peers contradict this replica's blocks. It still votes and executes, but signs no results. */
+  readonly fork?: Fork;
   /** The free disk space and whether the replica is frozen. Null if unknown. */
   readonly disk: DiskStatus | null;
   /** The state transfer in progress. */
@@ -183,6 +187,7 @@ export interface StatusSources {
   readonly engine: OrderingEngine;
   readonly executor: Executor;
   readonly execution: Pick<Execution, "halted" | "lastFailedTimer">;
+  readonly forks?: Pick<ForkWatch, "fork" | "differsAt">;
   readonly transfer: Pick<Transfer, "status" | "last">;
   readonly backfill: Pick<Backfill, "status">;
   readonly blocks: Pick<BlockStore, "gaps" | "head" | "pruned">;
@@ -244,6 +249,7 @@ export function statusOf(sources: StatusSources): ReplicaStatus {
   const aheadMs = timeAheadMs(header, sources.wallMs(), cluster.parameters);
   const notices = execution.halted === undefined ? sources.notices() : undefined;
   const slow = sources.slow();
+  const fork = sources.forks?.fork;
   const archivedSeq = sources.archiveMark.seq;
   const lease = leaseMs(cluster.parameters);
   const stopped = execution.halted !== undefined || typeof diskSpace.status?.frozenMs === "number";
@@ -254,7 +260,7 @@ export function statusOf(sources: StatusSources): ReplicaStatus {
     epoch: cluster.epoch,
     features: featuresOf(app),
     release: VERSION,
-    appVersions: { oldest: oldestVersionOf(app), latest: versionOf(app) },
+    appVersions: appVersionsOf(app),
     n,
     f,
     quorum: strong,
@@ -269,6 +275,7 @@ export function statusOf(sources: StatusSources): ReplicaStatus {
     durableSeq: state.durableSeq,
     behind: behindOf(peers, f, header.seq),
     halted: execution.halted?.reason ?? null,
+    ...(fork !== undefined && { fork }),
     disk: diskSpace.status,
     transfer: transfer.status ?? null,
     lastTransfer: transfer.last ?? null,
@@ -305,7 +312,7 @@ function votersOf(listener: Listener, stopped: boolean, peers: readonly PeerStat
 }
 
 export function peersOf(
-  { self, cluster, connected, heardMs, nowMs, peerStates }: Omit<StatusSources, "slow">,
+  { self, cluster, connected, heardMs, nowMs, peerStates, forks }: Omit<StatusSources, "slow">,
   engine: EngineStatus,
   head: number,
 ): readonly PeerStatus[] {
@@ -318,6 +325,7 @@ export function peersOf(
       const heard = heardMs.get(id);
       const executedSeq = heard === undefined ? null : (claims.get(id)?.executedSeq ?? null);
       const up = connected.has(id);
+      const differsAt = forks?.differsAt(id);
       const mute = up ? claims.get(id)?.mute : undefined;
       return {
         replica: id,
@@ -329,6 +337,7 @@ export function peersOf(
         queuedBytes: state?.queuedBytes ?? 0,
         dropped: state?.dropped ?? 0,
         ...(mute !== undefined && { mute }),
+        ...(differsAt !== undefined && { differsAt }),
         ...(state?.clockAheadMs !== undefined && { clockAheadMs: Math.round(state.clockAheadMs) }),
         ...(state?.copied === true && { copied: true }),
         ...(state?.saysCopied === true && { saysCopied: true }),

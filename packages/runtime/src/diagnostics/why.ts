@@ -9,6 +9,7 @@ import { timeAheadText } from "./agreed-time.ts";
 import { clockFindings } from "./clocks.ts";
 import { copyFindings } from "./copies.ts";
 import { damageFindings } from "./damage.ts";
+import { forkText } from "../forks/fork.ts";
 import { spaceNeededText } from "../telemetry/disk-space.ts";
 import type { ProblemIncident, RejectionIncident } from "../telemetry/incidents.ts";
 import type { TransferStatus } from "../transfer/transfer.ts";
@@ -109,6 +110,9 @@ const HARMLESS: ReadonlySet<string> = new Set(["DUPLICATE", "SEQ_BELOW_WINDOW", 
 /** A replica cannot do without these parts, whereas a quorum can do without one link or backup. */
 const ESSENTIAL_PARTS: ReadonlySet<string> = new Set(["disk", "execution", "uplink", "primary"]);
 
+const FORK_ENDS =
+  "a quorum that agrees with its blocks, or a repair; the runbook runbooks/diverged-state.md says how to get there";
+
 const explains = ({ code, ageMs }: RejectionIncident): boolean =>
   !HARMLESS.has(code) && ageMs <= (code === "VIEW_OLD" ? EARLIER_VIEW_EXPLAINS_MS : REJECTION_EXPLAINS_MS);
 
@@ -160,6 +164,8 @@ function headlineOf({ status, source }: WhySources, [first]: readonly string[]):
     return `Replica ${replica} is stopped, and cannot resume from its current data: ${halted}.`;
   if (status.disk !== null && status.disk.frozenMs !== null)
     return `Replica ${replica} is frozen and waits for ${first ?? ""}.`;
+  if (status.fork !== undefined && status.transfer === null)
+    return `Replica ${replica} has forked: ${forkText(status.fork)}.`;
   if (engine.silence?.cause === "amnesia" && wayOutOf(status) === undefined)
     return `Replica ${replica} ${engine.silence.reason.replace(/^it /, "")}.`;
   if (halted !== null && status.transfer === null)
@@ -181,7 +187,10 @@ function headlineOf({ status, source }: WhySources, [first]: readonly string[]):
   const mute = peers.flatMap((peer) =>
     peer.mute === undefined ? [] : [`; replica ${peer.replica} ${muteText(peer.mute)}`],
   );
-  const aboutPeers = `${peers.length === 0 ? "" : `, ${reach}`}${silent.join("")}${mute.join("")}`;
+  const differing = peers.flatMap(({ replica: peer, differsAt }) =>
+    differsAt === undefined ? [] : [`; replica ${peer} reports another block ${differsAt}`],
+  );
+  const aboutPeers = `${peers.length === 0 ? "" : `, ${reach}`}${[...silent, ...mute, ...differing].join("")}`;
   const cause = status.slow?.find(({ part }) => ESSENTIAL_PARTS.has(part));
   if (cause !== undefined)
     return `${subject} is waiting for a slow ${cause.part}: ${cause.text}; ${where}${aboutPeers}.`;
@@ -196,7 +205,9 @@ function findingsOf(sources: WhySources): readonly string[] {
   if (status.disk !== null && status.disk.frozenMs !== null)
     found.push(`space on its disk: ${spaceNeededText(status.disk)}`);
   if (status.transfer !== null) found.push(stateOf(status.transfer, halted));
-  else if (halted !== null) found.push(`an operator: ${halted}`);
+  if (status.fork !== undefined)
+    found.push(status.transfer === null ? FORK_ENDS : `the repair to end its fork: ${forkText(status.fork)}`);
+  if (status.transfer === null && halted !== null) found.push(`an operator: ${halted}`);
   const wayOut = source === "live" ? wayOutOf(status) : undefined;
   if (wayOut !== undefined) found.push(wayOut);
   if (engine.silence?.cause === "amnesia") found.push(engine.silence.reason);

@@ -41,7 +41,7 @@ export interface ReaderOptions {
   readonly replies: Pick<Replies, "resend" | "refuse">;
   readonly control: Control;
   readonly access: Pick<Access, "admit">;
-  /** Handles the messages of state transfer, both as donor and as receiver. The engine never sees them. */
+  /** Handles the messages of state transfer, and the reports of blocks. The engine never sees them. */
   readonly state: { message(from: ReplicaId, message: StateMessage): void };
   /** Collects the signatures that end an epoch. Present only if the engine does not certify checkpoints itself. */
   readonly endSignatures?: { heard(from: ReplicaId, message: EpochEnd): void } | undefined;

@@ -141,7 +141,8 @@ class MessageSender {
     if (receivers.length === 0) return true;
     const frame = codec.encodePeer(message);
     const payload = payloadOf(message);
-    const isBulk = isStateMessage(message) || message.type === "decision" || message.type === "batch";
+    const isTransfer = isStateMessage(message) && message.type !== "block-report";
+    const isBulk = isTransfer || message.type === "decision" || message.type === "batch";
     let taken = true;
     for (const replica of receivers) {
       if (transport.send(replica, frame, isBulk)) {

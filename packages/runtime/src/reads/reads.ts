@@ -26,6 +26,8 @@ export interface ReadParts {
   readonly horizon: number;
   /** Whether this replica has executed the last slot of its epoch. */
   readonly hasEnded: () => boolean;
+  /** Returns why the latest state may be wrong, although the replica still executes. */
+  readonly doubt: () => Halt | undefined;
   readonly boundedQuery: BoundedQuery;
   readonly input: (input: Input) => void;
 }
@@ -45,7 +47,7 @@ export interface Reads {
 
 export function createReads(
   parts: ReplicaParts,
-  { config, stable, engine, execution, executor, writes, horizon, hasEnded, boundedQuery, input }: ReadParts,
+  { config, stable, engine, execution, executor, writes, horizon, hasEnded, doubt, boundedQuery, input }: ReadParts,
 ): Reads {
   const { epochs, state, blocks, hasher, logger, app, clock, cluster } = parts;
   const ordered = cluster.parameters.orderedKeys === true;
@@ -76,7 +78,8 @@ export function createReads(
     app,
     ordered,
     workMax: cluster.parameters.workMax,
-    halted,
+    executionVersion: cluster.parameters.executionVersion,
+    halted: () => halted() ?? doubt(),
     nowMs,
     head: () => executor.head.header,
     epoch: { number: cluster.epoch, startSeq: config.baseSeq ?? 0, hasEnded },

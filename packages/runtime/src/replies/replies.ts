@@ -36,7 +36,7 @@ export interface RepliesOptions {
   readonly blocks: Pick<BlockStore, "get">;
   readonly connections: Pick<ClientConnections, "of">;
   readonly view: () => View;
-  /** Once this returns true, no more replies are resent. */
+  /** While this returns true, no reply is resent. */
   readonly stopped: () => boolean;
   readonly counters: Counters;
   readonly logger: Logger;

@@ -22,11 +22,13 @@ import {
   type StateMachine,
   type StateStore,
 } from "@narses/core";
+import { rulesAt } from "@narses/core/internal";
 import type { Epochs } from "@narses/client";
 import { merkleRoot } from "@narses/crypto";
 import type { AuthenticatedState } from "@narses/storage";
 import { blockHash } from "@narses/wire";
 import {
+  appVersionIn,
   checkAppVersion,
   CONFIG_KEY,
   digestOf,
@@ -43,6 +45,8 @@ export interface GenesisOptions {
   /** The chain of epochs. If it is absent, `cluster` describes the first epoch. */
   readonly epochs?: Pick<Epochs, "first">;
   readonly app: StateMachine;
+  /** True if `app` only stands in for an application that was not given, so that its rules are not checked. */
+  readonly isStandIn?: boolean;
   readonly state: StateStore & Pick<AuthenticatedState, "anchor">;
   readonly blocks: BlockStore;
   readonly hasher: Hasher;
@@ -83,7 +87,7 @@ export async function openHeads(options: GenesisOptions): Promise<Heads> {
     const whose = `the state on disk belongs to cluster ${toHex(config)}, but the cluster file is for ${clusterId}`;
     throw new NarsesError("DATA_DIR_FOREIGN", `${whose}; use another data directory or the right cluster file`);
   }
-  checkAppVersion(state, options.app, options.cluster);
+  if (options.isStandIn !== true) checkAppVersion(state, options.app, options.cluster);
   if (blocks.head === undefined) await putGenesisBlock(options);
   await reconcileBlocks(state, blocks, options.hasher);
   const genesis = await readHead(options, seqNum(0));
@@ -111,7 +115,10 @@ async function runGenesis(options: GenesisOptions): Promise<void> {
   state.put(CONFIG_KEY, fromHex(clusterId));
   // A replica that joins later computes the same block 0 as the founders, if its program still has their rules.
   const founded = epochs?.first.cluster ?? cluster;
-  noteAppVersion(state, app, (founded.appVersion ?? Infinity) < oldestVersionOf(app) ? cluster : founded);
+  const first = (founded.appVersion ?? Infinity) < oldestVersionOf(app) ? cluster : founded;
+  noteAppVersion(state, app, first);
+  // Wrong rules must leave no genesis behind, which the right ones would then find.
+  if (options.isStandIn !== true) checkAppVersion(state, app, first);
   if (origin !== undefined) {
     await state.checkpoint(seqNum(0));
     return;
@@ -119,7 +126,7 @@ async function runGenesis(options: GenesisOptions): Promise<void> {
   const store = leaseStore(state, cluster.parameters.orderedKeys === true);
   let made: unknown;
   try {
-    made = app.genesis?.(structuredClone(cluster.genesis), store);
+    made = rulesAt(app, appVersionIn(state)).genesis?.(structuredClone(cluster.genesis), store);
   } catch (error) {
     throw refused(error);
   }

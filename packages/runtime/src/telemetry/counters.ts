@@ -43,6 +43,7 @@ const noMessages: Readonly<Record<PeerMessageType, 0>> = {
   "state-gone": 0,
   "fetch-block": 0,
   "block-part": 0,
+  "block-report": 0,
 };
 
 export interface Counters {

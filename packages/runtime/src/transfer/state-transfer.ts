@@ -32,7 +32,7 @@ export interface StateTransfer {
   readonly backfill: Backfill;
   readonly pruner: Pruner;
   readonly archiveMark: ArchiveMark;
-  message(from: ReplicaId, message: StateMessage): void;
+  message(from: ReplicaId, message: Exclude<StateMessage, { type: "block-report" }>): void;
 }
 
 export function createStateTransfer(parts: ReplicaParts, own: TransferParts): StateTransfer {

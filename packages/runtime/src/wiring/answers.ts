@@ -4,6 +4,7 @@ import type { Executor } from "@narses/execution";
 import type { ReplicaParts } from "../parts.ts";
 import type { Scheduler } from "../base/scheduler.ts";
 import type { Counters } from "../telemetry/counters.ts";
+import type { ForkWatch } from "../forks/fork-watch.ts";
 import { Access } from "../access/access.ts";
 import { attestCall } from "../replies/attest.ts";
 import type { ClientConnections } from "../replies/client-connections.ts";
@@ -15,6 +16,7 @@ import { createReplies, type Replies } from "../replies/replies.ts";
 
 export interface AnswerParts extends ReaderSources {
   readonly signer: Signer;
+  readonly forks: Pick<ForkWatch, "executed" | "isContradicted">;
   readonly connections: ClientConnections;
   readonly counters: Counters;
   readonly executor: Executor;
@@ -41,7 +43,19 @@ export function createAnswers(parts: ReplicaParts, own: AnswerParts): Answers {
     return access.isRestricted ? attached.filter((connection) => access.getsReplies(connection, client)) : attached;
   };
   const connections = { of: receiversOf };
-  const replies = createReplies({ ...own, connections, self, epoch: cluster.epoch, codec, hasher, blocks, logger });
+  const { forks } = own;
+  const stopped = (): boolean => own.stopped() || forks.isContradicted;
+  const replies = createReplies({
+    ...own,
+    stopped,
+    connections,
+    self,
+    epoch: cluster.epoch,
+    codec,
+    hasher,
+    blocks,
+    logger,
+  });
   const { leaderAnswers } = traitsOf(cluster);
   // If one reply is enough, only the leader sends it. A client that misses it asks again, and any replica answers.
   const answers = (): boolean => !leaderAnswers || primaryOf(own.view(), cluster.replicas.length) === self;
@@ -63,7 +77,8 @@ export function createAnswers(parts: ReplicaParts, own: AnswerParts): Answers {
     replies: {
       ...replies,
       executed(slot) {
-        if (answers()) replies.executed(slot);
+        forks.executed(slot.block.header.seq, slot.hash);
+        if (answers() && !forks.isContradicted) replies.executed(slot);
         events.executed(slot.block);
         followers.executed(slot);
       },

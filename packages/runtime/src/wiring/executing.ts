@@ -5,6 +5,7 @@ import { STATE_LOST, type HaltCell } from "../base/halt.ts";
 import type { Input } from "../base/port.ts";
 import { createEndSignatures, nextMembersOf, type EndSignatures } from "../epochs/end-signatures.ts";
 import { createEpochEnd, type EpochEnd } from "../epochs/epoch-end.ts";
+import { ForkWatch } from "../forks/fork-watch.ts";
 import { createAdmission, type AdmissionControl } from "../intake/admission.ts";
 import { PendingBundles } from "../intake/pending.ts";
 import { createCheckpointSigner } from "../loop/checkpoint-signer.ts";
@@ -23,6 +24,7 @@ import type { Ordering } from "./ordering.ts";
 export interface Executing extends Answers {
   readonly executor: Executor;
   readonly supervisor: Supervisor | undefined;
+  readonly forks: ForkWatch;
   /** The slot that this replica had reached before it was restarted. */
   readonly horizon: number;
   readonly pending: PendingBundles;
@@ -68,7 +70,16 @@ export function createExecuting(ordering: Ordering): Executing {
     executedSeq,
     halted: () => halt.current,
   });
+  const { send } = ordering;
+  const forks = new ForkWatch({
+    ...parts,
+    quorums: config.quorums,
+    head: () => executor.head,
+    send,
+    fatal: loop.fatal,
+  });
   const answers = createAnswers(parts, {
+    forks,
     signer,
     connections,
     counters,
@@ -120,6 +131,7 @@ export function createExecuting(ordering: Ordering): Executing {
     replaced() {
       answers.events.reset();
       answers.followers.reset();
+      forks.replaced();
     },
     lastSlot: () => epochEnd.lastSlot(),
     // An epoch that is ending fills its remaining slots at once.
@@ -133,7 +145,7 @@ export function createExecuting(ordering: Ordering): Executing {
     stable,
     incidents: ordering.incidents,
     diskSpace: ordering.diskSpace,
-    send: ordering.send,
+    send,
     input: notifyEngine,
     stopped: loop.isStopped,
     fatal: loop.fatal,
@@ -148,6 +160,7 @@ export function createExecuting(ordering: Ordering): Executing {
     writes,
     horizon,
     hasEnded,
+    doubt: () => forks.doubt(),
     boundedQuery: createBoundedQueries(supervisor),
     input: loop.input,
   });
@@ -157,6 +170,7 @@ export function createExecuting(ordering: Ordering): Executing {
     ...answers,
     executor,
     supervisor,
+    forks,
     horizon,
     pending,
     connections,

@@ -12,12 +12,12 @@ export type Inputs = TransportHandlers & Ticked;
 
 /** While the disk is full, only the pruner gets ticks, and the last connection event of each peer is held back. */
 export function createInputs(wired: Wired, busyTime: BusyTime): Inputs {
-  const { parts, loop, inbox, diskSpace, observer, access, control, hasEnded } = wired;
+  const { parts, loop, inbox, diskSpace, observer, access, control, hasEnded, forks } = wired;
   const { transfer, donor, backfill, pruner } = wired.stateTransfer;
   const { clock, codec, cluster, onAhead } = parts;
   const hints = createBehindHints({ quorums: wired.config.quorums, hasEnded, onAhead: () => onAhead?.() });
   const frozenCalls = createFrozenCalls({ codec, control, access });
-  const ticked = [wired.outbox, wired.assembly, transfer, donor, backfill, pruner, wired.endSignatures, hints];
+  const ticked = [wired.outbox, wired.assembly, transfer, donor, backfill, pruner, wired.endSignatures, hints, forks];
   const timeAlarm = createTimeAlarm({
     aheadMs: () => timeAheadMs(wired.executor.head.header, clock.wallMs(), cluster.parameters),
     logger: parts.logger,
@@ -61,7 +61,7 @@ export function createInputs(wired: Wired, busyTime: BusyTime): Inputs {
       loop.wake();
     },
     onPeer(replica, connected) {
-      for (const part of [observer, transfer, backfill, hints]) part.peer(replica, connected);
+      for (const part of [observer, transfer, backfill, hints, forks]) part.peer(replica, connected);
       wired.outbox.forget(replica);
       const input: Input = { type: "peer", replica, connected };
       if (diskSpace.frozen) heldBack.set(replica, input);

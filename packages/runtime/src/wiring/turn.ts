@@ -32,7 +32,10 @@ export function turnOf(wired: Wired): () => void {
     limiter,
     endSignatures,
     access,
-    state: stateTransfer,
+    state: {
+      message: (from, message) =>
+        message.type === "block-report" ? wired.forks.message(from, message) : stateTransfer.message(from, message),
+    },
     penalise: (from) => inbox.penalise(from),
   });
   return createTurn({

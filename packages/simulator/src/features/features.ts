@@ -49,6 +49,7 @@ export const FEATURE_OF: Readonly<Record<SwitchName, Feature | undefined>> = {
   idempotencyMs: "idempotency keys",
   compactViewChange: "compact view change",
   pageLog: "page log",
+  executionVersion: undefined,
 };
 /** These values replace those of the current profile. */
 const SIMULATED: Partial<Parameters> = { workMax: WORK_BUDGET, idempotencyMs: 86_400_000 };

@@ -5,10 +5,12 @@ import {
   AppRejection,
   conforming,
   epoch,
+  fromHex,
   NULL_DIGEST,
-  oldestVersionOf,
   requestId,
   seqNum,
+  sessionNumber,
+  SESSIONS_PER_ANCHOR,
   toHex,
   versionOf,
   view,
@@ -22,28 +24,25 @@ import {
   type OrderedReader,
   type Parameters,
   type ResultOf,
+  type SigningKey,
 } from "@narses/core";
-import { parametersOf, profileNamed } from "@narses/core/internal";
+import { parametersOf, profileNamed, rulesAt } from "@narses/core/internal";
 import { hasher, namedTestKey } from "@narses/crypto";
 import {
   appVersionIn,
-  checkAppVersion,
   createExecutor,
-  endLease,
   guardDeterminism,
   leaseReader,
-  leaseStore,
   nextTimer,
-  noteAppVersion,
   upgradeApp,
   type Executor,
 } from "@narses/execution";
-import { genesisHeader, silentLogger } from "@narses/runtime";
-import { MemoryBackend, openStateOver, type AuthenticatedState } from "@narses/storage/portable";
+import { silentLogger } from "@narses/runtime";
+import type { AuthenticatedState } from "@narses/storage/portable";
 import { blockHash, createCodec, decodeResult, encodePayload, type Codec, type OperationResult } from "@narses/wire";
-import { genesisFor } from "../application.ts";
 import { BUDGET_WARNING, USUAL_BUDGET } from "../history/usual-budget.ts";
 import type { SimOptions } from "../options.ts";
+import { startFromGenesis, startFromSnapshot, type Start } from "./bench-start.ts";
 
 /** The default time of a new bench, which is the start of the year 2030. */
 const START_MS = 1_893_456_000_000;
@@ -59,6 +58,11 @@ export interface TestBenchOptions {
   readonly profile?: SimOptions["profile"];
   /** The data for the application's `genesis`. A function receives the public keys of alice, bob and carol. */
   readonly genesis?: unknown;
+  /**
+   * The path of a snapshot, whose state, version and time replace those of a new cluster. The bench checks the pages,
+   * but not the signatures. `as` then also takes a public key in hex, so that a test can act as a real client.
+   */
+  readonly snapshot?: string;
   /** The agreed time at the start, in Unix milliseconds. The default is the start of the year 2030. */
   readonly time?: number;
   /** The version of the rules at the start. As in a new cluster, the default is the oldest one. */
@@ -149,6 +153,7 @@ class Bench implements TestBench {
   readonly #executor: Executor;
   readonly #codec: Codec;
   readonly #isOrdered: boolean;
+  readonly #session: number;
   readonly #lastRids = new Map<string, number>();
   /** The executor logs the causes that it keeps out of results. */
   readonly #failures: string[] = [];
@@ -157,14 +162,15 @@ class Bench implements TestBench {
     error: ({ stack, reason }) => void this.#failures.push(String(stack ?? reason)),
   };
 
-  constructor(app: Application, state: AuthenticatedState, time: number, given: Parameters, warnsOfWork: boolean) {
+  constructor(app: Application, { state, header }: Start, time: number, given: Parameters, warnsOfWork: boolean) {
     this.#app = app;
     this.#state = state;
     this.time = time;
     this.#isOrdered = given.orderedKeys === true;
     this.store = leaseReader(state, this.#isOrdered);
     this.#codec = createCodec({ hasher, clusterId: NULL_DIGEST, epoch: epoch(0), replicas: 1, parameters: given });
-    const header = genesisHeader(state.root());
+    // The snapshot may hold earlier sessions of the same keys.
+    this.#session = header.seq === 0 ? 0 : sessionNumber(header.seq, SESSIONS_PER_ANCHOR - 1);
     const head = { header, hash: blockHash(hasher, header) };
     let mayWarn = warnsOfWork;
     const onWork = (units: number): void => {
@@ -184,12 +190,12 @@ class Bench implements TestBench {
   }
 
   apply(operation: unknown, { as = "alice" }: Asking = {}): unknown {
-    conforming("operation", this.#app.operation, operation);
+    conforming("operation", rulesAt(this.#app, this.version).operation, operation);
     return this.#submit({ kind: "apply", payload: encodePayload(operation) }, as);
   }
 
   query(question: unknown, { as = "alice" }: Asking = {}): unknown {
-    conforming("question", this.#app.question, question);
+    conforming("question", rulesAt(this.#app, this.version).question, question);
     return this.#submit({ kind: "query", payload: encodePayload(question) }, as);
   }
 
@@ -227,7 +233,7 @@ class Bench implements TestBench {
 
   #submit(operation: Operation, name: string): unknown {
     const ackLow = this.#lastRids.get(name) ?? 0;
-    const parts = { key: namedTestKey(name), session: 0, ridFirst: requestId(ackLow + 1), ackLow };
+    const parts = { key: this.#keyOf(name), session: this.#session, ridFirst: requestId(ackLow + 1), ackLow };
     const bundle = this.#codec.makeBundle({ ...parts, operations: [operation] });
     this.#lastRids.set(name, ackLow + 1);
     const result = this.#execute([bundle]).at(-1);
@@ -237,6 +243,13 @@ class Bench implements TestBench {
       result?.message ?? "",
       result?.status === "rejected" ? result.data : {},
     );
+  }
+
+  /** The executor trusts the replica to have checked the signature, so any key can sign for a real one. */
+  #keyOf(name: string): SigningKey {
+    const key = namedTestKey(name);
+    const isReal = this.#session > 0 && /^[0-9a-f]{64}$/.test(name);
+    return isReal ? { publicKey: fromHex(name), sign: (message) => key.sign(message) } : key;
   }
 
   /** Executes one block, and returns the results of its timers followed by those of its bundles. */
@@ -274,23 +287,19 @@ export async function createTestBench<Op, Result, Question, Answer, Types extend
   app: Application<Op, Result, Question, Answer, Types>,
   options: TestBenchOptions = {},
 ): Promise<TestBench<Op, Result, Question, Answer, Types> & { readonly work: number }> {
-  const { genesis = null, time = START_MS, version: appVersion = oldestVersionOf(app), guard = true } = options;
-  const { profile, workMax } = options;
+  const { profile, workMax, snapshot, guard = true } = options;
   const parameters = {
     ...parametersOf(profileNamed(profile ?? "0.3", "profile")),
     ...(workMax !== undefined && { workMax }),
   };
   const running: Application = guard ? guardDeterminism(app) : app;
-  const state = await openStateOver({ hasher, bucketBits: 10 }, new MemoryBackend());
-  noteAppVersion(state, running, { appVersion });
-  checkAppVersion(state, running, { appVersion });
-  const store = leaseStore(state, parameters.orderedKeys === true);
-  const made: unknown = running.genesis?.(
-    structuredClone(genesisFor(genesis, ["alice", "bob", "carol"].map(testKey))),
-    store,
-  );
-  endLease(store);
-  await made; // As on a replica, an async `genesis` fails if it writes after its first await.
-  return new Bench(running, state, time, parameters, (profile ?? workMax) === undefined) as Bench &
+  if (snapshot !== undefined && (options.genesis ?? options.version) !== undefined)
+    throw new TypeError("a snapshot brings its own state, so it cannot be combined with `genesis` or `version`");
+  const keys = ["alice", "bob", "carol"].map(testKey);
+  const start = await (snapshot === undefined
+    ? startFromGenesis(running, { ...options, keys, isOrdered: parameters.orderedKeys === true })
+    : startFromSnapshot(running, snapshot));
+  const { time = snapshot === undefined ? START_MS : start.header.timestampMs } = options;
+  return new Bench(running, start, time, parameters, (profile ?? workMax) === undefined) as Bench &
     TestBench<Op, Result, Question, Answer, Types>;
 }

@@ -13,7 +13,14 @@ import {
   type SignedBody,
 } from "@narses/core";
 import { hasher } from "@narses/crypto";
-import { EpochManager, runReplica, silentLogger, type InstanceEvents, type ReplicaInstance } from "@narses/runtime";
+import {
+  EpochManager,
+  runReplica,
+  silentLogger,
+  type InstanceEvents,
+  type ReplicaInstance,
+  type ReplicaStatus,
+} from "@narses/runtime";
 import { openStateOver, openVoteLog, SEGMENT_BYTES_MIN, type DiskOperation } from "@narses/storage/portable";
 import { hides, type Policy } from "../adversaries/policy.ts";
 import { MachineClock } from "../clocks/machine-clock.ts";
@@ -130,6 +137,11 @@ export class ReplicaNode implements SimNode {
 
   status(): EngineStatus | undefined {
     return this.instance?.engine?.status();
+  }
+
+  /** Returns what the replica would tell an operator, or undefined while it is down. */
+  report(): ReplicaStatus | undefined {
+    return this.instance?.core?.status();
   }
 
   // ── starting and stopping ──

@@ -12,6 +12,7 @@ import {
   type Digest,
   type EngineConfig,
   type Input,
+  type Logger,
   type PeerMessage,
   type ReplicaId,
   type StateMessage,
@@ -21,6 +22,7 @@ import type { Epochs } from "@narses/client";
 import { silentLogger } from "@narses/runtime";
 import { encodePayload, type Codec } from "@narses/wire";
 import { CallForger } from "../adversaries/call-forger.ts";
+import { falsifyReport } from "../adversaries/false-hashes.ts";
 import type { Outgoing } from "../adversaries/policy.ts";
 import { type Application, COUNTER, RENEWING_COUNTER } from "../application.ts";
 import { isAwaited, isChecked } from "../faults/budget.ts";
@@ -64,6 +66,7 @@ export class ReplicaWorld extends World implements ReplicaNodeWorld<ReplicaNode>
   private readonly setup: ClusterSetup;
   private readonly connections: Connections;
   private readonly garbage: Random;
+  private readonly falseHashes: Random = this.random.split("false hashes");
   private readonly application: Application;
   private readonly changes: Changes;
   /** The source of randomness for each client's operations. */
@@ -168,9 +171,21 @@ export class ReplicaWorld extends World implements ReplicaNodeWorld<ReplicaNode>
       ...this.timeLimit?.partsFor(node, this.application.app),
       localQueries: true,
       ...(this.plan.mirrors !== undefined && { keepBlocks: { blocks: 1 }, pruneIntervals: 1 }),
-      logger: silentLogger,
+      logger: this.loggerOf(node),
       verifyingKey: cryptography.verifyingKey,
       replicaKeys: keys,
+    };
+  }
+
+  /** Fails the run if up to f faulty replicas make a correct one believe in a fork. */
+  protected loggerOf(node: ReplicaNode): Logger {
+    const { byzantine, quorums, oracles } = this.plan;
+    if (node.byzantine || byzantine > quorums.f || oracles !== undefined) return silentLogger;
+    return {
+      ...silentLogger,
+      error: ({ code }, message) => {
+        if (code === "FORKED") this.fail(new Violation("liveness", "forks", `${node.name}: ${message}`));
+      },
     };
   }
 
@@ -246,7 +261,8 @@ export class ReplicaWorld extends World implements ReplicaNodeWorld<ReplicaNode>
 
   private outgoingState(from: ReplicaNode, to: ReplicaId, message: StateMessage): readonly OutgoingFrame[] {
     let out: readonly StateMessage[] = [message];
-    for (const policy of from.policies) out = out.flatMap((one) => policy.state?.(to, one) ?? [one]);
+    if (message.type === "block-report") out = [falsifyReport(message, this.falseHashes)];
+    else for (const policy of from.policies) out = out.flatMap((one) => policy.state?.(to, one) ?? [one]);
     return out.flatMap((one) => {
       const frame = this.encode(one, from);
       return frame === undefined ? [] : [{ to, frame }];

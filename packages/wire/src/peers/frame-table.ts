@@ -17,6 +17,7 @@ import {
   readStatePages,
   writeState,
 } from "./state-transfer.ts";
+import { BLOCK_REPORT_BYTES_MAX, readBlockReport } from "./block-report.ts";
 import { TAG } from "../binary/tags.ts";
 import { readCheckpoint } from "../pbft/votes.ts";
 
@@ -61,6 +62,12 @@ const stateFrames = ({ limits }: Context): readonly FrameRow<StateMessage>[] => 
   [TAG.STATE_GONE, "state-gone", limits.stateGone, wrapped(TAG.STATE_GONE, "state-gone", readStateGone)],
   [TAG.FETCH_BLOCK, "fetch-block", limits.fetchBlock, wrapped(TAG.FETCH_BLOCK, "fetch-block", readFetchBlock)],
   [TAG.BLOCK_PART, "block-part", limits.blockPart, wrapped(TAG.BLOCK_PART, "block-part", readBlockPart)],
+  [
+    TAG.BLOCK_REPORT,
+    "block-report",
+    BLOCK_REPORT_BYTES_MAX,
+    wrapped(TAG.BLOCK_REPORT, "block-report", readBlockReport),
+  ],
 ];
 
 /** Builds the table of accepted frames from the engine's own frames and those of state transfer. */

@@ -40,6 +40,7 @@ import {
 import type { Reader } from "../binary/reader.ts";
 import { TAG } from "../binary/tags.ts";
 import type { Writer } from "../binary/writer.ts";
+import { writeBlockReport } from "./block-report.ts";
 
 const KINDS = ["header", "nodes", "pages"] as const;
 const INDEXES = 2 ** STATE_BITS_MAX;
@@ -104,6 +105,8 @@ export function writeState(w: Writer, c: Context, m: StateMessage): void {
       w.u32(m.size);
       w.u32(m.offset);
       return w.raw(m.bytes);
+    case "block-report":
+      return writeBlockReport(w, c, m);
     default:
       return assertNever(m);
   }

@@ -127,6 +127,16 @@ describe("state transfer", () => {
     ["a page that claims 4 GiB", patch(chunk, 28, 255, 255, 255, 255), "FRAME_MALFORMED", /state-pages/],
     ["a gone checkpoint of 2^53", patch(sample("state-gone"), 6, ...ABOVE_2_53), "FRAME_MALFORMED", /state-gone seq/],
     ["an oldest of 2^53", patch(sample("state-gone"), 14, ...ABOVE_2_53), "FRAME_MALFORMED", /state-gone oldest/],
+    ["a report of 257 hashes", patch(sample("block-report"), 46, 1, 1), "FRAME_TOO_LARGE", /block-report hashes/],
+    [
+      "a report of 65,535 results",
+      patch(sample("block-report"), 120, 255, 255),
+      "FRAME_TOO_LARGE",
+      /block-report results/,
+    ],
+    ["a fork after the last block", patch(sample("block-report"), 119, 9), "FRAME_MALFORMED", /after the last block 8/],
+    ["hashes from before genesis", patch(sample("block-report"), 119, 0), "FRAME_MALFORMED", /block-report fork/],
+    ["a program with an escape code", patch(sample("block-report"), 127, 27), "FRAME_MALFORMED", /not printable/],
     [
       "fetch-block of genesis",
       patch(sample("fetch-block"), 6, 0, 0, 0, 0, 0, 0, 0, 0),

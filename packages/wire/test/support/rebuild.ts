@@ -120,6 +120,7 @@ export function rebuildPeer(m: PeerMessage | StateMessage): PeerMessage | StateM
     case "state-gone":
     case "fetch-block":
     case "block-part":
+    case "block-report":
       return m;
   }
 }

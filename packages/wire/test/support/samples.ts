@@ -21,6 +21,7 @@ import {
   type StableCheckpoint,
   type ViewChange,
   type Vote,
+  NULL_DIGEST,
 } from "@narses/core";
 import { claimsOf, compactContents } from "@narses/core/internal";
 import type { Decoded } from "../../src/index.ts";
@@ -273,6 +274,15 @@ const stateMessages: readonly (readonly [name: string, message: StateMessage])[]
   ["state-gone", { type: "state-gone", seq: seqNum(8), oldest: seqNum(16) }],
   ["fetch-block", { type: "fetch-block", seq: seqNum(8), offset: 1 << 20 }],
   ["block-part", { type: "block-part", seq: seqNum(8), size: 5, offset: 2, bytes: Uint8Array.of(1, 2, 3) }],
+  [
+    "block-report",
+    {
+      type: "block-report",
+      seq: seqNum(8),
+      hash: NULL_DIGEST,
+      fork: { seq: seqNum(7), hashes: [NULL_DIGEST, NULL_DIGEST], results: [9], program: "Node" },
+    },
+  ],
 ];
 
 const records: readonly LogRecord[] = [

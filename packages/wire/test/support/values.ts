@@ -308,6 +308,14 @@ export const arbState: { readonly [T in StateMessage["type"]]: Arb<Extract<State
   "block-part": fc
     .tuple(arbSeq, fc.nat(9_999), fc.uint8Array({ minLength: 1, maxLength: 40 }))
     .map(([seq, offset, bytes]) => ({ type: "block-part", seq, size: offset + bytes.length, offset, bytes })),
+  "block-report": fc
+    .tuple(arbSeq, arbDigest, fc.array(arbDigest, { maxLength: 2 }), fc.array(fc.nat(), { maxLength: 3 }))
+    .map(([seq, hash, hashes, results]) => ({
+      type: "block-report",
+      seq,
+      hash,
+      ...(hashes.length > 0 && { fork: { seq, hashes, results, program: "Node 22" } }),
+    })),
 };
 
 const arbName = fc.stringMatching(/^[!-~]{1,64}$/);

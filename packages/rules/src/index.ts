@@ -1,0 +1,2 @@
+/** @narses/rules builds and loads rules files. Each holds one version of an application. */
+export { loadRules } from "./load.ts";

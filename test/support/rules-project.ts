@@ -1,0 +1,47 @@
+/** Writes small projects whose applications `narses build` can bundle. */
+import { mkdirSync, realpathSync, symlinkSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { fileURLToPath } from "node:url";
+
+export const ZOD: string = realpathSync(
+  fileURLToPath(new URL("../../packages/narses/node_modules/zod", import.meta.url)),
+);
+
+export function writeFiles(directory: string, files: Readonly<Record<string, string>>): void {
+  for (const [name, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(directory, name)), { recursive: true });
+    writeFileSync(join(directory, name), text);
+  }
+}
+
+export function linkZod(directory: string, zod: string = ZOD): void {
+  mkdirSync(join(directory, "node_modules"), { recursive: true });
+  symlinkSync(zod, join(directory, "node_modules/zod"));
+}
+
+/**
+ * Returns one version of a shop. Version 2 adds an operation and doubles the total, and no longer knows `expire`.
+ * `upgrade` replaces the body of its migration.
+ */
+export const shop = (version: number, upgrade = 'store.put("total", 2 * Number(store.get("total") ?? 0));'): string => `
+import { defineApplication } from "narses";
+import * as z from "zod";
+
+export const app = defineApplication({
+  version: ${version},
+  genesis: (_data, store) => store.put("founded", ${version}),
+  upgrade(store) { ${upgrade} },
+  operation: z.discriminatedUnion("type", [
+    z.object({ type: z.literal("add"), amount: z.int(), note: z.string().max(5).optional() }),
+    z.object({ type: z.literal("${version === 1 ? "expire" : "reset"}") }),
+  ]),
+  handlers: {
+    add({ amount }, { store, schedule, time }) {
+      const total = Number(store.get("total") ?? 0) + amount;
+      store.put("total", total);
+      ${version === 1 ? 'schedule("lease", time + 86_400_000, { type: "expire" });' : ""}
+      return total;
+    },
+    ${version === 1 ? "expire" : "reset"}: (_op, { store }) => store.put("total", 0),
+  },
+});`;
