@@ -1,10 +1,19 @@
 /** The result of an invalid request must not depend on how much of the stack is left. No cluster here has a budget. */
-import { epoch, seqNum, view, type Operation, type Parameters, type StateMachine } from "@narses/core";
+import {
+  defineApplication,
+  epoch,
+  seqNum,
+  view,
+  type Operation,
+  type Parameters,
+  type StateMachine,
+} from "@narses/core";
 import { hasher } from "@narses/crypto";
 import { openHeads, silentLogger as logger } from "@narses/runtime";
 import { memoryBlockStore, memoryStateStore } from "@narses/storage";
 import { decodeResult, encodePayload } from "@narses/wire";
 import { expect, test } from "vitest";
+import { z } from "zod-4.5";
 import { createConsulApp } from "../apps/consul/src/state-machine/app.ts";
 import { etcdApp } from "../apps/etcd/src/state-machine/app.ts";
 import { app as kv } from "../apps/kv/src/store.ts";
@@ -44,7 +53,12 @@ const LEDGER = {
   assets: [],
 };
 
+const operation = z.object({ type: z.literal("tag"), tags: z.array(z.array(z.string())) });
+const plain = defineApplication({ operation, handlers: { tag: () => null } });
+const PLAIN = apply({ type: "tag", tags: [list(0)] });
+
 test.each([
+  ["an application with an unbounded list", plain, PLAIN, null],
   ["etcd", etcdApp, ETCD, null],
   ["ZooKeeper", createZooKeeperApp(), apply({ type: "write", writes: [{ type: "multi", parts: list(0) }] }), null],
   [
@@ -63,8 +77,8 @@ test.each([
 });
 
 test("a cluster without executionVersion keeps the results of release 0.4, which do depend on the stack", async () => {
-  expect(await resultsOf(etcdApp as StateMachine, ETCD, { executionVersion: 1 })).toMatchObject([
-    { message: "txn.success[0].compare[0]: does not fit the schema of operations" },
+  expect(await resultsOf(plain as StateMachine, PLAIN, { executionVersion: 1 })).toMatchObject([
+    { message: "tags[0][0]: does not fit the schema of operations" },
     { code: "INTERNAL" },
   ]);
 });

@@ -2,6 +2,9 @@
 import { execFileSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { hasher } from "@narses/crypto";
+import { createClientTransport } from "@narses/network";
+import { clusterId } from "@narses/wire";
 import { connect, fetchBlocks, loadCluster, loadRules, silentLogger, startReplica, verifyChain } from "narses";
 import { expect, onTestFinished, test } from "vitest";
 import { temporaryDirectory } from "../support/directories.ts";
@@ -16,8 +19,11 @@ test("the sample continues under its second file, and its chain replays from gen
   const app = await loadRules(join(directory, "rules"));
   const replica = await startReplica({ home, app, logger: silentLogger });
   onTestFinished(() => replica.stop());
-  const cluster = { ...(await loadCluster(join(home, "cluster.json"))), moved: { 0: listen } };
-  await using client = await connect({ cluster });
+  const cluster = await loadCluster(join(home, "cluster.json"));
+  // Unlike `moved`, a tunnel also holds in the sample's second epoch.
+  const tunnels = { [cluster.replicas[0]?.addresses[0] ?? ""]: listen[0] ?? "" };
+  const transport = createClientTransport({ cluster, clusterId: clusterId(hasher, cluster), tunnels });
+  await using client = await connect({ cluster, transport });
 
   const { result, seq: last, block } = await client.submit({ type: "add" });
   expect(result).toBe(104);

@@ -57,7 +57,8 @@ test("a package that is installed twice gives the same file as one that is insta
   };
   const [flat, nested] = [project(files), project({ ...files, ...shared("node_modules/outer/node_modules/shared") })];
   expect((await nested.build()).hash).toBe((await flat.build()).hash);
-  expect((await flat.load()).apply(null, context)).toEqual([1, 2]);
+  const app = await flat.load();
+  expect(app.apply({}, context)).toEqual([1, 2]);
   writeFiles(nested.directory, { "node_modules/shared/index.js": "exports.n = 7;" });
   await expect(nested.build()).rejects.toThrow("differ, but both are shared@1.0.0/index.js");
 });

@@ -11,6 +11,7 @@ export interface LoadFinding {
   readonly caller: { readonly file: string; readonly line: number; readonly column: number };
 }
 
+/** The most findings that are kept while modules load. Later ones are dropped. */
 const FINDINGS_MAX = 64;
 
 /** Returns the first frame outside the guard. The guard's own frames are those before the first trap. */

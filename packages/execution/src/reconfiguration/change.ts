@@ -51,6 +51,7 @@ const retiredKey = (key: string): string => `c/retired/${key}`;
 const HELD = Uint8Array.of(1);
 
 const signature = z.strictObject({ key: z.string().length(64), signature: z.instanceof(Uint8Array) });
+/** The most signatures of one reconfiguration. One with more is rejected. */
 const SIGNATURES_MAX = 512;
 export const changeSchema: z.ZodType<ClusterChange> = z.strictObject({
   config: z.string().max(1 << 20),

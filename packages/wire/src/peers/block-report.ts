@@ -15,7 +15,9 @@ import { DIGEST_BYTES, HEADER_BYTES } from "../limits.ts";
 
 type BlockReport = Extract<StateMessage, { type: "block-report" }>;
 
+/** The longest description of a replica's program, whose length must fit one byte. */
 const PROGRAM_BYTES_MAX = 255;
+/** The size of the largest BLOCK_REPORT. A larger frame is rejected. */
 export const BLOCK_REPORT_BYTES_MAX: number =
   HEADER_BYTES + 21 + (1 + FORK_HASHES_MAX) * DIGEST_BYTES + 4 * FORK_RESULTS_MAX + PROGRAM_BYTES_MAX;
 
