@@ -1,11 +1,8 @@
 /** Writes small projects whose applications `narses build` can bundle. */
 import { mkdirSync, realpathSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { fileURLToPath } from "node:url";
 
-export const ZOD: string = realpathSync(
-  fileURLToPath(new URL("../../packages/narses/node_modules/zod", import.meta.url)),
-);
+export const ZOD: string = realpathSync(join(import.meta.dirname, "../../packages/narses/node_modules/zod"));
 
 export function writeFiles(directory: string, files: Readonly<Record<string, string>>): void {
   for (const [name, text] of Object.entries(files)) {
