@@ -14,7 +14,9 @@ export interface Column {
  * Formats a table. Columns are as wide as their widest cell and two spaces apart. An empty table has only its header.
  */
 export function table(columns: readonly Column[], rows: readonly (readonly string[])[]): string {
-  const width = columns.map((column, i) => Math.max(column.title.length, ...rows.map((row) => (row[i] ?? "").length)));
+  const width = columns.map((column, i) =>
+    rows.reduce((widest, row) => Math.max(widest, (row[i] ?? "").length), column.title.length),
+  );
   const line = (cells: readonly string[]): string =>
     columns
       .map((column, i) =>

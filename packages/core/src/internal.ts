@@ -32,3 +32,4 @@ export {
   type Approval,
   type RulesFile,
 } from "./rules-files.ts";
+export { highest } from "./highest.ts";

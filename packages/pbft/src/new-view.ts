@@ -1,6 +1,7 @@
 /** Builds, checks and installs the NEW-VIEW. selection.ts explains V and O, and Q is the size of a quorum. */
 import type { NewView, PrePrepare, ReplicaId, Signed } from "@narses/core";
 import { assert, primaryOf, seqNum, view as toView } from "@narses/core";
+import { highest } from "@narses/core/internal";
 import { certificatesFor, checkCarried, isBacked } from "./backing.ts";
 import { onStableProof } from "./checkpoint.ts";
 import { supplyBase } from "./decisions.ts";
@@ -158,9 +159,8 @@ function installNewView(r: Replica, from: ReplicaId, signed: Signed<NewView>): v
   onStableProof(r, from, stable);
   dropStaleProposals(r);
   for (const prePrepare of body.prePrepares) installProposal(r, prePrepare);
-  r.nextSeq = seqNum(
-    Math.max(settled, r.handed, ...[...r.slots.values()].map((s) => (s.proposal?.view === r.view ? s.seq : 0))) + 1,
-  );
+  const proposed = [...r.slots.values()].map((s) => (s.proposal?.view === r.view ? s.seq : 0));
+  r.nextSeq = seqNum(highest(proposed, Math.max(settled, r.handed)) + 1);
   restartWaiting(r);
 }
 

@@ -4,6 +4,7 @@
  */
 import type { EngineConfig, EngineTools, LogRecord, Recovered, View } from "@narses/core";
 import { assert, replicaId, seqNum } from "@narses/core";
+import { highest } from "@narses/core/internal";
 import { baseOf } from "./epoch.ts";
 import { restoreMemory, startMemory } from "./memory.ts";
 import { resendOwnMessages } from "./repeat.ts";
@@ -136,7 +137,7 @@ function restore(r: Replica, records: readonly LogRecord[]): void {
   // state must be fetched.
   if (r.executed < r.stable.seq) r.transfer = r.stable;
   for (const record of records) restoreSlot(r, record);
-  r.recoveredSeq = seqNum(Math.max(r.executed, r.stable.seq, ...r.slots.keys()));
+  r.recoveredSeq = seqNum(highest(r.slots.keys(), Math.max(r.executed, r.stable.seq)));
   restoreView(r, views);
 }
 

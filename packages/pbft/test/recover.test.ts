@@ -11,6 +11,7 @@ import {
   view,
 } from "@narses/core";
 import type { Profile } from "@narses/core/internal";
+import { freshReplica } from "../src/recover.ts";
 import {
   acts,
   batchOf,
@@ -35,6 +36,7 @@ import {
   prePrepareOf,
   recoveredOf,
   stableOf,
+  tools,
   types,
   under,
   vote,
@@ -80,6 +82,11 @@ describe("when little or nothing survived", () => {
     const b = bench(configOf(1), recoveredOf(0));
     expect(b.started).toEqual([]);
     expect([b.status().view, b.status().active]).toEqual([0, true]);
+  });
+
+  test("a log of 150,000 slots is more than the stack holds as arguments, and is recovered", () => {
+    const records = Array.from({ length: 150_000 }, (_, at) => proposed(0, at + 1));
+    expect(freshReplica(configOf(1), tools, { executedSeq: seqNum(0), records }).recoveredSeq).toBe(150_000);
   });
 
   test("a state ahead of the log is accepted, and execution continues above it", () => {

@@ -9,6 +9,7 @@ import { randomBytes } from "node:crypto";
 import { rename, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { digest, NarsesError, toHex, view, type Logger, type Memory, type View, type VoteLog } from "@narses/core";
+import { highest } from "@narses/core/internal";
 import type { DataDirectory, VoteLogOptions } from "@narses/storage";
 import { viewNoted, type LogRecord } from "@narses/runtime";
 import type { Mark } from "./voted-marker.ts";
@@ -70,7 +71,7 @@ export async function openVoteMemory(options: VoteMemoryOptions): Promise<VoteMe
     directory.beginEpoch(options.firstView ?? view(0));
     return { log, memory };
   }
-  const lost = lostOf(options, { lastLossRecord, lastView: Math.max(options.firstView ?? 0, ...records.map(viewOf)) });
+  const lost = lostOf(options, { lastLossRecord, lastView: highest(records.map(viewOf), options.firstView ?? 0) });
   return { log, memory: lost === undefined ? memory : { ...memory, lost } };
 }
 

@@ -15,7 +15,7 @@ import {
   view,
   type View,
 } from "@narses/core";
-import { PROMISE_BYTES_MAX } from "@narses/core/internal";
+import { highest, PROMISE_BYTES_MAX } from "@narses/core/internal";
 import { hearsLeader } from "@narses/crash";
 import { ballotAbove } from "../proposer.ts";
 import { offerAsCandidate } from "./checkpoint.ts";
@@ -151,7 +151,7 @@ export function settleElection(r: Replica): void {
  */
 function becomeLeader(r: Replica): void {
   const { log, reported } = r;
-  const last = Math.max(log.last, ...reported.keys());
+  const last = highest(reported.keys(), log.last);
   for (let at = r.commit + 1; at <= last; at++) {
     const seq = seqNum(at);
     const own = log.votes.get(seq);

@@ -5,6 +5,7 @@
  * Records about views and checkpoints are pinned. Truncation replaces them with the latest record of each kind.
  */
 import { recordSeq, view as toView, type SeqNum, type View, type VoteLog } from "@narses/core";
+import { highest } from "@narses/core/internal";
 import type { Codec, Effect, LogRecord } from "../base/port.ts";
 import { count, type Counters } from "../telemetry/counters.ts";
 import { viewNoted } from "./noted-view.ts";
@@ -114,7 +115,7 @@ export function createJournal({ log, codec, counters, measures, recovered, noteV
   // A crash or a disk failure may have come between writing the record and noting the view. Recovered messages are
   // resent without a new record, so the view must be noted now.
   const held = recovered.flatMap((record) => viewNoted(record) ?? []);
-  if (held.length > 0) noteView?.(toView(Math.max(...held)));
+  if (held.length > 0) noteView?.(toView(highest(held, 0)));
   return {
     persist(effects) {
       let written = false;

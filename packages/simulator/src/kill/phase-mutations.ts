@@ -155,7 +155,7 @@ export const PHASE_MUTATIONS: readonly Mutation[] = [
     edits: [
       edit(
         "pbft/src/new-view.ts",
-        "r.nextSeq = seqNum(Math.max(settled, r.handed, ...[...r.slots.values()].map((s) => (s.proposal?.view === r.view ? s.seq : 0))) + 1);",
+        "r.nextSeq = seqNum(highest(proposed, Math.max(settled, r.handed)) + 1);",
         "r.nextSeq = seqNum(r.handed + 1);",
       ),
     ],
