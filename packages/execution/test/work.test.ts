@@ -1,14 +1,15 @@
 /** The budget of work: of one operation, of a slot, and of the timers. */
 import { defineStateMachine, seqNum, type Bundle, type CommitCertificate, type OperationContext } from "@narses/core";
 import { hasher } from "@narses/crypto";
-import { blockHash, decodeResult, encodePayload } from "@narses/wire";
+import { addKey, APP_INDEX, blockHash, decodeResult, encodePayload, INDEX_PREFIX } from "@narses/wire";
 import fc from "fast-check";
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { genesisHeader } from "../../runtime/src/startup/genesis.ts";
 import { FakeState, recordingLogger } from "../../runtime/test/support/fakes.ts";
 import { createExecutor } from "../src/executor/executor.ts";
 import { guardDeterminism } from "../src/guard/guard.ts";
 import { decodeSession, encodeSession } from "../src/sessions/session.ts";
+import { appKey } from "../src/state/state-keys.ts";
 import { valuePrice } from "../src/work/prices.ts";
 import { apply, clientKey, query, testCluster } from "./support/cluster.ts";
 
@@ -186,6 +187,51 @@ test("expensive timers run one per slot, and one that fails is reported and stop
   );
   expect(execute().failedTimers).toMatchObject([{ id: "a", seq: 2, code: "WORK_EXCEEDED" }]);
   expect([codes(), codes(), codes()]).toEqual([[["ok"]], [["ok"]], []]);
+});
+
+test("a price that is cut off passes the same limits as the whole price", () => {
+  const part = fc.constantFrom<unknown>(1, "text", new Uint8Array(3), [], { a: 1 });
+  fc.assert(
+    fc.property(fc.array(part, { minLength: 300, maxLength: 600 }), fc.integer({ min: -3, max: 3 }), (parts, more) => {
+      const bytes = encodePayload(parts);
+      const left = valuePrice(bytes) + more;
+      expect(Math.min(left + 1, valuePrice(bytes, 0, bytes.length, left))).toBe(Math.min(left + 1, valuePrice(bytes)));
+    }),
+  );
+});
+
+test.each([false, true])("a read that does not fit scans little of its value (sharesValues: %s)", (sharesValues) => {
+  const { state, codes } = replica({ sharesValues });
+  let scanned = 0;
+  const counting = new Proxy(encodePayload(Array(250_000).fill(0)), {
+    get(bytes, name) {
+      scanned++;
+      return Reflect.get(bytes, name);
+    },
+  });
+  const get = state.get.bind(state);
+  state.get = (key) => (key === appKey("large") ? counting : get(key));
+  const reads = keys.map((key) => tools.bundle([apply([["get", "large", 0]])], { key }));
+  expect(codes(...reads).flat()).toEqual(["EXCEEDED", "DEFERRED", "DEFERRED", "DEFERRED"]);
+  // Each unit pays for four parts, and the block had one budget.
+  expect(scanned).toBeLessThan(4 * WORK_MAX);
+});
+
+test("a listing that does not fit reads few nodes of the index", () => {
+  const { state, codes } = replica();
+  for (let i = 0; i < 1_000; i++) addKey(state, APP_INDEX, `${"k".repeat(100)}${i}`);
+  const get = vi.spyOn(state, "get");
+  const readsOf = (client: number, charged: number) => {
+    get.mockClear();
+    const calls = [
+      ["charge", "", charged],
+      ["range", "", 0],
+    ];
+    codes(tools.bundle([apply(calls)], { key: keys[client] as never }));
+    return get.mock.calls.filter(([key]) => key.startsWith(INDEX_PREFIX)).length;
+  };
+  expect(readsOf(0, 0)).toBeGreaterThan(20);
+  expect(readsOf(1, WORK_MAX - 10)).toBeLessThan(5);
 });
 
 test("the prices stay as stored blocks have paid them", () => {

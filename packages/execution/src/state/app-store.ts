@@ -23,7 +23,7 @@ import { decodeValue, type ValueCache } from "./value-cache.ts";
 
 function read(state: StateReader, key: string, meter: Meter | undefined): unknown {
   const bytes = state.get(key);
-  meter?.spend(readPrice(bytes));
+  meter?.spendOnRead(readPrice(bytes, meter.left));
   return bytes === undefined ? undefined : decodeValue(key, bytes);
 }
 
@@ -82,8 +82,10 @@ class LeasedReader<State extends StateReader> implements OrderedReader {
     const bounds = keyBounds(range, this.#rangeMax);
     inUse(this);
     if (!this.#ordered) throw notOrdered();
-    const found = useLease(this, (state) => indexedKeys(state, APP_INDEX, bounds));
-    this.#meter?.spend(listPrice(found));
+    // Each key costs at least one unit, so a listing that is cut off here is never returned.
+    const limit = Math.min(bounds.limit, this.#meter?.left ?? Infinity);
+    const found = useLease(this, (state) => indexedKeys(state, APP_INDEX, { ...bounds, limit }));
+    this.#meter?.spendOnRead(listPrice(found));
     return notCut(found, bounds);
   }
 

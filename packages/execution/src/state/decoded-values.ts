@@ -21,12 +21,12 @@ export class DecodedValues implements ValueCache {
   read(state: StateReader, key: string, meter?: Meter): unknown {
     const kept = this.#values.get(key);
     if (kept !== undefined) {
-      meter?.spend(kept.price);
+      meter?.spendOnRead(kept.price);
       return copyOf(kept.value);
     }
     const bytes = state.get(key);
-    const price = readPrice(bytes);
-    meter?.spend(price);
+    const price = readPrice(bytes, meter?.left);
+    meter?.spendOnRead(price);
     if (bytes === undefined) return undefined;
     const value = decodeValue(key, bytes);
     if (this.#values.size < DECODED_VALUES_MAX && bytes.length <= DECODED_VALUE_BYTES_MAX && !this.#values.has(key))

@@ -44,13 +44,13 @@ export class SharedValues implements ValueCache {
     const young = this.#young.get(key);
     const entry = young ?? this.#old.get(key);
     if (entry !== undefined) {
-      meter?.spend(entry.price);
+      meter?.spendOnRead(entry.price);
       if (young === undefined) this.#keep(key, entry);
       return entry.value;
     }
     const bytes = state.get(key);
-    const price = readPrice(bytes);
-    meter?.spend(price);
+    const price = readPrice(bytes, meter?.left);
+    meter?.spendOnRead(price);
     if (bytes === undefined) return undefined;
     const value = decodeValue(key, bytes);
     if (freezeDecoded(value)) this.#keep(key, entryOf(key, value, bytes, price));

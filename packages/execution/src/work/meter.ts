@@ -39,6 +39,11 @@ export class Meter {
     return this.used > this.#limit;
   }
 
+  /** The most units that can still be spent. A caller may stop counting a price once it is higher. */
+  get left(): number {
+    return this.#isPaused ? Infinity : Math.max(0, this.#limit - this.used);
+  }
+
   /** Charges the units, and returns whether the operation is still within its limit. */
   allows(units: number): boolean {
     if (!this.isExceeded) this.used += units;
@@ -48,6 +53,11 @@ export class Meter {
   /** @throws OutOfWork at the limit, and on every call after that. */
   spend(units: number): void {
     if (!this.#isPaused && !this.allows(units)) throw new OutOfWork("this call has used up its budget of work");
+  }
+
+  /** Like `spend`, but it counts no further than the limit, as pricing a value that is not cached does. */
+  spendOnRead(price: number): void {
+    this.spend(Math.min(price, this.left + 1));
   }
 
   /** Runs code without charging for it. */

@@ -15,15 +15,20 @@ const INDEX_PRICE = 30;
 const CHANGE_PRICE = 12;
 const SIGNATURE_PRICE = 300;
 
-/** Returns the price of decoding or encoding a value. Malformed bytes have a price too. */
-export function valuePrice(bytes: Uint8Array, from = 0, to: number = bytes.length): number {
+/**
+ * Returns the price of decoding or encoding a value. Malformed bytes have a price too. Pricing is work itself, so it
+ * stops as soon as the price is known to exceed `left`.
+ */
+export function valuePrice(bytes: Uint8Array, from = 0, to: number = bytes.length, left = Infinity): number {
   const length = to - from;
   if (length <= SMALL_BYTES) return 1 + (length >> 4);
-  return (SMALL_BYTES >> 4) + (length >> 7) + (quartersOfParts(bytes, from, to) >> 2);
+  const base = (SMALL_BYTES >> 4) + (length >> 7);
+  return base + (quartersOfParts(bytes, from, to, Math.min(QUARTERS_CAP, 4 * (left + 1 - base))) >> 2);
 }
 
 /** Returns the price of reading a key that holds `bytes`, or nothing. */
-export const readPrice = (bytes: Uint8Array | undefined): number => 3 + (bytes === undefined ? 0 : valuePrice(bytes));
+export const readPrice = (bytes: Uint8Array | undefined, left = Infinity): number =>
+  3 + (bytes === undefined ? 0 : valuePrice(bytes, 0, bytes.length, left));
 
 /** Returns the price of replacing `before` with `after`. Undefined means that the key has no value. */
 export function writePrice(before: Uint8Array | undefined, after: Uint8Array | undefined): number {
@@ -48,9 +53,9 @@ export function changePrice(change: unknown): number {
 
 /**
  * Weighs the parts of a msgpack value without decoding it, in quarters of a unit. A byte string weighs four. A text, an
- * array or a map weighs two, and each field of a map two more. Anything else weighs one.
+ * array or a map weighs two, and each field of a map two more. Anything else weighs one. It stops once it has reached `cap`.
  */
-function quartersOfParts(bytes: Uint8Array, from: number, to: number): number {
+function quartersOfParts(bytes: Uint8Array, from: number, to: number, cap: number): number {
   let quarters = 0;
   let at = from;
   const count = (size: number): number => {
@@ -58,7 +63,7 @@ function quartersOfParts(bytes: Uint8Array, from: number, to: number): number {
     for (let i = 0; i < size && at < to; i++) value = value * 256 + (bytes[at++] ?? 0);
     return Math.min(value, to - at);
   };
-  while (at < to && quarters < QUARTERS_CAP) {
+  while (at < to && quarters < cap) {
     const type = bytes[at++] ?? 0;
     let skipped = 0;
     if (type < 0x80 || type >= 0xe0) quarters += 1;
