@@ -43,8 +43,8 @@ function missingFile(files: readonly RulesFile[], { appVersion = 1, appHash }: A
   const found =
     files.length === 0
       ? "this application was not loaded from rules files. Pass their folder to --app, or load it with `loadRules`"
-      : `${rulesFileName(appVersion)} is missing. Put it beside ${files.at(-1)?.path}, and start again`;
-  return new NarsesError("APP_VERSION", `the cluster needs ${needed}, but ${found}. Nothing was executed`, {
+      : `${rulesFileName(appVersion)} is missing. Put it beside ${files.at(-1)?.path}, and try again`;
+  return new NarsesError("APP_VERSION", `the cluster needs ${needed}, but ${found}. No operation was executed`, {
     held: appVersion,
     hash: appHash,
   });
@@ -65,7 +65,7 @@ export function checkRulesFile(app: Application, approval: Approval): void {
   throw new NarsesError(
     "APP_VERSION",
     `${file.path} has the hash ${file.hash}, but the parties approved ${appHash} for version ${appVersion}. ` +
-      "Nothing was executed. Install the approved file, and start again",
+      "No operation was executed. Install the approved file, and try again",
     { held: appVersion, hash: appHash, found: file.hash },
   );
 }

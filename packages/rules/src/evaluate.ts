@@ -27,7 +27,8 @@ export function evaluateRules(text: string, path: string): Application {
     (evaluateGlobally(wrapped) as (own: typeof module, require: typeof provide) => void)(module, provide);
   } catch (error) {
     const reason = error instanceof Error ? error.message : String(error);
-    throw new NarsesError("APP_VERSION", `${path} cannot be loaded: ${reason}`, { path }, { cause: error });
+    const advice = "If it is a copy of a rules file, copy the approved file again";
+    throw new NarsesError("APP_VERSION", `${path} cannot be loaded: ${reason}. ${advice}`, { path }, { cause: error });
   }
   const app = module.exports.app as Partial<Application> | undefined;
   if (typeof app?.apply === "function") return app as Application;

@@ -46,7 +46,7 @@ export async function loadRules<App extends Application = Application>(folder: s
   const path = typeof folder === "string" ? resolve(folder) : fileURLToPath(folder);
   const versions = await versionsIn(path);
   if (versions.length === 0)
-    throw new NarsesError("APP_VERSION", `${path} is no folder with rules files; \`narses build\` writes them`, {
+    throw new NarsesError("APP_VERSION", `${path} contains no rules files; \`narses build\` writes them`, {
       path,
     });
   return combineRules(await Promise.all(versions.map((version) => loadFile(path, version)))) as App;

@@ -22,9 +22,9 @@ import {
   SchemaMismatch,
   toHex,
 } from "@narses/core";
-import { verifyingKey } from "@narses/crypto";
+import { hasher, verifyingKey } from "@narses/crypto";
 
-/** The exports of `narses` that rules may import. */
+/** The exports of `narses` and `narses/protocol` that rules may import. */
 export const FROM_NARSES: Readonly<Record<string, unknown>> = Object.freeze({
   allEntries,
   AppRejection,
@@ -37,6 +37,7 @@ export const FROM_NARSES: Readonly<Record<string, unknown>> = Object.freeze({
   defineTable,
   faultsTolerated,
   fromHex,
+  hasher,
   InvariantViolation,
   logApp,
   NarsesError,

@@ -72,6 +72,7 @@ test.each([
   ],
   ['import { connect as used } from "narses";', "rules cannot import connect from narses"],
   ['import { testKey as used } from "narses/testing";', "rules cannot import narses/testing"],
+  ['import { blockHash as used } from "narses/protocol";', "rules cannot import blockHash from narses"],
   ['import used from "absent";', 'app.ts:1: Could not resolve "absent"'],
   ["const used = ;", 'app.ts:1: Unexpected ";"'],
   ["\nconst used = new Intl.Collator().compare;", "app.ts:2 uses Intl.Collator while it loads"],
@@ -138,7 +139,7 @@ test("the guard accepts exact powers, and invalid JSON whose error is not read",
 test("a client's schema accepts what any version accepts, and a misnamed or missing file is named", async () => {
   const { build, load, path, directory } = project({ "app.ts": shop(1) });
   linkZod(directory);
-  await expect(loadRules(path("rules"))).rejects.toThrow("is no folder with rules files");
+  await expect(loadRules(path("rules"))).rejects.toThrow("contains no rules files");
   await build();
   writeFiles(directory, { "app.ts": shop(2) });
   const { operation, version, oldestVersion } = await load();
@@ -148,4 +149,9 @@ test("a client's schema accepts what any version accepts, and a misnamed or miss
   rmSync(path("rules/v1.cjs"));
   renameSync(path("rules/v2.cjs"), path("rules/v3.cjs"));
   await expect(loadRules(path("rules"))).rejects.toThrow("holds version 2 of the rules; give it the name v2.cjs");
+});
+
+test("the tutorial's auction, which hashes with narses/protocol, can be built", async () => {
+  const source = join(import.meta.dirname, "../../../apps/docs/examples/auction/app.ts");
+  expect(await buildRules(source, project({}).path("rules"))).toMatchObject({ version: 1, isNew: true });
 });

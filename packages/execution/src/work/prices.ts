@@ -19,7 +19,7 @@ const SIGNATURE_PRICE = 300;
  * Returns the price of decoding or encoding a value. Malformed bytes have a price too. Pricing is work itself, so it
  * stops as soon as the price is known to exceed `left`.
  */
-export function valuePrice(bytes: Uint8Array, from = 0, to: number = bytes.length, left = Infinity): number {
+export function valuePrice(bytes: Uint8Array, from = 0, to: number = bytes.length, left: number = Infinity): number {
   const length = to - from;
   if (length <= SMALL_BYTES) return 1 + (length >> 4);
   const base = (SMALL_BYTES >> 4) + (length >> 7);
@@ -27,7 +27,7 @@ export function valuePrice(bytes: Uint8Array, from = 0, to: number = bytes.lengt
 }
 
 /** Returns the price of reading a key that holds `bytes`, or nothing. */
-export const readPrice = (bytes: Uint8Array | undefined, left = Infinity): number =>
+export const readPrice = (bytes: Uint8Array | undefined, left: number = Infinity): number =>
   3 + (bytes === undefined ? 0 : valuePrice(bytes, 0, bytes.length, left));
 
 /** Returns the price of replacing `before` with `after`. Undefined means that the key has no value. */

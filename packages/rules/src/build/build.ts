@@ -1,7 +1,7 @@
 /** Builds the rules file of an application's version, and never changes an existing one by accident. */
 import { existsSync, mkdirSync, readFileSync, realpathSync, renameSync, statSync, writeFileSync } from "node:fs";
 import { SourceMap, type SourceMapPayload } from "node:module";
-import { join } from "node:path";
+import { dirname, join, relative, sep } from "node:path";
 import { pathToFileURL } from "node:url";
 import { toHex, versionOf, type Application } from "@narses/core";
 import { CommandError, EXIT, rulesFileName } from "@narses/core/internal";
@@ -78,7 +78,8 @@ export async function buildRules(
   if (isNew) {
     mkdirSync(folder, { recursive: true });
     if (!existsSync(join(folder, ".gitattributes"))) writeWhole(join(folder, ".gitattributes"), ATTRIBUTES);
-    writeWhole(`${file}.map`, JSON.stringify(bundle.map));
+    const sourceRoot = `${relative(folder, dirname(source)).split(sep).join("/") || "."}/`;
+    writeWhole(`${file}.map`, JSON.stringify({ ...bundle.map, sourceRoot }));
     writeWhole(file, text);
   }
   const packages = [...new Set([...bundle.sources.values()].flatMap(({ dependency }) => dependency ?? []))].sort();

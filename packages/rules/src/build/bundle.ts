@@ -41,7 +41,7 @@ const refused = (text: string): OnResolveResult => ({ errors: [{ text }] });
 /** Returns the result for a module that is not bundled, or undefined for any other. */
 function resolveProvided({ path, importer }: OnResolveArgs): OnResolveResult | undefined {
   if (importer === "narses") return { path, external: true };
-  if (path === "narses" || path === "narses/client") return { path: "narses", namespace: NAMESPACE };
+  if (["narses", "narses/client", "narses/protocol"].includes(path)) return { path: "narses", namespace: NAMESPACE };
   if (/^@?narses\//.test(path)) return refused(`rules cannot import ${path}; move that import to another module`);
   if (!isBuiltin(path)) return undefined;
   const name = path.replace(/^node:/, "");

@@ -70,7 +70,7 @@ export async function importModule(path: string): Promise<Readonly<Record<string
   if (!existsSync(path))
     throw new ToolError(
       "APP_INVALID",
-      `${path} does not exist: --app must name a module that exports a state machine as \`app\``,
+      `${path} does not exist: --app must name a module that exports a state machine as \`app\`, or a folder of rules files`,
     );
   try {
     if (/\.m?tsx?$/.test(path)) readTypeScript();
