@@ -1,5 +1,5 @@
 /** Real replicas whose programs differ only in the text of a refusal. */
-import { rmSync } from "node:fs";
+import { rmSync, writeFileSync } from "node:fs";
 import { AppRejection, type StateMachine } from "@narses/core";
 import { expect, onTestFinished, test } from "vitest";
 import { clientKey } from "../../execution/test/support/cluster.ts";
@@ -70,6 +70,12 @@ test("two against two is named by status and by the metric, also after a restart
       /^narses_forked{block="2",operation="the result of .*Node.*} 1$/m,
     ),
   );
+  // Which side answers first is chance, so the verdict is asked for several times.
+  const source = `export const app = { apply(op) { if (op >= 0) return op; throw Object.assign(new Error("too low"), { name: "AppRejection", code: "LOW", data: {} }); } };`;
+  writeFileSync(site.path("right.mjs"), source);
+  for (const id of [0, 1, 0, 1, 0, 1])
+    await site.expectOutput(`verify chain --dir @c --from-replica ${id} --app @right.mjs`, 0, /root is the same/);
+  await site.expectOutput("verify chain --dir @c --from-replica 3 --app @right.mjs", 6, /to low/);
   // The first client may have accepted the wrong block, and would rightly stop at its successor.
   const client = await site.replicas[0]!.client(clientKey("another"));
   const waiting = client.submit(7, { timeoutMs: 240_000 });

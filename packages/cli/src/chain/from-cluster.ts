@@ -1,6 +1,6 @@
 /** Finds a running replica whose chain verifies, and has the other replicas confirm the end of that chain. */
 import { NarsesError } from "@narses/core";
-import { fetchAgreedBlock, type ChainReport } from "@narses/mirror";
+import { fetchAgreedBlock, fetchBlock, type ChainReport } from "@narses/mirror";
 import { replicaToAsk } from "@narses/admin/internal";
 import type { Connection } from "../connection.ts";
 import type { CommandContext } from "../context.ts";
@@ -21,22 +21,42 @@ interface Search<Verified> extends Pick<CommandContext, "output" | "signal"> {
 
 type Agreed = { readonly seq: number; readonly hash: string } | undefined;
 
+interface Checked {
+  readonly report: ChainReport;
+  /** Whether the chain was executed again, and gave the same results. */
+  readonly executed: boolean;
+}
+
+async function isHeldByWeakQuorum({ client, epochs }: Connection, seq: number, hash: string): Promise<boolean> {
+  const { codec, quorums } = epochs.current;
+  const asked = Array.from({ length: quorums.n }, (_, replica) => fetchBlock(client, replica, seq, codec));
+  const answers = await Promise.allSettled(asked);
+  return answers.filter((answer) => answer.status === "fulfilled" && answer.value.hash === hash).length >= quorums.weak;
+}
+
 /**
- * Returns whether f + 1 replicas confirm the last block, whose hash covers all results before it.
+ * Returns whether f + 1 replicas confirm the last block, whose hash covers all results before it. In an even fork both
+ * sides have f + 1 replicas, and only a replay shows which one is right.
  * @throws NarsesError RECEIPT_INVALID if they agree on a block that differs from the chain.
  */
-async function isConfirmed(connection: Connection, { head, kept }: ChainReport, recent: Agreed): Promise<boolean> {
+async function isConfirmed(connection: Connection, { report, executed }: Checked, recent: Agreed): Promise<boolean> {
   if (recent === undefined) return false;
+  const { head, kept } = report;
   const last = head.seq === recent.seq ? recent : await fetchAgreedBlock(connection, head.seq).catch(() => undefined);
   const { seq, hash } = last ?? recent;
   const own = seq === head.seq ? head.hash : kept.get(seq);
   if (own === undefined || own === hash) return last !== undefined;
-  const message = `block ${seq} of the chain has hash ${own}, but the replicas agree on ${hash}; do not rely on it`;
+  const isForked = await isHeldByWeakQuorum(connection, seq, own);
+  if (isForked && executed) return last !== undefined;
+  const message = isForked
+    ? `the replicas have forked: some have block ${seq} with hash ${own}, and some with ${hash}; ` +
+      "only a replay with --app shows which side is right"
+    : `block ${seq} of the chain has hash ${own}, but the replicas agree on ${hash}; do not rely on it`;
   throw new NarsesError("RECEIPT_INVALID", message, { check: "contradiction", seq });
 }
 
 /** Prefers a whole chain to a pruned one. @throws the failure of a replica, if no replica has a valid chain. */
-export async function chainFromCluster<Verified extends { readonly report: ChainReport }>(
+export async function chainFromCluster<Verified extends Checked>(
   search: Search<Verified>,
 ): Promise<Verified & { readonly confirmed: boolean }> {
   const { connection, wanted, output, signal } = search;
@@ -49,12 +69,13 @@ export async function chainFromCluster<Verified extends { readonly report: Chain
     try {
       const source = await runningChain(connection, replica, { rest, atLeast });
       const verified = await search.verify(source, recent === undefined ? [] : [recent.seq]);
-      return { ...verified, confirmed: await isConfirmed(connection, verified.report, recent) };
+      return { ...verified, confirmed: await isConfirmed(connection, verified, recent) };
     } catch (error) {
       signal.throwIfAborted();
       const { code, message } = failureOf(error);
       if (code === "BLOCKS_PRUNED" && !rest) pruned.push(replica);
-      else if (wanted !== undefined) throw error;
+      // With APP_VERSION, the fault is in this machine's rules files, so another replica would not help.
+      else if (wanted !== undefined || code === "APP_VERSION") throw error;
       else failures.push(error);
       output.note(`the chain of replica ${replica} cannot be used: ${message}`);
       return undefined;

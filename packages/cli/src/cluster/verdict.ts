@@ -63,7 +63,7 @@ function lagText(up: readonly Answering[], { parameters }: ClusterConfig): strin
 }
 
 /** Gives each replica's own account of a fork, because any single one may lie. */
-function splitText(up: readonly Answering[], split: number, { name }: Product): string {
+function splitText(up: readonly Answering[], split: number, { name, loadApp }: Product): string {
   const accounts = up.flatMap(({ replica, status: { fork } }) => {
     if (fork === undefined) return [];
     const { seq, isFirst, operation, program, others } = fork;
@@ -75,7 +75,7 @@ function splitText(up: readonly Answering[], split: number, { name }: Product): 
       ...silent.map((other) => `    replica ${other.replica} runs ${other.program}`),
     ];
   });
-  const advice = `run: ${name} verify chain --from-replica N`;
+  const advice = `run: ${name} verify chain --from-replica N${loadApp === undefined ? " --app RULES" : ""}`;
   if (accounts.length === 0)
     return `replicas differ in the state after block ${split}: one of them is faulty; ${advice}`;
   return ["the replicas have forked:", ...accounts, `To find out which side is right, ${advice}`].join("\n");
