@@ -17,7 +17,7 @@ import {
 } from "@narses/core";
 import { STATE_VALUE_BYTES_MAX } from "@narses/storage/portable";
 import { decodePayload, encodePayload } from "@narses/wire";
-import type { Meter } from "../work/meter.ts";
+import { spendOnRead, type Meter } from "../work/meter.ts";
 import { listPrice, readPrice, writePrice } from "../work/prices.ts";
 import { valueTooLarge } from "../state/app-store.ts";
 import { freezeDecoded } from "../state/frozen.ts";
@@ -57,7 +57,7 @@ export class ShadowStore implements OrderedStore {
   }
 
   get(key: string): unknown {
-    this.#meter?.spendOnRead(readPrice(this.#bytesOf(key)));
+    if (this.#meter !== undefined) spendOnRead(this.#meter, readPrice(this.#bytesOf(key)));
     if (this.#sharing === undefined) return this.#read(key);
     if (this.#cached.has(key)) return this.#cached.get(key);
     const value = this.#ownCopy(key);
@@ -84,7 +84,7 @@ export class ShadowStore implements OrderedStore {
 
   range(range?: KeyRange): readonly AppEntry[] {
     return this.keys(range).map((key) => {
-      this.#meter?.spendOnRead(readPrice(this.#bytesOf(key)));
+      if (this.#meter !== undefined) spendOnRead(this.#meter, readPrice(this.#bytesOf(key)));
       return { key, value: this.#ownCopy(key) };
     });
   }
@@ -96,7 +96,7 @@ export class ShadowStore implements OrderedStore {
       for (const [key, written] of this.#writes) if (written !== null) keys.add(key);
       return keysInRange(keys, { ...bounds, whole: false });
     });
-    this.#meter?.spendOnRead(listPrice(found));
+    spendOnRead(this.#meter, listPrice(found));
     return this.#outside(() => notCut(found, bounds));
   }
 

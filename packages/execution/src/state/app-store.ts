@@ -16,14 +16,14 @@ import {
 } from "@narses/core";
 import { STATE_VALUE_BYTES_MAX } from "@narses/storage/portable";
 import { addKey, APP_INDEX, encodePayload, indexedKeys, removeKey } from "@narses/wire";
-import { OutOfWork, type Meter } from "../work/meter.ts";
+import { Meter, OutOfWork, spendOnRead } from "../work/meter.ts";
 import { listPrice, readPrice, writePrice } from "../work/prices.ts";
 import { appKey } from "./state-keys.ts";
 import { decodeValue, type ValueCache } from "./value-cache.ts";
 
 function read(state: StateReader, key: string, meter: Meter | undefined): unknown {
   const bytes = state.get(key);
-  meter?.spendOnRead(readPrice(bytes, meter.left));
+  if (meter !== undefined) spendOnRead(meter, readPrice(bytes, Meter.left(meter)));
   return bytes === undefined ? undefined : decodeValue(key, bytes);
 }
 
@@ -83,9 +83,9 @@ class LeasedReader<State extends StateReader> implements OrderedReader {
     inUse(this);
     if (!this.#ordered) throw notOrdered();
     // Each key costs at least one unit, so a listing that is cut off here is never returned.
-    const limit = Math.min(bounds.limit, this.#meter?.left ?? Infinity);
+    const limit = Math.min(bounds.limit, Meter.left(this.#meter));
     const found = useLease(this, (state) => indexedKeys(state, APP_INDEX, { ...bounds, limit }));
-    this.#meter?.spendOnRead(listPrice(found));
+    spendOnRead(this.#meter, listPrice(found));
     return notCut(found, bounds);
   }
 

@@ -6,7 +6,7 @@
 import type { StateReader } from "@narses/core";
 import { encodePayload } from "@narses/wire";
 import { DECODED_VALUE_BYTES_MAX, DECODED_VALUES_MAX } from "../limits.ts";
-import type { Meter } from "../work/meter.ts";
+import { Meter, spendOnRead } from "../work/meter.ts";
 import { readPrice } from "../work/prices.ts";
 import { decodeValue, type ValueCache } from "./value-cache.ts";
 
@@ -21,12 +21,12 @@ export class DecodedValues implements ValueCache {
   read(state: StateReader, key: string, meter?: Meter): unknown {
     const kept = this.#values.get(key);
     if (kept !== undefined) {
-      meter?.spendOnRead(kept.price);
+      spendOnRead(meter, kept.price);
       return copyOf(kept.value);
     }
     const bytes = state.get(key);
-    const price = readPrice(bytes, meter?.left);
-    meter?.spendOnRead(price);
+    const price = readPrice(bytes, Meter.left(meter));
+    spendOnRead(meter, price);
     if (bytes === undefined) return undefined;
     const value = decodeValue(key, bytes);
     if (this.#values.size < DECODED_VALUES_MAX && bytes.length <= DECODED_VALUE_BYTES_MAX && !this.#values.has(key))

@@ -8,7 +8,7 @@
 import type { StateReader } from "@narses/core";
 import { encodePayload } from "@narses/wire";
 import { SHARED_VALUES_BYTES_MAX } from "../limits.ts";
-import type { Meter } from "../work/meter.ts";
+import { Meter, spendOnRead } from "../work/meter.ts";
 import { readPrice } from "../work/prices.ts";
 import { freezeDecoded, frozenCopy } from "./frozen.ts";
 import { decodeValue, type ValueCache } from "./value-cache.ts";
@@ -44,13 +44,13 @@ export class SharedValues implements ValueCache {
     const young = this.#young.get(key);
     const entry = young ?? this.#old.get(key);
     if (entry !== undefined) {
-      meter?.spendOnRead(entry.price);
+      spendOnRead(meter, entry.price);
       if (young === undefined) this.#keep(key, entry);
       return entry.value;
     }
     const bytes = state.get(key);
-    const price = readPrice(bytes, meter?.left);
-    meter?.spendOnRead(price);
+    const price = readPrice(bytes, Meter.left(meter));
+    spendOnRead(meter, price);
     if (bytes === undefined) return undefined;
     const value = decodeValue(key, bytes);
     if (freezeDecoded(value)) this.#keep(key, entryOf(key, value, bytes, price));

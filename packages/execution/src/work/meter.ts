@@ -39,9 +39,9 @@ export class Meter {
     return this.used > this.#limit;
   }
 
-  /** The most units that can still be spent. A caller may stop counting a price once it is higher. */
-  get left(): number {
-    return this.#isPaused ? Infinity : Math.max(0, this.#limit - this.used);
+  /** Returns the most units that can still be spent. A caller may stop counting a price once it is higher. */
+  static left(meter: Meter | undefined): number {
+    return meter === undefined || meter.#isPaused ? Infinity : Math.max(0, meter.#limit - meter.used);
   }
 
   /** Charges the units, and returns whether the operation is still within its limit. */
@@ -55,11 +55,6 @@ export class Meter {
     if (!this.#isPaused && !this.allows(units)) throw new OutOfWork("this call has used up its budget of work");
   }
 
-  /** Like `spend`, but it counts no further than the limit, as pricing a value that is not cached does. */
-  spendOnRead(price: number): void {
-    this.spend(Math.min(price, this.left + 1));
-  }
-
   /** Runs code without charging for it. */
   paused<T>(run: () => T): T {
     const wasPaused = this.#isPaused;
@@ -70,6 +65,11 @@ export class Meter {
       this.#isPaused = wasPaused;
     }
   }
+}
+
+/** Like `spend`, but it counts no further than the limit, as pricing a value that is not cached does. */
+export function spendOnRead(meter: Meter | undefined, price: number): void {
+  meter?.spend(Math.min(price, Meter.left(meter) + 1));
 }
 
 /** Returns a new meter, or undefined if the cluster has no budget. */

@@ -12,7 +12,7 @@ export const WORK_MUTATIONS: readonly Mutation[] = [
   {
     ...BUDGETED,
     name: "a cached value costs no work",
-    edits: [edit("execution/src/state/shared-values.ts", "meter?.spendOnRead(entry.price);", "")],
+    edits: [edit("execution/src/state/shared-values.ts", "spendOnRead(meter, entry.price);", "")],
   },
   {
     ...BUDGETED,
