@@ -47,3 +47,4 @@ export { ConnectedClient } from "./client.ts";
 export { checkHistory, checkPosition, historyOf } from "./events/position.ts";
 export { withSortedFields } from "./submit/idempotency.ts";
 export { withSignature, type AnySigningKey } from "./support/signing.ts";
+export { mustClaim } from "./submit/attempts.ts";

@@ -33,7 +33,8 @@ export const ERROR_CODES = [
   // The operation was not executed. `data.code` gives the reason, such as a request id that is already used.
   "NOT_EXECUTED",
   // Before the answer arrived, the session was evicted or a reconfiguration made the bundle too large. The operation
-  // executed at most once and will not execute later. Check the state before submitting it again.
+  // executed at most once and will not execute later. Check the state before submitting it again. From
+  // `connectGateway` it means that no receipt settles the operation, and the gateway can still have it executed.
   "IN_DOUBT",
   "ACCESS_DENIED", // the cluster restricts reading, and its replicas do not admit the client's key
   "BLOCKS_MISSING", // the replica has not fetched that block yet after a state transfer

@@ -32,6 +32,8 @@ export type Input<P extends Protocol = Pbft> =
       readonly bundle: Verified<Bundle>;
       /** True if another request follows immediately, so a proposal can wait for it. The last of a run omits it. */
       readonly more?: boolean;
+      /** True for an approved reconfiguration that claims a turn. It passes the other claims. */
+      readonly isUrgent?: boolean;
     }
   | { readonly type: "message"; readonly from: ReplicaId; readonly message: Verified<P["message"]> }
   /**

@@ -9,6 +9,11 @@ export {
   firstUseText,
   IDEMPOTENCY_HASH_BYTES,
   KEY_CONFLICT,
+  KEYS_FULL,
+  attemptLifetimeMs,
+  dated,
+  dateOf,
+  withoutDate,
   KEY_REPEATED,
   parseFirstUse,
   type FirstUse,
@@ -33,3 +38,4 @@ export {
   type RulesFile,
 } from "./rules-files.ts";
 export { highest } from "./highest.ts";
+export { acceptsClaims, hasVersion2 } from "./execution-version.ts";

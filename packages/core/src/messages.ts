@@ -51,6 +51,11 @@ export interface Bundle {
    * If true, the bundle executes only after request `ridFirst - 1`. Otherwise it is refused and ordered again later.
    */
   readonly fifo: boolean;
+  /**
+   * If true, the bundle has a whole budget of work to itself, so its first operation is never deferred. A batch holds at
+   * most one such bundle. Only a PBFT cluster with `executionVersion` 2 accepts it.
+   */
+  readonly claimsTurn?: boolean;
   /** The number of operations, at least one. */
   readonly operationCount: number;
   /**

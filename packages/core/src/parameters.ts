@@ -163,9 +163,15 @@ export interface Parameters {
   readonly pageLog?: boolean;
   /**
    * The version of Narses' own rules for executing blocks. New clusters have version 2. It gives every large request
-   * that fails its schema the same result, and the replicas compare their block hashes as they go.
+   * that fails its schema the same result, and the replicas compare their block hashes as they go. A primary can then
+   * neither keep deferring an operation, nor hold a signed one back until its idempotency key has expired.
    */
   readonly executionVersion?: number;
+  /**
+   * The most idempotency keys that the cluster remembers for one signing key, at least 100. An operation with a further
+   * key is not executed. With 0, there is no bound. It needs `executionVersion` 2.
+   */
+  readonly idempotencyKeysMax?: number;
 }
 
 export const TICK_MS = 10;
@@ -309,6 +315,10 @@ export function checkParameters(p: Parameters): void {
   if (p.idempotencyMs !== undefined && p.idempotencyMs !== 0)
     range("parameters.idempotencyMs", p.idempotencyMs, 1_000, 2 ** 40, " (or 0, for no idempotency keys)");
   if (p.executionVersion !== undefined) range("parameters.executionVersion", p.executionVersion, 1, 2, `; ${IF_NEWER}`);
+  if (p.idempotencyKeysMax !== undefined && p.idempotencyKeysMax !== 0) {
+    range("parameters.idempotencyKeysMax", p.idempotencyKeysMax, 100, 2 ** 40, " (or 0, for no bound)");
+    if (p.executionVersion !== 2) throw invalid("parameters.idempotencyKeysMax", "needs parameters.executionVersion 2");
+  }
   // Heartbeats are at most `statusIntervalTicks` apart, and one must be answered before the previous lease ends.
   const { leaseTicks = 0 } = p;
   if (leaseTicks !== 0)

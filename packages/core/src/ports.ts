@@ -101,6 +101,8 @@ export interface PeerClaim {
    * absent if the peer reports that it votes.
    */
   readonly mute?: "left" | "amnesia";
+  /** Set if the peer's checkpoints lag so far that the current slots are above its window, where it cannot vote. */
+  readonly isPastWindow?: true;
 }
 
 export interface EngineSilence {

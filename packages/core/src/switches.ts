@@ -22,7 +22,8 @@ export type SwitchName =
   | "idempotencyMs"
   | "compactViewChange"
   | "pageLog"
-  | "executionVersion";
+  | "executionVersion"
+  | "idempotencyKeysMax";
 
 export interface Switch {
   readonly name: SwitchName;
@@ -102,10 +103,11 @@ const TABLE: Readonly<Record<SwitchName, Omit<Switch, "name">>> = {
     since: "0.5",
     absent: 1,
     current: 2,
-    without: "a long invalid request can fork the replicas, and they notice a fork late",
+    without: "a long invalid request can fork the replicas, they notice a fork late, and a primary can starve a client",
     feature: "execution-version-2",
     dataFormat: 3,
   },
+  idempotencyKeysMax: { since: "0.5", absent: 0 },
 };
 
 export const SWITCHES: readonly Switch[] = Object.entries(TABLE).map(([name, row]) => ({

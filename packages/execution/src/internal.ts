@@ -4,3 +4,6 @@ export { listPrice, readPrice, TIMER_PRICE, valuePrice, writePrice } from "./wor
 export { MINOR_SHARE } from "./work/slot-work.ts";
 export { approvalIn } from "./executor/app-version.ts";
 export { noteWhileLoading, watchLoading, type LoadFinding } from "./guard/loading.ts";
+export { wouldReconfigure } from "./reconfiguration/approved.ts";
+export { keyHoldersIn } from "./sessions/key-counts.ts";
+export type { EpochRules } from "./reconfiguration/change.ts";

@@ -6,13 +6,13 @@
  */
 export const RESULT_BYTES_MAX: number = 256 << 10;
 /**
- * The maximum total size of one bundle's results. Operations beyond it are undone and rejected with RESULT_TOO_LARGE.
- * All replicas must use the same value.
+ * The maximum total size of one bundle's results. Operations beyond it are undone and deferred, or rejected with
+ * RESULT_TOO_LARGE if `executionVersion` is 1. All replicas must use the same value.
  */
 export const BUNDLE_RESULT_BYTES_MAX: number = 2 << 20;
 /**
- * The maximum total size of one slot's results, divided evenly among its bundles. Operations beyond a bundle's share
- * are undone and rejected with RESULT_TOO_LARGE. All replicas must use the same value.
+ * The maximum total size of one slot's results, divided evenly among its bundles. A bundle's share is
+ * enforced like `BUNDLE_RESULT_BYTES_MAX`. The bundle that has the turn may add one result. All replicas must use the same value.
  */
 export const SLOT_RESULT_BYTES_MAX: number = 16 << 20;
 /**

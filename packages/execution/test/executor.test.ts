@@ -416,7 +416,7 @@ describe("one operation", () => {
     const outcome = results(run(one(...Array.from({ length: 30 }, () => apply(null)))));
     const fitting = outcome.filter(({ status }) => status === "ok").length;
     expect(fitting).toBe(10);
-    expect(outcome.slice(fitting).every((r) => r.status === "rejected" && r.code === "RESULT_TOO_LARGE")).toBe(true);
+    expect(outcome.slice(fitting).every((r) => r.status === "not-executed" && r.code === "WORK_DEFERRED")).toBe(true);
   });
 
   test("the context holds the agreed values, and the state machine cannot modify the bundle through it", () => {

@@ -1,5 +1,6 @@
 /** Idempotency keys in the replicated state. */
-import { AppRejection, defineStateMachine, seqNum, type CommitCertificate, type Operation } from "@narses/core";
+import { AppRejection, defineStateMachine, seqNum, toHex, type CommitCertificate, type Operation } from "@narses/core";
+import { dated } from "@narses/core/internal";
 import { hasher } from "@narses/crypto";
 import { blockHash, decodeResult } from "@narses/wire";
 import fc from "fast-check";
@@ -7,9 +8,12 @@ import { expect, test, vi } from "vitest";
 import { genesisHeader } from "../../runtime/src/startup/genesis.ts";
 import { FakeState, recordingLogger } from "../../runtime/test/support/fakes.ts";
 import { createExecutor } from "../src/executor/executor.ts";
+import { keyHoldersIn } from "../src/sessions/key-counts.ts";
 import { apply, clientKey, testCluster } from "./support/cluster.ts";
 
 const KEPT_MS = 1_000;
+/** An attempt may execute for this long after its call. */
+const LIFETIME_MS = 600_000;
 const tools = testCluster();
 const clients = [clientKey("a"), clientKey("b")] as const;
 const app = defineStateMachine({
@@ -24,10 +28,10 @@ function keyed(key: number, units = 0): Operation {
   return { ...apply(units), idempotency };
 }
 
-function replica(idempotencyMs = KEPT_MS) {
+function replica(idempotencyMs = KEPT_MS, more = {}) {
   const state = new FakeState();
   const header = genesisHeader(state.root());
-  const parameters = { ...tools.cluster.parameters, idempotencyMs, workMax: 10_000 };
+  const parameters = { ...tools.cluster.parameters, idempotencyMs, workMax: 10_000, ...more };
   const head = { header, hash: blockHash(hasher, header) };
   const executor = createExecutor({ state, hasher, app, parameters, head, logger: recordingLogger() });
   const used: [number, number] = [0, 0];
@@ -93,12 +97,12 @@ test("a refusal uses up its key, and a deferral does not", () => {
   expect(codes(1, operations)).toEqual(["REPEATED", "REPEATED", "ok"]);
 });
 
-test("expired keys leave the state", () => {
-  const { state, codes } = replica();
+test.each([1, 2])("expired keys leave the state, with version %i", (executionVersion) => {
+  const { state, codes } = replica(KEPT_MS, { executionVersion });
   const put = vi.spyOn(state, "put");
   for (let round = 0; round < 40; round++)
     codes(
-      round * 2 * KEPT_MS,
+      round * (2 * KEPT_MS + (executionVersion - 1) * LIFETIME_MS),
       Array.from({ length: 50 }, (_, i) => keyed(50 * round + i)),
     );
   const written = [...new Set(put.mock.calls.map(([key]) => key))].filter((key) => key.startsWith("c/key"));
@@ -114,4 +118,49 @@ test("a cluster without the parameter rejects a key as earlier releases do, whic
     const operation = { ...keyed(1), ...apply(value) };
     expect(results(1, [[operation, operation]])).toEqual([invalid, invalid]);
   }
+});
+
+const calledAt = (ms: number, key = 1): Operation => ({
+  ...apply(0),
+  idempotency: dated(keyed(key).idempotency as Uint8Array, ms),
+});
+const others = (first: number, count: number) => Array.from({ length: count }, (_, i) => keyed(first + i));
+
+test("an attempt that is held back never executes after another one, however long it is held", () => {
+  const START_MS = 1_800_000_000_000;
+  const time = fc.constantFrom(0, 999, KEPT_MS + 1, LIFETIME_MS, LIFETIME_MS + KEPT_MS, LIFETIME_MS + 2_001, 1e9);
+  const holds = fc.property(fc.constantFrom(-5_000, 0, KEPT_MS), time, (calledMs, heldMs) => {
+    const { codes } = replica();
+    expect(codes(START_MS, [calledAt(START_MS)])).toEqual(["ok"]);
+    // Other keys remove the records that have expired.
+    codes(START_MS, others(100, 40));
+    codes(START_MS + heldMs, others(200, 40));
+    expect(codes(START_MS + heldMs, [calledAt(START_MS + calledMs)])[0]).toMatch(/^(REPEATED|WORK_DEFERRED)$/);
+  });
+  fc.assert(holds, { seed: 64, numRuns: 80 });
+});
+
+test("a call after the key's time executes, and a stale attempt leaves the key free", () => {
+  const { codes } = replica();
+  expect(codes(2 * LIFETIME_MS, [calledAt(0)])).toEqual(["WORK_DEFERRED"]);
+  for (const time of [2 * LIFETIME_MS, 2 * LIFETIME_MS + 2 * KEPT_MS])
+    expect(codes(time, [calledAt(time), calledAt(time)])).toEqual(["ok", "REPEATED"]);
+});
+
+test("a dated attempt repeats one from before the dates", () => {
+  expect(replica().codes(1, [keyed(1), calledAt(1), keyed(1, 5)])).toEqual(["ok", "REPEATED", "CONFLICT"]);
+});
+
+test("a signer at its bound can repeat its keys, holds up nobody else, and gets room when they expire", () => {
+  const { state, codes } = replica(KEPT_MS, { idempotencyKeysMax: 100 });
+  const counts = () => keyHoldersIn(state).map(({ publicKey, keys }) => [publicKey, keys]);
+  const [a, b] = clients.map(({ publicKey }) => toHex(publicKey));
+  expect(codes(1, others(0, 101)).slice(99)).toEqual(["ok", "KEYS_FULL"]);
+  expect([codes(1, [keyed(0)]), codes(1, [keyed(0)], 1)].flat()).toEqual(["REPEATED", "ok"]);
+  expect(counts()).toEqual([
+    [a, 100],
+    [b, 1],
+  ]);
+  expect(codes(2 * LIFETIME_MS, [keyed(100)])).toEqual(["ok"]);
+  expect(counts()[0]).toEqual([a, 100 - 64 + 1]);
 });

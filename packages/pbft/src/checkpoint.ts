@@ -10,8 +10,9 @@ const perSenderMax = (r: Replica): number =>
 
 /** Issues this replica's CHECKPOINT once the state as of `seq` is durable. */
 export function onCheckpointed(r: Replica, seq: SeqNum, root: Digest): void {
-  if (seq <= r.stable.seq || seq < r.stableKnown.seq) return; // A certified checkpoint has overtaken this one.
+  if (seq <= r.stable.seq) return;
   if (r.transfer !== undefined) return; // This checkpoint belongs to a state that is being replaced.
+  if (seq < r.stableKnown.seq) return adoptPassed(r, seq, root);
   r.ownRoots.set(seq, root);
   // The state may have been repaired since an earlier CHECKPOINT for this slot. That message can be neither withdrawn
   // nor contradicted.
@@ -70,6 +71,8 @@ export function onStableProof(r: Replica, from: ReplicaId, stable: StableCheckpo
 }
 
 function onStable(r: Replica, stable: StableCheckpoint): void {
+  // The oldest are kept, because this replica reaches them first.
+  if (r.stableKnown.seq > r.stable.seq && r.stablePassed.length < perSenderMax(r)) r.stablePassed.push(r.stableKnown);
   r.stableKnown = stable;
   for (const held of r.checkpoints.values()) for (const seq of held.keys()) if (seq <= stable.seq) held.delete(seq);
   if (r.transfer === undefined) adoptKnown(r);
@@ -85,10 +88,22 @@ function adoptKnown(r: Replica): void {
   const { stableKnown } = r;
   if (stableKnown.seq <= r.stable.seq) return;
   const own = r.ownRoots.get(stableKnown.seq);
-  if (own !== undefined && own !== stableKnown.root) return onDiverged(r, own);
+  if (own !== undefined && own !== stableKnown.root) return onDiverged(r, stableKnown, own);
   if (own === undefined && !isPassed(r, stableKnown.seq)) return;
   r.replayAllowance = 0;
   moveTo(r, stableKnown);
+}
+
+/**
+ * Moves the low watermark to a checkpoint that a later certificate has overtaken. A replica with a slow disk may finish
+ * each of its checkpoints that late, and its window would otherwise never move.
+ */
+function adoptPassed(r: Replica, seq: SeqNum, own: Digest): void {
+  const certified = r.stablePassed.find((stable) => stable.seq === seq);
+  r.stablePassed = r.stablePassed.filter((stable) => stable.seq > seq);
+  if (certified === undefined) return;
+  if (certified.root === own) moveTo(r, certified);
+  else onDiverged(r, certified, own);
 }
 
 /**
@@ -106,6 +121,7 @@ function isPassed(r: Replica, seq: SeqNum): boolean {
  */
 export function moveTo(r: Replica, stable: StableCheckpoint): void {
   r.stable = stable;
+  r.stablePassed = r.stablePassed.filter(({ seq }) => seq > stable.seq);
   emit(r, { type: "persist", record: { type: "stable", stable: r.stable }, lazy: false });
   emit(r, { type: "truncate", seq: r.stable.seq });
   for (const seq of r.slots.keys()) if (seq <= r.stable.seq) r.slots.delete(seq);
@@ -149,8 +165,7 @@ export function considerTransfer(r: Replica): void {
  * Handles a local checkpoint whose root differs from the certified one. Everything executed on top of it is worthless,
  * so the certified state is fetched.
  */
-function onDiverged(r: Replica, own: Digest): void {
-  const { seq, root } = r.stableKnown;
+function onDiverged(r: Replica, { seq, root }: StableCheckpoint, own: Digest): void {
   r.diverged = true;
   emit(r, { type: "diverged", seq, own, stable: root });
   fetchState(r, r.stableKnown);

@@ -1,6 +1,7 @@
 /** Describes the engine's state for `status` and `why`, both as data and as plain sentences. */
 import type { Digest, EngineStatus, PeerClaim, ReplicaId, SlotStatus, VoteStatus } from "@narses/core";
 import { primaryOf, replicaId, view as toView } from "@narses/core";
+import { claimsInLine } from "./claims.ts";
 import { complainers, viewRequestOf } from "./complaint.ts";
 import { describeSilence } from "./memory.ts";
 import { statusRoundMs } from "./pace.ts";
@@ -30,7 +31,7 @@ export function describe(r: Replica): EngineStatus {
     executedSeq: r.executed,
     highWatermark: highWatermark(r),
     ...(roundMs !== undefined && { statusRoundMs: roundMs }),
-    pendingBundles: r.waiting.size,
+    pendingBundles: r.waiting.size + claimsInLine(r),
     openSlots: open.filter((slot) =>
       [slot.proposal, slot.committed, slot.announced].some((known) => known !== undefined),
     ).length,
@@ -77,7 +78,11 @@ function waitingFor(r: Replica, slots: readonly (SlotStatus & { readonly phase: 
         `has ${have.length} of ${needed} complaints (from ${have.join(", ")})`,
     );
   }
-  if (r.transfer === undefined && r.stableKnown.seq > r.stable.seq)
+  if (r.transfer === undefined && r.executed > highWatermark(r))
+    sentences.push(
+      `its own checkpoint after ${r.stable.seq}: until then it cannot vote above slot ${highWatermark(r)}`,
+    );
+  else if (r.transfer === undefined && r.stableKnown.seq > r.stable.seq)
     sentences.push(`decided slots up to the stable checkpoint ${r.stableKnown.seq} from peers: executed ${r.executed}`);
   if (lacksBase(r))
     sentences.push(`decided slots up to ${r.base} from primary ${primary(r)}, whose new-view begins there`);
@@ -145,9 +150,10 @@ function complaints(r: Replica): VoteStatus {
   return { have, missing: everyone(r).filter((id) => !have.includes(id)), needed: weak(r) };
 }
 
-function whyNotVoting(r: Replica, peer: Peer): Pick<PeerClaim, "mute"> {
+function whyNotVoting(r: Replica, peer: Peer): Pick<PeerClaim, "mute" | "isPastWindow"> {
   const kind = viewRequestOf(r, peer)?.kind;
-  return kind === "left" || kind === "amnesia" ? { mute: kind } : {};
+  if (kind === "left" || kind === "amnesia") return { mute: kind };
+  return peer.claimedExecuted > peer.claimedStable + r.config.parameters.logWindow ? { isPastWindow: true } : {};
 }
 
 function viewChangeVotes(r: Replica): VoteStatus {

@@ -13,17 +13,25 @@ const LIGHT_SHARE = 1 / 8;
 export const fitsOne = ({ queue, config: { parameters: p } }: Replica): boolean =>
   queue.operations <= p.batchOperationsMax && queue.bytes <= p.batchBytesMax;
 
+const withoutClaims = (bundles: readonly Bundle[]): readonly Bundle[] =>
+  bundles.filter(({ claimsTurn }) => claimsTurn !== true);
+
 /**
  * When not all bundles fit, the oldest comes first, so that nobody starves. The lightest clients follow. Then the
- * clients take turns in the order of their oldest bundles, so a busy client cannot crowd out the others.
+ * clients take turns in the order of their oldest bundles, so a busy client cannot crowd out the others. The oldest claim
+ * of a turn joins them, and takes nobody's place in that order.
  */
 export function pick(r: Replica): readonly Bundle[] {
-  const queue = [...r.queue.bundles.values()].map(({ bundle }) => bundle);
+  const all = [...r.queue.bundles.values()].map(({ bundle }) => bundle);
+  const claim = all.find(({ claimsTurn }) => claimsTurn);
+  const queue = claim === undefined ? all : withoutClaims(all);
+  const eligible = claim === undefined ? all : all.filter((bundle) => bundle.claimsTurn !== true || bundle === claim);
   const goal = batchGoal(r);
-  if (fitsOne(r) && isBelow(amountOf(r, queue), goal)) return queue;
+  if (fitsOne(r) && isBelow(amountOf(r, eligible), goal)) return eligible;
   const { batchBytesMax, batchOperationsMax } = r.config.parameters;
   const turns = inTurns(queue);
-  const leading = [...queue.slice(0, 1), ...lightest(r, turns[0]?.slice(1) ?? [], goal)];
+  const oldest = eligible.filter((bundle) => bundle === claim || bundle === queue[0]);
+  const leading = [...oldest, ...lightest(r, turns[0]?.slice(1) ?? [], goal)];
   const picked: Bundle[] = [];
   const amount = { operations: 0, bytes: 0 };
   let bytes = 0;
@@ -43,9 +51,10 @@ export function pick(r: Replica): readonly Bundle[] {
  * That holds if the batch lacks the client, and either took the whole queue or gave another client a second turn.
  */
 export function skipsClient(r: Replica, bundles: readonly Bundle[], client: ClientId): boolean {
-  const clients = new Set(bundles.map((bundle) => bundle.client));
-  if (clients.has(client)) return false;
-  return clients.size < bundles.length || (hasRoom(r, bundles) && isBelow(amountOf(r, bundles), LEAST_GOAL));
+  if (bundles.some((bundle) => bundle.client === client)) return false;
+  const ordinary = withoutClaims(bundles);
+  const clients = new Set(ordinary.map((bundle) => bundle.client));
+  return clients.size < ordinary.length || (hasRoom(r, bundles) && isBelow(amountOf(r, bundles), LEAST_GOAL));
 }
 
 /** Returns the smallest of the bundles, as many as fill `LIGHT_SHARE` of a batch. */

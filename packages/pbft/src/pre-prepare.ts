@@ -1,7 +1,7 @@
 /** Accepts the primary's PRE-PREPARE for a slot and answers it with a PREPARE (PBFT §4.2). */
 import type { Batch, CommitCertificate, CompactPrePrepare, PrePrepare, ReplicaId, SeqNum, Signed } from "@narses/core";
-import { assert, NULL_DIGEST, primaryOf, view } from "@narses/core";
-import { isDueAt } from "./due.ts";
+import { assert, NULL_DIGEST, primaryOf, seqNum, view } from "@narses/core";
+import { checkBatch, isBeyondDepth } from "./batch-limits.ts";
 import type { Slot } from "./records.ts";
 import { dequeueProposed } from "./request.ts";
 import { addPayload, hasPayload, slotAt, slotsAscending, touch } from "./slots.ts";
@@ -212,30 +212,6 @@ function onSecondProposal(r: Replica, from: ReplicaId, signed: Signed<PrePrepare
 }
 
 /**
- * Returns what is wrong with a batch, if anything. The verdict depends only on what all correct replicas share: the
- * size limits, and whether the application had work due after the previous slot. A replica skips the second check
- * unless the previous slot is the last one it executed.
- */
-function checkBatch(r: Replica, batch: Batch, seq: SeqNum): string | undefined {
-  const p = r.config.parameters;
-  if (batch.epoch !== r.config.epoch) return `batch of epoch ${batch.epoch}`;
-  let operations = 0;
-  for (const bundle of batch.bundles) operations += bundle.operationCount;
-  if (operations === 0 && p.heartbeatTicks === 0 && r.executed === seq - 1 && !isDueAt(r, batch.timestampMs))
-    return "the batch is empty, although nothing is due and heartbeats are off";
-  if (operations > p.batchOperationsMax) return `${operations} operations, at most ${p.batchOperationsMax}`;
-  if (batch.bytes.length > p.batchBytesMax + BATCH_OVERHEAD_BYTES)
-    return `${batch.bytes.length} bytes, at most ${p.batchBytesMax}`;
-  return undefined;
-}
-
-/**
- * The allowance for a batch's header and offset table, which do not count against `batchBytesMax`. The table takes 4
- * bytes for each of at most 65,536 bundles.
- */
-const BATCH_OVERHEAD_BYTES = 1 << 19;
-
-/**
  * Accepts the proposal as this replica's only one for (view, seq). It is made durable before the PREPARE is sent.
  * `batch` is undefined for a null batch, or for a proposal from a NEW-VIEW whose payload is still to be fetched.
  */
@@ -249,7 +225,7 @@ export function accept(r: Replica, slot: Slot, signed: Signed<PrePrepare>, batch
   slot.early = undefined;
   slot.proposal = { view: body.view, digest: body.digest, signed, sinceTick: r.tick, prepareCast: false };
   if (batch !== undefined) addPayload(slot, batch);
-  if (hasPayload(slot, body.digest)) castPrepare(r, slot);
+  if (hasPayload(slot, body.digest) && !isBeyondDepth(r, slot.seq)) castPrepare(r, slot);
   touch(r, slot);
 }
 
@@ -257,10 +233,22 @@ export function accept(r: Replica, slot: Slot, signed: Signed<PrePrepare>, batch
 export function onPayload(r: Replica, slot: Slot, batch: Batch): void {
   addPayload(slot, batch);
   if (slot.proposal?.digest === batch.digest && slot.proposal.view === r.view && r.active) {
-    castPrepare(r, slot);
+    if (!isBeyondDepth(r, slot.seq)) castPrepare(r, slot);
     dequeueProposed(r, slot);
   }
   touch(r, slot);
+}
+
+/** Casts the PREPAREs that were waiting for this replica's execution. */
+export function prepareWithinDepth(r: Replica): void {
+  const lastSeq = r.active ? r.executed + r.config.parameters.pipelineDepth : 0;
+  for (let seq = seqNum(r.executed + 1); seq <= lastSeq; seq = seqNum(seq + 1)) {
+    const slot = r.slots.get(seq);
+    if (slot?.proposal?.view !== r.view || slot.proposal.prepareCast || !hasPayload(slot, slot.proposal.digest))
+      continue;
+    castPrepare(r, slot);
+    touch(r, slot);
+  }
 }
 
 function castPrepare(r: Replica, slot: Slot): void {

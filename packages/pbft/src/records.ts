@@ -110,6 +110,17 @@ export interface Waiting {
   relayedTick: number | undefined;
 }
 
+/** The claims of a turn that are not in `waiting` yet (see claims.ts). */
+export interface Claims {
+  /** Approved reconfigurations, and the claims that a view change has returned. They go before the `line`. */
+  readonly urgent: Map<Digest, Bundle>;
+  readonly line: Map<Digest, Bundle>;
+  /** The last claim that has left the line on behalf of each replica, including this one. */
+  readonly served: Map<ReplicaId, Digest>;
+  /** At the primary, the last claim that each backup has relayed. */
+  readonly relayed: Map<ReplicaId, Digest>;
+}
+
 /** The bundles that a primary can propose. Invariant: `operations` and `bytes` are the sums over `bundles`. */
 export interface Queue {
   readonly bundles: Map<Digest, Waiting>;
@@ -193,6 +204,10 @@ export type Grounds = Pick<NewView, "viewChanges" | "certificates">;
 
 /** What a backup remembers of the primary of the current view. */
 export interface Watch {
+  /** The claim that this backup has relayed, and the proposals that have passed it although it was overdue. */
+  claim: { readonly digest: Digest; readonly dueMs: number; passed: number; isProposed: boolean } | undefined;
+  /** A slot that was proposed more than a pipeline ahead of the decisions here, and when that was first seen. */
+  overrun: { readonly seq: SeqNum; readonly sinceMs: number } | undefined;
   /** The tick at which this replica entered the view. */
   enteredTick: number;
   /** The tick at which this replica last executed a slot decided in this view, or else entered the view. */

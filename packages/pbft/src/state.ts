@@ -22,6 +22,7 @@ import type {
 } from "@narses/core";
 import { primaryOf, rejection, seqNum, view } from "@narses/core";
 import type {
+  Claims,
   Due,
   Grounds,
   Leaving,
@@ -82,6 +83,8 @@ export interface Replica extends Synchroniser {
   stable: StableCheckpoint;
   /** The highest certified checkpoint known. It is above `stable` while this replica is behind. */
   stableKnown: StableCheckpoint;
+  /** Certified checkpoints between those two, in ascending order. A slow replica reaches them before `stableKnown`. */
+  stablePassed: StableCheckpoint[];
   /** The last slot of this epoch (see epoch.ts). It is undefined until the replicated state names it. */
   lastSlot: SeqNum | undefined;
   /** Slots above h, up to twice the window. */
@@ -118,6 +121,7 @@ export interface Replica extends Synchroniser {
   readonly waiting: Map<Digest, Waiting>;
   /** The bundles in `waiting` that this replica has not proposed in the current view, in the same order. */
   readonly queue: Queue;
+  readonly claims: Claims;
   /** The number of bundles that have arrived so far. */
   arrivals: number;
   /** The application's next deadline, or undefined if it has none. */

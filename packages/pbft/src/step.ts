@@ -21,6 +21,7 @@ import type {
 import { assert, assertNever, view } from "@narses/core";
 import type { Reporting } from "@narses/core/internal";
 import { onCheckpoint, onCheckpointed, onStableProof } from "./checkpoint.ts";
+import { isClaim, onClaim, serveClaims } from "./claims.ts";
 import { spreadVotes } from "./collector.ts";
 import { describe } from "./describe.ts";
 import { onDue } from "./due.ts";
@@ -31,7 +32,7 @@ import { checkInvariants } from "./invariants.ts";
 import { onBatch, onDecision } from "./learn.ts";
 import { considerResuming, onRecall, onRecalled } from "./memory.ts";
 import { installMissing, onNewView, settleView } from "./new-view.ts";
-import { onCompactPrePrepare, onOwnPrePrepare, onPrePrepare, takeEarly } from "./pre-prepare.ts";
+import { onCompactPrePrepare, onOwnPrePrepare, onPrePrepare, prepareWithinDepth, takeEarly } from "./pre-prepare.ts";
 import { readMark } from "./read-mark.ts";
 import { freshReplica, onStart } from "./recover.ts";
 import { onRelay } from "./relayed.ts";
@@ -83,10 +84,12 @@ export function step(r: Replica, input: Input | HandOver): readonly Effect[] {
     takeEarly(r);
     installMissing(r);
   }
+  if (input.type === "executed" || input.type === "transferred") prepareWithinDepth(r);
   checkTouchedSlots(r);
   decideReady(r);
   executeReady(r);
   considerResuming(r); // This runs after the votes, because ending a silence depends on the certificates held.
+  serveClaims(r);
   proposeReady(r);
   settleView(r);
   if (input.type === "tick") onTickEnd(r);
@@ -101,7 +104,7 @@ function dispatch(r: Replica, input: Input | HandOver): void {
     case "tick":
       return onTick(r, input);
     case "request":
-      return onRequest(r, input.bundle);
+      return isClaim(input.bundle) ? onClaim(r, input.bundle, input) : onRequest(r, input.bundle);
     case "message":
       return onMessage(r, input.from, input.message);
     case "own":
@@ -155,7 +158,7 @@ function onMessage(r: Replica, from: ReplicaId, message: PeerMessage): void {
     case "status":
       return onStatus(r, from, message.status);
     case "forward":
-      return onRequest(r, message.bundle);
+      return isClaim(message.bundle) ? onClaim(r, message.bundle, { from }) : onRequest(r, message.bundle);
     case "fetch-batch":
       return onFetchBatch(r, from, message.digest);
     case "fetch-bundles":

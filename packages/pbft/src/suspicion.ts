@@ -20,6 +20,11 @@
  * - proposes nothing while the application has work due (due.ts): T after the work is due on every clock.
  * - sends no heartbeat, if heartbeats are on: after `heartbeatTicks` + T.
  * - sends more than two empty batches per heartbeat interval, if heartbeats are on: after 8 too many.
+ * - gives no turn to a deferred request (claims.ts): after T and n + 2·`pipelineDepth` proposals.
+ * - proposes more than `pipelineDepth` slots ahead (batch-limits.ts): after T.
+ *
+ * A replica counts at most three ticks while it executes a block, so expensive blocks stretch the timeouts. That spares
+ * a correct primary under overload. Only the last two rules go by the clock.
  *
  * These rules miss a primary that is slow within these allowances, one whose commits f silent backups help to slow
  * down, and one that keeps the cluster under load with its own requests. Only rotation, if it is on, ends such a view,
@@ -27,6 +32,8 @@
  */
 import type { Batch, Bundle, Digest, SeqNum } from "@narses/core";
 import { seqNum } from "@narses/core";
+import { overruns } from "./batch-limits.ts";
+import { noteClaims, passesClaim } from "./claims.ts";
 import { isLinear, withholding } from "./collector.ts";
 import { isDueAt } from "./due.ts";
 import { skipsClient } from "./pick.ts";
@@ -62,6 +69,8 @@ export const freshWatch = (at: {
   readonly settled: SeqNum;
   readonly lenience: number;
 }): Watch => ({
+  claim: undefined,
+  overrun: undefined,
   enteredTick: at.tick,
   progressTick: at.tick,
   spareTick: at.tick,
@@ -89,7 +98,8 @@ export const freshWatch = (at: {
  */
 export function suspicion(r: Replica): Suspicion | undefined {
   if (isPrimary(r) || r.transfer !== undefined) return undefined;
-  return overdue(r) ?? unreachable(r) ?? late(r) ?? silent(r) ?? gap(r) ?? slow(r) ?? withholding(r) ?? sluggish(r);
+  const stalled = overdue(r) ?? unreachable(r) ?? late(r) ?? silent(r) ?? gap(r);
+  return stalled ?? slow(r) ?? withholding(r) ?? sluggish(r) ?? passesClaim(r) ?? overruns(r);
 }
 
 /** Adjusts the backoff and the lenience when this replica leaves a view because of `why`. */
@@ -320,6 +330,7 @@ const isFull = (r: Replica): boolean => r.watch.proposedSeq - r.executed >= r.co
 export function noteProposal(r: Replica, seq: SeqNum, { bundles, timestampMs }: Batch, gatheringTicks: number): void {
   const { watch } = r;
   const announced = r.slots.get(seq)?.announced;
+  noteClaims(r, bundles);
   noteServed(r, bundles, announced?.signed.body.view === r.view ? announced.sinceTick : r.tick);
   if (isLoaded(r)) watch.fullTick = r.tick;
   // A bundle's delay counts from when this replica relayed it, since the primary may not have known of it before.

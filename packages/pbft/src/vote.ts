@@ -68,7 +68,9 @@ export function checkTouchedSlots(r: Replica): void {
 function checkPrepared(r: Replica, slot: Slot): void {
   const proposal = slot.proposal;
   if (!r.active || proposal === undefined || proposal.view !== r.view || proposal.signed === undefined) return;
-  if (slot.prepared?.prePrepare.body.view === r.view || !hasPayload(slot, proposal.digest)) return;
+  // Only the record of the PREPARE makes the payload durable.
+  if (slot.prepared?.prePrepare.body.view === r.view || !proposal.prepareCast) return;
+  if (!hasPayload(slot, proposal.digest)) return;
   const prepares =
     relayedPrepares(slot, proposal) ??
     matchingVotes(slot.prepares, proposal.view, proposal.digest).slice(0, strong(r) - 1);

@@ -48,7 +48,7 @@ describe("a replica does vote above the last slot when", () => {
     [
       "only the state records the last slot, and the state is lost",
       { ...BACKUP, mistakes: [LOG_LACKS_LAST_SLOT] },
-      "checkpoint 2, has fetched a state, loses its state, proposal 3",
+      "checkpoint 2, has fetched a state, loses its state, proposal 3, has fetched a state",
     ],
     [
       "the epoch ends less than a window after the slot that decides it",

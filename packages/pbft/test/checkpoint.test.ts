@@ -164,7 +164,7 @@ describe("when the window moves", () => {
       ),
     });
     b.from(1, prePrepare(1, 5, batchOf("new")));
-    for (const n of [1, 2]) decideSlot(b, 2, 1, n, batchOf(`s${n}`));
+    for (const n of [1, 2, 3]) decideSlot(b, 2, 1, n, batchOf(`s${n}`));
     for (const id of [0, 1, 3]) from(b, id, 2);
     expect(b.checkpointed(2)).toContainEqual(castVote("prepare", 1, 5, batchOf("new").digest));
   });

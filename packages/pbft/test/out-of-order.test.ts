@@ -86,6 +86,7 @@ describe("proposals", () => {
     const b = backup();
     b.from(0, prePrepare(0, 7, A));
     expect(only("vote", stabilise(b, 2))).toEqual([]);
+    executeTo(b, 5);
     expect(only("vote", stabilise(b, 4))).toEqual([castVote("prepare", 0, 7, A.digest)]);
   });
 

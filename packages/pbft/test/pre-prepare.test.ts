@@ -40,9 +40,9 @@ describe("accepting", () => {
     ]);
   });
 
-  test("proposals within the window are accepted in any order", () => {
+  test("proposals within the pipeline are accepted in any order", () => {
     const b = bench(configOf(1));
-    expect(types(b.from(0, prePrepare(0, 4, a)))).toEqual(["persist", "vote"]);
+    expect(types(b.from(0, prePrepare(0, 2, a)))).toEqual(["persist", "vote"]);
     expect(types(b.from(0, prePrepare(0, 1, batchOf("b"))))).toEqual(["persist", "vote"]);
   });
 
@@ -65,7 +65,7 @@ describe("accepting", () => {
   test("a proposal above the high watermark is kept, and accepted when the window moves", () => {
     const b = bench(configOf(1));
     expect(b.from(0, prePrepare(0, 5, a))).toEqual([]);
-    for (let n = 1; n <= 2; n++) decideSlot(b, 1, 0, n, batchOf(`s${n}`));
+    for (let n = 1; n <= 3; n++) decideSlot(b, 1, 0, n, batchOf(`s${n}`));
     b.from(0, { type: "stable", stable: stableOf(2, [0, 2, 3]) });
     expect(acts(b.checkpointed(2))).toEqual([
       ...ownCheckpoint(2),

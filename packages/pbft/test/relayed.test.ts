@@ -77,7 +77,7 @@ describe("a relayed certificate", () => {
 
 describe("a backup that has prepared slots without the primary's certificates", () => {
   test("expects at most 16 of them", () => {
-    const b = backup({ ...WIDE_WINDOW, linear: true });
+    const b = backup({ ...WIDE_WINDOW, pipelineDepth: 17, linear: true });
     b.tickAlone();
     for (const seq of upTo(17)) prepareSlot(b, 3, 0, seq, A);
     expect(upTo(17).filter((seq) => b.engine.screen(prepared(seq)) === undefined)).toEqual(upTo(16));

@@ -60,6 +60,8 @@ export const CLIENT_KEYS_CACHED_MAX = 4_096;
 export const PENDING_BUNDLES_PER_CLIENT_MAX = 64;
 /** Bytes of one client's pending bundles. Further bundles are refused with OVERLOADED. */
 export const PENDING_BYTES_PER_CLIENT_MAX: number = 16 << 20;
+/** Pending claims of a turn from one client. Further claims are refused with OVERLOADED. */
+export const PENDING_CLAIMS_PER_CLIENT_MAX = 8;
 /** Bytes of all pending bundles. Further bundles are refused with OVERLOADED. */
 export const PENDING_BYTES_MAX: number = 256 << 20;
 /**

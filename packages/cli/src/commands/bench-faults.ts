@@ -64,12 +64,13 @@ function memoryOf({ n }: FaultPoint, { clients, inFlight, payloadBytes, delay, b
 
 async function measure(signal: AbortSignal, point: FaultPoint, flags: Flags): Promise<FaultRow> {
   const { clients, inFlight, payloadBytes } = flags;
+  const fault = point.fault === "none" ? undefined : FAULTS[point.fault];
   const experiment = {
     ...point,
-    fault: point.fault === "none" ? undefined : FAULTS[point.fault],
+    fault,
     distances: flags.delay,
     mbit: flags.bandwidth,
-    load: [{ clients, inFlight, payloadBytes }] as const,
+    load: [{ clients, inFlight, payloadBytes, job: fault?.job }] as const,
     warmUpSeconds: WARM_UP_SECONDS,
     seconds: flags.seconds,
     measuredSeconds: measuredSecondsOf(flags),

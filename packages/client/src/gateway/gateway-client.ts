@@ -13,11 +13,12 @@ import {
   type Operation,
   type SigningKey,
 } from "@narses/core";
-import { KEY_CONFLICT, KEY_REPEATED } from "@narses/core/internal";
+import { KEY_CONFLICT, KEY_REPEATED, KEYS_FULL } from "@narses/core/internal";
 import { clusterIdOf, parseClusterFile } from "@narses/membership/internal";
 import { Epochs } from "../epochs/epochs.ts";
 import { cursorText, inHistory, type EventCursor } from "../events/cursor.ts";
 import { checkHistory, historyOf } from "../events/position.ts";
+import { expiryOf, mustClaim, withDate, withDeferrals } from "../submit/attempts.ts";
 import { encodeApply, FirstResults } from "../submit/idempotency.ts";
 import { withSignature } from "../support/signing.ts";
 import { randomPart } from "../sessions/session-choice.ts";
@@ -42,9 +43,16 @@ const SESSION_IDLE_MS = 60_000;
 /** A correct gateway can answer in an epoch that has just ended. The client then asks again, at most this often. */
 const LATE_ANSWERS_MAX = 2;
 /** An operation that was not executed for one of these reasons has used up its request id. */
-const FINAL_CODES: readonly string[] = ["STATE_FULL", KEY_REPEATED, KEY_CONFLICT];
+const FINAL_CODES: readonly string[] = ["STATE_FULL", KEY_REPEATED, KEY_CONFLICT, KEYS_FULL];
 
 type Options = GatewayClientOptions<unknown, unknown, unknown, unknown, AppTypes>;
+
+/** One call of `submit` or `query`, which may need several bundles. */
+interface Call {
+  readonly operation: Operation;
+  readonly startedMs: number;
+  deferrals: number;
+}
 
 const toBase64 = (bytes: Uint8Array): string => btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(""));
 const fromBase64 = (text: string): Uint8Array => Uint8Array.from(atob(text), (character) => character.charCodeAt(0));
@@ -76,6 +84,8 @@ class HttpClient implements GatewayClient {
   #session: { readonly number: number; nextRid: number; usedMs: number } | undefined;
   /** Operations are sent one at a time, so each acknowledges the one before it. */
   #turn: Promise<unknown> = Promise.resolve();
+  /** How far the client's clock was behind the time of the last block that answered. */
+  #clockLagMs = 0;
 
   constructor(options: Options, epochs: Epochs) {
     this.#options = options;
@@ -155,19 +165,20 @@ class HttpClient implements GatewayClient {
 
   #inTurn(operation: Operation, { signal: given, timeoutMs = TIMEOUT_MS_DEFAULT }: SubmitOptions): Promise<Submitted> {
     const signal = this.#signal(given, timeoutMs);
+    const call = { operation, startedMs: systemTimers.now(), deferrals: 0 };
     const own = this.#turn
-      .then(() => this.#send(operation, signal))
+      .then(() => this.#send(call, signal))
       .catch((error: unknown) => this.#firstResults.instead(error, operation, signal));
     this.#turn = own.catch(() => undefined);
     return own.catch((error: unknown) => {
       if (error instanceof NarsesError && ["IN_DOUBT", "NOT_EXECUTED"].includes(error.code)) this.#session = undefined;
       if ((error as Error | undefined)?.name !== "TimeoutError" || given?.aborted === true) throw error;
       const message = `the gateway gave no receipt within ${timeoutMs} ms; the operation may still execute`;
-      throw new NarsesError("TIMEOUT", message, { timeoutMs });
+      throw withDeferrals(new NarsesError("TIMEOUT", message, { timeoutMs }), call.deferrals);
     });
   }
 
-  async #sign(operation: Operation, signal: AbortSignal): Promise<Bundle> {
+  async #sign({ operation, startedMs, deferrals }: Call, signal: AbortSignal): Promise<Bundle> {
     const nowMs = systemTimers.now();
     if (this.#session === undefined || nowMs - this.#session.usedMs > SESSION_IDLE_MS) {
       // A false head can only keep the session from opening, which `#settle` reports as IN_DOUBT.
@@ -177,18 +188,20 @@ class HttpClient implements GatewayClient {
     this.#session.usedMs = nowMs;
     const rid = this.#session.nextRid++;
     const parts = { session: this.#session.number, ridFirst: requestId(rid), ackLow: rid - 1 };
-    const make = (key: SigningKey): Bundle =>
-      this.epochs.current.codec.makeBundle({ ...parts, key, operations: [operation] });
+    const { cluster, codec } = this.epochs.current;
+    const operations = [withDate(cluster, operation, startedMs + this.#clockLagMs)];
+    const claimsTurn = mustClaim(cluster, deferrals);
+    const make = (key: SigningKey): Bundle => codec.makeBundle({ ...parts, key, claimsTurn, operations });
     return withSignature(this.#options.key, make, { signal });
   }
 
-  async #send(operation: Operation, signal: AbortSignal): Promise<Submitted> {
+  async #send(call: Call, signal: AbortSignal): Promise<Submitted> {
     let bundle: Bundle | undefined;
     let lateAnswers = 0;
     for (;;) {
       signal.throwIfAborted();
       try {
-        bundle ??= await this.#sign(operation, signal);
+        bundle ??= await this.#sign(call, signal);
         const response = await request(this.#options, "/forward", { body: { bundle: toBase64(bundle.bytes) }, signal });
         const { outcomes } = (await response.json()) as {
           outcomes: { code?: string; message?: string; receipt?: string }[];
@@ -197,12 +210,17 @@ class HttpClient implements GatewayClient {
         if (receipt !== undefined) {
           const submitted = await this.#settle(bundle, fromBase64(receipt), signal);
           if (submitted !== undefined) return submitted;
+          const expired = expiryOf(this.epochs.current.cluster, call.operation, systemTimers.now() - call.startedMs);
+          if (expired !== undefined) throw expired;
+          call.deferrals++;
           bundle = undefined;
           continue;
         }
         // Without a receipt, nothing proves that the operation did not execute.
-        if (code !== "TIMEOUT")
-          throw new NarsesError("IN_DOUBT", `the gateway has no receipt, and reports ${code}: ${message}`);
+        if (code !== "TIMEOUT") {
+          const problem = `the gateway has no receipt, and reports ${code}: ${message}`;
+          throw new NarsesError("IN_DOUBT", `${problem}; it holds the signed operation, which may yet execute`);
+        }
       } catch (error) {
         const isLate = error instanceof NarsesError && error.data["check"] === "epoch";
         if (isLate ? ++lateAnswers > LATE_ANSWERS_MAX : !isTransient(error)) throw error;
@@ -216,6 +234,7 @@ class HttpClient implements GatewayClient {
     if (this.epochs.isAhead(bytes)) await this.#fetchLinks(signal);
     const { receipt, facts } = acceptReceipt(this.epochs, bytes, { bundle: bundle.bytes });
     const { seq, block, result } = facts;
+    this.#clockLagMs = Math.max(0, receipt.header.timestampMs - systemTimers.now());
     if (result.status === "not-executed" && result.code === WORK_DEFERRED) return undefined;
     // The gateway holds the signed bundle. Unless this block used up its request id, another block may execute it.
     if (result.status === "not-executed" && !FINAL_CODES.includes(result.code)) {

@@ -15,6 +15,7 @@ import {
   type SeqNum,
   type SigningKey,
 } from "@narses/core";
+import { expiryOf, mustClaim, withDate, withDeferrals } from "../submit/attempts.ts";
 import { BUNDLE_OVERHEAD_BYTES, fitsOneBundle, loweredLimitsText, operationBytes } from "../submit/bundle-size.ts";
 import { BundleTiming } from "../submit/bundle-timing.ts";
 import { DeferredOperations } from "../submit/deferred.ts";
@@ -109,7 +110,7 @@ export class Session {
       links,
       options,
       onForged,
-      onDeferred: ({ ridFirst }, submissions) => this.#deferred.add(ridFirst, submissions),
+      onDeferred: ({ ridFirst }, submissions) => this.#defer(ridFirst, submissions),
       onCompleted: ({ session: of, ridFirst, operationCount }, evicted) => {
         this.#lastUseMs = options.timers.now();
         if (of === this.#session) {
@@ -138,7 +139,7 @@ export class Session {
       timers,
       timeoutMs,
       signal,
-      timeoutError: (submission) => this.#timeoutError(submission, timeoutMs),
+      timeoutError: (submission) => withDeferrals(this.#timeoutError(submission, timeoutMs), submission.deferrals),
       onGivenUp: (given, submission) => {
         this.#outbox.forget(given, submission);
         if (this.#signing?.every(({ settled }) => settled) === true) this.#signerWait.abort();
@@ -229,6 +230,16 @@ export class Session {
     };
   }
 
+  #defer(ridFirst: number, submissions: readonly Submission[]): void {
+    const nowMs = this.#options.timers.now();
+    for (const submission of submissions) {
+      submission.deferrals++;
+      const expired = expiryOf(this.#membership.cluster, submission.operation, nowMs - submission.startedMs);
+      if (expired !== undefined) submission.reject(expired);
+    }
+    this.#deferred.add(ridFirst, submissions);
+  }
+
   #carrierOf(bundleDigest: Digest): Dispatcher | Forwarding {
     return this.#forwarding.knows(bundleDigest) ? this.#forwarding : this.#dispatcher;
   }
@@ -310,6 +321,8 @@ export class Session {
     const { parameters } = this.#membership.cluster;
     const { bundlesInFlight, outstanding } = this.#options.limits;
     while (this.#dispatcher.size < bundlesInFlight && this.#signing === undefined) {
+      // A later FIFO bundle would pass the claim in its line, and be refused again and again.
+      if (this.#options.fifo && this.#dispatcher.flights[0]?.bundle.claimsTurn === true) return;
       const limits = {
         operationsMax: Math.min(parameters.bundleOperationsMax, outstanding - this.#ids.outstanding),
         bytesMax: bundleBytesFor(this.#options.key, parameters) - BUNDLE_OVERHEAD_BYTES,
@@ -339,8 +352,15 @@ export class Session {
   #signAndSend(submissions: readonly Submission[]): void {
     const { key, fifo, timers, timeouts } = this.#options;
     const { signal } = this.#signerWait;
-    const operations = submissions.map(({ operation }) => operation);
-    const parts = { session: this.#session, ridFirst: this.#ids.next, ackLow: this.#ids.ackLow, fifo, operations };
+    const { cluster } = this.#membership;
+    const { clockLagMs, size } = this.#dispatcher;
+    const operations = submissions.map(({ operation, startedMs }) =>
+      withDate(cluster, operation, startedMs + clockLagMs),
+    );
+    // Only the first bundle after a deferral may claim. It acknowledges all earlier ones, so nothing can hold it back.
+    const claimsTurn = size === 0 && mustClaim(cluster, submissions[0]?.deferrals ?? 0);
+    const ids = { session: this.#session, ridFirst: this.#ids.next, ackLow: this.#ids.ackLow };
+    const parts = { ...ids, fifo, claimsTurn, operations };
     const make = (ready: SigningKey): Bundle => this.#membership.codec.makeBundle({ ...parts, key: ready });
     const fail = (error: unknown): void => {
       for (const submission of submissions) submission.reject(error);
@@ -380,7 +400,7 @@ export class Session {
       return new NarsesError("TIMEOUT", problem, { timeoutMs, sent, connected });
     }
     const text =
-      `the operation was not sent within ${timeoutMs} ms: ${this.#dispatcher.size} bundles are ` +
+      `the operation was not sent${submission.deferrals > 0 ? " again" : ""} within ${timeoutMs} ms: ${this.#dispatcher.size} bundles are ` +
       `in flight and unanswered; connected replicas: ${listed(connected)}`;
     return new NarsesError("TIMEOUT", text, { timeoutMs, sent: false, connected });
   }

@@ -83,6 +83,7 @@ export class Dispatcher {
   /** The replica that was sent the bundles which have not gone to everybody. */
   #addressee: ReplicaId | undefined;
   #retransmissions = 0;
+  #clockLagMs = 0;
 
   constructor({ membership, links, options, onForged, onCompleted, onDeferred }: DispatcherOptions) {
     this.#membership = membership;
@@ -118,6 +119,11 @@ export class Dispatcher {
     return this.#latency.delayMs(0);
   }
 
+  /** How far the client's clock was behind the time of the last block that answered. */
+  get clockLagMs(): number {
+    return this.#clockLagMs;
+  }
+
   get retransmissions(): number {
     return this.#retransmissions;
   }
@@ -146,7 +152,9 @@ export class Dispatcher {
     this.#completed.delete(digestPrefix(bundle.digest));
     // A proposal names a large bundle only by its digest, so every replica needs its own copy.
     const large = bundle.bytes.length > this.#membership.cluster.parameters.largeBundleBytes;
-    if (toAll || large || !this.#links.send(primary, flight.frame)) this.#broadcast(flight);
+    // A claim must enter the line of every replica now, because the backups time it only at the front.
+    if (toAll || large || bundle.claimsTurn === true || !this.#links.send(primary, flight.frame))
+      this.#broadcast(flight);
     this.#arm(flight);
     if (!traitsOf(this.#membership.cluster).leaderAnswers) this.#witness.watch(flight);
   }
@@ -313,8 +321,9 @@ export class Dispatcher {
     const { header, leafIndex, leafCount, path, results } = reply;
     const block = reply.outcome.body.block;
     recordCertifiedBlock(this.#blocks, header, block);
-    this.#latency.answered(this.#options.timers.now() - flight.sentAtMs);
+    if (flight.bundle.claimsTurn !== true) this.#latency.answered(this.#options.timers.now() - flight.sentAtMs);
     this.#witness.answered(leafCount);
+    this.#clockLagMs = Math.max(0, header.timestampMs - this.#options.timers.now());
     const refusal = refusalOfBundle(results[0]);
     if (refusal === OUT_OF_ORDER) {
       const lost = this.#oversized.lostBefore(flight, header.seq);

@@ -5,6 +5,7 @@ import {
   KEY_CONFLICT,
   KEY_REPEATED,
   parseFirstUse,
+  withoutDate,
   type FirstUse,
 } from "@narses/core/internal";
 import { hasher } from "@narses/crypto";
@@ -132,7 +133,7 @@ export class FirstResults {
     const operation = bundle.value.operations.findIndex(
       (one, index) =>
         one.idempotency !== undefined &&
-        bytesEqual(one.idempotency, idempotency) &&
+        bytesEqual(withoutDate(one.idempotency), withoutDate(idempotency)) &&
         [undefined, "ABANDONED"].includes(refusalOfBundle(receipt.results[index])),
     );
     return operation < 0 ? undefined : { ...receipt, operation };

@@ -27,6 +27,8 @@ export interface Submitting {
 /** One operation of a unit. It settles once, on its answer, its timeout or an abort, whichever comes first. */
 export class Submission {
   readonly operation: Operation;
+  /** How often a block has deferred the operation. */
+  deferrals = 0;
   readonly #unit: Unit;
   readonly #index: number;
 
@@ -38,6 +40,10 @@ export class Submission {
 
   get submitting(): Submitting | undefined {
     return this.#unit.submitting;
+  }
+
+  get startedMs(): number {
+    return this.#unit.startedMs;
   }
 
   get settled(): boolean {
@@ -75,10 +81,10 @@ export class Unit {
   /** The outcome of each operation, or undefined while it is pending. Only `Submission` reads it. */
   readonly outcomes: (PromiseSettledResult<Submitted> | undefined)[];
   readonly submitting: Submitting | undefined;
+  readonly startedMs: number;
   readonly #options: UnitOptions;
   #resolve: ((outcomes: readonly PromiseSettledResult<Submitted>[]) => void) | undefined;
   readonly #ignoreAbort: (() => void) | undefined;
-  readonly #startedMs: number;
   #timer: unknown;
   #open: number;
 
@@ -87,7 +93,7 @@ export class Unit {
     assert(signal?.aborted !== true, "an operation is only started with a signal that is not aborted");
     this.#options = options;
     this.submitting = options.submitting;
-    this.#startedMs = timers.now();
+    this.startedMs = timers.now();
     this.#open = operations.length;
     this.outcomes = operations.map(() => undefined);
     this.submissions = operations.map((operation, index) => new Submission(operation, this, index));
@@ -102,7 +108,7 @@ export class Unit {
   /** Returns whether most of the timeout has passed, and less is left than an answer takes. */
   isTooLate(answerMs: number): boolean {
     const { timers, timeoutMs } = this.#options;
-    return this.#startedMs + timeoutMs - timers.now() < Math.min(answerMs, timeoutMs / 2);
+    return this.startedMs + timeoutMs - timers.now() < Math.min(answerMs, timeoutMs / 2);
   }
 
   /** Records the outcome of one operation. Only its first outcome counts. */

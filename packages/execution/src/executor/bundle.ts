@@ -1,11 +1,12 @@
 /** Executes one bundle of a slot: each of its operations at most once, and then the bookkeeping of its session. */
 import type { Bundle, ClientId, Digest, Operation, Parameters, SeqNum } from "@narses/core";
+import { hasVersion2 } from "@narses/core/internal";
 import { asRepeated } from "@narses/wire";
 import { appVersionIn } from "./app-version.ts";
 import type { EpochRules } from "../reconfiguration/change.ts";
 import type { DecodedSessions } from "../sessions/decoded-sessions.ts";
 import { DecodedValues } from "../state/decoded-values.ts";
-import { BUNDLE_RESULT_BYTES_MAX, KEPT_RESULT_BYTES_MAX, RESULT_BYTES_MAX } from "../limits.ts";
+import { KEPT_RESULT_BYTES_MAX } from "../limits.ts";
 import type { DueOptions } from "./due.ts";
 import type { Interceptor } from "./intercept.ts";
 import { NOT_EXECUTED, ownPayloads, runOperation, type BundleContext } from "./operation.ts";
@@ -17,6 +18,7 @@ import { acknowledge, growRecord, keepReply, markExecuted, ridState, type Sessio
 import { findSession, putSession, type SessionTable } from "../sessions/session-table.ts";
 import type { SlotReplies, Keeping } from "../sessions/slot-replies.ts";
 import { replyKey, type SessionName } from "../state/state-keys.ts";
+import type { ResultRoom } from "../work/result-room.ts";
 import { noteDeferral, wouldOvertake, type SlotWork } from "../work/slot-work.ts";
 
 export interface ExecutedBundle {
@@ -26,15 +28,6 @@ export interface ExecutedBundle {
   readonly repeated: boolean;
   /** The client whose session was evicted to make room for this bundle's session. */
   readonly evicted?: ClientId | undefined;
-}
-
-/**
- * Divides a slot's budget of result bytes evenly among its bundles. A bundle may use its own share plus whatever
- * earlier bundles left unused, so it can never take from a later bundle.
- */
-export interface SlotBudget {
-  readonly share: number;
-  used: number;
 }
 
 interface OrderedBundle {
@@ -47,8 +40,9 @@ interface OrderedBundle {
   readonly leafIndex: number;
   /** The number of operations in the earlier bundles of the slot. */
   readonly operationsBefore: number;
-  readonly budget: SlotBudget;
+  readonly room: ResultRoom;
   readonly work: SlotWork | undefined;
+  readonly hasTurn: boolean;
   /** Returns the slot's random seed. */
   readonly seed: () => Uint8Array;
   readonly replies: SlotReplies;
@@ -86,7 +80,9 @@ export function executeBundle(tools: Tools, orderedBundle: OrderedBundle): Execu
   const { session, isNew } = access;
   const writes = new Overlay(state);
   // If an earlier slot executed this bundle, `kept` holds its results, which are repeated.
-  const kept = asRepeatedReply(replies.find(session, bundle), parameters);
+  const found = replies.find(session, bundle);
+  orderedBundle.room.begin(orderedBundle.leafIndex);
+  const kept = found && asRepeatedReply(found, parameters, orderedBundle.room);
   const { low, ackLow } = session;
   const dropped = acknowledge(session, Math.min(bundle.ackLow, bundle.ridFirst - 1)).map(({ ridFirst }) =>
     replyKey(bundle, ridFirst),
@@ -131,8 +127,14 @@ export function executeBundle(tools: Tools, orderedBundle: OrderedBundle): Execu
 }
 
 /** Returns kept results as a block repeats them. Their events belong to the block in which they were executed. */
-function asRepeatedReply(kept: KeptReply | undefined, { eventsOnce }: Parameters): KeptReply | undefined {
-  return kept !== undefined && eventsOnce === true ? { ...kept, results: kept.results.map(asRepeated) } : kept;
+function asRepeatedReply(kept: KeptReply, parameters: Parameters, room: ResultRoom): KeptReply {
+  if (hasVersion2(parameters)) {
+    // Nobody is answered from a repetition, so it can do without results for which the slot has no room.
+    const bytes = bytesOf(kept.results);
+    if (bytes > room.bytesMax) return { ...kept, results: [] };
+    room.use(bytes);
+  }
+  return parameters.eventsOnce === true ? { ...kept, results: kept.results.map(asRepeated) } : kept;
 }
 
 interface Done {
@@ -224,11 +226,14 @@ function replaceResults(
   return { ...record, reply: { ...reply, results } };
 }
 
-function keepable(results: readonly Uint8Array[]): readonly Uint8Array[] {
+function bytesOf(results: readonly Uint8Array[]): number {
   let bytes = 0;
   for (const { length } of results) bytes += length;
-  return bytes <= KEPT_RESULT_BYTES_MAX ? results : [];
+  return bytes;
 }
+
+const keepable = (results: readonly Uint8Array[]): readonly Uint8Array[] =>
+  bytesOf(results) <= KEPT_RESULT_BYTES_MAX ? results : [];
 
 interface BundleRun {
   readonly writes: Overlay;
@@ -248,8 +253,7 @@ function executeOperations(
   { writes, orderedBundle, session, kept }: BundleRun,
 ): BundleResults {
   const { bundle, time, previousTime, seq, seed } = orderedBundle;
-  const { budget, work, leafIndex, batchDigest: batch, interceptor } = orderedBundle;
-  let left = Math.min(BUNDLE_RESULT_BYTES_MAX, budget.share * (leafIndex + 1) - budget.used);
+  const { room, work, hasTurn, leafIndex, batchDigest: batch, interceptor } = orderedBundle;
   let ran = false;
   let isDeferred = wouldOvertake(session, bundle);
   const { operations, publicKey } = bundle;
@@ -288,8 +292,9 @@ function executeOperations(
     const isKeyed = idempotency !== undefined;
     const key =
       isKeyed && keptMs > 0
-        ? new IdempotencyKey({ state: writes, hasher, keptMs, time, publicKey, idempotency })
+        ? new IdempotencyKey({ state: writes, hasher, parameters, time, publicKey, idempotency })
         : undefined;
+    isDeferred ||= key?.isStale === true;
     const refusal = isDeferred ? NOT_EXECUTED.deferred : key?.refusal();
     if (refusal !== undefined) {
       results.push(refusal);
@@ -298,15 +303,14 @@ function executeOperations(
     work?.begin(leafIndex);
     // Without the parameter, a key makes the payload invalid, as in earlier releases. So does an empty range.
     const end = isKeyed && key === undefined ? from : to;
-    const position = { kind, payloads, from, to: end, index, bytesMax: Math.min(RESULT_BYTES_MAX, left) };
+    const position = { kind, payloads, from, to: end, index, bytesMax: room.bytesMax };
     const result =
       interceptor === undefined
         ? runOperation(common, position)
         : interceptor({ seq, batch, bundle: leafIndex, index, client: bundle.client, rid }, () =>
             runOperation(common, position),
           );
-    left -= result.length;
-    budget.used += result.length;
+    room.use(result.length);
     work?.end(leafIndex);
     onWork?.(meter?.used ?? 0);
     isDeferred = result === NOT_EXECUTED.deferred;
@@ -314,6 +318,6 @@ function executeOperations(
       key?.record({ epoch: epoch?.cluster.epoch ?? 0, seq, operation: orderedBundle.operationsBefore + index });
     results.push(result);
   }
-  if (ran) noteDeferral(session, bundle, { seq, isDeferred, hadTurn: work?.turn === leafIndex });
+  if (ran) noteDeferral(session, bundle, { seq, isDeferred, hadTurn: hasTurn });
   return { results, ran };
 }

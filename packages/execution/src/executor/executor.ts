@@ -23,13 +23,12 @@ import {
   type StateMachine,
   type StateStore,
 } from "@narses/core";
-import { rulesAt } from "@narses/core/internal";
+import { hasVersion2, rulesAt } from "@narses/core/internal";
 import { merkleRoot, merkleTree, type MerkleTree } from "@narses/crypto";
 import { blockHash, resultLeaves } from "@narses/wire";
 import { appVersionIn, upgradeApp } from "./app-version.ts";
 import type { EpochRules } from "../reconfiguration/change.ts";
 import { DecodedSessions } from "../sessions/decoded-sessions.ts";
-import { SLOT_RESULT_BYTES_MAX } from "../limits.ts";
 import { runDue, type FailedTimer } from "./due.ts";
 import type { Intercept } from "./intercept.ts";
 import { SharedValues } from "../state/shared-values.ts";
@@ -40,8 +39,9 @@ import { readTable, SessionTable } from "../sessions/session-table.ts";
 import { SlotReplies } from "../sessions/slot-replies.ts";
 import { replyKey } from "../state/state-keys.ts";
 import { meterFor } from "../work/meter.ts";
-import { SlotWork } from "../work/slot-work.ts";
-import { executeBundle, type ExecutedBundle, type SlotBudget, type Tools } from "./bundle.ts";
+import { ResultRoom } from "../work/result-room.ts";
+import { SlotWork, turnIn } from "../work/slot-work.ts";
+import { executeBundle, type ExecutedBundle, type Tools } from "./bundle.ts";
 
 /** The sessions that the evictions of one slot closed permanently. */
 export interface Evictions {
@@ -144,10 +144,6 @@ export function createExecutor(options: ExecutorOptions): Executor {
       assert(seq === parent.header.seq + 1, `slot ${seq} would be executed after slot ${parent.header.seq}`);
       // Block time never decreases, even if the primary's clock runs behind.
       const time = Math.max(batch?.timestampMs ?? 0, parent.header.timestampMs);
-      const budget: SlotBudget = {
-        share: Math.floor(SLOT_RESULT_BYTES_MAX / Math.max(1, batch?.bundles.length ?? 0)),
-        used: 0,
-      };
       const batchDigest = batch?.digest ?? NULL_DIGEST;
       const interceptor = options.intercept?.(seq, batchDigest);
       const seed = slotSeed(hasher, { batch: batchDigest, seq, parent: parent.hash });
@@ -162,7 +158,11 @@ export function createExecutor(options: ExecutorOptions): Executor {
       const timers = runDue(tools, { seq, batchDigest, time, previousTime, seed, interceptor });
       const sessionOf = (bundle: Bundle): Session | undefined =>
         tools.sessions.read(state, bundle, parameters.sessionWindow);
-      const work = tools.meter && new SlotWork(tools.meter, batch?.bundles ?? [], sessionOf);
+      const mayDefer = tools.meter !== undefined || hasVersion2(parameters);
+      const turn = mayDefer ? turnIn(batch?.bundles ?? [], sessionOf) : undefined;
+      const sharers = hasVersion2(parameters) ? operationsIn(batch) : Infinity;
+      const work = tools.meter && new SlotWork(tools.meter, turn, sharers);
+      const room = new ResultRoom(batch?.bundles.length ?? 0, hasVersion2(parameters) ? turn : undefined);
       let ordered = 0;
       const bundles = (batch?.bundles ?? []).map((bundle, leafIndex) => {
         const operationsBefore = ordered;
@@ -175,8 +175,9 @@ export function createExecutor(options: ExecutorOptions): Executor {
           bundle,
           leafIndex,
           operationsBefore,
-          budget,
+          room,
           work,
+          hasTurn: leafIndex === turn,
           seed,
           replies,
           interceptor,
@@ -210,6 +211,9 @@ export function createExecutor(options: ExecutorOptions): Executor {
     },
   };
 }
+
+const operationsIn = (batch: Batch | undefined): number =>
+  (batch?.bundles ?? []).reduce((sum, { operationCount }) => sum + operationCount, 0);
 
 function evictionsOf(bundles: readonly ExecutedBundle[], state: StateStore): Evictions | undefined {
   const clients = bundles.flatMap(({ evicted }) => evicted ?? []);

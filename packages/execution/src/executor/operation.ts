@@ -121,6 +121,12 @@ function outOfWork(meter: Meter): Uint8Array {
   return encodeResult({ status: "rejected", ...workExceeded(meter), data: { workMax } });
 }
 
+/** Returns what replaces a result that does not fit. With version 2, it is refused only if no block could hold it. */
+const outOfRoom = (
+  { length }: Uint8Array,
+  { executionVersion = 1 }: Pick<OperationInfo, "executionVersion">,
+): Uint8Array => (executionVersion >= 2 && length <= RESULT_BYTES_MAX ? NOT_EXECUTED.deferred : TOO_LARGE);
+
 /**
  * Copies all payloads of a bundle into one buffer, which is the same on every replica. The copy is needed because the
  * application may keep or modify anything it is given. A separate copy per operation would cost as much as executing
@@ -235,7 +241,7 @@ export function runOperation(
   if (ok && fits) state.commit();
   else state.rollback();
   common.known?.endOperation(ok && fits);
-  return fits || meter?.isExceeded === true ? bytes : TOO_LARGE;
+  return fits || meter?.isExceeded === true ? bytes : outOfRoom(bytes, common);
 }
 
 const callerOf = ({ bundle }: BundleContext): Caller => ({
@@ -319,7 +325,7 @@ function query(
     bytes = encodeFailure(info, error, meter);
   }
   endLease(store); // This throws if the store itself failed.
-  return bytes.length <= info.bytesMax || meter?.isExceeded === true ? bytes : TOO_LARGE;
+  return bytes.length <= info.bytesMax || meter?.isExceeded === true ? bytes : outOfRoom(bytes, info);
 }
 
 /** The error message for a state machine that is not synchronous. */

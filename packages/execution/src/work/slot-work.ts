@@ -3,8 +3,10 @@
  *
  * Each operation has a small allowance of its own, so nobody can crowd out ordinary operations. Anything beyond that
  * comes from the slot's reserve. An operation that finds the reserve too low is deferred with the rest of its bundle:
- * they change nothing, their request ids are used up, and the client submits them again. The session that has waited
- * longest then has a whole budget to itself, wherever the primary puts it in the batch.
+ * they change nothing, their request ids are used up, and the client submits them again.
+ *
+ * One bundle of a slot has the turn, which is a whole budget to itself. It is the bundle that claims the turn. Without a
+ * claim, it belongs to the session that has waited longest, but a faulty primary can spoil that.
  */
 import type { Bundle } from "@narses/core";
 import { ridState, type Session } from "../sessions/session.ts";
@@ -35,36 +37,48 @@ export function noteDeferral(
   session.deferral = isDeferred ? { sinceSeq, ridLast } : undefined;
 }
 
+/** Returns the index of the bundle that has the turn, if any has. */
+export function turnIn(
+  bundles: readonly Bundle[],
+  sessionOf: (bundle: Bundle) => Session | undefined,
+): number | undefined {
+  const claim = bundles.findIndex(({ claimsTurn }) => claimsTurn);
+  if (claim >= 0) return claim;
+  let turn: number | undefined;
+  let oldest = Infinity;
+  const seen = new Set<number>();
+  for (const [index, bundle] of bundles.entries()) {
+    const session = sessionOf(bundle);
+    if (session?.deferral === undefined || seen.has(session.position)) continue;
+    // Only a session's first bundle counts, because it could use up the request ids of a later one.
+    seen.add(session.position);
+    if (session.deferral.sinceSeq >= oldest || !canTakeTurn(session, bundle)) continue;
+    oldest = session.deferral.sinceSeq;
+    turn = index;
+  }
+  return turn;
+}
+
 export class SlotWork {
-  /** The index of the bundle that has a budget to itself, if a deferred session has a bundle in this slot. */
-  readonly turn: number | undefined;
+  readonly #turn: number | undefined;
   readonly #meter: Meter;
   readonly #allowance: number;
   #reserveOfTurn: number;
   #commonReserve: number;
 
-  constructor(meter: Meter, bundles: readonly Bundle[], sessionOf: (bundle: Bundle) => Session | undefined) {
-    let oldest = Infinity;
-    const seen = new Set<number>();
-    for (const [index, bundle] of bundles.entries()) {
-      const session = sessionOf(bundle);
-      if (session?.deferral === undefined || seen.has(session.position)) continue;
-      // Only a session's first bundle counts, because it could use up the request ids of a later one.
-      seen.add(session.position);
-      if (session.deferral.sinceSeq >= oldest || !canTakeTurn(session, bundle)) continue;
-      oldest = session.deferral.sinceSeq;
-      this.turn = index;
-    }
+  /** With `sharers`, that many operations divide a minor share if it gives each more than the usual allowance. */
+  constructor(meter: Meter, turn: number | undefined, sharers: number = Infinity) {
+    this.#turn = turn;
     const { workMax } = meter;
     this.#meter = meter;
-    this.#allowance = Math.floor(workMax / ALLOWANCES_PER_BUDGET);
+    this.#allowance = Math.floor(Math.max(workMax / ALLOWANCES_PER_BUDGET, (workMax * MINOR_SHARE) / sharers));
     this.#reserveOfTurn = workMax;
-    this.#commonReserve = this.turn === undefined ? workMax : Math.floor(workMax * MINOR_SHARE);
+    this.#commonReserve = turn === undefined ? workMax : Math.floor(workMax * MINOR_SHARE);
   }
 
   /** Sets the meter for the next operation of the bundle at this index. */
   begin(index: number): void {
-    const reserve = index === this.turn ? this.#reserveOfTurn : this.#commonReserve;
+    const reserve = index === this.#turn ? this.#reserveOfTurn : this.#commonReserve;
     this.#meter.begin(Math.min(this.#meter.workMax, this.#allowance + reserve));
   }
 
@@ -72,12 +86,12 @@ export class SlotWork {
   end(index: number): void {
     const drawn = Math.min(this.#meter.used, this.#meter.limit) - this.#allowance;
     if (drawn <= 0) return;
-    if (index === this.turn) this.#reserveOfTurn -= drawn;
+    if (index === this.#turn) this.#reserveOfTurn -= drawn;
     else this.#commonReserve -= drawn;
   }
 }
 
-/** Returns whether the bundle is sure to use up a turn. Any other could claim the turn again in every slot. */
+/** Returns whether the bundle is sure to use up a turn. Any other could take the turn again in every slot. */
 const canTakeTurn = (session: Session, bundle: Bundle): boolean =>
   !predatesDeferral(session, bundle) &&
   ridState(session, bundle.ridFirst) === "new" &&

@@ -56,6 +56,7 @@ export interface TestCluster {
       readonly ackLow?: number;
       readonly session?: number;
       readonly fifo?: boolean;
+      readonly claimsTurn?: boolean;
     },
   ): Bundle;
   batch(bundles: readonly Bundle[], timestampMs?: number): Batch;
@@ -131,8 +132,8 @@ function buildTools(base: Base): TestCluster {
     strong,
     sign,
     replicaKeys: signingKeys.map((key) => verifyingKey(key.publicKey)),
-    bundle: (operations, { key = clientKey(), ridFirst = 1, ackLow = 0, session = 0, fifo = false } = {}) =>
-      codec.makeBundle({ key, session, ridFirst: requestId(ridFirst), ackLow, operations, fifo }),
+    bundle: (operations, { key = clientKey(), ridFirst = 1, ackLow = 0, session = 0, ...flags } = {}) =>
+      codec.makeBundle({ key, session, ridFirst: requestId(ridFirst), ackLow, operations, ...flags }),
     batch: (bundles, timestampMs = 1_000) => codec.makeBatch(cluster.epoch, timestampMs, bundles),
     prePrepare: (seq, digest, { view: v = 0, sender = v % n } = {}) =>
       sign({ type: "pre-prepare", ...author(sender), view: view(v), seq: seqNum(seq), digest }),

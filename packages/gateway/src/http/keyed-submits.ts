@@ -7,7 +7,7 @@
  *    executed it.
  */
 import type { AppClient, Submitted } from "@narses/client";
-import { withSortedFields } from "@narses/client/internal";
+import { mustClaim, withSortedFields } from "@narses/client/internal";
 import { NarsesError, requestId, seqNum, sessionNumber, SESSIONS_PER_ANCHOR, toHex, type Receipt } from "@narses/core";
 import { sha256 } from "@narses/crypto";
 import { encodePayload } from "@narses/wire";
@@ -123,7 +123,9 @@ export class KeyedSubmits {
           "the cluster did not execute the operation; try again with the same key",
         );
       const isNew = held === undefined && signings === 0;
-      receipt = await this.#signAndSend(payload, (signed) => this.#journal.put(key, { operation, ...signed }, isNew));
+      receipt = await this.#signAndSend(payload, deferrals, (signed) =>
+        this.#journal.put(key, { operation, ...signed }, isNew),
+      );
     }
     const text = receiptText(receipt, this.#connection.epochs.file);
     await this.#journal.put(key, { operation, receipt: text }, false);
@@ -143,6 +145,7 @@ export class KeyedSubmits {
 
   async #signAndSend(
     payload: Uint8Array,
+    deferrals: number,
     store: (signed: Omit<Signed, "operation">) => Promise<void>,
   ): Promise<Receipt | "deferred" | undefined> {
     const session = await this.#currentSession();
@@ -151,7 +154,9 @@ export class KeyedSubmits {
     try {
       const { epochs, key } = this.#connection;
       const ids = { session: session.number, ridFirst: requestId(rid), ackLow: oldest - 1 };
-      const { bytes } = epochs.current.codec.makeBundle({ ...ids, key, operations: [{ kind: "apply", payload }] });
+      const { cluster, codec } = epochs.current;
+      const claimsTurn = mustClaim(cluster, deferrals);
+      const { bytes } = codec.makeBundle({ ...ids, key, claimsTurn, operations: [{ kind: "apply", payload }] });
       const signed = { bundle: Buffer.from(bytes).toString("base64"), since: session.seq };
       await store(signed);
       const receipt = await this.#send(signed);

@@ -7,6 +7,8 @@ export interface Timer {
 }
 
 export interface Scheduler {
+  /** Resolves once the event loop has had a turn between two long blocks. The default uses a timer of the platform. */
+  readonly pause?: () => Promise<void>;
   /** Runs the callback once, after the current task and any I/O that has arrived in the meantime. */
   soon(run: () => void): void;
   after(ms: number, run: () => void): Timer;

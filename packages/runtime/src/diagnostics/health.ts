@@ -3,7 +3,7 @@ import { TICK_MS, type Parameters } from "@narses/core";
 import { spaceNeededText } from "../telemetry/disk-space.ts";
 import { forkText } from "../forks/fork.ts";
 import { STALLED_MS } from "../limits.ts";
-import { shortageOf, votesOf, wayOutOf } from "./voters.ts";
+import { isPastWindow, shortageOf, votesOf, wayOutOf } from "./voters.ts";
 import { seconds } from "../base/words.ts";
 import type { ReplicaStatus } from "./status.ts";
 
@@ -44,6 +44,8 @@ export function healthOf(status: ReplicaStatus, parameters: Parameters): Health 
   // An orchestrator stops the next replica once this one is ready, so this one must vote by then.
   if (engine.silence?.cause === "recalling" && problems.length === 0)
     unready.push(`does not vote yet: ${engine.silence.reason}`);
+  if (isPastWindow(engine) && status.transfer === null)
+    unready.push(`does not vote: its last checkpoint is ${engine.stableSeq}, so its disk may be too slow`);
   if (status.pendingBundles >= parameters.pendingBundlesMax) {
     unready.push(`${status.pendingBundles} request bundles are pending, which is the limit, so new ones are refused`);
   }

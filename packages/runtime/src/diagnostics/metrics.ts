@@ -228,6 +228,12 @@ const gauges = ({ parameters, logBytes }: MetricsSources): readonly Family[] => 
     read: (s) => (s.lastSnapshot === undefined ? [] : s.lastSnapshot.savedMs / 1_000),
   },
   {
+    name: "narses_idempotency_keys",
+    help: "Idempotency keys that the state holds for each of the eight signers that have the most.",
+    labels: ["signer"],
+    read: (s) => (s.idempotencyKeys ?? []).map(({ publicKey, keys }) => [{ signer: publicKey }, keys]),
+  },
+  {
     name: "narses_behind_slots",
     help: "Slots behind what at least one correct replica has executed.",
     read: (s) => s.behind,

@@ -19,6 +19,7 @@ import {
 } from "@narses/core";
 import type { PeerState } from "@narses/network";
 import type { Executor } from "@narses/execution";
+import { keyHoldersIn } from "@narses/execution/internal";
 import { appVersionsOf, featuresOf, type AppVersions } from "../features.ts";
 import type { OrderingEngine } from "../base/port.ts";
 import type { ArchiveMark } from "../transfer/archive-mark.ts";
@@ -35,6 +36,7 @@ import type { Execution } from "../loop/execution-queue.ts";
 import type { PendingBundles } from "../intake/pending.ts";
 import type { Backfill, BackfillStatus } from "../transfer/backfill.ts";
 import type { Transfer, TransferReport, TransferStatus } from "../transfer/transfer.ts";
+import { isPastWindow } from "./voters.ts";
 import { isSilent, type Listener } from "./silent-peers.ts";
 
 export interface PeerStatus {
@@ -163,6 +165,8 @@ export interface ReplicaStatus extends IntegrityStatus {
   readonly slow?: readonly SlowPart[];
   /** The last failed timer, and the state machine's `notices`. Absent without either, and while execution is halted. */
   readonly notices?: readonly Notice[];
+  /** The signers for which the state holds the most idempotency keys, at most eight. Absent if it counts none. */
+  readonly idempotencyKeys?: readonly { readonly publicKey: string; readonly keys: number }[];
   /** The number of client connections that have sent a request. */
   readonly clients: number;
   /** The number of client bundles that wait to be executed. `pendingBytes` is their size. */
@@ -248,6 +252,7 @@ export function statusOf(sources: StatusSources): ReplicaStatus {
   const listener = { replica: self, engine: { name: engine.name, ...engineStatus }, uptimeMs };
   const aheadMs = timeAheadMs(header, sources.wallMs(), cluster.parameters);
   const notices = execution.halted === undefined ? sources.notices() : undefined;
+  const idempotencyKeys = execution.halted === undefined ? keyHoldersIn(state) : [];
   const slow = sources.slow();
   const fork = sources.forks?.fork;
   const archivedSeq = sources.archiveMark.seq;
@@ -290,6 +295,7 @@ export function statusOf(sources: StatusSources): ReplicaStatus {
     ...(aheadMs !== undefined && { timeAheadMs: aheadMs }),
     ...(slow.length > 0 && { slow }),
     ...(notices !== undefined && { notices }),
+    ...(idempotencyKeys.length > 0 && { idempotencyKeys }),
     clients: connections.size,
     pendingBundles: pending.size,
     pendingBytes: pending.bytes,
@@ -306,8 +312,11 @@ const clockOf = ({ replica, clockAheadMs }: PeerStatus): readonly ClockAhead[] =
 /** Lists the voters. A connected peer is assumed to vote unless it is silent or reports that it does not. */
 function votersOf(listener: Listener, stopped: boolean, peers: readonly PeerStatus[]): readonly ReplicaId[] {
   const { active, silence } = listener.engine;
-  const voting = peers.filter((peer) => peer.connected && peer.mute === undefined && !isSilent(listener, peer));
-  const own = active && silence === undefined && !stopped ? [listener.replica] : [];
+  const lagging = new Set(listener.engine.peers?.filter((peer) => peer.isPastWindow).map(({ replica }) => replica));
+  const voting = peers.filter(
+    (peer) => peer.connected && peer.mute === undefined && !lagging.has(peer.replica) && !isSilent(listener, peer),
+  );
+  const own = active && silence === undefined && !stopped && !isPastWindow(listener.engine) ? [listener.replica] : [];
   return [...own, ...voting.map(({ replica }) => replica)].sort((a, b) => a - b);
 }
 

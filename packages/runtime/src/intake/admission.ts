@@ -4,7 +4,16 @@
  * The decision is local and lenient, because execution decides again from the agreed state. Admission rejects bundles
  * that are already executed, so that nobody can have a bundle ordered twice.
  */
-import type { Bundle, ClientConnection, Parameters, Rejection, ReplicaId, StateStore, Verified } from "@narses/core";
+import type {
+  Bundle,
+  ClientConnection,
+  Operation,
+  Parameters,
+  Rejection,
+  ReplicaId,
+  StateStore,
+  Verified,
+} from "@narses/core";
 import { rejection, sessionAnchor } from "@narses/core";
 import {
   allExecuted,
@@ -18,13 +27,14 @@ import {
 import type { ClientConnections } from "../replies/client-connections.ts";
 import { count, type Counters } from "../telemetry/counters.ts";
 import type { Probe } from "../telemetry/probe.ts";
+import { claimRefusal } from "./claim-room.ts";
 import type { BundleSource, PendingBundles } from "./pending.ts";
 import type { Verifier } from "./verify.ts";
 import type { Halt } from "../base/halt.ts";
 
 export type Admission =
   /** The bundle is admitted and goes to the engine. */
-  | { readonly type: "order"; readonly bundle: Verified<Bundle> }
+  | { readonly type: "order"; readonly bundle: Verified<Bundle>; readonly isUrgent?: true }
   /** The bundle is already pending. This connection also gets the reply, unless the client has too many connections. */
   | { readonly type: "waiting" }
   /** The bundle is already executed. Its reply can be rebuilt from the block store. */
@@ -45,6 +55,8 @@ export interface AdmissionOptions {
   readonly executedSeq: () => number;
   /** Returns the reason why execution has halted, or undefined while it runs. */
   readonly halted: () => Halt | undefined;
+  /** Absent if the cluster accepts no claims of a turn. */
+  readonly claims?: { readonly wouldReconfigure: (operation: Operation) => boolean } | undefined;
 }
 
 export interface AdmissionControl {
@@ -86,7 +98,12 @@ class Gate implements AdmissionControl {
 
   relayed(from: ReplicaId, bundle: Bundle): Rejection | undefined {
     const judged = this.#judge(bundle, from);
-    if (judged === undefined) return undefined;
+    if (judged === undefined) {
+      const full = this.#claimRefusal(bundle, from);
+      return full === undefined ? undefined : rejection("QUEUE_FULL", `relayed bundle ${bundle.digest}: ${full}`);
+    }
+    // The engine must learn which of the pending claims the backup waits for.
+    if (judged.type === "waiting" && bundle.claimsTurn === true) return undefined;
     if (judged.type === "refused") {
       return rejection(
         judged.code === "OVERLOADED" ? "QUEUE_FULL" : "DUPLICATE",
@@ -100,6 +117,7 @@ class Gate implements AdmissionControl {
   }
 
   admit(bundle: Bundle, source: BundleSource): void {
+    if (this.#options.pending.has(bundle.digest)) return;
     this.#options.counters.bundlesAdmitted++;
     this.#options.pending.add(bundle, source);
     this.#options.probe?.admitted?.(bundle);
@@ -137,14 +155,39 @@ class Gate implements AdmissionControl {
       if (judged.type !== "refused") connections.attach(connection, bundle.client, { proven: false });
       return judged;
     }
+    const full = this.#claimRefusal(bundle, connection);
+    const change = this.#claimedChange(bundle);
+    if (full !== undefined && change === undefined) return refused("OVERLOADED", full);
     const verified = verifier.bundle(bundle);
     if (!verified.ok) {
       connections.offence(connection);
       return refused(verified.rejection.code, verified.rejection.detail);
     }
+    const isUrgent = change !== undefined && this.#options.claims?.wouldReconfigure(change) === true;
+    if (full !== undefined && !isUrgent) {
+      connections.offence(connection);
+      return refused("OVERLOADED", full);
+    }
     connections.attach(connection, bundle.client, { proven: true });
     this.admit(bundle, connection);
-    return { type: "order", bundle: verified.bundle };
+    return { type: "order", bundle: verified.bundle, ...(isUrgent && { isUrgent }) };
+  }
+
+  #claimRefusal(bundle: Bundle, source: BundleSource): string | undefined {
+    const { pending, parameters } = this.#options;
+    return bundle.claimsTurn === true
+      ? claimRefusal([...pending.claims.values()], bundle, source, parameters)
+      : undefined;
+  }
+
+  /** Returns the reconfiguration with which a claim begins, if other claims wait and ordering the bundle executes it. */
+  #claimedChange(bundle: Bundle): Operation | undefined {
+    const { claimsTurn, fifo, ackLow, ridFirst } = bundle;
+    if (claimsTurn !== true || this.#options.pending.claims.size === 0) return undefined;
+    const access = this.#session(bundle);
+    const isNext = access.type === "session" && !allExecuted(access.session, ridFirst, 1);
+    const [first] = bundle.operations;
+    return isNext && (!fifo || ackLow === ridFirst - 1) && first?.kind === "change" ? first : undefined;
   }
 
   /** Runs the checks that need no signature. Returns undefined if only the signature remains to be checked. */
@@ -186,6 +229,8 @@ class Gate implements AdmissionControl {
         }
       }
     }
+    if (bundle.claimsTurn === true && this.#options.claims === undefined)
+      return refused("REQUEST_INVALID", "only a PBFT cluster with executionVersion 2 lets a bundle claim a turn");
     const full = pending.refusalReason(bundle, source);
     return full === undefined ? undefined : refused("OVERLOADED", full);
   }

@@ -11,6 +11,11 @@ import { PENDING_BUNDLES_PER_CLIENT_MAX, PENDING_BYTES_MAX, PENDING_BYTES_PER_CL
 /** The origin of a bundle: a client connection, or the replica that relayed it. */
 export type BundleSource = ClientConnection | ReplicaId;
 
+export interface HeldClaim {
+  readonly bundle: Bundle;
+  readonly source: BundleSource;
+}
+
 interface Held {
   bundles: number;
   bytes: number;
@@ -23,7 +28,8 @@ export class PendingBundles {
   readonly #nowMs: () => number;
   readonly #byDigest = new Map<Digest, Bundle>();
   readonly #byClient = new Map<ClientId, Map<Digest, Bundle>>();
-  /** The arrival time of each bundle, in order of arrival. */
+  readonly #claims = new Map<Digest, HeldClaim>();
+  /** The arrival time of each bundle, in order of arrival. A claim has none, because a long line is no fault. */
   readonly #sinceMs = new Map<Digest, number>();
   readonly #bySource = new Map<BundleSource, Held>();
   readonly #sources = new Map<Digest, BundleSource>();
@@ -42,6 +48,11 @@ export class PendingBundles {
 
   get bytes(): number {
     return this.#bytes;
+  }
+
+  /** The pending bundles that claim a turn. */
+  get claims(): ReadonlyMap<Digest, HeldClaim> {
+    return this.#claims;
   }
 
   /** How long the oldest bundle has waited, or undefined if none is pending. */
@@ -110,7 +121,8 @@ export class PendingBundles {
   add(bundle: Bundle, source: BundleSource): void {
     if (this.has(bundle.digest)) return;
     this.#byDigest.set(bundle.digest, bundle);
-    this.#sinceMs.set(bundle.digest, this.#nowMs());
+    if (bundle.claimsTurn === true) this.#claims.set(bundle.digest, { bundle, source });
+    else this.#sinceMs.set(bundle.digest, this.#nowMs());
     let own = this.#byClient.get(bundle.client);
     if (own === undefined) this.#byClient.set(bundle.client, (own = new Map()));
     own.set(bundle.digest, bundle);
@@ -127,6 +139,7 @@ export class PendingBundles {
     if (bundle === undefined) return;
     this.#byDigest.delete(digest);
     this.#sinceMs.delete(digest);
+    this.#claims.delete(digest);
     const own = this.#byClient.get(bundle.client);
     own?.delete(digest);
     if (own?.size === 0) this.#byClient.delete(bundle.client);

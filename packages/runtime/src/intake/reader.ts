@@ -219,7 +219,7 @@ function request(options: ReaderOptions, connection: ClientConnection, bundle: B
   const admitted = admission.request(connection, bundle);
   switch (admitted.type) {
     case "order":
-      return [{ type: "request", bundle: admitted.bundle }];
+      return [{ type: "request", bundle: admitted.bundle, ...(admitted.isUrgent && { isUrgent: true }) }];
     case "waiting":
       return [];
     case "reply":

@@ -59,6 +59,7 @@ export interface ExecutionOptions {
   readonly lastSlot?: () => SeqNum | undefined;
   /** Called after state transfer has replaced the local state. */
   readonly replaced: () => void;
+  readonly pause?: (() => Promise<void>) | undefined;
   /** Requests a turn, because execution was blocked and can now continue. */
   readonly wake: () => void;
   /** Stops the replica because of an unrecoverable error. */
@@ -205,7 +206,7 @@ class ExecutionQueue implements Execution {
   /** Yields to the event loop if execution has run for `EXECUTION_MS_MAX` and more slots are queued. */
   #pause(): void {
     if (this.#queue.length > 0 && this.#busyMs < EXECUTION_MS_MAX) return;
-    if (this.#queue.length > 0) this.#waitFor(yieldToEventLoop());
+    if (this.#queue.length > 0) this.#waitFor((this.#options.pause ?? yieldToEventLoop)());
     this.#busyMs = 0;
   }
 

@@ -1,7 +1,10 @@
 /** Creates the replica's executor. With fast reads, it also remembers which keys the recent slots wrote. */
 import type { Epochs } from "@narses/client";
 import type { ClusterConfig, Digest, Hasher, Logger, StateMachine, StateStore } from "@narses/core";
+import { acceptsClaims } from "@narses/core/internal";
 import { createExecutor, DecodedSessions, type Executor, type Head, type Intercept } from "@narses/execution";
+import { wouldReconfigure, type EpochRules } from "@narses/execution/internal";
+import type { AdmissionOptions } from "../intake/admission.ts";
 import { RecentWrites } from "./recent-writes.ts";
 
 export interface ExecutorWithWrites {
@@ -23,14 +26,26 @@ interface Parts {
   readonly sharedBytes?: number;
 }
 
-export function executorOf(
-  { cluster, clusterId, epochs, state, hasher, logger, app, intercept, sharedBytes }: Parts,
-  head: Head,
-): ExecutorWithWrites {
+function rulesOf({ cluster, clusterId, epochs }: Parts): EpochRules | undefined {
+  const start = epochs?.of(cluster.epoch)?.start;
+  return start && { cluster, clusterId, start };
+}
+
+/** Returns what admission needs to judge claims of a turn, or undefined if the cluster accepts none. */
+export function claimsOf(parts: Parts, executor: Executor): AdmissionOptions["claims"] {
+  if (!acceptsClaims(parts.cluster)) return undefined;
+  const rules = rulesOf(parts);
+  return {
+    wouldReconfigure: (operation) =>
+      rules !== undefined && wouldReconfigure(operation, parts.state, rules, executor.head.header),
+  };
+}
+
+export function executorOf(parts: Parts, head: Head): ExecutorWithWrites {
+  const { cluster, state, hasher, logger, app, intercept, sharedBytes } = parts;
   const { parameters } = cluster;
   const sessions = new DecodedSessions();
-  const start = epochs?.of(cluster.epoch)?.start;
-  const epoch = start && { cluster, clusterId, start };
+  const epoch = rulesOf(parts);
   const make = (over: StateStore): Executor =>
     createExecutor({ state: over, sessions, hasher, logger, app, parameters, head, epoch, intercept, sharedBytes });
   if (!parameters.fastReads) return { executor: make(state), writes: undefined, sessions };

@@ -10,7 +10,7 @@ import { createAdmission, type AdmissionControl } from "../intake/admission.ts";
 import { PendingBundles } from "../intake/pending.ts";
 import { createCheckpointSigner } from "../loop/checkpoint-signer.ts";
 import { createExecution, type Execution } from "../loop/execution-queue.ts";
-import { executorOf } from "../reads/executor-with-writes.ts";
+import { claimsOf, executorOf } from "../reads/executor-with-writes.ts";
 import { createReads, type Reads } from "../reads/reads.ts";
 import { createAnswers, type Answers } from "./answers.ts";
 import { ClientConnections } from "../replies/client-connections.ts";
@@ -69,6 +69,7 @@ export function createExecuting(ordering: Ordering): Executing {
     probe,
     executedSeq,
     halted: () => halt.current,
+    claims: claimsOf(parts, executor),
   });
   const { send } = ordering;
   const forks = new ForkWatch({
@@ -125,6 +126,7 @@ export function createExecuting(ordering: Ordering): Executing {
     measures: ordering.measures,
     recent: parts.recent,
     onExecuted: parts.onExecuted,
+    pause: parts.scheduler?.pause,
     input: notifyEngine,
     wake: loop.wake,
     fatal: loop.fatal,

@@ -1,12 +1,13 @@
 /**
  * Adds a run with costs to each seed that has the current profile and no faults. The seed's own run cannot show waste,
- * because it has tiny bundles, scripted clients and arbitrary timeouts.
+ * because it has tiny bundles, scripted clients and arbitrary timeouts. With PBFT, a hostile run follows it.
  */
 import { Random } from "../base/random.ts";
 import { Violation } from "../base/violation.ts";
 import { DRAWN_DISTANCES } from "../links/distances.ts";
 import type { RunPlan } from "../options.ts";
 import type { SimResult } from "../simulate.ts";
+import { drawHostileRun, runHostile } from "./hostile-runs.ts";
 import { measureService, type Experiment } from "./measure.ts";
 import type { Load } from "./setting.ts";
 
@@ -37,27 +38,32 @@ function drawExperiment({ seed, engine, quorums: { n }, parameters }: RunPlan): 
   };
 }
 
-async function violationOf(experiment: Experiment): Promise<Violation | undefined> {
+async function runFaultless(experiment: Experiment): Promise<void> {
+  const { waste, groups } = await measureService(experiment);
+  if (waste !== undefined) throw new Violation("liveness", "waste", waste);
+  if (groups[0].rate === 0) throw new Violation("liveness", "liveness", "the clients got no more answers");
+}
+
+/** Returns the result, changed to a failure if the run breaks an oracle. */
+async function judged<Run>(result: SimResult, drawn: Run, run: (drawn: Run) => Promise<void>): Promise<SimResult> {
+  if (result.outcome !== "ok") return result;
   try {
-    const { waste, groups } = await measureService(experiment);
-    if (waste !== undefined) return new Violation("liveness", "waste", waste);
-    return groups[0].rate > 0 ? undefined : new Violation("liveness", "liveness", "the clients got no more answers");
+    await run(drawn);
+    return result;
   } catch (error) {
-    if (error instanceof Violation) return error;
-    throw error;
+    if (!(error instanceof Violation)) throw error;
+    const { kind, oracle, message, cause } = error;
+    const detail = `${message}, in the run with costs ${JSON.stringify(drawn)}`;
+    const stack = cause instanceof Error ? cause.stack : undefined;
+    return { ...result, outcome: kind, oracle, detail, stack, trace: [] };
   }
 }
 
 /** Returns the result of a seed, changed to a failure if the seed has a run with costs and that run fails. */
 export async function withCostRun(result: SimResult): Promise<SimResult> {
-  const { profile, faults, oracles, quorums } = result.plan;
+  const { seed, engine, profile, faults, oracles, quorums } = result.plan;
   const applies = profile === "current" && faults === "none" && oracles === undefined && quorums.n > 1;
-  if (!applies || result.outcome !== "ok") return result;
-  const experiment = drawExperiment(result.plan);
-  const violation = await violationOf(experiment);
-  if (violation === undefined) return result;
-  const { kind, oracle, message, cause } = violation;
-  const detail = `${message}, in the run with costs ${JSON.stringify(experiment)}`;
-  const stack = cause instanceof Error ? cause.stack : undefined;
-  return { ...result, outcome: kind, oracle, detail, stack, trace: [] };
+  if (!applies) return result;
+  const faultless = await judged(result, drawExperiment(result.plan), runFaultless);
+  return engine === undefined ? judged(faultless, drawHostileRun(seed), runHostile) : faultless;
 }

@@ -58,12 +58,12 @@ export class CostClient {
     // The replicas sign with the simulator's cheap keys, which Ed25519 would refuse.
     Object.assign(client.epochs.current, TRUSTING);
     await this.sleep(this.random.int(0, START_SPREAD_MS));
-    const { inFlight = 1, payloadBytes = 128 } = this.load;
-    const payload = new Uint8Array(payloadBytes);
+    const { inFlight = 1, payloadBytes = 128, job } = this.load;
+    const payload = job ?? new Uint8Array(payloadBytes);
     await Promise.all(Array.from({ length: inFlight }, () => this.keepSubmitting(client, payload)));
   }
 
-  private async keepSubmitting(client: AppClient, payload: Uint8Array): Promise<never> {
+  private async keepSubmitting(client: AppClient, payload: unknown): Promise<never> {
     const { world, load, random } = this;
     for (;;) {
       const wait = { fromMs: world.nowMs, untilMs: Infinity };

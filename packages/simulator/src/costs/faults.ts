@@ -1,6 +1,8 @@
 /** The faults under which `narses bench faults` measures the service. A new fault needs a name and an entry. */
 import { seqNum, type ClientId } from "@narses/core";
 import { TAG } from "@narses/wire";
+import type { Job } from "./jobs.ts";
+import { packHostile } from "./packer.ts";
 import type { CostReplica } from "./replica.ts";
 import type { Setting } from "./setting.ts";
 import type { CostWorld } from "./world.ts";
@@ -16,6 +18,8 @@ interface ListedFault extends Fault {
   readonly title: string;
   /** The protocols in which the fault can occur. The default is all. */
   readonly only?: readonly Setting["protocol"][];
+  /** The operation of the clients, if the fault cannot harm plain bytes. */
+  readonly job?: Job;
 }
 
 const BYZANTINE = ["pbft", "linear", "classic"] as const;
@@ -114,6 +118,7 @@ export type FaultName =
   | "careful-primary"
   | "excluded-backup"
   | "starved-client"
+  | "packing-primary"
   | "late-certificates"
   | "slow-backup"
   | "false-lag"
@@ -151,6 +156,14 @@ export const FAULTS: Readonly<Record<FaultName, ListedFault>> = {
     strikes: "primary",
     only: BYZANTINE,
     begin: starveOneClient,
+  },
+  "packing-primary": {
+    title: "The primary packs its batches to defer operations of 700 units",
+    strikes: "primary",
+    only: BYZANTINE,
+    job: { units: 700 },
+    begin: (replica, world) =>
+      packHostile(replica, world, { invalidChange: true, replays: true, sessions: 100, claims: "instead" }),
   },
   "late-certificates": {
     title: `The primary sends its certificates ${LATE_MS} ms late`,

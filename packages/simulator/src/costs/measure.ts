@@ -4,6 +4,7 @@ import type { Fault } from "./faults.ts";
 import { CostReplica } from "./replica.ts";
 import { serviceOf, type Service } from "./service.ts";
 import type { Setting } from "./setting.ts";
+import { awaitAnswers } from "./wait-oracle.ts";
 import { CostWorld } from "./world.ts";
 
 export interface Experiment extends Setting {
@@ -14,6 +15,11 @@ export interface Experiment extends Setting {
   readonly seconds: number;
   /** Rates and latencies are taken from this many seconds at the end. The default is half of `seconds`. */
   readonly measuredSeconds?: number;
+  /**
+   * If it is set, the run goes on until the first group's operations are answered, under the oracle `wait`. It counts
+   * the blocks that may rightly go first, such as one for each key that claims a turn.
+   */
+  readonly blocksAhead?: number;
 }
 
 /** All times count from the end of the warm-up. */
@@ -23,6 +29,7 @@ export interface Measurement {
   readonly viewChanges: readonly { readonly atMs: number; readonly reason: string }[];
   /** When another replica first became primary, or undefined if none did. */
   readonly replacedMs: number | undefined;
+  readonly reconfiguredMs: number | undefined;
   /** What the oracle `waste` has found. It judges only runs without a fault. */
   readonly waste: string | undefined;
   /** The replicas as the run has left them. */
@@ -62,7 +69,8 @@ function strike({ strikes, begin }: Fault, world: CostWorld, replicas: readonly 
 export async function measureService(experiment: Experiment, signal?: AbortSignal): Promise<Measurement> {
   const { load, fault, warmUpSeconds = 1, seconds, measuredSeconds = seconds / 2 } = experiment;
   const world = new CostWorld(experiment);
-  const replicas = world.cluster.replicas.map(({ id }) => new CostReplica(world, id));
+  const { replicas } = world;
+  for (const { id } of world.cluster.replicas) replicas.push(new CostReplica(world, id));
   for (const replica of replicas) await replica.start();
   for (const replica of replicas) for (const peer of replicas) if (peer !== replica) replica.connect(peer);
   const firstPrimary = await elected(world, replicas);
@@ -80,12 +88,14 @@ export async function measureService(experiment: Experiment, signal?: AbortSigna
   await world.run(1_000 * seconds, signal);
 
   const waits = clients.map((group) => group.flatMap((client) => client.waits));
+  if (experiment.blocksAhead !== undefined) await awaitAnswers(world, waits[0] ?? [], experiment.blocksAhead);
   const viewChanges = [...world.viewsLeft.values()].map(({ atMs, reason }) => ({ atMs: atMs - startMs, reason }));
   const replaced = [...world.viewsEntered.values()].find((view) => view.atMs > startMs && view.primary !== primary);
   return {
     groups: waits.map((group) => serviceOf(group, { startMs, seconds, measuredSeconds })) as [Service, ...Service[]],
     viewChanges,
     replacedMs: replaced && replaced.atMs - startMs,
+    reconfiguredMs: world.reconfiguredMs && world.reconfiguredMs - startMs,
     waste: fault === undefined ? world.waste.verdict(viewChanges) : undefined,
     replicas,
   };

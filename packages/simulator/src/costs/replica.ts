@@ -1,11 +1,11 @@
 /** Runs a production replica on a machine that charges for its work. Its stores are in memory, and it never restarts. */
 import {
   assert,
-  defineStateMachine,
   fromHex,
+  type Bundle,
   type EngineStatus,
+  type Parameters,
   type ReplicaId,
-  type StateMachine,
   type TransportHandlers,
   type VerifyingKey,
   type VoteLog,
@@ -27,6 +27,7 @@ import type { Process } from "../base/process.ts";
 import { EPOCH_MS } from "../base/scheduler.ts";
 import { processTimers } from "../clocks/process-timers.ts";
 import { firstKey } from "../epochs/changes.ts";
+import { jobsApp, type Done } from "./jobs.ts";
 import { PRICES } from "./setting.ts";
 import { Flow, type Uplink } from "./uplink.ts";
 import type { CostWorld } from "./world.ts";
@@ -48,6 +49,10 @@ export class CostReplica {
   incoming: (from: "peer" | "client", frame: Uint8Array, pass: () => void) => void = (_from, _frame, pass) => pass();
   outgoing: (to: ReplicaId, frame: Uint8Array, pass: (frame: Uint8Array) => void) => void = (_to, frame, pass) =>
     pass(frame);
+  /** A fault replaces this function to rewrite the batches that the replica proposes. */
+  pack: (picked: readonly Bundle[]) => readonly Bundle[] = (picked) => picked;
+  /** The engine's own copy of the parameters, which a fault may change. */
+  readonly engineParameters: Parameters;
   private readonly world: CostWorld;
   private readonly peers = new Map<
     ReplicaId,
@@ -57,7 +62,7 @@ export class CostReplica {
   private handlers: TransportHandlers | undefined;
   private engine: OrderingEngine | undefined;
   private running: RunningCore | undefined;
-  private unpaidOperations = 0;
+  private readonly unpaid: Done = { operations: 0, units: 0 };
 
   constructor(world: CostWorld, id: ReplicaId) {
     this.world = world;
@@ -65,6 +70,7 @@ export class CostReplica {
     this.name = `replica ${id}`;
     this.process = world.newProcess(this.name);
     this.uplink = world.newUplink();
+    this.engineParameters = { ...world.cluster.parameters };
     this.slowness = world.setting.slowness?.[id] ?? 1;
   }
 
@@ -88,20 +94,19 @@ export class CostReplica {
     const { cluster, clusterId, codec, scheduler, random } = world;
     // A timer counts from the replica's own time, which is ahead of the scheduler's while the replica works.
     const trueUs = (ms: number): number => 1_000 * ms + process.nowUs - scheduler.now;
-    const apply = (): null => {
-      this.unpaidOperations++;
-      return null;
-    };
     this.running = await runReplica({
       ...this.keys(),
       self: this.id,
       cluster,
       clusterId,
+      epochs: world.epochs,
       codec,
       hasher,
-      app: defineStateMachine({ apply }) as StateMachine,
+      app: jobsApp(this.unpaid, (us) => this.charge(us)),
       engine: (config, tools, recovered) => {
-        this.engine = engineOf(cluster)(config, tools, recovered);
+        const makeBatch: typeof tools.makeBatch = (epoch, ms, picked) => tools.makeBatch(epoch, ms, this.pack(picked));
+        const own = { ...config, parameters: this.engineParameters };
+        this.engine = engineOf(cluster)(own, { ...tools, makeBatch }, recovered);
         return this.engine;
       },
       log: this.log(),
@@ -109,7 +114,10 @@ export class CostReplica {
       blocks: memoryBlockStore(),
       transport: this.transport(),
       clock: { monotonicMs: () => process.nowUs / 1_000, wallMs: () => EPOCH_MS + Math.floor(process.nowUs / 1_000) },
-      scheduler: processTimers(process, { trueUs }, random.split(`timers of ${this.name}`)),
+      scheduler: {
+        ...processTimers(process, { trueUs }, random.split(`timers of ${this.name}`)),
+        pause: () => new Promise((resolve) => process.after(trueUs(1), resolve)),
+      },
       probe: this.probe(),
       localQueries: true,
       mustExist: false,
@@ -239,11 +247,11 @@ export class CostReplica {
       effects: (effects) => {
         if (!this.isFaulty) for (const effect of effects) this.world.onEffect(effect);
       },
-      executed: ({ header }, hash) => {
-        // The charge follows the block, because a runtime that sees a long execution pauses on a real timer.
-        this.charge(PRICES.block + this.unpaidOperations * PRICES.operation);
-        this.unpaidOperations = 0;
-        this.world.onBlock(header.seq, hash);
+      executed: (block, hash) => {
+        const { operations, units } = this.unpaid;
+        this.charge(PRICES.block + operations * PRICES.operation);
+        Object.assign(this.unpaid, { operations: 0, units: 0 });
+        this.world.onBlock(block, hash, units);
       },
     };
   }

@@ -1,6 +1,7 @@
 /** Describes a cluster whose work and traffic take time, and the load on it. */
-import type { Parameters } from "@narses/core";
+import type { ClusterConfig, Parameters } from "@narses/core";
 import type { Distances } from "../links/distances.ts";
+import type { Job } from "./jobs.ts";
 
 /** The time that work takes on a replica's only thread, in microseconds. The work of clients is free. */
 export const PRICES = {
@@ -23,6 +24,8 @@ export interface Load {
   readonly inFlight?: number;
   /** The default is 128. */
   readonly payloadBytes?: number;
+  /** If it is set, each operation is this job instead of plain bytes. */
+  readonly job?: Job | undefined;
   /** The mean pause after an answer. By default there is none. */
   readonly thinkMs?: number;
   /** The uplink of each client in Mbit/s. The default is that of the replicas. */
@@ -44,5 +47,7 @@ export interface Setting {
   readonly mbit?: number;
   /** The factor by which all work takes longer, for each replica. The default is 1. */
   readonly slowness?: readonly number[];
+  /** The keys that approve reconfigurations. */
+  readonly admins?: ClusterConfig["admins"];
   readonly load: readonly [Load, ...Load[]];
 }

@@ -2,7 +2,15 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
 import process from "node:process";
 import { Epochs } from "@narses/client";
-import { defaultParameters, epoch, quorums, replicaId, type ClusterConfig, type Digest } from "@narses/core";
+import {
+  defaultParameters,
+  epoch,
+  quorums,
+  replicaId,
+  type Block,
+  type ClusterConfig,
+  type Digest,
+} from "@narses/core";
 import { parametersOf, switchesOf } from "@narses/core/internal";
 import { codecOf, type Codec, type Effect } from "@narses/runtime";
 import { Process } from "../base/process.ts";
@@ -12,9 +20,11 @@ import { Violation } from "../base/violation.ts";
 import { firstKey, memberOf } from "../epochs/changes.ts";
 import { delayMsOf } from "../links/distances.ts";
 import { fakeCryptography, type Cryptography } from "../replica/cryptography.ts";
+import type { CostReplica } from "./replica.ts";
 import type { Setting } from "./setting.ts";
 import { Uplink } from "./uplink.ts";
 import { WasteOracle } from "./waste.ts";
+import { WorkOracle } from "./work-oracle.ts";
 
 /** Even a local network delays a frame by this much. */
 const DELAY_MIN_US = 200;
@@ -26,7 +36,10 @@ const EVENTS_PER_TURN = 4_096;
 /** Resolves once all pending promise callbacks have run. It is cheaper than a turn of the event loop. */
 const settled = (): Promise<void> => new Promise((resolve) => queueMicrotask(() => process.nextTick(resolve)));
 
-function clusterOf({ protocol = "pbft", n = 4, parameters }: Setting, cryptography: Cryptography): ClusterConfig {
+function clusterOf(
+  { protocol = "pbft", n = 4, parameters, admins }: Setting,
+  cryptography: Cryptography,
+): ClusterConfig {
   const engine = protocol === "raft" || protocol === "paxos" ? protocol : undefined;
   const sizes = quorums(n, engine === undefined ? undefined : 0);
   const usual =
@@ -43,6 +56,7 @@ function clusterOf({ protocol = "pbft", n = 4, parameters }: Setting, cryptograp
     clients: "open",
     clientKeys: [],
     genesis: null,
+    ...(admins !== undefined && { admins }),
     parameters: { ...usual, linear: protocol === "linear", ...parameters },
     replicas: Array.from({ length: n }, (_, id) => memberOf(cryptography, replicaId(id), firstKey(id))),
   };
@@ -56,11 +70,16 @@ export class CostWorld {
   readonly cluster: ClusterConfig;
   readonly clusterId: Digest;
   readonly codec: Codec;
+  readonly epochs: Epochs;
+  readonly replicas: CostReplica[] = [];
   readonly waste: WasteOracle;
   /** These two record, by view, when the first replica without a fault left a view or entered one. */
   readonly viewsLeft: Map<number, { readonly atMs: number; readonly reason: string }> = new Map();
   readonly viewsEntered: Map<number, { readonly atMs: number; readonly primary: number }> = new Map();
+  /** When a reconfiguration first executed. */
+  reconfiguredMs: number | undefined;
   private readonly blocks = new Map<number, Digest>();
+  private readonly work: WorkOracle;
   private readonly jitter: Random;
   private failure: Violation | undefined;
 
@@ -70,9 +89,10 @@ export class CostWorld {
     this.jitter = this.random.split("jitter");
     this.scheduler = new Scheduler(this.random.split("ties"));
     this.cluster = clusterOf(setting, this.cryptography);
-    const epochs = new Epochs(this.cluster);
-    this.clusterId = epochs.clusterId;
-    this.codec = codecOf(epochs);
+    this.epochs = new Epochs(this.cluster);
+    this.clusterId = this.epochs.clusterId;
+    this.codec = codecOf(this.epochs);
+    this.work = new WorkOracle(this.cluster.parameters);
     this.waste = new WasteOracle(this.codec);
   }
 
@@ -96,13 +116,18 @@ export class CostWorld {
   }
 
   onEffect(effect: Effect): void {
+    if (effect.type === "execute" && this.cluster.engine === undefined)
+      this.failure ??= this.work.onDecided(effect.seq);
+    if (effect.type === "persist" && effect.record.type === "last-slot") this.reconfiguredMs ??= this.nowMs;
     if (effect.type === "view-left" && !this.viewsLeft.has(effect.view))
       this.viewsLeft.set(effect.view, { atMs: this.nowMs, reason: effect.reason });
     if (effect.type === "view-entered" && !this.viewsEntered.has(effect.view))
       this.viewsEntered.set(effect.view, { atMs: this.nowMs, primary: effect.primary });
   }
 
-  onBlock(seq: number, hash: Digest): void {
+  onBlock(block: Block, hash: Digest, units: number): void {
+    const { seq } = block.header;
+    this.failure ??= this.work.onExecuted(block, units);
     if ((this.blocks.get(seq) ?? hash) !== hash)
       this.failure ??= new Violation("safety", "state", `two replicas have different blocks for slot ${seq}`);
     this.blocks.set(seq, hash);

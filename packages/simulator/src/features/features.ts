@@ -50,6 +50,7 @@ export const FEATURE_OF: Readonly<Record<SwitchName, Feature | undefined>> = {
   compactViewChange: "compact view change",
   pageLog: "page log",
   executionVersion: undefined,
+  idempotencyKeysMax: undefined,
 };
 /** These values replace those of the current profile. */
 const SIMULATED: Partial<Parameters> = { workMax: WORK_BUDGET, idempotencyMs: 86_400_000 };

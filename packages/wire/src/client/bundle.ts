@@ -5,7 +5,8 @@
  *   [version u8][tag u8][epoch u32][public key 32][session u64][ridFirst u64][ackLow u64]
  *   [count u16] (kind u8, length u32) × count, the payloads one after the other, [signature 64]
  *
- * The kind is 1 (apply), 2 (query) or 3 (change). In a `fifo` bundle, 16 is added to every kind.
+ * The kind is 1 (apply), 2 (query) or 3 (change). Every kind has 16 added in a `fifo` bundle, and 32 in a bundle
+ * that claims a turn.
  *
  * The payload of an `apply` with an idempotency key begins with 0xc1 and the 32 bytes of `Operation.idempotency`. No
  * msgpack value begins with that byte, so a cluster without such keys rejects the operation in every release.
@@ -38,6 +39,8 @@ import { TAG } from "../binary/tags.ts";
 /** The operation kinds in the order of their wire numbers, which start at 1. */
 const KINDS: readonly Operation["kind"][] = ["apply", "query", "change"];
 const FIFO = 16;
+const CLAIM = 32;
+const FLAGS = FIFO | CLAIM;
 const KEYED = 0xc1;
 const KEYED_PREFIX_BYTES = 1 + 2 * IDEMPOTENCY_HASH_BYTES;
 
@@ -67,26 +70,26 @@ function readCount(r: Reader, c: Context): number {
 }
 
 /**
- * Checks the operation table, skips the payloads, and returns whether the bundle is `fifo`. {@link operationsOf}
+ * Checks the operation table, skips the payloads, and returns the bundle's flags. {@link operationsOf}
  * creates the views of the payloads on demand.
  */
-function checkOperations(r: Reader, count: number): boolean {
-  let order = 0;
+function checkOperations(r: Reader, count: number): number {
+  let flags = 0;
   let bytes = 0;
   for (let i = 0; i < count; i++) {
     const kind = r.u8("operation kind");
-    if (i === 0) order = kind & FIFO;
-    const plain = kind - order;
+    if (i === 0) flags = kind & FLAGS;
+    const plain = kind - flags;
     if (plain < 1 || plain > KINDS.length) {
       r.fail(
         "operation kind",
-        `${kind}, must be from ${order + 1} to ${order + KINDS.length}${order === 0 ? "" : ", as the first one keeps its order"}`,
+        `${kind}, must be from ${flags + 1} to ${flags + KINDS.length}${flags === 0 ? "" : ", with the flags of the first one"}`,
       );
     }
     bytes += r.u32("operation length");
   }
   r.skip("operation payloads", bytes);
-  return order === FIFO;
+  return flags;
 }
 
 /** Where the table of operations starts: after header, key, session, ridFirst, ackLow and count. */
@@ -100,7 +103,7 @@ function operationsOf(bytes: Uint8Array, count: number): readonly Operation[] {
   for (let i = 0; i < count; i++) {
     const entry = TABLE_AT + i * OPERATION_ENTRY_BYTES;
     const payload = r.take("operation payload", r.u32At(entry + 1));
-    operations[i] = fromWire(KINDS[((bytes[entry] ?? 0) & ~FIFO) - 1] ?? "apply", payload);
+    operations[i] = fromWire(KINDS[((bytes[entry] ?? 0) & ~FLAGS) - 1] ?? "apply", payload);
   }
   return operations;
 }
@@ -144,7 +147,7 @@ export function readBundle(r: Reader, c: Context): Bundle {
     r.fail("bundle ackLow", `${ackLow}, must be below ridFirst ${ridFirst}: no reply comes before its request`);
   const count = readCount(r, c);
   if (ridFirst > ridFirstMax(count)) r.fail("bundle ridFirst", `${ridFirst}, the last id would exceed 2^53 − 1`);
-  const fifo = checkOperations(r, count);
+  const flags = checkOperations(r, count);
   r.skip("bundle signature", SIGNATURE_BYTES);
   r.finish("bundle");
   const { bytes } = r;
@@ -155,7 +158,8 @@ export function readBundle(r: Reader, c: Context): Bundle {
     session,
     ridFirst: ridFirst as RequestId,
     ackLow,
-    fifo,
+    fifo: (flags & FIFO) !== 0,
+    claimsTurn: (flags & CLAIM) !== 0,
     operationCount: count,
     bytes,
   });
@@ -166,7 +170,7 @@ export function readBundle(r: Reader, c: Context): Bundle {
  * then be freed. Otherwise a batch that waits for a checkpoint would hold each bundle twice.
  */
 export function moveBundle(
-  { digest, client, publicKey, session, ridFirst, ackLow, fifo, operationCount }: Bundle,
+  { digest, client, publicKey, session, ridFirst, ackLow, fifo, claimsTurn = false, operationCount }: Bundle,
   bytes: Uint8Array,
 ): Bundle {
   return withOperations({
@@ -177,6 +181,7 @@ export function moveBundle(
     ridFirst,
     ackLow,
     fifo,
+    claimsTurn,
     operationCount,
     bytes,
   });
@@ -188,6 +193,7 @@ export interface BundleParts {
   readonly ridFirst: RequestId;
   readonly ackLow: number;
   readonly fifo?: boolean;
+  readonly claimsTurn?: boolean;
   readonly operations: readonly Operation[];
 }
 
@@ -230,8 +236,9 @@ export function makeBundle(c: Context, parts: BundleParts): Bundle {
   w.u64(parts.ridFirst);
   w.u64(parts.ackLow);
   w.u16(operations.length);
+  const flags = (parts.fifo === true ? FIFO : 0) | (parts.claimsTurn === true ? CLAIM : 0);
   for (const { kind, payload } of operations) {
-    w.u8(KINDS.indexOf(kind) + 1 + (parts.fifo === true ? FIFO : 0));
+    w.u8(KINDS.indexOf(kind) + 1 + flags);
     w.u32(payload.length);
   }
   const unsigned = concatBrief([w.finishBrief(), ...operations.map((operation) => operation.payload)]);

@@ -259,7 +259,7 @@ describe("bundle", () => {
       "one that keeps its order before one that does not",
       patch(bytes, ENTRY, 17),
       "REQUEST_INVALID",
-      /operation kind at byte 69: \d, must be from 17 to 19, as the first one keeps its order/,
+      /operation kind at byte 69: \d, must be from 17 to 19, with the flags of the first one/,
     ],
     [
       "a payload of 4 GiB",

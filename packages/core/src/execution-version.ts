@@ -1,0 +1,11 @@
+/** Tells which rules come with the parameter `executionVersion`. */
+import type { ClusterConfig } from "./config.ts";
+import { traitsOf } from "./engines.ts";
+import type { Parameters } from "./parameters.ts";
+
+export const hasVersion2 = ({ executionVersion = 1 }: Pick<Parameters, "executionVersion">): boolean =>
+  executionVersion >= 2;
+
+/** Returns whether bundles may claim a turn. A crash engine needs no claims, because its leader is not hostile. */
+export const acceptsClaims = (cluster: Pick<ClusterConfig, "engine" | "parameters">): boolean =>
+  traitsOf(cluster).faults !== "crash" && hasVersion2(cluster.parameters);

@@ -1,0 +1,28 @@
+/** Tells an approved reconfiguration from the imitations that anybody can submit, before it is ordered. */
+import { seqNum, type BlockHeader, type Operation, type StateStore } from "@narses/core";
+import { approversOf, signersOf } from "@narses/membership/internal";
+import { decodePayload } from "@narses/wire";
+import { Overlay } from "../state/overlay.ts";
+import { changeSchema, nextEpochOf, runChange, type EpochRules } from "./change.ts";
+
+/**
+ * Returns whether the operation would end the epoch if it ran directly after `head`. The state stays as it is. A
+ * stranger's operation costs at most one signature check for each approver.
+ */
+export function wouldReconfigure(
+  { kind, payload }: Operation,
+  state: StateStore,
+  rules: EpochRules,
+  head: BlockHeader,
+): boolean {
+  const decoded = kind === "change" && nextEpochOf(state, rules) === undefined ? decodePayload(payload) : undefined;
+  const change = decoded?.ok === true ? changeSchema.safeParse(decoded.value).data : undefined;
+  if (change === undefined) return false;
+  const { keys, needed } = approversOf(rules.cluster);
+  const signatures = keys.flatMap((key) => change.signatures.find((one) => one.key === key) ?? []);
+  const approved = { ...change, signatures };
+  if (signatures.length < needed || signersOf(rules.clusterId, approved).length < needed) return false;
+  const draft = new Overlay(state);
+  runChange(draft, seqNum(head.seq + 1), approved, rules, head.timestampMs);
+  return nextEpochOf(draft, rules) !== undefined;
+}

@@ -1,0 +1,125 @@
+/** Production clients and replicas, with a primary that holds bundles back or a disk that holds checkpoints back. */
+import { connect, systemTimers, type AppClient } from "@narses/client";
+import { toHex, type Parameters, type StateMachine } from "@narses/core";
+import { afterEach, expect, test } from "vitest";
+import { until } from "../../../test/support/wait.ts";
+import { apply, clientKey, testCluster } from "../../execution/test/support/cluster.ts";
+import { healthOf } from "../src/diagnostics/health.ts";
+import { counter, InProcess } from "./support/cluster-in-process.ts";
+
+const DAY_MS = 86_400_000;
+const stops: (() => unknown)[] = [];
+afterEach(async () => {
+  for (const stop of stops.splice(0).reverse()) await stop();
+});
+
+async function started(parameters: Partial<Parameters> = {}, app = counter as StateMachine) {
+  const c = new InProcess(testCluster(4, { parameters }), app);
+  const time = { aheadMs: 0 };
+  c.clock = { monotonicMs: () => performance.now(), wallMs: () => Date.now() + time.aheadMs };
+  stops.push(() => c.stop());
+  await c.startAll();
+  /** While `held` is a list, the client's requests go there instead of to the replicas. */
+  const open = async (clockOffMs = 0) => {
+    const inner = c.network.client();
+    const link: { held?: Uint8Array[] | undefined; onRequest?: () => void } = {};
+    const send: typeof inner.send = (to, frame) => {
+      const decoded = c.tools.codec.decodeClient(frame);
+      if (decoded.ok && decoded.value.type === "request") link.onRequest?.();
+      return (
+        (decoded.ok && decoded.value.type === "request" && link.held?.push(frame) !== undefined) ||
+        inner.send(to, frame)
+      );
+    };
+    const client: AppClient = await connect({
+      cluster: c.tools.cluster,
+      key: clientKey(),
+      transport: { start: (handlers) => inner.start(handlers), stop: () => inner.stop(), send },
+      timers: { ...systemTimers, now: () => Date.now() + time.aheadMs + clockOffMs },
+    });
+    stops.push(() => client.close());
+    return { client, link };
+  };
+  return { c, time, open };
+}
+
+const PAY = [{ add: 1 }, { idempotencyKey: "payment" }] as const;
+
+test("a crashed caller's attempt that is handed in after its key has expired pays nothing", async () => {
+  const { c, time, open } = await started();
+  const crashed = await open();
+  const held: Uint8Array[] = (crashed.link.held = []);
+  await expect(crashed.client.submit(PAY[0], { ...PAY[1], timeoutMs: 50 })).rejects.toMatchObject({ code: "TIMEOUT" });
+  await until("the attempt is signed", () => held.length > 0);
+  await crashed.client.close();
+  const { client } = await open();
+  await client.submit(...PAY);
+  time.aheadMs = 8 * DAY_MS;
+  const [outcome] = await client.forward(held[0] as Uint8Array);
+  expect(outcome).toMatchObject({ reason: { code: "NOT_EXECUTED" } });
+  expect((await client.query(null)).result).toBe(1);
+  const holders = [{ publicKey: toHex(clientKey().publicKey), keys: 1 }];
+  await until("replica 0 has executed it", () => c.member(0).core.status().head.seq > 0);
+  expect(c.member(0).core.status().idempotencyKeys).toEqual(holders);
+});
+
+test("a caller that still waits when its attempt is too old does not sign it again", async () => {
+  const { time, open } = await started();
+  const [waiting, other] = [await open(), await open()];
+  const held: Uint8Array[] = (waiting.link.held = []);
+  const first = waiting.client.submit(...PAY).catch((error: unknown) => error);
+  await until("the attempt is signed", () => held.length > 0);
+  await other.client.submit(...PAY);
+  time.aheadMs = 8 * DAY_MS;
+  waiting.link.held = undefined;
+  expect(await first).toMatchObject({ code: "NOT_EXECUTED", data: { code: "ATTEMPT_EXPIRED" } });
+  expect((await other.client.query(null)).result).toBe(1);
+});
+
+test("a client whose clock is years behind can use keys", async () => {
+  const { client } = await (await started()).open(-1_000 * DAY_MS);
+  const [first, second] = [await client.submit(...PAY), await client.submit(...PAY)];
+  expect([first.result, second.result, second.seq]).toEqual([1, 1, first.seq]);
+});
+
+test("a timeout says that its operation was deferred", async () => {
+  const app: StateMachine = { apply: (_operation, { charge }) => charge?.(200_000) ?? null };
+  const { c, open } = await started({}, app);
+  const { client, link } = await open();
+  link.onRequest = () => {
+    if (client.status().ackLow > 0) link.held = [];
+  };
+  const [, second] = await client.submitMany([1, 2], { timeoutMs: 3_000 });
+  expect(c.member(0).core.status().head.seq).toBe(1);
+  expect(second).toMatchObject({ reason: { code: "TIMEOUT", data: { deferrals: 1 } } });
+  expect(second).toHaveProperty("reason.message", expect.stringMatching(/^the operation was deferred once/));
+});
+
+test("a cluster without version 2 refuses a claim for good", async () => {
+  const { c, open } = await started({ executionVersion: 1 });
+  const { client } = await open();
+  const [outcome] = await client.forward(c.tools.bundle([apply({ add: 1 })], { claimsTurn: true }).bytes);
+  expect(outcome).toMatchObject({ reason: { code: "NOT_EXECUTED", data: { code: "REQUEST_INVALID" } } });
+});
+
+test("a replica whose checkpoints lag beyond its window is not ready and no voter, until they catch up", async () => {
+  const { c, open } = await started({ checkpointInterval: 4, logWindow: 8, pipelineDepth: 2 });
+  const { core, stores } = c.member(3);
+  const checkpoint = stores.state.checkpoint.bind(stores.state);
+  let release = () => {};
+  const released = new Promise<void>((resolve) => (release = resolve));
+  stores.state.checkpoint = (...parts) => checkpoint(...parts).then(() => released);
+  stops.push(release);
+  const { client } = await open();
+  for (let i = 0; i < 6; i++) await client.submit({ add: 1 });
+  const isVoter = (id: number) =>
+    c
+      .member(id)
+      .core.status()
+      .voters.includes(3 as never);
+  const health = () => healthOf(core.status(), c.tools.cluster.parameters);
+  await until("nobody lists replica 3 as a voter", () => !isVoter(0) && !isVoter(3));
+  expect(health()).toMatchObject({ ready: false, reasons: [expect.stringMatching(/^does not vote/)] });
+  release();
+  await until("replica 3 votes again", () => isVoter(0) && isVoter(3) && health().ready);
+});

@@ -1,0 +1,14 @@
+/** A primary that packs hostile batches, and clients that flood a correct one. `NARSES_HOSTILE_SEEDS=1-2000` runs more. */
+import { expect, test } from "vitest";
+import { drawHostileRun, runHostile } from "../src/costs/hostile-runs.ts";
+
+const [FIRST = 1, LAST = 1] = (process.env["NARSES_HOSTILE_SEEDS"] ?? "1-40").split("-").map(Number);
+
+test("every drawn run keeps the bounds on waiting and on work", { timeout: 3_600_000 }, async () => {
+  const failures: string[] = [];
+  for (let seed = FIRST; seed <= LAST; seed++) {
+    const run = drawHostileRun(seed);
+    await runHostile(run).catch((error: unknown) => failures.push(`${String(error)} in ${JSON.stringify(run)}`));
+  }
+  expect(failures).toEqual([]);
+});

@@ -1,0 +1,49 @@
+/** The oracles `wait` and `work` fail under the rules of release 0.4, and hold under today's. */
+import { changeTo, signChange } from "@narses/client";
+import { epoch, toHex } from "@narses/core";
+import { parametersOf } from "@narses/core/internal";
+import { sha256, signingKeyFromSeed } from "@narses/crypto";
+import { encodePayload } from "@narses/wire";
+import { expect, test } from "vitest";
+import { FAULTS, type Fault } from "../src/costs/faults.ts";
+import { HostileKeys } from "../src/costs/hostile-keys.ts";
+import { floodFault, runHostile } from "../src/costs/hostile-runs.ts";
+import { measureService } from "../src/costs/measure.ts";
+
+const RUN = { load: [{ clients: 1, job: { units: 700 }, thinkMs: 200 }], distances: 40, seconds: 2 } as const;
+
+test.each([
+  ["takes a session's turn", { invalidChange: true, replays: true, sessions: 1 }, /an operation has waited/],
+  ["proposes 250 blocks at once", { depth: 250 }, /decided blocks wait for execution/],
+  ["repeats a large result", { repeats: { count: 600, areCopies: true } }, /bytes of results/],
+])("a primary that %s breaks a bound only with version 1", async (_, packing, violation) => {
+  await expect(runHostile({ ...RUN, packing, parameters: { executionVersion: 1 } })).rejects.toThrow(violation);
+  await runHostile({ ...RUN, packing });
+});
+
+test("a primary that gives the turns to itself is replaced", async () => {
+  const { replacedMs } = await measureService({ ...RUN, fault: FAULTS["packing-primary"], blocksAhead: 0 });
+  expect(replacedMs).toBeLessThan(15_000);
+});
+
+test("claims that fill every line neither depose the primary nor delay a reconfiguration", async () => {
+  const admin = signingKeyFromSeed(sha256(Uint8Array.of(1)));
+  const flood = floodFault(300);
+  const begin: Fault["begin"] = (replica, world) => {
+    flood.begin(replica, world);
+    const parameters = { ...parametersOf("current"), pendingBundlesMax: 400 };
+    const plan = signChange(world.clusterId, changeTo({ ...world.cluster, parameters, epoch: epoch(1) }), admin);
+    const bundle = new HostileKeys(world).sign("operator", { kind: "change", payload: encodePayload(plan) }, true);
+    replica.process.after(1_000_000, () => new HostileKeys(world).deliver(replica, bundle));
+  };
+  const { viewChanges, replicas, reconfiguredMs } = await measureService({
+    ...RUN,
+    seconds: 7,
+    parameters: { pendingBundlesMax: 400 },
+    admins: { keys: [toHex(admin.publicKey)], threshold: 1 },
+    fault: { ...flood, begin },
+  });
+  expect(viewChanges).toEqual([]);
+  expect(replicas[1]?.status.pendingBundles).toBeGreaterThan(50);
+  expect(reconfiguredMs).toBeLessThan(6_000);
+});
