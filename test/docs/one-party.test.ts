@@ -17,6 +17,12 @@ const SHOWN = {
     "Return as a replica": "cannot bring back a retired key",
   },
   "packages/runtime/test/abandonment": { "Undo an acknowledged operation": "while a pledge is missing" },
+  "packages/simulator/test/hostile-runs": {
+    "Defer an operation more than twice and remain the primary": "a primary that gives the turns to itself is replaced",
+    "Have more than a pipeline of blocks decided in front of a request": "proposes 250 blocks at once",
+    "Depose a correct primary or hold up a reconfiguration by claiming turns": "claims that fill every line",
+  },
+  "packages/runtime/test/attempts": { "Have a keyed operation executed twice": "after its key has expired" },
   "packages/runtime/test/retired-keys": { "Replace a known epoch": "a fork that retired keys sign is refused" },
   "packages/host/test/admin-tls": {
     "Pass a TLS listener without the certificate that it demands": "admits only a client with a trusted certificate",

@@ -28,6 +28,7 @@ export function onClaim(
   const { digest } = bundle;
   if (r.waiting.has(digest)) return;
   if (from !== undefined && isPrimary(r)) relayed.set(from, digest);
+  if (isUrgent === true) line.delete(digest);
   if (urgent.has(digest) || line.has(digest)) return;
   if (r.waiting.size + claimsInLine(r) < r.config.parameters.pendingBundlesMax)
     (isUrgent === true ? urgent : line).set(digest, bundle);

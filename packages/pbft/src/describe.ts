@@ -78,7 +78,7 @@ function waitingFor(r: Replica, slots: readonly (SlotStatus & { readonly phase: 
         `has ${have.length} of ${needed} complaints (from ${have.join(", ")})`,
     );
   }
-  if (r.transfer === undefined && r.executed > highWatermark(r))
+  if (r.transfer === undefined && r.executed >= r.stable.seq + r.config.parameters.logWindow)
     sentences.push(
       `its own checkpoint after ${r.stable.seq}: until then it cannot vote above slot ${highWatermark(r)}`,
     );
@@ -153,7 +153,9 @@ function complaints(r: Replica): VoteStatus {
 function whyNotVoting(r: Replica, peer: Peer): Pick<PeerClaim, "mute" | "isPastWindow"> {
   const kind = viewRequestOf(r, peer)?.kind;
   if (kind === "left" || kind === "amnesia") return { mute: kind };
-  return peer.claimedExecuted > peer.claimedStable + r.config.parameters.logWindow ? { isPastWindow: true } : {};
+  // The peer's own figures must show that it has reached the end of its window, because its STATUS may be old.
+  const end = peer.claimedStable + r.config.parameters.logWindow;
+  return peer.claimedExecuted >= end && r.executed > end ? { isPastWindow: true } : {};
 }
 
 function viewChangeVotes(r: Replica): VoteStatus {

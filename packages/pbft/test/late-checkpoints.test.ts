@@ -38,6 +38,7 @@ test("it notices that a late checkpoint differs from the certified one", () => {
 
 test("its peers see from its STATUS when it cannot vote", () => {
   const b = backup(WINDOW);
-  for (const [id, executedSeq] of [8, 9].entries()) b.from(id, statusOf({ executedSeq: executedSeq as never }));
+  executeTo(b, 9);
+  for (const [id, executedSeq] of [7, 8].entries()) b.from(id, statusOf({ executedSeq: executedSeq as never }));
   expect(b.status().peers?.map(({ isPastWindow }) => isPastWindow)).toEqual([undefined, true, undefined]);
 });

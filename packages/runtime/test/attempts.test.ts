@@ -1,6 +1,6 @@
 /** Production clients and replicas, with a primary that holds bundles back or a disk that holds checkpoints back. */
 import { connect, systemTimers, type AppClient } from "@narses/client";
-import { toHex, type Parameters, type StateMachine } from "@narses/core";
+import { defineStateMachine, toHex, type Parameters, type StateMachine } from "@narses/core";
 import { afterEach, expect, test } from "vitest";
 import { until } from "../../../test/support/wait.ts";
 import { apply, clientKey, testCluster } from "../../execution/test/support/cluster.ts";
@@ -83,7 +83,7 @@ test("a client whose clock is years behind can use keys", async () => {
 });
 
 test("a timeout says that its operation was deferred", async () => {
-  const app: StateMachine = { apply: (_operation, { charge }) => charge?.(200_000) ?? null };
+  const app = defineStateMachine({ apply: (_operation, { charge }) => charge?.(200_000) ?? null }) as StateMachine;
   const { c, open } = await started({}, app);
   const { client, link } = await open();
   link.onRequest = () => {
@@ -108,10 +108,10 @@ test("a replica whose checkpoints lag beyond its window is not ready and no vote
   const checkpoint = stores.state.checkpoint.bind(stores.state);
   let release = () => {};
   const released = new Promise<void>((resolve) => (release = resolve));
-  stores.state.checkpoint = (...parts) => checkpoint(...parts).then(() => released);
+  stores.state.checkpoint = (...parts) => checkpoint(...parts).finally(() => released);
   stops.push(release);
   const { client } = await open();
-  for (let i = 0; i < 6; i++) await client.submit({ add: 1 });
+  for (let i = 0; i < 10; i++) await client.submit({ add: 1 });
   const isVoter = (id: number) =>
     c
       .member(id)

@@ -71,7 +71,7 @@ export class SlotWork {
     this.#turn = turn;
     const { workMax } = meter;
     this.#meter = meter;
-    this.#allowance = Math.floor(Math.max(workMax / ALLOWANCES_PER_BUDGET, (workMax * MINOR_SHARE) / sharers));
+    this.#allowance = Math.floor(workMax / Math.min(ALLOWANCES_PER_BUDGET, sharers / MINOR_SHARE));
     this.#reserveOfTurn = workMax;
     this.#commonReserve = turn === undefined ? workMax : Math.floor(workMax * MINOR_SHARE);
   }

@@ -3,7 +3,8 @@ import { TICK_MS, type Parameters } from "@narses/core";
 import { spaceNeededText } from "../telemetry/disk-space.ts";
 import { forkText } from "../forks/fork.ts";
 import { STALLED_MS } from "../limits.ts";
-import { isPastWindow, shortageOf, votesOf, wayOutOf } from "./voters.ts";
+import { isPastWindow } from "./past-window.ts";
+import { shortageOf, votesOf, wayOutOf } from "./voters.ts";
 import { seconds } from "../base/words.ts";
 import type { ReplicaStatus } from "./status.ts";
 
@@ -41,11 +42,11 @@ export function healthOf(status: ReplicaStatus, parameters: Parameters): Health 
   const unready: string[] = [];
   if (behind > parameters.checkpointInterval) unready.push(`${behind} slots behind: executed ${status.head.seq}`);
   else if (status.transfer !== null) unready.push("fetches the state from its peers");
+  else if (isPastWindow(engine, behind))
+    unready.push(`does not vote: its last checkpoint is ${engine.stableSeq}, so its disk may be too slow`);
   // An orchestrator stops the next replica once this one is ready, so this one must vote by then.
   if (engine.silence?.cause === "recalling" && problems.length === 0)
     unready.push(`does not vote yet: ${engine.silence.reason}`);
-  if (isPastWindow(engine) && status.transfer === null)
-    unready.push(`does not vote: its last checkpoint is ${engine.stableSeq}, so its disk may be too slow`);
   if (status.pendingBundles >= parameters.pendingBundlesMax) {
     unready.push(`${status.pendingBundles} request bundles are pending, which is the limit, so new ones are refused`);
   }

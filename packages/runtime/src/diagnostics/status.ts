@@ -36,7 +36,7 @@ import type { Execution } from "../loop/execution-queue.ts";
 import type { PendingBundles } from "../intake/pending.ts";
 import type { Backfill, BackfillStatus } from "../transfer/backfill.ts";
 import type { Transfer, TransferReport, TransferStatus } from "../transfer/transfer.ts";
-import { isPastWindow } from "./voters.ts";
+import { isPastWindow } from "./past-window.ts";
 import { isSilent, type Listener } from "./silent-peers.ts";
 
 export interface PeerStatus {
@@ -242,6 +242,7 @@ export function statusOf(sources: StatusSources): ReplicaStatus {
   const lastSnapshot = sources.lastSnapshot();
   const engineStatus = engine.status();
   const peers = peersOf(sources, engineStatus, header.seq);
+  const behind = behindOf(peers, f, header.seq);
   const oldestMs = pending.oldestMs;
   const clocks = clocksOff(
     [{ replica: self, aheadMs: 0 }, ...peers.flatMap(clockOf)],
@@ -270,7 +271,9 @@ export function statusOf(sources: StatusSources): ReplicaStatus {
     f,
     quorum: strong,
     ...(origin !== undefined && { restoredFrom: origin }),
-    voters: votersOf(listener, stopped, peers).filter((id) => !refusing.has(id)),
+    voters: votersOf(listener, stopped || isPastWindow(listener.engine, behind), peers).filter(
+      (id) => !refusing.has(id),
+    ),
     ...(lease > 0 && { leaseMs: lease }),
     uptimeMs,
     engine: listener.engine,
@@ -278,7 +281,7 @@ export function statusOf(sources: StatusSources): ReplicaStatus {
     ...(blocks.head !== undefined && blocks.head > header.seq && { lastBlock: blocks.head }),
     ...(sources.knownSeq > header.seq && { knownSeq: sources.knownSeq }),
     durableSeq: state.durableSeq,
-    behind: behindOf(peers, f, header.seq),
+    behind,
     halted: execution.halted?.reason ?? null,
     ...(fork !== undefined && { fork }),
     disk: diskSpace.status,
@@ -316,7 +319,7 @@ function votersOf(listener: Listener, stopped: boolean, peers: readonly PeerStat
   const voting = peers.filter(
     (peer) => peer.connected && peer.mute === undefined && !lagging.has(peer.replica) && !isSilent(listener, peer),
   );
-  const own = active && silence === undefined && !stopped && !isPastWindow(listener.engine) ? [listener.replica] : [];
+  const own = active && silence === undefined && !stopped ? [listener.replica] : [];
   return [...own, ...voting.map(({ replica }) => replica)].sort((a, b) => a - b);
 }
 

@@ -12,10 +12,6 @@ export const muteText = (mute: string): string =>
     ? "has lost its vote history and does not vote yet"
     : "has left this view for a later one and waits for the others";
 
-/** Returns whether the replica has executed slots above its own window, in which it could not vote. */
-export const isPastWindow = ({ name, executedSeq, highWatermark }: ReplicaStatus["engine"]): boolean =>
-  name === "pbft" && executedSeq > highWatermark;
-
 /**
  * Counts the voting replicas, including this one. During a view change, peers that are already in a later view still
  * count, because the others will follow them.

@@ -148,29 +148,42 @@ class Gate implements AdmissionControl {
   }
 
   #request(connection: ClientConnection, bundle: Bundle): Admission {
-    const { connections, verifier } = this.#options;
+    const { connections, pending } = this.#options;
     const judged = this.#judge(bundle, connection);
-    if (judged !== undefined) {
-      // Anybody can copy a valid bundle from a block, so a known bundle does not prove who owns the connection.
-      if (judged.type !== "refused") connections.attach(connection, bundle.client, { proven: false });
-      return judged;
+    if (judged === undefined) {
+      const full = this.#claimRefusal(bundle, connection);
+      return full === undefined
+        ? this.#order(connection, bundle)
+        : this.#orderIfUrgent(connection, bundle, refused("OVERLOADED", full));
     }
-    const full = this.#claimRefusal(bundle, connection);
-    const change = this.#claimedChange(bundle);
-    if (full !== undefined && change === undefined) return refused("OVERLOADED", full);
+    if (judged.type === "refused") return judged;
+    // Anybody can copy a valid bundle from a block, so a known bundle does not prove who owns the connection.
+    connections.attach(connection, bundle.client, { proven: false });
+    // A faulty replica could relay a reconfiguration first, which puts it at the end of the line.
+    const wasRelayed = typeof pending.claims.get(bundle.digest)?.source === "number";
+    return wasRelayed ? this.#orderIfUrgent(connection, bundle, judged) : judged;
+  }
+
+  #order(connection: ClientConnection, bundle: Bundle, unlessUrgent?: Admission): Admission {
+    const { connections, verifier, claims } = this.#options;
     const verified = verifier.bundle(bundle);
     if (!verified.ok) {
       connections.offence(connection);
       return refused(verified.rejection.code, verified.rejection.detail);
     }
-    const isUrgent = change !== undefined && this.#options.claims?.wouldReconfigure(change) === true;
-    if (full !== undefined && !isUrgent) {
-      connections.offence(connection);
-      return refused("OVERLOADED", full);
+    const change = this.#claimedChange(bundle);
+    const isUrgent = change !== undefined && claims?.wouldReconfigure(change) === true;
+    if (!isUrgent && unlessUrgent !== undefined) {
+      connections.offence(connection); // The client could otherwise have this bundle judged again and again.
+      return unlessUrgent;
     }
     connections.attach(connection, bundle.client, { proven: true });
     this.admit(bundle, connection);
     return { type: "order", bundle: verified.bundle, ...(isUrgent && { isUrgent }) };
+  }
+
+  #orderIfUrgent(connection: ClientConnection, bundle: Bundle, otherwise: Admission): Admission {
+    return this.#claimedChange(bundle) === undefined ? otherwise : this.#order(connection, bundle, otherwise);
   }
 
   #claimRefusal(bundle: Bundle, source: BundleSource): string | undefined {

@@ -2,7 +2,7 @@
  * Lets replicas with a long execution backlog yield to the event loop. Replicas in one process take turns, with a pause
  * between turns. Otherwise none of them could connect, vote or answer until all had caught up.
  *
- * This uses real timers. In simulated time, execution never takes long enough to yield.
+ * This uses real timers. A simulation in which execution takes time gives its scheduler a `pause`.
  */
 import { YIELD_MS } from "../limits.ts";
 

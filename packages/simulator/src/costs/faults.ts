@@ -10,7 +10,7 @@ import type { CostWorld } from "./world.ts";
 export interface Fault {
   /** The backup is the one whose turn as primary comes last. */
   readonly strikes: "primary" | "backup" | "all";
-  readonly begin: (replica: CostReplica, world: CostWorld) => void;
+  readonly begin: (replica: CostReplica, world: CostWorld, all: readonly CostReplica[]) => void;
 }
 
 interface ListedFault extends Fault {

@@ -25,8 +25,8 @@ export const packingFault = (packing: Packing): Fault => ({
 /** No replica is faulty in a flood. */
 export const floodFault = (keys: number): Fault => ({
   strikes: "all",
-  begin: (replica, world) => {
-    if (replica.id === 0) floodWithClaims(world, world.replicas, keys);
+  begin: (replica, world, all) => {
+    if (replica.id === 0) floodWithClaims(world, all, keys);
   },
 });
 

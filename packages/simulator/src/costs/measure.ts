@@ -55,7 +55,7 @@ function strike({ strikes, begin }: Fault, world: CostWorld, replicas: readonly 
   for (const replica of replicas) {
     if (strikes !== "all" && replica !== victim) continue;
     replica.isFaulty = strikes !== "all";
-    replica.process.run(() => begin(replica, world));
+    replica.process.run(() => begin(replica, world, replicas));
   }
 }
 
@@ -69,8 +69,7 @@ function strike({ strikes, begin }: Fault, world: CostWorld, replicas: readonly 
 export async function measureService(experiment: Experiment, signal?: AbortSignal): Promise<Measurement> {
   const { load, fault, warmUpSeconds = 1, seconds, measuredSeconds = seconds / 2 } = experiment;
   const world = new CostWorld(experiment);
-  const { replicas } = world;
-  for (const { id } of world.cluster.replicas) replicas.push(new CostReplica(world, id));
+  const replicas = world.cluster.replicas.map(({ id }) => new CostReplica(world, id));
   for (const replica of replicas) await replica.start();
   for (const replica of replicas) for (const peer of replicas) if (peer !== replica) replica.connect(peer);
   const firstPrimary = await elected(world, replicas);

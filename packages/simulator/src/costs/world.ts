@@ -20,7 +20,6 @@ import { Violation } from "../base/violation.ts";
 import { firstKey, memberOf } from "../epochs/changes.ts";
 import { delayMsOf } from "../links/distances.ts";
 import { fakeCryptography, type Cryptography } from "../replica/cryptography.ts";
-import type { CostReplica } from "./replica.ts";
 import type { Setting } from "./setting.ts";
 import { Uplink } from "./uplink.ts";
 import { WasteOracle } from "./waste.ts";
@@ -71,7 +70,6 @@ export class CostWorld {
   readonly clusterId: Digest;
   readonly codec: Codec;
   readonly epochs: Epochs;
-  readonly replicas: CostReplica[] = [];
   readonly waste: WasteOracle;
   /** These two record, by view, when the first replica without a fault left a view or entered one. */
   readonly viewsLeft: Map<number, { readonly atMs: number; readonly reason: string }> = new Map();

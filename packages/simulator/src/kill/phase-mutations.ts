@@ -167,8 +167,8 @@ export const PHASE_MUTATIONS: readonly Mutation[] = [
     edits: [
       edit(
         "pbft/src/pre-prepare.ts",
-        "if (hasPayload(slot, body.digest)) castPrepare(r, slot);",
-        "castPrepare(r, slot);",
+        "if (hasPayload(slot, body.digest) && !isBeyondDepth(r, slot.seq))",
+        "if (!isBeyondDepth(r, slot.seq))",
       ),
     ],
   },
