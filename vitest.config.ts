@@ -9,6 +9,7 @@ const FOLDERS = ["packages/*/test", "apps/*/test", "test", "bench"];
  * much that the state left by other files would slow them down by minutes.
  */
 const ALONE = [
+  "packages/storage/test/bad-sectors.test.ts",
   "packages/cli/test/deploy-image.test.ts", // It changes the working directory, which esbuild remembers.
   "packages/cli/test/deploy-layout.test.ts",
   "packages/crypto/test/without-sodium.test.ts",

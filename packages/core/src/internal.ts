@@ -39,3 +39,4 @@ export {
 } from "./rules-files.ts";
 export { highest } from "./highest.ts";
 export { acceptsClaims, hasVersion2 } from "./execution-version.ts";
+export { START_OVER } from "./start-over.ts";

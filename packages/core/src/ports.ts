@@ -299,6 +299,8 @@ export interface BlockGap {
  * filled later.
  */
 export interface BlockStore {
+  /** Returns the space that the blocks take. Absent if the store has no disk. */
+  storedBytes?(): number;
   /** The end of the chain. It is the last block, or the end of a gap that has no block above it. */
   readonly head: SeqNum | undefined;
   /** The gaps in ascending order. */

@@ -55,6 +55,8 @@ export const SCRUB_BYTES_PER_SECOND: number = 4 << 20;
 export const SCRUB_STEP_BYTES_MIN: number = 16 << 10;
 /** The delay between the start of a replica and its first scrub. */
 export const SCRUB_FIRST_MS = 10_000;
+/** During a pass, the scrub stores its place this often, so that it can go on there after a crash. */
+export const SCRUB_PLACE_MS = 30_000;
 /** After a pass, the scrub rests this many times as long as the pass took. */
 export const SCRUB_REST_FACTOR = 20;
 /** The shortest rest between two passes of the scrub. */

@@ -1,7 +1,39 @@
-import { expect, test } from "vitest";
-import { restAfter } from "../src/repair/scrubber.ts";
+import { join } from "node:path";
+import { seqNum } from "@narses/core";
+import { hasher } from "@narses/crypto";
+import { silentLogger } from "@narses/runtime";
+import { openStateStore } from "@narses/storage";
+import { expect, onTestFinished, test } from "vitest";
+import { until } from "../../../test/support/wait.ts";
+import { temporaryDirectory } from "../../storage/test/helpers.ts";
+import { DamageRecord } from "../src/repair/damage-record.ts";
+import { restAfter, startScrubber } from "../src/repair/scrubber.ts";
 
 test("the scrub rests twenty times as long as a pass took, between a minute and a day", () => {
   const restMinutes = [0, 1, 30, 10_000].map((minutes) => restAfter(minutes * 60_000) / 60_000);
   expect(restMinutes).toEqual([1, 20, 600, 24 * 60]);
+});
+
+test("after a restart, the scrub goes on where it has stopped", async () => {
+  const directory = join(temporaryDirectory(), "state");
+  const state = await openStateStore({ directory, hasher });
+  onTestFinished(() => state.close());
+  const damage = new DamageRecord({ monotonicMs: () => 0, wallMs: () => 1 }, silentLogger);
+  const read: number[] = [];
+  let stop = () => {};
+  const get = (seq: number) => {
+    if (read.push(seq) === 20) stop();
+    return Promise.resolve(undefined);
+  };
+  const blocks = { head: seqNum(39), get } as never;
+  const options = { directory: { state: directory, blocks: directory }, state, blocks, damage, logger: silentLogger };
+  const start = () => startScrubber({ ...options, status: () => undefined as never, onDamage: () => {} }, 0);
+  const first = start();
+  await new Promise((resolve) => (stop = () => resolve(first.stop())));
+  expect(damage.status.scrubbedMs).toBeUndefined();
+  const second = start();
+  onTestFinished(() => second.stop());
+  await until("the pass is complete", () => damage.status.scrubbedMs !== undefined);
+  expect(read.slice(18, 22)).toEqual([18, 19, 19, 20]);
+  expect(read).toHaveLength(41);
 });

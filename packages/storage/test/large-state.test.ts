@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { NULL_DIGEST, seqNum, type Digest } from "@narses/core";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { scrubPages, stageAllPages, type AuthenticatedState } from "../src/index.ts";
-import { liveTables } from "../src/level/files.ts";
+import { liveTables } from "../src/level/manifest.ts";
 import { LevelGuard } from "../src/level/guard.ts";
 import type { PageBackend } from "../src/state/backend.ts";
 import { openLevelBackend } from "../src/state/level-backend.ts";

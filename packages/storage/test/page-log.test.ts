@@ -84,6 +84,30 @@ test("a checkpoint that a reader holds for long does not keep the files that wer
   expect(bytesOf(filesIn(directory))).toBeLessThan(8 * MIB);
 });
 
+test("cleaning leaves half of the spare space free while checkpoints hold the old files, and still ends", async () => {
+  const directory = temporaryDirectory();
+  let diskBytes = Infinity;
+  let leastSpare = Infinity;
+  const spareBytes = () => {
+    const spare = diskBytes - bytesOf(filesIn(directory));
+    leastSpare = Math.min(leastSpare, spare);
+    return spare;
+  };
+  const state = await open(directory, { spareBytes });
+  await write(state, 1_500);
+  diskBytes = bytesOf(filesIn(directory)) + 4 * MIB;
+  for (let i = 0; i < 1_500; i++) if (i % 10 < 7) state.delete(`a/${i}`);
+  await checkpoint(state);
+  expect(state.sizes?.()?.garbageBytes).toBeGreaterThan(1_050 * VALUE_BYTES);
+  const live = await scrubbed(state);
+  await eventually(async () => {
+    await checkpoint(state);
+    expect(state.sizes?.()?.bytes).toBeLessThan(2 * live + 2 * MIB);
+  });
+  expect(leastSpare).toBeGreaterThan(MIB);
+  expect(state.sizes?.()?.bytes).toBeGreaterThan(live);
+});
+
 test("many restarts leave few files", async () => {
   const directory = temporaryDirectory();
   for (let i = 0; i < 12; i++) {

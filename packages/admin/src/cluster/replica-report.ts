@@ -51,6 +51,10 @@ export interface ReplicaState {
   readonly pendingOldestMs?: number | undefined;
   /** How far the agreed time is ahead of the replica's clock, if that is more than clocks may differ. */
   readonly timeAheadMs?: number | undefined;
+  /** The space that its stores take on the disk. Releases up to 0.4 report none. */
+  readonly stored?:
+    | { readonly stateBytes: number; readonly garbageBytes: number; readonly blockBytes: number }
+    | undefined;
   /** What its state machine tells operators. Releases up to 0.3 report none. */
   readonly notices?: readonly Notice[] | undefined;
 }
@@ -143,6 +147,7 @@ const SCHEMA = z.object({
   damage: z.object({ what: z.string(), repaired: z.boolean() }).optional(),
   pendingOldestMs: z.number().nullish(),
   timeAheadMs: z.number().optional(),
+  stored: z.object({ stateBytes: number, garbageBytes: number, blockBytes: number }).optional(),
   notices: z.array(notice).max(200).optional().catch(undefined),
 });
 
@@ -172,6 +177,7 @@ export async function replicaState(client: Client, replica: number, signal?: Abo
     damage: status.damage,
     pendingOldestMs: status.pendingOldestMs ?? undefined,
     timeAheadMs: status.timeAheadMs,
+    stored: status.stored,
     notices: status.notices,
   };
 }

@@ -98,6 +98,17 @@ function remark({ damage, lastTransfer, prunedSeq }: ReplicaState): string {
   );
 }
 
+/** Describes the replica whose stores take the most space. */
+function storedText(reports: readonly ReplicaReport[]): string {
+  const [largest] = reports
+    .flatMap(({ replica, status }) => (status?.stored === undefined ? [] : [{ replica, ...status.stored }]))
+    .sort((a, b) => b.stateBytes + b.blockBytes - a.stateBytes - a.blockBytes);
+  if (largest === undefined) return "";
+  const mib = (bytes: number): string => `${(bytes / 2 ** 20).toFixed(1)} MiB`;
+  const state = `${mib(largest.stateBytes)} of state, of which ${mib(largest.garbageBytes)} are garbage`;
+  return `\nreplica ${largest.replica} stores the most: ${state}, and ${mib(largest.blockBytes)} of blocks`;
+}
+
 function accessWarning({ clients, reads }: ClusterConfig, { name }: Product): string | undefined {
   if (clients === "open" || reads !== undefined) return undefined;
   const problem = "only listed keys may submit, but anybody who reaches a replica can read all data";
@@ -163,7 +174,7 @@ async function status(context: CommandContext, flags: ClientFlags, product: Prod
   const human = `cluster ${cluster.name}: n = ${n}, ${tolerance}${reads}${history}\n\n${table(
     columns,
     reports.map((report) => row(report, head, cluster, context.output)),
-  )}\n\n${text}${warned}${noticed.join("")}${profileText(differences, upgrade, context.output)}`;
+  )}\n\n${text}${storedText(reports)}${warned}${noticed.join("")}${profileText(differences, upgrade, context.output)}`;
   context.output.result(
     {
       cluster: cluster.name,

@@ -6,6 +6,7 @@
  * fetches. A state with a lost page goes back to genesis, and state transfer then fetches the pages that differ.
  */
 import { NarsesError, originOf, seqNum, type BlockStore, type StateMachine } from "@narses/core";
+import { START_OVER } from "@narses/core/internal";
 import { hasher } from "@narses/crypto";
 import { codecOf, openHeads, silentLogger } from "@narses/runtime";
 import {
@@ -37,6 +38,8 @@ export interface StoresOptions extends Pick<Surroundings, "epochs" | "logger" | 
   /** The most open files for each database. */
   readonly openFilesMax?: number;
   readonly cacheBytes?: number;
+  /** Returns the free bytes beyond the reserve of the disk. */
+  readonly spareBytes?: () => number;
   /** Called when a store finds damage after this function has returned it. */
   readonly onDamage?: (error: NarsesError) => void;
 }
@@ -66,7 +69,7 @@ export async function openRepairedStores(options: StoresOptions): Promise<OpenSt
       const obstacle = options.damage.status.damage?.obstacle;
       const isSameStore = cause !== undefined && cause.data["path"] === error.data["path"];
       if (obstacle !== undefined && isSameStore) throw unrepairable(error, obstacle);
-      if (repairs === REPAIRS_MAX) throw unrepairable(error, `it is still damaged after a repair. ${START_OVER}`);
+      if (repairs === REPAIRS_MAX) throw unrepairable(error, `it is still damaged after a repair; ${START_OVER}`);
       // Stores that no longer fit each other are a consequence of the damage that was just reported.
       if (cause === undefined || error.data["path"] !== undefined) options.damage.report(error);
       cause = error;
@@ -74,7 +77,6 @@ export async function openRepairedStores(options: StoresOptions): Promise<OpenSt
   }
 }
 
-const START_OVER = "Remove state and blocks (not votes) from the data directory, and start once with --rejoin";
 const NEEDS_SNAPSHOT =
   "this cluster began with a snapshot, which a repair needs. Move the data directory away, " +
   "run `snapshot restore FILE --home DIR` with that snapshot, and start once with --rejoin";
@@ -103,6 +105,7 @@ async function open(options: StoresOptions, isRepaired: boolean): Promise<OpenSt
       bucketBits,
       cacheBytes,
       pageLog,
+      spareBytes: options.spareBytes,
     });
     resources.add(state, () => state.close());
     const blocks = await openBlockStore({ ...shared, directory: directory.blocks, codec: codecOf(epochs) });

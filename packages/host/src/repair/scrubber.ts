@@ -1,4 +1,5 @@
 /** Reads all of a replica's state and blocks in the background, again and again, and follows the repair of damage. */
+import { dirname, join } from "node:path";
 import { setImmediate as yieldToEventLoop, setTimeout as delay } from "node:timers/promises";
 import { describeError, type Logger, type NarsesError } from "@narses/core";
 import type { ReplicaStatus } from "@narses/runtime";
@@ -7,6 +8,7 @@ import {
   REPAIR_POLL_MS,
   SCRUB_BYTES_PER_SECOND,
   SCRUB_FIRST_MS,
+  SCRUB_PLACE_MS,
   SCRUB_REST_FACTOR,
   SCRUB_REST_MS_MAX,
   SCRUB_REST_MS_MIN,
@@ -14,6 +16,7 @@ import {
 } from "../limits.ts";
 import { isDamage, type DamageRecord } from "./damage-record.ts";
 import type { OpenStores } from "./open-stores.ts";
+import { readScrubPlace, writeScrubPlace, type ScrubPlace } from "./scrub-place.ts";
 
 export interface ScrubberOptions extends Pick<OpenStores, "state" | "blocks"> {
   readonly directory: Pick<DataDirectory, "state" | "blocks">;
@@ -38,11 +41,21 @@ export function restAfter(passMs: number): number {
   return Math.min(SCRUB_REST_MS_MAX, Math.max(SCRUB_REST_MS_MIN, SCRUB_REST_FACTOR * passMs));
 }
 
-export function startScrubber(options: ScrubberOptions): Scrubber {
+export function startScrubber(options: ScrubberOptions, firstMs: number = SCRUB_FIRST_MS): Scrubber {
   const { directory, state, blocks, damage, logger } = options;
   const stopping = new AbortController();
   const { signal } = stopping;
   const pause = (ms: number): Promise<void> => delay(ms, undefined, { signal, ref: false }).catch(() => undefined);
+
+  const placeFile = join(dirname(directory.state), "scrub-place");
+  /** The place of the paced pass. A restart must not begin it anew, or a large store would never be read to its end. */
+  const paced = readScrubPlace(placeFile);
+  let stored = { ...paced, ms: performance.now() };
+
+  function storePlace(): void {
+    if (paced.part !== stored.part || paced.at !== stored.at) writeScrubPlace(placeFile, paced);
+    stored = { ...paced, ms: performance.now() };
+  }
 
   async function read(steps: Iterable<number> | AsyncIterable<number>, isPaced: boolean): Promise<void> {
     let bytes = 0;
@@ -51,6 +64,7 @@ export function startScrubber(options: ScrubberOptions): Scrubber {
       if (bytes >= BYTES_PER_PAUSE) {
         await (isPaced ? pause((1_000 * bytes) / SCRUB_BYTES_PER_SECOND) : yieldToEventLoop());
         bytes = 0;
+        if (performance.now() - stored.ms >= SCRUB_PLACE_MS) storePlace();
       }
       if (signal.aborted) return;
     }
@@ -59,29 +73,34 @@ export function startScrubber(options: ScrubberOptions): Scrubber {
   /** The files come first, so that LevelDB reads only verified tables. */
   async function pass(isPaced: boolean): Promise<void> {
     let isComplete = true;
-    for (const steps of [
-      scrubFiles(directory.state),
-      scrubFiles(directory.blocks),
-      scrubPages(state),
-      scrubBlocks(blocks),
-    ]) {
-      if (signal.aborted || damage.isPending) return;
+    const place: ScrubPlace = isPaced ? paced : { part: 0, at: 0 };
+    const parts = [
+      scrubFiles(directory.state, place),
+      scrubFiles(directory.blocks, place),
+      scrubPages(state, place),
+      scrubBlocks(blocks, place),
+    ];
+    for (const steps of parts.slice(place.part)) {
       try {
-        await read(steps, isPaced);
+        if (!signal.aborted && !damage.isPending) await read(steps, isPaced);
       } catch (error) {
         isComplete = false;
         if (isDamage(error)) options.onDamage(error);
         else logger.error({ error: describeError(error) }, `the scrub could not read everything: ${String(error)}`);
       }
+      if (signal.aborted || damage.isPending) return;
+      Object.assign(place, { part: place.part + 1, at: 0 });
     }
-    if (isComplete && !signal.aborted) damage.scrubbed();
+    Object.assign(place, { part: 0, at: 0 });
+    if (isComplete) damage.scrubbed();
   }
 
   async function scrubForEver(): Promise<void> {
-    await pause(SCRUB_FIRST_MS);
+    await pause(firstMs);
     while (!signal.aborted) {
       const startMs = performance.now();
       await pass(true);
+      storePlace();
       await pause(restAfter(performance.now() - startMs));
     }
   }

@@ -78,6 +78,7 @@ export async function openInstanceStores(options: ReplicaOptions, around: Openin
   const sizes = {
     openFilesMax: shareOpenFiles(openFilesLimit()).tables,
     cacheBytes: options.cacheBytes ?? home.cacheBytes,
+    spareBytes: () => (freeBytesOf(directory.state) ?? Infinity) - home.diskReserveBytes,
   };
   const { state, blocks } = resources.add(
     await openRepairedStores({ ...around, ...sizes, directory, mustExist }),

@@ -29,6 +29,7 @@ import { createUpgradeDryRuns } from "../reconfiguration/upgrade-dry-run.ts";
 import { replicaKeysOf } from "../home/cluster-file.ts";
 import { movedAddressesFile } from "../home/hint-files.ts";
 import { openFilesLimit, shareOpenFiles } from "../home/open-files.ts";
+import { storedSizes } from "../telemetry/stored-sizes.ts";
 import { startScrubber } from "../repair/scrubber.ts";
 import type { ReplicaOptions } from "./replica-options.ts";
 import { ResourceStack } from "./resource-stack.ts";
@@ -118,7 +119,7 @@ export async function startInstance(
       incidents,
       clock,
       ...stores,
-      integrity: () => damage.status,
+      integrity: () => ({ ...damage.status, ...storedSizes(stores) }),
       ...(options.tracer && { probe: new OperationSpans(self, options.tracer, logger) }),
       app,
       engine: options.engine ?? engineOf(cluster),

@@ -29,6 +29,8 @@ export interface IntegrityStatus {
   readonly damage?: DamageStatus;
   /** When the replica last finished reading all of its state and blocks, in Unix milliseconds. Absent before that. */
   readonly scrubbedMs?: number;
+  /** The space that the stores take on the disk. `garbageBytes` is the part of `stateBytes` that outdated pages take. */
+  readonly stored?: { readonly stateBytes: number; readonly garbageBytes: number; readonly blockBytes: number };
 }
 
 /**

@@ -217,6 +217,13 @@ const gauges = ({ parameters, logBytes }: MetricsSources): readonly Family[] => 
     help: "Time at which the scrub last finished reading the state and the blocks; absent before its first pass.",
     read: (s) => (s.scrubbedMs === undefined ? [] : s.scrubbedMs / 1_000),
   },
+  { name: "narses_state_bytes", help: "Bytes of the state on the disk.", read: (s) => s.stored?.stateBytes ?? [] },
+  {
+    name: "narses_state_garbage_bytes",
+    help: "Bytes of the state on the disk that outdated pages take in the page log.",
+    read: (s) => s.stored?.garbageBytes ?? [],
+  },
+  { name: "narses_blocks_bytes", help: "Bytes of the blocks on the disk.", read: (s) => s.stored?.blockBytes ?? [] },
   {
     name: "narses_pruned_seq",
     help: "Highest pruned block, or 0 if no block was pruned.",

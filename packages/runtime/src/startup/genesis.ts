@@ -22,7 +22,7 @@ import {
   type StateMachine,
   type StateStore,
 } from "@narses/core";
-import { rulesAt } from "@narses/core/internal";
+import { rulesAt, START_OVER } from "@narses/core/internal";
 import type { Epochs } from "@narses/client";
 import { merkleRoot } from "@narses/crypto";
 import type { AuthenticatedState } from "@narses/storage";
@@ -77,9 +77,7 @@ export async function openHeads(options: GenesisOptions): Promise<Heads> {
   const config = state.get(CONFIG_KEY);
   if (mustExist && (config === undefined || blocks.head === undefined)) {
     const store = config === undefined ? "state" : "block store";
-    const remedy =
-      "if it is lost, remove state and blocks (not votes) from the data directory and start once with --rejoin, " +
-      "which fetches them from the other replicas";
+    const remedy = `if it is lost, ${START_OVER}`;
     throw new NarsesError("DATA_CORRUPT", `this replica has run before, but its ${store} is empty; ${remedy}`);
   }
   if (config === undefined) await runGenesis(options);
@@ -197,6 +195,5 @@ async function readHead({ state, blocks, hasher }: GenesisOptions, seq: SeqNum):
 }
 
 function corrupt(problem: string, data: Readonly<Record<string, unknown>> = {}): NarsesError {
-  const advice = "keep the vote log, remove the state and the blocks, and start the replica with --rejoin";
-  return new NarsesError("DATA_CORRUPT", `${problem}; ${advice}`, { ...data, damage: problem });
+  return new NarsesError("DATA_CORRUPT", `${problem}; ${START_OVER}`, { ...data, damage: problem });
 }

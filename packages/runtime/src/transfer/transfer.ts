@@ -22,6 +22,7 @@ import {
   type StableCheckpoint,
   type StateMessage,
 } from "@narses/core";
+import { START_OVER } from "@narses/core/internal";
 import type { AuthenticatedState, FetchPlan, StateStaging } from "@narses/storage";
 import { blockHash } from "@narses/wire";
 import type { Executor } from "@narses/execution";
@@ -393,12 +394,9 @@ export async function reconcileBlocks(
   // Backfill has already filled the gap, or at least its upper end.
   if (own !== undefined && blockHash(hasher, own.header) === blockHash(hasher, anchor.header)) return;
   if (blocks.head === undefined) {
-    const remedy =
-      "remove state and blocks (not votes) from the data directory and start once with --rejoin, " +
-      "which fetches them from the other replicas";
     throw new NarsesError(
       "DATA_CORRUPT",
-      `the state came from a state transfer, but the block store is empty: ${remedy}`,
+      `the state came from a state transfer, but the block store is empty: ${START_OVER}`,
     );
   }
   await blocks.skip(seqNum(Math.min(anchor.blocksKept, blocks.head)), anchor.header.seq);

@@ -81,6 +81,10 @@ class LevelBlocks implements BlockStore {
     return this.#pruned;
   }
 
+  storedBytes(): number {
+    return this.#guard.storedBytes();
+  }
+
   get gaps(): readonly BlockGap[] {
     return this.#gaps;
   }

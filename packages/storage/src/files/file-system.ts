@@ -46,6 +46,9 @@ export function errnoOf(error: unknown): string | undefined {
   return typeof error.code === "string" ? error.code : undefined;
 }
 
+/** Returns whether a read has failed as it does on a bad sector, or on a checksum of the file system. */
+export const isUnreadable = (error: unknown): boolean => ["EIO", "EBADMSG"].includes(errnoOf(error) ?? "");
+
 /**
  * Builds a DISK_FAILED error with `errno`, `operation` and `path` in its data. The caller must stop, and never retry.
  */

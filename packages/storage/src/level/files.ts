@@ -1,22 +1,10 @@
 /** Lists and verifies the files of a LevelDB database, without LevelDB. */
-import { readdirSync, readFileSync } from "node:fs";
+import { closeSync, fstatSync, openSync, readdirSync, readFileSync, readSync } from "node:fs";
 import type { NarsesError } from "@narses/core";
 import { dataCorrupt, FETCH_STATE } from "../errors.ts";
-import { diskFailed, errnoOf, joinPath } from "../files/file-system.ts";
-import { Cursor } from "./encoding.ts";
+import { diskFailed, errnoOf, isUnreadable, joinPath } from "../files/file-system.ts";
 import { readLog } from "./log-file.ts";
-import { damageInTable, KEY_SUFFIX_BYTES, valuesIn } from "./table-file.ts";
-
-export interface Table {
-  readonly name: string;
-  readonly bytes: number;
-  /** The table's lowest and highest keys, as {@link keyText} gives them. */
-  readonly first: string;
-  readonly last: string;
-}
-
-/** The fields of a manifest's records that are not a single number (db/version_edit.cc). */
-const FIELD = { comparator: 1, compactionPointer: 5, tableRemoved: 6, tableAdded: 7 } as const;
+import { damageInTable } from "./table-file.ts";
 
 /** Converts a key to a string that sorts as LevelDB sorts the key. */
 export const keyText = (key: Uint8Array): string => Buffer.from(key).toString("latin1");
@@ -37,8 +25,39 @@ function unlessMissing<T>(path: string, read: (path: string) => T): T | undefine
 export const namesIn = (directory: string): readonly string[] =>
   unlessMissing(directory, (path) => readdirSync(path)) ?? [];
 
+const SECTOR_BYTES = 4_096;
+/** No checksum fits these bytes. Zeros would pass for a write that a power cut has torn. */
+const UNREADABLE = 0xff;
+
+/** Reads up to `bytesMax` bytes from `from` on. A sector that the disk cannot read comes back as damaged bytes. */
+export function partOf(directory: string, name: string, from: number, bytesMax: number): Buffer | undefined {
+  return unlessMissing(joinPath(directory, name), (path) => {
+    const file = openSync(path, "r");
+    try {
+      const part = Buffer.alloc(Math.max(0, Math.min(bytesMax, fstatSync(file).size - from)), UNREADABLE);
+      for (let at = 0; at < part.length; at += SECTOR_BYTES) {
+        try {
+          readSync(file, part, at, Math.min(SECTOR_BYTES, part.length - at), from + at);
+        } catch (error) {
+          if (!isUnreadable(error)) throw error;
+        }
+      }
+      return part;
+    } finally {
+      closeSync(file);
+    }
+  });
+}
+
 export const contentOf = (directory: string, name: string): Buffer | undefined =>
-  unlessMissing(joinPath(directory, name), (path) => readFileSync(path));
+  unlessMissing(joinPath(directory, name), (path) => {
+    try {
+      return readFileSync(path);
+    } catch (error) {
+      if (!isUnreadable(error)) throw error;
+      return partOf(directory, name, 0, Infinity);
+    }
+  });
 
 export function fileDamaged(directory: string, name: string, offset: number): NarsesError {
   const file = joinPath(directory, name);
@@ -59,52 +78,4 @@ export function checkFile(directory: string, name: string): number {
   const offset = content && damageIn(name, content);
   if (offset !== undefined) throw fileDamaged(directory, name, offset);
   return content?.length ?? 0;
-}
-
-/**
- * Returns the tables that the manifest lists, newest first. Any other table is unfinished or obsolete.
- * @throws NarsesError DATA_CORRUPT if the manifest or the file CURRENT, which names it, is damaged.
- */
-export function liveTables(directory: string): readonly Table[] {
-  const name = /^(MANIFEST-\d+)\n$/.exec(contentOf(directory, "CURRENT")?.toString("latin1") ?? "")?.[1];
-  const manifest = name === undefined ? undefined : contentOf(directory, name);
-  if (name === undefined || manifest === undefined) throw fileDamaged(directory, "CURRENT", 0);
-  const { records, damage } = readLog(manifest);
-  if (damage !== undefined || records.length === 0) throw fileDamaged(directory, name, damage ?? 0);
-  const tables = new Map<number, Table>();
-  for (const record of records) applyEdit(tables, new Cursor(record));
-  return [...tables].sort(([a], [b]) => b - a).map(([, table]) => table);
-}
-
-/** A search of the tables starts again this often if a compaction removes one of them. */
-const SEARCHES_MAX = 8;
-
-/** Yields every value that the intact tables hold for a key, however old it is. */
-export function* storedValues(directory: string, key: Uint8Array): Generator<Buffer> {
-  const text = keyText(key);
-  let isComplete = false;
-  for (let search = 0; !isComplete && search < SEARCHES_MAX; search++) {
-    isComplete = true;
-    for (const { name } of liveTables(directory).filter(({ first, last }) => first <= text && text <= last)) {
-      const table = contentOf(directory, name);
-      if (table === undefined) isComplete = false;
-      else if (damageInTable(table) === undefined) yield* valuesIn(table, key);
-    }
-  }
-}
-
-function applyEdit(tables: Map<number, Table>, edit: Cursor): void {
-  const readKey = (): string => keyText(edit.bytes().subarray(0, -KEY_SUFFIX_BYTES));
-  while (!edit.isAtEnd) {
-    const field = edit.varint();
-    // A field begins with a name, a level or a counter, none of which matters here.
-    if (field === FIELD.comparator) edit.bytes();
-    else edit.varint();
-    if (field === FIELD.compactionPointer) edit.bytes();
-    if (field === FIELD.tableRemoved) tables.delete(edit.varint());
-    if (field !== FIELD.tableAdded) continue;
-    const number = edit.varint();
-    const name = `${String(number).padStart(6, "0")}.ldb`;
-    tables.set(number, { name, bytes: edit.varint(), first: readKey(), last: readKey() });
-  }
 }

@@ -5,7 +5,8 @@
 import { rmSync, statSync, writeFileSync } from "node:fs";
 import type { NarsesError } from "@narses/core";
 import { attempt, joinPath } from "../files/file-system.ts";
-import { checkFile, isLog, keyText, liveTables, namesIn, type Table } from "./files.ts";
+import { checkFile, isLog, keyText, namesIn } from "./files.ts";
+import { Manifest, type Table } from "./manifest.ts";
 import { levelFailed } from "./open.ts";
 import { refuseHalfRebuilt } from "./salvage.ts";
 
@@ -33,6 +34,7 @@ export interface GuardOptions extends DamageOptions {
 export class LevelGuard {
   readonly #directory: string;
   readonly #options: GuardOptions;
+  readonly #manifest: Manifest;
   /** The tables that were not verified in the current period. */
   #due: readonly Table[] = [];
   #periodEndMs = 0;
@@ -45,6 +47,7 @@ export class LevelGuard {
   constructor(directory: string, options: GuardOptions) {
     this.#directory = directory;
     this.#options = options;
+    this.#manifest = new Manifest(directory);
   }
 
   /**
@@ -108,6 +111,16 @@ export class LevelGuard {
     return this.#tableBytes;
   }
 
+  /** Returns the size of the database on the disk. If the manifest is damaged, that is its last known size. */
+  storedBytes(): number {
+    try {
+      this.#manifest.readOn();
+    } catch {
+      // The next read or the scrub reports the damage.
+    }
+    return this.#manifest.bytes;
+  }
+
   /** Translates an error of the open database, and reports it if it means damage. */
   failed(operation: string, error: unknown): NarsesError {
     const failure = levelFailed(operation, this.#directory, error);
@@ -116,7 +129,7 @@ export class LevelGuard {
   }
 
   #beginPeriod(): void {
-    this.#due = liveTables(this.#directory);
+    this.#due = this.#manifest.readOn().tables;
     this.#tableBytes = this.#due.reduce((sum, table) => sum + table.bytes, 0);
     this.#periodEndMs = performance.now() + Math.max(TABLE_TRUSTED_MS, this.#msFor(this.#tableBytes));
   }
@@ -124,9 +137,17 @@ export class LevelGuard {
 
 /**
  * Verifies all files of a database, which may be open. It yields the size of each file, so the caller sets the pace.
+ * It goes through the tables in ascending order of their numbers, from `place.at` on, and keeps `place` up to date.
  * @throws NarsesError DATA_CORRUPT with `file` and `offset`, or DISK_FAILED.
  */
-export function* scrubFiles(directory: string): Generator<number> {
-  const tables = liveTables(directory).map(({ name }) => name);
-  for (const name of [...namesIn(directory).filter(isLog), ...tables]) yield checkFile(directory, name);
+export function* scrubFiles(directory: string, place: { at: number } = { at: 0 }): Generator<number> {
+  const manifest = new Manifest(directory);
+  yield* manifest.steps();
+  for (const name of namesIn(directory).filter(isLog)) yield checkFile(directory, name);
+  for (const { name } of manifest.tables.toReversed()) {
+    const number = Number.parseInt(name, 10);
+    if (number < place.at) continue;
+    place.at = number;
+    yield checkFile(directory, name);
+  }
 }

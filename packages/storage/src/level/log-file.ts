@@ -4,7 +4,7 @@
  */
 import { checkedPrefix, checksumOf } from "./encoding.ts";
 
-const BLOCK_BYTES = 32_768;
+export const BLOCK_BYTES = 32_768;
 const HEADER_BYTES = 7;
 const TYPE = { whole: 1, first: 2, middle: 3, last: 4 } as const;
 /** A power cut can leave zeros in place of a write. A record may itself end in a few zeros, so fewer prove nothing. */
@@ -15,15 +15,19 @@ export interface LogContent {
   readonly records: readonly Buffer[];
   /** The offset of the first damaged fragment. A last fragment that a crash cut short is not damage. */
   readonly damage: number | undefined;
+  /** The offset after the last of the records. */
+  readonly end: number;
 }
 
-export function readLog(log: Buffer): LogContent {
+/** `log` must begin with a block, and a record must begin at `from`. */
+export function readLog(log: Buffer, from: number = 0): LogContent {
   const written = log.findLastIndex((byte) => byte !== 0) + 1;
   const records: Buffer[] = [];
   let fragments: Buffer[] | undefined;
   let damage: number | undefined;
   let resumedAt: number | undefined;
-  let at = 0;
+  let at = from;
+  let recordsEnd = from;
   while (at < written && at + HEADER_BYTES <= log.length) {
     const blockEnd = at - (at % BLOCK_BYTES) + BLOCK_BYTES;
     if (at + HEADER_BYTES > blockEnd) {
@@ -46,10 +50,13 @@ export function readLog(log: Buffer): LogContent {
     const type = log[at + 6];
     if (type === TYPE.whole || type === TYPE.first) fragments = [];
     fragments?.push(log.subarray(at + HEADER_BYTES, end));
-    if (fragments !== undefined && (type === TYPE.whole || type === TYPE.last)) records.push(Buffer.concat(fragments));
+    if (fragments !== undefined && (type === TYPE.whole || type === TYPE.last)) {
+      records.push(Buffer.concat(fragments));
+      recordsEnd = end;
+    }
     at = end;
   }
-  return { records, damage };
+  return { records, damage, end: recordsEnd };
 }
 
 export function encodeLog(records: readonly Buffer[]): Buffer {

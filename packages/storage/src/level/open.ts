@@ -41,7 +41,9 @@ export function levelFailed(operation: string, directory: string, error: unknown
   if (code === "LEVEL_DATABASE_NOT_OPEN")
     return new NarsesError("CLOSED", `database ${directory} was closed`, data, { cause: error });
   // If a file that the manifest names is missing, the database is damaged. The disk has not failed.
-  if (code === "LEVEL_CORRUPTION" || text.includes("No such file or directory")) {
+  const isLost = text.includes("No such file or directory");
+  const isBadSector = operation.startsWith("reading") && text.includes("Input/output error");
+  if (code === "LEVEL_CORRUPTION" || isLost || isBadSector) {
     return dataCorrupt(`database ${directory} is damaged (${text})`, FETCH_STATE, data, error);
   }
   return diskFailed(operation, directory, inner, ERRNO_TEXTS.find(([sign]) => text.includes(sign))?.[1]);

@@ -5,14 +5,15 @@
  * Each damaged file is replaced by a log of its intact writes. If a table or the manifest was damaged, LevelDB then
  * rebuilds the database from the logs and tables, which rewrites all of it.
  */
-import { copyFileSync, existsSync, renameSync, rmSync } from "node:fs";
+import { existsSync, linkSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { setImmediate as yieldToEventLoop } from "node:timers/promises";
 import { NarsesError } from "@narses/core";
 import { dataCorrupt, FETCH_STATE } from "../errors.ts";
 import { makeSyncedDirectory, replaceFile } from "../files/durable.ts";
 import { joinPath } from "../files/file-system.ts";
 import { nodeFileSystem } from "../files/node-file-system.ts";
-import { contentOf, damageIn, isLog, isTable, liveTables, namesIn } from "./files.ts";
+import { contentOf, damageIn, isLog, isTable, namesIn } from "./files.ts";
+import { liveTables } from "./manifest.ts";
 import { encodeLog, readLog } from "./log-file.ts";
 import { levelFailed, loadDatabase, openLevel } from "./open.ts";
 import { intactRecords } from "./table-file.ts";
@@ -75,10 +76,20 @@ function hasItsTables(directory: string, intact: ReadonlySet<string>): boolean {
 function replaceByLog(directory: string, name: string, aside: string): void {
   const path = joinPath(directory, name);
   const content = contentOf(directory, name) ?? Buffer.alloc(0);
-  copyFileSync(path, joinPath(aside, name));
+  keep(path, joinPath(aside, name), content);
   const records = isLog(name) ? readLog(content).records : intactRecords(content);
   replaceFile(path.replace(/\.ldb$/, ".log"), encodeLog(records));
   if (isTable(name)) rmSync(path);
+}
+
+/** A link keeps even the sectors that cannot be read today. Not every file system has links. */
+function keep(path: string, kept: string, content: Buffer): void {
+  rmSync(kept, { force: true });
+  try {
+    linkSync(path, kept);
+  } catch {
+    writeFileSync(kept, content);
+  }
 }
 
 async function rebuild(directory: string, aside: string): Promise<void> {

@@ -3,7 +3,15 @@
  * check them. A process appends only to files that it has created, so nothing ever follows a torn write.
  */
 import { piece } from "@narses/core";
-import { attempt, diskFailed, errnoOf, joinPath, type File, type FileSystem } from "../files/file-system.ts";
+import {
+  attempt,
+  diskFailed,
+  errnoOf,
+  isUnreadable,
+  joinPath,
+  type File,
+  type FileSystem,
+} from "../files/file-system.ts";
 import type { Place } from "./places.ts";
 
 /** A page file takes no further page once it has this size. */
@@ -78,14 +86,14 @@ export class PageFiles {
     if (!this.#options.files.exists(this.pathOf(id))) this.#closeReader(id);
   }
 
-  /** Returns the unverified bytes, or undefined if the file is missing or too short. */
+  /** Returns the unverified bytes, or undefined if the file is missing, too short or unreadable there. */
   read(place: Place): Uint8Array | undefined {
     if (!this.covers(place)) return undefined;
     const page = piece(place.length);
     try {
       return this.#reader(place.file).read(page, place.offset) === page.length ? page : undefined;
     } catch (error) {
-      if (errnoOf(error) === "ENOENT") return undefined;
+      if (errnoOf(error) === "ENOENT" || isUnreadable(error)) return undefined;
       throw diskFailed("reading", this.pathOf(place.file), error);
     }
   }

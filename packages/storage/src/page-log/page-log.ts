@@ -7,8 +7,8 @@
  */
 import { NarsesError, STATE_BITS_MAX } from "@narses/core";
 import { dataCorrupt, FETCH_STATE } from "../errors.ts";
-import type { BackendSnapshot, PageBackend, RecordKind, StateWrite } from "../state/backend.ts";
-import { filesToEmpty } from "./cleaning.ts";
+import type { BackendSnapshot, PageBackend, RecordKind, StateWrite, StoredSizes } from "../state/backend.ts";
+import { filesToEmpty, roomForCopies } from "./cleaning.ts";
 import { isMarked, marked, unmarked } from "./mark.ts";
 import { PageFiles, type PageFilesOptions } from "./page-files.ts";
 import { placeOf, Places, pointerTo, type Place } from "./places.ts";
@@ -40,6 +40,7 @@ interface Sizes {
 
 export interface PageLogOptions extends PageFilesOptions {
   readonly yieldToEventLoop: () => Promise<void>;
+  readonly spareBytes?: (() => number) | undefined;
   /** Tests and the simulator pass small sizes. */
   readonly sizes?: Sizes;
 }
@@ -59,6 +60,9 @@ class PageLog implements PageBackend {
   readonly #files: PageFiles;
   readonly #sizes: Sizes;
   readonly #yield: () => Promise<void>;
+  readonly #spareBytes: PageLogOptions["spareBytes"];
+  /** The bytes that cleaning has copied out of each file that still exists. */
+  readonly #copiedBytes = new Map<number, number>();
   /** These three hold the pointers that the database has durably. */
   readonly #live = new Places();
   readonly #staged = new Places();
@@ -86,6 +90,7 @@ class PageLog implements PageBackend {
     this.#files = new PageFiles(options);
     this.#sizes = options.sizes ?? SIZES;
     this.#yield = options.yieldToEventLoop;
+    this.#spareBytes = options.spareBytes;
     if (database.undoPages !== undefined) this.undoPages = () => this.#followAll(database.undoPages?.() ?? []);
   }
 
@@ -172,9 +177,19 @@ class PageLog implements PageBackend {
         await Promise.allSettled(reads);
         await snapshot.close();
         this.#pins.delete(pinned);
-        if (this.#isMarked) this.#inBackground(async () => this.#removeUnused());
+        if (this.#isMarked) this.#inBackground(async () => this.#afterRelease());
       },
     };
+  }
+
+  sizes(): StoredSizes {
+    let bytes = this.#database.sizes?.().bytes ?? 0;
+    let garbageBytes = 0;
+    for (const [id, size] of this.#files.sizes) {
+      bytes += size;
+      garbageBytes += Math.max(0, size - this.#usedBytes(id));
+    }
+    return { bytes, garbageBytes };
   }
 
   damaged(error: NarsesError): void {
@@ -230,7 +245,7 @@ class PageLog implements PageBackend {
 
   #lost({ file: id, offset }: Place): NarsesError {
     const file = this.#files.pathOf(id);
-    const error = dataCorrupt(`page file ${file} is missing or too short`, FETCH_STATE, {
+    const error = dataCorrupt(`page file ${file} is missing, too short or unreadable`, FETCH_STATE, {
       path: this.name,
       file,
       offset,
@@ -303,6 +318,17 @@ class PageLog implements PageBackend {
     const usedBytes = [...this.#files.sizes.keys()].reduce((sum, id) => sum + this.#usedBytes(id), 0);
     this.#files.endFileAt(Math.max(this.#sizes.fileBytes, FILE_SHARE_OF_STATE * usedBytes));
     this.#removeUnused();
+    this.#planCleaning();
+  }
+
+  /** Cleaning may have waited for the space that a snapshot has held. */
+  #afterRelease(): void {
+    const waited = this.#copiedBytes.size;
+    this.#removeUnused();
+    if (this.#copiedBytes.size < waited) this.#planCleaning();
+  }
+
+  #planCleaning(): void {
     if (this.#isCleaningPlanned) return;
     this.#isCleaningPlanned = true;
     this.#inBackground(() => this.#clean());
@@ -316,7 +342,9 @@ class PageLog implements PageBackend {
     const pins = [...this.#pins];
     for (const id of this.#files.sizes.keys()) {
       const isNeeded = id === this.#files.nextId || this.#usedBytes(id) > 0 || pins.some((pinned) => pinned.has(id));
-      if (!isNeeded) this.#files.remove(id);
+      if (isNeeded) continue;
+      this.#files.remove(id);
+      this.#copiedBytes.delete(id);
     }
   }
 
@@ -325,14 +353,17 @@ class PageLog implements PageBackend {
     this.#isCleaningPlanned = false;
     if (this.#isClosing) return;
     const budgetBytes = Math.max(this.#sizes.stepBytes, this.#appendedBytes);
+    const copiedBytes = [...this.#copiedBytes.values()].reduce((sum, bytes) => sum + bytes, 0);
+    const roomBytes = roomForCopies(this.#spareBytes?.() ?? Infinity, copiedBytes);
     const candidates = [...this.#files.sizes]
       .filter(([id]) => id !== this.#files.nextId && this.#live.bytesIn(id) > 0)
       // Each restart leaves a short file. It counts as a whole one, which bounds the number of files.
       .map(([id, size]) => ({ id, size: Math.max(size, this.#sizes.fileBytes), usedBytes: this.#usedBytes(id) }));
-    const chosen = filesToEmpty(candidates, budgetBytes);
+    const chosen = filesToEmpty(candidates, budgetBytes, roomBytes);
     if (chosen.size > 0)
       await this.#commit({ pages: await this.#append(this.#pagesIn(chosen, budgetBytes)), growth: 0 });
-    else if (this.#unmovedFrom !== undefined) await this.#moveOutOfDatabase(this.#unmovedFrom);
+    else if (this.#unmovedFrom !== undefined && roomBytes >= this.#sizes.stepBytes)
+      await this.#moveOutOfDatabase(this.#unmovedFrom);
     this.#appendedBytes = 0;
   }
 
@@ -343,6 +374,7 @@ class PageLog implements PageBackend {
       const place = this.#live.get(bucket);
       if (place === undefined || left <= 0) return;
       left -= place.length;
+      this.#copiedBytes.set(place.file, (this.#copiedBytes.get(place.file) ?? 0) + place.length);
       yield [bucket, this.#read(place)];
     }
   }

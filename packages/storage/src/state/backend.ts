@@ -38,6 +38,13 @@ export interface BackendSnapshot {
   close(): Promise<void>;
 }
 
+/** The space that a state takes on its disk. */
+export interface StoredSizes {
+  readonly bytes: number;
+  /** The part of `bytes` that outdated pages take in the page log. */
+  readonly garbageBytes: number;
+}
+
 /** Stores pages and records. Every method fails with a `NarsesError` of DISK_FAILED or DATA_CORRUPT. */
 export interface PageBackend {
   /** The backend's name in error messages. */
@@ -55,6 +62,8 @@ export interface PageBackend {
   write(write: StateWrite): Promise<void>;
   /** Returns a snapshot as of the last completed `write`. No write may be in flight. */
   snapshot(): BackendSnapshot;
+  /** Absent if the backend has no disk. */
+  sizes?(): StoredSizes;
   /** Takes note that a page which it returned does not match its hash. */
   damaged?(error: NarsesError): void;
   close(): Promise<void>;

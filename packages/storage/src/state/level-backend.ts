@@ -14,14 +14,15 @@ import { setImmediate as turn } from "node:timers/promises";
 import { STATE_BITS_MAX, type NarsesError } from "@narses/core";
 import { getU32, putU32 } from "../bytes.ts";
 import { nodeFileSystem } from "../files/node-file-system.ts";
-import { namesIn, storedValues } from "../level/files.ts";
+import { namesIn } from "../level/files.ts";
 import { LevelGuard, type DamageOptions } from "../level/guard.ts";
+import { storedValues } from "../level/manifest.ts";
 import { limitMappings } from "../level/mappings.ts";
 import { levelFailed, openLevel, plain, type Level } from "../level/open.ts";
 import { isMarked } from "../page-log/mark.ts";
 import { isPageFile } from "../page-log/page-files.ts";
 import { openPageLog, type PointerDatabase } from "../page-log/page-log.ts";
-import type { BackendSnapshot, PageBackend, RecordKind, StateWrite } from "./backend.ts";
+import type { BackendSnapshot, PageBackend, RecordKind, StateWrite, StoredSizes } from "./backend.ts";
 import { Reclaimer } from "./reclaimer.ts";
 
 const RECORDS: Readonly<Record<RecordKind, Uint8Array>> = {
@@ -83,6 +84,10 @@ class LevelBackend implements PointerDatabase {
       // LevelDB remembers a failure of the disk, and the next write reports it.
       failed: (error) => void guard.failed("compacting", error),
     });
+  }
+
+  sizes(): StoredSizes {
+    return { bytes: this.#guard.storedBytes(), garbageBytes: 0 };
   }
 
   damaged(error: NarsesError): void {
@@ -259,6 +264,8 @@ export interface LevelBackendOptions extends DamageOptions {
   readonly openFilesMax?: number;
   /** Keeps large pages in files beside the database. A directory that has begun to do so always continues. */
   readonly pageLog?: boolean | undefined;
+  /** Returns the free bytes that the page log may use for cleaning. Without it, cleaning has no such bound. */
+  readonly spareBytes?: (() => number) | undefined;
 }
 
 export async function openLevelBackend(options: LevelBackendOptions): Promise<PageBackend> {
@@ -285,6 +292,7 @@ export async function openLevelBackend(options: LevelBackendOptions): Promise<Pa
     directory,
     openFilesMax: openPageFiles,
     yieldToEventLoop: turn,
+    spareBytes: options.spareBytes,
   });
 }
 

@@ -13,7 +13,7 @@ import {
   type StateStore,
 } from "@narses/core";
 import type { StateAnchor } from "./anchor.ts";
-import type { PageBackend } from "./backend.ts";
+import type { PageBackend, StoredSizes } from "./backend.ts";
 import { CheckpointWriter, verifiedPage, type PageWrite, type StateCheckpoint } from "./checkpoint.ts";
 import { dropStaged } from "./install.ts";
 import { KeyList } from "./list-keys.ts";
@@ -52,6 +52,8 @@ export interface AuthenticatedState extends StateStore {
   readonly fresh: boolean;
   /** The last two durable checkpoints, oldest first. */
   readonly checkpoints: readonly StateCheckpoint[];
+  /** Returns the space that the state takes, or undefined if it has no disk. */
+  sizes?(): StoredSizes | undefined;
   /** Returns a proof of the value or the absence of `key` under `root()`. */
   prove(key: string): StateProof;
   /**
@@ -137,6 +139,10 @@ class State implements AuthenticatedState {
 
   get fresh(): boolean {
     return this.#fresh;
+  }
+
+  sizes(): StoredSizes | undefined {
+    return this.#backend.sizes?.();
   }
 
   get checkpoints(): readonly StateCheckpoint[] {

@@ -1,0 +1,10 @@
+/** Reports the space that a replica's stores take on the disk. */
+import type { IntegrityStatus } from "@narses/runtime";
+import type { OpenStores } from "../repair/open-stores.ts";
+
+export function storedSizes({ state, blocks }: Pick<OpenStores, "state" | "blocks">): Pick<IntegrityStatus, "stored"> {
+  const sizes = state.sizes?.();
+  if (sizes === undefined) return {};
+  const { bytes: stateBytes, garbageBytes } = sizes;
+  return { stored: { stateBytes, garbageBytes, blockBytes: blocks.storedBytes?.() ?? 0 } };
+}

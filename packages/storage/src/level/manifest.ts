@@ -1,0 +1,121 @@
+/**
+ * Follows the manifest of a LevelDB database, which lists its tables. The manifest grows for as long as the database is
+ * open, so each record is read once, and in small steps.
+ */
+import { statSync } from "node:fs";
+import { joinPath } from "../files/file-system.ts";
+import { Cursor } from "./encoding.ts";
+import { contentOf, fileDamaged, keyText, partOf } from "./files.ts";
+import { BLOCK_BYTES, readLog } from "./log-file.ts";
+import { damageInTable, KEY_SUFFIX_BYTES, valuesIn } from "./table-file.ts";
+
+export interface Table {
+  readonly name: string;
+  readonly bytes: number;
+  /** The table's lowest and highest keys, as {@link keyText} gives them. */
+  readonly first: string;
+  readonly last: string;
+}
+
+/** The fields of a manifest's records that matter here, or that are not a single number (db/version_edit.cc). */
+const FIELD = { comparator: 1, log: 2, compactionPointer: 5, tableRemoved: 6, tableAdded: 7 } as const;
+const STEP_BYTES = 4 * BLOCK_BYTES;
+
+const numbered = (number: number, ending: string): string => `${String(number).padStart(6, "0")}.${ending}`;
+
+export class Manifest {
+  readonly #directory: string;
+  readonly #tables = new Map<number, Table>();
+  #name: string | undefined;
+  /** The offset after the last record that was applied. */
+  #end = 0;
+  #log = 0;
+
+  constructor(directory: string) {
+    this.#directory = directory;
+  }
+
+  /** The tables as of the last read, newest first. Any other table is unfinished or obsolete. */
+  get tables(): readonly Table[] {
+    return [...this.#tables].sort(([a], [b]) => b - a).map(([, table]) => table);
+  }
+
+  /** The size of the tables and of the log, as of the last read. */
+  get bytes(): number {
+    let bytes = statSync(joinPath(this.#directory, numbered(this.#log, "log")), { throwIfNoEntry: false })?.size ?? 0;
+    for (const table of this.#tables.values()) bytes += table.bytes;
+    return bytes;
+  }
+
+  /** @throws the errors of {@link steps}. */
+  readOn(): this {
+    for (const _bytes of this.steps());
+    return this;
+  }
+
+  /**
+   * Applies the records that were appended since the last read, and yields the bytes of each step.
+   * @throws NarsesError DATA_CORRUPT if the manifest or the file CURRENT, which names it, is damaged.
+   */
+  *steps(): Generator<number> {
+    const directory = this.#directory;
+    const name = /^(MANIFEST-\d+)\n$/.exec(contentOf(directory, "CURRENT")?.toString("latin1") ?? "")?.[1];
+    if (name === undefined) throw fileDamaged(directory, "CURRENT", 0);
+    if (name !== this.#name) {
+      this.#tables.clear();
+      this.#name = name;
+      this.#end = 0;
+    }
+    for (let bytesMax = STEP_BYTES, isLast = false; !isLast; ) {
+      const from = this.#end - (this.#end % BLOCK_BYTES);
+      const part = partOf(directory, name, from, bytesMax);
+      if (part === undefined) throw fileDamaged(directory, "CURRENT", 0);
+      const { records, damage, end } = readLog(part, this.#end - from);
+      if (damage !== undefined) throw fileDamaged(directory, name, from + damage);
+      for (const record of records) this.#apply(new Cursor(record));
+      this.#end = from + end;
+      isLast = part.length < bytesMax;
+      // A record can be longer than a step.
+      bytesMax = records.length > 0 ? STEP_BYTES : 2 * bytesMax;
+      yield part.length;
+    }
+    if (this.#end === 0) throw fileDamaged(directory, name, 0);
+  }
+
+  #apply(edit: Cursor): void {
+    const readKey = (): string => keyText(edit.bytes().subarray(0, -KEY_SUFFIX_BYTES));
+    while (!edit.isAtEnd) {
+      const field = edit.varint();
+      // A field begins with a name, a level or a counter.
+      if (field === FIELD.comparator) edit.bytes();
+      else if (field === FIELD.log) this.#log = edit.varint();
+      else edit.varint();
+      if (field === FIELD.compactionPointer) edit.bytes();
+      if (field === FIELD.tableRemoved) this.#tables.delete(edit.varint());
+      if (field !== FIELD.tableAdded) continue;
+      const number = edit.varint();
+      const name = numbered(number, "ldb");
+      this.#tables.set(number, { name, bytes: edit.varint(), first: readKey(), last: readKey() });
+    }
+  }
+}
+
+/** Reads a whole manifest, and returns its tables. @throws the errors of {@link Manifest.steps}. */
+export const liveTables = (directory: string): readonly Table[] => new Manifest(directory).readOn().tables;
+
+/** A search of the tables starts again this often if a compaction removes one of them. */
+const SEARCHES_MAX = 8;
+
+/** Yields every value that the intact tables hold for a key, however old it is. */
+export function* storedValues(directory: string, key: Uint8Array): Generator<Buffer> {
+  const text = keyText(key);
+  let isComplete = false;
+  for (let search = 0; !isComplete && search < SEARCHES_MAX; search++) {
+    isComplete = true;
+    for (const { name } of liveTables(directory).filter(({ first, last }) => first <= text && text <= last)) {
+      const table = contentOf(directory, name);
+      if (table === undefined) isComplete = false;
+      else if (damageInTable(table) === undefined) yield* valuesIn(table, key);
+    }
+  }
+}
