@@ -18,7 +18,8 @@ const SHOWN = {
   },
   "packages/runtime/test/abandonment": { "Undo an acknowledged operation": "while a pledge is missing" },
   "packages/simulator/test/hostile-runs": {
-    "Defer an operation more than twice and remain the primary": "a primary that gives the turns to itself is replaced",
+    "Defer a session's next operation more than twice and remain the primary":
+      "a primary that gives the turns to itself is replaced",
     "Have more than a pipeline of blocks decided in front of a request": "proposes 250 blocks at once",
     "Depose a correct primary or hold up a reconfiguration by claiming turns": "claims that fill every line",
   },

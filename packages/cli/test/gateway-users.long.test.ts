@@ -148,3 +148,19 @@ test("a restored cluster refuses the positions and the mirror of the old one, an
   expect(await ask(gateway, "/submit", "old", { "idempotency-key": "k" })).toMatchObject({ status: 410 });
   await expect(follow(mirror)).rejects.toMatchObject({ code: "DATA_DIR_FOREIGN" });
 });
+
+test("a signer with too many idempotency keys gets 429, and can still repeat its keys", async () => {
+  await site.createCluster({ replicas: 1, parameters: { idempotencyKeysMax: 100 } });
+  const gateway = await site.serve();
+  const entry = (i: number) => ({ operation: i, idempotencyKey: `k${i}` });
+  await ask(
+    gateway,
+    "/submit-many",
+    Array.from({ length: 100 }, (_, i) => entry(i)),
+  );
+  const answer = await ask(gateway, "/submit-many", [entry(0), entry(100)]);
+  expect(answer).toMatchObject({
+    status: 200,
+    outcomes: [{ status: 200 }, { status: 429, error: { code: "IDEMPOTENCY_KEYS_FULL" } }],
+  });
+});

@@ -329,6 +329,10 @@ export const OUTCOMES_CACHED_MAX = 1_024;
  * block store when needed.
  */
 export const REPLY_FRAMES_BYTES_MAX: number = 4 << 20;
+/** A larger reply is not repeated on a connection while it may still be on its way, nor a larger block read at will. */
+export const RESEND_FREE_BYTES_MAX: number = 256 << 10;
+/** The large replies that are remembered for each connection. The oldest is forgotten, and can then be repeated. */
+export const LARGE_REPLIES_REMEMBERED_MAX = 64;
 /** Replies that are rebuilt from the block store concurrently. Further requests are dropped, and the client retries. */
 export const RESENDS_MAX = 256;
 

@@ -1,6 +1,6 @@
 /** Production clients and replicas, with a primary that holds bundles back or a disk that holds checkpoints back. */
 import { connect, systemTimers, type AppClient } from "@narses/client";
-import { defineStateMachine, toHex, type Parameters, type StateMachine } from "@narses/core";
+import { defineStateMachine, toHex, type Bundle, type Parameters, type StateMachine } from "@narses/core";
 import { afterEach, expect, test } from "vitest";
 import { until } from "../../../test/support/wait.ts";
 import { apply, clientKey, testCluster } from "../../execution/test/support/cluster.ts";
@@ -15,14 +15,14 @@ afterEach(async () => {
 
 async function started(parameters: Partial<Parameters> = {}, app = counter as StateMachine) {
   const c = new InProcess(testCluster(4, { parameters }), app);
-  const time = { aheadMs: 0 };
-  c.clock = { monotonicMs: () => performance.now(), wallMs: () => Date.now() + time.aheadMs };
+  const time = { aheadMs: 0, stoppedMs: NaN };
+  c.clock = { monotonicMs: () => time.stoppedMs || performance.now(), wallMs: () => Date.now() + time.aheadMs };
   stops.push(() => c.stop());
   await c.startAll();
   /** While `held` is a list, the client's requests go there instead of to the replicas. */
   const open = async (clockOffMs = 0) => {
     const inner = c.network.client();
-    const link: { held?: Uint8Array[] | undefined; onRequest?: () => void } = {};
+    const link: { held?: Uint8Array[] | undefined; onRequest?: () => void; timeOut?: () => void } = {};
     const send: typeof inner.send = (to, frame) => {
       const decoded = c.tools.codec.decodeClient(frame);
       if (decoded.ok && decoded.value.type === "request") link.onRequest?.();
@@ -31,11 +31,15 @@ async function started(parameters: Partial<Parameters> = {}, app = counter as St
         inner.send(to, frame)
       );
     };
+    const set: typeof systemTimers.set = (ms, callback) => {
+      if (ms === DAY_MS) link.timeOut = callback;
+      return systemTimers.set(ms, callback);
+    };
     const client: AppClient = await connect({
       cluster: c.tools.cluster,
       key: clientKey(),
       transport: { start: (handlers) => inner.start(handlers), stop: () => inner.stop(), send },
-      timers: { ...systemTimers, now: () => Date.now() + time.aheadMs + clockOffMs },
+      timers: { ...systemTimers, set, now: () => Date.now() + time.aheadMs + clockOffMs },
     });
     stops.push(() => client.close());
     return { client, link };
@@ -49,7 +53,7 @@ test("a crashed caller's attempt that is handed in after its key has expired pay
   const { c, time, open } = await started();
   const crashed = await open();
   const held: Uint8Array[] = (crashed.link.held = []);
-  await expect(crashed.client.submit(PAY[0], { ...PAY[1], timeoutMs: 50 })).rejects.toMatchObject({ code: "TIMEOUT" });
+  crashed.client.submit(...PAY).catch(() => undefined);
   await until("the attempt is signed", () => held.length > 0);
   await crashed.client.close();
   const { client } = await open();
@@ -84,15 +88,57 @@ test("a client whose clock is years behind can use keys", async () => {
 
 test("a timeout says that its operation was deferred", async () => {
   const app = defineStateMachine({ apply: (_operation, { charge }) => charge?.(200_000) ?? null }) as StateMachine;
-  const { c, open } = await started({}, app);
+  const { open } = await started({}, app);
   const { client, link } = await open();
   link.onRequest = () => {
     if (client.status().ackLow > 0) link.held = [];
   };
-  const [, second] = await client.submitMany([1, 2], { timeoutMs: 3_000 });
-  expect(c.member(0).core.status().head.seq).toBe(1);
+  const outcomes = client.submitMany([1, 2], { timeoutMs: DAY_MS });
+  await until("the second attempt is held", () => (link.held?.length ?? 0) > 0);
+  link.timeOut?.();
+  const [, second] = await outcomes;
   expect(second).toMatchObject({ reason: { code: "TIMEOUT", data: { deferrals: 1 } } });
   expect(second).toHaveProperty("reason.message", expect.stringMatching(/^the operation was deferred once/));
+});
+
+test("a large reply is not repeated while it may be on its way, and its block is read at a bounded rate", async () => {
+  const app = defineStateMachine({ apply: (bytes: number) => new Uint8Array(bytes) }) as StateMachine;
+  const { c, time } = await started({}, app);
+  const transport = c.network.client();
+  const replies: string[] = [];
+  let connected = 0;
+  const onFrame = (_from: number, frame: Uint8Array) => {
+    const decoded = c.tools.codec.decodeToClient(frame);
+    if (decoded.ok && decoded.value.type === "reply") replies.push(decoded.value.reply.bundleDigest);
+  };
+  await transport.start({ onReplica: () => void connected++, onFrame });
+  stops.push(() => transport.stop());
+  await until("the client is connected", () => connected === 4);
+  const bundleOf = (session: number, sizes: number[]) => c.tools.bundle(sizes.map(apply), { session });
+  const [large, other, third] = [0, 1, 2].map((session) => bundleOf(session, Array(8).fill(250_000))) as [
+    Bundle,
+    Bundle,
+    Bundle,
+  ];
+  const small = bundleOf(3, [1]);
+  const answers = ({ digest }: Bundle) => replies.filter((one) => one === digest).length;
+  /** Sends the bundles to the primary, and waits for one more answer to the last. */
+  const ask = async (...bundles: [...Bundle[], Bundle]) => {
+    const last = bundles.at(-1) as Bundle;
+    const before = answers(last);
+    for (const bundle of bundles) transport.send(0 as never, c.tools.codec.encodeClient({ type: "request", bundle }));
+    await until("the primary answers", () => answers(last) > before);
+  };
+  time.stoppedMs = performance.now();
+  for (const bundle of [large, other, third, bundleOf(4, Array(8).fill(250_000)), small]) await ask(bundle);
+  await ask(large, large, small);
+  expect(answers(large)).toBe(1);
+  time.stoppedMs += 9_000;
+  await ask(large);
+  await ask(other, small);
+  expect(answers(other)).toBe(1);
+  time.stoppedMs += 1_000;
+  await ask(other);
 });
 
 test("a cluster without version 2 refuses a claim for good", async () => {

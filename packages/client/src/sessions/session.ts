@@ -400,8 +400,8 @@ export class Session {
       return new NarsesError("TIMEOUT", problem, { timeoutMs, sent, connected });
     }
     const text =
-      `the operation was not sent${submission.deferrals > 0 ? " again" : ""} within ${timeoutMs} ms: ${this.#dispatcher.size} bundles are ` +
-      `in flight and unanswered; connected replicas: ${listed(connected)}`;
+      `the operation was not sent${submission.deferrals > 0 ? " again" : ""} within ${timeoutMs} ms, and will not execute: ` +
+      `${this.#dispatcher.size} bundles are in flight and unanswered; connected replicas: ${listed(connected)}`;
     return new NarsesError("TIMEOUT", text, { timeoutMs, sent: false, connected });
   }
 }

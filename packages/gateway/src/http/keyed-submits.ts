@@ -9,6 +9,7 @@
 import type { AppClient, Submitted } from "@narses/client";
 import { mustClaim, withSortedFields } from "@narses/client/internal";
 import { NarsesError, requestId, seqNum, sessionNumber, SESSIONS_PER_ANCHOR, toHex, type Receipt } from "@narses/core";
+import { KEYS_FULL } from "@narses/core/internal";
 import { sha256 } from "@narses/crypto";
 import { encodePayload } from "@narses/wire";
 import { randomInt } from "node:crypto";
@@ -108,6 +109,7 @@ export class KeyedSubmits {
         const isLost =
           error.data["code"] === "ALREADY_EXECUTED" && (error.data["receipt"] ?? error.data["refusals"]) === undefined;
         if (isLost) throw new HttpError(410, "ALREADY_EXECUTED", error.message);
+        if (error.data["code"] === KEYS_FULL) throw new HttpError(429, KEYS_FULL, error.message);
         throw error.code === "IDEMPOTENCY_CONFLICT" ? keyConflict() : error;
       });
     }

@@ -24,6 +24,7 @@ import { blockHash, resultLeaves } from "@narses/wire";
 import type { ExecutedSlot, KeptReply } from "@narses/execution";
 import type { Codec } from "../base/port.ts";
 import type { ClientConnections } from "./client-connections.ts";
+import { ResendPace } from "./resend-pace.ts";
 import type { Counters } from "../telemetry/counters.ts";
 import { OUTCOMES_CACHED_MAX, REPLY_FRAMES_BYTES_MAX, RESENDS_MAX } from "../limits.ts";
 
@@ -36,6 +37,7 @@ export interface RepliesOptions {
   readonly blocks: Pick<BlockStore, "get">;
   readonly connections: Pick<ClientConnections, "of">;
   readonly view: () => View;
+  readonly nowMs: () => number;
   /** While this returns true, no reply is resent. */
   readonly stopped: () => boolean;
   readonly counters: Counters;
@@ -67,7 +69,14 @@ export function createReplies(options: RepliesOptions): Replies {
   const { codec, connections, counters, logger } = options;
   const outcomes = createOutcomes(options);
   const frames = new FrameCache();
+  const pace = new ResendPace(options.nowMs);
   let resends = 0;
+
+  function send(connection: ClientConnection, bundle: Bundle, seq: SeqNum, frame: Uint8Array): boolean {
+    const isTaken = connection.send(frame);
+    if (isTaken) pace.sent(connection, bundle.digest, seq, frame.length);
+    return isTaken;
+  }
 
   function encodeReply(
     bundle: Bundle,
@@ -107,6 +116,10 @@ export function createReplies(options: RepliesOptions): Replies {
       );
       return;
     }
+    pace.read(
+      connection,
+      block.results.flat().reduce((sum, { length }) => sum + length, 0),
+    );
     const tree = merkleTree(resultLeaves(options.hasher, block.batch, block.results));
     const { header } = block;
     const position: ResultPosition = {
@@ -116,7 +129,7 @@ export function createReplies(options: RepliesOptions): Replies {
       leafIndex: record.leafIndex,
       leafCount: block.results.length,
     };
-    if (connection.send(encodeReply(bundle, results, position))) counters.repliesResent++;
+    if (send(connection, bundle, header.seq, encodeReply(bundle, results, position))) counters.repliesResent++;
   }
 
   return {
@@ -137,17 +150,18 @@ export function createReplies(options: RepliesOptions): Replies {
           leafCount: slot.block.results.length,
         };
         const frame = encodeReply(bundle, results, position);
-        for (const connection of receivers) if (connection.send(frame)) counters.repliesSent++;
+        for (const connection of receivers)
+          if (send(connection, bundle, position.header.seq, frame)) counters.repliesSent++;
       });
     },
     resend(connection, bundle, record) {
-      if (options.stopped()) return;
+      if (options.stopped() || pace.isOnItsWay(connection, bundle.digest, record.seq)) return;
       const made = frames.get(bundle.digest, record.seq, options.view());
       if (made !== undefined) {
-        if (connection.send(made)) counters.repliesResent++;
+        if (send(connection, bundle, record.seq, made)) counters.repliesResent++;
         return;
       }
-      if (resends >= RESENDS_MAX) return;
+      if (resends >= RESENDS_MAX || !pace.mayRead(connection)) return;
       resends++;
       rebuild(connection, bundle, record)
         .catch((error: unknown) =>

@@ -49,6 +49,7 @@ export function createAnswers(parts: ReplicaParts, own: AnswerParts): Answers {
     ...own,
     stopped,
     connections,
+    nowMs: () => parts.clock.monotonicMs(),
     self,
     epoch: cluster.epoch,
     codec,

@@ -158,7 +158,7 @@ export const FAULTS: Readonly<Record<FaultName, ListedFault>> = {
     begin: starveOneClient,
   },
   "packing-primary": {
-    title: "The primary packs its batches to defer operations of 700 units",
+    title: "The primary uses up each block's budget, and serves no claims",
     strikes: "primary",
     only: BYZANTINE,
     job: { units: 700 },
