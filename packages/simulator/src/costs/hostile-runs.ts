@@ -75,7 +75,7 @@ export function drawHostileRun(seed: number | string): HostileRun {
 export async function runHostile({ packing, floodingKeys = 0, ...setting }: HostileRun): Promise<void> {
   const fault = packing === undefined ? floodFault(floodingKeys) : packingFault(packing);
   const rivals = setting.load.reduce((sum, { clients }) => sum + clients, floodingKeys);
-  const blocksAhead = rivals + (packing?.censors === true ? CENSORED_BLOCKS : 0);
+  const blocksAhead = rivals * (setting.n ?? 4) + (packing?.censors === true ? CENSORED_BLOCKS : 0);
   const { viewChanges } = await measureService({ ...setting, fault, blocksAhead });
   if (packing === undefined && viewChanges[0] !== undefined)
     throw new Violation("liveness", "wait", `a flood has deposed a correct primary: ${viewChanges[0].reason}`);

@@ -8,27 +8,33 @@ import type { CostWorld } from "./world.ts";
 const TIMEOUTS = 10;
 /** Each attempt may find two pipelines ahead of it, and a claim may be passed for two more. */
 const PIPELINES = 8;
-/** A block of these runs takes at most this long. */
-const BLOCK_MS = 400;
+/** The fullest block of these runs takes less, so a longer time without a block counts as further blocks. */
+const BLOCK_MS_MAX = 2_000;
 const POLL_MS = 250;
+
+/** Returns the blocks that were executed in a period. */
+function blocksBetween({ blocksMs }: CostWorld, fromMs: number, untilMs: number): number {
+  const executed = blocksMs.filter((atMs) => fromMs < atMs && atMs <= untilMs).length;
+  return Math.max(executed, Math.floor((untilMs - fromMs) / BLOCK_MS_MAX));
+}
 
 /**
  * Runs on until the operations are answered.
  * @throws Violation if an operation has waited longer than the manual allows, since its call or the last new view.
  */
 export async function awaitAnswers(world: CostWorld, waits: readonly Wait[], blocksAhead: number): Promise<void> {
-  const { replicas, parameters } = world.cluster;
+  const { replicas, parameters, f } = world.cluster;
+  const timeoutsMs = TIMEOUTS * parameters.requestTimeoutTicks * TICK_MS;
   const blocks = PIPELINES * parameters.pipelineDepth + replicas.length + blocksAhead;
-  const boundMs = TIMEOUTS * parameters.requestTimeoutTicks * TICK_MS + blocks * BLOCK_MS;
   for (;;) {
-    const viewsMs = [...world.viewsEntered.values()].map(({ atMs }) => atMs);
     // At most f primaries in a row are faulty, so further views excuse nothing.
-    const excusesMs = viewsMs.slice(0, world.cluster.f);
+    const viewsMs = [...world.viewsEntered.values()].slice(0, f).map(({ atMs }) => atMs);
     for (const { fromMs, untilMs } of waits) {
       const endMs = Math.min(untilMs, world.nowMs);
-      const waitedMs = endMs - Math.max(fromMs, ...excusesMs.filter((atMs) => atMs < endMs));
-      if (waitedMs > boundMs)
-        throw new Violation("liveness", "wait", `an operation has waited more than ${boundMs} ms under one primary`);
+      const sinceMs = Math.max(fromMs, ...viewsMs.filter((atMs) => atMs < endMs));
+      if (blocksBetween(world, sinceMs + timeoutsMs, endMs) <= blocks) continue;
+      const problem = `an operation has waited more than ${timeoutsMs} ms plus ${blocks} blocks under one primary`;
+      throw new Violation("liveness", "wait", problem);
     }
     if (waits.every(({ untilMs }) => untilMs < Infinity)) return;
     await world.run(POLL_MS);

@@ -74,6 +74,8 @@ export class CostWorld {
   /** These two record, by view, when the first replica without a fault left a view or entered one. */
   readonly viewsLeft: Map<number, { readonly atMs: number; readonly reason: string }> = new Map();
   readonly viewsEntered: Map<number, { readonly atMs: number; readonly primary: number }> = new Map();
+  /** When each block was first executed. */
+  readonly blocksMs: number[] = [];
   /** When a reconfiguration first executed. */
   reconfiguredMs: number | undefined;
   private readonly blocks = new Map<number, Digest>();
@@ -128,6 +130,7 @@ export class CostWorld {
     this.failure ??= this.work.onExecuted(block, units);
     if ((this.blocks.get(seq) ?? hash) !== hash)
       this.failure ??= new Violation("safety", "state", `two replicas have different blocks for slot ${seq}`);
+    if (!this.blocks.has(seq)) this.blocksMs.push(this.nowMs);
     this.blocks.set(seq, hash);
   }
 
