@@ -93,6 +93,8 @@ export const CALLS_MAX = 1_024;
 export const CALL_PARAMS_BYTES_MAX: number = 64 << 10;
 /** Bytes of a control call's answer. A larger answer is replaced with REQUEST_TOO_LARGE. */
 export const CALL_RESULT_BYTES_MAX: number = 24 << 20;
+/** What a client's connection queues by default. A larger answer that it refuses is replaced with REQUEST_TOO_LARGE. */
+export const QUEUED_ANSWER_BYTES_MAX: number = 8 << 20;
 /**
  * The share of this process's time for control calls other than `read` and `session`, and the burst in milliseconds
  * beyond that share. When both are used up, answers wait.

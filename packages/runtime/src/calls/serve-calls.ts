@@ -9,6 +9,7 @@ import {
   CALL_DEBT_MS_MAX,
   CALL_PARAMS_BYTES_MAX,
   CALL_RESULT_BYTES_MAX,
+  QUEUED_ANSWER_BYTES_MAX,
   CALLS_MAX,
   CALLS_PER_CONNECTION_MAX,
   FOLLOW_BUSY_SHARE,
@@ -34,6 +35,9 @@ const PUBLIC_CALLS: ReadonlySet<string> = new Set([
 const LONG_POLL = "events";
 /** These calls bypass the time budget. Reads have their own budget, marks are cheap, and nobody can submit without a session. */
 const UNPACED: ReadonlySet<string> = new Set(["read", MARK_CALL, "session"]);
+
+/** The transport puts the length in front of each frame. */
+const FRAME_HEADER_BYTES = 4;
 
 export type Method = (params: unknown, connection: ClientConnection) => unknown;
 
@@ -220,7 +224,11 @@ class CallServer implements Control {
 
   #send(connection: ClientConnection, id: number, ok: boolean, value: unknown): void {
     const bytes = encodePayload(value, { ...PAYLOAD_LIMITS, bytesMax: CALL_RESULT_BYTES_MAX });
-    connection.send(this.#options.codec.encodeToClient({ type: "call-result", id, ok, value: bytes }));
+    const frame = this.#options.codec.encodeToClient({ type: "call-result", id, ok, value: bytes });
+    // A smaller answer has met a full queue, and fits when the client asks again.
+    if (connection.send(frame) || frame.length + FRAME_HEADER_BYTES <= QUEUED_ANSWER_BYTES_MAX) return;
+    const message = `the answer has ${frame.length} bytes, which is more than the replica can send to a client`;
+    this.#send(connection, id, false, { code: "REQUEST_TOO_LARGE", message });
   }
 }
 
