@@ -315,7 +315,7 @@ export const PHASE_MUTATIONS: readonly Mutation[] = [
   {
     // With the smallest window and one replica that sends no CHECKPOINTs, a few lost messages fill every log.
     name: "own CHECKPOINTs are not repeated",
-    seedsMax: 200,
+    seedsMax: 600,
     faults: ["network"],
     options: {
       n: 4,
