@@ -322,7 +322,7 @@ test("messages that no single block has room for all execute once, with idempote
   const clients = await Promise.all(
     keys.map((name) => connectGateway({ url: gateway.url, cluster, key: namedTestKey(name) })),
   );
-  const message = Array.from({ length: 130_000 }, () => []);
+  const message = Array.from({ length: 170_000 }, () => []);
   const before = await count();
   const done = await Promise.all([
     ...keys.map((name) => submit(message, `expensive-${name}`)),

@@ -1,10 +1,11 @@
 /** Production clients and replicas, with a primary that holds bundles back or a disk that holds checkpoints back. */
 import { connect, systemTimers, type AppClient } from "@narses/client";
-import { defineStateMachine, toHex, type Bundle, type Parameters, type StateMachine } from "@narses/core";
-import { afterEach, expect, test } from "vitest";
+import { defineStateMachine, NarsesError, toHex, type Bundle, type Parameters, type StateMachine } from "@narses/core";
+import { afterEach, expect, test, vi } from "vitest";
 import { until } from "../../../test/support/wait.ts";
 import { apply, clientKey, testCluster } from "../../execution/test/support/cluster.ts";
 import { healthOf } from "../src/diagnostics/health.ts";
+import { programOf } from "../src/forks/fork.ts";
 import { counter, InProcess } from "./support/cluster-in-process.ts";
 
 const DAY_MS = 86_400_000;
@@ -65,6 +66,20 @@ test("a crashed caller's attempt that is handed in after its key has expired pay
   const holders = [{ publicKey: toHex(clientKey().publicKey), keys: 1 }];
   await until("replica 0 has executed it", () => c.member(0).core.status().head.seq > 0);
   expect(c.member(0).core.status().idempotencyKeys).toEqual(holders);
+});
+
+test("a replica whose state cannot be read still has a status, and can still describe its program", async () => {
+  const { core, stores } = (await started()).c.member(0);
+  const get = vi.spyOn(stores.state, "get").mockImplementation(() => {
+    throw new NarsesError("UNAVAILABLE", "another state is being put in place");
+  });
+  try {
+    expect(core.status()).not.toHaveProperty("idempotencyKeys");
+    expect(get).toHaveBeenCalled();
+    expect(programOf(stores.state)).toMatch(/^rules that cannot be read now, Node /);
+  } finally {
+    get.mockRestore();
+  }
 });
 
 test("a caller that still waits when its attempt is too old does not sign it again", async () => {

@@ -253,7 +253,7 @@ export function statusOf(sources: StatusSources): ReplicaStatus {
   const listener = { replica: self, engine: { name: engine.name, ...engineStatus }, uptimeMs };
   const aheadMs = timeAheadMs(header, sources.wallMs(), cluster.parameters);
   const notices = execution.halted === undefined ? sources.notices() : undefined;
-  const idempotencyKeys = execution.halted === undefined ? keyHoldersIn(state) : [];
+  const idempotencyKeys = execution.halted === undefined ? keyHoldersOrNone(state) : [];
   const slow = sources.slow();
   const fork = sources.forks?.fork;
   const archivedSeq = sources.archiveMark.seq;
@@ -311,6 +311,15 @@ export function statusOf(sources: StatusSources): ReplicaStatus {
 
 const clockOf = ({ replica, clockAheadMs }: PeerStatus): readonly ClockAhead[] =>
   clockAheadMs === undefined ? [] : [{ replica, aheadMs: clockAheadMs }];
+
+/** The state cannot be read while another one is installed, or where it is damaged. The status must still be there. */
+function keyHoldersOrNone(state: StatusSources["state"]): ReturnType<typeof keyHoldersIn> {
+  try {
+    return keyHoldersIn(state);
+  } catch {
+    return [];
+  }
+}
 
 /** Lists the voters. A connected peer is assumed to vote unless it is silent or reports that it does not. */
 function votersOf(listener: Listener, stopped: boolean, peers: readonly PeerStatus[]): readonly ReplicaId[] {

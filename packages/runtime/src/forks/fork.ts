@@ -23,11 +23,19 @@ export interface Fork {
 export const UNKNOWN_OPERATION = "an operation that is not known yet";
 export const UNKNOWN_PROGRAM = "a program that is not known yet";
 
-export function programOf(state: StateReader): string {
-  const { appVersion, appHash } = approvalIn(state);
-  const file = appHash === undefined ? "without an approved file" : `in file ${appHash.slice(0, 12)}`;
-  return `version ${appVersion} of the rules ${file}, Node ${process.versions.node}, Narses ${VERSION}`;
+/** The repair of a fork replaces the state, which cannot be read meanwhile. Reports and the status must go on. */
+function rulesIn(state: StateReader): string {
+  try {
+    const { appVersion, appHash } = approvalIn(state);
+    const file = appHash === undefined ? "without an approved file" : `in file ${appHash.slice(0, 12)}`;
+    return `version ${appVersion} of the rules ${file}`;
+  } catch {
+    return "rules that cannot be read now";
+  }
 }
+
+export const programOf = (state: StateReader): string =>
+  `${rulesIn(state)}, Node ${process.versions.node}, Narses ${VERSION}`;
 
 /** Returns a short hash of each result. A collision only hides which operation differs. */
 export const resultHashesOf = (hasher: Hasher, { results }: Block): readonly number[] =>
