@@ -191,6 +191,9 @@ function running<Op, Result, Question, Answer>(
         transport,
       });
       clients.add(client);
+      // A client stops its transport when it closes, and need not be remembered from then on.
+      const stopTransport = transport.stop.bind(transport);
+      transport.stop = () => stopTransport().finally(() => clients.delete(client));
       return client;
     },
     stop,

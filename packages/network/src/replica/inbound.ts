@@ -208,7 +208,7 @@ export class Inbound {
 
   #drop(connection: Connection, reason: string): void {
     this.refuse(`${connection.remoteAddr.toString()}: ${reason}`);
-    this.#entries.delete(connection.id);
+    this.#gone(connection);
     reset(connection, reason);
   }
 
