@@ -1,3 +1,4 @@
+import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { seqNum } from "@narses/core";
 import { hasher } from "@narses/crypto";
@@ -36,4 +37,27 @@ test("after a restart, the scrub goes on where it has stopped", async () => {
   await until("the pass is complete", () => damage.status.scrubbedMs !== undefined);
   expect(read.slice(18, 22)).toEqual([18, 19, 19, 20]);
   expect(read).toHaveLength(41);
+});
+
+test("the state is scrubbed while an earlier pass is still reading a long history", async () => {
+  const directory = join(temporaryDirectory(), "state");
+  const store = await openStateStore({ directory, hasher });
+  onTestFinished(() => store.close());
+  writeFileSync(join(directory, "../scrub-place-blocks"), JSON.stringify({ part: 1, at: 5 }));
+  const read: (number | "state")[] = [];
+  const state = {
+    bucketBits: 4,
+    get checkpoints() {
+      read.push("state");
+      return [];
+    },
+  } as never;
+  const blocks = { head: seqNum(1e12), get: async (seq: number) => void read.push(seq) } as never;
+  const damage = new DamageRecord({ monotonicMs: () => 0, wallMs: () => 1 }, silentLogger);
+  const options = { directory: { state: directory, blocks: directory }, state, blocks, damage, logger: silentLogger };
+  const scrubber = startScrubber({ ...options, status: () => undefined as never, onDamage: () => {} }, 0);
+  onTestFinished(() => scrubber.stop());
+  await until("both stores are read", () => read.includes("state") && read.includes(5));
+  expect(read).not.toContain(0);
+  expect(damage.status.scrubbedMs).toBeUndefined();
 });

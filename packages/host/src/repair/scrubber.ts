@@ -33,6 +33,11 @@ export interface Scrubber {
   stop(): Promise<void>;
 }
 
+const STORES = ["state", "blocks"] as const;
+type Store = (typeof STORES)[number];
+/** Each step gives the bytes that it has read. */
+type Steps = Iterable<number> | AsyncIterable<number>;
+
 /** A paced pass pauses each time it has read this much. */
 const BYTES_PER_PAUSE = 256 << 10;
 
@@ -47,62 +52,80 @@ export function startScrubber(options: ScrubberOptions, firstMs: number = SCRUB_
   const { signal } = stopping;
   const pause = (ms: number): Promise<void> => delay(ms, undefined, { signal, ref: false }).catch(() => undefined);
 
-  const placeFile = join(dirname(directory.state), "scrub-place");
-  /** The place of the paced pass. A restart must not begin it anew, or a large store would never be read to its end. */
-  const paced = readScrubPlace(placeFile);
-  let stored = { ...paced, ms: performance.now() };
+  /** The files of a store come first, so that LevelDB reads only verified tables. */
+  const partsOf = (store: Store, place: ScrubPlace): readonly Steps[] => [
+    scrubFiles(directory[store], place),
+    store === "state" ? scrubPages(state, place) : scrubBlocks(blocks, place),
+  ];
+  /** The stores that were read to their end since the last report. */
+  const finished = new Set<Store>();
+  /** The paced passes that are under way. They share the rate. */
+  let pacedPasses = 0;
 
-  function storePlace(): void {
-    if (paced.part !== stored.part || paced.at !== stored.at) writeScrubPlace(placeFile, paced);
-    stored = { ...paced, ms: performance.now() };
-  }
-
-  async function read(steps: Iterable<number> | AsyncIterable<number>, isPaced: boolean): Promise<void> {
+  async function read(steps: Steps, rest: (bytes: number) => Promise<void>): Promise<void> {
     let bytes = 0;
     for await (const step of steps) {
       bytes += Math.max(step, SCRUB_STEP_BYTES_MIN);
       if (bytes >= BYTES_PER_PAUSE) {
-        await (isPaced ? pause((1_000 * bytes) / SCRUB_BYTES_PER_SECOND) : yieldToEventLoop());
+        await rest(bytes);
         bytes = 0;
-        if (performance.now() - stored.ms >= SCRUB_PLACE_MS) storePlace();
       }
-      if (signal.aborted) return;
+      if (signal.aborted || damage.isPending) return;
     }
   }
 
-  /** The files come first, so that LevelDB reads only verified tables. */
-  async function pass(isPaced: boolean): Promise<void> {
+  /** Returns whether the store was read to its end without a failure. */
+  async function pass(store: Store, place: ScrubPlace, rest: (bytes: number) => Promise<void>): Promise<boolean> {
     let isComplete = true;
-    const place: ScrubPlace = isPaced ? paced : { part: 0, at: 0 };
-    const parts = [
-      scrubFiles(directory.state, place),
-      scrubFiles(directory.blocks, place),
-      scrubPages(state, place),
-      scrubBlocks(blocks, place),
-    ];
-    for (const steps of parts.slice(place.part)) {
+    for (const steps of partsOf(store, place).slice(place.part)) {
       try {
-        if (!signal.aborted && !damage.isPending) await read(steps, isPaced);
+        if (!signal.aborted && !damage.isPending) await read(steps, rest);
       } catch (error) {
         isComplete = false;
         if (isDamage(error)) options.onDamage(error);
         else logger.error({ error: describeError(error) }, `the scrub could not read everything: ${String(error)}`);
       }
-      if (signal.aborted || damage.isPending) return;
+      if (signal.aborted || damage.isPending) return false;
       Object.assign(place, { part: place.part + 1, at: 0 });
     }
     Object.assign(place, { part: 0, at: 0 });
-    if (isComplete) damage.scrubbed();
+    return isComplete;
   }
 
-  async function scrubForEver(): Promise<void> {
+  /** Each store has a loop of its own, so that a long history does not make the state wait. */
+  async function scrubForEver(store: Store): Promise<void> {
+    const file = join(dirname(directory.state), `scrub-place-${store}`);
+    // A restart must not begin the pass anew, or a large store would never be read to its end.
+    const place = readScrubPlace(file);
+    let stored = { ...place, ms: performance.now() };
+    const storePlace = (): void => {
+      if (place.part !== stored.part || place.at !== stored.at) writeScrubPlace(file, place);
+      stored = { ...place, ms: performance.now() };
+    };
+    const rest = async (bytes: number): Promise<void> => {
+      await pause((1_000 * bytes * pacedPasses) / SCRUB_BYTES_PER_SECOND);
+      if (performance.now() - stored.ms >= SCRUB_PLACE_MS) storePlace();
+    };
     await pause(firstMs);
     while (!signal.aborted) {
       const startMs = performance.now();
-      await pass(true);
+      pacedPasses++;
+      if (await pass(store, place, rest)) finished.add(store);
+      pacedPasses--;
+      if (finished.size === STORES.length) {
+        finished.clear();
+        damage.scrubbed();
+      }
       storePlace();
       await pause(restAfter(performance.now() - startMs));
     }
+  }
+
+  async function scrubAtOnce(): Promise<void> {
+    let isComplete = true;
+    for (const store of STORES)
+      if (!(await pass(store, { part: 0, at: 0 }, () => yieldToEventLoop()))) isComplete = false;
+    if (isComplete) damage.scrubbed();
   }
 
   async function followRepair(): Promise<void> {
@@ -111,11 +134,11 @@ export function startScrubber(options: ScrubberOptions, firstMs: number = SCRUB_
     }
   }
 
-  const work = Promise.all([scrubForEver(), followRepair()]);
+  const work = Promise.all([...STORES.map(scrubForEver), followRepair()]);
   let requested: Promise<void> = Promise.resolve();
   return {
     scrub() {
-      requested = requested.then(() => pass(false));
+      requested = requested.then(scrubAtOnce);
       return requested;
     },
     async stop() {

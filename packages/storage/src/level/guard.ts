@@ -2,13 +2,14 @@
  * Verifies a database's files before LevelDB reads them. The binding cannot make LevelDB verify its tables, so a
  * flipped bit can hide keys or abort the process. LevelDB does verify its logs, but silently drops damaged records.
  */
-import { rmSync, statSync, writeFileSync } from "node:fs";
+import { rmSync, statSync, truncateSync, writeFileSync } from "node:fs";
 import type { NarsesError } from "@narses/core";
 import { attempt, joinPath } from "../files/file-system.ts";
 import { checkFile, isLog, keyText, namesIn } from "./files.ts";
 import { Manifest, type Table } from "./manifest.ts";
 import { levelFailed } from "./open.ts";
 import { refuseHalfRebuilt } from "./salvage.ts";
+import { TableSet } from "./table-set.ts";
 
 /** Opening verifies this much of the newest tables. Older tables are verified when they are read. */
 export const CHECKED_AT_OPEN_BYTES: number = 64 << 20;
@@ -16,10 +17,15 @@ export const CHECKED_AT_OPEN_BYTES: number = 64 << 20;
 export const TABLE_TRUSTED_MS = 60_000;
 /** Reads may verify at once as many bytes as the rate allows in this time. */
 const BURST_MS = 1_000;
-/** If a process ended this soon after opening a database, a table may have aborted it, so all tables are verified. */
+/** If a process ended this soon after opening a database, a table may have aborted it, so more tables are verified. */
 const EARLY_END_MS = 600_000;
-/** This empty file exists while a database is open whose tables were not all verified. */
+/** Each early end in a row multiplies what is verified. One power cut thus does not make a replica read all history. */
+const EARLY_END_FACTOR = 16;
+/** This file exists while a database is open whose tables were not all verified. It has a byte for each early end. */
 const UNCHECKED = "UNCHECKED";
+/** LevelDB appends to its file LOG for as long as it is open. Nothing reads that file, so it is emptied at this size. */
+const INFO_LOG_BYTES_MAX = 16 << 20;
+const SECTOR_BYTES = 512;
 
 export interface DamageOptions {
   /** Called with each DATA_CORRUPT error of the open store, before that error is thrown. */
@@ -36,7 +42,7 @@ export class LevelGuard {
   readonly #options: GuardOptions;
   readonly #manifest: Manifest;
   /** The tables that were not verified in the current period. */
-  #due: readonly Table[] = [];
+  #due = new TableSet([]);
   #periodEndMs = 0;
   #tableBytes = 0;
   /** The tables that `beforeOpen` has left out, and that no read has verified since. */
@@ -61,17 +67,17 @@ export class LevelGuard {
     if (!names.includes("CURRENT")) return; // `openLevel` decides whether the database is new or lost.
     for (const log of names.filter(isLog)) checkFile(directory, log);
     const marker = joinPath(directory, UNCHECKED);
-    const endedEarly = names.includes(UNCHECKED) && Date.now() - statSync(marker).mtimeMs < EARLY_END_MS;
-    let left = all || endedEarly ? Infinity : CHECKED_AT_OPEN_BYTES;
-    this.#beginPeriod();
+    const earlier = names.includes(UNCHECKED) ? statSync(marker) : undefined;
+    const earlyEnds = earlier !== undefined && Date.now() - earlier.mtimeMs < EARLY_END_MS ? earlier.size + 1 : 0;
+    let left = all ? Infinity : CHECKED_AT_OPEN_BYTES * EARLY_END_FACTOR ** earlyEnds;
     const older: Table[] = [];
-    for (const table of this.#due) {
+    for (const table of this.#beginPeriod()) {
       if (left > 0) left -= checkFile(directory, table.name);
       else older.push(table);
     }
-    this.#due = older;
+    this.#due = new TableSet(older);
     for (const { name } of older) this.#unverified.add(name);
-    if (older.length > 0) attempt("writing", marker, () => writeFileSync(marker, ""));
+    if (older.length > 0) attempt("writing", marker, () => writeFileSync(marker, "x".repeat(earlyEnds)));
   }
 
   afterClose(): void {
@@ -83,17 +89,15 @@ export class LevelGuard {
    * @throws NarsesError DATA_CORRUPT or DISK_FAILED. Pass it to {@link failed}.
    */
   beforeRead(from: Uint8Array, to: Uint8Array = from): void {
-    if (performance.now() >= this.#periodEndMs) this.#beginPeriod();
-    if (this.#due.length === 0 || (this.#unverified.size === 0 && !this.#mayVerifyAgain())) return;
-    const lowest = keyText(from);
-    const highest = keyText(to);
-    for (const table of this.#due.filter(({ first, last }) => first <= highest && lowest <= last)) {
+    if (performance.now() >= this.#periodEndMs) this.#due = new TableSet(this.#beginPeriod());
+    if (this.#due.size === 0 || (this.#unverified.size === 0 && !this.#mayVerifyAgain())) return;
+    for (const table of this.#due.overlapping(keyText(from), keyText(to))) {
       const isAgain = !this.#unverified.has(table.name);
       if (isAgain && !this.#mayVerifyAgain()) continue;
       const bytes = checkFile(this.#directory, table.name);
       if (isAgain) this.#paidMs = Math.max(this.#paidMs, performance.now()) + this.#msFor(bytes);
       this.#unverified.delete(table.name);
-      this.#due = this.#due.filter((other) => other !== table);
+      this.#due.delete(table);
     }
   }
 
@@ -128,21 +132,35 @@ export class LevelGuard {
     return failure;
   }
 
-  #beginPeriod(): void {
-    this.#due = this.#manifest.readOn().tables;
-    this.#tableBytes = this.#due.reduce((sum, table) => sum + table.bytes, 0);
+  /** Returns all tables, newest first. */
+  #beginPeriod(): readonly Table[] {
+    const { tables } = this.#manifest.readOn();
+    this.#tableBytes = tables.reduce((sum, table) => sum + table.bytes, 0);
     this.#periodEndMs = performance.now() + Math.max(TABLE_TRUSTED_MS, this.#msFor(this.#tableBytes));
+    return tables;
+  }
+}
+
+/** LevelDB goes on writing at its old offset, so the file keeps its length, and only its space is freed. */
+function emptyInfoLog(directory: string): void {
+  const path = joinPath(directory, "LOG");
+  try {
+    if (statSync(path).blocks * SECTOR_BYTES > INFO_LOG_BYTES_MAX) truncateSync(path);
+  } catch {
+    // The file only helps with debugging LevelDB itself.
   }
 }
 
 /**
  * Verifies all files of a database, which may be open. It yields the size of each file, so the caller sets the pace.
  * It goes through the tables in ascending order of their numbers, from `place.at` on, and keeps `place` up to date.
+ * It also empties the file LOG, if that has grown large.
  * @throws NarsesError DATA_CORRUPT with `file` and `offset`, or DISK_FAILED.
  */
 export function* scrubFiles(directory: string, place: { at: number } = { at: 0 }): Generator<number> {
   const manifest = new Manifest(directory);
   yield* manifest.steps();
+  emptyInfoLog(directory);
   for (const name of namesIn(directory).filter(isLog)) yield checkFile(directory, name);
   for (const { name } of manifest.tables.toReversed()) {
     const number = Number.parseInt(name, 10);

@@ -30,6 +30,7 @@ export class Manifest {
   /** The offset after the last record that was applied. */
   #end = 0;
   #log = 0;
+  #tableBytes = 0;
 
   constructor(directory: string) {
     this.#directory = directory;
@@ -42,9 +43,8 @@ export class Manifest {
 
   /** The size of the tables and of the log, as of the last read. */
   get bytes(): number {
-    let bytes = statSync(joinPath(this.#directory, numbered(this.#log, "log")), { throwIfNoEntry: false })?.size ?? 0;
-    for (const table of this.#tables.values()) bytes += table.bytes;
-    return bytes;
+    const log = statSync(joinPath(this.#directory, numbered(this.#log, "log")), { throwIfNoEntry: false });
+    return this.#tableBytes + (log?.size ?? 0);
   }
 
   /** @throws the errors of {@link steps}. */
@@ -63,6 +63,7 @@ export class Manifest {
     if (name === undefined) throw fileDamaged(directory, "CURRENT", 0);
     if (name !== this.#name) {
       this.#tables.clear();
+      this.#tableBytes = 0;
       this.#name = name;
       this.#end = 0;
     }
@@ -91,12 +92,20 @@ export class Manifest {
       else if (field === FIELD.log) this.#log = edit.varint();
       else edit.varint();
       if (field === FIELD.compactionPointer) edit.bytes();
-      if (field === FIELD.tableRemoved) this.#tables.delete(edit.varint());
+      if (field === FIELD.tableRemoved) this.#remove(edit.varint());
       if (field !== FIELD.tableAdded) continue;
       const number = edit.varint();
       const name = numbered(number, "ldb");
-      this.#tables.set(number, { name, bytes: edit.varint(), first: readKey(), last: readKey() });
+      const table = { name, bytes: edit.varint(), first: readKey(), last: readKey() };
+      this.#remove(number);
+      this.#tables.set(number, table);
+      this.#tableBytes += table.bytes;
     }
+  }
+
+  #remove(number: number): void {
+    this.#tableBytes -= this.#tables.get(number)?.bytes ?? 0;
+    this.#tables.delete(number);
   }
 }
 
