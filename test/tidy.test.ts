@@ -40,6 +40,7 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     "raft",
     "storage/portable",
     "storage/internal",
+    "storage/portable/internal",
     "execution/internal",
     "network/frames",
     "execution",
@@ -93,6 +94,7 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
 /** Additional entries of packages, for importers that must not load everything in the main entry. */
 const SECOND_ENTRIES: ReadonlySet<string> = new Set([
   "storage/portable",
+  "storage/portable/internal",
   "network/frames",
   "core/internal",
   "crash/internal",

@@ -23,6 +23,9 @@ const SHOWN = {
     "Have more than a pipeline of blocks decided in front of a request": "proposes 250 blocks at once",
     "Depose a correct primary or hold up a reconfiguration by claiming turns": "claims that fill every line",
   },
+  "packages/narses/test/split-pages.long": {
+    "Make a key unwritable by its choice of keys": "no client can fill a page",
+  },
   "packages/runtime/test/attempts": { "Have a keyed operation executed twice": "after its key has expired" },
   "packages/runtime/test/retired-keys": { "Replace a known epoch": "a fork that retired keys sign is refused" },
   "packages/host/test/admin-tls": {

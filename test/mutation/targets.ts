@@ -44,7 +44,7 @@ export const TARGETS: readonly Target[] = [
   },
   {
     name: "crypto",
-    refusals: inside("packages/crypto/src/", "merkle state-proof"),
+    refusals: inside("packages/crypto/src/", "merkle state-proof state-pages"),
     tests: [...inside("packages/crypto/test/", "merkle state-proof"), "packages/storage/test/proof"],
   },
   {

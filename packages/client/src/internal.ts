@@ -48,3 +48,4 @@ export { checkHistory, checkPosition, historyOf } from "./events/position.ts";
 export { withSortedFields } from "./submit/idempotency.ts";
 export { withSignature, type AnySigningKey } from "./support/signing.ts";
 export { mustClaim } from "./submit/attempts.ts";
+export { fetchLargePage } from "./verify/large-page.ts";

@@ -20,7 +20,15 @@ export {
 } from "./idempotency.ts";
 export type { ForkReport, Report } from "./messages.ts";
 export { claimsOf, compactContents, reportOf, type Reporting } from "./report.ts";
-export { compactLogWindowMax, FORK_HASHES_MAX, FORK_RESULTS_MAX, PROMISE_BYTES_MAX } from "./message-limits.ts";
+export {
+  compactLogWindowMax,
+  FORK_HASHES_MAX,
+  FORK_RESULTS_MAX,
+  PAGE_SPLIT_BYTES_MAX,
+  PROMISE_BYTES_MAX,
+  SUBPAGE_LEVELS_MAX,
+  SUBPAGE_NAME,
+} from "./message-limits.ts";
 export { withoutLargeSlab } from "./slab.ts";
 export { parametersOf, profileNamed, switchesOf, WINDOW, type Profile } from "./profiles.ts";
 export { isAfter, isSwitchedOn, RELEASES, SWITCHES, type Release, type Switch, type SwitchName } from "./switches.ts";

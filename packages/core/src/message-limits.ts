@@ -31,6 +31,12 @@ export const STATE_CHUNK_BYTES_MAX: number = 1 << 20;
 export const STATE_PAGE_BYTES_MAX: number = 16 << 20;
 /** The maximum log2 of the number of pages in a state. */
 export const STATE_BITS_MAX = 20;
+/** The largest value of the parameter `pageSplitBytes`. */
+export const PAGE_SPLIT_BYTES_MAX = 8_192;
+/** The most subpages on the way to one value: a branch for each four further bits of the key's hash, and the value. */
+export const SUBPAGE_LEVELS_MAX = 57;
+/** Matches the name of a subpage of the state: its bucket, and then the hash of a key or one cell for each branch. */
+export const SUBPAGE_NAME: RegExp = /^000[0-9a-f]{5}(00[0-9a-f]{64}|(0[2-9a-f]|1[0-9a-f]){1,56})$/;
 /** The maximum size of a frame. A replica drops a connection that announces a larger one. */
 export const FRAME_BYTES_MAX: number = 32 << 20;
 

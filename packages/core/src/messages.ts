@@ -369,12 +369,22 @@ export type StatePart =
   | { readonly kind: "header" }
   /** The children of nodes of one level ≥ 1. */
   | { readonly kind: "nodes"; readonly level: number; readonly indexes: readonly number[] }
-  /** Pages, by bucket. An `offset` above 0 continues one large page. */
-  | { readonly kind: "pages"; readonly indexes: readonly number[]; readonly offset: number };
+  /**
+   * Pages, by bucket. An `offset` above 0 continues one large page. With `subpages`, it asks for those by their
+   * ascending names, and the indexes are their buckets.
+   */
+  | {
+      readonly kind: "pages";
+      readonly indexes: readonly number[];
+      readonly subpages?: readonly string[];
+      readonly offset: number;
+    };
 
 /** A page, or one part of a large page. `bytes` starts at `offset` in a page of `size` bytes. A part travels alone. */
 export interface StatePage {
   readonly bucket: number;
+  /** The name of the subpage, unless this is the page of the bucket itself. */
+  readonly subpage?: string;
   readonly size: number;
   readonly offset: number;
   readonly bytes: Uint8Array;

@@ -1,7 +1,7 @@
 /** Defines the protocol parameters of a cluster, with their defaults and their bounds. */
 import { IF_NEWER, invalid, range } from "./config-invalid.ts";
 import { traitsOf, type EngineName } from "./engines.ts";
-import { logWindowMax, STATE_BITS_MAX } from "./message-limits.ts";
+import { logWindowMax, PAGE_SPLIT_BYTES_MAX, STATE_BITS_MAX } from "./message-limits.ts";
 import type { Quorums } from "./quorum.ts";
 import { SWITCHES, type SwitchName } from "./switches.ts";
 
@@ -137,8 +137,8 @@ export interface Parameters {
    */
   readonly checkpointRoots?: boolean;
   /**
-   * The state has 2 to this power pages, from 12 to 20. A page is hashed whole when one of its keys changes, so choose
-   * 20 for a state that may exceed about 100 MB. It can be chosen only when the cluster is created.
+   * The state has 2 to this power pages before any is split, from 12 to 20. It can be chosen only when the cluster is
+   * created. With `pageSplitBytes`, the default suits a state of any size.
    */
   readonly stateBits?: number;
   /**
@@ -172,6 +172,11 @@ export interface Parameters {
    * key is not executed. With 0, there is no bound. It needs `executionVersion` 2.
    */
   readonly idempotencyKeysMax?: number;
+  /**
+   * A page of the state is split when it exceeds about this size, so that no key costs more because of other keys. New
+   * clusters have 8,192, and smaller values are meant for tests. Once it is set, it cannot change.
+   */
+  readonly pageSplitBytes?: number;
 }
 
 export const TICK_MS = 10;
@@ -310,6 +315,14 @@ export function checkParameters(p: Parameters): void {
   if (p.linear === true && p.fastReads)
     throw invalid("parameters.linear", "cannot be combined with parameters.fastReads; switch one of them off");
   if (p.stateBits !== undefined) range("parameters.stateBits", p.stateBits, 12, STATE_BITS_MAX);
+  if (p.pageSplitBytes !== undefined && p.pageSplitBytes !== 0)
+    range(
+      "parameters.pageSplitBytes",
+      p.pageSplitBytes,
+      64,
+      PAGE_SPLIT_BYTES_MAX,
+      " (or 0, for pages that never split)",
+    );
   if (p.workMax !== undefined && p.workMax !== 0)
     range("parameters.workMax", p.workMax, 10_000, 2 ** 40, " (or 0, for no bound)");
   if (p.idempotencyMs !== undefined && p.idempotencyMs !== 0)

@@ -267,6 +267,11 @@ export interface StateStore extends StateReader {
    */
   writeEarly?(): Promise<void> | undefined;
   /**
+   * Makes a further share of the pages split when they exceed `bytesMax`, until all do. With `keys`, it takes the pages
+   * of those keys instead. Call it outside a transaction. It changes the root, so a wrapper of a store must pass it on.
+   */
+  splitPages?(bytesMax: number, keys?: readonly string[]): void;
+  /**
    * Returns the current keys with this prefix, in ascending byte order. It reads the whole state, so it is meant for
    * tools and not for operations.
    */

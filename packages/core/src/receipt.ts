@@ -39,6 +39,8 @@ export interface StateProof {
   readonly page: Uint8Array;
   /** `siblings[l]` holds the hashes of the other children of the path's node at level l + 1, concatenated in order. */
   readonly siblings: readonly Uint8Array[];
+  /** If the page was split or the value is large, these lead from `page` to the value or to its absence. */
+  readonly subpages?: readonly Uint8Array[];
 }
 
 /**

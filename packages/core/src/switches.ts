@@ -23,7 +23,8 @@ export type SwitchName =
   | "compactViewChange"
   | "pageLog"
   | "executionVersion"
-  | "idempotencyKeysMax";
+  | "idempotencyKeysMax"
+  | "pageSplitBytes";
 
 export interface Switch {
   readonly name: SwitchName;
@@ -108,6 +109,14 @@ const TABLE: Readonly<Record<SwitchName, Omit<Switch, "name">>> = {
     dataFormat: 3,
   },
   idempotencyKeysMax: { since: "0.5", absent: 0 },
+  pageSplitBytes: {
+    since: "0.5",
+    absent: 0,
+    current: 8_192,
+    without: "one client can fill a page of the state, and each key costs more as the state grows",
+    feature: "split-pages",
+    dataFormat: 3,
+  },
 };
 
 export const SWITCHES: readonly Switch[] = Object.entries(TABLE).map(([name, row]) => ({

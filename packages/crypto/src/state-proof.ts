@@ -1,16 +1,9 @@
 /**
  * Verifies proofs that a key has a value, or none, under a state root. It works in Node and in a browser. The `storage`
- * package builds the trees and the proofs, and its `page.ts` and `tree.ts` describe the format.
+ * package builds the trees and the proofs, and its `page.ts`, `branch.ts` and `tree.ts` describe the format.
  */
-import {
-  STATE_BITS_MAX,
-  STATE_PAGE_BYTES_MAX,
-  bytesEqual,
-  toHex,
-  type Digest,
-  type Hasher,
-  type StateProof,
-} from "@narses/core";
+import { STATE_BITS_MAX, STATE_PAGE_BYTES_MAX, toHex, type Digest, type Hasher, type StateProof } from "@narses/core";
+import { HASH_BYTES, KEY_BYTES_MAX, lookUp } from "./state-pages.ts";
 
 export type ProofVerdict =
   /** `value` is undefined if the proof shows that the key is absent. */
@@ -19,14 +12,8 @@ export type ProofVerdict =
 /** The minimum log2 of the number of pages. A proof for a smaller tree is refused. */
 const BITS_MIN = 4;
 const FAN_OUT_BITS = 4;
-const HASH_BYTES = 32;
-/** The maximum length of a key in UTF-8 bytes. A longer key has no proof. */
-const KEY_BYTES_MAX = 512;
-const PAGE_HEADER_BYTES = 8;
-const ENTRY_HEADER_BYTES = 6;
 const ROOT_TAG = new TextEncoder().encode("narses/state-root/1");
 const utf8 = new TextEncoder();
-const strictUtf8 = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
 
 const refused = (reason: string): ProofVerdict => ({ ok: false, reason });
 
@@ -43,55 +30,10 @@ function keyBytesOf(key: string): Uint8Array {
 /** These two namespaces get a quarter of the buckets each. All other keys share the first half. */
 const QUARTERS: Readonly<Record<string, number>> = { "s/": 2, "r/": 3 };
 
-function bucketOf(hasher: Hasher, key: string, keyBytes: Uint8Array, bits: number): number {
-  const hash = new DataView(hasher.sha256(keyBytes).slice().buffer).getUint32(0);
+function bucketOf(key: string, keyHash: Uint8Array, bits: number): number {
+  const hash = new DataView(keyHash.slice().buffer).getUint32(0);
   const quarter = QUARTERS[key.slice(0, 2)];
   return quarter === undefined ? hash >>> (33 - bits) : (quarter << (bits - 2)) | (hash >>> (34 - bits));
-}
-
-function compareBytes(a: Uint8Array, b: Uint8Array): number {
-  for (let i = 0; i < Math.min(a.length, b.length); i++) if (a[i] !== b[i]) return (a[i] ?? 0) - (b[i] ?? 0);
-  return a.length - b.length;
-}
-
-function isUtf8(bytes: Uint8Array): boolean {
-  try {
-    strictUtf8.decode(bytes);
-    return true;
-  } catch {
-    return false;
-  }
-}
-
-/**
- * Returns the entries of a page, or undefined unless it is a canonical page of `bucket`. A canonical page has strictly
- * ascending keys and no trailing bytes.
- */
-function readPage(
-  bucket: number,
-  page: Uint8Array,
-): readonly { readonly key: Uint8Array; readonly value: Uint8Array }[] | undefined {
-  if (page.length === 0) return [];
-  if (page.length < PAGE_HEADER_BYTES) return undefined;
-  const view = new DataView(page.buffer, page.byteOffset, page.length);
-  const count = view.getUint32(4);
-  if (view.getUint32(0) !== bucket || count === 0) return undefined;
-  const entries: { key: Uint8Array; value: Uint8Array }[] = [];
-  let at = PAGE_HEADER_BYTES;
-  for (let i = 0; i < count; i++) {
-    const keyAt = at + ENTRY_HEADER_BYTES;
-    if (keyAt > page.length) return undefined;
-    const keyLength = view.getUint16(at);
-    const valueAt = keyAt + keyLength;
-    const end = valueAt + view.getUint32(at + 2);
-    if (keyLength === 0 || keyLength > KEY_BYTES_MAX || end > page.length) return undefined;
-    const key = page.subarray(keyAt, valueAt);
-    const before = entries[i - 1];
-    if (!isUtf8(key) || (before !== undefined && compareBytes(before.key, key) >= 0)) return undefined;
-    entries.push({ key, value: page.subarray(valueAt, end) });
-    at = end;
-  }
-  return at === page.length ? entries : undefined;
 }
 
 /**
@@ -109,9 +51,10 @@ export function verifyStateProof(hasher: Hasher, root: Digest, key: string, proo
     return refused(`the path has ${siblings.length} levels, a tree of ${bits} bits has ${depth}`);
   if (page.length > STATE_PAGE_BYTES_MAX)
     return refused(`the page has ${page.length} bytes, at most ${STATE_PAGE_BYTES_MAX} are allowed`);
-  const bucket = bucketOf(hasher, key, keyBytes, bits);
-  const entries = readPage(bucket, page);
-  if (entries === undefined) return refused(`the page is not a canonical page of bucket ${bucket}`);
+  const keyHash = hasher.sha256(keyBytes);
+  const bucket = bucketOf(key, keyHash, bits);
+  const found = lookUp(hasher, { bucket, bytes: keyBytes, hash: keyHash }, page, proof.subpages ?? []);
+  if ("problem" in found) return refused(found.problem);
   let hash = page.length === 0 ? new Uint8Array(HASH_BYTES) : hasher.sha256(page);
   let index = bucket;
   for (const [i, others] of siblings.entries()) {
@@ -125,5 +68,5 @@ export function verifyStateProof(hasher: Hasher, root: Digest, key: string, proo
   }
   if (toHex(hasher.sha256(ROOT_TAG, Uint8Array.of(bits), hash)) !== root)
     return refused("the path does not lead to the root");
-  return { ok: true, value: entries.find((entry) => bytesEqual(entry.key, keyBytes))?.value };
+  return { ok: true, value: found.value };
 }

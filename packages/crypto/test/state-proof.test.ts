@@ -1,6 +1,6 @@
 /** Tests that a malformed state proof is refused even if its hashes lead to the root. */
 import { digest, STATE_PAGE_BYTES_MAX, toHex, type StateProof } from "@narses/core";
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { hasher, sha256 } from "../src/index.ts";
 import { verifyStateProof, type ProofVerdict } from "../src/state-proof.ts";
 
@@ -31,7 +31,7 @@ function verdict(parts: Partial<StateProof>, key = "key"): ProofVerdict {
     hash = sha256(others.subarray(0, offset), hash, others.subarray(offset));
   }
   const root = digest(toHex(sha256(Buffer.from("narses/state-root/1"), Uint8Array.of(bits), hash)));
-  return verifyStateProof(hasher, root, key, { bits, page, siblings });
+  return verifyStateProof(hasher, root, key, { ...parts, bits, page, siblings });
 }
 
 const refusal = (reason: string): unknown => ({ ok: false, reason: expect.stringContaining(reason) as unknown });
@@ -77,4 +77,49 @@ test.each([
   ["a lone surrogate", "\ud800"],
 ])("a key with %s has no proof", (_, key) => {
   expect(() => verdict({}, key)).toThrow(RangeError);
+});
+
+describe("a proof with subpages", () => {
+  const leaf = pageOf([KEY]);
+  /** Returns the cell of the key in the branch at this depth, for a child that covers `bits` bits. */
+  const cellOf = (depth: number, bits: number): number =>
+    (16 + Number.parseInt(toHex(sha256(KEY)).charAt(8 + depth), 16)) >>> (4 - bits);
+  const branchOf = (cell: number, child: Uint8Array, bucket = bucketAt(4)): Uint8Array =>
+    Buffer.concat([pageOf([], { bucket }), Buffer.of(cell, 0, 0), sha256(child)]);
+  const large = Buffer.concat([pageOf([]), VALUE]);
+  const stub = Buffer.from(pageOf([KEY], { value: Buffer.from(sha256(large)) })).fill(0x80, 10, 11);
+  const inner = branchOf(cellOf(1, 2), leaf);
+
+  test.each<[string, Uint8Array, Uint8Array[]]>([
+    ...[1, 2, 3, 4].map((bits): [string, Uint8Array, Uint8Array[]] => [
+      `a cell of ${bits} bits`,
+      branchOf(cellOf(0, bits), leaf),
+      [leaf],
+    ]),
+    ["two branches", branchOf(cellOf(0, 4), inner), [inner, leaf]],
+    ["a stub", stub, [large]],
+  ])("leads through %s", (_, page, subpages) => {
+    expect(verdict({ page, subpages })).toEqual({ ok: true, value: VALUE });
+  });
+
+  test("shows an absence with a branch that has no child for the key", () => {
+    expect(verdict({ page: branchOf(cellOf(0, 4) ^ 1, leaf) })).toEqual({ ok: true, value: undefined });
+  });
+
+  test.each<[string, Uint8Array, Uint8Array[], string]>([
+    ["a missing child", branchOf(cellOf(0, 4), leaf), [], "subpage 1 is missing"],
+    ["another child", branchOf(cellOf(0, 4), leaf), [pageOf([Buffer.from("other")])], "subpage 1 is missing"],
+    ["a missing value", stub, [], "subpage 1 is missing"],
+    ["another value", stub, [leaf], "subpage 1 is missing"],
+    ["the child of another cell", branchOf(cellOf(0, 4) ^ 1, leaf), [leaf], "needs only 0"],
+    ["a branch of another bucket", branchOf(cellOf(0, 4), leaf, bucketAt(4) + 1), [leaf], "not a canonical page"],
+    ["a byte after a branch", Buffer.of(...branchOf(cellOf(0, 4), leaf), 0), [leaf], "not a canonical page"],
+  ])("is refused with %s", (_, page, subpages, reason) => {
+    expect(verdict({ page, subpages })).toEqual(refusal(reason));
+  });
+
+  test("takes a page with the length of a branch for what it is", () => {
+    const value = Buffer.alloc(35 - 6 - KEY.length);
+    expect(verdict({ page: pageOf([KEY], { value }) })).toEqual({ ok: true, value });
+  });
 });

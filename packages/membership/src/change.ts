@@ -191,6 +191,11 @@ function unsafeBecause(current: ClusterConfig, next: ClusterConfig, namesPredece
     return "parameters.orderedKeys is of the layout of the state, and cannot change";
   if (next.parameters.stateBits !== current.parameters.stateBits)
     return "parameters.stateBits sets the layout of the state, and cannot change";
+  if (
+    current.parameters.pageSplitBytes !== undefined &&
+    next.parameters.pageSplitBytes !== current.parameters.pageSplitBytes
+  )
+    return "parameters.pageSplitBytes sets the layout of the state, and cannot change once it is set";
   if ((next.appVersion ?? 1) < (current.appVersion ?? 1))
     return "appVersion can only grow: nobody takes back what the rules of a later version wrote";
   if (current.appHash !== undefined && next.appHash === undefined)

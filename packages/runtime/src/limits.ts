@@ -311,6 +311,8 @@ export const SNAPSHOT_CHUNK_BYTES_MAX: number = 1 << 20;
 export const SNAPSHOT_TABLE_ENTRIES_MAX = 16_384;
 /** The most pages that a mirror may ask for by number in one call. */
 export const SNAPSHOT_BUCKETS_MAX = 1_024;
+/** The most bytes of pages in one answer, which the queue to a client can take. A further page is sent in slices. */
+export const SNAPSHOT_ANSWER_BYTES_MAX: number = (8 << 20) - (64 << 10);
 /**
  * Snapshot pages read in one step, and the time that one answer spends gathering pages. On a busy replica each slice
  * waits for a turn, and thousands of small pages fit in one answer.

@@ -66,12 +66,12 @@ describe("a run with features", () => {
       parameters: { checkpointInterval: 2, logWindow: 4, pipelineDepth: 1 },
     }),
     clockSkewMaxMs: 1_000,
-    features: { epochs, reads, rotationCheckpoints: 1 },
+    features: { epochs, reads, rotationCheckpoints: 1, pageSplitBytes: 64 },
   });
 
   test.each(["listed", "application"] as const)("switches all of them on and off, with reads: %s", async (reads) => {
     const { outcome, detail, coverage } = await runPlan(
-      planOf([["mirrors"], FEATURES, ["mirrors", "upgrade"]], reads),
+      planOf([["mirrors"], FEATURES, ["mirrors", "upgrade", "split pages"]], reads),
       "replica",
     );
     expect(outcome, detail).toBe("ok");

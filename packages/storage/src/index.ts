@@ -46,7 +46,8 @@ export { FetchPlan, isTop, type FetchPiece, type FetchPlanOptions } from "./stat
 export type { StateStaging } from "./state/staging.ts";
 export { tableEntries, treeOf, type CertifiedRoot } from "./snapshot/layout.ts";
 export { createSnapshotFile, type SnapshotContent, type SnapshotWriter } from "./snapshot/file-writer.ts";
-export { openSnapshotFile, type SnapshotFile, type SnapshotPage } from "./snapshot/file-reader.ts";
+export { openSnapshotFile, type SnapshotFile } from "./snapshot/file-reader.ts";
+export type { SnapshotPage } from "./split/page-order.ts";
 export type { HashTree, TreeNodes } from "./state/tree.ts";
 
 export type { BlockCodec } from "./blocks/block-value.ts";

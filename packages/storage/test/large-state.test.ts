@@ -7,7 +7,6 @@ import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { scrubPages, stageAllPages, type AuthenticatedState } from "../src/index.ts";
 import { liveTables } from "../src/level/manifest.ts";
 import { LevelGuard } from "../src/level/guard.ts";
-import type { PageBackend } from "../src/state/backend.ts";
 import { openLevelBackend } from "../src/state/level-backend.ts";
 import { openStateOver } from "../src/state/state-store.ts";
 import { HashTree } from "../src/state/tree.ts";
@@ -18,7 +17,7 @@ const MIB = 1 << 20;
 const OPTIONS = { hasher, bucketBits: 12, cacheBytes: MIB };
 
 async function open(directory: string): Promise<AuthenticatedState> {
-  const backend: PageBackend = await openLevelBackend({ directory });
+  const backend = await openLevelBackend({ directory });
   backend.versions = () => []; // A search of the tables would hide a page that was not restored.
   const state = await openStateOver(OPTIONS, backend);
   onTestFinished(() => state.close());
@@ -80,7 +79,7 @@ describe("pages that are written early", () => {
     const { directory, root } = await withEarlyWrites();
     const backend = await openLevelBackend({ directory });
     const copies: string[] = [];
-    const store: PageBackend["write"] = backend.write.bind(backend);
+    const store = backend.write.bind(backend);
     backend.write = async (batch) => {
       await store(batch);
       copies.push(copyOfFiles(directory));
@@ -108,7 +107,7 @@ describe("pages that are written early", () => {
     await stageAllPages(directory);
     const backend = await openLevelBackend({ directory });
     onTestFinished(() => backend.close());
-    const left: number[] = [];
+    const left: unknown[] = [];
     for await (const [bucket] of backend.undoPages?.() ?? []) left.push(bucket);
     expect(left).toEqual([]);
   });

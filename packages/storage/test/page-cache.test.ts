@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { SubpageCache } from "../src/split/subpage-cache.ts";
 import { PageCache } from "../src/state/page-cache.ts";
 
 const PAGE = new Uint8Array(1_200);
@@ -8,7 +9,7 @@ const held = (cache: PageCache, count: number): number[] =>
 
 describe("page cache", () => {
   test("evicts clean pages above its byte limit, and recently used pages last", () => {
-    const cache = new PageCache(100, 30_000);
+    const cache = new PageCache(100, 30_000, new SubpageCache(() => expect.unreachable()));
     for (let bucket = 0; bucket < 100; bucket++) {
       cache.add(bucket, PAGE);
       cache.use(7);
@@ -20,7 +21,7 @@ describe("page cache", () => {
   });
 
   test("never evicts a dirty page before it is frozen, and treats it like any other afterwards", () => {
-    const cache = new PageCache(100, 5_000);
+    const cache = new PageCache(100, 5_000, new SubpageCache(() => expect.unreachable()));
     for (let bucket = 0; bucket < 50; bucket++) {
       cache.add(bucket, PAGE);
       cache.changed(bucket);
@@ -32,7 +33,7 @@ describe("page cache", () => {
   });
 
   test("counts a page once, however often it is frozen", () => {
-    const cache = new PageCache(100, 30_000);
+    const cache = new PageCache(100, 30_000, new SubpageCache(() => expect.unreachable()));
     for (let bucket = 0; bucket < 10; bucket++) cache.add(bucket, PAGE);
     for (let round = 0; round < 50; round++) {
       cache.changed(round % 10);

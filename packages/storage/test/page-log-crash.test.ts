@@ -5,62 +5,14 @@ import { expect, test } from "vitest";
 import { MemoryFileSystem } from "../src/files/memory-file-system.ts";
 import { openPageLog, type PointerDatabase } from "../src/page-log/page-log.ts";
 import { scrubPages } from "../src/scrub.ts";
-import type { StateWrite } from "../src/state/backend.ts";
 import { memoryStateStore, openStateOver, type AuthenticatedState } from "../src/state/state-store.ts";
 import { HashTree } from "../src/state/tree.ts";
 import { hasher, payload } from "./helpers.ts";
+import { databaseOf, emptyTables } from "./tables.ts";
 
 const OPTIONS = { hasher, bucketBits: 6, cacheBytes: 0 };
 const SIZES = { inlineBytes: 64, fileBytes: 1_500, stepBytes: 700 };
 const KEYS = 24;
-
-const emptyTables = () => ({
-  records: new Map<string, Uint8Array>(),
-  pages: new Map<number, Uint8Array>(),
-  leaves: new Map<number, Uint8Array>(),
-  staged: new Map<number, Uint8Array>(),
-  undo: new Map<number, Uint8Array>(),
-});
-type Tables = ReturnType<typeof emptyTables>;
-
-function store<Key>(table: Map<Key, Uint8Array>, key: Key, value: Uint8Array | undefined): void {
-  if (value === undefined) table.delete(key);
-  else table.set(key, value.slice());
-}
-
-async function* ascending(table: Map<number, Uint8Array>) {
-  yield* [...table].sort(([a], [b]) => a - b);
-}
-
-/** A database with atomic writes. `around` is called before and after each of them. */
-function databaseOf(tables: Tables, around: (write: StateWrite) => void = () => undefined): PointerDatabase {
-  return {
-    name: "/state",
-    record: async (kind) => tables.records.get(kind),
-    leaves: () => ascending(tables.leaves),
-    staged: () => ascending(tables.staged),
-    undoPages: () => ascending(tables.undo),
-    page: (bucket) => tables.pages.get(bucket),
-    async *pagesFrom(first) {
-      for await (const entry of ascending(tables.pages)) if (entry[0] >= first) yield [entry];
-    },
-    async write(write) {
-      around(write);
-      for (const [bucket, read] of write.undo ?? []) store(tables.undo, bucket, read?.());
-      for (const [bucket, page] of write.pages ?? []) store(tables.pages, bucket, page.length > 0 ? page : undefined);
-      for (const [parent, hashes] of write.leaves ?? []) store(tables.leaves, parent, hashes);
-      for (const [bucket, page] of write.staged ?? []) store(tables.staged, bucket, page);
-      for (const [kind, value] of write.records ?? []) store(tables.records, kind, value);
-      around(write);
-      await turn();
-    },
-    snapshot() {
-      const pages = new Map(tables.pages);
-      return { page: async (bucket) => pages.get(bucket), close: async () => undefined };
-    },
-    close: async () => undefined,
-  };
-}
 
 const logOver = (database: PointerDatabase, files: MemoryFileSystem) =>
   openPageLog(database, { files, directory: "/state", openFilesMax: 2, sizes: SIZES, yieldToEventLoop: turn });
@@ -101,7 +53,7 @@ class Scene {
   readonly files: MemoryFileSystem;
   readonly #fault: (operation: string) => string | undefined;
   acknowledged = 1;
-  cleaningSteps = new Set<StateWrite>();
+  cleaningSteps = new Set<unknown>();
 
   constructor(fault: (operation: string) => string | undefined) {
     this.#fault = fault;

@@ -14,6 +14,7 @@ import {
   votesPerFrameMax,
   type Parameters,
 } from "@narses/core";
+import { SUBPAGE_LEVELS_MAX } from "@narses/core/internal";
 
 export const DIGEST_BYTES = 32;
 export const PUBLIC_KEY_BYTES = 32;
@@ -64,6 +65,8 @@ export const STATE_LEVEL_MAX: number = Math.ceil(STATE_BITS_MAX / 4);
 export const STATE_NODE_HEADER_BYTES = 5;
 /** bucket u32, size u32, offset u32, length u32. */
 export const STATE_PAGE_HEADER_BYTES = 16;
+/** The most bytes by which the id of a subpage exceeds that of a page: length u8, and a cell for each branch. */
+export const SUBPAGE_PATH_BYTES_MAX: number = SUBPAGE_LEVELS_MAX;
 
 /** The largest encoded result of one operation. An operation with a larger result must fail on every replica. */
 export const RESULT_BYTES_MAX: number = 1 << 20;
@@ -139,11 +142,17 @@ export function frameLimits(n: number, p: Parameters): FrameLimits {
     decision: cut(HEADER_BYTES + 16 + DIGEST_BYTES + frameTable(1) + 2 + n * VOTE_REF_BYTES + batch),
     certificate: cut(HEADER_BYTES + PRE_PREPARE_BYTES + frameTable(1) + 2 + n * VOTE_REF_BYTES),
     stable: HEADER_BYTES + stable,
-    fetchState: HEADER_BYTES + 9 + 4 + 2 + 4 * Math.max(NODES_PER_FETCH_MAX, PAGES_PER_FETCH_MAX),
+    fetchState:
+      HEADER_BYTES + 9 + 4 + 2 + Math.max(4 * NODES_PER_FETCH_MAX, (4 + SUBPAGE_PATH_BYTES_MAX) * PAGES_PER_FETCH_MAX),
     stateHeader: HEADER_BYTES + BLOCK_HEADER_BYTES + 1 + DIGEST_BYTES,
     stateNodes:
       HEADER_BYTES + 8 + 1 + 2 + NODES_PER_FETCH_MAX * (STATE_NODE_HEADER_BYTES + STATE_FAN_OUT * DIGEST_BYTES),
-    statePages: HEADER_BYTES + 8 + 2 + PAGES_PER_FETCH_MAX * STATE_PAGE_HEADER_BYTES + STATE_CHUNK_BYTES_MAX,
+    statePages:
+      HEADER_BYTES +
+      8 +
+      2 +
+      PAGES_PER_FETCH_MAX * (STATE_PAGE_HEADER_BYTES + SUBPAGE_PATH_BYTES_MAX) +
+      STATE_CHUNK_BYTES_MAX,
     stateGone: HEADER_BYTES + 16,
     fetchBlock: HEADER_BYTES + 12,
     blockPart: HEADER_BYTES + 16 + STATE_CHUNK_BYTES_MAX,

@@ -53,7 +53,12 @@ export interface ReplicaState {
   readonly timeAheadMs?: number | undefined;
   /** The space that its stores take on the disk. Releases up to 0.4 report none. */
   readonly stored?:
-    | { readonly stateBytes: number; readonly garbageBytes: number; readonly blockBytes: number }
+    | {
+        readonly stateBytes: number;
+        readonly garbageBytes: number;
+        readonly blockBytes: number;
+        readonly splitShare?: number | undefined;
+      }
     | undefined;
   /** What its state machine tells operators. Releases up to 0.3 report none. */
   readonly notices?: readonly Notice[] | undefined;
@@ -147,7 +152,9 @@ const SCHEMA = z.object({
   damage: z.object({ what: z.string(), repaired: z.boolean() }).optional(),
   pendingOldestMs: z.number().nullish(),
   timeAheadMs: z.number().optional(),
-  stored: z.object({ stateBytes: number, garbageBytes: number, blockBytes: number }).optional(),
+  stored: z
+    .object({ stateBytes: number, garbageBytes: number, blockBytes: number, splitShare: z.number().optional() })
+    .optional(),
   notices: z.array(notice).max(200).optional().catch(undefined),
 });
 

@@ -46,6 +46,9 @@ function* stated(step: Step): Generator<string> {
     yield "an idempotency key that `narses serve` took before the switch holds only at that gateway";
   if (turnsOn(step, "pageLog"))
     yield "each replica and mirror needs free space of twice its state, plus what three checkpoint intervals write";
+  if (turnsOn(step, "pageSplitBytes"))
+    yield "each of the next blocks splits the large pages in about 1 MiB of the state, and `status` shows how far " +
+      "that is. pageSplitBytes cannot be switched off again";
   if (turnsOn(step, "checkpointRoots"))
     yield "blocks between checkpoints repeat a state root, so a wrong state with right results is noticed later";
   if (isUpgrade(step) && next.parameters.logWindow > current.parameters.logWindow)

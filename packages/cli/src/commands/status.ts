@@ -106,7 +106,11 @@ function storedText(reports: readonly ReplicaReport[]): string {
   if (largest === undefined) return "";
   const mib = (bytes: number): string => `${(bytes / 2 ** 20).toFixed(1)} MiB`;
   const state = `${mib(largest.stateBytes)} of state, of which ${mib(largest.garbageBytes)} are garbage`;
-  return `\nreplica ${largest.replica} stores the most: ${state}, and ${mib(largest.blockBytes)} of blocks`;
+  const stored = `\nreplica ${largest.replica} stores the most: ${state}, and ${mib(largest.blockBytes)} of blocks`;
+  const { splitShare = 0 } = largest;
+  if (splitShare === 0 || splitShare === 1) return stored;
+  const percent = Math.floor(100 * splitShare);
+  return `${stored}\nlarge pages are split in ${percent}% of the state so far, and each further block continues that`;
 }
 
 function accessWarning({ clients, reads }: ClusterConfig, { name }: Product): string | undefined {

@@ -148,6 +148,8 @@ export function createExecutor(options: ExecutorOptions): Executor {
       const interceptor = options.intercept?.(seq, batchDigest);
       const seed = slotSeed(hasher, { batch: batchDigest, seq, parent: parent.hash });
       const { epoch, parameters } = options;
+      const { pageSplitBytes = 0 } = parameters;
+      if (pageSplitBytes > 0) state.splitPages?.(pageSplitBytes);
       const wanted = seq === (epoch?.start.seq ?? 0) + 1 ? epoch?.cluster.appVersion : undefined;
       if (wanted !== undefined) {
         upgradeApp({ ...options, ordered: parameters.orderedKeys === true }, wanted, epoch?.cluster.appHash);

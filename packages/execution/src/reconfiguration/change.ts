@@ -172,7 +172,14 @@ export function runChange(
   const from = lastSlotFor(seq, cluster.parameters, next.parameters) ?? seqNum(0);
   const keys = ({ replicas }: ClusterConfig): readonly string[] =>
     replicas.flatMap(({ publicKey, networkKey }) => [publicKey, networkKey]);
-  for (const key of keys(cluster)) if (!keys(next).includes(key)) state.put(retiredKey(key), HELD);
+  const retired = keys(cluster)
+    .filter((key) => !keys(next).includes(key))
+    .map(retiredKey);
+  // A client may have filled the pages of these records, which must not keep the cluster from splitting pages.
+  const { pageSplitBytes = 0 } = next.parameters;
+  if (pageSplitBytes > 0)
+    state.splitPages?.(pageSplitBytes, [...retired, epochKey(next.epoch), restrictedEpochKey(next.epoch)]);
+  for (const key of retired) state.put(key, HELD);
   forgetWithdrawals(state, cluster);
   const record = encodeNextEpoch({ from, firstView: firstViewAfter(rules, next), config: next });
   state.put(epochKey(next.epoch), record);

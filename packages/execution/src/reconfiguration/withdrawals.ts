@@ -9,7 +9,7 @@ import { approversOf, type ChangeId } from "@narses/membership/internal";
 import { canonicalJson } from "@narses/wire";
 import { WITHDRAWALS_MAX } from "../limits.ts";
 
-export type ChangeState = Pick<StateStore, "get" | "put" | "delete">;
+export type ChangeState = Pick<StateStore, "get" | "put" | "delete" | "splitPages">;
 
 /** The stored form of a `ChangeId`. A change without an expiry has null. */
 type Entry = readonly [digest: string, expiresAtMs: number | null];

@@ -30,6 +30,7 @@ export class Overlay implements StateReader {
   #running = false;
   /** The index nodes that were read from the base, which must not change them before `flush`. */
   #nodes: Map<string, Uint8Array> | undefined;
+  #split: { readonly bytesMax: number; readonly keys: readonly string[] } | undefined;
 
   constructor(base: StateReader) {
     this.#base = base;
@@ -57,6 +58,11 @@ export class Overlay implements StateReader {
 
   delete(key: string): void {
     this.#set(key, null);
+  }
+
+  /** Makes `flush` split the pages of these keys first. That holds even if the state has no room for another write. */
+  splitPages(bytesMax: number, keys: readonly string[] = []): void {
+    this.#split = { bytesMax, keys };
   }
 
   #set(key: string, value: Uint8Array | null): void {
@@ -106,9 +112,10 @@ export class Overlay implements StateReader {
    * comes from the state's layout, so it is the same on every replica.
    * @throws a failure of the state store.
    */
-  flush(state: Pick<StateStore, "begin" | "put" | "delete" | "commit" | "rollback">): boolean {
+  flush(state: Pick<StateStore, "begin" | "put" | "delete" | "commit" | "rollback" | "splitPages">): boolean {
     this.#nodes = undefined;
     if (this.#writes.size === 0) return true;
+    if (this.#split !== undefined) state.splitPages?.(this.#split.bytesMax, this.#split.keys);
     state.begin();
     try {
       for (const [key, value] of this.#writes) if (value === null) state.delete(key);

@@ -5,7 +5,14 @@
  */
 import { NarsesError } from "@narses/core";
 import { hasher } from "@narses/crypto";
-import { lockDataDirectory, openStateStore, type DataDirectory, type StateStaging } from "@narses/storage";
+import {
+  lockDataDirectory,
+  openStateStore,
+  type DataDirectory,
+  type SnapshotPage,
+  type StateStaging,
+} from "@narses/storage";
+import { idOf, type PageId } from "@narses/storage/portable/internal";
 import { keepLinks } from "../home/epochs-file.ts";
 import { loadHomeFiles, type HomeFiles } from "../home/home.ts";
 import type { SnapshotInfo, SnapshotOptions } from "./save.ts";
@@ -15,12 +22,12 @@ import { infoOf, learnFrom, openSnapshot } from "./verify.ts";
 const BATCH_BYTES = 4 << 20;
 const BATCH_PAGES = 1_024;
 
-/** Writes verified pages to the staging area, and returns their number. Repeating it is harmless. */
+/** Writes verified pages to the staging area, and returns their number without subpages. It may be repeated. */
 export async function stagePages(
   staging: Pick<StateStaging, "put">,
-  pages: AsyncIterable<{ readonly bucket: number; readonly bytes: Uint8Array }>,
+  pages: AsyncIterable<SnapshotPage>,
 ): Promise<number> {
-  let batch = new Map<number, Uint8Array>();
+  let batch = new Map<PageId, Uint8Array>();
   let waiting = 0;
   let count = 0;
   const write = async (): Promise<void> => {
@@ -28,10 +35,10 @@ export async function stagePages(
     batch = new Map();
     waiting = 0;
   };
-  for await (const { bucket, bytes } of pages) {
-    batch.set(bucket, bytes);
-    waiting += bytes.length;
-    count++;
+  for await (const page of pages) {
+    batch.set(idOf(page), page.bytes);
+    waiting += page.bytes.length;
+    if (page.subpage === undefined) count++;
     if (waiting >= BATCH_BYTES || batch.size >= BATCH_PAGES) await write();
   }
   if (batch.size > 0) await write();

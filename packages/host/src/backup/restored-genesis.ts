@@ -6,14 +6,8 @@
 import { fromHex, NarsesError, seqNum, type Digest, type Origin } from "@narses/core";
 import { unawaited } from "@narses/core/internal";
 import { hasher } from "@narses/crypto";
-import {
-  bucketOf,
-  openSnapshotFile,
-  openStateStore,
-  withValue,
-  type DataDirectory,
-  type SnapshotPage,
-} from "@narses/storage";
+import { openSnapshotFile, openStateStore, type DataDirectory, type SnapshotPage } from "@narses/storage";
+import { replacingValue } from "@narses/storage/portable/internal";
 import { CONFIG_KEY } from "@narses/execution";
 import { genesisHeader } from "@narses/runtime";
 import { stagePages } from "./restore.ts";
@@ -52,7 +46,6 @@ export async function restoreGenesis(
     const certified = { hasher, bits: origin.bits, root: origin.stateRoot };
     const old = await snapshot.tree(certified);
     const tree = old.copy();
-    const configBucket = bucketOf(hasher, CONFIG_KEY, origin.bits);
     // The upper half of the buckets holds only sessions and kept replies.
     const end = 2 ** (origin.bits - 1);
     let pagesTotal = 0;
@@ -63,19 +56,19 @@ export async function restoreGenesis(
     }
     async function* kept(): AsyncGenerator<SnapshotPage> {
       let pages = 0;
-      for await (const { bucket, bytes } of snapshot.pages(certified, old)) {
+      for await (const page of snapshot.pages(certified, old)) {
         signal?.throwIfAborted();
-        pages++;
+        if (page.subpage === undefined) pages++;
         unawaited(onProgress?.({ seq: origin.seq, pages, pagesTotal }));
-        if (bucket >= end) continue; // The page was still read, so that damage anywhere in the file is detected.
-        const page =
-          bucket === configBucket ? withValue(bucket, bytes, CONFIG_KEY, fromHex(directory.clusterId)) : bytes;
-        if (bucket === configBucket) tree.setLeaf(bucket, hasher.sha256(page));
-        yield { bucket, bytes: page };
+        // The other pages are read too, so that damage anywhere in the file is detected.
+        if (page.bucket < end) yield page;
       }
     }
     const staging = await state.stage();
-    const pages = await stagePages(staging, kept());
+    const pages = await stagePages(
+      staging,
+      replacingValue(kept(), { hasher, tree }, CONFIG_KEY, fromHex(directory.clusterId)),
+    );
     const stateRoot = tree.root();
     await staging.install(tree, genesisHeader(stateRoot), seqNum(0));
     return { stateRoot, pages, bytes: snapshot.size };

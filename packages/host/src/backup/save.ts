@@ -7,6 +7,7 @@ import { Epochs, verifySnapshotHead, type VerifiedSnapshotHead } from "@narses/c
 import { acceptSnapshotHead } from "@narses/client/internal";
 import { hasher } from "@narses/crypto";
 import { createSnapshotFile, treeOf } from "@narses/storage";
+import { bucketOfId, PageOrder } from "@narses/storage/portable/internal";
 import { clusterId as clusterIdOf } from "@narses/wire";
 import type { StateSource } from "./source.ts";
 
@@ -14,7 +15,7 @@ import type { StateSource } from "./source.ts";
 export interface SnapshotInfo extends Omit<VerifiedSnapshotHead, "header" | "bits"> {
   readonly clusterId: Digest;
   readonly stateRoot: Digest;
-  /** The number of pages that are not empty. */
+  /** The number of pages that are not empty, without their subpages. */
   readonly pages: number;
   /** The size of the file. */
   readonly bytes: number;
@@ -48,23 +49,24 @@ export async function saveSnapshot(
       ? verifySnapshotHead(source.head, cluster)
       : acceptSnapshotHead(new Epochs(cluster), source.head);
   const tree = treeOf(await source.table(), { hasher, bits, root: header.stateRoot }, `from ${source.name}`);
-  const buckets: number[] = [];
-  for (let bucket = 0; bucket < 2 ** bits; bucket++) if (tree.hasPage(bucket)) buckets.push(bucket);
+  let pagesTotal = 0;
+  for (let bucket = 0; bucket < 2 ** bits; bucket++) if (tree.hasPage(bucket)) pagesTotal++;
+  const order = new PageOrder(hasher, tree);
   const clusterId = clusterIdOf(hasher, cluster);
   const writer = await createSnapshotFile(file, { hasher, clusterId, head: source.head, tree });
   try {
     let pages = 0;
     for await (const page of source.pages(tree)) {
       signal?.throwIfAborted();
-      await writer.add(buckets[pages] ?? 2 ** bits - 1, page);
+      await writer.add(bucketOfId(order.next ?? 2 ** bits - 1), page);
+      if (order.pass(page).subpage !== undefined) continue;
       pages++;
-      unawaited(onProgress?.({ seq: of.seq, pages, pagesTotal: buckets.length }));
+      unawaited(onProgress?.({ seq: of.seq, pages, pagesTotal }));
     }
-    if (pages !== buckets.length)
-      throw new NarsesError(
-        "SNAPSHOT_INVALID",
-        `${source.name} sent ${pages} pages, but the state has ${buckets.length}`,
-      );
+    if (order.next !== undefined) {
+      const lack = pages < pagesTotal ? `the state has ${pagesTotal}` : `not their subpage ${order.next}`;
+      throw new NarsesError("SNAPSHOT_INVALID", `${source.name} sent ${pages} pages, but ${lack}`);
+    }
     return { ...of, clusterId, stateRoot: header.stateRoot, pages, bytes: await writer.finish() };
   } finally {
     await writer.discard();

@@ -21,7 +21,7 @@ import {
   type Epochs,
   type VerifiedSnapshotHead,
 } from "@narses/client";
-import { acceptSnapshotHead } from "@narses/client/internal";
+import { acceptSnapshotHead, fetchLargePage } from "@narses/client/internal";
 import { hasher } from "@narses/crypto";
 import {
   openBlockStore,
@@ -31,6 +31,7 @@ import {
   type AuthenticatedState,
   type HashTree,
 } from "@narses/storage";
+import { pagesOf } from "@narses/storage/portable/internal";
 import * as z from "zod";
 import { codecOf, epochStart, recoveryHorizon } from "@narses/runtime";
 import { readEpochs } from "../home/epochs-file.ts";
@@ -46,7 +47,7 @@ export interface StateSource {
   readonly isLocal?: boolean;
   /** Returns the page table, which holds the bucket and the hash of each page. */
   table(): Promise<Uint8Array>;
-  /** Yields every page that the table lists, in the table's order. */
+  /** Yields every page that the table lists, in the table's order, each followed by its subpages. */
   pages(tree: HashTree): AsyncGenerator<Uint8Array>;
   /** Releases the source. `saved` is true if the file was completely written and verified. */
   close(saved: boolean): Promise<void>;
@@ -68,8 +69,13 @@ const tableAnswer = z
   .object({ entries: z.instanceof(Uint8Array), next })
   .refine((part) => part.next === null || part.entries.length > 0);
 const pagesAnswer = z
-  .object({ pages: z.array(z.instanceof(Uint8Array)), next })
-  .refine((part) => part.next === null || part.pages.length > 0);
+  .object({
+    pages: z.array(z.instanceof(Uint8Array)),
+    large: z.object({ bucket: z.int(), size: z.int() }).optional(),
+    subpages: z.array(z.string()).optional(),
+    next,
+  })
+  .refine((part) => part.next === null || part.pages.length > 0 || part.large !== undefined);
 
 const noProgress = (replica: number): NarsesError =>
   new NarsesError("FRAME_INVALID", `replica ${replica} makes no progress in sending its state; ask another replica`, {
@@ -102,8 +108,10 @@ export async function runningSource(client: Client, replica: number, signal?: Ab
   // The client may know that an epoch has ended, although the caller's cluster file does not.
   const { epochs } = client as Partial<AppClient>;
   if (epochs?.isAhead(head) === false) acceptSnapshotHead(epochs, head);
-  const pagesFrom = (from: number): Promise<z.infer<typeof pagesAnswer>> =>
-    ask(pagesAnswer, { part: "pages", seq, from });
+  const pagesFrom = (from: number, subpages?: readonly string[]): Promise<z.infer<typeof pagesAnswer>> =>
+    ask(pagesAnswer, { part: "pages", seq, from, ...(subpages && { subpages }) });
+  const askForSlice = async (question: object): Promise<readonly Uint8Array[]> =>
+    (await ask(pagesAnswer, { ...question, seq })).pages;
   return {
     name: `replica ${replica}`,
     head,
@@ -122,14 +130,19 @@ export async function runningSource(client: Client, replica: number, signal?: Ab
     async *pages() {
       let coming: Promise<z.infer<typeof pagesAnswer>> | undefined = pagesFrom(0);
       let from = 0;
+      let isInBucket = false;
       while (coming !== undefined) {
         const answer: z.infer<typeof pagesAnswer> = await coming;
         const further = answer.next;
-        if (further !== null && further <= from) throw noProgress(replica);
+        // An answer with subpages may end before the same bucket. The caller verifies them, so they are progress too.
+        if (further !== null && further < (isInBucket ? from : from + 1)) throw noProgress(replica);
+        isInBucket = answer.subpages !== undefined;
         from = further ?? from;
-        coming = further === null ? undefined : pagesFrom(further); // Fetch the next part while this one is written.
+        // Fetch the next part while this one is written.
+        coming = further === null ? undefined : pagesFrom(further, answer.subpages);
         coming?.catch(() => undefined); // The next iteration awaits this promise and sees its error.
         yield* answer.pages;
+        if (answer.large !== undefined) yield await fetchLargePage(answer.large, askForSlice);
       }
     },
     close: (saved) =>
@@ -255,9 +268,8 @@ export async function stoppedSource(home: string): Promise<StoppedSource> {
       isLocal: true,
       head: epochs.at(header.seq).codec.encodeSnapshotHead({ header, checkpoints, bits: checkpoint.nodes.bits }),
       table: () => Promise.resolve(tableEntries(checkpoint.nodes).entries),
-      async *pages(tree) {
-        for (let bucket = 0; bucket < 2 ** tree.bits; bucket++)
-          if (tree.hasPage(bucket)) yield await checkpoint.page(bucket);
+      async *pages() {
+        for await (const { bytes } of pagesOf(hasher, checkpoint)) yield bytes;
       },
       close: () => state.close(),
     };

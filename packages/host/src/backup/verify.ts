@@ -62,6 +62,7 @@ export async function openSnapshot(file: string, cluster: ClusterConfig): Promis
         for await (const page of snapshot.pages(certified, tree)) {
           signal?.throwIfAborted();
           yield page;
+          if (page.subpage !== undefined) continue;
           pages++;
           unawaited(onProgress?.({ seq: head.seq, pages, pagesTotal }));
         }

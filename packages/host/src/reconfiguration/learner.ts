@@ -3,11 +3,12 @@
  * When the replica's epoch begins, it needs to fetch only what has changed since. That shortens the time during which
  * the cluster tolerates one fault fewer.
  */
-import { bytesEqual, NarsesError, type Logger } from "@narses/core";
+import { NarsesError, type Logger } from "@narses/core";
 import { ACCESS_DENIED, type Client, type Epochs } from "@narses/client";
 import { acceptSnapshotHead } from "@narses/client/internal";
 import { hasher } from "@narses/crypto";
 import { treeOf, type SnapshotPage, type StateStaging } from "@narses/storage";
+import { PageOrder } from "@narses/storage/portable/internal";
 import { LEARN_REST_MS } from "../limits.ts";
 import { stagePages } from "../backup/restore.ts";
 import { runningSource, type StateSource } from "../backup/source.ts";
@@ -100,18 +101,21 @@ export class Learner {
       bits,
     } = acceptSnapshotHead(this.#epochs, source.head);
     const tree = treeOf(await source.table(), { hasher, bits, root }, `from ${source.name}`);
-    const buckets = Array.from({ length: 2 ** bits }, (_, bucket) => bucket).filter((bucket) => tree.hasPage(bucket));
+    let pagesTotal = 0;
+    for (let bucket = 0; bucket < 2 ** bits; bucket++) if (tree.hasPage(bucket)) pagesTotal++;
+    const order = new PageOrder(hasher, tree);
     let pages = 0;
     for await (const bytes of source.pages(tree)) {
-      const bucket = buckets[pages];
-      if (bucket === undefined || !bytesEqual(hasher.sha256(bytes), tree.node(0, bucket))) break;
+      if (!order.isNext(bytes)) break;
+      const page = order.pass(bytes);
+      if (page.subpage === undefined) pages++;
       this.learning = {
         phase: "fetching",
-        detail: `it has ${++pages} of ${buckets.length} pages of the state after block ${seq}`,
+        detail: `it has ${pages} of ${pagesTotal} pages of the state after block ${seq}`,
       };
-      yield { bucket, bytes };
+      yield page;
     }
-    if (pages < buckets.length)
+    if (order.next !== undefined)
       throw new NarsesError("SNAPSHOT_INVALID", `${source.name} sent pages that do not match the certified state`, {
         seq,
       });

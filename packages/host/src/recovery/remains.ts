@@ -27,6 +27,7 @@ import {
   type SnapshotPage,
   type StateCheckpoint,
 } from "@narses/storage";
+import { pagesOf } from "@narses/storage/portable/internal";
 import { blockHash } from "@narses/wire";
 import { codecOf, recoveryHorizon, type LogRecord } from "@narses/runtime";
 import type { HomeFiles } from "../home/home.ts";
@@ -138,10 +139,7 @@ export function heldState(checkpoint: StateCheckpoint, header: BlockHeader, name
   return {
     header,
     tree,
-    async *pages() {
-      for (let bucket = 0; bucket < 2 ** tree.bits; bucket++)
-        if (tree.hasPage(bucket)) yield { bucket, bytes: await checkpoint.page(bucket) };
-    },
+    pages: () => pagesOf(hasher, checkpoint),
   };
 }
 

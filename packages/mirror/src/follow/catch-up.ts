@@ -4,18 +4,27 @@
  */
 import { bytesEqual, NarsesError, type BlockHeader } from "@narses/core";
 import type { AppClient } from "@narses/client";
-import { acceptSnapshotHead } from "@narses/client/internal";
+import { acceptSnapshotHead, fetchLargePage } from "@narses/client/internal";
 import { hasher } from "@narses/crypto";
 import { SNAPSHOT_BUCKETS_MAX, SNAPSHOT_CHUNK_BYTES_MAX, SNAPSHOT_TABLE_ENTRIES_MAX } from "@narses/runtime";
 import { treeOf, type AuthenticatedState, type HashTree, type StateStaging } from "@narses/storage/portable";
 import * as z from "zod";
 
-const bytes = z.instanceof(Uint8Array);
+const bytes: z.ZodType<Uint8Array> = z.instanceof(Uint8Array);
 const headAnswer = z.object({ seq: z.int().min(0), head: bytes });
 const tableAnswer = z.object({ entries: bytes, next: z.int().nullable() });
-const pagesAnswer = z.object({ pages: z.array(bytes) });
+const pagesAnswer = z.object({ pages: z.array(bytes), large: z.object({ bucket: z.int(), size: z.int() }).optional() });
 /** A page table has a bucket and a hash for each page. */
 const TABLE_ENTRY_BYTES = 36;
+
+/** The longest names of this many subpages fit one call. */
+const SUBPAGES_ASKED_MAX = 256;
+
+interface Missing {
+  /** The bucket of a page, or the name of a subpage. */
+  readonly name: number | string;
+  readonly hash: Uint8Array;
+}
 
 type Ask = (question: object) => Promise<unknown>;
 
@@ -55,25 +64,50 @@ async function stageMissing(ask: Ask, tree: HashTree, staging: StateStaging, onP
   await staging.put(
     new Map(differing.filter((bucket) => !tree.hasPage(bucket)).map((bucket) => [bucket, new Uint8Array()])),
   );
-  const missing = differing.filter((bucket) => tree.hasPage(bucket));
-  const bucketsFrom = (done: number): readonly number[] => missing.slice(done, done + SNAPSHOT_BUCKETS_MAX);
+  const pages = differing.filter((bucket) => tree.hasPage(bucket));
+  await stageAll(
+    ask,
+    pages.map((bucket) => ({ name: bucket, hash: tree.node(0, bucket) })),
+    staging,
+    onPages,
+  );
+  for (;;) {
+    const subpages = (await staging.missingSubpages?.(tree)) ?? [];
+    if (subpages.length === 0) return;
+    await stageAll(ask, subpages, staging, onPages);
+  }
+}
+
+/** `missing` are either pages or subpages. */
+async function stageAll(
+  ask: Ask,
+  missing: readonly Missing[],
+  staging: StateStaging,
+  onPages: () => void,
+): Promise<void> {
+  const areSubpages = typeof missing[0]?.name === "string";
+  const askedMax = areSubpages ? SUBPAGES_ASKED_MAX : SNAPSHOT_BUCKETS_MAX;
+  const askFrom = (done: number): Promise<unknown> => {
+    const names = missing.slice(done, done + askedMax).map(({ name }) => name);
+    return ask(areSubpages ? { part: "subpages", names } : { part: "buckets", buckets: names });
+  };
   let coming: Promise<unknown> | undefined;
   for (let done = 0; done < missing.length; ) {
-    const buckets = bucketsFrom(done);
-    const { pages } = pagesAnswer.parse(await (coming ?? ask({ part: "buckets", buckets })));
+    const asked = missing.slice(done, done + askedMax);
+    const { pages, large } = pagesAnswer.parse(await (coming ?? askFrom(done)));
+    if (large !== undefined)
+      pages.push(await fetchLargePage(large, async (slice) => pagesAnswer.parse(await ask(slice)).pages));
     const size = pages.reduce((sum, { length }) => sum + length, 0);
-    if (pages.length < buckets.length && size < SNAPSHOT_CHUNK_BYTES_MAX)
-      throw invalid("it sends too few pages at once");
+    if (pages.length < asked.length && size < SNAPSHOT_CHUNK_BYTES_MAX) throw invalid("it sends too few pages at once");
     done += pages.length;
     // The donor reads the next pages while these are verified and written.
-    if (done < missing.length) coming = ask({ part: "buckets", buckets: bucketsFrom(done) });
+    if (done < missing.length) coming = askFrom(done);
     coming?.catch(() => undefined); // The next iteration awaits this promise and sees its error.
-    const verified = new Map<number, Uint8Array>();
+    const verified = new Map<number | string, Uint8Array>();
     for (const [i, page] of pages.entries()) {
-      const bucket = buckets[i];
-      if (bucket === undefined || !bytesEqual(hasher.sha256(page), tree.node(0, bucket)))
-        throw invalid("it sent a wrong page");
-      verified.set(bucket, page.slice());
+      const wanted = asked[i];
+      if (wanted === undefined || !bytesEqual(hasher.sha256(page), wanted.hash)) throw invalid("it sent a wrong page");
+      verified.set(wanted.name, page.slice());
     }
     await staging.put(verified);
     onPages();

@@ -31,6 +31,7 @@ export class HeldStates {
       commit: () => state.commit(),
       rollback: () => state.rollback(),
       root: () => state.root(),
+      splitPages: (bytesMax, keys) => state.splitPages?.(bytesMax, keys),
       checkpoint: (seq, after) => state.checkpoint(seq, after),
       keys: (prefix, limit) => state.keys(prefix, limit),
       close: () => state.close(),

@@ -30,7 +30,13 @@ export interface IntegrityStatus {
   /** When the replica last finished reading all of its state and blocks, in Unix milliseconds. Absent before that. */
   readonly scrubbedMs?: number;
   /** The space that the stores take on the disk. `garbageBytes` is the part of `stateBytes` that outdated pages take. */
-  readonly stored?: { readonly stateBytes: number; readonly garbageBytes: number; readonly blockBytes: number };
+  readonly stored?: {
+    readonly stateBytes: number;
+    readonly garbageBytes: number;
+    readonly blockBytes: number;
+    /** The share of the state, from 0 to 1, whose pages are split when they overflow. */
+    readonly splitShare?: number;
+  };
 }
 
 /**

@@ -223,6 +223,11 @@ const gauges = ({ parameters, logBytes }: MetricsSources): readonly Family[] => 
     help: "Bytes of the state on the disk that outdated pages take in the page log.",
     read: (s) => s.stored?.garbageBytes ?? [],
   },
+  {
+    name: "narses_state_split_ratio",
+    help: "Share of the state whose pages are split when they overflow. It rises to 1 after `pageSplitBytes` is set.",
+    read: (s) => s.stored?.splitShare ?? [],
+  },
   { name: "narses_blocks_bytes", help: "Bytes of the blocks on the disk.", read: (s) => s.stored?.blockBytes ?? [] },
   {
     name: "narses_pruned_seq",

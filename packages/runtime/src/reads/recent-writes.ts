@@ -41,6 +41,7 @@ export class RecentWrites {
       commit: () => state.commit(),
       rollback: () => state.rollback(),
       root: () => state.root(),
+      splitPages: (bytesMax, keys) => state.splitPages?.(bytesMax, keys),
       checkpoint: (at, after) => state.checkpoint(at, after),
       keys: (prefix, limit) => state.keys(prefix, limit),
       close: () => state.close(),

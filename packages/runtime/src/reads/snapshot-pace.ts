@@ -1,5 +1,6 @@
 /** Bounds the bytes and the time that a replica spends on snapshots, however many requests arrive at once. */
 import type { StateCheckpoint } from "@narses/storage/portable";
+import { readPage, type PageId } from "@narses/storage/portable/internal";
 import type { Scheduler } from "../base/scheduler.ts";
 import { createTimeShare, type TimeShare } from "../base/time-share.ts";
 import { CALL_DEBT_MS_MAX, SNAPSHOT_BUSY_SHARE, SNAPSHOT_BYTES_PER_SECOND_MAX, SNAPSHOT_SLICE_MS } from "../limits.ts";
@@ -39,7 +40,7 @@ export class SnapshotPace {
    * Reads a few pages, and charges the time. The store reads synchronously, but may then yield to the event loop. The
    * other work of that turn is not charged, or a busy replica would hardly serve snapshots.
    */
-  async read(checkpoint: StateCheckpoint, buckets: readonly number[]): Promise<readonly Uint8Array[]> {
+  async read(checkpoint: StateCheckpoint, ids: readonly PageId[]): Promise<readonly Uint8Array[]> {
     if (this.#sliceMs >= SNAPSHOT_SLICE_MS) await this.#pause(this.time.waitMs);
     let sinceMs = this.#nowMs();
     const charge = (): void => {
@@ -52,7 +53,7 @@ export class SnapshotPace {
     this.#scheduler.soon(() => {
       sinceMs = this.#nowMs();
     });
-    const pages = Promise.all(buckets.map((bucket) => checkpoint.page(bucket)));
+    const pages = Promise.all(ids.map((id) => readPage(checkpoint, id)));
     charge();
     return pages.finally(charge);
   }

@@ -5,15 +5,14 @@
  * because it verifies everything against the certificate.
  */
 import type { ClientConnection, SnapshotHead } from "@narses/core";
+import { SUBPAGE_NAME } from "@narses/core/internal";
 import { tableEntries, type StateCheckpoint } from "@narses/storage/portable";
 import * as z from "zod";
 import {
   SNAPSHOT_BUCKETS_MAX,
-  SNAPSHOT_CHUNK_BYTES_MAX,
   SNAPSHOT_CHUNK_MS_MAX,
   SNAPSHOT_IDLE_MS_MAX,
   SNAPSHOT_MS_MAX,
-  SNAPSHOT_READS_MAX,
   SNAPSHOT_TABLE_ENTRIES_MAX,
   SNAPSHOT_TAKERS_MAX,
 } from "../limits.ts";
@@ -24,6 +23,7 @@ import { CallError } from "../base/call-error.ts";
 import type { SavedSnapshot } from "../base/stores.ts";
 import type { TimeShare } from "../base/time-share.ts";
 import { ended, SnapshotPace } from "./snapshot-pace.ts";
+import { gatherInOrder, gatherNamed, gatherSlice, type Gathered } from "./snapshot-pages.ts";
 
 export interface SnapshotsOptions {
   readonly codec: Pick<Codec, "encodeSnapshotHead">;
@@ -49,13 +49,17 @@ export interface Snapshots {
 }
 
 const seq = z.int().min(0);
+const names = z.array(z.string().regex(SUBPAGE_NAME)).max(SNAPSHOT_BUCKETS_MAX);
 const questions = z.discriminatedUnion("part", [
   z.strictObject({ part: z.literal("head") }),
   /** `from` is the first bucket to return. */
   z.strictObject({ part: z.literal("table"), seq, from: seq }),
-  z.strictObject({ part: z.literal("pages"), seq, from: seq }),
+  /** `subpages` come before that bucket. The client repeats them from the last answer. */
+  z.strictObject({ part: z.literal("pages"), seq, from: seq, subpages: names.optional() }),
+  z.strictObject({ part: z.literal("slice"), seq, bucket: seq, offset: seq }),
   /** A mirror asks only for the pages that it lacks. */
   z.strictObject({ part: z.literal("buckets"), seq, buckets: z.array(seq).max(SNAPSHOT_BUCKETS_MAX) }),
+  z.strictObject({ part: z.literal("subpages"), seq, names }),
   z.strictObject({ part: z.literal("end"), seq, saved: z.boolean().default(false) }),
 ]);
 
@@ -69,66 +73,6 @@ interface Held {
   taker: ClientConnection | undefined;
   /** Resolves when the last request for pages of this snapshot is answered. */
   queue: Promise<void>;
-}
-
-interface Gathered {
-  readonly found: readonly Uint8Array[];
-  readonly bytes: number;
-  readonly next: number | null;
-}
-
-/** Allows at most one read more than pages were found so far. If pages are large, few reads are then wasted. */
-const readsAfter = (found: readonly Uint8Array[]): number => Math.min(SNAPSHOT_READS_MAX, found.length + 1);
-
-/**
- * Reads the non-empty pages from bucket `from` onwards, until one answer's bytes or time are used up. `next` is null
- * after the last page.
- */
-async function gather(
-  pace: SnapshotPace,
-  checkpoint: StateCheckpoint,
-  from: number,
-  hasTime: () => boolean,
-): Promise<Gathered> {
-  const found: Uint8Array[] = [];
-  let bytes = 0;
-  const { nodes } = checkpoint;
-  let bucket = nodes.nextPage(from);
-  while (bucket < 2 ** nodes.bits && bytes < SNAPSHOT_CHUNK_BYTES_MAX && (found.length === 0 || hasTime())) {
-    const wanted: number[] = [];
-    while (bucket < 2 ** nodes.bits && wanted.length < readsAfter(found)) {
-      wanted.push(bucket);
-      bucket = nodes.nextPage(bucket + 1);
-    }
-    for (const [i, page] of (await pace.read(checkpoint, wanted)).entries()) {
-      if (bytes >= SNAPSHOT_CHUNK_BYTES_MAX) {
-        bucket = wanted[i] ?? bucket;
-        break;
-      }
-      found.push(page);
-      bytes += page.length;
-    }
-  }
-  return { found, bytes, next: bucket < 2 ** nodes.bits ? bucket : null };
-}
-
-/** Reads the named pages in order, until one answer's bytes are used up. */
-async function gatherNamed(
-  pace: SnapshotPace,
-  checkpoint: StateCheckpoint,
-  buckets: readonly number[],
-): Promise<Gathered> {
-  const found: Uint8Array[] = [];
-  let bytes = 0;
-  while (found.length < buckets.length && bytes < SNAPSHOT_CHUNK_BYTES_MAX) {
-    const wanted = buckets.slice(found.length, found.length + readsAfter(found));
-    for (const page of await pace.read(checkpoint, wanted)) {
-      if (bytes >= SNAPSHOT_CHUNK_BYTES_MAX) break;
-      found.push(page);
-      bytes += page.length;
-    }
-  }
-  return { found, bytes, next: null };
 }
 
 function notHeld(seq: number): CallError {
@@ -201,8 +145,7 @@ export function createSnapshots({ codec, provenReads, scheduler, nowMs, wallMs }
       held.has(open) ? read() : Promise.reject(notHeld(open.checkpoint.seq));
     const answer = open.queue.then(() => pace.inTurn(readIfHeld));
     open.queue = ended(answer);
-    const { found, next } = await answer;
-    return { pages: found, next };
+    return (await answer).toAnswer();
   }
 
   return {
@@ -222,8 +165,10 @@ export function createSnapshots({ codec, provenReads, scheduler, nowMs, wallMs }
         return end(open).then(() => null);
       }
       if (question.part === "pages")
-        return pages(open, () => gather(pace, open.checkpoint, question.from, timeOfAnswer()));
+        return pages(open, () => gatherInOrder(pace, open.checkpoint, question, timeOfAnswer()));
       if (question.part === "buckets") return pages(open, () => gatherNamed(pace, open.checkpoint, question.buckets));
+      if (question.part === "subpages") return pages(open, () => gatherNamed(pace, open.checkpoint, question.names));
+      if (question.part === "slice") return pages(open, () => gatherSlice(pace, open.checkpoint, question));
       const { entries, next } = tableEntries(open.checkpoint.nodes, question.from, SNAPSHOT_TABLE_ENTRIES_MAX);
       return { entries, next: next ?? null };
     },

@@ -10,7 +10,9 @@ import {
   type SeqNum,
   type StableCheckpoint,
 } from "@narses/core";
-import { firstDifferingKey, type AuthenticatedState, type StateCheckpoint } from "@narses/storage/portable";
+import { hasher } from "@narses/crypto";
+import type { AuthenticatedState, StateCheckpoint } from "@narses/storage/portable";
+import { bucketOfId, keyThatDiffers, type PageId } from "@narses/storage/portable/internal";
 
 export interface Difference {
   readonly seq: SeqNum;
@@ -35,7 +37,7 @@ export interface DifferenceSearch {
   /** Picks this replica's own state and header at the slot of `target`, for comparison. */
   begin(target: StableCheckpoint): Promise<void>;
   /** Compares a verified page of the certified state with this replica's own page. */
-  compare(target: StableCheckpoint, bucket: number, page: Uint8Array): Promise<void>;
+  compare(target: StableCheckpoint, id: PageId, page: Uint8Array): Promise<void>;
   /** Compares the headers once every page has arrived, then logs and returns the result. */
   conclude(target: StableCheckpoint, header: BlockHeader): Promise<Difference | null>;
 }
@@ -54,11 +56,12 @@ export function createDifference({ state, blocks, logger }: DifferenceOptions): 
       own = state.checkpoints.find(({ seq }) => seq === target.seq);
       ownHeader = (await blocks.get(target.seq))?.header;
     },
-    async compare(target, bucket, page) {
+    async compare(target, id, page) {
       if (own?.seq !== target.seq) return;
+      const bucket = bucketOfId(id);
       let key: string | undefined;
       try {
-        key = firstDifferingKey(bucket, await own.page(bucket), page);
+        key = await keyThatDiffers(hasher, own, id, page);
       } catch (error) {
         logger.error(
           { seq: own.seq, page: bucket, error: describeError(error) },

@@ -20,6 +20,7 @@ import {
   type StatePart,
 } from "@narses/core";
 import type { AuthenticatedState, StateCheckpoint } from "@narses/storage";
+import { placeOfId, readPage } from "@narses/storage/portable/internal";
 import type { Codec } from "../base/port.ts";
 import { count, type Counters } from "../telemetry/counters.ts";
 import { HeldCheckpoint } from "./held-checkpoint.ts";
@@ -74,7 +75,7 @@ export function createDonor(options: DonorOptions): Donor {
         return request.type === "fetch-block" ? noBlock(request.seq) : gone(options, request.seq);
       })
       .then((message) => {
-        receiver.budget -= bytesOf(message);
+        receiver.budget -= isWildGuess(request, message) ? STATE_CHUNK_BYTES_MAX : bytesOf(message);
         if (!stopped()) options.send(to, message);
       })
       .finally(() => {
@@ -113,6 +114,10 @@ export function createDonor(options: DonorOptions): Donor {
     },
   };
 }
+
+/** Looking for a subpage that does not exist can take the read of a large page. */
+const isWildGuess = (request: Request, answer: StateMessage): boolean =>
+  answer.type === "state-gone" && request.type === "fetch-state" && "subpages" in request.part;
 
 const gone = ({ state }: DonorOptions, seq: SeqNum): StateMessage => ({
   type: "state-gone",
@@ -195,28 +200,30 @@ function nodesOf(
 async function pagesOf(
   options: DonorOptions,
   checkpoint: StateCheckpoint,
-  { indexes, offset }: StatePart & { kind: "pages" },
+  { indexes, subpages, offset }: StatePart & { kind: "pages" },
 ): Promise<StateMessage> {
   const { seq, nodes } = checkpoint;
   const pages: StatePage[] = [];
   let room = STATE_CHUNK_BYTES_MAX;
-  for (const bucket of indexes) {
-    if (bucket >= 2 ** nodes.bits) return gone(options, seq);
+  for (const id of subpages ?? indexes) {
+    const place = placeOfId(id);
+    if (place.bucket >= 2 ** nodes.bits) return gone(options, seq);
     let page: Uint8Array;
     try {
-      page = await checkpoint.page(bucket);
+      page = await readPage(checkpoint, id);
     } catch (error) {
       // The checkpoint was released during the read.
       if ((error as { code?: unknown }).code === "CLOSED") return gone(options, seq);
       throw error;
     }
+    if (subpages !== undefined && page.length === 0) return gone(options, seq);
     if (page.length - offset > room) {
       if (pages.length === 0)
-        pages.push({ bucket, size: page.length, offset, bytes: page.subarray(offset, offset + room) });
+        pages.push({ ...place, size: page.length, offset, bytes: page.subarray(offset, offset + room) });
       break;
     }
     if (offset > page.length || (offset === page.length && offset > 0)) return gone(options, seq);
-    pages.push({ bucket, size: page.length, offset, bytes: page.subarray(offset) });
+    pages.push({ ...place, size: page.length, offset, bytes: page.subarray(offset) });
     room -= page.length - offset;
   }
   return { type: "state-pages", seq, pages };

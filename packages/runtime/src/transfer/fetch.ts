@@ -1,5 +1,6 @@
 /**
- * Fetches one state: first the header, then the tree nodes from the root down, then the pages.
+ * Fetches one state: first the header, then the tree nodes from the root down, then the pages, and then their
+ * subpages, one level at a time.
  *
  * Several donors are used at once, each with a small window of requests. Every piece is verified before use, so any mix
  * of donors yields the same state, and a wrong piece identifies its donor as faulty.
@@ -18,6 +19,7 @@ import {
   type StatePage,
 } from "@narses/core";
 import { FetchPlan, isTop, type FetchPiece, type StateStaging } from "@narses/storage/portable";
+import { idOf, type PageId } from "@narses/storage/portable/internal";
 import { blockHash } from "@narses/wire";
 import { FETCH_PAGES_FIRST, FETCH_UNSTAGED_BYTES_MAX } from "../limits.ts";
 import { bytesOf } from "./donor.ts";
@@ -33,7 +35,7 @@ export interface FetchOptions {
   /** Called when a donor sent something that no correct donor sends. */
   readonly onWrongData: (from: ReplicaId, problem: Rejection) => void;
   /** Called for each verified page. The page is staged once the result resolves. */
-  readonly onPage: (bucket: number, page: Uint8Array) => Promise<void>;
+  readonly onPage: (id: PageId, page: Uint8Array) => Promise<void>;
   /** Called when every page is staged. */
   readonly onDone: (header: BlockHeader, plan: FetchPlan) => void;
   readonly onFailed: (error: unknown) => void;
@@ -49,6 +51,8 @@ export class Fetch {
   /** The size of the pages that have arrived and are not staged yet. */
   #unstagedBytes = 0;
   #over = false;
+  /** True while the staging area looks for missing subpages. */
+  #isSearching = false;
   /** The chain of staging writes, which run one batch at a time and in order. */
   #writing: Promise<void> = Promise.resolve();
   #pages = 0;
@@ -199,7 +203,7 @@ export class Fetch {
   }
 
   #giveBackRest(piece: FetchPiece, delivered: number): void {
-    if (delivered < piece.indexes.length) this.#plan?.giveBack({ ...piece, indexes: piece.indexes.slice(delivered) });
+    if (delivered < piece.indexes.length) this.#plan?.giveBack(sliceOf(piece, delivered));
   }
 
   #takeHeader({ header, bits, top }: Extract<Answer, { type: "state-header" }>): string | undefined {
@@ -231,13 +235,15 @@ export class Fetch {
     const { piece, chunks } = request;
     const plan = this.#plan;
     if (piece?.kind !== "pages" || plan === undefined) return "it sent pages in answer to a different request";
-    const good = new Map<number, Uint8Array>();
-    for (const { bucket, size, offset, bytes } of pages) {
-      if (offset + bytes.length < size) return this.#takePart(source, at, request, { bucket, size, offset, bytes });
+    const good = new Map<PageId, Uint8Array>();
+    for (const received of pages) {
+      const { size, offset, bytes } = received;
+      if (offset + bytes.length < size) return this.#takePart(source, at, request, received);
+      const id = idOf(received);
       // Copy the page, because the frame is larger than the page and is released when this method returns.
       const page = offset === 0 ? bytes.slice() : concat([...chunks, bytes]);
-      if (page.length !== size || !plan.isPage(bucket, page)) return `page ${bucket} does not hash to its leaf`;
-      good.set(bucket, page);
+      if (page.length !== size || !plan.isPage(id, page)) return `page ${id} does not hash to its leaf`;
+      good.set(id, page);
     }
     source.requests.splice(at, 1);
     this.#giveBackRest(piece, good.size);
@@ -264,7 +270,7 @@ export class Fetch {
       );
     source.requests.splice(at, 1);
     this.#giveBackRest(piece, 1);
-    const one: FetchPiece = { kind: "pages", indexes: [bucket] };
+    const one = sliceOf(piece, 0, 1);
     const next: FetchRequest = {
       part: { ...one, offset: offset + bytes.length },
       piece: one,
@@ -276,7 +282,7 @@ export class Fetch {
     return undefined;
   }
 
-  #stage(pages: ReadonlyMap<number, Uint8Array>, plan: FetchPlan): void {
+  #stage(pages: ReadonlyMap<PageId, Uint8Array>, plan: FetchPlan): void {
     let bytes = 0;
     for (const page of pages.values()) bytes += page.length;
     this.bytes += bytes;
@@ -285,7 +291,7 @@ export class Fetch {
     const { staging, onPage, onFailed } = this.#options;
     this.#writing = this.#writing
       .then(async () => {
-        for (const [bucket, page] of pages) await onPage(bucket, page);
+        for (const [id, page] of pages) await onPage(id, page);
         await staging.put(pages);
         this.#unstagedBytes -= bytes;
         for (let i = 0; i < pages.size; i++) plan.deliverPage();
@@ -297,10 +303,29 @@ export class Fetch {
 
   #finishIfDone(): void {
     const plan = this.#plan;
-    if (this.#over || plan?.done !== true || this.#header === undefined) return;
-    this.#over = true;
-    this.#options.onDone(this.#header, plan);
+    const header = this.#header;
+    if (this.#over || this.#isSearching || plan?.done !== true || header === undefined) return;
+    this.#isSearching = true;
+    const { staging, onDone, onFailed } = this.#options;
+    this.#writing = this.#writing
+      .then(async () => {
+        const missing = (await staging.missingSubpages?.(plan.tree)) ?? [];
+        this.#isSearching = false;
+        if (this.#over) return;
+        if (missing.length > 0) {
+          plan.wantSubpages(missing);
+          return this.pump();
+        }
+        this.#over = true;
+        onDone(header, plan);
+      })
+      .catch(onFailed);
   }
+}
+
+function sliceOf<Piece extends FetchPiece>(piece: Piece, from: number, to?: number): Piece {
+  const subpages = piece.kind === "pages" ? piece.subpages?.slice(from, to) : undefined;
+  return { ...piece, indexes: piece.indexes.slice(from, to), ...(subpages !== undefined && { subpages }) };
 }
 
 /**
@@ -326,15 +351,12 @@ function matches(part: FetchRequest["part"], message: Exclude<Answer, { type: "s
         part.kind === "pages" &&
         message.seq === seq &&
         part.offset === message.pages[0]?.offset &&
-        isPrefix(
-          message.pages.map(({ bucket }) => bucket),
-          part.indexes,
-        )
+        isPrefix(message.pages.map(idOf), part.subpages ?? part.indexes)
       );
   }
 }
 
-const isPrefix = (answered: readonly number[], asked: readonly number[]): boolean =>
+const isPrefix = (answered: readonly PageId[], asked: readonly PageId[]): boolean =>
   answered.every((index, i) => index === asked[i]);
 
 function concat(chunks: readonly Uint8Array[]): Uint8Array {

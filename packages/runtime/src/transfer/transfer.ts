@@ -328,7 +328,7 @@ class StateReceiver implements Transfer {
       sources: this.#sources,
       now: () => this.#tick,
       onWrongData: (from, problem) => this.#onWrongData(from, problem),
-      onPage: (bucket, page) => job.difference.compare(target, bucket, page),
+      onPage: (id, page) => job.difference.compare(target, id, page),
       onDone: (header, plan) => {
         job.installing = true;
         this.#later(() => this.#install(job, target, header, plan));

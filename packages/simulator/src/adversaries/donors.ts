@@ -22,10 +22,11 @@ function corrupted(bytes: Uint8Array, at: number): Uint8Array {
 /** Sends wrong pages, tree nodes or headers, or pages that were right for an earlier checkpoint. */
 export const wrongDonor: PolicyFactory = (powers) => {
   const { random } = powers;
-  const earlier = new Map<number, StatePage>();
+  const earlier = new Map<number | string, StatePage>();
   const relabel = (page: StatePage): StatePage => {
-    const old = earlier.get(page.bucket);
-    if (earlier.size < PAGES_MAX || old !== undefined) earlier.set(page.bucket, page);
+    const id = page.subpage ?? page.bucket;
+    const old = earlier.get(id);
+    if (earlier.size < PAGES_MAX || old !== undefined) earlier.set(id, page);
     return old !== undefined && old.bytes.length === old.size
       ? old
       : { ...page, bytes: corrupted(page.bytes, random.word()) };

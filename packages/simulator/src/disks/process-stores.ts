@@ -13,6 +13,7 @@ import {
   type StateBackend,
   type StateWrite,
 } from "@narses/storage/portable";
+import { compareIds, type PageId } from "@narses/storage/portable/internal";
 import type { Codec } from "@narses/wire";
 import type { Random } from "../base/random.ts";
 import type { ReplicaDisk } from "./replica-disk.ts";
@@ -35,13 +36,12 @@ function rotted(bytes: Uint8Array): Uint8Array {
   return copy;
 }
 
-export class ProcessBackend implements StateBackend {
+export class ProcessBackend implements StateBackend<PageId> {
   readonly name = "state";
-  private readonly inner: MemoryBackend;
+  private readonly inner: MemoryBackend<PageId>;
   private readonly disk: Pick<ReplicaDisk, "rottenPages" | "misreadPages" | "health" | "pageFiles">;
   private readonly latency: Latency;
-  private readonly underWay: StateWrite[] = [];
-  private buckets = 0;
+  private readonly underWay: StateWrite<PageId>[] = [];
 
   constructor(
     disk: Pick<ReplicaDisk, "state" | "rottenPages" | "misreadPages" | "health" | "pageFiles">,
@@ -52,49 +52,49 @@ export class ProcessBackend implements StateBackend {
     this.latency = latency;
   }
 
-  page(bucket: number): Uint8Array | undefined {
-    return this.read(bucket, this.inner.page(bucket));
+  page(id: PageId): Uint8Array | undefined {
+    return this.read(id, this.inner.page(id));
   }
 
   /** Returns the bytes that a read of the page really yields, given the disk's damage. */
-  private read(bucket: number, bytes: Uint8Array | undefined): Uint8Array | undefined {
+  private read(id: PageId, bytes: Uint8Array | undefined): Uint8Array | undefined {
     if (bytes === undefined) return undefined;
     const { misreadPages, rottenPages, health } = this.disk;
-    const other = misreadPages.get(bucket);
+    const other = misreadPages.get(id);
     if (other !== undefined && !bytesEqual(other, bytes)) {
       health.met.misread++;
       return other;
     }
-    return rottenPages.has(bucket) ? rotted(bytes) : bytes;
+    return rottenPages.has(id) ? rotted(bytes) : bytes;
   }
 
-  record: StateBackend["record"] = (kind) => this.inner.record(kind);
-  leaves: StateBackend["leaves"] = () => this.inner.leaves();
-  staged: StateBackend["staged"] = () => this.inner.staged();
-  keys: StateBackend["keys"] = (prefix, limit) => this.inner.keys(prefix, limit);
+  record: StateBackend<PageId>["record"] = (kind) => this.inner.record(kind);
+  leaves: StateBackend<PageId>["leaves"] = () => this.inner.leaves();
+  staged: StateBackend<PageId>["staged"] = () => this.inner.staged();
+  keys: StateBackend<PageId>["keys"] = (prefix, limit) => this.inner.keys(prefix, limit);
 
-  write(write: StateWrite): Promise<void> {
+  write(write: StateWrite<PageId>): Promise<void> {
     this.underWay.push(write);
     return new Promise((resolve, reject) => {
       this.latency.later(this.latency.writeUs(), () => {
         this.underWay.shift();
         const failure = this.latency.failure();
         if (failure !== undefined) return reject(failure);
-        for (const bucket of write.pages?.keys() ?? []) this.disk.rottenPages.delete(bucket);
+        for (const id of write.pages?.keys() ?? []) this.disk.rottenPages.delete(id);
         resolve(this.inner.write(write));
       });
     });
   }
 
-  snapshot(): BackendSnapshot {
+  snapshot(): BackendSnapshot<PageId> {
     const snapshot = this.inner.snapshot();
     const { latency } = this;
     return {
-      page: (bucket) =>
+      page: (id) =>
         new Promise((resolve, reject) => {
           latency.later(
             latency.readUs(),
-            () => void snapshot.page(bucket).then((bytes) => resolve(this.read(bucket, bytes)), reject),
+            () => void snapshot.page(id).then((bytes) => resolve(this.read(id, bytes)), reject),
           );
         }),
       close: () => snapshot.close(),
@@ -102,12 +102,11 @@ export class ProcessBackend implements StateBackend {
   }
 
   /** Returns the backend of the state store. A disk that has used the page log keeps using it. */
-  async withPageLog(isOn: boolean, bucketBits: number): Promise<PageBackend> {
+  async withPageLog(isOn: boolean): Promise<PageBackend<PageId>> {
     if (!this.latency.alive() || (!isOn && this.disk.pageFiles === undefined)) return this;
     // Each instance gets its own copy, so the unfinished work of an earlier one cannot reach the disk.
     const files = new MemoryFileSystem({}, this.disk.pageFiles?.contents());
     this.disk.pageFiles = files;
-    this.buckets = 2 ** bucketBits;
     const sizes = { inlineBytes: 32, fileBytes: 512, stepBytes: 256 };
     return openPageLog(this, {
       files,
@@ -118,10 +117,10 @@ export class ProcessBackend implements StateBackend {
     });
   }
 
-  async *pagesFrom(first: number): AsyncGenerator<readonly [number, Uint8Array][]> {
-    for (let bucket = first; bucket < this.buckets; bucket++) {
-      const value = this.inner.page(bucket);
-      if (value !== undefined) yield [[bucket, value]];
+  async *pagesFrom(first: PageId): AsyncGenerator<readonly [PageId, Uint8Array][]> {
+    for (const id of this.inner.ids().filter((each) => compareIds(each, first) >= 0)) {
+      const value = this.inner.page(id);
+      if (value !== undefined) yield [[id, value]];
     }
   }
 

@@ -1,13 +1,14 @@
 /** The data of one replica that outlives its process: the files of the vote log, the state and the blocks. */
 import type { Supervision } from "@narses/runtime";
 import { MemoryBackend, MemoryFileSystem, memoryBlockStore, type MemoryBlockStore } from "@narses/storage/portable";
+import { bucketOfId, type PageId } from "@narses/storage/portable/internal";
 import type { CrashKind } from "../engine/disk.ts";
 import type { Random } from "../base/random.ts";
 import { DiskHealth, rot } from "./disk-health.ts";
 
 interface Backup {
   readonly files: ReadonlyMap<string, Uint8Array>;
-  readonly state: MemoryBackend;
+  readonly state: MemoryBackend<PageId>;
   readonly pageFiles: ReadonlyMap<string, Uint8Array> | undefined;
   readonly blocks: MemoryBlockStore;
   readonly initialized: boolean;
@@ -28,7 +29,7 @@ function usedOf(bytes: Uint8Array): number {
 export class ReplicaDisk {
   readonly health: DiskHealth;
   files: MemoryFileSystem = new MemoryFileSystem();
-  state: MemoryBackend = new MemoryBackend();
+  state: MemoryBackend<PageId> = new MemoryBackend();
   /** The files of the page log, once this disk has used it. */
   pageFiles: MemoryFileSystem | undefined;
   blocks: MemoryBlockStore = memoryBlockStore();
@@ -39,10 +40,10 @@ export class ReplicaDisk {
   /** The links that lead from the first epoch to the latest known one. */
   readonly links: Uint8Array[] = [];
   /** The state pages and blocks that have bit rot. Reading them does not return what was written. */
-  readonly rottenPages: Set<number> = new Set<number>();
+  readonly rottenPages: Set<PageId> = new Set<PageId>();
   readonly rottenBlocks: Set<number> = new Set<number>();
   /** The bytes that a read of a page returns regardless of later writes: an old version, or another page. */
-  readonly misreadPages: Map<number, Uint8Array> = new Map<number, Uint8Array>();
+  readonly misreadPages: Map<PageId, Uint8Array> = new Map<PageId, Uint8Array>();
   /** The file `executing`, which is not synced. */
   executing: { attempt?: Supervision["earlier"]; finished?: number } = { finished: 0 };
   /** The files that lie beside the vote marker, and so survive a wipe. */
@@ -106,8 +107,10 @@ export class ReplicaDisk {
     const kind = random.pick(["log", "log", "segment", "page", "stale page", "wrong page", "block"] as const);
     if (kind === "page") {
       const bucket = random.int(0, PAGES - 1);
-      this.rottenPages.add(bucket);
-      return `page ${bucket} of the state`;
+      const ids = this.state.ids().filter((id) => bucketOfId(id) === bucket);
+      const id = ids.length > 1 ? random.pick(ids) : bucket;
+      this.rottenPages.add(id);
+      return `page ${id} of the state`;
     }
     if (kind === "stale page" || kind === "wrong page")
       return this.misreadPage(random.int(0, PAGES - 1), kind === "stale page" ? 0 : random.int(1, PAGES - 1));

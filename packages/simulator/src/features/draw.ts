@@ -8,6 +8,7 @@ import type { Depth } from "../base/depth.ts";
 import { Random } from "../base/random.ts";
 import { planRun, type RunPlan, type SimOptions } from "../options.ts";
 import {
+  canSwitchOff,
   canSwitchOn,
   FEATURES,
   isEverOn,
@@ -26,7 +27,8 @@ export interface FeatureOptions extends SimOptions {
 /** Each run picks one of these as the probability of every feature, so some runs have none and some have most. */
 const DENSITIES = [0, 0.3, 0.5, 0.8] as const;
 /** New clusters have these features, so most runs have them too. */
-const USUAL: Partial<Record<Feature, number>> = { "work budget": 0.9, "compact view change": 0.85 };
+const USUAL: Partial<Record<Feature, number>> = { "work budget": 0.9, "compact view change": 0.85, "split pages": 0.7 };
+const PAGE_SPLIT_BYTES = [64, 64, 96, 160, 512] as const;
 /** The probability that a reconfiguration switches a feature that the run has drawn. */
 const SWITCH_PROBABILITY = 0.7;
 
@@ -93,7 +95,12 @@ function drawFeatures(plan: RunPlan, options: SimOptions, depth: Depth, hasLease
     const states = drawStates(own, feature, changes, given[feature] === true);
     for (const [epoch, features] of epochs.entries()) if (states[epoch] === true) features.push(feature);
   }
-  return { epochs, rotationCheckpoints: random.int(1, 3), reads: random.pick(["listed", "application"] as const) };
+  return {
+    epochs,
+    rotationCheckpoints: random.int(1, 3),
+    reads: random.pick(["listed", "application"] as const),
+    pageSplitBytes: random.pick(PAGE_SPLIT_BYTES),
+  };
 }
 
 /** Draws whether a feature is on in each epoch. A feature that an option names is on as early as possible. */
@@ -101,6 +108,10 @@ function drawStates(random: Random, feature: Feature, changes: number, isGiven: 
   if (!canSwitchOn(feature)) return Array.from({ length: changes + 1 }, () => true);
   if (feature === "upgrade") {
     const first = isGiven || changes < 2 || random.chance(SWITCH_PROBABILITY) ? 1 : 2;
+    return Array.from({ length: changes + 1 }, (_, epoch) => epoch >= first);
+  }
+  if (!canSwitchOff(feature)) {
+    const first = random.int(0, changes);
     return Array.from({ length: changes + 1 }, (_, epoch) => epoch >= first);
   }
   let state = isGiven || changes === 0 || random.chance(USUAL[feature] ?? 0.5);

@@ -18,6 +18,7 @@ export const FEATURES = [
   "idempotency keys",
   "compact view change",
   "page log",
+  "split pages",
 ] as const;
 export type Feature = (typeof FEATURES)[number];
 
@@ -27,6 +28,8 @@ export interface FeaturePlan {
   readonly epochs: readonly (readonly Feature[])[];
   /** The number of checkpoints that a view lasts while rotation is on. */
   readonly rotationCheckpoints: number;
+  /** The size above which pages are split. It is so small that the few keys of a run overflow them. */
+  readonly pageSplitBytes?: number;
   /** The keys that may read while reading is restricted. */
   readonly reads: ReadRestriction;
 }
@@ -51,6 +54,7 @@ export const FEATURE_OF: Readonly<Record<SwitchName, Feature | undefined>> = {
   pageLog: "page log",
   executionVersion: undefined,
   idempotencyKeysMax: undefined,
+  pageSplitBytes: "split pages",
 };
 /** These values replace those of the current profile. */
 const SIMULATED: Partial<Parameters> = { workMax: WORK_BUDGET, idempotencyMs: 86_400_000 };
@@ -66,8 +70,9 @@ const FOR_THE_WHOLE_RUN: ReadonlySet<Feature> = new Set([
 ]);
 
 export const canSwitchOn = (feature: Feature): boolean => !FOR_THE_WHOLE_RUN.has(feature);
-/** A cluster never returns to older rules. */
-export const canSwitchOff = (feature: Feature): boolean => canSwitchOn(feature) && feature !== "upgrade";
+/** A cluster never returns to older rules, or to pages that are not split. */
+export const canSwitchOff = (feature: Feature): boolean =>
+  canSwitchOn(feature) && feature !== "upgrade" && feature !== "split pages";
 
 export const isOn = (plan: FeaturePlan | undefined, feature: Feature, epoch: number): boolean =>
   plan?.epochs[epoch]?.includes(feature) === true;
@@ -93,13 +98,15 @@ export function parametersIn(plan: FeaturePlan | undefined, epoch: number, param
     rotationCheckpoints: isOn(plan, "rotation", epoch) ? plan.rotationCheckpoints : 0,
     timestampPrecisionMs: isOn(plan, "one-second precision", epoch) ? ONE_SECOND_MS : CLOCK_SKEW_MS_MAX,
   };
+  const { pageSplitBytes } = plan;
+  const simulated = { ...SIMULATED, ...(pageSplitBytes !== undefined && { pageSplitBytes }) };
   for (const { name, current = true } of SWITCHES) {
     const feature = FEATURE_OF[name];
     if (feature === undefined) continue;
     // A configuration leaves out a switch while it is off.
     delete next[name];
     if (isOn(plan, feature, canSwitchOn(feature) ? epoch : 0))
-      Object.assign(next, { [name]: SIMULATED[name] ?? current });
+      Object.assign(next, { [name]: simulated[name] ?? current });
   }
   return next.linear === true ? { ...next, fastReads: false } : next;
 }
@@ -109,9 +116,15 @@ export const readsIn = (plan: FeaturePlan | undefined, epoch: number): ReadRestr
   isOn(plan, "restricted reading", epoch) ? plan?.reads : undefined;
 
 /** Returns one line of text for each epoch. */
-export function describeFeatures({ epochs, reads, rotationCheckpoints }: FeaturePlan): readonly string[] {
+export function describeFeatures({
+  epochs,
+  reads,
+  rotationCheckpoints,
+  pageSplitBytes,
+}: FeaturePlan): readonly string[] {
   const details: Partial<Record<Feature, string>> = {
     rotation: ` (every ${rotationCheckpoints} checkpoints)`,
+    "split pages": ` (above ${pageSplitBytes} bytes)`,
     "restricted reading": ` (${reads})`,
   };
   const describe = (feature: Feature): string => feature + (details[feature] ?? "");

@@ -305,7 +305,7 @@ export class ReplicaNode implements SimNode {
     const caches = this.random.split(`caches ${this.starts}`);
     const sharedBytes = caches.pick([0, 256, 4_096, 1 << 20]);
     const cacheBytes = parts.cluster.parameters.checkpointRoots === true ? caches.pick([0, 2_048, 1 << 20]) : undefined;
-    const backend = await instance.backend.withPageLog(parts.cluster.parameters.pageLog === true, options.bucketBits);
+    const backend = await instance.backend.withPageLog(parts.cluster.parameters.pageLog === true);
     const state = await openStateOver({ hasher, bucketBits: options.bucketBits, cacheBytes }, backend);
     const blocks = new ProcessBlocks(disk, parts.codec, latency);
     if (!instance.process.alive) return never();

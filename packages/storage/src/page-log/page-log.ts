@@ -7,22 +7,23 @@
  */
 import { NarsesError, STATE_BITS_MAX } from "@narses/core";
 import { dataCorrupt, FETCH_STATE } from "../errors.ts";
+import { bucketOfId, compareIds, type PageId } from "../split/names.ts";
 import type { BackendSnapshot, PageBackend, RecordKind, StateWrite, StoredSizes } from "../state/backend.ts";
 import { filesToEmpty, roomForCopies } from "./cleaning.ts";
 import { isMarked, marked, unmarked } from "./mark.ts";
 import { PageFiles, type PageFilesOptions } from "./page-files.ts";
 import { placeOf, Places, pointerTo, type Place } from "./places.ts";
 
-type Stored = readonly [bucket: number, value: Uint8Array];
+type Stored = readonly [id: PageId, value: Uint8Array];
 
-export interface PointerDatabase extends PageBackend {
-  /** Yields the stored values of the live pages in ascending batches, from a bucket on. None is outdated. */
-  pagesFrom(bucket: number): AsyncIterable<readonly Stored[]>;
+export interface PointerDatabase extends PageBackend<PageId> {
+  /** Yields the stored values of the live pages in ascending batches, from an id on. None is outdated. */
+  pagesFrom(id: PageId): AsyncIterable<readonly Stored[]>;
 }
 
 /** An open snapshot of the database. */
 interface View {
-  readonly snapshot: BackendSnapshot;
+  readonly snapshot: BackendSnapshot<PageId>;
   /** The number of the last commit before it. */
   readonly commit: number;
   /** The lowest bucket that was read from each file. */
@@ -52,7 +53,7 @@ const BYTES_PER_TURN = 512 << 10;
 /** Any read may wait for the disk, so a smaller page counts as this much. */
 const READ_BYTES_MIN = 16 << 10;
 
-class PageLog implements PageBackend {
+class PageLog implements PageBackend<PageId> {
   readonly name: string;
   /** It is absent if the database has no undo pages, which tells the state store not to write early. */
   readonly undoPages?: () => AsyncIterable<Stored>;
@@ -71,8 +72,8 @@ class PageLog implements PageBackend {
   readonly #pins = new Set<ReadonlySet<number>>();
   /** The write in flight may point into this file and all later ones. */
   #fillingFrom = Infinity;
-  /** The first bucket that may still have a large page in the database, from before the page log was switched on. */
-  #unmovedFrom: number | undefined;
+  /** The first page that may still be large and in the database, from before the page log was switched on. */
+  #unmovedFrom: PageId | undefined;
   #isMarked = false;
   /** The number of commits since the start. */
   #commits = 0;
@@ -97,9 +98,9 @@ class PageLog implements PageBackend {
   async load(): Promise<void> {
     const database = this.#database;
     this.#files.load();
-    const note = (places: Places, [bucket, value]: Stored): Place | undefined => {
-      const place = bucket < 2 ** STATE_BITS_MAX ? placeOf(value) : undefined;
-      places.set(bucket, place);
+    const note = (places: Places, [id, value]: Stored): Place | undefined => {
+      const place = bucketOfId(id) < 2 ** STATE_BITS_MAX ? placeOf(value) : undefined;
+      places.set(id, place);
       this.#files.reserve(place?.file ?? 0);
       return place;
     };
@@ -122,44 +123,44 @@ class PageLog implements PageBackend {
     return kind === "install" ? unmarked(stored) : stored;
   }
 
-  leaves(): AsyncIterable<Stored> {
+  leaves(): AsyncIterable<readonly [number, Uint8Array]> {
     return this.#database.leaves();
   }
 
-  page(bucket: number): Uint8Array | undefined {
-    const place = this.#live.get(bucket);
+  page(id: PageId): Uint8Array | undefined {
+    const place = this.#live.get(id);
     if (place !== undefined && !this.#isClosing) return this.#read(place);
-    const value = this.#database.page(bucket);
+    const value = this.#database.page(id);
     return value && this.#follow(value);
   }
 
-  *versions(bucket: number): Generator<Uint8Array> {
-    for (const value of this.#database.versions?.(bucket) ?? []) yield this.#follow(value);
+  *versions(id: PageId): Generator<Uint8Array> {
+    for (const value of this.#database.versions?.(id) ?? []) yield this.#follow(value);
   }
 
   staged(): AsyncIterable<Stored> {
     return this.#followAll(this.#database.staged());
   }
 
-  write(write: StateWrite): Promise<void> {
+  write(write: StateWrite<PageId>): Promise<void> {
     return this.#inTurn(async () => {
       // A staged page that moves into place and an undo page are in a file already, so only their pointers are written.
-      const pages = await this.#append(ascending(write.pages), (bucket) =>
-        write.staged?.has(bucket) === true ? this.#staged.get(bucket) : undefined,
+      const pages = await this.#append(ascending(write.pages), (id) =>
+        write.staged?.has(id) === true ? this.#staged.get(id) : undefined,
       );
       const staged = await this.#append(ascending(write.staged));
       const undo = new Map(write.undo);
-      const undone: [number, Place | undefined][] = [];
-      for (const [bucket, read] of undo) {
-        const place = read && this.#live.get(bucket);
-        if (place !== undefined) undo.set(bucket, () => pointerTo(place));
-        undone.push([bucket, place]);
+      const undone: [PageId, Place | undefined][] = [];
+      for (const [id, read] of undo) {
+        const place = read && this.#live.get(id);
+        if (place !== undefined) undo.set(id, () => pointerTo(place));
+        undone.push([id, place]);
       }
       await this.#commit({ ...write, pages, staged, undo, growth: 0 }, undone);
     });
   }
 
-  snapshot(): BackendSnapshot {
+  snapshot(): BackendSnapshot<PageId> {
     const snapshot = this.#database.snapshot();
     const pinned = new Set(
       [...this.#files.sizes.keys()].filter((id) => this.#live.bytesIn(id) > 0 || id >= this.#fillingFrom),
@@ -168,8 +169,8 @@ class PageLog implements PageBackend {
     const reads = new Set<Promise<unknown>>();
     const view = { snapshot, commit: this.#commits, lowestBuckets: new Map<number, number>() };
     return {
-      page: async (bucket) => {
-        const read = this.#pageOf(view, bucket);
+      page: async (id) => {
+        const read = this.#pageOf(view, id);
         reads.add(read);
         return read.finally(() => reads.delete(read));
       },
@@ -206,19 +207,20 @@ class PageLog implements PageBackend {
     }
   }
 
-  async #pageOf({ snapshot, commit, lowestBuckets }: View, bucket: number): Promise<Uint8Array | undefined> {
+  async #pageOf({ snapshot, commit, lowestBuckets }: View, id: PageId): Promise<Uint8Array | undefined> {
     // Asking the database for the pointer costs more than reading the page, so only a changed page needs it.
-    const unchanged = this.#live.asOf(bucket, commit);
-    const value = unchanged === undefined ? await snapshot.page(bucket) : undefined;
+    const unchanged = this.#live.get(id, commit);
+    const value = unchanged === undefined ? await snapshot.page(id) : undefined;
     const place = unchanged ?? placeOf(value);
     if (place === undefined) return value;
     if (this.#isClosing) throw this.#closed();
     // The scrub reads a snapshot in ascending order. Each pass thus checks each file once, and finds a deleted one.
+    const bucket = bucketOfId(id);
     if (bucket <= (lowestBuckets.get(place.file) ?? bucket)) {
       lowestBuckets.set(place.file, bucket);
       this.#files.checkName(place.file);
     }
-    const page = this.#live.get(bucket)?.file === place.file ? this.#read(place) : (this.#files.read(place) ?? value);
+    const page = this.#live.get(id)?.file === place.file ? this.#read(place) : (this.#files.read(place) ?? value);
     this.#bytesReadInTurn += Math.max(place.length, READ_BYTES_MIN);
     if (this.#bytesReadInTurn >= BYTES_PER_TURN) {
       this.#bytesReadInTurn = 0;
@@ -234,7 +236,7 @@ class PageLog implements PageBackend {
   }
 
   async *#followAll(values: AsyncIterable<Stored> | Iterable<Stored>): AsyncGenerator<Stored> {
-    for await (const [bucket, value] of values) yield [bucket, this.#follow(value)];
+    for await (const [id, value] of values) yield [id, this.#follow(value)];
   }
 
   #read(place: Place): Uint8Array {
@@ -281,17 +283,17 @@ class PageLog implements PageBackend {
 
   /** Appends the large pages, and returns the values that the database must store. */
   async #append<Page extends Uint8Array | undefined>(
-    pages: Iterable<readonly [number, Page]>,
-    knownPlace?: (bucket: number) => Place | undefined,
-  ): Promise<Map<number, Page | Uint8Array>> {
-    const values = new Map<number, Page | Uint8Array>();
+    pages: Iterable<readonly [PageId, Page]>,
+    knownPlace?: (id: PageId) => Place | undefined,
+  ): Promise<Map<PageId, Page | Uint8Array>> {
+    const values = new Map<PageId, Page | Uint8Array>();
     let bytes = 0;
-    for (const [bucket, page] of pages) {
+    for (const [id, page] of pages) {
       if (page === undefined || !this.#isLarge(page)) {
-        values.set(bucket, page);
+        values.set(id, page);
         continue;
       }
-      values.set(bucket, pointerTo(knownPlace?.(bucket) ?? this.#files.append(page)));
+      values.set(id, pointerTo(knownPlace?.(id) ?? this.#files.append(page)));
       this.#appendedBytes += page.length;
       bytes += page.length;
       if (bytes < BYTES_PER_TURN) continue;
@@ -303,7 +305,7 @@ class PageLog implements PageBackend {
   }
 
   /** Makes the appended pages durable, and then the write that points to them. */
-  async #commit(write: StateWrite, undone: readonly [number, Place | undefined][] = []): Promise<void> {
+  async #commit(write: StateWrite<PageId>, undone: readonly [PageId, Place | undefined][] = []): Promise<void> {
     const records = new Map(write.records);
     if (records.has("install")) records.set("install", marked(records.get("install")));
     else if (!this.#isMarked) records.set("install", marked(await this.record("install")));
@@ -311,9 +313,9 @@ class PageLog implements PageBackend {
     await this.#database.write({ ...write, records });
     this.#isMarked = true;
     this.#commits++;
-    for (const [bucket, place] of undone) this.#undo.set(bucket, place);
-    for (const [bucket, value] of write.pages ?? []) this.#live.set(bucket, placeOf(value), this.#commits);
-    for (const [bucket, value] of write.staged ?? []) this.#staged.set(bucket, placeOf(value));
+    for (const [id, place] of undone) this.#undo.set(id, place);
+    for (const [id, value] of write.pages ?? []) this.#live.set(id, placeOf(value), this.#commits);
+    for (const [id, value] of write.staged ?? []) this.#staged.set(id, placeOf(value));
     this.#fillingFrom = Infinity;
     const usedBytes = [...this.#files.sizes.keys()].reduce((sum, id) => sum + this.#usedBytes(id), 0);
     this.#files.endFileAt(Math.max(this.#sizes.fileBytes, FILE_SHARE_OF_STATE * usedBytes));
@@ -370,16 +372,16 @@ class PageLog implements PageBackend {
   /** The copies are not verified. A damaged page stays damaged, and its next reader finds that. */
   *#pagesIn(files: ReadonlySet<number>, budgetBytes: number): Generator<Stored> {
     let left = budgetBytes;
-    for (const bucket of this.#live.bucketsIn(files)) {
-      const place = this.#live.get(bucket);
+    for (const id of this.#live.idsIn(files)) {
+      const place = this.#live.get(id);
       if (place === undefined || left <= 0) return;
       left -= place.length;
       this.#copiedBytes.set(place.file, (this.#copiedBytes.get(place.file) ?? 0) + place.length);
-      yield [bucket, this.#read(place)];
+      yield [id, this.#read(place)];
     }
   }
 
-  async #moveOutOfDatabase(from: number): Promise<void> {
+  async #moveOutOfDatabase(from: PageId): Promise<void> {
     const large: Stored[] = [];
     let readBytes = 0;
     this.#unmovedFrom = undefined;
@@ -396,8 +398,8 @@ class PageLog implements PageBackend {
 }
 
 /** Snapshots and the scrub read by bucket. If each write has that order, the operating system can read ahead. */
-const ascending = <Page>(pages: ReadonlyMap<number, Page> | undefined): readonly [number, Page][] =>
-  [...(pages ?? [])].sort((a, b) => a[0] - b[0]);
+const ascending = <Page>(pages: ReadonlyMap<PageId, Page> | undefined): readonly [PageId, Page][] =>
+  [...(pages ?? [])].sort((a, b) => compareIds(a[0], b[0]));
 
 const bytesOf = (values: readonly Stored[]): number => values.reduce((sum, [, value]) => sum + value.length, 0);
 
@@ -405,7 +407,7 @@ const bytesOf = (values: readonly Stored[]): number => values.reduce((sum, [, va
  * Puts the page log in front of a database, which it then owns. A database without pointers opens as it is.
  * @throws NarsesError DATA_CORRUPT if the file of a live page is missing or too short, or DISK_FAILED.
  */
-export async function openPageLog(database: PointerDatabase, options: PageLogOptions): Promise<PageBackend> {
+export async function openPageLog(database: PointerDatabase, options: PageLogOptions): Promise<PageBackend<PageId>> {
   const log = new PageLog(database, options);
   try {
     await log.load();

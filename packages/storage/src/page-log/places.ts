@@ -7,6 +7,8 @@
  */
 import { piece } from "@narses/core";
 import { getU32, putU32 } from "../bytes.ts";
+import type { PageId } from "../split/names.ts";
+import { Slots } from "./slots.ts";
 
 const POINTER_TAG = 255;
 const POINTER_BYTES = 13;
@@ -34,54 +36,77 @@ export function placeOf(value: Uint8Array | undefined): Place | undefined {
   return { file: getU32(value, 1), offset: getU32(value, 5), length: getU32(value, 9) };
 }
 
-/** Holds at most one place for each bucket, outside the heap, and counts the bytes that they take in each file. */
-export class Places {
+/** Holds at most one place for each index, outside the heap. */
+class Table {
   #fields = new Uint32Array(0);
-  readonly #bytesByFile = new Map<number, number>();
 
-  get(bucket: number): Place | undefined {
+  get(index: number): Place | undefined {
     const fields = this.#fields;
-    const at = FIELDS * bucket;
+    const at = FIELDS * index;
     const file = fields[at] ?? 0;
     return file === 0 ? undefined : { file, offset: fields[at + 1] ?? 0, length: fields[at + 2] ?? 0 };
   }
 
-  /** Returns the place only if the commit with this number, or an earlier one, has set it. */
-  asOf(bucket: number, commit: number): Place | undefined {
-    return (this.#fields[FIELDS * bucket + 3] ?? 0) <= commit ? this.get(bucket) : undefined;
+  commitOf(index: number): number {
+    return this.#fields[FIELDS * index + 3] ?? 0;
   }
 
-  set(bucket: number, place: Place | undefined, commit = 0): void {
-    const at = FIELDS * bucket;
-    const old = this.get(bucket);
-    if (old !== undefined) {
-      this.#count(old.file, -old.length);
-      this.#fields[at] = 0;
-    }
-    if (place === undefined) return;
+  set(index: number, place: Place | undefined, commit: number): void {
+    const at = FIELDS * index;
     if (at >= this.#fields.length) {
-      const longer = new Uint32Array(FIELDS * 2 ** Math.ceil(Math.log2(bucket + 1)));
+      if (place === undefined) return;
+      const longer = new Uint32Array(FIELDS * 2 ** Math.ceil(Math.log2(index + 1)));
       longer.set(this.#fields);
       this.#fields = longer;
     }
-    this.#fields[at] = place.file;
-    this.#fields[at + 1] = place.offset;
-    this.#fields[at + 2] = place.length;
+    this.#fields[at] = place?.file ?? 0;
+    this.#fields[at + 1] = place?.offset ?? 0;
+    this.#fields[at + 2] = place?.length ?? 0;
     this.#fields[at + 3] = commit;
-    this.#count(place.file, place.length);
+  }
+
+  indexesIn(files: ReadonlySet<number>): readonly number[] {
+    const indexes: number[] = [];
+    for (let at = 0; at < this.#fields.length; at += FIELDS) {
+      const file = this.#fields[at] ?? 0;
+      if (file !== 0 && files.has(file)) indexes.push(at / FIELDS);
+    }
+    return indexes;
+  }
+}
+
+/** Holds at most one place for each page, and counts the bytes that they take in each file. */
+export class Places {
+  readonly #buckets = new Table();
+  readonly #subpages = new Table();
+  readonly #slots = new Slots();
+  readonly #bytesByFile = new Map<number, number>();
+
+  /** With `commit`, it returns the place only if the commit with this number, or an earlier one, has set it. */
+  get(id: PageId, commit: number = Infinity): Place | undefined {
+    const table = typeof id === "number" ? this.#buckets : this.#subpages;
+    const index = typeof id === "number" ? id : this.#slots.get(id);
+    return index !== undefined && table.commitOf(index) <= commit ? table.get(index) : undefined;
+  }
+
+  set(id: PageId, place: Place | undefined, commit = 0): void {
+    const old = this.get(id);
+    if (old === undefined && place === undefined) return;
+    if (old !== undefined) this.#count(old.file, -old.length);
+    if (place !== undefined) this.#count(place.file, place.length);
+    if (typeof id === "number") return this.#buckets.set(id, place, commit);
+    const slot = this.#slots.get(id) ?? this.#slots.add(id);
+    this.#subpages.set(slot, place, commit);
+    if (place === undefined) this.#slots.remove(id, slot);
   }
 
   bytesIn(file: number): number {
     return this.#bytesByFile.get(file) ?? 0;
   }
 
-  bucketsIn(files: ReadonlySet<number>): readonly number[] {
-    const buckets: number[] = [];
-    for (let at = 0; at < this.#fields.length; at += FIELDS) {
-      const file = this.#fields[at] ?? 0;
-      if (file !== 0 && files.has(file)) buckets.push(at / FIELDS);
-    }
-    return buckets;
+  idsIn(files: ReadonlySet<number>): readonly PageId[] {
+    const names = this.#subpages.indexesIn(files).flatMap((slot) => this.#slots.nameIn(slot) ?? []);
+    return [...this.#buckets.indexesIn(files), ...names];
   }
 
   #count(file: number, change: number): void {

@@ -1,18 +1,15 @@
 /** Reads a snapshot file sequentially and verifies it. At most one page and one chunk are in memory at a time. */
 import { open, type FileHandle } from "node:fs/promises";
 import { crc32 } from "node:zlib";
-import { bytesEqual, STATE_PAGE_BYTES_MAX, type Digest } from "@narses/core";
+import { STATE_PAGE_BYTES_MAX, type Digest } from "@narses/core";
 import { getU32 } from "../bytes.ts";
 import { diskFailed } from "../files/file-system.ts";
-import { leafHash, type HashTree } from "../state/tree.ts";
+import { bucketOfId } from "../split/names.ts";
+import { PageOrder, type SnapshotPage } from "../split/page-order.ts";
+import type { HashTree } from "../state/tree.ts";
 import { decodePrelude, ENTRY_BYTES, invalidSnapshot, PRELUDE_BYTES, treeOf, type CertifiedRoot } from "./layout.ts";
 
 const CHUNK_BYTES = 1 << 20;
-
-export interface SnapshotPage {
-  readonly bucket: number;
-  readonly bytes: Uint8Array;
-}
 
 export interface SnapshotFile {
   readonly file: string;
@@ -29,7 +26,7 @@ export interface SnapshotFile {
    */
   tree(certified: CertifiedRoot): Promise<HashTree>;
   /**
-   * Yields the pages in ascending order of bucket, verifying each one.
+   * Yields the pages in ascending order of bucket, each followed by its subpages. It verifies each one.
    * @throws NarsesError SNAPSHOT_INVALID with the `bucket` of a damaged page.
    */
   pages(certified: CertifiedRoot, tree: HashTree): AsyncGenerator<SnapshotPage>;
@@ -72,13 +69,14 @@ class Reading implements SnapshotFile {
     return treeOf(await this.#take(count * ENTRY_BYTES, "table"), certified, this.file);
   }
 
-  async *pages({ hasher, bits }: CertifiedRoot, tree: HashTree): AsyncGenerator<SnapshotPage> {
-    for (let bucket = 0; bucket < 2 ** bits; bucket++) {
-      if (!tree.hasPage(bucket)) continue;
+  async *pages({ hasher }: CertifiedRoot, tree: HashTree): AsyncGenerator<SnapshotPage> {
+    const order = new PageOrder(hasher, tree);
+    for (let id = order.next; id !== undefined; id = order.next) {
+      const bucket = bucketOfId(id);
       const part = `page ${bucket}`;
       const size = getU32(await this.#take(4, part), 0);
       const bytes = size > STATE_PAGE_BYTES_MAX ? undefined : await this.#take(size, part);
-      if (bytes === undefined || !bytesEqual(leafHash(hasher, bytes), tree.node(0, bucket))) {
+      if (bytes === undefined || !order.isNext(bytes)) {
         throw invalidSnapshot(
           this.file,
           part,
@@ -86,7 +84,7 @@ class Reading implements SnapshotFile {
           { bucket },
         );
       }
-      yield { bucket, bytes };
+      yield order.pass(bytes);
     }
     if (this.position < this.size)
       throw invalidSnapshot(this.file, "end", `${this.size - this.position} bytes follow its last page`);

@@ -6,11 +6,13 @@ import { existsSync } from "node:fs";
 import { open, rename, rm, type FileHandle } from "node:fs/promises";
 import { dirname } from "node:path";
 import { crc32 } from "node:zlib";
-import { bytesEqual, NarsesError, type Digest, type Hasher } from "@narses/core";
+import { NarsesError, type Digest, type Hasher } from "@narses/core";
 import { putU32 } from "../bytes.ts";
 import { errnoOf } from "../files/file-system.ts";
 import { nodeFileSystem } from "../files/node-file-system.ts";
-import { leafHash, type HashTree } from "../state/tree.ts";
+import { bucketOfId } from "../split/names.ts";
+import { PageOrder } from "../split/page-order.ts";
+import type { HashTree } from "../state/tree.ts";
 import { encodePrelude, ENTRY_BYTES, invalidSnapshot, tableEntries } from "./layout.ts";
 
 /** Buffered data is written once it reaches this size. */
@@ -27,7 +29,7 @@ export interface SnapshotContent {
 
 export interface SnapshotWriter {
   /**
-   * Adds the next non-empty page. Pages must come in ascending order of bucket.
+   * Adds the next non-empty page. Pages must come in ascending order of bucket, each followed by its subpages.
    * @throws NarsesError SNAPSHOT_INVALID if the page does not match the tree, or DISK_FAILED.
    */
   add(bucket: number, page: Uint8Array): Promise<void>;
@@ -46,6 +48,8 @@ function u32(value: number): Uint8Array {
 class Writing implements SnapshotWriter {
   readonly #file: string;
   readonly #content: SnapshotContent;
+  readonly #order: PageOrder;
+  #hasSubpages = false;
   #handle: FileHandle | undefined;
   #waiting: Uint8Array[] = [];
   #waitingBytes = 0;
@@ -54,6 +58,7 @@ class Writing implements SnapshotWriter {
   constructor(file: string, content: SnapshotContent, handle: FileHandle) {
     this.#file = file;
     this.#content = content;
+    this.#order = new PageOrder(content.hasher, content.tree);
     this.#handle = handle;
   }
 
@@ -70,8 +75,7 @@ class Writing implements SnapshotWriter {
   }
 
   async add(bucket: number, page: Uint8Array): Promise<void> {
-    const { hasher, tree } = this.#content;
-    if (page.length === 0 || !bytesEqual(leafHash(hasher, page), tree.node(0, bucket))) {
+    if (!this.#order.isNext(page) || bucketOfId(this.#order.next ?? -1) !== bucket) {
       throw invalidSnapshot(
         this.#file,
         `page ${bucket}`,
@@ -79,6 +83,7 @@ class Writing implements SnapshotWriter {
         { bucket },
       );
     }
+    if (this.#order.pass(page).subpage !== undefined) this.#hasSubpages = true;
     await this.#write(u32(page.length), page);
   }
 
@@ -86,6 +91,8 @@ class Writing implements SnapshotWriter {
     const handle = this.#handle;
     if (handle === undefined) throw new TypeError("this snapshot was already finished or discarded");
     await this.#flush();
+    const { clusterId, head } = this.#content;
+    if (this.#hasSubpages) await this.#writeAt(0, encodePrelude({ clusterId, headBytes: head.length }, true));
     await this.#disk(() => handle.sync());
     await handle.close();
     this.#handle = undefined;
@@ -111,11 +118,15 @@ class Writing implements SnapshotWriter {
     const bytes = Buffer.concat(this.#waiting);
     this.#waiting = [];
     this.#waitingBytes = 0;
+    await this.#writeAt(this.#size, bytes);
+    this.#size += bytes.length;
+  }
+
+  async #writeAt(offset: number, bytes: Uint8Array): Promise<void> {
     await this.#disk(async () => {
       for (let at = 0; at < bytes.length; )
-        at += (await this.#handle?.write(bytes, at, bytes.length - at, this.#size + at))?.bytesWritten ?? 0;
+        at += (await this.#handle?.write(bytes, at, bytes.length - at, offset + at))?.bytesWritten ?? 0;
     });
-    this.#size += bytes.length;
   }
 
   async #disk<T>(work: () => Promise<T>): Promise<T> {

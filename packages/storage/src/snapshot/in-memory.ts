@@ -1,5 +1,6 @@
 /** Loads a snapshot into a state in memory, to execute on it without a data directory. */
 import type { BlockHeader, Hasher } from "@narses/core";
+import { idOf } from "../split/page-order.ts";
 import { MemoryBackend } from "../state/memory-backend.ts";
 import { openStateOver, type AuthenticatedState } from "../state/state-store.ts";
 import { openSnapshotFile } from "./file-reader.ts";
@@ -26,8 +27,7 @@ export async function snapshotInMemory(
     const tree = await snapshot.tree(certified);
     const state = await openStateOver({ hasher, bucketBits: bits }, new MemoryBackend());
     const staging = await state.stage();
-    for await (const { bucket, bytes } of snapshot.pages(certified, tree))
-      await staging.put(new Map([[bucket, bytes]]));
+    for await (const page of snapshot.pages(certified, tree)) await staging.put(new Map([[idOf(page), page.bytes]]));
     await staging.install(tree, header, header.seq);
     return { state, header };
   } finally {

@@ -6,7 +6,8 @@
  * 2. The head (see `encodeSnapshotHead` in `@narses/wire`), and its CRC-32.
  * 3. The page table: u32 count, then for each non-empty page in ascending order, u32 bucket and the page's SHA-256. The
  *    table must hash to the state root in the head.
- * 4. The same pages in the same order: u32 size, then the bytes as `state/page.ts` encodes them.
+ * 4. The same pages in the same order: u32 size, then the bytes as `state/page.ts` encodes them. In format 2, each page
+ *    is followed by its subpages (see `split/page-order.ts`). A state without subpages is written in format 1.
  */
 import { crc32 } from "node:zlib";
 import { digest, fromHex, NarsesError, toHex, type Digest, type Hasher } from "@narses/core";
@@ -16,7 +17,8 @@ import { HASH_BYTES } from "../state/page.ts";
 import { HashTree, type PageTree } from "../state/tree.ts";
 
 const MAGIC = new TextEncoder().encode("NARSES SNAPSHOT\n");
-const FORMAT = 1;
+const PLAIN_FORMAT = 1;
+const SPLIT_FORMAT = 2;
 export const PRELUDE_BYTES = 60;
 /** The size of one entry in the page table. */
 export const ENTRY_BYTES: number = 4 + HASH_BYTES;
@@ -45,10 +47,10 @@ export function invalidSnapshot(
   });
 }
 
-export function encodePrelude({ clusterId, headBytes }: Prelude): Uint8Array {
+export function encodePrelude({ clusterId, headBytes }: Prelude, hasSubpages = false): Uint8Array {
   const bytes = new Uint8Array(PRELUDE_BYTES);
   bytes.set(MAGIC);
-  putU32(bytes, 16, FORMAT);
+  putU32(bytes, 16, hasSubpages ? SPLIT_FORMAT : PLAIN_FORMAT);
   putU32(bytes, 20, headBytes);
   bytes.set(fromHex(clusterId), 24);
   putU32(bytes, PRELUDE_BYTES - 4, crc32(bytes.subarray(0, PRELUDE_BYTES - 4)));
@@ -66,7 +68,7 @@ export function decodePrelude(bytes: Uint8Array, file: string): Prelude {
   if (getU32(bytes, PRELUDE_BYTES - 4) !== crc32(bytes.subarray(0, PRELUDE_BYTES - 4)))
     throw invalidSnapshot(file, "beginning", "its first 60 bytes are damaged");
   const format = getU32(bytes, 16);
-  if (format !== FORMAT) throw dataVersion(`snapshot ${file}`, format, FORMAT);
+  if (format !== PLAIN_FORMAT && format !== SPLIT_FORMAT) throw dataVersion(`snapshot ${file}`, format, SPLIT_FORMAT);
   const headBytes = getU32(bytes, 20);
   if (headBytes > HEAD_BYTES_MAX)
     throw invalidSnapshot(file, "beginning", `its head claims ${headBytes} bytes, which is too many`);

@@ -3,6 +3,7 @@
  * in-memory maps.
  */
 import type { NarsesError } from "@narses/core";
+import type { PageId } from "../split/names.ts";
 
 /**
  * The small records that are stored beside the pages:
@@ -13,10 +14,10 @@ import type { NarsesError } from "@narses/core";
 export type RecordKind = "meta" | "install" | "anchor";
 
 /** One atomic write. An entry whose value is undefined is deleted. */
-export interface StateWrite {
+export interface StateWrite<Id extends PageId = number> {
   readonly records?: ReadonlyMap<RecordKind, Uint8Array | undefined>;
-  /** Encoded pages by bucket. An empty array deletes the page. Pages may share an underlying buffer. */
-  readonly pages?: ReadonlyMap<number, Uint8Array>;
+  /** Encoded pages. An empty array deletes the page. Pages may share an underlying buffer. */
+  readonly pages?: ReadonlyMap<Id, Uint8Array>;
   /** Leaf hashes in groups of 16, keyed by their parent node at level 1. */
   readonly leaves?: ReadonlyMap<number, Uint8Array>;
   /** @deprecated The store never sets this, because it lists keys by reading the pages. */
@@ -25,16 +26,16 @@ export interface StateWrite {
    * Fetched pages of another state, stored apart from the live pages. An empty array means that the bucket becomes
    * empty.
    */
-  readonly staged?: ReadonlyMap<number, Uint8Array | undefined>;
+  readonly staged?: ReadonlyMap<Id, Uint8Array | undefined>;
   /** Undo pages (see `undo.ts`). Each is read when its turn comes, so the reads do not block the event loop at once. */
-  readonly undo?: ReadonlyMap<number, (() => Uint8Array) | undefined>;
+  readonly undo?: ReadonlyMap<Id, (() => Uint8Array) | undefined>;
   /** The approximate bytes by which this write makes the stored pages larger. It is negative if they shrink. */
   readonly growth?: number;
 }
 
 /** The pages as of one checkpoint. */
-export interface BackendSnapshot {
-  page(bucket: number): Promise<Uint8Array | undefined>;
+export interface BackendSnapshot<Id extends PageId = number> {
+  page(id: Id): Promise<Uint8Array | undefined>;
   close(): Promise<void>;
 }
 
@@ -45,23 +46,26 @@ export interface StoredSizes {
   readonly garbageBytes: number;
 }
 
-/** Stores pages and records. Every method fails with a `NarsesError` of DISK_FAILED or DATA_CORRUPT. */
-export interface PageBackend {
+/**
+ * Stores pages and records. Every method fails with a `NarsesError` of DISK_FAILED or DATA_CORRUPT. The id of a page is
+ * its bucket. A state whose pages are split also stores subpages, whose ids are strings.
+ */
+export interface PageBackend<Id extends PageId = number> {
   /** The backend's name in error messages. */
   readonly name: string;
   record(kind: RecordKind): Promise<Uint8Array | undefined>;
   leaves(): AsyncIterable<readonly [number, Uint8Array]>;
-  page(bucket: number): Uint8Array | undefined;
+  page(id: Id): Uint8Array | undefined;
   /** Yields all stored versions of a page. It is slow, and serves only when `page` has returned a wrong one. */
-  versions?(bucket: number): Iterable<Uint8Array>;
+  versions?(id: Id): Iterable<Uint8Array>;
   /** Yields the staged pages as of the call, in ascending order of bucket. */
-  staged(): AsyncIterable<readonly [number, Uint8Array]>;
+  staged(): AsyncIterable<readonly [Id, Uint8Array]>;
   /** Yields the undo pages as of the call. A backend without this method gets no pages ahead of their checkpoint. */
-  undoPages?(): AsyncIterable<readonly [number, Uint8Array]>;
+  undoPages?(): AsyncIterable<readonly [Id, Uint8Array]>;
   /** Writes atomically, even across a crash. Resolves when the write is durable. */
-  write(write: StateWrite): Promise<void>;
+  write(write: StateWrite<Id>): Promise<void>;
   /** Returns a snapshot as of the last completed `write`. No write may be in flight. */
-  snapshot(): BackendSnapshot;
+  snapshot(): BackendSnapshot<Id>;
   /** Absent if the backend has no disk. */
   sizes?(): StoredSizes;
   /** Takes note that a page which it returned does not match its hash. */
@@ -70,7 +74,7 @@ export interface PageBackend {
 }
 
 /** The backend interface of release 0.1. The store itself needs only a {@link PageBackend}. */
-export interface StateBackend extends PageBackend {
+export interface StateBackend<Id extends PageId = number> extends PageBackend<Id> {
   /** Returns the keys that begin with `prefix` as of the call, in ascending byte order. */
   keys(prefix: string, limit: number): Promise<readonly string[]>;
 }

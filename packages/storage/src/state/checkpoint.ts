@@ -3,7 +3,13 @@
  * a replica that is serving a state transfer can keep serving it across the next checkpoint.
  */
 import { NarsesError, bytesEqual, type Digest, type Hasher, type SeqNum } from "@narses/core";
+import { PAGE_SPLIT_BYTES_MAX } from "@narses/core/internal";
+import { isZero } from "../bytes.ts";
 import { FETCH_STATE, dataCorrupt } from "../errors.ts";
+import { bucketOfId, isValueName, valueName, type PageId, type Reference, type SubpageName } from "../split/names.ts";
+import { NO_PAGE } from "../split/plain-page.ts";
+import { referencesIn, stepTowards } from "../split/references.ts";
+import type { LiveSubpages } from "../split/subpage-search.ts";
 import type { BackendSnapshot, PageBackend, StateWrite } from "./backend.ts";
 import { makeProof, type StateProof } from "./proof.ts";
 import { bucketOf } from "./state-key.ts";
@@ -15,6 +21,10 @@ export const CHECKPOINTS_KEPT = 2;
  * OVERLOADED.
  */
 export const CHECKPOINTS_IN_FLIGHT_MAX = 8;
+/** A checkpoint remembers this many pages on the ways to subpages, because neighbours are read one after another. */
+const WAYPOINTS_KEPT = 64;
+/** The rule to split does not hold for a larger page, so it has no subpages and is remembered as empty. */
+const WAYPOINT_BYTES_MAX = 2 * PAGE_SPLIT_BYTES_MAX;
 
 /** The durable state as of one slot. State transfer reads its nodes and pages, and verified reads use its proofs. */
 export interface StateCheckpoint {
@@ -26,6 +36,8 @@ export interface StateCheckpoint {
    * @throws NarsesError CLOSED once two newer checkpoints exist and this one is not held, or DATA_CORRUPT.
    */
   page(bucket: number): Promise<Uint8Array>;
+  /** Like `page`, for a subpage of a page that was split. It has no bytes if the state has none of this name. */
+  subpage?(name: string): Promise<Uint8Array>;
   prove(key: string): Promise<StateProof>;
   /**
    * Keeps the pages readable across later checkpoints, until the returned function is called or the store closes.
@@ -41,38 +53,40 @@ export interface FrozenState {
   readonly tree: HashTree;
 }
 
-export type PageWrite = StateWrite & Required<Pick<StateWrite, "pages">>;
+export type PageWrite = StateWrite<PageId> & Required<Pick<StateWrite<PageId>, "pages">>;
 
 /**
  * Returns the page that has the hash `leaf`. That is `found`, unless the backend has returned an outdated version.
  * @throws NarsesError DATA_CORRUPT if no stored version matches. The backend is notified of it first.
  */
 export function verifiedPage(
-  { hasher, backend }: { readonly hasher: Hasher; readonly backend: PageBackend },
-  bucket: number,
+  { hasher, backend }: { readonly hasher: Hasher; readonly backend: PageBackend<PageId> },
+  id: PageId,
   leaf: Uint8Array,
   found: Uint8Array = new Uint8Array(0),
 ): Uint8Array {
   const matches = (page: Uint8Array): boolean => bytesEqual(leafHash(hasher, page), leaf);
   if (matches(found)) return found;
-  for (const version of backend.versions?.(bucket) ?? []) if (matches(version)) return version;
+  for (const version of backend.versions?.(id) ?? []) if (matches(version)) return version;
   const { name: path } = backend;
-  const error = dataCorrupt(`page ${bucket} of state ${path} does not match its hash`, FETCH_STATE, { path, bucket });
+  const bucket = bucketOfId(id);
+  const error = dataCorrupt(`page ${id} of state ${path} does not match its hash`, FETCH_STATE, { path, bucket });
   backend.damaged?.(error);
   throw error;
 }
 
-class KeptCheckpoint implements StateCheckpoint {
+export class KeptCheckpoint implements StateCheckpoint, LiveSubpages {
   readonly seq: SeqNum;
   readonly root: Digest;
   readonly nodes: HashTree;
   readonly #hasher: Hasher;
-  readonly #backend: PageBackend;
-  #snapshot: BackendSnapshot | undefined;
+  readonly #backend: PageBackend<PageId>;
+  #snapshot: BackendSnapshot<PageId> | undefined;
+  readonly #waypoints = new Map<PageId, Uint8Array>();
   #holders = 0;
   #dropped = false;
 
-  constructor(frozen: FrozenState, hasher: Hasher, backend: PageBackend) {
+  constructor(frozen: FrozenState, hasher: Hasher, backend: PageBackend<PageId>) {
     this.seq = frozen.seq;
     this.root = frozen.root;
     this.nodes = frozen.tree;
@@ -87,9 +101,52 @@ class KeptCheckpoint implements StateCheckpoint {
     return verifiedPage({ hasher: this.#hasher, backend: this.#backend }, bucket, leaf, found);
   }
 
+  async subpage(name: SubpageName): Promise<Uint8Array> {
+    const hash = await this.hashOf(name);
+    return hash === undefined ? NO_PAGE : this.#read(name, hash);
+  }
+
+  /** The hash comes from the verified pages above, so whoever names a subpage cannot make it look damaged. */
+  async hashOf(name: SubpageName): Promise<Uint8Array | undefined> {
+    let id: PageId = bucketOfId(name);
+    if (id >= 2 ** this.nodes.bits || !this.nodes.hasPage(id)) return undefined;
+    let hash = this.nodes.node(0, id);
+    while (id !== name) {
+      const next = stepTowards(this.#hasher, id, await this.#waypoint(id, hash), name);
+      if (next === undefined) return undefined;
+      ({ name: id, hash } = next);
+    }
+    return hash;
+  }
+
+  async referencesOf(id: PageId): Promise<readonly Reference[]> {
+    if (isValueName(id)) return [];
+    const hash = typeof id === "number" ? this.nodes.node(0, id) : await this.hashOf(id);
+    return hash === undefined || isZero(hash) ? [] : referencesIn(this.#hasher, id, await this.#waypoint(id, hash));
+  }
+
   async prove(key: string): Promise<StateProof> {
     const bucket = bucketOf(this.#hasher, key, this.nodes.bits);
-    return makeProof(this.nodes, bucket, await this.page(bucket));
+    const target = valueName(bucket, this.#hasher.sha256(new TextEncoder().encode(key)));
+    const page = await this.page(bucket);
+    const subpages: Uint8Array[] = [];
+    for (let next = stepTowards(this.#hasher, bucket, page, target); next !== undefined; ) {
+      const subpage = await this.#read(next.name, next.hash);
+      subpages.push(subpage);
+      next = stepTowards(this.#hasher, next.name, subpage, target);
+    }
+    return makeProof(this.nodes, bucket, page, ...subpages);
+  }
+
+  async #read(id: PageId, hash: Uint8Array): Promise<Uint8Array> {
+    return verifiedPage({ hasher: this.#hasher, backend: this.#backend }, id, hash, await this.#open().page(id));
+  }
+
+  async #waypoint(id: PageId, hash: Uint8Array): Promise<Uint8Array> {
+    const page = this.#waypoints.get(id) ?? (await this.#read(id, hash));
+    if (this.#waypoints.size >= WAYPOINTS_KEPT) this.#waypoints.clear();
+    this.#waypoints.set(id, page.length <= WAYPOINT_BYTES_MAX ? page : NO_PAGE);
+    return page;
   }
 
   hold(): () => Promise<void> {
@@ -104,7 +161,7 @@ class KeptCheckpoint implements StateCheckpoint {
     };
   }
 
-  #open(): BackendSnapshot {
+  #open(): BackendSnapshot<PageId> {
     if (this.#snapshot !== undefined) return this.#snapshot;
     throw new NarsesError("CLOSED", `checkpoint ${this.seq} is no longer kept: ask for a newer one`, { seq: this.seq });
   }
@@ -122,20 +179,20 @@ class KeptCheckpoint implements StateCheckpoint {
 /** Writes frozen states in order and keeps the last ones readable. */
 export class CheckpointWriter {
   readonly #hasher: Hasher;
-  readonly #backend: PageBackend;
+  readonly #backend: PageBackend<PageId>;
   /** The writes that are not yet durable, oldest first. */
   #queue: PageWrite[] = [];
   #kept: KeptCheckpoint[] = [];
   #last: Promise<void> = Promise.resolve();
   #failed: unknown;
 
-  constructor(hasher: Hasher, backend: PageBackend) {
+  constructor(hasher: Hasher, backend: PageBackend<PageId>) {
     this.#hasher = hasher;
     this.#backend = backend;
   }
 
   /** The readable checkpoints, oldest first. */
-  get kept(): readonly StateCheckpoint[] {
+  get kept(): readonly KeptCheckpoint[] {
     return this.#kept;
   }
 
@@ -153,12 +210,12 @@ export class CheckpointWriter {
   }
 
   /** Returns the newest version of a page among the writes in flight, which the backend may not have yet. */
-  page(bucket: number): Uint8Array | undefined {
-    return this.#queue.findLast(({ pages }) => pages.has(bucket))?.pages.get(bucket);
+  page(id: PageId): Uint8Array | undefined {
+    return this.#queue.findLast(({ pages }) => pages.has(id))?.pages.get(id);
   }
 
-  /** Returns the buckets of all pages in the writes in flight. */
-  buckets(): readonly number[] {
+  /** Returns the ids of all pages in the writes in flight. */
+  ids(): readonly PageId[] {
     return this.#queue.flatMap(({ pages }) => [...pages.keys()]);
   }
 

@@ -1,8 +1,12 @@
 /**
  * Iterates over one namespace of a durable state. It reads every page of the namespace, so it suits only rare tasks.
  */
+import { hasher } from "@narses/crypto";
+import { getUtf8 } from "../bytes.ts";
+import { isBranch } from "../split/branch.ts";
+import { pagesOf } from "../split/page-order.ts";
+import { contentOf, entriesIn, isStub, keyOf, valueIn } from "../split/plain-page.ts";
 import type { StateCheckpoint } from "./checkpoint.ts";
-import { decodePage } from "./page.ts";
 import { bucketsOf } from "./state-key.ts";
 
 /**
@@ -13,10 +17,18 @@ export async function* entriesOf(
   checkpoint: StateCheckpoint,
   namespace: "s/" | "r/",
 ): AsyncGenerator<readonly [key: string, value: Uint8Array]> {
-  const { nodes } = checkpoint;
-  const { from, to } = bucketsOf(namespace, nodes.bits);
-  for (let bucket = nodes.nextPage(from); bucket < to; bucket = nodes.nextPage(bucket + 1)) {
-    const page = decodePage(bucket, await checkpoint.page(bucket));
-    for (const [i, key] of (page?.keys ?? []).entries()) yield [key, page?.values[i] ?? new Uint8Array(0)];
+  const { from, to } = bucketsOf(namespace, checkpoint.nodes.bits);
+  // The large values of a page follow it in the order of their stubs.
+  const keysOfStubs: string[] = [];
+  for await (const { bytes } of pagesOf(hasher, checkpoint, from, to)) {
+    const owner = keysOfStubs.shift();
+    if (owner !== undefined) yield [owner, valueIn(bytes)];
+    if (owner !== undefined || isBranch(bytes)) continue;
+    for (const entry of entriesIn(bytes)) {
+      const key = keyOf(entry);
+      const text = getUtf8(key, 0, key.length) ?? "";
+      if (isStub(entry)) keysOfStubs.push(text);
+      else yield [text, contentOf(entry)];
+    }
   }
 }

@@ -4,15 +4,18 @@
  * pages that are already present are not requested.
  */
 import { bytesEqual, type Digest, type Hasher } from "@narses/core";
-import { BUCKET_BITS_MAX, BUCKET_BITS_MIN, HASH_BYTES, decodePage } from "./page.ts";
+import { bucketOfId, compareIds, type PageId } from "../split/names.ts";
+import { isWellFormed } from "../split/references.ts";
+import { BUCKET_BITS_MAX, BUCKET_BITS_MIN, HASH_BYTES } from "./page.ts";
 import { FAN_OUT, HashTree, leafHash, nodesAt, rootDigest, treeDepth, type TreeNodes } from "./tree.ts";
 
 /**
  * One request: nodes whose children are needed, or buckets whose pages are needed. The indexes are in ascending order.
+ * If it asks for subpages, it has their names in ascending order, and the indexes are their buckets.
  */
 export type FetchPiece =
   | { readonly kind: "nodes"; readonly level: number; readonly indexes: readonly number[] }
-  | { readonly kind: "pages"; readonly indexes: readonly number[] };
+  | { readonly kind: "pages"; readonly indexes: readonly number[]; readonly subpages?: readonly string[] };
 
 export interface FetchPlanOptions {
   readonly hasher: Hasher;
@@ -46,6 +49,9 @@ export class FetchPlan {
   /** The number of nodes and pages that `next` handed out and that were neither delivered nor given back. */
   #out = 0;
   readonly #hashes: Map<number, Uint8Array>[];
+  /** The subpages still to request, and the hashes of all that the last call of `wantSubpages` named. */
+  readonly #wantedSubpages = new Set<string>();
+  #subpageHashes = new Map<string, Uint8Array>();
   #pages = 0;
   #nodesOpen = 0;
 
@@ -68,7 +74,7 @@ export class FetchPlan {
   }
 
   get pagesLeft(): number {
-    return this.#wanted[0]?.size ?? 0;
+    return (this.#wanted[0]?.size ?? 0) + this.#wantedSubpages.size;
   }
 
   /** `pagesLeft` plus the pages that were requested but have not arrived. */
@@ -76,7 +82,7 @@ export class FetchPlan {
     return this.pagesLeft + (this.mapped ? this.#out : 0);
   }
 
-  /** True once every node is known. {@link pagesTotal} is then final. */
+  /** True once every node is known. Only subpages are then added to {@link pagesTotal}. */
   get mapped(): boolean {
     return this.#nodesOpen === 0;
   }
@@ -102,13 +108,25 @@ export class FetchPlan {
       this.#out += indexes.length;
       return level === 0 ? { kind: "pages", indexes } : { kind: "nodes", level, indexes };
     }
-    return undefined;
+    if (this.#wantedSubpages.size === 0) return undefined;
+    const subpages = take(this.#wantedSubpages, pagesMax);
+    this.#out += subpages.length;
+    return { kind: "pages", indexes: subpages.map(bucketOfId), subpages };
+  }
+
+  /** Adds the subpages that the staging area reports as missing. The plan must be `done`. */
+  wantSubpages(missing: readonly { readonly name: string; readonly hash: Uint8Array }[]): void {
+    this.#subpageHashes = new Map(missing.map(({ name, hash }) => [name, hash]));
+    for (const { name } of missing) this.#wantedSubpages.add(name);
+    this.#pages += missing.length;
   }
 
   /** Returns an undelivered piece to the plan, so that it is requested again. */
   giveBack(piece: FetchPiece): void {
     const wanted = this.#wanted[piece.kind === "pages" ? 0 : piece.level];
-    for (const index of piece.indexes) wanted?.add(index);
+    const subpages = piece.kind === "pages" ? piece.subpages : undefined;
+    if (subpages === undefined) for (const index of piece.indexes) wanted?.add(index);
+    else for (const name of subpages) this.#wantedSubpages.add(name);
     this.#out -= piece.indexes.length;
   }
 
@@ -131,14 +149,12 @@ export class FetchPlan {
   }
 
   /**
-   * Returns whether `page` is the right page for a bucket that `next` handed out. The hash of such a bucket is known
-   * even while other nodes are not.
+   * Returns whether `page` is the right page for a bucket or a subpage that `next` handed out. Its hash is known even
+   * while other nodes are not.
    */
-  isPage(bucket: number, page: Uint8Array): boolean {
-    return (
-      bytesEqual(leafHash(this.#options.hasher, page), this.#tree.node(0, bucket)) &&
-      decodePage(bucket, page) !== undefined
-    );
+  isPage(id: number | string, page: Uint8Array): boolean {
+    const hash = typeof id === "number" ? this.#tree.node(0, id) : this.#subpageHashes.get(id);
+    return hash !== undefined && bytesEqual(leafHash(this.#options.hasher, page), hash) && isWellFormed(id, page);
   }
 
   /** Records that a page that was handed out has been verified and staged. */
@@ -169,12 +185,12 @@ export class FetchPlan {
   }
 }
 
-function take(from: Set<number>, max: number): readonly number[] {
-  const taken: number[] = [];
+function take<Id extends PageId>(from: Set<Id>, max: number): readonly Id[] {
+  const taken: Id[] = [];
   for (const index of from) {
     if (taken.length >= max) break;
     taken.push(index);
   }
   for (const index of taken) from.delete(index);
-  return taken.sort((a, b) => a - b);
+  return taken.sort(compareIds);
 }

@@ -5,10 +5,11 @@
  */
 import { bytesEqual, type Hasher } from "@narses/core";
 import { FETCH_STATE, dataCorrupt } from "../errors.ts";
+import { bucketOfId, type PageId } from "../split/names.ts";
+import { isWellFormed } from "../split/references.ts";
 import { decodeAnchor } from "./anchor.ts";
 import type { PageBackend } from "./backend.ts";
 import { encodeMeta } from "./meta.ts";
-import { decodePage } from "./page.ts";
 import { FAN_OUT_BITS, HashTree, leafHash } from "./tree.ts";
 import { undoEarlyWrites } from "./undo.ts";
 
@@ -17,8 +18,8 @@ const BATCH_BYTES = 4 << 20;
 const BATCH_PAGES = 1_024;
 
 class Batch {
-  readonly pages: Map<number, Uint8Array> = new Map();
-  readonly staged: Map<number, undefined> = new Map();
+  readonly pages: Map<PageId, Uint8Array> = new Map();
+  readonly staged: Map<PageId, undefined> = new Map();
   bytes = 0;
 
   get full(): boolean {
@@ -31,7 +32,11 @@ class Batch {
  * after an interruption at any point.
  * @throws NarsesError DATA_CORRUPT if the staged pages are no longer the ones that were verified, or DISK_FAILED.
  */
-export async function finishInstall(hasher: Hasher, backend: PageBackend, record: Uint8Array): Promise<HashTree> {
+export async function finishInstall(
+  hasher: Hasher,
+  backend: PageBackend<PageId>,
+  record: Uint8Array,
+): Promise<HashTree> {
   const { bits, anchor } = decodeAnchor(record, backend.name);
   const { header } = anchor;
   const tree = new HashTree(hasher, bits);
@@ -40,23 +45,25 @@ export async function finishInstall(hasher: Hasher, backend: PageBackend, record
   let batch = new Batch();
   const flush = async (): Promise<void> => {
     if (batch.pages.size === 0) return;
-    const parents = new Set([...batch.pages.keys()].map((bucket) => bucket >>> FAN_OUT_BITS));
+    const parents = new Set(
+      [...batch.pages.keys()].flatMap((id) => (typeof id === "number" ? [id >>> FAN_OUT_BITS] : [])),
+    );
     await backend.write({
       ...batch,
       leaves: new Map([...parents].map((parent) => [parent, tree.children(1, parent).slice()])),
     });
     batch = new Batch();
   };
-  for await (const [bucket, page] of backend.staged()) {
-    if (page.length > 0 && decodePage(bucket, page) === undefined) {
-      throw dataCorrupt(`staged page ${bucket} of state ${backend.name} is damaged`, FETCH_STATE, {
+  for await (const [id, page] of backend.staged()) {
+    if (!isWellFormed(id, page)) {
+      throw dataCorrupt(`staged page ${id} of state ${backend.name} is damaged`, FETCH_STATE, {
         path: backend.name,
-        bucket,
+        bucket: bucketOfId(id),
       });
     }
-    tree.setLeaf(bucket, leafHash(hasher, page));
-    batch.pages.set(bucket, page);
-    batch.staged.set(bucket, undefined);
+    if (typeof id === "number") tree.setLeaf(id, leafHash(hasher, page));
+    batch.pages.set(id, page);
+    batch.staged.set(id, undefined);
     batch.bytes += page.length;
     if (batch.full) await flush();
   }
@@ -78,9 +85,14 @@ export async function finishInstall(hasher: Hasher, backend: PageBackend, record
 }
 
 /** Removes staged pages, in batches. */
-export async function dropStaged(backend: PageBackend, buckets: readonly number[]): Promise<void> {
-  for (let i = 0; i < buckets.length; i += BATCH_PAGES) {
-    await backend.write({ staged: new Map(buckets.slice(i, i + BATCH_PAGES).map((bucket) => [bucket, undefined])) });
+export async function dropStaged(backend: PageBackend<PageId>, ids: readonly PageId[]): Promise<void> {
+  await stageAs(backend, ids, undefined);
+}
+
+/** Stages the same page under all of these ids, in batches. */
+export async function stageAs(backend: PageBackend<PageId>, ids: readonly PageId[], page?: Uint8Array): Promise<void> {
+  for (let i = 0; i < ids.length; i += BATCH_PAGES) {
+    await backend.write({ staged: new Map(ids.slice(i, i + BATCH_PAGES).map((id) => [id, page])) });
   }
 }
 

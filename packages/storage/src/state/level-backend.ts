@@ -6,12 +6,12 @@
  * - "q" ‖ u32: a staged page
  * - "u" ‖ u32: an undo page
  *
- * With the page log, a large page of any of these three kinds is stored as a pointer.
+ * A subpage has the letter of its kind, followed by the bytes of its name. With the page log, a large page of any of these three kinds is stored as a pointer.
  *
  * Keys that begin with "k/" are an index of release 0.1. They are neither read nor written.
  */
 import { setImmediate as turn } from "node:timers/promises";
-import { STATE_BITS_MAX, type NarsesError } from "@narses/core";
+import { fromHex, STATE_BITS_MAX, toHex, type NarsesError } from "@narses/core";
 import { getU32, putU32 } from "../bytes.ts";
 import { nodeFileSystem } from "../files/node-file-system.ts";
 import { namesIn } from "../level/files.ts";
@@ -22,6 +22,7 @@ import { levelFailed, openLevel, plain, type Level } from "../level/open.ts";
 import { isMarked } from "../page-log/mark.ts";
 import { isPageFile } from "../page-log/page-files.ts";
 import { openPageLog, type PointerDatabase } from "../page-log/page-log.ts";
+import type { PageId } from "../split/names.ts";
 import type { BackendSnapshot, PageBackend, RecordKind, StateWrite, StoredSizes } from "./backend.ts";
 import { Reclaimer } from "./reclaimer.ts";
 
@@ -60,6 +61,16 @@ function numbered(kind: number, index: number): Uint8Array {
   putU32(key, 1, index);
   return key;
 }
+
+function keyOf(kind: number, id: PageId): Uint8Array {
+  if (typeof id === "number") return numbered(kind, id);
+  const key = new Uint8Array(1 + id.length / 2);
+  key[0] = kind;
+  key.set(fromHex(id), 1);
+  return key;
+}
+
+const idIn = (key: Uint8Array): PageId => (key.length === 5 ? getU32(key, 1) : toHex(key.subarray(1)));
 
 const rangeOf = (kind: number): { readonly gte: Uint8Array; readonly lte: Uint8Array } => ({
   gte: numbered(kind, 0),
@@ -109,28 +120,29 @@ class LevelBackend implements PointerDatabase {
     });
   }
 
-  leaves(): AsyncGenerator<readonly [number, Uint8Array]> {
-    return this.#numbered(LEAVES);
+  async *leaves(): AsyncGenerator<readonly [number, Uint8Array]> {
+    for await (const batch of this.#batches(LEAVES, 0))
+      for (const [parent, hashes] of batch) yield [Number(parent), hashes];
   }
 
-  staged(): AsyncGenerator<readonly [number, Uint8Array]> {
-    return this.#numbered(STAGED);
+  staged(): AsyncGenerator<readonly [PageId, Uint8Array]> {
+    return this.#pagesOf(STAGED);
   }
 
-  undoPages(): AsyncGenerator<readonly [number, Uint8Array]> {
-    return this.#numbered(UNDO);
+  undoPages(): AsyncGenerator<readonly [PageId, Uint8Array]> {
+    return this.#pagesOf(UNDO);
   }
 
-  pagesFrom(bucket: number): AsyncGenerator<readonly (readonly [number, Uint8Array])[]> {
-    return this.#batches(PAGE, bucket);
+  pagesFrom(id: PageId): AsyncGenerator<readonly (readonly [PageId, Uint8Array])[]> {
+    return this.#batches(PAGE, id);
   }
 
-  async *#numbered(kind: number): AsyncGenerator<readonly [number, Uint8Array]> {
+  async *#pagesOf(kind: number): AsyncGenerator<readonly [PageId, Uint8Array]> {
     for await (const batch of this.#batches(kind, 0)) yield* batch;
   }
 
-  async *#batches(kind: number, from: number): AsyncGenerator<readonly (readonly [number, Uint8Array])[]> {
-    const range = { ...rangeOf(kind), gte: numbered(kind, from) };
+  async *#batches(kind: number, from: PageId): AsyncGenerator<readonly (readonly [PageId, Uint8Array])[]> {
+    const range = { ...rangeOf(kind), gte: keyOf(kind, from) };
     try {
       this.#guard.beforeRead(range.gte, range.lte);
       const iterator = this.#db.iterator({ ...range, highWaterMarkBytes: READ_BATCH_BYTES });
@@ -138,7 +150,7 @@ class LevelBackend implements PointerDatabase {
         for (;;) {
           const entries = await iterator.nextv(READ_BATCH_ENTRIES);
           if (entries.length === 0) return;
-          yield entries.map(([key, value]) => [getU32(key, 1), plain(value) ?? NOTHING]);
+          yield entries.map(([key, value]) => [idIn(key), plain(value) ?? NOTHING]);
         }
       } finally {
         await iterator.close();
@@ -148,9 +160,9 @@ class LevelBackend implements PointerDatabase {
     }
   }
 
-  page(bucket: number): Uint8Array | undefined {
+  page(id: PageId): Uint8Array | undefined {
     try {
-      return plain(this.#db.getSync(this.#checked(numbered(PAGE, bucket))));
+      return plain(this.#db.getSync(this.#checked(keyOf(PAGE, id))));
     } catch (error) {
       throw this.#guard.failed("reading", error);
     }
@@ -160,16 +172,16 @@ class LevelBackend implements PointerDatabase {
    * While a snapshot is open, a key can have versions in two adjacent tables. LevelDB 1.20 may move the newer one down
    * a level without the older one. `get` then returns the older one, until a later compaction brings them together.
    */
-  *versions(bucket: number): Generator<Uint8Array> {
+  *versions(id: PageId): Generator<Uint8Array> {
     yield NOTHING; // If the newer version was a deletion, the compaction may have dropped it.
     try {
-      for (const value of storedValues(this.name, numbered(PAGE, bucket))) yield new Uint8Array(value);
+      for (const value of storedValues(this.name, keyOf(PAGE, id))) yield new Uint8Array(value);
     } catch (error) {
       throw this.#guard.failed("reading", error);
     }
   }
 
-  async write(write: StateWrite): Promise<void> {
+  async write(write: StateWrite<PageId>): Promise<void> {
     const growth = write.growth ?? -this.#freedByMove(write);
     await this.#rethrow("writing", async () => {
       const batch = this.#db.batch();
@@ -188,10 +200,10 @@ class LevelBackend implements PointerDatabase {
   }
 
   /** A staged page that is moved into place leaves its staged copy and the replaced page behind. */
-  #freedByMove({ pages, staged }: StateWrite): number {
+  #freedByMove({ pages, staged }: StateWrite<PageId>): number {
     let bytes = 0;
-    for (const [bucket, page] of pages ?? [])
-      if (staged?.has(bucket) === true) bytes += page.length + (this.page(bucket)?.length ?? 0);
+    for (const [id, page] of pages ?? [])
+      if (staged?.has(id) === true) bytes += page.length + (this.page(id)?.length ?? 0);
     return bytes;
   }
 
@@ -207,14 +219,14 @@ class LevelBackend implements PointerDatabase {
     }
   }
 
-  snapshot(): BackendSnapshot {
+  snapshot(): BackendSnapshot<PageId> {
     const snapshot = this.#db.snapshot();
     const unpin = this.#reclaimer.pin();
     this.#reclaimer.check();
     return {
-      page: (bucket) =>
+      page: (id) =>
         this.#rethrow("reading", async () => {
-          const page = plain(this.#db.getSync(this.#checked(numbered(PAGE, bucket)), { snapshot }));
+          const page = plain(this.#db.getSync(this.#checked(keyOf(PAGE, id)), { snapshot }));
           if (performance.now() < this.#yieldedMs + READ_MS_PER_TURN) return page;
           await turn();
           this.#yieldedMs = performance.now();
@@ -246,12 +258,11 @@ interface Operation {
   readonly value: Uint8Array | undefined;
 }
 
-function* operations({ records, pages, leaves, staged, undo }: StateWrite): Generator<Operation> {
-  for (const [bucket, read] of undo ?? []) yield { key: numbered(UNDO, bucket), value: read?.() };
-  for (const [bucket, page] of pages ?? [])
-    yield { key: numbered(PAGE, bucket), value: page.length === 0 ? undefined : page };
+function* operations({ records, pages, leaves, staged, undo }: StateWrite<PageId>): Generator<Operation> {
+  for (const [id, read] of undo ?? []) yield { key: keyOf(UNDO, id), value: read?.() };
+  for (const [id, page] of pages ?? []) yield { key: keyOf(PAGE, id), value: page.length === 0 ? undefined : page };
   for (const [parent, hashes] of leaves ?? []) yield { key: numbered(LEAVES, parent), value: hashes };
-  for (const [bucket, page] of staged ?? []) yield { key: numbered(STAGED, bucket), value: page };
+  for (const [id, page] of staged ?? []) yield { key: keyOf(STAGED, id), value: page };
   for (const [kind, value] of records ?? []) yield { key: RECORDS[kind], value };
 }
 
@@ -268,7 +279,7 @@ export interface LevelBackendOptions extends DamageOptions {
   readonly spareBytes?: (() => number) | undefined;
 }
 
-export async function openLevelBackend(options: LevelBackendOptions): Promise<PageBackend> {
+export async function openLevelBackend(options: LevelBackendOptions): Promise<PageBackend<PageId>> {
   const { directory, mustExist, onDamage, openFilesMax = 1_000 } = options;
   const guard = new LevelGuard(directory, { onDamage, bytesPerSecond: CHECKED_BYTES_PER_SECOND });
   guard.beforeOpen(false);

@@ -1,22 +1,24 @@
 /**
  * An in-memory backend for the state. Like a disk, it keeps what was written for the next store that is opened on it.
  */
+import { isBranch } from "../split/branch.ts";
+import { bucketOfId, compareIds, isValueName, type PageId } from "../split/names.ts";
 import type { BackendSnapshot, RecordKind, StateBackend, StateWrite } from "./backend.ts";
 import { KeyList } from "./list-keys.ts";
 
-const ascending = (map: ReadonlyMap<number, Uint8Array>): readonly (readonly [number, Uint8Array])[] =>
-  [...map].sort(([a], [b]) => a - b);
+const ascending = <Id extends PageId>(map: ReadonlyMap<Id, Uint8Array>): readonly (readonly [Id, Uint8Array])[] =>
+  [...map].sort(([a], [b]) => compareIds(a, b));
 
-export class MemoryBackend implements StateBackend {
+export class MemoryBackend<Id extends PageId = number> implements StateBackend<Id> {
   readonly name = "memory";
   #records: Map<RecordKind, Uint8Array> = new Map();
-  #pages: ReadonlyMap<number, Uint8Array> = new Map();
+  #pages: ReadonlyMap<Id, Uint8Array> = new Map();
   #leaves: Map<number, Uint8Array> = new Map();
-  #staged: Map<number, Uint8Array> = new Map();
+  #staged: Map<Id, Uint8Array> = new Map();
 
   /** Returns a copy of the durable contents, which the old store's writes in flight cannot affect. */
-  fork(): MemoryBackend {
-    const fork = new MemoryBackend();
+  fork(): MemoryBackend<Id> {
+    const fork = new MemoryBackend<Id>();
     fork.#records = new Map(this.#records);
     fork.#pages = this.#pages;
     fork.#leaves = new Map(this.#leaves);
@@ -32,15 +34,25 @@ export class MemoryBackend implements StateBackend {
     yield* ascending(this.#leaves);
   }
 
-  async *staged(): AsyncGenerator<readonly [number, Uint8Array]> {
+  async *staged(): AsyncGenerator<readonly [Id, Uint8Array]> {
     yield* ascending(this.#staged);
   }
 
-  page(bucket: number): Uint8Array | undefined {
-    return this.#pages.get(bucket);
+  /** Returns the ids of all live pages. */
+  ids(): readonly Id[] {
+    return [...this.#pages.keys()].sort(compareIds);
   }
 
-  write({ records = new Map(), pages = new Map(), leaves = new Map(), staged = new Map() }: StateWrite): Promise<void> {
+  page(id: Id): Uint8Array | undefined {
+    return this.#pages.get(id);
+  }
+
+  write({
+    records = new Map(),
+    pages = new Map(),
+    leaves = new Map(),
+    staged = new Map(),
+  }: StateWrite<Id>): Promise<void> {
     if (pages.size > 0) {
       const merged = new Map(this.#pages);
       for (const [bucket, page] of pages) {
@@ -62,14 +74,14 @@ export class MemoryBackend implements StateBackend {
     return Promise.resolve();
   }
 
-  snapshot(): BackendSnapshot {
+  snapshot(): BackendSnapshot<Id> {
     const pages = this.#pages;
     return { page: (bucket) => Promise.resolve(pages.get(bucket)), close: () => Promise.resolve() };
   }
 
   keys(prefix: string, limit: number): Promise<readonly string[]> {
     const list = new KeyList(prefix, limit);
-    for (const [bucket, page] of this.#pages) list.add(bucket, page);
+    for (const [id, page] of this.#pages) if (!isValueName(id) && !isBranch(page)) list.add(bucketOfId(id), page);
     return Promise.resolve(list.sorted());
   }
 

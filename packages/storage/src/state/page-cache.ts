@@ -1,8 +1,9 @@
 /**
  * Decides which pages stay in memory. Dirty pages stay until the next write freezes them. Clean pages are kept up
  * to a byte limit, and evicted by the second-chance (clock) algorithm. Page metadata lives in arrays indexed by bucket,
- * which avoids an object and a lookup per page.
+ * which avoids an object and a lookup per page. Subpages share the limit, and age once in each round of the clock.
  */
+import type { SubpageCache } from "../split/subpage-cache.ts";
 import { Pages } from "./pages.ts";
 
 const HELD = 1;
@@ -18,6 +19,8 @@ const NO_BYTES = new Uint8Array(0);
 export class PageCache {
   /** The pages in memory. Any caller that modifies a page must call {@link changed}. */
   readonly pages: Pages;
+  /** Any caller that loads a subpage must call {@link evict} once it no longer needs the page of the bucket. */
+  readonly subpages: SubpageCache;
   readonly #bytesMax: number;
   readonly #marks: Uint8Array;
   /** The bytes that each page counts towards `#cleanBytes` or `#dirtyBytes`. */
@@ -29,7 +32,8 @@ export class PageCache {
   /** The clock hand: the bucket that eviction examined last. */
   #hand = 0;
 
-  constructor(buckets: number, bytesMax: number) {
+  constructor(buckets: number, bytesMax: number, subpages: SubpageCache) {
+    this.subpages = subpages;
     this.#bytesMax = bytesMax;
     this.pages = new Pages(buckets);
     this.#marks = new Uint8Array(buckets);
@@ -43,12 +47,12 @@ export class PageCache {
 
   /** The approximate memory that the dirty pages take. */
   get dirtyBytes(): number {
-    return this.#dirtyBytes;
+    return this.#dirtyBytes + this.subpages.dirtyBytes;
   }
 
   /** True if the clean and the dirty pages together take more than the limit. */
   get isFull(): boolean {
-    return this.#cleanBytes + this.#dirtyBytes > this.#bytesMax;
+    return this.#cleanBytes + this.subpages.cleanBytes + this.dirtyBytes > this.#bytesMax;
   }
 
   /** Returns whether the page is in memory, and marks it as used if so. */
@@ -60,7 +64,7 @@ export class PageCache {
 
   /** Adds a page that was just read; it stays at least until the next one is added. */
   add(bucket: number, bytes: Uint8Array = NO_BYTES): void {
-    this.#evict();
+    this.evict();
     if (bytes.length > 0) this.pages.load(bucket, bytes);
     this.#keepClean(bucket);
   }
@@ -98,7 +102,7 @@ export class PageCache {
     for (const bucket of this.#dirty) this.#keepClean(bucket);
     this.#dirty = [];
     this.#dirtyBytes = 0;
-    this.#evict();
+    this.evict();
     this.pages.shrink();
   }
 
@@ -112,9 +116,10 @@ export class PageCache {
   /**
    * Evicts clean pages until they fit the limit. This ends within two rounds of the hand, when no clean page is left.
    */
-  #evict(): void {
-    while (this.#cleanBytes > 0 && this.#cleanBytes > this.#bytesMax) {
+  evict(): void {
+    while (this.#cleanBytes + this.subpages.cleanBytes > Math.max(0, this.#bytesMax)) {
       const bucket = (this.#hand = (this.#hand + 1) % this.#marks.length);
+      if (bucket === 0) this.subpages.age();
       const marks = this.#marks[bucket];
       if (marks === (HELD | USED)) this.#marks[bucket] = HELD;
       if (marks !== HELD) continue;

@@ -6,6 +6,9 @@
  *     u16 key length, u32 value length, key (UTF-8), value
  *
  * An empty page has no bytes. A page includes its bucket, so a page read from the wrong position has the wrong hash.
+ *
+ * Where pages are split (see `split/splitter.ts`), an entry may be a stub. It has the value length `STUB_LENGTH`, and
+ * holds the hash of a subpage that consists of the bucket, the count `VALUE_COUNT` and the value.
  */
 import { compareUtf8, STATE_BITS_MAX, STATE_PAGE_BYTES_MAX } from "@narses/core";
 import { getU32, getUtf8, putU32, utf8Length } from "../bytes.ts";
@@ -25,6 +28,9 @@ export const HASH_BYTES = 32;
 
 export const PAGE_HEADER_BYTES = 8;
 export const ENTRY_HEADER_BYTES = 6;
+/** The highest bit marks a stub, and the others give the length of its hash. */
+export const STUB_LENGTH = 0x8000_0020;
+export const VALUE_COUNT = 0xffff_ffff;
 
 /** The entries of a bucket, in ascending order of key. The values are views into the encoded page. */
 interface Entries {
@@ -53,6 +59,7 @@ export function withValue(bucket: number, bytes: Uint8Array, key: string, value:
 
 /**
  * Decodes a page, or returns undefined unless `bytes` is a canonical page of `bucket`. The values are views of `bytes`.
+ * A stub gives its hash as its value.
  */
 export function decodePage(bucket: number, bytes: Uint8Array): Entries | undefined {
   const page: Entries = { keys: [], values: [] };
@@ -65,7 +72,8 @@ export function decodePage(bucket: number, bytes: Uint8Array): Entries | undefin
     if (keyAt > bytes.length) return undefined;
     const keyBytes = keyBytesAt(bytes, at);
     const valueAt = keyAt + keyBytes;
-    const end = valueAt + getU32(bytes, at + 2);
+    const length = getU32(bytes, at + 2);
+    const end = valueAt + (length === STUB_LENGTH ? HASH_BYTES : length);
     if (keyBytes === 0 || keyBytes > STATE_KEY_BYTES_MAX || end > bytes.length) return undefined;
     const key = getUtf8(bytes, keyAt, valueAt);
     const before = page.keys[i - 1];

@@ -13,14 +13,18 @@ import type { StateKey } from "./state-key.ts";
  */
 const ENTRIES_UNLISTED = 12;
 
+/** Removes the bit that marks a stub. */
+const LENGTH_BITS = 0x7fff_ffff;
+const IN_BRANCH = 0;
+
 const entryBytes = (words: DataView, entry: number): number =>
-  ENTRY_HEADER_BYTES + words.getUint16(entry) + words.getInt32(entry + 2);
+  ENTRY_HEADER_BYTES + words.getUint16(entry) + (words.getInt32(entry + 2) & LENGTH_BITS);
 const orderOf = (words: DataView, entry: number, key: StateKey): number =>
   key.orderOf(words, entry + ENTRY_HEADER_BYTES, words.getUint16(entry));
 
 /**
  * The offset of a key's entry in its page. If the key is absent, this is the negated offset at which it belongs. It is
- * valid until that page changes.
+ * valid until that page changes. It is 0 if the page is a branch.
  */
 export type EntryOffset = number;
 
@@ -58,7 +62,7 @@ export class Pages {
 
   /** Returns the approximate memory that a page takes, in bytes. */
   bytesHeld(bucket: number): number {
-    const count = this.#count(bucket);
+    const count = this.count(bucket);
     return this.#arena.capacity(bucket) + (count > ENTRIES_UNLISTED ? 8 * count : 0);
   }
 
@@ -66,13 +70,21 @@ export class Pages {
     const { words } = this.#arena.slab(bucket);
     const start = this.#arena.start(bucket);
     const length = this.#arena.length(bucket);
-    let at = this.#count(bucket) > ENTRIES_UNLISTED ? this.#bisect(bucket, key) : PAGE_HEADER_BYTES;
+    const count = this.count(bucket);
+    if (count === 0 && length > 0) return IN_BRANCH;
+    let at = count > ENTRIES_UNLISTED ? this.#bisect(bucket, key) : PAGE_HEADER_BYTES;
     for (; at < length; at += entryBytes(words, start + at)) {
       const order = orderOf(words, start + at, key);
       if (order === 0) return at;
       if (order > 0) break;
     }
     return -at;
+  }
+
+  /** Returns whether the page is a branch, or has a stub at this position. `value` and `set` cannot be used then. */
+  needsSubpage(bucket: number, position: EntryOffset): boolean {
+    if (position <= 0) return position === IN_BRANCH;
+    return this.#arena.slab(bucket).words.getInt32(this.#arena.start(bucket) + position + 2) < 0;
   }
 
   /** Returns a copy of the value at `position`, or undefined if the key is absent. */
@@ -90,7 +102,7 @@ export class Pages {
   set(bucket: number, position: EntryOffset, key: StateKey, value: Uint8Array | undefined): void {
     const arena = this.#arena;
     const from = Math.abs(position);
-    const count = this.#count(bucket) + (value === undefined ? -1 : position < 0 ? 1 : 0);
+    const count = this.count(bucket) + (value === undefined ? -1 : position < 0 ? 1 : 0);
     const end = position < 0 ? from : from + entryBytes(arena.slab(bucket).words, arena.start(bucket) + from);
     const growth = (value === undefined ? 0 : ENTRY_HEADER_BYTES + key.length + value.length) - (end - from);
     if (arena.length(bucket) + growth > STATE_PAGE_BYTES_MAX) {
@@ -116,7 +128,8 @@ export class Pages {
     bytes.set(value, start + from + ENTRY_HEADER_BYTES + key.length);
   }
 
-  #count(bucket: number): number {
+  /** Returns the number of entries, which is 0 for a branch. */
+  count(bucket: number): number {
     return this.#arena.length(bucket) === 0
       ? 0
       : this.#arena.slab(bucket).words.getInt32(this.#arena.start(bucket) + 4);

@@ -9,8 +9,13 @@ import { FAN_OUT, FAN_OUT_BITS, treeDepth, type TreeNodes } from "./tree.ts";
 export { verifyStateProof as verifyProof, type ProofVerdict } from "@narses/crypto";
 export type { StateProof } from "@narses/core";
 
-/** Builds the proof for `bucket` from its page and the siblings on its path to the root. */
-export function makeProof(nodes: TreeNodes, bucket: number, page: Uint8Array): StateProof {
+/** Builds the proof for `bucket` from its page, the subpages that lead to the key, and the siblings on its path. */
+export function makeProof(
+  nodes: TreeNodes,
+  bucket: number,
+  page: Uint8Array,
+  ...subpages: readonly Uint8Array[]
+): StateProof {
   const siblings: Uint8Array[] = [];
   for (let level = 1, index = bucket; level <= treeDepth(nodes.bits); level++) {
     const ownOffset = (index % FAN_OUT) * HASH_BYTES;
@@ -21,7 +26,7 @@ export function makeProof(nodes: TreeNodes, bucket: number, page: Uint8Array): S
     others.set(children.subarray(ownOffset + HASH_BYTES), ownOffset);
     siblings.push(others);
   }
-  return { bits: nodes.bits, page, siblings };
+  return { bits: nodes.bits, page, siblings, ...(subpages.length > 0 && { subpages }) };
 }
 
 /** Returns up to `limit` buckets whose pages differ, in ascending order. It descends only where the hashes differ. */

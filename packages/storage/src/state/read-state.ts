@@ -4,6 +4,7 @@
  */
 import { NarsesError, seqNum, type Digest, type SeqNum } from "@narses/core";
 import { FETCH_STATE, dataCorrupt } from "../errors.ts";
+import type { PageId } from "../split/names.ts";
 import { decodeAnchor, type StateAnchor } from "./anchor.ts";
 import type { PageBackend } from "./backend.ts";
 import { finishInstall } from "./install.ts";
@@ -21,7 +22,7 @@ export interface Opened {
   readonly anchor: StateAnchor | undefined;
 }
 
-export async function readState(options: StateOptions, backend: PageBackend): Promise<Opened> {
+export async function readState(options: StateOptions, backend: PageBackend<PageId>): Promise<Opened> {
   const { hasher, bucketBits } = options;
   if (
     bucketBits !== undefined &&

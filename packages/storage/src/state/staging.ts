@@ -3,9 +3,13 @@
  * and a change of target, because only a page's hash decides whether it can be used.
  */
 import { bytesEqual, type BlockHeader, type Hasher, type SeqNum } from "@narses/core";
+import type { PageId, Reference, SubpageName } from "../split/names.ts";
+import { NO_PAGE } from "../split/plain-page.ts";
+import { referencesIn } from "../split/references.ts";
+import { SubpageSearch, type LiveSubpages, type StagedPage } from "../split/subpage-search.ts";
 import { encodeAnchor } from "./anchor.ts";
 import type { PageBackend } from "./backend.ts";
-import { dropStaged, finishInstall, firstMissing } from "./install.ts";
+import { dropStaged, finishInstall, firstMissing, stageAs } from "./install.ts";
 import { leafHash, type HashTree, type TreeNodes } from "./tree.ts";
 
 export interface StateStaging {
@@ -13,8 +17,16 @@ export interface StateStaging {
   readonly live: TreeNodes;
   /** The hash of each staged page, by bucket. */
   readonly staged: ReadonlyMap<number, Uint8Array>;
-  /** Stages verified pages, which are durable when the promise resolves. A page without bytes empties its bucket. */
-  put(pages: ReadonlyMap<number, Uint8Array>): Promise<void>;
+  /**
+   * Stages verified pages by bucket, and subpages by name. They are durable when the promise resolves. A page without
+   * bytes empties its bucket.
+   */
+  put(pages: ReadonlyMap<number | string, Uint8Array>): Promise<void>;
+  /**
+   * Returns subpages of the state of `tree` that are neither staged nor live. Call it when all pages of that tree are
+   * here, and again after staging what it returned, until it returns nothing.
+   */
+  missingSubpages?(tree: HashTree): Promise<readonly { readonly name: string; readonly hash: Uint8Array }[]>;
   /**
    * Makes the staged pages, together with the matching live pages, the state as of `header`. This is atomic, even
    * across a crash. All writes since the last checkpoint are discarded. Nothing else may use the state meanwhile.
@@ -26,9 +38,11 @@ export interface StateStaging {
 
 export interface StagingOptions {
   readonly hasher: Hasher;
-  readonly backend: PageBackend;
+  readonly backend: PageBackend<PageId>;
   /** The tree of the durable state. */
   readonly live: HashTree;
+  /** Returns undefined if the durable state has no subpages. */
+  readonly liveSubpages: () => LiveSubpages | undefined;
   /** Called just before the live pages start to be replaced, so that readers and writers can be locked out. */
   readonly onSwitch: () => Promise<void>;
   readonly onInstalled: (tree: HashTree, header: BlockHeader, blocksKept: SeqNum) => Promise<void>;
@@ -36,20 +50,38 @@ export interface StagingOptions {
 
 /** Opens the staging area, including the pages that an earlier attempt left. */
 export async function openStaging(options: StagingOptions): Promise<StateStaging> {
-  const staged = new Map<number, Uint8Array>();
-  for await (const [bucket, page] of options.backend.staged()) {
-    if (bucket < 2 ** options.live.bits) staged.set(bucket, leafHash(options.hasher, page));
-  }
-  return new Staging(options, staged);
+  const staging = new Staging(options);
+  for await (const [id, page] of options.backend.staged()) staging.note(id, page);
+  return staging;
 }
 
 class Staging implements StateStaging {
   readonly #options: StagingOptions;
-  readonly #staged: Map<number, Uint8Array>;
+  readonly #staged = new Map<number, Uint8Array>();
+  /** The references of those staged pages that have any. */
+  readonly #references = new Map<number, readonly Reference[]>();
+  readonly #subpages = new Map<SubpageName, StagedPage>();
+  /** The search for the tree that was last asked about. It is void once the page of a bucket is staged. */
+  #search: { readonly tree: HashTree; readonly subpages: SubpageSearch } | undefined;
 
-  constructor(options: StagingOptions, staged: Map<number, Uint8Array>) {
+  constructor(options: StagingOptions) {
     this.#options = options;
-    this.#staged = staged;
+  }
+
+  /** Takes note of a page that the backend has staged. */
+  note(id: PageId, page: Uint8Array): void {
+    const { hasher, live } = this.#options;
+    const hash = leafHash(hasher, page);
+    const references = referencesIn(hasher, id, page).map((each) => ({ ...each, hash: new Uint8Array(each.hash) }));
+    if (typeof id === "string") {
+      if (this.#search?.subpages.used.has(id) === true) this.#search = undefined;
+      this.#subpages.set(id, { hash, references });
+    } else if (id < 2 ** live.bits) {
+      this.#search = undefined;
+      this.#staged.set(id, hash);
+      if (references.length > 0) this.#references.set(id, references);
+      else this.#references.delete(id);
+    }
   }
 
   get live(): TreeNodes {
@@ -60,10 +92,13 @@ class Staging implements StateStaging {
     return this.#staged;
   }
 
-  async put(pages: ReadonlyMap<number, Uint8Array>): Promise<void> {
-    const { backend, hasher } = this.#options;
-    await backend.write({ staged: pages });
-    for (const [bucket, page] of pages) this.#staged.set(bucket, leafHash(hasher, page));
+  async put(pages: ReadonlyMap<PageId, Uint8Array>): Promise<void> {
+    await this.#options.backend.write({ staged: pages });
+    for (const [id, page] of pages) this.note(id, page);
+  }
+
+  async missingSubpages(tree: HashTree): Promise<readonly Reference[]> {
+    return this.#searchFor(tree).missing();
   }
 
   async install(tree: HashTree, header: BlockHeader, blocksKept: SeqNum): Promise<void> {
@@ -71,19 +106,50 @@ class Staging implements StateStaging {
     if (tree.bits !== live.bits || tree.root() !== header.stateRoot)
       throw new RangeError(`this is not the tree of block ${header.seq}`);
     // Drop the pages that are left over from an earlier target, or that equal the live page.
-    const useless = [...this.#staged].flatMap(([bucket, hash]) => {
-      const wanted = tree.node(0, bucket);
-      return bytesEqual(hash, wanted) && !bytesEqual(live.node(0, bucket), wanted) ? [] : [bucket];
-    });
+    const useless = [...this.#staged.keys()].filter((bucket) => !this.#replaces(tree, bucket));
     await dropStaged(backend, useless);
     for (const bucket of useless) this.#staged.delete(bucket);
     const missing = firstMissing(tree, live, this.#staged);
     if (missing !== undefined) throw new RangeError(`page ${missing} of block ${header.seq} is not here`);
+    await this.#settleSubpages(tree, header);
     const record = encodeAnchor({ header, blocksKept }, tree.bits);
     await backend.write({ records: new Map([["install", record]]) });
     await this.#options.onSwitch();
     const installed = await finishInstall(hasher, backend, record);
     this.#staged.clear();
+    this.#references.clear();
     await this.#options.onInstalled(installed, header, blocksKept);
+  }
+
+  /** Returns whether the staged page of a bucket belongs to `tree`, and differs from the live one. */
+  #replaces(tree: HashTree, bucket: number): boolean {
+    const wanted = tree.node(0, bucket);
+    const staged = this.#staged.get(bucket);
+    return staged !== undefined && bytesEqual(staged, wanted) && !bytesEqual(this.live.node(0, bucket), wanted);
+  }
+
+  #searchFor(tree: HashTree): SubpageSearch {
+    if (this.#search?.tree === tree) return this.#search.subpages;
+    const references = [...this.#references].flatMap(([bucket, own]) => (this.#replaces(tree, bucket) ? own : []));
+    this.#search = { tree, subpages: new SubpageSearch(references, this.#subpages, this.#options.liveSubpages()) };
+    return this.#search.subpages;
+  }
+
+  /** Leaves exactly the new subpages of `tree` staged, and an empty page for each live one that must go. */
+  async #settleSubpages(tree: HashTree, { seq }: BlockHeader): Promise<void> {
+    const { backend } = this.#options;
+    const search = this.#searchFor(tree);
+    const [missing] = await search.missing();
+    if (missing !== undefined) throw new RangeError(`subpage ${missing.name} of block ${seq} is not here`);
+    const obsolete: SubpageName[] = [];
+    for (const bucket of this.#staged.keys())
+      for await (const name of search.obsoleteBelow(bucket)) obsolete.push(name);
+    await dropStaged(
+      backend,
+      [...this.#subpages.keys()].filter((name) => !search.used.has(name)),
+    );
+    await stageAs(backend, obsolete, NO_PAGE);
+    this.#subpages.clear();
+    this.#search = undefined;
   }
 }

@@ -39,6 +39,7 @@ export class StateKey {
   length = 0;
   /** A very cheap 32-bit hash of the key. It is not collision resistant. */
   mix = 0;
+  #hash: Uint8Array | undefined;
 
   /**
    * Loads a key.
@@ -58,6 +59,7 @@ export class StateKey {
     const isPlain = all < 0x80 && units > 0 && units === text.length;
     if (!isPlain) checkKey(text);
     this.text = text;
+    this.#hash = undefined;
     this.length = isPlain ? units : putUtf8(bytes, 0, text);
     this.mix = Math.imul(mix ^ (mix >>> 15), 0x9e37_79b1);
     return this;
@@ -83,9 +85,14 @@ export class StateKey {
     return length - this.length;
   }
 
+  /** Returns the SHA-256 of the key. */
+  hash(hasher: Hasher): Uint8Array {
+    return (this.#hash ??= hasher.sha256(this.bytes));
+  }
+
   /** See {@link bucketOf}. */
   bucket(hasher: Hasher, bits: number): number {
-    const hash = getU32(hasher.sha256(this.bytes), 0);
+    const hash = getU32(this.hash(hasher), 0);
     const first = this.length > 1 && this.#bytes[1] === SLASH ? this.#bytes[0] : undefined;
     if (first !== S && first !== R) return hash >>> (33 - bits);
     return (QUARTERS[first === S ? "s/" : "r/"] << (bits - 2)) | (hash >>> (34 - bits));
@@ -95,9 +102,9 @@ export class StateKey {
 const asked = new StateKey();
 
 /**
- * Returns a key's bucket, chosen by the SHA-256 of its UTF-8 bytes from among the buckets of its namespace. An attacker
- * who can choose keys can aim them at one page and fill it. Sessions and kept replies have their own buckets, so that
- * application keys cannot crowd them out.
+ * Returns a key's bucket, chosen by the SHA-256 of its UTF-8 bytes from among the buckets of its namespace. Unless pages
+ * are split, an attacker who can choose keys can fill one page. Sessions and kept replies have their own buckets, so
+ * that application keys cannot crowd them out.
  * @throws the same errors as {@link checkKey}.
  */
 export const bucketOf = (hasher: Hasher, key: string, bits: number): number => asked.set(key).bucket(hasher, bits);

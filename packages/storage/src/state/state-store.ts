@@ -1,6 +1,6 @@
 /**
  * The authenticated state store. Keys are spread over 2^bits pages by their hash, and a hash tree over the pages gives
- * the root. Changes since the last checkpoint live in memory, and a checkpoint writes them in one batch. If they grow
+ * the root. A page that overflows may be split (see `split/splitter.ts`). Changes since the last checkpoint live in memory, and a checkpoint writes them in one batch. If they grow
  * too large, some are written early (see `undo.ts`). After a crash, the state is that of the last durable checkpoint.
  */
 import {
@@ -12,21 +12,26 @@ import {
   type SeqNum,
   type StateStore,
 } from "@narses/core";
+import { isZero } from "../bytes.ts";
+import { isBranch } from "../split/branch.ts";
+import { bucketOfId, isValueName, type PageId, type SubpageName } from "../split/names.ts";
+import { pagesOf } from "../split/page-order.ts";
+import { NO_PAGE } from "../split/plain-page.ts";
+import type { ChangedSubpage } from "../split/subpage-cache.ts";
 import type { StateAnchor } from "./anchor.ts";
 import type { PageBackend, StoredSizes } from "./backend.ts";
 import { CheckpointWriter, verifiedPage, type PageWrite, type StateCheckpoint } from "./checkpoint.ts";
 import { dropStaged } from "./install.ts";
 import { KeyList } from "./list-keys.ts";
+import { LivePages } from "./live-pages.ts";
 import { MemoryBackend } from "./memory-backend.ts";
 import { encodeMeta } from "./meta.ts";
 import { STATE_VALUE_BYTES_MAX } from "./page.ts";
-import { PageCache } from "./page-cache.ts";
-import type { EntryOffset } from "./pages.ts";
 import { makeProof, type StateProof } from "./proof.ts";
 import { readState, type Opened } from "./read-state.ts";
 import { openStaging, type StateStaging } from "./staging.ts";
-import { checkWellFormed, StateKey } from "./state-key.ts";
-import { FAN_OUT_BITS, leafHash, type HashTree } from "./tree.ts";
+import { checkWellFormed } from "./state-key.ts";
+import { FAN_OUT_BITS, type HashTree } from "./tree.ts";
 import type { StateOptions } from "./options.ts";
 
 /**
@@ -54,6 +59,8 @@ export interface AuthenticatedState extends StateStore {
   readonly checkpoints: readonly StateCheckpoint[];
   /** Returns the space that the state takes, or undefined if it has no disk. */
   sizes?(): StoredSizes | undefined;
+  /** Returns the share of the buckets, from 0 to 1, whose pages are split when they overflow. */
+  splitShare?(): number;
   /** Returns a proof of the value or the absence of `key` under `root()`. */
   prove(key: string): StateProof;
   /**
@@ -78,19 +85,10 @@ interface Undo {
 class State implements AuthenticatedState {
   readonly bucketBits: number;
   readonly #hasher: Hasher;
-  readonly #backend: PageBackend;
+  readonly #backend: PageBackend<PageId>;
   readonly #cacheBytes: number;
-  #tree: HashTree;
-  #cache: PageCache;
+  #live: LivePages;
   readonly #writer: CheckpointWriter;
-  /** The key of the last {@link #find}. `#bucket` is its bucket. */
-  readonly #key = new StateKey();
-  #bucket = 0;
-  /**
-   * The buckets in which keys were last found, indexed by the keys' cheap hash. A hit saves a SHA-256. A wrong hint is
-   * harmless: it is used only if the page holds the key, and no key is ever in a page other than its own.
-   */
-  readonly #hints: Int32Array;
   #undo: Undo[] | undefined;
   #root: Digest;
   #durableSeq: SeqNum;
@@ -102,22 +100,18 @@ class State implements AuthenticatedState {
   #frozenTree: HashTree;
   /** The tree of the durable state, shared with the newest readable checkpoint. */
   #durableTree: HashTree;
-  /** The buckets that were written early since the newest checkpoint began. */
-  #early = new Set<number>();
-  /** The bytes by which the state has grown since the last write began. */
-  #growth = 0;
+  /** The pages that were written early since the newest checkpoint began. */
+  #early = new Set<PageId>();
   /** True while a fetched state is replacing this one. */
   #switching = false;
   #closed = false;
 
-  constructor(options: StateOptions, backend: PageBackend, opened: Opened) {
+  constructor(options: StateOptions, backend: PageBackend<PageId>, opened: Opened) {
     this.#hasher = options.hasher;
     this.#backend = backend;
-    this.#tree = opened.tree;
     this.bucketBits = opened.tree.bits;
     this.#cacheBytes = options.cacheBytes ?? CACHE_BYTES_DEFAULT;
-    this.#cache = new PageCache(2 ** this.bucketBits, this.#cacheBytes);
-    this.#hints = new Int32Array(2 ** this.bucketBits);
+    this.#live = this.#livePages(opened.tree);
     this.#writer = new CheckpointWriter(options.hasher, backend);
     this.#root = opened.root;
     this.#durableSeq = opened.durableSeq;
@@ -153,8 +147,8 @@ class State implements AuthenticatedState {
    * Returns a copy of the value. The copy may share a larger buffer, so a caller that keeps it should copy it again.
    */
   get(key: string): Uint8Array | undefined {
-    const position = this.#find(key);
-    return this.#cache.pages.value(this.#bucket, position);
+    this.#checkInPlace();
+    return this.#live.get(key);
   }
 
   put(key: string, value: Uint8Array): void {
@@ -184,12 +178,24 @@ class State implements AuthenticatedState {
 
   root(): Digest {
     this.#checkNoTransaction("root");
-    const changed = this.#cache.takeUnhashed();
-    if (changed.length === 0) return this.#root;
-    for (const bucket of changed)
-      this.#tree.setLeaf(bucket, leafHash(this.#hasher, this.#cache.pages.encoding(bucket)));
-    this.#root = this.#tree.root();
+    if (this.#live.rehash()) this.#root = this.#live.tree.root();
     return this.#root;
+  }
+
+  splitPages(bytesMax: number, keys?: readonly string[]): void {
+    this.#checkNoTransaction("splitPages");
+    this.#checkInPlace();
+    const live = this.#live;
+    if (keys !== undefined || live.rule === undefined) live.splitAhead(bytesMax, keys ?? []);
+    const { rule } = live;
+    if (keys !== undefined || rule === undefined || rule.below === 2 ** this.bucketBits) return;
+    this.root();
+    live.sweep(rule);
+  }
+
+  splitShare(): number {
+    this.#checkInPlace();
+    return (this.#live.rule?.below ?? 0) / 2 ** this.bucketBits;
   }
 
   async checkpoint(seq: SeqNum, after?: Promise<void>): Promise<Digest> {
@@ -197,10 +203,11 @@ class State implements AuthenticatedState {
       throw new RangeError(`checkpoint ${seq} must be above the last one, ${this.#frozenSeq}`);
     this.#writer.check();
     const root = this.root();
-    const tree = this.#tree.copy();
-    const changes = this.#takeChanges();
+    const tree = this.#live.tree.copy();
+    const changes = this.#takeChanges().write;
     const leaves = new Map<number, Uint8Array>();
     for (const bucket of [...changes.pages.keys(), ...this.#early]) {
+      if (typeof bucket !== "number") continue;
       const parent = bucket >>> FAN_OUT_BITS;
       if (!leaves.has(parent)) leaves.set(parent, tree.children(1, parent));
     }
@@ -208,7 +215,7 @@ class State implements AuthenticatedState {
       records: new Map([["meta" as const, encodeMeta({ bits: this.bucketBits, seq, root })]]),
       ...changes,
       leaves,
-      undo: new Map([...this.#early].map((bucket) => [bucket, undefined])),
+      undo: new Map([...this.#early].map((id) => [id, undefined])),
     };
     this.#early = new Set();
     this.#frozenSeq = seq;
@@ -223,15 +230,18 @@ class State implements AuthenticatedState {
 
   writeEarly(): Promise<void> | undefined {
     if (this.#backend.undoPages === undefined || this.#switching) return undefined;
-    if (!this.#cache.isFull || this.#cache.dirtyBytes <= CHANGED_SHARE * this.#cacheBytes) return undefined;
+    const { cache } = this.#live;
+    if (!cache.isFull || cache.dirtyBytes <= CHANGED_SHARE * this.#cacheBytes) return undefined;
     if (this.#writer.isBusy) return this.#writer.idle();
     this.root();
-    const changes = this.#takeChanges();
+    const { write: changes, subpages } = this.#takeChanges();
     const durable = this.#frozenTree; // No write is in flight, so the newest checkpoint is durable.
-    const undo = new Map<number, () => Uint8Array>();
-    for (const bucket of changes.pages.keys()) {
-      if (!this.#early.has(bucket)) undo.set(bucket, () => this.#read(bucket, durable));
-      this.#early.add(bucket);
+    const durableHash = (id: PageId): Uint8Array =>
+      typeof id === "number" ? durable.node(0, id) : (subpages.get(id)?.storedHash ?? NO_PAGE);
+    const undo = new Map<PageId, () => Uint8Array>();
+    for (const id of changes.pages.keys()) {
+      if (!this.#early.has(id)) undo.set(id, () => this.#read(id, durableHash(id)));
+      this.#early.add(id);
     }
     this.#writer.write({ ...changes, undo }).catch(() => undefined); // The writer reports this to its next caller.
     return undefined;
@@ -248,18 +258,17 @@ class State implements AuthenticatedState {
     const list = new KeyList(prefix, limit);
     // Pages newer than the durable checkpoint are read now, and the others from that checkpoint. Together they are the
     // state as of this call.
-    const newer = new Set([...this.#cache.dirty, ...this.#early, ...this.#writer.buckets()]);
-    for (const bucket of newer) {
-      this.#hold(bucket);
-      list.add(bucket, this.#cache.pages.encoding(bucket));
-    }
+    const newer = new Set([...this.#live.cache.dirty, ...this.#early, ...this.#writer.ids()].map(bucketOfId));
+    for (const bucket of newer) this.#live.visitKeyPages(bucket, (page) => list.add(bucket, page));
     const durable = this.#writer.kept.at(-1);
     if (durable === undefined) return list.sorted();
     const release = durable.hold();
     try {
       const { nodes } = durable;
       for (let bucket = nodes.nextPage(0); bucket < 2 ** nodes.bits; bucket = nodes.nextPage(bucket + 1)) {
-        if (!newer.has(bucket)) list.add(bucket, await durable.page(bucket));
+        if (newer.has(bucket)) continue;
+        for await (const { subpage = "", bytes } of pagesOf(this.#hasher, durable, bucket, bucket + 1))
+          if (!isValueName(subpage) && !isBranch(bytes)) list.add(bucket, bytes);
       }
     } finally {
       await release();
@@ -269,8 +278,9 @@ class State implements AuthenticatedState {
 
   prove(key: string): StateProof {
     this.root();
-    this.#find(key);
-    return makeProof(this.#tree, this.#bucket, this.#cache.pages.encoding(this.#bucket).slice());
+    this.#checkInPlace();
+    const { bucket, page, subpages } = this.#live.pathTo(key);
+    return makeProof(this.#live.tree, bucket, page, ...subpages);
   }
 
   async stage(): Promise<StateStaging> {
@@ -279,6 +289,7 @@ class State implements AuthenticatedState {
       hasher: this.#hasher,
       backend: this.#backend,
       live: this.#durableTree,
+      liveSubpages: () => (this.#live.rule === undefined ? undefined : this.#writer.kept.at(-1)),
       onSwitch: () => {
         this.#switching = true;
         return this.#writer.idle();
@@ -288,21 +299,19 @@ class State implements AuthenticatedState {
   }
 
   async unstage(): Promise<void> {
-    const buckets: number[] = [];
-    for await (const [bucket] of this.#backend.staged()) buckets.push(bucket);
-    await dropStaged(this.#backend, buckets);
+    const ids: PageId[] = [];
+    for await (const [id] of this.#backend.staged()) ids.push(id);
+    await dropStaged(this.#backend, ids);
   }
 
   async #switchTo(tree: HashTree, anchor: StateAnchor): Promise<void> {
     const { seq, stateRoot }: BlockHeader = anchor.header;
     await this.#writer.drop();
-    this.#tree = tree;
+    this.#live = this.#livePages(tree);
     this.#durableTree = tree.copy();
     this.#frozenTree = this.#durableTree;
-    this.#cache = new PageCache(2 ** this.bucketBits, this.#cacheBytes);
     this.#undo = undefined;
     this.#early = new Set();
-    this.#growth = 0;
     this.#root = stateRoot;
     this.#durableSeq = seq;
     this.#frozenSeq = seq;
@@ -319,71 +328,57 @@ class State implements AuthenticatedState {
     await this.#backend.close();
   }
 
-  /** Returns the offset at which the key is, or belongs, in its page. It loads that page and sets `#bucket`. */
-  #find(text: string): EntryOffset {
-    this.#checkInPlace();
-    const key = this.#key.set(text);
-    const { pages } = this.#cache;
-    const hint = key.mix >>> (32 - this.bucketBits);
-    this.#bucket = this.#hints[hint] ?? 0;
-    const hinted = pages.find(this.#bucket, key);
-    if (hinted > 0 && this.#cache.use(this.#bucket)) return hinted;
-    this.#bucket = key.bucket(this.#hasher, this.bucketBits);
-    this.#hold(this.#bucket);
-    const position = pages.find(this.#bucket, key);
-    if (position > 0) this.#hints[hint] = this.#bucket;
-    return position;
+  #livePages(tree: HashTree): LivePages {
+    return new LivePages({
+      hasher: this.#hasher,
+      tree,
+      cacheBytes: this.#cacheBytes,
+      read: (id, hash) => this.#read(id, hash, this.#writer.page(id)),
+    });
   }
 
-  /**
-   * Loads a page if necessary. A page that is not in memory is unchanged since it was hashed, so it must match its
-   * leaf.
-   */
-  #hold(bucket: number): void {
-    if (this.#cache.use(bucket)) return;
-    if (!this.#tree.hasPage(bucket)) return this.#cache.add(bucket);
-    this.#cache.add(bucket, this.#read(bucket, this.#tree, this.#writer.page(bucket)));
-  }
-
-  /** Returns the page that `tree` has in a bucket. `unwritten` is its content, if the backend may not have it yet. */
-  #read(bucket: number, tree: HashTree, unwritten?: Uint8Array): Uint8Array {
-    if (!tree.hasPage(bucket)) return new Uint8Array(0);
-    const found = unwritten ?? this.#backend.page(bucket);
-    return verifiedPage({ hasher: this.#hasher, backend: this.#backend }, bucket, tree.node(0, bucket), found);
+  /** Returns the page that has this hash. `unwritten` is its content, if the backend may not have it yet. */
+  #read(id: PageId, hash: Uint8Array, unwritten?: Uint8Array): Uint8Array {
+    if (isZero(hash)) return NO_PAGE;
+    return verifiedPage(
+      { hasher: this.#hasher, backend: this.#backend },
+      id,
+      hash,
+      unwritten ?? this.#backend.page(id),
+    );
   }
 
   #set(key: string, value: Uint8Array | undefined): void {
-    const position = this.#find(key);
-    const { pages } = this.#cache;
-    const before = pages.value(this.#bucket, position);
-    if (before === value || (before !== undefined && value !== undefined && bytesEqual(before, value))) return;
-    const length = pages.length(this.#bucket);
-    pages.set(this.#bucket, position, this.#key, value);
-    this.#growth += pages.length(this.#bucket) - length;
+    this.#checkInPlace();
+    const before = this.#live.set(key, value);
     this.#undo?.push({ key, value: before });
-    this.#cache.changed(this.#bucket);
   }
 
   /** Returns what the next write must store, and lets the cache evict those pages. The root must be up to date. */
-  #takeChanges(): PageWrite {
-    const changes = { pages: this.#changedPages(), growth: this.#growth };
-    this.#growth = 0;
-    this.#cache.freeze();
-    return changes;
+  #takeChanges(): { readonly write: PageWrite; readonly subpages: ReadonlyMap<SubpageName, ChangedSubpage> } {
+    const live = this.#live;
+    const pages = this.#changedPages();
+    const { changed, growth } = live.cache.subpages.freeze();
+    for (const [name, { page }] of changed) pages.set(name, page);
+    const write = { pages, growth: live.growth + growth };
+    live.growth = 0;
+    live.cache.freeze();
+    return { write, subpages: changed };
   }
 
   /**
    * Returns copies of the pages that may differ from the stored ones. A dirty page may be unchanged, because most
    * kept replies are acknowledged and deleted before they are ever written.
    */
-  #changedPages(): Map<number, Uint8Array> {
-    const { pages, dirty } = this.#cache;
+  #changedPages(): Map<PageId, Uint8Array> {
+    const { tree, cache } = this.#live;
+    const { pages, dirty } = cache;
     const buckets = dirty.filter(
-      (bucket) => this.#early.has(bucket) || !bytesEqual(this.#tree.node(0, bucket), this.#frozenTree.node(0, bucket)),
+      (bucket) => this.#early.has(bucket) || !bytesEqual(tree.node(0, bucket), this.#frozenTree.node(0, bucket)),
     );
     let left = buckets.reduce((sum, bucket) => sum + pages.encoding(bucket).length, 0);
     let spare = new Uint8Array(0);
-    const changed = new Map<number, Uint8Array>();
+    const changed = new Map<PageId, Uint8Array>();
     for (const bucket of buckets) {
       const page = pages.encoding(bucket);
       if (page.length > spare.length) spare = new Uint8Array(Math.max(page.length, Math.min(left, COPIES_BYTES)));
@@ -415,7 +410,12 @@ class State implements AuthenticatedState {
  * Opens or creates the state on any page backend.
  * @throws NarsesError DATA_CORRUPT, DATA_VERSION, or CONFIG_INVALID if `bucketBits` differs from the stored state.
  */
-export async function openStateOver(options: StateOptions, backend: PageBackend): Promise<AuthenticatedState> {
+export async function openStateOver(
+  options: StateOptions,
+  given: PageBackend | PageBackend<PageId>,
+): Promise<AuthenticatedState> {
+  // A backend that was written for buckets alone meets a subpage only if its state is split.
+  const backend = given as PageBackend<PageId>;
   try {
     return new State(options, backend, await readState(options, backend));
   } catch (error) {

@@ -3,6 +3,7 @@
  * replaces as an undo page, in the same atomic batch. The next checkpoint deletes the undo pages in its own batch.
  */
 import { bytesEqual, type Hasher } from "@narses/core";
+import type { PageId } from "../split/names.ts";
 import type { PageBackend } from "./backend.ts";
 import { leafHash, type TreeNodes } from "./tree.ts";
 
@@ -14,15 +15,17 @@ const BATCH_PAGES = 1_024;
  * Makes the stored pages match `durable` again. It can be repeated after an interruption at any point.
  * @throws NarsesError DISK_FAILED or DATA_CORRUPT.
  */
-export async function undoEarlyWrites(hasher: Hasher, backend: PageBackend, durable: TreeNodes): Promise<void> {
-  let pages = new Map<number, Uint8Array>();
-  let undo = new Map<number, undefined>();
+export async function undoEarlyWrites(hasher: Hasher, backend: PageBackend<PageId>, durable: TreeNodes): Promise<void> {
+  let pages = new Map<PageId, Uint8Array>();
+  let undo = new Map<PageId, undefined>();
   let bytes = 0;
-  for await (const [bucket, page] of backend.undoPages?.() ?? []) {
-    // The repair of a damaged database can bring back an undo page of an older checkpoint.
-    const isDurable = bucket < 2 ** durable.bits && bytesEqual(leafHash(hasher, page), durable.node(0, bucket));
-    if (isDurable) pages.set(bucket, page);
-    undo.set(bucket, undefined);
+  for await (const [id, page] of backend.undoPages?.() ?? []) {
+    // The repair of a damaged database can bring back an undo page of an older checkpoint. The tree does not have the
+    // hash of a subpage, so the scrub after that repair finds such a one.
+    const isDurable =
+      typeof id === "string" || (id < 2 ** durable.bits && bytesEqual(leafHash(hasher, page), durable.node(0, id)));
+    if (isDurable) pages.set(id, page);
+    undo.set(id, undefined);
     bytes += page.length;
     if (bytes < BATCH_BYTES && undo.size < BATCH_PAGES) continue;
     await backend.write({ pages, undo });

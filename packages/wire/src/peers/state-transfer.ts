@@ -4,30 +4,36 @@
  *   FETCH_STATE   header, seq u64, kind u8, then by kind:
  *                   0 (header)  nothing
  *                   1 (nodes)   level u8, count u16, index u32 × count
- *                   2 (pages)   offset u32, count u16, bucket u32 × count
+ *                   2 (pages)   offset u32, count u16, page id × count
  *   STATE_HEADER  header, block header, bits u8, top 32
  *   STATE_NODES   header, seq u64, level u8, count u16, then per node: index u32, count u8, hashes 32 × count
- *   STATE_PAGES   header, seq u64, count u16, then per page: bucket u32, size u32, offset u32, length u32, bytes
+ *   STATE_PAGES   header, seq u64, count u16, then per page: page id, size u32, offset u32, length u32, bytes
  *   STATE_GONE    header, seq u64, oldest u64
  *   FETCH_BLOCK   header, seq u64, offset u32
  *   BLOCK_PART    header, seq u64, size u32, offset u32, bytes to the end (size 0: the sender lacks the block)
  *
- * Indexes are strictly ascending. A partial page (length < size) must be alone in its frame, and a request with an
+ * A page id is the bucket as u32. For a subpage its highest bit is set, and the rest of the name follows as length u8
+ * and bytes. A frame has either pages or subpages.
+ *
+ * Indexes and names are strictly ascending. A partial page (length < size) must be alone in its frame, and a request with an
  * offset must name one bucket. Each part fills a chunk or reaches the end of the page, so a page has at most
  * STATE_PAGE_BYTES_MAX / STATE_CHUNK_BYTES_MAX parts. Blocks are split in the same way.
  */
 import {
   assertNever,
   FRAME_BYTES_MAX,
+  fromHex,
   NODES_PER_FETCH_MAX,
   PAGES_PER_FETCH_MAX,
   STATE_BITS_MAX,
   STATE_CHUNK_BYTES_MAX,
   STATE_PAGE_BYTES_MAX,
+  toHex,
   type StateMessage,
   type StatePage,
   type StatePart,
 } from "@narses/core";
+import { SUBPAGE_NAME } from "@narses/core/internal";
 import { readBlockHeader, writeBlockHeader } from "../stored/block-header.ts";
 import { writeHeader, type Context } from "../binary/context.ts";
 import {
@@ -44,6 +50,10 @@ import { writeBlockReport } from "./block-report.ts";
 
 const KINDS = ["header", "nodes", "pages"] as const;
 const INDEXES = 2 ** STATE_BITS_MAX;
+const SUBPAGE_BIT = 2 ** 31;
+const BUCKET_DIGITS = 8;
+
+type PageId = Pick<StatePage, "bucket" | "subpage">;
 
 // ── encoding ─────────────────────────────────────────────────────────────────────────────────────────────────────
 
@@ -52,12 +62,24 @@ function writeIndexes(w: Writer, indexes: readonly number[]): void {
   for (const index of indexes) w.u32(index);
 }
 
+function writePageId(w: Writer, bucket: number, subpage: string | undefined): void {
+  if (subpage === undefined) return w.u32(bucket);
+  const path = fromHex(subpage.slice(BUCKET_DIGITS));
+  w.u32(SUBPAGE_BIT + bucket);
+  w.u8(path.length);
+  w.raw(path);
+}
+
 function writePart(w: Writer, part: StatePart): void {
   w.u8(KINDS.indexOf(part.kind));
   if (part.kind === "header") return;
-  if (part.kind === "nodes") w.u8(part.level);
-  else w.u32(part.offset);
-  writeIndexes(w, part.indexes);
+  if (part.kind === "nodes") {
+    w.u8(part.level);
+    return writeIndexes(w, part.indexes);
+  }
+  w.u32(part.offset);
+  w.u16(part.indexes.length);
+  for (const [i, bucket] of part.indexes.entries()) writePageId(w, bucket, part.subpages?.[i]);
 }
 
 export function writeState(w: Writer, c: Context, m: StateMessage): void {
@@ -86,8 +108,9 @@ export function writeState(w: Writer, c: Context, m: StateMessage): void {
       writeHeader(w, TAG.STATE_PAGES, c.epoch);
       w.u64(m.seq);
       w.u16(m.pages.length);
-      for (const { bucket, size, offset, bytes } of m.pages) {
-        for (const field of [bucket, size, offset, bytes.length]) w.u32(field);
+      for (const { bucket, subpage, size, offset, bytes } of m.pages) {
+        writePageId(w, bucket, subpage);
+        for (const field of [size, offset, bytes.length]) w.u32(field);
         w.raw(bytes);
       }
       return;
@@ -115,11 +138,22 @@ export function writeState(w: Writer, c: Context, m: StateMessage): void {
 // ── decoding ─────────────────────────────────────────────────────────────────────────────────────────────────────
 
 /** Reads an index that must exceed `previous` (−1 for the first) and lie inside the largest tree. */
-function readIndex(r: Reader, field: string, previous: number): number {
-  const index = r.u32(field);
+function readIndex(r: Reader, field: string, previous: number, index: number = r.u32(field)): number {
   if (index >= INDEXES) r.fail(field, `${index}, must be below ${INDEXES}`);
   if (index <= previous) r.fail(field, `${index} after ${previous}, must ascend`);
   return index;
+}
+
+function readPageId(r: Reader, field: string, previous: PageId | undefined): PageId {
+  const word = r.u32(field);
+  const isSubpage = previous === undefined ? word >= SUBPAGE_BIT : previous.subpage !== undefined;
+  if (!isSubpage) return { bucket: readIndex(r, field, previous?.bucket ?? -1, word) };
+  if (word < SUBPAGE_BIT) r.fail(field, "a page follows a subpage");
+  const bucket = word - SUBPAGE_BIT;
+  const subpage = bucket.toString(16).padStart(BUCKET_DIGITS, "0") + toHex(r.take(field, r.u8(field)));
+  if (!SUBPAGE_NAME.test(subpage)) r.fail(field, "is not the name of a subpage");
+  if (subpage <= (previous?.subpage ?? "")) r.fail(field, `${subpage} after ${previous?.subpage}, must ascend`);
+  return { bucket, subpage };
 }
 
 function readCount(r: Reader, field: string, max: number, bytesEach: number): number {
@@ -157,9 +191,12 @@ function readPart(r: Reader): StatePart {
       const offset = r.u32("fetch-state offset");
       if (offset >= STATE_PAGE_BYTES_MAX)
         r.fail("fetch-state offset", `${offset}, must be below ${STATE_PAGE_BYTES_MAX}`);
-      const indexes = readIndexes(r, "fetch-state pages", PAGES_PER_FETCH_MAX);
-      if (offset > 0 && indexes.length > 1) r.fail("fetch-state pages", `${indexes.length} with an offset, must be 1`);
-      return { kind, indexes, offset };
+      const count = readCount(r, "fetch-state pages count", PAGES_PER_FETCH_MAX, 4);
+      const ids: PageId[] = [];
+      while (ids.length < count) ids.push(readPageId(r, "fetch-state pages", ids.at(-1)));
+      if (offset > 0 && count > 1) r.fail("fetch-state pages", `${count} with an offset, must be 1`);
+      const subpages = ids.flatMap(({ subpage }) => subpage ?? []);
+      return { kind, indexes: ids.map(({ bucket }) => bucket), offset, ...(subpages.length > 0 && { subpages }) };
     }
   }
 }
@@ -192,8 +229,8 @@ export function readStateNodes(r: Reader): StateMessage {
   return { type: "state-nodes", seq, level, nodes };
 }
 
-function readPage(r: Reader, previous: number, alone: boolean): StatePage {
-  const bucket = readIndex(r, "state-pages bucket", previous);
+function readPage(r: Reader, previous: PageId | undefined, alone: boolean): StatePage {
+  const id = readPageId(r, "state-pages bucket", previous);
   const size = r.u32("state-pages size");
   if (size > STATE_PAGE_BYTES_MAX) r.fail("state-pages size", `${size}, at most ${STATE_PAGE_BYTES_MAX}`);
   const offset = r.u32("state-pages offset");
@@ -204,7 +241,7 @@ function readPage(r: Reader, previous: number, alone: boolean): StatePage {
     r.fail("state-pages length", `${length} at ${offset} of a page of ${size} bytes`);
   if (length < size && !alone)
     r.fail("state-pages length", `${length} of a page of ${size} bytes: a part must be alone`);
-  return { bucket, size, offset, bytes: r.take("state-pages bytes", length) };
+  return { ...id, size, offset, bytes: r.take("state-pages bytes", length) };
 }
 
 export function readStatePages(r: Reader): StateMessage {
@@ -213,7 +250,7 @@ export function readStatePages(r: Reader): StateMessage {
   const pages: StatePage[] = [];
   let bytes = 0;
   for (let i = 0; i < count; i++) {
-    const page = readPage(r, pages.at(-1)?.bucket ?? -1, count === 1);
+    const page = readPage(r, pages.at(-1), count === 1);
     bytes += page.bytes.length;
     if (bytes > STATE_CHUNK_BYTES_MAX)
       r.fail("state-pages bytes", `${bytes}, at most ${STATE_CHUNK_BYTES_MAX}`, r.tooLarge);

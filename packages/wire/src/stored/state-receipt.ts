@@ -4,8 +4,11 @@
  *   receipt      [version u8][tag u8][epoch u32], block header, count u16, CHECKPOINT envelopes,
  *                key length u16, key (UTF-8), state proof
  *   state proof  bits u8, levels u8, (length u16, hashes) × levels, page length u32, page
+ *
+ * A proof with subpages has 128 added to its bits, and ends with: count u8, (length u32, subpage) × count
  */
 import { STATE_PAGE_BYTES_MAX, type Checkpoint, type Signed, type StateProof, type StateReceipt } from "@narses/core";
+import { SUBPAGE_LEVELS_MAX } from "@narses/core/internal";
 import { readBlockHeader, writeBlockHeader } from "./block-header.ts";
 import { readEpoch, writeHeader, type Context } from "../binary/context.ts";
 import { fromUtf8, utf8 } from "../binary/host.ts";
@@ -20,6 +23,7 @@ import type { Writer } from "../binary/writer.ts";
 export const APP_STATE_PREFIX = "a/";
 const KEY_BYTES_MAX: number = 512 - APP_STATE_PREFIX.length;
 const LEVEL_BYTES_MAX: number = (STATE_FAN_OUT - 1) * DIGEST_BYTES;
+const HAS_SUBPAGES = 128;
 
 /** Writes the common start of a state proof's container: header, block header and CHECKPOINT envelopes. */
 export function writeWitnesses(w: Writer, c: Context, tag: number, { header, checkpoints }: Witnesses): void {
@@ -65,14 +69,27 @@ export function readText(r: Reader, bytesMax: number): string {
 }
 
 export function writeProof(w: Writer, proof: StateProof): void {
-  w.u8(proof.bits);
+  const { subpages = [] } = proof;
+  w.u8(proof.bits + (subpages.length > 0 ? HAS_SUBPAGES : 0));
   w.u8(proof.siblings.length);
   for (const level of proof.siblings) {
     w.u16(level.length);
     w.raw(level);
   }
-  w.u32(proof.page.length);
-  w.raw(proof.page);
+  writePage(w, proof.page);
+  if (subpages.length === 0) return;
+  w.u8(subpages.length);
+  for (const subpage of subpages) writePage(w, subpage);
+}
+
+function writePage(w: Writer, page: Uint8Array): void {
+  w.u32(page.length);
+  w.raw(page);
+}
+
+function readPage(r: Reader): Uint8Array {
+  const size = r.count("state receipt page length", r.u32("state receipt page length"), STATE_PAGE_BYTES_MAX, 1);
+  return r.take("state receipt page", size);
 }
 
 export function readProof(r: Reader): StateProof {
@@ -83,8 +100,11 @@ export function readProof(r: Reader): StateProof {
     const length = r.count("state receipt level length", r.u16("state receipt level length"), LEVEL_BYTES_MAX, 1);
     siblings.push(r.take("state receipt level", length));
   }
-  const size = r.count("state receipt page length", r.u32("state receipt page length"), STATE_PAGE_BYTES_MAX, 1);
-  return { bits, siblings, page: r.take("state receipt page", size) };
+  const page = readPage(r);
+  if (bits < HAS_SUBPAGES) return { bits, siblings, page };
+  const count = r.count("state receipt subpages", r.u8("state receipt subpages"), SUBPAGE_LEVELS_MAX, 4);
+  if (count === 0) r.fail("state receipt subpages", "0, at least 1");
+  return { bits: bits - HAS_SUBPAGES, siblings, page, subpages: Array.from({ length: count }, () => readPage(r)) };
 }
 
 export function encodeStateReceipt(c: Context, receipt: StateReceipt): Uint8Array {

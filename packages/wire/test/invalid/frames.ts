@@ -683,6 +683,24 @@ describe("receipts about state", () => {
       "FRAME_TOO_LARGE",
       /page length .*: 4294967295, at most/,
     ],
+    [
+      "58 subpages",
+      proof({ subpages: Array.from({ length: 58 }, () => new Uint8Array(0)) }),
+      "FRAME_TOO_LARGE",
+      /subpages .*: 58, at most 57/,
+    ],
+    [
+      "more subpages than bytes",
+      proof({ subpages: [new Uint8Array(0)] }).subarray(0, -1),
+      "FRAME_MALFORMED",
+      /subpages .*: 1 need/,
+    ],
+    [
+      "an empty list of subpages",
+      join(proof({ subpages: [new Uint8Array(0)] }).subarray(0, -5), Uint8Array.of(0)),
+      "FRAME_MALFORMED",
+      /subpages .*: 0, at least 1/,
+    ],
     ["a page longer than what is left", good.subarray(0, -1), "FRAME_MALFORMED", /page length .*: 3 need/],
     ["a byte after its end", join(good, Uint8Array.of(0)), "FRAME_MALFORMED", /1 bytes after its end/],
   ])("with %s", check(codec.decodeStateReceipt));

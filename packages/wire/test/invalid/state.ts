@@ -42,6 +42,19 @@ describe("state transfer", () => {
       seq: seqNum(8),
       part: kind === "nodes" ? { kind, level: 1, indexes } : { kind, indexes, offset },
     });
+  const askBelow = (indexes: readonly number[], subpages: readonly string[]): Uint8Array =>
+    codec.encodePeer({ type: "fetch-state", seq: seqNum(8), part: { kind: "pages", indexes, subpages, offset: 0 } });
+  test("the most and the longest names of subpages are read back as they were", () => {
+    const subpages = Array.from({ length: 512 }, (_, i) => i.toString(16).padStart(8, "0") + "1f".repeat(56));
+    const part = { kind: "pages", indexes: upTo(512), subpages, offset: 0 } as const;
+    const bytes = new Uint8Array(8);
+    const pages = subpages.map((subpage, bucket) => ({ bucket, subpage, size: bytes.length, offset: 0, bytes }));
+    for (const message of [
+      { type: "fetch-state", seq: seqNum(8), part },
+      { type: "state-pages", seq: seqNum(8), pages },
+    ] as const)
+      expect(codec.decodePeer(codec.encodePeer(message))).toMatchObject({ ok: true, value: message });
+  });
   const upTo = (count: number): number[] => Array.from({ length: count }, (_, i) => i);
   test.each<Case>([
     ["seq 0", patch(nodes, 6, 0, 0, 0, 0, 0, 0, 0, 0), "FRAME_MALFORMED", /fetch-state seq .*: 0, at least 1/],
@@ -50,7 +63,12 @@ describe("state transfer", () => {
     ["level 6", patch(nodes, 15, 6), "FRAME_MALFORMED", /fetch-state level .*: 6/],
     ["no node", ask("nodes", []), "FRAME_MALFORMED", /fetch-state nodes count .*: 0, at least 1/],
     ["257 nodes", ask("nodes", upTo(257)), "FRAME_TOO_LARGE", /fetch-state nodes count .*: 257, at most 256/],
-    ["513 pages", ask("pages", upTo(513)), "FRAME_TOO_LARGE", /fetch-state at byte 0: \d+ bytes/],
+    ["513 pages", ask("pages", upTo(513)), "FRAME_TOO_LARGE", /fetch-state pages count .*: 513, at most 512/],
+    ["8,000 pages", ask("pages", upTo(8_000)), "FRAME_TOO_LARGE", /fetch-state at byte 0: \d+ bytes/],
+    ["a page after a subpage", askBelow([1, 2], ["0000000102"]), "FRAME_MALFORMED", /a page follows a subpage/],
+    ["a subpage twice", askBelow([1, 1], ["0000000102", "0000000102"]), "FRAME_MALFORMED", /02 after .*, must ascend/],
+    ["a cell that no branch has", askBelow([1], ["0000000120"]), "FRAME_MALFORMED", /not the name of a subpage/],
+    ["a value with a short hash", askBelow([1], ["0000000100ab"]), "FRAME_MALFORMED", /not the name of a subpage/],
     ["a node twice", ask("nodes", [4, 4]), "FRAME_MALFORMED", /fetch-state nodes .*: 4 after 4, must ascend/],
     ["nodes out of order", ask("nodes", [4, 3]), "FRAME_MALFORMED", /3 after 4/],
     ["a node outside any tree", ask("nodes", [2 ** 20]), "FRAME_MALFORMED", /1048576, must be below 1048576/],
