@@ -25,6 +25,7 @@ import {
   throughputParts,
 } from "./presets.ts";
 import { growth } from "./replay/growth.ts";
+import { keys } from "./replay/keys.ts";
 import { replay } from "./replay/replay.ts";
 import { state } from "./replay/state.ts";
 import { writeResult } from "./write.ts";
@@ -107,6 +108,7 @@ export const BENCHMARKS: readonly Benchmark[] = [
   { name: "zookeeper", title: "narses-zookeeper beside three ZooKeeper servers", run: onProgram(zooKeeperService) },
   { name: "consul", title: "narses-consul beside three Consul servers", run: onProgram(consulService) },
   { name: "state", title: "A large state", run: onProgram(state) },
+  { name: "keys", title: "The cost of a key beside many keys, and beside aimed ones", run: keys },
   { name: "worst", title: "The most expensive valid requests", run: worstRequests },
 ];
 

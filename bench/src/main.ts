@@ -9,6 +9,7 @@ import { writePages } from "./figures/pages.ts";
 import { PARTS, RATIO_PARTS } from "./figures/parts.ts";
 import { readOrders } from "./load/standing-orders.ts";
 import { scriptOf } from "./load/variant.ts";
+import { KEY_LOADS } from "./replay/keys.ts";
 import { REPLAYS } from "./replay/replay.ts";
 import { SUBJECTS } from "./worst/worst-requests.ts";
 
@@ -52,6 +53,7 @@ function checkout(path: string): string {
 /** What `--only` can select in each benchmark. */
 const CHOICES: Readonly<Record<string, readonly string[]>> = {
   figures: Object.keys(PARTS),
+  keys: Object.keys(KEY_LOADS),
   ratios: RATIO_PARTS,
   replay: Object.keys(REPLAYS),
   worst: SUBJECTS.map(({ name }) => name),
@@ -71,7 +73,7 @@ for (const benchmark of BENCHMARKS) {
       "a CSV file with one month of standing orders (default: synthetic orders)",
       ordersFile,
     );
-  if (["figures", "ratios", "replay"].includes(benchmark.name))
+  if (["figures", "keys", "ratios", "replay", "state"].includes(benchmark.name))
     command.option("--baseline <directory>", "a checkout of the release to compare with", checkout);
   // These are the names of release 0.3.
   if (benchmark.name === "ratios") command.alias("targets");

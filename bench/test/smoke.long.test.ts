@@ -98,6 +98,11 @@ describe("benchmarks", () => {
     expect(table?.rows.find(([, request]) => String(request).startsWith("a range"))?.[2]).toBe("WORK_EXCEEDED");
   });
 
+  test("keys compares many keys and aimed keys with the baseline", async () => {
+    await bench("keys", "--tiny", "--baseline", ROOT, "--out", join(directory, "keys"));
+    expect(report("keys")).toMatch(/A random update among 20,000 keys[^]*this checkout, aimed/);
+  }, 600_000);
+
   test("no message bypasses the delay", () => {
     const { metrics } = stored("figures");
     expect(metrics["distance: PBFT, 50 ms apart, p50"]?.value).toBeGreaterThan(5 * 50);

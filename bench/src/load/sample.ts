@@ -1,5 +1,5 @@
 /** Samples a process's own resource use, before and after a measurement. */
-import { readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import type { ReplicaStatus } from "@narses/runtime";
 
 export interface Sample {
@@ -24,4 +24,10 @@ export function mainThreadUs(pid: number | undefined): number {
   } catch {
     return Number.NaN;
   }
+}
+
+/** Returns what all threads have written to files and sockets. It is NaN on systems other than Linux. */
+export function writtenBytes(): number {
+  if (!existsSync("/proc/self/io")) return NaN;
+  return Number(/wchar: (\d+)/.exec(readFileSync("/proc/self/io", "utf8"))?.[1]);
 }

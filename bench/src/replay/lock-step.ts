@@ -4,10 +4,13 @@
  */
 import type { Counts, Probed } from "./probe.ts";
 import type { Solo } from "./solo.ts";
-import type { Workload } from "./workloads.ts";
+import type { Slots, Workload } from "./workloads.ts";
 
 const TURN_MS = 50;
 const OPENING_PER_SLOT = 250;
+
+/** A process that executes slots. */
+export type Stepper = Pick<Solo, "replica" | "submit" | "settle">;
 
 /** What one operation costs. */
 export type Costs = Counts & { readonly cpuUs: number };
@@ -29,7 +32,7 @@ export async function submitOpening(solo: Solo, { opening }: Workload): Promise<
 }
 
 /** Returns the operations of the slot that begins with number `first`. */
-const slotOf = (workload: Workload, first: number, end: number): readonly unknown[] =>
+const slotOf = (workload: Slots, first: number, end: number): readonly unknown[] =>
   Array.from({ length: Math.min(workload.perSlot, end - first) }, (_, i) => workload.operation(first + i));
 
 /**
@@ -37,12 +40,12 @@ const slotOf = (workload: Workload, first: number, end: number): readonly unknow
  * becomes one slot. A replica is stopped while it waits, so that its background work falls into its own turns.
  */
 export async function inLockStep(
-  solos: readonly Solo[],
-  workload: Workload,
+  solos: readonly Stepper[],
+  workload: Slots,
   first: number,
   end: number,
 ): Promise<void> {
-  const turn = async (solo: Solo, work: () => Promise<void>): Promise<void> => {
+  const turn = async (solo: Stepper, work: () => Promise<void>): Promise<void> => {
     for (const other of solos) other.replica.signal(other === solo ? "SIGCONT" : "SIGSTOP");
     await work();
   };
@@ -73,8 +76,8 @@ export async function inLockStep(
 
 /** Returns the costs on each replica, including the background work that the operations leave behind. */
 export async function measureInLockStep(
-  solos: readonly Solo[],
-  workload: Workload,
+  solos: readonly Stepper[],
+  workload: Slots,
   first: number,
   end: number,
 ): Promise<readonly Costs[]> {

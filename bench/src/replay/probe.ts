@@ -9,7 +9,7 @@ import { monitorEventLoopDelay } from "node:perf_hooks";
 import timers from "node:timers/promises";
 import { isMainThread } from "node:worker_threads";
 import { serve } from "../load/ipc.ts";
-import { sampleProcess, type Sample } from "../load/sample.ts";
+import { sampleProcess, writtenBytes, type Sample } from "../load/sample.ts";
 
 export interface Counts {
   readonly hashes: number;
@@ -57,11 +57,6 @@ async function countCalls(): Promise<void> {
     count("reads", exports, ["db_get_sync"]);
     count("syncs", exports, ["batch_do", "batch_write"]);
   };
-}
-
-function writtenBytes(): number {
-  if (!fs.existsSync("/proc/self/io")) return NaN;
-  return Number(/wchar: (\d+)/.exec(fs.readFileSync("/proc/self/io", "utf8"))?.[1]);
 }
 
 /** The scrub begins after a pause that keeps no process alive. Without it, counts do not depend on the machine's speed. */

@@ -8,7 +8,7 @@ import { connect, type AppClient } from "narses";
 import { createHomes } from "../load/homes.ts";
 import { Child } from "../load/ipc.ts";
 import { profiling } from "../load/program.ts";
-import { scriptOf, type Variant } from "../load/variant.ts";
+import { ROOT, scriptOf, type Variant } from "../load/variant.ts";
 import type { Probed } from "./probe.ts";
 
 /** A slow machine gives slow figures, and no failure. */
@@ -39,6 +39,18 @@ export async function startProbed(
   return child;
 }
 
+/** Samples a process once it has finished its background work. */
+export async function settled(child: Child): Promise<Probed> {
+  let before = await child.call<Probed>("sample");
+  for (let polls = 0; polls < IDLE_POLLS_MAX; polls++) {
+    await delay(IDLE_POLL_MS);
+    const after = await child.call<Probed>("sample");
+    if (after.cpuUs - before.cpuUs < IDLE_SHARE * IDLE_POLL_MS * 1_000) break;
+    before = after;
+  }
+  return before;
+}
+
 export class Solo {
   readonly directory: string;
   readonly variant: Variant;
@@ -55,9 +67,10 @@ export class Solo {
   static async open(product: string, variant: Variant): Promise<Solo> {
     const { directory, cluster } = await createHomes(product, 1, variant);
     const cache = variant.cacheMib === undefined ? [] : ["--cache-mib", String(variant.cacheMib)];
+    const app = product === "narses" ? ["--app", join(variant.checkout ?? ROOT, "apps/kv/src/store.ts")] : [];
     let replica: Child | undefined;
     try {
-      replica = await startProbed(product, variant, join(directory, "replica-0"), ["start", ...cache]);
+      replica = await startProbed(product, variant, join(directory, "replica-0"), ["start", ...cache, ...app]);
       const client = await connect({ cluster, key: join(directory, "admin.key"), timeouts: TIMEOUTS });
       return new Solo(directory, variant, replica, client);
     } catch (error) {
@@ -80,16 +93,8 @@ export class Solo {
     return this.replica.call("sample");
   }
 
-  /** Samples the replica once it has finished its background work. */
-  async settle(): Promise<Probed> {
-    let before = await this.sample();
-    for (let polls = 0; polls < IDLE_POLLS_MAX; polls++) {
-      await delay(IDLE_POLL_MS);
-      const after = await this.sample();
-      if (after.cpuUs - before.cpuUs < IDLE_SHARE * IDLE_POLL_MS * 1_000) break;
-      before = after;
-    }
-    return before;
+  settle(): Promise<Probed> {
+    return settled(this.replica);
   }
 
   /** Returns the size of the data directory, or of one folder in it. */

@@ -3,12 +3,15 @@ import { createHash } from "node:crypto";
 import type { Operation } from "@narses/etcd/state-machine";
 import { madeUpOrders } from "../load/standing-orders.ts";
 
-export interface Workload {
-  readonly product: "ledger" | "etcd";
+export interface Slots {
   readonly perSlot: number;
+  operation(index: number): unknown;
+}
+
+export interface Workload extends Slots {
+  readonly product: "ledger" | "etcd";
   /** These operations come first, and are not measured. */
   readonly opening: readonly unknown[];
-  operation(index: number): unknown;
 }
 
 export const VALUE_BYTES = 3_000;
