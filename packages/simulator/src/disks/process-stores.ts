@@ -41,12 +41,15 @@ export class ProcessBackend implements StateBackend<PageId> {
   private readonly inner: MemoryBackend<PageId>;
   private readonly disk: Pick<ReplicaDisk, "rottenPages" | "misreadPages" | "health" | "pageFiles">;
   private readonly latency: Latency;
+  private readonly onSubpage: () => void;
   private readonly underWay: StateWrite<PageId>[] = [];
 
   constructor(
     disk: Pick<ReplicaDisk, "state" | "rottenPages" | "misreadPages" | "health" | "pageFiles">,
     latency: Latency,
+    onSubpage: () => void,
   ) {
+    this.onSubpage = onSubpage;
     this.inner = disk.state;
     this.disk = disk;
     this.latency = latency;
@@ -80,7 +83,9 @@ export class ProcessBackend implements StateBackend<PageId> {
         this.underWay.shift();
         const failure = this.latency.failure();
         if (failure !== undefined) return reject(failure);
-        for (const id of write.pages?.keys() ?? []) this.disk.rottenPages.delete(id);
+        const ids = [...(write.pages?.keys() ?? [])];
+        for (const id of ids) this.disk.rottenPages.delete(id);
+        if (ids.some((id) => typeof id === "string")) this.onSubpage();
         resolve(this.inner.write(write));
       });
     });

@@ -111,7 +111,7 @@ function drawStates(random: Random, feature: Feature, changes: number, isGiven: 
     return Array.from({ length: changes + 1 }, (_, epoch) => epoch >= first);
   }
   if (!canSwitchOff(feature)) {
-    const first = random.int(0, changes);
+    const first = changes > 0 && random.chance(SWITCH_PROBABILITY) ? random.int(1, changes) : 0;
     return Array.from({ length: changes + 1 }, (_, epoch) => epoch >= first);
   }
   let state = isGiven || changes === 0 || random.chance(USUAL[feature] ?? 0.5);

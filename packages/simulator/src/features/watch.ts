@@ -64,7 +64,6 @@ export class FeatureWatch implements Oracle {
     if (effect.type === "view-left" && this.hasLeases) this.occurred("leases", this.book.ofView(effect.view));
     if (effect.type === "view-entered") this.occurred("compact view change", this.book.ofView(effect.view));
     if (effect.type === "checkpoint") this.occurred("page log", this.book.at(effect.seq));
-    if (effect.type === "checkpoint") this.occurred("split pages", this.book.at(effect.seq));
     if (effect.type === "send" && effect.message.type === "prepared")
       this.occurred("linear mode", this.book.ofView(effect.message.certificate.prePrepare.body.view));
   }

@@ -67,6 +67,8 @@ export interface ReplicaNodeWorld<Node> {
   /** Reports that the node now accepts frames. */
   onListening(node: Node): void;
   onTurn(node: Node, disk: WatchedLog): void;
+  /** Reports that the node has stored a part of a split page. */
+  onSubpage(node: Node): void;
   /** Reports that the process exited and must be restarted. */
   onExit(node: Node): void;
   fail(violation: Violation): void;

@@ -264,7 +264,7 @@ export class ReplicaNode implements SimNode {
     const instance = newInstanceState(
       this.epochs.number,
       process,
-      new ProcessBackend(this.disk, this.latency(process)),
+      new ProcessBackend(this.disk, this.latency(process), () => this.world.onSubpage(this)),
     );
     this.instance = instance;
     if (main.paused) process.pause();
@@ -304,7 +304,9 @@ export class ReplicaNode implements SimNode {
     // No result may depend on the size of a cache, so each start draws its own sizes.
     const caches = this.random.split(`caches ${this.starts}`);
     const sharedBytes = caches.pick([0, 256, 4_096, 1 << 20]);
-    const cacheBytes = parts.cluster.parameters.checkpointRoots === true ? caches.pick([0, 2_048, 1 << 20]) : undefined;
+    const { checkpointRoots, pageSplitBytes } = parts.cluster.parameters;
+    const cacheBytes =
+      checkpointRoots === true || pageSplitBytes !== undefined ? caches.pick([0, 2_048, 1 << 20]) : undefined;
     const backend = await instance.backend.withPageLog(parts.cluster.parameters.pageLog === true);
     const state = await openStateOver({ hasher, bucketBits: options.bucketBits, cacheBytes }, backend);
     const blocks = new ProcessBlocks(disk, parts.codec, latency);

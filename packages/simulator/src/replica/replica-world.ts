@@ -155,6 +155,10 @@ export class ReplicaWorld extends World implements ReplicaNodeWorld<ReplicaNode>
         });
   }
 
+  onSubpage({ epoch }: Pick<ReplicaNode, "epoch">): void {
+    this.features?.occurred("split pages", this.book.ofNode(epoch));
+  }
+
   changeCluster(random: Random): void {
     this.changes.propose(random);
   }
