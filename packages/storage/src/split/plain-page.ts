@@ -2,6 +2,7 @@
  * Builds and searches pages of entries (see `state/page.ts`) without decoding their keys. No function changes a page.
  * An entry is the whole encoding of one key and its value, or of one key and its stub.
  */
+import { piece } from "@narses/core";
 import { getU32, putU32 } from "../bytes.ts";
 import { ENTRY_HEADER_BYTES, HASH_BYTES, PAGE_HEADER_BYTES, STUB_LENGTH, VALUE_COUNT } from "../state/page.ts";
 
@@ -22,7 +23,7 @@ export const keyOf = (entry: Uint8Array): Uint8Array =>
 export const contentOf = (entry: Uint8Array): Uint8Array => entry.subarray(ENTRY_HEADER_BYTES + keyLength(entry, 0));
 
 export function entryOf(key: Uint8Array, content: Uint8Array, length: number = content.length): Uint8Array {
-  const entry = new Uint8Array(ENTRY_HEADER_BYTES + key.length + content.length);
+  const entry = piece(ENTRY_HEADER_BYTES + key.length + content.length);
   entry[0] = key.length >>> 8;
   entry[1] = key.length;
   putU32(entry, 2, length);

@@ -63,7 +63,7 @@ interface HashedEntry {
 }
 
 /** Returns the entry of a key in the bucket that has this page. */
-function entryAt(subpages: SubpageCache, top: Uint8Array, key: HashedKey): Uint8Array | undefined {
+export function entryAt(subpages: SubpageCache, top: Uint8Array, key: HashedKey): Uint8Array | undefined {
   let id: PageId = key.bucket;
   let page = top;
   while (isBranch(page)) {
@@ -75,10 +75,8 @@ function entryAt(subpages: SubpageCache, top: Uint8Array, key: HashedKey): Uint8
   return findEntry(page, key.bytes);
 }
 
-/** Returns a copy of a key's value. It reads no large value but the key's own. */
-export function valueAt(subpages: SubpageCache, top: Uint8Array, key: HashedKey): Uint8Array | undefined {
-  const entry = entryAt(subpages, top, key);
-  if (entry === undefined) return undefined;
+/** Returns a copy of the value of a key's entry. It reads no large value but the key's own. */
+export function valueOf(subpages: SubpageCache, key: HashedKey, entry: Uint8Array): Uint8Array {
   const content = contentOf(entry);
   const value = isStub(entry) ? valueIn(subpages.get(valueName(key.bucket, key.hash), content)) : content;
   return pieceOf(value, value.length);
@@ -118,9 +116,8 @@ export class Splitter {
     return this.#shaped(bucket, pageOf(bucket, entries));
   }
 
-  /** Sets the value of a key, or removes the key. */
-  set(top: Uint8Array, key: HashedKey, value: Uint8Array | undefined): Uint8Array {
-    const old = entryAt(this.#subpages, top, key);
+  /** Sets the value of a key, or removes the key. `old` is its entry so far. `top` itself may be changed. */
+  set(top: Uint8Array, key: HashedKey, old: Uint8Array | undefined, value: Uint8Array | undefined): Uint8Array {
     if (old !== undefined && isStub(old)) this.#subpages.take(valueName(key.bucket, key.hash), contentOf(old));
     return this.#shaped(key.bucket, this.#with(key.bucket, top, key, value && this.#entryFor(key, value)));
   }
@@ -139,10 +136,21 @@ export class Splitter {
     const old = childCovering(page, smallest);
     const cell = old === undefined ? smallest : cellOf(old);
     const changed = this.#with(childName(id, cell), old === undefined ? NO_PAGE : this.#take(id, old), key, entry);
+    if (old !== undefined && this.#keepsItsCell(old, changed)) {
+      // A write may still hold a subpage, so only the page of the bucket is changed in place.
+      const branch = id === key.bucket ? page : page.slice();
+      branch.set(this.#put(id, cell, changed), old.byteOffset - page.byteOffset);
+      return branch;
+    }
     const others = childrenIn(page).filter((child) => cellOf(child) !== cell);
-    if (isBranch(changed)) return branchOf(key.bucket, [...others, this.#put(id, cell, changed)]);
     if (this.#fits(changed)) return this.#joinedWithNeighbours(id, others, cell, changed);
     return branchOf(key.bucket, [...others, ...this.#divided(id, cell, this.#hashed(changed))]);
+  }
+
+  /** A page that has not shrunk cannot join its neighbours, so it stays where it is unless it overflows. */
+  #keepsItsCell(child: Uint8Array, page: Uint8Array): boolean {
+    if (isBranch(page)) return true;
+    return weightIn(child) > 0 && this.#weightOf(page) >= weightIn(child) && this.#fits(page);
   }
 
   /** Moves the entries of a cell to the largest cell around it whose entries may share a page. */

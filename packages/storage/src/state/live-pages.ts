@@ -4,7 +4,7 @@ import { isBranch } from "../split/branch.ts";
 import { valueName, type PageId } from "../split/names.ts";
 import { referencesIn, stepTowards } from "../split/references.ts";
 import { decodeSplitRule, encodeSplitRule, holdsFor, SPLIT_RULE_KEY, type SplitRule } from "../split/split-rule.ts";
-import { hashChildren, Splitter, valueAt, weigh, type HashedKey } from "../split/splitter.ts";
+import { entryAt, hashChildren, Splitter, valueOf, weigh, type HashedKey } from "../split/splitter.ts";
 import { SubpageCache } from "../split/subpage-cache.ts";
 import { ENTRY_HEADER_BYTES, PAGE_HEADER_BYTES } from "./page.ts";
 import { PageCache } from "./page-cache.ts";
@@ -16,6 +16,9 @@ import { leafHash, type HashTree } from "./tree.ts";
 const SWEPT_PAGES_SHARE = 1 / 64;
 /** Any read may wait for the disk, so the sweep counts a small page as this share of a full one. */
 const SWEPT_SHARE_MIN = 1 / 8;
+
+const isSame = (a: Uint8Array | undefined, b: Uint8Array | undefined): boolean =>
+  a === b || (a !== undefined && b !== undefined && bytesEqual(a, b));
 
 export interface LivePagesOptions {
   readonly hasher: Hasher;
@@ -65,7 +68,9 @@ export class LivePages {
     const position = this.#find(key);
     const { pages, subpages } = this.cache;
     if (!pages.needsSubpage(this.#bucket, position)) return pages.value(this.#bucket, position);
-    const value = valueAt(subpages, pages.encoding(this.#bucket), this.#hashedKey());
+    const hashed = this.#hashedKey();
+    const entry = entryAt(subpages, pages.encoding(this.#bucket), hashed);
+    const value = entry && valueOf(subpages, hashed, entry);
     this.cache.evict();
     return value;
   }
@@ -78,20 +83,12 @@ export class LivePages {
     const { rule } = this;
     const position = this.#find(key);
     const bucket = this.#bucket;
-    const { pages, subpages } = this.cache;
-    const needsSubpage = pages.needsSubpage(bucket, position);
-    const before = needsSubpage
-      ? valueAt(subpages, pages.encoding(bucket), this.#hashedKey())
-      : pages.value(bucket, position);
-    if (before === value || (before !== undefined && value !== undefined && bytesEqual(before, value))) {
-      if (needsSubpage) this.cache.evict();
-      return before;
-    }
-    if (needsSubpage || (rule !== undefined && value !== undefined && this.#overflows(rule, before, value))) {
-      assert(rule !== undefined, "the state has subpages, but no rule by which they were split");
-      this.#replace(bucket, this.#splitter(rule).set(pages.encoding(bucket), this.#hashedKey(), value));
-      return before;
-    }
+    const { pages } = this.cache;
+    if (pages.needsSubpage(bucket, position)) return this.#setWithSubpages(rule, value);
+    const before = pages.value(bucket, position);
+    if (isSame(before, value)) return before;
+    if (rule !== undefined && value !== undefined && this.#overflows(rule, before, value))
+      return this.#setWithSubpages(rule, value);
     const length = pages.length(bucket);
     pages.set(bucket, position, this.#key, value);
     this.growth += pages.length(bucket) - length;
@@ -164,6 +161,19 @@ export class LivePages {
       if (!holdsFor(rule, below)) left -= Math.max(this.#reshape(rule, below), bytesMax * SWEPT_SHARE_MIN);
     }
     this.#store({ bytesMax, below, ahead: rule.ahead.filter((bucket) => bucket >= below) });
+  }
+
+  /** Does the work of `set` for the key that was found last, if its bucket has or gets subpages. */
+  #setWithSubpages(rule: SplitRule | undefined, value: Uint8Array | undefined): Uint8Array | undefined {
+    assert(rule !== undefined, "the state has subpages, but no rule by which they were split");
+    const { pages, subpages } = this.cache;
+    const key = this.#hashedKey();
+    const top = pages.encoding(key.bucket);
+    const entry = entryAt(subpages, top, key);
+    const before = entry && valueOf(subpages, key, entry);
+    if (isSame(before, value)) this.cache.evict();
+    else this.#replace(key.bucket, this.#splitter(rule).set(top, key, entry, value));
+    return before;
   }
 
   #store(rule: SplitRule): void {
