@@ -174,7 +174,7 @@ export interface Parameters {
   readonly idempotencyKeysMax?: number;
   /**
    * A page of the state is split when it exceeds about this size, so that no key costs more because of other keys. New
-   * clusters have 8,192, and smaller values are meant for tests. Once it is set, it cannot change.
+   * clusters have 8,192, and values from 64 up to that are meant for tests. Once it is set, it cannot change.
    */
   readonly pageSplitBytes?: number;
 }

@@ -67,9 +67,7 @@ test("a full page of an old cluster reaches a snapshot and a mirror, and its pro
   await site.ok("snapshot save @saved --dir @old");
   expect(statSync(site.path("saved")).size).toBeGreaterThan(16_000_000);
   expect(await mirrored(FIRST_LARGE)).toBe(LARGE);
-  await expect(client.call(0, "prove", { key: TINY })).rejects.toMatchObject({
-    data: { answer: { code: "REQUEST_TOO_LARGE" } },
-  });
+  await expect(client.read(TINY)).rejects.toThrow(/too large to send: .*REQUEST_TOO_LARGE/);
 });
 
 test("a cluster whose page is full adopts the rule, and then proves, transfers, replays and restores", async () => {
@@ -84,6 +82,7 @@ test("a cluster whose page is full adopts the rule, and then proves, transfers, 
     3,
     /cannot change once it is set/,
   );
+  await site.expectOutput("status --dir @old", 0, /the split of large pages has passed 0%/);
   await site.submit("old", 16, [[AIMED[398], LARGE]]);
   expect(site.replicas.map((replica) => replica.status().stored?.splitShare)).toEqual([1, 1, 1, 1]);
 

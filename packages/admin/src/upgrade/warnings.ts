@@ -3,7 +3,15 @@
  * program derives them, so the planner cannot leave one out.
  */
 import type { ClusterConfig } from "@narses/core";
-import { isAfter, isSwitchedOn, RELEASES, SWITCHES, type Release, type SwitchName } from "@narses/core/internal";
+import {
+  isAfter,
+  isSwitchedOn,
+  PAGE_SPLIT_BYTES_MAX,
+  RELEASES,
+  SWITCHES,
+  type Release,
+  type SwitchName,
+} from "@narses/core/internal";
 import { noticesOf } from "../cluster/notices.ts";
 import type { ReplicaReport } from "../cluster/replica-report.ts";
 import { count, visible } from "../text.ts";
@@ -49,6 +57,8 @@ function* stated(step: Step): Generator<string> {
   if (turnsOn(step, "pageSplitBytes"))
     yield "each of the next blocks splits the large pages in about 1 MiB of the state, and `status` shows how far " +
       "that is. pageSplitBytes cannot be switched off again";
+  if (turnsOn(step, "pageSplitBytes") && next.parameters.pageSplitBytes !== PAGE_SPLIT_BYTES_MAX)
+    yield `a pageSplitBytes below ${count(PAGE_SPLIT_BYTES_MAX)} is meant for tests, and makes a large state slow for good`;
   if (turnsOn(step, "checkpointRoots"))
     yield "blocks between checkpoints repeat a state root, so a wrong state with right results is noticed later";
   if (isUpgrade(step) && next.parameters.logWindow > current.parameters.logWindow)

@@ -99,7 +99,7 @@ function remark({ damage, lastTransfer, prunedSeq }: ReplicaState): string {
 }
 
 /** Describes the replica whose stores take the most space. */
-function storedText(reports: readonly ReplicaReport[]): string {
+function storedText(reports: readonly ReplicaReport[], { epoch, parameters }: ClusterConfig): string {
   const [largest] = reports
     .flatMap(({ replica, status }) => (status?.stored === undefined ? [] : [{ replica, ...status.stored }]))
     .sort((a, b) => b.stateBytes + b.blockBytes - a.stateBytes - a.blockBytes);
@@ -107,10 +107,11 @@ function storedText(reports: readonly ReplicaReport[]): string {
   const mib = (bytes: number): string => `${(bytes / 2 ** 20).toFixed(1)} MiB`;
   const state = `${mib(largest.stateBytes)} of state, of which ${mib(largest.garbageBytes)} are garbage`;
   const stored = `\nreplica ${largest.replica} stores the most: ${state}, and ${mib(largest.blockBytes)} of blocks`;
-  const { splitShare = 0 } = largest;
-  if (splitShare === 0 || splitShare === 1) return stored;
+  const { splitShare = 1 } = largest;
+  // A new cluster has nothing to split, and notes that in its first block.
+  if (parameters.pageSplitBytes === undefined || splitShare === 1 || (epoch === 0 && splitShare === 0)) return stored;
   const percent = Math.floor(100 * splitShare);
-  return `${stored}\nlarge pages are split in ${percent}% of the state so far, and each further block continues that`;
+  return `${stored}\nthe split of large pages has passed ${percent}% of the pages. Each block continues it, so an idle cluster needs operations to finish`;
 }
 
 function accessWarning({ clients, reads }: ClusterConfig, { name }: Product): string | undefined {
@@ -178,7 +179,7 @@ async function status(context: CommandContext, flags: ClientFlags, product: Prod
   const human = `cluster ${cluster.name}: n = ${n}, ${tolerance}${reads}${history}\n\n${table(
     columns,
     reports.map((report) => row(report, head, cluster, context.output)),
-  )}\n\n${text}${storedText(reports)}${warned}${noticed.join("")}${profileText(differences, upgrade, context.output)}`;
+  )}\n\n${text}${storedText(reports, cluster)}${warned}${noticed.join("")}${profileText(differences, upgrade, context.output)}`;
   context.output.result(
     {
       cluster: cluster.name,

@@ -169,9 +169,12 @@ export async function staleRead<State extends VerifiedBlockState>(
     if ("receipt" in proof) return proof;
     signal?.throwIfAborted();
     const asked = proof.length === 0 ? "no replica is connected" : together(proof);
-    const text =
-      `no replica proves a state of ${what} that is new enough: ${asked}. ` +
-      "Submit an ordered query, or accept an older state";
+    const isTooLarge = proof.length > 0 && proof.every((problem) => problem.includes("REQUEST_TOO_LARGE"));
+    const text = isTooLarge
+      ? `the proof of ${what} is too large to send: ${asked}. Submit an ordered query, read a range with a lower ` +
+        "limit, or let the cluster adopt pageSplitBytes"
+      : `no replica proves a state of ${what} that is new enough: ${asked}. ` +
+        "Submit an ordered query, or accept an older state";
     throw new NarsesError("UNAVAILABLE", text, { what, problems: proof });
   } finally {
     signal?.removeEventListener("abort", abort);
