@@ -23,10 +23,12 @@ import {
   type Loaded,
 } from "./parts.tsx";
 import { proveReceipt, type Check } from "./proofs.ts";
-import { csvOf, linesOf, type Line } from "./statement.ts";
+import { csvOf, linesOf, unexplained, type Line } from "./statement.ts";
 import { trusted } from "./trust.ts";
 
 const PAGE = 50;
+/** The most pages of a statement that are saved as one file. */
+const SAVED_PAGES_MAX = 2_000;
 /** The explorer sorts this many accounts at a time, because the replicas prove them only in the order of creation. */
 const SORTED_ACCOUNTS_MAX = 1_000;
 const ACCOUNTS_PER_QUESTION = 250;
@@ -262,34 +264,58 @@ async function loadMovements(id: string, pages: number, atLeast: number, abort: 
 interface Statement {
   readonly account: Checked<AccountAnswer>;
   readonly lines: readonly Line[];
+  /** The parts of the proven balance that the lines do not explain. */
+  readonly rest: readonly string[];
   readonly more: boolean;
   readonly coverage: Coverage;
 }
 
-function useStatement(id: string, pages: number): Loaded<Statement> {
-  return useLoaded(
-    async (abort) => {
-      const account = await ask<AccountAnswer>(
-        `accounts/${encodeURIComponent(id)}?atLeast=${changed.value}`,
-        { type: "account", id },
-        abort,
-      );
-      const { movements, before, ...coverage } = await loadMovements(id, pages, account.seq, abort);
-      const isBehind = coverage.through < account.seq;
-      const held = new Map(account.result.holdings.map(({ asset, balance }) => [asset, balance]));
-      return {
-        account,
-        coverage: { ...coverage, catchingUp: coverage.catchingUp || isBehind },
-        more: before !== undefined,
-        lines: linesOf(
-          id,
-          movements.filter(({ seq }) => seq <= account.seq),
-          held,
-          isBehind ? Infinity : coverage.since,
-        ),
-      };
-    },
-    [id, pages, changed.value, historyState.value],
+async function loadStatement(id: string, pages: number, abort: AbortSignal): Promise<Statement> {
+  const account = await ask<AccountAnswer>(
+    `accounts/${encodeURIComponent(id)}?atLeast=${changed.value}`,
+    { type: "account", id },
+    abort,
+  );
+  const { movements, before, ...coverage } = await loadMovements(id, pages, account.seq, abort);
+  const isBehind = coverage.through < account.seq;
+  const held = new Map(account.result.holdings.map(({ asset, balance }) => [asset, balance]));
+  const shown = movements.filter(({ seq }) => seq <= account.seq);
+  const lines = linesOf(id, shown, held, isBehind ? Infinity : coverage.since);
+  return {
+    account,
+    coverage: { ...coverage, catchingUp: coverage.catchingUp || isBehind },
+    more: before !== undefined,
+    lines,
+    rest: unexplained(lines, held),
+  };
+}
+
+const useStatement = (id: string, pages: number): Loaded<Statement> =>
+  useLoaded((abort) => loadStatement(id, pages, abort), [id, pages, changed.value, historyState.value]);
+
+/** Saves all lines, and not only those that are shown. */
+function SaveStatement({ id }: { readonly id: string }): JSX.Element {
+  const [failure, setFailure] = useState<string>();
+  const [isBusy, setBusy] = useState(false);
+  const download = async (): Promise<void> => {
+    const { lines, more } = await loadStatement(id, SAVED_PAGES_MAX, new AbortController().signal);
+    if (more) throw new RangeError(`it has more than ${lines.length} lines; use narses-ledger journal export`);
+    save(`statement-${id.replace(/[^\w.-]/g, "_")}.csv`, csvOf(lines));
+  };
+  const onClick = (): void => {
+    setBusy(true);
+    setFailure(undefined);
+    download()
+      .catch((error: unknown) => setFailure(error instanceof Error ? error.message : String(error)))
+      .finally(() => setBusy(false));
+  };
+  return (
+    <>
+      {failure !== undefined && <span class="problem">The statement was not saved: {failure} </span>}
+      <button type="button" class="small" disabled={isBusy} onClick={onClick}>
+        {isBusy ? "Loading all lines…" : "Save as CSV"}
+      </button>
+    </>
   );
 }
 
@@ -303,7 +329,7 @@ const Title = ({ id }: { readonly id: string }): JSX.Element => (
 );
 
 function Balance({ account, lines }: Statement): JSX.Element {
-  const { id, owner, name, holdings, frozen } = account.result;
+  const { id, owner, name, holdings, frozen, closed } = account.result;
   const asset = lines[0]?.asset ?? holdings[0]?.asset;
   const reserved = holdings.flatMap((holding) =>
     holding.reserved === undefined ? [] : [`${grouped(holding.reserved)} ${holding.asset}`],
@@ -324,6 +350,10 @@ function Balance({ account, lines }: Statement): JSX.Element {
         </dd>
         {name !== "" && [<dt key="name">name</dt>, <dd key="text">{<bdi>{name}</bdi>}</dd>]}
         {reserved.length > 0 && [<dt key="reserved">reserved</dt>, <dd key="amounts">{reserved.join(", ")}</dd>]}
+        {closed === true && [
+          <dt key="closed-term">state</dt>,
+          <dd key="closed">closed: it can neither pay nor be paid</dd>,
+        ]}
         {frozen === true && [
           <dt key="state">state</dt>,
           <dd key="frozen">frozen: it can receive money but cannot pay</dd>,
@@ -353,22 +383,13 @@ export function Account({ id }: { readonly id: string }): JSX.Element {
       </Card>
     );
   }
-  const { lines, more, coverage } = statement.value;
+  const { lines, rest, more, coverage } = statement.value;
   const { since, catchingUp } = coverage;
   const wrong = lines.filter(({ differs }) => differs).length;
-  const download = (
-    <button
-      type="button"
-      class="small"
-      onClick={() => save(`statement-${id.replace(/[^\w.-]/g, "_")}.csv`, csvOf(lines))}
-    >
-      Save as CSV
-    </button>
-  );
   return (
     <>
       <Balance {...statement.value} />
-      <Card title="Statement" aside={lines.length > 0 && download}>
+      <Card title="Statement" aside={lines.length > 0 && <SaveStatement id={id} />}>
         <HistoryNote of={coverage} />
         <StatementTable lines={lines} id={id} />
         {wrong > 0 && (
@@ -376,9 +397,15 @@ export function Account({ id }: { readonly id: string }): JSX.Element {
             {wrong} balances differ from those that the replicas reported: the gateway left out or invented a line.
           </p>
         )}
-        {lines.length === 0 && !catchingUp && <p class="soft">No payments since block {since}.</p>}
-        {!more && !catchingUp && (
-          <p class="soft">{`Complete from block ${since} on.${wrong === 0 && lines.length > 0 ? " It adds up to the proven balance." : ""}`}</p>
+        {lines.length === 0 && !catchingUp && <p class="soft">The gateway reports no payments since block {since}.</p>}
+        {!more && !catchingUp && rest.length === 0 && wrong === 0 && lines.length > 0 && (
+          <p class="soft">{`The gateway lists this statement from block ${since} on. It adds up to the proven balance.`}</p>
+        )}
+        {!more && !catchingUp && rest.length > 0 && (
+          <p class={since <= 1 ? "problem" : "soft"}>
+            {`These lines leave ${rest.join(", ")} of the proven balance unexplained. `}
+            {`Either the account had that before block ${Math.max(1, since)}, or the gateway left out a line.`}
+          </p>
         )}
         {more && (
           <button type="button" onClick={() => setPages(pages + 1)}>

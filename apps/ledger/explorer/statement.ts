@@ -55,6 +55,21 @@ export function linesOf(
   });
 }
 
+/** Returns the parts of the proven balances, such as "20.00 EUR", that the lines do not explain. */
+export function unexplained(lines: readonly Line[], balances: ReadonlyMap<string, string>): readonly string[] {
+  const assets = new Set([...balances.keys(), ...lines.map(({ asset }) => asset)]);
+  return [...assets].flatMap((asset) => {
+    const own = lines.filter((line) => line.asset === asset);
+    const balance = balances.get(asset) ?? "0";
+    const decimals = decimalsOf(balances.get(asset) ?? own[0]?.amount ?? "0");
+    const left = own.reduce(
+      (sum, { change }) => sum - minorOf(change.replace("+", ""), decimals),
+      minorOf(balance, decimals),
+    );
+    return left === 0n ? [] : [`${formatMinor(left, decimals)} ${asset}`];
+  });
+}
+
 /** Formats a CSV cell. Text that a spreadsheet would run as a formula is escaped, and quotes are doubled. */
 function cell(value: string | number): string {
   const text = String(value);
