@@ -242,7 +242,7 @@ describe("credit transfers", () => {
     [
       "cheques",
       message([{}]).replace("TRF", "CHK"),
-      'f.xml:5: PmtMtd: is "CHK"; only transfers (TRF) can be paid here',
+      'f.xml:5: PmtMtd: is "CHK"; only transfers (TRF or TRA) can be paid here',
     ],
     [
       "direct debits",

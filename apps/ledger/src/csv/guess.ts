@@ -86,6 +86,8 @@ export interface Guess {
   readonly mapping: Readonly<Record<string, unknown>>;
   /** A hint for each field that must be filled in. */
   readonly toFillIn: readonly string[];
+  /** The columns that the mapping does not read, each with its first few values. A fee or a status may be among them. */
+  readonly unused: readonly { readonly column: string; readonly values: readonly string[] }[];
 }
 
 interface Found {
@@ -235,6 +237,25 @@ function datesOf({ table, toFillIn }: Found): Readonly<Record<string, unknown>> 
   return { date, dateFormat: TO_FILL_IN };
 }
 
+const VALUES_SHOWN = 3;
+
+/** Returns the columns that a field of a mapping names. A key of an object is a column, unless it holds a fixed value. */
+function columnsIn(source: unknown): readonly string[] {
+  if (typeof source === "string") return [source];
+  if (Array.isArray(source)) return source.flatMap(columnsIn);
+  return typeof source === "object" && source !== null && !("value" in source) ? Object.keys(source) : [];
+}
+
+function unusedOf(table: Table<Roles>, mapping: Guess["mapping"]): Guess["unused"] {
+  const { dateFormat: _format, decimal: _decimal, separator: _separator, encoding: _encoding, ...sources } = mapping;
+  const used = new Set(Object.values(sources).flatMap(columnsIn));
+  return table.header.cells.flatMap((column, at) => {
+    const values = [...new Set(table.rows.map(({ cells }) => cells[at] ?? "").filter((cell) => cell !== ""))];
+    const isUsed = used.has(column) && table.header.cells.indexOf(column) === at;
+    return isUsed || (column === "" && values.length === 0) ? [] : [{ column, values: values.slice(0, VALUES_SHOWN) }];
+  });
+}
+
 /**
  * Proposes a mapping. Returns undefined if no row looks like a header with amounts, and a problem if the text cannot be
  * decoded.
@@ -276,5 +297,5 @@ export function guessMapping(
     ...(givenEncoding !== undefined && { encoding: givenEncoding }),
     ...skippedOf(found),
   };
-  return { mapping, toFillIn: found.toFillIn };
+  return { mapping, toFillIn: found.toFillIn, unused: unusedOf(table, mapping) };
 }

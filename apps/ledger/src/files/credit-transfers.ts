@@ -187,12 +187,13 @@ export function readCreditTransfers(text: string, options: FormatOptions): Payme
   for (const group of groups) {
     problems.push(...controlProblems(group, group.transfers));
     const method = group.leaves.get("PmtMtd") ?? "TRF";
-    if (method !== "TRF")
+    // TRA is a transfer for which the payer also wants an advice.
+    if (method !== "TRF" && method !== "TRA")
       problems.push({
         line: group.line,
         column: undefined,
         field: "PmtMtd",
-        reason: `is ${quoted(method)}; only transfers (TRF) can be paid here`,
+        reason: `is ${quoted(method)}; only transfers (TRF or TRA) can be paid here`,
       });
     for (const transfer of group.transfers) {
       nth++;

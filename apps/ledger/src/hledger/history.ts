@@ -22,6 +22,8 @@ import type { Entry, Move } from "./write.ts";
 
 const ACCOUNT = "account/";
 
+type Write = readonly [account: string, balances: Account["balances"]];
+
 /** Wraps the ledger and records its writes to accounts. */
 class Watched {
   readonly #ledger: Ledger = createLedger(hasher);
@@ -33,12 +35,11 @@ class Watched {
   readonly app: Application = {
     ...this.#ledger,
     genesis: (data, store) =>
-      this.#watch(store, { seq: 0, timeMs: 0, reference: "" }, (watched) => this.#ledger.genesis(data, watched)),
+      this.#watch(store, { seq: 0, timeMs: 0 }, undefined, (watched) => this.#ledger.genesis(data, watched)),
     apply: (operation, given) => {
       const context = given as Parameters<Ledger["apply"]>[1];
-      const { reference } = (operation ?? {}) as { readonly reference?: unknown };
-      const at = { seq: context.seq, timeMs: context.time, reference: typeof reference === "string" ? reference : "" };
-      return this.#watch(context.store, at, (store) =>
+      const at = { seq: context.seq, timeMs: context.time };
+      return this.#watch(context.store, at, operation, (store) =>
         this.#ledger.apply(operation as Parameters<Ledger["apply"]>[0], { ...context, store }),
       );
     },
@@ -46,10 +47,15 @@ class Watched {
       this.#ledger.query(question as Parameters<Ledger["query"]>[0], context as Parameters<Ledger["query"]>[1]),
   };
 
-  #watch<T>(store: AppStore, at: Omit<Entry, "moves">, use: (store: OrderedStore) => T): T {
-    const written = new Map<string, Account["balances"]>();
+  #watch<T>(
+    store: AppStore,
+    at: Pick<Entry, "seq" | "timeMs">,
+    operation: unknown,
+    use: (store: OrderedStore) => T,
+  ): T {
+    const writes: Write[] = [];
     const put = (key: string, value: unknown): void => {
-      if (key.startsWith(ACCOUNT)) written.set(key.slice(ACCOUNT.length), (value as Account).balances);
+      if (key.startsWith(ACCOUNT)) writes.push([key.slice(ACCOUNT.length), (value as Account).balances]);
       store.put(key, value);
     };
     const result = use({
@@ -60,6 +66,19 @@ class Watched {
       keys: (range) => (store as OrderedStore).keys(range),
     });
     // A refused operation has thrown by now, so none of its writes are recorded.
+    // A posted reservation has its reference only in the result.
+    const { reference = "", type } = { ...(result as object), ...(operation as object) } as {
+      readonly reference?: string;
+      readonly type?: string;
+    };
+    // Each leg writes its two accounts. It gets its own entry, or an account that money passes through would vanish.
+    const size = type === "transfer.legs" ? 2 : writes.length;
+    for (let i = 0; i < writes.length; i += size)
+      this.#record({ ...at, reference }, new Map(writes.slice(i, i + size)));
+    return result;
+  }
+
+  #record(at: Omit<Entry, "moves">, written: ReadonlyMap<string, Account["balances"]>): void {
     const moves = [...written].flatMap(([account, balances]) =>
       movesOf(account, this.balances.get(account) ?? {}, balances),
     );
@@ -67,7 +86,6 @@ class Watched {
     // Payers are listed first, as is customary.
     if (moves.length > 0)
       this.entries.push({ ...at, moves: moves.sort((a, b) => Number(a.minor > 0n) - Number(b.minor > 0n)) });
-    return result;
   }
 }
 

@@ -7,7 +7,7 @@ import { CommandError, count, EXIT, table, visible, type CommandContext, type Ex
 import { guessMapping } from "../../csv/guess.ts";
 import { readMapping, TO_FILL_IN } from "../../csv/mapping.ts";
 import type { PaymentFile } from "../../csv/payment-table.ts";
-import { formatProblem, lineProblem } from "../../csv/problem.ts";
+import { formatProblem, lineProblem, quoted } from "../../csv/problem.ts";
 import { readPaymentFile } from "../../files/payment-file.ts";
 
 const ROWS_SHOWN = 5;
@@ -68,7 +68,7 @@ export function proposeMapping({ output }: CommandContext, { file, bytes, map, e
       formatProblem(file, lineProblem(guess?.line ?? 1, reason ?? "")),
       { file },
     );
-  const { mapping, toFillIn } = guess;
+  const { mapping, toFillIn, unused } = guess;
   writeFileSync(map, `${JSON.stringify(mapping, null, 2)}\n`, { flag: "wx" });
   const read = rowsOf(bytes, mapping);
   const rows = (read?.payments ?? [])
@@ -83,6 +83,12 @@ export function proposeMapping({ output }: CommandContext, { file, bytes, map, e
     `${visible(map)}: a proposed mapping for ${visible(file)}; ` +
       (toFillIn.length === 0 ? "check below that it reads the file correctly" : 'fill in every value that is "?"'),
     ...toFillIn.map((open) => `  ${visible(open)}`),
+    ...(unused.length === 0
+      ? []
+      : ["", "these columns are not used; check that none holds a fee, or marks a row as pending:"]),
+    ...unused.map(({ column, values }) =>
+      visible(`  ${quoted(column)}: ${values.map((value) => quoted(value)).join(", ") || "always empty"}`),
+    ),
     ...(rows.length === 0 ? [] : ["", `the first of ${count(read?.payments.length ?? 0)} payments:`, shown]),
     ...(problems.length === 0
       ? []
@@ -91,7 +97,7 @@ export function proposeMapping({ output }: CommandContext, { file, bytes, map, e
     `next, run: narses-ledger import ${visible(file)} --map ${visible(map)} --dry-run`,
   ];
   output.result(
-    { file, map, mapping, toFillIn, payments: read?.payments.length ?? 0, rows, problems },
+    { file, map, mapping, toFillIn, unused, payments: read?.payments.length ?? 0, rows, problems },
     text.join("\n"),
   );
   return EXIT.ok;
