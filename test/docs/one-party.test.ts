@@ -35,6 +35,9 @@ const SHOWN = {
     "Take, freeze or overdraw an account": "one party gains nothing",
     "Move another owner's money": "one party gains nothing",
   },
+  "apps/ledger/test/grants": {
+    "Open an account under another party's name, or hand it a debt": "it gains, blocks and hands on nothing",
+  },
   "apps/ledger/test/decisions": {
     "Gain control by waiting": "cannot lower the approvals by waiting",
     "Reuse an approval": "cannot repeat a decision with an approval that came late",

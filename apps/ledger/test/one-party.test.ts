@@ -41,7 +41,7 @@ function pickerOf(seed: number): Pick {
     choices[Buffer.from(hasher.sha256(Buffer.from(`${seed} ${draws++}`))).readUInt32BE() % choices.length] as T;
 }
 
-/** The type makes a new operation of the ledger fail to compile until it is drawn here. */
+/** The type makes a new operation fail to compile until it is drawn. `grants.test.ts` draws those of rules 4. */
 function drawOperation(pick: Pick, idempotencyKey: string): object {
   const id = pick(["a", "b", "d", "x", "issuance.EUR"]);
   const who = pick([...HONEST, ...OWN_KEYS]);
@@ -59,7 +59,7 @@ function drawOperation(pick: Pick, idempotencyKey: string): object {
     "admins.set": admins(pick([1, 2]), "d2", who),
   };
   const wrapped = pick(Object.values(ofAdmins));
-  const all: Record<LedgerOperation["type"], object> = {
+  const all: Record<Exclude<LedgerOperation["type"], "account.close" | "grants.set">, object> = {
     ...ofAdmins,
     transfer: { ...leg, idempotencyKey },
     issue: { to: "d", ...money, idempotencyKey },
@@ -153,10 +153,14 @@ test.each([
   expect(SEEDS.some((seed) => gainOf(2, history, seed)?.includes(means))).toBe(true);
 });
 
-test("rules 2 give the results, answers and state that release 0.3 gave", () => {
+// Each digest comes from running this test with the state machine of that release.
+test.each([
+  [2, "0.3", "290c4aedb7c99fe6880163d22f6b23ec17b72052476dd6e7789e032a17d7d06b"],
+  [3, "0.4", "da742ad495d2037e139e20f415f539bdc9b8e808c05fdb2ffa63b8b5cb95578d"],
+])("rules %i give the results, answers and state that release %s gave", (rules, _, digest) => {
   const trace: unknown[] = [];
   for (const seed of SEEDS) {
-    const ledger = found(2, 1 + (seed % 3), createLedger(hasher));
+    const ledger = found(rules, 1 + (seed % 3), createLedger(hasher));
     const pick = pickerOf(seed);
     for (let step = 0; step < STEPS; step++) {
       const op = drawOperation(pick, `k${step}`);
@@ -165,8 +169,5 @@ test("rules 2 give the results, answers and state that release 0.3 gave", () => 
     }
     trace.push([...ledger.state], [...ledger.timers]);
   }
-  // The digest comes from running this test with the state machine of release 0.3.
-  expect(Buffer.from(hasher.sha256(Buffer.from(JSON.stringify(trace)))).toString("hex")).toBe(
-    "290c4aedb7c99fe6880163d22f6b23ec17b72052476dd6e7789e032a17d7d06b",
-  );
+  expect(Buffer.from(hasher.sha256(Buffer.from(JSON.stringify(trace)))).toString("hex")).toBe(digest);
 });

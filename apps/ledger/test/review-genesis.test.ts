@@ -30,13 +30,23 @@ function review(change: (genesis: LedgerGenesis) => Partial<LedgerGenesis>) {
 
 beforeAll(async () => {
   for (const name of [...NAMES, "elm"]) await ledger(`member new @${name} --host ${name}.example`);
-  await ledger(`init @all ${NAMES.map((name) => `--member @${name}/member.json`).join(" ")}`);
+  await ledger(`init @all ${NAMES.map((name) => `--member @${name}/member.json --grant ${name}=${name}:`).join(" ")}`);
 });
 
 test("the review of an honest file names the approvals and the issuers, without a warning", async () => {
   const { text } = await review(() => ({}));
   expect(text).toMatch(/needs 2 of the 4 admins\nissuer of EUR +"acme" \w{64} \(yours\)/);
+  expect(text).toMatch(/^grant +"birch" may open 1000000 accounts under birch:$/m);
   expect(text).not.toContain("WARNING");
+});
+
+test("a party is warned of missing grants, and does not join if they list a stranger's key for it", async () => {
+  expect((await review(() => ({ parties: undefined }))).text).toMatch(/WARNING +there are no grants/);
+  const { publicKey } = stranger("acme");
+  const widened = await review(({ parties = [] }) => ({
+    parties: parties.map((party, i) => (i === 0 ? { ...party, keys: [...party.keys, publicKey] } : party)),
+  }));
+  expect(widened).toEqual({ exit: 3, text: expect.stringContaining("exactly the keys of your member.json") });
 });
 
 test.each([
@@ -60,7 +70,10 @@ test("a founder is warned of the issuer when it reviews and when it joins", asyn
 });
 
 test("a party does not join a ledger that could never leave rules 2", async () => {
-  expect(await review(() => ({ ledger: 2 }))).toEqual({ exit: 3, text: expect.stringContaining("names rules 2") });
+  expect(await review(() => ({ ledger: 2, parties: undefined }))).toEqual({
+    exit: 3,
+    text: expect.stringContaining("names rules 2"),
+  });
 });
 
 test("the review warns if one party could approve admin operations alone", async () => {

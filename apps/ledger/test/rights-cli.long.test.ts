@@ -60,7 +60,7 @@ test("the replicas replace a lost admin key, and an approval shows until it is w
   expect(await bank.ledger("verify", "chain")).toMatchObject({ exit: 0 });
 });
 
-test("a pilot of release 0.2 switches to rules 3, warns those who join, and shares its admin rights", async () => {
+test("a pilot of release 0.2 switches to the newest rules, warns those who join, and shares its admin rights", async () => {
   const bank = await RunningBank.open(fileURLToPath(new URL("paid-by-0.2.tar.gz", import.meta.url)));
   onTestFinished(() => bank.stop());
   const alone = /^warning: the only admin can take .* admins set/m;

@@ -33,10 +33,18 @@ function explainRules(error: unknown): unknown {
     refusal?.code === "OPERATION_INVALID" &&
     (refusal.data["field"] === "type" || /^operation\.\w+ is not a known field$/.test(refusal.message));
   if (!isUnknown) return error;
+  const advice = `Once every replica runs this release, plan, sign and apply: ${SWITCH_RULES}`;
+  // The refusal lists the types that the ledger knows, and release 0.1 had no reservations.
+  if (/reserv/.test(refusal.message.split("must be one of")[1] ?? ""))
+    return new CommandError(
+      "RULES_OLD",
+      EXIT.refused,
+      `the rules of this ledger do not support this request. ${advice}`,
+      { seq: refusal.seq, ...refusal.data },
+    );
   const text =
     "this ledger still follows the rules of release 0.1, which do not support this request. " +
-    `Once every replica runs this release, plan, sign and apply: ${SWITCH_RULES}. ` +
-    "For rules 2 alone, an admin can run: narses-ledger upgrade";
+    `${advice}. For rules 2 alone, an admin can run: narses-ledger upgrade`;
   return new CommandError("RULES_OLD", EXIT.refused, text, { seq: refusal.seq, ...refusal.data });
 }
 

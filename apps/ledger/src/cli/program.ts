@@ -102,6 +102,11 @@ const COMMANDS: readonly Register[] = [
     "share the admin rights, or replace lost admin keys",
     async () => (await import("./commands/admins.ts")).addAdmins,
   ),
+  lazily(
+    "grants",
+    "give each party its own account names",
+    async () => (await import("./commands/grants.ts")).addGrants,
+  ),
   lazily("key", "create client key files", async () => (await import("./commands/governance.ts")).addKey),
   lazily(
     "totals",

@@ -1,8 +1,9 @@
 /** Tells a founding party who holds power in a new ledger. All parties see the same file, so a fingerprint cannot. */
 import { NarsesError, type ClusterConfig, type MemberFile } from "narses";
 import { readGenesis, type LedgerGenesis } from "../state-machine/genesis.ts";
+import { partyOf } from "./grant-options.ts";
 
-type Party = Pick<MemberFile, "name" | "adminKey">;
+type Party = Pick<MemberFile, "name" | "adminKey"> & Partial<Pick<MemberFile, "clientKeys">>;
 type Finding = readonly [name: string, value: string];
 
 /** If every party passes this check, each party's name stands for its own key and for no other. */
@@ -15,17 +16,29 @@ function requireOwnName({ members }: LedgerGenesis, { name, adminKey }: Party): 
   });
 }
 
+/** A foreign key among a party's keys could open and own accounts under its prefixes. */
+function requireOwnKeys({ parties }: LedgerGenesis, party: Party): void {
+  if (parties === undefined) return;
+  const listed = parties.find(({ name }) => name === party.name)?.keys ?? [];
+  if (listed.toSorted().join() === partyOf(party).keys.toSorted().join()) return;
+  const problem = `the grants must list the party ${JSON.stringify(party.name)} with exactly the keys of your member.json`;
+  throw new NarsesError("CONFIG_INVALID", `${problem}. Do not join this cluster file; ask for a new one`, {
+    field: "genesis.parties",
+  });
+}
+
 /** @throws NarsesError CONFIG_INVALID if the genesis is invalid, lacks the party's key or gives its name to another. */
 export function reviewGenesis(cluster: ClusterConfig, party: Party): readonly Finding[] {
   const genesis = readGenesis(cluster.genesis);
   requireOwnName(genesis, party);
-  if (genesis.ledger < 3 && (cluster.appVersion ?? 1) >= 3) {
+  requireOwnKeys(genesis, party);
+  if ((cluster.appVersion ?? 1) > Math.max(2, genesis.ledger)) {
     const problem = `the genesis names rules ${genesis.ledger}, which this appVersion would keep in force for ever`;
     throw new NarsesError("CONFIG_INVALID", `${problem}. Do not join this cluster file; ask for a new one`, {
       field: "genesis.ledger",
     });
   }
-  const { members, assets, approvals = 1, accounts = [] } = genesis;
+  const { members, assets, approvals = 1, accounts = [], parties = [] } = genesis;
   const admins = members.filter(({ roles }) => roles.includes("admin")).map(({ publicKey }) => publicKey);
   const describe = (key: string): string => {
     const name = members.find(({ publicKey }) => publicKey === key)?.name;
@@ -39,10 +52,18 @@ export function reviewGenesis(cluster: ClusterConfig, party: Party): readonly Fi
     warnings.push(`${cluster.f} of the parties may be faulty, and that is enough to approve any admin operation`);
   if (assets.some(({ issuer }) => !admins.includes(issuer))) warnings.push("an issuer is not one of the admins");
   if (accounts.length > 0) warnings.push("the genesis opens accounts, so check their owners and balances");
+  if (parties.length === 0 && admins.length > 1 && genesis.ledger >= 4)
+    warnings.push("there are no grants, so any party can open an account under the name of another; see init --grant");
   return [
     ...admins.map((key): Finding => ["ledger admin", describe(key)]),
     ["approvals", `an admin operation needs ${approvals} of the ${admins.length} admins`],
     ...assets.map(({ code, issuer }): Finding => [`issuer of ${code}`, `${describe(issuer)} can create money alone`]),
+    ...parties.map(
+      ({ name, prefixes, accountsMax }): Finding => [
+        "grant",
+        `${JSON.stringify(name)} may open ${accountsMax} accounts under ${prefixes.join(", ") || "no prefix"}`,
+      ],
+    ),
     ...warnings.map((text): Finding => ["WARNING", text]),
   ];
 }

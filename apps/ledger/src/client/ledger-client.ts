@@ -1,10 +1,11 @@
 /** A typed API for the ledger's operations and questions, on top of a cluster client. */
 import { NarsesError, type Client, type QueryOptions, type SeqNum, type SubmitOptions, type Submitted } from "narses";
-import type { AccountCreated, AccountFrozen, OverdraftSet } from "../state-machine/accounts.ts";
+import type { AccountClosed, AccountCreated, AccountFrozen, OverdraftSet } from "../state-machine/accounts.ts";
 import type { AdminsSet } from "../state-machine/admins.ts";
 import type { ApprovalsSet, Approved } from "../state-machine/approvals.ts";
 import type { ApprovalWithdrawn } from "../state-machine/decisions.ts";
 import type { AssetCreated, MemberSet } from "../state-machine/governance.ts";
+import type { GrantsSet } from "../state-machine/grants.ts";
 import type { IssuerSet, OwnerSet } from "../state-machine/keys.ts";
 import type { LegsPosted } from "../state-machine/legs.ts";
 import type { AuditAnswer } from "../state-machine/invariants.ts";
@@ -16,6 +17,7 @@ import type {
   AccountsAnswer,
   ApprovalsAnswer,
   AssetAnswer,
+  GrantsAnswer,
   MemberAnswer,
   ReservationAnswer,
   ReservationsAnswer,
@@ -61,6 +63,8 @@ export interface Results {
   readonly "approval.withdraw": ApprovalWithdrawn;
   readonly "admins.set": AdminsSet;
   readonly "rules.set": RulesSet;
+  readonly "account.close": AccountClosed;
+  readonly "grants.set": GrantsSet;
 }
 interface Answers {
   readonly account: AccountAnswer;
@@ -73,6 +77,7 @@ interface Answers {
   readonly reservations: ReservationsAnswer;
   readonly approvals: ApprovalsAnswer;
   readonly audit: AuditAnswer;
+  readonly grants: GrantsAnswer;
 }
 export type OperationByType = {
   readonly [T in LedgerOperation["type"]]: Extract<LedgerOperation, { readonly type: T }>;

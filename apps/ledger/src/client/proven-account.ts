@@ -41,5 +41,15 @@ export async function readProvenAccount(client: Client, id: string, options: Rea
       return { asset: code, balance: amount(record.balances[code]), overdraft: amount(record.overdrafts[code]) };
     }),
   );
-  return { account: { id: record.id, owner: record.owner, name: record.name, kind: record.kind, holdings }, proof };
+  return {
+    account: {
+      id: record.id,
+      owner: record.owner,
+      name: record.name,
+      kind: record.kind,
+      holdings,
+      ...(record.closed && { closed: record.closed }),
+    },
+    proof,
+  };
 }

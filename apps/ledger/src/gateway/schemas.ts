@@ -124,6 +124,7 @@ const account = z.object({
   kind: z.enum(["customer", "issuance"]),
   holdings: z.array(holding).readonly(),
   frozen: z.literal(true).optional(),
+  closed: z.literal(true).optional(),
 });
 const successor = z.object({ issuer: hash, at: count });
 const asset = z.object({

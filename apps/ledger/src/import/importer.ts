@@ -151,6 +151,10 @@ export async function runImport(
     });
 
   const pay = async (payment: Payment, uncovered: RefusedPayment[]): Promise<void> => {
+    if (plan.paid.get(payment)?.isOfFormerOwner === true) {
+      counts.replayed++;
+      return progress();
+    }
     try {
       const { result, seq, receipt } = await ledger.submit(operationOf(transferOf(plan, payment)), submitOptions(run));
       if (result.replayed) counts.replayed++;

@@ -1,5 +1,6 @@
 /**
  * Reads the import journal from the chain: the payments that a key's imports requested recently, and their outcomes.
+ * It includes what other keys have paid from the same accounts, which only a former owner can have done.
  * One replica supplies the blocks. They are trusted because their hash chain leads to a block that f + 1 replicas
  * attested.
  */
@@ -24,6 +25,8 @@ export interface PaidBefore {
   readonly transfer: Transfer;
   readonly seq: number;
   readonly timeMs: number;
+  /** Set if a former owner of the account paid it. Older rules would pay it again, so it must not be submitted. */
+  readonly isOfFormerOwner?: true;
 }
 
 /**
@@ -91,23 +94,29 @@ function outcomeOf(bytes: Uint8Array, { seq, timestampMs }: Block["header"]): Pi
 class Reader {
   readonly asked: Asked[] = [];
   readonly #client: string;
-  readonly #runs = new Map<number, Run>();
+  readonly #payers: ReadonlySet<string>;
+  readonly #runs = new Map<string, Run>();
 
-  constructor(client: string) {
+  constructor(client: string, payers: ReadonlySet<string>) {
     this.#client = client;
+    this.#payers = payers;
   }
 
   add({ header, batch, results }: Block): void {
     for (const [i, bundle] of (batch?.bundles ?? []).entries()) {
-      if (bundle.client !== this.#client) continue;
-      const run = this.#runs.get(bundle.session) ?? { since: header.seq };
-      this.#runs.set(bundle.session, run);
+      const isOwn = bundle.client === this.#client;
+      const session = `${bundle.client}/${bundle.session}`;
+      const run = this.#runs.get(session) ?? { since: header.seq };
+      this.#runs.set(session, run);
       for (const [j, { kind, payload }] of bundle.operations.entries()) {
         const operation = kind === "apply" ? decodePayload(payload) : undefined;
         const transfer = operation?.ok === true ? importedOf(operation.value) : undefined;
-        if (transfer === undefined) continue;
+        if (transfer === undefined || !(isOwn || this.#payers.has(transfer.from))) continue;
         const outcome = outcomeOf(results[i]?.[j] ?? new Uint8Array(), header);
-        if (outcome !== undefined) this.asked.push({ run, transfer, ...outcome });
+        if (isOwn && outcome !== undefined) this.asked.push({ run, transfer, ...outcome });
+        // Any member may be refused or get a replay, but only an owner's request is applied.
+        else if (outcome?.paid?.seq === header.seq)
+          this.asked.push({ run, transfer, paid: { ...outcome.paid, isOfFormerOwner: true } });
       }
     }
   }
@@ -124,15 +133,17 @@ interface Range {
    * The certified hash of the last block. It authenticates the whole range, because each block holds its parent's hash.
    */
   readonly hash: Digest;
+  /** The accounts that pay in the file. */
+  readonly payers: ReadonlySet<string>;
 }
 
 async function readFrom(
   { client, cluster }: Connection,
   replica: number,
-  { first, last, hash }: Range,
+  { first, last, hash, payers }: Range,
 ): Promise<Journal> {
   const codec = codecOf(cluster);
-  const reader = new Reader(client.id);
+  const reader = new Reader(client.id, payers);
   let timeMs = 0;
   let previous: Digest | undefined;
   for await (const bytes of fetchBlocks(client, { replica, first, last })) {
@@ -150,17 +161,37 @@ async function readFrom(
   return { asked: reader.asked, first, timeMs };
 }
 
+/** Returns the first block that each replica claims to keep, from `wanted` on. The longest history comes first. */
+async function historiesOf({ client }: Connection, wanted: number): Promise<readonly (readonly [number, number])[]> {
+  const firstOf = async (replica: number): Promise<readonly [number, number]> => {
+    const { prunedSeq } = ((await client.call(replica, "status").catch(() => undefined)) ?? {}) as {
+      prunedSeq?: unknown;
+    };
+    return [replica, Number.isSafeInteger(prunedSeq) ? Math.max(wanted, Number(prunedSeq) + 1) : wanted];
+  };
+  return (await Promise.all(client.status().connected.map(firstOf))).sort((a, b) => a[1] - b[1]);
+}
+
 /** @throws CommandError HISTORY_UNAVAILABLE when no replica can supply the blocks, and `signal.reason` when aborted. */
-export async function readJournal(connection: Connection, signal: AbortSignal): Promise<Journal> {
+export async function readJournal(
+  connection: Connection,
+  payers: ReadonlySet<string>,
+  signal: AbortSignal,
+): Promise<Journal> {
   const { client } = connection;
   const { seq: last, block: hash } = await client.query({ type: "summary" }, { signal });
   const first = Math.max(1, last - JOURNAL_BLOCKS_MAX + 1);
   const problems = new Map<number, string>();
   for (let round = 0; round < ROUNDS; round++) {
-    for (const replica of client.status().connected) {
+    // A shorter history is used only if no replica has supplied the whole one.
+    const histories =
+      round === 0
+        ? client.status().connected.map((replica) => [replica, first] as const)
+        : await historiesOf(connection, first);
+    for (const [replica, kept] of histories) {
       signal.throwIfAborted();
       try {
-        return await readFrom(connection, replica, { first, last, hash });
+        return await readFrom(connection, replica, { first: kept, last, hash, payers });
       } catch (error) {
         problems.set(replica, error instanceof Error ? error.message : String(error));
       }

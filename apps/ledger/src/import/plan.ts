@@ -25,7 +25,7 @@ export interface ImportPlan {
   readonly accounts: readonly (CreateAccount & { readonly type: "account.create" })[];
   readonly payments: readonly Payment[];
   /** The payments that were made before, in the form in which they were submitted then. */
-  readonly paid: ReadonlyMap<Payment, Pick<PaidBefore, "transfer">>;
+  readonly paid: ReadonlyMap<Payment, Pick<PaidBefore, "transfer" | "isOfFormerOwner">>;
   /** The overdraft limits that must be set before the first payment. */
   readonly overdrafts: readonly Overdraft[];
   /** False if the ledger follows the rules of release 0.1, which have no memos. */

@@ -11,6 +11,7 @@ import { textInMemo } from "../csv/memo.ts";
 import { lineProblem, type LineProblem } from "../csv/problem.ts";
 import { doubtfulAccounts, existingOf, type NewAccounts } from "./accounts.ts";
 import { paidByFormerRelease } from "./former-batch.ts";
+import { withinGrants } from "./grants.ts";
 import { formerFileOf, withOtherKeys } from "./other-keys.ts";
 import { fromBalances, overdraftsOf, uncoveredAccounts } from "./overdrafts.ts";
 import { readJournal, type PaidBefore } from "./journal.ts";
@@ -62,7 +63,15 @@ async function recognised(
     ({ from, formerly = [] }) => existing.has(from) || formerly.some((form) => existing.has(form.from)),
   );
   if (possible.length === 0) return { paid: new Map(), changed: [], begun: false };
-  const journal = await readJournal(connection, signal);
+  const journal = await readJournal(
+    connection,
+    new Set(
+      formerFileOf(possible)
+        .concat(possible)
+        .map(({ from }) => from),
+    ),
+    signal,
+  );
   const how = { named: batchId !== BY_CONTENT, sinceMs: journal.timeMs - LATELY_MS, isRequestedDate };
   const recent = recognise(possible, earlierById(journal, batchId, decimals), how);
   if (!recent.begun) {
@@ -123,10 +132,11 @@ export async function prepareImport(connection: Connection, options: PrepareOpti
     options.overdrafts === true
       ? await fromBalances(ledger, needed, { existing, decimals: options.decimals, signal })
       : [];
-  const plan = planImport(
+  const whole = planImport(
     { payments: payments.filter((payment) => !refused.has(payment)) },
     { opening, batchId, existing, paid, overdrafts },
   );
+  const { plan, foreign } = await withinGrants(connection, whole, signal);
   const { problems, warnings } = await doubtfulAccounts(ledger, {
     payments: plan.payments,
     accounts: plan.accounts,
@@ -138,5 +148,11 @@ export async function prepareImport(connection: Connection, options: PrepareOpti
   const hasMemos = due.every(({ memo }) => memo === undefined) || (await allowsMemos(ledger, signal));
   const tooLong = hasMemos ? [] : due.filter(({ memo }) => textInMemo(memo) !== "");
   const all = [...problems, ...uncovered, ...tooLong.map(({ line }) => lineProblem(line, NEEDS_MEMO))];
-  return { plan: { ...plan, hasMemos }, changed, existing, warnings, problems: all.sort((a, b) => a.line - b.line) };
+  return {
+    plan: { ...plan, hasMemos },
+    changed,
+    existing,
+    warnings: [...foreign, ...warnings],
+    problems: all.sort((a, b) => a.line - b.line),
+  };
 }

@@ -1,23 +1,35 @@
-/** The operations that open accounts, set their overdraft limits and freeze them. */
+/** The operations that open and close accounts, set their overdraft limits and freeze them. */
 import type { ApplyContext, AppStore } from "narses/client";
 import { formatMinor } from "../amount.ts";
-import { isAdmin, requireAdmin, requireIssuer, type Caller } from "./caller.ts";
+import {
+  isAdmin,
+  requireAdmin,
+  requireIssuer,
+  requireNotClosed,
+  requireNotFrozen,
+  requireOwner,
+  type Caller,
+} from "./caller.ts";
 import type { PayloadDigest } from "./digest.ts";
+import { admitAccount } from "./grants.ts";
 import { ACCOUNTS_MAX } from "./limits.ts";
 import { dropApprovals } from "./matters.ts";
-import type { CreateAccount, FreezeAccount, SetOverdraft } from "./operations.ts";
+import type { CloseAccount, CreateAccount, FreezeAccount, SetOverdraft } from "./operations.ts";
 import { availableOf, balanceOf, issuanceOf, post, requireAmount, reservedOf } from "./posting.ts";
 import {
   accountOf,
   countersOf,
   indexAccount,
+  openedBy,
   putAccount,
   putCounters,
+  putOpened,
   requireAccount,
   requireAsset,
   type Account,
 } from "./records.ts";
 import { refuse } from "./refuse.ts";
+import { rulesOf } from "./rules.ts";
 
 /** Account ids with this prefix are reserved for the issuance accounts of assets. */
 export const ISSUANCE_PREFIX = "issuance.";
@@ -39,10 +51,15 @@ export interface AccountFrozen {
   readonly frozen: boolean;
 }
 
-/** Stores a new account and puts it in the index. */
+export interface AccountClosed {
+  readonly replayed: boolean;
+  readonly id: string;
+}
+
+/** Stores a new account and puts it in the index. A party has its own quota, so it cannot use up that of the others. */
 export function addAccount(store: AppStore, account: Account): void {
   const counters = countersOf(store);
-  if (counters.accounts >= ACCOUNTS_MAX)
+  if (counters.accounts >= ACCOUNTS_MAX && account.party === undefined)
     refuse("LIMIT_REACHED", `the ledger has its ${ACCOUNTS_MAX} accounts`, { field: "id" });
   indexAccount(store, account.id, counters.accounts);
   putCounters(store, { ...counters, accounts: counters.accounts + 1 });
@@ -83,6 +100,7 @@ export function createAccount(
   ]);
   const existing = accountOf(store, op.id);
   if (existing !== undefined) {
+    requireNotClosed(existing, "id");
     if (digestOf.equal(existing.origin, origin)) return { replayed: true, id: op.id, owner: existing.owner };
     refuse(
       "ACCOUNT_EXISTS",
@@ -90,7 +108,17 @@ export function createAccount(
       { field: "id", account: op.id },
     );
   }
-  addAccount(store, { id: op.id, owner, name: op.name ?? "", kind: "customer", balances: {}, overdrafts: {}, origin });
+  const party = rulesOf(store) >= 4 ? admitAccount(store, op.id, owner) : undefined;
+  addAccount(store, {
+    id: op.id,
+    owner,
+    name: op.name ?? "",
+    kind: "customer",
+    balances: {},
+    overdrafts: {},
+    origin,
+    ...(party !== undefined && { party }),
+  });
   // Whoever takes a name first must not inherit what the admins meant for another owner.
   if (caller.approved !== true) dropApprovals(store, (pending) => "id" in pending && pending.id === op.id);
   for (const { asset, minor } of openings) {
@@ -98,6 +126,26 @@ export function createAccount(
     post(store, { debit: issuanceOf(store, asset), credit: requireAccount(store, op.id, "id"), asset, minor });
   }
   return { replayed: false, id: op.id, owner };
+}
+
+/** The record stays, so that a late payment cannot reach a new account of the same id. */
+export function closeAccount({ id }: CloseAccount, caller: Caller, store: AppStore): AccountClosed {
+  const account = requireAccount(store, id, "id");
+  requireOwner(caller, account, "id");
+  if (account.closed === true) return { replayed: true, id };
+  requireNotFrozen(account, "id");
+  const asset = Object.keys({ ...account.balances, ...account.reserved }).find(
+    (code) => balanceOf(account, code) !== 0n || reservedOf(account, code) !== 0n,
+  );
+  if (asset !== undefined)
+    refuse("ACCOUNT_NOT_EMPTY", `id: account ${id} has a balance or a reservation in ${asset}; settle that first`, {
+      field: "id",
+      account: id,
+      asset,
+    });
+  putAccount(store, { ...account, closed: true });
+  if (account.party !== undefined) putOpened(store, account.party, openedBy(store, account.party) - 1);
+  return { replayed: false, id };
 }
 
 /**

@@ -80,3 +80,11 @@ export function requireNotFrozen(account: Account, field: string): void {
     { field, account: account.id },
   );
 }
+
+export function requireNotClosed(account: Account, field: string): void {
+  if (account.closed !== true) return;
+  refuse("ACCOUNT_CLOSED", `${field}: account ${account.id} was closed; use another account`, {
+    field,
+    account: account.id,
+  });
+}

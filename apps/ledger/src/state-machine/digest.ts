@@ -1,5 +1,5 @@
 /** Hashes the meaning of an operation, so that the ledger can recognise the same payload when it is submitted again. */
-import { bytesEqual } from "narses/client";
+import { bytesEqual, fromHex, toHex } from "narses/client";
 import type { Hasher } from "narses/protocol";
 
 export interface PayloadDigest {
@@ -9,6 +9,8 @@ export interface PayloadDigest {
    */
   (fields: readonly string[]): Uint8Array;
   equal(a: Uint8Array, b: Uint8Array): boolean;
+  /** Returns the client id of a public key. */
+  clientOf(publicKey: string): string;
 }
 
 const utf8 = new TextEncoder();
@@ -24,7 +26,10 @@ export function payloadDigest(hasher: Hasher): PayloadDigest {
         : utf8.encode(text);
     return plain(hasher.sha256(bytes));
   };
-  return Object.assign(digest, { equal: bytesEqual });
+  return Object.assign(digest, {
+    equal: bytesEqual,
+    clientOf: (publicKey: string) => toHex(hasher.sha256(fromHex(publicKey))),
+  });
 }
 
 /** The state stores plain `Uint8Array`s, but the host's hasher may return a `Buffer`. */

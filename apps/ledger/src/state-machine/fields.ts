@@ -4,8 +4,15 @@
  */
 import * as z from "zod";
 import { DECIMALS_MAX } from "../amount.ts";
-import { IDEMPOTENCY_KEY_LENGTH_MAX, MEMO_LENGTH_MAX, NAME_LENGTH_MAX, REFERENCE_LENGTH_MAX } from "./limits.ts";
-import { ACCOUNT_ID_PATTERN, ASSET_CODE_PATTERN, type Opening } from "./operations.ts";
+import {
+  ACCOUNTS_MAX,
+  GRANT_ENTRIES_MAX,
+  IDEMPOTENCY_KEY_LENGTH_MAX,
+  MEMO_LENGTH_MAX,
+  NAME_LENGTH_MAX,
+  REFERENCE_LENGTH_MAX,
+} from "./limits.ts";
+import { ACCOUNT_ID_PATTERN, ASSET_CODE_PATTERN, type Opening, type Party } from "./operations.ts";
 
 const text = (rule: string, pattern: RegExp): z.ZodString => z.string({ error: rule }).regex(pattern, { error: rule });
 export const accountId: z.ZodString = text(
@@ -54,3 +61,14 @@ export function listOf<T extends z.ZodType>(item: T, max: number, ifEmpty?: stri
 }
 
 export const opening: z.ZodType<Opening> = z.strictObject({ asset: assetCode, amount });
+
+const party = z.strictObject(
+  {
+    name,
+    keys: listOf(publicKey, GRANT_ENTRIES_MAX),
+    prefixes: listOf(accountId, GRANT_ENTRIES_MAX),
+    accountsMax: integer(0, ACCOUNTS_MAX),
+  },
+  { error: "must be a party: name, keys, prefixes, accountsMax" },
+);
+export const parties: z.ZodType<readonly Party[]> = listOf(party, GRANT_ENTRIES_MAX);

@@ -3,10 +3,12 @@ import { AppRejection, NarsesError, type AppStore } from "narses/client";
 import * as z from "zod";
 import { addAccount } from "./accounts.ts";
 import type { PayloadDigest } from "./digest.ts";
+import { storeGrants } from "./grants.ts";
 import { addAsset, addMember } from "./governance.ts";
-import { accountId, assetCode, decimals, name, opening, publicKey } from "./fields.ts";
+import { accountId, assetCode, decimals, name, opening, parties, publicKey } from "./fields.ts";
 import { ASSETS_MAX } from "./limits.ts";
-import { ROLES, type Opening, type Role } from "./operations.ts";
+import { grantsProblem } from "./names.ts";
+import { ROLES, type Opening, type Party, type Role } from "./operations.ts";
 import { issuanceOf, post, requireAmount } from "./posting.ts";
 import { accountOf, assetOf, memberOf, putAdminList, putApprovals, requireAccount, requireAsset } from "./records.ts";
 import { RULES, setRules, type Rules } from "./rules.ts";
@@ -22,6 +24,8 @@ export interface LedgerGenesis {
   }[];
   /** The number of admins who must approve an admin operation. The default is 1. */
   readonly approvals?: number | undefined;
+  /** The grants of the parties, from rules 4 on. Without them, any member may open any account. */
+  readonly parties?: readonly Party[] | undefined;
   readonly assets: readonly {
     readonly code: string;
     readonly decimals: number;
@@ -46,11 +50,12 @@ const roles = z.array(z.enum(ROLES, { error: `must be one of ${ROLES.join(", ")}
 });
 
 const SCHEMA: z.ZodType<LedgerGenesis> = z.strictObject({
-  ledger: z.literal([1, 2, RULES], { error: `must be 1, 2 or ${RULES}, the rules that this ledger begins with` }),
+  ledger: z.literal([1, 2, 3, RULES], { error: `must be 1, 2, 3 or ${RULES}, the rules that this ledger begins with` }),
   members: z
     .array(z.strictObject({ publicKey, name: name.optional(), roles }), { error: "must be a list" })
     .min(1, { error: "must name at least one admin" }),
   approvals: z.int().min(1).optional(),
+  parties: parties.optional(),
   assets: z
     .array(z.strictObject({ code: assetCode, decimals, issuer: publicKey, name: name.optional() }), {
       error: "must be a list",
@@ -85,6 +90,9 @@ export function readGenesis(data: unknown): LedgerGenesis {
   const { approvals = 1 } = genesis;
   if (approvals > admins) throw invalid("approvals", `must be at most ${admins}, the number of admins`);
   if (approvals > 1 && genesis.ledger === 1) throw invalid("approvals", "needs the rules 2 or later");
+  if (genesis.parties !== undefined && genesis.ledger < 4) throw invalid("parties", "needs the rules 4 or later");
+  const problem = grantsProblem(genesis.parties ?? []);
+  if (problem !== undefined) throw invalid("parties", `must not ${problem}`);
   return genesis;
 }
 
@@ -108,6 +116,7 @@ function fill(genesis: LedgerGenesis, store: AppStore, digestOf: PayloadDigest):
     const keys = members.filter(({ roles }) => roles.includes("admin")).map((member) => member.publicKey);
     putAdminList(store, { keys, named: keys.length });
   }
+  if (genesis.parties !== undefined) storeGrants(store, genesis.parties);
   for (const asset of genesis.assets) {
     if (assetOf(store, asset.code) !== undefined) throw invalid("assets", `names ${asset.code} twice`);
     addAsset(

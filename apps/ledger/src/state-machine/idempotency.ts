@@ -2,23 +2,45 @@
 import type { AppStore } from "narses/client";
 import type { Caller } from "./caller.ts";
 import type { PayloadDigest } from "./digest.ts";
-import { usedKeyOf, type UsedKey } from "./records.ts";
+import { accountOf, usedKeyOf, type UsedKey } from "./records.ts";
 import { refuse } from "./refuse.ts";
+import { rulesOf } from "./rules.ts";
+
+interface Wanted {
+  readonly idempotencyKey: string;
+  readonly payload: Uint8Array;
+  /** The id of the account that pays. */
+  readonly payer: string;
+}
+
+/** Another payload is no conflict here, because a former owner could then block the keys of future payments. */
+function useByFormerOwner(
+  store: AppStore,
+  { idempotencyKey, payload, payer }: Wanted,
+  digestOf: PayloadDigest,
+): UsedKey | undefined {
+  for (const client of accountOf(store, payer)?.formerOwners ?? []) {
+    const used = usedKeyOf(store, client, idempotencyKey);
+    if (used !== undefined && digestOf.equal(used.payload, payload)) return used;
+  }
+  return undefined;
+}
 
 /**
  * Returns the stored result if the submitting client has already used the idempotency key for this payload. A refused
- * payment does not use up its key, so it can be retried.
+ * payment does not use up its key, so it can be retried. Under rules 4, a payment by a former owner of `payer` counts too.
  * @throws AppRejection IDEMPOTENCY_CONFLICT when the key was used for a different payload.
  */
 export function earlierUse(
   store: AppStore,
   caller: Caller,
-  wanted: { readonly idempotencyKey: string; readonly payload: Uint8Array },
+  wanted: Wanted,
   digestOf: PayloadDigest,
 ): UsedKey | undefined {
   const { idempotencyKey, payload } = wanted;
   const used = usedKeyOf(store, caller.client, idempotencyKey);
-  if (used === undefined || digestOf.equal(used.payload, payload)) return used;
+  if (used === undefined) return rulesOf(store) >= 4 ? useByFormerOwner(store, wanted, digestOf) : undefined;
+  if (digestOf.equal(used.payload, payload)) return used;
   refuse(
     "IDEMPOTENCY_CONFLICT",
     `idempotencyKey ${idempotencyKey} was used in block ${used.seq} for another payment; use a new key for a new payment`,

@@ -6,7 +6,9 @@
  */
 import type { AppStore, OperationContext } from "narses/client";
 import { isAdmin, requireAdmin, requireOwner, requireNotFrozen, type Caller } from "./caller.ts";
-import { ISSUER_NOTICE_MS } from "./limits.ts";
+import type { PayloadDigest } from "./digest.ts";
+import { isWithinParty, requireFitOwner } from "./grants.ts";
+import { FORMER_OWNERS_MAX, ISSUER_NOTICE_MS } from "./limits.ts";
 import { dropApprovals } from "./matters.ts";
 import type { SetIssuer, SetOwner } from "./operations.ts";
 import { issuanceOf } from "./posting.ts";
@@ -16,9 +18,12 @@ import {
   putAsset,
   requireAccount,
   requireAsset,
+  reservationCount,
+  type Account,
   type Asset,
   type Successor,
 } from "./records.ts";
+import { refuse } from "./refuse.ts";
 import { rulesOf } from "./rules.ts";
 
 export interface OwnerSet {
@@ -42,27 +47,58 @@ export interface IssuerDue {
   readonly code: string;
 }
 
-export function setOwner(op: SetOwner, caller: Caller, store: AppStore): OwnerSet {
+/** Under rules 4 an account remembers its former owners, so that their payments are not made again. */
+function withOwner(store: AppStore, account: Account, owner: string, digestOf: PayloadDigest): Account {
+  if (rulesOf(store) < 4 || owner === account.owner) return { ...account, owner };
+  const formerOwners = [...new Set([...(account.formerOwners ?? []), digestOf.clientOf(account.owner)])];
+  return { ...account, owner, formerOwners };
+}
+
+/** Returns why the owner of an account, or the issuer of an asset, needs the admins to hand it to this key. */
+function obstacleToHandingOn(store: AppStore, account: Account, key: string): string | undefined {
+  if (rulesOf(store) < 4 || key === account.owner) return undefined;
+  if (!isWithinParty(store, account.owner, key)) return `key ${key.slice(0, 16)}… does not belong to the same party`;
+  const count = account.formerOwners?.length ?? 0;
+  return count < FORMER_OWNERS_MAX ? undefined : `${account.id} has had ${count} other keys`;
+}
+
+function refuseHandingOn(field: string, obstacle: string): never {
+  refuse("NOT_ALLOWED", `${field}: ${obstacle}, so only the admins can do this`, { field, role: "admin" });
+}
+
+export function setOwner(op: SetOwner, caller: Caller, store: AppStore, digestOf: PayloadDigest): OwnerSet {
   const account = requireAccount(store, op.id, "id");
   // This check precedes the check of rights, because a caller that retries after a lost reply no longer owns the
   // account.
   if (account.owner === op.owner && account.kind === "customer") return { replayed: true, id: op.id, owner: op.owner };
-  const mayHandOn = account.owner === caller.publicKey && account.frozen !== true;
+  const isOwn = account.owner === caller.publicKey && account.frozen !== true;
+  const obstacle = isOwn && account.kind === "customer" ? obstacleToHandingOn(store, account, op.owner) : undefined;
+  if (obstacle !== undefined && !isAdmin(caller)) refuseHandingOn("owner", obstacle);
+  const mayHandOn = isOwn && obstacle === undefined;
   if (account.kind === "issuance" || (!mayHandOn && !isAdmin(caller))) {
     requireOwner(caller, account, "id");
     requireNotFrozen(account, "id");
   }
   if (!mayHandOn) requireAdmin(store, caller, "give an account to another key");
-  putAccount(store, { ...account, owner: op.owner });
+  const hasFourthRules = rulesOf(store) >= 4;
+  if (hasFourthRules) requireFitOwner(store, op.id, op.owner);
+  const isRecovery = hasFourthRules && (!mayHandOn || caller.approved === true);
+  const recovery = isRecovery && { recoveredAfter: reservationCount(store) };
+  putAccount(store, { ...withOwner(store, account, op.owner, digestOf), ...recovery });
   dropApprovals(store, (pending) => pending.type === op.type && pending.id === op.id && pending.owner === op.owner);
   return { replayed: false, id: op.id, owner: op.owner };
 }
 
 const timerOf = (code: string): string => `issuer/${code}`;
 
-function replaceIssuer(store: AppStore, { successor: _, ...asset }: Asset, issuer: string): void {
+function replaceIssuer(
+  store: AppStore,
+  { successor: _, ...asset }: Asset,
+  issuer: string,
+  digestOf: PayloadDigest,
+): void {
   putAsset(store, { ...asset, issuer });
-  putAccount(store, { ...issuanceOf(store, asset), owner: issuer });
+  putAccount(store, withOwner(store, issuanceOf(store, asset), issuer, digestOf));
   const holders = [asset.issuer, issuer];
   dropApprovals(store, (op) => op.type === "asset.issuer" && op.code === asset.code && holders.includes(op.issuer));
 }
@@ -75,16 +111,24 @@ export function dropSuccessors(store: AppStore): void {
   }
 }
 
-export function setIssuer(op: SetIssuer, caller: Caller, context: OperationContext): IssuerSet {
+export function setIssuer(
+  op: SetIssuer,
+  caller: Caller,
+  context: OperationContext,
+  digestOf: PayloadDigest,
+): IssuerSet {
   const { store, time } = context;
   const asset = requireAsset(store, op.code, "code");
   const { code, issuer, successor } = asset;
   if (issuer === op.issuer && successor === undefined) return { replayed: true, code, issuer };
   if (issuer === caller.publicKey || (issuer === op.issuer && isAdmin(caller))) {
+    const obstacle = rulesOf(store) < 4 ? undefined : obstacleToHandingOn(store, issuanceOf(store, asset), op.issuer);
+    if (obstacle !== undefined && !isAdmin(caller)) refuseHandingOn("issuer", obstacle);
+    if (obstacle !== undefined) requireAdmin(store, caller, `hand ${code} to that key, because ${obstacle}`);
     if (issuer !== caller.publicKey && rulesOf(store) >= 3)
       requireAdmin(store, caller, `call off the replacement of the issuer of ${code}`);
     context.cancel(timerOf(code));
-    replaceIssuer(store, asset, op.issuer);
+    replaceIssuer(store, asset, op.issuer, digestOf);
     return { replayed: false, code, issuer: op.issuer };
   }
   requireAdmin(store, caller, `replace the issuer of ${code}, besides the issuer itself`);
@@ -95,9 +139,9 @@ export function setIssuer(op: SetIssuer, caller: Caller, context: OperationConte
   return { replayed: false, code, issuer, successor: next };
 }
 
-export function issuerDue({ code }: IssuerDue, store: AppStore): IssuerSet {
+export function issuerDue({ code }: IssuerDue, store: AppStore, digestOf: PayloadDigest): IssuerSet {
   const asset = requireAsset(store, code, "code");
   const issuer = asset.successor?.issuer ?? asset.issuer;
-  replaceIssuer(store, asset, issuer);
+  replaceIssuer(store, asset, issuer, digestOf);
   return { replayed: false, code, issuer };
 }

@@ -39,7 +39,12 @@ export function applyLegs(
     texts,
     ...legs.flatMap(({ from, to, asset, minor }) => [from, to, asset.code, minor.toString()]),
   ]);
-  const used = earlierUse(store, caller, { idempotencyKey: op.idempotencyKey, payload }, digestOf);
+  const used = earlierUse(
+    store,
+    caller,
+    { idempotencyKey: op.idempotencyKey, payload, payer: op.legs[0]?.from ?? "" },
+    digestOf,
+  );
   if (used !== undefined)
     return { replayed: true, seq: used.seq, time: used.time, balance: used.balance, balances: used.balances ?? [] };
   const balances = legs.map(({ from, to, asset, minor }, i) =>

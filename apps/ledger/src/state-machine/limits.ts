@@ -27,5 +27,13 @@ export const APPROVALS_NOTICE_MS: number = 7 * 24 * 60 * 60 * 1_000;
 export const APPROVALS_OPEN_MAX = 8;
 /** The maximum number of admins that one `admins.set` names. */
 export const ADMINS_NAMED_MAX = 64;
+/** The maximum length of all grants as JSON. Each admin can have one such proposal in the record of approvals. */
+export const GRANTS_LENGTH_MAX = 16_384;
+/** The maximum number of parties, and of the keys and the prefixes of one party. */
+export const GRANT_ENTRIES_MAX = 64;
+/** The open accounts that a party may have, unless its grants name another quota. */
+export const ACCOUNTS_PER_PARTY = 1_000_000;
+/** How often an account may be handed to a further key without the admins. Each payment asks every former owner. */
+export const FORMER_OWNERS_MAX = 32;
 /** How long a reservation may last: 366 days. */
 export const RESERVATION_SECONDS_MAX: number = 366 * 24 * 60 * 60;

@@ -13,9 +13,11 @@ import {
 } from "narses/client";
 import type { Hasher } from "narses/protocol";
 import {
+  closeAccount,
   createAccount,
   freezeAccount,
   setOverdraft,
+  type AccountClosed,
   type AccountCreated,
   type AccountFrozen,
   type OverdraftSet,
@@ -34,6 +36,7 @@ import { decide, withdrawApproval, type ApprovalWithdrawn } from "./decisions.ts
 import { payloadDigest, type PayloadDigest } from "./digest.ts";
 import { applyGenesis } from "./genesis.ts";
 import { createAsset, setMember, type AssetCreated, type MemberSet } from "./governance.ts";
+import { setGrants, type GrantsSet } from "./grants.ts";
 import { issuerDue, setIssuer, setOwner, type IssuerDue, type IssuerSet, type OwnerSet } from "./keys.ts";
 import { applyLegs, type LegsPosted } from "./legs.ts";
 import { noticesOf, type NoticeContext } from "./notices.ts";
@@ -63,6 +66,8 @@ export type LedgerResult =
   | ReservationReleased
   | AccountCreated
   | AccountFrozen
+  | AccountClosed
+  | GrantsSet
   | OverdraftSet
   | OwnerSet
   | AssetCreated
@@ -81,7 +86,7 @@ type DueOperation = ApprovalsDue | IssuerDue | ReservationDue;
 export interface Ledger {
   /** The ledger makes new records instead of changing the ones that it reads. */
   readonly sharesValues?: boolean;
-  /** Application version 3 begins rules 3. Under the earlier versions, the state names the rules. */
+  /** Application versions 3 and 4 begin those rules. Under the earlier versions, the state names the rules. */
   readonly version?: number;
   readonly oldestVersion?: number;
   upgrade?(store: AppStore, version: number): void;
@@ -120,11 +125,15 @@ function applyOperation(
     case "account.freeze":
       return freezeAccount(op, caller, store);
     case "account.owner":
-      return setOwner(op, caller, store);
+      return setOwner(op, caller, store, digestOf);
+    case "account.close":
+      return closeAccount(op, caller, store);
+    case "grants.set":
+      return setGrants(op, caller, store);
     case "asset.create":
       return createAsset(op, caller, store, digestOf);
     case "asset.issuer":
-      return setIssuer(op, caller, context);
+      return setIssuer(op, caller, context, digestOf);
     case "member.set":
       return setMember(op, caller, store);
     case "admins.set":
@@ -145,12 +154,12 @@ function applyApproval(op: Approve, context: OperationContext, digestOf: Payload
   return rulesOf(context.store) >= 3 ? decide(op, context, apply) : approve(op, callerOf(context), context, apply);
 }
 
-function applyDue(op: DueOperation, context: OperationContext): LedgerResult {
+function applyDue(op: DueOperation, context: OperationContext, digestOf: PayloadDigest): LedgerResult {
   switch (op.type) {
     case "approvals.due":
       return approvalsDue(context.store);
     case "asset.issuer.due":
-      return issuerDue(op, context.store);
+      return issuerDue(op, context.store, digestOf);
     case "reservation.due":
       return reservationDue(op, context);
     default:
@@ -178,12 +187,13 @@ export function createLedger(hasher: Hasher): Ledger {
     version: RULES,
     oldestVersion: 1,
     upgrade(store, version) {
-      if (version === 3) beginThirdRules(store);
+      if (version >= 3) beginThirdRules(store);
+      if (version >= 4) setRules(store, 4);
     },
     notices: (context) => noticesOf(context, digestOf),
     genesis: (data, store) => applyGenesis(data, store, digestOf),
     apply(op, context) {
-      if (context.timer !== undefined) return applyDue(op as unknown as DueOperation, context);
+      if (context.timer !== undefined) return applyDue(op as unknown as DueOperation, context, digestOf);
       const operation = readOperation(op, () => rulesFor(op, context));
       // The approvers of a reconfiguration may send these two without being members.
       if (operation.type === "approve") return applyApproval(operation, context, digestOf);

@@ -4,14 +4,16 @@ import { parseAmount } from "../amount.ts";
 import type { PayloadDigest } from "./digest.ts";
 import { ROLES, type AdminOperation } from "./operations.ts";
 import { overdraftOf } from "./posting.ts";
-import { accountOf, adminListOf, approvalsOf, assetOf, memberOf, putApprovals } from "./records.ts";
+import { accountOf, adminListOf, approvalsOf, assetOf, grantsOf, memberOf, putApprovals } from "./records.ts";
 import { rulesOf } from "./rules.ts";
 
 const fieldsOf = (value: object): readonly unknown[] => Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1));
 
 /** Returns a canonical text of the operation that does not depend on the order of its fields. */
-export const textOf = (op: AdminOperation): string =>
-  JSON.stringify(fieldsOf(op.type === "admins.set" ? { ...op, admins: op.admins.map(fieldsOf) } : op));
+export function textOf(op: AdminOperation): string {
+  if (op.type === "admins.set") return JSON.stringify(fieldsOf({ ...op, admins: op.admins.map(fieldsOf) }));
+  return JSON.stringify(fieldsOf(op.type === "grants.set" ? { ...op, parties: op.parties.map(fieldsOf) } : op));
+}
 
 /** Returns the short name by which people refer to a pending operation. */
 export const idOf = (op: AdminOperation, digestOf: PayloadDigest): string => toHex(digestOf([textOf(op)])).slice(0, 12);
@@ -32,6 +34,7 @@ export function matterOf(op: AdminOperation): string {
       return `${op.type}/${op.publicKey}`;
     case "approvals.set":
     case "admins.set":
+    case "grants.set":
       return op.type;
     default:
       return assertNever(op);
@@ -78,6 +81,8 @@ export function isSettled(op: AdminOperation, store: AppReader): boolean {
     }
     case "approvals.set":
       return approvalsOf(store).needed === op.needed;
+    case "grants.set":
+      return textOf(op) === textOf({ type: op.type, parties: grantsOf(store).map(({ folded: _, ...party }) => party) });
     case "admins.set": {
       const { keys = [], named } = adminListOf(store) ?? {};
       if (approvalsOf(store).needed !== op.needed || named !== op.admins.length || named !== keys.length) return false;

@@ -5,7 +5,16 @@ import { openApprovals } from "./decisions.ts";
 import type { PayloadDigest } from "./digest.ts";
 import { idOf } from "./matters.ts";
 import { describeOperation } from "./operations.ts";
-import { adminListOf, approvalsOf, assetCodes, countersOf, memberOf, requireAsset, type Asset } from "./records.ts";
+import {
+  adminListOf,
+  approvalsOf,
+  assetCodes,
+  countersOf,
+  grantsOf,
+  memberOf,
+  requireAsset,
+  type Asset,
+} from "./records.ts";
 import { RULES, rulesOf } from "./rules.ts";
 
 export interface NoticeContext {
@@ -46,11 +55,17 @@ function* pending(context: NoticeContext, digestOf: PayloadDigest): Generator<st
 
 function* warnings({ store, membership }: NoticeContext): Generator<string> {
   const rules = rulesOf(store);
-  if (rules < RULES)
+  if (rules < 3)
     yield `the ledger follows rules ${rules}, under which one admin can take control alone, at the latest after 7 days. ` +
       `Once every replica runs this release, plan, sign and apply: ${SWITCH_RULES}`;
   else if (approvalsOf(store).needed > 1 && adminListOf(store) === undefined)
     yield `the admins were never named together, so one party may hold several admin keys. Run ${NAME_ADMINS}`;
+  if (rules >= 3 && rules < RULES)
+    yield `the ledger follows rules ${rules}, under which any member can take any free account name, and a stolen key's ` +
+      `reservations outlive it. Once every replica runs this release, plan, sign and apply: ${SWITCH_RULES}`;
+  if (rules >= 4 && countersOf(store).admins > 1 && grantsOf(store).length === 0)
+    yield "the ledger has several admins but no grants, so one party can open an account under the name of another, " +
+      "and keep what is paid to it. Give each party its prefixes with narses-ledger grants plan";
   const surplus = surplusAdmins(store, membership);
   if (surplus.length > 0)
     yield `the approvals of ${keysText(store, ...surplus)} do not count, because there are more admins than replicas. ` +

@@ -148,6 +148,26 @@ export interface SetIssuer {
   readonly code: string;
   readonly issuer: string;
 }
+/** Rules 4: the owner closes an empty account for good, which frees its place in the party's quota. */
+export interface CloseAccount {
+  readonly type: "account.close";
+  readonly id: string;
+}
+/** The names that belong to one organisation. */
+export interface Party {
+  readonly name: string;
+  /** The public keys that act for the party. Each also needs a role. */
+  readonly keys: readonly string[];
+  /** Only the party opens or owns accounts whose ids begin with one of these. */
+  readonly prefixes: readonly string[];
+  /** The most accounts that the party may have open. Those from before its first grant do not count. */
+  readonly accountsMax: number;
+}
+/** Rules 4: replaces the grants of all parties. With an empty list, any member may open any account again. */
+export interface SetGrants {
+  readonly type: "grants.set";
+  readonly parties: readonly Party[];
+}
 /**
  * The operations that admins can approve. Fields that normally default to the submitting key are required here, because
  * several keys submit the same operation.
@@ -161,7 +181,8 @@ export type AdminOperation =
   | SetIssuer
   | SetMember
   | SetApprovals
-  | SetAdmins;
+  | SetAdmins
+  | SetGrants;
 /**
  * Rules 3: names all admins and the number that must approve, in one step. Every other key stops being an admin. The
  * approvers of a reconfiguration may approve it instead of the admins, which replaces lost admin keys.
@@ -212,6 +233,8 @@ export type LedgerOperation =
   | SetApprovals
   | SetAdmins
   | WithdrawApproval
+  | CloseAccount
+  | SetGrants
   | SetRules;
 
 export type LedgerQuestion =
@@ -232,7 +255,13 @@ export type LedgerQuestion =
   /** Rules 2: how many admins must approve, and which operations are waiting for approval. */
   | { readonly type: "approvals" }
   /** Rules 2: checks the invariants over accounts offset … offset+limit−1. */
-  | { readonly type: "audit"; readonly offset: number; readonly limit: number };
+  | { readonly type: "audit"; readonly offset: number; readonly limit: number }
+  /** Rules 4: the parties with their prefixes, and how many accounts each has open. */
+  | { readonly type: "grants" };
+
+const describeParty = ({ name, keys, prefixes, accountsMax }: Party): string =>
+  `${JSON.stringify(name)} (keys ${keys.map((key) => key.slice(0, 16)).join(", ")}) ` +
+  `may open ${accountsMax} accounts under ${prefixes.join(", ") || "no prefix"}`;
 
 /** Describes an operation in one line, for logs and `block show`. */
 export function describeOperation(op: LedgerOperation): string {
@@ -273,6 +302,10 @@ export function describeOperation(op: LedgerOperation): string {
       return `withdraw the approval: ${describeOperation(op.operation)}`;
     case "admins.set":
       return `replace all admins, so that ${op.needed} of these keys must approve: ${op.admins.map(({ publicKey }) => publicKey.slice(0, 16)).join(", ")}`;
+    case "account.close":
+      return `close account ${op.id}`;
+    case "grants.set":
+      return `replace all grants: ${op.parties.map(describeParty).join("; ") || "any member may open any account"}`;
     case "rules.set":
       return `follow rules ${op.rules} from now on`;
   }

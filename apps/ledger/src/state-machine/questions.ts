@@ -5,7 +5,7 @@
 import { assertNever, type AppReader } from "narses/client";
 import { formatMinor } from "../amount.ts";
 import { audit, type AuditAnswer } from "./invariants.ts";
-import type { LedgerQuestion } from "./operations.ts";
+import type { LedgerQuestion, Party } from "./operations.ts";
 import { balanceOf, overdraftOf, reservedOf } from "./posting.ts";
 import {
   accountIds,
@@ -14,7 +14,9 @@ import {
   approvalsOf,
   assetCodes,
   countersOf,
+  grantsOf,
   memberOf,
+  openedBy,
   requireAccount,
   requireAsset,
   requireReservation,
@@ -25,6 +27,7 @@ import {
   type Member,
   type Successor,
 } from "./records.ts";
+import { namedSettler } from "./reservations.ts";
 import { rulesOf } from "./rules.ts";
 
 export interface Holding {
@@ -42,6 +45,8 @@ export interface AccountAnswer {
   readonly holdings: readonly Holding[];
   /** Absent unless the account is frozen. */
   readonly frozen?: true | undefined;
+  /** Absent unless the account is closed. */
+  readonly closed?: true | undefined;
 }
 export interface AccountsAnswer {
   readonly accounts: readonly AccountAnswer[];
@@ -103,7 +108,12 @@ export interface ApprovalsAnswer extends Approvals {
   /** The public keys of all admins, once they have been named together. */
   readonly keys?: readonly string[];
 }
+export interface GrantsAnswer {
+  /** `accounts` is the number of open accounts that count against the quota. */
+  readonly parties: readonly (Party & { readonly accounts: number })[];
+}
 export type LedgerAnswer =
+  | GrantsAnswer
   | AccountAnswer
   | AccountsAnswer
   | { readonly assets: readonly AssetAnswer[] }
@@ -135,6 +145,7 @@ function describeAccount(store: AppReader, account: Account): AccountAnswer {
     kind: account.kind,
     holdings,
     ...(account.frozen === true && { frozen: true }),
+    ...(account.closed === true && { closed: true }),
   };
 }
 
@@ -170,7 +181,9 @@ function sum(store: AppReader, question: Extract<LedgerQuestion, { type: "sum" }
 }
 
 function describeReservation(store: AppReader, reservation: number): ReservationAnswer {
-  const { from, to, asset, minor, expires, settler, reference, end } = requireReservation(store, reservation);
+  const held = requireReservation(store, reservation);
+  const { from, to, asset, minor, expires, reference, end } = held;
+  const settler = end === undefined ? namedSettler(store, reservation, held) : held.settler;
   const { decimals } = requireAsset(store, asset);
   return {
     reservation,
@@ -230,6 +243,13 @@ export function answer(question: LedgerQuestion, store: AppReader): LedgerAnswer
       return audit(store, question);
     case "approvals":
       return describeApprovals(store);
+    case "grants":
+      return {
+        parties: grantsOf(store).map(({ folded: _, ...party }) => ({
+          ...party,
+          accounts: openedBy(store, party.name),
+        })),
+      };
     case "reservation":
       return describeReservation(store, question.reservation);
     case "reservations":

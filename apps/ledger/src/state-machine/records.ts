@@ -8,6 +8,7 @@
  *   reservation/<number>        Reservation        reservations      the number of reservations ever made
  *   approvals                   Approvals (absent when one admin is enough)
  *   admins                      AdminList          decided/<matter>  the block of the last decision on that matter
+ *   grants                      Grant of each party    opened/<party>    the open accounts that count against its quota
  *   rules                       see rules.ts
  *
  * Minor units are stored as decimal text, which is exact in msgpack at any size. A field that release 0.1 does not know
@@ -16,7 +17,7 @@
  */
 import type { AppReader, AppStore } from "narses/client";
 import { INDEX_PAGE_SIZE } from "./limits.ts";
-import type { AdminOperation, Role } from "./operations.ts";
+import type { AdminOperation, Party, Role } from "./operations.ts";
 import { refuse } from "./refuse.ts";
 import { rulesOf } from "./rules.ts";
 
@@ -58,6 +59,19 @@ export interface Account {
   readonly frozen?: true;
   /** The reserved minor units by asset code. They are still part of the balance. Zero entries are omitted. */
   readonly reserved?: Readonly<Record<string, string>>;
+  /** Rules 4: a closed account can neither pay nor be paid. */
+  readonly closed?: true;
+  /** Rules 4: the party against whose quota the account counts. */
+  readonly party?: string;
+  /** Rules 4: the client ids of earlier owners, under which their payments from this account are recorded. */
+  readonly formerOwners?: readonly string[];
+  /** Rules 4: the reservations up to this number were made before the admins last gave the account a new key. */
+  readonly recoveredAfter?: number;
+}
+
+/** Rules 4: a party, with its prefixes in the form in which look-alike names are compared. */
+export interface Grant extends Party {
+  readonly folded: readonly string[];
 }
 
 /**
@@ -186,6 +200,14 @@ export function putApprovals(store: AppStore, approvals: Approvals): void {
   if (approvals.needed > 1 || (approvals.pending.length > 0 && rulesOf(store) >= 3)) store.put("approvals", approvals);
   else store.delete("approvals");
 }
+
+/** The list is empty in a ledger without grants. */
+export const grantsOf = (store: AppReader): readonly Grant[] =>
+  (store.get("grants") as readonly Grant[] | undefined) ?? [];
+export const putGrants = (store: AppStore, grants: readonly Grant[]): void => store.put("grants", grants);
+export const openedBy = (store: AppReader, party: string): number =>
+  (store.get(`opened/${party}`) as number | undefined) ?? 0;
+export const putOpened = (store: AppStore, party: string, count: number): void => store.put(`opened/${party}`, count);
 
 export const decidedIn = (store: AppReader, matter: string): number | undefined =>
   store.get(`decided/${matter}`) as number | undefined;

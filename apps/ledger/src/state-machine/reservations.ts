@@ -3,7 +3,7 @@
  * Later the reservation is posted, in full or in part, or voided. Otherwise it expires, by the time that the replicas
  * agree on. A reservation ends only once, so ending it needs no idempotency key.
  */
-import type { AppStore, OperationContext } from "narses/client";
+import type { AppReader, AppStore, OperationContext } from "narses/client";
 import { formatMinor } from "../amount.ts";
 import { requireNotFrozen, type Caller } from "./caller.ts";
 import type { PayloadDigest } from "./digest.ts";
@@ -24,6 +24,7 @@ import {
   type Reservation,
 } from "./records.ts";
 import { refuse } from "./refuse.ts";
+import { rulesOf } from "./rules.ts";
 import { countPayment, requirePayee, requirePayer, type Posted } from "./transfers.ts";
 
 export interface Reserved {
@@ -82,7 +83,7 @@ export function reserve(op: Reserve, caller: Caller, context: OperationContext, 
     String(op.expiresInSeconds),
     op.settler ?? "",
   ]);
-  const used = earlierUse(store, caller, { idempotencyKey: op.idempotencyKey, payload }, digestOf);
+  const used = earlierUse(store, caller, { idempotencyKey: op.idempotencyKey, payload, payer: op.from }, digestOf);
   if (used?.reservation !== undefined) {
     const { expires } = requireReservation(store, used.reservation);
     return {
@@ -127,11 +128,25 @@ export function reserve(op: Reserve, caller: Caller, context: OperationContext, 
 }
 
 /**
+ * Returns the key that the payer named, while it may still settle. Under rules 4 that ends when the admins take its
+ * roles or give the account a new key, because a thief may have named it. The payer cannot end it alone.
+ */
+export function namedSettler(
+  store: AppReader,
+  reservation: number,
+  { from, settler }: Reservation,
+): string | undefined {
+  if (settler === undefined || rulesOf(store) < 4) return settler;
+  const isRecovered = reservation <= (requireAccount(store, from, "from").recoveredAfter ?? 0);
+  return isRecovered || memberOf(store, settler)?.roles.length === 0 ? undefined : settler;
+}
+
+/**
  * Returns the reservation if the caller may settle it. The settler is the payer, unless the payer named another key.
  */
 function requireSettler(store: AppStore, caller: Caller, reservation: number): Reservation {
   const held = requireReservation(store, reservation);
-  const settler = held.settler ?? requireAccount(store, held.from, "from").owner;
+  const settler = namedSettler(store, reservation, held) ?? requireAccount(store, held.from, "from").owner;
   if (settler === caller.publicKey) return held;
   refuse(
     "NOT_ALLOWED",

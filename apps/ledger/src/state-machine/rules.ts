@@ -5,15 +5,17 @@
  *   1  The rules of release 0.1. This version is not written to the state.
  *   2  Adds transfers with legs, reservations, memos, frozen accounts, key replacement and approvals.
  *   3  Gives no power to a single admin who waits, and binds each approval to one decision (see `decisions.ts`).
+ *   4  Adds grants of names to parties (see `grants.ts`) and closing. A payment stays paid when its account gets a new
+ *      key, and a recovery ends the rights of the old key's settlers.
  *
- * One admin may switch from 1 to 2. Version 3 begins with a reconfiguration to that application version, because one
- * party must not be able to split replicas that run different releases.
+ * One admin may switch from 1 to 2. Each later version begins with a reconfiguration to that application version,
+ * because one party must not be able to split replicas that run different releases.
  */
 import type { AppReader, AppStore } from "narses/client";
 
 /** The latest version, which new ledgers start with. */
-export const RULES = 3;
-export type Rules = 1 | 2 | typeof RULES;
+export const RULES = 4;
+export type Rules = 1 | 2 | 3 | typeof RULES;
 
 const KEY = "rules";
 

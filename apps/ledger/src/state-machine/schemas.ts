@@ -15,6 +15,7 @@ import {
   memo,
   name,
   opening,
+  parties,
   publicKey,
   reference,
 } from "./fields.ts";
@@ -159,7 +160,7 @@ const SET_ADMINS = z.strictObject({
   needed: integer(1, ADMINS_NAMED_MAX),
 });
 
-const ADMIN_OPERATIONS: Schemas<AdminOperation> = {
+const THIRD_ADMIN_OPERATIONS: Schemas<AdminOperation> = {
   ...SECOND_ADMIN_OPERATIONS,
   // All pending operations share one record, which a long text could fill.
   "account.overdraft": z.strictObject({
@@ -171,7 +172,8 @@ const ADMIN_OPERATIONS: Schemas<AdminOperation> = {
   "admins.set": SET_ADMINS,
 };
 
-const OPERATIONS = {
+/** The operations of rules 3. Like `FIRST_OPERATIONS`, they must not change. */
+const THIRD_OPERATIONS = {
   ...SECOND_OPERATIONS,
   approve: z.strictObject({
     type: z.literal("approve"),
@@ -182,7 +184,20 @@ const OPERATIONS = {
   "admins.set": SET_ADMINS,
 } as Schemas<LedgerOperation>;
 
-const OPERATIONS_BY_RULES = { 1: FIRST_OPERATIONS, 2: SECOND_OPERATIONS, 3: OPERATIONS };
+const SET_GRANTS = z.strictObject({ type: z.literal("grants.set"), parties });
+const FOURTH_OPERATIONS: Schemas<LedgerOperation> = {
+  ...THIRD_OPERATIONS,
+  "account.close": z.strictObject({ type: z.literal("account.close"), id: accountId }),
+  "grants.set": SET_GRANTS,
+};
+
+const OPERATIONS_BY_RULES = { 1: FIRST_OPERATIONS, 2: SECOND_OPERATIONS, 3: THIRD_OPERATIONS, 4: FOURTH_OPERATIONS };
+const ADMIN_OPERATIONS_BY_RULES: Readonly<Record<Rules, Schemas<AdminOperation>>> = {
+  1: {},
+  2: SECOND_ADMIN_OPERATIONS,
+  3: THIRD_ADMIN_OPERATIONS,
+  4: { ...THIRD_ADMIN_OPERATIONS, "grants.set": SET_GRANTS },
+};
 
 const page = (max: number): { offset: z.ZodNumber; limit: z.ZodNumber } => ({
   offset: integer(0, Number.MAX_SAFE_INTEGER),
@@ -209,12 +224,20 @@ export function firstProblem(error: z.ZodError): { readonly field: string; reado
   return { field: issue.path.join("."), problem: issue.message };
 }
 
-const QUESTIONS: Schemas<LedgerQuestion> = {
+/** The questions of rules 2 and 3, which must not change either. */
+const SECOND_QUESTIONS: Schemas<LedgerQuestion> = {
   ...FIRST_QUESTIONS,
   reservation: z.strictObject({ type: z.literal("reservation"), reservation }),
   approvals: z.strictObject({ type: z.literal("approvals") }),
   audit: z.strictObject({ type: z.literal("audit"), ...page(SUM_MAX) }),
   reservations: z.strictObject({ type: z.literal("reservations"), ...page(LIST_MAX) }),
+};
+
+const QUESTIONS_BY_RULES: Readonly<Record<Rules, Schemas<LedgerQuestion>>> = {
+  1: FIRST_QUESTIONS,
+  2: SECOND_QUESTIONS,
+  3: SECOND_QUESTIONS,
+  4: { ...SECOND_QUESTIONS, grants: z.strictObject({ type: z.literal("grants") }) },
 };
 
 function schemaFor<T>(schemas: Schemas<T>, value: unknown): z.ZodType<T> | undefined {
@@ -243,7 +266,7 @@ export function readOperation(value: unknown, rules: () => Rules = () => RULES):
   const inForce = rules();
   const op = read("operation", OPERATIONS_BY_RULES[inForce], value);
   if (op.type !== "approve" && op.type !== "approval.withdraw") return op;
-  const wrapped = inForce === 2 ? SECOND_ADMIN_OPERATIONS : ADMIN_OPERATIONS;
+  const wrapped = ADMIN_OPERATIONS_BY_RULES[inForce];
   return { ...op, operation: within("operation", () => read("operation", wrapped, op.operation)) };
 }
 
@@ -253,5 +276,5 @@ export const isSetRules = (value: unknown): boolean => SET_RULES.safeParse(value
 /** Validates a question in the same way as {@link readOperation}. */
 export function readQuestion(value: unknown, rules: () => Rules = () => RULES): LedgerQuestion {
   const first = schemaFor(FIRST_QUESTIONS, value)?.safeParse(value);
-  return first?.success === true ? first.data : read("question", rules() === 1 ? FIRST_QUESTIONS : QUESTIONS, value);
+  return first?.success === true ? first.data : read("question", QUESTIONS_BY_RULES[rules()], value);
 }

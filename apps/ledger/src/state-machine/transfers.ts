@@ -1,8 +1,9 @@
 /** The operations that move money: transfer, issue and redeem. Each is applied at most once per idempotency key. */
 import type { ApplyContext, AppStore } from "narses/client";
 import { formatMinor } from "../amount.ts";
-import { requireIssuer, requireOwner, requireNotFrozen, type Caller } from "./caller.ts";
+import { requireIssuer, requireNotClosed, requireOwner, requireNotFrozen, type Caller } from "./caller.ts";
 import type { PayloadDigest } from "./digest.ts";
+import { requireUndisputed } from "./grants.ts";
 import { earlierUse, textsOf } from "./idempotency.ts";
 import type { Issue, Redeem, Transfer } from "./operations.ts";
 import { balanceOf, issuanceOf, post, requireAmount } from "./posting.ts";
@@ -16,6 +17,7 @@ import {
   type Asset,
 } from "./records.ts";
 import { refuse } from "./refuse.ts";
+import { rulesOf } from "./rules.ts";
 
 /** The result of a payment. A replay returns the original result with `replayed` set. */
 export interface Posted {
@@ -40,11 +42,12 @@ interface Entry {
 export function requirePayer(store: AppStore, caller: Caller, id: string): Account {
   const account = requireAccount(store, id, "from");
   requireOwner(caller, account, "from");
+  requireNotClosed(account, "from");
   requireNotFrozen(account, "from");
   return account;
 }
 
-/** Returns the receiving account, which may be any account except an issuance account. */
+/** Returns the receiving account, which must be open, and must be no issuance account. */
 export function requirePayee(store: AppStore, id: string): Account {
   const account = requireAccount(store, id, "to");
   if (account.kind === "issuance")
@@ -52,6 +55,8 @@ export function requirePayee(store: AppStore, id: string): Account {
       field: "to",
       account: id,
     });
+  requireNotClosed(account, "to");
+  if (rulesOf(store) >= 4) requireUndisputed(store, account);
   return account;
 }
 
@@ -94,7 +99,8 @@ export function applyPosting(
     minor.toString(),
     ...textsOf(op),
   ]);
-  const used = earlierUse(store, caller, { idempotencyKey: op.idempotencyKey, payload }, digestOf);
+  const payer = "from" in op ? op.from : asset.issuance;
+  const used = earlierUse(store, caller, { idempotencyKey: op.idempotencyKey, payload, payer }, digestOf);
   if (used !== undefined) return { replayed: true, seq: used.seq, time: used.time, balance: used.balance };
   const entry = entryOf(op, asset, caller, store);
   const debited = post(store, { debit: entry.debit, credit: entry.credit, asset, minor });

@@ -1,4 +1,4 @@
-/** `account create | list | show | overdraft | freeze | unfreeze | owner` */
+/** `account create | list | show | overdraft | freeze | unfreeze | owner | close` */
 import {
   addClusterOptions,
   argument,
@@ -82,7 +82,7 @@ async function list(
     }
     const rows = accounts.map((account) => [
       account.id,
-      account.kind,
+      account.closed === true ? "closed" : account.kind,
       balances(account),
       `${account.owner.slice(0, 12)}…`,
       account.name,
@@ -116,6 +116,7 @@ function describe(account: AccountAnswer): string {
     ["owner", account.owner],
     ["kind", account.kind],
     ...(account.frozen === true ? [["state", "frozen: it can receive money but cannot pay"] as const] : []),
+    ...(account.closed === true ? [["state", "closed: it can neither pay nor be paid"] as const] : []),
   ]);
   if (holdings.length === 0) return `${head}\nno balance in any asset yet`;
   const columns = [
@@ -233,7 +234,18 @@ async function setOwner(
   });
 }
 
-/** Adds `freeze`, `unfreeze` and `owner`, which control whether an account can pay and who signs for it. */
+async function close(
+  context: CommandContext,
+  args: readonly (string | undefined)[],
+  flags: ClientFlags,
+): Promise<undefined> {
+  return withLedger(context, flags, async ({ ledger }) => {
+    const { result, seq } = await ledger.submit({ type: "account.close", id: argument(args, 0) });
+    context.output.result({ ...result, block: seq }, `account ${result.id} is closed (block ${seq})`);
+  });
+}
+
+/** Adds `freeze`, `unfreeze`, `owner` and `close`, which control whether an account can pay and who signs for it. */
 function addGuards(account: Command, runner: Runner): void {
   const states = [
     ["freeze", true, "block all payments from an account; it can still receive money (admins only)"],
@@ -258,6 +270,8 @@ function addGuards(account: Command, runner: Runner): void {
     examples(addClusterOptions(owner, { signs: true }), ["narses-ledger account owner alice 1f8b…64 hex digits…"]),
     setOwner,
   );
+  const closing = account.command("close <ID>").description("close an empty account for good (run by its owner)");
+  runner.run(examples(addClusterOptions(closing, { signs: true }), ["narses-ledger account close alice"]), close);
 }
 
 export function addAccount(account: Command, runner: Runner): void {

@@ -33,9 +33,10 @@ import { ASSET_CODE_PATTERN } from "../../state-machine/operations.ts";
 import { readGenesis, type LedgerGenesis } from "../../state-machine/genesis.ts";
 import { RULES } from "../../state-machine/rules.ts";
 import { DECIMALS_MAX } from "../../amount.ts";
+import { addGrantOptions, collect, partyOf, withGrants, type GrantFlags } from "../grant-options.ts";
 import { ALL_LEDGERS, NEW_LEDGERS, PRODUCT } from "../product.ts";
 
-interface Flags extends InitFlags {
+interface Flags extends InitFlags, GrantFlags {
   readonly basePort?: number;
   readonly clients: "open" | "listed";
   readonly reads?: (typeof READS_CHOICES)[number];
@@ -43,7 +44,7 @@ interface Flags extends InitFlags {
   readonly approvals?: number;
 }
 
-export type InitOptions = CreateClusterOptions & Pick<Flags, "asset" | "approvals">;
+export type InitOptions = CreateClusterOptions & Pick<Flags, "asset" | "approvals"> & GrantFlags;
 
 interface Asset {
   readonly code: string;
@@ -101,6 +102,7 @@ function genesisOf(
   founders: readonly Pick<MemberFile, "name" | "adminKey">[],
   assets: readonly Asset[],
   approvals: number,
+  grants: GrantFlags,
 ): LedgerGenesis {
   const issuerOf = ({ code, issuer }: Asset): string => {
     const founder = founders.find(({ name }) => issuer === undefined || name === issuer);
@@ -111,6 +113,7 @@ function genesisOf(
     ledger: RULES,
     members: founders.map(({ adminKey, name }) => ({ publicKey: adminKey, name, roles: ["admin", "member"] })),
     ...(approvals > 1 && { approvals }),
+    ...(grants.grant !== undefined && { parties: withGrants(founders.map(partyOf), grants) }),
     assets: assets.map((asset) => ({ ...asset, issuer: issuerOf(asset) })),
   });
 }
@@ -118,7 +121,9 @@ function genesisOf(
 /** Creates the cluster's files, after validating all options. The demo also uses this function. */
 export function initialize(directory: string, given: InitOptions): Promise<CreatedCluster> {
   checkOptions(directory, given);
-  const { asset, approvals, ...options } = given;
+  const { asset, approvals, grant, quotaAccounts, ...options } = given;
+  if (grant === undefined && quotaAccounts !== undefined)
+    throw usage("--quota-accounts needs --grant", "quota-accounts");
   const assets = (asset ?? DEFAULT_ASSETS).map(parseAsset);
   const twice = assets.find((one, i) => assets.findIndex((other) => other.code === one.code) !== i);
   if (twice !== undefined) throw usage(`--asset names ${twice.code} twice`, "asset");
@@ -129,7 +134,8 @@ export function initialize(directory: string, given: InitOptions): Promise<Creat
     name: "ledger",
     appVersion: RULES,
     ...options,
-    genesis: (adminKey: string) => genesisOf(members ?? [{ name: "admin", adminKey }], assets, needed),
+    genesis: (adminKey: string) =>
+      genesisOf(members ?? [{ name: "admin", adminKey }], assets, needed, { grant, quotaAccounts }),
     parameters: { ...ALL_LEDGERS, ...(isNew && NEW_LEDGERS), ...options.parameters },
   });
 }
@@ -158,7 +164,7 @@ function explain(directory: string, { cluster, homes }: CreatedCluster, { passph
 
 async function init(context: CommandContext, args: readonly (string | undefined)[], flags: Flags): Promise<undefined> {
   const directory = argument(args, 0);
-  const { basePort, clients, reads, asset, approvals } = flags;
+  const { basePort, clients, reads, asset, approvals, grant, quotaAccounts } = flags;
   const made = await initialize(directory, {
     ...(basePort !== undefined && { port: basePort }),
     ...(await readInitOptions(flags)),
@@ -166,6 +172,8 @@ async function init(context: CommandContext, args: readonly (string | undefined)
     ...(approvals !== undefined && { approvals }),
     clients,
     reads,
+    grant,
+    quotaAccounts,
   });
   const { clusterPath: cluster, adminKeyPath: adminKey, adminPublicKey, homes: replicas } = made;
   const value = { directory, cluster, adminKey, adminPublicKey, replicas };
@@ -174,10 +182,8 @@ async function init(context: CommandContext, args: readonly (string | undefined)
 
 const READS = `who may read; "application" allows only the ledger's members (default: the same as --clients)`;
 
-const collect = (value: string, before: readonly string[] | undefined): readonly string[] => [...(before ?? []), value];
-
 export function addInit(command: Command, runner: Runner): void {
-  addInitOptions(command, "ledger")
+  addGrantOptions(addInitOptions(command, "ledger"))
     .option("--base-port <PORT>", "the same as --port", integerOption(1, 65_535))
     .addOption(
       new Option("--clients <WHO>", "who may submit: any key (the ledger decides by role), or listed keys only")
@@ -200,6 +206,7 @@ export function addInit(command: Command, runner: Runner): void {
       "narses-ledger init ./bank",
       "narses-ledger init ./bank --replicas 7 --base-port 9000 --asset EUR:2 --asset XAU:8",
       "narses-ledger init ./bank --member a.json --member b.json --member c.json --member d.json --asset EUR:2:acme",
+      "narses-ledger init ./bank --member a.json … --member d.json --grant a=ABANK: … --grant d=DBANK:",
     ]),
     init,
   );

@@ -1,0 +1,151 @@
+/** `grants plan | show | approve` gives each party its prefixes and its quota of accounts. */
+import { readFileSync, writeFileSync } from "node:fs";
+import { loadMember } from "narses";
+import {
+  addClusterOptions,
+  argument,
+  CommandError,
+  count,
+  examples,
+  EXIT,
+  plural,
+  requireNewFile,
+  table,
+  visible,
+  type ClientFlags,
+  type Command,
+  type CommandContext,
+  type Runner,
+} from "narses/cli";
+import * as z from "zod";
+import type { LedgerClient } from "../../client/ledger-client.ts";
+import { parties as partiesSchema } from "../../state-machine/fields.ts";
+import { claimantOf, grantOf, grantsProblem } from "../../state-machine/names.ts";
+import type { Party } from "../../state-machine/operations.ts";
+import { firstProblem } from "../../state-machine/schemas.ts";
+import { administer } from "../administer.ts";
+import { withLedger } from "../connection.ts";
+import { addGrantOptions, collect, partyOf, withGrants, type GrantFlags } from "../grant-options.ts";
+
+type Arguments = readonly (string | undefined)[];
+
+interface Conflict {
+  readonly id: string;
+  readonly owner: string;
+  /** The party under whose prefix the account lies. */
+  readonly party: string;
+}
+
+const CONFLICTS_SHOWN = 50;
+const PROPOSAL = z.strictObject({ parties: partiesSchema });
+
+function readProposal(file: string): readonly Party[] {
+  const invalid = (problem: string): CommandError =>
+    new CommandError(
+      "FILE_INVALID",
+      EXIT.input,
+      `${visible(file)}: ${visible(problem)}; correct the file, or plan again`,
+      { file },
+    );
+  let value: unknown;
+  try {
+    value = JSON.parse(readFileSync(file, "utf8").replace(/^\uFEFF/, ""));
+  } catch (error) {
+    if (error instanceof SyntaxError) throw invalid("it is not JSON");
+    throw error;
+  }
+  const parsed = PROPOSAL.safeParse(value);
+  if (!parsed.success) {
+    const { field, problem } = firstProblem(parsed.error);
+    throw invalid(`${field || "it"} ${problem}`);
+  }
+  const problem = grantsProblem(parsed.data.parties);
+  if (problem !== undefined) throw invalid(`the grants must not ${problem}`);
+  return parsed.data.parties;
+}
+
+async function conflictsOf(ledger: LedgerClient, parties: readonly Party[]): Promise<readonly Conflict[]> {
+  const grants = parties.map(grantOf);
+  const conflicts: Conflict[] = [];
+  if (grants.length === 0) return conflicts;
+  for await (const account of ledger.accounts()) {
+    const claimant = account.closed === true ? undefined : claimantOf(grants, account);
+    if (claimant !== undefined) conflicts.push({ id: account.id, owner: account.owner, party: claimant.name });
+  }
+  return conflicts;
+}
+
+function describe(
+  parties: readonly (Party & { readonly accounts?: number })[],
+  conflicts: readonly Conflict[],
+): string {
+  if (parties.length === 0) return "There are no grants, so any member may open any account.";
+  const lines = parties.flatMap(({ name, keys, prefixes, accountsMax, accounts }) => [
+    `party ${visible(name)}`,
+    `  prefixes  ${prefixes.join(" ") || "none, so it cannot open accounts"}`,
+    `  accounts  ${accounts === undefined ? "at most" : `${count(accounts)} of`} ${count(accountsMax)}`,
+    ...keys.map((key) => `  key       ${key}`),
+  ]);
+  if (conflicts.length === 0) return [...lines, "", "No account conflicts with these grants."].join("\n");
+  const rows = conflicts.slice(0, CONFLICTS_SHOWN).map(({ id, party, owner }) => [id, visible(party), owner]);
+  return [
+    ...lines,
+    "",
+    `Under these grants, ${plural(conflicts.length, "account")} cannot be paid, because the party of the prefix is not the owner:`,
+    table([{ title: "account" }, { title: "prefix of" }, { title: "owner" }], rows),
+    ...(rows.length < conflicts.length ? ["… --json lists all of them"] : []),
+    "The admins resolve each with: narses-ledger account owner ID KEY_OF_THAT_PARTY",
+  ].join("\n");
+}
+
+async function plan(
+  context: CommandContext,
+  args: Arguments,
+  flags: ClientFlags & GrantFlags & { readonly member?: readonly string[] },
+): Promise<undefined> {
+  const file = argument(args, 0);
+  requireNewFile(file);
+  const members = await Promise.all((flags.member ?? []).map((path) => loadMember(path)));
+  return withLedger(context, flags, async ({ ledger }) => {
+    const current = (await ledger.ask({ type: "grants" })).result.parties.map(({ accounts: _, ...party }) => party);
+    const parties = withGrants([...current, ...members.map(partyOf)], flags);
+    const conflicts = await conflictsOf(ledger, parties);
+    writeFileSync(file, `${JSON.stringify({ parties }, null, 2)}\n`, { flag: "wx" });
+    const next = `Wrote ${visible(file)}. Enough admins must now run: narses-ledger grants approve ${visible(file)}`;
+    context.output.result({ file, parties, conflicts }, `${describe(parties, conflicts)}\n\n${next}`);
+  });
+}
+
+async function show(context: CommandContext, [file]: Arguments, flags: ClientFlags): Promise<undefined> {
+  const proposed = file === undefined ? undefined : readProposal(file);
+  return withLedger(context, flags, async ({ ledger }) => {
+    const parties = proposed ?? (await ledger.ask({ type: "grants" })).result.parties;
+    const conflicts = await conflictsOf(ledger, parties);
+    context.output.result({ parties, conflicts }, describe(parties, conflicts));
+  });
+}
+
+async function approve(context: CommandContext, args: Arguments, flags: ClientFlags): Promise<undefined> {
+  const parties = readProposal(argument(args, 0));
+  return withLedger(context, flags, async ({ ledger }) => {
+    const conflicts = await conflictsOf(ledger, parties);
+    context.output.note(describe(parties, conflicts));
+    const { result, seq } = await administer(ledger, { type: "grants.set", parties });
+    context.output.result({ ...result, conflicts, block: seq }, `the grants are in force (block ${seq})`);
+  });
+}
+
+export function addGrants(group: Command, runner: Runner): void {
+  const add = (command: Command, example: string): Command =>
+    examples(addClusterOptions(command, { signs: true }), [`narses-ledger grants ${example}`]);
+  const planning = addGrantOptions(group.command("plan <FILE>"))
+    .description("write the grants as they will be to a new file, and list the accounts that conflict with them")
+    .option("--member <FILE>", "add the party of this member.json; may be repeated", collect);
+  runner.run(add(planning, "plan grants.json --member acme.json --grant acme=ACME:"), plan);
+  const showing = group
+    .command("show [FILE]")
+    .description("show the grants in force, or those of a file, and their conflicts");
+  runner.run(add(showing, "show grants.json"), show);
+  const approving = group.command("approve <FILE>").description("approve the grants of a file (admins only)");
+  runner.run(add(approving, "approve grants.json"), approve);
+}

@@ -1,0 +1,64 @@
+/** Turns the options `--grant` and `--quota-accounts` into the parties of a ledger. */
+import type { MemberFile } from "narses";
+import { integerOption, usage, type Command } from "narses/cli";
+import { ACCOUNTS_MAX, ACCOUNTS_PER_PARTY } from "../state-machine/limits.ts";
+import { grantsProblem } from "../state-machine/names.ts";
+import { ACCOUNT_ID_PATTERN, type Party } from "../state-machine/operations.ts";
+
+export interface GrantFlags {
+  readonly grant?: readonly string[] | undefined;
+  readonly quotaAccounts?: number | undefined;
+}
+
+export const collect = (value: string, before: readonly string[] = []): readonly string[] => [...before, value];
+
+export const addGrantOptions = (command: Command): Command =>
+  command
+    .option("--grant <PARTY=PREFIX>", "let only this party have accounts whose ids begin so; may be repeated", collect)
+    .option(
+      "--quota-accounts <N>",
+      `the open accounts that each party may have (default: ${ACCOUNTS_PER_PARTY})`,
+      integerOption(0, ACCOUNTS_MAX),
+    );
+
+export const partyOf = ({
+  name,
+  adminKey,
+  clientKeys = [],
+}: Pick<MemberFile, "name" | "adminKey"> & Partial<MemberFile>): Party => ({
+  name,
+  keys: [...new Set([adminKey, ...clientKeys])],
+  prefixes: [],
+  accountsMax: ACCOUNTS_PER_PARTY,
+});
+
+/** @throws CommandError USAGE for an unknown party, an invalid prefix, or prefixes of two parties that look alike. */
+export function withGrants(parties: readonly Party[], { grant = [], quotaAccounts }: GrantFlags): readonly Party[] {
+  const names = parties.map(({ name }) => name);
+  const grants = grant.map((text) => {
+    const at = text.lastIndexOf("=");
+    const [name, prefix] = [text.slice(0, Math.max(0, at)), text.slice(at + 1)];
+    const what = `--grant ${JSON.stringify(text)}`;
+    if (at < 1 || !ACCOUNT_ID_PATTERN.test(prefix))
+      throw usage(
+        `${what} must be PARTY=PREFIX, where the prefix is the beginning of an account id, such as acme=ACME:`,
+        "grant",
+      );
+    if (!names.includes(name))
+      throw usage(
+        `${what} names none of the parties (${names.join(", ") || "none yet"}); add it with --member FILE`,
+        "grant",
+      );
+    return { name, prefix };
+  });
+  const granted = parties.map((party) => ({
+    ...party,
+    prefixes: [
+      ...new Set([...party.prefixes, ...grants.flatMap(({ name, prefix }) => (name === party.name ? [prefix] : []))]),
+    ],
+    accountsMax: quotaAccounts ?? party.accountsMax,
+  }));
+  const problem = grantsProblem(granted);
+  if (problem !== undefined) throw usage(`the grants must not ${problem}`, "grant");
+  return granted;
+}

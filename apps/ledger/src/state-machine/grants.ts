@@ -1,0 +1,86 @@
+/**
+ * Gives names to parties, under rules 4. Once a ledger has grants, a party opens accounts only under its own prefixes
+ * and within its quota. A key hands an account or an asset only to another key of its party, so nobody is handed a debt.
+ */
+import type { AppReader, AppStore } from "narses/client";
+import { requireAdmin, type Caller } from "./caller.ts";
+import { GRANTS_LENGTH_MAX } from "./limits.ts";
+import { claimantOf, grantOf, grantsProblem, holderOfName, mayOpen, partyOfKey } from "./names.ts";
+import type { Party, SetGrants } from "./operations.ts";
+import { grantsOf, openedBy, putGrants, putOpened, type Account } from "./records.ts";
+import { refuse } from "./refuse.ts";
+
+export interface GrantsSet {
+  /** The names of the parties. */
+  readonly parties: readonly string[];
+}
+
+export function checkGrants(parties: readonly Party[]): void {
+  const isTooLong = JSON.stringify(parties).length > GRANTS_LENGTH_MAX;
+  const problem = isTooLong ? `have more than ${GRANTS_LENGTH_MAX} characters` : grantsProblem(parties);
+  if (problem !== undefined) refuse("OPERATION_INVALID", `parties: the grants ${problem}`, { field: "parties" });
+}
+
+export function storeGrants(store: AppStore, parties: readonly Party[]): void {
+  checkGrants(parties);
+  putGrants(store, parties.map(grantOf));
+}
+
+export function setGrants({ parties }: SetGrants, caller: Caller, store: AppStore): GrantsSet {
+  requireAdmin(store, caller, "change the grants");
+  storeGrants(store, parties);
+  return { parties: parties.map(({ name }) => name) };
+}
+
+/** Counts a new account against the quota of its owner's party, and returns that party. Without grants there is none. */
+export function admitAccount(store: AppStore, id: string, owner: string): string | undefined {
+  const grants = grantsOf(store);
+  if (grants.length === 0) return undefined;
+  const party = partyOfKey(grants, owner);
+  if (party === undefined || !mayOpen(party, id)) {
+    const why =
+      party === undefined
+        ? `key ${owner.slice(0, 16)}… belongs to no party`
+        : `party ${JSON.stringify(party.name)} opens accounts only under ${party.prefixes.join(", ") || "no prefix yet"}`;
+    refuse("NOT_ALLOWED", `id: ${why}; see narses-ledger grants show`, { field: "id", account: id });
+  }
+  const opened = openedBy(store, party.name);
+  if (opened >= party.accountsMax)
+    refuse(
+      "LIMIT_REACHED",
+      `id: party ${JSON.stringify(party.name)} has its ${party.accountsMax} accounts; close one first`,
+      {
+        field: "id",
+      },
+    );
+  putOpened(store, party.name, opened + 1);
+  return party.name;
+}
+
+/** Returns whether a key may hand an account or an asset to another key without the admins. */
+export function isWithinParty(store: AppReader, from: string, to: string): boolean {
+  const grants = grantsOf(store);
+  return grants.length === 0 || partyOfKey(grants, from)?.keys.includes(to) === true;
+}
+
+/** Not even the admins may give an account under one party's prefix to another, unless they change the grants. */
+export function requireFitOwner(store: AppReader, id: string, owner: string): void {
+  const holder = holderOfName(grantsOf(store), id);
+  if (holder === undefined || holder.keys.includes(owner)) return;
+  const problem = `account ${id} lies under a prefix of party ${JSON.stringify(holder.name)}`;
+  refuse("NOT_ALLOWED", `owner: ${problem}; add key ${owner.slice(0, 16)}… to its grants first`, {
+    field: "owner",
+    account: id,
+  });
+}
+
+/** A payment to such an account was meant for the party of the prefix, and would reach another. */
+export function requireUndisputed(store: AppReader, account: Account): void {
+  const claimant = claimantOf(grantsOf(store), account);
+  if (claimant === undefined) return;
+  const problem = `account ${account.id} lies under a prefix of party ${JSON.stringify(claimant.name)}, but another key owns it`;
+  refuse("ACCOUNT_DISPUTED", `to: ${problem}; the admins must give it to that party first`, {
+    field: "to",
+    account: account.id,
+  });
+}

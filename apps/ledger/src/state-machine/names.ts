@@ -1,0 +1,54 @@
+/** Decides which party an account id belongs to, also if it only looks like one of that party's. */
+import type { Party } from "./operations.ts";
+import type { Account, Grant } from "./records.ts";
+
+const LOOK_ALIKES: Readonly<Record<string, string>> = { o: "0", i: "1", l: "1", s: "5", b: "8" };
+
+/** Gives the same text for names that differ only in case, in their punctuation marks or in characters like O and 0. */
+export const foldName = (text: string): string =>
+  text.toLowerCase().replace(/[oilsb._@-]/g, (character) => LOOK_ALIKES[character] ?? ":");
+
+export const grantOf = (party: Party): Grant => ({ ...party, folded: party.prefixes.map(foldName) });
+
+export function holderOfName(grants: readonly Grant[], id: string): Grant | undefined {
+  const name = foldName(id);
+  return grants.find(({ folded }) => folded.some((prefix) => name.startsWith(prefix)));
+}
+
+export const partyOfKey = <P extends Party>(parties: readonly P[], key: string): P | undefined =>
+  parties.find(({ keys }) => keys.includes(key));
+
+export const mayOpen = (party: Party | undefined, id: string): boolean =>
+  party?.prefixes.some((prefix) => id.startsWith(prefix)) === true;
+
+/** Returns the party under whose prefix the account lies, if another key owns it. Only older grants can lead to that. */
+export function claimantOf(
+  grants: readonly Grant[],
+  account: Pick<Account, "id" | "owner" | "kind">,
+): Grant | undefined {
+  if (grants.length === 0 || account.kind === "issuance") return undefined;
+  const holder = holderOfName(grants, account.id);
+  return holder?.keys.includes(account.owner) === false ? holder : undefined;
+}
+
+const firstRepeated = (texts: readonly string[]): string | undefined =>
+  texts.find((text, i) => texts.indexOf(text) < i);
+
+/** Returns why the parties cannot have these grants together, or undefined if they can. */
+export function grantsProblem(parties: readonly Party[]): string | undefined {
+  const name = firstRepeated(parties.map((party) => party.name));
+  if (name !== undefined) return `name the party ${JSON.stringify(name)} twice`;
+  const key = firstRepeated(parties.flatMap(({ keys }) => keys));
+  if (key !== undefined) return `list the key ${key} twice`;
+  // After sorting, a prefix stands directly before those that begin with it.
+  const sorted = parties
+    .flatMap((party) => party.prefixes.map((prefix) => ({ party: party.name, prefix, folded: foldName(prefix) })))
+    .sort((a, b) => Number(a.folded > b.folded) - Number(a.folded < b.folded));
+  let [shortest] = sorted;
+  for (const next of sorted) {
+    if (shortest === undefined || !next.folded.startsWith(shortest.folded)) shortest = next;
+    else if (next.party !== shortest.party)
+      return `give ${next.prefix} and ${shortest.prefix} to different parties, although their ids could look alike`;
+  }
+  return undefined;
+}
