@@ -49,9 +49,13 @@ export class LedgerOnABench {
   time = 1_700_000_000_000;
   timers = new Map<string, Timer>();
   membership: AppMembership | undefined;
+  version: number;
+  /** The reads of the state so far. Each has a price, so old rules must keep their number. */
+  reads = 0;
 
   constructor(genesis: unknown, machine: Ledger = guardedLedger()) {
     this.machine = machine;
+    this.version = (genesis as { ledger?: unknown } | undefined)?.ledger === 4 ? 4 : 1;
     this.machine.genesis(genesis, this.store());
   }
 
@@ -60,7 +64,10 @@ export class LedgerOnABench {
       throw new TypeError("clusters of the ledger keep no index of keys");
     };
     return {
-      get: (key) => structuredClone(this.state.get(key)),
+      get: (key) => {
+        this.reads++;
+        return structuredClone(this.state.get(key));
+      },
       put: (key, value) => void this.state.set(key, structuredClone(value)),
       delete: (key) => void this.state.delete(key),
       range: noIndex,
@@ -80,7 +87,7 @@ export class LedgerOnABench {
       rid: requestId(this.seq),
       random: () => 0.5,
       timer,
-      version: 1,
+      version: this.version,
       membership: this.membership,
       emit: () => undefined,
       schedule: (id, at, operation) => void this.timers.set(id, { at, who, operation: structuredClone(operation) }),
@@ -122,7 +129,7 @@ export class LedgerOnABench {
   }
 
   ask(question: LedgerQuestion): unknown {
-    return this.machine.query(question, { store: this.store(), time: 0, seq: seqNum(this.seq), version: 1 });
+    return this.machine.query(question, { store: this.store(), time: 0, seq: seqNum(this.seq), version: this.version });
   }
 
   balance(id: string, asset: string): string {

@@ -110,6 +110,7 @@ describe("after an account got a new key", () => {
     const ledger = founded(3);
     applied(ledger.apply("d", pay("d", "c", "10")));
     ledger.machine.upgrade?.(ledger.store(), 4);
+    ledger.version = 4;
     handOn(ledger);
     expect(applied(ledger.apply("d2", pay("d", "c", "10")))["replayed"]).toBe(true);
     expect(ledger.balance("c", "EUR")).toBe("110.00");

@@ -153,11 +153,12 @@ test.each([
   expect(SEEDS.some((seed) => gainOf(2, history, seed)?.includes(means))).toBe(true);
 });
 
-// Each digest comes from running this test with the state machine of that release.
+// Each digest comes from running this test with the state machine of that release, and the reads from release 0.4.
 test.each([
-  [2, "0.3", "290c4aedb7c99fe6880163d22f6b23ec17b72052476dd6e7789e032a17d7d06b"],
-  [3, "0.4", "da742ad495d2037e139e20f415f539bdc9b8e808c05fdb2ffa63b8b5cb95578d"],
-])("rules %i give the results, answers and state that release %s gave", (rules, _, digest) => {
+  [2, "0.3", "290c4aedb7c99fe6880163d22f6b23ec17b72052476dd6e7789e032a17d7d06b", 25_505],
+  [3, "0.4", "da742ad495d2037e139e20f415f539bdc9b8e808c05fdb2ffa63b8b5cb95578d", 59_197],
+])("rules %i give the results, answers and state that release %s gave", (rules, _, digest, readsIn04) => {
+  let reads = 0;
   const trace: unknown[] = [];
   for (const seed of SEEDS) {
     const ledger = found(rules, 1 + (seed % 3), createLedger(hasher));
@@ -168,6 +169,9 @@ test.each([
       if (step % 10 === 9) trace.push(ledger.advance(3 * DAY_MS), ledger.ask({ type: "approvals" }));
     }
     trace.push([...ledger.state], [...ledger.timers]);
+    reads += ledger.reads;
   }
   expect(Buffer.from(hasher.sha256(Buffer.from(JSON.stringify(trace)))).toString("hex")).toBe(digest);
+  // A further read would change the work of an operation, and so the deferrals in old blocks.
+  expect(reads).toBe(readsIn04);
 });

@@ -40,6 +40,12 @@ test("the review of an honest file names the approvals and the issuers, without 
   expect(text).not.toContain("WARNING");
 });
 
+test("a party does not join a ledger whose grants would not be in force", async () => {
+  writeFileSync(join(directory, "low.json"), JSON.stringify({ ...read("all/cluster.json"), appVersion: 3 }));
+  const refused = { exit: 3, text: expect.stringContaining("would not be in force") };
+  expect(await ledger("member review @acme --cluster @low.json")).toEqual(refused);
+});
+
 test("a party is warned of missing grants, and does not join if they list a stranger's key for it", async () => {
   expect((await review(() => ({ parties: undefined }))).text).toMatch(/WARNING +there are no grants/);
   const { publicKey } = stranger("acme");

@@ -38,6 +38,12 @@ export function reviewGenesis(cluster: ClusterConfig, party: Party): readonly Fi
       field: "genesis.ledger",
     });
   }
+  if (genesis.ledger >= 4 && (cluster.appVersion ?? 1) < genesis.ledger) {
+    const problem = `the genesis names rules ${genesis.ledger}, which would not be in force with this appVersion`;
+    throw new NarsesError("CONFIG_INVALID", `${problem}. Do not join this cluster file; ask for a new one`, {
+      field: "appVersion",
+    });
+  }
   const { members, assets, approvals = 1, accounts = [], parties = [] } = genesis;
   const admins = members.filter(({ roles }) => roles.includes("admin")).map(({ publicKey }) => publicKey);
   const describe = (key: string): string => {

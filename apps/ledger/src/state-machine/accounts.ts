@@ -29,7 +29,6 @@ import {
   type Account,
 } from "./records.ts";
 import { refuse } from "./refuse.ts";
-import { rulesOf } from "./rules.ts";
 
 /** Account ids with this prefix are reserved for the issuance accounts of assets. */
 export const ISSUANCE_PREFIX = "issuance.";
@@ -108,7 +107,7 @@ export function createAccount(
       { field: "id", account: op.id },
     );
   }
-  const party = rulesOf(store) >= 4 ? admitAccount(store, op.id, owner) : undefined;
+  const party = caller.hasFourthRules === true ? admitAccount(store, op.id, owner) : undefined;
   addAccount(store, {
     id: op.id,
     owner,

@@ -3,12 +3,15 @@ import { toHex, type ApplyContext, type AppReader } from "narses/client";
 import type { Role } from "./operations.ts";
 import { approvalsOf, memberOf, type Account, type Asset } from "./records.ts";
 import { refuse } from "./refuse.ts";
+import { hasFourthRules } from "./rules.ts";
 
 export interface Caller {
   readonly publicKey: string;
   /** The client id. Each client has its own namespace of idempotency keys. */
   readonly client: string;
   readonly roles: readonly Role[];
+  /** Set when the caller acts under rules 4. */
+  readonly hasFourthRules?: boolean;
   /** Set when the required number of admins have approved the operation. */
   readonly approved?: true;
 }
@@ -16,14 +19,16 @@ export interface Caller {
 const short = (publicKey: string): string => `${publicKey.slice(0, 16)}…`;
 
 /** @throws AppRejection NOT_A_MEMBER when the key has no role here. */
-export function callerOf(context: Pick<ApplyContext, "publicKey" | "client"> & { readonly store: AppReader }): Caller {
+export function callerOf(
+  context: Pick<ApplyContext, "publicKey" | "client"> & { readonly store: AppReader; readonly version: number },
+): Caller {
   const publicKey = toHex(context.publicKey);
   const roles = memberOf(context.store, publicKey)?.roles ?? [];
   if (roles.length === 0)
     refuse("NOT_A_MEMBER", `key ${short(publicKey)} is not a member of this ledger; ask an admin to add it`, {
       publicKey,
     });
-  return { publicKey, client: context.client, roles };
+  return { publicKey, client: context.client, roles, hasFourthRules: hasFourthRules(context) };
 }
 
 export const isAdmin = (caller: Caller): boolean => caller.roles.includes("admin");

@@ -4,7 +4,6 @@ import type { Caller } from "./caller.ts";
 import type { PayloadDigest } from "./digest.ts";
 import { accountOf, usedKeyOf, type UsedKey } from "./records.ts";
 import { refuse } from "./refuse.ts";
-import { rulesOf } from "./rules.ts";
 
 interface Wanted {
   readonly idempotencyKey: string;
@@ -39,7 +38,7 @@ export function earlierUse(
 ): UsedKey | undefined {
   const { idempotencyKey, payload } = wanted;
   const used = usedKeyOf(store, caller.client, idempotencyKey);
-  if (used === undefined) return rulesOf(store) >= 4 ? useByFormerOwner(store, wanted, digestOf) : undefined;
+  if (used === undefined) return caller.hasFourthRules === true ? useByFormerOwner(store, wanted, digestOf) : undefined;
   if (digestOf.equal(used.payload, payload)) return used;
   refuse(
     "IDEMPOTENCY_CONFLICT",

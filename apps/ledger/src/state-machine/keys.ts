@@ -24,7 +24,7 @@ import {
   type Successor,
 } from "./records.ts";
 import { refuse } from "./refuse.ts";
-import { rulesOf } from "./rules.ts";
+import { hasFourthRules, rulesOf } from "./rules.ts";
 
 export interface OwnerSet {
   readonly replayed: boolean;
@@ -48,15 +48,15 @@ export interface IssuerDue {
 }
 
 /** Under rules 4 an account remembers its former owners, so that their payments are not made again. */
-function withOwner(store: AppStore, account: Account, owner: string, digestOf: PayloadDigest): Account {
-  if (rulesOf(store) < 4 || owner === account.owner) return { ...account, owner };
+function withOwner(account: Account, owner: string, digestOf: PayloadDigest | undefined): Account {
+  if (digestOf === undefined || owner === account.owner) return { ...account, owner };
   const formerOwners = [...new Set([...(account.formerOwners ?? []), digestOf.clientOf(account.owner)])];
   return { ...account, owner, formerOwners };
 }
 
 /** Returns why the owner of an account, or the issuer of an asset, needs the admins to hand it to this key. */
 function obstacleToHandingOn(store: AppStore, account: Account, key: string): string | undefined {
-  if (rulesOf(store) < 4 || key === account.owner) return undefined;
+  if (key === account.owner) return undefined;
   if (!isWithinParty(store, account.owner, key)) return `key ${key.slice(0, 16)}… does not belong to the same party`;
   const count = account.formerOwners?.length ?? 0;
   return count < FORMER_OWNERS_MAX ? undefined : `${account.id} has had ${count} other keys`;
@@ -71,8 +71,10 @@ export function setOwner(op: SetOwner, caller: Caller, store: AppStore, digestOf
   // This check precedes the check of rights, because a caller that retries after a lost reply no longer owns the
   // account.
   if (account.owner === op.owner && account.kind === "customer") return { replayed: true, id: op.id, owner: op.owner };
+  const isFourth = caller.hasFourthRules === true;
   const isOwn = account.owner === caller.publicKey && account.frozen !== true;
-  const obstacle = isOwn && account.kind === "customer" ? obstacleToHandingOn(store, account, op.owner) : undefined;
+  const obstacle =
+    isOwn && isFourth && account.kind === "customer" ? obstacleToHandingOn(store, account, op.owner) : undefined;
   if (obstacle !== undefined && !isAdmin(caller)) refuseHandingOn("owner", obstacle);
   const mayHandOn = isOwn && obstacle === undefined;
   if (account.kind === "issuance" || (!mayHandOn && !isAdmin(caller))) {
@@ -80,11 +82,10 @@ export function setOwner(op: SetOwner, caller: Caller, store: AppStore, digestOf
     requireNotFrozen(account, "id");
   }
   if (!mayHandOn) requireAdmin(store, caller, "give an account to another key");
-  const hasFourthRules = rulesOf(store) >= 4;
-  if (hasFourthRules) requireFitOwner(store, op.id, op.owner);
-  const isRecovery = hasFourthRules && (!mayHandOn || caller.approved === true);
+  if (isFourth) requireFitOwner(store, op.id, op.owner);
+  const isRecovery = isFourth && (!mayHandOn || caller.approved === true);
   const recovery = isRecovery && { recoveredAfter: reservationCount(store) };
-  putAccount(store, { ...withOwner(store, account, op.owner, digestOf), ...recovery });
+  putAccount(store, { ...withOwner(account, op.owner, isFourth ? digestOf : undefined), ...recovery });
   dropApprovals(store, (pending) => pending.type === op.type && pending.id === op.id && pending.owner === op.owner);
   return { replayed: false, id: op.id, owner: op.owner };
 }
@@ -92,13 +93,14 @@ export function setOwner(op: SetOwner, caller: Caller, store: AppStore, digestOf
 const timerOf = (code: string): string => `issuer/${code}`;
 
 function replaceIssuer(
-  store: AppStore,
+  context: OperationContext,
   { successor: _, ...asset }: Asset,
   issuer: string,
   digestOf: PayloadDigest,
 ): void {
+  const { store } = context;
   putAsset(store, { ...asset, issuer });
-  putAccount(store, withOwner(store, issuanceOf(store, asset), issuer, digestOf));
+  putAccount(store, withOwner(issuanceOf(store, asset), issuer, hasFourthRules(context) ? digestOf : undefined));
   const holders = [asset.issuer, issuer];
   dropApprovals(store, (op) => op.type === "asset.issuer" && op.code === asset.code && holders.includes(op.issuer));
 }
@@ -122,13 +124,15 @@ export function setIssuer(
   const { code, issuer, successor } = asset;
   if (issuer === op.issuer && successor === undefined) return { replayed: true, code, issuer };
   if (issuer === caller.publicKey || (issuer === op.issuer && isAdmin(caller))) {
-    const obstacle = rulesOf(store) < 4 ? undefined : obstacleToHandingOn(store, issuanceOf(store, asset), op.issuer);
+    const obstacle = hasFourthRules(context)
+      ? obstacleToHandingOn(store, issuanceOf(store, asset), op.issuer)
+      : undefined;
     if (obstacle !== undefined && !isAdmin(caller)) refuseHandingOn("issuer", obstacle);
     if (obstacle !== undefined) requireAdmin(store, caller, `hand ${code} to that key, because ${obstacle}`);
     if (issuer !== caller.publicKey && rulesOf(store) >= 3)
       requireAdmin(store, caller, `call off the replacement of the issuer of ${code}`);
     context.cancel(timerOf(code));
-    replaceIssuer(store, asset, op.issuer, digestOf);
+    replaceIssuer(context, asset, op.issuer, digestOf);
     return { replayed: false, code, issuer: op.issuer };
   }
   requireAdmin(store, caller, `replace the issuer of ${code}, besides the issuer itself`);
@@ -139,9 +143,9 @@ export function setIssuer(
   return { replayed: false, code, issuer, successor: next };
 }
 
-export function issuerDue({ code }: IssuerDue, store: AppStore, digestOf: PayloadDigest): IssuerSet {
-  const asset = requireAsset(store, code, "code");
+export function issuerDue({ code }: IssuerDue, context: OperationContext, digestOf: PayloadDigest): IssuerSet {
+  const asset = requireAsset(context.store, code, "code");
   const issuer = asset.successor?.issuer ?? asset.issuer;
-  replaceIssuer(store, asset, issuer, digestOf);
+  replaceIssuer(context, asset, issuer, digestOf);
   return { replayed: false, code, issuer };
 }

@@ -51,7 +51,7 @@ export function applyLegs(
     within(`legs.${i}`, () => {
       const debited = post(store, {
         debit: requirePayer(store, caller, from),
-        credit: requirePayee(store, to),
+        credit: requirePayee(store, caller, to),
         asset,
         minor,
       });

@@ -54,7 +54,7 @@ import {
   type ReservationReleased,
   type Reserved,
 } from "./reservations.ts";
-import { RULES, rulesOf, setRules, type Rules, type RulesSet } from "./rules.ts";
+import { RULES, rulesIn, rulesOf, setRules, type Rules, type RulesSet } from "./rules.ts";
 import { isSetRules, readOperation, readQuestion } from "./schemas.ts";
 import { applyPosting, type Posted } from "./transfers.ts";
 
@@ -159,7 +159,7 @@ function applyDue(op: DueOperation, context: OperationContext, digestOf: Payload
     case "approvals.due":
       return approvalsDue(context.store);
     case "asset.issuer.due":
-      return issuerDue(op, context.store, digestOf);
+      return issuerDue(op, context, digestOf);
     case "reservation.due":
       return reservationDue(op, context);
     default:
@@ -171,8 +171,9 @@ function applyDue(op: DueOperation, context: OperationContext, digestOf: Payload
  * Returns the rules by which to parse an operation. A ledger on rules 1 accepts one newer operation, `rules.set`, and
  * only from an admin. Nobody else can therefore make replicas that run different releases diverge.
  */
-function rulesFor(op: unknown, { store, publicKey }: OperationContext): Rules {
-  const rules = rulesOf(store);
+function rulesFor(op: unknown, context: OperationContext): Rules {
+  const { store, publicKey } = context;
+  const rules = rulesIn(context);
   return rules === 1 && isSetRules(op) && hasAdminRole(store, toHex(publicKey)) ? 2 : rules;
 }
 
@@ -202,8 +203,9 @@ export function createLedger(hasher: Hasher): Ledger {
     },
     query: (question, context) =>
       answer(
-        readQuestion(question, () => rulesOf(context.store)),
+        readQuestion(question, () => rulesIn(context)),
         context.store,
+        context.version,
       ),
     mayRead: (publicKey, { store }) => (memberOf(store, toHex(publicKey))?.roles.length ?? 0) > 0,
   };

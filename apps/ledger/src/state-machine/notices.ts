@@ -15,12 +15,14 @@ import {
   requireAsset,
   type Asset,
 } from "./records.ts";
-import { RULES, rulesOf } from "./rules.ts";
+import { RULES, rulesIn } from "./rules.ts";
 
 export interface NoticeContext {
   readonly store: AppReader;
   readonly time: number;
   readonly membership: AppMembership;
+  /** The application version in force. */
+  readonly version?: number;
 }
 
 export const SWITCH_RULES = "narses-ledger cluster plan upgrade.json --upgrade";
@@ -53,8 +55,8 @@ function* pending(context: NoticeContext, digestOf: PayloadDigest): Generator<st
       `Approval ${idOf(operation, digestOf)} waits for others until ${timeText(expires)}`;
 }
 
-function* warnings({ store, membership }: NoticeContext): Generator<string> {
-  const rules = rulesOf(store);
+function* warnings({ store, membership, version = RULES }: NoticeContext): Generator<string> {
+  const rules = rulesIn({ store, version });
   if (rules < 3)
     yield `the ledger follows rules ${rules}, under which one admin can take control alone, at the latest after 7 days. ` +
       `Once every replica runs this release, plan, sign and apply: ${SWITCH_RULES}`;

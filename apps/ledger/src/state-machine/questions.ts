@@ -28,7 +28,7 @@ import {
   type Successor,
 } from "./records.ts";
 import { namedSettler } from "./reservations.ts";
-import { rulesOf } from "./rules.ts";
+import { hasFourthRules, rulesIn } from "./rules.ts";
 
 export interface Holding {
   readonly asset: string;
@@ -180,10 +180,11 @@ function sum(store: AppReader, question: Extract<LedgerQuestion, { type: "sum" }
   };
 }
 
-function describeReservation(store: AppReader, reservation: number): ReservationAnswer {
+function describeReservation(store: AppReader, reservation: number, version: number): ReservationAnswer {
   const held = requireReservation(store, reservation);
   const { from, to, asset, minor, expires, reference, end } = held;
-  const settler = end === undefined ? namedSettler(store, reservation, held) : held.settler;
+  const settler =
+    end === undefined && hasFourthRules({ version }) ? namedSettler(store, reservation, held) : held.settler;
   const { decimals } = requireAsset(store, asset);
   return {
     reservation,
@@ -203,14 +204,15 @@ function describeReservation(store: AppReader, reservation: number): Reservation
 function describeReservations(
   store: AppReader,
   { offset, limit }: { readonly offset: number; readonly limit: number },
+  version: number,
 ): ReservationsAnswer {
   const total = reservationCount(store);
   const numbers = Array.from({ length: Math.max(0, Math.min(limit, total - offset)) }, (_, i) => offset + i + 1);
-  return { reservations: numbers.map((reservation) => describeReservation(store, reservation)), total };
+  return { reservations: numbers.map((reservation) => describeReservation(store, reservation, version)), total };
 }
 
-function describeApprovals(store: AppReader): ApprovalsAnswer {
-  const rules = rulesOf(store);
+function describeApprovals(store: AppReader, version: number): ApprovalsAnswer {
+  const rules = rulesIn({ store, version });
   const list = adminListOf(store);
   return {
     ...approvalsOf(store),
@@ -220,7 +222,7 @@ function describeApprovals(store: AppReader): ApprovalsAnswer {
   };
 }
 
-export function answer(question: LedgerQuestion, store: AppReader): LedgerAnswer {
+export function answer(question: LedgerQuestion, store: AppReader, version = 1): LedgerAnswer {
   switch (question.type) {
     case "account":
       return describeAccount(store, requireAccount(store, question.id, "id"));
@@ -242,7 +244,7 @@ export function answer(question: LedgerQuestion, store: AppReader): LedgerAnswer
     case "audit":
       return audit(store, question);
     case "approvals":
-      return describeApprovals(store);
+      return describeApprovals(store, version);
     case "grants":
       return {
         parties: grantsOf(store).map(({ folded: _, ...party }) => ({
@@ -251,9 +253,9 @@ export function answer(question: LedgerQuestion, store: AppReader): LedgerAnswer
         })),
       };
     case "reservation":
-      return describeReservation(store, question.reservation);
+      return describeReservation(store, question.reservation, version);
     case "reservations":
-      return describeReservations(store, question);
+      return describeReservations(store, question, version);
     default:
       return assertNever(question);
   }

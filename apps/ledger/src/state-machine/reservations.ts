@@ -24,7 +24,6 @@ import {
   type Reservation,
 } from "./records.ts";
 import { refuse } from "./refuse.ts";
-import { rulesOf } from "./rules.ts";
 import { countPayment, requirePayee, requirePayer, type Posted } from "./transfers.ts";
 
 export interface Reserved {
@@ -96,7 +95,7 @@ export function reserve(op: Reserve, caller: Caller, context: OperationContext, 
     };
   }
   const payer = requirePayer(store, caller, op.from);
-  const payee = requirePayee(store, op.to);
+  const payee = requirePayee(store, caller, op.to);
   if (payer.id === payee.id)
     refuse("SAME_ACCOUNT", `to: ${payee.id} is also the account that pays; name another one`, {
       field: "to",
@@ -128,7 +127,7 @@ export function reserve(op: Reserve, caller: Caller, context: OperationContext, 
 }
 
 /**
- * Returns the key that the payer named, while it may still settle. Under rules 4 that ends when the admins take its
+ * Returns the key that the payer named, while it may still settle under rules 4. That ends when the admins take its
  * roles or give the account a new key, because a thief may have named it. The payer cannot end it alone.
  */
 export function namedSettler(
@@ -136,7 +135,7 @@ export function namedSettler(
   reservation: number,
   { from, settler }: Reservation,
 ): string | undefined {
-  if (settler === undefined || rulesOf(store) < 4) return settler;
+  if (settler === undefined) return settler;
   const isRecovered = reservation <= (requireAccount(store, from, "from").recoveredAfter ?? 0);
   return isRecovered || memberOf(store, settler)?.roles.length === 0 ? undefined : settler;
 }
@@ -146,7 +145,9 @@ export function namedSettler(
  */
 function requireSettler(store: AppStore, caller: Caller, reservation: number): Reservation {
   const held = requireReservation(store, reservation);
-  const settler = namedSettler(store, reservation, held) ?? requireAccount(store, held.from, "from").owner;
+  const settler =
+    (caller.hasFourthRules === true ? namedSettler(store, reservation, held) : held.settler) ??
+    requireAccount(store, held.from, "from").owner;
   if (settler === caller.publicKey) return held;
   refuse(
     "NOT_ALLOWED",
@@ -208,7 +209,7 @@ export function postReservation(op: PostReservation, caller: Caller, context: Op
   release(store, held);
   const debited = post(store, {
     debit: requireAccount(store, held.from, "from"),
-    credit: requirePayee(store, held.to),
+    credit: requirePayee(store, caller, held.to),
     asset,
     minor,
   });

@@ -21,6 +21,18 @@ const KEY = "rules";
 
 export const rulesOf = (store: AppReader): Rules => (store.get(KEY) as Rules | undefined) ?? 1;
 
+/**
+ * Returns whether rules 4 are in force. It asks the application version, because a further read of the state would
+ * change the work of old operations, and with it which of them an old block has deferred.
+ */
+export const hasFourthRules = ({ version }: { readonly version: number }): boolean => version >= 4;
+
+/** A genesis may name rules 4 in a cluster whose application version is lower. Rules 3 then apply until it is raised. */
+export function rulesIn(context: { readonly store: AppReader; readonly version: number }): Rules {
+  const rules = rulesOf(context.store);
+  return rules === 4 && !hasFourthRules(context) ? 3 : rules;
+}
+
 export interface RulesSet {
   readonly replayed: boolean;
   readonly rules: number;

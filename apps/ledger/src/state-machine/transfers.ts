@@ -17,7 +17,6 @@ import {
   type Asset,
 } from "./records.ts";
 import { refuse } from "./refuse.ts";
-import { rulesOf } from "./rules.ts";
 
 /** The result of a payment. A replay returns the original result with `replayed` set. */
 export interface Posted {
@@ -48,7 +47,7 @@ export function requirePayer(store: AppStore, caller: Caller, id: string): Accou
 }
 
 /** Returns the receiving account, which must be open, and must be no issuance account. */
-export function requirePayee(store: AppStore, id: string): Account {
+export function requirePayee(store: AppStore, caller: Caller, id: string): Account {
   const account = requireAccount(store, id, "to");
   if (account.kind === "issuance")
     refuse("ACCOUNT_RESERVED", `to: ${id} is an issuance account; only issue and redeem post to it`, {
@@ -56,7 +55,7 @@ export function requirePayee(store: AppStore, id: string): Account {
       account: id,
     });
   requireNotClosed(account, "to");
-  if (rulesOf(store) >= 4) requireUndisputed(store, account);
+  if (caller.hasFourthRules === true) requireUndisputed(store, account);
   return account;
 }
 
@@ -68,10 +67,14 @@ export function countPayment(store: AppStore): void {
 function entryOf(op: Transfer | Issue | Redeem, asset: Asset, caller: Caller, store: AppStore): Entry {
   switch (op.type) {
     case "transfer":
-      return { debit: requirePayer(store, caller, op.from), credit: requirePayee(store, op.to), report: "debit" };
+      return {
+        debit: requirePayer(store, caller, op.from),
+        credit: requirePayee(store, caller, op.to),
+        report: "debit",
+      };
     case "issue":
       requireIssuer(caller, asset, "issue it");
-      return { debit: issuanceOf(store, asset), credit: requirePayee(store, op.to), report: "credit" };
+      return { debit: issuanceOf(store, asset), credit: requirePayee(store, caller, op.to), report: "credit" };
     case "redeem":
       requireIssuer(caller, asset, "redeem it");
       return { debit: requirePayer(store, caller, op.from), credit: issuanceOf(store, asset), report: "debit" };
