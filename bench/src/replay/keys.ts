@@ -11,10 +11,12 @@ import { Child } from "../load/ipc.ts";
 import { ROOT, variantsOf, type Variant, type VariantFlags } from "../load/variant.ts";
 import { byLength, type Length } from "../presets.ts";
 import { inLockStep, measureInLockStep, type Stepper } from "./lock-step.ts";
+import type { Probed } from "./probe.ts";
 import { settled, withSolos, type Solo } from "./solo.ts";
 import type { Slots } from "./workloads.ts";
 
 const UPDATES_PER_SLOT = 100;
+const WARM_UP_BYTES_PER_KEY = 200;
 /** The keys that are measured lie in this many pages. Every other key is aimed at the same pages, or at none. */
 const AIMED_PAGES = 8;
 const LARGE_BYTES = 250_000;
@@ -37,8 +39,7 @@ async function compare(
   slots: Slots,
   count: number,
 ): Promise<Table["rows"]> {
-  await Promise.all(steppers.map((one) => inLockStep([one], slots, 0, count / 2)));
-  const costs = await measureInLockStep(steppers, slots, count / 2, count / 2 + count);
+  const costs = await measureInLockStep(steppers, slots, 0, count);
   const { cpuUs: firstUs = NaN, writtenBytes: firstBytes = NaN } = costs[0] ?? {};
   return costs.map(({ cpuUs, writtenBytes }, i) => [
     names[i] ?? "",
@@ -47,6 +48,14 @@ async function compare(
     writtenBytes,
     writtenBytes / firstBytes,
   ]);
+}
+
+/** Overwrites keys until the store has written as much as it holds, because only then does it begin to clean. */
+async function warmUp(store: Stepper, keys: number): Promise<void> {
+  const written = async (): Promise<number> => (await store.replica.call<Probed>("sample")).writtenBytes;
+  const goal = (await written()) + keys * WARM_UP_BYTES_PER_KEY;
+  for (let seed = -1; (await written()) < goal && -seed < keys; )
+    await store.submit(Array.from({ length: UPDATES_PER_SLOT }, () => randomBelow(keys, seed--)));
 }
 
 /** Measures the state store alone, because filling a replica with ten million keys would take hours. */
@@ -58,7 +67,8 @@ async function manyKeys(variants: ReadonlyMap<string, Variant>, length: Length):
     for (const variant of variants.values()) stores.push(await storeOf(variant, join(directory, `${stores.length}`)));
     await Promise.all(stores.map(({ replica }) => replica.call("fill", keys)));
     const updates = { perSlot: UPDATES_PER_SLOT, operation: (index: number) => randomBelow(keys, index) };
-    const rows = await compare([...variants.keys()], stores, updates, byLength(length, 1_000, 102_400, 512_000));
+    await Promise.all(stores.map((store) => warmUp(store, keys)));
+    const rows = await compare([...variants.keys()], stores, updates, byLength(length, 1_000, 51_200, 128_000));
     return {
       title: `A random update among ${figure(keys)} keys, in the state store`,
       columns: ["variant", ...COLUMNS],
@@ -96,6 +106,7 @@ async function aimedAgainstRandom(variants: ReadonlyMap<string, Variant>, length
     await withSolos("narses", [variant, variant], async (solos) => {
       const neighbours = [aimed.map((key) => `${key}.`), aimed];
       await Promise.all(solos.map((solo, i) => storeNeighbours(solo, neighbours[i] ?? [])));
+      await Promise.all(solos.map((solo) => inLockStep([solo], puts, -own.length, 0)));
       rows.push(
         ...(await compare([`${name}, random`, `${name}, aimed`], solos, puts, byLength(length, 20, 1_024, 2_560))),
       );

@@ -42,7 +42,7 @@ function pageOf(bucket: number, pairs: readonly [string, Uint8Array][], limit: n
     return { way, bytes: Buffer.concat([number(key.length, 2), ...rest]) };
   });
   type Entries = typeof entries;
-  const weight = (some: Entries) => some.reduce((sum, { bytes }) => sum + bytes.length + Math.ceil(limit / 128), 0);
+  const weight = (some: Entries) => some.reduce((sum, { bytes }) => sum + bytes.length + Math.ceil(limit / 64), 0);
   const fits = (some: Entries) => some.length <= 1 || weight(some) <= limit;
   const children = (some: Entries, above: string, cell: string): Uint8Array[] => {
     const inside = some.filter(({ way }) => way.startsWith(above + cell));

@@ -45,7 +45,7 @@ import type { SubpageCache } from "./subpage-cache.ts";
  * An entry weighs its size plus this share of a full page. A page thus has a bounded number of keys, and splitting it
  * takes a bounded number of hashes.
  */
-const ENTRY_SHARE = 1 / 128;
+const ENTRY_SHARE = 1 / 64;
 
 /** `bytes` is the size of the entries. */
 export const weigh = (bytes: number, count: number, bytesMax: number): number =>
