@@ -27,13 +27,13 @@ test("the sample split-pages-1 opens at its checkpoint, and reaches the same hea
   await state.close();
 
   expect(await site.ok("snapshot verify @state.snapshot --dir @cluster")).toMatchObject({
-    stateRoot: "d84959454232144806e9de46beec79a837c4bb241ad41d4a1bcb8f38b19e9c33",
+    stateRoot: "067fa6a6e470b989c0dab24232e980e2bc0c95e5bdfb1e1b7c92eca7a5d7624d",
   });
   expect(await site.ok("verify state @large.proof --dir @cluster")).toMatchObject({ value: "0".repeat(9_000) });
 
   site.configure("cluster/replica-0", { listen: [`/ip4/127.0.0.1/tcp/${String(await site.port())}`] });
   await site.start("cluster", { app: rules });
   // As `make-split-pages.ts` printed it.
-  const head = { seq: 266, block: "eb73aeb37364e1b0ee720faf4d76cd31d79589dfa58a145a4224e86ee8568c30" };
+  const head = { seq: 266, block: "380807cb868dc885a5049f84bd3a105af53218cd70b9fe6926a1a58956db84a4" };
   await eventually(() => expect(site.replicas[0]?.status().head).toMatchObject(head));
 });
