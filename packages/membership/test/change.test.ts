@@ -68,6 +68,14 @@ test.each<[string, Partial<ClusterConfig>, string]>([
   expect(verdict(cluster, changeOf(cluster, fields))).toContain(`CHANGE_UNSAFE: ${reason}`);
 });
 
+test("a change may set the size at which pages split, and later ones must keep it", () => {
+  const split = { ...cluster, ...setting({ pageSplitBytes: 8_192 }) };
+  expect(verdict(cluster, changeOf(split))).toBe("accepted");
+  expect(verdict(split, changeOf(split))).toBe("accepted");
+  for (const pageSplitBytes of [0, 4_096])
+    expect(verdict(split, changeOf(split, setting({ pageSplitBytes })))).toContain("cannot change once it is set");
+});
+
 test.each<[string, number, readonly ReplicaInfo[], string]>([
   ["may give a single replica a second one", 1, members(2), "accepted"],
   ["cannot give a single replica two more", 1, members(3), "CHANGE_UNSAFE"],
