@@ -116,7 +116,7 @@ function fill(genesis: LedgerGenesis, store: AppStore, digestOf: PayloadDigest):
     const keys = members.filter(({ roles }) => roles.includes("admin")).map((member) => member.publicKey);
     putAdminList(store, { keys, named: keys.length });
   }
-  if (genesis.parties !== undefined) storeGrants(store, genesis.parties);
+  if (genesis.ledger >= 4) storeGrants(store, genesis.parties ?? []);
   for (const asset of genesis.assets) {
     if (assetOf(store, asset.code) !== undefined) throw invalid("assets", `names ${asset.code} twice`);
     addAsset(

@@ -36,7 +36,7 @@ import { decide, withdrawApproval, type ApprovalWithdrawn } from "./decisions.ts
 import { payloadDigest, type PayloadDigest } from "./digest.ts";
 import { applyGenesis } from "./genesis.ts";
 import { createAsset, setMember, type AssetCreated, type MemberSet } from "./governance.ts";
-import { setGrants, type GrantsSet } from "./grants.ts";
+import { setGrants, storeGrants, type GrantsSet } from "./grants.ts";
 import { issuerDue, setIssuer, setOwner, type IssuerDue, type IssuerSet, type OwnerSet } from "./keys.ts";
 import { applyLegs, type LegsPosted } from "./legs.ts";
 import { noticesOf, type NoticeContext } from "./notices.ts";
@@ -189,7 +189,7 @@ export function createLedger(hasher: Hasher): Ledger {
     oldestVersion: 1,
     upgrade(store, version) {
       if (version >= 3) beginThirdRules(store);
-      if (version >= 4) setRules(store, 4);
+      if (version >= 4 && !setRules(store, 4).replayed) storeGrants(store, []);
     },
     notices: (context) => noticesOf(context, digestOf),
     genesis: (data, store) => applyGenesis(data, store, digestOf),

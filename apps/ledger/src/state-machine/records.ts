@@ -201,7 +201,7 @@ export function putApprovals(store: AppStore, approvals: Approvals): void {
   else store.delete("approvals");
 }
 
-/** The list is empty in a ledger without grants. */
+/** Rules 4 store even an empty list, because every payment reads it, and an absent key costs a hash each time. */
 export const grantsOf = (store: AppReader): readonly Grant[] =>
   (store.get("grants") as readonly Grant[] | undefined) ?? [];
 export const putGrants = (store: AppStore, grants: readonly Grant[]): void => store.put("grants", grants);
