@@ -6,6 +6,7 @@ import { NULL_DIGEST, seqNum, type Digest } from "@narses/core";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { scrubPages, stageAllPages, type AuthenticatedState } from "../src/index.ts";
 import { liveTables } from "../src/level/manifest.ts";
+import { TableSet } from "../src/level/table-set.ts";
 import { LevelGuard } from "../src/level/guard.ts";
 import { openLevelBackend } from "../src/state/level-backend.ts";
 import { openStateOver } from "../src/state/state-store.ts";
@@ -161,7 +162,8 @@ test("tables that fall due together are verified again at a bounded rate", async
   await write(state, 400, 50_000);
   await state.checkpoint(seqNum(1));
   await state.close();
-  const tables = liveTables(directory);
+  // A read verifies its tables in the order of their keys.
+  const tables = new TableSet(liveTables(directory)).overlapping("", "\uffff");
   const now = vi.spyOn(performance, "now").mockReturnValue(0);
   onTestFinished(() => now.mockRestore());
   const guard = new LevelGuard(directory, { bytesPerSecond: 100_000 });
