@@ -14,6 +14,8 @@ export const CLEANING_MOMENTS = Object.keys(CALLS) as CleaningMoment[];
 
 function before(prototype: object, name: string, hook: () => void): void {
   const original = Reflect.get(prototype, name) as (...args: unknown[]) => unknown;
+  // A hook on a renamed method would never run, and the test would wait for its kill until it times out.
+  if (typeof original !== "function") throw new Error(`${prototype.constructor.name} has no method ${name}`);
   Reflect.set(prototype, name, function (this: unknown, ...args: unknown[]) {
     hook();
     return original.apply(this, args);
@@ -22,8 +24,8 @@ function before(prototype: object, name: string, hook: () => void): void {
 
 export function dieWhileCleaning(moment: CleaningMoment, die: () => void): void {
   const [prototype, name] = CALLS[moment];
-  // Only cleaning asks which buckets a file holds.
-  before(Places.prototype, "bucketsIn", () =>
+  // Only cleaning asks which pages a file holds.
+  before(Places.prototype, "idsIn", () =>
     before(prototype, name, name === "append" ? () => void setTimeout(die, 1) : die),
   );
 }
