@@ -20,6 +20,6 @@ export function endedEpochFields({ endedEpoch }: Pick<Attested, "endedEpoch">): 
   if (endedEpoch === undefined) return [];
   const warning =
     `epoch ${endedEpoch.epoch} has ended, and ${plural(endedEpoch.keysToForge, "key")} of it could have forged this. ` +
-    "Compare the block with a chain that reaches the current epoch, as `verify chain --receipt FILE` does on a replica's data";
+    "Compare the block with a chain that reaches the current epoch. For an operation, `verify chain --receipt FILE` does that";
   return [["ENDED EPOCH", warning]];
 }
