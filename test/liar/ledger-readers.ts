@@ -36,6 +36,11 @@ const SUBMITTING = [
   ["transfer", "NEW bob 4.00 NEW"],
   ["account show", "NEW"],
   ["account list"],
+  ["account create", "NEW.2"],
+  ["account close", "NEW.2"],
+  ["grants plan", "@NEW.json"],
+  ["grants approve", "@NEW.json"],
+  ["grants show"],
   ["reservation create", "NEW bob 1.00 NEW --expires-in 1d"],
   ["reservation show", "LAST"],
   ["reservation list"],
@@ -89,6 +94,7 @@ export const LEDGER_READERS: Record<string, Reader> = {
     await ledger(site, `journal export @${file}`);
     return readFileSync(site.path(file), "utf8");
   }),
+  [named("statement")]: truthful("block", ({ site }) => ledger(site, "statement alice")),
   [named("import")]: truthful("block", async ({ site }) => {
     const payer = newName();
     await ledger(site, `account create ${payer} --asset EUR --opening 96.00`);
@@ -120,16 +126,14 @@ export const LEDGER_READERS: Record<string, Reader> = {
   "GET /api/v1/blocks/:seq": truthful("block attest", async ({ url }) =>
     Buffer.from(((await get(`${url}/api/v1/blocks/3`)) as { block: string }).block, "base64"),
   ),
-  "POST /api/v1/operations, GET /api/v1/accounts/:id, GET /api/v1/accounts, GET /api/v1/summary": truthful(
-    "reply",
-    async ({ site, url }) => {
+  "POST /api/v1/operations, GET /api/v1/accounts/:id, GET /api/v1/accounts, GET /api/v1/summary, GET /api/v1/grants":
+    truthful("reply", async ({ site, url }) => {
       const id = newName();
       const bundle = site.bundle({ type: "account.create", id, opening: [{ asset: "EUR", amount: TRUE }] });
       await post(`${url}/api/v1/operations`, { bundle: Buffer.from(bundle).toString("base64") });
       expectTruth(await get(`${url}/api/v1/accounts/${id}`));
-      return Promise.all(["accounts", "summary"].map((path) => get(`${url}/api/v1/${path}`)));
-    },
-  ),
+      return Promise.all(["accounts", "summary", "grants"].map((path) => get(`${url}/api/v1/${path}`)));
+    }),
   ...Object.fromEntries(
     ["status", "trace", "evidence"].map((call): [string, Reader] => [
       `GET /api/v1/cluster, GET /api/v1/feed, GET /api/v1/cluster-file, GET /api/v1/evidence/:name, in the call ${call}`,

@@ -1,7 +1,7 @@
 /** Runs the ledger's commands, its routes and the explorer's checks against a founder that lies. */
 import { hasher } from "@narses/crypto";
 import { createLedger } from "@narses/ledger";
-import type { Application } from "narses";
+import { codecOf, type Application } from "narses";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { proveBlock, provenOutcome, proveResults, toBase64, toBytes } from "../../apps/ledger/explorer/proofs.ts";
 import { runCommandLine } from "../../apps/ledger/src/cli/program.ts";
@@ -57,7 +57,8 @@ test("the explorer refuses a gateway's forged block and forged outcome", async (
   expect([3, 2].map((seq) => isShown(toBytes(block), seq, receipt))).toEqual([true, false]);
   expect([receipt, forgedReceipt, undefined].filter((proof) => isShown(forgedBlock, 3, proof))).toEqual([]);
 
-  expect(provenOutcome({ status: "refused", receipt }, file, payment(TRUE))).toMatchObject({ status: "ok" });
+  const bundle = codecOf(file).decodeBlock(toBytes(block)).batch?.bundles[0]?.bytes ?? new Uint8Array();
+  expect(provenOutcome({ status: "refused", receipt }, file, payment(TRUE), bundle)).toMatchObject({ status: "ok" });
   for (const proof of [{ receipt: forgedReceipt }, {}])
-    expect(() => provenOutcome({ status: "ok", ...proof }, file, payment(TRUE))).toThrow(/does not verify/);
+    expect(() => provenOutcome({ status: "ok", ...proof }, file, payment(TRUE), bundle)).toThrow(/does not verify/);
 });

@@ -10,3 +10,12 @@ test.each([
   expect(report).toMatchObject({ valid: true, head: { seq } });
   expect(report).not.toHaveProperty("executed", false);
 });
+
+test("narses-ledger replays the blocks of rules 4, with grants, a recovery and a closed account", async () => {
+  const report = await new Sample("names-1").json(
+    "narses-ledger verify chain --dir ledger --data ledger/replica-0/data",
+  );
+  const stateRoot = "87d83bb0e0c101b26a40619424b1fa655ea5413de68ab3a17836b071e28460dc";
+  expect(report).toMatchObject({ valid: true, head: { seq: 19, stateRoot } });
+  expect(report).not.toHaveProperty("executed", false);
+});

@@ -1,8 +1,9 @@
 /** The list of blocks, and the view of one block whose operations and results are read from its verified bytes. */
 import type { JSX } from "preact";
-import { toHex } from "narses/client";
+import { toHex, type BlockOperation } from "narses/client";
 import type { BlockPage, BlockSummary } from "../src/gateway/api.ts";
-import { operationsOf, type OperationView } from "../src/gateway/contents.ts";
+import { describePayload } from "../src/gateway/contents.ts";
+import { plainBlock } from "../src/postings/block.ts";
 import { piecesOf } from "./account-mentions.ts";
 import { get } from "./gateway.ts";
 import { HistoryNote, historyState } from "./history-note.tsx";
@@ -10,7 +11,6 @@ import { blocks, provenBlock, view } from "./live.ts";
 import {
   AccountLink,
   BlockLink,
-  BlockMark,
   Card,
   count,
   Hash,
@@ -22,6 +22,7 @@ import {
   useLoaded,
   whenOf,
 } from "./parts.tsx";
+import { BlockMark } from "./row-marks.tsx";
 
 const PAGE = 50;
 const OPERATIONS_SHOWN_MAX = 100;
@@ -62,7 +63,7 @@ export const BlockTable = ({ blocks: shown }: { readonly blocks: readonly BlockS
             <Hash of={block.hash} />
           </td>
           <td>
-            <BlockMark seq={block.seq} />
+            <BlockMark of={block} />
           </td>
         </tr>
       ))}
@@ -95,12 +96,13 @@ export function Blocks({ before }: { readonly before: number | undefined }): JSX
 /** A client can have any payload ordered, so a field may have any type. */
 const textOf = (value: unknown): string | undefined => (typeof value === "string" ? value : undefined);
 
-function Operation({ text, signer, result, operation, kind }: OperationView): JSX.Element {
+function Operation({ publicKey, result, operation, kind }: BlockOperation): JSX.Element {
+  const text = describePayload(kind, operation);
   const { reference, memo } = (operation ?? {}) as { readonly reference?: unknown; readonly memo?: unknown };
   const texts = { reference: textOf(reference), memo: textOf(memo) };
   return (
     <li>
-      <Mark holds={result?.status === "ok"} />{" "}
+      <Mark holds={result.status === "ok"} />{" "}
       <bdi>
         {piecesOf(text, operation).map((piece, i) =>
           piece.isAccount ? <AccountLink key={i} id={piece.text} /> : piece.text,
@@ -112,10 +114,10 @@ function Operation({ text, signer, result, operation, kind }: OperationView): JS
           · <Texts {...texts} />
         </>
       )}
-      {result !== undefined && result.status !== "ok" && <em class="refusal"> refused: {result.message}</em>}
+      {result.status !== "ok" && <em class="refusal"> refused: {result.message}</em>}
       <span class="soft">
         {" "}
-        {kind === "query" ? "asked" : "signed"} by {short(signer)}
+        {kind === "query" ? "asked" : "signed"} by {short(publicKey)}
       </span>
     </li>
   );
@@ -131,14 +133,21 @@ export function BlockPage({ seq }: { readonly seq: number }): JSX.Element {
     </nav>
   );
   const proven = proof.state === "here" ? proof.value.value : undefined;
-  const operations = proven === undefined ? [] : operationsOf(proven.block);
+  const operations = proven === undefined ? [] : plainBlock(proven.block, proven.hash).operations;
   return (
     <Card title={`Block ${seq}${seq === 0 ? ", genesis" : ""}`} aside={nav}>
       {proof.state === "loading" && <p class="soft">Fetching and verifying…</p>}
       {proof.state === "failed" && <Problem error={proof.error} />}
-      {proof.state === "here" && <Proven checks={proof.value.checks} open />}
+      {proof.state === "here" && (
+        <Proven checks={proof.value.checks} {...(operations.length === 0 && { label: "partly verified" })} open />
+      )}
       {proven !== undefined && (
         <>
+          {operations.length === 0 && (
+            <p class="incomplete">
+              This block has no operation, so no receipt proves its time, its hash or its state root.
+            </p>
+          )}
           <dl class="facts">
             <dt>time</dt>
             <dd>{seq === 0 ? "–" : new Date(proven.block.header.timestampMs).toISOString()}</dd>
@@ -163,8 +172,8 @@ export function BlockPage({ seq }: { readonly seq: number }): JSX.Element {
           </dl>
           <h3>{count(operations.length, "operation")}</h3>
           <ol class="operations">
-            {operations.slice(0, OPERATIONS_SHOWN_MAX).map((operation) => (
-              <Operation key={operation.position} {...operation} />
+            {operations.slice(0, OPERATIONS_SHOWN_MAX).map((operation, i) => (
+              <Operation key={i} {...operation} />
             ))}
           </ol>
           {operations.length > OPERATIONS_SHOWN_MAX && (

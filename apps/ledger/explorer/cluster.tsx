@@ -109,7 +109,7 @@ interface ReplicaProps {
 
 function StateMark({ replica, agreement }: { readonly replica: number; readonly agreement: Agreement }): JSX.Element {
   if (agreement.differing.includes(replica)) return <Mark holds={false}>differs</Mark>;
-  return agreement.agreeing.includes(replica) ? <Mark holds={true}>agrees</Mark> : <>not compared</>;
+  return <>{agreement.agreeing.includes(replica) ? "agrees" : "not compared"}</>;
 }
 
 function Replica({ of, leads, caught, agreement }: ReplicaProps): JSX.Element {
@@ -181,7 +181,8 @@ export function Cluster(): JSX.Element {
         <h1 class={verdict.tone}>{verdict.text}</h1>
         <p class={`agreement ${states.tone}`}>{states.text}</p>
         <p class="soft">
-          {survives} The primary of view {current} is replica {primary}.
+          {survives} The primary of view {current} is replica {primary}. The gateway reports the state of the replicas,
+          and this browser cannot verify it.
         </p>
       </section>
       <ul class="replicas">

@@ -72,8 +72,8 @@ function Evidence({ latest, earlier }: Case): JSX.Element {
         {epoch !== view.value?.epoch && ` This was in epoch ${epoch}. Another machine may have that replica id now.`}
       </p>
       <p class="soft">
-        <Mark holds={true}>verified in this browser</Mark> Replica {accused} signed both messages, so nobody could have
-        forged this proof. It is stored by {listed(heldBy)}
+        <Mark holds={true}>verified in this browser</Mark> Replica {accused} signed this itself, so nobody could have
+        forged the proof. The gateway says that it is stored by {listed(heldBy)}
         {earlier > 0 && `, with ${count(earlier, "earlier proof")}`}.
       </p>
     </li>
@@ -141,7 +141,7 @@ export function Exposed(): JSX.Element | null {
               it {count(times, "time")}.
             </p>
             <p class="soft">
-              <code>{code}</code> {detail}
+              This is a report without a proof. <code>{code}</code> {detail}
             </p>
           </li>
         ))}
@@ -151,7 +151,8 @@ export function Exposed(): JSX.Element | null {
               <b>Replica {replica}</b> gave clients {count(times, "answer")} that were rejected.
             </p>
             <p class="soft">
-              <code>{code}</code> An answer counts when {f + 1} replicas give the same one, each under its signature.
+              This is a report without a proof. <code>{code}</code> An answer counts when {f + 1} replicas give the same
+              one, each under its signature.
             </p>
           </li>
         ))}

@@ -3,7 +3,7 @@ import { computed, signal, type ReadonlySignal } from "@preact/signals";
 import { render } from "preact";
 import { useState } from "preact/hooks";
 import type { JSX } from "preact";
-import { Account, Accounts, Payments } from "./accounts.tsx";
+import { Accounts } from "./accounts.tsx";
 import { BlockPage, Blocks } from "./blocks.tsx";
 import { Check } from "./check.tsx";
 import { Cluster } from "./cluster.tsx";
@@ -11,7 +11,9 @@ import { setToken, wantsToken } from "./gateway.ts";
 import { follow, lost, view } from "./live.ts";
 import { Notices } from "./notices.tsx";
 import { Pay } from "./pay.tsx";
+import { Payments } from "./payments.tsx";
 import { Found, SearchBox } from "./search.tsx";
+import { Account } from "./statement.tsx";
 import { nextTheme, theme } from "./theme.ts";
 import { confirmCluster, impostor, trusted } from "./trust.ts";
 import "./style.css";
@@ -172,8 +174,8 @@ const Page = (): JSX.Element => (
       )}
     </main>
     <footer>
-      Blocks, balances and receipts are verified in this browser with the replicas' public keys. What replicas report
-      about themselves, such as their lag, cannot be verified.
+      This browser has verified what bears a ✓, with the replicas' public keys. Everything else is the gateway's word,
+      such as the state of the replicas, the results of a search, and whether a list is complete.
     </footer>
   </>
 );

@@ -3,7 +3,6 @@ import { useEffect, useState } from "preact/hooks";
 import type { ComponentChildren, JSX } from "preact";
 import { Refused } from "./gateway.ts";
 import type { Check } from "./proofs.ts";
-import { provenBlock } from "./live.ts";
 
 type Node = JSX.Element;
 
@@ -147,31 +146,4 @@ export function useLoaded<T>(load: (abort: AbortSignal) => Promise<T>, keys: rea
     return () => abort.abort();
   }, keys);
   return loaded;
-}
-
-/** A block is verified only after it has been shown for this long. In a busy cluster, most blocks disappear sooner. */
-const LOOK_MS = 400;
-
-/** Verifies a block once it is shown, and displays the result. */
-export function BlockMark({ seq }: { readonly seq: number }): Node {
-  const proof = useLoaded(
-    async (abort) => {
-      await new Promise((resolve) => setTimeout(resolve, LOOK_MS));
-      abort.throwIfAborted();
-      return provenBlock(seq);
-    },
-    [seq],
-  );
-  const holds = proof.state === "here" ? proof.value.value !== undefined : undefined;
-  const title =
-    holds === undefined
-      ? "not verified yet"
-      : holds
-        ? "verified in this browser: signed by a quorum"
-        : "does not verify";
-  return (
-    <span title={title} role="img" aria-label={title}>
-      <Mark holds={holds} />
-    </span>
-  );
 }

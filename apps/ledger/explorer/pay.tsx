@@ -9,7 +9,7 @@ import { DECIMALS_MAX, parseAmount } from "../src/amount.ts";
 import type { AccountAnswer, AccountsAnswer } from "../src/state-machine/questions.ts";
 import { ACCOUNT_ID_PATTERN, ASSET_CODE_PATTERN, type Transfer } from "../src/state-machine/operations.ts";
 import type { Outcome } from "../src/gateway/api.ts";
-import { ask } from "./accounts.tsx";
+import { ask } from "./ask.ts";
 import { post } from "./gateway.ts";
 import { changed, demo, showFrom } from "./live.ts";
 import { OwnAccounts } from "./own-accounts.tsx";
@@ -50,9 +50,17 @@ interface Done {
 const receiptFile = ({ seq, receipt }: Outcome): string =>
   `data:application/json,${encodeURIComponent(`${JSON.stringify({ type: "narses-receipt", version: 1, cluster: trusted.value?.cluster.name, block: seq, receipt })}\n`)}`;
 
+const TITLES: Readonly<Record<Outcome["status"], string>> = {
+  ok: "Paid",
+  refused: "Not paid",
+  "not-executed": "Outcome unknown",
+  unknown: "Outcome unknown",
+};
+
 function Receipt({ outcome, checks, operation }: Done): JSX.Element {
   const { status, seq, code, message, receipt } = outcome;
   const { amount, asset, from, to } = operation;
+  const isKnown = status === "ok" || status === "refused";
   const what = (
     <>
       {grouped(amount)} {asset} from <bdi class="account">{from}</bdi> to <bdi class="account">{to}</bdi>
@@ -63,7 +71,7 @@ function Receipt({ outcome, checks, operation }: Done): JSX.Element {
       id="receipt"
       title={
         <>
-          <Mark holds={status === "ok"} /> {status === "ok" ? "Paid" : "Not paid"}: {what}
+          <Mark holds={isKnown ? status === "ok" : undefined} /> {TITLES[status]}: {what}
         </>
       }
       aside={
@@ -79,6 +87,7 @@ function Receipt({ outcome, checks, operation }: Done): JSX.Element {
           {message} <code>{code}</code>
         </p>
       )}
+      {!isKnown && <p>The payment may have been made. Send this form again unchanged, and it is made only once.</p>}
       {seq !== undefined && (
         <p>
           Agreed in block <BlockLink seq={seq} />. {receipt === undefined ? "" : "This browser checked the receipt:"}
@@ -120,7 +129,7 @@ function Form({
 }: {
   readonly own: readonly AccountAnswer[];
   readonly others: readonly string[];
-  readonly onDone: (done: Done) => void;
+  readonly onDone: (done: Done | undefined) => void;
 }): JSX.Element {
   const [problems, setProblems] = useState<Fields>({});
   const [failure, setFailure] = useState<unknown>(undefined);
@@ -155,6 +164,7 @@ function Form({
       if (outcome.field !== undefined) setProblems({ [outcome.field]: outcome.message ?? "" });
       onDone({ operation, outcome, checks });
     } catch (error) {
+      onDone(undefined); // The receipt of an earlier attempt says nothing about this one.
       setFailure(error);
     } finally {
       setBusy(false);

@@ -2,6 +2,7 @@
  * Verifies the gateway's responses with the offline verification of `narses/client`, and reports each check separately.
  */
 import {
+  bytesEqual,
   Epochs,
   verifyBlockBytes,
   verifyEvidence,
@@ -114,14 +115,27 @@ export function proveReceipt(
   );
 }
 
+function bundleIn(receipt: Uint8Array, cluster: ClusterConfig): Uint8Array {
+  const decoded = epochsOf(cluster).in(receipt).codec.decodeReceipt(receipt);
+  return decoded.ok ? decoded.value.bundle : new Uint8Array();
+}
+
 /**
- * Takes the outcome of an operation from its receipt, and not from the gateway's JSON.
+ * Takes the outcome of an operation from its receipt, and not from the gateway's JSON. The receipt must hold the very
+ * `bundle` that this page signed, because another key or an earlier attempt can get another result for the operation.
  * @throws TypeError if the gateway reports a success or a refusal that no receipt proves.
  */
-export function provenOutcome(outcome: Outcome, cluster: ClusterConfig, operation: unknown): Outcome {
-  if (outcome.status !== "ok" && outcome.status !== "refused") return outcome;
-  const { value } = proveReceipt(outcome.receipt ?? "", cluster, operation);
-  if (value?.kind !== "apply")
+export function provenOutcome(
+  outcome: Outcome,
+  cluster: ClusterConfig,
+  operation: unknown,
+  bundle: Uint8Array,
+): Outcome {
+  if (outcome.status !== "ok" && outcome.status !== "refused")
+    return { status: "unknown", code: outcome.code, message: outcome.message };
+  const bytes = toBytes(outcome.receipt ?? "");
+  const { value } = proveReceipt(bytes, cluster, operation);
+  if (value?.kind !== "apply" || !bytesEqual(bundleIn(bytes, cluster), bundle))
     throw new TypeError("the gateway's answer does not verify, so the outcome is unknown; try again");
   const { seq, result } = value;
   if (result.status === "ok") return { ...outcome, status: "ok", seq, result: result.value };

@@ -97,7 +97,7 @@ async function submitNow(operation: LedgerOperation, signer: SigningKey, cluster
       });
       const [outcome] = outcomes;
       if (outcome !== undefined && !(AGAIN.has(outcome.status) && tried < TRIES))
-        return provenOutcome(outcome, cluster, operation);
+        return provenOutcome(outcome, cluster, operation, bundle.bytes);
       session = undefined;
     } catch (error) {
       session = undefined;

@@ -58,6 +58,19 @@ export function parseAmount(
   return { ok: true, minor };
 }
 
+/**
+ * Returns the minor units of an amount that the ledger has accepted or reported. It may be zero or negative.
+ * @throws TypeError if the text is no such amount.
+ */
+export function signedMinor(text: string, decimals: number): bigint {
+  const parsed = parseAmount(text.replace(/^-/, ""), decimals, { zeroAllowed: true });
+  if (!parsed.ok) throw new TypeError(`${text} is not a valid amount: it ${parsed.problem}`);
+  return text.startsWith("-") ? -parsed.minor : parsed.minor;
+}
+
+/** A balance always has all the decimals of its asset. */
+export const decimalsOf = (balance: string): number => balance.split(".")[1]?.length ?? 0;
+
 /** Minor units as decimal text with exactly `decimals` digits after the point: 1250 → "12.50". */
 export function formatMinor(minor: bigint, decimals: number): string {
   const sign = minor < 0n ? "-" : "";

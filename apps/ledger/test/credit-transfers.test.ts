@@ -294,3 +294,7 @@ describe("credit transfers", () => {
     ]);
   });
 });
+
+it("reads the payment method TRA as it reads TRF", () => {
+  expect(read(message(TWO).replace("TRF", "TRA"))).toMatchObject({ problems: [], payments: PAID });
+});

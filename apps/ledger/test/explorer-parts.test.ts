@@ -1,6 +1,6 @@
 /** Tests the logic of the gateway and the explorer page in isolation: lists, running balances, CSV files and limits. */
 import { describe, expect, test } from "vitest";
-import { csvOf, linesOf } from "../explorer/statement.ts";
+import { csvOf, linesOf } from "../src/postings/statement.ts";
 import type { Movement } from "../src/gateway/api.ts";
 import { Arrows, SLOTS_DRAWN_MAX } from "../src/gateway/arrows.ts";
 import { byStep } from "../explorer/arrow-layout.ts";
@@ -60,7 +60,10 @@ describe("a statement", () => {
         new Map([["EUR", "100.00"]]),
       ),
     );
-    const lines = csv.trimEnd().split("\r\n").slice(1);
+    const lines = csv
+      .replace(/^.*\r\n/, "")
+      .split(",\r\n")
+      .slice(0, -1);
     expect(lines.map((line) => line.split(",100.00,")[1] ?? line.replace(/^(?:[^,]*,){7}/, ""))).toEqual([
       `"'=HYPERLINK(""x"")"`,
       `"'+1+1"`,

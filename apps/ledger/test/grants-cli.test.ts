@@ -1,6 +1,8 @@
 /** A running ledger adopts grants, and its imports then respect them and outlive a change of key. */
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { eventually } from "../../../test/support/wait.ts";
+import type { Line } from "../src/postings/statement.ts";
 import { RunningBank } from "./running-bank.ts";
 
 let bank: RunningBank;
@@ -75,3 +77,18 @@ test("--guess names the columns that it does not use", async () => {
   const { out } = await bank.run("import", file, "--guess");
   expect(out).toMatch(/not used.*\n {2}"Fee": "0.30"\n {2}"Booked\?": "pending"\n\n/);
 });
+
+test("the command and the gateway list the same lines, and the gateway names a filter that it lacks", async () => {
+  const { lines, block } = (await bank.ledger("statement", "B:4711")) as unknown as { lines: Line[]; block: number };
+  expect(lines.map(({ change }) => change)).toEqual(["+1.00", "+2.00", "-2.00", "-1.00"]);
+  const url = `${await bank.serve()}/api/v1/accounts/B:4711/statement?limit=9&atLeast=${block}&from=2020-01-01`;
+  const movements = lines.toReversed().map(({ change: _, balance: __, ...movement }) => movement);
+  await eventually(async () => expect(await (await fetch(url)).json()).toMatchObject({ ignored: ["from"], movements }));
+});
+
+test.each(["--from 2026-02-30", "--to 1.3.2026", "--from 2026-03-02 --to 2026-03-01"])(
+  "a statement refuses %s",
+  async (flags) => {
+    expect(await bank.ledger("statement", "B:4711", ...flags.split(" "))).toMatchObject({ exit: 2 });
+  },
+);

@@ -128,15 +128,16 @@ describe("after an account got a new key", () => {
     expect(replays).toEqual([true, false]);
   });
 
-  test("32 times, only the admins give it a further one", () => {
+  test("more than 32 times, it remembers the payments of the last 32 keys", () => {
     const ledger = founded();
-    const keys = ["d", ...Array.from({ length: 32 }, (_, i) => `key ${i}`)];
+    const keys = ["d", ...Array.from({ length: 34 }, (_, i) => `key ${i}`)];
     for (const [i, key] of keys.slice(1).entries()) {
       passes(ledger, member(key, "member"), "a", "b");
+      applied(ledger.apply(keys[i] ?? "", pay("d", "c", "1", `p${i}`)));
       applied(ledger.apply(keys[i] ?? "", owner("d", key)));
     }
-    expect(codeOf(ledger, "key 31", owner("d", "d2"))).toBe("NOT_ALLOWED");
-    expect(passes(ledger, owner("d", "d2"), "a", "b")).toBe(true);
+    expect(ledger.ask({ type: "account", id: "d" })).toHaveProperty("formerOwners.length", 32);
+    expect(applied(ledger.apply("key 33", pay("d", "c", "1", "p2")))["replayed"]).toBe(true);
   });
 });
 

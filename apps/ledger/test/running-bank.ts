@@ -34,7 +34,7 @@ export class RunningBank {
       ...flags,
     );
     if (made.exit !== 0) throw new TypeError(made.err);
-    await Promise.all([0, 1, 2, 3].map((i) => bank.#startReplica(i)));
+    await Promise.all([0, 1, 2, 3].map((i) => bank.startReplica(`bank/replica-${i}`)));
     return bank;
   }
 
@@ -48,7 +48,7 @@ export class RunningBank {
       bank.file(name, JSON.stringify({ ...(JSON.parse(readFileSync(bank.path(name), "utf8")) as object), ...fields }));
     extend("bank/cluster.json", { moved: { 0: addresses } });
     extend("bank/replica-0/replica.json", { listen: addresses });
-    await bank.#startReplica(0);
+    await bank.startReplica("bank/replica-0");
     return bank;
   }
 
@@ -138,14 +138,14 @@ export class RunningBank {
     return { exit, out, err };
   }
 
-  #startReplica(id: number): Promise<void> {
+  startReplica(home: string): Promise<void> {
     return new Promise((resolve, reject) => {
-      const args = ["start", "--home", join(this.path("bank"), `replica-${id}`), "--log-level", "silent"];
+      const args = ["start", "--home", this.path(home), "--log-level", "silent"];
       const ended = this.#begin(args, this.#stop.signal, (out) => {
         if (out.startsWith("ready replica ")) resolve();
       });
       this.#replicas.push(ended);
-      ended.then(({ err }) => reject(new TypeError(`replica ${id} ended: ${err}`)), reject);
+      ended.then(({ err }) => reject(new TypeError(`${home} ended: ${err}`)), reject);
     });
   }
 }

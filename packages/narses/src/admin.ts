@@ -4,6 +4,7 @@ export {
   clusterHealth,
   describePlan,
   planChange,
+  readArchive,
   readPlan,
   saveSnapshot,
   signPlan,

@@ -96,7 +96,9 @@ export function refusalOfChanged({ payment, earlier, parts }: ChangedPayment): R
   const { transfer, seq, timeMs } = earlier;
   const reference =
     transfer.reference === undefined ? "" : `, ${quoted(transfer.reference, transfer.reference.length)}`;
-  const before = `${transfer.amount} ${transfer.asset} from ${transfer.from} to ${transfer.to}${reference}`;
+  const before = parts.includes("content")
+    ? `an earlier key of ${transfer.from} paid it`
+    : `${transfer.amount} ${transfer.asset} from ${transfer.from} to ${transfer.to}${reference}`;
   const isUnchanged = parts.some((part) => part === "file" || part === "mapping" || part === "day");
   const what = isUnchanged
     ? `the same payment was made before with another ${parts.join()}`

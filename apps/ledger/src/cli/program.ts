@@ -76,6 +76,11 @@ const COMMANDS: readonly Register[] = [
     async () => (await import("./commands/import.ts")).addImport,
   ),
   lazily(
+    "statement <ACCOUNT>",
+    "list the payments of an account between two dates, or write them as CSV",
+    async () => (await import("./commands/statement.ts")).addStatement,
+  ),
+  lazily(
     "journal",
     "export the ledger as a plain-text journal (hledger)",
     async () => (await import("./commands/journal.ts")).addJournal,

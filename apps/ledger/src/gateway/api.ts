@@ -3,6 +3,9 @@
  * bytes are base64 and hashes are hex.
  */
 import type { EngineName, Notice } from "narses/client";
+import type { Movement } from "../postings/movements.ts";
+
+export type { Movement };
 
 /** A replica's report about itself, or the reason why it does not answer. The report is not verified. */
 export interface ReplicaView {
@@ -109,7 +112,13 @@ export interface Coverage {
   readonly problem?: string | undefined;
 }
 
-export interface BlockPage extends Coverage {
+/** The answer to a request for a list. */
+export interface Listed extends Coverage {
+  /** The request's parameters that this route does not have. They have filtered nothing. Absent if there are none. */
+  readonly ignored?: readonly string[] | undefined;
+}
+
+export interface BlockPage extends Listed {
   readonly blocks: readonly BlockSummary[];
 }
 
@@ -123,26 +132,8 @@ export interface BlockSummary {
   readonly refused: number;
 }
 
-/** One movement of money in a block. All legs of a transfer share one position. */
-export interface Movement {
-  readonly seq: number;
-  /** The index of the operation in the block, from 0. Together with `seq` it locates the movement. */
-  readonly position: number;
-  readonly timestampMs: number;
-  readonly kind: "transfer" | "issue" | "redeem" | "opening";
-  readonly from: string;
-  readonly to: string;
-  readonly asset: string;
-  readonly amount: string;
-  readonly reference?: string | undefined;
-  readonly memo?: string | undefined;
-  readonly idempotencyKey?: string | undefined;
-  /** The payer's balance after the movement, or the payee's for "issue". Absent for "opening". */
-  readonly balance?: string | undefined;
-}
-
 /** A page of movements. Locations are written as BLOCK.POSITION, for example 17.3. */
-export interface Movements extends Coverage {
+export interface Movements extends Listed {
   readonly movements: readonly Movement[];
   /** The value of `before` that requests the next page. Absent on the last page. */
   readonly before?: string | undefined;
@@ -163,7 +154,7 @@ export interface Hit {
   readonly name?: string | undefined;
 }
 
-export interface Found extends Coverage {
+export interface Found extends Listed {
   readonly hits: readonly Hit[];
   /** True if the search reached one of its limits, so there may be further matches. */
   readonly truncated: boolean;

@@ -3,9 +3,10 @@
  * because each line names the block that proves it.
  */
 import type { DecodedBlock } from "narses";
+import type { Effect } from "../postings/movements.ts";
 import { LEGS_MAX } from "../state-machine/limits.ts";
 import type { BlockRange, BlockSummary, Movement } from "./api.ts";
-import { contentsOf, type Effect } from "./contents.ts";
+import { contentsOf } from "./contents.ts";
 import { cursorKey, latestOf, movementKeys, nameKey, seqKey, under } from "./history-keys.ts";
 import type { Cursor, Level, StoredAccount, StoredTexts } from "./history-keys.ts";
 import { search, type Searched } from "./search.ts";

@@ -5,7 +5,7 @@
 import type { Epochs } from "narses";
 import type { LedgerClient } from "../client/ledger-client.ts";
 import type { LedgerQuestion } from "../state-machine/operations.ts";
-import type { AccountAnswer, AccountsAnswer, SummaryAnswer } from "../state-machine/questions.ts";
+import type { AccountAnswer, AccountsAnswer, GrantsAnswer, SummaryAnswer } from "../state-machine/questions.ts";
 import type { Proven } from "./api.ts";
 import { receiptText } from "narses/cli";
 
@@ -16,6 +16,7 @@ const TIMEOUT_MS = 10_000;
 interface Answers {
   readonly account: AccountAnswer;
   readonly accounts: AccountsAnswer;
+  readonly grants: GrantsAnswer;
   readonly summary: SummaryAnswer;
 }
 type Asked = keyof Answers;

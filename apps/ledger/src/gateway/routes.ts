@@ -10,9 +10,22 @@ import type { Context } from "hono";
 import { HttpError, type GatewayGuard, type GatewayRoutes } from "narses/cli";
 import { LIST_MAX } from "../state-machine/limits.ts";
 import { ACCOUNT_ID_PATTERN, ASSET_CODE_PATTERN } from "../state-machine/operations.ts";
+import type { Listed } from "./api.ts";
 import { toBase64 } from "./base64.ts";
 import { LINES_MAX } from "./history.ts";
-import { ACCOUNT, ACCOUNTS, BLOCK, BLOCKS, CLUSTER, ERROR, FOUND, MOVEMENTS, OUTCOMES, SUMMARY } from "./schemas.ts";
+import {
+  ACCOUNT,
+  ACCOUNTS,
+  BLOCK,
+  BLOCKS,
+  CLUSTER,
+  ERROR,
+  FOUND,
+  GRANTS,
+  MOVEMENTS,
+  OUTCOMES,
+  SUMMARY,
+} from "./schemas.ts";
 import type { Source } from "./source.ts";
 
 /**
@@ -136,6 +149,13 @@ const ROUTES = {
     summary: "assets with their supply, and how many accounts and payments there are, proven",
     request: { query: z.object({ atLeast }) },
     responses: { 200: json(SUMMARY, "the answer, with a receipt that proves it"), default: FAILURE },
+  }),
+  grants: createRoute({
+    method: "get",
+    path: "/api/v1/grants",
+    summary: "the parties with their keys and prefixes, proven; a ledger before rules 4 refuses this",
+    request: { query: z.object({ atLeast }) },
+    responses: { 200: json(GRANTS, "the answer, with a receipt that proves it"), default: FAILURE },
   }),
   search: createRoute({
     method: "get",
@@ -266,6 +286,12 @@ export const describeApi = (app: OpenAPIHono): ReturnType<NonNullable<GatewayRou
     info: { title: "Narses ledger", version: "1", description: DESCRIPTION },
   });
 
+/** Names the parameters that a list has ignored. Refusing them would break callers that earlier releases served. */
+function withIgnored<T extends Listed>(context: Context, known: object, list: T): T {
+  const ignored = Object.keys(context.req.query()).filter((name) => !Object.hasOwn(known, name));
+  return ignored.length === 0 ? list : { ignored, ...list };
+}
+
 function addQuestions(app: OpenAPIHono, source: Source, guard: GatewayGuard): void {
   const read = (context: Context, cost = 1): void => guard.allow(context, "reader", cost);
   const { lists, questions } = source;
@@ -275,7 +301,8 @@ function addQuestions(app: OpenAPIHono, source: Source, guard: GatewayGuard): vo
   });
   app.openapi(ROUTES.blocks, async (context) => {
     read(context);
-    return context.json(await lists.blocks(context.req.valid("query")), 200);
+    const query = context.req.valid("query");
+    return context.json(withIgnored(context, query, await lists.blocks(query)), 200);
   });
   app.openapi(ROUTES.block, async (context) => {
     read(context);
@@ -283,14 +310,14 @@ function addQuestions(app: OpenAPIHono, source: Source, guard: GatewayGuard): vo
   });
   app.openapi(ROUTES.transfers, async (context) => {
     read(context);
-    return context.json(await lists.movements(context.req.valid("query")), 200);
+    const query = context.req.valid("query");
+    return context.json(withIgnored(context, query, await lists.movements(query)), 200);
   });
   app.openapi(ROUTES.statement, async (context) => {
     read(context);
-    return context.json(
-      await lists.movements({ ...context.req.valid("query"), account: context.req.valid("param").id }),
-      200,
-    );
+    const query = context.req.valid("query");
+    const page = await lists.movements({ ...query, account: context.req.valid("param").id });
+    return context.json(withIgnored(context, query, page), 200);
   });
   app.openapi(ROUTES.account, async (context) => {
     read(context, ORDERED_COST);
@@ -308,9 +335,14 @@ function addQuestions(app: OpenAPIHono, source: Source, guard: GatewayGuard): vo
     read(context, ORDERED_COST);
     return context.json(await questions.ask({ type: "summary" }, context.req.valid("query").atLeast), 200);
   });
+  app.openapi(ROUTES.grants, async (context) => {
+    read(context, ORDERED_COST);
+    return context.json(await questions.ask({ type: "grants" }, context.req.valid("query").atLeast), 200);
+  });
   app.openapi(ROUTES.search, async (context) => {
     read(context);
-    return context.json(await lists.search(context.req.valid("query")), 200);
+    const query = context.req.valid("query");
+    return context.json(withIgnored(context, query, await lists.search(query)), 200);
   });
   app.openapi(ROUTES.evidence, async (context) => {
     read(context);

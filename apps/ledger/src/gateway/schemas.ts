@@ -1,6 +1,6 @@
 /** The schemas of the gateway's responses, for its OpenAPI description. `api.ts` documents the fields. */
 import { z } from "@hono/zod-openapi";
-import type { AccountAnswer, AccountsAnswer, SummaryAnswer } from "../state-machine/questions.ts";
+import type { AccountAnswer, AccountsAnswer, GrantsAnswer, SummaryAnswer } from "../state-machine/questions.ts";
 import type { ApiError, BlockPage, ClusterView, Found, Movements, Outcome, Proven } from "./api.ts";
 
 const count = z.int().min(0);
@@ -18,6 +18,15 @@ const coverage = {
   catchingUp: z.boolean(),
   restored: z.boolean(),
   problem: z.string().optional(),
+};
+
+const listed = {
+  ...coverage,
+  ignored: z
+    .array(z.string())
+    .readonly()
+    .optional()
+    .openapi({ description: "the parameters that this route does not have" }),
 };
 
 const rejection = z.object({
@@ -85,7 +94,7 @@ const blockSummary = z.object({
   refused: count,
 });
 export const BLOCKS: z.ZodType<BlockPage> = z
-  .object({ blocks: z.array(blockSummary).readonly(), ...coverage })
+  .object({ blocks: z.array(blockSummary).readonly(), ...listed })
   .openapi("Blocks");
 export interface BlockBytes {
   readonly seq: number;
@@ -111,7 +120,7 @@ const movement = z.object({
   balance: amount.optional(),
 });
 export const MOVEMENTS: z.ZodType<Movements> = z
-  .object({ movements: z.array(movement).readonly(), before: z.string().optional(), ...coverage })
+  .object({ movements: z.array(movement).readonly(), before: z.string().optional(), ...listed })
   .openapi("Movements");
 
 const proven = <T>(name: string, result: z.ZodType<T>): z.ZodType<Proven<T>> =>
@@ -125,6 +134,7 @@ const account = z.object({
   holdings: z.array(holding).readonly(),
   frozen: z.literal(true).optional(),
   closed: z.literal(true).optional(),
+  formerOwners: z.array(hash).readonly().optional(),
 });
 const successor = z.object({ issuer: hash, at: count });
 const asset = z.object({
@@ -145,6 +155,17 @@ export const SUMMARY: z.ZodType<Proven<SummaryAnswer>> = proven(
   "Summary",
   z.object({ members: count, accounts: count, transfers: count, assets: z.array(asset).readonly() }),
 );
+const party = z.object({
+  name: z.string(),
+  keys: z.array(hash).readonly(),
+  prefixes: z.array(z.string()).readonly(),
+  accountsMax: count,
+  accounts: count,
+});
+export const GRANTS: z.ZodType<Proven<GrantsAnswer>> = proven(
+  "Grants",
+  z.object({ parties: z.array(party).readonly() }),
+);
 
 const hit = z.object({
   kind: z.enum(["block", "account", "movement"]),
@@ -154,7 +175,7 @@ const hit = z.object({
   name: z.string().optional(),
 });
 export const FOUND: z.ZodType<Found> = z
-  .object({ hits: z.array(hit).readonly(), truncated: z.boolean(), before: z.string().optional(), ...coverage })
+  .object({ hits: z.array(hit).readonly(), truncated: z.boolean(), before: z.string().optional(), ...listed })
   .openapi("Found");
 
 export interface Outcomes {

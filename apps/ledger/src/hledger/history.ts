@@ -1,7 +1,7 @@
 /**
- * Finds the movements of every operation by re-executing the ledger's chain. This works for every type of operation,
- * and each block's state root proves that the replay matches what the replicas agreed on. The chain ends at a block
- * that f + 1 replicas attested.
+ * Reads the ledger's whole history for a journal. The entries come from the blocks' movements, and the balances from
+ * executing the blocks again, so hledger compares two independent sources. The chain ends at a block that f + 1
+ * replicas attested.
  */
 import {
   codecOf,
@@ -15,31 +15,28 @@ import {
 } from "narses";
 import { CommandError, EXIT } from "narses/cli";
 import { blockHash, hasher, originOf } from "narses/protocol";
+import { signedMinor } from "../amount.ts";
 import type { Connection } from "../cli/connection.ts";
+import { plainBlock, type LedgerBlock } from "../postings/block.ts";
+import { hasItsResults, type Archive } from "../postings/chain.ts";
+import { effectsOf } from "../postings/movements.ts";
 import { createLedger, type Ledger } from "../state-machine/machine.ts";
 import type { Account } from "../state-machine/records.ts";
 import type { Entry, Move } from "./write.ts";
 
 const ACCOUNT = "account/";
 
-type Write = readonly [account: string, balances: Account["balances"]];
-
-/** Wraps the ledger and records its writes to accounts. */
+/** Wraps the ledger and records the balances that it writes. */
 class Watched {
   readonly #ledger: Ledger = createLedger(hasher);
-  /** Balances in minor units as last written, by account. */
-  readonly balances = new Map<string, Account["balances"]>();
-  /** The entries since the caller last took them. Entries from genesis have no timestamp of their own. */
-  entries: Entry[] = [];
+  readonly #balances = new Map<string, Account["balances"]>();
 
   readonly app: Application = {
     ...this.#ledger,
-    genesis: (data, store) =>
-      this.#watch(store, { seq: 0, timeMs: 0 }, undefined, (watched) => this.#ledger.genesis(data, watched)),
+    genesis: (data, store) => this.#watch(store, (watched) => this.#ledger.genesis(data, watched)),
     apply: (operation, given) => {
       const context = given as Parameters<Ledger["apply"]>[1];
-      const at = { seq: context.seq, timeMs: context.time };
-      return this.#watch(context.store, at, operation, (store) =>
+      return this.#watch(context.store, (store) =>
         this.#ledger.apply(operation as Parameters<Ledger["apply"]>[0], { ...context, store }),
       );
     },
@@ -47,15 +44,16 @@ class Watched {
       this.#ledger.query(question as Parameters<Ledger["query"]>[0], context as Parameters<Ledger["query"]>[1]),
   };
 
-  #watch<T>(
-    store: AppStore,
-    at: Pick<Entry, "seq" | "timeMs">,
-    operation: unknown,
-    use: (store: OrderedStore) => T,
-  ): T {
-    const writes: Write[] = [];
+  get balances(): readonly Move[] {
+    return [...this.#balances].flatMap(([account, holdings]) =>
+      Object.entries(holdings).map(([asset, minor]) => ({ account, asset, minor: BigInt(minor) })),
+    );
+  }
+
+  #watch<T>(store: AppStore, use: (store: OrderedStore) => T): T {
+    const written: Account[] = [];
     const put = (key: string, value: unknown): void => {
-      if (key.startsWith(ACCOUNT)) writes.push([key.slice(ACCOUNT.length), (value as Account).balances]);
+      if (key.startsWith(ACCOUNT)) written.push(value as Account);
       store.put(key, value);
     };
     const result = use({
@@ -66,33 +64,31 @@ class Watched {
       keys: (range) => (store as OrderedStore).keys(range),
     });
     // A refused operation has thrown by now, so none of its writes are recorded.
-    // A posted reservation has its reference only in the result.
-    const { reference = "", type } = { ...(result as object), ...(operation as object) } as {
-      readonly reference?: string;
-      readonly type?: string;
-    };
-    // Each leg writes its two accounts. It gets its own entry, or an account that money passes through would vanish.
-    const size = type === "transfer.legs" ? 2 : writes.length;
-    for (let i = 0; i < writes.length; i += size)
-      this.#record({ ...at, reference }, new Map(writes.slice(i, i + size)));
+    for (const { id, balances } of written) this.#balances.set(id, balances);
     return result;
-  }
-
-  #record(at: Omit<Entry, "moves">, written: ReadonlyMap<string, Account["balances"]>): void {
-    const moves = [...written].flatMap(([account, balances]) =>
-      movesOf(account, this.balances.get(account) ?? {}, balances),
-    );
-    for (const [account, balances] of written) this.balances.set(account, balances);
-    // Payers are listed first, as is customary.
-    if (moves.length > 0)
-      this.entries.push({ ...at, moves: moves.sort((a, b) => Number(a.minor > 0n) - Number(b.minor > 0n)) });
   }
 }
 
-const movesOf = (account: string, before: Account["balances"], after: Account["balances"]): readonly Move[] =>
-  Object.entries(after)
-    .map(([asset, minor]) => ({ account, asset, minor: BigInt(minor) - BigInt(before[asset] ?? "0") }))
-    .filter(({ minor }) => minor !== 0n);
+const payersFirst = (moves: readonly Move[]): readonly Move[] =>
+  moves.toSorted((a, b) => Number(a.minor > 0n) - Number(b.minor > 0n));
+
+/** Each leg is an entry, or an account that money passes through would vanish. `funded` collects the opened accounts. */
+function* entriesOf(block: LedgerBlock, decimals: Wanted["decimals"], funded: Set<string>): Generator<Entry> {
+  for (const { opened, movements } of effectsOf(block)) {
+    const [first] = movements;
+    if (first === undefined || (opened !== undefined && funded.has(opened.id))) continue;
+    if (opened !== undefined) funded.add(opened.id);
+    const legs = movements.map(({ from, to, asset, amount }) => {
+      const minor = signedMinor(amount, decimals.get(asset) ?? 0);
+      return [
+        { account: from, asset, minor: -minor },
+        { account: to, asset, minor },
+      ];
+    });
+    for (const moves of opened === undefined ? legs : [payersFirst(legs.flat())])
+      yield { seq: block.seq, timeMs: block.time, reference: first.reference ?? "", memo: first.memo, moves };
+  }
+}
 
 export interface History {
   readonly last: number;
@@ -105,34 +101,51 @@ interface Wanted {
   readonly last: number;
   /** The certified hash of the last block. */
   readonly hash: Digest;
+  readonly decimals: ReadonlyMap<string, number>;
+  /** Supplies the first blocks, instead of a replica. */
+  readonly archive: Archive | undefined;
   readonly signal: AbortSignal;
   /** Called in order, after each block. */
   readonly onEntries: (entries: readonly Entry[], seq: number) => void;
 }
 
-async function readFrom(
-  { client, cluster }: Connection,
+async function* blocksOf(
+  { client }: Connection,
   replica: number,
-  { last, hash, signal, onEntries }: Wanted,
-): Promise<History> {
+  { last, archive }: Wanted,
+): AsyncGenerator<Uint8Array> {
+  if (archive === undefined) return yield* fetchBlocks(client, { replica, first: 0, last });
+  yield* fetchBlocks(client, { replica, first: 0, last: archive.first - 1 });
+  for (let seq = archive.first; seq <= Math.min(last, archive.last); seq++) yield archive.get(seq);
+  yield* fetchBlocks(client, { replica, first: archive.last + 1, last });
+}
+
+async function readFrom(connection: Connection, replica: number, wanted: Wanted): Promise<History> {
+  const { cluster } = connection;
+  const { last, hash, decimals, signal, onEntries } = wanted;
   const codec = codecOf(cluster);
   const watched = new Watched();
   const replay = await openReplay(cluster, watched.app);
   let timeMs = 0;
-  let previous = "";
+  let previous: Digest | undefined;
+  let founding: readonly Move[] = [];
+  const funded = new Set<string>();
   try {
-    for await (const bytes of fetchBlocks(client, { replica, first: 0, last })) {
+    for await (const bytes of blocksOf(connection, replica, wanted)) {
       signal.throwIfAborted();
       const block = codec.decodeBlock(bytes);
       await replay.execute(block);
+      if (!hasItsResults(block))
+        throw new NarsesError("RECEIPT_INVALID", `the results of block ${block.header.seq} do not match its header`, {
+          replica,
+        });
       previous = blockHash(hasher, block.header);
       timeMs = block.header.timestampMs;
-      if (block.header.seq === 0) continue; // The entries from genesis get the timestamp of block 1.
-      onEntries(
-        watched.entries.map((entry) => (entry.seq === 0 ? { ...entry, timeMs } : entry)),
-        block.header.seq,
-      );
-      watched.entries = [];
+      const { seq } = block.header;
+      if (seq === 0) founding = payersFirst(watched.balances);
+      // Genesis has no time, so its entry gets that of block 1.
+      if (seq === 1 && founding.length > 0) onEntries([{ seq: 0, timeMs, reference: "", moves: founding }], seq);
+      if (seq > 0) onEntries([...entriesOf(plainBlock(block, previous), decimals, funded)], seq);
     }
   } finally {
     await replay.close();
@@ -141,10 +154,7 @@ async function readFrom(
     throw new NarsesError("RECEIPT_INVALID", "its blocks do not lead to the block hash that the cluster confirmed", {
       replica,
     });
-  const balances = [...watched.balances].flatMap(([account, holdings]) =>
-    Object.entries(holdings).map(([asset, minor]) => ({ account, asset, minor: BigInt(minor) })),
-  );
-  return { last, timeMs, balances };
+  return { last, timeMs, balances: watched.balances };
 }
 
 /**
@@ -166,6 +176,6 @@ export async function readHistory(connection: Connection, begin: () => void, wan
         problems.push(`replica ${replica}: ${error instanceof Error ? error.message : String(error)}`);
       }
     }
-  const text = `a journal needs the whole chain, but no replica can supply it:\n  ${problems.join("\n  ")}`;
+  const text = `a journal needs the whole chain, but no replica can supply it. If blocks were pruned, pass --archive DIR:\n  ${problems.join("\n  ")}`;
   throw new CommandError("HISTORY_UNAVAILABLE", EXIT.unreachable, text, { last: wanted.last });
 }

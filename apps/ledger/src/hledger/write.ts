@@ -17,6 +17,7 @@ export interface Entry {
   /** Agreed time, Unix milliseconds. */
   readonly timeMs: number;
   readonly reference: string;
+  readonly memo?: string | undefined;
   readonly moves: readonly Move[];
 }
 
@@ -59,12 +60,13 @@ export function headText(title: string, decimals: Decimals): string {
   return [`; ${title}`, "decimal-mark .", ...samples, ""].join("\n");
 }
 
-export function entryText({ seq, timeMs, reference, moves }: Entry, decimals: Decimals): string {
+export function entryText({ seq, timeMs, reference, memo, moves }: Entry, decimals: Decimals): string {
   const [text, tag] = textOf(reference);
+  const memoTag = memo === undefined ? "" : `, memo:${escaped(memo)}`;
   const postings = moves.map(
     ({ account, asset, minor }) => `    ${account.padEnd(30)}  ${amountOf(asset, minor, decimals).padStart(16)}`,
   );
-  return `\n${[dayOf(timeMs), ...(text === "" ? [] : [text])].join(" ")}  ; block:${seq}${tag}\n${postings.join("\n")}\n`;
+  return `\n${[dayOf(timeMs), ...(text === "" ? [] : [text])].join(" ")}  ; block:${seq}${tag}${memoTag}\n${postings.join("\n")}\n`;
 }
 
 /**

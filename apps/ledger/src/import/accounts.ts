@@ -5,6 +5,7 @@ import type { Payment } from "../csv/formats.ts";
 import { lineProblem, type LineProblem } from "../csv/problem.ts";
 import { LIST_MAX } from "../state-machine/limits.ts";
 import type { CreateAccount } from "../state-machine/operations.ts";
+import type { AccountAnswer } from "../state-machine/questions.ts";
 import { pipeline } from "./pipeline.ts";
 import { folded, isReformatted, SimilarIds, typosInFile } from "./similar.ts";
 
@@ -29,16 +30,16 @@ export async function existingOf(
   ledger: LedgerClient,
   ids: Iterable<string>,
   signal: AbortSignal | undefined,
-): Promise<ReadonlySet<string>> {
-  const existing = new Set<string>();
+): Promise<ReadonlyMap<string, AccountAnswer>> {
+  const existing = new Map<string, AccountAnswer>();
   const wanted = new Set(ids);
   const {
     result: { accounts },
   } = await ledger.ask({ type: "summary" }, signal === undefined ? {} : { signal });
   if ((accounts / LIST_MAX) * PAGE_COST < wanted.size) {
-    for await (const { id } of ledger.accounts()) {
+    for await (const account of ledger.accounts()) {
       signal?.throwIfAborted();
-      if (wanted.has(id)) existing.add(id);
+      if (wanted.has(account.id)) existing.set(account.id, account);
     }
     return existing;
   }
@@ -46,8 +47,8 @@ export async function existingOf(
     [...wanted],
     async (id) => {
       try {
-        await ledger.ask({ type: "account", id }, signal === undefined ? {} : { signal });
-        existing.add(id);
+        const { result } = await ledger.ask({ type: "account", id }, signal === undefined ? {} : { signal });
+        existing.set(id, result);
       } catch (error) {
         if (refusalOf(error)?.code !== "ACCOUNT_UNKNOWN") throw error;
       }

@@ -5,7 +5,7 @@
  */
 import type { Payment } from "../csv/formats.ts";
 import type { PaidBefore } from "./journal.ts";
-import { batchIdOf, idempotencyKeyOf, transferOf } from "./plan.ts";
+import { batchIdOf, transferOf } from "./plan.ts";
 import { usedKeys, type Reading } from "./used-keys.ts";
 
 /**
@@ -23,8 +23,7 @@ async function paidUnder(
   payments: readonly Payment[],
   reading: Reading,
 ): Promise<ReadonlyMap<Payment, PaidBefore>> {
-  const keys = payments.map((payment) => idempotencyKeyOf(batchId, payment));
-  const used = await usedKeys(keys, reading);
+  const used = await usedKeys(batchId, payments, reading);
   const paid = new Map<Payment, PaidBefore>();
   for (const payment of payments) {
     const transfer = transferOf({ batchId, paid }, payment);

@@ -6,6 +6,7 @@
  * - A credit transfer's id changes when other lines of its file begin or cease to repeat it.
  * - A credit transfer's key leaves out its requested date. The same key with another date can be next month's wages,
  *   or a file that was exported again, so the user must decide.
+ * - A former owner of the paying account has its own idempotency keys.
  *
  * The ledger keeps every used key, so these payments are found however old they are.
  */
@@ -55,9 +56,8 @@ async function usesOf(payments: readonly Payment[], options: OtherKeysOptions): 
   for (const { transfer, paid } of journal.asked) {
     if (paid !== undefined) recent.set(transfer.idempotencyKey, { transfer, ...paid });
   }
-  const keys = payments.flatMap(formsOf).map((form) => idempotencyKeyOf(batchId, form));
-  const unseen = keys.filter((key) => !recent.has(key));
-  const old = reading === undefined ? undefined : await usedKeys(unseen, reading);
+  const unseen = payments.flatMap(formsOf).filter((form) => !recent.has(idempotencyKeyOf(batchId, form)));
+  const old = reading === undefined ? undefined : await usedKeys(batchId, unseen, reading);
 
   const useOf = (key: string, forms: readonly Payment[]): Use | undefined => {
     const used = old?.get(key);
@@ -68,7 +68,13 @@ async function usesOf(payments: readonly Payment[], options: OtherKeysOptions): 
     const form = match ?? possible[0];
     if (form === undefined) return undefined;
     const transfer = { ...transferOf({ batchId, paid: new Map() }, form), idempotencyKey: key };
-    return { transfer, seq: used.seq, timeMs: used.time, ...(match === undefined && { isUnknown: true }) };
+    return {
+      transfer,
+      seq: used.seq,
+      timeMs: used.time,
+      ...(used.isOfFormerOwner && { isOfFormerOwner: true }),
+      ...(match === undefined && { isUnknown: true }),
+    };
   };
 
   const uses = new Map<Payment, Use>();
@@ -140,7 +146,9 @@ export async function withOtherKeys(
     ...found.paid,
     ...found.changed.map(({ payment, earlier }) => [payment, earlier] as const),
   ]);
-  const open = payments.filter((payment) => !known.has(payment) && formsOf(payment).length > 1);
+  const hasOtherKeys = (payment: Payment): boolean =>
+    formsOf(payment).length > 1 || (options.reading?.formerOwnersOf?.(payment.from).length ?? 0) > 0;
+  const open = payments.filter((payment) => !known.has(payment) && hasOtherKeys(payment));
   const uses = new Map([...editsOf(payments, found, options), ...(await usesOf(open, options))]);
   const repeated = [...known, ...uses].filter(([payment, use]) => hasAnotherDate(payment, use, options));
   if (repeated[0] !== undefined) refuseAnotherDate(...repeated[0], new Map(repeated).size, options.batchId);
@@ -153,8 +161,11 @@ export async function withOtherKeys(
     if (known.has(payment)) continue;
     const { transfer } = use;
     const parts = differences(payment, { transfer, minor: minorOf(transfer, options.decimals) });
-    // If the use is unknown, the ledger itself decides whether the transfer is a replay.
-    if (parts.length === 0 && !taken.has(transfer.idempotencyKey)) {
+    // If the use is unknown, the ledger itself decides whether the transfer is a replay. It would not refuse
+    // an edit of a former owner's payment, so that is done here.
+    if (use.isUnknown === true && use.isOfFormerOwner === true) {
+      changed.push({ payment, earlier: use, parts: ["content"] });
+    } else if (parts.length === 0 && !taken.has(transfer.idempotencyKey)) {
       paid.set(payment, use);
       taken.add(transfer.idempotencyKey);
     } else {

@@ -9,6 +9,7 @@ import type { LedgerClient } from "../client/ledger-client.ts";
 import type { Payment } from "../csv/formats.ts";
 import { textInMemo } from "../csv/memo.ts";
 import { lineProblem, type LineProblem } from "../csv/problem.ts";
+import type { AccountAnswer } from "../state-machine/questions.ts";
 import { doubtfulAccounts, existingOf, type NewAccounts } from "./accounts.ts";
 import { paidByFormerRelease } from "./former-batch.ts";
 import { withinGrants } from "./grants.ts";
@@ -55,7 +56,7 @@ export interface PrepareOptions {
  */
 async function recognised(
   connection: Connection,
-  existing: ReadonlySet<string>,
+  existing: ReadonlyMap<string, AccountAnswer>,
   options: PrepareOptions,
 ): Promise<Recognised> {
   const { payments, bytes, batchId, decimals, isRequestedDate, createdMs, signal } = options;
@@ -80,7 +81,8 @@ async function recognised(
       if (unfinished !== undefined) refuseAnotherName(unfinished);
     }
   }
-  const reading = { client: connection.client, atLeastSeq: journal.first - 1, signal };
+  const formerOwnersOf = (id: string): readonly string[] => existing.get(id)?.formerOwners ?? [];
+  const reading = { client: connection.client, atLeastSeq: journal.first - 1, signal, formerOwnersOf };
   // A cluster that was recovered from a snapshot has keys that were used in another chain.
   const isComplete = journal.first === 1 && originOf(connection.cluster) === undefined;
   const found = await withOtherKeys(possible, recent, {
@@ -123,7 +125,7 @@ export async function prepareImport(connection: Connection, options: PrepareOpti
   const named = new Set(payments.flatMap(({ from, to }) => [from, to]));
   const formerIds = formerFileOf(payments).flatMap(({ from, to }) => [from, to]);
   const present = await existingOf(ledger, [...named, ...formerIds], signal);
-  const existing = new Set([...present].filter((id) => named.has(id)));
+  const existing = new Set([...present.keys()].filter((id) => named.has(id)));
   const { paid, changed } = await recognised(connection, present, options);
   const refused = new Set(changed.map(({ payment }) => payment));
   const due = payments.filter((payment) => !refused.has(payment) && !paid.has(payment));
@@ -140,7 +142,7 @@ export async function prepareImport(connection: Connection, options: PrepareOpti
   const { problems, warnings } = await doubtfulAccounts(ledger, {
     payments: plan.payments,
     accounts: plan.accounts,
-    existing: present,
+    existing: new Set(present.keys()),
     rule: newAccounts,
   });
   const uncovered =

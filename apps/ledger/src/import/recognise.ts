@@ -40,8 +40,11 @@ const UNCHANGED_MIN = 10;
 export interface ChangedPayment {
   readonly payment: Payment;
   readonly earlier: PaidBefore;
-  /** The fields that differ. "file" means that the line is identical to one that was paid from another file. */
-  readonly parts: readonly (Difference | "file")[];
+  /**
+   * The fields that differ. "file" means that the line is identical to one that was paid from another file. "content"
+   * means that the earlier payment differs, but is too old to be looked up.
+   */
+  readonly parts: readonly (Difference | "file" | "content")[];
 }
 
 export interface Recognised {

@@ -37,6 +37,9 @@ export interface AccountCreated {
   readonly replayed: boolean;
   readonly id: string;
   readonly owner: string;
+  /** Rules 4: the block and the time of an opening balance, by which a reader recognises a repeated result. */
+  readonly seq?: number;
+  readonly time?: number;
 }
 
 export interface OverdraftSet {
@@ -124,7 +127,8 @@ export function createAccount(
     requireIssuer(caller, asset, "give an opening balance in it");
     post(store, { debit: issuanceOf(store, asset), credit: requireAccount(store, op.id, "id"), asset, minor });
   }
-  return { replayed: false, id: op.id, owner };
+  const isDated = caller.hasFourthRules === true && openings.length > 0;
+  return { replayed: false, id: op.id, owner, ...(isDated && { seq: context.seq, time: context.time }) };
 }
 
 /** The record stays, so that a late payment cannot reach a new account of the same id. */

@@ -50,16 +50,15 @@ export interface IssuerDue {
 /** Under rules 4 an account remembers its former owners, so that their payments are not made again. */
 function withOwner(account: Account, owner: string, digestOf: PayloadDigest | undefined): Account {
   if (digestOf === undefined || owner === account.owner) return { ...account, owner };
-  const formerOwners = [...new Set([...(account.formerOwners ?? []), digestOf.clientOf(account.owner)])];
-  return { ...account, owner, formerOwners };
+  const last = digestOf.clientOf(account.owner);
+  const earlier = (account.formerOwners ?? []).filter((client) => client !== last);
+  return { ...account, owner, formerOwners: [...earlier, last].slice(-FORMER_OWNERS_MAX) };
 }
 
 /** Returns why the owner of an account, or the issuer of an asset, needs the admins to hand it to this key. */
 function obstacleToHandingOn(store: AppStore, account: Account, key: string): string | undefined {
-  if (key === account.owner) return undefined;
-  if (!isWithinParty(store, account.owner, key)) return `key ${key.slice(0, 16)}… does not belong to the same party`;
-  const count = account.formerOwners?.length ?? 0;
-  return count < FORMER_OWNERS_MAX ? undefined : `${account.id} has had ${count} other keys`;
+  if (key === account.owner || isWithinParty(store, account.owner, key)) return undefined;
+  return `key ${key.slice(0, 16)}… does not belong to the same party`;
 }
 
 function refuseHandingOn(field: string, obstacle: string): never {

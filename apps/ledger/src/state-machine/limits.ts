@@ -33,7 +33,7 @@ export const GRANTS_LENGTH_MAX = 16_384;
 export const GRANT_ENTRIES_MAX = 64;
 /** The open accounts that a party may have, unless its grants name another quota. */
 export const ACCOUNTS_PER_PARTY = 1_000_000;
-/** How often an account may be handed to a further key without the admins. Each payment asks every former owner. */
+/** How many of its former keys an account remembers. Each payment asks all of them. */
 export const FORMER_OWNERS_MAX = 32;
 /** How long a reservation may last: 366 days. */
 export const RESERVATION_SECONDS_MAX: number = 366 * 24 * 60 * 60;

@@ -47,6 +47,8 @@ export interface AccountAnswer {
   readonly frozen?: true | undefined;
   /** Absent unless the account is closed. */
   readonly closed?: true | undefined;
+  /** The client ids of its earlier keys. Absent unless the account got a new key under rules 4. */
+  readonly formerOwners?: readonly string[] | undefined;
 }
 export interface AccountsAnswer {
   readonly accounts: readonly AccountAnswer[];
@@ -146,6 +148,7 @@ function describeAccount(store: AppReader, account: Account): AccountAnswer {
     holdings,
     ...(account.frozen === true && { frozen: true }),
     ...(account.closed === true && { closed: true }),
+    ...(account.formerOwners !== undefined && { formerOwners: account.formerOwners }),
   };
 }
 

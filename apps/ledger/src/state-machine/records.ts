@@ -100,6 +100,8 @@ export interface Reservation {
   readonly expires: number;
   readonly settler?: string;
   readonly reference?: string;
+  /** Rules 4 keep the memo for the payment. */
+  readonly memo?: string;
   /** Absent while the money is reserved. */
   readonly end?:
     | {

@@ -49,6 +49,7 @@ export interface ReservationPosted extends Posted {
   readonly asset: string;
   readonly amount: string;
   readonly reference?: string;
+  readonly memo?: string;
 }
 
 export interface ReservationReleased {
@@ -112,12 +113,13 @@ export function reserve(op: Reserve, caller: Caller, context: OperationContext, 
   putAccount(store, after);
   const reservation = reservationCount(store) + 1;
   const expires = time + op.expiresInSeconds * 1_000;
-  const { settler, reference } = op;
+  const { settler, reference, memo } = op;
   const terms = { from: payer.id, to: payee.id, asset: asset.code, minor: minor.toString(), expires };
   putReservation(store, reservation, {
     ...terms,
     ...(settler !== undefined && { settler }),
     ...(reference !== undefined && { reference }),
+    ...(memo !== undefined && caller.hasFourthRules === true && { memo }),
   });
   putReservationCount(store, reservation);
   context.schedule(timerOf(reservation), expires, { type: "reservation.due", reservation } satisfies ReservationDue);
@@ -172,7 +174,7 @@ function release(store: AppStore, held: Reservation): void {
 
 const postedOf = (
   reservation: number,
-  { from, to, asset, reference }: Reservation,
+  { from, to, asset, reference, memo }: Reservation,
   { decimals }: Asset,
   minor: bigint,
 ): Omit<ReservationPosted, keyof Posted> => ({
@@ -182,6 +184,7 @@ const postedOf = (
   asset,
   amount: formatMinor(minor, decimals),
   ...(reference !== undefined && { reference }),
+  ...(memo !== undefined && { memo }),
 });
 
 /** Pays all or part of a reservation and releases the remainder. */

@@ -103,8 +103,12 @@ export async function epochsOf(directory: string, cluster: ClusterConfig): Promi
 
 /**
  * Opens an archive for reading, with one segment in memory at a time. The archive may grow meanwhile. With `salvage`,
- * the blocks that precede a damaged block in its segment are still returned.
+ * the blocks that precede a damaged block in its segment are still returned. Only their checksums are checked, so
+ * verify the blocks before you rely on them, for example with `verifyChain`.
  * @throws AdminError DATA_MISSING, or ARCHIVE_INVALID, which `get` may also throw.
+ * @example
+ * const archive = await readArchive("history", cluster);
+ * const unverified = archive.get(archive.last);
  */
 export async function readArchive(
   directory: string,

@@ -10,7 +10,6 @@ import {
   plural,
   requireNewFile,
   visible,
-  type ClientFlags,
   type Command,
   type CommandContext,
   type Exit,
@@ -18,6 +17,8 @@ import {
 } from "narses/cli";
 import { readHistory } from "../../hledger/history.ts";
 import { balancesText, entryText, headText } from "../../hledger/write.ts";
+import type { Archive } from "../../postings/chain.ts";
+import { addArchiveOption, archiveOf, type ArchiveFlags } from "../archive-option.ts";
 import { PRODUCT } from "../product.ts";
 import { withConnection, type Connection } from "../connection.ts";
 
@@ -26,6 +27,7 @@ async function writeJournal(
   context: CommandContext,
   connection: Connection,
   file: string,
+  archive: Archive | undefined,
 ): Promise<{ readonly transactions: number; readonly balances: number; readonly last: number }> {
   const { client, cluster } = connection;
   const { signal, output } = context;
@@ -52,6 +54,8 @@ async function writeJournal(
     const history = await readHistory(connection, begin, {
       last,
       hash,
+      decimals,
+      archive,
       signal,
       onEntries: (entries, seq) => {
         if (entries.length > 0) write(entries.map((entry) => entryText(entry, decimals)).join(""));
@@ -73,12 +77,12 @@ async function writeJournal(
 async function exportJournal(
   context: CommandContext,
   args: readonly (string | undefined)[],
-  flags: ClientFlags,
+  flags: ArchiveFlags,
 ): Promise<Exit> {
   const file = argument(args, 0);
   requireNewFile(file);
   return withConnection(flags, { anonymous: true, signal: context.signal }, async (connection) => {
-    const written = await writeJournal(context, connection, file);
+    const written = await writeJournal(context, connection, file, await archiveOf(flags, connection));
     const name = visible(file);
     const what =
       `${plural(written.transactions, "transaction")}, ` +
@@ -93,7 +97,9 @@ export function addJournal(journal: Command, runner: Runner): void {
     .command("export <FILE>")
     .description("export all movements of money as an hledger journal, with balance assertions that hledger checks");
   runner.run(
-    examples(addClusterOptions(command, { signs: true }), [`${PRODUCT.name} journal export bank.journal`]),
+    examples(addClusterOptions(addArchiveOption(command), { signs: true }), [
+      `${PRODUCT.name} journal export bank.journal`,
+    ]),
     exportJournal,
   );
   journal.addHelpText("after", `\nTo import a journal: ${PRODUCT.name} import FILE`);
