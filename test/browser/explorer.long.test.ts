@@ -232,6 +232,11 @@ describe.runIf(chromium !== undefined)("the explorer page", () => {
     const ids = await page.locator(".accounts .account").allInnerTexts();
     expect(ids).toEqual(ids.toSorted());
     expect(await page.locator(".accounts .holder").first().innerText()).toContain("Banca Aquila");
+    await page.locator("#positions").waitFor();
+    const positions = await page.locator("#positions .amount").allInnerTexts();
+    // Twelve banks began with 900,000.00 EUR each, and two visitors with 1,000.00 EUR.
+    expect(positions).toHaveLength(14);
+    expect(positions.reduce((sum, text) => sum + Number(text.replace(/\D/g, "")), 0)).toBe(1_080_200_000);
     await picture("accounts");
     await page.locator(".search input").fill("you.");
     await page.keyboard.press("Enter");

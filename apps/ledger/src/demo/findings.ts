@@ -1,7 +1,7 @@
 /** Collects the cluster's state after the payment day, and verifies it independently where possible. */
 import { join } from "node:path";
-import { runImport } from "../import/importer.ts";
 import type { ImportPlan } from "../import/plan.ts";
+import { importDay } from "./banks.ts";
 import { runCommand, type CommandResult } from "./replica-process.ts";
 import { waitForAll, type Played, type Stage } from "./scenario.ts";
 
@@ -11,6 +11,7 @@ export interface Findings {
   readonly reports: Awaited<ReturnType<typeof waitForAll>>;
   readonly again: { readonly applied: number; readonly replayed: number; readonly rate: number };
   readonly sum: bigint;
+  /** The payments that the ledger counts, without those that funded the accounts. */
   readonly transfers: number;
   readonly receipt: CommandResult;
   readonly chain: CommandResult;
@@ -19,7 +20,7 @@ export interface Findings {
 /** Waits for all replicas, imports the file again, and runs the verifying commands as a user would. */
 export async function investigate(stage: Stage, played: Played, plan: ImportPlan): Promise<Findings> {
   const reports = await waitForAll(stage);
-  const second = await runImport(stage.main.ledger, plan);
+  const second = await importDay(stage.banks, plan);
   const { result: summary } = await stage.main.ledger.ask({ type: "summary" });
   const { minor } = await stage.main.ledger.sum("EUR");
   const final = await waitForAll(stage); // The questions above created new blocks.
@@ -44,7 +45,7 @@ export async function investigate(stage: Stage, played: Played, plan: ImportPlan
     reports: { reports: final.reports, tookMs: reports.tookMs },
     again: { applied: second.applied, replayed: second.replayed, rate },
     sum: minor,
-    transfers: summary.transfers,
+    transfers: summary.transfers - plan.accounts.length,
     receipt,
     chain,
   };

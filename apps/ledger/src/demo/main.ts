@@ -8,6 +8,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { ENGINE_TITLES, isEngineName } from "narses";
 import { bar, count, createOutput, EXIT, failureOf, interrupted, usage, type Exit } from "narses/cli";
+import { BANK_KEYS } from "./banks.ts";
 import { investigate } from "./findings.ts";
 import { loadDay, play, setStage, type ClusterShape, type Events, type Stage } from "./scenario.ts";
 import type { ReplicaProcess } from "./replica-process.ts";
@@ -57,7 +58,7 @@ function tidy(
     process.stdout.write(`data and logs are in ${directory}\n`);
     return;
   }
-  const throwAway = Array.from({ length: replicas }, (_, i) => `replica-${i}`).concat("admin.key");
+  const throwAway = Array.from({ length: replicas }, (_, i) => `replica-${i}`).concat("admin.key", BANK_KEYS);
   for (const path of all ? [directory] : throwAway.map((name) => join(directory, name)))
     rmSync(path, { recursive: true, force: true });
 }
@@ -121,7 +122,7 @@ async function run(options: Options, signal: AbortSignal): Promise<boolean> {
     const plan = loadDay();
     events.happened(
       `a payment day of ${count(plan.payments.length)} payments between ${plan.accounts.length} accounts of ` +
-        "12 banks begins",
+        `${stage.banks.length} banks begins; each bank signs with its own key`,
     );
     const played = await play(stage, plan, { perSecond: options.fullSpeed ? undefined : PACE, events, signal });
     screen.clear();
@@ -136,7 +137,9 @@ async function run(options: Options, signal: AbortSignal): Promise<boolean> {
     return everythingHeld;
   } finally {
     screen.clear();
-    await Promise.allSettled([stage?.main.close(), stage?.observer.close()]);
+    await Promise.allSettled(
+      [stage?.main, stage?.observer, ...(stage?.banks ?? [])].map(async (each) => each?.close()),
+    );
     await Promise.allSettled(processes.map((replica) => replica.end("SIGTERM")));
     // After an abort the handler stays, because a replica may just be restarting.
     if (!signal.aborted) process.off("exit", abandon);

@@ -7,8 +7,9 @@ import { collectReports, freePorts, saveReceipt, type ReplicaReport } from "nars
 import { openConnection, type Connection } from "../cli/connection.ts";
 import { initialize } from "../cli/commands/init.ts";
 import { readPaymentFile } from "../files/payment-file.ts";
-import { runImport, type ImportReport } from "../import/importer.ts";
+import type { ImportOptions } from "../import/importer.ts";
 import { batchIdOf, planImport, type ImportPlan } from "../import/plan.ts";
+import { foundBanks, importDay, openAccounts, type Bank, type DayReport } from "./banks.ts";
 import { SAMPLE_OPENING } from "./payment-day.ts";
 import { ReplicaProcess } from "./replica-process.ts";
 import { createPace, createWatch, type Watch } from "./watch.ts";
@@ -20,7 +21,7 @@ export interface ClusterShape {
 }
 
 /** The number of payments per bundle. Small bundles keep paced progress smooth, and large ones are faster. */
-const CHUNK = { paced: 15, fullSpeed: 100 } as const;
+const CHUNK = { paced: 5, fullSpeed: 25 } as const;
 /** The killed replica stays down until this fraction of the remaining payments is confirmed. */
 const RESTART_AFTER = 0.1;
 const CATCH_UP_MS = 60_000;
@@ -37,7 +38,9 @@ export interface Stage {
   readonly replicas: readonly ReplicaProcess[];
   /** The home directories of the replicas. */
   readonly homes: readonly string[];
+  /** The connection of the admin, who also issues EUR. */
   readonly main: Connection;
+  readonly banks: readonly Bank[];
   /** A separate connection for status queries, so that they do not disturb the payments. */
   readonly observer: Connection;
   readonly cluster: ClusterConfig;
@@ -76,7 +79,11 @@ export async function setStage(
   const flags = { dir: directory, timeout: 60 };
   const main = await openConnection(flags, { signal });
   const observer = await openConnection(flags, { anonymous: true, signal, timeouts: { callMs: 2_000 } });
-  return { directory, replicas, homes: made.homes, main, observer, cluster: main.cluster };
+  const banks = await foundBanks(main.ledger, directory, signal).catch(async (error: unknown) => {
+    await Promise.allSettled([main.close(), observer.close()]);
+    throw error;
+  });
+  return { directory, replicas, homes: made.homes, main, banks, observer, cluster: main.cluster };
 }
 
 export function loadDay(): ImportPlan {
@@ -87,7 +94,7 @@ export function loadDay(): ImportPlan {
       "DATA_CORRUPT",
       `the shipped sample has ${file.problems.length} problems; regenerate it with src/demo/generate.ts`,
     );
-  return planImport(file, { opening: SAMPLE_OPENING, batchId: batchIdOf(bytes) });
+  return planImport(file, { opening: undefined, batchId: batchIdOf(bytes) });
 }
 
 export interface Failover {
@@ -99,7 +106,7 @@ export interface Failover {
 }
 
 export interface Played {
-  readonly report: ImportReport;
+  readonly report: DayReport;
   readonly failover: Failover | undefined;
   readonly longestGapMs: number;
   readonly receiptFile: string;
@@ -190,7 +197,6 @@ export async function play(
   let failoverError: unknown;
   let receiptPayment = "";
   const receiptFile = join(stage.directory, "receipt.json");
-  let pace: ((started: number) => Promise<void>) | undefined;
   const over = new AbortController();
   let latest: readonly ReplicaReport[] = [];
   const poll = setInterval(() => {
@@ -200,17 +206,18 @@ export async function play(
     );
   }, 250);
   try {
-    const report = await runImport(stage.main.ledger, plan, {
+    await openAccounts(stage.main.ledger, stage.banks, plan);
+    events.happened(
+      `the banks have opened ${plan.accounts.length} accounts, and each was issued ${SAMPLE_OPENING} EUR`,
+    );
+    const importing: ImportOptions = {
       signal: options.signal,
       chunk: perSecond === undefined ? CHUNK.fullSpeed : CHUNK.paced,
-      before: (started) =>
-        perSecond === undefined ? Promise.resolve() : (pace ??= createPace(perSecond, now))(started),
-      onProgress: ({ phase, done, total: all }) => {
-        if (phase === "accounts") {
-          if (done === all) events.happened(`${all} accounts are open, each with ${SAMPLE_OPENING} EUR`);
-          return;
-        }
+      // With more in flight, the whole day could be ordered before the primary is killed.
+      chunksInFlight: 1,
+      onProgress: () => {
         watch.confirmed();
+        const done = watch.count;
         events.progress(done, total, latest);
         if (done >= total / 2)
           failingOver ??= failOverPrimary(stage, watch, {
@@ -226,7 +233,11 @@ export async function play(
         receiptPayment = payment.id;
         saveReceipt(receiptFile, receipt, stage.cluster);
       },
-    });
+    };
+    const report = await importDay(stage.banks, plan, (share) => ({
+      ...importing,
+      before: perSecond === undefined ? undefined : createPace(share * perSecond, now),
+    }));
     await failingOver;
     if (failoverError !== undefined) throw failoverError;
     return { report, failover, longestGapMs: watch.longestGapMs, receiptFile, receiptPayment };

@@ -10,13 +10,11 @@ import { DEMO_ACTIONS } from "../gateway/api.ts";
 import { HttpError, type GatewayGuard } from "narses/cli";
 import { startGateway, type Gateway } from "../gateway/server.ts";
 import { readSite } from "../gateway/site.ts";
-import type { LedgerClient } from "../client/ledger-client.ts";
 import { Director } from "./director.ts";
 import { loadDay, type Stage } from "./scenario.ts";
 import { startTraffic } from "./traffic.ts";
+import { Visitors } from "./visitors.ts";
 
-/** The opening balance of an account that is opened from the page. */
-const VISITOR_BALANCE = "1000.00";
 const BLOCKS = 5_000;
 
 const ACTION = z.strictObject({
@@ -33,27 +31,10 @@ async function bodyOf<T>(schema: z.ZodType<T>, json: Promise<unknown>): Promise<
   throw new HttpError(400, "REQUEST_INVALID", issue?.message ?? "the request is not valid", issue?.path.join("."));
 }
 
-/** Makes a key a member and gives it a funded account. Repeating the call for the same key changes nothing. */
-async function welcome(
-  ledger: LedgerClient,
-  publicKey: string,
-): Promise<{ readonly account: string; readonly seq: number }> {
-  const id = `you.${publicKey.slice(0, 6)}`;
-  await ledger.submit({ type: "member.set", publicKey, roles: ["member"], name: "from the explorer page" });
-  const { seq } = await ledger.submit({
-    type: "account.create",
-    id,
-    owner: publicKey,
-    name: "opened on the explorer page",
-    opening: [{ asset: "EUR", amount: VISITOR_BALANCE }],
-  });
-  return { account: id, seq };
-}
-
 function addRoutes(
   app: OpenAPIHono,
   guard: GatewayGuard,
-  { director, ledger }: { readonly director: Director; readonly ledger: LedgerClient },
+  { director, visitors }: { readonly director: Director; readonly visitors: Visitors },
 ): void {
   app.post("/api/v1/demo/replicas/:replica", async (context) => {
     guard.allow(context, "operator", 1);
@@ -64,7 +45,7 @@ function addRoutes(
   app.post("/api/v1/demo/welcome", async (context) => {
     guard.allow(context, "operator", 1);
     const { publicKey } = await bodyOf(VISITOR_REQUEST, context.req.json());
-    return context.json(await welcome(ledger, publicKey));
+    return context.json(await visitors.welcome(publicKey));
   });
 }
 
@@ -99,12 +80,16 @@ export async function serveDemo(
     site: await readSite(),
     note: happened,
     extend: (app, guard, source) => {
-      addRoutes(app, guard, { director, ledger });
+      addRoutes(app, guard, { director, visitors: new Visitors(ledger, stage.banks) });
       source.addEvent("demo", () => director.view());
     },
   });
-  startTraffic({ ledger, plan: loadDay(), signal, happened: (text) => director.happened(text) }).catch(
-    (error: unknown) => void (signal.aborted || happened(String(error))),
-  );
+  startTraffic({
+    ledger,
+    banks: stage.banks,
+    plan: loadDay(),
+    signal,
+    happened: (text) => director.happened(text),
+  }).catch((error: unknown) => void (signal.aborted || happened(String(error))));
   return { gateway, page: `${gateway.url}/#cluster=${clusterIdOf(stage.cluster)}` };
 }

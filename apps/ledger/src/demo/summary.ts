@@ -32,7 +32,7 @@ function judge(
     {
       what: "none applied twice",
       held: transfers === payments,
-      detail: `the ledger counts ${count(transfers)} payments`,
+      detail: `the ledger counts ${count(transfers)} payments between banks`,
     },
     {
       what: "a second import applies nothing",

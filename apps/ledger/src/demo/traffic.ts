@@ -4,9 +4,9 @@
  */
 import { count } from "narses/cli";
 import type { LedgerClient } from "../client/ledger-client.ts";
-import { runImport } from "../import/importer.ts";
 import type { ImportPlan } from "../import/plan.ts";
-import { BANKS } from "./payment-day.ts";
+import { mayOpen } from "../state-machine/names.ts";
+import { openAccounts, type Bank } from "./banks.ts";
 
 /** The number of payments per second. */
 const PACE = 4;
@@ -14,22 +14,17 @@ const PACE = 4;
 const IN_FLIGHT_MAX = 12;
 
 export interface TrafficOptions {
+  /** The client of the issuer. */
   readonly ledger: LedgerClient;
+  readonly banks: readonly Bank[];
   readonly plan: ImportPlan;
   readonly signal: AbortSignal;
   readonly happened: (text: string) => void;
 }
 
-/** The sample has no names. Its ids begin with the bank's code and end with the customer's number. */
-function nameOf(id: string): string {
-  const bank = BANKS.find(([code]) => id.startsWith(code))?.[2];
-  return `${bank}, customer ${Number(id.slice(-4))}`;
-}
-
 /** Resolves once the plan's accounts are open. Payments continue until the signal aborts. */
-export async function startTraffic({ ledger, plan, signal, happened }: TrafficOptions): Promise<void> {
-  const accounts = plan.accounts.map((account) => ({ ...account, name: nameOf(account.id) }));
-  await runImport(ledger, { ...plan, accounts, payments: [] }, { signal });
+export async function startTraffic({ ledger, banks, plan, signal, happened }: TrafficOptions): Promise<void> {
+  await openAccounts(ledger, banks, plan);
   happened(`${count(plan.accounts.length)} accounts are open; ${PACE} payments a second go between them`);
   let next = 0;
   let waiting = 0;
@@ -40,8 +35,10 @@ export async function startTraffic({ ledger, plan, signal, happened }: TrafficOp
     if (payment === undefined) return;
     const { id, asset, amount, reference } = payment;
     const [from, to] = round % 2 === 0 ? [payment.from, payment.to] : [payment.to, payment.from];
+    const bank = banks.find(({ party }) => mayOpen(party, from));
+    if (bank === undefined) return;
     waiting++;
-    ledger
+    bank.ledger
       .submit(
         {
           type: "transfer",
