@@ -10,6 +10,7 @@ import { createServer, request as forward } from "node:http";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
+import axe from "axe-core";
 import type { Browser, Locator, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { findChromium, HOST_NAME, launchChromium } from "./chromium.ts";
@@ -89,11 +90,19 @@ describe.runIf(chromium !== undefined)("the explorer page", () => {
 
   const show = (name: string): Promise<void> =>
     page.getByRole("navigation", { name: "Views" }).getByText(name, { exact: true }).click();
+  /** Checks the view with axe-core in both colour schemes, and saves its screenshots if they are wanted. */
   const picture = async (name: string): Promise<void> => {
+    await page.evaluate(axe.source);
+    for (const colorScheme of ["dark", "light"] as const) {
+      await page.emulateMedia({ colorScheme, reducedMotion: "reduce" });
+      const violations = await page.evaluate<axe.Result[]>("axe.run().then(({ violations }) => violations)");
+      const serious = violations.filter(({ impact }) => impact === "serious" || impact === "critical");
+      expect.soft(serious.map(({ id, nodes }) => `${id}: ${nodes[0]?.html} ${nodes[0]?.failureSummary}`)).toEqual([]);
+    }
     if (pictures === undefined) return;
     for (const [kind, width] of [
-      ["desktop", 1_280],
-      ["phone", 390],
+      ["desktop", 1_366],
+      ["phone", 375],
     ] as const) {
       for (const colorScheme of ["light", "dark"] as const) {
         await page.setViewportSize({ width, height: 900 });
@@ -291,10 +300,17 @@ describe.runIf(chromium !== undefined)("the explorer page", () => {
   });
 
   test("an equivocating replica is exposed by proofs that verify in the browser", async () => {
-    await page.locator(".replica:not(.leads) select").first().selectOption("equivocate");
+    const opener = page
+      .locator(".replica:not(.leads)")
+      .first()
+      .getByRole("button", { name: /^Make it/ });
+    await opener.focus();
+    for (const key of ["ArrowDown", "Enter", "ArrowDown", "Tab", "Enter"]) await page.keyboard.press(key);
+    await page.locator("button:focus", { hasText: "Make it honest" }).waitFor();
     await page.locator("#exposed").getByText("verified in this browser").first().waitFor();
     expect(await page.locator("#exposed").innerText()).toMatch(/Replica \d (cast two|proposed two)/);
     await page.getByRole("heading", { name: /^Replica \d was caught lying/ }).waitFor();
+    expect(await page.locator(".signed-pair .differs th").allInnerTexts()).toEqual(["batch"]);
     await picture("exposed");
     await makeHonest();
   });
@@ -304,15 +320,25 @@ describe.runIf(chromium !== undefined)("the explorer page", () => {
     // While another backup is paused, every quorum needs the liar, and the others cannot run ahead of it.
     await page.locator(".replica:not(.leads)").last().getByRole("button", { name: "Pause" }).click();
     await page.getByRole("button", { name: "Resume" }).waitFor();
-    await page.locator(".replica:not(.leads) select").first().selectOption("forge-reply");
+    await page.locator(".replica:not(.leads)").first().getByRole("button", { name: "Make it Byzantine" }).click();
+    await page.getByRole("button", { name: "Forge answers" }).click();
     await page.locator(".events").getByText("now forges replies").waitFor();
     await page
       .locator("#exposed")
       .getByText(/gave clients \d+ answers? that w/)
       .waitFor();
-    await makeHonest();
-    await page.getByRole("button", { name: "Resume" }).click();
-    await page.getByRole("button", { name: "Resume" }).waitFor({ state: "detached" });
+  });
+
+  test("without a quorum the rate falls to zero, and a reset ends all faults and their reports", async () => {
+    await page.locator(".replica:not(.leads)").nth(1).getByRole("button", { name: "Kill" }).press("Enter");
+    await page.locator("button:focus", { hasText: "Start again" }).waitFor();
+    const rate = page.locator(".chart", { hasText: "per second" }).locator("strong");
+    await rate.filter({ hasText: /^0$/ }).waitFor();
+    await page.getByRole("button", { name: "Reset" }).press("Enter");
+    await page.getByRole("heading", { name: "All 4 replicas vote" }).waitFor();
+    await page.getByText("None. Up to 1 replica may be Byzantine").waitFor();
+    await rate.filter({ hasText: /^[1-9]/ }).waitFor();
+    await picture("reset");
   });
 
   test("contacts only its gateway, and reports no errors", () => {

@@ -4,6 +4,7 @@ import type { JSX } from "preact";
 import uPlot from "uplot";
 import "uplot/dist/uPlot.min.css";
 import { timeOf } from "./parts.tsx";
+import { withGaps } from "./series.ts";
 import { isDark } from "./theme.ts";
 
 export interface ChartProps {
@@ -14,6 +15,8 @@ export interface ChartProps {
   /** Draws steps, so that each value holds until the next point. */
   readonly steps?: boolean;
   readonly format?: (value: number) => string;
+  /** Leaves the line open between points that are further apart than this. */
+  readonly gapMs?: number;
   /** Fits the axis to the data instead of starting it at zero. */
   readonly fitted?: boolean;
   /** The exact text of the latest value, for cases where `format` would round it. */
@@ -21,6 +24,8 @@ export interface ChartProps {
 }
 
 const HEIGHT = 140;
+/** No digit of an axis label is wider than this, in pixels. */
+const CHARACTER_WIDTH = 8;
 const colour = (name: string): string => getComputedStyle(document.documentElement).getPropertyValue(name).trim();
 
 /** Tracks the width of an element in pixels. */
@@ -36,7 +41,7 @@ export function useWidth(): readonly [ref: { current: HTMLDivElement | null }, w
   return [ref, width];
 }
 
-function optionsOf({ label, steps, format, fitted }: ChartProps, width: number): uPlot.Options {
+function optionsOf({ label, steps, format, fitted, gapMs }: ChartProps, width: number): uPlot.Options {
   const axis = {
     stroke: colour("--soft"),
     grid: { stroke: colour("--line"), width: 1 },
@@ -49,7 +54,7 @@ function optionsOf({ label, steps, format, fitted }: ChartProps, width: number):
     height: HEIGHT,
     legend: { show: false },
     cursor: { show: false },
-    padding: [8, 26, 0, 0],
+    padding: [10, 4 * CHARACTER_WIDTH, 0, 0],
     scales: fitted === true ? {} : { y: { range: (_, min, max) => [Math.min(0, min), Math.max(1, max * 1.1)] } },
     axes: [
       {
@@ -60,7 +65,8 @@ function optionsOf({ label, steps, format, fitted }: ChartProps, width: number):
       },
       {
         ...axis,
-        size: 62,
+        size: (_: uPlot, labels: string[] | null) =>
+          CHARACTER_WIDTH * (2 + Math.max(2, ...(labels ?? []).map(({ length }) => length))),
         ...(format !== undefined && { values: (_: uPlot, values: number[]) => values.map(format) }),
       },
     ],
@@ -71,7 +77,7 @@ function optionsOf({ label, steps, format, fitted }: ChartProps, width: number):
         stroke: colour("--accent"),
         fill: colour("--accent-ground"),
         width: 2,
-        points: { show: false },
+        points: { show: gapMs !== undefined, size: 3 },
         ...(stepped !== undefined && { paths: stepped }),
       },
     ],
@@ -83,10 +89,11 @@ export const Chart = (props: ChartProps): JSX.Element =>
   props.points.length < 2 ? <p class="soft">Not enough data yet.</p> : <Line {...props} />;
 
 function Line(props: ChartProps): JSX.Element {
-  const { points, label, format = String } = props;
+  const { points, label, format = String, gapMs = Infinity } = props;
   const [ref, width] = useWidth();
   const chart = useRef<uPlot | undefined>(undefined);
-  const data: uPlot.AlignedData = [points.map(([atMs]) => atMs / 1_000), points.map(([, value]) => value)];
+  const drawn = withGaps(points, gapMs);
+  const data: uPlot.AlignedData = [drawn.map(([atMs]) => atMs / 1_000), drawn.map(([, value]) => value)];
   useEffect(() => {
     if (ref.current === null || width === 0) return;
     chart.current = new uPlot(optionsOf(props, width), data, ref.current);

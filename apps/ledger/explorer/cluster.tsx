@@ -2,32 +2,19 @@
  * The start view. It shows the replicas, the primary, the messages behind a block and any Byzantine behaviour that was
  * detected. In the demo it also has buttons that inject faults.
  */
-import { useState } from "preact/hooks";
 import type { JSX } from "preact";
-import {
-  LIES,
-  type Agreement,
-  type DemoAction,
-  type DemoReplica,
-  type Lie,
-  type ReplicaView,
-} from "../src/gateway/api.ts";
+import type { Agreement, DemoReplica, Lie, ReplicaView } from "../src/gateway/api.ts";
 import { BlockTable } from "./blocks.tsx";
 import { Chart } from "./chart.tsx";
+import { Buttons, Reset } from "./demo-buttons.tsx";
 import { Exposed } from "./exposed.tsx";
-import { post } from "./gateway.ts";
 import { Introduction } from "./introduction.tsx";
 import { blocks, convicted, decisions, demo, rate, view } from "./live.ts";
 import { Messages } from "./messages.tsx";
-import { Card, Mark, Problem, timeOf } from "./parts.tsx";
+import { Card, Mark, timeOf } from "./parts.tsx";
 import { agreementVerdict, clusterVerdict } from "./verdict.ts";
 import { ViewChange } from "./view-change.tsx";
 
-const LIE_NAMES: Readonly<Record<Lie, string>> = {
-  equivocate: "Equivocate",
-  "forge-reply": "Forge answers",
-  "corrupt-state": "Corrupt state transfers",
-};
 const LIE_STATES: Readonly<Record<Lie, string>> = {
   equivocate: "equivocates",
   "forge-reply": "forges answers",
@@ -36,52 +23,8 @@ const LIE_STATES: Readonly<Record<Lie, string>> = {
 
 /** Replicas are polled at different times, so a difference of up to this many blocks is not shown as lag. */
 const LAG_SHOWN = 5;
-
-function Buttons({ state, replica }: { readonly state: DemoReplica; readonly replica: number }): JSX.Element {
-  const [problem, setProblem] = useState<unknown>(undefined);
-  const act = (action: DemoAction): void => {
-    setProblem(undefined);
-    post(`demo/replicas/${replica}`, { action }).catch(setProblem);
-  };
-  const button = (action: DemoAction, text: string, kind = ""): JSX.Element => (
-    <button type="button" key={action} class={`small ${kind}`} onClick={() => act(action)}>
-      {text}
-    </button>
-  );
-  const runs = state.state === "running";
-  return (
-    <div class="buttons" role="group" aria-label={`Break replica ${replica}`}>
-      {state.state === "killed" && button("start", "Start again", "primary")}
-      {state.state === "paused" && button("resume", "Resume", "primary")}
-      {state.state === "starting" && <span class="soft">starting…</span>}
-      {runs && button("kill", "Kill")}
-      {runs && button("pause", "Pause")}
-      {runs && (state.cutOff ? button("reconnect", "Reconnect", "primary") : button("cut-off", "Cut off"))}
-      {runs &&
-        (state.lie === undefined ? (
-          <select
-            class="small"
-            aria-label={`Make replica ${replica} Byzantine`}
-            value=""
-            onChange={({ currentTarget }) => {
-              act(currentTarget.value as Lie);
-              currentTarget.value = "";
-            }}
-          >
-            <option value="">Make it Byzantine…</option>
-            {LIES.map((lie) => (
-              <option key={lie} value={lie}>
-                {LIE_NAMES[lie]}
-              </option>
-            ))}
-          </select>
-        ) : (
-          button("be-honest", "Make it honest", "primary")
-        ))}
-      {problem !== undefined && <Problem error={problem} />}
-    </div>
-  );
-}
+/** No line joins two decisions that are further apart than this. */
+const OUTAGE_MS = 1_500;
 
 function stateOf(
   { answers, active, votes, problem, remark }: ReplicaView,
@@ -138,7 +81,7 @@ function Replica({ of, leads, caught, agreement }: ReplicaProps): JSX.Element {
         <dt>state</dt>
         <dd>{isUp ? <StateMark replica={of.replica} agreement={agreement} /> : "–"}</dd>
       </dl>
-      {broken !== undefined && <Buttons state={broken} replica={of.replica} />}
+      {broken !== undefined && <Buttons {...broken} />}
     </li>
   );
 }
@@ -163,11 +106,18 @@ function Events(): JSX.Element | null {
 
 const inMs = (ms: number): string => `${ms > 0 && ms < 10 ? ms.toFixed(1) : Math.round(ms)} ms`;
 
+/** Only the demo knows that a replica has become honest again. */
+const mayStillLie = (replica: number): boolean =>
+  demo.value === undefined || demo.value.replicas[replica]?.lie !== undefined;
+
 export function Cluster(): JSX.Element {
   const cluster = view.value;
   if (cluster === undefined) return <p class="soft">Asking the replicas…</p>;
   const { n, f, quorum, view: current, primary, engine, agreement } = cluster;
-  const liars = convicted.value.filter(({ epoch }) => epoch === cluster.epoch).map(({ accused }) => accused);
+  const liars = convicted.value
+    .filter(({ epoch }) => epoch === cluster.epoch)
+    .map(({ accused }) => accused)
+    .filter(mayStillLie);
   const verdict = clusterVerdict(cluster, liars);
   const states = agreementVerdict(agreement, n);
   const survives =
@@ -196,19 +146,21 @@ export function Cluster(): JSX.Element {
           />
         ))}
       </ul>
+      {demo.value !== undefined && <Reset />}
       <div class="columns">
         <div class="stack">
           <ViewChange />
           <Messages />
           <div class="columns even">
             <Card title="Payments">
-              <Chart label="per second" points={rate.value.map(({ atMs, payments }) => [atMs, payments])} steps />
+              <Chart label="per second" points={rate.value} steps />
             </Card>
             <Card title="Time to decide">
               <Chart
                 label="from proposal to commit"
                 points={decisions.value.map(({ atMs, tookMs }) => [atMs, tookMs])}
                 format={inMs}
+                gapMs={OUTAGE_MS}
               />
             </Card>
           </div>

@@ -4,9 +4,10 @@ import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import type { ClusterView, EvidenceView } from "../src/gateway/api.ts";
 import { get } from "./gateway.ts";
-import { convicted, view } from "./live.ts";
+import { convicted, demo, view } from "./live.ts";
 import { Card, count, Mark, useLoaded } from "./parts.tsx";
 import { proveEvidence, toBytes } from "./proofs.ts";
+import { pairIn, SignedPair } from "./signed-pair.tsx";
 import { trusted } from "./trust.ts";
 import { listed } from "./words.ts";
 
@@ -45,8 +46,9 @@ function Evidence({ latest, earlier }: Case): JSX.Element {
     const { evidence } = await get<{ readonly evidence: string }>(`evidence/${encodeURIComponent(name)}`);
     if (trusted.value === undefined) return "no cluster is trusted yet";
     const verified = proveEvidence(toBytes(evidence), trusted.value.cluster);
-    if (typeof verified !== "string") convict(verified);
-    return verified;
+    if (typeof verified === "string") return verified;
+    convict(verified);
+    return { ...verified, pair: pairIn(toBytes(evidence), trusted.value.cluster) };
   }, [name]);
   useEffect(() => {
     if (proof.state !== "loading") setShown(latest);
@@ -64,13 +66,14 @@ function Evidence({ latest, earlier }: Case): JSX.Element {
         <Mark holds={false} /> {name}: {result}
       </li>
     );
-  const { accused, what, epoch } = result;
+  const { accused, what, epoch, pair } = result;
   return (
     <li class="lie">
       <p>
         <b>Replica {accused}</b> {what}.
         {epoch !== view.value?.epoch && ` This was in epoch ${epoch}. Another machine may have that replica id now.`}
       </p>
+      {pair !== undefined && <SignedPair pair={pair} />}
       <p class="soft">
         <Mark holds={true}>verified in this browser</Mark> Replica {accused} signed this itself, so nobody could have
         forged the proof. The gateway says that it is stored by {listed(heldBy)}
@@ -117,8 +120,11 @@ function refusalsOf({ replicas }: ClusterView): readonly Refusal[] {
 export function Exposed(): JSX.Element | null {
   const cluster = view.value;
   if (cluster === undefined) return null;
-  const { evidence, distrust, f, engine } = cluster;
-  const refusals = refusalsOf(cluster);
+  const { f, engine } = cluster;
+  const isShown = (replica: number): boolean => demo.value?.replicas[replica]?.pardoned !== true;
+  const evidence = cluster.evidence.filter(({ name }) => isShown(Number(accusedIn(name).replace("replica-", ""))));
+  const distrust = cluster.distrust.filter(({ replica }) => isShown(replica));
+  const refusals = refusalsOf(cluster).filter(({ from }) => isShown(from));
   const nothing = evidence.length === 0 && refusals.length === 0 && distrust.length === 0;
   return (
     <Card id="exposed" title="Detected misbehaviour">

@@ -7,6 +7,7 @@ import type { Arrow, BlockSummary, ClusterView, DemoView } from "../src/gateway/
 import type { Digest } from "narses/client";
 import { events, get, Refused } from "./gateway.ts";
 import { epochsOf, proveBlock, proveResults, toBytes, type Proof, type ProvenBlock } from "./proofs.ts";
+import { rateOf, type Point } from "./series.ts";
 import { impostor, judgeCluster, trusted } from "./trust.ts";
 
 export const view: Signal<ClusterView | undefined> = signal(undefined);
@@ -45,24 +46,12 @@ function followChanges(): void {
   }, FOLLOW_MS);
 }
 
-export interface Moment {
-  readonly atMs: number;
-  readonly payments: number;
-}
-/** The number of payments in each second of agreed time, oldest first. */
-export const rate: ReadonlySignal<readonly Moment[]> = computed(() => {
-  const seconds = new Map<number, number>();
-  for (const { timestampMs, payments } of blocks.value) {
-    const second = Math.floor(timestampMs / 1_000);
-    seconds.set(second, (seconds.get(second) ?? 0) + payments);
-  }
-  const first = Math.min(...seconds.keys());
-  const last = Math.max(...seconds.keys());
-  // The oldest and the latest second are omitted, because both may be incomplete.
-  return Array.from({ length: Math.max(0, Math.min(60, last - first - 1)) }, (_, i) => last - 1 - i)
-    .reverse()
-    .map((second) => ({ atMs: second * 1_000, payments: seconds.get(second) ?? 0 }));
-});
+/** The time since the last block arrived. It is measured here, because this browser's clock may be off. */
+const quietMs = signal(0);
+let arrivedMs = performance.now();
+setInterval(() => (quietMs.value = performance.now() - arrivedMs), 1_000);
+
+export const rate: ReadonlySignal<readonly Point[]> = computed(() => rateOf(blocks.value, quietMs.value));
 
 export interface Decision {
   readonly seq: number;
@@ -113,6 +102,10 @@ const TAKERS: Readonly<Record<string, (data: never) => void>> = {
     view.value = data;
   },
   blocks: ({ blocks: fresh }: { readonly blocks: readonly BlockSummary[] }) => {
+    if (fresh.some(({ seq }) => seq > (blocks.value[0]?.seq ?? 0))) {
+      arrivedMs = performance.now();
+      quietMs.value = 0;
+    }
     const newest = new Map([...blocks.value, ...fresh].map((block) => [block.seq, block]));
     blocks.value = [...newest.values()].sort((a, b) => b.seq - a.seq).slice(0, BLOCKS_MAX);
     followChanges();

@@ -3,6 +3,7 @@ import { describe, expect, test } from "vitest";
 import { csvOf, linesOf } from "../src/postings/statement.ts";
 import type { Movement } from "../src/gateway/api.ts";
 import { Arrows, SLOTS_DRAWN_MAX } from "../src/gateway/arrows.ts";
+import { rateOf, withGaps } from "../explorer/series.ts";
 import { byStep } from "../explorer/arrow-layout.ts";
 
 const moved = (seq: number, more: Partial<Movement> = {}): Movement => ({
@@ -98,4 +99,11 @@ test("the reports of sender and receiver merge into one arrow, and only the late
   expect(arrows.after(0)).toBe(SLOTS_DRAWN_MAX + 2);
   arrows.take(0, { last: 0, messages: [] }); // A restarted replica counts from 1 again.
   expect(arrows.after(0)).toBe(0);
+});
+
+test("during an outage the rate falls to zero, and no line joins the decisions around it", () => {
+  const blocks = [1_000, 2_000, 3_000].map((timestampMs) => ({ timestampMs, payments: 4 }));
+  const points = rateOf(blocks, 3_000);
+  expect(points.map(([, payments]) => payments)).toEqual([4, 4, 0, 0]);
+  expect(withGaps(points.toSpliced(2, 1), 1_500).map(([, value]) => value)).toEqual([4, 4, null, 0]);
 });

@@ -105,6 +105,18 @@ export class Director {
     }
   }
 
+  /** Ends every fault. It resolves before a killed replica is ready again. */
+  async reset(): Promise<void> {
+    for (const each of this.#states) {
+      if (each.state === "killed") await this.act(each.replica, "start");
+      if (each.state === "paused") await this.act(each.replica, "resume");
+      if (each.state === "running" && each.cutOff) await this.act(each.replica, "reconnect");
+      if (each.state === "running" && each.lie !== undefined) await this.act(each.replica, "be-honest");
+      each.pardoned = true;
+    }
+    this.happened("the demo was reset");
+  }
+
   #role(replica: number): string {
     return replica === this.#options.primary() ? ", the primary," : "";
   }
@@ -154,6 +166,7 @@ export class Director {
         throw new HttpError(409, "TOO_MANY_LIARS", text, "action");
     }
     state.lie = LIES.find((known) => known === lie);
+    state.pardoned = false;
     this.#order(state, process);
     this.happened(`replica ${state.replica}${this.#role(state.replica)} ${FAULT_DESCRIPTIONS[lie]}`);
     if (lie === "corrupt-state") await this.#loseDisk(state.replica);

@@ -9,6 +9,8 @@ export interface Findings {
   readonly played: Played;
   readonly payments: number;
   readonly reports: Awaited<ReturnType<typeof waitForAll>>;
+  /** The time from the last payment until all replicas were seen at one block. */
+  readonly caughtUpMs: number;
   readonly again: { readonly applied: number; readonly replayed: number; readonly rate: number };
   readonly sum: bigint;
   /** The payments that the ledger counts, without those that funded the accounts. */
@@ -19,11 +21,12 @@ export interface Findings {
 
 /** Waits for all replicas, imports the file again, and runs the verifying commands as a user would. */
 export async function investigate(stage: Stage, played: Played, plan: ImportPlan): Promise<Findings> {
-  const reports = await waitForAll(stage);
+  await waitForAll(stage);
+  const caughtUpMs = performance.now() - played.endedMs;
   const second = await importDay(stage.banks, plan);
   const { result: summary } = await stage.main.ledger.ask({ type: "summary" });
   const { minor } = await stage.main.ledger.sum("EUR");
-  const final = await waitForAll(stage); // The questions above created new blocks.
+  const reports = await waitForAll(stage); // The questions above created new blocks.
   const cluster = join(stage.directory, "cluster.json");
   const [receipt, chain] = await Promise.all([
     runCommand(["verify", "receipt", played.receiptFile, "--cluster", cluster]),
@@ -42,7 +45,8 @@ export async function investigate(stage: Stage, played: Played, plan: ImportPlan
   return {
     played,
     payments: plan.payments.length,
-    reports: { reports: final.reports, tookMs: reports.tookMs },
+    reports,
+    caughtUpMs,
     again: { applied: second.applied, replayed: second.replayed, rate },
     sum: minor,
     transfers: summary.transfers - plan.accounts.length,

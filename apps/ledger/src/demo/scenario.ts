@@ -109,6 +109,8 @@ export interface Played {
   readonly report: DayReport;
   readonly failover: Failover | undefined;
   readonly longestGapMs: number;
+  /** When the last payment was confirmed, by `performance.now`. */
+  readonly endedMs: number;
   readonly receiptFile: string;
   readonly receiptPayment: string;
 }
@@ -238,9 +240,10 @@ export async function play(
       ...importing,
       before: perSecond === undefined ? undefined : createPace(share * perSecond, now),
     }));
+    const endedMs = now();
     await failingOver;
     if (failoverError !== undefined) throw failoverError;
-    return { report, failover, longestGapMs: watch.longestGapMs, receiptFile, receiptPayment };
+    return { report, failover, endedMs, longestGapMs: watch.longestGapMs, receiptFile, receiptPayment };
   } finally {
     over.abort();
     clearInterval(poll);
@@ -248,15 +251,13 @@ export async function play(
 }
 
 /** Waits until every replica has executed the same block, or until a timeout. Returns their reports in either case. */
-export async function waitForAll(
-  stage: Stage,
-): Promise<{ readonly reports: readonly ReplicaReport[]; readonly tookMs: number }> {
+export async function waitForAll(stage: Stage): Promise<readonly ReplicaReport[]> {
   const started = performance.now();
   for (;;) {
     const reports = await collectReports(stage.observer, 1_000);
     const heads = new Set(reports.map((report) => report.status?.seq ?? -1));
     const tookMs = performance.now() - started;
-    if ((heads.size === 1 && !heads.has(-1)) || tookMs > CATCH_UP_MS) return { reports, tookMs };
+    if ((heads.size === 1 && !heads.has(-1)) || tookMs > CATCH_UP_MS) return reports;
     await new Promise((resolve) => setTimeout(resolve, 100));
   }
 }

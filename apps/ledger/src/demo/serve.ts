@@ -42,6 +42,11 @@ function addRoutes(
     await director.act(Number(context.req.param("replica")), action);
     return context.json(director.view());
   });
+  app.post("/api/v1/demo/reset", async (context) => {
+    guard.allow(context, "operator", 1);
+    await director.reset();
+    return context.json(director.view());
+  });
   app.post("/api/v1/demo/welcome", async (context) => {
     guard.allow(context, "operator", 1);
     const { publicKey } = await bodyOf(VISITOR_REQUEST, context.req.json());

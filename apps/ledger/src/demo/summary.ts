@@ -16,11 +16,11 @@ interface Check {
 const lastLine = (text: string): string => text.trim().split("\n").at(-1) ?? "";
 
 function judge(
-  { played, payments, reports, again, sum, transfers, receipt, chain }: Findings,
+  { played, payments, reports, caughtUpMs, again, sum, transfers, receipt, chain }: Findings,
   engine: ClusterShape["engine"],
 ): readonly Check[] {
   const { report, failover } = played;
-  const states = reports.reports.map(({ status }) => status);
+  const states = reports.map(({ status }) => status);
   const roots = new Set(states.map((status) => `${String(status?.seq)} ${String(status?.stateRoot)}`));
   const root = states[0]?.stateRoot ?? "";
   return [
@@ -48,9 +48,7 @@ function judge(
     {
       what: "the killed replica caught up",
       held: states.every((status) => status !== undefined && status.seq === states[0]?.seq),
-      detail:
-        `all at block ${String(states[0]?.seq)}, ` +
-        (reports.tookMs < 500 ? "before the day was over" : `${seconds(reports.tookMs)} after the last payment`),
+      detail: `all at block ${String(states[0]?.seq)}, at most ${seconds(caughtUpMs)} after the last payment`,
     },
     {
       what: "equal state roots on all replicas",

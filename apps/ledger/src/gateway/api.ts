@@ -215,6 +215,8 @@ export interface DemoReplica {
   readonly state: "running" | "starting" | "killed" | "paused";
   readonly cutOff: boolean;
   readonly lie?: Lie | undefined;
+  /** True from a reset until the replica lies again. The page then hides the reports of its earlier lies. */
+  readonly pardoned?: boolean | undefined;
 }
 
 /** The faults that the demo has injected into the replicas. Events are listed oldest first. */
