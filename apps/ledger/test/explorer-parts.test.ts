@@ -53,7 +53,7 @@ describe("a statement", () => {
   });
 
   test("escapes formulas in its CSV and keeps numbers as numbers", () => {
-    const references = ['=HYPERLINK("x")', "+1+1", "@SUM(A1)", "-5 back", 'plain, with "quotes"'];
+    const references = ['=HYPERLINK("x")', "+1+1", "@SUM(A1)", "-5 back", " =1", "x;=2", "＝3", 'plain, with "quotes"'];
     const csv = csvOf(
       linesOf(
         "alice",
@@ -70,6 +70,9 @@ describe("a statement", () => {
       `"'+1+1"`,
       `"'@SUM(A1)"`,
       `"'-5 back"`,
+      `"' =1"`,
+      `"x;'=2"`,
+      `"'＝3"`,
       '"plain, with ""quotes"""',
     ]);
     expect(lines[0]).toContain(",-1.00,EUR,");

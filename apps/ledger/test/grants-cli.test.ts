@@ -92,3 +92,25 @@ test.each(["--from 2026-02-30", "--to 1.3.2026", "--from 2026-03-02 --to 2026-03
     expect(await bank.ledger("statement", "B:4711", ...flags.split(" "))).toMatchObject({ exit: 2 });
   },
 );
+
+test("an import warns of the rows that its quota or their accounts rule out, and pays the others", async () => {
+  await bank.ledger("grants", "plan", bank.path("quota.json"), "--quota-accounts", "2");
+  await bank.ledger("grants", "approve", bank.path("quota.json"));
+  // D:4711 differs in one letter from an account of another party, which is no reason to take it for a typo.
+  const file = payments(
+    "quota.csv",
+    ...["D:main,D:4711", "D:main,D:third", "D:main,b:taken", "B:main,D:main"].map((row, i) => `Q${i},${row},1.00,EUR`),
+  );
+  const { err } = await bank.run(
+    "import",
+    file,
+    "--dry-run",
+    "--dir",
+    bank.path("bank"),
+    "--key",
+    bank.path("second/admin.key"),
+  );
+  expect(err).toMatch(/:3: .*quota.*\n.*:4: .*closed.*\n.*:5: .*another key/);
+  expect(err).not.toContain("typo");
+  expect(await as("second", `import ${file}`)).toMatchObject({ exit: 4, applied: 1, refused: 3 });
+});

@@ -42,7 +42,7 @@ export async function submitApproval<T extends AdminOperation["type"]>(
   const id = approvalId(written);
   const text =
     `approved by ${approvals} of ${needed} keys, and not applied yet; ` +
-    `another party must run the same command with its own --key of the same kind by ${until}` +
+    `another party must run the same command with its own --key by ${until}` +
     (seen === undefined ? "" : `. To take your approval back: narses-ledger approvals withdraw ${id}`);
   throw new CommandError("APPROVAL_PENDING", EXIT.refused, text, {
     approvals,

@@ -249,7 +249,9 @@ function readTable(source: TableSource, options: PaymentFileOptions): PaymentTab
   const all = [...table.problems, ...problems].sort((a, b) => a.line - b.line);
   if (payments.length === 0 && all.length === 0)
     all.push(lineProblem(header.line, "the file has a header and no payments"));
+  const skipped = mapping?.skipRows === undefined || all.length > 0 ? 0 : table.rows.length - payments.length;
   const remarks = [
+    ...(skipped > 0 ? [`the mapping skips ${skipped} of its rows`] : []),
     ...(mark === "," ? ["its amounts use a decimal comma"] : []),
     ...(header.line > 1 && source.parts === "columns" ? [`its table begins on line ${header.line}`] : []),
   ];

@@ -58,6 +58,23 @@ export async function existingOf(
   return existing;
 }
 
+/** Warns of the payments that the ledger will refuse because of the state of their accounts. */
+export function blockedPayments(
+  payments: readonly Payment[],
+  accounts: ReadonlyMap<string, AccountAnswer>,
+  publicKey: string,
+): readonly LineProblem[] {
+  return payments.flatMap(({ line, from, to }) => {
+    const payer = accounts.get(from);
+    const reason = [
+      payer !== undefined && payer.owner !== publicKey && `${from} belongs to another key`,
+      payer?.frozen === true && `${from} is frozen`,
+      ...[from, to].map((id) => accounts.get(id)?.closed === true && `${id} is closed`),
+    ].find((text) => text !== false);
+    return reason === undefined ? [] : [lineProblem(line, `account ${reason}, so the ledger will not pay this line`)];
+  });
+}
+
 async function idsToCompare(ledger: LedgerClient): Promise<readonly string[]> {
   const ids: string[] = [];
   for await (const { id } of ledger.accounts()) {
@@ -71,6 +88,8 @@ export interface Opening {
   readonly accounts: readonly CreateAccount[];
   readonly existing: ReadonlySet<string>;
   readonly rule: NewAccounts;
+  /** Only these ids are compared, or another party could stop an import by opening a similar account. */
+  readonly isOwn?: (id: string) => boolean;
 }
 
 /** Returns, by account id, the existing account that release 0.2 used for it when it left out the bank's code. */
@@ -96,11 +115,11 @@ interface Doubts {
 /** A file that one release has imported must keep importing, so a new kind of suspicion may only be a warning. */
 export async function doubtfulAccounts(
   ledger: LedgerClient,
-  { payments, accounts, existing, rule }: Opening,
+  { payments, accounts, existing, rule, isOwn = () => true }: Opening,
 ): Promise<Doubts> {
   if (accounts.length === 0 || rule === "any") return { problems: [], warnings: [] };
   const payers = new Set(payments.map(({ from }) => from));
-  const compared = [...(await idsToCompare(ledger)), ...existing];
+  const compared = [...(await idsToCompare(ledger)), ...existing].filter(isOwn);
   const known = new SimilarIds(compared);
   const knownWithPunctuation = new SimilarIds(compared, folded);
   const numbers = withoutBank({ payments, existing });
@@ -109,7 +128,8 @@ export async function doubtfulAccounts(
   const warnings: LineProblem[] = [];
   for (const { id } of accounts) {
     const near = known.find(id);
-    const twin = inFile.get(id);
+    const spelling = inFile.get(id);
+    const twin = spelling !== undefined && isOwn(spelling) ? spelling : undefined;
     const forbidden = rule === "none" || (rule === "payees" && payers.has(id));
     const number = numbers.get(id);
     const suspicion = [

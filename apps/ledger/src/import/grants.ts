@@ -1,12 +1,12 @@
-/** Keeps an import from opening accounts outside the prefixes of its party. The ledger refuses their payments by row. */
+/** Keeps an import from opening accounts beyond the grants of its party. The ledger refuses their payments by row. */
 import { refusalOf } from "narses/cli";
 import type { Connection } from "../cli/connection.ts";
 import { lineProblem, type LineProblem } from "../csv/problem.ts";
 import { mayOpen, partyOfKey } from "../state-machine/names.ts";
-import type { Party } from "../state-machine/operations.ts";
+import type { GrantsAnswer } from "../state-machine/questions.ts";
 import type { ImportPlan } from "./plan.ts";
 
-async function partiesOf({ ledger }: Connection, signal: AbortSignal): Promise<readonly Party[]> {
+async function partiesOf({ ledger }: Connection, signal: AbortSignal): Promise<GrantsAnswer["parties"]> {
   try {
     return (await ledger.ask({ type: "grants" }, { signal })).result.parties;
   } catch (error) {
@@ -16,23 +16,30 @@ async function partiesOf({ ledger }: Connection, signal: AbortSignal): Promise<r
   }
 }
 
-/** `foreign` has a warning for each account that is left out, at the line that first names it. */
-export async function withinGrants(
-  connection: Connection,
-  plan: ImportPlan,
-  signal: AbortSignal,
-): Promise<{ readonly plan: ImportPlan; readonly foreign: readonly LineProblem[] }> {
+interface Granted {
+  readonly plan: ImportPlan;
+  /** A warning for each account that is left out, at the line that first names it. */
+  readonly foreign: readonly LineProblem[];
+  /** Returns whether an id lies under the party's prefixes. Without grants, every id does. */
+  readonly isOwn: (id: string) => boolean;
+}
+
+export async function withinGrants(connection: Connection, plan: ImportPlan, signal: AbortSignal): Promise<Granted> {
   const parties = plan.accounts.length === 0 ? [] : await partiesOf(connection, signal);
-  if (parties.length === 0) return { plan, foreign: [] };
+  if (parties.length === 0) return { plan, foreign: [], isOwn: () => true };
   const own = partyOfKey(parties, connection.publicKey);
-  const left = new Set(plan.accounts.map(({ id }) => id).filter((id) => !mayOpen(own, id)));
-  const accounts = plan.accounts.filter(({ id }) => !left.has(id));
+  const isOwn = (id: string): boolean => mayOpen(own, id);
+  const room = own === undefined ? 0 : Math.max(0, own.accountsMax - own.accounts);
+  const accounts = plan.accounts.filter(({ id }) => isOwn(id)).slice(0, room);
+  const left = new Set(plan.accounts.map(({ id }) => id));
+  for (const { id } of accounts) left.delete(id);
+  const why = (id: string): string => (isOwn(id) ? "has no room for it in its quota" : "may not open it");
   const foreign = plan.payments.flatMap(({ line, from, to }) =>
     [from, to]
       .filter((id) => left.delete(id))
       .map((id) =>
-        lineProblem(line, `there is no account ${id}, and your party may not open it, so its payments are refused`),
+        lineProblem(line, `there is no account ${id}, and your party ${why(id)}, so its payments are refused`),
       ),
   );
-  return { plan: { ...plan, accounts }, foreign };
+  return { plan: { ...plan, accounts }, foreign, isOwn };
 }

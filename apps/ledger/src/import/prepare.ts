@@ -10,7 +10,7 @@ import type { Payment } from "../csv/formats.ts";
 import { textInMemo } from "../csv/memo.ts";
 import { lineProblem, type LineProblem } from "../csv/problem.ts";
 import type { AccountAnswer } from "../state-machine/questions.ts";
-import { doubtfulAccounts, existingOf, type NewAccounts } from "./accounts.ts";
+import { blockedPayments, doubtfulAccounts, existingOf, type NewAccounts } from "./accounts.ts";
 import { paidByFormerRelease } from "./former-batch.ts";
 import { withinGrants } from "./grants.ts";
 import { formerFileOf, withOtherKeys } from "./other-keys.ts";
@@ -138,12 +138,13 @@ export async function prepareImport(connection: Connection, options: PrepareOpti
     { payments: payments.filter((payment) => !refused.has(payment)) },
     { opening, batchId, existing, paid, overdrafts },
   );
-  const { plan, foreign } = await withinGrants(connection, whole, signal);
+  const { plan, foreign, isOwn } = await withinGrants(connection, whole, signal);
   const { problems, warnings } = await doubtfulAccounts(ledger, {
     payments: plan.payments,
     accounts: plan.accounts,
     existing: new Set(present.keys()),
     rule: newAccounts,
+    isOwn,
   });
   const uncovered =
     options.overdrafts === false ? uncoveredAccounts(needed, new Set(plan.accounts.map(({ id }) => id))) : [];
@@ -154,7 +155,7 @@ export async function prepareImport(connection: Connection, options: PrepareOpti
     plan: { ...plan, hasMemos },
     changed,
     existing,
-    warnings: [...foreign, ...warnings],
+    warnings: [...foreign, ...warnings, ...blockedPayments(due, present, connection.publicKey)],
     problems: all.sort((a, b) => a.line - b.line),
   };
 }

@@ -57,12 +57,18 @@ export function linesOf(
   });
 }
 
+/** A spreadsheet may trim a cell, and in many countries it splits a line at semicolons instead of commas. */
+const defused = (text: string): string =>
+  text
+    .split(";")
+    .map((part) => (/^(?:[\t\r]|[\s"]*[=+\-@＝＋－＠])/.test(part) ? `'${part}` : part))
+    .join(";");
+
 /** Formats a CSV cell. Text that a spreadsheet would run as a formula is escaped, and quotes are doubled. */
 function cell(value: string | number): string {
   const text = String(value);
-  const isNumber = /^[+-]?\d+(\.\d+)?$/.test(text);
-  const safe = !isNumber && /^[=+\-@\t\r]/.test(text) ? `'${text}` : text;
-  return /[",\n\r]|^'/.test(safe) ? `"${safe.replaceAll('"', '""')}"` : safe;
+  const safe = /^[+-]?\d+(\.\d+)?$/.test(text) ? text : defused(text);
+  return /[",;\n\r]|^'/.test(safe) ? `"${safe.replaceAll('"', '""')}"` : safe;
 }
 
 const COLUMNS = ["block", "time", "from", "to", "change", "asset", "balance", "reference", "memo"] as const;

@@ -89,7 +89,10 @@ export function proposeMapping({ output }: CommandContext, { file, bytes, map, e
     ...unused.map(({ column, values }) =>
       visible(`  ${quoted(column)}: ${values.map((value) => quoted(value)).join(", ") || "always empty"}`),
     ),
-    ...(rows.length === 0 ? [] : ["", `the first of ${count(read?.payments.length ?? 0)} payments:`, shown]),
+    ...("skipRows" in mapping ? ["", visible(`these rows are skipped: ${JSON.stringify(mapping["skipRows"])}`)] : []),
+    ...(rows.length === 0
+      ? []
+      : ["", `the first ${rows.length} of ${count(read?.payments.length ?? 0)} payments:`, shown]),
     ...(problems.length === 0
       ? []
       : ["", `${count(read?.problems.length ?? 0)} lines cannot be read with this mapping:`, ...problems]),

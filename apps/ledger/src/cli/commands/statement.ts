@@ -36,7 +36,7 @@ const TABLE_LINES = 1_000;
 
 function startOf(text: string, flag: string): number {
   if (readDate(text, "YYYY-MM-DD") === text) return Date.parse(text);
-  throw usage(`--${flag} ${JSON.stringify(text)} must be a day in the form 2026-03-31`, flag);
+  throw usage(`--${flag} ${JSON.stringify(text)} must be a day of the calendar, in the form 2026-03-31`, flag);
 }
 
 function periodOf({ from, to }: Flags): Period {
@@ -106,7 +106,11 @@ async function run(
       restored,
       opening: Object.fromEntries(statement.opening),
       closing: Object.fromEntries(statement.closing),
-      lines: statement.lines.map(({ differs: _, after, ...line }) => ({ ...line, balance: after })),
+      lines: statement.lines.map(({ differs: _, after, ...line }) => ({
+        ...line,
+        amount: line.change.slice(1),
+        balance: after,
+      })),
     };
     output.result(value, describe(id, statement, csv));
   });
@@ -116,7 +120,7 @@ async function run(
 export function addStatement(command: Command, runner: Runner): void {
   command
     .option("--from <DATE>", "the first day in UTC, such as 2026-03-01 (default: the ledger's first day)")
-    .option("--to <DATE>", "the last day in UTC (default: today)")
+    .option("--to <DATE>", "the last day in UTC (default: up to the latest block)")
     .option("--csv <FILE>", "write the lines to this new file");
   runner.run(
     examples(addClusterOptions(addArchiveOption(command), { signs: true }), [
