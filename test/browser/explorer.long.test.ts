@@ -10,9 +10,9 @@ import { createServer, request as forward } from "node:http";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import axe from "axe-core";
 import type { Browser, Locator, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
+import { seriousFindings } from "./accessibility.ts";
 import { findChromium, HOST_NAME, launchChromium } from "./chromium.ts";
 
 const chromium = findChromium();
@@ -92,13 +92,7 @@ describe.runIf(chromium !== undefined)("the explorer page", () => {
     page.getByRole("navigation", { name: "Views" }).getByText(name, { exact: true }).click();
   /** Checks the view with axe-core in both colour schemes, and saves its screenshots if they are wanted. */
   const picture = async (name: string): Promise<void> => {
-    await page.evaluate(axe.source);
-    for (const colorScheme of ["dark", "light"] as const) {
-      await page.emulateMedia({ colorScheme, reducedMotion: "reduce" });
-      const violations = await page.evaluate<axe.Result[]>("axe.run().then(({ violations }) => violations)");
-      const serious = violations.filter(({ impact }) => impact === "serious" || impact === "critical");
-      expect.soft(serious.map(({ id, nodes }) => `${id}: ${nodes[0]?.html} ${nodes[0]?.failureSummary}`)).toEqual([]);
-    }
+    expect.soft(await seriousFindings(browser, page)).toEqual([]);
     if (pictures === undefined) return;
     for (const [kind, width] of [
       ["desktop", 1_366],

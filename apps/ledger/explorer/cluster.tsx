@@ -69,7 +69,11 @@ function Replica({ of, leads, caught, agreement }: ReplicaProps): JSX.Element {
         <i class="dot" />
         {state.text}
       </p>
-      {state.detail !== undefined && <p class="soft detail">{state.detail}</p>}
+      {state.detail !== undefined && (
+        <p class="soft detail" tabIndex={0}>
+          {state.detail}
+        </p>
+      )}
       <dl>
         <dt>block</dt>
         <dd>

@@ -122,6 +122,8 @@ function Token(): JSX.Element | null {
   );
 }
 
+const THEME_NAMES = { system: "Auto", light: "Light", dark: "Dark" } as const;
+
 const Page = (): JSX.Element => (
   <>
     <a
@@ -154,8 +156,13 @@ const Page = (): JSX.Element => (
         ))}
       </nav>
       <SearchBox />
-      <button type="button" class="small theme" onClick={nextTheme} aria-label={`Colours: ${theme.value}; change them`}>
-        {{ system: "Auto", light: "Light", dark: "Dark" }[theme.value]}
+      <button
+        type="button"
+        class="small theme"
+        onClick={nextTheme}
+        aria-label={`Colours: ${THEME_NAMES[theme.value]}; change them`}
+      >
+        {THEME_NAMES[theme.value]}
       </button>
     </header>
     <Token />

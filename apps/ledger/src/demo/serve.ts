@@ -84,6 +84,7 @@ export async function serveDemo(
     state: join(stage.directory, "statements"),
     site: await readSite(),
     note: happened,
+    otherClients: stage.banks.map(({ client }) => client),
     extend: (app, guard, source) => {
       addRoutes(app, guard, { director, visitors: new Visitors(ledger, stage.banks) });
       source.addEvent("demo", () => director.view());

@@ -6,7 +6,7 @@ import { openHistory, type FolderOptions } from "./history-folder.ts";
 import { PAGE_HEADER } from "./page-header.ts";
 import { BODY_BYTES_MAX, createApi, describeApi } from "./routes.ts";
 import type { Site } from "./site.ts";
-import { Source } from "./source.ts";
+import { Source, type SourceOptions } from "./source.ts";
 
 /** The rate limit per address. The burst allows for the few hundred requests of a page that loads and verifies. */
 const RATE = { perSecond: 100, burst: 400 };
@@ -23,7 +23,10 @@ const REFUSED: Readonly<Record<string, number>> = {
   OPERATION_INVALID: 400,
 };
 
-export interface GatewayOptions extends Pick<CommonOptions, "host" | "port" | "tokens" | "tlsFiles">, FolderOptions {
+export interface GatewayOptions
+  extends Pick<CommonOptions, "host" | "port" | "tokens" | "tlsFiles">,
+    FolderOptions,
+    Pick<SourceOptions, "otherClients"> {
   /** The number of latest blocks that an empty history reads first. */
   readonly blocks: number;
   readonly site: Site;
@@ -62,9 +65,9 @@ const isOwnPage = ({ url, headers }: Request): boolean =>
  * tokens, and the errors of `openHistory`.
  */
 export async function startGateway(connection: Connection, options: GatewayOptions): Promise<Gateway> {
-  const { tokens, site, note, extend } = options;
+  const { tokens, site, extend } = options;
   const { history, close } = await openHistory(connection.epochs.clusterId, options);
-  const source = new Source(connection, { history, blocks: options.blocks, note });
+  const source = new Source(connection, { ...options, history });
   const gateway = await startWith({
     ...options,
     isOwnPage,

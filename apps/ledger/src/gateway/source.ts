@@ -11,12 +11,12 @@ import type { History } from "./history.ts";
 import { Lists } from "./lists.ts";
 import { Questions } from "./questions.ts";
 import type { BlockBytes } from "./schemas.ts";
-import { ClusterWatch } from "./watch.ts";
+import { ClusterWatch, type WatchOptions } from "./watch.ts";
 
 /** The maximum number of blocks in one feed event. */
 const BLOCKS_PER_EVENT_MAX = 50;
 
-export interface SourceOptions {
+export interface SourceOptions extends Pick<WatchOptions, "otherClients"> {
   readonly history: History;
   /** The number of latest blocks that an empty history reads first. */
   readonly blocks: number;
@@ -38,7 +38,7 @@ export class Source {
   readonly #note: SourceOptions["note"];
   readonly #more = new Map<string, EventProducer>();
 
-  constructor(connection: Connection, { history, blocks, note }: SourceOptions) {
+  constructor(connection: Connection, { history, blocks, note, otherClients }: SourceOptions) {
     this.#note = note;
     this.#epochs = connection.epochs;
     this.#client = connection.client as AppClient;
@@ -51,6 +51,7 @@ export class Source {
       requireCluster: () => requireQuorum(connection),
     });
     this.#watch = new ClusterWatch(connection, {
+      otherClients,
       watched: () => this.feed.watched,
       hashOf: (seq) => this.#recent.find((block) => block.seq === seq)?.hash,
       onChange: (what) => this.feed.notify(what),

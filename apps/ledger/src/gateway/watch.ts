@@ -2,13 +2,13 @@
  * Polls every replica for its status and its view of its peers. Each replica has its own loop, so a hung replica delays
  * no other. The reports are not verified. They are shown to people and compared across replicas.
  */
-import { NarsesError, quorums, type ClusterConfig, type Notice, type RejectionCode } from "narses";
+import { NarsesError, quorums, type Client, type ClusterConfig, type Notice } from "narses";
 import { confirmedNotices, whyUnanswered, type Connection } from "narses/cli";
-import { verdict } from "narses/protocol";
 import * as z from "zod";
 import { agreementOf, withHead, type Head } from "./agreement.ts";
 import type { Arrow, ClusterView, EvidenceView, RejectionView, ReplicaView } from "./api.ts";
 import { Arrows } from "./arrows.ts";
+import { distrustOf } from "./distrust.ts";
 import { NOTICES } from "./notices.ts";
 import { isCutOff, summaryOf } from "./voting.ts";
 
@@ -79,6 +79,8 @@ const isUnknownCall = (error: unknown): boolean =>
   (error.data["answer"] as { readonly code?: unknown } | undefined)?.code === "METHOD_UNKNOWN";
 
 export interface WatchOptions {
+  /** Further clients whose rejected answers are reported, such as the banks of the demo. */
+  readonly otherClients?: readonly Client[] | undefined;
   /** Returns whether anybody is watching at the moment. */
   readonly watched: () => boolean;
   /** Returns the hash of a block, if the gateway has that block. */
@@ -195,7 +197,6 @@ export class ClusterWatch {
     const votes = replicas.filter((replica) => replica.votes === true).length;
     const primaries = replicas.flatMap((replica) => (replica.view === view ? (replica.primary ?? []) : []));
     const primary = primaries.find((one) => primaries.filter((other) => other === one).length >= weak) ?? view % n;
-    const rejected = Object.entries(this.#connection.client.status().rejected);
     return {
       name,
       clusterId: this.#connection.epochs.clusterId,
@@ -215,13 +216,7 @@ export class ClusterWatch {
         answering.map(({ notices = [] }) => notices),
         f,
       ),
-      distrust: rejected.flatMap(([replica, codes]) =>
-        Object.entries(codes).flatMap(([code, count]) =>
-          verdict({ code: code as RejectionCode, detail: "" }) === "misbehaviour"
-            ? [{ replica: Number(replica), code, count }]
-            : [],
-        ),
-      ),
+      distrust: distrustOf([this.#connection.client, ...(this.#options.otherClients ?? [])]),
       evidence: [...this.#evidence].map(
         ([proof, holders]): EvidenceView => ({ name: proof, heldBy: [...holders].sort((a, b) => a - b) }),
       ),
