@@ -1,6 +1,6 @@
 /** Creates the signing and verifying keys of `ed25519-strict` (see `rule.ts`), on the fastest backend that conforms. */
 import { toHex, type SigningKey, type VerifyingKey } from "@narses/core";
-import { nativeBackends } from "#native";
+import { nativeBackends, shieldProcess } from "#native";
 import { noble } from "./noble.ts";
 import { followsRule } from "./probe.ts";
 import type { BackendName, RawBackend } from "./raw.ts";
@@ -40,6 +40,7 @@ export function strict(raw: RawBackend): Backend {
   return Object.freeze({
     name: raw.name,
     signingKeyFromSeed(seed: Uint8Array): SigningKey {
+      shieldProcess();
       checkSeed(seed);
       const { publicKey, sign } = raw.signer(Uint8Array.from(seed));
       // The public key is copied, here and in `makeVerifyingKey`. A caller that modifies the copy cannot affect signing

@@ -6,6 +6,9 @@ export function nativeBackends(): readonly RawBackend[] {
   return [];
 }
 
+/** A browser receives no signals. */
+export const shieldProcess = (): void => undefined;
+
 export function sha256(...parts: readonly Uint8Array[]): Uint8Array {
   const object = nobleSha256.create();
   for (const part of parts) object.update(part);

@@ -10,6 +10,14 @@ export function nativeBackends(): readonly RawBackend[] {
   return [loadDalek(sodium ?? openssl), sodium, openssl].filter((backend) => backend !== undefined);
 }
 
+let isShielded = false;
+
+/** Node answers SIGUSR1 by opening a debugger, through which any local user can read keys. A listener prevents that. */
+export function shieldProcess(): void {
+  if (!isShielded && process.platform !== "win32") process.on("SIGUSR1", () => undefined);
+  isShielded = true;
+}
+
 /** Up to this size, concatenating the parts is cheaper than a hash object. The measured costs are equal at 32 KiB. */
 const SCRATCH_BYTES = 16 << 10;
 const DIGEST_BYTES = 32;
