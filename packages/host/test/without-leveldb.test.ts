@@ -7,7 +7,7 @@ vi.mock("classic-level", () => {
   throw new TypeError("No native build was found for platform=freebsd arch=arm64");
 });
 
-test("without a LevelDB binary, a start fails with the list of supported platforms and writes no marker", async () => {
+test("without a LevelDB binary, a start fails with the list of supported platforms and writes nothing", async () => {
   const { createCluster, defineStateMachine, silentLogger, startReplica } = await import("../../replica/src/index.ts");
   const directory = temporaryDirectory();
   const {
@@ -20,5 +20,5 @@ test("without a LevelDB binary, a start fails with the list of supported platfor
     code: "PLATFORM_UNSUPPORTED",
     message: expect.stringMatching(/LevelDB.* cannot be loaded on \w+ \w+: run replicas on Linux/) as string,
   });
-  expect(readdirSync(home).filter((name) => name !== "data")).toEqual(before);
+  expect(readdirSync(home)).toEqual(before);
 });

@@ -4,11 +4,14 @@
  */
 import { existsSync } from "node:fs";
 import module from "node:module";
+import "./node-version.js";
 
 const checkout = new URL("../build/checkout.mjs", import.meta.url);
 
 /** `program` is a name from PROGRAMS in build/bundle.mjs. */
 export async function start(program) {
+  // SIGUSR1 would open Node's debugger, which would still be open when the program has loaded its keys.
+  if (process.platform !== "win32") process.on("SIGUSR1", () => undefined);
   module.enableCompileCache?.(); // Node 22.1 and later
   const directory = existsSync(checkout)
     ? await (await import(checkout.href)).freshBundle()

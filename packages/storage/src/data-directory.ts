@@ -79,6 +79,7 @@ interface Holder {
  * DISK_FAILED.
  */
 export async function lockDataDirectory(directory: string, identity: Identity, epoch = 0): Promise<DataDirectory> {
+  await loadDatabase(); // On an unsupported platform, this fails before anything is written.
   const files = nodeFileSystem;
   const lockPath = joinPath(directory, "lock");
   attempt("creation", directory, () => {

@@ -68,6 +68,8 @@ export class Director {
         `replica ${replica} is ${state.state}, but this action requires it to be ${needed}`,
         "action",
       );
+    if (action === "pause" && globalThis.process.platform === "win32")
+      throw new HttpError(409, "ACTION_IMPOSSIBLE", "Windows cannot pause a process; cut it off instead", "action");
     switch (action) {
       case "kill":
         await this.#kill(
