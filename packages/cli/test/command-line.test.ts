@@ -245,8 +245,16 @@ test("a new project's dependency names the source from which narses was installe
   };
   expect(from("file:../narses-0.2.0.tgz")).toBe(`file:${path("narses-0.2.0.tgz")}`);
   expect(from("git+ssh://git@host.example/narses.git#1234")).toBe("git+ssh://git@host.example/narses.git#1234");
-  expect(from("https://registry.example/narses/-/narses-0.2.0.tgz")).toBe("^0.2.0");
-  expect(from(undefined)).toBe("^0.2.0");
+  const inRegistry = "https://registry.example/narses/-/narses-0.2.0.tgz";
+  expect(from(inRegistry)).toBe(inRegistry);
+  // pnpm and Yarn record the source only in the project's manifest.
+  const declared = (narses: string): string => {
+    writeFileSync(path("project/package.json"), JSON.stringify({ devDependencies: { narses } }));
+    return from(undefined);
+  };
+  for (const source of ["file:../n.tgz", "../n.tgz", path("n.tgz")])
+    expect(declared(source)).toBe(`file:${path("n.tgz")}`);
+  expect(declared("^0.2.0")).toBe(`file:${join(modules, "narses")}`);
 });
 
 describe("the prompt of dev", () => {

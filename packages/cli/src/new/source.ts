@@ -1,24 +1,22 @@
 /** Finds the source from which this program was installed, as a dependency specifier for package.json. */
 import { existsSync, readFileSync } from "node:fs";
-import { basename, dirname, join, resolve } from "node:path";
-import { fileURLToPath } from "node:url";
+import { basename, dirname, isAbsolute, join, resolve } from "node:path";
+import { fileURLToPath, pathToFileURL } from "node:url";
 
 interface Manifest {
   readonly name?: string;
-  readonly version?: string;
+  readonly dependencies?: { readonly narses?: string };
+  readonly devDependencies?: { readonly narses?: string };
 }
 
 const readJson = (path: string): unknown =>
   existsSync(path) ? (JSON.parse(readFileSync(path, "utf8")) as unknown) : undefined;
 
-/** Finds the directory and version of the `narses` package at or above `from`. */
-function packageAbove(from: string): { readonly directory: string; readonly version: string } | undefined {
-  for (let directory = from; ; directory = dirname(directory)) {
-    const { name, version = "0.0.0" } = (readJson(join(directory, "package.json")) ?? {}) as Manifest;
-    if (name === "narses") return { directory, version };
-    if (directory === dirname(directory)) return undefined;
-  }
-}
+const manifestIn = (directory: string): Manifest => readJson(join(directory, "package.json")) ?? {};
+
+/** Returns the directory and all that are above it. */
+const upFrom = (directory: string): readonly string[] =>
+  directory === dirname(directory) ? [directory] : [directory, ...upFrom(dirname(directory))];
 
 /** Returns the source that npm recorded for `narses`. `modules` is the node_modules directory. */
 function notedBy(modules: string): string | undefined {
@@ -28,18 +26,27 @@ function notedBy(modules: string): string | undefined {
   return lock?.packages?.["node_modules/narses"]?.resolved;
 }
 
+/** Returns the file, folder or address from which a project takes `narses`. A version range is no such source. */
+function sourceIn(project: string): string | undefined {
+  const { dependencies, devDependencies } = manifestIn(project);
+  const source = notedBy(join(project, "node_modules")) ?? dependencies?.narses ?? devDependencies?.narses ?? "";
+  if (/^(?:git|https?:)/.test(source)) return source;
+  const isPath = isAbsolute(source) || /^(?:file:|link:|\.)|\.tgz$/.test(source);
+  return isPath ? `file:${resolve(project, source.replace(/^(?:file|link):/, ""))}` : undefined;
+}
+
 /**
- * Returns a version range for a registry install, and otherwise the source file or repository. For a checkout it
- * returns the Git URL, which provides only committed changes.
+ * For a checkout it returns the Git URL, which provides only committed changes. It never returns a version range,
+ * because a registry may have somebody else's package under our name.
  */
 export function installable(from: string = dirname(fileURLToPath(import.meta.url))): string {
-  const own = packageAbove(from);
-  if (own === undefined) return "latest";
-  const modules = dirname(own.directory);
-  if (basename(modules) !== "node_modules") return `git+file://${own.directory}`;
-  const resolved = notedBy(modules);
-  if (resolved?.startsWith("file:") === true)
-    return `file:${resolve(dirname(modules), resolved.slice("file:".length))}`;
-  if (resolved === undefined || /\/narses\/-\/narses-[^/]+\.tgz$/.test(resolved)) return `^${own.version}`;
-  return resolved;
+  const own = upFrom(from).find((directory) => manifestIn(directory).name === "narses") ?? from;
+  if (basename(dirname(own)) !== "node_modules") return `git+${pathToFileURL(own).href}`;
+  // Yarn may keep the package in an archive outside the project.
+  const isArchived = dirname(dirname(own)).endsWith(".zip");
+  for (const project of upFrom(isArchived ? resolve() : own)) {
+    const source = sourceIn(project);
+    if (source !== undefined) return source;
+  }
+  return `file:${own}`;
 }
