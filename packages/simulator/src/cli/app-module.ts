@@ -3,7 +3,7 @@
  * `operation` that generates operations, and optionally `genesis` and `invariant`.
  */
 import { existsSync, realpathSync } from "node:fs";
-import { register } from "node:module";
+import nodeModule from "node:module";
 import { dirname, resolve } from "node:path";
 import process from "node:process";
 import { pathToFileURL } from "node:url";
@@ -35,12 +35,16 @@ export function loadApplication(path: string): Promise<Application> {
   return module;
 }
 
-/** Whether TypeScript can be imported. It can in a checkout, where this file is itself loaded as TypeScript. */
-let readsTypeScript = import.meta.url.endsWith(".ts");
+/** Node deprecates `module.register` from this version on. */
+const SYNCHRONOUS_HOOKS_SINCE = 25;
+let typeScriptHooks: Promise<void> | undefined;
 
-function readTypeScript(): void {
-  if (!readsTypeScript) register(new URL("./typescript-hooks.js", import.meta.url));
-  readsTypeScript = true;
+async function registerHooks(): Promise<void> {
+  if (import.meta.url.endsWith(".ts")) return; // This file was itself loaded as TypeScript.
+  if (Number.parseInt(process.versions.node, 10) < SYNCHRONOUS_HOOKS_SINCE)
+    return nodeModule.register(new URL("./typescript-hooks.js", import.meta.url));
+  const { synchronousHooks } = await import("./typescript-hooks.ts");
+  (nodeModule as unknown as { registerHooks(hooks: object): void }).registerHooks(synchronousHooks);
 }
 
 async function load(path: string): Promise<Application> {
@@ -73,7 +77,7 @@ export async function importModule(path: string): Promise<Readonly<Record<string
       `${path} does not exist: --app must name a module that exports a state machine as \`app\`, or a folder of rules files`,
     );
   try {
-    if (/\.m?tsx?$/.test(path)) readTypeScript();
+    if (/\.m?tsx?$/.test(path)) await (typeScriptHooks ??= registerHooks());
     return (await import(pathToFileURL(path).href)) as Record<string, unknown>;
   } catch (error) {
     throw new ToolError(
