@@ -1,5 +1,5 @@
 /** Runs `bench figures`, which measures every figure of the manual and stores them in one result file. */
-import { mkdirSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { observeEnvironment, type Outcome } from "@narses/complexity/internal";
 import { commit, isProductOf } from "../commit.ts";
@@ -31,7 +31,7 @@ export function figures(options: BenchOptions & { readonly out?: string | undefi
   const observe = observeEnvironment(`pnpm bench figures${length === "full" ? "" : ` --${length}`}`, {}, commit());
   const platform = `${process.platform} ${process.arch}`;
   const empty = (): Figures => ({ environment: { ...observe(), platform }, length, parts: {} });
-  const earlier = only === undefined ? undefined : earlierFigures(file, empty());
+  const earlier = only === undefined || !existsSync(file) ? undefined : earlierFigures(file, empty());
   const parts = { ...earlier?.parts };
   mkdirSync(dirname(file), { recursive: true });
   return measureParts(only ?? Object.keys(PARTS), options, (name, outcome) => {
