@@ -3,10 +3,11 @@
  * `--if-possible`, a machine that cannot build it is no error.
  */
 import { execFileSync, spawnSync } from "node:child_process";
-import { copyFileSync, mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
+import { copyFileSync, mkdirSync, renameSync, writeFileSync } from "node:fs";
 import { homedir } from "node:os";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { noticeOf } from "../../narses/build/licences.mjs";
 
 const here = fileURLToPath(new URL(".", import.meta.url));
 const LIBRARIES = { darwin: "libnarses_ed25519.dylib", win32: "narses_ed25519.dll" };
@@ -17,14 +18,9 @@ function licences() {
   const host = /^host: (.+)$/m.exec(execFileSync("rustc", ["-vV"], options))[1];
   const query = ["metadata", "--locked", "--format-version=1", `--filter-platform=${host}`];
   const crates = JSON.parse(execFileSync("cargo", query, options)).packages.filter(({ source }) => source !== null);
-  const texts = crates.map(({ name, version, license, manifest_path }) => {
-    const home = dirname(manifest_path);
-    const files = readdirSync(home).filter((file) => /^licen[cs]e(?!-apache)/i.test(file));
-    return [`${name} ${version} (${license})`, ...files.map((file) => readFileSync(join(home, file), "utf8"))].join(
-      "\n\n",
-    );
-  });
-  return texts.join(`\n${"-".repeat(80)}\n\n`);
+  return noticeOf(
+    crates.map((each) => ({ ...each, home: dirname(each.manifest_path), author: each.authors.join(", ") })),
+  );
 }
 
 // The binary may be shipped, so its error messages must not name this machine's folders.
@@ -43,7 +39,7 @@ if (status === 0) {
   // A running process may have mapped the old file, so it is replaced and not overwritten.
   copyFileSync(join(here, "target/release", LIBRARIES[process.platform] ?? "libnarses_ed25519.so"), `${built}.new`);
   renameSync(`${built}.new`, built);
-  writeFileSync(join(here, "built/THIRD-PARTY.txt"), licences());
+  writeFileSync(join(here, `built/THIRD-PARTY-${process.platform}-${process.arch}.txt`), licences());
   process.stdout.write(`built ${built}\n`);
 } else {
   const cause = error?.code === "ENOENT" ? "cargo is not installed; get Rust from https://rustup.rs" : "cargo failed";

@@ -8,7 +8,7 @@ import { createRequire } from "node:module";
 import { dirname, isAbsolute, join, relative } from "node:path";
 import { pathToFileURL } from "node:url";
 import { bundleForBrowsers, bundleForNode, ENTRIES, PROGRAMS, root } from "./bundle.mjs";
-import { thirdParty } from "./licences.mjs";
+import { billOfMaterials, thirdParty } from "./licences.mjs";
 import { writeTypes } from "./types.mjs";
 
 const dist = join(root, "dist");
@@ -73,7 +73,9 @@ async function buildPackage() {
   execFileSync(process.execPath, [join(dist, "program-narses-ledger.js"), "verify", "page", page]);
   execFileSync(process.execPath, [join(root, "apps/docs/generate-api.mjs")], { stdio: "inherit" });
   const parts = await buildExplorer();
-  writeFileSync(licences, thirdParty(root, [...bundles.flatMap(({ inputs }) => Object.keys(inputs)), ...parts]));
+  const bundled = [...bundles.flatMap(({ inputs }) => Object.keys(inputs)), ...parts];
+  writeFileSync(join(dist, "bundled.cdx.json"), billOfMaterials(root, bundled));
+  writeFileSync(licences, thirdParty(root, bundled));
 }
 
 if (!isFresh() || !existsSync(join(root, "apps/docs/reference/api/index.md"))) await buildPackage();
