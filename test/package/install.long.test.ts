@@ -13,8 +13,10 @@ import { API_PAGES } from "../../apps/docs/.vitepress/sections.ts";
 import { followTutorial } from "../docs/follow-tutorial.ts";
 import { JsonProgram } from "../support/json-program.ts";
 import { reservePorts } from "../support/ports.ts";
+import { hasPrograms } from "../support/programs.ts";
 import { usePage } from "./page.ts";
 import { Project, userEnvironment, type Ended } from "./project.ts";
+import { expectBundlesRun, expectJestRuns, expectThreeUses, writeClients, writeResults } from "./tools.ts";
 import { walk } from "./walk.ts";
 
 const root = fileURLToPath(new URL("../../", import.meta.url));
@@ -77,6 +79,29 @@ describe("from the tarball", () => {
 
   test("no file of the package names the directory in which it was built", () => {
     expect(project.run("grep", "-rlF", copy.directory, "node_modules/narses")).toEqual({ status: 1, said: "" });
+  });
+
+  test("the notice and the bill of materials name the same bundled packages", () => {
+    const read = (name: string) => readFileSync(project.path(`node_modules/narses/dist/${name}`), "utf8");
+    const { components } = JSON.parse(read("bundled.cdx.json")) as { components: { name: string; version: string }[] };
+    const notice = read("THIRD-PARTY.txt");
+    expect(components.map(({ name }) => name)).toEqual(expect.arrayContaining(["libp2p", "preact"]));
+    expect(components.filter((each) => !notice.includes(`${each.name} ${each.version} (`))).toEqual([]);
+  });
+
+  test.each(["pnpm@10.34.8", "yarn@1.22.22"])(
+    "the README's three uses work with %s",
+    (manager) => expectThreeUses(newProject(), manager, tarball),
+    LONG_MS,
+  );
+
+  test("a client that esbuild has bundled runs as a module and as CommonJS", () => expectBundlesRun(project));
+
+  test("Jest runs a test bench with the manual's setting", () => expectJestRuns(project));
+
+  test.runIf(hasPrograms("deno"))("Deno ends once its client is closed", async () => {
+    for (const client of await writeClients(project))
+      expect(project.succeed("timeout", "120", "deno", "run", "--allow-all", client)).toMatch(/^entry \d/m);
   });
 
   test("the package contains every page and picture of the manual", () => {
@@ -165,6 +190,8 @@ describe("from the tarball", () => {
     (moduleResolution) => {
       const files = ["typed.ts", "tally.ts", "store-doubles.ts", "types-0.3.ts", "types-0.4.ts"];
       for (const file of files) copyFileSync(here(file), project.path(file));
+      const entries = ["", "/client", "/admin", "/testing", "/simulator", "/cli", "/protocol", "/coordination/machine"];
+      files.push(...entries.map((entry) => writeResults(project, `narses${entry}`)));
       const compilerOptions = {
         strict: true,
         exactOptionalPropertyTypes: true,

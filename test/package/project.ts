@@ -56,6 +56,13 @@ export class Project {
     return { status, said: stdout + stderr };
   }
 
+  /** Returns what the command printed. @throws TypeError with that text if the command fails. */
+  succeed(command: string, ...args: readonly string[]): string {
+    const { status, said } = this.run(command, ...args);
+    if (status !== 0) throw new TypeError(`${command} ${args.join(" ")} ended with status ${status}:\n${said}`);
+    return said;
+  }
+
   install(source: string): Ended {
     return this.run("npm", "install", "--no-fund", "--no-audit", "--cache", this.path(".cache"), source);
   }

@@ -95,6 +95,10 @@ const ours = (sources, outdir, modules) => ({
     onLoad({ filter: /[\\/]zod[\\/]v4[\\/]locales[\\/]index\.js$/ }, () => ({
       contents: 'export { default as en } from "./en.js";',
     }));
+    // libp2p's locks open a channel for good. Deno's global channel lacks `unref`, and would keep the process alive.
+    onLoad({ filter: /[\\/]mortice[\\/]dist[\\/]src[\\/]node\.js$/ }, ({ path }) => ({
+      contents: `import { BroadcastChannel } from "node:worker_threads";\n${readFileSync(path, "utf8")}`,
+    }));
     const imports = new DirectImports(root);
     onLoad({ filter: /\.ts$/ }, ({ path }) => {
       const text = sources.get(path);
@@ -105,9 +109,16 @@ const ours = (sources, outdir, modules) => ({
   },
 });
 
-/** Bundled CommonJS code loads Node's modules with `require`. */
-const REQUIRE =
-  'import { createRequire as requireFrom } from "node:module"; const require = requireFrom(import.meta.url);';
+/**
+ * Bundled CommonJS code loads Node's modules with `require`. `import.meta` is empty once a user has bundled these files
+ * as CommonJS.
+ */
+const BANNER = [
+  'import { createRequire as requireFrom } from "node:module";',
+  'import { pathToFileURL as urlOfBundle } from "node:url";',
+  "const BUNDLE_URL = import.meta.url ?? urlOfBundle(__filename).href;",
+  "const require = requireFrom(BUNDLE_URL);",
+].join(" ");
 
 /**
  * Bundles for Node into the flat directory `outdir`, and returns esbuild's metafile. `entries` maps file names to
@@ -127,12 +138,12 @@ export async function bundleForNode(outdir, entries, names = {}) {
     platform: "node",
     target: "node20",
     conditions: ["@narses/source"],
-    define: { NARSES_MODULES: JSON.stringify({ ...NAMES, ...names }) },
+    define: { NARSES_MODULES: JSON.stringify({ ...NAMES, ...names }), "import.meta.url": "BUNDLE_URL" },
     external,
     // No `keepNames`: it defines the name of a closure each time one is made.
     legalComments: "none",
     metafile: true,
-    banner: { js: REQUIRE },
+    banner: { js: BANNER },
     plugins: [ours(sources, outdir, entryPoints)],
     logLevel: "silent",
   });

@@ -8,6 +8,7 @@ import { dirname, isAbsolute, join } from "node:path";
 import { rollup } from "rollup";
 import { dts } from "rollup-plugin-dts";
 import ts from "typescript";
+import { withPrivateAliases } from "./private-types.mjs";
 
 const OWN = "@narses/";
 /** The command kit exports commander, which is bundled. Its declarations are therefore bundled too. */
@@ -41,7 +42,7 @@ const own = (root, target) => ({
     if (id.startsWith(".")) return join(dirname(importer), id.replace(/\.ts$/, ".d.ts"));
     if (!id.startsWith("#") && !id.startsWith(OWN)) return null;
     const [name, ...rest] = id.startsWith("#")
-      ? [/\/packages\/([\w-]+)\/src\//.exec(importer)[1]]
+      ? [/[\\/]packages[\\/]([\w-]+)[\\/]src[\\/]/.exec(importer)[1]]
       : id.slice(OWN.length).split("/");
     const manifest = JSON.parse(readFileSync(join(root, "packages", name, "package.json"), "utf8"));
     const entry = id.startsWith("#") ? manifest.imports[id] : manifest.exports[[".", ...rest].join("/")];
@@ -62,7 +63,7 @@ export async function writeTypes(root, outdir, entries) {
       input: Object.fromEntries(
         Object.entries(entries).map(([name, source]) => [name, join(target, source.replace(/\.ts$/, ".d.ts"))]),
       ),
-      plugins: [own(root, target), dts()],
+      plugins: [own(root, target), dts(), { name: "private-types", renderChunk: withPrivateAliases }],
       external: (id) => !/^[./#]|^@narses\/|^commander$/.test(id) && !isAbsolute(id),
       onwarn: ({ message }) => {
         throw new TypeError(message);

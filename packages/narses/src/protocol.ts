@@ -13,6 +13,7 @@ export {
   SESSIONS_PER_ANCHOR,
   verdict,
   type Hasher,
+  type Pbft,
   type Vote,
 } from "@narses/core";
 export { hasher, merkleRoot } from "@narses/crypto";

@@ -50,6 +50,7 @@ export type {
   OrderedReader,
   OrderedStore,
   OrderingEngine,
+  Pbft,
   Origin,
   Outcome,
   Parameters,

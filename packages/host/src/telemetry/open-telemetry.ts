@@ -40,12 +40,11 @@ async function loadSdk() {
       { cause },
     );
   try {
-    const [api, base, resources, { OTLPTraceExporter }] = await Promise.all([
-      import("@opentelemetry/api"),
-      import("@opentelemetry/sdk-trace-base"),
-      import("@opentelemetry/resources"),
-      import("@opentelemetry/exporter-trace-otlp-http"),
-    ]);
+    // A user's bundler tolerates a missing package only if its import is awaited directly inside `try`.
+    const api = await import("@opentelemetry/api");
+    const base = await import("@opentelemetry/sdk-trace-base");
+    const resources = await import("@opentelemetry/resources");
+    const { OTLPTraceExporter } = await import("@opentelemetry/exporter-trace-otlp-http");
     if (typeof resources.defaultResource !== "function") throw missing(); // Version 1 of the SDK is installed.
     return { api, base, resources, OTLPTraceExporter };
   } catch (error) {
