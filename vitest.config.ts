@@ -1,6 +1,7 @@
 import { availableParallelism } from "node:os";
 import { configDefaults, defineConfig, type TestProjectInlineConfiguration } from "vitest/config";
 import { LongestFirst } from "./test/gate/longest-first.ts";
+import { LEFT_OUT } from "./test/platforms.ts";
 
 const conditions = ["@narses/source"];
 const FOLDERS = ["packages/*/test", "apps/*/test", "test", "bench"];
@@ -45,7 +46,7 @@ export default defineConfig(({ mode }) => {
       testTimeout: timeout,
       hookTimeout: timeout,
       include: [...include],
-      exclude: [...configDefaults.exclude, ...exclude],
+      exclude: [...configDefaults.exclude, ...LEFT_OUT, ...exclude],
     },
   });
   return {

@@ -8,6 +8,7 @@ import { join } from "node:path";
 import { connect as connectTls } from "node:tls";
 import { beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import type { IncomingMessage } from "node:http";
+import { fileURLToPath } from "node:url";
 import { startGateway } from "../packages/gateway/src/http/server.ts";
 import { openListener } from "../packages/coordination/src/gateway/listener.ts";
 import { startAdmin } from "../packages/host/src/admin/admin.ts";
@@ -100,8 +101,8 @@ test("a gateway without a quorum is live, but not ready", async () => {
 describe("the programs", { timeout: 180_000 }, () => {
   const TOKEN = "0123456789abcdef01234567";
   const COMMENT = "#".repeat(30);
-  const NARSES = new URL("../packages/narses/bin/narses.js", import.meta.url).pathname;
-  const app = (name: string) => new URL(`../apps/${name}/bin/narses-${name}.js`, import.meta.url).pathname;
+  const NARSES = fileURLToPath(new URL("../packages/narses/bin/narses.js", import.meta.url));
+  const app = (name: string) => fileURLToPath(new URL(`../apps/${name}/bin/narses-${name}.js`, import.meta.url));
   const REPLICA = [app("ledger"), "start", "--home", "bank/replica-0"];
   const TOKENS = ["--tokens", "tokens"];
   const SERVERS = Object.entries({

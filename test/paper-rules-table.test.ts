@@ -1,9 +1,10 @@
 /** Checks that every file and test that the rule tables of test/pbft-rules.md name exists. */
 import { existsSync, readFileSync } from "node:fs";
+import { fileURLToPath } from "node:url";
 import { describe, expect, test } from "vitest";
 import { actionsOf } from "../packages/simulator/src/model/spec.ts";
 
-const root = new URL("..", import.meta.url).pathname;
+const root = fileURLToPath(new URL("..", import.meta.url));
 const page = readFileSync(`${root}test/pbft-rules.md`, "utf8");
 const at = (path: string): string =>
   `${root}${path.startsWith("test/") || path.startsWith("apps/") ? "" : "packages/"}${path}`;

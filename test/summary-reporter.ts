@@ -4,6 +4,7 @@
  */
 import { writeFileSync } from "node:fs";
 import type { Reporter, TestModule } from "vitest/node";
+import { LEFT_OUT_TEXT } from "./platforms.ts";
 
 export interface Skipped {
   readonly file: string;
@@ -51,6 +52,7 @@ export default class SummaryReporter implements Reporter {
     for (const module of modules) addModule(report, module);
     const file = process.env["NARSES_TEST_REPORT"];
     if (file !== undefined) writeFileSync(file, JSON.stringify(report));
+    process.stdout.write(LEFT_OUT_TEXT);
     process.stdout.write(`\n${report.skipped.length} skipped\n${report.passed} passed, ${failures.length} failed\n`);
   }
 }

@@ -1,10 +1,11 @@
 /** House rules as a test: import direction, one entry per package, banned words and globals. */
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { join, relative, sep } from "node:path";
+import { fileURLToPath } from "node:url";
 import ts from "typescript";
 import { describe, expect, test } from "vitest";
 
-const root = new URL("..", import.meta.url).pathname;
+const root = fileURLToPath(new URL("..", import.meta.url));
 
 /** What each package may import of ours. Imports point only downwards, so a change here changes the architecture. */
 const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
@@ -408,7 +409,7 @@ describe("tidy", () => {
   test("no file has an unfinished mark, a silenced type error or a focused test", () => {
     const banned =
       /\b(TODO|FIXME|XXX)\b|@ts-(ignore|nocheck|expect-error)|\bas any\b|\b(it|test|describe)\.(only|todo)\b|expect\(true\)\.toBe\(true\)/;
-    const self = name(new URL(import.meta.url).pathname);
+    const self = name(fileURLToPath(import.meta.url));
     const wrong = [...sources, ...tests]
       .filter((path) => name(path) !== self)
       .flatMap((path) =>

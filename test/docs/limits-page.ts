@@ -5,6 +5,7 @@
  */
 import { readdirSync, readFileSync, statSync } from "node:fs";
 import { join, relative } from "node:path";
+import { fileURLToPath } from "node:url";
 import ts from "typescript";
 import { SWITCHES, type Switch } from "@narses/core/internal";
 import { APP_KEY_BYTES_MAX } from "../../packages/execution/src/state/state-keys.ts";
@@ -18,7 +19,7 @@ export interface Bound {
   readonly text: string;
 }
 
-const root = new URL("../..", import.meta.url).pathname;
+const root = fileURLToPath(new URL("../..", import.meta.url));
 const PACKAGES = [
   "core",
   "crypto",

@@ -15,7 +15,7 @@ export const CLEANING_MOMENTS = Object.keys(CALLS) as CleaningMoment[];
 function before(prototype: object, name: string, hook: () => void): void {
   const original = Reflect.get(prototype, name) as (...args: unknown[]) => unknown;
   // A hook on a renamed method would never run, and the test would wait for its kill until it times out.
-  if (typeof original !== "function") throw new Error(`${prototype.constructor.name} has no method ${name}`);
+  if (typeof original !== "function") throw new TypeError(`${prototype.constructor.name} has no method ${name}`);
   Reflect.set(prototype, name, function (this: unknown, ...args: unknown[]) {
     hook();
     return original.apply(this, args);

@@ -2,8 +2,10 @@
 import { existsSync } from "node:fs";
 import { delimiter, join } from "node:path";
 
-const isInstalled = (name: string): boolean =>
-  (process.env["PATH"] ?? "").split(delimiter).some((directory) => existsSync(join(directory, name)));
+const ENDING = process.platform === "win32" ? ".exe" : "";
+
+export const isInstalled = (name: string): boolean =>
+  (process.env["PATH"] ?? "").split(delimiter).some((directory) => existsSync(join(directory, name + ENDING)));
 
 /** Returns whether all these programs are on PATH. If one is missing, it says why the caller's tests are skipped. */
 export function hasPrograms(...names: readonly string[]): boolean {

@@ -2,7 +2,7 @@
 import { spawnSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { pathToFileURL } from "node:url";
+import { fileURLToPath, pathToFileURL } from "node:url";
 import { describe, expect, test, vi } from "vitest";
 import type { StateMachine } from "@narses/core";
 import * as counter from "../examples/counter.ts";
@@ -12,8 +12,8 @@ import { load, resolve } from "../src/cli/typescript-hooks.ts";
 import { simulate } from "../src/index.ts";
 import { temporaryDirectory } from "../../../test/support/directories.ts";
 
-const bin = new URL("../bin/narses-sim.js", import.meta.url).pathname;
-const example = (name: string): string => new URL(`../examples/${name}.ts`, import.meta.url).pathname;
+const bin = fileURLToPath(new URL("../bin/narses-sim.js", import.meta.url));
+const example = (name: string): string => fileURLToPath(new URL(`../examples/${name}.ts`, import.meta.url));
 
 describe("simulate(app, options)", () => {
   test.each(["none", "byzantine", "all"] as const)(

@@ -2,9 +2,10 @@
  * Tests the command line. It prints the plan first and the repeat command last, and its exit code names the outcome.
  */
 import { spawnSync } from "node:child_process";
+import { fileURLToPath } from "node:url";
 import { describe, expect, test } from "vitest";
 
-const root = new URL("../../..", import.meta.url).pathname;
+const root = fileURLToPath(new URL("../../..", import.meta.url));
 const sim = (...args: readonly string[]): { readonly status: number | null; readonly lines: readonly string[] } => {
   const { status, stdout } = spawnSync(process.execPath, ["packages/simulator/bin/narses-sim.js", ...args], {
     cwd: root,

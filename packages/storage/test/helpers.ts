@@ -3,6 +3,7 @@ import { cpSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
+import { fileURLToPath } from "node:url";
 import { NarsesError, digest, seqNum, type Block, type Digest, type ErrorCode, type Hasher } from "@narses/core";
 import { sha256 } from "@narses/crypto";
 import { expect, onTestFinished } from "vitest";
@@ -84,8 +85,8 @@ export interface Child {
 
 /** Runs a script of this folder in a process of its own. */
 export function startChild(script: string, options: { readonly stdout?: number }, ...args: readonly string[]): Child {
-  const root = new URL("../../..", import.meta.url).pathname;
-  const path = new URL(script, import.meta.url).pathname;
+  const root = fileURLToPath(new URL("../../..", import.meta.url));
+  const path = fileURLToPath(new URL(script, import.meta.url));
   const argv = ["--import", "tsx", "--conditions=@narses/source", path, ...args];
   const child = spawn(process.execPath, argv, { cwd: root, stdio: ["pipe", options.stdout ?? "pipe", "inherit"] });
   const lines = child.stdout === null ? undefined : createInterface({ input: child.stdout })[Symbol.asyncIterator]();
