@@ -2,6 +2,7 @@
 import { useData, type Theme } from "vitepress";
 import DefaultTheme from "vitepress/theme";
 import { defineComponent, h, onMounted, ref, watchEffect } from "vue";
+import "./code-blocks.css";
 
 let diagrams = 0;
 
