@@ -1,12 +1,27 @@
 /** Generates the pages in reference/api from the comments of the public entries, for the site and for the package. */
-import { readFileSync, rmSync } from "node:fs";
+import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import { Application } from "typedoc";
+import { Application, Converter, Renderer } from "typedoc";
 import { load as markdown } from "typedoc-plugin-markdown";
+import { mainPage, splitMainEntry, TOPIC_TITLES } from "./api-topics.mjs";
 
 process.chdir(fileURLToPath(new URL("../../", import.meta.url)));
 const { exports } = JSON.parse(readFileSync("package.json", "utf8"));
 const out = "apps/docs/reference/api";
+
+function titleOf({ rawName }) {
+  return TOPIC_TITLES.has(rawName) ? `narses: ${TOPIC_TITLES.get(rawName)}` : `narses/${rawName.replace("-", "/")}`;
+}
+
+/** Checks that each recommended name links to its signature. The test of links cannot see the generated pages. */
+function checkOverview(project, urlOf, logger) {
+  const declared = project.children.flatMap((module) => module.children ?? []).filter((child) => !child.isReference());
+  const overview = readFileSync(`${out}.md`, "utf8");
+  for (const [, name, href] of overview.matchAll(/\[`(\w+)`\]\((api\/\S+#\S+)\)/g)) {
+    const urls = declared.filter((child) => child.name === name).map((child) => `api/${urlOf(child)}`);
+    if (!urls.includes(href)) logger.error(`${out}.md must link ${name} to ${urls.join(" or ") || "nothing"}`);
+  }
+}
 
 const typedoc = await Application.bootstrapWithPlugins({
   name: "API",
@@ -35,7 +50,16 @@ const typedoc = await Application.bootstrapWithPlugins({
     notExported: false,
     invalidLink: false,
   },
-  pageTitleTemplates: { module: ({ name }) => (name === "index" ? "narses" : `narses/${name.replace("-", "/")}`) },
+  pageTitleTemplates: { module: titleOf },
+});
+let topics = [];
+typedoc.converter.on(Converter.EVENT_RESOLVE_BEGIN, ({ project }) => {
+  topics = splitMainEntry(project);
+});
+typedoc.renderer.on(Renderer.EVENT_END, ({ project }) => {
+  const urlOf = (reflection) => typedoc.renderer.router.getFullUrl(reflection);
+  writeFileSync(`${out}/index.md`, mainPage(topics, urlOf));
+  checkOverview(project, urlOf, typedoc.logger);
 });
 const project = await typedoc.convert();
 if (project !== undefined) await typedoc.generateOutputs(project);

@@ -43,7 +43,9 @@ const links = pages.flatMap((page) =>
 
 test("every link leads to a file, and to a heading that exists", () => {
   const anchors = new Map(pages.map((page) => [page, anchorsOf(page)]));
-  const dead = links.filter(
+  // `generate-api.mjs` checks the links to signatures.
+  const checked = links.filter(({ page, href }) => page !== `${MANUAL}reference/api.md` || !/^api\/.*#/.test(href));
+  const dead = checked.filter(
     ({ target, anchor }) =>
       !(generated.includes(target) || existsSync(join(root, target))) ||
       (anchor !== undefined && anchors.get(target)?.has(anchor) !== true),

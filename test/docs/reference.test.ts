@@ -65,9 +65,10 @@ test("the overview of the API recommends only names that exist, and links to eve
   const exported = exportedNames(root);
   const listed = text.split(/^## /m).flatMap((section) => {
     const [, entry = ""] = /Import these from `(.*?)`/.exec(section) ?? [];
-    return [...section.matchAll(/^\| `(\w+)` \|/gm)].map(([, name = ""]) => ({ entry, name }));
+    return [...section.matchAll(/^\| \[`(\w+)`\]\(\S+#\S+\) \|/gm)].map(([, name = ""]) => ({ entry, name }));
   });
   expect(listed[0]).toEqual({ entry: "narses", name: "defineApplication" });
   expect(listed.filter(({ entry, name }) => exported[entry]?.includes(name) !== true)).toEqual([]);
+  expect(text).not.toMatch(/^\| `\w+` \|/m);
   expect(API_PAGES.filter((name) => !text.includes(`](${name}.md)`))).toEqual([]);
 });

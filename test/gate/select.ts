@@ -30,7 +30,7 @@ const CONCERNS: readonly (readonly [changed: RegExp, tests: string])[] = [
   [/^apps\/docs\/examples\/log\/.*/, "test/e2e/message-log"],
   [/^apps\/docs\/examples\/parcels\/.*/, "test/docs/existing-application"],
   [/^apps\/docs\/runbooks\/.*/, "test/docs/runbooks"],
-  [/^(?:package\.json|pnpm-lock\.yaml|apps\/docs\/generate-api\.mjs)$/, "test/package/"],
+  [/^(?:package\.json|pnpm-lock\.yaml|apps\/docs\/(?:generate-api|api-topics)\.mjs)$/, "test/package/"],
   [/^\.ci\/programs$/, "apps/etcd/ apps/zookeeper/ apps/consul/ test/e2e/deploy"],
   [/^apps\/etcd\/test\/(?:support\/.*|applications\/kubernetes\.ts)/, "test/e2e/deploy"],
   // The services use nearly all of the support code. The short cases and the shares cover its other users.

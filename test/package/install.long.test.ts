@@ -108,7 +108,7 @@ describe("from the tarball", () => {
     const listed = spawnSync("git", ["ls-files", "apps/docs/*.md", "apps/docs/*.png"], { cwd: root, encoding: "utf8" });
     const files = listed.stdout.trimEnd().split("\n");
     expect(files).toContain("apps/docs/runbooks/index.md");
-    files.push(...API_PAGES.map((page) => `apps/docs/reference/${page}.md`));
+    files.push(...[...API_PAGES, "api/narses/clients"].map((page) => `apps/docs/reference/${page}.md`));
     expect(files.filter((file) => !existsSync(project.path(`node_modules/narses/${file}`)))).toEqual([]);
   });
 
