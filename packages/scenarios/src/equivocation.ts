@@ -2,8 +2,9 @@
 import { type PeerMessage, replicaId } from "@narses/core";
 import { carriedOver, executors, firstSlot, preparedInFirstView, proofs } from "./pbft-findings.ts";
 import { chart, executedTable, names, proposal, proposals } from "./pbft-format.ts";
-import { bundleOf, EPOCH, makeBatch, type Request, signStatement } from "./pbft-signing.ts";
+import { EPOCH, signStatement } from "./pbft-signing.ts";
 import { BACKUPS, PbftStage, SIZES } from "./pbft-stage.ts";
+import { bundleOf, makeBatch, type Request } from "./requests.ts";
 import { type Part, type Scenario, text } from "./story.ts";
 
 export const REQUESTS: readonly Request[] = ["A", "B"];
@@ -15,6 +16,9 @@ export interface Lie {
   /** Whether each proposal comes with the primary's COMMIT for it. */
   readonly commits?: boolean;
 }
+
+/** The lie in the run that the story shows. */
+export const SHOWN_LIE: Lie = { proposed: [["A"], ["A"], ["B"]] };
 
 type Proposal = Extract<PeerMessage, { type: "pre-prepare" }>;
 
@@ -29,8 +33,7 @@ function forge(honest: Proposal, request: Request, lie: Lie): readonly PeerMessa
 }
 
 /** Lets r0 tell the lie about slot 1. It sends nothing else, then or later. */
-export function equivocate(lie: Lie): PbftStage {
-  const stage = new PbftStage();
+export function equivocate(lie: Lie, stage: PbftStage = new PbftStage()): PbftStage {
   stage.intercept = ({ from, to, message }) => {
     if (from !== 0) return [message];
     if (message.type !== "pre-prepare" || message.signed.body.seq !== 1) return [];
@@ -71,7 +74,7 @@ function caught(): Part {
 }
 
 function tell(): readonly Part[] {
-  const stage = equivocate({ proposed: [["A"], ["A"], ["B"]] });
+  const stage = equivocate(SHOWN_LIE);
   const stalledAt = stage.arrivals.length;
   const executedEarly = executors(stage);
   retry(stage);

@@ -5,7 +5,7 @@
 import type { Point } from "@narses/raft";
 import { quorums } from "@narses/core";
 import { chart, entries, entry, isAsking } from "./raft-format.ts";
-import { type Arrival, type Envelope, RaftStage } from "./raft-stage.ts";
+import { type Arrival, elected, type Envelope, type RaftStage } from "./raft-stage.ts";
 import { text, type Part, type Scenario } from "./story.ts";
 
 const REPLICAS = [0, 1, 2, 3, 4] as const;
@@ -35,8 +35,13 @@ const reaches =
     message.type !== "append" || ids.includes(to);
 
 /** Runs each scene as one step, and records the messages that arrived in it and the logs after it. */
-function direct(stage: RaftStage, scenes: readonly (() => void)[]): readonly Step[] {
-  return scenes.map((scene) => {
+function direct(
+  stage: RaftStage,
+  scenes: readonly (() => void)[],
+  beforeScene?: (index: number) => void,
+): readonly Step[] {
+  return scenes.map((scene, index) => {
+    beforeScene?.(index);
     const from = stage.arrivals.length;
     scene();
     return { logs: REPLICAS.map((id) => stage.log(id)), arrivals: stage.arrivals.slice(from) };
@@ -44,24 +49,22 @@ function direct(stage: RaftStage, scenes: readonly (() => void)[]): readonly Ste
 }
 
 /** Runs the scenario until r0 leads and the client's entry, which is from an earlier term, is on a majority. */
-export function untilMajority(): Play {
-  const stage = new RaftStage({ pasts: REPLICAS.map(() => ({ terms: [] })) });
-  const steps = direct(stage, [
-    () => {
-      stage.elect(FIRST);
-      stage.deliver();
-    },
+export function untilMajority(
+  stage: RaftStage = elected(REPLICAS.length, FIRST),
+  beforeScene?: (index: number) => void,
+): Play {
+  const scenes = [
     () => {
       stage.arrives = reaches([1]);
-      stage.submit(FIRST, { bytes: ENTRY_BYTES });
+      stage.submit(FIRST, { request: "A", bytes: ENTRY_BYTES });
       stage.deliver();
-      stage.stop(FIRST);
+      stage.crash(FIRST);
     },
     () => {
       stage.arrives = reaches([]);
       stage.elect(RIVAL);
       stage.deliver();
-      stage.stop(RIVAL);
+      stage.crash(RIVAL);
     },
     () => {
       stage.start(FIRST);
@@ -70,8 +73,8 @@ export function untilMajority(): Play {
       stage.deliver(() => stage.log(2).length >= SLOT);
       stage.deliver(() => stage.arrivals.at(-1)?.message.type === "appended");
     },
-  ]);
-  return { stage, steps };
+  ];
+  return { stage, steps: direct(stage, scenes, beforeScene) };
 }
 
 /**
@@ -91,7 +94,7 @@ export function rivalReturns(
       stage.pass(HEARTBEATS_MS, () => heard.every((id) => stage.log(id).length > SLOT));
       stage.deliver();
       decided = stage.decided(FIRST);
-      stage.stop(FIRST);
+      stage.crash(FIRST);
     },
     () => {
       stage.arrives = () => true;
@@ -179,7 +182,7 @@ export const FIGURE_8: Scenario = {
   title: "Raft: an entry on a majority that is lost all the same (Figure 8)",
   tell: () => {
     const play = untilMajority();
-    const [, one, two, three] = play.steps as [Step, Step, Step, Step];
+    const [one, two, three] = play.steps as [Step, Step, Step];
     const known = play.stage.decided(FIRST);
     const [, client, own] = (three.logs[FIRST] ?? []).map(entry) as [string, string, string];
     const [, rival] = (two.logs[RIVAL] ?? []).map(entry) as [string, string];

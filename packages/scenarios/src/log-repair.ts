@@ -23,15 +23,19 @@ export interface Repair {
   readonly progress: readonly { readonly stored: number; readonly decided: number }[];
 }
 
-/** Lets r0 win the election with r1's vote and repair r1's log, while r2 is down. */
-export function repair(): Repair {
+/** Returns three replicas, of which r0 and r1 have logs that end differently. */
+export function diverged(): RaftStage {
   const pasts: readonly Past[] = [
     { terms: LEADER, executed: COMMON, bytes: LAST_BYTES },
     { terms: FOLLOWER, executed: COMMON },
     { terms: [] },
   ];
-  const stage = new RaftStage({ pasts });
-  stage.stop(2);
+  return new RaftStage({ pasts });
+}
+
+/** Lets r0 win the election with r1's vote and repair r1's log, while r2 is down. */
+export function repair(stage: RaftStage = diverged()): Repair {
+  stage.crash(2);
   stage.elect(0);
   const progress: Repair["progress"][number][] = [];
   let count = stage.arrivals.length;
@@ -44,7 +48,7 @@ export function repair(): Repair {
     progress.push({ stored: answer.message.match, decided: stage.decided(0) });
   }
   return {
-    before: new RaftStage({ pasts }),
+    before: diverged(),
     stage,
     arrivals: stage.arrivals.filter((arrival) => !isAsking(arrival)),
     progress,

@@ -1,12 +1,12 @@
 /** A scenario in which four PBFT replicas order one request under a correct primary. */
 import { executors, preparedInFirstView } from "./pbft-findings.ts";
 import { chart, names } from "./pbft-format.ts";
-import { CLIENT, type Envelope, PbftStage, REPLICAS, SIZES } from "./pbft-stage.ts";
+import { type Envelope, PbftStage, REPLICAS, SIZES } from "./pbft-stage.ts";
+import { CLIENT } from "./stage.ts";
 import { type Part, type Scenario, text } from "./story.ts";
 
 /** Orders request A while the backups in `down` are down. */
-export function order(down: readonly number[] = []): PbftStage {
-  const stage = new PbftStage();
+export function order(down: readonly number[] = [], stage: PbftStage = new PbftStage()): PbftStage {
   for (const id of down) stage.crash(id);
   stage.submit("A", [0]);
   stage.deliver();

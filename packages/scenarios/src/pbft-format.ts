@@ -1,8 +1,9 @@
 /** Formats PBFT's messages and outcomes for the scenarios. A proposal is written as its request and its slot. */
 import type { Digest, Status } from "@narses/core";
 import { type Arrow, mergeMessages } from "./chart.ts";
-import { nameOf } from "./pbft-signing.ts";
-import { CLIENT, type Envelope, type PbftStage, REPLICAS, type Traffic } from "./pbft-stage.ts";
+import { type Envelope, type PbftStage, REPLICAS, type Traffic } from "./pbft-stage.ts";
+import { nameOf } from "./requests.ts";
+import { CLIENT } from "./stage.ts";
 import { NONE, type Part } from "./story.ts";
 
 interface Proposal {
@@ -29,7 +30,7 @@ export const proposals = (list: readonly Proposal[]): string => list.map(proposa
 const isComplaint = ({ active, viewChanges }: Status): boolean => active && viewChanges.some((bits) => bits !== 0);
 
 /** Returns the label of a message in a chart, or undefined for a routine STATUS. */
-function formatMessage(message: Traffic): string | undefined {
+export function formatMessage(message: Traffic): string | undefined {
   switch (message.type) {
     case "request":
       return `REQUEST ${message.request}`;

@@ -5,30 +5,31 @@
 import {
   type Batch,
   type Bundle,
-  clientId,
   DEFAULT_PARAMETERS,
   digest,
   type Digest,
   type Effect,
   type EngineConfig,
+  type EngineStatus,
   epoch,
   type Input,
   mintVerified,
   NULL_DIGEST,
   type OrderingEngine,
   quorums,
+  type Quorums,
   replicaId,
-  requestId,
   seqNum,
   TICK_MS,
 } from "@narses/core";
-import { createEngine, type Point, type Raft, type RaftMessage, type RaftRecord } from "@narses/raft";
+import { createEngine, type Entry, type Raft, type RaftMessage, type RaftRecord } from "@narses/raft";
+import { bundleOf, type Request } from "./requests.ts";
+import { CLIENT, type Flight, type Stage, type StageEvent } from "./stage.ts";
 
-export interface Envelope {
-  readonly from: number;
-  readonly to: number;
-  readonly message: RaftMessage;
-}
+export type Traffic = RaftMessage | { readonly type: "request"; readonly bundle: Bundle };
+
+/** A message between replicas. */
+export type Envelope = Flight<RaftMessage>;
 
 /** A delivered message and its time of arrival, in milliseconds since the stage was created. */
 export interface Arrival extends Envelope {
@@ -45,6 +46,13 @@ export interface Past {
   readonly bytes?: number;
 }
 
+interface Submission {
+  /** Without a name, the request merely differs from all other unnamed ones. */
+  readonly request?: Request;
+  readonly bytes?: number;
+  readonly afterMs?: number;
+}
+
 export interface RaftStageOptions {
   /** The initial log of each replica. */
   readonly pasts: readonly Past[];
@@ -56,14 +64,17 @@ interface Server {
   /** The records on the replica's disk. */
   readonly records: RaftRecord[];
   executed: number;
+  /** The requests that the replica has executed. */
+  readonly done: Set<Digest>;
   /** Undefined while the replica is down. */
   engine: OrderingEngine<Raft> | undefined;
 }
 
 interface Event {
   readonly atMs: number;
-  readonly act: () => void;
-  /** The replica that caused the event, or −1 for a client. The event is dropped if that replica stops. */
+  /** The message that arrives, or work within one replica. */
+  readonly what: Flight<Traffic> | (() => void);
+  /** The replica that caused the event, or `CLIENT`. The event is dropped if that replica stops. */
   readonly from: number;
 }
 
@@ -86,7 +97,8 @@ function recordsOf({ terms, bytes }: Past, batchOf: (bytes: number) => Batch): R
   return [{ type: "term", term: terms.at(-1) ?? 0, vote: undefined }, ...entries];
 }
 
-export class RaftStage {
+export class RaftStage implements Stage<Traffic> {
+  readonly sizes: Quorums;
   /** Every delivered message, in order. */
   readonly arrivals: Arrival[] = [];
   /** Every execution of a slot, with the replica, the time, and whether the slot held a null batch. */
@@ -101,28 +113,33 @@ export class RaftStage {
   nowMs = 0;
   /** Decides on arrival whether a message is delivered. Returning false loses it. */
   arrives: (envelope: Envelope) => boolean = () => true;
+  /** Returns what is really sent in place of the message of a replica. */
+  intercept: (envelope: Envelope) => RaftMessage = ({ message }) => message;
+  watch: (event: StageEvent<Traffic>) => void = () => undefined;
   private readonly servers: readonly Server[];
   private readonly delayMs: (from: number, to: number) => number;
   private events: Event[] = [];
   private names = 0;
 
   constructor({ pasts, delayMs = () => 0 }: RaftStageOptions) {
+    this.sizes = quorums(pasts.length, 0);
     this.delayMs = delayMs;
     this.servers = pasts.map((past) => ({
       records: recordsOf(past, (bytes) => this.batch([], bytes)),
       executed: past.executed ?? 0,
+      done: new Set(),
       engine: undefined,
     }));
     for (const id of this.servers.keys()) this.start(id);
   }
 
-  /** Starts a replica from its disk, with fresh timers. */
   start(id: number): void {
+    this.watch({ type: "restart", id });
     const server = this.server(id);
     const config: EngineConfig = {
       self: replicaId(id),
       epoch: epoch(0),
-      quorums: quorums(this.servers.length, 0),
+      quorums: this.sizes,
       // The stories show the protocol, and not how a leader fits its messages to a link.
       parameters: { ...DEFAULT_PARAMETERS, batchDelayTicks: 0 },
       genesisRoot: NULL_DIGEST,
@@ -138,10 +155,37 @@ export class RaftStage {
     this.step(id, { type: "start", wallMs: WALL_MS });
   }
 
-  /** Crashes a replica. Its messages that are still in flight are lost. */
-  stop(id: number): void {
+  crash(id: number): void {
+    this.watch({ type: "crash", id });
     this.server(id).engine = undefined;
     this.events = this.events.filter(({ from }) => from !== id);
+  }
+
+  pending(): readonly Flight<Traffic>[] {
+    return this.events
+      .toSorted((a, b) => a.atMs - b.atMs)
+      .flatMap(({ what }) => (typeof what === "function" ? [] : what));
+  }
+
+  isLost({ from, to, message }: Flight<Traffic>): boolean {
+    if (this.server(to).engine === undefined) return true;
+    return message.type !== "request" && !this.arrives({ from, to, message });
+  }
+
+  arrive(flight: Flight<Traffic>): void {
+    const event = this.events.find(({ what }) => what === flight);
+    if (event !== undefined) this.happen(event);
+    this.finishLocalWork();
+  }
+
+  drop(flight: Flight<Traffic>): void {
+    this.events = this.events.filter(({ what }) => what !== flight);
+  }
+
+  tick(): void {
+    this.runTimers();
+    this.finishLocalWork();
+    this.nowMs += TICK_MS;
   }
 
   /** Delivers messages until none is in flight or `until` holds. Timers do not run. */
@@ -157,7 +201,7 @@ export class RaftStage {
   pass(ms: number, until: () => boolean = () => false): boolean {
     for (const endMs = this.nowMs + ms; this.nowMs < endMs && !until(); ) {
       const tickMs = this.nowMs + TICK_MS;
-      for (const id of this.servers.keys()) this.step(id, { type: "tick", wallMs: WALL_MS });
+      this.runTimers();
       for (let event = this.next(); event !== undefined && event.atMs < tickMs && !until(); event = this.next())
         this.happen(event);
       if (!until()) this.nowMs = tickMs;
@@ -179,20 +223,10 @@ export class RaftStage {
   }
 
   /** Delivers a client request of `bytes` bytes to `id` after `afterMs`. */
-  submit(id: number, { bytes = 0, afterMs = 0 }: { readonly bytes?: number; readonly afterMs?: number } = {}): void {
-    const bundle: Bundle = {
-      digest: this.name(),
-      client: clientId(NULL_DIGEST),
-      publicKey: new Uint8Array(0),
-      session: 0,
-      ridFirst: requestId(1),
-      ackLow: 0,
-      fifo: false,
-      operationCount: 1,
-      operations: [],
-      bytes: new Uint8Array(bytes),
-    };
-    this.after(afterMs, () => this.step(id, { type: "request", bundle: mintVerified(bundle) }));
+  submit(id: number, { request, bytes = 0, afterMs = 0 }: Submission = {}): void {
+    const empty = request === undefined ? { ...bundleOf("A"), digest: this.name() } : bundleOf(request);
+    const bundle: Bundle = { ...empty, bytes: new Uint8Array(bytes) };
+    this.after(afterMs, { from: CLIENT, to: id, message: { type: "request", bundle } });
   }
 
   /** Delivers a linearizable read (ReadIndex) to `id` after `afterMs`. */
@@ -200,8 +234,17 @@ export class RaftStage {
     this.after(afterMs, () => this.step(id, { type: "read", id: ++this.names }));
   }
 
+  status(id: number): EngineStatus | undefined {
+    return this.server(id).engine?.status();
+  }
+
+  /** Returns the term on the replica's disk. */
+  term(id: number): number {
+    return this.server(id).records.findLast((record) => record.type === "term")?.term ?? 0;
+  }
+
   leads(id: number): boolean {
-    const status = this.server(id).engine?.status();
+    const status = this.status(id);
     return status !== undefined && status.active && status.primary === id;
   }
 
@@ -211,10 +254,11 @@ export class RaftStage {
   }
 
   /** Returns the log on the replica's disk, even while it is down. */
-  log(id: number): readonly Point[] {
-    const log: Point[] = [];
+  log(id: number): readonly Entry[] {
+    const log: Entry[] = [];
     for (const record of this.server(id).records)
-      if (record.type === "entry") log.splice(record.seq - 1, Infinity, { seq: record.seq, term: record.term });
+      if (record.type === "entry")
+        log.splice(record.seq - 1, Infinity, { seq: record.seq, term: record.term, batch: record.batch });
     return log;
   }
 
@@ -233,8 +277,8 @@ export class RaftStage {
     return { digest: this.name(), epoch: epoch(0), timestampMs: WALL_MS, bundles, bytes: new Uint8Array(bytes) };
   }
 
-  private after(ms: number, act: () => void, from = -1): void {
-    this.events.push({ atMs: this.nowMs + ms, act, from });
+  private after(ms: number, what: Event["what"], from: number = CLIENT): void {
+    this.events.push({ atMs: this.nowMs + ms, what, from });
   }
 
   /** Returns the earliest event. Among simultaneous events, the one scheduled first wins. */
@@ -245,10 +289,32 @@ export class RaftStage {
     );
   }
 
+  private runTimers(): void {
+    this.watch({ type: "tick" });
+    for (const id of this.servers.keys()) this.step(id, { type: "tick", wallMs: WALL_MS });
+  }
+
+  /** Completes the disk writes and executions that have begun. */
+  private finishLocalWork(): void {
+    const next = (): Event | undefined => this.events.find(({ what }) => typeof what === "function");
+    for (let event = next(); event !== undefined; event = next()) this.happen(event);
+  }
+
   private happen(event: Event): void {
+    const { what } = event;
+    if (typeof what !== "function") this.watch({ type: "message", flight: what });
     this.events.splice(this.events.indexOf(event), 1);
-    this.nowMs = event.atMs;
-    event.act();
+    this.nowMs = Math.max(this.nowMs, event.atMs);
+    if (typeof what === "function") what();
+    else if (!this.isLost(what)) this.receive(what);
+  }
+
+  private receive({ from, to, message }: Flight<Traffic>): void {
+    // The runtime admits no request that the replica has already executed.
+    if ("bundle" in message && this.server(to).done.has(message.bundle.digest)) return;
+    if (message.type === "request") return this.step(to, { type: "request", bundle: mintVerified(message.bundle) });
+    this.arrivals.push({ from, to, message, atMs: this.nowMs });
+    this.step(to, { type: "message", from: replicaId(from), message: mintVerified(message) });
   }
 
   private step(id: number, input: Input<Raft>): void {
@@ -264,22 +330,24 @@ export class RaftStage {
     else if (effect.type === "read-at" && effect.seq !== undefined)
       this.readsAnswered.push({ at: id, atMs: this.nowMs });
     else if (effect.type === "execute") {
+      const obsolete = effect.batch?.bundles.map((bundle) => bundle.digest) ?? [];
+      for (const request of obsolete) server.done.add(request);
       server.executed = effect.seq;
       this.executions.push({ at: id, seq: effect.seq, isNull: effect.batch === undefined, atMs: this.nowMs });
-      this.after(0, () => this.step(id, { type: "executed", seq: effect.seq, obsolete: [] }), id);
+      this.after(0, () => this.step(id, { type: "executed", seq: effect.seq, obsolete }), id);
     }
   }
 
   private send(envelope: Envelope): void {
-    const { from, to, message } = envelope;
-    this.after(
-      this.delayMs(from, to),
-      () => {
-        if (this.server(to).engine === undefined || !this.arrives(envelope)) return;
-        this.arrivals.push({ ...envelope, atMs: this.nowMs });
-        this.step(to, { type: "message", from: replicaId(from), message: mintVerified(message) });
-      },
-      from,
-    );
+    const { from, to } = envelope;
+    this.after(this.delayMs(from, to), { from, to, message: this.intercept(envelope) }, from);
   }
+}
+
+/** Returns a new cluster that `leader` leads, with no message in flight. */
+export function elected(n: number, leader = 0, options: Omit<RaftStageOptions, "pasts"> = {}): RaftStage {
+  const stage = new RaftStage({ ...options, pasts: Array.from({ length: n }, () => ({ terms: [] })) });
+  stage.elect(leader);
+  stage.deliver();
+  return stage;
 }

@@ -3,11 +3,11 @@
  * from each site.
  */
 import { DEFAULT_PARAMETERS, quorums, TICK_MS } from "@narses/core";
-import { type Arrival, RaftStage } from "./raft-stage.ts";
+import { type Arrival, elected, type RaftStage } from "./raft-stage.ts";
 import { chart, formatMessage } from "./raft-format.ts";
 import { NONE, text, type Part, type Scenario } from "./story.ts";
 
-const SITES = ["A", "B", "C"] as const;
+export const SITES = ["A", "B", "C"] as const;
 const IDS = [0, 1, 2] as const;
 const name = (site: number): string => SITES[site] ?? "";
 
@@ -24,13 +24,7 @@ const HEARTBEAT_MS = DEFAULT_PARAMETERS.statusIntervalTicks * TICK_MS;
 /** The time allowed for a failover, which is many election timeouts. */
 const FAIL_OVER_MS_MAX = 60_000;
 
-/** Returns a cluster that `leader` leads, with no message in flight. */
-function settled(leader: number): RaftStage {
-  const stage = new RaftStage({ pasts: IDS.map(() => ({ terms: [] })), delayMs });
-  stage.elect(leader);
-  stage.deliver();
-  return stage;
-}
+export const settled = (leader: number): RaftStage => elected(IDS.length, leader, { delayMs });
 
 export interface Question {
   readonly leader: number;
@@ -43,7 +37,7 @@ export interface Question {
 /** Returns the milliseconds from a client's write to its answer, or undefined if no answer comes. */
 export function writeMs({ leader, client = leader, lost }: Question): number | undefined {
   const stage = settled(leader);
-  if (lost !== undefined) stage.stop(lost);
+  if (lost !== undefined) stage.crash(lost);
   const fromMs = stage.nowMs;
   const before = stage.executions.length;
   stage.submit(leader, { afterMs: delayMs(client, leader) });
@@ -55,7 +49,7 @@ export function writeMs({ leader, client = leader, lost }: Question): number | u
 /** Like `writeMs`, for a ReadIndex read, in which the leader asks a majority whether it still leads. */
 export function readIndexMs({ leader, client = leader, lost }: Question): number | undefined {
   const stage = settled(leader);
-  if (lost !== undefined) stage.stop(lost);
+  if (lost !== undefined) stage.crash(lost);
   const fromMs = stage.nowMs;
   stage.read(leader, delayMs(client, leader));
   stage.deliver();
@@ -83,10 +77,12 @@ export function lagMs(leader: number, site: number): number {
 }
 
 /** Stops the leader's site. Returns the next leader, and the milliseconds during which nothing is decided. */
-export function failOver(lost: number): { readonly leader: number; readonly ms: number } {
-  const stage = settled(lost);
+export function failOver(
+  lost: number,
+  stage: RaftStage = settled(lost),
+): { readonly leader: number; readonly ms: number } {
   stage.pass(3 * HEARTBEAT_MS);
-  stage.stop(lost);
+  stage.crash(lost);
   const fromMs = stage.nowMs;
   const before = stage.executions.length;
   const next = (): RaftStage["executions"][number] | undefined =>

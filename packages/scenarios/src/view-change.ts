@@ -5,11 +5,10 @@ import { BACKUPS, PbftStage, SIZES } from "./pbft-stage.ts";
 import { type Part, type Scenario, text } from "./story.ts";
 
 /** The backups that get the proposal in the run that the story shows. */
-const REACHED: readonly number[] = [1, 2];
+export const REACHED: readonly number[] = [1, 2];
 
 /** Lets r0 propose A and crash. Its PRE-PREPARE reaches only the backups in `reached`. */
-export function crashWhileProposing(reached: readonly number[]): PbftStage {
-  const stage = new PbftStage();
+export function crashWhileProposing(reached: readonly number[], stage: PbftStage = new PbftStage()): PbftStage {
   stage.intercept = ({ from, to, message }) => (from !== 0 || reached.includes(to) ? [message] : []);
   stage.submit("A", [0]);
   stage.deliver(() => stage.arrivals.filter(({ message }) => message.type === "pre-prepare").length === reached.length);

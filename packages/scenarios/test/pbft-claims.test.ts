@@ -4,7 +4,7 @@ import { equivocate, type Lie, retry } from "../src/equivocation.ts";
 import { delaysUntilAnswer, messagesBetweenReplicas, order } from "../src/normal-case.ts";
 import { carriedOver, executors, firstSlot, preparedInFirstView, proofs } from "../src/pbft-findings.ts";
 import { proposals } from "../src/pbft-format.ts";
-import type { Request } from "../src/pbft-signing.ts";
+import type { Request } from "../src/requests.ts";
 import { BACKUPS, PbftStage, REPLICAS, SIZES } from "../src/pbft-stage.ts";
 import { crashWhileProposing, replacePrimary } from "../src/view-change.ts";
 
