@@ -345,6 +345,9 @@ importers:
       '@narses/network':
         specifier: workspace:*
         version: link:../network
+      '@narses/playground':
+        specifier: workspace:*
+        version: link:../playground
       '@narses/rules':
         specifier: workspace:*
         version: link:../rules
@@ -769,6 +772,28 @@ importers:
       '@narses/core':
         specifier: workspace:*
         version: link:../core
+
+  packages/playground:
+    dependencies:
+      '@narses/complexity':
+        specifier: workspace:*
+        version: link:../complexity
+      '@narses/core':
+        specifier: workspace:*
+        version: link:../core
+      '@narses/scenarios':
+        specifier: workspace:*
+        version: link:../scenarios
+      esbuild:
+        specifier: 0.28.2
+        version: 0.28.2
+    devDependencies:
+      '@preact/signals':
+        specifier: 2.11.4
+        version: 2.11.4(preact@11.2.0)
+      preact:
+        specifier: 11.2.0
+        version: 11.2.0
 
   packages/raft:
     dependencies:

@@ -171,6 +171,15 @@ describe("from the tarball", () => {
   });
 
   test(
+    "narses scenario --html writes the playground, without sources",
+    () => {
+      expect(project.run("npx", "narses", "scenario", "--html", "playground.html")).toMatchObject({ status: 0 });
+      expect(readFileSync(project.path("playground.html"), "utf8")).toContain("The tour ends here.");
+    },
+    LONG_MS,
+  );
+
+  test(
     "narses-ledger verify page writes the page, without sources",
     () => {
       expect(project.run("npx", "narses-ledger", "verify", "page", "page.html")).toMatchObject({ status: 0 });

@@ -18,6 +18,7 @@ import { OP, readGreeting, readRequest } from "../../apps/zookeeper/src/protocol
 import { parseExactJson } from "../../packages/gateway/src/http/exact-json.ts";
 import { FrameReader } from "../../packages/network/src/framing/frame-reader.ts";
 import { NoiseReader } from "../../packages/network/src/libp2p/noise-reader.ts";
+import { LinkError, readLink } from "../../packages/playground/src/model/link.ts";
 import { decodePayload, encodePayload } from "../../packages/wire/src/index.ts";
 import { frames } from "../../packages/wire/test/support/samples.ts";
 
@@ -70,6 +71,11 @@ const JUTE_FRAMES = [
 ].map((writer) => writer.finish());
 
 export const TARGETS: Readonly<Record<string, Target>> = {
+  "playground link": {
+    samples: ["pbft-4/lie-0,12,send,drop-31,3/7"],
+    parse: (bytes) => readLink(String(bytes)),
+    errors: [LinkError],
+  },
   "exact JSON": {
     samples: [VALUE],
     parse: (bytes) => parseExactJson(String(bytes)),

@@ -18,6 +18,8 @@ const config: UserConfig<DefaultTheme.Config> = defineConfig({
   ignoreDeadLinks: "localhostLinks",
   themeConfig: {
     search: { provider: "local" },
+    // The playground is a plain file. A link with a target bypasses the site's router.
+    nav: [{ text: "Playground", link: "/playground.html", target: "_self" }],
     sidebar: SECTIONS.map(({ title, folder, pages }, index) => ({
       text: title,
       collapsed: index > 0,

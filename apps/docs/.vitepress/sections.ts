@@ -16,7 +16,15 @@ export const SECTIONS: readonly Section[] = [
   {
     title: "Start",
     folder: "start",
-    pages: ["what-is-narses", "demo", "tutorial", "tutorial-clients", "tutorial-simulation", "four-machines"],
+    pages: [
+      "what-is-narses",
+      "demo",
+      "playground",
+      "tutorial",
+      "tutorial-clients",
+      "tutorial-simulation",
+      "four-machines",
+    ],
   },
   {
     title: "Concepts",

@@ -197,6 +197,8 @@ describe("a mistake is answered with what to do", () => {
       2,
       /p1 sends no accept before it has 3 promises, and it has 0/,
     ],
+    ["a page for one scenario", () => ["scenario", "duel", "--html", path("duel.html")], 2, /takes neither NAME/],
+    ["a page whose name is taken", () => ["scenario", "--html", cluster], 2, /exists and is not overwritten/],
     ["a misspelled command", () => ["stauts"], 2, /Did you mean status\?/],
   ])("%s", async (_, args, exit, message) => {
     const ran = await run(...args());

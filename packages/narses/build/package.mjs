@@ -14,6 +14,7 @@ import { writeTypes } from "./types.mjs";
 const dist = join(root, "dist");
 const licences = join(dist, "THIRD-PARTY.txt");
 const page = join(root, "apps/ledger/dist/verify-page.html");
+const playground = join(dist, "playground.html");
 const explorer = join(root, "apps/ledger/explorer");
 
 const manifestOf = (directory) => JSON.parse(readFileSync(join(root, directory, "package.json"), "utf8"));
@@ -40,7 +41,7 @@ function checkVersions() {
 function isFresh() {
   const built = statSync(licences, { throwIfNoEntry: false })?.mtimeMs ?? 0;
   const sources = homes
-    .flatMap((home) => ["src", "build", "verify-page", "explorer"].map((part) => join(root, home, part)))
+    .flatMap((home) => ["src", "build", "page", "verify-page", "explorer"].map((part) => join(root, home, part)))
     .filter(existsSync);
   const files = sources.flatMap((src) => readdirSync(src, { recursive: true }).map((file) => join(src, file)));
   return [...files, join(root, "package.json"), join(root, "pnpm-lock.yaml")].every(
@@ -67,10 +68,11 @@ async function buildPackage() {
     await bundleForBrowsers(join(dist, "browser")),
   ];
   await writeTypes(root, dist, ENTRIES);
-  // The page for auditors is made from sources, which are not packed.
+  // The page for auditors and the playground are made from sources, which are not packed.
   rmSync(page, { force: true });
   mkdirSync(dirname(page), { recursive: true });
   execFileSync(process.execPath, [join(dist, "program-narses-ledger.js"), "verify", "page", page]);
+  execFileSync(process.execPath, [join(dist, "program-narses.js"), "scenario", "--html", playground]);
   execFileSync(process.execPath, [join(root, "apps/docs/generate-api.mjs")], { stdio: "inherit" });
   const parts = await buildExplorer();
   const bundled = [...bundles.flatMap(({ inputs }) => Object.keys(inputs)), ...parts];

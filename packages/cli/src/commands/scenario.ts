@@ -1,14 +1,16 @@
 /** `scenario` runs and explains classic consensus problems. It needs no cluster. */
 import type { Command } from "commander";
 import type { Part, Scenario } from "@narses/scenarios";
-import { usage } from "../failure.ts";
+import { CommandError, EXIT, usage } from "../failure.ts";
 import { examples } from "../options.ts";
 import type { Product } from "../product.ts";
 import type { Runner, CommandContext } from "../context.ts";
+import { writeNewFile } from "../receipts/new-file.ts";
 import { fields } from "../table.ts";
 
 interface ScenarioFlags {
   readonly steps?: string;
+  readonly html?: string;
 }
 
 /** Returns the scenario's built-in story, or the outcome of the user's steps. */
@@ -22,12 +24,32 @@ function partsOf({ name, tell, play }: Scenario, steps: string | undefined): rea
   }
 }
 
+async function writePlayground(output: CommandContext["output"], file: string): Promise<undefined> {
+  const { buildPlayground } = await import("@narses/playground");
+  const page = await buildPlayground();
+  if (page === undefined)
+    throw new CommandError(
+      "SOURCES_MISSING",
+      EXIT.setup,
+      "this program was bundled without the page; run `npx narses scenario --html FILE` instead",
+      {},
+    );
+  writeNewFile(file, page);
+  output.result({ file, bytes: Buffer.byteLength(page) }, `Open ${file} in a browser. It needs no server or network.`);
+  return undefined;
+}
+
 async function scenario(
   { output }: CommandContext,
   [name]: readonly (string | undefined)[],
-  { steps }: ScenarioFlags,
+  { steps, html }: ScenarioFlags,
   program: string,
 ): Promise<undefined> {
+  if (html !== undefined) {
+    if (name !== undefined || steps !== undefined)
+      throw usage("--html writes one page with all tours, so it takes neither NAME nor --steps", "html");
+    return writePlayground(output, html);
+  }
   const { SCENARIOS, renderStory } = await import("@narses/scenarios");
   if (name === undefined) {
     const list = fields(SCENARIOS.map((each) => [each.name, each.title]));
@@ -55,11 +77,13 @@ export function registerScenario(program: Command, runner: Runner, { name }: Pro
   const command = program
     .command("scenario [NAME]")
     .description("walk through a classic consensus problem message by message; without NAME, list the scenarios")
-    .option("--steps <STEPS>", "for two-proposers: your own order of messages, separated by semicolons");
+    .option("--steps <STEPS>", "for two-proposers: your own order of messages, separated by semicolons")
+    .option("--html <FILE>", "write a page on which you step through PBFT and Raft, and make replicas crash or lie");
   runner.run(
     examples(command, [
       `${name} scenario`,
       `${name} scenario figure-8`,
+      `${name} scenario --html playground.html`,
       `${name} scenario two-proposers --steps "p1 prepare a0 a1 a2; p1 accept a0; p2 prepare a1 a2 a3; ` +
         `p2 accept a1 a2 a3"`,
     ]),

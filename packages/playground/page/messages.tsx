@@ -1,0 +1,102 @@
+/** Lists the messages in flight, and lets the reader open, deliver, delay or drop one. */
+import type { VNode } from "preact";
+import { useLayoutEffect, useRef } from "preact/hooks";
+import { groupBy } from "../src/model/findings.ts";
+import type { Message } from "../src/model/frame.ts";
+import type { MessageMove } from "../src/model/link.ts";
+import { Button, Card } from "./parts.tsx";
+import { act, frame, name, opened, openMessage } from "./player.ts";
+
+/** The stages use placeholders for signatures and payloads, so only the size of a byte array is shown. */
+const withoutBytes = (_: string, value: unknown): unknown =>
+  value instanceof Uint8Array ? `${value.length} bytes` : value;
+
+function Opened({ message }: { message: Message }): VNode {
+  const { id, label, from, to, purpose, fate, body } = message;
+  const dialog = useRef<HTMLDialogElement>(null);
+  useLayoutEffect(() => dialog.current?.showModal(), []);
+  const isOver = fate === "arrived" || fate === "lost" || frame.value.halt !== undefined;
+  const close = (): void => {
+    dialog.current?.close();
+    opened.value = undefined;
+  };
+  const choose = (type: MessageMove) => (): void => {
+    close();
+    // The button that opened this message is about to disappear.
+    document.getElementById("messages")?.focus({ preventScroll: true });
+    act({ type, id });
+  };
+  return (
+    <dialog ref={dialog} class="card" aria-label={label} onCancel={close}>
+      <header>
+        <h2>{label}</h2>
+      </header>
+      <p class="soft">{`From ${name(from)} to ${name(to)}`}</p>
+      <p>{purpose}</p>
+      {isOver && <p class="soft">To interfere with this message, go back one step.</p>}
+      <div class="buttons">
+        <Button kind="plain" onPress={close}>
+          Close
+        </Button>
+        <Button kind="plain" onPress={choose("deliver")} isOff={isOver}>
+          Deliver
+        </Button>
+        <Button kind="plain" onPress={choose("delay")} isOff={isOver || fate === "delayed"}>
+          Delay
+        </Button>
+        <Button kind="plain" onPress={choose("drop")} isOff={isOver}>
+          Drop
+        </Button>
+      </div>
+      <details>
+        <summary>All fields of this message</summary>
+        <pre>{JSON.stringify(body, withoutBytes, 2)}</pre>
+      </details>
+    </dialog>
+  );
+}
+
+function Broadcast({ copies }: { copies: readonly [Message, ...Message[]] }): VNode {
+  const [{ phase, label, from, fate }] = copies;
+  return (
+    <li class={`${phase} ${fate}`}>
+      <b>{label}</b>
+      <div>
+        {`${name(from)} →`}
+        {copies.map(({ id, to }) => (
+          <Button key={id} label={`Open ${label} from ${name(from)} to ${name(to)}`} onPress={() => openMessage(id)}>
+            {name(to)}
+          </Button>
+        ))}
+        {fate !== "flying" && <span class="soft">{fate}</span>}
+      </div>
+    </li>
+  );
+}
+
+export function Messages(): VNode {
+  const { inFlight, landed, showsRoutine, halt } = frame.value;
+  const messages = [...landed, ...inFlight];
+  const broadcasts = groupBy(messages, ({ from, label, fate }) => `${from} ${label} ${fate}`);
+  const chosen = messages.find(({ id }) => id === opened.value);
+  return (
+    <Card id="messages" title={`Messages (${inFlight.length} in flight)`}>
+      <p class="soft">Choose a receiver to open its copy.</p>
+      <ol class="queue">
+        {broadcasts.map((copies) => (
+          <Broadcast key={copies[0].id} copies={copies} />
+        ))}
+      </ol>
+      <label class="soft">
+        <input
+          type="checkbox"
+          checked={showsRoutine}
+          disabled={halt !== undefined}
+          onChange={() => act({ type: "routine" })}
+        />{" "}
+        Show routine messages and repeats
+      </label>
+      {chosen !== undefined && <Opened key={chosen.id} message={chosen} />}
+    </Card>
+  );
+}

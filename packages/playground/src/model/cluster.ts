@@ -1,0 +1,51 @@
+/** Defines what a run needs to know about a protocol, and the faults that the reader can cause. */
+import type { EngineStatus } from "@narses/core";
+import { CLIENT, type Flight, type Request, type Stage } from "@narses/scenarios/internal";
+import type { Content, LogEntry, Wait } from "./frame.ts";
+
+export class Faults {
+  readonly ids: readonly number[];
+  readonly liars: Set<number> = new Set();
+  /** These replicas reach only each other and the client. */
+  readonly cutOff: Set<number> = new Set();
+
+  constructor(n: number) {
+    this.ids = Array.from({ length: n }, (_, id) => id);
+  }
+
+  connects({ from, to }: Flight<unknown>): boolean {
+    return from === CLIENT || to === CLIENT || this.cutOff.has(from) === this.cutOff.has(to);
+  }
+
+  /** The liars collude. They all deceive the same half of the honest replicas, which is their best chance of a fork. */
+  deceives({ from, to }: Flight<unknown>): boolean {
+    if (!this.liars.has(from)) return false;
+    const honest = this.ids.filter((id) => !this.liars.has(id));
+    return honest.indexOf(to) >= honest.length / 2;
+  }
+}
+
+export interface Cluster<M = unknown> {
+  readonly protocol: "PBFT" | "Raft";
+  readonly words: { readonly view: string; readonly leader: string };
+  readonly stage: Stage<M>;
+  readonly faults: Faults;
+  /** Lets `faults` decide which messages are lost or altered, in place of the rules that a story has set. */
+  applyFaults(): void;
+  submit(request: Request, ids: readonly number[]): void;
+  read(message: M): Content;
+  /** Returns the view of PBFT, or the term of Raft. */
+  viewOf(id: number, status: EngineStatus): number;
+  log(id: number): readonly LogEntry[];
+  waits(status: EngineStatus): readonly Wait[];
+  /** Returns the replicas that stand behind what `id` has executed in a slot. */
+  quorum(id: number, slot: number): readonly number[];
+}
+
+export const requestContent = (value: string): Content => ({
+  kind: "REQUEST",
+  label: `REQUEST ${value}`,
+  purpose: "The client asks the cluster to execute a request.",
+  phase: "other",
+  value,
+});

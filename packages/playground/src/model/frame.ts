@@ -1,0 +1,115 @@
+/** Defines a frame, which is the plain data that the page shows for one step of a run. */
+
+/** The kind of a message, which is also the CSS class that gives it a colour. */
+export type Phase = "propose" | "prepare" | "commit" | "view-change" | "other";
+
+export interface Proposal {
+  readonly view: number;
+  readonly slot: number;
+  readonly value: string;
+}
+
+/** What a message says, in words. */
+export interface Content {
+  /** The name of the message's type, such as "PREPARE". */
+  readonly kind: string;
+  readonly label: string;
+  /** Explains what messages of this type are for. */
+  readonly purpose: string;
+  readonly phase: Phase;
+  /** The request that the message is about. */
+  readonly value?: string;
+  /** The slot towards whose cost the message counts. */
+  readonly slot?: number;
+  readonly proposals?: readonly Proposal[];
+  /**
+   * Says when the page shows the message. By default it hides only repeats. Like the printed charts, a tour also
+   * leaves out pre-votes.
+   */
+  readonly shown?: "on request" | "outside tours" | "every time";
+}
+
+export interface Message extends Content {
+  readonly id: number;
+  readonly from: number;
+  readonly to: number;
+  readonly fate: "flying" | "delayed" | "arrived" | "lost";
+  /** The message as the engine gets it. */
+  readonly body: unknown;
+}
+
+export interface LogEntry {
+  readonly slot: number;
+  readonly value: string;
+  /** Raft's entries also have their term and slot in the notation of the stories. */
+  readonly tag?: string;
+  readonly state: "proposed" | "prepared" | "decided" | "stored" | "executed";
+}
+
+export interface Wait {
+  /** Completes a sentence whose subject is the replica, as in "has 2 of 3 commits for slot 1". */
+  readonly text: string;
+  readonly have?: readonly number[];
+  readonly needed?: number;
+}
+
+export interface Replica {
+  readonly id: number;
+  /** This is undefined while the replica is down. */
+  readonly view: number | undefined;
+  readonly leads: boolean;
+  readonly lies: boolean;
+  readonly isCutOff: boolean;
+  readonly log: readonly LogEntry[];
+  readonly waits: readonly Wait[];
+}
+
+/** One of the values that compete for a slot, and the replicas that got it or executed it. */
+export interface Side {
+  readonly value: string;
+  readonly replicas: readonly number[];
+}
+
+/** Different proposals of one sender for the same view and slot. */
+export interface Conflict {
+  readonly from: number;
+  readonly view: number;
+  readonly slot: number;
+  readonly sides: readonly Side[];
+}
+
+/** A slot in which honest replicas have executed different values. */
+export interface Fork {
+  readonly slot: number;
+  readonly sides: readonly (Side & { readonly quorum: readonly number[] })[];
+  readonly overlap: readonly number[];
+}
+
+export interface Scene {
+  readonly replicas: readonly Replica[];
+  readonly inFlight: readonly Message[];
+}
+
+export interface Frame extends Scene {
+  readonly nowMs: number;
+  /** Says what happened in this step. */
+  readonly sentence: string;
+  /** Says what the replicas did because of it. */
+  readonly outcome: string;
+  /** The paragraph of the story to which this step belongs. It is undefined outside a tour. */
+  readonly chapter: string | undefined;
+  /** The messages that arrived or were lost in this step. */
+  readonly landed: readonly Message[];
+  readonly conflicts: readonly Conflict[];
+  readonly fork: Fork | undefined;
+  /** The number of distinct proposals and votes that have arrived for each slot. */
+  readonly costs: ReadonlyMap<number, number>;
+  /** The requests that the client has sent. */
+  readonly requests: readonly string[];
+  readonly showsRoutine: boolean;
+  /** Whether nothing moved in this step. Playing pauses there. */
+  readonly isIdle?: boolean;
+  readonly endsTour?: boolean;
+  /** Explains why the run cannot go on. */
+  readonly halt?: string;
+}
