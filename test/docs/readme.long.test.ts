@@ -21,6 +21,7 @@ test("the demo commands of the README work", async () => {
 
   const directory = mkdtempSync(join(tmpdir(), "narses-readme-"));
   onTestFinished(() => rmSync(directory, { recursive: true }));
+  await reader.follow("npm run scenario", ["--html ", `--html ${directory}/`]).ends(/in a browser/);
   await reader.follow("npm run complexity", ["--f", `--csv ${directory}/out.csv --f`]).ends(/out-messages\.svg/);
   const drawing = (file: string): string | undefined => readFileSync(file, "utf8").split("</metadata>")[1];
   expect(drawing(`${root}apps/docs/images/batch-messages.svg`)).toBe(drawing(`${directory}/out-messages.svg`));
