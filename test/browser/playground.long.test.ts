@@ -85,6 +85,7 @@ describe.skipIf(chromium === undefined)("the playground", () => {
     await page.getByRole("heading", { name: title }).waitFor();
     do await play(page);
     while ((await textOf(page, "#sentence")).startsWith("The tour pauses"));
+    await button(page, "Step").press("Enter");
     expect(await textOf(page, "#sentence")).toContain("The tour ends here.");
     expect(await textOf(page, "#chapter")).toMatch(/^Answer: /);
   });

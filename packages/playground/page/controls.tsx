@@ -8,20 +8,22 @@ const SPEEDS: readonly number[] = [0.5, 1, 3, 10];
 
 export function Controls(): VNode {
   const { run, step } = position.value;
-  const { sentence, outcome, halt, nowMs } = frame.value;
+  const { sentence, outcome, halt, endsTour, nowMs } = frame.value;
   const isHalted = halt !== undefined;
+  // One press too many must not replace the answer of a tour.
+  const isAtEnd = isHalted || endsTour === true;
   const request = nextRequest(frame.value);
   const elapsedMs = nowMs - (run.frames[0]?.nowMs ?? 0);
   return (
     <section class="card player" aria-label="Player">
       <div class="controls">
-        <Button kind="primary" onPress={togglePlay} isOff={isHalted}>
+        <Button kind="primary" onPress={togglePlay} isOff={isAtEnd}>
           {isPlaying.value ? "Pause" : "Play"}
         </Button>
         <Button kind="plain" onPress={() => goTo(step - 1)} isOff={step === 0}>
           Back
         </Button>
-        <Button kind="plain" onPress={stepOnce} isOff={isHalted}>
+        <Button kind="plain" onPress={stepOnce} isOff={isAtEnd}>
           Step
         </Button>
         <select

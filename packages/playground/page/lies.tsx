@@ -98,7 +98,7 @@ export function Verdict(): VNode {
   return (
     <p id="verdict" class={fork === undefined ? unforked : "bad"} aria-live="polite">
       <b>{fork === undefined ? "No honest replicas disagree." : "The cluster has forked."}</b>
-      {` Liars: ${liars}. Limit: f = ${f}.`}
+      {` Liars: ${liars}. ${run.value.cluster.protocol} tolerates ${f === 0 ? "none" : `f = ${f}`}.`}
     </p>
   );
 }

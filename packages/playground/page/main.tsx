@@ -19,6 +19,16 @@ const TERMS: Readonly<Record<string, string>> = {
   Fork: "In a fork, two honest replicas execute different requests in one slot.",
 };
 
+const PROTOCOL_TERMS = {
+  PBFT: {
+    f: "A cluster of n = 3f + 1 replicas tolerates f that crash or lie. Its quorum is 2f + 1.",
+    Prepared: "A replica has prepared a request once it holds the proposal and 2f matching PREPAREs.",
+  },
+  Raft: {
+    "[1,2]": "This is the entry that the leader of term 1 wrote in slot 2. Each leader begins with an empty entry.",
+  },
+} as const;
+
 function Menu(): VNode {
   return (
     <nav aria-label="Tours and clusters">
@@ -99,7 +109,7 @@ function Page(): VNode {
           <Counter />
           <Card id="terms" title="Terms">
             <dl>
-              {Object.entries(TERMS).map(([term, meaning]) => (
+              {Object.entries({ ...TERMS, ...PROTOCOL_TERMS[run.value.cluster.protocol] }).map(([term, meaning]) => (
                 <div key={term}>
                   <dt>{term}</dt>
                   <dd>{meaning}</dd>

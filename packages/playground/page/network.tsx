@@ -73,10 +73,12 @@ function progressOf(message: Message): number {
 function Packet({ message }: { message: Message }): VNode {
   const { id, from, to, phase, fate, value, label } = message;
   const place = between(placeOf(from), placeOf(to), progressOf(message));
+  // A large cluster has a hundred packets in flight, which would hide each other at full size.
+  const scale = Math.min(1, 6 / frame.value.replicas.length);
   return (
     <g
       class={`packet ${phase} ${fate} ${toneOf(value)}`}
-      style={{ transform: translation(place), "--start": translation(placeOf(from)) }}
+      style={{ transform: `${translation(place)} scale(${scale})`, "--start": translation(placeOf(from)) }}
       onClick={() => openMessage(id)}
     >
       <title>{label}</title>

@@ -49,6 +49,25 @@ describe("tours", () => {
   });
 });
 
+describe("explanations", () => {
+  test("the tour explains a view change while it happens", () => {
+    const frame = open("view-change").frames.find(({ landed }) => landed[0]?.kind === "COMPLAINT");
+    expect(frame?.chapter).toMatch(/^A backup that has waited too long/);
+    expect(frame?.sentence).toMatch(/^“COMPLAINT about view 0”/);
+    expect(frame?.outcome).toContain("f + 1 complaints");
+  });
+
+  test.each([
+    ["pbft-4/crash-1,crash-2", "takes 3 replicas, but the largest connected group has 2"],
+    ["pbft-4/cut-0,cut-1", "takes 3 replicas, but the largest connected group has 2"],
+    ["raft-3/crash-1,cut-2", "takes 2 replicas, but the largest connected group has 1"],
+    ["pbft-4/cut-0,cut-1,cut-2", "You can send a request"],
+    ["pbft-4/delay-0", "You still delay a message"],
+  ])("%s says why it has come to rest", (link, reason) => {
+    expect(settle(open(link)).outcome).toContain(reason);
+  });
+});
+
 describe("faults", () => {
   test("a log keeps its prepared request during a view change", () => {
     const changing = open("view-change").frames.find(({ replicas }) => replicas[2]?.view === 1);
@@ -123,6 +142,10 @@ function movesIn({ last, cluster }: Run): readonly Move[] {
 }
 
 describe("links", () => {
+  test("a link with escaped separators holds the same run", () => {
+    expect(readLink("pbft-4%2flie-0%2C13%2F2")).toEqual(readLink("pbft-4/lie-0,13/2"));
+  });
+
   test("a random run with at most f liars neither forks nor stops, and its link replays it", () => {
     const starts = fc.constantFrom("pbft-4", "pbft-4/lie-0", "equivocation/5,send", "view-change/9,send", "raft-3");
     const turns = fc.array(fc.tuple(fc.nat(), fc.nat(6)), { minLength: 8, maxLength: 16 });

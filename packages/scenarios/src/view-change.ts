@@ -18,8 +18,9 @@ export function crashWhileProposing(reached: readonly number[], stage: PbftStage
 }
 
 /** Sends request B to the backups, and waits until they have all executed it. */
-export function replacePrimary(stage: PbftStage): PbftStage {
+export function replacePrimary(stage: PbftStage, onSubmitted?: () => void): PbftStage {
   stage.submit("B", BACKUPS);
+  onSubmitted?.();
   stage.pass(() => BACKUPS.every((id) => stage.hasExecuted(id, "B")));
   return stage;
 }

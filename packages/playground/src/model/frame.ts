@@ -16,6 +16,8 @@ export interface Content {
   readonly label: string;
   /** Explains what messages of this type are for. */
   readonly purpose: string;
+  /** Whether a step states the purpose, because a reader of the paper would not expect this message. */
+  readonly needsExplaining?: boolean;
   readonly phase: Phase;
   /** The request that the message is about. */
   readonly value?: string;

@@ -43,10 +43,13 @@ function readMove(word: string): Move {
   return { type, id: Number(id) };
 }
 
+/** Mail and chat programs may escape the commas and slashes of a link. */
+const restoreSeparators = (text: string): string => text.replaceAll(/%2C|%2F/gi, decodeURIComponent);
+
 /** @throws LinkError if the text is damaged or too large. */
 export function readLink(text: string): Link {
   if (text.length > LINK_CHARACTERS_MAX) throw new LinkError(`It has more than ${LINK_CHARACTERS_MAX} characters.`);
-  const [setup = "", words = "", step, extra] = text.split("/");
+  const [setup = "", words = "", step, extra] = restoreSeparators(text).split("/");
   if (extra !== undefined) throw new LinkError("It has more than three parts.");
   const moves: Move[] = [];
   for (const word of words === "" ? [] : words.split(",")) {

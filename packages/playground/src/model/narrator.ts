@@ -85,6 +85,8 @@ export class Narrator {
 }
 
 function newWaits(before: Replica | undefined, after: Replica | undefined): readonly string[] {
+  // A liar's engine also waits for votes on proposals that it never sent, which would only confuse the reader.
+  if (after?.lies === true) return [];
   const old = new Set(before?.waits.map(({ text }) => text));
   return after?.waits.map(({ text }) => text).filter((text) => !old.has(text)) ?? [];
 }

@@ -27,6 +27,8 @@ const PURPOSES: Readonly<Record<string, string>> = {
   DECISION: "A replica proves a decision to one that is behind, with a quorum of signed COMMITs.",
 };
 
+const BEYOND_THE_PAPER: ReadonlySet<string> = new Set(["COMPLAINT", "FETCH-BATCH", "BATCH", "DECISION"]);
+
 function detailsOf(message: PbftTraffic): Partial<Content> {
   switch (message.type) {
     case "request":
@@ -49,10 +51,12 @@ function detailsOf(message: PbftTraffic): Partial<Content> {
       const value = nameOf(message.certificate.digest);
       return { phase: "commit", value, label: `DECISION ${value} in slot ${message.certificate.seq}` };
     }
-    case "status":
-      return formatPbftMessage(message) === undefined
+    case "status": {
+      const complaint = formatPbftMessage(message);
+      return complaint === undefined
         ? { shown: "on request" }
-        : { kind: "COMPLAINT", phase: "view-change" };
+        : { kind: "COMPLAINT", phase: "view-change", label: complaint.replace("STATUS with a complaint", "COMPLAINT") };
+    }
     case "view-change":
     case "new-view":
       return { phase: "view-change" };
@@ -65,7 +69,8 @@ function read(message: PbftTraffic): Content {
   const details = detailsOf(message);
   const kind = details.kind ?? message.type.toUpperCase();
   const purpose = PURPOSES[kind] ?? "This message helps a replica to catch up.";
-  return { kind, purpose, label: formatPbftMessage(message) ?? kind, phase: "other", ...details };
+  const needsExplaining = BEYOND_THE_PAPER.has(kind);
+  return { kind, purpose, needsExplaining, label: formatPbftMessage(message) ?? kind, phase: "other", ...details };
 }
 
 /** Swaps the request in a liar's own proposals and votes. A liar cannot alter what another replica has signed. */

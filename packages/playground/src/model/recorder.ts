@@ -112,8 +112,11 @@ export class Recorder {
   private describe(outcome: string, headline: string | undefined): Pick<Frame, "sentence" | "outcome"> {
     if (headline !== undefined) return { sentence: headline, outcome };
     const [first] = this.landed;
-    if (first !== undefined)
-      return { sentence: this.narrator.landing(first, this.landed), outcome: outcome || this.remarkOn(first) };
+    if (first !== undefined) {
+      const sentence = this.narrator.landing(first, this.landed);
+      if (outcome === "") return { sentence, outcome: this.remarkOn(first) };
+      return { sentence, outcome: first.needsExplaining === true ? `${first.purpose} ${outcome}` : outcome };
+    }
     const passedMs = this.cluster.stage.nowMs - (this.frames.at(-1)?.nowMs ?? 0);
     if (passedMs > 0) return { sentence: `The timers run for ${passedMs} ms.`, outcome };
     return { sentence: outcome || "Only routine messages arrive.", outcome: "" };
@@ -123,7 +126,7 @@ export class Recorder {
   private remarkOn(message: Message): string {
     if (message.fate === "lost") return "";
     if (message.to !== CLIENT)
-      return ["prepare", "commit"].includes(message.phase) ? "It completes no new quorum." : "";
+      return ["prepare", "commit"].includes(message.phase) ? "It completes no new quorum." : message.purpose;
     const { weak } = this.cluster.stage.sizes;
     const replies = this.cluster.faults.ids.filter((from) => this.arrived.has(keyOf({ ...message, from }))).length;
     if (replies > weak) return "The client has already accepted that result.";

@@ -16,6 +16,7 @@ import {
 import { Narrator } from "./narrator.ts";
 import { Recorder } from "./recorder.ts";
 import { type Opening, type Setup, SETUPS } from "./setups.ts";
+import { explainStandstill } from "./standstill.ts";
 
 /** One step runs the timers at most this long. That covers several timeouts. */
 const PATIENCE_MS = 3_000;
@@ -167,7 +168,7 @@ export class Run {
     }
     return {
       sentence: `The timers run for ${stage.nowMs - startMs} ms, and no replica sends anything new.`,
-      outcome: "You can send a request, or cause or repair a fault.",
+      outcome: explainStandstill(this.last, stage.sizes.strong),
       isIdle: true,
     };
   }

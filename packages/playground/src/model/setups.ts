@@ -85,8 +85,10 @@ const VIEW_CHANGE = tourOf(stories.VIEW_CHANGE, "A crash", () => {
       stories.crashWhileProposing(stories.REACHED, stage);
       quote("Now");
       quote("2.");
-      stories.replacePrimary(stage);
-      quote("A backup that");
+      stories.replacePrimary(stage, () => {
+        stage.deliver();
+        quote("A backup that");
+      });
       quote("Answer");
     },
   };
