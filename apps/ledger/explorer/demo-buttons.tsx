@@ -32,13 +32,21 @@ export function Buttons({ replica, state, cutOff, lie }: DemoReplica): JSX.Eleme
     </button>
   );
   const toggle = (): void => (lie === undefined ? setChoosing(!isChoosing) : act("be-honest"));
-  const choose = (chosen: Lie): void => {
+  const close = (): void => {
     opener.current?.focus();
     setChoosing(false);
+  };
+  const choose = (chosen: Lie): void => {
+    close();
     act(chosen);
   };
   return (
-    <div class="buttons" role="group" aria-label={`Break replica ${replica}`}>
+    <div
+      class="buttons"
+      role="group"
+      aria-label={`Break replica ${replica}`}
+      onKeyDown={({ key }) => isChoosing && key === "Escape" && close()}
+    >
       {state === "killed"
         ? button("start", "Start again", true)
         : button("kill", state === "starting" ? "Starting…" : "Kill")}

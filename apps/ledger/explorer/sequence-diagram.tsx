@@ -99,7 +99,7 @@ function Lanes({
         .filter((_, i) => i % labelEvery === 0)
         .map(({ at, ms }) => (
           <text key={at} x={x(at)} y="10" class="soft" text-anchor={at === 1 ? "end" : "start"}>
-            {Number(ms.toFixed(1))} ms
+            {ms < 1_000 ? `${Number(ms.toFixed(1))} ms` : `${(ms / 1_000).toFixed(2)} s`}
           </text>
         ))}
     </svg>
