@@ -86,7 +86,7 @@ export function sizesParts(length: Length): readonly Part[] {
  */
 export async function runPart({ line, payloadBytes = 128, volatile }: Part): Promise<BenchResult | undefined> {
   const directory = mkdtempSync(join(tmpdir(), "narses-preset-"));
-  const load = line.startsWith("complexity") ? [] : ["--app", APP];
+  const load = /^(?:complexity|faults)/.test(line) ? [] : ["--app", APP];
   const node = volatile ? ["--import", NOT_DURABLE] : [];
   const env = { ...process.env, NARSES_BENCH_PAYLOAD_BYTES: String(payloadBytes) };
   const args = [...node, NARSES, "bench", ...line.split(" "), ...load, "--csv", join(directory, "part.csv")];

@@ -27,13 +27,17 @@ async function payments(options: BenchOptions): Promise<Outcome> {
   return { targets: [targetOf("CPU of a payment at 500,000, same cache", cpuOf(THIS), cpuOf(BASELINE))] };
 }
 
-async function sizes(options: BenchOptions): Promise<Outcome> {
+async function outcomeOf(name: string, line: string): Promise<Outcome> {
+  const report = await runPart({ name, line });
+  if (report === undefined) throw new RangeError(`\`narses bench ${line}\` finished no row`);
+  return { summary: report.summary, metrics: report.metrics };
+}
+
+function sizes(options: BenchOptions): Promise<Outcome> {
   const rounds = options.tiny ? "--warm-up 0 --rounds 1" : "--warm-up 5 --rounds 3";
   const replicas = byLength(options, "4", "4,7", "4,16");
   const line = `latency ${rounds} --seconds 1 --engine pbft,linear --replicas ${replicas} --kill-primary --timeout 120`;
-  const report = await runPart({ name: "sizes", line });
-  if (report === undefined) throw new RangeError(`\`narses bench ${line}\` finished no row`);
-  return { summary: report.summary, metrics: report.metrics };
+  return outcomeOf("sizes", line);
 }
 
 /** Keeps the request of each application that made the second client wait longest. */
@@ -63,6 +67,7 @@ export const PARTS: Readonly<Record<string, (options: BenchOptions) => Promise<O
   startup,
   distance: ({ tiny }) => distance(tiny ? 1 : 2),
   sizes,
+  faults: ({ tiny }) => outcomeOf("faults", tiny ? "faults --fault crash --seconds 3" : "faults"),
   worst,
 };
 
