@@ -17,7 +17,7 @@ function titleOf({ rawName }) {
 function checkOverview(project, urlOf, logger) {
   const declared = project.children.flatMap((module) => module.children ?? []).filter((child) => !child.isReference());
   const overview = readFileSync(`${out}.md`, "utf8");
-  for (const [, name, href] of overview.matchAll(/\[`(\w+)`\]\((api\/\S+#\S+)\)/g)) {
+  for (const [, name, href] of overview.matchAll(/\[`(\w+)`\]\((api\/[\w/.-]+#[\w-]+)\)/g)) {
     const urls = declared.filter((child) => child.name === name).map((child) => `api/${urlOf(child)}`);
     if (!urls.includes(href)) logger.error(`${out}.md must link ${name} to ${urls.join(" or ") || "nothing"}`);
   }
