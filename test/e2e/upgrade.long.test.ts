@@ -136,7 +136,7 @@ test("etcd of release 0.3 keeps every revision, and the plan counts its lease", 
   };
   const { writes, warnings, config } = await etcd.upgrade((index) => call("put", `load/${index}`));
   expect(warnings).toMatch(/no owner.* had 1 lease$/m);
-  expect(config).toMatchObject({ appVersion: 2, parameters: { ...switchesOf("current"), checkpointRoots: true } });
+  expect(config).toMatchObject({ appVersion: 3, parameters: { ...switchesOf("current"), checkpointRoots: true } });
   await gateway.kill();
   await startGateway();
   expect(await call("range", "load/", { range_end: btoa("load0"), count_only: true })).toMatchObject({

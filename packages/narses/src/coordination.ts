@@ -13,6 +13,7 @@ export {
   openListener,
   QuorumMonitor,
   Renewals,
+  repeatWhileBusy,
   RequestMetrics,
   requireGatewayHome,
   serviceCommands,

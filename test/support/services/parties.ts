@@ -39,7 +39,7 @@ function fingerprintOf({ number, quotaBytes, parties, repair }: Grants): string 
 export async function foundService<Op, Result, Meta>(
   { operation: _schema, ...app }: Application<Op, Result, unknown, Meta>,
   genesis: object,
-  version = 2,
+  version = 3,
 ) {
   const cluster = { id: "ab".repeat(32), f: 1, replicaKeys: [0, 1, 2, 3].map(publicKeyOf) };
   const inCluster: Application<Op, Result, unknown, Meta> = {

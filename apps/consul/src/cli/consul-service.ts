@@ -27,6 +27,7 @@ export const CONSUL: Service<GenesisFlags, ServeFlags> = {
   notReadyAnswer: NOT_READY_ANSWER,
   loadApp: () => Promise.resolve(createConsulApp as () => StateMachine),
   terms: TERMS,
+  rulesVersion: 3,
   repairOption: {
     flags: "--manager <PUBLIC_KEY>",
     subject: "the manager",

@@ -10,6 +10,7 @@ import {
   entryOf,
   indexOfAbsence,
   indexOfDeletions,
+  indexOfFates,
   KEYS,
   valueOf,
   type Entry,
@@ -72,6 +73,10 @@ function* readOne(view: View, key: string, isRaw: boolean): Steps<Result> {
   return { index: entry.modifyIndex, body: isRaw ? value : `[${entryJson(entry, value)}]` };
 }
 
+function* lastRemovalUnder(view: View, prefix: string): Steps<number> {
+  return Math.max(indexOfDeletions(view, prefix), yield* indexOfFates(view, prefix));
+}
+
 /** `list` returns undefined for an entry that the answer leaves out. */
 function* readMany(
   view: View,
@@ -95,7 +100,7 @@ function* readMany(
       );
     items.push(item);
   }
-  const reading = { count, newest, index: Math.max(newest, indexOfDeletions(view, prefix)) };
+  const reading = { count, newest, index: Math.max(newest, yield* lastRemovalUnder(view, prefix)) };
   const index = quietPrefixes.indexOf(prefix, reading, view.meta.floor);
   return { index, body: items.length === 0 ? undefined : yield* joined(yield* inKeyOrder(items)) };
 }
@@ -136,7 +141,7 @@ function* lastUseOf(view: View, key: string, isPrefix: boolean): Steps<number> {
     if (entry !== undefined) return Infinity;
     yield 0;
   }
-  return isPrefix ? indexOfDeletions(view, key) : indexOfAbsence(view, key);
+  return isPrefix ? yield* lastRemovalUnder(view, key) : indexOfAbsence(view, key);
 }
 
 /** Consul always redirects to the clean path. Here keys such as "a//b" can be written, and they must stay readable. */

@@ -8,7 +8,7 @@ import { sessionShape } from "../protocol/shapes.ts";
 import { HEARTBEAT_CHECK } from "../state-machine/catalog-records.ts";
 import { fold } from "../state-machine/names.ts";
 import { CHECKS_MAX, type SessionSpec } from "../state-machine/operations.ts";
-import { allSessions, sessionOf, type Session } from "../state-machine/sessions.ts";
+import { cutOf, sessionOf, storedSessions, type Session } from "../state-machine/session-records.ts";
 import { TOPIC } from "../state-machine/topics.ts";
 import { datacenterOf, json, readBody, subjectOf, type Call, type Reply, type Routes } from "./call.ts";
 import { listOf } from "./json-steps.ts";
@@ -78,19 +78,21 @@ async function destroy(call: Call): Promise<Reply> {
 
 async function renew(call: Call): Promise<Reply> {
   const [datacenter, id] = [datacenterOf(call), idOf(call)];
-  const session = (await datacenter.renew(id)) ? datacenter.read(({ store }) => sessionOf(store, id)) : undefined;
+  const session = (await datacenter.renew(id)) ? datacenter.read((view) => sessionOf(view, id)) : undefined;
   if (session === undefined) throw new ConsulError(404, `Session id '${id}' not found`);
   return json([sessionShape(session)]);
 }
 
 const list = (call: Call, selects: (session: Session) => boolean): Promise<Reply> =>
-  answerTopic(call, TOPIC.sessions, ({ store }) =>
-    listOf(allSessions(store), (session) => (selects(session) ? sessionShape(session) : undefined)),
+  answerTopic(call, TOPIC.sessions, (view) =>
+    listOf(storedSessions(view.store), (session) =>
+      selects(session) && !cutOf(view, session) ? sessionShape(session) : undefined,
+    ),
   );
 
 function info(call: Call): Promise<Reply> {
   const id = idOf(call);
-  return answerTopic(call, TOPIC.sessions, ({ store }) => listOf([sessionOf(store, id) ?? []].flat(), sessionShape));
+  return answerTopic(call, TOPIC.sessions, (view) => listOf([sessionOf(view, id) ?? []].flat(), sessionShape));
 }
 
 function ofNode(call: Call): Promise<Reply> {

@@ -3,7 +3,7 @@ import type { CheckRecord, NodeRecord, ServiceRecord } from "../state-machine/ca
 import type { Entry } from "../state-machine/entries.ts";
 import type { CheckSpec, Pairs, ServiceSpec } from "../state-machine/operations.ts";
 import type { QueryRecord } from "../state-machine/queries.ts";
-import type { Session } from "../state-machine/sessions.ts";
+import type { Session } from "../state-machine/session-records.ts";
 import type { Indexes } from "../state-machine/work.ts";
 
 const NO_PROXY = { Mode: "", MeshGateway: {}, Expose: {} };

@@ -1,6 +1,6 @@
 /** One datacenter as a gateway sees it: a verified mirror of its cluster, and the queries that wait for it. */
 import { randomUUID } from "node:crypto";
-import { AnswerBuilder, QuorumMonitor, Renewals, type Steps } from "narses/coordination";
+import { AnswerBuilder, QuorumMonitor, Renewals, repeatWhileBusy, type Steps } from "narses/coordination";
 import { NarsesError, type Logger, type Mirror } from "narses";
 import { noLeader, refusalIn } from "../protocol/errors.ts";
 import type { Instance } from "../protocol/shapes.ts";
@@ -145,7 +145,8 @@ export class Datacenter {
 
   /** Resolves once the mirror shows the operation. */
   async submit(operation: Operation, timeoutMs: number = REQUEST_TIMEOUT_MS): Promise<Outcome> {
-    return (await this.mirror.submit(operation, { timeoutMs })).result;
+    const { signal } = this.#closed;
+    return (await repeatWhileBusy(() => this.mirror.submit(operation, { timeoutMs }), { timeoutMs, signal })).result;
   }
 
   /** `startCollecting` is called each time that the mirror executes the transaction, and the last call counts. */

@@ -1,23 +1,18 @@
 /** The replicated state machine of the Consul service. It writes, and gateways read from their mirrors. */
 import { adoptState, budgetOf, defineServiceMachine, expireLeases, type Signer } from "narses/coordination/machine";
 import type { Application, AppStore } from "narses";
+import { backlog } from "./backlog.ts";
 import { allow, deregister, register, report } from "./catalog.ts";
-import { continueSweeps, rotateSweeps } from "./entries.ts";
+import { continueCleanUp, jobs } from "./earlier-endings.ts";
+import { advanceEnding } from "./endings.ts";
 import { TERMS } from "./grants.ts";
 import { heartbeat, join, markDead } from "./heartbeats.ts";
 import { purposes, type Purpose } from "./leases.ts";
 import { operationSchema, type Context, type Operation, type Outcome } from "./operations.ts";
 import { deleteQuery, putQuery } from "./queries.ts";
-import {
-  continueCleanUp,
-  createSession,
-  endLockDelay,
-  endSession,
-  isForeignSession,
-  jobs,
-  renewSessions,
-} from "./sessions.ts";
+import { createSession, endLockDelay, endSession, isForeignSession, renewSessions } from "./sessions.ts";
 import { transact, write, type Collector } from "./steps.ts";
+import { advanceSweep, continueSweeps, rotateSweeps } from "./sweeps.ts";
 import { denial, metaOf, QUOTA_BYTES_DEFAULT, saveMeta, type Meta, type Work } from "./work.ts";
 
 export const DATACENTER_DEFAULT = "dc1";
@@ -57,6 +52,13 @@ function expire(work: Work): void {
     if (kind === "session") endSession(work, subject);
     else if (kind === "node") markDead(work, subject, lease);
     else endLockDelay(work, lease);
+  });
+}
+
+function runJobs(work: Work): void {
+  backlog.run(work.context, (job, spend) => {
+    const isDone = job.type === "sweep" ? advanceSweep(work, job.era, spend) : advanceEnding(work, job, spend);
+    return isDone ? undefined : job;
   });
 }
 
@@ -114,7 +116,8 @@ function dispatch(operation: Operation, work: Work, listener: Listener | undefin
       expire(work);
       break;
     case "clean-up":
-      continueCleanUp(work);
+      if (backlog.isDue(work.context)) runJobs(work);
+      else continueCleanUp(work);
       break;
     case "sweep":
       continueSweeps(work);
@@ -146,6 +149,7 @@ export function createConsulApp(): ConsulApp {
       "clean-up": "nobody",
       sweep: "nobody",
     },
+    backlog,
     timers: { "clean-up": jobs, sweep: { operation: { type: "sweep" }, setAside: rotateSweeps } },
     deny: denial,
     genesis,

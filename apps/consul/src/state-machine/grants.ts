@@ -2,7 +2,8 @@
 import { prefixRange, type GrantTerms } from "narses/coordination/machine";
 import { entryNamed, nameOfKey, storedNamesUnder, type Entry } from "./entries.ts";
 import { WRITE_VERBS, type Step } from "./operations.ts";
-import { isForeignSession, ownerOfSession } from "./sessions.ts";
+import { ownerOfSession } from "./session-records.ts";
+import { isForeignSession } from "./sessions.ts";
 import type { Work } from "./work.ts";
 
 export const TERMS: GrantTerms = {
@@ -14,17 +15,30 @@ export const TERMS: GrantTerms = {
   },
 };
 
-function holderOf({ store }: Work, entry: Entry | undefined): string | undefined {
+function holderOf(work: Work, entry: Entry | undefined): string | undefined {
   const session = entry?.holder?.session;
-  return session === undefined ? undefined : ownerOfSession(store, session);
+  return session === undefined ? undefined : ownerOfSession(work, session);
 }
 
-/** Hidden entries are listed too, so that they count against the limit on this work. */
-function* holdingsUnder(work: Work, prefix: string): Generator<[string, string | undefined]> {
-  for (const name of storedNamesUnder(work, prefix)) yield [name, holderOf(work, entryNamed(work, name))];
+/** Version 2 of the rules lists hidden entries too, so that they count against the limit on this work. */
+function* holdingsUnder(
+  work: Work,
+  prefix: string,
+  countLeftover: () => void,
+): Generator<[string, string | undefined]> {
+  for (const name of storedNamesUnder(work, prefix)) {
+    const entry = entryNamed(work, name);
+    if (entry === undefined && work.context.version > 2) countLeftover();
+    else yield [name, holderOf(work, entry)];
+  }
 }
 
-export function isGranted(work: Work, { verb, key, session }: Step, old: Entry | undefined): boolean {
+export function isGranted(
+  work: Work,
+  { verb, key, session }: Step,
+  old: Entry | undefined,
+  countLeftover: () => void,
+): boolean {
   const { signer } = work;
   if (!signer.isBound || !WRITE_VERBS.some((write) => write === verb)) return true;
   // These two verbs fail by themselves on a key that another session holds.
@@ -32,5 +46,5 @@ export function isGranted(work: Work, { verb, key, session }: Step, old: Entry |
   if (verb !== "delete-tree") return signer.mayWrite(nameOfKey(key), holderOf(work, old));
   const prefix = Buffer.from(key);
   // A prefix that ends in half a character would hide keys outside the range of its bytes.
-  return prefix.toString() === key && signer.mayClear(prefixRange(prefix), holdingsUnder(work, key));
+  return prefix.toString() === key && signer.mayClear(prefixRange(prefix), holdingsUnder(work, key, countLeftover));
 }

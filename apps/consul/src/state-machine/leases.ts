@@ -14,8 +14,16 @@ export const purposes: Table<Purpose> = defineTable("lease-purpose/");
 /** Returns an id that no lease has had. Ids sort in the order in which they were made. */
 export const newLeaseId = ({ meta }: Work): string => (meta.leases++).toString(16).padStart(12, "0");
 
-export function startLease(work: Work, id: string, purpose: Purpose, ttlMs: number, sentAt: number): void {
-  grantLease(work.context, id, ttlMs, sentAt);
+/** The owner only decides in which party's turn the lease expires. */
+export function startLease(
+  work: Work,
+  id: string,
+  purpose: Purpose,
+  ttlMs: number,
+  sentAt: number,
+  owner: string | undefined = work.signer.owner,
+): void {
+  grantLease(work.context, id, ttlMs, sentAt, work.context.version > 2 ? owner : undefined);
   purposes.put(work.store, id, purpose);
 }
 

@@ -1,10 +1,14 @@
 /** The verbs on keys. A request of its own has one step, and a transaction has several. */
 import { lengthOf } from "narses/coordination/machine";
 import { AppRejection } from "narses";
-import { deleteEntry, deleteTree, entriesUnder, entryOf, putEntry, valueOf, type Entry } from "./entries.ts";
+import { leftoverCounter } from "./backlog.ts";
+import { settleKey } from "./endings.ts";
+import { deleteEntry, entriesUnder, entryOf, nameOfKey, putEntry, valueOf, type Entry } from "./entries.ts";
 import { isGranted } from "./grants.ts";
+import { isLockDelayed } from "./lock-delays.ts";
 import type { Step } from "./operations.ts";
-import { isLockDelayed, sessionOf } from "./sessions.ts";
+import { sessionOf } from "./session-records.ts";
+import { deleteTree } from "./sweeps.ts";
 import { checkQuota, checkReserve, denial, refusal, type View, type Work } from "./work.ts";
 
 /** Why a step failed. The gateway makes Consul's sentence from it, because that repeats the whole key. */
@@ -26,7 +30,7 @@ export type Collector = (result: StepResult | undefined) => void;
 
 function lock(work: Work, { key, value, flags, session }: Step, old: Entry | undefined): Failure | undefined {
   if (isLockDelayed(work, key)) return { reason: "delayed" };
-  const lease = sessionOf(work.store, session)?.lease;
+  const lease = sessionOf(work, session)?.lease;
   if (lease === undefined) return { reason: "no-session" };
   const holder = old?.holder?.session;
   if (holder !== undefined && holder !== session) return { reason: "held" };
@@ -47,10 +51,11 @@ export function check({ verb, index, session, orEmpty }: Step, entry: Entry | un
   return verb === "check-session" && holder !== session ? { reason: "other-session", session: holder } : undefined;
 }
 
-function execute(work: Work, step: Step): Failure | undefined {
+function execute(work: Work, step: Step, countLeftover: () => void): Failure | undefined {
   const { verb, key, value, flags, index, session } = step;
+  if (settleKey(work, nameOfKey(key))) countLeftover();
   const old = entryOf(work, key);
-  if (!isGranted(work, step, old)) return { reason: "denied" };
+  if (!isGranted(work, step, old, countLeftover)) return { reason: "denied" };
   switch (verb) {
     case "set":
     case "cas":
@@ -82,7 +87,7 @@ function execute(work: Work, step: Step): Failure | undefined {
 
 /** Returns whether the step took effect. */
 export function write(work: Work, step: Step): boolean {
-  const failure = execute(work, step);
+  const failure = execute(work, step, leftoverCounter(work));
   if (failure?.reason === "denied")
     throw denial("this party has no grant for the key, or the session or lock is another party's; see `grants show`");
   if (failure?.reason === "no-session") throw refusal("FAILED", `invalid session ${JSON.stringify(step.session)}`);
@@ -107,14 +112,16 @@ export function* resultsOf(view: View, step: Step): Generator<StepResult | undef
 /** @throws AppRejection ROLLED_BACK with the failures, which undoes all steps. */
 export function transact(work: Work, steps: readonly Step[], collect: Collector | undefined): void {
   const failures: StepFailure[] = [];
+  const countLeftover = leftoverCounter(work);
   let room = RESULTS_BYTES_MAX;
   // As in Consul, the steps after a failed one still run, so that all failures are reported.
   for (const [position, step] of steps.entries()) {
-    const failure = execute(work, step);
+    const failure = execute(work, step, countLeftover);
     if (failure !== undefined) failures.push({ ...failure, step: position });
     if (failures.length > 0 || room < 0) continue;
     // Reads count against the budget of work. A mirror would diverge if it read more than the replicas do.
     for (const result of resultsOf(work, step)) {
+      if (result === undefined && step.verb === "get-tree") countLeftover();
       room -= RESULT_OVERHEAD_BYTES + (result?.[0].key.length ?? 0) + (result?.[1]?.length ?? 0);
       if (room < 0) break;
       if (result !== undefined) collect?.(result);

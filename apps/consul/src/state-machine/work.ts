@@ -38,6 +38,9 @@ export interface Meta {
   /** The number of prefixes that were ever deleted. */
   era: number;
   sweeps: readonly Sweep[];
+  /** The numbers of the marks in `session-records.ts`. They are missing until the first mark. */
+  endings?: number;
+  cuts?: number;
   /** The number of leases that were ever granted. */
   leases: number;
   /** The cluster in which the state was last served. */

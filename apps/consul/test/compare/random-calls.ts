@@ -6,7 +6,17 @@ export interface RandomCall {
   readonly body?: unknown;
 }
 
-const KEYS = ["a", "a/", "a/b", "a/b/c", "a/é", "ab", "b c", `long/${"x".repeat(220)}1`, `long/${"x".repeat(220)}2`];
+export const KEYS = [
+  "a",
+  "a/",
+  "a/b",
+  "a/b/c",
+  "a/é",
+  "ab",
+  "b c",
+  `long/${"x".repeat(220)}1`,
+  `long/${"x".repeat(220)}2`,
+];
 const PREFIXES = ["", "a", "a/", "a/b", "long/", "none"];
 const NODES = ["n1", "ext-a", "ext-b"];
 const NAMES = ["web", "db"];

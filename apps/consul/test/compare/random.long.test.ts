@@ -1,11 +1,15 @@
 /** Sends the same random calls to a real Consul 1.7.3 and to `narses-consul dev`, and compares the answers. */
 import { expect, test } from "vitest";
 import { hasPrograms } from "../../../../test/support/programs.ts";
+import { Random } from "../../../../test/histories.ts";
+import { useTinySteps } from "../../../../test/support/services/tiny-steps.ts";
+import { backlog } from "../../src/state-machine/backlog.ts";
 import type { Api } from "../support/api.ts";
 import { registerInstances, SELECTIONS, selectionsOf } from "../support/filters.ts";
+import { startInProcess } from "../support/in-process.ts";
 import { startConsul, startDev } from "../support/servers.ts";
 import { Ids, withoutIndexes } from "./comparable.ts";
-import { randomCalls, type RandomCall } from "./random-calls.ts";
+import { KEYS, randomCalls, type RandomCall } from "./random-calls.ts";
 
 const SEEDS = process.env["NARSES_E2E"] === "full" ? [1, 2, 3, 4, 5, 6] : [1];
 const CALLS = 1_500;
@@ -79,6 +83,63 @@ test.runIf(hasPrograms("consul")).each(SEEDS)(
       statuses.add(got.status);
     }
     expect([...statuses]).toEqual(expect.arrayContaining([200, 404, 409, 500]));
+  },
+  300_000,
+);
+
+/** Returns the verbs of a transaction, or else the method, the endpoint and the first option of a call on keys. */
+function kindsOf({ method, path, body }: RandomCall): string[] {
+  if (path === "txn") return (body as { KV: { Verb: string } }[]).map(({ KV }) => KV.Verb);
+  if (path.startsWith("kv/")) return [`${method} kv ${/\?(\w+)/.exec(path)?.[1] ?? ""}`];
+  return [`${method} ${path.split("/", path.startsWith("session/") ? 2 : 1).join("/")}`];
+}
+
+type Send = (method: string, path: string, body?: unknown) => Promise<unknown>;
+
+/** Lets three sessions lock the usual keys, and then ends one of them, their check, their node or a prefix. */
+async function startJob(random: Random, send: Send, sessions: readonly string[]): Promise<void> {
+  const node = { Node: "ext-a", Address: "10.0.0.1", NodeMeta: { rack: "ext-a" } };
+  const setCheck = (Status: string) =>
+    send("PUT", "catalog/register", { ...node, Check: { CheckID: "c1", Name: "check", Status } });
+  await setCheck("passing");
+  const keys = random.shuffle([...KEYS]);
+  for (const count of [1, 3, 5]) {
+    const behavior = random.pick(["release", "delete"]);
+    await send("PUT", "session/create", { node: "ext-a", behavior, lockdelay: "0s", NodeChecks: ["c1"] });
+    for (const key of keys.splice(0, count)) await send("PUT", `kv/${encodeURI(key)}?acquire=${sessions.at(-1)}`, "x");
+  }
+  const ends = [
+    () => send("PUT", `session/destroy/${sessions.at(-1)}`),
+    () => setCheck("critical"),
+    () => send("PUT", "catalog/deregister", { Node: "ext-a" }),
+    () => send("DELETE", "kv/a?recurse"),
+  ];
+  for (const end of random.shuffle(ends).slice(0, 2)) await end();
+}
+
+test.runIf(hasPrograms("consul")).each(SEEDS)(
+  "with seed %i, every kind of call gets Consul's answer while jobs are unfinished",
+  async (seed) => {
+    const jobs = useTinySteps(backlog, undefined, 50);
+    const apis = await Promise.all([startConsul(), startInProcess({ node: "n1" })]);
+    const [theirs, ours] = apis.map((api) => new Side(api)) as [Side, Side];
+    const sessions: string[] = [];
+    const send: Send = async (method, path, body) => {
+      const call = { method, path, body };
+      const [expected, got] = await Promise.all([theirs.send(call), ours.send(call)]);
+      expect(got, JSON.stringify(call)).toEqual(expected);
+      if (path === "session/create" && got.status === 200) sessions.push((got.body as { ID: string }).ID);
+    };
+    const random = new Random(`jobs ${seed}`);
+    const next = randomCalls(seed, () => sessions);
+    const kinds = new Set(Array.from({ length: 5_000 }, next).flatMap(kindsOf));
+    for (let number = 0; number < CALLS * (jobs.met.size < kinds.size ? 3 : 0.5); number++) {
+      if (number % 15 === 0) await startJob(random, send, sessions);
+      const call = next();
+      for (const kind of kindsOf(call)) jobs.note(kind);
+      await send(call.method, call.path, call.body);
+    }
+    expect(jobs.met).toEqual(kinds);
   },
   300_000,
 );

@@ -8,7 +8,7 @@ import { checksOn, nodeOf, servicesOn } from "../../src/state-machine/catalog-re
 import { entriesUnder } from "../../src/state-machine/entries.ts";
 import { CHECKS_MAX, WRITE_VERBS, type Operation, type QuerySpec } from "../../src/state-machine/operations.ts";
 import { allQueries } from "../../src/state-machine/queries.ts";
-import { sessionOf, sessions } from "../../src/state-machine/sessions.ts";
+import { storedSession, sessions } from "../../src/state-machine/session-records.ts";
 import { checkNamed, helpersOf, nodeNamed, serviceNamed, stepOf } from "./bench.ts";
 
 const parties = [partyOf("alice", ["a/", "shared/"], ["queries"]), partyOf("mallory", ["m/", "shared/"])];
@@ -32,7 +32,7 @@ async function withNode(genesis: object) {
 async function play(seed: number, genesis: object): Promise<void> {
   const { service, bench, session, write, view } = await withNode(genesis);
   const { store } = bench;
-  const { spec, lease } = sessionOf(store, session({ ttlMs: 86_400_000, checks: ["c"] }))!;
+  const { spec, lease } = storedSession(store, session({ ttlMs: 86_400_000, checks: ["c"] }))!;
   expect([write("set", "a/k"), write("lock", "shared/lock", { session: spec.id })]).toEqual([true, true]);
   bench.apply({ type: "put-query", query: QUERY, isNew: true });
   const choose = chooser(seed);
@@ -76,7 +76,7 @@ test("one party gains nothing in Consul, whatever it sends and however long it w
 
 test("two parties compete for a lock under a shared prefix", async () => {
   const { service, bench, session, write } = await withNode({ parties });
-  const { spec } = sessionOf(bench.store, session())!;
+  const { spec } = storedSession(bench.store, session())!;
   service.send(registration("own"), "mallory");
   service.send({ type: "create-session", session: { ...spec, id: OTHER_ID, node: "own" }, sentAt: 0 }, "mallory");
   const acquire = () =>
@@ -108,5 +108,5 @@ test("a party whose dead node has no room for serfHealth does not stop the expir
   );
   const id = session({ ttlMs: 10_000 });
   bench.advance(21_000);
-  expect(sessionOf(bench.store, id)).toBeUndefined();
+  expect(storedSession(bench.store, id)).toBeUndefined();
 });

@@ -5,14 +5,14 @@ import { expect, test } from "vitest";
 import { createConsulApp, type ConsulApp } from "../../src/state-machine/app.ts";
 import { checkOf } from "../../src/state-machine/catalog-records.ts";
 import type { Operation, Registration } from "../../src/state-machine/operations.ts";
-import { sessionOf } from "../../src/state-machine/sessions.ts";
+import { storedSession } from "../../src/state-machine/session-records.ts";
 import { indexOfTopic, TOPIC } from "../../src/state-machine/topics.ts";
 import { checkNamed, helpersOf, nodeNamed, serviceNamed, stepOf } from "./bench.ts";
 
 const WORK_MAX = 250_000;
 const LARGE = new Uint8Array(250_000);
 
-async function start({ app = createConsulApp(), version = 2, quotaBytes = 2 ** 31 } = {}) {
+async function start({ app = createConsulApp(), version = 3, quotaBytes = 2 ** 31 } = {}) {
   const genesis = { manager: testKey("admin"), quotaBytes };
   const bench = await createTestBench(app, { genesis, version, guard: false, workMax: WORK_MAX });
   const register = (node: string, more: Partial<Registration> = {}) =>
@@ -42,22 +42,28 @@ function failingOn(keys: ReadonlySet<string>): ConsulApp {
   return { ...app, apply };
 }
 
-test("a session whose expiry fails holds up no other, and ends once the cause is gone", async () => {
-  const bad = new Set<string>();
-  const { bench, session } = await start({ app: failingOn(bad) });
-  const ids = Array.from({ length: 5 }, () => session({ ttlMs: 5_000 }));
-  const living = () => ids.filter((id) => sessionOf(bench.store, id) !== undefined);
-  bad.add(`session/${ids[2]}`);
-  bench.advance(14_000);
-  expect(living()).toEqual([ids[2]]);
-  bad.clear();
-  bench.advance(61_000);
-  expect(living()).toEqual([]);
-  expect(bench.store.keys({ prefix: "timer/" })).toEqual([]);
-});
+test.each([2, 3])(
+  "under version %i, a session whose expiry fails holds up no other, and ends later",
+  async (version) => {
+    const bad = new Set<string>();
+    const { bench, session } = await start({ app: failingOn(bad), version });
+    const ids = Array.from({ length: 5 }, () => session({ ttlMs: 5_000 }));
+    const living = () => ids.filter((id) => storedSession(bench.store, id) !== undefined);
+    bad.add(`session/${ids[2]}`);
+    bench.advance(14_000);
+    expect(living()).toEqual([ids[2]]);
+    bad.clear();
+    bench.advance(61_000);
+    expect(living()).toEqual([]);
+    expect(bench.store.keys({ prefix: "timer/" })).toEqual([]);
+  },
+);
 
-test("a job or sweep that fails moves behind the others", async () => {
-  const { bench, session, fill, write, entry } = await start({ app: failingOn(new Set(["kv/a/99", "kv/c/99"])) });
+test("under version 2, a job or sweep that fails moves behind the others", async () => {
+  const { bench, session, fill, write, entry } = await start({
+    app: failingOn(new Set(["kv/a/99", "kv/c/99"])),
+    version: 2,
+  });
   for (const prefix of ["a/", "b/"]) {
     const id = session();
     fill(prefix, 130, "lock", { session: id });
@@ -72,6 +78,20 @@ test("a job or sweep that fails moves behind the others", async () => {
   expect([entry("c/99"), bench.store.keys({ from: "kv/c", to: "kv/e" })]).toEqual([undefined, ["kv/c/99"]]);
 });
 
+test("a job that fails holds up no other, and finishes once the cause is gone", async () => {
+  const bad = new Set(["kv/a/99"]);
+  const { bench, fill, write } = await start({ app: failingOn(bad) });
+  for (const prefix of ["a/", "b/"]) {
+    fill(prefix, 140);
+    write("delete-tree", prefix);
+  }
+  bench.advance(3_000);
+  expect(bench.store.keys({ prefix: "kv/" })).toEqual(["kv/a/99"]);
+  bad.clear();
+  bench.advance(61_000);
+  expect(bench.store.keys({ prefix: "kv/" })).toEqual([]);
+});
+
 test("the upgrade to version 2 revives a lease timer that has died", async () => {
   const { bench, session, register, join, write } = await start({ version: 1 });
   join("host");
@@ -79,11 +99,11 @@ test("the upgrade to version 2 revives a lease timer that has died", async () =>
   register("host", { checks: Array.from({ length: 32 }, (_, i) => checkNamed(`c${i}`)) });
   const id = session({ ttlMs: 10_000 });
   bench.advance(60_000);
-  expect(sessionOf(bench.store, id)).toBeDefined();
+  expect(storedSession(bench.store, id)).toBeDefined();
   bench.upgrade();
   write("set", "any");
   bench.advance(15_000);
-  expect(sessionOf(bench.store, id)).toBeUndefined();
+  expect(storedSession(bench.store, id)).toBeUndefined();
 });
 
 test.each([

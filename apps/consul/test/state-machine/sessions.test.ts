@@ -1,7 +1,7 @@
 /** Tests how sessions end, and what then happens to their locks. */
 import { expect, test } from "vitest";
 import { checkOf } from "../../src/state-machine/catalog-records.ts";
-import { sessionOf, sessions } from "../../src/state-machine/sessions.ts";
+import { storedSession, sessions } from "../../src/state-machine/session-records.ts";
 import { checkNamed, newBench, nodeNamed } from "./bench.ts";
 
 test("a session lives for twice its TTL after each renewal", async () => {
@@ -10,9 +10,9 @@ test("a session lives for twice its TTL after each renewal", async () => {
   bench.advance(19_000);
   expect(bench.apply({ type: "renew", sessions: [id, "other"], sentAt: bench.time })).toEqual([true, false]);
   bench.advance(19_900);
-  expect(sessionOf(bench.store, id)).toBeDefined();
+  expect(storedSession(bench.store, id)).toBeDefined();
   bench.advance(700);
-  expect(sessionOf(bench.store, id)).toBeUndefined();
+  expect(storedSession(bench.store, id)).toBeUndefined();
 });
 
 test("a session and its node last although the primary dates their renewals back by 50 seconds", async () => {
@@ -23,9 +23,9 @@ test("a session and its node last although the primary dates their renewals back
   const id = session({ ttlMs: 10_000, nodeChecks: ["serfHealth"] });
   bench.apply({ type: "renew", sessions: [id], sentAt });
   bench.advance(59_999);
-  expect(sessionOf(bench.store, id)).toBeDefined();
+  expect(storedSession(bench.store, id)).toBeDefined();
   bench.advance(501);
-  expect(sessionOf(bench.store, id)).toBeUndefined();
+  expect(storedSession(bench.store, id)).toBeUndefined();
 });
 
 test("an outage of the cluster ends neither a session, a node nor a lock delay", async () => {
@@ -72,7 +72,7 @@ test("a node without heartbeats turns critical, and only the sessions that are t
   bench.advance(9_000);
   expect(heartbeat()).toBe(true);
   bench.advance(9_900);
-  expect(sessionOf(bench.store, tied)).toBeDefined();
+  expect(storedSession(bench.store, tied)).toBeDefined();
   bench.advance(700);
   expect(checkOf(bench.store, "n1", "serfHealth")?.spec.status).toBe("critical");
   expect(sessions.all(bench.store).map(({ id }) => id)).toEqual([free]);

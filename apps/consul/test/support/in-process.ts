@@ -17,7 +17,7 @@ export async function startLoneReplica(genesisFlags = {}) {
   const directory = temporaryDirectory();
   const [port = 0] = await reservePorts(1);
   const genesis = (admin: string) => CONSUL.genesisOf(genesisFlags, admin);
-  const { homes } = await createServiceCluster(directory, 2, { replicas: 1, port, appVersion: 2, genesis });
+  const { homes } = await createServiceCluster(directory, 2, { replicas: 1, port, appVersion: 3, genesis });
   const replica = await startReplica({ home: homes[0] as string, app: createConsulApp(), logger: silentLogger });
   onTestFinished(() => replica.stop());
   return { directory, replica, homes: [join(directory, "gateway-0"), join(directory, "gateway-1")] as const };

@@ -68,6 +68,7 @@ export const ETCD: Service<GenesisFlags, ServeFlags> = {
   protocols: ["http/1.1", "h2"],
   loadApp: () => Promise.resolve(() => etcdApp as StateMachine),
   terms: TERMS,
+  rulesVersion: 3,
   repairOption: {
     flags: "--root-password-file <FILE>",
     subject: "root's password",

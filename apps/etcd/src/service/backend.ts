@@ -1,5 +1,5 @@
 /** What all calls share: reading from the mirror, ordering operations, and the identity of this gateway. */
-import { AnswerBuilder, Conditions, QuorumMonitor, type Steps } from "narses/coordination";
+import { AnswerBuilder, Conditions, QuorumMonitor, repeatWhileBusy, type Steps } from "narses/coordination";
 import { toHex, type Logger, type Mirror, type NarsesError, type OrderedReader } from "narses";
 import type * as pb from "../protocol/messages.ts";
 import type { Call, Unary } from "../protocol/service.ts";
@@ -93,25 +93,25 @@ export class Backend {
 
   /** Orders an operation, and resolves once its whole effect is visible on the mirror. */
   async submit(operation: Operation, call?: Call): Promise<Outcome> {
-    const waitFor = (isMet: (meta: Meta) => boolean, atLeastSeq: number): Promise<void> =>
-      this.conditions.until(({ store, seq }) => seq >= atLeastSeq && isMet(metaOf(store)), {
-        timeoutMs: JOB_TIMEOUT_MS,
-        ...(call && { signal: call.signal }),
-      });
-    for (;;) {
-      let outcome: Outcome;
+    const wait = { timeoutMs: JOB_TIMEOUT_MS, ...(call && { signal: call.signal }) };
+    const submitOnce = async (): Promise<Outcome> => {
       try {
-        outcome = (await this.mirror.submit(operation, { timeoutMs: REQUEST_TIMEOUT_MS })).result;
+        return (await this.mirror.submit(operation, { timeoutMs: REQUEST_TIMEOUT_MS })).result;
       } catch (error) {
         if (refusalIn(error)?.code !== "BUSY") throw error;
-        // The refused operation changed nothing, so it can be sent again.
-        await waitFor((meta) => !meta.isDeleting, Number((error as NarsesError).data["seq"]));
-        continue;
+        // Versions 1 and 2 of the rules leave only a short gap between two deletions, which a pause would miss.
+        const refusedAt = Number((error as NarsesError).data["seq"]);
+        await this.conditions.until(({ seq }) => seq >= refusedAt, wait);
+        if (!this.readLocal((_store, meta) => meta.isDeleting)) throw error;
+        await this.conditions.until(({ store }) => !metaOf(store).isDeleting, wait);
+        return submitOnce();
       }
-      if (outcome.noSpace === true) throw noSpace();
-      if (outcome.isPending === true) await waitFor((meta) => recordedRevision(meta) >= outcome.revision, 0);
-      return outcome;
-    }
+    };
+    const outcome = await repeatWhileBusy(submitOnce, wait);
+    if (outcome.noSpace === true) throw noSpace();
+    if (outcome.isPending === true)
+      await this.conditions.until(({ store }) => recordedRevision(metaOf(store)) >= outcome.revision, wait);
+    return outcome;
   }
 
   close(): void {

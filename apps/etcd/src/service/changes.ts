@@ -3,6 +3,7 @@ import { WatchHub, type Change, type ChangeBatch } from "narses/coordination";
 import { namesIn, textOf } from "narses/coordination/machine";
 import { NarsesError, type Logger, type OrderedReader } from "narses";
 import type * as pb from "../protocol/messages.ts";
+import { marksOf, mayStillDelete, nextUnfinished } from "../state-machine/marks.ts";
 import { metaOf, recordedRevision } from "../state-machine/meta.ts";
 import {
   keyIn,
@@ -37,11 +38,13 @@ const compareText = (a: string, b: string): number => Number(a > b) - Number(a <
 
 /** Long keys with a common beginning are deleted in the order of their hashes, but watchers expect byte order. */
 const inOrder = (changes: KeyChange[]): KeyChange[] =>
-  changes.sort((a, b) => compareText(a.step, b.step) || compareText(a.key, b.key));
+  changes.toSorted((a, b) => compareText(a.step, b.step) || compareText(a.key, b.key));
 
 /** Reads further changes from the revision `first` on into `changes`. Returns undefined if it must be called again. */
 function readOn(store: OrderedReader, first: number, changes: KeyChange[]): ChangeBatch<KeyChange> | undefined {
-  const newest = recordedRevision(metaOf(store));
+  const meta = metaOf(store);
+  // An unfinished revision is a batch of its own.
+  const newest = Math.min(recordedRevision(meta), Math.max(first, nextUnfinished(store, meta, first) - 1));
   const last = changes.at(-1);
   const from = last === undefined ? recordId(first) : `${last.id}0`;
   let bytes = 0;
@@ -60,6 +63,12 @@ function readOn(store: OrderedReader, first: number, changes: KeyChange[]): Chan
   return { changes: inOrder(changes), through: newest };
 }
 
+interface PartlyRead {
+  readonly changes: KeyChange[];
+  readonly askedAtMs: number;
+  readonly marks: ReturnType<typeof marksOf>;
+}
+
 /** Returns a hub that follows the backend's mirror. */
 export function openHub({ mirror }: Backend, logger: Logger): WatchHub<KeyChange> {
   const bounds = (): { oldest: number; newest: number } | undefined => {
@@ -72,17 +81,24 @@ export function openHub({ mirror }: Backend, logger: Logger): WatchHub<KeyChange
       throw error;
     }
   };
-  const partial = new Map<number, { readonly changes: KeyChange[]; readonly askedAtMs: number }>();
+  const partial = new Map<number, PartlyRead>();
+  const marksAt = (revision: number): PartlyRead["marks"] => mirror.read(({ store }) => marksOf(store, revision));
   const changesFrom = (first: number): ChangeBatch<KeyChange> => {
     const askedAtMs = performance.now();
-    const changes = partial.get(first)?.changes ?? [];
+    const marks = marksAt(first);
+    const begun = partial.get(first);
+    // The job of a range may have added records before those that were read, which matters once its mark is gone.
+    const changes = begun !== undefined && begun.marks === marks ? begun.changes : [];
     for (const [from, old] of partial)
       if (from === first || askedAtMs - old.askedAtMs > PARTIAL_MS) partial.delete(from);
     const batch = mirror.read(({ store }) => readOn(store, first, changes));
-    if (batch === undefined) partial.set(first, { changes, askedAtMs });
-    return batch ?? { changes: [], through: first - 1 };
+    if (batch === undefined || marks !== undefined) partial.set(first, { changes, askedAtMs, marks });
+    if (batch === undefined) return { changes: [], through: first - 1 };
+    if (marks === undefined) return batch;
+    return { ...batch, lacks: (range) => mirror.read(({ store }) => mayStillDelete(store, first, range)) };
   };
-  const hub = new WatchHub<KeyChange>({ bounds, changesFrom }, (error) =>
+  const isUnfinished = (revision: number): boolean => marksAt(revision) !== undefined;
+  const hub = new WatchHub<KeyChange>({ bounds, changesFrom, isUnfinished }, (error) =>
     logger.error({}, `the gateway could not serve a watch: ${(error as Error).message}`),
   );
   mirror.onBlock(() => hub.notify());

@@ -3,7 +3,8 @@ import { AnswerBuilder, type Steps } from "narses/coordination";
 import { contains, isAbbreviated, nameOf, nameRangeOf, namesIn, textOf } from "narses/coordination/machine";
 import type { OrderedReader } from "narses";
 import type * as pb from "../protocol/messages.ts";
-import { doomedIn } from "../state-machine/deletion.ts";
+import { doomedIn } from "../state-machine/earlier-deletion.ts";
+import { Doomed, nextUnfinished } from "../state-machine/marks.ts";
 import { metaOf } from "../state-machine/meta.ts";
 import type { Span } from "../state-machine/operations.ts";
 import {
@@ -14,6 +15,7 @@ import {
   keyIn,
   keyNamed,
   LIVE,
+  recordId,
   recordOf,
   RECORDS,
   revisionOf,
@@ -122,7 +124,12 @@ function* existingNames(store: OrderedReader, span: Span, before: RecordId): Ste
 
 /** Returns a test for the keys that are gone at `before`, although a long deletion has not recorded that yet. */
 export function goneAt(store: OrderedReader, before: RecordId): ((name: string) => boolean) | undefined {
-  const { deletingAt = Infinity } = metaOf(store);
+  const meta = metaOf(store);
+  if (meta.marks !== undefined && recordId(nextUnfinished(store, meta, 0)) < before) {
+    const doomed = new Doomed(store, meta);
+    return (name) => (doomed.deletedAt(name) ?? before) < before;
+  }
+  const { deletingAt = Infinity } = meta;
   if (revisionOf(before) <= deletingAt) return undefined;
   const isDoomed = doomedIn(store);
   return (name) => headOf(store, name) !== undefined && isDoomed(keyNamed(store, name));

@@ -4,6 +4,7 @@ import { AnswerBuilder, Renewals } from "narses/coordination";
 import { attachedNames, getLease, leaseIds, leaseTimeAt, type Lease } from "narses/coordination/machine";
 import type * as pb from "../protocol/messages.ts";
 import type { Call, EtcdService, Inlet, Outlet } from "../protocol/service.ts";
+import { Doomed } from "../state-machine/marks.ts";
 import { LEASE_TTL_MAX, RENEWALS_MAX } from "../state-machine/operations.ts";
 import { checkLeaseKeys, checkSpan, rightsOf } from "../state-machine/permissions.ts";
 import { keyNamed } from "../state-machine/records.ts";
@@ -44,7 +45,10 @@ function timeToLive(
     const lease = getLease(store, id);
     if (lease === undefined) return { header, ID, TTL: -1 };
     const attached: Uint8Array[] = [];
+    const doomed = new Doomed(store, meta);
     for (const name of keys ? attachedNames(store, id) : []) {
+      yield 0;
+      if (doomed.has(name)) continue;
       const key = keyNamed(store, name);
       checkSpan(rights, { key, end: NO_BYTES }, "READ");
       attached.push(key);
@@ -65,8 +69,9 @@ function list(backend: Backend, call: Call): Promise<pb.LeaseLeasesResponse> {
   return backend.readInTurns(call, function* (store, meta) {
     const rights = rightsOf(store, backend.tokens.callerOf(call));
     const all: { readonly ID: bigint; readonly deadline: number }[] = [];
+    const doomed = new Doomed(store, meta);
     for (const id of leaseIds(store)) {
-      checkLeaseKeys(store, rights, id, "READ");
+      checkLeaseKeys(store, rights, id, doomed, "READ");
       all.push({ ID: leaseNumberOf(id), deadline: (getLease(store, id) as Lease).deadline });
       yield 128;
     }
@@ -98,8 +103,8 @@ function keepAlive(
   return {
     async receive({ ID }) {
       try {
-        backend.readLocal((store) =>
-          checkLeaseKeys(store, rightsOf(store, backend.tokens.callerOf(call)), leaseIdOf(ID)),
+        backend.readLocal((store, meta) =>
+          checkLeaseKeys(store, rightsOf(store, backend.tokens.callerOf(call)), leaseIdOf(ID), new Doomed(store, meta)),
         );
       } catch (error) {
         throw translate(error);

@@ -6,7 +6,7 @@ import type { Meta } from "../state-machine/meta.ts";
 import type { Outcome } from "../state-machine/operations.ts";
 import { recordId, recordOf, RECORDS, type RecordId } from "../state-machine/records.ts";
 import { timedOut } from "./errors.ts";
-import { listNames, memoryOf, replacedBy } from "./history.ts";
+import { find, keyValueOf, listNames, memoryOf, replacedBy } from "./history.ts";
 import { readRange } from "./range.ts";
 
 /** Walks through the steps that ran, in the order in which the state machine numbered them. */
@@ -15,17 +15,19 @@ class Walk {
   readonly #meta: Meta;
   readonly #path: boolean[];
   readonly #wrote: boolean;
+  readonly #isMarked: boolean;
   /** The store's revision before the transaction. */
   readonly #start: number;
   /** The revision that the next step reports. It rises at the first write. */
   #revision: number;
   #step = 0;
 
-  constructor(store: OrderedReader, meta: Meta, { revision, wrote = false, path = [] }: Outcome) {
+  constructor(store: OrderedReader, meta: Meta, { revision, wrote = false, isMarked = false, path = [] }: Outcome) {
     this.#store = store;
     this.#meta = meta;
     this.#path = [...path];
     this.#wrote = wrote;
+    this.#isMarked = isMarked;
     this.#start = wrote ? revision - 1 : revision;
     this.#revision = this.#start;
   }
@@ -42,7 +44,9 @@ class Walk {
     const step = this.#step++;
     if (request_put !== undefined) return { response_put: yield* this.#put(request_put, step) };
     if (request_range !== undefined) return { response_range: yield* this.#range(request_range, step) };
-    return { response_delete_range: yield* this.#delete(request_delete_range?.prev_kv === true, step) };
+    const request = request_delete_range as pb.DeleteRangeRequest;
+    const response = this.#isMarked ? this.#markedDelete(request, step) : this.#delete(request.prev_kv, step);
+    return { response_delete_range: yield* response };
   }
 
   /** Returns the id of a step's first record. Without a write, the next revision belongs to another transaction. */
@@ -72,6 +76,19 @@ class Walk {
   #range(request: pb.RangeRequest, step: number): Steps<pb.RangeResponse> {
     this.#needs(request.revision > 0 ? request.revision : this.#start);
     return readRange(this.#store, request, this.#first(step), { revision: this.#revision });
+  }
+
+  /** Some records may be missing, but the step has deleted exactly the keys that it saw. */
+  *#markedDelete({ key, range_end, prev_kv }: pb.DeleteRangeRequest, step: number): Steps<pb.DeleteRangeResponse> {
+    this.#needs(this.#start);
+    const found = yield* find(this.#store, { key, end: range_end }, this.#first(step));
+    if (found.count > 0) this.#revision = this.#start + 1;
+    const prev_kvs: pb.KeyValue[] = [];
+    for (let next = 0; prev_kv && next < found.count; next++) {
+      prev_kvs.push(keyValueOf(this.#store, yield* found.at(next)));
+      yield memoryOf(prev_kvs.at(-1));
+    }
+    return { header: { revision: this.#revision }, deleted: found.count, prev_kvs };
   }
 
   *#delete(withPrevious: boolean, step: number): Steps<pb.DeleteRangeResponse> {

@@ -2,8 +2,10 @@
 import { defineServiceMachine, renewLeases, type Signer } from "narses/coordination/machine";
 import type { Application } from "narses";
 import { changeAuth, resetRoot } from "./auth.ts";
-import { compact, skipRecord, sweep } from "./compaction.ts";
-import { continueDeletion, mustWait } from "./deletion.ts";
+import { backlog } from "./backlog.ts";
+import { advanceSweep, compact, skipRecord, sweep } from "./compaction.ts";
+import { advanceDeletion } from "./deletion.ts";
+import { continueDeletion, mustWait } from "./earlier-deletion.ts";
 import { TERMS } from "./grants.ts";
 import { expire, grant, revoke } from "./leases.ts";
 import { emptyMeta, metaOf, QUOTA_BYTES_DEFAULT, saveMeta, type Meta } from "./meta.ts";
@@ -20,6 +22,13 @@ export interface EtcdGenesis {
 }
 
 const WAITS_FOR_IMPORT: ReadonlySet<Operation["type"]> = new Set(["write", "grant", "revoke", "adopt", "compact"]);
+
+function runJobs(context: Context, meta: Meta): void {
+  const { store } = context;
+  backlog.run(context, (job, spend) =>
+    "sweepTo" in job ? advanceSweep(store, meta, job, spend) : advanceDeletion(store, meta, job, spend),
+  );
+}
 
 /** Returns undefined if the store's revision is the whole outcome. */
 function dispatch(operation: Operation, context: Context, meta: Meta, signer: Signer): Outcome | undefined {
@@ -55,7 +64,8 @@ function dispatch(operation: Operation, context: Context, meta: Meta, signer: Si
       expire(context, meta);
       break;
     case "continue-deletion":
-      continueDeletion(context, meta);
+      if (backlog.isDue(context)) runJobs(context, meta);
+      else continueDeletion(context, meta);
       break;
     case "sweep":
       sweep(context, meta);
@@ -83,6 +93,7 @@ export const etcdApp: Application<Operation, Outcome, unknown, Meta> = defineSer
     "continue-deletion": "nobody",
     sweep: "nobody",
   },
+  backlog,
   timers: {
     // A revision is whole or nothing, so no key of a deletion can be set aside.
     deletion: { operation: { type: "continue-deletion" } },

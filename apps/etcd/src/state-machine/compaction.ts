@@ -1,8 +1,11 @@
 /**
- * Compacts the history. The bound moves at once. A timer then sweeps the records up to the bound in order, and removes
- * the version that each one replaced. The sweep holds up no other operation.
+ * Compacts the history. The bound moves at once. A job then sweeps the records up to the bound in order, and removes
+ * the version that each one replaced. Under versions 1 and 2 of the rules, a timer does that at a fixed rate.
  */
-import { budgetOf, namesIn } from "narses/coordination/machine";
+import { budgetOf, namesIn, type Spend } from "narses/coordination/machine";
+import type { OrderedStore } from "narses";
+import { backlog, type SweepJob } from "./backlog.ts";
+import { nextUnfinished } from "./marks.ts";
 import { metaOf, saveMeta, type Meta } from "./meta.ts";
 import type { Context } from "./operations.ts";
 import { getRecord, recordId, RECORDS, removeRecord, revisionOf, sizeOf, workFor } from "./records.ts";
@@ -32,18 +35,15 @@ export function skipTo(context: Context, meta: Meta, revision: number): void {
   meta.keptRevision = revision;
 }
 
-function planSweep({ schedule, time }: Context, meta: Meta): void {
-  meta.sweepTarget = meta.compactRevision;
-  meta.sweepFrom = recordId(Math.max(0, meta.sweptRevision));
+function planSweep({ store, schedule, time, version }: Context, meta: Meta): void {
+  // A sweep must not pass a revision that still gets records.
+  meta.sweepTarget = Math.min(meta.compactRevision, nextUnfinished(store, meta, 0) - 1);
+  if (version < 3) meta.sweepFrom = recordId(Math.max(0, meta.sweptRevision));
   schedule(TIMER, time + SWEEP_DELAY_MS, { type: "sweep" });
 }
 
-export function sweep(context: Context, meta: Meta): void {
-  const { store } = context;
-  const target = meta.sweepTarget;
-  if (target === null) return;
-  meta.keptRevision = Math.max(meta.keptRevision, target);
-  const spend = budgetOf(context, TIMER);
+/** Returns whether the sweep has reached its target. */
+function sweepSome(store: OrderedStore, meta: Meta, target: number, spend: Spend): boolean {
   const bytesBefore = meta.bytes;
   let isDone = true;
   for (const id of namesIn(store, RECORDS, { from: meta.sweepFrom, to: recordId(target + 1) })) {
@@ -60,8 +60,34 @@ export function sweep(context: Context, meta: Meta): void {
     if (record.value === null && revisionOf(id) < target) removeRecord(store, meta, record);
   }
   if (meta.bytes < bytesBefore && meta.bytes < meta.quotaBytes) meta.hasNoSpace = false;
-  if (!isDone) return context.schedule(TIMER, context.time, { type: "sweep" });
-  meta.sweptRevision = target;
+  if (isDone) meta.sweptRevision = target;
+  return isDone;
+}
+
+function addSweep(context: Context, meta: Meta, target: number): void {
+  const previous = meta.sweepingTo ?? meta.sweptRevision;
+  if (target <= previous) return;
+  // The previous sweep keeps the deletions of its last revision.
+  const kept = recordId(Math.max(0, previous));
+  if (meta.sweptRevision === previous || kept < meta.sweepFrom) meta.sweepFrom = kept;
+  meta.sweepingTo = target;
+  backlog.add(context, null, { sweepTo: target });
+}
+
+/** All these jobs move one cursor, and each ends once that has passed its revision. */
+export function advanceSweep(store: OrderedStore, meta: Meta, job: SweepJob, spend: Spend): SweepJob | undefined {
+  if (meta.sweptRevision < job.sweepTo && !sweepSome(store, meta, meta.sweepingTo as number, spend))
+    meta.sweptRevision = Math.max(meta.sweptRevision, revisionOf(meta.sweepFrom) - 1);
+  return meta.sweptRevision < job.sweepTo ? job : undefined;
+}
+
+export function sweep(context: Context, meta: Meta): void {
+  const target = meta.sweepTarget;
+  if (target === null) return;
+  meta.keptRevision = Math.max(meta.keptRevision, target);
+  if (context.version > 2) addSweep(context, meta, target);
+  else if (!sweepSome(context.store, meta, target, budgetOf(context, TIMER)))
+    return context.schedule(TIMER, context.time, { type: "sweep" });
   meta.sweepTarget = null;
   if (meta.compactRevision > target) planSweep(context, meta);
 }

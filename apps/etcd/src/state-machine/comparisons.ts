@@ -1,6 +1,7 @@
 /** Decides which steps of a transaction run. As in etcd, all comparisons see the store before the first write. */
 import { contains, isAbbreviated, nameOf, nameRangeOf, namesIn } from "narses/coordination/machine";
 import type { OrderedReader } from "narses";
+import type { Doomed } from "./marks.ts";
 import type { Comparison, Step, Txn } from "./operations.ts";
 import { headOf, keyNamed, LIVE, recordOf, revisionOf, sizeOf, valueIn, workFor, type Head } from "./records.ts";
 import { refusal } from "./refusals.ts";
@@ -60,8 +61,8 @@ function holds(store: OrderedReader, comparison: Comparison, heads: Iterable<Hea
   return !isEmpty || holdsFor(store, comparison, undefined);
 }
 
-export function planOf(store: OrderedReader, txn: Txn): Plan {
-  const headsOf = newestHeads(store);
+export function planOf(store: OrderedReader, txn: Txn, doomed: Doomed): Plan {
+  const headsOf = newestHeads(store, doomed);
   const path: boolean[] = [];
   const steps: Step[] = [];
   const visit = ({ compare, success, failure }: Txn): void => {
@@ -77,14 +78,14 @@ export function planOf(store: OrderedReader, txn: Txn): Plan {
 }
 
 /** Returns the newest heads, for the comparisons of one transaction on a replica. The work is bounded. */
-function newestHeads(store: OrderedReader): HeadsOf {
+function newestHeads(store: OrderedReader, doomed: Doomed): HeadsOf {
   let work = 0;
   return function* (comparison) {
     const range = isSingle(comparison) ? undefined : rangeOf(comparison);
     const names = range === undefined ? [nameOf(comparison.key)] : namesIn(store, LIVE, nameRangeOf(range));
     for (const name of names) {
       const head = headOf(store, name);
-      if (head === undefined) continue;
+      if (head === undefined || doomed.skips(name)) continue;
       const readsRecord = comparison.target === "VALUE" || isAbbreviated(name);
       work += readsRecord ? workFor(sizeOf(recordOf(store, head))) : 1;
       if (work > COMPARED_KEYS_MAX) throw refusal("COMPARISON_TOO_WIDE");

@@ -1,173 +1,132 @@
 /**
- * Deletes ranges of keys and the keys of leases. A deletion that exceeds the slot's budget goes on as a job. Readers see
- * all of it or nothing. Under version 1 of the rules, its revision becomes visible when the last job is done. From
- * version 2 on, it is visible at once, and the keys that the jobs have yet to reach count as gone.
+ * Deletes ranges and the keys of leases from version 3 of the rules on. An operation deletes what its allowance permits,
+ * and marks the rest. A job then writes the missing records into that operation's revision.
  */
 import {
   attachedNames,
-  budgetOf,
   contains,
-  defineJobQueue,
-  deleteBytes,
-  getBytes,
   getLease,
   nameOf,
   nameRangeOf,
   namesIn,
-  putBytes,
   removeLease,
-  SLOT_WORK_MAX,
+  sortable,
+  type ByteRange,
   type Spend,
-  type StoredBytes,
 } from "narses/coordination/machine";
-import type { OrderedReader } from "narses";
+import type { OrderedStore } from "narses";
+import { backlog, type DeletionJob } from "./backlog.ts";
+import { Doomed, markLease, markRanges, removeMark, type RangeDeletion } from "./marks.ts";
 import { leaseBytes, type Meta } from "./meta.ts";
-import type { Context, Operation, Outcome, Span, Txn } from "./operations.ts";
-import { deleteKey, headOf, keyNamed, LIVE, recordId, workFor } from "./records.ts";
-import { coverOf, isSingle, NO_BYTES, rangeOf } from "./spans.ts";
+import type { Context, Outcome, Span } from "./operations.ts";
+import { deleteKey, headOf, keyNamed, LIVE, recordId, stepOf, workFor } from "./records.ts";
+import { refusal } from "./refusals.ts";
+import { isEmpty, isSingle, rangeOf } from "./spans.ts";
 
-/** No lease expires for this long after a long deletion. All replicas must use the same value. */
-const EXPIRY_REST_MS = 100;
+/** A deletion takes a revision only if it finds a key, so it looks at this many small ones whatever its allowance. */
+const SEARCHED_KEYS = 64;
 
-interface Progress {
-  readonly step: number;
-  /** The number of keys that this step has deleted so far. */
-  readonly deleted: number;
-  /** The first name that has not been visited. */
-  readonly from: string;
-}
-
-type Job = Progress & ({ readonly lease: string } | { readonly key: StoredBytes; readonly end: StoredBytes });
-
-const jobs = defineJobQueue<Job, Operation>("deletion", { type: "continue-deletion" });
-
-export const deletionBudget = (context: Context): Spend => budgetOf(context, "deletion");
-
-const hasOwnJob = ({ isDeleting, deletingAt }: Meta): boolean => isDeleting && deletingAt === undefined;
-
-const subjectOf = (store: OrderedReader, job: Job): Span | string =>
-  "lease" in job
-    ? job.lease
-    : { key: getBytes(store, `job${job.step}k`, job.key), end: getBytes(store, `job${job.step}e`, job.end) };
-
-/** Returns a test of whether an unfinished job would delete a key. */
-export function doomedIn(store: OrderedReader): (key: Uint8Array) => boolean {
-  const subjects = jobs.all(store).map((job) => subjectOf(store, job));
-  const [first] = subjects;
-  // The end of a lease is the only job of its revision.
-  if (typeof first === "string") return (key) => headOf(store, nameOf(key))?.lease === first;
-  const covers = coverOf((subjects as Span[]).map(rangeOf));
-  return (key) => covers(rangeOf({ key, end: NO_BYTES })) !== undefined;
-}
-
-/** Returns whether a transaction compares and writes only single keys that no job would delete. */
-function avoids({ compare, success, failure }: Txn, isDoomed: (key: Uint8Array) => boolean): boolean {
-  const isClear = (span: Span): boolean => isSingle(span) && !isDoomed(span.key);
-  return (
-    compare.every(isClear) &&
-    [...success, ...failure].every((step) => {
-      if (step.type === "txn") return avoids(step, isDoomed);
-      return step.type === "put" ? !isDoomed(step.key) : step.type === "range" || isClear(step);
-    })
-  );
-}
-
-/** Returns whether an operation must wait for a long deletion. Renewals never do. */
-export function mustWait(store: OrderedReader, { isDeleting, deletingAt }: Meta, operation: Operation): boolean {
-  if (!isDeleting) return false;
-  switch (operation.type) {
-    case "write":
-      return deletingAt === undefined || !avoids(operation.txn, doomedIn(store));
-    case "grant":
-      return deletingAt === undefined || jobs.all(store).some((job) => "lease" in job && job.lease === operation.id);
-    case "compact":
-      return deletingAt !== undefined && operation.revision >= deletingAt;
-    default:
-      return operation.type === "revoke" || operation.type === "adopt";
-  }
-}
-
-/** Returns the progress if the budget ran out, or else the number of deleted keys. */
-function deleteSome(context: Context, meta: Meta, what: Span | string, progress: Progress): Progress | number {
-  const { store } = context;
-  const { step } = progress;
-  const spend = deletionBudget(context);
-  const range = typeof what === "string" ? undefined : rangeOf(what);
-  const names =
-    range === undefined
-      ? attachedNames(store, what as string)
-      : namesIn(store, LIVE, { ...nameRangeOf(range), ...(progress.from !== "" && { from: progress.from }) });
-  let { deleted } = progress;
-  for (const name of names) {
-    const key = keyNamed(store, name);
-    if (!spend(workFor(key.length))) return { step, deleted, from: name };
-    if (range !== undefined && !contains(range, key)) continue;
-    deleteKey(store, meta, key, recordId(meta.deletingAt ?? meta.revision + 1, step, deleted++));
-  }
-  return deleted;
-}
-
-/** Deletes the keys of a span as this step of the next revision. Returns whether the step writes that revision. */
-export function deleteSpan(context: Context, meta: Meta, span: Span, step: number): boolean {
-  const { store } = context;
-  const start: Progress = { step, deleted: 0, from: "" };
-  if (isSingle(span) && !hasOwnJob(meta)) {
-    const exists = headOf(store, nameOf(span.key)) !== undefined;
-    if (exists) deleteKey(store, meta, span.key, recordId(meta.revision + 1, step));
-    return exists;
-  }
-  // Deletions may overlap, and the earlier step must get the keys. So a step waits behind an unfinished one.
-  const rest = meta.isDeleting ? start : deleteSome(context, meta, span, start);
-  if (typeof rest === "number") return rest > 0;
-  const key = putBytes(store, `job${step}k`, span.key);
-  jobs.add(context, { ...rest, key, end: putBytes(store, `job${step}e`, span.end) });
-  meta.isDeleting = true;
+/** Records the deletion of a key if it is doomed, and returns whether it was. */
+export function settle(store: OrderedStore, meta: Meta, doomed: Doomed, name: string): boolean {
+  const first = doomed.deletedAt(name);
+  if (first === undefined) return false;
+  meta.lateRecords = (meta.lateRecords ?? 0) + 1;
+  // The id sorts after all that its step has so far, so a gateway can read on from the last one.
+  deleteKey(store, meta, keyNamed(store, name), `${stepOf(first)}f${sortable(meta.lateRecords, 13)}`);
   return true;
 }
 
-function exceedsOneSlot(store: OrderedReader, lease: string): boolean {
-  let count = 0;
-  for (const _name of attachedNames(store, lease)) if (++count > SLOT_WORK_MAX) return true;
-  return false;
+/** The deletions of the next revision. */
+export class Deletions {
+  readonly #context: Context;
+  readonly #meta: Meta;
+  readonly #doomed: Doomed;
+  readonly #spend: Spend;
+  readonly #unfinished: RangeDeletion[] = [];
+  #hasDeleted = false;
+  #hasMetDoomed = false;
+  #searched = 0;
+
+  constructor(context: Context, meta: Meta, doomed: Doomed = new Doomed(context.store, meta)) {
+    this.#context = context;
+    this.#meta = meta;
+    this.#doomed = doomed;
+    this.#spend = backlog.allowance(context);
+  }
+
+  /** The caller must have settled a single key. */
+  deleteSpan(span: Span, step: number): void {
+    if (isSingle(span)) return this.#deleteOne(span.key, step);
+    if (isEmpty(span)) return;
+    const range = rangeOf(span);
+    const names = namesIn(this.#context.store, LIVE, nameRangeOf(range));
+    // Ranges may overlap, and the earlier step must get the keys. So a step waits behind an unfinished one.
+    if (this.#unfinished.length > 0 || !this.#deleteSome(names, step, range)) this.#unfinished.push({ step, range });
+  }
+
+  endTransaction(owner: string | undefined, hasPut: boolean): Outcome {
+    const jobs = this.#unfinished.length === 0 ? [] : markRanges(this.#context.store, this.#meta, this.#unfinished);
+    return this.#close(owner, jobs, hasPut);
+  }
+
+  /** Removes a lease with its keys, which is all that this revision does. */
+  endLease(lease: string): Outcome {
+    const { store } = this.#context;
+    const owner = getLease(store, lease)?.owner;
+    this.#meta.bytes -= leaseBytes(owner);
+    removeLease(store, lease);
+    const isDone = this.#deleteSome(attachedNames(store, lease), 0);
+    return this.#close(owner, isDone ? [] : [markLease(store, this.#meta, lease)], false);
+  }
+
+  #deleteOne(key: Uint8Array, step: number): void {
+    const { store, charge } = this.#context;
+    charge?.(this.#unfinished.length / 4);
+    if (headOf(store, nameOf(key)) === undefined || this.#unfinished.some(({ range }) => contains(range, key))) return;
+    deleteKey(store, this.#meta, key, recordId(this.#meta.revision + 1, step));
+    this.#hasDeleted = true;
+  }
+
+  /** Returns whether the allowance was enough for all names. */
+  #deleteSome(names: Iterable<string>, step: number, range?: ByteRange): boolean {
+    const { store } = this.#context;
+    let index = 0;
+    for (const name of names) {
+      const isSearching = !this.#hasDeleted && this.#searched < SEARCHED_KEYS;
+      if (!this.#spend() && !isSearching) return false;
+      const key = keyNamed(store, name);
+      this.#searched += workFor(key.length);
+      if (settle(store, this.#meta, this.#doomed, name)) this.#hasMetDoomed = true;
+      else if (range === undefined || contains(range, key)) {
+        deleteKey(store, this.#meta, key, recordId(this.#meta.revision + 1, step, index++));
+        this.#hasDeleted = true;
+      }
+    }
+    return true;
+  }
+
+  #close(owner: string | undefined, jobs: readonly DeletionJob[], hasPut: boolean): Outcome {
+    const meta = this.#meta;
+    const wrote = hasPut || this.#hasDeleted;
+    if (jobs.length === 0) return wrote ? { revision: ++meta.revision, wrote } : { revision: meta.revision };
+    // Earlier deletions may have taken all the keys. An expiry must not wait for them, and risks an empty revision.
+    if (!wrote && this.#hasMetDoomed && this.#context.timer === undefined) throw refusal("BUSY");
+    for (const job of jobs) backlog.add(this.#context, owner, job);
+    return { revision: ++meta.revision, wrote: true, isMarked: true };
+  }
 }
 
-/** Removes a lease and deletes its keys in the next revision. Returns whether it has any. */
-export function endLease(context: Context, meta: Meta, lease: string): boolean {
-  meta.bytes -= leaseBytes(getLease(context.store, lease)?.owner);
-  removeLease(context.store, lease);
-  const start: Progress = { step: 0, deleted: 0, from: "" };
-  // A job takes smaller steps than the timer of the leases does, so a lease that needs one leaves all its keys to it.
-  const isLeftToJob = context.version > 1 && context.timer !== undefined && exceedsOneSlot(context.store, lease);
-  const rest = isLeftToJob ? start : deleteSome(context, meta, lease, start);
-  if (typeof rest === "number") return rest > 0;
-  jobs.add(context, { ...rest, lease });
-  meta.isDeleting = true;
-  return true;
-}
-
-/** Ends an operation that may have written the next revision. A job may still have to finish that revision. */
-export function closeRevision({ version }: Context, meta: Meta, wrote: boolean): Outcome {
-  if (!wrote) return { revision: meta.revision };
-  if (!hasOwnJob(meta)) return { revision: ++meta.revision, wrote };
-  const revision = meta.revision + 1;
-  if (version > 1) Object.assign(meta, { revision, deletingAt: revision });
-  return { revision, wrote, isPending: true };
-}
-
-export function continueDeletion(context: Context, meta: Meta): void {
-  if (!meta.isDeleting) return;
-  const { store } = context;
-  const isDone = jobs.run(context, (job) => {
-    const rest = deleteSome(context, meta, subjectOf(store, job), job);
-    if (typeof rest !== "number") return { ...job, ...rest };
-    if ("lease" in job) return undefined;
-    deleteBytes(store, `job${job.step}k`, job.key);
-    deleteBytes(store, `job${job.step}e`, job.end);
-    return undefined;
-  });
-  if (!isDone) return;
-  meta.isDeleting = false;
-  if (meta.deletingAt === undefined) meta.revision++;
-  else meta.expiryRestsUntil = context.time + EXPIRY_REST_MS;
-  delete meta.deletingAt;
+export function advanceDeletion(
+  store: OrderedStore,
+  meta: Meta,
+  job: DeletionJob,
+  spend: Spend,
+): DeletionJob | undefined {
+  const doomed = new Doomed(store, meta);
+  for (const name of "lease" in job ? attachedNames(store, job.lease) : namesIn(store, LIVE, job.rest)) {
+    if (!spend()) return "lease" in job ? job : { ...job, rest: { ...job.rest, from: name } };
+    settle(store, meta, doomed, name);
+  }
+  removeMark(store, meta, job);
+  return undefined;
 }

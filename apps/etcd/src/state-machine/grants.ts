@@ -9,6 +9,7 @@ import {
   type Signer,
 } from "narses/coordination/machine";
 import type { OrderedReader } from "narses";
+import type { Doomed } from "./marks.ts";
 import type { Step } from "./operations.ts";
 import { headOf, LIVE } from "./records.ts";
 import { isSingle, rangeOf } from "./spans.ts";
@@ -31,14 +32,15 @@ function holderOf(store: OrderedReader, name: string): string | undefined {
   return lease === "" ? undefined : getLease(store, lease)?.owner;
 }
 
-function* holdingsIn(store: OrderedReader, range: ByteRange): Generator<[string, string | undefined]> {
-  for (const name of namesIn(store, LIVE, nameRangeOf(range))) yield [name, holderOf(store, name)];
+function* holdingsIn(store: OrderedReader, range: ByteRange, doomed: Doomed): Generator<[string, string | undefined]> {
+  for (const name of namesIn(store, LIVE, nameRangeOf(range)))
+    if (!doomed.skips(name)) yield [name, holderOf(store, name)];
 }
 
-export function isGranted(store: OrderedReader, signer: Signer, step: Step): boolean {
+export function isGranted(store: OrderedReader, signer: Signer, step: Step, doomed: Doomed): boolean {
   if (!signer.isBound || step.type === "range") return true;
   if (step.type === "delete" && !isSingle(step))
-    return signer.mayClear(rangeOf(step), holdingsIn(store, rangeOf(step)));
+    return signer.mayClear(rangeOf(step), holdingsIn(store, rangeOf(step), doomed));
   const lease =
     step.type === "put" && step.lease !== null && step.lease !== "" ? getLease(store, step.lease) : undefined;
   if (lease !== undefined && !signer.owns(lease.owner)) return false;

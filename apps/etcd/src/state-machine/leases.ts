@@ -1,6 +1,8 @@
 /** Grants, revokes and expires leases. The keys of one lease are deleted in one revision. */
 import { expireLeases, getLease, grantLease, type Signer } from "narses/coordination/machine";
-import { closeRevision, deletionBudget, endLease } from "./deletion.ts";
+import { Deletions } from "./deletion.ts";
+import { closeRevision, deletionBudget, endLease } from "./earlier-deletion.ts";
+import { Doomed, isLeaseMarked } from "./marks.ts";
 import { leaseBytes, type Meta } from "./meta.ts";
 import type { Context, OperationOf, Outcome } from "./operations.ts";
 import { checkEachKey, checkLeaseKeys, rightsOf } from "./permissions.ts";
@@ -17,19 +19,25 @@ export function grant(
   if (meta.hasNoSpace || (added > 0 && meta.bytes + added > meta.quotaBytes))
     return { revision: meta.revision, noSpace: true };
   if (getLease(context.store, id) !== undefined) throw refusal("LEASE_EXISTS");
+  if (meta.marks !== undefined && isLeaseMarked(context.store, id)) throw refusal("BUSY");
   meta.bytes += added;
   grantLease(context, id, ttl * 1_000, sentAt, signer.owner);
   return { revision: meta.revision };
 }
 
+function end(context: Context, meta: Meta, id: string): Outcome {
+  if (context.version > 2) return new Deletions(context, meta).endLease(id);
+  return closeRevision(context, meta, endLease(context, meta, id));
+}
+
 export function revoke(context: Context, meta: Meta, { caller, id }: OperationOf<"revoke">, signer: Signer): Outcome {
   const { store } = context;
   const check = context.version > 1 ? checkLeaseKeys : checkEachKey;
-  check(store, rightsOf(store, caller), id);
+  check(store, rightsOf(store, caller), id, new Doomed(store, meta));
   const lease = getLease(store, id);
   if (lease === undefined) throw refusal("LEASE_NOT_FOUND");
   if (!signer.owns(lease.owner)) throw refusal("PERMISSION_DENIED");
-  return closeRevision(context, meta, endLease(context, meta, id));
+  return end(context, meta, id);
 }
 
 export function expire(context: Context, meta: Meta): void {
@@ -39,6 +47,6 @@ export function expire(context: Context, meta: Meta): void {
   expireLeases(
     context,
     () => !meta.isDeleting && spend(),
-    (id) => closeRevision(context, meta, endLease(context, meta, id)),
+    (id) => end(context, meta, id),
   );
 }

@@ -13,9 +13,13 @@ export const leaseBytes = (owner: string | undefined): number => (owner === unde
 export interface Meta {
   /** The newest revision that readers see. */
   revision: number;
-  /** A job is still recording a deletion. Without `deletingAt`, that is the next revision, and all writers wait. */
+  /** The number of marks of unfinished deletions, if there are any. */
+  marks?: number;
+  /** The number of records that were ever written for doomed keys. */
+  lateRecords?: number;
+  /** A deletion of version 1 or 2 is unfinished. Without `deletingAt`, it is the next revision, and all writers wait. */
   isDeleting: boolean;
-  /** The revision of that deletion, from version 2 of the rules on. Its keys count as gone, and other writes go on. */
+  /** The revision of that deletion, under version 2 of the rules. Its keys count as gone, and other writes go on. */
   deletingAt?: number;
   /** No lease expires before this agreed time, so that the writes that waited for a long deletion get their turn. */
   expiryRestsUntil?: number;
@@ -27,6 +31,8 @@ export interface Meta {
   sweptRevision: number;
   /** The revision up to which the planned or running sweep goes, or null if there is none. */
   sweepTarget: number | null;
+  /** From version 3 of the rules on, `sweepTarget` is only planned, and the jobs sweep up to this revision. */
+  sweepingTo?: number;
   /** The id of the next record that the sweep visits. */
   sweepFrom: string;
   keys: number;
@@ -59,6 +65,6 @@ export const emptyMeta = (quotaBytes: number): Meta => ({
 export const metaOf = (store: AppReader): Meta => store.get(META_KEY) as Meta;
 export const saveMeta = (store: AppStore, meta: Meta): void => store.put(META_KEY, meta);
 
-/** Returns the newest revision up to which all records are written. */
+/** Returns the newest revision that no deletion of version 2 holds back. */
 export const recordedRevision = ({ revision, deletingAt }: Meta): number =>
   deletingAt === undefined ? revision : deletingAt - 1;

@@ -192,8 +192,10 @@ export interface Outcome {
   readonly revision: number;
   /** The operation made `revision`. */
   readonly wrote?: boolean;
-  /** A long deletion completes `revision` some slots later. */
+  /** A long deletion completes `revision` some slots later, under versions 1 and 2 of the rules. */
   readonly isPending?: boolean;
+  /** The revision is complete for readers, but a job has yet to write some of its records. */
+  readonly isMarked?: boolean;
   /** Whether the comparisons held, for a transaction and then for each nested one that it reached. */
   readonly path?: readonly boolean[];
   /** The lifetime of each renewed lease in milliseconds, or 0 for an unknown lease. */

@@ -2,6 +2,7 @@
 import { attachedNames, isAbbreviated, nameRangeOf, textOf, type ByteRange } from "narses/coordination/machine";
 import type { OrderedReader } from "narses";
 import { authStatusOf, roles, ROOT, users } from "./accounts.ts";
+import type { Doomed } from "./marks.ts";
 import { NAME_LENGTH_MAX, type Caller, type Span, type Txn } from "./operations.ts";
 import { keyNamed } from "./records.ts";
 import { refusal } from "./refusals.ts";
@@ -79,14 +80,21 @@ export function checkEachKey(store: OrderedReader, rights: Rights, lease: string
 }
 
 /** Checks the permission for every key of a lease. It skips the keys that one permission covers, so size costs little. */
-export function checkLeaseKeys(store: OrderedReader, rights: Rights, lease: string, access: Access = "WRITE"): void {
+export function checkLeaseKeys(
+  store: OrderedReader,
+  rights: Rights,
+  lease: string,
+  doomed: Doomed,
+  access: Access = "WRITE",
+): void {
   if (rights === "everything") return;
   for (let checked = 0, from = ""; checked <= LEASE_KEYS_CHECKED_MAX; checked++) {
     const [name] = attachedNames(store, lease, from);
     if (name === undefined) return;
     const cover = rights(rangeOf({ key: keyNamed(store, name), end: NO_BYTES }), access);
-    if (cover === undefined) break;
     from = `${name}\0`;
+    if (cover === undefined && doomed.has(name)) continue;
+    if (cover === undefined) break;
     // Long keys with a common beginning are in the order of their hashes, so a later name may lie before the cover.
     if (isAbbreviated(name) && isAbbreviated(textOf(cover.from))) continue;
     if (cover.to === undefined) return;

@@ -3,13 +3,16 @@ import { getLease, nameOf, type Signer } from "narses/coordination/machine";
 import type { OrderedStore } from "narses";
 import { checkRevision } from "./compaction.ts";
 import { planOf } from "./comparisons.ts";
-import { closeRevision, deleteSpan } from "./deletion.ts";
+import { Deletions, settle } from "./deletion.ts";
+import { closeRevision, deleteSpan } from "./earlier-deletion.ts";
 import { isGranted } from "./grants.ts";
+import { Doomed } from "./marks.ts";
 import type { Meta } from "./meta.ts";
 import type { Context, OperationOf, Outcome, PutStep, Step } from "./operations.ts";
 import { checkLeaseKeys, checkSharing, checkTxn, rightsOf } from "./permissions.ts";
 import { headOf, putKey, recordId, recordOf, sizeOf, valueIn, type Head } from "./records.ts";
 import { refusal } from "./refusals.ts";
+import { isSingle } from "./spans.ts";
 
 /** Checks a step against the store, and returns the bytes that it adds. */
 function checkStep(store: OrderedStore, meta: Meta, step: Step): number {
@@ -38,21 +41,28 @@ function put(store: OrderedStore, meta: Meta, { key, value, lease }: PutStep, st
 export function write(context: Context, meta: Meta, { caller, txn }: OperationOf<"write">, signer: Signer): Outcome {
   const { store } = context;
   const rights = rightsOf(store, caller);
+  const doomed = new Doomed(store, meta);
   const leases = new Set<string>();
   checkTxn(rights, txn, (lease) => (context.version > 1 ? leases.add(lease) : checkSharing(store, rights, lease)));
-  for (const lease of leases) checkLeaseKeys(store, rights, lease);
-  const { path, steps } = planOf(store, txn);
-  if (!steps.every((step) => isGranted(store, signer, step))) throw refusal("PERMISSION_DENIED");
+  for (const lease of leases) checkLeaseKeys(store, rights, lease, doomed);
+  const { path, steps } = planOf(store, txn, doomed);
+  for (const step of meta.marks === undefined ? [] : steps)
+    if (step.type === "put" || (step.type === "delete" && isSingle(step)))
+      settle(store, meta, doomed, nameOf(step.key));
+  if (!steps.every((step) => isGranted(store, signer, step, doomed))) throw refusal("PERMISSION_DENIED");
   const added = steps.reduce((sum, step) => sum + checkStep(store, meta, step), 0);
   if (added > 0 && (meta.hasNoSpace || meta.bytes + added > meta.quotaBytes)) {
     // The alarm stops every party, so one oversized transaction must not raise it.
     if (signer.has("alarm")) meta.hasNoSpace = true;
     return { revision: meta.revision, noSpace: true };
   }
+  const deletions = context.version > 2 ? new Deletions(context, meta, doomed) : undefined;
   let wrote = added > 0;
   for (const [index, step] of steps.entries()) {
     if (step.type === "put") put(store, meta, step, index);
-    if (step.type === "delete" && deleteSpan(context, meta, step, index)) wrote = true;
+    if (step.type !== "delete") continue;
+    if (deletions !== undefined) deletions.deleteSpan(step, index);
+    else if (deleteSpan(context, meta, step, index)) wrote = true;
   }
-  return { ...closeRevision(context, meta, wrote), path };
+  return { ...(deletions?.endTransaction(signer.owner, wrote) ?? closeRevision(context, meta, wrote)), path };
 }

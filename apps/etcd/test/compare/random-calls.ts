@@ -127,6 +127,25 @@ export class RandomCalls {
     return [{ name: "Lease.LeaseGrant", request: { ID, TTL: 3_600 } }, ...fills, read(), empty, read()];
   }
 
+  /** Returns the calls that write some of the usual keys, and then one that removes several. */
+  fillAndThin(): readonly Call[] {
+    const random = this.#random;
+    const ID = random.pick(LEASES);
+    const keys = random.shuffle([...KEYS]).slice(0, 16);
+    const puts = keys.map((key, i) => ({ request_put: { key, value: this.#smallValue(), lease: i < 12 ? ID : 0 } }));
+    const remove = (): Operation => ({ request_delete_range: { ...this.#range(), prev_kv: true } });
+    const thin = random.pick<Call>([
+      { name: "KV.DeleteRange", request: { key: "a", range_end: random.pick(["c", `${LONG}b`, "\0"]) } },
+      { name: "KV.Txn", request: { success: [remove(), { request_range: this.#range() }, remove(), remove()] } },
+      { name: "Lease.LeaseRevoke", request: { ID } },
+    ]);
+    return [
+      { name: "Lease.LeaseGrant", request: { ID, TTL: 3_600 } },
+      { name: "KV.Txn", request: { success: puts } },
+      thin,
+    ];
+  }
+
   /** Returns a call that reads or changes users and roles. A user's password is the name. */
   authCall(): Call {
     const random = this.#random;

@@ -6,7 +6,10 @@ import { describe, expect, test } from "vitest";
 import { hasPrograms } from "../../../../test/support/programs.ts";
 import { Random } from "../../../../test/histories.ts";
 import { FULL } from "../../../../test/size.ts";
+import { useTinySteps } from "../../../../test/support/services/tiny-steps.ts";
+import { backlog } from "../../src/state-machine/backlog.ts";
 import { EtcdClient, eventsUpTo, type Outcome, outcomeOf, type Request, type WatchStream } from "../support/client.ts";
+import { newCluster } from "../support/in-process.ts";
 import { methodOf } from "../support/plain.ts";
 import { startEtcd, startServer } from "../support/servers.ts";
 import { brief, comparable } from "./comparable.ts";
@@ -34,8 +37,8 @@ class Pair {
     this.#sides = sides;
   }
 
-  static async start(random: Random): Promise<Pair> {
-    const servers = await Promise.all([startEtcd(), startServer()]);
+  static async start(random: Random, ours: Promise<{ address: string }> = startServer()): Promise<Pair> {
+    const servers = await Promise.all([startEtcd(), ours]);
     const sides = servers.map(({ address }): Side => ({ client: new EtcdClient(address), tokens: new Map() }));
     return new Pair(random, sides);
   }
@@ -113,6 +116,12 @@ async function watchHistory(pair: Pair): Promise<void> {
   for (const stream of streams) stream.cancel();
 }
 
+async function startInProcess(): Promise<{ address: string }> {
+  const cluster = await newCluster();
+  await cluster.startReplica();
+  return { address: `127.0.0.1:${(await cluster.startGateway()).port}` };
+}
+
 describe.runIf(hasPrograms("etcd")).each(SEEDS)("NARSES_E2E_SEED=%i", (seed) => {
   test("keys, transactions, leases, compactions and watches behave as in etcd", async () => {
     const random = new Random(`data ${seed}`);
@@ -136,6 +145,28 @@ describe.runIf(hasPrograms("etcd")).each(SEEDS)("NARSES_E2E_SEED=%i", (seed) => 
     await pair.send({ name: "KV.Range", request: { key: "\0", range_end: "\0" } });
     for (const what of ["KV.Range", "KV.Put", "KV.Txn", "KV.Compact", "Lease.LeaseRevoke", "events"])
       expect(pair.seen.get(what), what).toBeGreaterThan(3);
+  });
+
+  test("every kind of call gets etcd's answer while deletions are unfinished", async () => {
+    const jobs = useTinySteps(backlog, (job) => "revision" in job);
+    const random = new Random(`jobs ${seed}`);
+    const pair = await Pair.start(random, startInProcess());
+    const kinds = [
+      ...["KV.Range", "KV.Put", "KV.DeleteRange", "KV.Txn", "KV.Compact", "Watch.Watch"],
+      ...["Lease.LeaseGrant", "Lease.LeaseRevoke", "Lease.LeaseTimeToLive", "Lease.LeaseLeases"],
+    ];
+    for (let step = 0; step < STEPS * (jobs.met.size < kinds.length ? 2 : 0.5); step++) {
+      if (step % 8 === 0) for (const call of pair.calls.fillAndThin()) await pair.send(call);
+      if (random.chance(0.06)) {
+        jobs.note("Watch.Watch");
+        await watchHistory(pair);
+      }
+      const call = pair.calls.dataCall();
+      jobs.note(call.name);
+      await pair.send(call);
+    }
+    await pair.send({ name: "KV.Range", request: { key: "\0", range_end: "\0" } });
+    expect(jobs.met).toEqual(new Set(kinds));
   });
 
   test("users, roles and permissions behave as in etcd", async () => {

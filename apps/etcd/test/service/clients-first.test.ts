@@ -14,7 +14,7 @@ async function start(genesis = {}) {
   const bench = await createTestBench(etcdApp, { genesis, guard: false, workMax: WORK_MAX });
   // Only version 1 lets a gateway adopt a state that has no cluster around it.
   const etcd = await serve(bench);
-  bench.upgrade();
+  bench.upgrade(2);
   return { bench, etcd };
 }
 

@@ -15,7 +15,7 @@ export async function newCluster(layout: { replicas: number; engine?: "raft" } =
   await createServiceCluster(directory, 2, {
     ...layout,
     port: await freePorts(layout.replicas),
-    appVersion: 2,
+    appVersion: 3,
     genesis: ETCD.genesisOf({}),
   });
   return {

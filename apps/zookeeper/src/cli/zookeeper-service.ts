@@ -57,6 +57,7 @@ export const ZOOKEEPER: Service<GenesisFlags, ServeFlags> = {
   protocols: [],
   loadApp: () => Promise.resolve(createZooKeeperApp as () => StateMachine),
   terms: TERMS,
+  rulesVersion: 3,
   repairOption: {
     flags: "--super-digest <USER:HASH>",
     subject: "the super user",

@@ -3,9 +3,11 @@ import type { Steps } from "narses/coordination";
 import { namesIn } from "narses/coordination/machine";
 import type { OrderedReader } from "narses";
 import { JuteWriter } from "../protocol/jute.ts";
+import { shownNode } from "../state-machine/endings.ts";
 import { dataOf, nodeAt, nodeNamed, NODES, type TreeNode } from "../state-machine/nodes.ts";
 import { childrenRange } from "../state-machine/paths.ts";
 import type { Acl } from "../state-machine/vocabulary.ts";
+import { metaOf } from "../state-machine/work.ts";
 
 /** The letters ZKSN. */
 const MAGIC = 0x5a4b534e;
@@ -17,13 +19,14 @@ const ADLER_MODULUS = 65_521;
 
 /** Yields each parent before its children. */
 function* allNodes(store: OrderedReader): Generator<TreeNode> {
-  yield nodeAt(store, "/") as TreeNode;
+  const meta = metaOf(store);
+  yield shownNode(store, meta, nodeAt(store, "/")) as TreeNode;
   const parents = ["/"];
   for (let path = parents.pop(); path !== undefined; path = parents.pop()) {
     for (const name of namesIn(store, NODES, childrenRange(path))) {
       const node = nodeNamed(store, name) as TreeNode;
       if (node.children > 0) parents.push(node.path);
-      if (node.owner === "") yield node;
+      if (node.owner === "") yield shownNode(store, meta, node) as TreeNode;
     }
   }
 }

@@ -2,7 +2,7 @@
 import { QuorumMonitor, Renewals, RequestMetrics } from "narses/coordination";
 import { NarsesError, type Logger, type Mirror } from "narses";
 import { RENEWALS_MAX, type Operation, type Outcome } from "../state-machine/operations.ts";
-import type { Meta } from "../state-machine/work.ts";
+import type { Ending, Meta } from "../state-machine/work.ts";
 import { Latency } from "./latency.ts";
 import type { Reader } from "./reads.ts";
 import { Watches } from "./watches.ts";
@@ -33,6 +33,8 @@ export class Backend {
   queuedBytes = 0;
   /** The zxid of the mirror's state. */
   zxid = 0;
+  /** The sessions whose nodes that state marks as gone. */
+  endings: readonly Ending[] = [];
   superDigest: string | undefined;
 
   constructor(mirror: ZooKeeperMirror, logger: Logger, settings: Settings) {

@@ -8,6 +8,7 @@ import { PERMISSION } from "../state-machine/vocabulary.ts";
 import { metaOf, type Meta, type Note } from "../state-machine/work.ts";
 import { Backend, type Settings, type ZooKeeperMirror } from "./backend.ts";
 import { Connection } from "./connection.ts";
+import { markedChanges } from "./marked-nodes.ts";
 import { monitoringPages } from "./metrics.ts";
 import type { Session } from "./session.ts";
 
@@ -45,6 +46,20 @@ function handOut({ watches }: Backend, served: ReadonlyMap<string, Session>, not
   if (note.type === "cleaned") session.cleaned(note.zxid);
 }
 
+function handOutBlock(backend: Backend, served: ReadonlyMap<string, Session>, notes: readonly Note[]): void {
+  const handOutAll = (changes: Iterable<Note>): void => {
+    for (const change of changes) handOut(backend, served, change);
+  };
+  for (const note of notes) {
+    handOut(backend, served, note);
+    if (note.type !== "marked") continue;
+    // The mirror shows the end of the block, so it lacks the marked nodes that this block has removed already.
+    for (const other of notes)
+      if (other.type === "settled" && other.session === note.session) handOutAll(other.changes);
+    backend.mirror.read(({ store }) => handOutAll(markedChanges(store, note.session, backend.watches)));
+  }
+}
+
 /** Holds the notes of a block back until the mirror has confirmed the block's hash, and drops those of undone operations. */
 function followNotes({ app, mirror }: ServiceOptions, backend: Backend, served: ReadonlyMap<string, Session>): void {
   const pending: { readonly number: number; readonly notes: readonly Note[] }[] = [];
@@ -54,6 +69,7 @@ function followNotes({ app, mirror }: ServiceOptions, backend: Backend, served: 
   const takeMeta = (): Meta => {
     const meta = mirror.read(({ store }) => metaOf(store));
     backend.zxid = meta.zxid;
+    backend.endings = meta.endings ?? [];
     backend.superDigest = meta.superDigest;
     return meta;
   };
@@ -63,7 +79,8 @@ function followNotes({ app, mirror }: ServiceOptions, backend: Backend, served: 
   });
   mirror.onBlock(() => {
     dropFrom(takeMeta().operations + 1);
-    for (const { notes } of pending.splice(0)) for (const note of notes) handOut(backend, served, note);
+    const notes = pending.splice(0).flatMap((operation) => operation.notes);
+    handOutBlock(backend, served, notes);
   });
   mirror.onReset(() => {
     takeMeta();

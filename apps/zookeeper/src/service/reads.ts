@@ -1,15 +1,16 @@
 /** Answers the requests that need only the mirror's state: reads, and everything about watches. */
 import type { Steps } from "narses/coordination";
-import { attachedNames, lengthOf, namesIn } from "narses/coordination/machine";
+import { ALL_NAMES, attachedNames, lengthOf, namesIn, type NameRange } from "narses/coordination/machine";
 import type { OrderedReader } from "narses";
 import type { JuteWriter } from "../protocol/jute.ts";
 import { OP, type Local, type PathRead, type WatchLists } from "../protocol/requests.ts";
 import { beginPart, endParts, failedPart, reply } from "../protocol/responses.ts";
 import { allows } from "../state-machine/acl.ts";
+import { endingOf, ownedNames, shownNode } from "../state-machine/endings.ts";
 import { dataOf, nodeAt, nodeNamed, NODES, statOf, type TreeNode } from "../state-machine/nodes.ts";
 import { childIn, childOf, childrenRange } from "../state-machine/paths.ts";
 import { ERROR, EVENT, PERMISSION, type Acl, type EventType, type Identity } from "../state-machine/vocabulary.ts";
-import { metaOf } from "../state-machine/work.ts";
+import { metaOf, type Ending } from "../state-machine/work.ts";
 import { WATCH, type Watches } from "./watches.ts";
 
 /** The most bytes of data in the answer to a multiRead. The parts beyond it fail with "marshalling error". */
@@ -28,6 +29,7 @@ export interface Reading {
   /** Unlike `store`, this shows the changes since the first turn of the read. */
   readonly newestNode: (path: string) => TreeNode | undefined;
   readonly zxid: number;
+  readonly endings: readonly Ending[];
   readonly reader: Reader;
   readonly watches: Watches<Reader>;
 }
@@ -58,14 +60,23 @@ function* writeList(
   return writer;
 }
 
-function* descendantsOf(store: OrderedReader, top: TreeNode): Steps<number> {
-  if (top.path === "/") return metaOf(store).nodes - 1;
+/** Counts the stored nodes in a range that are marked as gone. */
+function* countGone({ store, endings }: Reading, range: NameRange): Steps<number> {
+  let count = 0;
+  for (const { session } of endings)
+    for (const _name of ownedNames(store, session, range)) if (++count % 256 === 0) yield 0;
+  return count;
+}
+
+function* descendantsOf(reading: Reading, top: TreeNode): Steps<number> {
+  const { store } = reading;
+  if (top.path === "/") return metaOf(store).nodes - 1 - (yield* countGone(reading, ALL_NAMES));
   let count = 0;
   const parents = [top.path];
   for (let path = parents.pop(); path !== undefined; path = parents.pop()) {
     for (const name of namesIn(store, NODES, childrenRange(path))) {
       const child = nodeNamed(store, name) as TreeNode;
-      count++;
+      if (endingOf(reading, child.owner) === undefined) count++;
       if (child.children > 0) parents.push(child.path);
       yield child.children > 0 ? child.path.length : 0;
     }
@@ -84,8 +95,8 @@ function shownAcl({ acl }: TreeNode, { identities, isSuper }: Reader): Acl {
 }
 
 /** Finds the node of a read and sets its watch. Returns an error code if the read fails. */
-function lookUp({ store, reader, watches }: Reading, { op, path, watch }: PathRead): TreeNode | number {
-  const node = nodeAt(store, path);
+function lookUp({ store, endings, reader, watches }: Reading, { op, path, watch }: PathRead): TreeNode | number {
+  const node = shownNode(store, { endings }, nodeAt(store, path));
   if (op === OP.EXISTS) {
     if (path.includes("\0")) return ERROR.BAD_ARGUMENTS;
     if (watch) watches.add(reader, path, WATCH.DATA);
@@ -98,20 +109,22 @@ function lookUp({ store, reader, watches }: Reading, { op, path, watch }: PathRe
   return node;
 }
 
-function* writeNode(writer: JuteWriter, { store, reader }: Reading, op: number, node: TreeNode): Steps<JuteWriter> {
-  if (op === OP.GET_ALL_CHILDREN_NUMBER) return writer.int(yield* descendantsOf(store, node));
+function* writeNode(writer: JuteWriter, reading: Reading, op: number, node: TreeNode): Steps<JuteWriter> {
+  const { store, reader } = reading;
+  if (op === OP.GET_ALL_CHILDREN_NUMBER) return writer.int(yield* descendantsOf(reading, node));
+  const gone = node.children === 0 ? 0 : yield* countGone(reading, childrenRange(node.path));
+  const isGone = (name: string): boolean =>
+    gone > 0 && endingOf(reading, (nodeNamed(store, name) as TreeNode).owner) !== undefined;
   if (op === OP.GET_DATA) {
     yield lengthOf(node.data ?? 0);
     writer.buffer(dataOf(store, node));
   }
   if (op === OP.GET_ACL) writer.acl(shownAcl(node, reader));
   if (op === OP.GET_CHILDREN || op === OP.GET_CHILDREN2)
-    yield* writeList(
-      writer,
-      namesIn(store, NODES, childrenRange(node.path)),
-      (name) => childIn(name) ?? childOf(pathNamed(store, name)),
+    yield* writeList(writer, namesIn(store, NODES, childrenRange(node.path)), (name) =>
+      isGone(name) ? undefined : (childIn(name) ?? childOf(pathNamed(store, name))),
     );
-  return op === OP.GET_CHILDREN ? writer : writer.stat(statOf(node));
+  return op === OP.GET_CHILDREN ? writer : writer.stat(statOf({ ...node, children: node.children - gone }));
 }
 
 function* multiRead(writer: JuteWriter, reading: Reading, parts: readonly PathRead[]): Steps<JuteWriter> {

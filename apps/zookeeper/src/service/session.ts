@@ -6,10 +6,11 @@
  */
 import { createHash } from "node:crypto";
 import type { Socket } from "node:net";
-import { AnswerBuilder } from "narses/coordination";
+import { AnswerBuilder, repeatWhileBusy } from "narses/coordination";
 import { NarsesError } from "narses";
 import type { Body, Local, Request, WriteBody } from "../protocol/requests.ts";
 import { answerFrame, errorIn, eventFrame, reply } from "../protocol/responses.ts";
+import { shownNode } from "../state-machine/endings.ts";
 import { nodeAt } from "../state-machine/nodes.ts";
 import { IDENTITIES_MAX, WRITES_MAX, type Attachment, type Operation } from "../state-machine/operations.ts";
 import { ERROR, type EventType, type Identity } from "../state-machine/vocabulary.ts";
@@ -274,12 +275,13 @@ export class Session implements Reader {
   }
 
   #beginRead(xid: number, body: Local): void {
-    const { mirror, watches, zxid } = this.#backend;
-    const newestNode: Reading["newestNode"] = (path) => mirror.read(({ store }) => nodeAt(store, path));
+    const { mirror, watches, zxid, endings } = this.#backend;
+    const newestNode: Reading["newestNode"] = (path) =>
+      mirror.read(({ store }) => shownNode(store, this.#backend, nodeAt(store, path)));
     this.#read?.release();
     this.#read = new AnswerBuilder();
     const answer = this.#read.read(mirror, (store) =>
-      answerLocally({ store, newestNode, zxid, reader: this, watches }, xid, body),
+      answerLocally({ store, newestNode, zxid, endings, reader: this, watches }, xid, body),
     );
     if (!(answer instanceof Promise)) return this.#finish(answer.finish());
     this.#underWay = 1;
@@ -315,7 +317,9 @@ export class Session implements Reader {
   /** The answers come from the mirror's notes. The submission matters only if it fails. */
   #order(operation: Operation, requests: number): void {
     this.#underWay = requests;
-    this.#backend.mirror.client.submit(operation, { timeoutMs: this.timeoutMs }).catch((error: unknown) => {
+    const { timeoutMs } = this;
+    const submit = (): Promise<unknown> => this.#backend.mirror.client.submit(operation, { timeoutMs });
+    repeatWhileBusy(submit, { timeoutMs }).catch((error: unknown) => {
       // The parts of a multi take more bytes in an operation than in their request.
       const isTooMuch =
         error instanceof NarsesError && (error.data["code"] === "WORK_EXCEEDED" || error.code === "REQUEST_TOO_LARGE");

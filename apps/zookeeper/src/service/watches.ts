@@ -44,6 +44,15 @@ export class Watches<Watcher> {
     return (this.#kindsOf(watcher, path) & kinds) !== 0;
   }
 
+  paths(): Iterable<string> {
+    return this.#byPath.keys();
+  }
+
+  hasAnyOn(path: string, kinds: number): boolean {
+    for (const own of this.#byPath.get(path)?.values() ?? []) if ((own & kinds) !== 0) return true;
+    return false;
+  }
+
   remove(watcher: Watcher, path: string, kinds: number): void {
     this.#set(watcher, path, this.#kindsOf(watcher, path) & ~kinds);
   }

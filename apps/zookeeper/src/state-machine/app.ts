@@ -2,11 +2,13 @@
 import { adoptState, defineServiceMachine, renewLeases, type Signer } from "narses/coordination/machine";
 import { AppRejection, type Application } from "narses";
 import { isSuper } from "./acl.ts";
+import { backlog } from "./backlog.ts";
+import { advanceEnding, settleFor } from "./endings.ts";
 import { TERMS } from "./grants.ts";
 import { beginImport, importNode, plantTree } from "./moving-in.ts";
 import { operationSchema, type Context, type Operation, type OperationOf, type Outcome } from "./operations.ts";
 import { planReaping, postponeReaping, reap } from "./reaper.ts";
-import { checkAttachment, cleanUps, continueCleanUp, end, expire, open, resume } from "./sessions.ts";
+import { checkAttachment, cleanUps, close, continueCleanUp, expire, open, resume } from "./sessions.ts";
 import { ERROR } from "./vocabulary.ts";
 import { metaOf, QUOTA_BYTES_DEFAULT, saveMeta, type Meta, type Note, type Work } from "./work.ts";
 import { execute } from "./writes.ts";
@@ -28,14 +30,20 @@ export interface ZooKeeperApp extends Application<Operation, Outcome, unknown, M
   listen(listener: NoteListener): void;
 }
 
-function write({ charge }: Context, work: Work, operation: OperationOf<"write">, signer: Signer): void {
+function write(context: Context, work: Work, operation: OperationOf<"write">, signer: Signer): void {
   const { session, generation, identities } = operation;
   checkAttachment(work, operation, signer);
+  settleFor(context, work, operation.writes);
+  const { charge } = context;
   const writer = { session, identities, isSuper: isSuper(work.meta.superDigest, identities), signer, charge };
   for (const own of operation.writes) {
     const answer = execute(work, writer, own);
     work.notes.push({ type: "answer", session, generation, zxid: work.meta.zxid, answer });
   }
+}
+
+function runJobs(context: Context, work: Work): void {
+  backlog.run(context, (job, spend) => (advanceEnding(context, work, job.session, spend) ? undefined : job));
 }
 
 function checkImporting({ meta }: Work, isExpected: boolean): void {
@@ -78,7 +86,7 @@ function dispatch(
       break;
     case "close":
       checkAttachment(work, operation, signer);
-      end(context, work, operation.session);
+      close(context, work, operation.session);
       break;
     case "adopt":
       work.meta.zxid = adoptState(context, work.meta, operation.cluster, work.meta.zxid) ?? work.meta.zxid;
@@ -87,7 +95,8 @@ function dispatch(
       expire(context, work);
       break;
     case "clean-up":
-      continueCleanUp(context, work);
+      if (backlog.isDue(context)) runJobs(context, work);
+      else continueCleanUp(context, work);
       break;
     case "reap":
       reap(context, work);
@@ -114,6 +123,7 @@ export function createZooKeeperApp(): ZooKeeperApp {
       "clean-up": "nobody",
       reap: "nobody",
     },
+    backlog,
     timers: { "clean-up": cleanUps, reap: { operation: { type: "reap" }, setAside: postponeReaping } },
     deny: (reason) => new AppRejection("NO_AUTH", reason),
     genesis: (data, store) =>

@@ -13,7 +13,7 @@ import {
 import type { AppReader, AppStore } from "narses";
 import { hashOf, isValidPath, nameOf, parentOf } from "./paths.ts";
 import { EVENT, type Acl, type Stat } from "./vocabulary.ts";
-import type { Work } from "./work.ts";
+import type { Note, Work } from "./work.ts";
 
 export const NODES = "n/";
 /** The containers and TTL nodes that are due for removal, in order of that time. */
@@ -152,8 +152,13 @@ export function addNode(work: Work, node: TreeNode, parent: TreeNode): void {
   notes.push({ type: "change", event: EVENT.CHILDREN_CHANGED, path: parent.path, acl: parent.acl });
 }
 
-/** Removes a node that has no children. */
-export function removeNode(work: Work, node: TreeNode): void {
+export const deletionNotes = (node: TreeNode, parent: TreeNode): Note[] => [
+  { type: "change", event: EVENT.DELETED, path: node.path, acl: node.acl },
+  { type: "change", event: EVENT.CHILDREN_CHANGED, path: parent.path, acl: parent.acl },
+];
+
+/** Removes a node that has no children. `zxid` is that of its deletion, if that was earlier. */
+export function removeNode(work: Work, node: TreeNode, zxid?: number): void {
   const { store, meta, notes } = work;
   const name = nameOf(node.path);
   const parent = nodeAt(store, parentOf(node.path)) as TreeNode;
@@ -162,11 +167,11 @@ export function removeNode(work: Work, node: TreeNode): void {
   store.delete(NODES + name);
   meta.bytes -= sizeOf(node);
   meta.nodes--;
-  saveNode(work, { ...parent, children: parent.children - 1, pzxid: meta.zxid }, parent);
+  const pzxid = zxid === undefined ? meta.zxid : Math.max(zxid, parent.pzxid);
+  saveNode(work, { ...parent, children: parent.children - 1, pzxid }, parent);
   if (node.owner !== "") {
     detach(store, node.owner, name);
     meta.ephemerals--;
   }
-  notes.push({ type: "change", event: EVENT.DELETED, path: node.path, acl: node.acl });
-  notes.push({ type: "change", event: EVENT.CHILDREN_CHANGED, path: parent.path, acl: parent.acl });
+  notes.push(...deletionNotes(node, parent));
 }

@@ -33,6 +33,21 @@ const shortened = (text: string): string => (Buffer.byteLength(text) <= PLAIN_BY
 export const nameOf = (path: string): string =>
   path === "/" ? "/" : `${shortened(parentOf(path))}\0${shortened(childOf(path))}`;
 
+/** Returns the range that holds only the name of a valid path. */
+export function ownRange(path: string): NameRange {
+  const name = nameOf(path);
+  return { from: name, to: `${name}\0` };
+}
+
+/** Returns the names below the children of a path, except those in `HASHED_PARENTS`. */
+export function deeperRange(path: string): NameRange {
+  const top = path === "/" ? "" : shortened(path);
+  return { from: `${top}/`, to: `${top}0` };
+}
+
+/** The names that do not show where their nodes are. */
+export const HASHED_PARENTS: NameRange = { from: HASHED, to: "\u0002" };
+
 export function childrenRange(path: string): NameRange {
   const parent = shortened(path);
   return { from: `${parent}\0`, to: `${parent}\u0001` };

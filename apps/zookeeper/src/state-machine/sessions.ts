@@ -8,6 +8,7 @@ import {
   budgetOf,
   defineJobQueue,
   expireLeases,
+  getLease,
   grantLease,
   removeLease,
   renewLeases,
@@ -15,6 +16,7 @@ import {
   type Spend,
 } from "narses/coordination/machine";
 import { AppRejection, defineTable, type Table } from "narses";
+import { busy, deleteOrMark, endingOf, mayEnd } from "./endings.ts";
 import { ownsSession } from "./grants.ts";
 import { nodeNamed, removeNode, type TreeNode } from "./nodes.ts";
 import type { Attachment, Context, Operation, OperationOf } from "./operations.ts";
@@ -40,14 +42,14 @@ export interface Session {
 
 export const sessions: Table<Session> = defineTable("session/");
 
-/** The ended sessions whose ephemeral nodes did not fit into one slot. */
+/** The ended sessions whose ephemeral nodes did not fit into one slot, under versions 1 and 2 of the rules. */
 export const cleanUps: ReturnType<typeof defineJobQueue<string, Operation>> = defineJobQueue("clean-up", {
   type: "clean-up",
 });
 
 export function open(context: Context, { meta }: Work, operation: OperationOf<"open">, signer: Signer): number {
   const { session, passwordHash, timeoutMs, sentAt } = operation;
-  if (sessions.get(context.store, session) !== undefined)
+  if (sessions.get(context.store, session) !== undefined || endingOf(meta, session) !== undefined)
     throw new AppRejection("SESSION_EXISTS", "a session has this id already");
   if (context.version > 1 && passwordHash.length > PASSWORD_HASH_BYTES)
     throw new AppRejection("OPERATION_INVALID", `the hash of a password has ${PASSWORD_HASH_BYTES} bytes`);
@@ -96,12 +98,22 @@ function deleteEphemerals(context: Context, work: Work, session: string, spend: 
   return true;
 }
 
-export function end(context: Context, work: Work, session: string): void {
+/** Returns false if the session stays, because its party has too many unfinished endings. */
+function end(context: Context, work: Work, session: string, cause: "closed" | "expired"): boolean {
+  const owner = context.version > 2 ? (getLease(context.store, session)?.owner ?? "") : "";
+  if (!mayEnd(context.store, work.meta, session, owner)) return false;
+  if (cause === "expired") work.notes.push({ type: "expired", session });
   sessions.delete(context.store, session);
   removeLease(context.store, session);
   work.meta.sessions--;
   work.meta.zxid++;
-  if (!deleteEphemerals(context, work, session, budgetOf(context, "sessions"))) cleanUps.add(context, session);
+  if (context.version > 2) deleteOrMark(context, work, session, owner);
+  else if (!deleteEphemerals(context, work, session, budgetOf(context, "sessions"))) cleanUps.add(context, session);
+  return true;
+}
+
+export function close(context: Context, work: Work, session: string): void {
+  if (!end(context, work, session, "closed")) throw busy();
 }
 
 /** This has a budget of its own. Otherwise no lock of a small session would be freed until a large one is cleaned up. */
@@ -114,8 +126,5 @@ export function continueCleanUp(context: Context, work: Work): void {
 }
 
 export function expire(context: Context, work: Work): void {
-  expireLeases(context, budgetOf(context, "expiry"), (session) => {
-    work.notes.push({ type: "expired", session });
-    end(context, work, session);
-  });
+  expireLeases(context, budgetOf(context, "expiry"), (session) => end(context, work, session, "expired"));
 }

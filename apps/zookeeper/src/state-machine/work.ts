@@ -8,6 +8,14 @@ const META_KEY = "meta";
 /** The quota of a cluster whose genesis names none. */
 export const QUOTA_BYTES_DEFAULT: number = 2 ** 31;
 
+/** Marks the stored nodes of an ended session as gone. */
+export interface Ending {
+  readonly session: string;
+  readonly zxid: number;
+  /** The owner of the session's lease, or the empty text. */
+  readonly owner: string;
+}
+
 export interface Meta {
   zxid: number;
   /** The number of operations that have taken effect. It shows a gateway which notes belong to undone ones. */
@@ -21,6 +29,8 @@ export interface Meta {
   /** The number of containers and TTL nodes that are listed for removal, and the time of the timer that removes them. */
   dueNodes: number;
   reapAt: number | null;
+  /** The sessions whose nodes a job is removing, from version 3 of the rules on. */
+  endings?: readonly Ending[];
   isImporting: boolean;
   /** The cluster in which the tree was last served. */
   cluster: string | null;
@@ -46,6 +56,10 @@ export type Note =
   | (Attachment & { readonly type: "answer"; readonly zxid: number; readonly answer: Answer })
   | (Attachment & { readonly type: "resumed" })
   | { readonly type: "expired"; readonly session: string }
+  /** The session's stored nodes count as gone from here on, so the gateway must report their deletion now. */
+  | { readonly type: "marked"; readonly session: string }
+  /** One of those nodes is no longer stored. Only the block that has marked it needs its `changes`. */
+  | { readonly type: "settled"; readonly session: string; readonly changes: readonly Note[] }
   /** The session has ended, and all its ephemeral nodes are gone. */
   | { readonly type: "cleaned"; readonly session: string; readonly zxid: number };
 

@@ -1,6 +1,7 @@
 /** Executes the writes of a session. The checks run in ZooKeeper's order, so the same error wins. */
 import type { Signer } from "narses/coordination/machine";
 import { storedAcl, allows } from "./acl.ts";
+import { busy, endingOf } from "./endings.ts";
 import { mayChange, mayCreate } from "./grants.ts";
 import { addNode, blankNode, nodeAt, removeNode, saveNode, sizeOf, statOf, storeData, type TreeNode } from "./nodes.ts";
 import type { Context, Create, Part, Write } from "./operations.ts";
@@ -73,7 +74,10 @@ function create(work: Work, writer: Writer, request: Create): Answer {
   if (typeof parent === "number") return failure(parent);
   const path = request.path + (mode.isSequential === true ? sequenceNumber(parent.creates) : "");
   if (!isValidPath(path)) return failure(ERROR.BAD_ARGUMENTS);
-  if (nodeAt(store, path) !== undefined) return failure(ERROR.NODE_EXISTS);
+  const existing = nodeAt(store, path);
+  // A sequential name was not known when the marked nodes of this write were removed.
+  if (existing !== undefined && endingOf(meta, existing.owner) !== undefined) throw busy();
+  if (existing !== undefined) return failure(ERROR.NODE_EXISTS);
   // This comes late, because clients create every ancestor of their path and expect "node exists".
   if (!mayCreate(writer.signer, path, request)) return failure(ERROR.NO_AUTH);
   if (parent.owner !== "") return failure(ERROR.NO_CHILDREN_FOR_EPHEMERALS);

@@ -10,7 +10,7 @@ import type { Random } from "../../../../test/histories.ts";
 import { OP } from "../../src/protocol/requests.ts";
 import { OPEN_ACL } from "../../src/state-machine/acl.ts";
 import type { Acl } from "../../src/state-machine/vocabulary.ts";
-import { call, getAcl, MODE, multi, remove, setData, type Call } from "../support/calls.ts";
+import { call, create, getAcl, MODE, multi, remove, setData, type Call } from "../support/calls.ts";
 
 export interface Role {
   readonly logins: readonly string[];
@@ -80,6 +80,14 @@ export class RandomCalls {
       [2, () => this.#aboutWatches(role, zxid)],
     ];
     return random.pick(kinds.flatMap(([weight, make]) => Array<typeof make>(weight).fill(make)))();
+  }
+
+  /** Returns the calls that make many ephemeral nodes on and below the usual paths. */
+  fill(): Call[] {
+    return Array.from({ length: 8 }, () => [
+      create(this.#goodPath(), "", this.#random.pick([0, 1, 1])),
+      create(`${this.#goodPath().replace("/leaf", "")}/0-`, "", 3),
+    ]).flat();
   }
 
   #goodPath(): string {

@@ -3,6 +3,8 @@ import { expect, test } from "vitest";
 import { hasPrograms } from "../../../../test/support/programs.ts";
 import { Random } from "../../../../test/histories.ts";
 import { OP } from "../../src/protocol/requests.ts";
+import { useTinySteps } from "../../../../test/support/services/tiny-steps.ts";
+import { backlog } from "../../src/state-machine/backlog.ts";
 import { CLOSE, create, logIn, PING, type Call } from "../support/calls.ts";
 import { Client, type Reply } from "../support/client.ts";
 import { startInProcess } from "../support/in-process.ts";
@@ -49,7 +51,9 @@ class Sessions {
   }
 }
 
-test.skipIf(!hasPrograms("zookeeper-java"))("random calls get ZooKeeper's answers, Stats and events", async () => {
+/** With `jobs`, sessions end often and with many nodes. Returns the kinds of calls that were sent. */
+async function compareRandomCalls(jobs?: ReturnType<typeof useTinySteps>): Promise<Set<number>> {
+  const kinds = new Set<number>();
   const [realPort, { port }] = await Promise.all([startZooKeeper(), startInProcess()]);
   const [real, ours] = [new Sessions(realPort), new Sessions(port)];
   const connect = (role: number, how: "new" | "resumed") =>
@@ -57,10 +61,14 @@ test.skipIf(!hasPrograms("zookeeper-java"))("random calls get ZooKeeper's answer
   for (const role of ROLES.keys()) await connect(role, "new");
   const seen = new Set<number | string>();
   let zxid = 0;
-  for (let seed = 1; seed <= SEEDS; seed++) {
+  for (let seed = 1; seed <= (jobs ? SEEDS / 2 : SEEDS); seed++) {
     const random = new Random(`zookeeper/${seed}`);
     const source = new RandomCalls(random, `/${seed}`);
     const compare = async (role: number, calls: readonly Call[]): Promise<void> => {
+      for (const { op } of calls) {
+        kinds.add(op);
+        jobs?.note(op);
+      }
       const [expected, actual] = await Promise.all([real.run(role, calls), ours.run(role, calls)]);
       const sent = JSON.stringify(calls).replace(/y{20,}/g, "y…");
       expect(actual, `seed ${seed}, after zxid ${zxid}, role ${role}: ${sent}`).toEqual(expected);
@@ -79,11 +87,23 @@ test.skipIf(!hasPrograms("zookeeper-java"))("random calls get ZooKeeper's answer
       while (calls.length > 0)
         await compare(role, calls.splice(0, calls.findIndex(({ op }) => op === OP.SET_ACL) + 1 || calls.length));
       if (random.chance(0.02)) await connect(role, "resumed");
-      if (random.chance(0.97)) continue;
+      if (random.chance(jobs ? 0.8 : 0.97)) continue;
+      if (jobs) await compare(role, source.fill());
       await compare(role, [CLOSE]);
       await connect(role, "new");
     }
   }
   const outcomes = [0, -8, -101, -102, -103, -108, -110, -111, -114, -121, "created", "deleted", "changed", "children"];
   expect([...seen]).toEqual(expect.arrayContaining(outcomes));
+  return kinds;
+}
+
+test.skipIf(!hasPrograms("zookeeper-java"))("random calls get ZooKeeper's answers, Stats and events", async () => {
+  await compareRandomCalls();
+});
+
+test.skipIf(!hasPrograms("zookeeper-java"))("every kind of call gets them while jobs are unfinished too", async () => {
+  const jobs = useTinySteps(backlog, undefined, 50);
+  const kinds = await compareRandomCalls(jobs);
+  expect(jobs.met).toEqual(kinds);
 });

@@ -188,7 +188,7 @@ test(`a node with ${CHILDREN} children is listed and counted`, LONG, async () =>
   expect(await timed(call(OP.GET_ALL_CHILDREN_NUMBER, "/"))).toMatchObject({ count: CHILDREN + 4 });
 });
 
-test(`others go on writing while a session ends with ${EPHEMERALS} ephemeral nodes`, LONG, async () => {
+test(`a writer sees the ${EPHEMERALS} ephemeral nodes of a session go at once`, LONG, async () => {
   const { port } = await startInProcess();
   const [owner, other] = [await Client.connect(port), await Client.connect(port)];
   await fill(owner, EPHEMERALS, MODE.EPHEMERAL_SEQUENTIAL);
@@ -199,6 +199,6 @@ test(`others go on writing while a session ends with ${EPHEMERALS} ephemeral nod
   while (!seen.has(0)) seen.add((await other.must(setData("/many", "")))[0]?.stat?.numChildren);
   expect(await closed).toMatchObject({ error: 0 });
   pauses.disable();
-  if (IS_FULL) process.stderr.write(`${seen.size} writes got through; the longest pause was ${pauses.max / 1e6} ms\n`);
-  expect([...seen].some((children = 0) => children > 0 && children < EPHEMERALS)).toBe(true);
+  if (IS_FULL) process.stderr.write(`the longest pause was ${pauses.max / 1e6} ms\n`);
+  expect([...seen].some((children = 0) => children > 0 && children < EPHEMERALS)).toBe(false);
 });

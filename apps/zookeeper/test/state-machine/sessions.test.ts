@@ -75,8 +75,8 @@ test("a node that another session has created again outlives its first owner", a
   expect(tree.node("/e99")?.owner).toBe(second.session);
 });
 
-test("many ephemeral nodes go in bounded steps, which do not hold up the end of another session", async () => {
-  const { bench, ...tree } = await newTree();
+test("under version 2, many ephemeral nodes go in steps, which do not hold up another session", async () => {
+  const { bench, ...tree } = await newTree({}, 2);
   const { bytes } = tree.meta();
   const [large, small] = [tree.open(), tree.open()];
   tree.write(large, ephemerals("/many-", 500));

@@ -16,7 +16,7 @@ export const create = (path: string, more: Partial<Create> = {}): Create => ({
 export const remove = (path: string): Part => ({ type: "delete", path, version: -1 });
 export const setData = (path: string, data: Uint8Array | null): Part => ({ type: "set-data", path, data, version: -1 });
 
-export async function newTree(genesis: ZooKeeperGenesis = {}, version = 2) {
+export async function newTree(genesis: ZooKeeperGenesis = {}, version = 3) {
   const app = createZooKeeperApp();
   const notes = new Map<number, readonly Note[]>();
   app.listen((number, own) => void notes.set(number, own));

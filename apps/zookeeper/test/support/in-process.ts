@@ -28,7 +28,7 @@ export async function startLoneReplica(): Promise<string> {
   const { homes } = await createServiceCluster(directory, 1, {
     replicas: 1,
     port,
-    appVersion: 2,
+    appVersion: 3,
     genesis: ZOOKEEPER.genesisOf({}),
   });
   const replica = await startReplica({ home: homes[0] as string, app: createZooKeeperApp(), logger: silentLogger });

@@ -2,6 +2,7 @@
 export { addressOption, forkReplica, type ReplicaProcess } from "@narses/cli";
 export { formatAddress, isLoopback, type Address } from "@narses/gateway";
 export { AnswerBuilder, type Steps } from "./answer-builder.ts";
+export { repeatWhileBusy } from "./busy.ts";
 export { Conditions, type WaitOptions } from "./conditions.ts";
 export { requireGatewayHome } from "./gateway-command.ts";
 export { endWithParent } from "./lifetime.ts";

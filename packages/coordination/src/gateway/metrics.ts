@@ -2,6 +2,7 @@
 import { atOnce, NarsesError, type OrderedReader } from "@narses/core";
 import { replicaMetrics, type Metric } from "@narses/gateway/internal";
 import type { Mirror } from "@narses/mirror";
+import { backlogIn } from "../machine/backlog.ts";
 import { leaseIds } from "../machine/leases.ts";
 import { AnswerBuilder, type Steps } from "./answer-builder.ts";
 
@@ -66,7 +67,7 @@ interface Usage {
 }
 
 /**
- * Returns a function that collects the metrics of the replicas, the quota, the watches and the leases.
+ * Returns a function that collects the metrics of the replicas, the quota, the watches, the leases and the jobs.
  * @example
  * const pages = gatewayPages(isReady, stateMetrics(mirror, (store) => ({ ...metaOf(store), watches, own: [] })));
  */
@@ -76,6 +77,7 @@ export function stateMetrics(
 ): () => Promise<readonly Metric[]> {
   function* read(store: OrderedReader): Steps<readonly Metric[]> {
     const { bytes, quotaBytes, watches, own } = atOnce(usageIn(store), "usageIn must be synchronous");
+    const backlog = backlogIn(store);
     let leases = 0;
     for (const _id of leaseIds(store)) if (++leases % 256 === 0) yield 0;
     return [
@@ -83,6 +85,9 @@ export function stateMetrics(
       ["narses_gateway_quota_bytes", "Size of the data at which writes are refused.", quotaBytes],
       ["narses_gateway_watches", "Watches or blocking queries of this gateway.", watches],
       ["narses_gateway_leases", "Leases in the cluster, including those behind sessions.", leases],
+      ["narses_gateway_backlog_jobs", "Jobs that still remove or release old data.", backlog.jobs],
+      ["narses_gateway_backlog_blocks", "Blocks for which the busiest queue has had jobs.", backlog.blocks],
+      ["narses_gateway_slowed_parties", "Parties whose writes are paced by the jobs.", backlog.slowedParties],
       ...own,
     ];
   }

@@ -48,7 +48,10 @@ export function serviceCommands(service: Service, own: readonly Register[]): rea
           reviewGenesis: (cluster, party) => Promise.resolve(reviewGrants(cluster, party, terms)),
           reviewChange: changeReviewOf(service),
         }),
-        newClusters: { parameters: NEW_PARAMETERS, ...(terms !== undefined && { appVersion: GRANTS_VERSION }) },
+        newClusters: {
+          parameters: NEW_PARAMETERS,
+          ...(terms !== undefined && { appVersion: service.rulesVersion ?? GRANTS_VERSION }),
+        },
         ...service,
         keepBlocksByDefault: KEEP_BLOCKS,
         clientKeyFiles: [gatewayFiles(gatewayHome(".", 0)).key],

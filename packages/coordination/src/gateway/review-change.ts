@@ -32,17 +32,20 @@ async function countText(noun: string, client: Reader | undefined): Promise<stri
 
 export function changeReviewOf({ ownedLease }: Service): Review {
   return async (current, next, client) => {
-    if ((current.appVersion ?? 1) >= GRANTS_VERSION) return [];
+    const oldGateways = "a gateway of an earlier release cannot run the new rules, so upgrade every gateway first";
+    const oldBackups = "an older backup restores the old rules, so take a new one after the switch";
+    const { appVersion = 1 } = current;
+    if (appVersion >= GRANTS_VERSION) return (next.appVersion ?? 1) > appVersion ? [oldGateways, oldBackups] : [];
     if ((next.appVersion ?? 1) < GRANTS_VERSION) {
       const addsBudget = current.parameters.workMax === undefined && next.parameters.workMax !== undefined;
       const problem = "under version 1 of the rules, a timer that exceeds workMax stays dead";
       return addsBudget ? [`${problem}. Switch to version ${GRANTS_VERSION} first, or in the same step`] : [];
     }
     const warnings = [
-      "a gateway of release 0.3 cannot run the new rules, so upgrade every gateway first",
+      oldGateways,
       `a gateway whose clock is more than ${LEASE_LAG_MS_MAX / 60_000} minutes ahead can no longer create or renew ` +
         "leases and sessions",
-      "an older backup restores the old rules, so take a new one after the switch",
+      oldBackups,
     ];
     if (ownedLease === undefined) return warnings;
     const ownerless =

@@ -77,11 +77,11 @@ export async function createServiceCluster(
 /** Returns the option that selects the rules. An existing cluster keeps its own, so that `init` can be repeated. */
 export async function rulesFor(
   directory: string,
-  { terms }: Service,
+  { terms, rulesVersion = GRANTS_VERSION }: Service,
 ): Promise<Pick<CreateClusterOptions, "appVersion">> {
   if (terms === undefined) return {};
   const path = join(directory, "cluster.json");
-  const appVersion = existsSync(path) ? (await loadCluster(path)).appVersion : GRANTS_VERSION;
+  const appVersion = existsSync(path) ? (await loadCluster(path)).appVersion : rulesVersion;
   return appVersion === undefined ? {} : { appVersion };
 }
 

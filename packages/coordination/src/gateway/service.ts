@@ -40,6 +40,8 @@ export interface Service<GenesisFlags extends object = object, ServeFlags extend
   readonly startingPages?: Pages;
   /** The terms of a state machine from `defineServiceMachine`. With them, the commands offer grants. */
   readonly terms?: GrantTerms;
+  /** The version of the rules that new and upgraded clusters get. It needs `terms`, and the default is 2. */
+  readonly rulesVersion?: number;
   /** The service's word for a lease that records its owner. An upgrade warns about those that have none. */
   readonly ownedLease?: string;
   /** The option of `grants plan` that proposes the repair in `terms`. */

@@ -22,6 +22,11 @@ export interface Change {
 export interface ChangeBatch<C> {
   readonly changes: readonly C[];
   readonly through: number;
+  /**
+   * Only a batch of one unfinished revision has this. It returns whether changes in a range may still be missing. The
+   * watchers of such a range wait until the revision is finished, and all others go on.
+   */
+  readonly lacks?: (range: ByteRange) => boolean;
 }
 
 export interface History<C> {
@@ -29,6 +34,8 @@ export interface History<C> {
   bounds(): { readonly oldest: number; readonly newest: number } | undefined;
   /** Returns whole revisions from `revision` on. It may return none, and go on reading at the next call. */
   changesFrom(revision: number): ChangeBatch<C>;
+  /** Returns whether a job is still recording the changes of a revision. */
+  isUnfinished?(revision: number): boolean;
 }
 
 export interface Watcher<C> {
@@ -72,6 +79,8 @@ export class WatchStream<C extends Change> {
   readonly #ofKeys = new Map<string, Set<Entry<C>>>();
   readonly #ofRanges = new Set<Entry<C>>();
   readonly #cursors = new Map<number, Cursor<C>>();
+  /** The watchers that wait for an unfinished revision. They have no entry and no cursor meanwhile. */
+  readonly #held = new Map<Watcher<C>, number>();
   #servesOldest = false;
   /** Asks the hub to move the cursors soon. */
   readonly wake: () => void;
@@ -84,11 +93,15 @@ export class WatchStream<C extends Change> {
   }
 
   get size(): number {
-    return this.#entries.size;
+    return this.#entries.size + this.#held.size;
   }
 
   add(watcher: Watcher<C>): void {
-    const { range, start } = watcher;
+    this.#enter(watcher, watcher.start);
+  }
+
+  #enter(watcher: Watcher<C>, start: number): void {
+    const { range } = watcher;
     const cursor = this.#cursors.get(start) ?? { at: start, entries: new Set() };
     const entry: Entry<C> = {
       watcher,
@@ -106,6 +119,7 @@ export class WatchStream<C extends Change> {
   }
 
   remove(watcher: Watcher<C>): void {
+    this.#held.delete(watcher);
     const entry = this.#entries.get(watcher);
     if (entry === undefined) return;
     this.#entries.delete(watcher);
@@ -119,6 +133,7 @@ export class WatchStream<C extends Change> {
   /** Delivers one batch at most. Returns whether the stream could go on at once. Only the hub calls this. */
   step(history: History<C>, oldest: number, newest: number): boolean {
     if (atOnce(this.#listeners.isBlocked(), "isBlocked must be synchronous")) return false;
+    this.#release(history);
     this.#dropBelow(oldest);
     const behind = (): number[] => [...this.#cursors.keys()].filter((at) => at <= newest);
     // The newest cursor serves the live watchers, and the oldest takes along all those that it passes.
@@ -128,8 +143,24 @@ export class WatchStream<C extends Change> {
       .at(this.#servesOldest ? 0 : -1);
     if (from !== undefined && !this.#deliver(from, history.changesFrom(from))) return false;
     if (behind().length > 0) return true;
-    unawaited(this.#listeners.onCaughtUp?.(newest));
+    if (this.#held.size === 0) unawaited(this.#listeners.onCaughtUp?.(newest));
     return false;
+  }
+
+  #hold(revision: number, lacks: (range: ByteRange) => boolean): void {
+    for (const { watcher, next } of this.#cursors.get(revision)?.entries ?? []) {
+      if (next > revision || !lacks(watcher.range)) continue;
+      this.remove(watcher);
+      this.#held.set(watcher, revision);
+    }
+  }
+
+  #release(history: History<C>): void {
+    for (const [watcher, revision] of this.#held) {
+      if (history.isUnfinished?.(revision) === true) continue;
+      this.#held.delete(watcher);
+      this.#enter(watcher, revision);
+    }
   }
 
   #dropBelow(oldest: number): void {
@@ -158,7 +189,8 @@ export class WatchStream<C extends Change> {
   }
 
   /** Returns false if the socket filled up before every watcher was served. */
-  #deliver(from: number, { changes, through }: ChangeBatch<C>): boolean {
+  #deliver(from: number, { changes, through, lacks }: ChangeBatch<C>): boolean {
+    if (lacks !== undefined) this.#hold(from, lacks);
     const matches = new Map<Entry<C>, C[]>();
     const match = (entry: Entry<C>, change: C): void => {
       if (entry.cursor.at < from || change.revision < Math.max(entry.next, entry.cursor.at)) return;
@@ -190,17 +222,23 @@ export class WatchHub<C extends Change> {
   readonly #awake = new Set<WatchStream<C>>();
   /** Streams that are up to date all ask for the same batch. */
   readonly #shared = new Map<number, ChangeBatch<C>>();
+  /** The unfinished revisions that streams have met. */
+  readonly #unfinished = new Set<number>();
+  readonly #source: History<C>;
   #newest = -1;
   #isScheduled = false;
 
   constructor(history: History<C>, onError: (error: unknown) => void) {
     this.#onError = onError;
+    this.#source = history;
     this.#history = {
       bounds: () => history.bounds(),
+      isUnfinished: (revision) => this.#unfinished.has(revision),
       changesFrom: (from) => {
         const batch = this.#shared.get(from) ?? history.changesFrom(from);
         this.#shared.delete(from);
-        if (batch.through >= from) this.#shared.set(from, batch);
+        if (batch.lacks !== undefined) this.#unfinished.add(from);
+        else if (batch.through >= from) this.#shared.set(from, batch);
         for (const old of this.#shared.keys()) if (this.#shared.size > SHARED_BATCHES) this.#shared.delete(old);
         return batch;
       },
@@ -228,7 +266,9 @@ export class WatchHub<C extends Change> {
     if (this.#streams.size === 0) return;
     const newest = this.#history.bounds()?.newest;
     if (newest === undefined) return;
-    if (newest > this.#newest) for (const stream of this.#streams) this.#awake.add(stream);
+    const finished = [...this.#unfinished].filter((revision) => this.#source.isUnfinished?.(revision) !== true);
+    for (const revision of finished) this.#unfinished.delete(revision);
+    if (newest > this.#newest || finished.length > 0) for (const stream of this.#streams) this.#awake.add(stream);
     this.#newest = newest;
     this.#schedule();
   }

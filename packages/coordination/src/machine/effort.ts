@@ -21,9 +21,11 @@ function weightOf(value: unknown): number {
 /** The store of an operation from version 2 of a service's rules on. */
 export class WeighingStore implements OrderedStore {
   readonly #store: OrderedStore;
-  readonly #limit: number;
+  #limit: number;
   /** Undefined until background work begins, so that other operations pay nothing for the weighing. */
   #effort: number | undefined;
+  /** Defined while `weigh` runs. */
+  #total: number | undefined;
   #hasStepped = false;
 
   /** The operation begins no further background step after `limit`. */
@@ -36,6 +38,24 @@ export class WeighingStore implements OrderedStore {
   isTired(): boolean {
     this.#effort ??= 0;
     return this.#effort > this.#limit;
+  }
+
+  /** Returns whether a further piece of work can still count on half of the limit. */
+  isFresh(): boolean {
+    return (this.#effort ?? 0) <= this.#limit / 2;
+  }
+
+  limitTo(limit: number): void {
+    this.#limit = Math.min(this.#limit, limit);
+  }
+
+  /** Weighs everything that `work` does, whether or not it is background work. */
+  weigh<Result>(work: () => Result): { readonly result: Result; readonly effort: number } {
+    this.#total = 0;
+    const result = work();
+    const effort = this.#total;
+    this.#total = undefined;
+    return { result, effort };
   }
 
   /** The first step is always allowed, so that every run makes progress. */
@@ -67,6 +87,7 @@ export class WeighingStore implements OrderedStore {
 
   #weighed<T>(value: T, base: number): T {
     if (this.#effort !== undefined) this.#effort += base + weightOf(value);
+    if (this.#total !== undefined) this.#total += base + weightOf(value);
     return value;
   }
 }

@@ -1,4 +1,5 @@
 /** The parts that the state machines of coordination services share. All of them are deterministic. */
+export { defineBacklog, type Backlog } from "./backlog.ts";
 export {
   ALL_NAMES,
   contains,

@@ -1,6 +1,7 @@
 /**
  * Spreads long work over many slots, so that no slot blocks the replicas. Work first runs within the slot's budget.
- * What is left becomes a job, which a timer continues in the following slots.
+ * What is left becomes a job, which a timer continues in the following slots. Versions 1 and 2 of the services'
+ * rules use these queues, and later ones use `backlog.ts`.
  */
 import type { OperationContext, OrderedReader } from "@narses/core";
 import { WeighingStore } from "./effort.ts";

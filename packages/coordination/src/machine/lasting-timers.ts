@@ -8,6 +8,7 @@
 import type { AppStore, OperationContext } from "@narses/core";
 import { WeighingStore } from "./effort.ts";
 import { SLOT_WORK_MAX } from "./jobs.ts";
+import { BACKLOG_VERSION } from "./lanes.ts";
 
 /** A failed timer runs again after this long. All replicas must use the same value. */
 const RETRY_MS = 1_000;
@@ -69,7 +70,9 @@ export function withLastingTimers<Op>(
   }
   const own = timer === undefined ? undefined : planOf(timer);
   if (timer !== undefined && own?.setsAside === true) {
-    timers[timer]?.setAside?.(context);
+    // The leases recognise a service by the class of its store.
+    const weighing = context.version < BACKLOG_VERSION ? store : new WeighingStore(store, EFFORT_MAX);
+    timers[timer]?.setAside?.({ ...context, store: weighing });
     set(timer, { at: time, carefulRuns: SLOT_WORK_MAX });
     return null;
   }

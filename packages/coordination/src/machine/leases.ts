@@ -1,9 +1,12 @@
 /** Leases, and the names that are attached to them. One timer serves all leases. */
 import { AppRejection, type AppReader, type AppStore, type OperationContext, type OrderedReader } from "@narses/core";
 import { unawaited } from "@narses/core/internal";
-import { ALL_NAMES, namesIn, sortable } from "./byte-keys.ts";
+import { ALL_NAMES, namesIn } from "./byte-keys.ts";
+import { COMMON_LIST, dueIn, dueInTurns, dueKey, keepTurn, LISTS, type DueLease } from "./due-leases.ts";
+import type { WeighingStore } from "./effort.ts";
 import { GRANTS_VERSION } from "./grants.ts";
 import type { Spend } from "./jobs.ts";
+import { hasLanes, laneOf } from "./lanes.ts";
 import { advanceLeaseClock, LEASE_TICK_MS } from "./lease-clock.ts";
 import type { LastingTimers } from "./lasting-timers.ts";
 import type { Signer } from "./signer.ts";
@@ -17,9 +20,6 @@ export const LEASE_LAG_MS_MAX = 3_900_000;
 const VERSION_1_LAG_MS = 30_000;
 
 export const LEASES = "lease/";
-/** The leases in order of `listedAt`. A renewal leaves this list alone, and the timer moves the entry when it is due. */
-const DUE = "lease-due/";
-const DEADLINE_DIGITS = 12;
 const TIMER = "leases";
 /** A lease whose expiry fails is tried again after this long. All replicas must use the same value. */
 const SET_ASIDE_MS = 60_000;
@@ -28,10 +28,12 @@ export interface Lease {
   readonly ttlMs: number;
   /** The reading of the lease clock at which the lease ends. */
   readonly deadline: number;
-  /** The deadline under which the lease is listed for the timer. It is above `deadline` only after a failed expiry. */
+  /** The deadline under which the lease is listed for the timer. It is above `deadline` only if expiry was put off. */
   readonly listedAt: number;
   /** The `owner` of the signer that created the lease. */
   readonly owner?: string;
+  /** The lane in which it is listed, from version 3 of the rules on. */
+  readonly lane?: string;
 }
 
 /** The operation of the timer. The state machine must answer it by calling `expireLeases`. */
@@ -42,9 +44,13 @@ export interface LeaseTick {
 type Context = Pick<OperationContext<LeaseTick>, "store" | "time" | "schedule"> & { readonly version?: number };
 
 const TICK: LeaseTick = { type: "lease-tick" };
-const dueKey = (id: string, listedAt: number): string => `${DUE}${sortable(listedAt, DEADLINE_DIGITS)}${id}`;
 const attachedPrefix = (id: string): string => `lease-key/${id}/`;
-const hasLeases = (store: OrderedReader): boolean => store.keys({ prefix: DUE, limit: 1 }).length > 0;
+const hasLeases = (context: Context): boolean =>
+  context.store.keys({ prefix: hasLanes(context) ? LISTS : COMMON_LIST, limit: 1 }).length > 0;
+const dueAt = (context: Context, now: number): Iterable<DueLease> =>
+  hasLanes(context) ? dueInTurns(context.store, now) : dueIn(context.store, COMMON_LIST, now);
+const inLane = (context: Context, lease: Lease): Lease =>
+  hasLanes(context) ? { ...lease, lane: lease.lane ?? laneOf(lease.owner) } : lease;
 
 /**
  * Returns the reading of the lease clock from which a lifetime counts. A faulty primary can hold the agreed time back
@@ -71,10 +77,11 @@ export const leaseIds = (store: OrderedReader): Iterable<string> => namesIn(stor
 /** Creates a lease. The id must be unused, and have at most 24 ASCII characters without a slash. */
 export function grantLease(context: Context, id: string, ttlMs: number, sentAt: number, owner?: string): void {
   const { store, time } = context;
-  if (!hasLeases(store)) context.schedule(TIMER, time + LEASE_TICK_MS, TICK);
+  if (!hasLeases(context)) context.schedule(TIMER, time + LEASE_TICK_MS, TICK);
   const deadline = startOf(context, sentAt) + ttlMs;
-  store.put(LEASES + id, { ttlMs, deadline, listedAt: deadline, ...(owner !== undefined && { owner }) });
-  store.put(dueKey(id, deadline), true);
+  const lease = inLane(context, { ttlMs, deadline, listedAt: deadline, ...(owner !== undefined && { owner }) });
+  store.put(LEASES + id, lease);
+  store.put(dueKey(id, lease), true);
 }
 
 /**
@@ -96,7 +103,7 @@ export function removeLease(store: AppStore, id: string): void {
   const lease = getLease(store, id);
   if (lease === undefined) return;
   store.delete(LEASES + id);
-  store.delete(dueKey(id, lease.listedAt));
+  store.delete(dueKey(id, lease));
 }
 
 export const attach = (store: AppStore, id: string, name: string): void => store.put(attachedPrefix(id) + name, true);
@@ -104,40 +111,49 @@ export const detach = (store: AppStore, id: string, name: string): void => store
 export const attachedNames = (store: OrderedReader, id: string, from = ""): Iterable<string> =>
   namesIn(store, attachedPrefix(id), { from, to: null });
 
+function listAgain(context: Context, id: string, old: Lease, listedAt: number): void {
+  const lease = inLane(context, { ...old, listedAt });
+  context.store.put(dueKey(id, lease), true);
+  context.store.put(LEASES + id, lease);
+}
+
 /**
  * Advances the lease clock, calls `expire` for each lease whose deadline has passed, and sets the timer again. `expire`
- * must remove the lease. Once `spend` refuses, the remaining leases wait for the next slot.
+ * must remove the lease, but a service with a backlog may leave it for the next tick. Once `spend` refuses, the
+ * remaining leases wait for the next slot.
  */
 export function expireLeases(context: Context, spend: Spend, expire: (id: string) => void): void {
   const { store, time } = context;
   const now = advanceLeaseClock(context);
-  for (const entry of namesIn(store, DUE, { from: "", to: sortable(now + 1, DEADLINE_DIGITS) })) {
-    if (!spend()) return context.schedule(TIMER, time, TICK);
-    const id = entry.slice(DEADLINE_DIGITS);
-    const lease = getLease(store, id) as Lease;
-    if (lease.deadline <= now) {
-      unawaited(expire(id));
-      continue;
+  const takesTurns = hasLanes(context);
+  for (const due of dueAt(context, now)) {
+    // A small lease should not need a job only because others came before it.
+    const hasRoom = !takesTurns || (store as WeighingStore).isFresh();
+    if (!hasRoom || !spend()) {
+      if (takesTurns) keepTurn(store, due);
+      return context.schedule(TIMER, time, TICK);
     }
-    store.delete(DUE + entry);
-    store.put(dueKey(id, lease.deadline), true);
-    store.put(LEASES + id, { ...lease, listedAt: lease.deadline });
+    const lease = getLease(store, due.id) as Lease;
+    const isOver = lease.deadline <= now;
+    if (isOver) {
+      unawaited(expire(due.id));
+      if (!takesTurns || getLease(store, due.id) === undefined) continue;
+    }
+    store.delete(due.key);
+    listAgain(context, due.id, lease, isOver ? now + LEASE_TICK_MS : lease.deadline);
   }
-  if (hasLeases(store)) context.schedule(TIMER, time + LEASE_TICK_MS, TICK);
+  if (hasLeases(context)) context.schedule(TIMER, time + LEASE_TICK_MS, TICK);
 }
 
 /** Lists the first due lease for a later time. */
 function setAside(context: Context): void {
   const { store } = context;
   const now = advanceLeaseClock(context);
-  const [entry] = namesIn(store, DUE, { from: "", to: sortable(now + 1, DEADLINE_DIGITS) });
-  if (entry === undefined) return;
-  store.delete(DUE + entry);
-  const id = entry.slice(DEADLINE_DIGITS);
-  const lease = getLease(store, id);
-  if (lease === undefined) return;
-  store.put(dueKey(id, now + SET_ASIDE_MS), true);
-  store.put(LEASES + id, { ...lease, listedAt: now + SET_ASIDE_MS });
+  const [due] = dueAt(context, now);
+  if (due === undefined) return;
+  store.delete(due.key);
+  const lease = getLease(store, due.id);
+  if (lease !== undefined) listAgain(context, due.id, lease, now + SET_ASIDE_MS);
 }
 
 export const LEASE_TIMERS: LastingTimers<LeaseTick> = { [TIMER]: { operation: TICK, isUrgent: true, setAside } };

@@ -10,7 +10,9 @@ import {
   type StandardSchema,
 } from "@narses/core";
 import { approve, ballotIn, type Approval, type Ballot, type Electorate } from "./approvals.ts";
+import { BACKLOG_TIMER, paced, setJobAside, type Backlog } from "./backlog.ts";
 import { foundersIn, GRANTS_VERSION, partiesIn, saveParties, type Grants, type GrantTerms } from "./grants.ts";
+import { BACKLOG_VERSION } from "./lanes.ts";
 import { planRevival, withLastingTimers, type LastingTimers } from "./lasting-timers.ts";
 import { LEASE_TIMERS } from "./leases.ts";
 import { OLD_RULES, pendingIn, powersOf } from "./notices.ts";
@@ -43,6 +45,8 @@ interface ServiceDefinition<Op extends Typed, Result, Meta> {
   readonly senders: Readonly<Record<Exclude<Op["type"], "adopt">, Sender>>;
   /** All timers of the service by their ids, except that of the leases. */
   readonly timers: LastingTimers<Op>;
+  /** With a backlog from `defineBacklog`, the service also has version 3 of the rules. */
+  readonly backlog?: Pick<Backlog<unknown, Op>, "operation" | "writes">;
   /** Returns the refusal that becomes the protocol's permission error. */
   deny(reason: string): AppRejection;
   genesis(data: unknown, store: AppStore): void;
@@ -71,15 +75,20 @@ function whyDenied(sender: Sender, signer: Signer): string | undefined {
 }
 
 /**
- * Defines a service whose version 1 lets every key do everything, and whose version 2 knows grants.
+ * Defines a service whose version 1 lets every key do everything, and whose version 2 knows grants. Version 3
+ * runs long work in a backlog, and lets the leases of the parties expire in turns.
  * @example
  * const app = defineServiceMachine({ operation, terms, senders, timers, deny, genesis, apply, metaOf, setQuota });
  */
 export function defineServiceMachine<Op extends Typed, Result, Meta extends { readonly quotaBytes: number }>(
   service: ServiceDefinition<Op, Result, Meta>,
 ): Application<Op, Result, unknown, Meta> {
-  const { terms } = service;
-  const timers = { ...LEASE_TIMERS, ...service.timers } as LastingTimers<Op>;
+  const { terms, backlog } = service;
+  const earlierTimers = { ...LEASE_TIMERS, ...service.timers } as LastingTimers<Op>;
+  const timers: LastingTimers<Op> = {
+    ...earlierTimers,
+    ...(backlog && { [BACKLOG_TIMER]: { operation: backlog.operation, isUrgent: true, setAside: setJobAside } }),
+  };
 
   function check({ type, cluster }: Op, context: OperationContext<Op>, signer: Signer): void {
     if (type === "adopt") {
@@ -108,10 +117,12 @@ export function defineServiceMachine<Op extends Typed, Result, Meta extends { re
   }
 
   const app = defineStateMachine({
-    version: GRANTS_VERSION,
+    version: backlog === undefined ? GRANTS_VERSION : BACKLOG_VERSION,
     oldestVersion: 1,
     operation: service.operation,
-    upgrade: planRevival,
+    upgrade(store, version) {
+      if (version !== BACKLOG_VERSION) planRevival(store);
+    },
     genesis(data, store) {
       atOnce(service.genesis(data, store), "genesis must be synchronous");
       const parties = foundersIn(data, terms);
@@ -120,7 +131,9 @@ export function defineServiceMachine<Op extends Typed, Result, Meta extends { re
     apply(operation: Op, context: OperationContext<Op>): Result {
       const signer = new Signer(context, terms);
       if (context.version >= GRANTS_VERSION) check(operation, context, signer);
-      return service.apply(operation, context, signer);
+      const execute = (): Result => service.apply(operation, context, signer);
+      const isPaced = context.version >= BACKLOG_VERSION && backlog?.writes.includes(operation.type) === true;
+      return isPaced ? paced(context, signer.owner, execute) : execute();
     },
     notices({ store, version, membership }) {
       if (version < GRANTS_VERSION) return [{ kind: "warning", text: OLD_RULES }];
@@ -136,8 +149,11 @@ export function defineServiceMachine<Op extends Typed, Result, Meta extends { re
   /** Approvals stay out of the service's schema, so that version 1 refuses them with the result that it always gave. */
   function apply(operation: unknown, context: OperationContext): unknown {
     if (context.version < GRANTS_VERSION) return app.apply(operation as Op, context);
+    const isEarlier = context.version < BACKLOG_VERSION;
     if ((operation as Approval | null)?.type !== "approve-grants")
-      return withLastingTimers(timers, context, (lasting) => app.apply(operation as Op, lasting));
+      return withLastingTimers(isEarlier ? earlierTimers : timers, context, (lasting) =>
+        app.apply(operation as Op, lasting),
+      );
     context.charge?.(SIGNATURE_WORK);
     const decided = approve(context, clusterOf(context), operation as Approval, terms);
     if (decided === undefined) return false;

@@ -1,0 +1,53 @@
+/** Tests that the end of a session takes effect at once, although a job removes its nodes later. */
+import { expect, test } from "vitest";
+import { useTinySteps } from "../../../../test/support/services/tiny-steps.ts";
+import { backlog } from "../../src/state-machine/backlog.ts";
+import { sessions } from "../../src/state-machine/sessions.ts";
+import { ERROR } from "../../src/state-machine/vocabulary.ts";
+import { create, newTree, remove } from "./tree.ts";
+
+const ephemerals = (prefix: string, length: number) =>
+  Array.from({ length }, (_, i) => create(prefix + i, { flags: 1 }));
+
+test("only a write that needs many of the nodes gone waits for their job, which takes no zxid", async () => {
+  useTinySteps(backlog, undefined, 1_000);
+  const { bench, ...tree } = await newTree();
+  const [ended, other] = [tree.open(), tree.open()];
+  tree.write(ended, [create("/p"), ...ephemerals("/p/", 8)]);
+  bench.apply({ type: "close", ...ended });
+  expect(tree.errors(other, remove("/p/6"))).toEqual([ERROR.NO_NODE]);
+  expect(tree.errors(other, create("/p/7"))).toEqual([ERROR.OK]);
+  expect(() => tree.errors(other, remove("/p"))).toThrow(/still being removed/);
+  const { zxid } = tree.meta();
+  bench.advance(8_000);
+  expect(tree.node("/p")).toMatchObject({ children: 1, pzxid: zxid });
+  expect([tree.meta().zxid, tree.meta().endings]).toEqual([zxid, undefined]);
+});
+
+test("a party with 16 unfinished endings delays only its own large sessions", async () => {
+  useTinySteps(backlog, undefined, 200);
+  const { bench, ...tree } = await newTree();
+  const all = Array.from({ length: 18 }, () => tree.open(4_000));
+  for (const [index, own] of all.entries()) tree.write(own, ephemerals(`/${index}-`, index < 17 ? 5 : 4));
+  const foreign = { session: "f".repeat(16), generation: 0 };
+  bench.apply(
+    { type: "open", ...foreign, passwordHash: new Uint8Array(32), timeoutMs: 4_500, sentAt: 0 },
+    { as: "bob" },
+  );
+  tree.write(foreign, ephemerals("/foreign-", 5));
+  bench.advance(7_000);
+  expect([...all, foreign].filter(({ session }) => sessions.get(bench.store, session))).toEqual([all[16]]);
+  bench.advance(20_000);
+  expect(tree.meta()).toMatchObject({ sessions: 0, ephemerals: 0 });
+});
+
+test("a job of version 2 finishes after the switch to version 3", async () => {
+  const { bench, ...tree } = await newTree({}, 2);
+  const ended = tree.open();
+  tree.write(ended, ephemerals("/", 140));
+  bench.apply({ type: "close", ...ended });
+  bench.upgrade();
+  expect(tree.meta().ephemerals).toBe(12);
+  bench.advance(0);
+  expect(tree.meta().ephemerals).toBe(0);
+});
