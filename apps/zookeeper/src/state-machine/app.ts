@@ -3,6 +3,7 @@ import { adoptState, defineServiceMachine, renewLeases, type Signer } from "nars
 import { AppRejection, type Application } from "narses";
 import { isSuper } from "./acl.ts";
 import { backlog } from "./backlog.ts";
+import { keepDataApart, moveData, removeDiscarded } from "./data-jobs.ts";
 import { advanceEnding, settleFor } from "./endings.ts";
 import { TERMS } from "./grants.ts";
 import { beginImport, importNode, plantTree } from "./moving-in.ts";
@@ -43,7 +44,12 @@ function write(context: Context, work: Work, operation: OperationOf<"write">, si
 }
 
 function runJobs(context: Context, work: Work): void {
-  backlog.run(context, (job, spend) => (advanceEnding(context, work, job.session, spend) ? undefined : job));
+  backlog.run(context, (job, spend) => {
+    if (job.type === "move-data") return moveData(context, work, job.from, spend);
+    const isDone =
+      job.type === "ending" ? advanceEnding(context, work, job.session, spend) : removeDiscarded(context, spend);
+    return isDone ? undefined : job;
+  });
 }
 
 function checkImporting({ meta }: Work, isExpected: boolean): void {
@@ -131,7 +137,10 @@ export function createZooKeeperApp(): ZooKeeperApp {
     apply(operation: Operation, context: Context, signer: Signer): Outcome {
       const { store, time } = context;
       const work: Work = { store, meta: metaOf(store), notes: [], time };
+      const { discards } = work.meta;
+      keepDataApart(context, work);
       const outcome = dispatch(operation, context, work, signer);
+      if (work.meta.discards !== discards) backlog.add(context, signer.owner, { type: "remove-discarded" });
       planReaping(context, work);
       work.meta.operations++;
       saveMeta(store, work.meta);

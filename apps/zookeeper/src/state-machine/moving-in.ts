@@ -45,7 +45,7 @@ export function importNode(work: Work, { path, data, acl: given, stat }: Importe
   const doubled = stat.cversion + stat.numChildren;
   const creates = rules > 1 ? doubled >>> 1 : Math.floor(doubled / 2);
   const history = { czxid, mzxid, pzxid, ctime, mtime, version, aversion, creates };
-  saveNode(work, { ...before, ...history, acl, data: storeData(store, before, data) }, old);
+  saveNode(work, { ...before, ...history, acl, data: storeData(work, before, data) }, old);
   if (old === undefined) saveNode(work, { ...parent, children: parent.children + 1 }, parent);
   meta.zxid = Math.max(meta.zxid, czxid, mzxid, pzxid);
   return ERROR.OK;

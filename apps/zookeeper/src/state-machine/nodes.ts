@@ -4,13 +4,12 @@ import {
   deleteBytes,
   detach,
   getBytes,
-  isStoredWhole,
   lengthOf,
   putBytes,
   sortable,
   type StoredBytes,
 } from "narses/coordination/machine";
-import type { AppReader, AppStore } from "narses";
+import type { AppReader } from "narses";
 import { hashOf, isValidPath, nameOf, parentOf } from "./paths.ts";
 import { EVENT, type Acl, type Stat } from "./vocabulary.ts";
 import type { Note, Work } from "./work.ts";
@@ -22,6 +21,11 @@ export const DUE_DIGITS = 12;
 
 /** An empty container stays this long, as with ZooKeeper's default check interval. All replicas must use the same value. */
 const CONTAINER_GRACE_MS = 60_000;
+export const DISCARDED = "discarded/";
+/** Larger data is stored apart, so that a request that needs only the node does not pay for reading it. */
+export const INLINE_BYTES = 1_024;
+/** A job removes larger data, because the price of a deletion grows with the size. */
+const DROPPED_AT_ONCE_BYTES: number = 32 << 10;
 /** What a node costs beyond its path, data and ACL. */
 const NODE_OVERHEAD_BYTES = 160;
 
@@ -85,14 +89,34 @@ export function statOf(node: TreeNode): Stat {
 export const dataOf = (store: AppReader, { path, data }: TreeNode): Uint8Array | null =>
   typeof data === "number" ? getBytes(store, hashOf(path), data) : data;
 
+/** Data that belongs to no node any more, under the hash of its path. */
+export interface Discarded {
+  readonly name: string;
+  readonly length: number;
+}
+
+function dropData({ store, meta }: Work, path: string, length: number): void {
+  if (!meta.keepsDataApart || length <= DROPPED_AT_ONCE_BYTES) return deleteBytes(store, hashOf(path), length);
+  const key = DISCARDED + hashOf(path);
+  const earlier = (store.get(key) as Discarded | undefined)?.length ?? 0;
+  store.put(key, { name: nameOf(path), length: Math.max(earlier, length) } satisfies Discarded);
+  meta.discards = (meta.discards ?? 0) + 1;
+}
+
 /** Replaces the chunks of a node's data, and returns what the node keeps. */
 export function storeData(
-  store: AppStore,
+  work: Work,
   { path, data: old }: Pick<TreeNode, "path" | "data">,
   data: Uint8Array | null,
 ): StoredBytes | null {
-  if (typeof old === "number") deleteBytes(store, hashOf(path), old);
-  return data === null || isStoredWhole(data) ? data : putBytes(store, hashOf(path), data);
+  const { store, meta } = work;
+  if (typeof old === "number") {
+    // Removing is far cheaper than writing, so a request with much data can pay for it.
+    if (lengthOf(data ?? 0) > DROPPED_AT_ONCE_BYTES) deleteBytes(store, hashOf(path), old);
+    else dropData(work, path, old);
+  }
+  if (data === null || data.length <= INLINE_BYTES) return data;
+  return putBytes(store, hashOf(path), data, meta.keepsDataApart && INLINE_BYTES);
 }
 
 export const sizeOf = ({ path, data, acl }: Pick<TreeNode, "path" | "data" | "acl">): number =>
@@ -162,7 +186,7 @@ export function removeNode(work: Work, node: TreeNode, zxid?: number): void {
   const { store, meta, notes } = work;
   const name = nameOf(node.path);
   const parent = nodeAt(store, parentOf(node.path)) as TreeNode;
-  storeData(store, node, null);
+  storeData(work, node, null);
   relist(work, name, node.dueAt, null);
   store.delete(NODES + name);
   meta.bytes -= sizeOf(node);

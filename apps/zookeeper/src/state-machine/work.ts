@@ -31,6 +31,10 @@ export interface Meta {
   reapAt: number | null;
   /** The sessions whose nodes a job is removing, from version 3 of the rules on. */
   endings?: readonly Ending[];
+  /** From version 3 of the rules on, large data is stored apart from its node. */
+  keepsDataApart?: true;
+  /** The number of times that data was left for a job to remove. */
+  discards?: number;
   isImporting: boolean;
   /** The cluster in which the tree was last served. */
   cluster: string | null;

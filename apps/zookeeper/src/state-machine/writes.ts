@@ -85,7 +85,7 @@ function create(work: Work, writer: Writer, request: Create): Answer {
   const blank = blankNode(path, acl, meta.zxid, time);
   const lifetimes = { persistent: null, ephemeral: null, container: "container", ttl } as const;
   const owner = mode.kind === "ephemeral" ? writer.session : "";
-  const node: TreeNode = { ...blank, data: storeData(store, blank, data), owner, lifetime: lifetimes[mode.kind] };
+  const node: TreeNode = { ...blank, data: storeData(work, blank, data), owner, lifetime: lifetimes[mode.kind] };
   addNode(work, node, parent);
   return { error: ERROR.OK, path, stat: statOf(node) };
 }
@@ -109,7 +109,7 @@ function setData(work: Work, writer: Writer, { path, data, version }: Part & { t
   if (typeof old === "number") return failure(old);
   if (!mayChange(store, writer.signer, old)) return failure(ERROR.NO_AUTH);
   if (exceedsQuota(work, sizeOf({ ...old, data }) - sizeOf(old))) return failure(ERROR.QUOTA_EXCEEDED);
-  const changes = { data: storeData(store, old, data), version: (old.version + 1) | 0, mzxid: meta.zxid, mtime: time };
+  const changes = { data: storeData(work, old, data), version: (old.version + 1) | 0, mzxid: meta.zxid, mtime: time };
   const node = { ...old, ...changes };
   saveNode(work, node, old);
   notes.push({ type: "change", event: EVENT.DATA_CHANGED, path, acl: node.acl });

@@ -26,7 +26,7 @@ async function openTree(change?: (store: AppStore) => void) {
     app.genesis?.(data, store);
     change?.(store);
   };
-  const bench = await createTestBench({ ...app, genesis }, { version: 2, guard: false, workMax: WORK_MAX });
+  const bench = await createTestBench({ ...app, genesis }, { version: 3, guard: false, workMax: WORK_MAX });
   const session = "1".repeat(16);
   bench.apply({ type: "open", session, passwordHash: new Uint8Array(32), timeoutMs: 4_000, sentAt: bench.time });
   const write = (...writes: Write[]) =>

@@ -51,3 +51,34 @@ test("a job of version 2 finishes after the switch to version 3", async () => {
   bench.advance(0);
   expect(tree.meta().ephemerals).toBe(0);
 });
+
+test.each([
+  [20_000, 2],
+  [20_000, 3],
+  [200_000, 3],
+])("deleting nodes of %i bytes from version %i costs so little that 1,000 fit the budget", async (size, version) => {
+  const { bench, ...tree } = await newTree({}, version);
+  const session = tree.open();
+  const paths = Array.from({ length: 20 }, (_, i) => `/${i}`);
+  const data = new Uint8Array(size).fill(7);
+  for (const path of paths) tree.write(session, [create(path, { data })]);
+  if (version < 3) bench.upgrade();
+  bench.advance(1_000);
+  expect(Buffer.compare(tree.data("/9")!, data)).toBe(0);
+  expect(tree.errors(session, { type: "multi", parts: paths.map(remove) })).toEqual([ERROR.OK]);
+  expect(bench.work / paths.length).toBeLessThan(200);
+  bench.advance(0);
+  expect([...tree.keys("chunk/"), ...tree.keys("discarded/")]).toEqual([]);
+});
+
+test("the job that removes discarded data spares that of a new node with the same path", async () => {
+  const { bench, ...tree } = await newTree();
+  const session = tree.open();
+  const data = new Uint8Array(70_000).fill(7);
+  tree.write(session, [create("/a", { data: new Uint8Array(200_000) })]);
+  tree.write(session, [remove("/a"), create("/a", { data })]);
+  expect(tree.keys("chunk/")).toHaveLength(4);
+  bench.advance(0);
+  expect(tree.keys("chunk/")).toHaveLength(2);
+  expect(Buffer.compare(tree.data("/a")!, data)).toBe(0);
+});

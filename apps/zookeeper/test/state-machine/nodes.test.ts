@@ -86,9 +86,11 @@ test("large data comes back whole, and leaves no chunk behind", async () => {
     const data = new Uint8Array(randomBytes(length));
     expect(tree.write(own, [setData("/large", data)])[0]?.stat?.dataLength).toBe(length);
     expect(Buffer.compare(tree.data("/large")!, data)).toBe(0);
-    expect(tree.keys("chunk/")).toHaveLength(length > 65_536 ? Math.ceil(length / 65_536) : 0);
+    tree.bench.advance(0);
+    expect(tree.keys("chunk/")).toHaveLength(Math.ceil(length / 65_536));
   }
   tree.write(own, [remove("/large")]);
+  tree.bench.advance(0);
   expect([tree.keys("chunk/"), tree.meta().bytes]).toEqual([[], bytes]);
 });
 

@@ -13,9 +13,14 @@ export const lengthOf = (stored: StoredBytes): number => (typeof stored === "num
 
 export const isStoredWhole = (bytes: Uint8Array): boolean => bytes.length <= CHUNK_BYTES;
 
-/** Stores the chunks of a value if it is large. No other value may have the same `owner`. */
-export function putBytes(store: AppStore, owner: string, bytes: Uint8Array): StoredBytes {
-  if (isStoredWhole(bytes)) return bytes;
+/** Stores the chunks of a value if it has more than `wholeMax` bytes. No other value may have the same `owner`. */
+export function putBytes(
+  store: AppStore,
+  owner: string,
+  bytes: Uint8Array,
+  wholeMax: number = CHUNK_BYTES,
+): StoredBytes {
+  if (bytes.length <= Math.min(wholeMax, CHUNK_BYTES)) return bytes;
   for (let index = 0; index * CHUNK_BYTES < bytes.length; index++)
     store.put(chunkKey(owner, index), bytes.subarray(index * CHUNK_BYTES, (index + 1) * CHUNK_BYTES));
   return bytes.length;
@@ -33,7 +38,9 @@ export function getBytes(store: AppReader, owner: string, stored: StoredBytes): 
   return bytes;
 }
 
-export function deleteBytes(store: AppStore, owner: string, stored: StoredBytes): void {
+/** If the owner has stored a `newer` value over this one, the chunks of that value stay. */
+export function deleteBytes(store: AppStore, owner: string, stored: StoredBytes, newer: StoredBytes = 0): void {
   if (typeof stored !== "number") return;
-  for (let index = 0; index * CHUNK_BYTES < stored; index++) store.delete(chunkKey(owner, index));
+  const first = typeof newer === "number" ? Math.ceil(newer / CHUNK_BYTES) : 0;
+  for (let index = first; index * CHUNK_BYTES < stored; index++) store.delete(chunkKey(owner, index));
 }
