@@ -18,7 +18,7 @@ export const partyOf = (name: string, prefixes: string[], rights: string[] = [])
 export interface Grants {
   number: number;
   quotaBytes: number;
-  parties: ReturnType<typeof partyOf>[];
+  parties: (ReturnType<typeof partyOf> & { lifetimes?: string[] })[];
   repair?: string;
 }
 
@@ -29,7 +29,13 @@ interface Answer {
 
 /** Blocks hold signatures over this, so the tests spell the format out. */
 function fingerprintOf({ number, quotaBytes, parties, repair }: Grants): string {
-  const rows = parties.map(({ name, keys, prefixes, rights }) => [name, keys, prefixes, rights]);
+  const rows = parties.map(({ name, keys, prefixes, rights, lifetimes }) => [
+    name,
+    keys,
+    prefixes,
+    rights,
+    ...(lifetimes ? [lifetimes] : []),
+  ]);
   return createHash("sha256")
     .update(JSON.stringify([number, quotaBytes, rows, ...(repair === undefined ? [] : [repair])]))
     .digest("hex");

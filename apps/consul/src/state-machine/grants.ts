@@ -35,7 +35,7 @@ function* holdingsUnder(
 
 export function isGranted(
   work: Work,
-  { verb, key, session }: Step,
+  { verb, key, session, index }: Step,
   old: Entry | undefined,
   countLeftover: () => void,
 ): boolean {
@@ -43,6 +43,9 @@ export function isGranted(
   if (!signer.isBound || !WRITE_VERBS.some((write) => write === verb)) return true;
   // These two verbs fail by themselves on a key that another session holds.
   if (verb === "lock" || verb === "unlock") return signer.mayWrite(nameOfKey(key)) && !isForeignSession(work, session);
+  // A client that has lost the race for a key expects to hear that its index is stale.
+  const isStale = (verb === "cas" || verb === "delete-cas") && old?.modifyIndex !== index;
+  if (isStale && work.context.version > 2) return signer.mayWrite(nameOfKey(key));
   if (verb !== "delete-tree") return signer.mayWrite(nameOfKey(key), holderOf(work, old));
   const prefix = Buffer.from(key);
   // A prefix that ends in half a character would hide keys outside the range of its bytes.

@@ -110,3 +110,15 @@ test("a party whose dead node has no room for serfHealth does not stop the expir
   bench.advance(21_000);
   expect(storedSession(bench.store, id)).toBeUndefined();
 });
+
+test("a party that loses the race for a lock hears that its index is stale", async () => {
+  const { service, session, write, entry } = await withNode({ parties });
+  write("lock", "shared/lock", { session: session() });
+  const held = entry("shared/lock")!.modifyIndex;
+  for (const verb of ["cas", "delete-cas"] as const) {
+    const send = (key: string, index: number) =>
+      service.send({ type: "write", step: stepOf(verb, key, { index }) }, "mallory");
+    expect([0, held - 1, held].map((index) => send("shared/lock", index))).toEqual([false, false, "FORBIDDEN"]);
+    expect(send("a/k", 0)).toBe("FORBIDDEN");
+  }
+});

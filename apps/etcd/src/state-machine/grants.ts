@@ -15,6 +15,7 @@ import { headOf, LIVE } from "./records.ts";
 import { isSingle, rangeOf } from "./spans.ts";
 
 export const TERMS: GrantTerms = {
+  hasLifetimes: true,
   rights: {
     users: "manage users and roles, and so lock out the clients of every gateway",
     compact: "discard the history of all keys",

@@ -49,7 +49,11 @@ export function write(context: Context, meta: Meta, { caller, txn }: OperationOf
   for (const step of meta.marks === undefined ? [] : steps)
     if (step.type === "put" || (step.type === "delete" && isSingle(step)))
       settle(store, meta, doomed, nameOf(step.key));
-  if (!steps.every((step) => isGranted(store, signer, step, doomed))) throw refusal("PERMISSION_DENIED");
+  if (!steps.every((step) => isGranted(store, signer, step, doomed))) {
+    // A client whose lease has ended, and whose lock another party has taken since, expects to hear of its lease.
+    if (context.version > 2) for (const step of steps) checkStep(store, meta, step);
+    throw refusal("PERMISSION_DENIED");
+  }
   const added = steps.reduce((sum, step) => sum + checkStep(store, meta, step), 0);
   if (added > 0 && (meta.hasNoSpace || meta.bytes + added > meta.quotaBytes)) {
     // The alarm stops every party, so one oversized transaction must not raise it.

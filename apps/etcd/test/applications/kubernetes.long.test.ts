@@ -6,7 +6,8 @@ import { EtcdClient, prefix } from "../support/client.ts";
 import { temporaryDirectory } from "../../../../test/support/directories.ts";
 import { run } from "../../../../test/support/processes.ts";
 import { eventually } from "../../../../test/support/wait.ts";
-import { startServer } from "../support/servers.ts";
+import { startTwoParties } from "../../../../test/support/services/two-parties.ts";
+import { NARSES_ETCD, startServer } from "../support/servers.ts";
 import { ApiServer } from "./kubernetes.ts";
 
 const MAPS = "/api/v1/namespaces/default/configmaps";
@@ -40,6 +41,19 @@ async function createCertificates(): Promise<(name: string) => string> {
 }
 
 describe.runIf(hasPrograms("kube-apiserver", "openssl"))("kube-apiserver", () => {
+  test("of one party patches and deletes the events of another", async () => {
+    const flags = ["--lifetimes=/registry/", "--right=acme=compact", "--right=birch=compact"];
+    const stores = await startTwoParties(NARSES_ETCD, ["/registry/", "compact_rev_key"], ...flags);
+    const acme = await ApiServer.start(`--etcd-servers=http://${stores[0]}`);
+    const birch = await ApiServer.start(`--etcd-servers=http://${stores[1]}`);
+    const event = { metadata: { name: "shared" }, involvedObject: { namespace: "default" } };
+    expect((await acme.call("POST", EVENTS, event)).status).toBe(201);
+    expect((await birch.call("PATCH", `${EVENTS}/shared`, { count: 2 })).status).toBe(200);
+    expect((await acme.call("GET", `${EVENTS}/shared`)).body).toMatchObject({ count: 2 });
+    expect((await acme.call("DELETE", `${EVENTS}/shared`)).status).toBe(200);
+    await changeAnObject(birch);
+  });
+
   test("stores, watches, expires, compacts and pages its objects, and finds them again after a crash", async () => {
     const { address } = await startServer();
     const store = new EtcdClient(address);

@@ -1,4 +1,4 @@
-/** Tests two PostgreSQL servers under an unchanged Patroni, which uses the JSON gateway of `narses-etcd dev`. */
+/** Tests two PostgreSQL servers under an unchanged Patroni, which uses the JSON gateways of two parties. */
 import { execFileSync, spawnSync } from "node:child_process";
 import { chownSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -9,7 +9,8 @@ import { temporaryDirectory } from "../../../../test/support/directories.ts";
 import { Child, run } from "../../../../test/support/processes.ts";
 import { eventually } from "../../../../test/support/wait.ts";
 import { reserveAddress } from "../../../../test/support/ports.ts";
-import { startServer } from "../support/servers.ts";
+import { startTwoParties } from "../../../../test/support/services/two-parties.ts";
+import { NARSES_ETCD } from "../support/servers.ts";
 
 /** The shortest lease that Patroni allows, in seconds. */
 const TTL = 20;
@@ -74,7 +75,7 @@ async function startDatabase(name: string, store: string): Promise<Database> {
 }
 
 test.runIf(hasPrograms("patroni", "pg_config"))("Patroni fails over when the primary's lease has ended", async () => {
-  const { address } = await startServer();
+  const [address, otherAddress] = await startTwoParties(NARSES_ETCD, ["/service/"]);
   const store = new EtcdClient(address);
   const leader = async (): Promise<KeyValue | undefined> =>
     (await store.call("KV.Range", { key: "/service/shop/leader" })).kvs?.[0];
@@ -82,7 +83,7 @@ test.runIf(hasPrograms("patroni", "pg_config"))("Patroni fails over when the pri
   const first = await startDatabase("first", address);
   await first.becomes("primary");
   const elected = await leader();
-  const second = await startDatabase("second", address);
+  const second = await startDatabase("second", otherAddress);
   await second.becomes("sync");
   await first.sql("create table orders as select 'tea' as item");
   expect(elected?.value).toBe("first");

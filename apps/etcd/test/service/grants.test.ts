@@ -146,3 +146,22 @@ test("a deletion by range is limited only where several parties write", async ()
   expect(await etcd.finish(clear("/shared/1", "/shared0"))).toMatchObject({ deleted: 1_000 });
   expect(await etcd.finish(clear("/a/", "/a0"))).toMatchObject({ deleted: 1_001 });
 });
+
+test("a lease locks nothing under a prefix of lifetimes, which needs version 3 of the rules", async () => {
+  const changes = { parties: [{ ...ALICE, lifetimes: ["/shared/events/", "/a/"] }, MALLORY] };
+  const { send, decide } = await withLock({ parties });
+  const isDenied = (step: Step) => send(write(step), "mallory") === DENIED;
+  send(write(put("/shared/events/1", LEASE), put("/shared/events/2", LEASE)));
+  const changesOfEvents = [put("/shared/events/1"), remove("/shared/events/", "/shared/events0")];
+  expect(changesOfEvents.map(isDenied)).toEqual([true, true]);
+  decide(changes);
+  expect(changesOfEvents.map(isDenied)).toEqual([false, false]);
+  expect([put("/shared/lock"), remove("/shared/", "/shared0"), put("/a/k")].map(isDenied)).toEqual([true, true, true]);
+  const old = await foundService(etcdApp, { parties }, 2);
+  expect(old.approve(0, old.propose(changes))).toBe("GRANTS_INVALID");
+});
+
+test("a party that has lost its lease and its lock hears of the lease", async () => {
+  const { send } = await withLock({ parties });
+  expect(send(write(put("/shared/lock", "b".repeat(16))), "mallory")).toBe("LEASE_NOT_FOUND");
+});

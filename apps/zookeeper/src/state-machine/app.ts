@@ -35,8 +35,8 @@ function write(context: Context, work: Work, operation: OperationOf<"write">, si
   const { session, generation, identities } = operation;
   checkAttachment(work, operation, signer);
   settleFor(context, work, operation.writes);
-  const { charge } = context;
-  const writer = { session, identities, isSuper: isSuper(work.meta.superDigest, identities), signer, charge };
+  const { charge, version: rules } = context;
+  const writer = { session, identities, isSuper: isSuper(work.meta.superDigest, identities), signer, charge, rules };
   for (const own of operation.writes) {
     const answer = execute(work, writer, own);
     work.notes.push({ type: "answer", session, generation, zxid: work.meta.zxid, answer });

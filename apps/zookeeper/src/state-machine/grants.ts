@@ -15,6 +15,8 @@ export const TERMS: GrantTerms = {
   },
 };
 
+const CONTAINER = 4;
+
 const bytesOf = (path: string): string => textOf(Buffer.from(path));
 
 export const ownsSession = (store: AppReader, signer: Signer, session: string): boolean =>
@@ -22,6 +24,14 @@ export const ownsSession = (store: AppReader, signer: Signer, session: string): 
 
 export const mayChange = (store: AppReader, signer: Signer, { path, owner }: TreeNode): boolean =>
   !signer.isBound || signer.mayWrite(bytesOf(path), owner === "" ? undefined : getLease(store, owner)?.owner);
+
+export const isShared = (signer: Signer, path: string): boolean => signer.isBound && signer.isShared(bytesOf(path));
+
+/** Curator creates missing ancestors as containers. Above the party's grants, they become persistent nodes. */
+export function withLastingAncestor(signer: Signer, request: Create): Create {
+  const isAbove = request.flags === CONTAINER && !signer.mayWrite(bytesOf(request.path));
+  return isAbove ? { ...request, flags: 0 } : request;
+}
 
 /** Other parties may need an ancestor of a granted path too, so it must be persistent, empty and open to all. */
 export function mayCreate(signer: Signer, path: string, { flags, data, acl }: Create): boolean {

@@ -49,6 +49,8 @@ export interface TreeNode {
   readonly lifetime: number | "container" | null;
   /** The time under which the node is listed for removal, or null. */
   readonly dueAt: number | null;
+  /** The ways in which clients order its children, if it is a queue as `queues.ts` defines that. */
+  readonly queue?: number;
 }
 
 /** The order of the fields in the state. Names would be stored and hashed again with every node. */
@@ -62,6 +64,7 @@ export function nodeNamed(store: AppReader, name: string): TreeNode | undefined 
   if (stored === undefined) return undefined;
   const node: Record<string, unknown> = {};
   for (const [index, field] of FIELDS.entries()) node[field] = stored[index];
+  if (stored.length > FIELDS.length) node["queue"] = stored[FIELDS.length];
   return node as unknown as TreeNode;
 }
 
@@ -153,6 +156,7 @@ export function saveNode(work: Work, node: TreeNode, old: TreeNode | undefined):
   const saved = { ...node, dueAt: dueTimeOf(node, time) };
   relist(work, name, node.dueAt, saved.dueAt);
   const stored = FIELDS.map((field) => saved[field]);
+  if (node.queue !== undefined && node.children > 0) stored.push(node.queue);
   store.put(NODES + name, stored);
   meta.bytes += sizeOf(node) - (old === undefined ? 0 : sizeOf(old));
   if (old === undefined) meta.nodes++;

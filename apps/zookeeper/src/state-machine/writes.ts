@@ -2,10 +2,11 @@
 import type { Signer } from "narses/coordination/machine";
 import { storedAcl, allows } from "./acl.ts";
 import { busy, endingOf } from "./endings.ts";
-import { mayChange, mayCreate } from "./grants.ts";
+import { isShared, mayChange, mayCreate, withLastingAncestor } from "./grants.ts";
 import { addNode, blankNode, nodeAt, removeNode, saveNode, sizeOf, statOf, storeData, type TreeNode } from "./nodes.ts";
 import type { Context, Create, Part, Write } from "./operations.ts";
-import { isValidPath, parentOf } from "./paths.ts";
+import { childOf, isValidPath, parentOf } from "./paths.ts";
+import { asQueue, jumpsQueue } from "./queues.ts";
 import { ERROR, EVENT, PERMISSION, type Identity } from "./vocabulary.ts";
 import { allOrNothing, type Answer, type Work } from "./work.ts";
 
@@ -21,6 +22,8 @@ export interface Writer {
   /** The super user passes every ACL, but not the grants. */
   readonly isSuper: boolean;
   readonly signer: Signer;
+  /** The version of the rules. */
+  readonly rules: number;
   readonly charge: Context["charge"];
 }
 
@@ -72,7 +75,8 @@ function create(work: Work, writer: Writer, request: Create): Answer {
   if (acl === undefined) return failure(ERROR.INVALID_ACL);
   const parent = reach(nodeAt(store, parentOf(request.path)), writer, { permission: PERMISSION.CREATE });
   if (typeof parent === "number") return failure(parent);
-  const path = request.path + (mode.isSequential === true ? sequenceNumber(parent.creates) : "");
+  const number = mode.isSequential === true ? sequenceNumber(parent.creates) : undefined;
+  const path = request.path + (number ?? "");
   if (!isValidPath(path)) return failure(ERROR.BAD_ARGUMENTS);
   const existing = nodeAt(store, path);
   // A sequential name was not known when the marked nodes of this write were removed.
@@ -80,13 +84,16 @@ function create(work: Work, writer: Writer, request: Create): Answer {
   if (existing !== undefined) return failure(ERROR.NODE_EXISTS);
   // This comes late, because clients create every ancestor of their path and expect "node exists".
   if (!mayCreate(writer.signer, path, request)) return failure(ERROR.NO_AUTH);
+  const isContested = writer.rules > 2 && isShared(writer.signer, parent.path);
+  if (isContested && jumpsQueue(parent, childOf(path), number)) return failure(ERROR.NO_AUTH);
   if (parent.owner !== "") return failure(ERROR.NO_CHILDREN_FOR_EPHEMERALS);
   if (exceedsQuota(work, sizeOf({ path, data, acl }))) return failure(ERROR.QUOTA_EXCEEDED);
   const blank = blankNode(path, acl, meta.zxid, time);
   const lifetimes = { persistent: null, ephemeral: null, container: "container", ttl } as const;
   const owner = mode.kind === "ephemeral" ? writer.session : "";
   const node: TreeNode = { ...blank, data: storeData(work, blank, data), owner, lifetime: lifetimes[mode.kind] };
-  addNode(work, node, parent);
+  const joinsQueue = isContested && owner !== "" && number !== undefined;
+  addNode(work, node, joinsQueue ? asQueue(parent, request.path) : parent);
   return { error: ERROR.OK, path, stat: statOf(node) };
 }
 
@@ -96,9 +103,12 @@ function remove(work: Work, writer: Writer, path: string, version: number): Answ
   if (typeof parent === "number") return failure(parent);
   const node = nodeAt(work.store, path);
   if (node === undefined) return failure(ERROR.NO_NODE);
-  if (!mayChange(work.store, writer.signer, node)) return failure(ERROR.NO_AUTH);
+  const isGranted = mayChange(work.store, writer.signer, node);
+  if (!isGranted && writer.rules < 3) return failure(ERROR.NO_AUTH);
   if (version !== -1 && version !== node.version) return failure(ERROR.BAD_VERSION);
   if (node.children > 0) return failure(ERROR.NOT_EMPTY);
+  // This comes last, so that a client that has lost a race gets the answer that it expects.
+  if (!isGranted) return failure(ERROR.NO_AUTH);
   removeNode(work, node);
   return { error: ERROR.OK };
 }
@@ -131,7 +141,8 @@ function setAcl(work: Work, writer: Writer, { path, version, acl: requested }: P
 /** A part that fails has written nothing. */
 function executePart(work: Work, writer: Writer, part: Part): Answer {
   if ("acl" in part) writer.charge?.(part.acl.length * (1 + writer.identities.length));
-  if (part.type === "create") return create(work, writer, part);
+  if (part.type === "create")
+    return create(work, writer, writer.rules > 2 ? withLastingAncestor(writer.signer, part) : part);
   if (part.type === "delete") return remove(work, writer, part.path, part.version);
   if (!isValidPath(part.path)) return failure(ERROR.BAD_ARGUMENTS);
   if (part.type === "set-data") return setData(work, writer, part);

@@ -9,7 +9,7 @@ import org.apache.curator.framework.recipes.leader.LeaderLatch;
 import org.apache.curator.framework.recipes.locks.InterProcessMutex;
 import org.apache.curator.retry.RetryForever;
 
-/** Runs Curator's recipes from three sessions, and prints what happened. The argument is the connect string. */
+/** Runs Curator's recipes from three sessions, and prints what happened. The sessions take the arguments in turn as their servers. */
 public class Recipes {
   static final List<CuratorFramework> clients = new ArrayList<>();
 
@@ -29,7 +29,7 @@ public class Recipes {
   static String lock() throws Exception {
     clients.get(0).create().forPath("/tally", new byte[] {0});
     inEverySession(client -> {
-      var mutex = new InterProcessMutex(client, "/recipes/lock");
+      var mutex = new InterProcessMutex(client, "/apps/recipes/lock");
       for (int round = 0; round < 10; round++) {
         mutex.acquire();
         byte tally = client.getData().forPath("/tally")[0];
@@ -37,13 +37,15 @@ public class Recipes {
         mutex.release();
       }
     });
+    // The last holder may have used another gateway.
+    clients.get(0).create().forPath("/tally/done");
     return "lock: tally " + clients.get(0).getData().forPath("/tally")[0];
   }
 
   static String counter() throws Exception {
     Set<Long> values = ConcurrentHashMap.newKeySet();
     inEverySession(client -> {
-      var counter = new DistributedAtomicLong(client, "/recipes/counter", new RetryForever(5));
+      var counter = new DistributedAtomicLong(client, "/apps/recipes/counter", new RetryForever(5));
       for (int round = 0; round < 10; round++) values.add(counter.increment().postValue());
     });
     return "counter: " + values.size() + " values up to " + Collections.max(values);
@@ -54,9 +56,9 @@ public class Recipes {
     var entered = new CyclicBarrier(clients.size());
     var seen = new ConcurrentLinkedQueue<Integer>();
     inEverySession(client -> {
-      var barrier = new DistributedDoubleBarrier(client, "/recipes/barrier", clients.size());
+      var barrier = new DistributedDoubleBarrier(client, "/apps/recipes/barrier", clients.size());
       // Each session arrives only when those before it are waiting at the barrier.
-      while (client.getZookeeperClient().getZooKeeper().getAllChildrenNumber("/recipes/barrier") < clients.indexOf(client))
+      while (client.getZookeeperClient().getZooKeeper().getAllChildrenNumber("/apps/recipes/barrier") < clients.indexOf(client))
         Thread.sleep(10);
       arrived.incrementAndGet();
       barrier.enter();
@@ -88,8 +90,8 @@ public class Recipes {
 
   /** The leader's session ends without giving the leadership up. */
   static String election() throws Exception {
-    var first = new LeaderLatch(clients.get(0), "/recipes/leader", "first");
-    var second = new LeaderLatch(clients.get(1), "/recipes/leader", "second");
+    var first = new LeaderLatch(clients.get(0), "/apps/recipes/leader", "first");
+    var second = new LeaderLatch(clients.get(1), "/apps/recipes/leader", "second");
     first.start();
     first.await();
     second.start();
@@ -102,11 +104,11 @@ public class Recipes {
 
   public static void main(String[] args) throws Exception {
     for (int index = 0; index < 3; index++) {
-      var client = CuratorFrameworkFactory.newClient(args[0], 40_000, 120_000, new RetryForever(100));
+      var client = CuratorFrameworkFactory.newClient(args[index % args.length], 40_000, 120_000, new RetryForever(100));
       client.start();
       clients.add(client);
     }
-    clients.get(0).create().creatingParentContainersIfNeeded().forPath("/recipes/barrier");
+    clients.get(0).create().creatingParentContainersIfNeeded().forPath("/apps/recipes/barrier");
     for (String line : List.of(lock(), counter(), barrier(), cache(), election())) System.out.println(line);
     System.exit(0);
   }

@@ -1,14 +1,16 @@
-/** Tests the recipes of Curator 5.9 against `narses-zookeeper dev`. */
+/** Tests the recipes of Curator 5.9 across two parties with grants. */
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import { hasPrograms } from "../../../../test/support/programs.ts";
 import { run } from "../../../../test/support/processes.ts";
-import { LEAN_JAVA, startDev } from "../support/servers.ts";
+import { startTwoParties } from "../../../../test/support/services/two-parties.ts";
+import { LEAN_JAVA, SCRIPT } from "../support/servers.ts";
 
 const RECIPES = fileURLToPath(new URL("Recipes.java", import.meta.url));
 
 test.skipIf(!hasPrograms("kafka-java"))("Curator's lock, counter, barrier, cache and election work", async () => {
-  const printed = await run("kafka-java", [...LEAN_JAVA, RECIPES, `127.0.0.1:${await startDev()}`]);
+  const gateways = await startTwoParties(SCRIPT, ["/apps/recipes", "/tally", "/cached"]);
+  const printed = await run("kafka-java", [...LEAN_JAVA, RECIPES, ...gateways]);
   expect(printed.trim().split("\n")).toEqual([
     "lock: tally 30",
     "counter: 30 values up to 30",

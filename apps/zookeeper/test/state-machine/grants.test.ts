@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { chooser, foundService, misbehave, partyOf, type Draws } from "../../../../test/support/services/parties.ts";
 import { OPEN_ACL } from "../../src/state-machine/acl.ts";
 import { createZooKeeperApp } from "../../src/state-machine/app.ts";
-import { nodeNamed, NODES } from "../../src/state-machine/nodes.ts";
+import { nodeAt, nodeNamed, NODES } from "../../src/state-machine/nodes.ts";
 import type { Operation, Part, Write } from "../../src/state-machine/operations.ts";
 import { sessions } from "../../src/state-machine/sessions.ts";
 import { ERROR, PERMISSION } from "../../src/state-machine/vocabulary.ts";
@@ -110,4 +110,36 @@ test("a party that claims the super user's digest stays within its grants", asyn
   const writes = [create("/shared"), create("/foreign")];
   service.bench.apply({ type: "write", session: SESSION, generation: 0, identities: [["digest", repair]], writes });
   expect(metaOf(service.bench.store).nodes).toBe(nodes + 1);
+});
+
+test("a container above a party's path becomes a persistent node, and a lost race is no permission error", async () => {
+  const { service, errors } = await withSession({ parties });
+  expect(errors(...["/p", "/p/a", "/q"].map((path) => create(path, { flags: 4 })))).toEqual([OK, OK, NO_AUTH]);
+  expect(["/p", "/p/a"].map((path) => nodeAt(service.bench.store, path)?.lifetime)).toEqual([null, "container"]);
+  expect(errors({ type: "delete", path: "/p", version: 7 }, remove("/p"))).toEqual([
+    ERROR.BAD_VERSION,
+    ERROR.NOT_EMPTY,
+  ]);
+});
+
+test.each([
+  ["x-lock-", "y-lock-0000000000", 1, NO_AUTH],
+  ["x-lock-", "y-lock-0", 3, NO_AUTH],
+  ["x-lock-", "y-lock-", 0, NO_AUTH],
+  ["x-lock-", "!", 3, NO_AUTH],
+  ["x__WRIT__", "y__READ__0", 3, NO_AUTH],
+  ["x__lock__", "y__lock__0000000000", 0, NO_AUTH],
+  ["x-lock-", "y-lock-", 3, OK],
+  ["x-lock-", "settings", 0, OK],
+  ["x__WRIT__", "y__READ__", 3, OK],
+])("in a shared queue of %s, the name %s with the flags %i gets %i", async (stem, name, flags, error) => {
+  const { errors } = await withSession({ parties });
+  errors(create("/p"), create("/p/a"), create("/shared"));
+  const join = (parent: string) =>
+    errors(create(`${parent}/${stem}`, { flags: 3 }), create(`${parent}/${name}`, { flags }));
+  expect(join("/shared")).toEqual([OK, error]);
+  expect(join("/p/a")).toEqual([OK, OK]);
+  // An empty node is no queue any more.
+  if (error === NO_AUTH)
+    expect(errors(remove(`/shared/${stem}0000000000`), create(`/shared/${name}`, { flags }))).toEqual([OK, OK]);
 });

@@ -14,7 +14,7 @@ import { Child } from "../../../../test/support/processes.ts";
 import { eventually } from "../../../../test/support/wait.ts";
 import { dial } from "./client.ts";
 
-const SCRIPT = fileURLToPath(new URL("../../bin/narses-zookeeper.js", import.meta.url));
+export const SCRIPT = fileURLToPath(new URL("../../bin/narses-zookeeper.js", import.meta.url));
 
 export const IS_FULL = process.env["NARSES_E2E"] === "full";
 /** With these options, a Java program that runs only briefly takes a fraction of the CPU time. */

@@ -1,4 +1,4 @@
-/** The options `--grant` and `--right`, which `init` and `grants plan` share. */
+/** The options `--grant`, `--right` and `--lifetimes`, which `init` and `grants plan` share. */
 import { AppRejection } from "@narses/core";
 import type { MemberFile } from "@narses/host";
 import { usage, type Command } from "@narses/cli";
@@ -7,16 +7,19 @@ import { parseParties, type GrantTerms, type Party } from "../machine/grants.ts"
 export interface GrantFlags {
   readonly grant?: readonly string[];
   readonly right?: readonly string[];
+  readonly lifetimes?: readonly string[];
 }
 
 export const repeated = (value: string, before: readonly string[] = []): readonly string[] => [...before, value];
 
-export function addGrantOptions(command: Command, { rights, hasPaths }: GrantTerms): Command {
+export function addGrantOptions(command: Command, { rights, hasPaths, hasLifetimes }: GrantTerms): Command {
   const place = hasPaths === true ? "PATH" : "PREFIX";
   const names = Object.keys(rights).join(", ");
-  return command
+  command
     .option(`--grant <PARTY=${place}>`, `let the keys of a party write under ${place}; may be repeated`, repeated)
     .option("--right <PARTY=RIGHT>", `give a party a right (${names}); may be repeated`, repeated);
+  const text = "let no lease lock its keys under the shared PREFIX, as Kubernetes needs; may be repeated";
+  return hasLifetimes === true ? command.option("--lifetimes <PREFIX>", text, repeated) : command;
 }
 
 /** Runs a check of the state machine, and reports its refusal as wrong usage. */
@@ -46,7 +49,7 @@ function split(text: string, flag: string, names: readonly string[]): { name: st
 export function extendParties(
   before: readonly Party[],
   members: readonly MemberFile[],
-  { grant = [], right = [] }: GrantFlags,
+  { grant = [], right = [], lifetimes = [] }: GrantFlags,
   terms: GrantTerms,
 ): readonly Party[] {
   if (new Set(members.map(({ name }) => name)).size < members.length)
@@ -61,5 +64,12 @@ export function extendParties(
   };
   for (const text of grant) add(text, "grant", "prefixes");
   for (const text of right) add(text, "right", "rights");
+  for (const prefix of lifetimes) {
+    const writers = [...parties.values()].filter(({ prefixes }) => prefixes.some((own) => prefix.startsWith(own)));
+    if (prefix === "" || writers.length === 0)
+      throw usage(`--lifetimes ${prefix}: name a prefix within one that --grant gives to a party`, "lifetimes");
+    for (const party of writers)
+      parties.set(party.name, { ...party, lifetimes: [...new Set([...(party.lifetimes ?? []), prefix])] });
+  }
   return checked("the grants", () => parseParties([...parties.values()], terms));
 }

@@ -21,7 +21,8 @@ import {
   type Runner,
 } from "@narses/cli";
 import { fingerprintOf, signingInput, type Approval, type Electorate } from "../machine/approvals.ts";
-import { parseGrants, type Grants, type GrantTerms } from "../machine/grants.ts";
+import { lifetimesOf, parseGrants, type Grants, type GrantTerms } from "../machine/grants.ts";
+import { BACKLOG_VERSION } from "../machine/lanes.ts";
 import { OLD_RULES, pendingIn, powersOf } from "../machine/notices.ts";
 import { GRANTS_QUESTION, type GrantsAnswer } from "../machine/service-machine.ts";
 import { addGrantOptions, checked, extendParties, repeated, type GrantFlags } from "./grant-options.ts";
@@ -84,7 +85,11 @@ function show({ output, connection, grants, ballot, power, terms }: Run, [file]:
   output.result({ ...shown, fingerprint: fingerprintOf(shown), pending, power }, lines.join("\n"));
 }
 
-async function plan({ output, flags, grants, program, terms }: Run, args: Args, repair?: string): Promise<void> {
+async function plan(
+  { output, connection, flags, grants, program, terms }: Run,
+  args: Args,
+  repair?: string,
+): Promise<void> {
   const file = argument(args, 0);
   const members = await Promise.all((flags.member ?? []).map(loadMember));
   const draft = {
@@ -94,6 +99,13 @@ async function plan({ output, flags, grants, program, terms }: Run, args: Args, 
     repair,
   };
   const proposal = checked("the proposal", () => parseGrants(draft, terms));
+  if (
+    lifetimesOf(proposal.parties).length > 0 &&
+    (connection.epochs.current.cluster.appVersion ?? 1) < BACKLOG_VERSION
+  ) {
+    const problem = `--lifetimes needs version ${BACKLOG_VERSION} of the rules`;
+    throw new CommandError("APP_VERSION", EXIT.setup, `${problem}; run \`${program} cluster plan FILE --upgrade\``);
+  }
   for (const { name } of members)
     if (grants.parties.some((party) => party.name === name))
       output.note(

@@ -26,7 +26,7 @@ interface Flags extends InitFlags, GrantFlags {
 }
 
 function foundersOf(members: readonly MemberFile[], flags: Flags, { terms }: Service): readonly Party[] {
-  const hasGrants = terms !== undefined && (flags.grant ?? flags.right) !== undefined;
+  const hasGrants = terms !== undefined && (flags.grant ?? flags.right ?? flags.lifetimes) !== undefined;
   return hasGrants ? extendParties([], members, flags, terms) : [];
 }
 

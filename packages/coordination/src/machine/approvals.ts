@@ -54,7 +54,9 @@ export const votesOf = ({ cluster, votes }: Ballot, { id, replicaKeys }: Elector
   cluster === id ? votes.filter(({ replica }) => replicaKeys.includes(replica)) : [];
 
 export function fingerprintOf({ number, quotaBytes, parties, repair }: Grants): string {
-  const rows = parties.map(({ name, keys, prefixes, rights }) => [name, keys, prefixes, rights]);
+  const rows = parties.map(({ name, keys, prefixes, rights, lifetimes }) =>
+    lifetimes === undefined ? [name, keys, prefixes, rights] : [name, keys, prefixes, rights, lifetimes],
+  );
   const fields = [number, quotaBytes, rows, ...(repair === undefined ? [] : [repair])];
   return toHex(sha256(Buffer.from(JSON.stringify(fields))));
 }

@@ -22,6 +22,8 @@ export interface Party {
   readonly keys: readonly string[];
   readonly prefixes: readonly string[];
   readonly rights: readonly string[];
+  /** Under these prefixes, the lease of any party is only a lifetime, and does not lock its keys. */
+  readonly lifetimes?: readonly string[];
 }
 
 /** What a service lets its founders grant. */
@@ -30,6 +32,8 @@ export interface GrantTerms {
   readonly rights: Readonly<Record<string, string>>;
   /** Prefixes are paths, so that /a covers /a/b but not /ab. */
   readonly hasPaths?: boolean;
+  /** The grants may name prefixes whose leases are only lifetimes, from version 3 of the rules on. */
+  readonly hasLifetimes?: boolean;
   /** What every party can do despite the grants, besides what holds for all services. */
   readonly remaining?: string;
   /** The repair that a proposal may carry, which lets operators back in after they have locked themselves out. */
@@ -52,6 +56,9 @@ export interface Grants {
 }
 
 export const partiesIn = (store: AppReader): readonly Party[] => (store.get(PARTIES_KEY) ?? []) as readonly Party[];
+export const lifetimesOf = (parties: readonly Party[]): readonly string[] => [
+  ...new Set(parties.flatMap(({ lifetimes = [] }) => lifetimes)),
+];
 export const saveParties = (store: AppStore, parties: readonly Party[]): void => store.put(PARTIES_KEY, parties);
 
 export function demand(holds: boolean, problem: string): asserts holds {
@@ -73,7 +80,8 @@ const isPath = (path: string): boolean => path === "/" || (path.startsWith("/") 
 const isUnique = (texts: readonly string[]): boolean => new Set(texts).size === texts.length;
 
 function parseParty(value: unknown, terms: GrantTerms): Party {
-  const { name, keys, prefixes, rights } = fieldsOf(value, "a party", ["name", "keys", "prefixes", "rights"]);
+  const fields = ["name", "keys", "prefixes", "rights", ...(terms.hasLifetimes === true ? ["lifetimes"] : [])];
+  const { name, keys, prefixes, rights, lifetimes } = fieldsOf(value, "a party", fields);
   demand(typeof name === "string" && NAME.test(name), "the name of a party must have 1 to 60 visible characters");
   const known = Object.keys(terms.rights);
   const form = terms.hasPaths === true ? "paths such as /a/b, without a final slash and" : "texts";
@@ -88,6 +96,9 @@ function parseParty(value: unknown, terms: GrantTerms): Party {
       `the prefixes of ${name} must be ${form} of at most ${PREFIX_BYTES_MAX} bytes`,
     ),
     rights: textsOf(rights, (own) => known.includes(own), `the rights of ${name} must be among: ${known.join(", ")}`),
+    ...(lifetimes !== undefined && {
+      lifetimes: textsOf(lifetimes, isPrefix, `the lifetimes of ${name} must have the form of prefixes`),
+    }),
   };
 }
 
@@ -97,7 +108,7 @@ export function parseParties(value: unknown, terms: GrantTerms): readonly Party[
   const parties = value.map((party) => parseParty(party, terms));
   demand(JSON.stringify(parties).length <= GRANTS_LENGTH_MAX, `the grants exceed ${GRANTS_LENGTH_MAX} characters`);
   demand(
-    parties.flatMap(({ prefixes }) => prefixes).length <= PREFIXES_MAX,
+    parties.flatMap(({ prefixes }) => prefixes).length + lifetimesOf(parties).length <= PREFIXES_MAX,
     `the grants exceed ${PREFIXES_MAX} prefixes`,
   );
   demand(isUnique(parties.map(({ name }) => name)), "two parties have the same name");

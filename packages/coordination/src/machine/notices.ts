@@ -1,7 +1,7 @@
 /** Tells operators and founders what one party can do alone, and what is being decided. */
 import type { Notice } from "@narses/core";
 import { approvalsNeeded, votesOf, type Ballot, type Electorate } from "./approvals.ts";
-import type { GrantTerms, Party } from "./grants.ts";
+import { lifetimesOf, type GrantTerms, type Party } from "./grants.ts";
 
 export const OLD_RULES: string =
   "the service runs version 1 of its rules, in which any gateway or admin key can change all data and feign a restore, " +
@@ -22,6 +22,9 @@ export function powersOf(parties: readonly Party[], { rights, remaining }: Grant
     ...(remaining === undefined ? [] : [`any party can ${remaining}`]),
     ...parties.flatMap((party) => party.rights.map((right) => `${party.name} can ${rights[right]}`)),
     ...parties.flatMap(({ name, prefixes }) => prefixes.map((prefix) => `${name} can write ${placeOf(prefix)}`)),
+    ...lifetimesOf(parties).map(
+      (prefix) => `whoever can write ${placeOf(prefix)} can change others' leased keys there`,
+    ),
   ].map((text) => ({ kind: "power", text }));
 }
 

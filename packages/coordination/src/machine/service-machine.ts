@@ -84,6 +84,7 @@ export function defineServiceMachine<Op extends Typed, Result, Meta extends { re
   service: ServiceDefinition<Op, Result, Meta>,
 ): Application<Op, Result, unknown, Meta> {
   const { terms, backlog } = service;
+  const earlierTerms: GrantTerms = { ...terms, hasLifetimes: false };
   const earlierTimers = { ...LEASE_TIMERS, ...service.timers } as LastingTimers<Op>;
   const timers: LastingTimers<Op> = {
     ...earlierTimers,
@@ -155,7 +156,7 @@ export function defineServiceMachine<Op extends Typed, Result, Meta extends { re
         app.apply(operation as Op, lasting),
       );
     context.charge?.(SIGNATURE_WORK);
-    const decided = approve(context, clusterOf(context), operation as Approval, terms);
+    const decided = approve(context, clusterOf(context), operation as Approval, isEarlier ? earlierTerms : terms);
     if (decided === undefined) return false;
     saveParties(context.store, decided.parties);
     atOnce(service.setQuota(context.store, decided.quotaBytes), "setQuota must be synchronous");

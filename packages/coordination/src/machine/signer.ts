@@ -1,7 +1,8 @@
 /** Decides what the key that signed an operation may do. */
 import { toHex, type OperationContext } from "@narses/core";
 import { prefixRange, textOf, type ByteRange } from "./byte-keys.ts";
-import { GRANTS_VERSION, partiesIn, type GrantTerms, type Party } from "./grants.ts";
+import { GRANTS_VERSION, lifetimesOf, partiesIn, type GrantTerms, type Party } from "./grants.ts";
+import { BACKLOG_VERSION } from "./lanes.ts";
 
 /** The most keys that one operation may delete by range where several parties write. More get the permission error. */
 const SHARED_KEYS_MAX = 1_000;
@@ -37,6 +38,8 @@ export class Signer {
   readonly #own: Party | undefined;
   readonly #hasPaths: boolean;
   readonly #areas = new Map<Party, readonly Area[]>();
+  /** The areas in which a lease locks nothing. */
+  readonly #lifetimes: readonly Area[];
   #sharedKeys = 0;
 
   constructor(context: Pick<OperationContext, "store" | "version" | "timer" | "publicKey">, terms: GrantTerms) {
@@ -44,6 +47,8 @@ export class Signer {
     this.#parties = key === undefined ? [] : partiesIn(context.store);
     this.#own = this.#parties.find((party) => isOf(party, key));
     this.#hasPaths = terms.hasPaths === true;
+    const lifetimes = context.version < BACKLOG_VERSION ? [] : lifetimesOf(this.#parties);
+    this.#lifetimes = lifetimes.map((prefix) => areaOf(prefixRange(Buffer.from(prefix))));
     this.isBound = this.#parties.length > 0;
     this.party = this.#own?.name;
     this.owner = this.party ?? key;
@@ -66,13 +71,20 @@ export class Signer {
   mayClear(range: ByteRange, holdings: Iterable<Holding>): boolean {
     return this.#passes((own) => {
       const wanted = areaOf(range);
-      if (!this.#areasOf(own).some(({ from, to }) => from <= wanted.from && wanted.to <= to)) return false;
+      const covers = ({ from, to }: Area): boolean => from <= wanted.from && wanted.to <= to;
+      if (!this.#areasOf(own).some(covers)) return false;
+      if (this.#lifetimes.some(covers)) return true;
       const overlaps = ({ from, to }: Area): boolean => from < wanted.to && wanted.from < to;
       if (!this.#parties.some((party) => party !== own && this.#areasOf(party).some(overlaps))) return true;
       for (const holding of holdings)
         if (++this.#sharedKeys > SHARED_KEYS_MAX || this.#isHeldByOther(holding)) return false;
       return true;
     });
+  }
+
+  /** Returns whether another party may write this key or path too. */
+  isShared(name: string): boolean {
+    return this.#parties.some((party) => party !== this.#own && this.#covers(party, name));
   }
 
   /** Returns whether a path is an ancestor of one that is granted to the party. */
@@ -86,6 +98,7 @@ export class Signer {
 
   /** A party that has lost a prefix no longer holds anything there. */
   #isHeldByOther([name, holder]: Holding): boolean {
+    if (this.#lifetimes.some(({ from }) => name.startsWith(from))) return false;
     const party = this.#parties.find((other) => isOf(other, holder));
     return party !== undefined && party !== this.#own && this.#covers(party, name);
   }
