@@ -8,6 +8,7 @@ import { STARTING_PAGES } from "../protocol/monitoring.ts";
 import type { EtcdMirror } from "../service/index.ts";
 import { TERMS } from "../state-machine/grants.ts";
 import { etcdApp, QUOTA_BYTES_DEFAULT, type EtcdGenesis } from "../state-machine/index.ts";
+import { TXN_TOTAL_MAX } from "../state-machine/operations.ts";
 import { durationOption, retentionOf, urlsOption } from "./options.ts";
 
 interface GenesisFlags {
@@ -19,6 +20,7 @@ interface ServeFlags {
   readonly advertiseClientUrls: readonly string[];
   /** In milliseconds. */
   readonly watchProgressNotifyInterval: number;
+  readonly maxTxnOps: number;
   readonly autoCompactionMode: string;
   readonly autoCompactionRetention: string;
 }
@@ -36,6 +38,7 @@ async function serve(parts: GatewayParts, flags: Partial<ServeFlags>): Promise<(
     clientUrls: advertiseClientUrls,
     logger,
     progressNotifyMs: watchProgressNotifyInterval,
+    maxTxnOps: flags.maxTxnOps,
     retention: retentionOf(flags),
     seal: parts.loadSeal?.(),
   });
@@ -84,6 +87,11 @@ export const ETCD: Service<GenesisFlags, ServeFlags> = {
     command
       .option("--name <NAME>", "name of this gateway in the member list (default: the name of its home directory)")
       .option("--advertise-client-urls <URL,…>", "its addresses in the member list (default: --listen)", urlsOption)
+      .option(
+        "--max-txn-ops <N>",
+        "most operations in one branch of a transaction (default: 128)",
+        integerOption(1, TXN_TOTAL_MAX),
+      )
       .option(
         "--watch-progress-notify-interval <DURATION>",
         "time between the progress notices of an idle watch (default: 10m)",

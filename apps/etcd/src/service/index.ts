@@ -25,6 +25,7 @@ export interface ServiceOptions extends Member {
   readonly mirror: EtcdMirror;
   readonly logger: Logger;
   readonly progressNotifyMs?: number | undefined;
+  readonly maxTxnOps?: number | undefined;
   readonly retention?: Retention | undefined;
   /** Without it, only this gateway accepts its tokens. */
   readonly seal?: Seal | undefined;
@@ -72,7 +73,7 @@ export async function openService(options: ServiceOptions): Promise<EtcdService>
   const watch = new WatchService(backend, hub, progressNotifyMs);
   const stopCompacting = options.retention && compactAutomatically(backend, options.retention, logger);
   return {
-    KV: kvService(backend),
+    KV: kvService(backend, options.maxTxnOps),
     Watch: { Watch: (call, outlet) => watch.open(call, outlet) },
     Lease: leaseService(backend),
     Cluster: clusterService(backend, options),

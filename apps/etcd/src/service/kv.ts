@@ -6,7 +6,7 @@ import type { Call, EtcdService } from "../protocol/service.ts";
 import { checkRevision } from "../state-machine/compaction.ts";
 import { holdsFor } from "../state-machine/comparisons.ts";
 import { metaOf, type Meta } from "../state-machine/meta.ts";
-import type { Comparison, Outcome, Txn } from "../state-machine/operations.ts";
+import { TXN_OPERATIONS_MAX, type Comparison, type Outcome, type Txn } from "../state-machine/operations.ts";
 import { checkSpan, checkTxn, rightsOf } from "../state-machine/permissions.ts";
 import { recordId } from "../state-machine/records.ts";
 import { JOB_TIMEOUT_MS, type Backend } from "./backend.ts";
@@ -54,8 +54,13 @@ function failAfterWrite(error: unknown): never {
   throw etcdError("UNAVAILABLE", `the transaction took effect, but ${error.message}`);
 }
 
-export async function transact(backend: Backend, request: pb.TxnRequest, call: Call): Promise<pb.TxnResponse> {
-  const { txn, mayWrite } = txnOf(request);
+export async function transact(
+  backend: Backend,
+  request: pb.TxnRequest,
+  call: Call,
+  operationsMax?: number,
+): Promise<pb.TxnResponse> {
+  const { txn, mayWrite } = txnOf(request, operationsMax);
   const caller = backend.tokens.callerOf(call);
   const respond = (store: OrderedReader, meta: Meta, outcome: Outcome): Steps<pb.TxnResponse> =>
     responseOf(store, meta, { request, outcome, header: backend.header(outcome.revision) });
@@ -90,13 +95,18 @@ async function compact(backend: Backend, request: pb.CompactionRequest, call: Ca
   return { header: backend.header(outcome.revision) };
 }
 
-export const kvService = (backend: Backend): EtcdService["KV"] => ({
+/** Before version 3 of the rules, the replicas refuse more than the default. */
+function limitOf({ mirror }: Backend, maxTxnOps = TXN_OPERATIONS_MAX): number {
+  return maxTxnOps > TXN_OPERATIONS_MAX && mirror.read(({ version }) => version) < 3 ? TXN_OPERATIONS_MAX : maxTxnOps;
+}
+
+export const kvService = (backend: Backend, maxTxnOps: number | undefined): EtcdService["KV"] => ({
   Range: backend.unary((request, call) => range(backend, request, call)),
   RangeStream: rangeStream(backend),
   Put: backend.unary((request_put, call) => alone(backend, { operation: { request_put }, name: "response_put", call })),
   DeleteRange: backend.unary((request_delete_range, call) =>
     alone(backend, { operation: { request_delete_range }, name: "response_delete_range", call }),
   ),
-  Txn: backend.unary((request, call) => transact(backend, request, call)),
+  Txn: backend.unary((request, call) => transact(backend, request, call, limitOf(backend, maxTxnOps))),
   Compact: backend.unary((request, call) => compact(backend, request, call)),
 });

@@ -1,5 +1,6 @@
 /** The Lease service. A gateway confirms only lifetimes that the cluster has agreed on. */
 import { randomBytes } from "node:crypto";
+import { setTimeout as delay } from "node:timers/promises";
 import { AnswerBuilder, Renewals } from "narses/coordination";
 import { attachedNames, getLease, leaseIds, leaseTimeAt, type Lease } from "narses/coordination/machine";
 import type * as pb from "../protocol/messages.ts";
@@ -16,6 +17,11 @@ import { leaseIdOf, leaseNumberOf, memoryOf } from "./history.ts";
 
 /** A shorter lifetime is raised to this many seconds, as etcd does with its default election timeout. */
 const LEASE_TTL_MIN = 2;
+/** A revocation's answer ends with trailers, which take a client longer to handle than a message on an open stream. */
+const REVOCATION_LEAD_MS = 50;
+
+/** The last revocation of each lease through this gateway, until its answer has had its lead. */
+type Revocations = Map<bigint, Promise<void>>;
 
 export async function grant(
   backend: Backend,
@@ -84,6 +90,7 @@ function list(backend: Backend, call: Call): Promise<pb.LeaseLeasesResponse> {
 function keepAlive(
   backend: Backend,
   renewals: Renewals,
+  revocations: Revocations,
   { call, outlet }: { call: Call; outlet: Outlet<pb.LeaseKeepAliveResponse> },
 ): Inlet<pb.LeaseKeepAliveRequest> {
   const flow = new Flow(backend, call, outlet);
@@ -93,6 +100,8 @@ function keepAlive(
     pending++;
     try {
       const lifetimeMs = await renewals.renew(leaseIdOf(ID));
+      // A client must hear the answer to its own revocation before it hears that the lease is lost.
+      if (lifetimeMs === 0) await revocations.get(ID);
       const header = backend.readLocal((_store, meta) => backend.header(meta.revision));
       flow.send({ header, ID, TTL: lifetimeMs / 1_000 });
     } catch (error) {
@@ -109,7 +118,7 @@ function keepAlive(
       } catch (error) {
         throw translate(error);
       }
-      last = renew(ID);
+      last = Promise.all([last, renew(ID)]).then(() => undefined);
       if (pending >= RENEWALS_MAX) await last;
       await flow.drained;
     },
@@ -117,19 +126,31 @@ function keepAlive(
   };
 }
 
+async function revoke(
+  backend: Backend,
+  revocations: Revocations,
+  ID: bigint,
+  call: Call,
+): Promise<pb.LeaseRevokeResponse> {
+  const outcome = backend.submit({ type: "revoke", caller: backend.tokens.callerOf(call), id: leaseIdOf(ID) }, call);
+  const answered: Promise<void> = Promise.allSettled([outcome]).then(async () => {
+    await delay(REVOCATION_LEAD_MS);
+    if (revocations.get(ID) === answered) revocations.delete(ID);
+  });
+  revocations.set(ID, answered);
+  return { header: backend.header((await outcome).revision) };
+}
+
 export function leaseService(backend: Backend): EtcdService["Lease"] {
   const renewals = new Renewals(async (ids) => {
     const { lifetimes = [] } = await backend.submit({ type: "renew", ids, sentAt: Date.now() });
     return lifetimes;
   }, RENEWALS_MAX);
+  const revocations: Revocations = new Map();
   return {
     LeaseGrant: backend.unary((request, call) => grant(backend, request, call)),
-    LeaseRevoke: backend.unary(async ({ ID }, call) => {
-      const caller = backend.tokens.callerOf(call);
-      const { revision } = await backend.submit({ type: "revoke", caller, id: leaseIdOf(ID) }, call);
-      return { header: backend.header(revision) };
-    }),
-    LeaseKeepAlive: (call, outlet) => keepAlive(backend, renewals, { call, outlet }),
+    LeaseRevoke: backend.unary(({ ID }, call) => revoke(backend, revocations, ID, call)),
+    LeaseKeepAlive: (call, outlet) => keepAlive(backend, renewals, revocations, { call, outlet }),
     LeaseTimeToLive: backend.unary((request, call) => timeToLive(backend, request, call)),
     LeaseLeases: backend.unary((_request, call) => list(backend, call)),
   };

@@ -129,7 +129,8 @@ export function clusterService(backend: Backend, { name, clientUrls }: Member): 
     MemberUpdate: change,
     MemberPromote: change,
     // Some clients move to the addresses in this list, and only their own gateway can be trusted.
-    MemberList: needing("login", backend, (_request, { url }) => ({
+    // It needs no login, because older releases of Patroni ask for it before they log in.
+    MemberList: backend.unary((_request, { url }) => ({
       header: backend.header(),
       members: [
         { ID: backend.memberId, name, peerURLs: [], clientURLs: clientUrls ?? (url === undefined ? [] : [url]) },

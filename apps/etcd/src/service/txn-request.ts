@@ -1,15 +1,19 @@
 /** Checks a transaction as etcd does before it orders one, and converts it into the state machine's form. */
 import { textOf } from "narses/coordination/machine";
 import type * as pb from "../protocol/messages.ts";
-import { TXN_OPERATIONS_MAX, type Comparison, type Step, type Txn } from "../state-machine/operations.ts";
+import {
+  TXN_OPERATIONS_MAX,
+  TXN_TOTAL_MAX,
+  type Comparison,
+  type Step,
+  type Txn,
+} from "../state-machine/operations.ts";
 import { firstWhere, NO_BYTES, rangeOf } from "../state-machine/spans.ts";
 import { etcdError } from "./errors.ts";
 import { leaseOrNone } from "./history.ts";
 
 /** The deepest nesting of transactions. A deeper one gets "too many operations in txn request". */
 const TXN_DEPTH_MAX = 16;
-/** The most operations and comparisons of a transaction and all those within it. More are refused. */
-const TXN_TOTAL_MAX = 16_384;
 
 export function checkKey(key: Uint8Array): void {
   if (key.length === 0) throw etcdError("INVALID_ARGUMENT", "key is not provided");
@@ -106,13 +110,16 @@ const sizeOf = ({ compare, success, failure }: pb.TxnRequest): number =>
   );
 
 /** @throws EtcdError if the request is invalid, or could write one key twice. */
-export function txnOf(request: pb.TxnRequest): { readonly txn: Txn; readonly mayWrite: boolean } {
+export function txnOf(
+  request: pb.TxnRequest,
+  operationsMax: number = TXN_OPERATIONS_MAX,
+): { readonly txn: Txn; readonly mayWrite: boolean } {
   if (sizeOf(request) > TXN_TOTAL_MAX)
     throw etcdError(
       "INVALID_ARGUMENT",
       `too many operations in txn request: all levels together may have ${TXN_TOTAL_MAX}; split the transaction`,
     );
-  const txn = convert(request, TXN_OPERATIONS_MAX, 0);
+  const txn = convert(request, operationsMax, 0);
   const { puts, deletes } = writesOf(txn);
   return { txn, mayWrite: puts.length + deletes.length > 0 };
 }

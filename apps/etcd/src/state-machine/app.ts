@@ -10,7 +10,7 @@ import { TERMS } from "./grants.ts";
 import { expire, grant, revoke } from "./leases.ts";
 import { emptyMeta, metaOf, QUOTA_BYTES_DEFAULT, saveMeta, type Meta } from "./meta.ts";
 import { adopt, importPart } from "./moving-in.ts";
-import { operationSchema, type Context, type Operation, type Outcome } from "./operations.ts";
+import { earlierOperationSchema, operationSchema, type Context, type Operation, type Outcome } from "./operations.ts";
 import { checkRoot } from "./permissions.ts";
 import { refusal } from "./refusals.ts";
 import { write } from "./write.ts";
@@ -76,6 +76,7 @@ function dispatch(operation: Operation, context: Context, meta: Meta, signer: Si
 
 export const etcdApp: Application<Operation, Outcome, unknown, Meta> = defineServiceMachine<Operation, Outcome, Meta>({
   operation: operationSchema,
+  earlierOperation: earlierOperationSchema,
   terms: TERMS,
   senders: {
     write: "party",

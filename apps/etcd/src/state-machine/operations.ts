@@ -2,8 +2,10 @@
 import type { OperationContext } from "narses";
 import { z } from "zod";
 
-/** The most operations in one branch of a transaction, and the most comparisons. etcd has the same default. */
+/** The most operations in one branch of a transaction, and the most comparisons. `--max-txn-ops` raises it. */
 export const TXN_OPERATIONS_MAX = 128;
+/** The most operations and comparisons of a transaction and all those within it. More are refused. */
+export const TXN_TOTAL_MAX = 16_384;
 /** The most leases that one operation renews. A gateway sends further renewals in the next operation. */
 export const RENEWALS_MAX = 1_000;
 /** The longest name of a user or a role. A longer one is refused. */
@@ -61,25 +63,29 @@ const comparison = z.discriminatedUnion("target", [
   z.object({ ...compared, target: z.literal("VALUE"), operand: bytes }),
   z.object({ ...compared, target: z.literal("LEASE"), operand: leaseOrNone }),
 ]);
-const branch: z.ZodType<Txn["success"], Txn["success"]> = z.lazy(() => z.array(step).max(TXN_OPERATIONS_MAX));
-const txn = z.object({
-  type: z.literal("txn"),
-  compare: z.array(comparison).max(TXN_OPERATIONS_MAX),
-  success: branch,
-  failure: branch,
-});
-const step = z.discriminatedUnion("type", [
-  z.object({
-    type: z.literal("put"),
-    key: bytes,
-    value: bytes.nullable(),
-    lease: leaseOrNone.nullable(),
-    reads: z.boolean(),
-  }),
-  z.object({ type: z.literal("delete"), ...span, reads: z.boolean() }),
-  z.object({ type: z.literal("range"), ...span, revision: count }),
-  txn,
-]);
+
+function txnSchema(operationsMax: number): z.ZodType<Txn, Txn> {
+  const branch: z.ZodType<Txn["success"], Txn["success"]> = z.lazy(() => z.array(step).max(operationsMax));
+  const txn = z.object({
+    type: z.literal("txn"),
+    compare: z.array(comparison).max(operationsMax),
+    success: branch,
+    failure: branch,
+  });
+  const step = z.discriminatedUnion("type", [
+    z.object({
+      type: z.literal("put"),
+      key: bytes,
+      value: bytes.nullable(),
+      lease: leaseOrNone.nullable(),
+      reads: z.boolean(),
+    }),
+    z.object({ type: z.literal("delete"), ...span, reads: z.boolean() }),
+    z.object({ type: z.literal("range"), ...span, revision: count }),
+    txn,
+  ]);
+  return txn;
+}
 
 /**
  * The user for whom a gateway acts, or null if the call names none. `loginRevision` is the auth revision at which the
@@ -165,26 +171,30 @@ export type Operation =
 export type OperationOf<Type extends Operation["type"]> = Extract<Operation, { readonly type: Type }>;
 export type Context = OperationContext<Operation>;
 
-export const operationSchema: z.ZodType<Operation, Operation> = z.discriminatedUnion("type", [
-  z.object({ type: z.literal("write"), caller, txn }),
-  z.object({ type: z.literal("compact"), caller, revision: z.int() }),
-  z.object({ type: z.literal("grant"), caller, id: leaseId, ttl, sentAt: count }),
-  z.object({ type: z.literal("revoke"), caller, id: leaseId }),
-  z.object({ type: z.literal("renew"), ids: z.array(leaseId).max(RENEWALS_MAX), sentAt: count }),
-  z.object({ type: z.literal("alarm"), caller, isRaised: z.boolean() }),
-  z.object({ type: z.literal("auth"), caller, change: authChange }),
-  z.object({ type: z.literal("adopt"), cluster: z.string().max(64) }),
-  z.object({ type: z.literal("import-begin"), snapshot: z.string().max(64).optional() }),
-  z.object({
-    type: z.literal("import-leases"),
-    leases: z.array(z.object({ id: leaseBytes, ttl })).max(IMPORT_ENTRIES_MAX),
-  }),
-  z.object({ type: z.literal("import-keys"), keys: z.array(importedKey).max(IMPORT_ENTRIES_MAX) }),
-  z.object({ type: z.literal("import-end"), revision: count }),
-  z.object({ type: z.literal("lease-tick") }),
-  z.object({ type: z.literal("continue-deletion") }),
-  z.object({ type: z.literal("sweep") }),
-]);
+const schemaWith = (txn: z.ZodType<Txn, Txn>): z.ZodType<Operation, Operation> =>
+  z.discriminatedUnion("type", [
+    z.object({ type: z.literal("write"), caller, txn }),
+    z.object({ type: z.literal("compact"), caller, revision: z.int() }),
+    z.object({ type: z.literal("grant"), caller, id: leaseId, ttl, sentAt: count }),
+    z.object({ type: z.literal("revoke"), caller, id: leaseId }),
+    z.object({ type: z.literal("renew"), ids: z.array(leaseId).max(RENEWALS_MAX), sentAt: count }),
+    z.object({ type: z.literal("alarm"), caller, isRaised: z.boolean() }),
+    z.object({ type: z.literal("auth"), caller, change: authChange }),
+    z.object({ type: z.literal("adopt"), cluster: z.string().max(64) }),
+    z.object({ type: z.literal("import-begin"), snapshot: z.string().max(64).optional() }),
+    z.object({
+      type: z.literal("import-leases"),
+      leases: z.array(z.object({ id: leaseBytes, ttl })).max(IMPORT_ENTRIES_MAX),
+    }),
+    z.object({ type: z.literal("import-keys"), keys: z.array(importedKey).max(IMPORT_ENTRIES_MAX) }),
+    z.object({ type: z.literal("import-end"), revision: count }),
+    z.object({ type: z.literal("lease-tick") }),
+    z.object({ type: z.literal("continue-deletion") }),
+    z.object({ type: z.literal("sweep") }),
+  ]);
+
+export const operationSchema: z.ZodType<Operation, Operation> = schemaWith(txnSchema(TXN_TOTAL_MAX));
+export const earlierOperationSchema: z.ZodType<Operation, Operation> = schemaWith(txnSchema(TXN_OPERATIONS_MAX));
 
 /** The result of every operation. It stays small, because blocks store it. Gateways read the rest from their mirror. */
 export interface Outcome {

@@ -42,7 +42,7 @@ async function startDatabase(name: string, store: string): Promise<Database> {
   const config = {
     scope: "shop",
     name,
-    etcd3: { host: store },
+    etcd3: { host: store, username: "root", password: "secret" },
     watchdog: { mode: "off" },
     restapi: { listen: api, connect_address: api },
     bootstrap: {
@@ -75,10 +75,16 @@ async function startDatabase(name: string, store: string): Promise<Database> {
 }
 
 test.runIf(hasPrograms("patroni", "pg_config"))("Patroni fails over when the primary's lease has ended", async () => {
-  const [address, otherAddress] = await startTwoParties(NARSES_ETCD, ["/service/"]);
+  const [address, otherAddress] = await startTwoParties(NARSES_ETCD, ["/service/"], "--right=acme=users");
   const store = new EtcdClient(address);
+  await store.call("Auth.UserAdd", { name: "root", password: "secret" });
+  await store.call("Auth.UserGrantRole", { user: "root", role: "root" });
+  await store.call("Auth.AuthEnable", {});
+  const logIn = async () => ({
+    token: (await store.call("Auth.Authenticate", { name: "root", password: "secret" })).token,
+  });
   const leader = async (): Promise<KeyValue | undefined> =>
-    (await store.call("KV.Range", { key: "/service/shop/leader" })).kvs?.[0];
+    (await store.call("KV.Range", { key: "/service/shop/leader" }, await logIn())).kvs?.[0];
 
   const first = await startDatabase("first", address);
   await first.becomes("primary");
@@ -91,7 +97,7 @@ test.runIf(hasPrograms("patroni", "pg_config"))("Patroni fails over when the pri
 
   await first.crash();
   const crashedMs = performance.now();
-  const { TTL: left = 0 } = await store.call("Lease.LeaseTimeToLive", { ID: elected?.lease });
+  const { TTL: left = 0 } = await store.call("Lease.LeaseTimeToLive", { ID: elected?.lease }, await logIn());
   await second.becomes("primary");
   expect(performance.now() - crashedMs).toBeGreaterThan((left - 1) * 1_000);
   expect((await leader())?.value).toBe("second");

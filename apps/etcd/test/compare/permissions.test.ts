@@ -123,9 +123,11 @@ test("each call needs the same login and permission as in etcd 3.7", async () =>
   const client = await connect();
   const tokens = await setUp(client);
   for (const [name, needed, request = {}] of NEEDS) {
-    expect.soft(await admits(client, name, request, "void.1"), name).toBe(name === "Auth.Authenticate");
+    // The manual lists this one difference.
+    const isOpen = name === "Cluster.MemberList" && process.env["ETCD_REFERENCE"] === undefined;
+    expect.soft(await admits(client, name, request, "void.1"), name).toBe(isOpen || name === "Auth.Authenticate");
     let first = 0;
     while (first < CALLERS.length && !(await admits(client, name, request, tokens[first]))) first++;
-    expect.soft(CALLERS[first], `${name} ${JSON.stringify(request)}`).toBe(needed);
+    expect.soft(CALLERS[first], `${name} ${JSON.stringify(request)}`).toBe(isOpen ? "anybody" : needed);
   }
 });

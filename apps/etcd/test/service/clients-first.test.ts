@@ -2,9 +2,11 @@
 import { createTestBench } from "narses/testing";
 import { expect, test } from "vitest";
 import type { RequestOp } from "../../src/protocol/messages.ts";
+import { txnOf } from "../../src/service/txn-request.ts";
 import { etcdApp } from "../../src/state-machine/index.ts";
 import { metaOf } from "../../src/state-machine/meta.ts";
 import { callOf, deleteRequest, putRequest, serve, text } from "./on-bench.ts";
+import { foundService } from "../../../../test/support/services/parties.ts";
 import { eventually } from "../../../../test/support/wait.ts";
 
 const WORK_MAX = 250_000;
@@ -105,4 +107,36 @@ test("leases count against the quota, and an import may reach twice the quota", 
   const leases = [1, 2, 3, 4, 5].map((id) => ({ id: new Uint8Array(8).fill(id), ttl: 5 }));
   bench.apply({ type: "import-leases", leases: leases.slice(1) });
   expect(() => bench.apply({ type: "import-leases", leases })).toThrow(/twice the quota/);
+});
+
+test("--max-txn-ops raises the limit of 128 from version 3 of the rules on", async () => {
+  const { bench, send } = await foundService(etcdApp, {}, 2);
+  const [usual, raised] = [await serve(bench), await serve(bench, undefined, { maxTxnOps: 200 })];
+  const puts = (length: number) => Array.from({ length }, (_, i) => ({ request_put: putRequest(`k${i}`, "") }));
+  const { txn } = txnOf({ compare: [], success: puts(129), failure: [] }, 200);
+  expect(send({ type: "write", caller: null, txn })).toBe("OPERATION_INVALID");
+  await expect(raised.txn(puts(129))).rejects.toThrow("too many operations");
+  bench.upgrade();
+  expect((await raised.txn(puts(200))).responses).toHaveLength(200);
+  await expect(raised.txn(puts(201))).rejects.toThrow("too many operations");
+  await expect(usual.txn(puts(129))).rejects.toThrow("too many operations");
+});
+
+test("a client hears the answer to its revocation before it hears that the lease is lost", async () => {
+  const { etcd } = await start();
+  await etcd.Lease.LeaseGrant({ ID: 1n, TTL: 60 }, callOf());
+  // Version 2 answers the revocation of so many keys only after their job.
+  await etcd.fill("k/", 300, { lease: 1n });
+  const heard: unknown[] = [];
+  const renewals = etcd.Lease.LeaseKeepAlive(callOf(), {
+    send: ({ TTL }) => heard.push(TTL) > 0,
+    onDrain: () => undefined,
+    end: () => void heard.push("end"),
+  });
+  const revocation = etcd.Lease.LeaseRevoke({ ID: 1n }, callOf()).then(() => heard.push("revoked"));
+  await renewals.receive({ ID: 1n });
+  renewals.halfClose();
+  await new Promise(setImmediate);
+  await etcd.finish(revocation);
+  await eventually(() => expect(heard).toEqual(["revoked", 0, "end"]));
 });

@@ -64,7 +64,7 @@ function mirrorOf(bench: Bench, clusterId: string) {
     client: { epochs: { clusterId }, publicKey: new Uint8Array(32).fill(7) },
     sync: () => Promise.resolve(),
     read: (read: (context: object) => unknown): unknown =>
-      read({ store: bench.store, time: bench.time, seq: mirror.seq }),
+      read({ store: bench.store, time: bench.time, seq: mirror.seq, version: bench.version }),
     hold() {
       const names = [...allKeys(bench.store)];
       const values = new Map(names.map((key) => [key, bench.store.get(key)]));

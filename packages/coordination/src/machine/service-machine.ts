@@ -41,6 +41,8 @@ interface Typed {
 
 interface ServiceDefinition<Op extends Typed, Result, Meta> {
   readonly operation: StandardSchema<Op, Op>;
+  /** The schema of versions 1 and 2, if version 3 accepts more. Their blocks store its refusals. */
+  readonly earlierOperation?: StandardSchema<Op, Op>;
   readonly terms: GrantTerms;
   readonly senders: Readonly<Record<Exclude<Op["type"], "adopt">, Sender>>;
   /** All timers of the service by their ids, except that of the leases. */
@@ -117,6 +119,15 @@ export function defineServiceMachine<Op extends Typed, Result, Meta extends { re
     };
   }
 
+  function applyChecked(operation: Op, context: OperationContext<Op>): Result {
+    const signer = new Signer(context, terms);
+    if (context.version >= GRANTS_VERSION) check(operation, context, signer);
+    const execute = (): Result => service.apply(operation, context, signer);
+    const isPaced = context.version >= BACKLOG_VERSION && backlog?.writes.includes(operation.type) === true;
+    return isPaced ? paced(context, signer.owner, execute) : execute();
+  }
+
+  const earlier = defineStateMachine({ operation: service.earlierOperation ?? service.operation, apply: applyChecked });
   const app = defineStateMachine({
     version: backlog === undefined ? GRANTS_VERSION : BACKLOG_VERSION,
     oldestVersion: 1,
@@ -129,13 +140,7 @@ export function defineServiceMachine<Op extends Typed, Result, Meta extends { re
       const parties = foundersIn(data, terms);
       if (parties.length > 0) saveParties(store, parties);
     },
-    apply(operation: Op, context: OperationContext<Op>): Result {
-      const signer = new Signer(context, terms);
-      if (context.version >= GRANTS_VERSION) check(operation, context, signer);
-      const execute = (): Result => service.apply(operation, context, signer);
-      const isPaced = context.version >= BACKLOG_VERSION && backlog?.writes.includes(operation.type) === true;
-      return isPaced ? paced(context, signer.owner, execute) : execute();
-    },
+    apply: applyChecked,
     notices({ store, version, membership }) {
       if (version < GRANTS_VERSION) return [{ kind: "warning", text: OLD_RULES }];
       const pending = membership.cluster === undefined ? [] : pendingIn(ballotIn(store), clusterOf({ membership }));
@@ -149,11 +154,12 @@ export function defineServiceMachine<Op extends Typed, Result, Meta extends { re
 
   /** Approvals stay out of the service's schema, so that version 1 refuses them with the result that it always gave. */
   function apply(operation: unknown, context: OperationContext): unknown {
-    if (context.version < GRANTS_VERSION) return app.apply(operation as Op, context);
+    if (context.version < GRANTS_VERSION) return earlier.apply(operation as Op, context);
     const isEarlier = context.version < BACKLOG_VERSION;
+    const rules = isEarlier ? earlier : app;
     if ((operation as Approval | null)?.type !== "approve-grants")
       return withLastingTimers(isEarlier ? earlierTimers : timers, context, (lasting) =>
-        app.apply(operation as Op, lasting),
+        rules.apply(operation as Op, lasting),
       );
     context.charge?.(SIGNATURE_WORK);
     const decided = approve(context, clusterOf(context), operation as Approval, isEarlier ? earlierTerms : terms);
