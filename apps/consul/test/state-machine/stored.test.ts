@@ -1,4 +1,4 @@
-/** Opens the first format of the service's state. Never write the sample again: a new format gets a new one. */
+/** Opens the formats of the service's state. Never write a sample again: a new format gets a new one. */
 import { AnswerBuilder } from "narses/coordination";
 import { expect, test } from "vitest";
 import { benchWith } from "../../../../test/support/services/stored-state.ts";
@@ -26,4 +26,17 @@ test("a state of format 1 keeps its keys, lock, catalog, query and unfinished de
   expect(checkOf(bench.store, "n1", "serfHealth")?.spec.status).toBe("critical");
   expect(entry("lock")?.holder).toBeNull();
   expect(bench.store.keys({ prefix: "kv/tree/" })).toEqual([]);
+});
+
+test("a state of version 3 keeps its marks and jobs", async () => {
+  const { bench, entry, write } = helpersOf(
+    await benchWith(createConsulApp(), new URL("state-3.json.gz", import.meta.url)),
+  );
+  const keys = ["tree/4", "deleted/4", "released/1"];
+  expect(keys.map((key) => bench.store.get(`kv/${key}`))).not.toContain(undefined);
+  const before = keys.map(entry);
+  expect(before).toMatchObject([undefined, undefined, { holder: null }]);
+  write("delete", "any");
+  bench.advance(2_000);
+  expect(keys.map((key) => bench.store.get(`kv/${key}`))).toEqual(before);
 });

@@ -1,4 +1,4 @@
-/** Opens the first format of the service's state. Never write the sample again: a new format gets a new one. */
+/** Opens the formats of the service's state. Never write a sample again: a new format gets a new one. */
 import { expect, test } from "vitest";
 import { benchWith } from "../../../../test/support/services/stored-state.ts";
 import { createZooKeeperApp } from "../../src/state-machine/app.ts";
@@ -21,4 +21,15 @@ test("a state of format 1 keeps its nodes, counters, session and lifetimes", asy
   for (const type of ["lease-tick", "reap"] as const) bench.apply({ type });
   bench.advance(60_000);
   expect(mortal()).toEqual([]);
+});
+
+test("a state of version 3 keeps its queue, separate data and jobs", async () => {
+  const bench = await benchWith(createZooKeeperApp(), new URL("state-3.json.gz", import.meta.url));
+  const { store } = bench;
+  expect([nodeAt(store, "/q")?.children, store.keys({ prefix: "chunk/" }).length]).toEqual([4, 2]);
+  bench.apply({ type: "renew", ids: [], sentAt: 0 });
+  bench.advance(2_000);
+  expect(nodeAt(store, "/q")).toMatchObject({ children: 1, pzxid: 11, queue: 3 });
+  expect(dataOf(store, nodeAt(store, "/q")!)).toEqual(new Uint8Array(2_000).fill(7));
+  expect(store.keys({ prefix: "chunk/" })).toHaveLength(1);
 });
