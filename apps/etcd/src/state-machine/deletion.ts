@@ -92,7 +92,8 @@ export class Deletions {
     const { store } = this.#context;
     let index = 0;
     for (const name of names) {
-      const isSearching = !this.#hasDeleted && this.#searched < SEARCHED_KEYS;
+      // The timer serves the leases of all parties, so it never exceeds its allowance.
+      const isSearching = this.#context.timer === undefined && !this.#hasDeleted && this.#searched < SEARCHED_KEYS;
       if (!this.#spend() && !isSearching) return false;
       const key = keyNamed(store, name);
       this.#searched += workFor(key.length);

@@ -55,3 +55,6 @@ export function* dueInTurns(store: OrderedReader, now: number): Generator<DueLea
 
 /** Makes the next round begin with the list of this lease. */
 export const keepTurn = (store: AppStore, { list }: DueLease): void => store.put(TURN_KEY, list);
+
+/** Makes the next round begin after the list of this lease. */
+export const passTurn = (store: AppStore, { list }: DueLease): void => store.put(TURN_KEY, `${list}0`);

@@ -2,7 +2,7 @@
 import { AppRejection, type AppReader, type AppStore, type OperationContext, type OrderedReader } from "@narses/core";
 import { unawaited } from "@narses/core/internal";
 import { ALL_NAMES, namesIn } from "./byte-keys.ts";
-import { COMMON_LIST, dueIn, dueInTurns, dueKey, keepTurn, LISTS, type DueLease } from "./due-leases.ts";
+import { COMMON_LIST, dueIn, dueInTurns, dueKey, keepTurn, LISTS, passTurn, type DueLease } from "./due-leases.ts";
 import type { WeighingStore } from "./effort.ts";
 import { GRANTS_VERSION } from "./grants.ts";
 import type { Spend } from "./jobs.ts";
@@ -151,6 +151,7 @@ function setAside(context: Context): void {
   const now = advanceLeaseClock(context);
   const [due] = dueAt(context, now);
   if (due === undefined) return;
+  if (hasLanes(context)) passTurn(store, due);
   store.delete(due.key);
   const lease = getLease(store, due.id);
   if (lease !== undefined) listAgain(context, due.id, lease, now + SET_ASIDE_MS);
