@@ -82,6 +82,7 @@ export function openHub({ mirror }: Backend, logger: Logger): WatchHub<KeyChange
     }
   };
   const partial = new Map<number, PartlyRead>();
+  let lastUnfinished = -1;
   const marksAt = (revision: number): PartlyRead["marks"] => mirror.read(({ store }) => marksOf(store, revision));
   const changesFrom = (first: number): ChangeBatch<KeyChange> => {
     const askedAtMs = performance.now();
@@ -95,6 +96,9 @@ export function openHub({ mirror }: Backend, logger: Logger): WatchHub<KeyChange
     if (batch === undefined || marks !== undefined) partial.set(first, { changes, askedAtMs, marks });
     if (batch === undefined) return { changes: [], through: first - 1 };
     if (marks === undefined) return batch;
+    // The streams share the last unfinished revision. Keeping them all would take memory without a bound.
+    if (lastUnfinished !== first) partial.delete(lastUnfinished);
+    lastUnfinished = first;
     return { ...batch, lacks: (range) => mirror.read(({ store }) => mayStillDelete(store, first, range)) };
   };
   const isUnfinished = (revision: number): boolean => marksAt(revision) !== undefined;
