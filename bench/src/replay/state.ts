@@ -34,6 +34,7 @@ const FILL: Workload = {
 };
 
 const metaOf = async ({ client }: Solo): Promise<Meta> => (await client.query(null)).result as Meta;
+const hasUnfinishedDeletion = ({ isDeleting, marks = 0 }: Meta): boolean => isDeleting || marks > 0;
 
 async function expectKeys(solo: Solo, expected: number): Promise<void> {
   const { keys } = await metaOf(solo);
@@ -84,7 +85,7 @@ async function deleteKeys(solo: Solo, note: Note): Promise<void> {
   await solo.replica.call("watchPauses");
   const seconds = stopwatch();
   await solo.submit([writeOf([{ type: "delete", key: prefixOf(0), end: prefixOf(DELETED_GROUPS), reads: false }])]);
-  while ((await metaOf(solo)).isDeleting) await delay(POLL_MS);
+  while (hasUnfinishedDeletion(await metaOf(solo))) await delay(POLL_MS);
   await expectKeys(solo, keys - (keys * DELETED_GROUPS) / GROUPS);
   note("Deleting three tenths of the keys", seconds(), "s");
   const { pauseMs, peakRssBytes } = await solo.settle();
