@@ -1,10 +1,12 @@
 /** Tests that the end of sessions takes effect at once, although jobs store it later. */
 import { describe, expect, test } from "vitest";
+import { foundService } from "../../../../test/support/services/parties.ts";
 import { useTinySteps } from "../../../../test/support/services/tiny-steps.ts";
+import { createConsulApp } from "../../src/state-machine/app.ts";
 import { backlog } from "../../src/state-machine/backlog.ts";
 import { indexOfAbsence } from "../../src/state-machine/entries.ts";
 import { sessionOf } from "../../src/state-machine/session-records.ts";
-import { newBench, nodeNamed } from "./bench.ts";
+import { helpersOf, newBench, nodeNamed } from "./bench.ts";
 
 describe.each(["destroy-session", "deregister"] as const)("after %s", (type) => {
   /** The session has held the keys k/0 to k/9, with a lock delay of 15 seconds. A job takes four for each step. */
@@ -46,6 +48,27 @@ describe.each(["destroy-session", "deregister"] as const)("after %s", (type) => 
     bench.advance(200);
     expect([write("lock", "k/8", other), write("lock", "k/9", other)]).toEqual([true, true]);
   });
+});
+
+test("a restore during the end of a session keeps its index and a later write", async () => {
+  useTinySteps(backlog, undefined, 1_000);
+  const { bench, cluster } = await foundService(createConsulApp(), {});
+  const { session, fill, view, entry, write } = helpersOf(bench);
+  bench.apply({ type: "adopt", cluster: cluster.id });
+  bench.apply({ type: "register", node: nodeNamed("n1"), keepsNode: false, service: null, checks: [] });
+  const id = session({ behavior: "release" });
+  fill("k/", 10, "lock", { session: id });
+  bench.apply({ type: "destroy-session", id });
+  const released = entry("k/8");
+  expect(released).toMatchObject({ holder: null, modifyIndex: view().meta.index });
+  cluster.id = "cd".repeat(32);
+  bench.apply({ type: "adopt", cluster: cluster.id });
+  write("set", "k/9");
+  const written = entry("k/9");
+  expect(written?.modifyIndex).toBeGreaterThan(2 ** 32);
+  expect([entry("k/8"), bench.store.get("backlog")]).toEqual([released, expect.anything()]);
+  bench.advance(30_000);
+  expect([entry("k/8"), entry("k/9"), bench.store.get("backlog")]).toEqual([released, written, undefined]);
 });
 
 test("the jobs of version 2 finish after the switch to version 3", async () => {

@@ -1,9 +1,14 @@
 /** Tests that the end of a session takes effect at once, although a job removes its nodes later. */
 import { expect, test } from "vitest";
+import { foundService } from "../../../../test/support/services/parties.ts";
 import { useTinySteps } from "../../../../test/support/services/tiny-steps.ts";
+import { createZooKeeperApp } from "../../src/state-machine/app.ts";
 import { backlog } from "../../src/state-machine/backlog.ts";
+import { shownNode } from "../../src/state-machine/endings.ts";
+import { nodeAt } from "../../src/state-machine/nodes.ts";
 import { sessions } from "../../src/state-machine/sessions.ts";
 import { ERROR } from "../../src/state-machine/vocabulary.ts";
+import { metaOf } from "../../src/state-machine/work.ts";
 import { create, newTree, remove } from "./tree.ts";
 
 const ephemerals = (prefix: string, length: number) =>
@@ -39,6 +44,23 @@ test("a party with 16 unfinished endings delays only its own large sessions", as
   expect([...all, foreign].filter(({ session }) => sessions.get(bench.store, session))).toEqual([all[16]]);
   bench.advance(20_000);
   expect(tree.meta()).toMatchObject({ sessions: 0, ephemerals: 0 });
+});
+
+test("a restore during the end of a session keeps its nodes gone at the same zxid", async () => {
+  useTinySteps(backlog, undefined, 1_000);
+  const { bench, cluster } = await foundService(createZooKeeperApp(), {});
+  const shown = (path: string) => shownNode(bench.store, metaOf(bench.store), nodeAt(bench.store, path));
+  const ended = { session: "f".repeat(16), generation: 0 };
+  bench.apply({ type: "adopt", cluster: cluster.id });
+  bench.apply({ type: "open", ...ended, passwordHash: new Uint8Array(32), timeoutMs: 4_000, sentAt: bench.time });
+  bench.apply({ type: "write", ...ended, identities: [], writes: [create("/p"), ...ephemerals("/p/", 8)] });
+  const { zxid } = bench.apply({ type: "close", ...ended });
+  cluster.id = "cd".repeat(32);
+  expect(bench.apply({ type: "adopt", cluster: cluster.id }).zxid).toBeGreaterThan(2 ** 32);
+  expect(nodeAt(bench.store, "/p/7")).toBeDefined();
+  expect([shown("/p/7"), shown("/p")?.pzxid]).toEqual([undefined, zxid]);
+  bench.advance(10_000);
+  expect(nodeAt(bench.store, "/p")).toMatchObject({ children: 0, pzxid: zxid });
 });
 
 test("a job of version 2 finishes after the switch to version 3", async () => {
