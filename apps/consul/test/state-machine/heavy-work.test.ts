@@ -78,12 +78,16 @@ test("under version 2, a job or sweep that fails moves behind the others", async
   expect([entry("c/99"), bench.store.keys({ from: "kv/c", to: "kv/e" })]).toEqual([undefined, ["kv/c/99"]]);
 });
 
-test.each(["bob", "carol", "dave"])("many sessions whose expiry fails do not keep the turn from %s", async (as) => {
+test.each([
+  ["bob", 1_000],
+  ["carol", 2_000],
+  ["dave", 3_000],
+])("many sessions whose expiry fails do not keep the turn from %s, who is due %i ms later", async (as, lagMs) => {
   const bad = new Set<string>();
   const { bench, session } = await start({ app: failingOn(bad) });
   for (let i = 0; i < 20; i++) bad.add(`session/${session({ ttlMs: 5_000 })}`);
-  bench.apply({ type: "join", node: nodeNamed("other"), sentAt: bench.time + 1_000 }, { as });
-  bench.advance(16_000);
+  bench.apply({ type: "join", node: nodeNamed("other"), sentAt: bench.time + lagMs }, { as });
+  bench.advance(15_000 + lagMs);
   expect(checkOf(bench.store, "other", "serfHealth")?.spec.status).toBe("critical");
 });
 

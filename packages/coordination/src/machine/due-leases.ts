@@ -58,3 +58,10 @@ export const keepTurn = (store: AppStore, { list }: DueLease): void => store.put
 
 /** Makes the next round begin after the list of this lease. */
 export const passTurn = (store: AppStore, { list }: DueLease): void => store.put(TURN_KEY, `${list}0`);
+
+export const hasTurn = (store: OrderedReader, { list }: DueLease): boolean => store.get(TURN_KEY) === list;
+
+/** Forgets the turn once no lease is due. */
+export function endRound(store: AppStore): void {
+  if (store.get(TURN_KEY) !== undefined) store.delete(TURN_KEY);
+}

@@ -2,7 +2,18 @@
 import { AppRejection, type AppReader, type AppStore, type OperationContext, type OrderedReader } from "@narses/core";
 import { unawaited } from "@narses/core/internal";
 import { ALL_NAMES, namesIn } from "./byte-keys.ts";
-import { COMMON_LIST, dueIn, dueInTurns, dueKey, keepTurn, LISTS, passTurn, type DueLease } from "./due-leases.ts";
+import {
+  COMMON_LIST,
+  dueIn,
+  dueInTurns,
+  dueKey,
+  endRound,
+  hasTurn,
+  keepTurn,
+  LISTS,
+  passTurn,
+  type DueLease,
+} from "./due-leases.ts";
 import type { WeighingStore } from "./effort.ts";
 import { GRANTS_VERSION } from "./grants.ts";
 import type { Spend } from "./jobs.ts";
@@ -142,6 +153,7 @@ export function expireLeases(context: Context, spend: Spend, expire: (id: string
     store.delete(due.key);
     listAgain(context, due.id, lease, isOver ? now + LEASE_TICK_MS : lease.deadline);
   }
+  if (takesTurns) endRound(store);
   if (hasLeases(context)) context.schedule(TIMER, time + LEASE_TICK_MS, TICK);
 }
 
@@ -151,7 +163,11 @@ function setAside(context: Context): void {
   const now = advanceLeaseClock(context);
   const [due] = dueAt(context, now);
   if (due === undefined) return;
-  if (hasLanes(context)) passTurn(store, due);
+  if (hasLanes(context)) {
+    // This lease may have become due after the failure. It rests only if a run that began with it has failed.
+    if (!hasTurn(store, due)) return keepTurn(store, due);
+    passTurn(store, due);
+  }
   store.delete(due.key);
   const lease = getLease(store, due.id);
   if (lease !== undefined) listAgain(context, due.id, lease, now + SET_ASIDE_MS);
