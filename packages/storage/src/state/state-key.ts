@@ -27,6 +27,9 @@ export function checkWellFormed(text: string): void {
 const QUARTERS = { "s/": 2, "r/": 3 } as const;
 const [S, R, SLASH] = [..."sr/"].map((character) => character.charCodeAt(0));
 
+/** A state store remembers the hashes of this many recent keys, and then forgets them all. */
+const RECENT_HASHES_MAX = 256;
+
 /** The UTF-8 bytes of the key that is being looked up. One object is reused for successive keys. */
 export class StateKey {
   readonly #buffer = new ArrayBuffer(STATE_KEY_BYTES_MAX);
@@ -39,7 +42,9 @@ export class StateKey {
   length = 0;
   /** A very cheap 32-bit hash of the key. It is not collision resistant. */
   mix = 0;
-  #hash: Uint8Array | undefined;
+  /** Each access to a key that is absent, or in a subpage, needs its hash. Most operations repeat some such keys. */
+  readonly #recent = new Map<string, Uint8Array>();
+  #hasher: Hasher | undefined;
 
   /**
    * Loads a key.
@@ -59,7 +64,6 @@ export class StateKey {
     const isPlain = all < 0x80 && units > 0 && units === text.length;
     if (!isPlain) checkKey(text);
     this.text = text;
-    this.#hash = undefined;
     this.length = isPlain ? units : putUtf8(bytes, 0, text);
     this.mix = Math.imul(mix ^ (mix >>> 15), 0x9e37_79b1);
     return this;
@@ -85,9 +89,13 @@ export class StateKey {
     return length - this.length;
   }
 
-  /** Returns the SHA-256 of the key. */
+  /** Returns the SHA-256 of the key, which the caller must not change. */
   hash(hasher: Hasher): Uint8Array {
-    return (this.#hash ??= hasher.sha256(this.bytes));
+    if (hasher !== this.#hasher || this.#recent.size === RECENT_HASHES_MAX) this.#recent.clear();
+    this.#hasher = hasher;
+    let hash = this.#recent.get(this.text);
+    if (hash === undefined) this.#recent.set(this.text, (hash = hasher.sha256(this.bytes)));
+    return hash;
   }
 
   /** See {@link bucketOf}. */
