@@ -1,6 +1,7 @@
 import { availableParallelism } from "node:os";
 import { configDefaults, defineConfig, type TestProjectInlineConfiguration } from "vitest/config";
 import { LongestFirst } from "./test/gate/longest-first.ts";
+import SLOW from "./test/gate/slow.json" with { type: "json" };
 import { LEFT_OUT } from "./test/platforms.ts";
 
 const conditions = ["@narses/source"];
@@ -25,7 +26,10 @@ const ALONE = [
   "test/package/promise.test.ts",
 ];
 
-/** `--mode long` runs only the files named `*.long.test.ts`. */
+/**
+ * `--mode long` runs only the files named `*.long.test.ts`. `--mode quick` leaves out the slowest of the other files,
+ * which the gate runs in a stage of their own.
+ */
 export default defineConfig(({ mode }) => {
   const long = FOLDERS.map((folder) => `${folder}/**/*.long.test.ts`);
   // Only a failing test takes this long, even on a busy machine. Projects do not inherit the mode, so each gets it.
@@ -46,7 +50,7 @@ export default defineConfig(({ mode }) => {
       testTimeout: timeout,
       hookTimeout: timeout,
       include: [...include],
-      exclude: [...configDefaults.exclude, ...LEFT_OUT, ...exclude],
+      exclude: [...configDefaults.exclude, ...LEFT_OUT, ...(mode === "quick" ? SLOW : []), ...exclude],
     },
   });
   return {

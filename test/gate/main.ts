@@ -4,6 +4,7 @@ import manifest from "../../package.json" with { type: "json" };
 import { filterOf } from "./checkout.ts";
 import durations from "./durations.json" with { type: "json" };
 import { HELP, planOf, planText, type Plan } from "./plan.ts";
+import slow from "./slow.json" with { type: "json" };
 import { Stages } from "./stages.ts";
 
 /** The installed programs stay here between runs. PostgreSQL's user must be able to read them. */
@@ -43,6 +44,12 @@ async function simulate({ hasBasics, mutants, seed }: Plan): Promise<void> {
   );
 }
 
+async function runShortTests(variables: NodeJS.ProcessEnv): Promise<void> {
+  await stages.tests("npm test", ["npm", "test"], variables);
+  const cases = slow.map((file) => ({ file }));
+  await stages.tests("slow tests", ["npx", "vitest", "run", ...slow], variables, cases);
+}
+
 async function runLongTests({ cases, seed }: Plan): Promise<void> {
   const size = seed === undefined ? {} : { NARSES_E2E: "full", NARSES_E2E_SEED: String(seed) };
   const seconds = await stages.tests(
@@ -69,7 +76,7 @@ async function run(plan: Plan): Promise<void> {
     plan.cases.map(({ file }) => file),
   );
   const fuzzing = plan.seed === undefined ? {} : { NARSES_FUZZ_SEED: String(plan.seed) };
-  if (plan.hasBasics) await stages.tests("npm test", ["npm", "test"], { ...NO_ADDON, ...fuzzing });
+  if (plan.hasBasics) await runShortTests({ ...NO_ADDON, ...fuzzing });
   const mutated = plan.generated === undefined ? [] : [scripts(`mutate ${plan.generated}`)];
   await Promise.all([installed, simulate(plan), ...mutated, ...(plan.hasBasics ? [checkAddon(plan)] : [])]);
   await runLongTests(plan);
