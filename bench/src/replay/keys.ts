@@ -8,7 +8,7 @@ import { figure, markdownTable, type Outcome, type Table } from "@narses/complex
 import { hasher } from "@narses/crypto";
 import { BUCKET_BITS_DEFAULT, bucketOf } from "@narses/storage";
 import { Child } from "../load/ipc.ts";
-import { ROOT, variantsOf, type Variant, type VariantFlags } from "../load/variant.ts";
+import { BASELINE, ROOT, variantsOf, type Variant, type VariantFlags } from "../load/variant.ts";
 import { byLength, type Length } from "../presets.ts";
 import { inLockStep, measureInLockStep, type Stepper } from "./lock-step.ts";
 import type { Probed } from "./probe.ts";
@@ -103,6 +103,7 @@ async function aimedAgainstRandom(variants: ReadonlyMap<string, Variant>, length
   };
   const rows: Table["rows"][number][] = [];
   for (const [name, variant] of variants) {
+    if (name === BASELINE) continue; // Release 0.4 refuses the aimed keys with STATE_FULL.
     await withSolos("narses", [variant, variant], async (solos) => {
       const neighbours = [aimed.map((key) => `${key}.`), aimed];
       await Promise.all(solos.map((solo, i) => storeNeighbours(solo, neighbours[i] ?? [])));
