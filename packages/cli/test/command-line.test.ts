@@ -1,8 +1,8 @@
 /** Tests the files that `narses` creates and its answers to mistakes. `dev.long.test.ts` tests running replicas. */
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:net";
 import { join } from "node:path";
-import { beforeAll, describe, expect, it, test } from "vitest";
+import { beforeAll, describe, expect, it, onTestFinished, test } from "vitest";
 import { run } from "./run.ts";
 import { History } from "../src/dev/history.ts";
 import { readLine } from "../src/dev/prompt.ts";
@@ -251,12 +251,16 @@ test("a new project's dependency names the source from which narses was installe
   expect(from(inRegistry)).toBe(inRegistry);
   // pnpm and Yarn record the source only in the project's manifest.
   const declared = (narses: string): string => {
-    writeFileSync(path("project/package.json"), JSON.stringify({ devDependencies: { narses } }));
+    writeFileSync(path("project/package.json"), `\uFEFF${JSON.stringify({ devDependencies: { narses } })}`);
     return from(undefined);
   };
   for (const source of ["file:../n.tgz", "../n.tgz", path("n.tgz")])
     expect(declared(source)).toBe(`file:${path("n.tgz")}`);
+  writeFileSync(path("package.json"), '{ "dependencies": { "narses": "file:foreign.tgz" } }');
+  onTestFinished(() => rmSync(path("package.json")));
   expect(declared("^0.2.0")).toBe(`file:${join(modules, "narses")}`);
+  writeFileSync(path("project/package.json"), "{");
+  expect(from(inRegistry)).toBe(inRegistry);
 });
 
 describe("the prompt of dev", () => {

@@ -1,7 +1,7 @@
 /** Finds the source from which this program was installed, as a dependency specifier for package.json. */
-import { existsSync, readFileSync } from "node:fs";
 import { basename, dirname, isAbsolute, join, resolve } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
+import { readJsonFile } from "@narses/admin/internal";
 
 interface Manifest {
   readonly name?: string;
@@ -9,8 +9,13 @@ interface Manifest {
   readonly devDependencies?: { readonly narses?: string };
 }
 
-const readJson = (path: string): unknown =>
-  existsSync(path) ? (JSON.parse(readFileSync(path, "utf8")) as unknown) : undefined;
+function readJson(path: string): unknown {
+  try {
+    return readJsonFile(path);
+  } catch {
+    return undefined; // A file that is missing or damaged names no source.
+  }
+}
 
 const manifestIn = (directory: string): Manifest => readJson(join(directory, "package.json")) ?? {};
 
@@ -44,7 +49,9 @@ export function installable(from: string = dirname(fileURLToPath(import.meta.url
   if (basename(dirname(own)) !== "node_modules") return `git+${pathToFileURL(own).href}`;
   // Yarn may keep the package in an archive outside the project.
   const isArchived = dirname(dirname(own)).endsWith(".zip");
-  for (const project of upFrom(isArchived ? resolve() : own)) {
+  // Only a project that holds the package counts. A folder further up may belong to somebody else.
+  const holders = upFrom(own).filter((directory) => basename(directory) === "node_modules");
+  for (const project of isArchived ? [resolve()] : holders.map((modules) => dirname(modules))) {
     const source = sourceIn(project);
     if (source !== undefined) return source;
   }
