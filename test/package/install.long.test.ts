@@ -16,7 +16,7 @@ import { reservePorts } from "../support/ports.ts";
 import { hasPrograms } from "../support/programs.ts";
 import { usePage } from "./page.ts";
 import { Project, userEnvironment, type Ended } from "./project.ts";
-import { expectBundlesRun, expectJestRuns, expectThreeUses, writeClients, writeResults } from "./tools.ts";
+import { expectBundlesRun, expectJestRuns, expectThreeUses, useCommands, writeClients, writeResults } from "./tools.ts";
 import { walk } from "./walk.ts";
 
 const root = fileURLToPath(new URL("../../", import.meta.url));
@@ -89,9 +89,13 @@ describe("from the tarball", () => {
     expect(components.filter((each) => !notice.includes(`${each.name} ${each.version} (`))).toEqual([]);
   });
 
-  test.each(["pnpm@10.34.8", "yarn@1.22.22"])(
+  test.each([
+    ["pnpm@10.34.8", "pnpm"],
+    ["yarn@1.22.22", "yarn"],
+    ["@yarnpkg/cli-dist@4.19.0", "yarn"],
+  ])(
     "the README's three uses work with %s",
-    (manager) => expectThreeUses(newProject(), manager, tarball),
+    (release, manager) => expectThreeUses(newProject(), manager, release, tarball),
     LONG_MS,
   );
 
@@ -258,12 +262,14 @@ describe("from the tarball", () => {
 
 describe("from a git URL", () => {
   test(
-    "the last commit installs, and a counter runs",
+    "the last commit installs, and the README's three uses work",
     async () => {
       const source = newProject();
       expect(source.run("git", "clone", "--quiet", root, "clone")).toEqual({ status: 0, said: "" });
       const project = newProject();
-      expectInstalled(project.install(`git+${pathToFileURL(source.path("clone")).href}`));
+      const url = `git+${pathToFileURL(source.path("clone")).href}`;
+      expectInstalled(project.install(url));
+      expect(useCommands(project, (...args) => project.succeed("npx", "narses", ...args))).toContain(`${url}#`);
       await expectCounts(project);
     },
     LONG_MS,

@@ -63,16 +63,26 @@ export function expectJestRuns(installed: Project): void {
   expect(project.succeed("node", "--experimental-vm-modules", "node_modules/jest/bin/jest.js")).toContain("1 passed");
 }
 
-/** Follows the README's three uses with a package manager, which `npx` fetches. */
-export function expectThreeUses(project: Project, manager: string, source: string): void {
-  const run = (where: Project, ...args: readonly string[]): string => where.succeed("npx", "--yes", manager, ...args);
-  run(project, "add", source);
-  expect(run(project, "narses", "demo", "--full-speed")).toContain("Everything held.");
-  run(project, "narses", "bench", "complexity", "--f", "1", "--csv", "counts.csv");
+/** Runs the demo and the benchmark, and creates a project. Returns the source from which that project takes Narses. */
+export function useCommands(project: Project, narses: (...args: readonly string[]) => string): string {
+  expect(narses("demo", "--full-speed")).toContain("Everything held.");
+  narses("bench", "complexity", "--f", "1", "--csv", "counts.csv");
   expect(readFileSync(project.path("counts.csv"), "utf8")).toContain("pbft");
-  run(project, "narses", "new", "app");
+  narses("new", "app");
+  return JSON.parse(readFileSync(project.path("app/package.json"), "utf8")).dependencies.narses;
+}
+
+/** Follows the README's three uses with a package manager, whose `release` `npx` fetches. */
+export function expectThreeUses(project: Project, manager: string, release: string, source: string): void {
+  // In CI, Yarn would refuse to fill a lock file.
+  const command = ["YARN_ENABLE_IMMUTABLE_INSTALLS=false", "npx", "--yes", "--package", release, "--", manager];
+  const run = (where: Project, ...args: readonly string[]): string => where.succeed("env", ...command, ...args);
+  run(project, "add", source);
+  expect(useCommands(project, (...args) => run(project, "narses", ...args))).toBe(`file:${source}`);
   const app = project.within("app");
-  expect(readFileSync(app.path("package.json"), "utf8")).toContain(`"narses": "file:${source}"`);
   run(app, "install");
   expect(run(app, "test")).toContain("pass 2");
+  const prompt = app.succeed("sh", "-c", `echo '{"type": "add", "amount": 5}' | env "$@" run dev`, "sh", ...command);
+  expect(prompt).toContain("(block 1)");
+  expect(prompt).not.toContain("while it loads");
 }

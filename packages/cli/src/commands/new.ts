@@ -7,7 +7,7 @@ import { examples } from "../options.ts";
 import type { Product } from "../product.ts";
 import { argument, type Args, type CommandContext, type Runner } from "../context.ts";
 
-async function create({ output }: CommandContext, args: Args): Promise<undefined> {
+async function create({ output, env }: CommandContext, args: Args): Promise<undefined> {
   const directory = argument(args, 0);
   const name = basename(resolve(directory)).toLowerCase();
   if (!/^[a-z0-9][a-z0-9._-]{0,213}$/.test(name))
@@ -28,6 +28,8 @@ async function create({ output }: CommandContext, args: Args): Promise<undefined
     import("../new/source.ts"),
   ]);
   const narses = installable();
+  const agent = env["npm_config_user_agent"] ?? "";
+  const manager = /^(pnpm|yarn)\//.exec(agent)?.[1] ?? "npm";
   const files = {
     "app.ts": APP,
     "app.test.ts": TEST,
@@ -35,6 +37,8 @@ async function create({ output }: CommandContext, args: Args): Promise<undefined
     "tsconfig.json": TSCONFIG,
     ".gitignore": GITIGNORE,
     "README.md": readme(name),
+    // From version 2 on, Yarn refuses a project inside another unless it has a lock file.
+    ...(manager === "yarn" && !agent.startsWith("yarn/1.") && { "yarn.lock": "" }),
   };
   mkdirSync(directory, { recursive: true });
   for (const [file, text] of Object.entries(files)) writeFileSync(join(directory, file), text, { flag: "wx" });
@@ -43,9 +47,9 @@ async function create({ output }: CommandContext, args: Args): Promise<undefined
     "  app.ts         the state machine, which defines what each operation does",
     "  app.test.ts    tests it under crashes, network faults and a Byzantine replica",
     "",
-    `  cd ${directory} && npm install`,
-    "  npm test",
-    "  npm run dev",
+    `  cd ${directory} && ${manager} install`,
+    `  ${manager} test`,
+    `  ${manager} run dev`,
   ].join("\n");
   output.result({ directory, files: Object.keys(files), narses }, text);
   return undefined;

@@ -73,6 +73,9 @@ export const TSCONFIG = `{
 `;
 
 export const GITIGNORE: string = `node_modules/
+.pnp.*
+.yarn/install-state.gz
+.yarn/unplugged/
 .narses/
 
 ${PRIVATE_FILES}`;

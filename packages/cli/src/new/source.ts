@@ -47,12 +47,10 @@ function sourceIn(project: string): string | undefined {
 export function installable(from: string = dirname(fileURLToPath(import.meta.url))): string {
   const own = upFrom(from).find((directory) => manifestIn(directory).name === "narses") ?? from;
   if (basename(dirname(own)) !== "node_modules") return `git+${pathToFileURL(own).href}`;
-  // Yarn may keep the package in an archive outside the project.
-  const isArchived = dirname(dirname(own)).endsWith(".zip");
   // Only a project that holds the package counts. A folder further up may belong to somebody else.
-  const holders = upFrom(own).filter((directory) => basename(directory) === "node_modules");
-  for (const project of isArchived ? [resolve()] : holders.map((modules) => dirname(modules))) {
-    const source = sourceIn(project);
+  const holders = upFrom(own).filter((directory) => ["node_modules", ".yarn"].includes(basename(directory)));
+  for (const holder of holders) {
+    const source = sourceIn(dirname(holder));
     if (source !== undefined) return source;
   }
   return `file:${own}`;

@@ -59,8 +59,8 @@ export function noteWhileLoading<T>(load: () => T): { readonly value: T; readonl
   return { value, findings };
 }
 
-/** Other code runs while a module is imported, so only the calls from the user's own files count. */
-const isOwnFile = (file: string): boolean => !/^node:|[\\/](node_modules|dist)[\\/]/.test(file);
+/** Other code, such as Yarn's loader, runs while a module is imported. Only the calls from the user's own files count. */
+const isOwnFile = (file: string): boolean => !/^node:|[\\/](node_modules|dist)[\\/]|[\\/]\.pnp\./.test(file);
 
 /** Waits for `load`, and reports each finding as a warning. */
 export async function watchLoading<T>(load: () => Promise<T>, warn: (text: string) => void): Promise<T> {
