@@ -10,9 +10,10 @@ jobs:
   addon:
     strategy:
       matrix:
-        # The addon needs at least the glibc that built it, so Linux uses the oldest runners.
-        system: [ubuntu-22.04, ubuntu-22.04-arm, macos-15, macos-15-intel, windows-2025]
+        system: [ubuntu-24.04, ubuntu-24.04-arm, macos-15, macos-15-intel, windows-2025]
     runs-on: ${{ matrix.system }}
+    # The addon needs at least the glibc that built it, so Linux builds it on an older system than the runner's.
+    container: ${{ startsWith(matrix.system, 'ubuntu') && 'rust:1-bookworm' || '' }}
     steps:
       - uses: actions/checkout@v4
         with: { persist-credentials: false }
