@@ -80,6 +80,7 @@ export function expectThreeUses(project: Project, manager: string, release: stri
   run(project, "add", source);
   expect(useCommands(project, (...args) => run(project, "narses", ...args))).toBe(`file:${source}`);
   const app = project.within("app");
+  expect(readFileSync(app.path("README.md"), "utf8")).toContain(`${manager} narses build`);
   run(app, "install");
   expect(run(app, "test")).toContain("pass 2");
   const prompt = app.succeed("sh", "-c", `echo '{"type": "add", "amount": 5}' | env "$@" run dev`, "sh", ...command);

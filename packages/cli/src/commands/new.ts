@@ -36,7 +36,7 @@ async function create({ output, env }: CommandContext, args: Args): Promise<unde
     "package.json": manifest(name, narses),
     "tsconfig.json": TSCONFIG,
     ".gitignore": GITIGNORE,
-    "README.md": readme(name),
+    "README.md": readme(name, manager),
     // From version 2 on, Yarn refuses a project inside another unless it has a lock file.
     ...(manager === "yarn" && !agent.startsWith("yarn/1.") && { "yarn.lock": "" }),
   };

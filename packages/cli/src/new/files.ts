@@ -80,21 +80,25 @@ export const GITIGNORE: string = `node_modules/
 
 ${PRIVATE_FILES}`;
 
-export const readme = (name: string): string => `# ${name}
+export function readme(name: string, manager: string): string {
+  // Under Yarn, npx may not find the installed package, and would then ask the registry for a name that is not ours.
+  const narses = `${manager === "npm" ? "npx" : manager} narses`;
+  return `# ${name}
 
 A replicated state machine, which is defined in [app.ts](app.ts).
 
-    npm install
-    npm run dev      # runs four local replicas, which restart whenever you save app.ts
-    npm test         # checks the types, builds and tests the rules, and simulates faults and a Byzantine replica
+    ${manager} install
+    ${manager} run dev      # runs four local replicas, which restart whenever you save app.ts
+    ${manager} test         # checks the types, builds and tests the rules, and simulates faults and a Byzantine replica
 
-At the prompt of \`npm run dev\`, \`{"type": "add", "amount": 5}\` submits an operation, and \`? {"type": "total"}\` asks a
-question.
+At the prompt of \`${manager} run dev\`, \`{"type": "add", "amount": 5}\` submits an operation, and
+\`? {"type": "total"}\` asks a question.
 
-\`npx narses build\` bundles each version of the rules into one file in \`rules/\`. Commit those files, and never edit
-them. While no cluster has run a version, \`npx narses build --replace\` rebuilds it. After that, increase \`version\`.
-To run on real machines, see \`npx narses init --help\`.
+\`${narses} build\` bundles each version of the rules into one file in \`rules/\`. Commit those files, and never edit
+them. While no cluster has run a version, \`${narses} build --replace\` rebuilds it. After that, increase \`version\`.
+To run on real machines, see \`${narses} init --help\`.
 `;
+}
 
 /** Returns the project's package.json. `narses` is the dependency specifier: a version, a file or a repository. */
 export const manifest = (name: string, narses: string): string =>

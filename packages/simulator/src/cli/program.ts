@@ -2,4 +2,7 @@
 import { basename } from "node:path";
 import process from "node:process";
 
-export const PROGRAM: string = basename(process.argv[1] ?? "").startsWith("narses-sim") ? "npx narses-sim" : "pnpm sim";
+/** npx does not find the packages of Yarn's Plug'n'Play, and would ask the registry for a name that is not ours. */
+const INSTALLED = process.versions["pnp"] === undefined ? "npx narses-sim" : "yarn narses-sim";
+
+export const PROGRAM: string = basename(process.argv[1] ?? "").startsWith("narses-sim") ? INSTALLED : "pnpm sim";
