@@ -4,13 +4,13 @@ import { isInstalled } from "./support/programs.ts";
 const NEEDS = [
   { need: "Linux", isMet: process.platform === "linux", files: ["packages/cli/test/stop", "test/e2e/container"] },
   {
-    need: "the signals, file modes, links and shell of POSIX",
+    need: "the signals, file modes, directory syncs, links and shell of POSIX",
     isMet: process.platform !== "win32",
     files: [
       "apps/ledger/test/{demo-interrupted,gateway,operations}",
       "packages/cli/test/{deploy-image,deploy-layout,founding,home-care,process,tracer}",
       "packages/crypto/test/{debugger,key-file}",
-      "packages/host/test/{create-cluster,watchdog}",
+      "packages/host/test/{create-cluster,synced-files,watchdog}",
       "packages/network/test/links",
       "packages/storage/test/data-directory",
       "test/{gate/gate,listeners}",

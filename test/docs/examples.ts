@@ -56,8 +56,9 @@ function writeProject(directory: string, examples: readonly Example[]): void {
     mkdirSync(join(directory, dirname(file)), { recursive: true });
     return join(directory, file);
   };
-  symlinkSync(join(root, "apps/docs/node_modules"), pathOf("node_modules"));
-  for (const folder of FOR_CONTRIBUTORS) symlinkSync(join(root, "packages"), pathOf(`${folder}/node_modules/@narses`));
+  symlinkSync(join(root, "apps/docs/node_modules"), pathOf("node_modules"), "junction");
+  for (const folder of FOR_CONTRIBUTORS)
+    symlinkSync(join(root, "packages"), pathOf(`${folder}/node_modules/@narses`), "junction");
   writeFileSync(pathOf("tsconfig.json"), JSON.stringify(TSCONFIG));
   writeFileSync(pathOf("prelude.ts"), PRELUDE);
   writeFileSync(pathOf("app.ts"), APP);

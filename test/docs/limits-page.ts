@@ -4,7 +4,7 @@
  * and what happens when it is reached.
  */
 import { readdirSync, readFileSync, statSync } from "node:fs";
-import { join, relative } from "node:path";
+import { join, relative, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import ts from "typescript";
 import { SWITCHES, type Switch } from "@narses/core/internal";
@@ -54,6 +54,7 @@ const parse = (path: string): ts.SourceFile =>
   ts.createSourceFile(path, readFileSync(path, "utf8"), ts.ScriptTarget.ES2022, true);
 const where = (path: string): string =>
   relative(root, path)
+    .replaceAll(sep, "/")
     .replace(/^packages\//, "")
     .replace("/src/", "/");
 

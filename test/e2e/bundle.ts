@@ -30,7 +30,11 @@ const natives: Plugin = {
 function linkSodium(directory: string): void {
   const modules = join(directory, "node_modules");
   mkdirSync(modules);
-  symlinkSync(dirname(installed("sodium-native/package.json", "packages/crypto")), join(modules, "sodium-native"));
+  symlinkSync(
+    dirname(installed("sodium-native/package.json", "packages/crypto")),
+    join(modules, "sodium-native"),
+    "junction",
+  );
 }
 
 export interface Program {

@@ -1,6 +1,7 @@
 /** The proxies that other tests rely on: they delay without reordering, and their audit finds a direct connection. */
 import { once } from "node:events";
 import { connect, createServer } from "node:net";
+import { pathToFileURL } from "node:url";
 import { expect, onTestFinished, test } from "vitest";
 import { reservePorts } from "../support/ports.ts";
 import { bundleProgram } from "./bundle.ts";
@@ -60,7 +61,9 @@ test("the audit accepts a connection through a proxy, and reports a direct one a
   const env = proxy.audit(0);
   const dialFromProcess = async (target: number): Promise<void> => {
     const script = `require("node:net").connect(${target}, "127.0.0.1", () => setImmediate(process.exit))`;
-    const child = new Child(process.execPath, ["--import", ...program.argv, "--eval", script], { env });
+    const child = new Child(process.execPath, ["--import", pathToFileURL(program.argv[0]!).href, "--eval", script], {
+      env,
+    });
     expect(await child.exited).toBe(0);
   };
   expect(proxy.bypasses()).toEqual(["machine 0 recorded no connection, so its audit does not work"]);

@@ -13,7 +13,7 @@ export function writeFiles(directory: string, files: Readonly<Record<string, str
 
 export function linkZod(directory: string, zod: string = ZOD): void {
   mkdirSync(join(directory, "node_modules"), { recursive: true });
-  symlinkSync(zod, join(directory, "node_modules/zod"));
+  symlinkSync(zod, join(directory, "node_modules/zod"), "junction");
 }
 
 /**

@@ -1,6 +1,6 @@
 /** Makes mutants of Raft and Multi-Paxos. */
 import { readdirSync, readFileSync } from "node:fs";
-import { join } from "node:path";
+import { join, sep } from "node:path";
 import * as core from "@narses/core";
 import { mutatedSources, PACKAGES, type Edit } from "../../../test/mutation/load-mutated.ts";
 import { anchorOf } from "../../simulator/src/kill/anchor.ts";
@@ -24,7 +24,9 @@ export const one = (name: string, file: string, find: string, replace: string): 
 /** An edit names only the end of a path, which may be in the engine or in the code that both engines share. */
 function withFullPath(engine: string, edit: Edit): Edit {
   const files = [engine, "crash"].flatMap((name) =>
-    readdirSync(join(PACKAGES, name, "src"), { recursive: true }).map((file) => `${name}/src/${String(file)}`),
+    readdirSync(join(PACKAGES, name, "src"), { recursive: true }).map(
+      (file) => `${name}/src/${String(file).replaceAll(sep, "/")}`,
+    ),
   );
   const holdsText = (file: string): boolean => anchorOf(edit.find).test(readFileSync(join(PACKAGES, file), "utf8"));
   const [file, ...others] = files.filter((path) => path.endsWith(`/${edit.file}`) && holdsText(path));
