@@ -11,13 +11,25 @@ import { twoEpochs } from "../../client/test/support/two-epochs.ts";
 import { learnFrom, verifySnapshot } from "../src/backup/verify.ts";
 import { loadCluster } from "../src/home/cluster-file.ts";
 
-const SAMPLE = fileURLToPath(new URL("../../../test/stored/growth-1.tar.gz", import.meta.url));
+async function unpack(sample: string) {
+  const directory = temporaryDirectory();
+  const archive = fileURLToPath(new URL(`../../../test/stored/${sample}.tar.gz`, import.meta.url));
+  execFileSync("tar", ["xzf", archive, "-C", directory]);
+  return {
+    file: join(directory, "state.snapshot"),
+    cluster: await loadCluster(join(directory, "cluster/cluster.json")),
+  };
+}
+
+test("the progress counts a split page once, so it ends at the total", async () => {
+  const { file, cluster } = await unpack("split-pages-1");
+  const counts: number[] = [];
+  const info = await verifySnapshot(file, cluster, { onProgress: ({ pages }) => void counts.push(pages) });
+  expect(counts.at(-1)).toBe(info.pages);
+});
 
 test("a snapshot needs only its cluster's file, and the error for another file names the cluster", async () => {
-  const directory = temporaryDirectory();
-  execFileSync("tar", ["xzf", SAMPLE, "-C", directory]);
-  const file = join(directory, "state.snapshot");
-  const cluster = await loadCluster(join(directory, "cluster/cluster.json"));
+  const { file, cluster } = await unpack("growth-1");
   const { clusterId } = await verifySnapshot(file, cluster);
   await expect(verifySnapshot(file, { ...cluster, name: "another" })).rejects.toMatchObject({
     code: "SNAPSHOT_INVALID",

@@ -1,6 +1,8 @@
 /** Bundles that claim a turn: how the primary serves them, and how a backup holds it to that. */
 import { mintVerified, type Bundle, type Effect } from "@narses/core";
 import { describe, expect, test } from "vitest";
+import { noteClaims, onClaim, serveClaims } from "../src/claims.ts";
+import { freshReplica } from "../src/recover.ts";
 import {
   bench,
   bundle,
@@ -10,6 +12,7 @@ import {
   EPOCH,
   makeBatch,
   prePrepare,
+  tools,
   WALL_MS,
   type Bench,
 } from "./helpers.ts";
@@ -26,8 +29,8 @@ const relayed = (effects: readonly Effect[]) =>
 
 describe("the primary", () => {
   /** Holds the pipeline while `arrive` runs, and returns the batches that follow. */
-  function batchesAfter(arrive: (b: Bench) => void) {
-    const b = bench(configOf(0, 4, { ...WIDE_WINDOW, pipelineDepth: 1 }));
+  function batchesAfter(arrive: (b: Bench) => void, parameters = {}) {
+    const b = bench(configOf(0, 4, { ...WIDE_WINDOW, pipelineDepth: 1, ...parameters }));
     let [proposal] = only("pre-prepare", b.request("first"));
     arrive(b);
     const batches: (readonly Bundle[])[] = [];
@@ -44,6 +47,18 @@ describe("the primary", () => {
   test("puts one claim into each batch, beside the other bundles", () => {
     const batches = batchesAfter((b) => [claim("a"), claim("b"), bundle("c")].forEach((one) => submit(b, one)));
     expect(batches).toEqual([[claim("a"), bundle("c")], [claim("b")]]);
+  });
+
+  test.each([3, 100])("keeps a relayed claim apart from its own, in batches of up to %i operations", (max) => {
+    const arrive = (b: Bench) => {
+      for (const one of [bundle("c"), claim("a")]) submit(b, one);
+      b.from(1, { type: "forward", bundle: claim("b") });
+      submit(b, bundle("d"));
+    };
+    expect(batchesAfter(arrive, { batchOperationsMax: max, bundleOperationsMax: 1 })).toEqual([
+      [bundle("c"), claim("a"), bundle("d")],
+      [claim("b")],
+    ]);
   });
 
   test("serves the keys in turn, and an approved reconfiguration before them", () => {
@@ -73,6 +88,59 @@ describe("a backup", () => {
     expect(relayed([...enter(b, 1), ...b.tick()])).toEqual([claim("a")]);
     b.from(2, decisionOf(1, makeBatch(EPOCH, WALL_MS, [claim("a")]), 1));
     expect(relayed(b.executed(1))).toEqual([claim("b")]);
+  });
+
+  test("holds a repeated claim once, and no more claims than its bound", () => {
+    const b = backup({ pendingBundlesMax: 4 });
+    for (const name of ["first", "plan", "last"]) {
+      submit(b, claim(name), { isUrgent: name === "plan" });
+      submit(b, claim(name));
+    }
+    expect(b.status().pendingBundles).toBe(3);
+    for (const i of upTo(3)) submit(b, claim(`further ${i}`));
+    expect(b.status().pendingBundles).toBe(4);
+  });
+
+  describe("restarts the timers of its claim", () => {
+    const victim = claim("victim");
+
+    /** Returns the ticks at which the two timers began, after one proposal in each tick. */
+    function startsAfter(proposed: readonly Bundle[], isTimed = true) {
+      const r = freshReplica(configOf(3), tools, undefined);
+      onClaim(r, victim, {});
+      serveClaims(r);
+      if (!isTimed) r.watch.turnaround.relayed.clear();
+      for (const one of proposed) {
+        r.tick++;
+        noteClaims(r, [one]);
+      }
+      return [r.waiting.get(victim.digest)?.sinceTick, r.watch.turnaround.relayed.get(victim.digest)];
+    }
+
+    test("only for another claim", () => expect(startsAfter([claim("a"), bundle("b")])).toEqual([1, 1]));
+    test("only until it is proposed", () => expect(startsAfter([claim("a"), victim, claim("b")])).toEqual([1, 1]));
+    test("only if they run", () => expect(startsAfter([claim("a")], false)).toEqual([1, undefined]));
+  });
+
+  test.each([
+    ["still waits", "REQUEST_PASSED_OVER"],
+    ["is proposed", undefined],
+    ["is obsolete", undefined],
+  ])("judges a claim that was passed over too often, and %s at the next tick", (fate, code) => {
+    const b = backup(WIDE_WINDOW);
+    submit(b, claim("victim"));
+    for (const seq of upTo(PATIENCE + 2)) {
+      b.step({ type: "tick", wallMs: WALL_MS, monotonicMs: 101 * (seq - 1) });
+      decideSlot(b, 3, 0, seq, makeBatch(EPOCH, WALL_MS, [claim(`other ${seq}`)]));
+    }
+    const next = PATIENCE + 3;
+    if (fate === "is proposed") b.from(0, prePrepare(0, next, makeBatch(EPOCH, WALL_MS, [claim("victim")])));
+    if (fate === "is obsolete") {
+      b.from(2, decisionOf(next));
+      b.executed(next, [claim("victim").digest]);
+    }
+    b.step({ type: "tick", wallMs: WALL_MS, monotonicMs: 101 * next });
+    expect(b.status().complaint?.code).toBe(code);
   });
 
   /** Each block takes a whole request timeout, in which the backup counts one tick. */

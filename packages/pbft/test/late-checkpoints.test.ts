@@ -27,6 +27,17 @@ test("its window still moves when it is further behind than it keeps certificate
   expect(b.status().waitingFor.join()).toMatch(/its own checkpoint after \d+: until then it cannot vote/);
 });
 
+test.each([20, 22])("the certificates that it skips on its way to checkpoint %i make room for later ones", (first) => {
+  const b = backup(WINDOW);
+  for (let seq = 2; seq <= 26; seq += 2) {
+    executeTo(b, seq);
+    proveCheckpoint(b, seq);
+    if (seq === 22) b.checkpointed(first);
+  }
+  b.checkpointed(24);
+  expect(b.status().stableSeq).toBe(24);
+});
+
 test("it notices that a late checkpoint differs from the certified one", () => {
   const b = backup(WINDOW);
   executeTo(b, 4);

@@ -60,6 +60,13 @@ test("a distant peer of a fast cluster gets no decisions, although it is always 
   expect(drawn(b, 10)).toHaveLength(64);
 });
 
+test("a peer that has stood still gets the decisions of a burst, although they are recent", () => {
+  const b = backup(DEFAULTS);
+  expect(upTo(6).flatMap(() => drawn(b, 0))).toEqual([]);
+  executeTo(b, 40);
+  expect(drawn(b, 0)).toEqual(upTo(40));
+});
+
 test("a STATUS that leaves before the own VIEW-CHANGE is signed does not look like amnesia", () => {
   const b = backup(DEFAULTS);
   for (const id of [1, 2]) b.from(id, complaintOf(0, 0));

@@ -201,3 +201,22 @@ describe("after a restart", () => {
     expect([0, 2].flatMap((id) => b.from(id, prepare(id, 1, 1, A.digest)))).toEqual([]);
   });
 });
+
+test.each([
+  [0, 1],
+  [1, 0],
+])("when the window moves in view %i, an early proposal of view 0 gets %i votes", (v, votes) => {
+  const b = backup();
+  b.from(0, prePrepare(0, 5, A));
+  if (v > 0) enter(b, v);
+  executeTo(b, 3);
+  expect(only("vote", stabilise(b, 2))).toHaveLength(votes);
+});
+
+test("a replica commits a proposal from its log only if the record has the batch", () => {
+  const commits = [A, undefined].map((batch) => {
+    const b = bench(configOf(3), recoveredOf(0, { ...acceptedRecord(0, 1, A), batch } as LogRecord));
+    return [1, 2].flatMap((id) => only("vote", b.from(id, prepare(id, 0, 1, A.digest))));
+  });
+  expect(commits).toEqual([[castVote("commit", 0, 1, A.digest)], []]);
+});
