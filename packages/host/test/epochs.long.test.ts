@@ -429,3 +429,32 @@ describe.each<EngineName>(["raft", "paxos"])("a running cluster of three with en
     6 * PATIENCE_MS,
   );
 });
+
+test("the only replica that stays takes the state and all blocks, although it learns of the new epoch first", async () => {
+  const { change, client, homes, replicas, load, start } = await bank();
+  const [first, ...leaving] = replicas as [RunningReplica, ...RunningReplica[]];
+  await first.stop();
+  await load.more(40);
+  await load.stop();
+  await change(({ replicas: now }) => ({ f: 0, replicas: now.slice(0, 1) }), homes);
+  await inEpoch(leaving, 1);
+  // It hears no peer at first, so it has to ask for the link.
+  let connectPeers: (() => Promise<void>) | undefined;
+  const late: ReplicaOptions["transport"] = (context) => {
+    const inner = createTransport(context);
+    return {
+      async start(handlers) {
+        if (connectPeers === undefined) connectPeers = () => inner.start(handlers);
+        else await inner.start(handlers);
+      },
+      stop: () => inner.stop(),
+      send: (to, frame) => inner.send(to, frame),
+    };
+  };
+  const staying = await start(homes[0] as string, { transport: late });
+  await until("it knows the new epoch", () => staying.cluster.epoch === 1);
+  await connectPeers?.();
+  await Promise.all(leaving.map(({ stopped }) => stopped));
+  expect((await client.submit(1)).result).toBe(load.answered + 1);
+  expect(staying.status().blockGaps).toEqual([]);
+});

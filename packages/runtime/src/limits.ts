@@ -377,7 +377,10 @@ export const EPOCH_END_ASK_TICKS = 100;
 export const EPOCH_END_PATIENCE_TICKS = 3_000;
 /** A replica that reaches no quorum for this long asks whether the cluster has gone on without it. */
 export const EPOCH_ALONE_TICKS = 500;
-/** A leaving replica waits this long for staying replicas that are down. Then f + 1 that know the new epoch will do. */
+/**
+ * A leaving replica waits this long for staying replicas that are down. Then f + 1 that know the new epoch will do. A
+ * staying replica waits as long for blocks that only the leaving ones may have.
+ */
 export const EPOCH_HAND_OVER_PATIENCE_MS = 30_000;
 
 /**

@@ -1,5 +1,6 @@
 /** Seeds across fault kinds and sizes. Failures print everything needed to repeat them. */
 import { describe, expect, test } from "vitest";
+import { simulateAt } from "../src/cli/seeds.ts";
 import { describePlan, type FaultKind, simulate, simulateEngine, type SimResult } from "../src/index.ts";
 
 const failure = (result: SimResult): string | undefined =>
@@ -187,4 +188,10 @@ test.each([
   ["a replica whose last sync is damaged after a crash may contradict the votes that it lost", 9820253],
 ])("%s", async (_, seed) => {
   expect(failure(await simulate({ seed, chaosMs: 1_000, changes: 3 }))).toBeUndefined();
+});
+
+test("a subscriber gets all events when three replicas become the one that had skipped their blocks", async () => {
+  const result = await simulateAt("replica", undefined, { seed: 921038333, drawsFeatures: true, traceLines: 10_000 });
+  expect(failure(result)).toBeUndefined();
+  expect(String(result.trace)).toContain("several replicas fewer");
 });

@@ -86,6 +86,8 @@ export interface ControlOptions extends WitnessOptions, ServingOptions {
   readonly epochs?: Pick<Epochs, "linksAfter" | "current"> | undefined;
   /** Whether this replica has executed the last slot of its epoch. */
   readonly hasEnded?: () => boolean;
+  /** Whether this replica still needs those that leave, which would stop if it answered with the link. */
+  readonly needsLeavers?: () => boolean;
   readonly snapshots: Snapshots;
   /** Additional methods, by name. They may read the state. */
   readonly calls?: Readonly<Record<string, (params: unknown) => unknown>> | undefined;
@@ -259,7 +261,10 @@ function methodsOf(options: ControlOptions): ReadonlyMap<string, Method> {
  * An empty answer promises that this replica has not signed the end of that epoch. A quorum of empty answers therefore
  * proves that the epoch goes on. @throws CallError UNAVAILABLE while the replica cannot promise that and has no link.
  */
-function linksAfter({ epochs, hasEnded }: ControlOptions, after: number): readonly Uint8Array[] {
+function linksAfter({ epochs, hasEnded, needsLeavers }: ControlOptions, after: number): readonly Uint8Array[] {
+  if (needsLeavers?.() === true) {
+    throw new CallError("UNAVAILABLE", "this replica is still fetching from the replicas that leave; ask again soon");
+  }
   if (after === epochs?.current.cluster.epoch && hasEnded?.() === true) {
     throw new CallError("UNAVAILABLE", `epoch ${after} is ending, and its link is not signed yet; ask again soon`);
   }

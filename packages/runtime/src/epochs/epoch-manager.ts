@@ -6,12 +6,18 @@ import type { ClientTransport, Logger } from "@narses/core";
 import { followByAsking, type Epochs, type Timers } from "@narses/client";
 import type { Scheduler, Timer } from "../base/scheduler.ts";
 import { Interrupted } from "../base/supervision.ts";
+import { dependsOnLeavers, untilCaughtUp, type Holdings } from "./catch-up.ts";
 import { untilHandedOver } from "./hand-over.ts";
 import { NextEpochWatch } from "./next-epoch-watch.ts";
 
 /** A replica that runs in one epoch. */
 export interface ReplicaInstance {
-  readonly core: { readonly ended: Promise<Error | undefined>; resign(): Promise<void>; stop(): Promise<void> };
+  readonly core: {
+    readonly ended: Promise<Error | undefined>;
+    resign(): Promise<void>;
+    stop(): Promise<void>;
+    status?(): Holdings;
+  };
   /** Closes its stores. The instance of the next epoch opens them again, as after a restart. */
   close(): Promise<void>;
 }
@@ -129,13 +135,18 @@ export class EpochManager<Instance extends ReplicaInstance> {
       const ended = await this.#runEpoch(open);
       if (ended?.error instanceof Interrupted || (ended?.error !== undefined && this.#host.mayRepair?.() === true)) {
         if (this.#stopping.signal.aborted) return undefined;
+        // The instance may have ended while it was catching up, and the next one opens in the last known epoch.
+        if (epochs.current.cluster.epoch > open.watch.epoch && this.#host.isMember()) this.#host.storeLinks();
         continue;
       }
       if (ended !== undefined || this.#stopping.signal.aborted) return ended?.error;
       const { cluster, start } = epochs.current;
       const { epoch } = cluster;
       if (!this.#host.isMember()) {
-        logger.info({ epoch }, "this replica was removed from the cluster: it stops, and its data can be removed");
+        logger.info(
+          { epoch },
+          "this replica was removed from the cluster: it stops. Keep its data until the others lack no block",
+        );
         return undefined;
       }
       logger.info({ epoch, replicas: cluster.replicas.length }, `epoch ${epoch} begins after slot ${start.seq}`);
@@ -148,7 +159,7 @@ export class EpochManager<Instance extends ReplicaInstance> {
       // `stop` may have been called while this instance was opening. It then stopped only the previous instance.
       if (this.#stopping.signal.aborted) return { error: undefined };
       const ended = instance.core.ended.then((error) => ({ error }));
-      return await Promise.race([ended, this.#untilLeft(watch)]);
+      return await Promise.race([ended, this.#untilLeft(instance, watch)]);
     } finally {
       watch.stop();
       await instance.core.stop().catch(() => undefined); // The core has logged the failure.
@@ -157,17 +168,34 @@ export class EpochManager<Instance extends ReplicaInstance> {
   }
 
   /** Resolves when a later epoch is known and stored, and the running instance is not needed any more. */
-  async #untilLeft({ epoch, later, signal }: NextEpochWatch): Promise<undefined> {
+  async #untilLeft(instance: ReplicaInstance, { epoch, later, signal }: NextEpochWatch): Promise<undefined> {
     const { epochs, logger } = this.#host;
+    const status = instance.core.status?.bind(instance.core);
     await later;
     if (!this.#host.isMember()) {
       const message = "this replica was removed from the cluster: it stops when enough others are in the new epoch";
       logger.info({ epoch: epochs.current.cluster.epoch }, message);
       await untilHandedOver({ epochs, epoch, transport: this.#host.dial(), timers: this.#timers, signal });
+    } else if (status !== undefined && dependsOnLeavers(epochs, epoch, status().replica)) {
+      await this.#catchUp(epoch, status, signal);
     }
     // A leaving replica cannot start again once the link is stored. So it stores the link only after the handover.
     if (!signal.aborted) this.#host.storeLinks();
     return undefined;
+  }
+
+  async #catchUp(epoch: number, status: () => Holdings, signal: AbortSignal): Promise<void> {
+    const { epochs, logger } = this.#host;
+    logger.info(
+      { epoch },
+      "few replicas stay, so this one first fetches what it lacks: keep the leaving replicas running",
+    );
+    const dial = (): ClientTransport => this.#host.dial();
+    if ((await untilCaughtUp({ epochs, epoch, status, dial, timers: this.#timers, signal })) || signal.aborted) return;
+    logger.warn(
+      { epoch },
+      "this replica goes on without data that the leaving replicas did not send: keep their disks",
+    );
   }
 }
 

@@ -8,12 +8,19 @@ import { EPOCH_HAND_OVER_PATIENCE_MS } from "../limits.ts";
 
 export interface HandOver {
   readonly epochs: Epochs;
-  /** The epoch in which the leaving replica runs. */
+  /** The epoch in which this replica runs. */
   readonly epoch: number;
   /** A new transport to the members of the last known epoch. */
   readonly transport: ClientTransport;
   readonly timers: Pick<Timers, "set" | "clear">;
   readonly signal: AbortSignal;
+}
+
+/** Returns the members of the last known epoch that had the same id and key in `epoch`. */
+export function stayingSince(epochs: Epochs, epoch: number): readonly ReplicaId[] {
+  const before = epochs.of(epoch)?.cluster.replicas ?? [];
+  const { replicas } = epochs.current.cluster;
+  return replicas.filter(({ id, publicKey }) => before[id]?.publicKey === publicKey).map(({ id }) => id);
 }
 
 /**
@@ -22,9 +29,8 @@ export interface HandOver {
  * replica that is behind does not know them.
  */
 export async function untilHandedOver({ epochs, epoch, transport, timers, signal }: HandOver): Promise<void> {
-  const { cluster, codec, quorums } = epochs.current;
-  const before = epochs.of(epoch)?.cluster.replicas ?? [];
-  const staying = cluster.replicas.filter(({ id, publicKey }) => before[id]?.publicKey === publicKey);
+  const { codec, quorums } = epochs.current;
+  const staying = stayingSince(epochs, epoch);
   const informed = new Set<ReplicaId>();
   // After several reconfigurations, few old members may remain. The cluster has then long moved on without this
   // replica.
@@ -35,7 +41,7 @@ export async function untilHandedOver({ epochs, epoch, transport, timers, signal
   });
 
   function onAnswer(from: ReplicaId, links: readonly Uint8Array[]): boolean {
-    if (links.length > 0 && staying.some(({ id }) => id === from)) informed.add(from);
+    if (links.length > 0 && staying.includes(from)) informed.add(from);
     return informed.size >= needed;
   }
 

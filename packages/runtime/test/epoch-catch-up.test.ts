@@ -1,0 +1,66 @@
+/** A cluster shrinks from ten replicas to four, and replica 0 decides when it may enter the new epoch. */
+import { Epochs } from "@narses/client";
+import { epoch, replicaId, type ClientTransport } from "@narses/core";
+import { encodePayload } from "@narses/wire";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { linkOf, own } from "../../execution/test/support/links.ts";
+import { clusterOf } from "../../execution/test/support/members.ts";
+import { dependsOnLeavers, untilCaughtUp, type Holdings } from "../src/epochs/catch-up.ts";
+
+const LAST_SLOT = 16;
+
+async function shrunkTo(n: number) {
+  const epochs = new Epochs(clusterOf(10));
+  epochs.add(await linkOf(epochs.first, LAST_SLOT, { ...clusterOf(n), epoch: epoch(1) }, own(3, 4, 5, 6, 7, 8, 9)));
+  return epochs;
+}
+
+/** Returns a transport on which the replicas `movedOn` answer with the link. */
+function answering(epochs: Epochs, movedOn: readonly number[]): ClientTransport {
+  const value = encodePayload(epochs.linksAfter(0));
+  const frame = epochs.current.codec.encodeToClient({ type: "call-result", id: 1, ok: true, value });
+  return {
+    start: async ({ onFrame }) => movedOn.forEach((id) => onFrame(replicaId(id), frame)),
+    send: () => true,
+    stop: async () => undefined,
+  };
+}
+
+const lacking = (blocksLeft: number, lackedBy: number[] = []) => ({ backfill: { blocksLeft, lackedBy } });
+const NO_STATE = { durableSeq: 0 };
+
+test.each<[string, (seconds: number) => object, number[], string]>([
+  ["has everything", () => ({}), [], "goes on after 0 s"],
+  ["lacks blocks that all others have pruned", () => lacking(5, [8, 9]), [], "goes on after 0 s"],
+  ["lacks blocks that nobody sends", () => lacking(5, [8]), [], "gives up after 30 s"],
+  ["gets a block each second", (s) => (s < 50 ? lacking(50 - s) : {}), [], "goes on after 50 s"],
+  ["lacks the state, which no other that stays has", () => NO_STATE, [], "waits"],
+  ["lacks the state, which f + 1 that stay have", () => NO_STATE, [1, 2], "goes on after 0 s"],
+  ["gets no state, which one that stays claims to have", () => NO_STATE, [1], "gives up after 30 s"],
+  ["gets pages while a liar claims the state", (s) => ({ ...NO_STATE, transfer: { pagesHere: s } }), [1], "waits"],
+])("a replica that %s", async (_what, heldAt, movedOn, expected) => {
+  const epochs = await shrunkTo(4);
+  vi.useFakeTimers({ now: 0 });
+  onTestFinished(() => void vi.useRealTimers());
+  const seconds = () => Math.floor(Date.now() / 1_000);
+  const whole = { durableSeq: LAST_SLOT, transfer: null, backfill: null, peers: [{ replica: 8 }, { replica: 9 }] };
+  let outcome = "waits";
+  void untilCaughtUp({
+    epochs,
+    epoch: 0,
+    status: () => ({ ...whole, ...heldAt(seconds()) }) as unknown as Holdings,
+    dial: () => answering(epochs, movedOn),
+    timers: { set: (ms, callback) => setTimeout(callback, ms), clear: (timer) => clearTimeout(timer as number) },
+    signal: new AbortController().signal,
+  }).then((isWhole) => (outcome = `${isWhole ? "goes on" : "gives up"} after ${seconds()} s`));
+  await vi.advanceTimersByTimeAsync(100_000);
+  expect(outcome).toBe(expected);
+});
+
+test("only a staying replica waits, only in the old epoch, and only if less than a quorum stays", async () => {
+  const [few, quorum] = [await shrunkTo(6), await shrunkTo(7)];
+  expect(dependsOnLeavers(few, 0, replicaId(0))).toBe(true);
+  expect(dependsOnLeavers(few, 0, replicaId(9))).toBe(false);
+  expect(dependsOnLeavers(few, 1, replicaId(0))).toBe(false);
+  expect(dependsOnLeavers(quorum, 0, replicaId(0))).toBe(false);
+});
