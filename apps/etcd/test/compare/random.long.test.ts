@@ -96,8 +96,19 @@ class Pair {
   }
 
   async sameEvents(what: object, streams: readonly WatchStream[], revision: number): Promise<void> {
-    await this.same(what, (_, i) => eventsUpTo(streams[i] as WatchStream, revision), brief);
+    // Older releases of etcd lose a deletion at the very revision of a compaction (etcd's issue 18089). We deliver it.
+    await this.same(
+      what,
+      (_, i) => eventsUpTo(streams[i] as WatchStream, revision),
+      (events) =>
+        brief(events.filter(({ type, kv }) => type !== "DELETE" || kv?.mod_revision !== this.calls.compacted)),
+    );
     this.#count("events");
+  }
+
+  /** Returns those of the calls and errors that have hardly occurred yet. */
+  rare(expected: readonly string[]): readonly string[] {
+    return expected.filter((what) => (this.seen.get(what) ?? 0) <= 3);
   }
 
   #count(what: string): void {
@@ -133,7 +144,8 @@ describe.runIf(hasPrograms("etcd")).each(SEEDS)("NARSES_E2E_SEED=%i", (seed) => 
       if (pair.calls.revision > watched) await pair.sameEvents(everything, live, pair.calls.revision);
       watched = pair.calls.revision;
     };
-    for (let step = 1; step <= STEPS; step++) {
+    const expected = ["KV.Range", "KV.Put", "KV.Txn", "KV.Compact", "Lease.LeaseRevoke", "events"];
+    for (let step = 1; step <= STEPS * (pair.rare(expected).length > 0 ? 2 : 1); step++) {
       if (random.chance(0.03)) await watchHistory(pair);
       for (const call of step % 200 === 0 ? pair.calls.fillAndEmpty() : [pair.calls.dataCall()]) {
         // A compaction would take old values and events away from a watch that lags.
@@ -143,8 +155,7 @@ describe.runIf(hasPrograms("etcd")).each(SEEDS)("NARSES_E2E_SEED=%i", (seed) => 
     }
     await catchUp();
     await pair.send({ name: "KV.Range", request: { key: "\0", range_end: "\0" } });
-    for (const what of ["KV.Range", "KV.Put", "KV.Txn", "KV.Compact", "Lease.LeaseRevoke", "events"])
-      expect(pair.seen.get(what), what).toBeGreaterThan(3);
+    expect(pair.rare(expected)).toEqual([]);
   });
 
   test("every kind of call gets etcd's answer while deletions are unfinished", async () => {
@@ -177,14 +188,14 @@ describe.runIf(hasPrograms("etcd")).each(SEEDS)("NARSES_E2E_SEED=%i", (seed) => 
     await pair.send({ name: "Auth.UserGrantRole", request: { user: "root", role: "root" } });
     await pair.send({ name: "Auth.AuthEnable", request: {} });
     for (const user of ["root", ...USERS]) await pair.logIn(user);
-    for (let step = 0; step < STEPS / 2; step++) {
+    const expected = ["KV.Range", "KV.Put", "KV.Txn", "etcdserver: permission denied"];
+    for (let step = 0; step < STEPS * (pair.rare(expected).length > 0 ? 2 : 0.5); step++) {
       const isAdmin = random.chance(0.2);
       const user = isAdmin && random.chance(0.8) ? "root" : random.pick([...USERS, ...USERS, "root", "nobody"]);
       const { error } = await pair.send(isAdmin ? pair.calls.authCall() : pair.calls.guardedCall(), user);
       if (user !== "nobody" && /invalid auth token|user name is empty/.test(error?.message ?? ""))
         await pair.logIn(user);
     }
-    for (const what of ["KV.Range", "KV.Put", "KV.Txn", "etcdserver: permission denied"])
-      expect(pair.seen.get(what), what).toBeGreaterThan(3);
+    expect(pair.rare(expected)).toEqual([]);
   });
 });

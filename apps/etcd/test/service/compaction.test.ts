@@ -38,6 +38,17 @@ test("a party without the right to compact gains nothing by the option, and is w
   expect(warn).toHaveBeenCalledWith({ code: "PERMISSION_DENIED" }, expect.any(String));
 });
 
+test("a watch from the revision of a compaction gets the deletion of that revision", async () => {
+  const etcd = await serve(await newBench());
+  await etcd.put("k", "v");
+  await etcd.KV.DeleteRange({ ...rangeRequest("k", ""), prev_kv: false }, callOf());
+  await etcd.compact(3);
+  await etcd.advance(2_000);
+  const watch = etcd.watch();
+  await watch.create("k", "", { start_revision: 3 });
+  await eventually(() => expect(watch.events()).toMatchObject([{ type: "DELETE", kv: { mod_revision: 3 } }]));
+});
+
 async function filled(count: number) {
   const etcd = await serve(await newBench());
   await etcd.fill("k", count);
