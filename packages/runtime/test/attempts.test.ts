@@ -45,13 +45,19 @@ async function started(parameters: Partial<Parameters> = {}, app = counter as St
     stops.push(() => client.close());
     return { client, link };
   };
-  return { c, time, open };
+  /** An engine learns the time from its ticks, so the next block may still bear the old one. */
+  const passDays = async (days: number, client: AppClient) => {
+    const goalMs = Date.now() + days * DAY_MS;
+    time.aheadMs = days * DAY_MS;
+    while (c.member(0).core.status().head.timestampMs < goalMs) await client.query(null);
+  };
+  return { c, time, open, passDays };
 }
 
 const PAY = [{ add: 1 }, { idempotencyKey: "payment" }] as const;
 
 test("a crashed caller's attempt that is handed in after its key has expired pays nothing", async () => {
-  const { c, time, open } = await started();
+  const { c, open, passDays } = await started();
   const crashed = await open();
   const held: Uint8Array[] = (crashed.link.held = []);
   crashed.client.submit(...PAY).catch(() => undefined);
@@ -59,7 +65,7 @@ test("a crashed caller's attempt that is handed in after its key has expired pay
   await crashed.client.close();
   const { client } = await open();
   await client.submit(...PAY);
-  time.aheadMs = 8 * DAY_MS;
+  await passDays(8, client);
   const [outcome] = await client.forward(held[0] as Uint8Array);
   expect(outcome).toMatchObject({ reason: { code: "NOT_EXECUTED" } });
   expect((await client.query(null)).result).toBe(1);
@@ -83,13 +89,13 @@ test("a replica whose state cannot be read still has a status, and can still des
 });
 
 test("a caller that still waits when its attempt is too old does not sign it again", async () => {
-  const { time, open } = await started();
+  const { open, passDays } = await started();
   const [waiting, other] = [await open(), await open()];
   const held: Uint8Array[] = (waiting.link.held = []);
   const first = waiting.client.submit(...PAY).catch((error: unknown) => error);
   await until("the attempt is signed", () => held.length > 0);
   await other.client.submit(...PAY);
-  time.aheadMs = 8 * DAY_MS;
+  await passDays(8, other.client);
   waiting.link.held = undefined;
   expect(await first).toMatchObject({ code: "NOT_EXECUTED", data: { code: "ATTEMPT_EXPIRED" } });
   expect((await other.client.query(null)).result).toBe(1);
