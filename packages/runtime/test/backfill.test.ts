@@ -304,3 +304,13 @@ describe("the check of a block", () => {
     expect(check(Uint8Array.of(1), hash)).toMatch(/it cannot be decoded/);
   });
 });
+
+test("the status shows how much of a large block has arrived", async () => {
+  const { backfill, sent, tick } = await rig(1);
+  await tick();
+  await tick();
+  expect(backfill.status).not.toHaveProperty("nextBytes");
+  const part = { seq: seqNum(1), size: 3 << 20, offset: 0, bytes: new Uint8Array(1 << 20) };
+  backfill.message(replicaId(sent[0]?.to ?? 0), { type: "block-part", ...part });
+  expect(backfill.status).toMatchObject({ blocksLeft: 1, nextBytes: 1 << 20 });
+});

@@ -5,7 +5,10 @@ import { encodePayload } from "@narses/wire";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { linkOf, own } from "../../execution/test/support/links.ts";
 import { clusterOf } from "../../execution/test/support/members.ts";
+import { Interrupted } from "../src/base/supervision.ts";
 import { dependsOnLeavers, untilCaughtUp, type Holdings } from "../src/epochs/catch-up.ts";
+import { EpochManager } from "../src/epochs/epoch-manager.ts";
+import { recordingLogger } from "./support/fakes.ts";
 
 const LAST_SLOT = 16;
 
@@ -27,6 +30,7 @@ function answering(epochs: Epochs, movedOn: readonly number[]): ClientTransport 
 }
 
 const lacking = (blocksLeft: number, lackedBy: number[] = []) => ({ backfill: { blocksLeft, lackedBy } });
+const receiving = (nextBytes: number) => ({ backfill: { blocksLeft: 1, lackedBy: [], nextBytes } });
 const NO_STATE = { durableSeq: 0 };
 
 test.each<[string, (seconds: number) => object, number[], string]>([
@@ -34,6 +38,11 @@ test.each<[string, (seconds: number) => object, number[], string]>([
   ["lacks blocks that all others have pruned", () => lacking(5, [8, 9]), [], "goes on after 0 s"],
   ["lacks blocks that nobody sends", () => lacking(5, [8]), [], "gives up after 30 s"],
   ["gets a block each second", (s) => (s < 50 ? lacking(50 - s) : {}), [], "goes on after 50 s"],
+  ["gets one large block on a slow link", (s) => (s < 50 ? receiving(s) : {}), [], "goes on after 50 s"],
+  ["gets the same parts from a liar again and again", (s) => receiving(s % 10), [], "gives up after 39 s"],
+  ["gets blocks slowly, which f + 1 that stay have", (s) => lacking(1_000 - s), [1, 2], "goes on after 0 s"],
+  ["is still installing the state", () => ({ transfer: { pagesHere: 1 } }), [], "waits"],
+  ["lacks the state, which only others than those that stay claim", () => NO_STATE, [4, 5], "waits"],
   ["lacks the state, which no other that stays has", () => NO_STATE, [], "waits"],
   ["lacks the state, which f + 1 that stay have", () => NO_STATE, [1, 2], "goes on after 0 s"],
   ["gets no state, which one that stays claims to have", () => NO_STATE, [1], "gives up after 30 s"],
@@ -63,4 +72,36 @@ test("only a staying replica waits, only in the old epoch, and only if less than
   expect(dependsOnLeavers(few, 0, replicaId(9))).toBe(false);
   expect(dependsOnLeavers(few, 1, replicaId(0))).toBe(false);
   expect(dependsOnLeavers(quorum, 0, replicaId(0))).toBe(false);
+});
+
+test("a replica that is interrupted while it catches up stores the link before it opens the next epoch", async () => {
+  const [link] = (await shrunkTo(4)).linksAfter(0);
+  const epochs = new Epochs(clusterOf(10));
+  const steps: string[] = [];
+  let end = (_error?: Error): void => undefined;
+  const status = () => ({ ...NO_STATE, replica: 0, transfer: null, backfill: null }) as unknown as Holdings;
+  const manager = new EpochManager({
+    epochs,
+    scheduler: { after: () => ({ stop: () => undefined }) },
+    logger: recordingLogger(),
+    isMember: () => true,
+    join: async () => undefined,
+    storeLinks: () => void steps.push("store"),
+    dial() {
+      steps.push("catch up");
+      end(new Interrupted());
+      return answering(epochs, []);
+    },
+    async open({ onEpochEnd }) {
+      steps.push(`open ${epochs.current.cluster.epoch}`);
+      if (steps.length === 1) onEpochEnd(link as Uint8Array);
+      const ended = new Promise<Error | undefined>((resolve) => (end = resolve));
+      const core = { ended, status, resign: async () => undefined, stop: async () => end() };
+      return { core, close: async () => undefined };
+    },
+  });
+  await manager.start();
+  await expect.poll(() => steps).toContain("open 1");
+  await manager.stop();
+  expect(steps).toEqual(["open 0", "catch up", "store", "open 1"]);
 });

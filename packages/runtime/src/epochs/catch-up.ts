@@ -19,6 +19,20 @@ export interface CatchUp extends Omit<HandOver, "transport"> {
   readonly dial: () => ClientTransport;
 }
 
+interface Progress {
+  readonly verified: string;
+  /** The most bytes that the next block has had. A lying donor gains no time by sending the same parts again. */
+  readonly bytes: number;
+  readonly idleMs: number;
+}
+
+function progressAfter(before: Progress, { durableSeq, transfer, backfill }: Holdings): Progress {
+  const verified = [durableSeq, transfer?.pagesHere, backfill?.blocksLeft].join();
+  const bytes = backfill?.nextBytes ?? 0;
+  if (verified !== before.verified || bytes > before.bytes) return { verified, bytes, idleMs: 0 };
+  return { ...before, idleMs: before.idleMs + CHECK_MS };
+}
+
 /** Returns whether a replica that runs in `epoch` knows that it is one of too few that stay. */
 export function dependsOnLeavers(epochs: Epochs, epoch: number, self: ReplicaId): boolean {
   if (epochs.current.cluster.epoch !== epoch + 1) return false;
@@ -36,7 +50,7 @@ export async function untilCaughtUp({ epochs, epoch, status, dial, timers, signa
   const movedOn = new Set<ReplicaId>();
   const done = new AbortController();
   let polling: Promise<void> | undefined;
-  let progress = { text: "", idleMs: 0 };
+  let progress: Progress = { verified: "", bytes: 0, idleMs: 0 };
 
   function onAnswer(from: ReplicaId, links: readonly Uint8Array[]): boolean {
     if (links.length > 0 && staying.includes(from)) movedOn.add(from);
@@ -49,8 +63,7 @@ export async function untilCaughtUp({ epochs, epoch, status, dial, timers, signa
       const hasState = held.durableSeq >= start.seq && held.transfer === null;
       const hasBlocks = held.backfill === null || blockNobodyHas(held) !== undefined;
       if ((hasState && hasBlocks) || movedOn.size >= quorums.weak) return true;
-      const text = [held.durableSeq, held.transfer?.pagesHere, held.backfill?.blocksLeft].join();
-      progress = { text, idleMs: text === progress.text ? progress.idleMs + CHECK_MS : 0 };
+      progress = progressAfter(progress, held);
       if (progress.idleMs >= EPOCH_HAND_OVER_PATIENCE_MS && (hasState || movedOn.size > 0)) return false;
       if (polling === undefined) {
         polling = pollEpochs({ transport: dial(), codec, after: epoch, timers, signal: done.signal, onAnswer });

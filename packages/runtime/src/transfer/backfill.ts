@@ -44,6 +44,8 @@ export interface BackfillStatus {
   /** The number of missing blocks. `nextSeq` is the highest of them, which is fetched next. */
   readonly blocksLeft: number;
   readonly nextSeq: SeqNum;
+  /** The bytes of that block that have arrived, if any. They are not checked yet. */
+  readonly nextBytes?: number;
   /** Replicas that can be asked now. */
   readonly donors: readonly ReplicaId[];
   /** Replicas that answered that they do not have the next block. */
@@ -156,9 +158,11 @@ class GapFiller implements Backfill {
     if (last === undefined) return undefined;
     const blocksLeft = gaps.reduce((sum, gap) => sum + gap.last - gap.first + 1, 0);
     const ids = (donors: readonly Donor[]): readonly ReplicaId[] => donors.map(({ replica }) => replica);
+    const nextBytes = this.#pieces.get(last.last)?.bytes ?? 0;
     return {
       blocksLeft,
       nextSeq: last.last,
+      ...(nextBytes > 0 && { nextBytes }),
       donors: ids(this.#donors.filter((donor) => this.#mayAsk(donor))),
       lackedBy: ids(this.#donors.filter(({ lacks }) => lacks !== undefined && last.last <= lacks)),
     };
