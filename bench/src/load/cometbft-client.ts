@@ -32,6 +32,10 @@ export const heightOf = async (address: string): Promise<number> =>
       0,
   );
 
+/** Returns the number of validators that are connected to this one. */
+export const peersOf = async (address: string): Promise<number> =>
+  Number((await call<{ n_peers: string }>(address, "net_info", [{}])).n_peers);
+
 /**
  * Creates a client. With `alone`, it submits one operation at a time and the validator reports when that is committed.
  * Otherwise it polls the blocks. A validator compares every transaction with all that clients are waiting for, and that

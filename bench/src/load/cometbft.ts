@@ -4,9 +4,10 @@
  */
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
-import { heightOf } from "./cometbft-client.ts";
+import { heightOf, peersOf } from "./cometbft-client.ts";
 import type { Peer } from "./peer.ts";
 
+const VALIDATORS = 4;
 /** These settings remove the wait after a commit, turn off unneeded work, and make room for the load. */
 const SETTINGS = {
   CMT_CONSENSUS_TIMEOUT_COMMIT: "0s",
@@ -33,7 +34,7 @@ export const COMET_BFT: Peer = {
   program: "cometbft",
   client: "cometbft",
   versionArgument: "version",
-  n: 4,
+  n: VALIDATORS,
   commands(directory, members) {
     run(
       "testnet",
@@ -66,5 +67,7 @@ export const COMET_BFT: Peer = {
       env: { ...SETTINGS, ...TUNED },
     }));
   },
-  serves: async (address) => (await heightOf(address)) > 0,
+  // The first block comes before all links are up. If the cluster is suspended then, its delayed dials collide.
+  needsAll: true,
+  serves: async (address) => (await heightOf(address)) > 0 && (await peersOf(address)) === VALIDATORS - 1,
 };

@@ -27,6 +27,8 @@ export interface Peer {
   ): readonly { readonly args: readonly string[]; readonly env?: NodeJS.ProcessEnv }[];
   /** Returns whether the server at `address` is ready to take the load. */
   serves(address: string): Promise<boolean>;
+  /** Whether the load waits until every server is ready. */
+  readonly needsAll?: boolean;
 }
 
 export interface PeerMeasurement {
@@ -102,20 +104,22 @@ export class PeerCluster {
         stream?.on("data", (chunk: Buffer) => (output = (output + chunk.toString()).slice(-1_000)));
       server.once("error", (error) => (output += error.message));
     }
+    const serves = (address: string): Promise<boolean> => peer.serves(address).catch(() => false);
     for (
       const start = performance.now();
       performance.now() - start < READY_MS;
       await new Promise((resolve) => setTimeout(resolve, POLL_MS))
     ) {
+      if (peer.needsAll && (await Promise.all(members.map(({ client }) => serves(client)))).includes(false)) continue;
       for (const { client } of members) {
-        if (!(await peer.serves(client).catch(() => false))) continue;
+        if (!(await serves(client))) continue;
         this.startUpMs = performance.now() - start;
         return client;
       }
     }
     throw new NarsesError(
       "TIMEOUT",
-      `no server of ${program} was ready within ${READY_MS / 1_000} s; their output was: ${output}`,
+      `the servers of ${program} were not ready within ${READY_MS / 1_000} s; their output was: ${output}`,
     );
   }
 
