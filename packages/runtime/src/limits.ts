@@ -101,6 +101,11 @@ export const QUEUED_ANSWER_BYTES_MAX: number = 8 << 20;
  */
 export const CALL_BUSY_SHARE = 0.1;
 export const CALL_DEBT_MS_MAX = 50;
+/**
+ * The debt that the longest call, read or part of a snapshot causes at once, in milliseconds. The process may have been
+ * paused in it, so the rest is repaid from unused time.
+ */
+export const STALL_DEBT_MS = 250;
 /** Share of this process's time for the call `follow`, which mirrors make. Beyond it they get more blocks less often. */
 export const FOLLOW_BUSY_SHARE = 0.25;
 /** Calls of `follow` that wait for the next block. Further calls are answered at once, so their callers must poll. */

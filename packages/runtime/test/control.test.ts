@@ -206,6 +206,25 @@ describe("control calls", () => {
     expect(busyMs).toBeLessThanOrEqual(CALL_BUSY_SHARE * ms + CALL_DEBT_MS_MAX + 5);
   });
 
+  test("a replica that was paused for a minute inside a call answers again after two seconds", async () => {
+    let ms = 0;
+    const pausesMs = [60_000];
+    const { call } = setUp({
+      nowMs: () => ms,
+      after: (delay, run) => {
+        ms += delay;
+        run();
+      },
+      status: () => {
+        ms += pausesMs.shift() ?? 0;
+        return {};
+      },
+    });
+    await call("status");
+    expect(await call("status")).toMatchObject({ ok: true });
+    expect(ms - 60_000).toBe(2_000);
+  });
+
   test("snapshots that have used up their time wait, and other calls do not", async () => {
     const snapshotTime = createTimeShare(0.5, 0, () => 0);
     snapshotTime.charge(100);

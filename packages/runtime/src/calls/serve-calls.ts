@@ -19,7 +19,7 @@ import {
 import type { Call, Codec, Control } from "../base/port.ts";
 import type { Scheduler } from "../base/scheduler.ts";
 import type { Counters } from "../telemetry/counters.ts";
-import { createTimeShare, type TimeShare } from "../base/time-share.ts";
+import { createStallTolerantShare, type TimeShare } from "../base/time-share.ts";
 import type { Access } from "../access/access.ts";
 import { CallError } from "../base/call-error.ts";
 
@@ -113,7 +113,7 @@ class CallServer implements Control {
   constructor(methods: ReadonlyMap<string, Method>, options: ServingOptions) {
     this.#methods = methods;
     this.#options = options;
-    const timeOf = (share: number): TimeShare => createTimeShare(share, CALL_DEBT_MS_MAX, options.nowMs);
+    const timeOf = (share: number): TimeShare => createStallTolerantShare(share, CALL_DEBT_MS_MAX, options.nowMs);
     this.#readers = new Budget(CALLS_MAX, timeOf(CALL_BUSY_SHARE), options);
     this.#strangers = new Budget(PUBLIC_CALLS_MAX, timeOf(PUBLIC_CALL_BUSY_SHARE), options);
     this.#byMethod.set(FOLLOW_CALL, new Budget(CALLS_MAX, timeOf(FOLLOW_BUSY_SHARE), options));

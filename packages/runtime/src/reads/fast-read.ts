@@ -23,7 +23,7 @@ import {
 import { meterFor, RESULT_BYTES_MAX, runQuery } from "@narses/execution";
 import { CallError } from "../base/call-error.ts";
 import { READ_BUSY_SHARE, READ_DEBT_MS_MAX } from "../limits.ts";
-import { createTimeShare } from "../base/time-share.ts";
+import { createStallTolerantShare } from "../base/time-share.ts";
 import type { RecentWrites } from "./recent-writes.ts";
 import type { Halt } from "../base/halt.ts";
 
@@ -71,7 +71,7 @@ export interface FastAnswer {
 export type FastRead = (question: Uint8Array, full: boolean) => FastAnswer;
 
 export function createFastReads(options: FastReadsOptions): FastRead {
-  const share = createTimeShare(READ_BUSY_SHARE, READ_DEBT_MS_MAX, options.nowMs);
+  const share = createStallTolerantShare(READ_BUSY_SHARE, READ_DEBT_MS_MAX, options.nowMs);
   return (question, full) => {
     const { writes, halted, head, horizon, hasher, epoch } = options;
     if (writes === undefined)

@@ -2,7 +2,7 @@
 import type { StateCheckpoint } from "@narses/storage/portable";
 import { readPage, type PageId } from "@narses/storage/portable/internal";
 import type { Scheduler } from "../base/scheduler.ts";
-import { createTimeShare, type TimeShare } from "../base/time-share.ts";
+import { createStallTolerantShare, type TimeShare } from "../base/time-share.ts";
 import { CALL_DEBT_MS_MAX, SNAPSHOT_BUSY_SHARE, SNAPSHOT_BYTES_PER_SECOND_MAX, SNAPSHOT_SLICE_MS } from "../limits.ts";
 
 export class SnapshotPace {
@@ -17,7 +17,7 @@ export class SnapshotPace {
   #sliceMs = 0;
 
   constructor(scheduler: Pick<Scheduler, "after" | "soon">, nowMs: () => number) {
-    this.time = createTimeShare(SNAPSHOT_BUSY_SHARE, CALL_DEBT_MS_MAX, nowMs);
+    this.time = createStallTolerantShare(SNAPSHOT_BUSY_SHARE, CALL_DEBT_MS_MAX, nowMs);
     this.#scheduler = scheduler;
     this.#nowMs = nowMs;
   }
