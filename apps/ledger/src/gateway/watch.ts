@@ -2,6 +2,7 @@
  * Polls every replica for its status and its view of its peers. Each replica has its own loop, so a hung replica delays
  * no other. The reports are not verified. They are shown to people and compared across replicas.
  */
+import { setMaxListeners } from "node:events";
 import { NarsesError, quorums, type Client, type ClusterConfig, type Notice } from "narses";
 import { confirmedNotices, whyUnanswered, type Connection } from "narses/cli";
 import * as z from "zod";
@@ -103,6 +104,7 @@ export class ClusterWatch {
   constructor(connection: Connection, options: WatchOptions) {
     this.#connection = connection;
     this.#options = options;
+    setMaxListeners(0, this.#stop.signal); // Each open call listens, and the client bounds those calls.
   }
 
   /** Starts polling every replica that is not polled yet. Call it again when the membership may have changed. */
