@@ -124,8 +124,18 @@ describe.runIf(chromium !== undefined)("the explorer page", () => {
     await button.waitFor({ state: "detached" });
   }
 
+  /** A failure quotes the page, which says which replica does not vote and why. */
+  async function untilAllVote(): Promise<void> {
+    try {
+      await page.getByRole("heading", { name: "All 4 replicas vote" }).waitFor();
+    } catch (cause) {
+      const shown = await page.locator(".banner, h1, .replica .state, .replica .detail, .events li").allInnerTexts();
+      throw new TypeError(`Not all replicas vote. The page shows: ${shown.join(" | ")}`, { cause });
+    }
+  }
+
   test("shows every replica and marks the primary", async () => {
-    await page.getByRole("heading", { name: "All 4 replicas vote" }).waitFor();
+    await untilAllVote();
     expect(await page.locator(".replica .badge").allInnerTexts()).toEqual(["primary"]);
     await page.getByText("None. Up to 1 replica may be Byzantine").waitFor();
     await page.locator("svg.lanes .arrow.commit").first().waitFor({ state: "attached" });
@@ -290,7 +300,7 @@ describe.runIf(chromium !== undefined)("the explorer page", () => {
     await page.getByText("979.75 EUR on you.").waitFor();
     await show("Cluster");
     await page.locator(`[data-replica="${leader}"]`).getByRole("button", { name: "Start again" }).click();
-    await page.getByRole("heading", { name: "All 4 replicas vote" }).waitFor();
+    await untilAllVote();
   });
 
   test("an equivocating replica is exposed by proofs that verify in the browser", async () => {
@@ -329,7 +339,7 @@ describe.runIf(chromium !== undefined)("the explorer page", () => {
     const rate = page.locator(".chart", { hasText: "per second" }).locator("strong");
     await rate.filter({ hasText: /^0$/ }).waitFor();
     await page.getByRole("button", { name: "Reset" }).press("Enter");
-    await page.getByRole("heading", { name: "All 4 replicas vote" }).waitFor();
+    await untilAllVote();
     await page.getByText("None. Up to 1 replica may be Byzantine").waitFor();
     await rate.filter({ hasText: /^[1-9]/ }).waitFor();
     await picture("reset");
