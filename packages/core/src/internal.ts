@@ -48,3 +48,4 @@ export {
 export { highest } from "./highest.ts";
 export { acceptsClaims, hasVersion2 } from "./execution-version.ts";
 export { START_OVER } from "./start-over.ts";
+export { SourcePace } from "./source-pace.ts";
