@@ -11,7 +11,7 @@ import type { Examples } from "./manuals/collect.ts";
 import { PRELUDE } from "./manuals/context.ts";
 import { Folder } from "./manuals/folder.ts";
 import { PLANS, type Plan } from "./manuals/plans.ts";
-import { messageLog, outputOf } from "./manuals/runs.ts";
+import { buildRulesFor, messageLog, outputOf } from "./manuals/runs.ts";
 
 const isBlock = (file: string): boolean => /\.md\/\d+\./.test(file);
 
@@ -91,6 +91,7 @@ describe.each(Object.entries(PLANS))("the examples of release %s", (release, pla
   if (tests.length + plan.tests > 0) {
     test("their own tests pass", async () => {
       const folder = new Folder({ ...files, "main.js": tests.map((file) => `import "./${file}";`).join("\n") });
+      await buildRulesFor(folder, tests);
       expect(await outputOf(folder.node("--test-reporter=tap", "main.js"))).toContain(`# pass ${plan.tests}\n`);
     });
   }

@@ -188,4 +188,38 @@ export const PLANS: Readonly<Record<string, Plan>> = {
     total: 25,
     tests: 6,
   },
+  "0.5": {
+    context: {
+      "README.md/app.ts": sameAs("58.ts"),
+      "build/database.md/6.ts": "Object.assign(globalThis, { loadPosition() {}, saveInOneTransaction() {} });",
+    },
+    notRun: [
+      "build/browsers.md/15.ts",
+      "build/http-events.md/43.js",
+      "build/timers-and-events.md/66.ts",
+      "build/work.md/30.ts",
+    ],
+    programs: {
+      ...LATER_SIMULATIONS,
+      "README.md/77.ts": fourCounters,
+      "build/own-program.md/6.ts": ownCommands,
+      "build/own-program.md/84.ts": embeddedReplica(5),
+      "examples/admin/replace.ts": replacement,
+      "examples/auction/bid.ts": auction,
+      "examples/parcels/demo.ts": parcels,
+    },
+    prints: {
+      "build/clients.md/68.ts": /^6\n8$/m,
+      "build/mirrors.md/87.ts": /^100 \[/m,
+      "build/proofs.md/5.ts": / } 15 /,
+      "build/proofs.md/45.ts": /blocks lead to the state root \w{64}/,
+      "build/proofs.md/90.ts": /^10 \w{64} 1$/m,
+      "build/reads.md/5.ts": /^15 15 /m,
+      "paxos/README.md/18.ts": /\bA\b/,
+      "operate/tracing.md/18.ts": /narses.slot=\d/,
+    },
+    holds: { "build/mirrors.md/3.ts": "result === 10", "build/mirrors.md/35.ts": "total === 10" },
+    total: 25,
+    tests: 6,
+  },
 };

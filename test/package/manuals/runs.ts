@@ -41,6 +41,7 @@ export const embeddedReplica =
       folder.copy("cluster/cluster.json", "cluster.json");
     }
     const cluster = folder.path("cluster/cluster.json");
+    await buildRulesFor(folder, [file]);
     // The mark shows that the program has come to its end, or to the line at which it waits for the replica's end.
     const code = readFileSync(folder.path(file), "utf8");
     folder.write(file, code.replace(/(?=const error = await replica\.stopped)|$/, 'console.log("## serving");'));
@@ -52,6 +53,12 @@ export const embeddedReplica =
       expect(operations).toMatchObject([{ result: { status: "ok", value: result } }]);
     expect(program.isRunning).toBe(true);
   };
+
+/** Builds the counter into the folder `rules`, if one of these examples loads it from there. */
+export async function buildRulesFor(folder: Folder, files: readonly string[]): Promise<void> {
+  if (files.some((file) => readFileSync(folder.path(file), "utf8").includes("loadRules")))
+    await outputOf(folder.command("narses build new/app.ts"));
+}
 
 export const ownCommands: Run = async (folder, file) => {
   await folder.createCluster("tally");
