@@ -334,6 +334,13 @@ export interface BlockStore {
    * @throws RangeError unless `last` is below the head.
    */
   prune(last: SeqNum, needed: ReadonlySet<SeqNum>): Promise<void>;
+  /**
+   * Stores pruned blocks again, in descending order, and lowers `pruned` with each. A block that is not the last pruned
+   * one is ignored. The change is durable when the call resolves.
+   */
+  restore?(blocks: readonly Block[]): Promise<void>;
+  /** Removes a wrong block from just below a gap, which grows by it. The change is durable when the call resolves. */
+  discard?(seq: SeqNum): Promise<void>;
   /** Returns about how much disk space the blocks from `first` to `last` take. */
   bytesOf?(first: SeqNum, last: SeqNum): Promise<number>;
   /** Resolves when every block put so far is durable. */

@@ -55,3 +55,21 @@ export type { Probe } from "./telemetry/probe.ts";
 export { Trace } from "./telemetry/trace.ts";
 export { appVersionsOf, type AppVersions } from "./features.ts";
 export type { Fork } from "./forks/fork.ts";
+export { HAND_OVER_CALL } from "./epochs/hand-over-call.ts";
+export {
+  blocksSchema,
+  blocksText,
+  fetchersIn,
+  heldIn,
+  holdersNeeded,
+  holdingsSchema,
+  KEEPS_NOTHING,
+  keptBy,
+  missingOn,
+  notHandedOver,
+  spreadOf,
+  unionOf,
+  type Blocks,
+  type Holdings,
+  type Spread,
+} from "./transfer/holdings.ts";

@@ -245,12 +245,18 @@ export const FETCH_RETRY_TICKS = 200;
 /** Bytes of fetched pages that wait to be staged. Beyond the bound, no more pages are requested. */
 export const FETCH_UNSTAGED_BYTES_MAX: number = 16 << 20;
 /**
- * Bounds on fetching the blocks that precede a transferred state: blocks requested at once, blocks checked and stored
- * per tick (800 per second), and bytes that wait to be checked.
+ * Bounds on fetching old blocks: the blocks that one donor may owe, how far below the next block requests may reach,
+ * and the bytes that wait to be checked. Further requests wait.
  */
 export const BACKFILL_WINDOW = 24;
-export const BACKFILL_BLOCKS_PER_TICK = 8;
+export const BACKFILL_AHEAD_BLOCKS = 512;
 export const BACKFILL_BYTES_MAX: number = 16 << 20;
+/** Old blocks that are checked and stored: the average per tick (1,200 per second), and the most in one tick. */
+export const BACKFILL_BLOCKS_PER_TICK = 12;
+export const BACKFILL_BURST_BLOCKS = 48;
+export const BACKFILL_BURST_BYTES: number = 4 << 20;
+/** A block counts as late only when it has taken this many ticks more than a free donor would need for it twice. */
+export const BACKFILL_JITTER_TICKS = 3;
 /**
  * A donor that does not answer within the timeout, lacks the block or sends a wrong block is not asked for a rest
  * period. The period doubles each time, up to the maximum.
@@ -259,7 +265,7 @@ export const BACKFILL_REST_TICKS = 100;
 export const BACKFILL_REST_TICKS_MAX = 6_000;
 /**
  * A block that is not here within the timeout is asked of another donor. The timeout doubles, up to the maximum, each
- * time that more than f donors have failed.
+ * time that its donor has failed.
  */
 export const BACKFILL_TIMEOUT_TICKS = 200;
 export const BACKFILL_TIMEOUT_TICKS_MAX = 1_600;
@@ -297,6 +303,8 @@ export const PRUNE_RESERVE_SHARE = 0.25;
  */
 export const PRUNE_INTERVALS = 32;
 export const PRUNE_BLOCKS_MAX = 16_384;
+/** While old blocks arrive, the pruner looks at their age this often. */
+export const PRUNE_LOOK_TICKS = 20;
 /** Pruning does not wait for `PRUNE_INTERVALS` if the blocks that can be removed take this many bytes. */
 export const PRUNE_BYTES: number = 32 << 20;
 
@@ -387,6 +395,15 @@ export const EPOCH_ALONE_TICKS = 500;
  * staying replica waits as long for blocks that only the leaving ones may have.
  */
 export const EPOCH_HAND_OVER_PATIENCE_MS = 30_000;
+/** A leaving replica asks a member that wanted no block again after this long. */
+export const HAND_OVER_POLL_MS = 100;
+/** It repeats an unanswered call after this long. The time doubles while the member is silent, up to the maximum. */
+export const HAND_OVER_REPEAT_MS = 500;
+export const HAND_OVER_REPEAT_MS_MAX = 8_000;
+/** It sends blocks to one member in at most this many calls, and then waits for the answer. */
+export const HAND_OVER_CALLS_MAX = 8;
+/** It logs this often which members it waits for. */
+export const HAND_OVER_LOG_MS = 30_000;
 
 /**
  * A restarted replica answers `session` only once it has re-executed what it had before, or after this wait. The wait

@@ -2,6 +2,7 @@
 import { describeError } from "@narses/core";
 import { startTicker, type Ticker, wholeMs } from "./base/ticker.ts";
 import type { Observer } from "./diagnostics/observer.ts";
+import { createBlockOffer, type BlockOffer } from "./epochs/block-offer.ts";
 import type { ReplicaParts } from "./parts.ts";
 import { resign } from "./resign.ts";
 import { openHeads } from "./startup/genesis.ts";
@@ -24,6 +25,8 @@ export interface RunningCore extends Observer {
   readonly ended: Promise<Error | undefined>;
   /** The addresses at which clients and peers reach the replica, as far as the transport knows them. */
   readonly addresses: readonly string[];
+  /** The blocks that the replica hands over when it leaves the cluster. */
+  readonly offer?: BlockOffer;
 }
 
 /**
@@ -115,6 +118,7 @@ function createReplica(parts: ReplicaParts, stored: Stored): RunningCore & { sta
     stop,
     fail: loop.fatal,
     ended,
+    offer: createBlockOffer(parts, wired.stateTransfer.pruner),
     get addresses() {
       return transport.addresses?.() ?? [];
     },

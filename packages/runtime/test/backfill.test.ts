@@ -7,11 +7,11 @@ import { afterEach, describe, expect, test } from "vitest";
 import { newCounters } from "../src/telemetry/counters.ts";
 import { genesisHeader } from "../src/startup/genesis.ts";
 import {
+  BACKFILL_AHEAD_BLOCKS,
   BACKFILL_BLOCKS_PER_TICK,
+  BACKFILL_BURST_BLOCKS,
   BACKFILL_REST_TICKS_MAX,
-  BACKFILL_TIMEOUT_TICKS,
   BACKFILL_TIMEOUT_TICKS_MAX,
-  BACKFILL_WINDOW,
 } from "../src/limits.ts";
 import { createBackfill, type Backfill } from "../src/transfer/backfill.ts";
 import { createBlockCheck } from "../src/transfer/block-check.ts";
@@ -79,6 +79,16 @@ describe("a replica after a state transfer", () => {
     expect(await client.call(3, "block", { seq: 2 })).toEqual(await client.call(0, "block", { seq: 2 }));
   });
 
+  test("fetches the young blocks that release 0.5 had pruned", async () => {
+    const c = await cluster(20);
+    const stores = await c.crash(2, "kill");
+    await stores.blocks.prune(seqNum(9), new Set());
+    c.parts = { keepBlocks: { days: 90 } };
+    await c.start(2, { stores, mustExist: true });
+    await until(() => status(c, 2).prunedSeq === undefined && status(c, 2).head.seq === 20);
+    await expectSameBlocks(c, 2, 20);
+  });
+
   test("reports which blocks are missing, and resumes fetching after a crash", async () => {
     const c = await cluster(20);
     const held = 8;
@@ -130,7 +140,7 @@ async function rig(length: number) {
   let paused = false;
   const { cluster: config } = testCluster(4);
   const backfill: Backfill = createBackfill({
-    self: replicaId(3),
+    keepsFrom: () => 1,
     cluster: config,
     blocks: store,
     hasher,
@@ -140,7 +150,10 @@ async function rig(length: number) {
     paused: () => paused,
     stopped: () => false,
     state: { anchor: { header: (chain[length] as Block).header, blocksKept: seqNum(0) } },
-    check: (bytes, hash) => (hashOf(chain[bytes[0] ?? 0]) === hash ? (chain[bytes[0] ?? 0] as Block) : "another"),
+    check: (bytes, hash) => {
+      const block = chain[(bytes[0] ?? 0) + 256 * (bytes[1] ?? 0)] as Block;
+      return hashOf(block) === hash ? block : "another";
+    },
     send: (to, message) => {
       if (message.type === "fetch-block") sent.push({ to, seq: message.seq });
       return true;
@@ -153,74 +166,94 @@ async function rig(length: number) {
     await backfill.idle();
     await Promise.resolve();
   };
-  const part = (seq: number, bytes = Uint8Array.of(seq)): Extract<StateMessage, { type: "block-part" }> => ({
+  const part = (seq: number, bytes = Uint8Array.of(seq, seq >> 8)): Extract<StateMessage, { type: "block-part" }> => ({
     type: "block-part",
     seq: seqNum(seq),
     size: bytes.length,
     offset: 0,
     bytes,
   });
-  return { store, backfill, sent, counters, tick, part, pause: (on: boolean) => void (paused = on) };
+  return { chain, store, backfill, sent, counters, tick, part, pause: (on: boolean) => void (paused = on) };
 }
 const hashOf = (block: Block | undefined): Digest => blockHash(hasher, (block as Block).header);
 
 describe("the pace of backfill", () => {
   test("requests and stored blocks per tick are bounded, and nothing is fetched during a state transfer", async () => {
-    const { store, backfill, sent, counters, tick, part, pause } = await rig(100);
+    const { store, backfill, sent, counters, tick, part, pause } = await rig(1_000);
     pause(true);
     for (let i = 0; i < 5; i++) await tick();
     expect(sent).toEqual([]);
     pause(false);
     // All blocks but the highest arrive, so none can be stored yet.
-    for (let i = 0; i < 6; i++) {
-      const answered = Math.max(1, sent.length);
+    for (let i = 0; i < 50; i++) {
+      const answered = sent.length;
       await tick();
-      for (const { to, seq } of sent.slice(answered)) backfill.message(replicaId(to), part(seq));
+      for (const { to, seq } of sent.slice(answered)) if (seq < 1_000) backfill.message(replicaId(to), part(seq));
     }
-    expect(sent.map(({ seq }) => seq)).toEqual(Array.from({ length: BACKFILL_WINDOW }, (_, i) => 100 - i));
+    const ahead = Array.from({ length: BACKFILL_AHEAD_BLOCKS }, (_, i) => 1_000 - i);
+    expect(sent.map(({ seq }) => seq)).toEqual([...ahead, 1_000]);
     expect(new Set(sent.map(({ to }) => to))).toEqual(new Set([0, 1, 2]));
     for (const { to, seq } of sent.slice(0, 1)) backfill.message(replicaId(to), part(seq));
     await tick();
-    expect(store.gaps).toEqual([{ first: 1, last: 100 - BACKFILL_BLOCKS_PER_TICK }]);
-    expect(counters.blocksFilled).toBe(BACKFILL_BLOCKS_PER_TICK);
+    expect(store.gaps).toEqual([{ first: 1, last: 1_000 - BACKFILL_BURST_BLOCKS }]);
+    await tick();
+    expect(counters.blocksFilled).toBe(BACKFILL_BURST_BLOCKS + BACKFILL_BLOCKS_PER_TICK);
   });
 
-  /** Fetches 60 blocks from distant donors, whose uplinks need `ticksOf` for each block. */
-  async function fetchFrom(ticksOf: (donor: number) => number) {
-    const { store, backfill, sent, tick, part } = await rig(60);
-    const roundTripTicks = 23;
+  /** Fetches from donors whose uplinks need `ticksOf` for each block. One with a round trip of NaN is absent. */
+  async function fetchFrom(ticksOf: (donor: number) => number, length = 60, roundTripOf = (_donor: number) => 23) {
+    const { store, backfill, sent, tick, part } = await rig(length);
+    for (const id of [0, 1, 2]) backfill.peer(replicaId(id), !Number.isNaN(roundTripOf(id)));
     const freeTicks = [0, 0, 0];
     const answers: { to: number; seq: number; askedTick: number; dueTick: number }[] = [];
-    for (let now = 0; now < 20_000 && store.gaps.length > 0; now++) {
+    let now = 0;
+    for (; now < 20_000 && store.gaps.length > 0; now++) {
       await tick();
       for (const { to, seq } of sent.splice(0)) {
         const sentTick = Math.max(now, freeTicks[to] ?? 0) + ticksOf(to);
         freeTicks[to] = sentTick;
-        answers.push({ to, seq, askedTick: now, dueTick: sentTick + roundTripTicks });
+        answers.push({ to, seq, askedTick: now, dueTick: Math.ceil(sentTick) + roundTripOf(to) });
       }
       for (const { to, seq, dueTick } of answers) if (dueTick === now) backfill.message(replicaId(to), part(seq));
     }
     expect(store.gaps).toEqual([]);
-    return answers;
+    return { answers, ticks: now };
   }
 
   test("blocks of 1 MB are fetched once at 20 Mbit/s, and at most two wait in an uplink", async () => {
-    const answers = await fetchFrom(() => 40);
+    const { answers } = await fetchFrom(() => 40);
     expect(answers).toHaveLength(60);
     expect(Math.max(...answers.map(({ askedTick, dueTick }) => dueTick - askedTick))).toBeLessThan(3 * 40);
   });
 
   test("blocks of 1 MB arrive at 2 Mbit/s, although each takes longer than the first timeout", async () => {
-    expect((await fetchFrom(() => 400)).length).toBeLessThan(75);
+    expect((await fetchFrom(() => 400)).answers.length).toBeLessThan(75);
   });
 
-  test("one donor cannot earn a longer timeout", async () => {
-    const answers = await fetchFrom((donor) => (donor === 0 ? Infinity : 40));
-    const waits = answers
-      .filter(({ to }) => to === 0)
-      .map(({ seq, askedTick }) => (answers.findLast((again) => again.seq === seq)?.askedTick ?? 0) - askedTick);
-    expect(waits.length).toBeGreaterThan(2);
-    expect(Math.max(...waits)).toBeLessThan(2 * BACKFILL_TIMEOUT_TICKS);
+  test.each([
+    ["is 230 ms away", 0, 23],
+    ["is silent", 0, Infinity],
+    ["sends a block just before each timeout", 190, 1],
+  ])("two donors keep four fifths of their rate beside a third that %s", async (_what, ticks, roundTrip) => {
+    for (const [quick, length] of [
+      [0, 5_000],
+      [40, 60],
+    ] as const) {
+      const alone = await fetchFrom(
+        () => quick,
+        length,
+        (donor) => (donor === 2 ? Number.NaN : 1),
+      );
+      for (const third of [0, 2]) {
+        const joined = await fetchFrom(
+          (donor) => quick + (donor === third ? ticks : 0),
+          length,
+          (donor) => (donor === third ? roundTrip : 1),
+        );
+        expect(alone.ticks / joined.ticks).toBeGreaterThan(0.8);
+        expect(joined.answers.length).toBeLessThan(1.1 * length);
+      }
+    }
   });
 
   test("a donor cannot hold a block back by sending it byte by byte", async () => {
@@ -311,6 +344,42 @@ test("the status shows how much of a large block has arrived", async () => {
   await tick();
   expect(backfill.status).not.toHaveProperty("nextBytes");
   const part = { seq: seqNum(1), size: 3 << 20, offset: 0, bytes: new Uint8Array(1 << 20) };
-  backfill.message(replicaId(sent[0]?.to ?? 0), { type: "block-part", ...part });
+  backfill.message(replicaId(sent[0]?.to ?? 0), part);
   expect(backfill.status).toMatchObject({ blocksLeft: 1, nextBytes: 1 << 20 });
+});
+
+describe("the blocks below a gap", () => {
+  /** Answers each request for `ticks`. All donors lack the blocks above `last`. */
+  async function serve(
+    { backfill, sent, tick, part }: Awaited<ReturnType<typeof rig>>,
+    ticks: number,
+    last = Infinity,
+  ) {
+    for (let i = 0; i < ticks; i++) {
+      await tick();
+      for (const { to, seq } of sent.splice(0))
+        backfill.message(replicaId(to), seq > last ? part(seq, new Uint8Array()) : part(seq));
+    }
+  }
+
+  test("are replaced as far as they differ from the certified chain", async () => {
+    const made = await rig(20);
+    const { chain, store, counters } = made;
+    const diverged = chain.map((block, seq) =>
+      seq < 8 ? block : { ...block, header: { ...block.header, timestampMs: 1 } },
+    );
+    await store.fill(diverged.toReversed());
+    await store.skip(seqNum(10), seqNum(20));
+    await serve(made, 50);
+    expect(await Promise.all(chain.map(({ header }) => store.get(header.seq)))).toEqual(chain);
+    expect(counters.blocksFilled).toBe(13);
+  });
+
+  test("are fetched although no donor has that gap", async () => {
+    const made = await rig(20);
+    await made.store.fill(made.chain.slice(6).reverse());
+    await made.store.skip(seqNum(10), seqNum(20));
+    await serve(made, 300, 10);
+    expect(made.store.gaps).toEqual([{ first: 11, last: 20 }]);
+  });
 });

@@ -65,6 +65,7 @@ function setUp(options: SetUp = {}): {
   const readers = { cluster: tools.cluster, judge: () => "admitted" as const, forget: () => undefined };
   const parts = { ...tools, self: replicaId(0), hasher, verifyingKey };
   const control = createControl({
+    handOver: () => null,
     access: new Access(parts, { readers, connections, counters: newCounters() }),
     codec: tools.codec,
     state,

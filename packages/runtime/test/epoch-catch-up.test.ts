@@ -6,7 +6,7 @@ import { expect, onTestFinished, test, vi } from "vitest";
 import { linkOf, own } from "../../execution/test/support/links.ts";
 import { clusterOf } from "../../execution/test/support/members.ts";
 import { Interrupted } from "../src/base/supervision.ts";
-import { dependsOnLeavers, untilCaughtUp, type Holdings } from "../src/epochs/catch-up.ts";
+import { dependsOnLeavers, untilCaughtUp, type StateStatus } from "../src/epochs/catch-up.ts";
 import { EpochManager } from "../src/epochs/epoch-manager.ts";
 import { recordingLogger } from "./support/fakes.ts";
 
@@ -29,18 +29,11 @@ function answering(epochs: Epochs, movedOn: readonly number[]): ClientTransport 
   };
 }
 
-const lacking = (blocksLeft: number, lackedBy: number[] = []) => ({ backfill: { blocksLeft, lackedBy } });
-const receiving = (nextBytes: number) => ({ backfill: { blocksLeft: 1, lackedBy: [], nextBytes } });
 const NO_STATE = { durableSeq: 0 };
 
 test.each<[string, (seconds: number) => object, number[], string]>([
   ["has everything", () => ({}), [], "goes on after 0 s"],
-  ["lacks blocks that all others have pruned", () => lacking(5, [8, 9]), [], "goes on after 0 s"],
-  ["lacks blocks that nobody sends", () => lacking(5, [8]), [], "gives up after 30 s"],
-  ["gets a block each second", (s) => (s < 50 ? lacking(50 - s) : {}), [], "goes on after 50 s"],
-  ["gets one large block on a slow link", (s) => (s < 50 ? receiving(s) : {}), [], "goes on after 50 s"],
-  ["gets the same parts from a liar again and again", (s) => receiving(s % 10), [], "gives up after 39 s"],
-  ["gets blocks slowly, which f + 1 that stay have", (s) => lacking(1_000 - s), [1, 2], "goes on after 0 s"],
+  ["lacks only old blocks", () => ({ backfill: { blocksLeft: 5 } }), [], "goes on after 0 s"],
   ["is still installing the state", () => ({ transfer: { pagesHere: 1 } }), [], "waits"],
   ["lacks the state, which only others than those that stay claim", () => NO_STATE, [4, 5], "waits"],
   ["lacks the state, which no other that stays has", () => NO_STATE, [], "waits"],
@@ -52,12 +45,12 @@ test.each<[string, (seconds: number) => object, number[], string]>([
   vi.useFakeTimers({ now: 0 });
   onTestFinished(() => void vi.useRealTimers());
   const seconds = () => Math.floor(Date.now() / 1_000);
-  const whole = { durableSeq: LAST_SLOT, transfer: null, backfill: null, peers: [{ replica: 8 }, { replica: 9 }] };
+  const whole = { durableSeq: LAST_SLOT, transfer: null };
   let outcome = "waits";
   void untilCaughtUp({
     epochs,
     epoch: 0,
-    status: () => ({ ...whole, ...heldAt(seconds()) }) as unknown as Holdings,
+    status: () => ({ ...whole, ...heldAt(seconds()) }) as unknown as StateStatus,
     dial: () => answering(epochs, movedOn),
     timers: { set: (ms, callback) => setTimeout(callback, ms), clear: (timer) => clearTimeout(timer as number) },
     signal: new AbortController().signal,
@@ -79,7 +72,7 @@ test("a replica that is interrupted while it catches up stores the link before i
   const epochs = new Epochs(clusterOf(10));
   const steps: string[] = [];
   let end = (_error?: Error): void => undefined;
-  const status = () => ({ ...NO_STATE, replica: 0, transfer: null, backfill: null }) as unknown as Holdings;
+  const status = () => ({ ...NO_STATE, replica: 0, transfer: null, backfill: null }) as unknown as StateStatus;
   const manager = new EpochManager({
     epochs,
     scheduler: { after: () => ({ stop: () => undefined }) },

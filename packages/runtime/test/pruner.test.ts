@@ -33,7 +33,7 @@ interface Rig {
   readonly logger: ReturnType<typeof recordingLogger>;
 }
 
-async function setUp(keep: KeepBlocks | undefined): Promise<Rig> {
+async function setUp(keep: KeepBlocks | undefined, timeOf = (seq: number) => (seq * DAY_MS) / 24): Promise<Rig> {
   const blocks = memoryBlockStore();
   const state = await memoryStateStore({ hasher, bucketBits: 8 });
   const root = state.root();
@@ -81,7 +81,7 @@ async function setUp(keep: KeepBlocks | undefined): Promise<Rig> {
     async grow(head) {
       for (let seq = (blocks.head ?? -1) + 1; seq <= head; seq++) {
         blocks.put({
-          header: { ...genesisHeader(root), seq: seqNum(seq), timestampMs: (seq * DAY_MS) / 24 },
+          header: { ...genesisHeader(root), seq: seqNum(seq), timestampMs: timeOf(seq) },
           batch: undefined,
           results: [],
           certificate: undefined,
@@ -165,7 +165,7 @@ describe("old blocks", () => {
     const rig = await setUp({ days: 10 });
     await rig.grow(600); // The head is 25 days after genesis, in 1970.
     await rig.run();
-    expect(rig.blocks.pruned).toBe(359); // Block 360 is exactly 10 days old.
+    expect(rig.blocks.pruned).toBe(358); // Block 360 is exactly 10 days old, and block 359 stays as the proof.
   });
 
   test("are not aged by an agreed time that is ahead of this machine's clock", async () => {
@@ -173,7 +173,7 @@ describe("old blocks", () => {
     rig.wallMs = 20 * DAY_MS;
     await rig.grow(600);
     await rig.run();
-    expect(rig.blocks.pruned).toBe(239);
+    expect(rig.blocks.pruned).toBe(238);
   });
 
   test("are removed even in a small batch when the disk is full, if there is room to do so", async () => {
@@ -232,5 +232,44 @@ describe("old blocks", () => {
     rig.paused = false;
     await rig.run();
     expect(rig.blocks.pruned satisfies SeqNum | undefined).toBe(2 * STEP - 10);
+  });
+});
+
+describe("the age of blocks", () => {
+  test.each([
+    ["no block is old", 90, undefined, 1],
+    ["the old blocks end below the gap", 15, 238, 1],
+    ["the old blocks end inside the gap", 10, 299, 1],
+    ["a block above the gap is old", 5, 478, 0],
+  ])("is never taken from a gap, when %s", async (_when, days, pruned, gaps) => {
+    const rig = await setUp({ days });
+    await rig.grow(300);
+    await rig.blocks.skip(seqNum(300), seqNum(400));
+    await rig.grow(600);
+    await rig.run();
+    expect([rig.blocks.pruned, rig.blocks.gaps.length]).toEqual([pruned, gaps]);
+  });
+
+  test("is not taken from blocks that only repeat an old time", async () => {
+    const rig = await setUp({ days: 10 }, (seq) => (seq > 500 ? 100 * DAY_MS : Math.min(seq, 200)));
+    await rig.grow(600);
+    await rig.run();
+    expect(rig.blocks.pruned).toBe(199);
+  });
+
+  test("is not taken from an earlier pruning, so blocks that were removed too early are wanted again", async () => {
+    const rig = await setUp({ days: 90 });
+    await rig.grow(600);
+    await rig.blocks.prune(seqNum(400), new Set());
+    await rig.run();
+    expect(rig.pruner.holdings).toEqual({ held: [{ first: 401, last: 600 }], keepsFrom: 1, keepsAll: false });
+  });
+
+  test("stays known after a correct pruning, so nothing is wanted again", async () => {
+    const rig = await setUp({ days: 10 });
+    await rig.grow(600);
+    await rig.blocks.prune(seqNum(358), new Set());
+    await rig.run();
+    expect(rig.pruner.keepsFrom).toBe(359);
   });
 });

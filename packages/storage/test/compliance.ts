@@ -341,6 +341,26 @@ export function blockCompliance(name: string, make: () => Harness<BlockStore>): 
         await blocks.close();
       });
 
+      test(`pruned blocks come back from above, a wrong block joins its gap, and both survive ${end}`, async () => {
+        const harness = make();
+        let blocks = await harness.open();
+        for (let seq = 0; seq <= 6; seq++) blocks.put(block(seq));
+        await blocks.skip(seqNum(6), seqNum(8));
+        blocks.put(block(9));
+        await blocks.skip(seqNum(9), seqNum(12));
+        await blocks.prune(seqNum(4), new Set());
+        await blocks.restore?.([block(4), block(3), block(1)]);
+        for (const seq of [9, 5]) await blocks.discard?.(seqNum(seq));
+        blocks = await harness.reopen(blocks, end);
+        expect([blocks.pruned, blocks.gaps]).toEqual([2, [{ first: 7, last: 12 }]]);
+        expect(await blocks.get(seqNum(1))).toBeUndefined();
+        await blocks.restore?.([block(2), block(1)]);
+        blocks = await harness.reopen(blocks, end);
+        expect(blocks.pruned).toBeUndefined();
+        for (let seq = 0; seq <= 6; seq++) expect((await blocks.get(seqNum(seq)))?.header.seq).toBe(seq);
+        await blocks.close();
+      });
+
       test(`pruning removes all blocks except genesis and those still needed, and survives ${end}`, async () => {
         const harness = make();
         let blocks = await harness.open();

@@ -7,7 +7,15 @@ import { NarsesError, toHex, type StateMachine, type TransportHandlers } from "@
 import { connect } from "@narses/client";
 import { createClientTransport, createTransport } from "@narses/network";
 import { lockDataDirectory } from "@narses/storage";
-import { codecOf, newCounters, serveCalls, systemScheduler, type UntilNextEpoch } from "@narses/runtime";
+import {
+  CallError,
+  codecOf,
+  HAND_OVER_CALL,
+  newCounters,
+  serveCalls,
+  systemScheduler,
+  type UntilNextEpoch,
+} from "@narses/runtime";
 import { isMember, refuseRetired } from "../home/home.ts";
 import { Learner } from "./learner.ts";
 import { createReadiness } from "./readiness.ts";
@@ -88,7 +96,15 @@ export async function untilAdmitted(
 
 function answering({ epochs, clock, logger }: Surroundings, ready: (params: unknown) => unknown): TransportHandlers {
   const codec = codecOf(epochs);
-  const control = serveCalls(new Map([["ready", ready]]), {
+  // A leaving replica does not wait for a member that lacks this call.
+  const notYet = (): never => {
+    throw new CallError("UNAVAILABLE", "this replica has not entered its epoch yet; ask again soon");
+  };
+  const methods = new Map([
+    ["ready", ready],
+    [HAND_OVER_CALL, notYet],
+  ]);
+  const control = serveCalls(methods, {
     codec,
     logger,
     counters: newCounters(),

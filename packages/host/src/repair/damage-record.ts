@@ -93,7 +93,7 @@ export class DamageRecord {
     if (damage === undefined || damage.repaired || this.#pending !== undefined) return false;
     const isStranded = status.n === 1 && (status.transfer !== null || status.engine.silence?.cause === "amnesia");
     const [lasting = isStranded ? NO_PEER : undefined] = this.#unrepairable.values();
-    this.#setObstacle(lasting ?? blockNobodyHas(status));
+    this.#setObstacle(lasting ?? (status.blockGaps.length > 0 ? blockNobodyHas(status) : undefined));
     const { blockGaps, halted, engine, head, lastBlock = 0 } = status;
     const hasState = halted === null && head.seq >= Math.max(engine.stableSeq, lastBlock);
     if (lasting !== undefined || !hasState || blockGaps.length > 0 || engine.silence !== undefined) return true;

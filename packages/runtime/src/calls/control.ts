@@ -39,6 +39,7 @@ import {
 import type { Codec, Control } from "../base/port.ts";
 import type { AdmissionControl } from "../intake/admission.ts";
 import type { Access } from "../access/access.ts";
+import { HAND_OVER_CALL } from "../epochs/hand-over-call.ts";
 import { CallError } from "../base/call-error.ts";
 import type { ClientConnections } from "../replies/client-connections.ts";
 import { witnessMethods, type WitnessOptions } from "./witness.ts";
@@ -75,6 +76,7 @@ export interface ControlOptions extends WitnessOptions, ServingOptions {
   readonly supervisor?: Pick<Supervisor, "queries"> | undefined;
   /** Answers the call `abandon`. It is absent if nothing supervises the state machine. */
   readonly abandon?: Method | undefined;
+  readonly handOver: Method;
   readonly fastRead: Reads["fastRead"];
   readonly provenReads: Pick<ProvenReads, "prove" | "proveRange">;
   readonly archiveMark: Pick<ArchiveMark, "report">;
@@ -238,6 +240,7 @@ function methodsOf(options: ControlOptions): ReadonlyMap<string, Method> {
     ],
     ...(options.abandon === undefined ? [] : [[ABANDON_CALL, options.abandon] as const]),
     [FOLLOW_CALL, (params) => unlessDiverged(options, () => options.followers.answer(followParams.parse(params)))],
+    [HAND_OVER_CALL, options.handOver],
     [MARK_CALL, () => options.mark()],
     [
       ATTEST_CALL,

@@ -21,6 +21,7 @@ import type { Scheduler } from "../base/scheduler.ts";
 import type { Counters } from "../telemetry/counters.ts";
 import { createStallTolerantShare, type TimeShare } from "../base/time-share.ts";
 import type { Access } from "../access/access.ts";
+import { HAND_OVER_CALL } from "../epochs/hand-over-call.ts";
 import { CallError } from "../base/call-error.ts";
 
 /** The only calls that a connection may make without read access. Every other name is refused, also one added later. */
@@ -29,6 +30,8 @@ const PUBLIC_CALLS: ReadonlySet<string> = new Set([
   AUTHENTICATE_CALL,
   // Replicas that are behind, retired or joining ask for epoch links without proving a key. The links are public.
   EPOCHS_CALL,
+  // A leaving replica proves its retired key in this call. It learns only the numbers of blocks.
+  HAND_OVER_CALL,
 ]);
 
 /** This call waits for something to happen, which costs nothing, so it does not count against the shared limit. */

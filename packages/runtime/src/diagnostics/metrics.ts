@@ -199,7 +199,7 @@ const gauges = ({ parameters, logBytes }: MetricsSources): readonly Family[] => 
   { name: "narses_durable_seq", help: "Last slot whose state is durable on disk.", read: (s) => s.durableSeq },
   {
     name: "narses_missing_blocks",
-    help: "Blocks that a state transfer skipped or that were damaged, and that are not fetched yet.",
+    help: "Blocks that this replica should keep, but lacks. It fetches them from its peers.",
     read: (s) => s.backfill?.blocksLeft ?? 0,
   },
   {

@@ -34,6 +34,8 @@ import type { IntegrityStatus, SavedSnapshot } from "../base/stores.ts";
 import type { DiskSpace, DiskStatus } from "../telemetry/disk-space.ts";
 import type { Execution } from "../loop/execution-queue.ts";
 import type { PendingBundles } from "../intake/pending.ts";
+import type { Holdings } from "../transfer/holdings.ts";
+import type { Pruner } from "../transfer/pruner.ts";
 import type { Backfill, BackfillStatus } from "../transfer/backfill.ts";
 import type { Transfer, TransferReport, TransferStatus } from "../transfer/transfer.ts";
 import { isPastWindow } from "./past-window.ts";
@@ -150,6 +152,8 @@ export interface ReplicaStatus extends IntegrityStatus {
   /** The ranges of blocks that this replica lacks. `backfill` shows the progress of fetching them, highest first. */
   readonly blockGaps: readonly BlockGap[];
   readonly backfill: BackfillStatus | null;
+  /** The blocks that this replica holds, and those that its setting keeps. Releases up to 0.5 do not report this. */
+  readonly history?: Holdings;
   /** Blocks 1 to `prunedSeq` were removed because of `keepBlocks`. Absent if no block was removed. */
   readonly prunedSeq?: SeqNum;
   /** The last block that the archive named in `keepBlocks` has reported. Absent if `keepBlocks` names none. */
@@ -194,6 +198,7 @@ export interface StatusSources {
   readonly forks?: Pick<ForkWatch, "fork" | "differsAt">;
   readonly transfer: Pick<Transfer, "status" | "last">;
   readonly backfill: Pick<Backfill, "status">;
+  readonly pruner: Pick<Pruner, "holdings">;
   readonly blocks: Pick<BlockStore, "gaps" | "head" | "pruned">;
   readonly state: Pick<StateStore, "durableSeq" | "get">;
   readonly notices: () => readonly Notice[] | undefined;
@@ -227,6 +232,7 @@ export function statusOf(sources: StatusSources): ReplicaStatus {
     execution,
     transfer,
     backfill,
+    pruner,
     blocks,
     state,
     diskSpace,
@@ -289,6 +295,7 @@ export function statusOf(sources: StatusSources): ReplicaStatus {
     lastTransfer: transfer.last ?? null,
     blockGaps: blocks.gaps,
     backfill: backfill.status ?? null,
+    history: pruner.holdings,
     ...sources.integrity?.(),
     ...(blocks.pruned !== undefined && { prunedSeq: blocks.pruned }),
     ...(archivedSeq !== undefined && { archivedSeq }),

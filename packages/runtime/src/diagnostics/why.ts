@@ -12,6 +12,7 @@ import { damageFindings } from "./damage.ts";
 import { forkText } from "../forks/fork.ts";
 import { spaceNeededText } from "../telemetry/disk-space.ts";
 import type { ProblemIncident, RejectionIncident } from "../telemetry/incidents.ts";
+import { missingOn } from "../transfer/holdings.ts";
 import type { TransferStatus } from "../transfer/transfer.ts";
 import type { PeerStatus, ReplicaStatus, SlowPart } from "./status.ts";
 import { isSilent, silenceText } from "./silent-peers.ts";
@@ -256,8 +257,8 @@ function findingsOf(sources: WhySources): readonly string[] {
 }
 
 /** Reports missing blocks that every connected peer lacks. The peers may have pruned them permanently. */
-function lostBlocks({ backfill, blockGaps, peers }: ReplicaStatus): readonly string[] {
-  const last = blockGaps.at(-1);
+function lostBlocks({ backfill, blockGaps, history, head, peers }: ReplicaStatus): readonly string[] {
+  const last = (history === undefined ? blockGaps : missingOn(history, head.seq)).at(-1);
   const connected = peers.filter((peer) => peer.connected).map(({ replica }) => replica);
   if (
     backfill === null ||

@@ -6,7 +6,9 @@ import type { ClientTransport, Logger } from "@narses/core";
 import { followByAsking, type Epochs, type Timers } from "@narses/client";
 import type { Scheduler, Timer } from "../base/scheduler.ts";
 import { Interrupted } from "../base/supervision.ts";
-import { dependsOnLeavers, untilCaughtUp, type Holdings } from "./catch-up.ts";
+import { dependsOnLeavers, untilCaughtUp, type StateStatus } from "./catch-up.ts";
+import type { BlockOffer } from "./block-offer.ts";
+import { handOverBlocks } from "./hand-over-blocks.ts";
 import { untilHandedOver } from "./hand-over.ts";
 import { NextEpochWatch } from "./next-epoch-watch.ts";
 
@@ -16,7 +18,8 @@ export interface ReplicaInstance {
     readonly ended: Promise<Error | undefined>;
     resign(): Promise<void>;
     stop(): Promise<void>;
-    status?(): Holdings;
+    status?(): StateStatus;
+    readonly offer?: BlockOffer;
   };
   /** Closes its stores. The instance of the next epoch opens them again, as after a restart. */
   close(): Promise<void>;
@@ -143,10 +146,7 @@ export class EpochManager<Instance extends ReplicaInstance> {
       const { cluster, start } = epochs.current;
       const { epoch } = cluster;
       if (!this.#host.isMember()) {
-        logger.info(
-          { epoch },
-          "this replica was removed from the cluster: it stops. Keep its data until the others lack no block",
-        );
+        logger.info({ epoch }, "this replica was removed from the cluster: it stops, because it has handed over");
         return undefined;
       }
       logger.info({ epoch, replicas: cluster.replicas.length }, `epoch ${epoch} begins after slot ${start.seq}`);
@@ -173,9 +173,10 @@ export class EpochManager<Instance extends ReplicaInstance> {
     const status = instance.core.status?.bind(instance.core);
     await later;
     if (!this.#host.isMember()) {
-      const message = "this replica was removed from the cluster: it stops when enough others are in the new epoch";
+      const message =
+        "this replica was removed from the cluster: it stops when enough others have the new epoch and its blocks";
       logger.info({ epoch: epochs.current.cluster.epoch }, message);
-      await untilHandedOver({ epochs, epoch, transport: this.#host.dial(), timers: this.#timers, signal });
+      await this.#handOver(epoch, instance.core.offer, signal);
     } else if (status !== undefined && dependsOnLeavers(epochs, epoch, status().replica)) {
       await this.#catchUp(epoch, status, signal);
     }
@@ -184,12 +185,31 @@ export class EpochManager<Instance extends ReplicaInstance> {
     return undefined;
   }
 
-  async #catchUp(epoch: number, status: () => Holdings, signal: AbortSignal): Promise<void> {
+  /** The members may change again meanwhile. The handover then begins anew with the later ones. */
+  async #handOver(epoch: number, offer: BlockOffer | undefined, signal: AbortSignal): Promise<void> {
     const { epochs, logger } = this.#host;
-    logger.info(
-      { epoch },
-      "few replicas stay, so this one first fetches what it lacks: keep the leaving replicas running",
-    );
+    for (let known = 0; known < epochs.count && !signal.aborted; ) {
+      known = epochs.count;
+      const round = new AbortController();
+      const end = (): void => round.abort();
+      const shared = { epochs, epoch, timers: this.#timers, signal: round.signal };
+      const sendBlocks = async (): Promise<void> => {
+        if (offer !== undefined) await handOverBlocks({ ...shared, transport: this.#host.dial(), offer, logger });
+        if (known < epochs.count) end();
+      };
+      signal.addEventListener("abort", end);
+      try {
+        await Promise.all([untilHandedOver({ ...shared, transport: this.#host.dial() }), sendBlocks()]);
+      } finally {
+        signal.removeEventListener("abort", end);
+        end();
+      }
+    }
+  }
+
+  async #catchUp(epoch: number, status: () => StateStatus, signal: AbortSignal): Promise<void> {
+    const { epochs, logger } = this.#host;
+    logger.info({ epoch }, "few replicas stay, so this one first fetches the state: keep the leaving replicas running");
     const dial = (): ClientTransport => this.#host.dial();
     if ((await untilCaughtUp({ epochs, epoch, status, dial, timers: this.#timers, signal })) || signal.aborted) return;
     logger.warn(

@@ -13,9 +13,11 @@ import { seqNum, type BlockStore, type Logger, type SeqNum } from "@narses/core"
 import { entriesOf, type AuthenticatedState } from "@narses/storage/portable";
 import { blocksOfReplies } from "@narses/execution";
 import type { DiskSpace } from "../telemetry/disk-space.ts";
-import { PRUNE_BLOCKS_MAX, PRUNE_BYTES, PRUNE_INTERVALS, PRUNE_RESERVE_SHARE } from "../limits.ts";
+import { PRUNE_BLOCKS_MAX, PRUNE_BYTES, PRUNE_INTERVALS, PRUNE_LOOK_TICKS, PRUNE_RESERVE_SHARE } from "../limits.ts";
 import type { Counters } from "../telemetry/counters.ts";
 import type { ArchiveMark } from "./archive-mark.ts";
+import { heldIn, type Holdings } from "./holdings.ts";
+import { firstKept } from "./retention.ts";
 import type { Settled } from "./settled.ts";
 import type { KeepBlocks } from "../base/stores.ts";
 
@@ -41,14 +43,15 @@ export interface PrunerOptions {
 }
 
 export interface Pruner {
+  /** The first block that the policy keeps. It may be a pruned one, which the replica then fetches again. */
+  readonly keepsFrom: number;
+  readonly holdings: Holdings;
   tick(): void;
   /** Returns whether work is under way that ticks pace. */
   needsTicks(): boolean;
   /** Resolves when nothing is being removed. */
   idle(): Promise<void>;
 }
-
-const DAY_MS = 86_400_000;
 
 export function createPruner(options: PrunerOptions): Pruner {
   const { keep, state, blocks, archiveMark, diskSpace, checkpointInterval, counters, logger } = options;
@@ -57,7 +60,12 @@ export function createPruner(options: PrunerOptions): Pruner {
   let doneAt: string | undefined;
   /** The archive's last block when the pruner last logged that it waits for the archive. */
   let waitedAt: number | undefined;
-  const circumstances = (): string => `${state.durableSeq} ${archiveMark.seq} ${diskSpace.frozen}`;
+  /** Until the first pass has read the blocks, the replica assumes that it pruned the right ones. */
+  let keepsFrom = keep === undefined ? 1 : (blocks.pruned ?? 0) + 1;
+  /** The number of fetched blocks, as of the last look. One of them may show that the rest of a gap is old. */
+  let filled = 0;
+  let ticks = 0;
+  const circumstances = (): string => `${state.durableSeq} ${archiveMark.seq} ${diskSpace.frozen} ${filled}`;
 
   function hasRoom(): boolean {
     const { frozen, status } = diskSpace;
@@ -68,28 +76,6 @@ export function createPruner(options: PrunerOptions): Pruner {
   async function limit(): Promise<number> {
     const kept = state.checkpoints[0]?.seq ?? 0;
     return Math.min(kept, (await options.settled.seq()) - checkpointInterval) - 1;
-  }
-
-  /**
-   * Returns the highest block, up to `highest`, that the policy no longer keeps, or 0 if there is none. Timestamps
-   * never decrease along the chain, so a binary search works.
-   */
-  async function lastOld(highest: number): Promise<number> {
-    const head = blocks.head ?? seqNum(0);
-    if (keep === undefined) return 0;
-    if ("blocks" in keep) return Math.min(highest, head - keep.blocks);
-    // Neither a wrong clock on this machine nor a wrong agreed time must delete history.
-    const nowMs = Math.min((await blocks.get(head))?.header.timestampMs ?? 0, options.wallMs());
-    const before = nowMs - keep.days * DAY_MS;
-    let from = Math.max(blocks.gaps.at(-1)?.last ?? 0, blocks.pruned ?? 0) + 1;
-    let to = highest + 1;
-    while (from < to) {
-      const middle = Math.floor((from + to) / 2);
-      const block = await blocks.get(seqNum(middle));
-      if (block !== undefined && block.header.timestampMs < before) from = middle + 1;
-      else to = middle;
-    }
-    return from - 1;
   }
 
   /** Returns the blocks that hold replies which clients may request again. */
@@ -117,12 +103,16 @@ export function createPruner(options: PrunerOptions): Pruner {
     );
   }
 
-  async function prune(): Promise<void> {
+  async function prune(policy: KeepBlocks): Promise<void> {
     const began = circumstances();
     const before = blocks.pruned ?? seqNum(0);
-    const old = await lastOld(await limit());
+    const first = await firstKept(policy, blocks, options.wallMs());
+    keepsFrom = Math.min(first, (archiveMark.seq ?? Infinity) + 1);
+    const old = Math.min(first - 1, await limit());
     const wanted = Math.min(old, archiveMark.seq ?? old);
-    const worthwhile = diskSpace.frozen ? 1 : (options.intervals ?? PRUNE_INTERVALS) * checkpointInterval;
+    // An old gap is removed at once, so that the replica stops fetching it.
+    const isUrgent = diskSpace.frozen || blocks.gaps.some((gap) => gap.first <= wanted);
+    const worthwhile = isUrgent ? 1 : (options.intervals ?? PRUNE_INTERVALS) * checkpointInterval;
     const bytes = wanted > before ? ((await blocks.bytesOf?.(seqNum(before + 1), seqNum(wanted))) ?? 0) : 0;
     if (wanted - before < worthwhile && bytes < PRUNE_BYTES) {
       if (old - wanted >= worthwhile) noteWaiting(wanted, old);
@@ -141,11 +131,18 @@ export function createPruner(options: PrunerOptions): Pruner {
   }
 
   return {
+    get keepsFrom() {
+      return keepsFrom;
+    },
+    get holdings() {
+      return { held: heldIn(blocks), keepsFrom, keepsAll: keep === undefined };
+    },
     needsTicks: () => work !== undefined,
     tick() {
+      if (++ticks % PRUNE_LOOK_TICKS === 0) filled = counters.blocksFilled;
       if (keep === undefined || work !== undefined || doneAt === circumstances() || options.paused() || !hasRoom())
         return;
-      work = prune()
+      work = prune(keep)
         .catch((error: unknown) => options.stopped() || options.fatal(error))
         .then(() => void (work = undefined));
     },

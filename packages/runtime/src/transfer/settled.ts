@@ -4,7 +4,7 @@
  *
  * The low watermark is not enough, so the hashes are compared. After a restart, a checkpoint that the local state has
  * already passed becomes stable without a comparison. If the state diverged before that checkpoint, the blocks below it
- * are wrong and a repair must not keep them.
+ * are wrong.
  */
 import { seqNum, type BlockStore, type Hasher, type SeqNum, type StableCheckpoint } from "@narses/core";
 import type { AuthenticatedState } from "@narses/storage";
@@ -16,8 +16,6 @@ export interface SettledOptions {
   readonly hasher: Hasher;
   /** The last stable checkpoint in the vote log at start-up. */
   readonly stable: StableCheckpoint | undefined;
-  /** The blocks up to this slot count as certified without a comparison. The default is 0. */
-  readonly floor?: number;
 }
 
 export interface Settled {
@@ -27,9 +25,9 @@ export interface Settled {
   seq(): Promise<SeqNum>;
 }
 
-export function createSettled({ state, blocks, hasher, stable, floor = 0 }: SettledOptions): Settled {
+export function createSettled({ state, blocks, hasher, stable }: SettledOptions): Settled {
   let known = stable;
-  let settled = seqNum(Math.max(0, floor));
+  let settled = seqNum(0);
   return {
     certified(later) {
       known = later;

@@ -38,11 +38,8 @@ export interface StateTransfer {
 export function createStateTransfer(parts: ReplicaParts, own: TransferParts): StateTransfer {
   const { self, cluster, state, blocks, hasher, codec, clock, logger } = parts;
   const { execution, counters, send, stopped, stable, fatal, verifier } = own;
-  // Damage may have taken the block of the stable checkpoint, and a transfer would then discard the whole history.
-  // Blocks this far back were compared with earlier checkpoints.
   const wasDamaged = parts.integrity?.().damage?.repaired === false;
-  const floor = wasDamaged ? Math.min(stable?.seq ?? 0, blocks.head ?? 0) - 2 * cluster.parameters.logWindow : 0;
-  const settled = createSettled({ state, blocks, hasher, stable, floor });
+  const settled = createSettled({ state, blocks, hasher, stable });
   const accept = (): void => checkAppVersion(state, parts.app, cluster);
   const transfer = createTransfer({
     ...own,
@@ -50,6 +47,7 @@ export function createStateTransfer(parts: ReplicaParts, own: TransferParts): St
     settled,
     self,
     replicas: cluster.replicas.length,
+    logWindow: cluster.parameters.logWindow,
     state,
     blocks,
     hasher,
@@ -81,7 +79,7 @@ export function createStateTransfer(parts: ReplicaParts, own: TransferParts): St
   });
   const paused = (): boolean => transfer.status !== undefined || execution.halted !== undefined;
   const backfill = createBackfill({
-    self,
+    keepsFrom: () => pruner.keepsFrom,
     cluster,
     state,
     blocks,

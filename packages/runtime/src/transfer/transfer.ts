@@ -76,6 +76,7 @@ export interface TransferReport {
 export interface TransferOptions {
   readonly self: ReplicaId;
   readonly replicas: number;
+  readonly logWindow: number;
   readonly state: AuthenticatedState;
   readonly blocks: BlockStore;
   readonly hasher: Hasher;
@@ -348,15 +349,27 @@ class StateReceiver implements Transfer {
     );
   }
 
+  /**
+   * Returns the last of its own blocks that the replica keeps. They may be the only copies, and a replica that missed an
+   * epoch or lost its vote log has no certificate for any of them. Backfill replaces those that turn out to be wrong.
+   */
+  async #lastKept(reason: TransferReason, target: SeqNum): Promise<SeqNum> {
+    const { blocks, settled, logWindow } = this.#options;
+    const own = Math.min(blocks.head ?? 0, target - 1);
+    const certified = Math.min(own, await settled.seq());
+    if (blocks.discard === undefined) return seqNum(certified);
+    // Blocks this far back were compared with earlier checkpoints.
+    return seqNum(reason === "diverged" ? Math.max(certified, own - 2 * logWindow) : own);
+  }
+
   async #install(job: Job, target: StableCheckpoint, header: BlockHeader, plan: FetchPlan): Promise<void> {
-    const { state, blocks, executor, execution, input, logger, nowMs, counters, settled, obsolete, accept } =
-      this.#options;
+    const { state, blocks, executor, execution, input, logger, nowMs, counters, obsolete, accept } = this.#options;
     const { staging, fetch, reason } = job;
     if (staging === undefined || fetch === undefined) return;
     await fetch.abandon();
     const difference = await job.difference.conclude(target, header);
     // A single record switches the state atomically. After a crash, the next start repeats the steps that follow.
-    const kept = seqNum(Math.min(await settled.seq(), blocks.head ?? 0, header.seq - 1));
+    const kept = await this.#lastKept(reason, header.seq);
     await staging.install(plan.tree, header, kept);
     accept();
     await blocks.skip(kept, header.seq);

@@ -3,6 +3,7 @@ import { createControl } from "../calls/control.ts";
 import type { Control } from "../base/port.ts";
 import { createObserver, type Observer, type ObserverInputs } from "../diagnostics/observer.ts";
 import { dependsOnLeavers } from "../epochs/catch-up.ts";
+import { createHandOverCall } from "../epochs/hand-over-call.ts";
 import { createAssembly, type Assembly } from "../intake/assembly.ts";
 import { createDecisions, type Decisions } from "../loop/decisions.ts";
 import { untilRecovered } from "../startup/recovery.ts";
@@ -80,6 +81,7 @@ function controlOf(lower: Ordering & Executing, observer: Observer): Control {
     supervisor: lower.supervisor,
     abandon: lower.supervisor && abandonCall(lower.supervisor, lower),
     archiveMark: lower.stateTransfer.archiveMark,
+    handOver: createHandOverCall(lower.parts, lower.stateTransfer),
     hasEnded,
     needsLeavers: () => epochs !== undefined && dependsOnLeavers(epochs, cluster.epoch, lower.parts.self),
     events,

@@ -26,7 +26,14 @@ export function withoutLast(gaps: readonly BlockGap[], seq: SeqNum): readonly Bl
   );
 }
 
-/** Returns the parts of the gaps above `pruned`. Pruned blocks are gone permanently, and do not count as a gap. */
+/** Returns the gaps after the one that begins just above `seq` has grown by that block. */
+export function withBelow(gaps: readonly BlockGap[], seq: SeqNum): readonly BlockGap[] {
+  const above = gaps.find(({ first }) => first === seq + 1);
+  if (above === undefined || seq === 0) return gaps;
+  return [...withGap(gaps, seqNum(seq - 1), above.last), ...gaps.filter(({ first }) => first > above.last)];
+}
+
+/** Returns the parts of the gaps above `pruned`. Pruned blocks do not count as a gap. */
 export const gapsAbove = (gaps: readonly BlockGap[], pruned: SeqNum | undefined): readonly BlockGap[] =>
   pruned === undefined
     ? gaps

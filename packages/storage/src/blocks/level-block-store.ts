@@ -10,7 +10,7 @@ import { LevelGuard, type DamageOptions } from "../level/guard.ts";
 import { limitMappings } from "../level/mappings.ts";
 import { levelFailed, openLevel, plain, type Level } from "../level/open.ts";
 import { blockCorrupt, checkNext, packBlock, unpackBlock, type BlockCodec } from "./block-value.ts";
-import { checkPrunable, decodeGaps, encodeGaps, gapsAbove, inGap, withGap, withoutLast } from "./gaps.ts";
+import { checkPrunable, decodeGaps, encodeGaps, gapsAbove, inGap, withBelow, withGap, withoutLast } from "./gaps.ts";
 import { GAPS, keyOf, PRUNED } from "./keys.ts";
 
 /** A batch starts once this many bytes are waiting. */
@@ -124,9 +124,10 @@ class LevelBlocks implements BlockStore {
     if (this.#head === undefined || seq > this.#head || inGap(this.#gaps, seq)) return undefined;
     const change = this.#gapChange;
     const gaps = this.#gaps;
+    const pruned = this.#pruned;
     const value = this.#waiting.get(seq) ?? this.#writing.get(seq) ?? (await this.#read(seq));
     if (value !== undefined) return unpackBlock(this.#codec, seq, value, this.#directory);
-    if (seq > 0 && seq <= (this.#pruned ?? 0)) return undefined;
+    if (seq > 0 && seq <= Math.max(pruned ?? 0, this.#pruned ?? 0)) return undefined;
     // A concurrent `skip` may have removed the block, which is not damage.
     await change;
     if (change !== this.#gapChange || gaps !== this.#gaps) return this.#get(seq);
@@ -139,6 +140,14 @@ class LevelBlocks implements BlockStore {
 
   fill(blocks: readonly Block[]): Promise<void> {
     return this.#changeGaps(() => this.#fill(blocks));
+  }
+
+  restore(blocks: readonly Block[]): Promise<void> {
+    return this.#changeGaps(() => this.#restore(blocks));
+  }
+
+  discard(seq: SeqNum): Promise<void> {
+    return this.#changeGaps(() => this.#discard(seq));
   }
 
   prune(last: SeqNum, needed: ReadonlySet<SeqNum>): Promise<void> {
@@ -191,15 +200,40 @@ class LevelBlocks implements BlockStore {
       gaps = without;
       batch.put(keyOf(seq), packBlock(this.#codec, block));
     }
+    await this.#commit(batch.put(GAPS, encodeGaps(gaps)));
+    this.#gaps = gaps;
+  }
+
+  async #restore(blocks: readonly Block[]): Promise<void> {
+    this.#check();
+    let pruned = this.#pruned;
+    const batch = this.#db.batch();
+    for (const block of blocks) {
+      const { seq } = block.header;
+      if (seq !== pruned) continue;
+      pruned = seq > 1 ? seqNum(seq - 1) : undefined;
+      batch.put(keyOf(seq), packBlock(this.#codec, block));
+    }
+    await this.#commit(pruned === undefined ? batch.del(PRUNED) : batch.put(PRUNED, keyOf(pruned)));
+    this.#pruned = pruned;
+  }
+
+  async #discard(seq: SeqNum): Promise<void> {
+    this.#check();
+    const gaps = gapsAbove(withBelow(this.#gaps, seq), this.#pruned);
+    if (!inGap(gaps, seq)) return;
+    await this.#commit(this.#db.batch().del(keyOf(seq)).put(GAPS, encodeGaps(gaps)));
+    this.#gaps = gaps;
+  }
+
+  /** Without the sync, a power cut could lose this batch but keep a later one, which claims that its blocks exist. */
+  async #commit(batch: ReturnType<Level["batch"]>): Promise<void> {
     try {
-      // The batch must be synced. A power cut could otherwise lose it but keep a later batch, whose gaps claim that
-      // these blocks exist.
-      await batch.put(GAPS, encodeGaps(gaps)).write({ sync: true });
+      await batch.write({ sync: true });
     } catch (error) {
       this.#failed = this.#guard.failed("writing blocks", error);
       throw this.#failed;
     }
-    this.#gaps = gaps;
   }
 
   async #skip(kept: SeqNum, head: SeqNum): Promise<void> {

@@ -1,7 +1,7 @@
 /** An in-memory block store for tests and the simulator. */
 import { NarsesError, seqNum, type Block, type BlockGap, type BlockStore, type SeqNum } from "@narses/core";
 import { checkNext } from "./block-value.ts";
-import { checkPrunable, gapsAbove, withGap, withoutLast } from "./gaps.ts";
+import { checkPrunable, gapsAbove, inGap, withBelow, withGap, withoutLast } from "./gaps.ts";
 
 export interface MemoryBlockStore extends BlockStore {
   /** Returns the store as a restart after a crash would find it, without the blocks stored since the last sync. */
@@ -66,6 +66,25 @@ class MemoryBlocks implements MemoryBlockStore {
       this.#blocks.set(seq, block);
       this.#durable.set(seq, block);
     }
+  }
+
+  async restore(blocks: readonly Block[]): Promise<void> {
+    this.#check();
+    for (const block of blocks) {
+      const { seq } = block.header;
+      if (seq !== this.#pruned) continue;
+      this.#pruned = seq > 1 ? seqNum(seq - 1) : undefined;
+      this.#blocks.set(seq, block);
+      this.#durable.set(seq, block);
+    }
+  }
+
+  async discard(seq: SeqNum): Promise<void> {
+    this.#check();
+    this.#gaps = gapsAbove(withBelow(this.#gaps, seq), this.#pruned);
+    if (!inGap(this.#gaps, seq)) return;
+    this.#blocks.delete(seq);
+    this.#durable.delete(seq);
   }
 
   async prune(last: SeqNum, needed: ReadonlySet<SeqNum>): Promise<void> {

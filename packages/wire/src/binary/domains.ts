@@ -18,6 +18,7 @@ export const DOMAIN: {
   readonly access: Uint8Array;
   readonly archive: Uint8Array;
   readonly member: Uint8Array;
+  readonly handOver: Uint8Array;
 } = {
   /** A cluster id is the hash of tag ‖ canonical JSON of the cluster configuration. */
   cluster: domain("cluster"),
@@ -42,4 +43,6 @@ export const DOMAIN: {
   archive: domain("archive"),
   /** A replica's key signs tag ‖ canonical JSON of its member file without the signature. */
   member: domain("member"),
+  /** A leaving replica signs tag ‖ cluster id ‖ the network key of the member that it gives its blocks to. */
+  handOver: domain("hand-over"),
 };
