@@ -93,6 +93,11 @@ export class CallForger {
         return truth === undefined ? undefined : encodePayload(this.falseBlocks(truth as FollowAnswer));
       case "snapshot":
         return this.random.chance(0.3) ? encodePayload({ ...(truth as object), pages: [Uint8Array.of(1)] }) : undefined;
+      case "hand-over": {
+        // It claims every block, so that the leaving replica may stop too early.
+        const holdings = { held: [{ first: 1, last: 1e9 }], keepsFrom: 1, keepsAll: true };
+        return encodePayload({ holdings, requests: [], links: this.random.pick([[], [Uint8Array.of(1)]]) });
+      }
       default:
         return undefined;
     }

@@ -48,6 +48,8 @@ export interface RealClientsOptions {
   readonly keyOf: (name: string) => SigningKey;
   readonly random: Random;
   readonly mirrors: number;
+  /** Pruning rightly ends a subscription that falls behind, so such a run has none. */
+  readonly isPruned: boolean;
   readonly bucketBits: number;
   /** Whether the clients may use only the keys of `realClientKeyNames`. */
   readonly hasListedKeys: boolean;
@@ -118,7 +120,7 @@ export class RealClients {
     if (this.auditing) return ["the auditor waits for a receipt, or for a slow or expensive operation"];
     const behind = this.mirrors.findIndex(({ isDone }) => !isDone);
     if (behind >= 0) return [`mirror ${behind} waits for a linearizable read`];
-    const missing = this.mirrors.length === 0 ? this.written.length - this.events.length : 0;
+    const missing = this.options.isPruned ? 0 : this.written.length - this.events.length;
     return missing > 0 ? [`the subscription still waits for ${missing} events`] : [];
   }
 
@@ -145,8 +147,7 @@ export class RealClients {
     const random = this.options.random.split("writer");
     const client = await this.connect(WRITER);
     this.epochs = client.epochs;
-    // With mirrors the replicas prune, which rightly ends a subscription that falls behind.
-    if (this.mirrors.length === 0) this.follow(client).catch((error: unknown) => this.fail(error));
+    if (!this.options.isPruned) this.follow(client).catch((error: unknown) => this.fail(error));
     // The last write begins after the faults have ended, so that it shows new progress.
     for (let isLast = false; !isLast; ) {
       await this.sleep(random.exponential(WRITE_MEAN_US));

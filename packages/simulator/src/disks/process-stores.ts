@@ -147,12 +147,15 @@ export class ProcessBlocks implements BlockStore {
   private readonly rotten: ReadonlySet<number>;
   private readonly codec: Pick<Codec, "encodeBlock" | "decodeBlock">;
   private readonly latency: Latency;
+  private readonly onRemoval: ((first: number, last: number) => void) | undefined;
 
   constructor(
     disk: Pick<ReplicaDisk, "blocks" | "rottenBlocks">,
     codec: Pick<Codec, "encodeBlock" | "decodeBlock">,
     latency: Latency,
+    onRemoval?: (first: number, last: number) => void,
   ) {
+    this.onRemoval = onRemoval;
     this.inner = disk.blocks;
     this.rotten = disk.rottenBlocks;
     this.codec = codec;
@@ -180,6 +183,8 @@ export class ProcessBlocks implements BlockStore {
   }
 
   skip(kept: SeqNum, head: SeqNum): Promise<void> {
+    // The blocks from `head` on are fetched or executed again.
+    this.onRemoval?.(kept + 1, head - 1);
     return this.written(() => this.inner.skip(kept, head));
   }
 
@@ -187,11 +192,21 @@ export class ProcessBlocks implements BlockStore {
     return this.written(() => this.inner.fill(blocks));
   }
 
+  restore(blocks: readonly Block[]): Promise<void> {
+    return this.written(async () => this.inner.restore?.(blocks));
+  }
+
+  discard(seq: SeqNum): Promise<void> {
+    this.onRemoval?.(seq, seq);
+    return this.written(async () => this.inner.discard?.(seq));
+  }
+
   get pruned(): SeqNum | undefined {
     return this.inner.pruned;
   }
 
   prune(last: SeqNum, needed: ReadonlySet<SeqNum>): Promise<void> {
+    this.onRemoval?.(1, last);
     return this.written(() => this.inner.prune(last, needed));
   }
 

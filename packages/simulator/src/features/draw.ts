@@ -83,6 +83,7 @@ function drawFeatures(plan: RunPlan, options: SimOptions, depth: Depth, hasLease
     leases: hasLeases,
     "work budget": plan.oracles === undefined ? undefined : false,
     "idempotency keys": plan.oracles === undefined ? undefined : false,
+    pruning: plan.oracles === undefined ? undefined : false,
     upgrade: options.upgrade,
     mirrors: options.mirrors === undefined ? undefined : options.mirrors > 0,
   };

@@ -19,6 +19,7 @@ export const FEATURES = [
   "compact view change",
   "page log",
   "split pages",
+  "pruning",
 ] as const;
 export type Feature = (typeof FEATURES)[number];
 
@@ -67,6 +68,7 @@ const FOR_THE_WHOLE_RUN: ReadonlySet<Feature> = new Set([
   "abandon",
   "leases",
   "idempotency keys",
+  "pruning",
 ]);
 
 export const canSwitchOn = (feature: Feature): boolean => !FOR_THE_WHOLE_RUN.has(feature);

@@ -1,6 +1,7 @@
 /** The list of all mutants. */
 import { ABANDON_MUTATIONS } from "./abandon-mutations.ts";
 import { EPOCH_MUTATIONS } from "./epoch-mutations.ts";
+import { HISTORY_MUTATIONS } from "./history-mutations.ts";
 import { LEASE_MUTATIONS } from "./lease-mutations.ts";
 import { LINEAR_MUTATIONS } from "./linear-mutations.ts";
 import { WORK_MUTATIONS } from "./work-mutations.ts";
@@ -26,6 +27,7 @@ export const MUTATIONS: readonly Mutation[] = [
   ...LEASE_MUTATIONS,
   ...MIRROR_MUTATIONS,
   ...WORK_MUTATIONS,
+  ...HISTORY_MUTATIONS,
   ...LINEAR_MUTATIONS,
   ...STATE_MUTATIONS,
   ...ABANDON_MUTATIONS,

@@ -69,6 +69,10 @@ export interface ReplicaNodeWorld<Node> {
   onTurn(node: Node, disk: WatchedLog): void;
   /** Reports that the node has stored a part of a split page. */
   onSubpage(node: Node): void;
+  /** Reports that the node is about to remove these blocks. */
+  onRemoval(node: Node, first: number, last: number): void;
+  /** Reports that a removed node has finished its handover. */
+  onLeft(node: Node): void;
   /** Reports that the process exited and must be restarted. */
   onExit(node: Node): void;
   fail(violation: Violation): void;

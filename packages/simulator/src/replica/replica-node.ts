@@ -181,7 +181,7 @@ export class ReplicaNode implements SimNode {
     const error = await manager.ended;
     if (error !== undefined) throw error;
     if (!main.alive) return;
-    world.note(this, "# has no part in the cluster any more");
+    world.onLeft(this);
     this.down();
   }
 
@@ -309,7 +309,7 @@ export class ReplicaNode implements SimNode {
       checkpointRoots === true || pageSplitBytes !== undefined ? caches.pick([0, 2_048, 1 << 20]) : undefined;
     const backend = await instance.backend.withPageLog(parts.cluster.parameters.pageLog === true);
     const state = await openStateOver({ hasher, bucketBits: options.bucketBits, cacheBytes }, backend);
-    const blocks = new ProcessBlocks(disk, parts.codec, latency);
+    const blocks = new ProcessBlocks(disk, parts.codec, latency, (first, last) => world.onRemoval(this, first, last));
     if (!instance.process.alive) return never();
     const forgot = epochs.forgot && !records.some(({ type }) => ["amnesia", "lost"].includes(type));
     const core = await runReplica({

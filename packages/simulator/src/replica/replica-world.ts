@@ -19,7 +19,7 @@ import {
 } from "@narses/core";
 import { hasher } from "@narses/crypto";
 import type { Epochs } from "@narses/client";
-import { silentLogger } from "@narses/runtime";
+import { silentLogger, type KeepBlocks } from "@narses/runtime";
 import { encodePayload, type Codec } from "@narses/wire";
 import { CallForger } from "../adversaries/call-forger.ts";
 import { falsifyReport } from "../adversaries/false-hashes.ts";
@@ -38,6 +38,8 @@ import { lateReadIn } from "../epochs/late-reads.ts";
 import { liveConfig } from "../epochs/live-config.ts";
 import { splitAtNewEpoch } from "../epochs/split.ts";
 import { hasSlowOperation, isOn } from "../features/features.ts";
+import { HistoryOracle } from "../retention/history-oracle.ts";
+import { Retention } from "../retention/retention.ts";
 import { tasksOf } from "../supervision/tasks.ts";
 import { TimeLimit } from "../supervision/time-limit.ts";
 import { BlockReader } from "./executed-block.ts";
@@ -84,6 +86,8 @@ export class ReplicaWorld extends World implements ReplicaNodeWorld<ReplicaNode>
   private readonly realClients: RealClients | undefined;
   private readonly restricted: RestrictedReading | undefined;
   private readonly timeLimit = hasSlowOperation(this.plan.features) ? new TimeLimit() : undefined;
+  private readonly retention: Retention | undefined;
+  private readonly history: HistoryOracle | undefined;
   private transports = 0;
   readonly clientBytes: ClientBytes = {
     send: (client, to, frame) => {
@@ -140,6 +144,12 @@ export class ReplicaWorld extends World implements ReplicaNodeWorld<ReplicaNode>
       appVersion: versionOf(this.application.app),
       drawParameters: (random, current) => drawNextParameters(random, current, plan),
     });
+    this.retention = isOn(plan.features, "pruning", 0) ? new Retention(this, setup) : undefined;
+    const isJudged = plan.oracles === undefined && plan.byzantine <= plan.quorums.f && application === undefined;
+    const archived = (): number => this.retention?.archived ?? 0;
+    this.history = isJudged
+      ? new HistoryOracle(this, { settingOf: (node) => this.keepBlocksOf(node), archived })
+      : undefined;
     this.restricted = restrictsReading(plan) ? new RestrictedReading(this, setup) : undefined;
     this.realClients = !hasRealClients(plan, application)
       ? undefined
@@ -149,6 +159,7 @@ export class ReplicaWorld extends World implements ReplicaNodeWorld<ReplicaNode>
           keyOf: (name) => setup.cryptography.realKey(name),
           random: this.random.split("real clients"),
           mirrors: plan.mirrors ?? 0,
+          isPruned: this.retention !== undefined || (plan.mirrors ?? 0) > 0,
           hasListedKeys: restrictsReading(plan),
           onMirrorRead: (seq) => this.features?.occurred("mirrors", this.book.at(seq)),
           bucketBits: plan.parameters.stateBits ?? BUCKET_BITS,
@@ -157,6 +168,22 @@ export class ReplicaWorld extends World implements ReplicaNodeWorld<ReplicaNode>
 
   onSubpage({ epoch }: Pick<ReplicaNode, "epoch">): void {
     this.features?.occurred("split pages", this.book.ofNode(epoch));
+  }
+
+  onRemoval(node: ReplicaNode, first: number, last: number): void {
+    this.history?.onRemoval(node, first, last);
+    if (this.retention !== undefined && first === 1) this.features?.occurred("pruning", this.book.ofNode(node.epoch));
+  }
+
+  onLeft(node: ReplicaNode): void {
+    this.note(node, "# has no part in the cluster any more");
+    this.history?.onLeft(node);
+  }
+
+  /** Beside mirrors, replicas prune at once, so that the mirrors need snapshots. */
+  private keepBlocksOf(node: ReplicaNode): KeepBlocks | undefined {
+    if (this.retention !== undefined) return this.retention.settingOf(node);
+    return this.plan.mirrors === undefined ? undefined : { blocks: 1 };
   }
 
   changeCluster(random: Random): void {
@@ -174,7 +201,8 @@ export class ReplicaWorld extends World implements ReplicaNodeWorld<ReplicaNode>
       app: this.application.app,
       ...this.timeLimit?.partsFor(node, this.application.app),
       localQueries: true,
-      ...(this.plan.mirrors !== undefined && { keepBlocks: { blocks: 1 }, pruneIntervals: 1 }),
+      keepBlocks: this.keepBlocksOf(node),
+      pruneIntervals: 1,
       logger: this.loggerOf(node),
       verifyingKey: cryptography.verifyingKey,
       replicaKeys: keys,
@@ -405,9 +433,12 @@ export class ReplicaWorld extends World implements ReplicaNodeWorld<ReplicaNode>
   /** The real clients must be served, and a correct replica that was removed must stop. */
   override get pending(): readonly string[] {
     const running = this.nodes.filter((node) => isAwaited(node.options.fault) && node.epoch !== undefined);
-    const removed = running.filter((node) => !this.isMember(node));
+    const removed = running.filter(
+      (node) => !this.isMember(node) && this.history?.mayStay(node as ReplicaNode) !== true,
+    );
     return [
       ...(this.realClients?.pending ?? []),
+      ...(this.history?.pending ?? []),
       ...removed.map(({ name }) => `${name} was removed from the cluster but is still running`),
     ];
   }
@@ -528,6 +559,7 @@ export class ReplicaWorld extends World implements ReplicaNodeWorld<ReplicaNode>
   onBlock(node: ReplicaNode, block: Block, hash: Digest): void {
     const read = this.reader.read(block, hash);
     if (!node.byzantine) this.realClients?.history.executed(block.header.seq, read.results);
+    if (!node.byzantine) this.history?.onBlock(block.header);
     this.onExecuted(node, read);
   }
 
