@@ -303,6 +303,9 @@ importers:
       '@narses/network':
         specifier: workspace:*
         version: link:../network
+      '@narses/runtime':
+        specifier: workspace:*
+        version: link:../runtime
       '@narses/storage':
         specifier: workspace:*
         version: link:../storage

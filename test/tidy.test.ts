@@ -51,7 +51,7 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     "mirror/core",
     "rules",
   ],
-  admin: ["core", "crypto", "wire", "storage", "network", "client", "host", "mirror"],
+  admin: ["core", "crypto", "wire", "storage", "network", "client", "runtime", "host", "mirror"],
   // The command kit stands above everything that its commands run.
   cli: [
     "admin/internal",

@@ -32,6 +32,7 @@ export {
   type Answering,
   type ClusterHealth,
 } from "./cluster/health.ts";
+export { historyWarnings, lackText, missingBlocksOf } from "./cluster/history.ts";
 export { bringsReplica, confirmedNotices, noticeLines, noticesOf } from "./cluster/notices.ts";
 export { refuseOldPrograms } from "./cluster/old-programs.ts";
 export {

@@ -225,6 +225,15 @@ groups:
           description: Run `narses why` to see whether it could repair the damage. Check the disk and the memory in any case.
           runbook: apps/docs/runbooks/damaged-data.md
 
+      - alert: NarsesBlocksMissing
+        expr: narses_missing_blocks > 0 and narses_missing_blocks >= narses_missing_blocks offset 15m
+        for: 20m
+        labels: { severity: ticket }
+        annotations:
+          summary: "{{ $labels.instance }}: the replica lacks {{ $value }} blocks, and none arrive"
+          description: Run `narses status` to see which blocks it lacks, and whether enough replicas hold them.
+          runbook: apps/docs/runbooks/replica-behind.md
+
       - alert: NarsesDiskLow
         expr: narses_disk_free_bytes < 2 * 1024 ^ 3
         for: 1m

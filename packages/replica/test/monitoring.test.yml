@@ -414,3 +414,20 @@ tests:
         eval_time: 37m
         exp_samples:
           - { labels: '{job="bank",alertname="NarsesViewChanges"}', value: 1 }
+
+  - name: one gap shrinks slowly, and another does not shrink
+    interval: 1m
+    input_series:
+      - { series: 'narses_missing_blocks{job="bank",instance="a"}', values: 0x80 }
+      - { series: 'narses_missing_blocks{job="bank",instance="b"}', values: 0x20 900-1x60 }
+      - { series: 'narses_missing_blocks{job="bank",instance="c"}', values: 0x20 900x60 }
+    alert_rule_test:
+      - { eval_time: 35m, alertname: NarsesBlocksMissing }
+      - eval_time: 45m
+        alertname: NarsesBlocksMissing
+        exp_alerts:
+          - exp_labels: { severity: ticket, job: bank, instance: c }
+            exp_annotations:
+              summary: "c: the replica lacks 900 blocks, and none arrive"
+              description: Run `narses status` to see which blocks it lacks, and whether enough replicas hold them.
+              runbook: apps/docs/runbooks/replica-behind.md

@@ -1,6 +1,6 @@
-/** Checks a fully signed plan, submits its steps, and waits for each new epoch. */
+/** Checks a fully signed plan, submits its steps, and waits for each new epoch and for the history. */
 import { setTimeout as delay } from "node:timers/promises";
-import type { AppClient, Submitted } from "@narses/client";
+import { configDigestOf, type AppClient, type Submitted } from "@narses/client";
 import { toHex, type ErrorCode } from "@narses/core";
 import { AdminError } from "@narses/core/internal";
 import { bringsReplica, noticesOf, noticeLines } from "../cluster/notices.ts";
@@ -8,6 +8,7 @@ import { refuseMissingFeatures, refuseOldPrograms } from "../cluster/old-program
 import { reportsOf } from "../cluster/replica-report.ts";
 import { taskOf, type ChangeOptions, type Task } from "../options.ts";
 import { refuseExpired } from "./expiry.ts";
+import { HandOver } from "./hand-over.ts";
 import { refuseLockOut } from "./lock-out.ts";
 import { featuresNeededBy } from "./needed-features.ts";
 import { isResumable, openSteps, stepText, validateChange, type OpenStep } from "./open-steps.ts";
@@ -37,9 +38,11 @@ interface Applied {
   readonly lastSlot?: number;
   /** The replicas that stay, but had not entered the new epoch when the time was up. */
   readonly behind?: readonly number[];
+  /** Present if too few members hold these blocks. The old homes may have the only copies. */
+  readonly blocksAtRisk?: readonly { readonly first: number; readonly last: number }[];
 }
 
-type Job = ApplyOptions & Task & { readonly client: AppClient; readonly plan: Plan };
+type Job = ApplyOptions & Task & { readonly client: AppClient; readonly plan: Plan; readonly handOver: HandOver };
 
 /** Runs the checks that need no answer from a replica. */
 function checkOffline(step: OpenStep, { epochs, publicKey }: AppClient): void {
@@ -65,13 +68,20 @@ async function check(step: OpenStep, job: Job): Promise<{ members: readonly numb
   const counted = reports.filter(({ replica }) => !without.includes(replica));
   refuseOldPrograms(counted);
   refuseMissingFeatures(counted, featuresNeededBy(step));
+  const history = job.handOver.observe(reports);
   const quorum = checkQuorum(reports, current, next, without);
   requireQuorum(quorum);
   // A lying replica can list a dead one among the voters. The preflight check asks each of them directly.
   const findings = await runPreflight(step, { ...job, members: quorum.staying, without });
   const completesGrowth = next === plan.at(-1)?.next && bringsReplica(planned, next);
   const rights = completesGrowth ? noticeLines(noticesOf(reports, current), next) : [];
-  const lines = [stepText(step), quorumText(quorum), ...findings.map((line) => `  checked ${line}`), ...rights];
+  const lines = [
+    stepText(step),
+    quorumText(quorum),
+    ...history,
+    ...findings.map((line) => `  checked ${line}`),
+    ...rights,
+  ];
   return { members: quorum.staying, text: lines.join("\n") };
 }
 
@@ -96,21 +106,24 @@ async function submit(step: PlanStep, job: Job): Promise<Pick<Applied, "block" |
   }
 }
 
+function alreadyApplied({ client, plan }: Job): Applied {
+  const { epoch } = client.epochs.current.cluster;
+  const message = `every step of ${nameOf(plan[0])} is applied; the cluster is in epoch ${epoch}`;
+  return { outcome: "already-applied", epoch, message };
+}
+
 /** Applies the first step that is open. Returns undefined if more remains to be done. */
 async function applyNext(job: Job): Promise<Applied | undefined> {
   const { client, plan, report } = job;
   const open = openSteps(plan, client.epochs);
   const [step, following] = open;
-  if (step === undefined) {
-    const { epoch } = client.epochs.current.cluster;
-    const message = `every step of ${nameOf(plan[0])} is applied; the cluster is in epoch ${epoch}`;
-    return { outcome: "already-applied", epoch, message };
-  }
+  if (step === undefined) return alreadyApplied(job);
   // No step begins unless all of them have their signatures.
   for (const each of open) checkOffline(each, client);
   const { epoch } = step.next;
   const { members, text } = await check(step, job);
   if (job.dryRun === true) return { outcome: "ready", epoch, message: `${text}\nready; nothing was changed` };
+  if (await job.handOver.beforeStep(step)) return undefined;
   report("note", text);
   const ordered = await submit(step, job);
   const decided =
@@ -133,14 +146,30 @@ async function applyNext(job: Job): Promise<Applied | undefined> {
 }
 
 /**
- * Checks and applies each step of a signed plan. A second call resumes a plan of several steps. Afterwards,
- * `client.epochs.file` is the cluster file for new clients.
- * @throws AdminError if a check fails or the replicas refuse a step. Earlier steps stay applied.
+ * Checks and applies each step of a signed plan. If the members change, it then waits until enough of them hold the old
+ * blocks. A second call resumes. Afterwards, `client.epochs.file` is the cluster file for new clients.
+ * @throws AdminError if a check fails, the replicas refuse a step, or old blocks stop arriving.
+ * Earlier steps stay applied.
  * @example
  * const { epoch } = await applyPlan(client, signed, { onProgress: ({ message }) => console.log(message) });
  */
 export async function applyPlan(client: AppClient, plan: Plan, options: ApplyOptions = {}): Promise<Applied> {
-  const job = { ...options, ...taskOf(options, ["dryRun", "wait"]), client, plan };
+  const task = { ...options, ...taskOf(options, ["dryRun", "wait"]), client, plan };
+  const job = { ...task, handOver: new HandOver(task) };
+  if (options.dryRun === true || options.wait === false) return applySteps(job);
+  const isRepeated = !isResumable(plan) && isInForce(plan[0], client);
+  const applied = isRepeated ? alreadyApplied(job) : await applySteps(job);
+  const { hasWaited, atRisk } = await job.handOver.afterPlan();
+  // Scripts rely on the refusal of a single step that is applied already, so only an open handover is resumed.
+  if (isRepeated && !hasWaited) return applySteps(job);
+  return atRisk.length === 0 ? applied : { ...applied, blocksAtRisk: atRisk };
+}
+
+const isInForce = ({ next }: PlanStep, { epochs }: AppClient): boolean =>
+  configDigestOf(epochs.current.cluster) === configDigestOf(next);
+
+async function applySteps(job: Job): Promise<Applied> {
+  const { client, plan } = job;
   for (let progressedMs = Date.now(); ; ) {
     const epochsBefore = client.epochs.count;
     try {

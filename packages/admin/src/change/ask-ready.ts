@@ -1,6 +1,6 @@
 /**
- * Sends the `ready` call to the replicas of any configuration, including joining replicas that ordinary clients do not
- * know yet.
+ * Sends the calls `ready` and `status` to the replicas of any configuration, including joining and leaving replicas,
+ * which ordinary clients do not reach.
  */
 import { withSignature, type AnySigningKey } from "@narses/client/internal";
 import { setTimeout as delay } from "node:timers/promises";
@@ -33,13 +33,22 @@ export type ReadyAnswer = { readonly replica: number } & (
     }
 );
 
+/** A question waits up to `connectMs` for a connection, and up to `answerMs` in total. */
+interface Timeouts {
+  readonly connectMs: number;
+  readonly answerMs: number;
+}
+
+interface TimedAnswer {
+  readonly value: unknown;
+  readonly sentMs: number;
+  readonly atMs: number;
+}
+
 export interface Asker {
-  /** Waits up to `connectMs` for a connection, and up to `answerMs` in total. */
-  ask(
-    replica: number,
-    timeouts: { readonly connectMs: number; readonly answerMs: number },
-    preflight?: ClusterChange,
-  ): Promise<ReadyAnswer>;
+  ask(replica: number, timeouts: Timeouts, preflight?: ClusterChange): Promise<ReadyAnswer>;
+  /** Returns the replica's unchecked answer to `status`, or undefined if it gives none. */
+  status(replica: number, timeouts: Timeouts): Promise<unknown>;
   close(): Promise<void>;
 }
 
@@ -111,37 +120,48 @@ export async function openAsker(
       answers.set(from, { id: decoded.value.id, value: payload.ok ? payload.value : undefined, atMs: Date.now() });
     },
   });
+  async function call(
+    replica: number,
+    method: string,
+    { connectMs, answerMs }: Timeouts,
+    preflight?: ClusterChange,
+  ): Promise<TimedAnswer | undefined> {
+    const id = ++calls;
+    const question = codec.encodeClient({
+      type: "call",
+      id,
+      method,
+      params: encodePayload({ ...(preflight && { trial: preflight }) }),
+    });
+    repeatable.set(replica, question);
+    let sentMs: number | undefined;
+    let resent = 0;
+    for (const startedMs = Date.now(); answers.get(replica)?.id !== id; await delay(POLL_MS)) {
+      signal.throwIfAborted();
+      if (sentMs === undefined && transport.send(replicaId(replica), question)) sentMs = Date.now();
+      const isOverdue = sentMs !== undefined && Date.now() - sentMs > RESEND_MS * 2 ** resent;
+      if (isOverdue && preflight === undefined && transport.send(replicaId(replica), question)) {
+        repeatable.set(replica, question);
+        resent++;
+      }
+      if (Date.now() - startedMs > (sentMs === undefined ? connectMs : answerMs)) return undefined;
+    }
+    const { value, atMs = 0 } = answers.get(replica) ?? {};
+    return { value, atMs, sentMs: sentMs ?? atMs };
+  }
   return {
     close: () => transport.stop(),
-    async ask(replica, { connectMs, answerMs }, preflight) {
-      const id = ++calls;
-      const question = codec.encodeClient({
-        type: "call",
-        id,
-        method: "ready",
-        params: encodePayload({ ...(preflight && { trial: preflight }) }),
-      });
-      repeatable.set(replica, question);
-      let sentMs: number | undefined;
-      let resent = 0;
-      for (const startedMs = Date.now(); answers.get(replica)?.id !== id; await delay(POLL_MS)) {
-        signal.throwIfAborted();
-        if (sentMs === undefined && transport.send(replicaId(replica), question)) sentMs = Date.now();
-        const isOverdue = sentMs !== undefined && Date.now() - sentMs > RESEND_MS * 2 ** resent;
-        if (isOverdue && preflight === undefined && transport.send(replicaId(replica), question)) {
-          repeatable.set(replica, question);
-          resent++;
-        }
-        if (Date.now() - startedMs > (sentMs === undefined ? connectMs : answerMs))
-          return { replica, problem: transport.peers()[replica]?.problem ?? "no answer" };
-      }
-      const { value, atMs = 0 } = answers.get(replica) ?? {};
+    status: async (replica, timeouts) => (await call(replica, "status", timeouts))?.value,
+    async ask(replica, timeouts, preflight) {
+      const answer = await call(replica, "ready", timeouts, preflight);
+      if (answer === undefined) return { replica, problem: transport.peers()[replica]?.problem ?? "no answer" };
+      const { value, sentMs, atMs } = answer;
       const { data: ready } = readiness.safeParse(value);
       if (ready === undefined) {
         const { message = "its answer cannot be read", code } = refusal.safeParse(value).data ?? {};
         return { replica, problem: message, isDenied: code === ACCESS_DENIED || challengeOf(value) !== undefined };
       }
-      return { replica, ready, aheadMs: [ready.wallMs - atMs, ready.wallMs - (sentMs ?? atMs)] };
+      return { replica, ready, aheadMs: [ready.wallMs - atMs, ready.wallMs - sentMs] };
     },
   };
 }

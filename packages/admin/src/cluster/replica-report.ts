@@ -3,6 +3,7 @@ import type { AppClient, Client } from "@narses/client";
 import { NarsesError, REPLICAS_MAX, type Notice } from "@narses/core";
 import type { NetworkClientTransport } from "@narses/network";
 import { ConnectedClient } from "@narses/client/internal";
+import { blocksSchema, heldIn, holdingsSchema, type Holdings } from "@narses/runtime";
 import { untilConnected } from "./choice.ts";
 import * as z from "zod";
 
@@ -33,6 +34,10 @@ export interface ReplicaState {
   readonly lastTransfer: ReplicaLastTransfer | undefined;
   /** The replica has pruned blocks 1 up to this number. */
   readonly prunedSeq: number | undefined;
+  /** The blocks that the replica holds, and those that its setting keeps. */
+  readonly history?: Holdings | undefined;
+  /** Present while it lacks old blocks. `nextBytes` have arrived of the next one. */
+  readonly backfill?: { readonly blocksLeft: number; readonly nextBytes?: number | undefined } | undefined;
   /** The latest version of the state machine that the replica's program supports. */
   readonly appVersion: number | undefined;
   /** The hash of each rules file that it has loaded, by version. */
@@ -141,6 +146,9 @@ const SCHEMA = z.object({
     })
     .nullish(),
   prunedSeq: number.optional(),
+  blockGaps: blocksSchema.optional(),
+  history: holdingsSchema.optional(),
+  backfill: z.object({ blocksLeft: number, nextBytes: number.optional() }).nullish(),
   appVersions: z.object({ latest: number, hashes: z.record(z.string(), hash).optional() }).optional(),
   voters: z.array(number).optional(),
   features: z.array(z.string()).optional(),
@@ -157,6 +165,22 @@ const SCHEMA = z.object({
     .optional(),
   notices: z.array(notice).max(200).optional().catch(undefined),
 });
+
+/** Releases up to 0.5 do not report their setting, and never fetch a pruned block again. */
+function holdingsOf({ history, head, blockGaps: gaps = [], prunedSeq: pruned }: z.infer<typeof SCHEMA>): Holdings {
+  if (history !== undefined) return history;
+  return {
+    held: heldIn({ head: head.seq, pruned, gaps }),
+    keepsFrom: (pruned ?? 0) + 1,
+    keepsAll: pruned === undefined,
+  };
+}
+
+/** Returns the holdings in an answer to `status`, or undefined if the answer is not a status. */
+export function holdingsIn(answer: unknown): Holdings | undefined {
+  const { data } = SCHEMA.safeParse(answer);
+  return data && holdingsOf(data);
+}
 
 /**
  * Asks one replica for its status.
@@ -175,6 +199,8 @@ export async function replicaState(client: Client, replica: number, signal?: Abo
     transfer: transfer ?? undefined,
     lastTransfer: lastTransfer ?? undefined,
     prunedSeq,
+    history: holdingsOf(status),
+    backfill: status.backfill ?? undefined,
     appVersion: appVersions?.latest,
     appHashes: appVersions?.hashes,
     voters,

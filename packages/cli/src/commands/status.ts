@@ -4,6 +4,9 @@ import {
   differencesOf,
   differenceText,
   historyOf,
+  historyWarnings,
+  lackText,
+  missingBlocksOf,
   noticesOf,
   obstacleOf,
   visible,
@@ -82,7 +85,7 @@ function row(report: ReplicaReport, head: number, cluster: ClusterConfig, output
     lag === 0 ? "–" : String(lag),
     shortHash(status.stateRoot),
     status.release ?? "<0.4",
-    visible(obstacle?.detail ?? remark(status)),
+    visible([obstacle?.detail ?? remark(status), lackText(status)].filter(Boolean).join("; ")),
   ];
 }
 
@@ -169,7 +172,10 @@ async function status(context: CommandContext, flags: ClientFlags, product: Prod
       : `\nthe leader answers fast queries under leases of ${lease} ms, ` +
         "which is safe as long as no clock runs 10% faster than another";
   const warning = accessWarning(cluster, product);
-  const warned = warning === undefined ? "" : `\n${context.output.style("yellow", "warning")}: ${warning}`;
+  const scarce = historyWarnings(reports, cluster);
+  const warned = [...scarce, ...(warning === undefined ? [] : [warning])]
+    .map((line) => `\n${context.output.style("yellow", "warning")}: ${line}`)
+    .join("");
   const notices = noticesOf(reports, cluster);
   const noticed = notices
     .filter(({ kind, parties = 1 }) => kind !== "power" || parties <= f)
@@ -190,6 +196,7 @@ async function status(context: CommandContext, flags: ClientFlags, product: Prod
       summary: text,
       reads: cluster.reads ?? "open",
       ...(warning !== undefined && { warning }),
+      ...(scarce.length > 0 && { historyWarnings: scarce }),
       ...(notices.length > 0 && { notices }),
       ...(differences.length > 0 && { differences }),
       ...(upgrade !== undefined && { upgrade }),
@@ -198,6 +205,7 @@ async function status(context: CommandContext, flags: ClientFlags, product: Prod
         replica,
         reachable: state !== undefined,
         ...state,
+        ...(state !== undefined && { missingBlocks: missingBlocksOf(state) }),
         ...(problem === undefined ? {} : { problem }),
       })),
     },
