@@ -1,5 +1,6 @@
 /** The history survives restarts and plans in real clusters with listed clients, restricted reading and pruning. */
 import { rmSync } from "node:fs";
+import { setTimeout as delay } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import type { CreateClusterOptions } from "@narses/host";
 import { beforeEach, expect, onTestFinished, test } from "vitest";
@@ -47,11 +48,18 @@ test("four processes keep every block through a rolling restart and an interrupt
   const connection = await openConnection({ dir: site.path("old"), timeout: 300 });
   const results: unknown[] = [];
   let isLoading = true;
+  let pauseMs = 0;
   const load = (async () => {
-    while (isLoading) results.push((await connection.client.submit(0)).result);
+    for (; isLoading; await delay(pauseMs)) results.push((await connection.client.submit(0)).result);
   })().finally(() => connection.close());
   load.catch(() => undefined);
-  const served = (count: number, goal = results.length + count) => until(() => results.length >= goal);
+  /** Between these bursts the load is light, because up to nine processes share the machine. */
+  async function served(count: number) {
+    const goal = results.length + count;
+    pauseMs = 0;
+    await until(() => results.length >= goal);
+    pauseMs = 500;
+  }
 
   await served(80);
   for (const id of IDS.toReversed()) {
