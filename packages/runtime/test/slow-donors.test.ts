@@ -134,8 +134,8 @@ test("pages are fetched while a silent donor owes nodes, and its requests then m
   const [prompt, silent] = s.sources;
   const fetch = fetchOf(s);
   fetch.pump();
-  // The silent donor sends the header. After that, only the prompt donor answers.
-  await serve(s, fetch, silent, () => fetch.plan !== undefined);
+  // Both donors send the header. After that, only the prompt donor answers.
+  for (const donor of s.sources) await serve(s, fetch, donor, () => donor.chunks > 0);
   await serve(s, fetch, prompt);
   expect(silent.requests.some(({ part }) => part.kind === "nodes")).toBe(true);
   expect(fetch.plan?.mapped).toBe(false);

@@ -50,6 +50,8 @@ const agreed = (c: InProcess, seq: number): boolean => {
 };
 const logged = (c: InProcess, id: number, part: string): boolean =>
   c.member(id).logger.lines.some(({ message }) => message.includes(part));
+/** Correct donors are held back until this is true, because they could otherwise do all the work. */
+const isLiarFound = (c: InProcess): boolean => c.members.has(3) && logged(c, 3, "replica 0 sent wrong data");
 const isAnswer = (frame: Uint8Array): boolean =>
   [TAG.STATE_HEADER, TAG.STATE_NODES, TAG.STATE_PAGES].some((tag) => tag === frame[1]);
 
@@ -70,7 +72,8 @@ describe("a replica with an empty disk", () => {
     c.tamper = (from, to, frame) => {
       if (to !== 3 || !isAnswer(frame)) return frame;
       if (from === 1) return undefined;
-      if (from !== 0 || frame[1] !== TAG.STATE_PAGES) return frame;
+      if (frame[1] !== TAG.STATE_PAGES) return frame;
+      if (from !== 0) return isLiarFound(c) ? frame : undefined;
       const wrong = frame.slice();
       wrong[wrong.length - 1] = (wrong[wrong.length - 1] ?? 0) ^ 1;
       return wrong;
@@ -110,7 +113,8 @@ describe("a replica with an empty disk", () => {
     const client = await c.client();
     await order(client, "before", 12);
     c.tamper = (from, to, frame) => {
-      if (from !== 0 || to !== 3 || frame[1] !== tag) return frame;
+      if (to !== 3 || frame[1] !== tag) return frame;
+      if (from !== 0) return isLiarFound(c) ? frame : undefined;
       const wrong = frame.slice();
       const place = at < 0 ? wrong.length + at : at;
       wrong[place] = (wrong[place] ?? 0) ^ 1;

@@ -5,6 +5,7 @@
  * checkpoint, is not asked again for the same target.
  */
 import { STATE_CHUNK_BYTES_MAX, type ReplicaId, type StatePart } from "@narses/core";
+import { SourcePace } from "@narses/core/internal";
 import type { FetchPiece } from "@narses/storage";
 import {
   DONOR_QUEUE_TICKS,
@@ -14,11 +15,14 @@ import {
   FETCH_TIMEOUT_TICKS,
   FETCH_WINDOW,
 } from "../limits.ts";
+import type { Work } from "./work.ts";
 
 export interface FetchRequest {
   readonly part: StatePart;
   /** The piece that returns to the plan if the request fails. It is undefined for the header. */
   readonly piece: FetchPiece | undefined;
+  /** All requests for the same piece share this record. */
+  readonly work: Work;
   /** The parts received so far of a page that is larger than one chunk. */
   readonly chunks: readonly Uint8Array[];
   readonly sinceTick: number;
@@ -35,6 +39,8 @@ export interface DonorStatus {
 
 export class DonorState {
   readonly replica: ReplicaId;
+  /** The ticks that this donor needs for all the items of a request. */
+  readonly pace: SourcePace = new SourcePace();
   connected = false;
   /** `lies` (sent wrong data) and `gone` (lacks the checkpoint) apply only to the current target. */
   sentWrongData = false;
@@ -83,8 +89,10 @@ export class DonorState {
         tick - sinceTick >= this.#patienceTicks || tick - pageSinceTick >= FETCH_PAGE_TICKS_MAX,
     );
     if (!late) return false;
-    this.stalled = true;
+    // One piece that is late everywhere must not make all donors seem silent, which would change the target.
+    this.stalled ||= this.requests.some(({ work }) => work.owner === this.replica);
     this.timeouts++;
+    this.pace.delivered(this.#patienceTicks);
     this.requestBytes = Math.max(FETCH_BYTES_MIN, this.requestBytes / 2);
     this.#backOff(tick);
     return true;

@@ -3,7 +3,8 @@
  * subpages, one level at a time.
  *
  * Several donors are used at once, each with a small window of requests. Every piece is verified before use, so any mix
- * of donors yields the same state, and a wrong piece identifies its donor as faulty.
+ * of donors yields the same state, and a wrong piece identifies its donor as faulty. Work that is late is also asked
+ * of a donor that is free, by the rule of `SourcePace`.
  */
 import {
   NODES_PER_FETCH_MAX,
@@ -24,6 +25,10 @@ import { blockHash } from "@narses/wire";
 import { FETCH_PAGES_FIRST, FETCH_UNSTAGED_BYTES_MAX } from "../limits.ts";
 import { bytesOf } from "./donor.ts";
 import type { FetchRequest, DonorState } from "./donors.ts";
+import { itemsOf, narrowed, workOf, type Work } from "./work.ts";
+
+/** An answer that arrives just after a tick seems to have taken this much longer. */
+const JITTER_TICKS = 1;
 
 export interface FetchOptions {
   readonly target: StableCheckpoint;
@@ -82,11 +87,16 @@ export class Fetch {
   /** Sends requests for missing pieces to every donor that may be asked. */
   pump(): void {
     const { sources, now } = this.#options;
+    const quickestFirst = sources.toSorted((a, b) => a.pace.usual - b.pace.usual || a.replica - b.replica);
     for (let asked = true; asked && !this.#over; ) {
       asked = false;
-      // One request per donor per round spreads the load. The donors with the fewest timeouts come first.
-      for (const source of [...sources].sort((a, b) => a.timeouts - b.timeouts || a.replica - b.replica)) {
-        if (source.mayAsk(now()) && this.#ask(source)) asked = true;
+      let quickest: DonorState | undefined;
+      // One request per donor per round spreads the load. A donor that would be late gets only what the others leave.
+      for (const source of quickestFirst) {
+        if (quickest?.pace.findsLate(source.pace.usual, JITTER_TICKS) === true) break;
+        if (!source.mayAsk(now()) || !this.#ask(source)) continue;
+        quickest ??= source;
+        asked = true;
       }
     }
   }
@@ -120,26 +130,41 @@ export class Fetch {
 
   #ask(source: DonorState): boolean {
     const plan = this.#plan;
-    const now = this.#options.now();
-    if (plan === undefined) {
-      return (
-        source.requests.length === 0 &&
-        this.#send(source, {
-          part: { kind: "header" },
-          piece: undefined,
-          chunks: [],
-          sinceTick: now,
-          pageSinceTick: now,
-        })
-      );
-    }
+    if (plan === undefined) return source.requests.length === 0 && this.#request(source, undefined);
     if (this.#unstagedBytes > FETCH_UNSTAGED_BYTES_MAX) return false;
     const piece = plan.next(NODES_PER_FETCH_MAX, this.#pagesPerRequest(source));
-    if (piece === undefined) return false;
-    const part = piece.kind === "nodes" ? piece : { ...piece, offset: 0 };
-    if (this.#send(source, { part, piece, chunks: [], sinceTick: now, pageSinceTick: now })) return true;
+    if (piece === undefined) return this.#repeatLate(source);
+    if (this.#request(source, piece)) return true;
     plan.giveBack(piece);
     return false;
+  }
+
+  /** Asks a free donor for work that another one is late with. */
+  #repeatLate(free: DonorState): boolean {
+    const now = this.#options.now();
+    for (const { piece, work } of this.#requests()) {
+      if (piece === undefined || work.open.size === 0) continue;
+      // The free donor would need several requests for a piece that was sized for a wider link.
+      const size = piece.kind === "pages" ? this.#pagesPerRequest(free) : NODES_PER_FETCH_MAX;
+      const waited = (now - work.askedTick) / Math.max(1, work.open.size / size);
+      if (!free.pace.findsLate(waited, JITTER_TICKS) || free.requests.some((own) => own.work === work)) continue;
+      const wanted = new Set([...work.open].slice(0, size));
+      const late = narrowed(piece, (item) => wanted.has(item));
+      if (late.indexes.length > 0) return this.#request(free, late, work);
+    }
+    return false;
+  }
+
+  #requests(): readonly FetchRequest[] {
+    return this.#options.sources.flatMap(({ requests }) => requests);
+  }
+
+  /** Asks for a piece from its beginning, or for the header if there is no piece. */
+  #request(source: DonorState, piece: FetchPiece | undefined, work: Work = workOf(piece, source.replica)): boolean {
+    const now = this.#options.now();
+    const part: FetchRequest["part"] =
+      piece?.kind === "pages" ? { ...piece, offset: 0 } : (piece ?? { kind: "header" });
+    return this.#send(source, { part, piece, work, chunks: [], sinceTick: now, pageSinceTick: now });
   }
 
   /** Estimates how many pages fit in a request to this donor, from the average size of the pages received. */
@@ -155,13 +180,23 @@ export class Fetch {
     if (!this.#options.send(source.replica, { type: "fetch-state", seq: this.target.seq, part: request.part }))
       return false;
     source.requests.push(request);
+    request.work.askedTick = request.sinceTick;
     return true;
   }
 
   #takeBack(source: DonorState): void {
-    const { requests } = source;
-    source.requests = [];
-    for (const { piece } of requests) if (piece !== undefined) this.#plan?.giveBack(piece);
+    for (const request of source.requests) this.#close(source, request);
+  }
+
+  /** Ends a request. Its missing items return to the plan, unless another request still asks for them. */
+  #close(source: DonorState, request: FetchRequest): void {
+    source.requests = source.requests.filter((other) => other !== request);
+    const { piece, work } = request;
+    if (piece === undefined || work.open.size === 0) return;
+    const awaited = new Set(this.#requests().flatMap((other) => (other.work === work ? itemsOf(other.piece) : [])));
+    const rest = narrowed(piece, (item) => work.open.has(item) && !awaited.has(item));
+    for (const item of itemsOf(rest)) work.open.delete(item);
+    this.#plan?.giveBack(rest);
   }
 
   /** Returns whether the message answers an open request. Late and unsolicited answers are dropped. */
@@ -171,39 +206,28 @@ export class Fetch {
 
   /** Verifies and uses an answer. Returns what is wrong with it, or undefined if it is valid. */
   #take(source: DonorState, message: Exclude<Answer, { type: "state-gone" }>): string | undefined {
-    const at = source.requests.findIndex(({ part }) => matches(part, message, this.target.seq));
-    const request = source.requests[at];
+    const request = source.requests.find(({ part }) => matches(part, message, this.target.seq));
     if (request === undefined) return undefined;
-    source.deliveredAfter(this.#options.now() - request.sinceTick, bytesOf(message));
+    const ticks = this.#options.now() - request.sinceTick;
+    source.deliveredAfter(ticks, bytesOf(message));
+    source.pace.delivered(Math.max(1, ticks) / shareOf(request, message));
     switch (message.type) {
       case "state-header":
-        source.requests.splice(at, 1);
+        this.#close(source, request);
         return this.#takeHeader(message);
-      case "state-nodes": {
-        const { piece } = request;
-        if (piece?.kind !== "nodes") return "it sent tree nodes in answer to a different request";
-        for (const [i, { index, children }] of message.nodes.entries()) {
-          if (this.#plan?.deliverNode(message.level, index, children) !== true) {
-            this.#replace(source, at, { ...request, piece: { ...piece, indexes: piece.indexes.slice(i) } });
+      case "state-nodes":
+        for (const { index, children } of message.nodes) {
+          if (!request.work.open.has(index)) continue;
+          if (this.#plan?.deliverNode(message.level, index, children) !== true)
             return `the children of node ${index} of level ${message.level} do not hash to it`;
-          }
+          request.work.open.delete(index);
         }
-        source.requests.splice(at, 1);
-        this.#giveBackRest(piece, message.nodes.length);
+        this.#close(source, request);
         this.#finishIfDone();
         return undefined;
-      }
       case "state-pages":
-        return this.#takePages(source, at, request, message.pages);
+        return this.#takePages(source, request, message.pages);
     }
-  }
-
-  #replace(source: DonorState, at: number, request: FetchRequest): void {
-    source.requests[at] = request;
-  }
-
-  #giveBackRest(piece: FetchPiece, delivered: number): void {
-    if (delivered < piece.indexes.length) this.#plan?.giveBack(sliceOf(piece, delivered));
   }
 
   #takeHeader({ header, bits, top }: Extract<Answer, { type: "state-header" }>): string | undefined {
@@ -231,23 +255,24 @@ export class Fetch {
     return undefined;
   }
 
-  #takePages(source: DonorState, at: number, request: FetchRequest, pages: readonly StatePage[]): string | undefined {
-    const { piece, chunks } = request;
+  #takePages(source: DonorState, request: FetchRequest, pages: readonly StatePage[]): string | undefined {
+    const { piece, work, chunks } = request;
     const plan = this.#plan;
     if (piece?.kind !== "pages" || plan === undefined) return "it sent pages in answer to a different request";
     const good = new Map<PageId, Uint8Array>();
     for (const received of pages) {
       const { size, offset, bytes } = received;
-      if (offset + bytes.length < size) return this.#takePart(source, at, request, received);
       const id = idOf(received);
+      if (!work.open.has(id)) continue; // Another donor was faster.
+      if (offset + bytes.length < size) return this.#takePart(source, request, received);
       // Copy the page, because the frame is larger than the page and is released when this method returns.
       const page = offset === 0 ? bytes.slice() : concat([...chunks, bytes]);
       if (page.length !== size || !plan.isPage(id, page)) return `page ${id} does not hash to its leaf`;
       good.set(id, page);
     }
-    source.requests.splice(at, 1);
-    this.#giveBackRest(piece, good.size);
-    this.#stage(good, plan);
+    for (const id of good.keys()) work.open.delete(id);
+    this.#close(source, request);
+    if (good.size > 0) this.#stage(good, plan);
     return undefined;
   }
 
@@ -255,12 +280,7 @@ export class Fetch {
    * Takes one part of a large page and asks the same donor for the next part. The hash can be checked only at the end,
    * so every part but the last must be a full chunk. Otherwise a donor could drag the page out indefinitely.
    */
-  #takePart(
-    source: DonorState,
-    at: number,
-    request: FetchRequest,
-    { bucket, size, offset, bytes }: StatePage,
-  ): string | undefined {
+  #takePart(source: DonorState, request: FetchRequest, { bucket, size, offset, bytes }: StatePage): string | undefined {
     const { piece } = request;
     if (piece?.kind !== "pages") return undefined;
     if (bytes.length < STATE_CHUNK_BYTES_MAX)
@@ -268,17 +288,17 @@ export class Fetch {
         `it sent ${bytes.length} bytes at offset ${offset} of page ${bucket}, which has ${size} bytes: ` +
         "only the last part may be short"
       );
-    source.requests.splice(at, 1);
-    this.#giveBackRest(piece, 1);
-    const one = sliceOf(piece, 0, 1);
+    const one = narrowed(piece, (item) => item === itemsOf(piece)[0]);
     const next: FetchRequest = {
       part: { ...one, offset: offset + bytes.length },
       piece: one,
+      work: request.work,
       chunks: [...request.chunks, bytes.slice()],
       sinceTick: this.#options.now(),
       pageSinceTick: request.pageSinceTick,
     };
-    if (!this.#send(source, next)) this.#plan?.giveBack(one);
+    this.#send(source, next);
+    this.#close(source, request);
     return undefined;
   }
 
@@ -323,9 +343,11 @@ export class Fetch {
   }
 }
 
-function sliceOf<Piece extends FetchPiece>(piece: Piece, from: number, to?: number): Piece {
-  const subpages = piece.kind === "pages" ? piece.subpages?.slice(from, to) : undefined;
-  return { ...piece, indexes: piece.indexes.slice(from, to), ...(subpages !== undefined && { subpages }) };
+/** Returns how much of a full answer this is, so that a donor cannot seem quick by sending little. */
+function shareOf({ piece }: FetchRequest, message: Exclude<Answer, { type: "state-gone" }>): number {
+  if (message.type === "state-header") return 1;
+  const { length } = message.type === "state-nodes" ? message.nodes : message.pages;
+  return Math.max(length / itemsOf(piece).length, bytesOf(message) / STATE_CHUNK_BYTES_MAX);
 }
 
 /**
