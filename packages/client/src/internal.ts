@@ -48,4 +48,6 @@ export { checkHistory, checkPosition, historyOf } from "./events/position.ts";
 export { withSortedFields } from "./submit/idempotency.ts";
 export { withSignature, type AnySigningKey } from "./support/signing.ts";
 export { mustClaim } from "./submit/attempts.ts";
-export { fetchLargePage } from "./verify/large-page.ts";
+export { SourceRace } from "./sources/race.ts";
+export { openSnapshot, type OpenSnapshot } from "./sources/snapshot-donors.ts";
+export type { SnapshotReader } from "./sources/snapshot-reader.ts";

@@ -1,6 +1,6 @@
 /** Tests that large answers on a narrow link are awaited, and are not asked for again and again. */
-import { NULL_DIGEST, quorums, replicaId, seqNum, toHex, type Block, type Digest } from "@narses/core";
-import { hasher, merkleRoot } from "@narses/crypto";
+import { quorums, replicaId } from "@narses/core";
+import { hasher } from "@narses/crypto";
 import { blockHash, encodePayload } from "@narses/wire";
 import { describe, expect, test } from "vitest";
 import { BlockFeed, type BlockFeedOptions } from "../src/blocks/block-feed.ts";
@@ -8,20 +8,12 @@ import type { FollowQuestion } from "../src/blocks/follow-call.ts";
 import { Calls, type CallsOptions } from "../src/connection/calls.ts";
 import type { Epochs } from "../src/epochs/epochs.ts";
 import { Signal } from "../src/support/signal.ts";
+import { blockAt } from "./support/empty-blocks.ts";
 import { FakeTimers } from "./support/fake-timers.ts";
 
 describe("a feed of blocks", () => {
   const ANSWERS = 10;
   const BLOCKS_PER_ANSWER = 100;
-  const EMPTY = toHex(merkleRoot([])) as Digest;
-  const HASHES = { parent: EMPTY, batchDigest: NULL_DIGEST, bundleRoot: EMPTY, resultRoot: EMPTY, stateRoot: EMPTY };
-
-  const blockAt = (seq: number): Block => ({
-    header: { ...HASHES, seq: seqNum(seq), timestampMs: 0 },
-    batch: undefined,
-    results: [],
-    certificate: undefined,
-  });
 
   /** Reads from replicas that each need `answerMs` for an answer with blocks. Block n is encoded as n bytes. */
   async function read(answerMs: readonly number[], liar?: number) {
@@ -61,7 +53,12 @@ describe("a feed of blocks", () => {
 });
 
 describe("three calls whose answers arrive six seconds apart", () => {
-  async function outcomes(method: string, params: object, order: readonly number[]): Promise<readonly string[]> {
+  async function outcomes(
+    method: string,
+    params: object,
+    order: readonly number[],
+    replicas = 1,
+  ): Promise<readonly string[]> {
     const timers = new FakeTimers();
     const membership = { codec: { encodeClient: () => Uint8Array.of(0) } };
     const calls = new Calls({
@@ -70,10 +67,10 @@ describe("three calls whose answers arrive six seconds apart", () => {
       timers,
       timeoutMs: 5_000,
     } as unknown as CallsOptions);
-    const settled = Promise.allSettled(order.map(() => calls.ask(replicaId(0), method, params, {})));
+    const settled = Promise.allSettled(order.map((_, i) => calls.ask(replicaId(i % replicas), method, params, {})));
     for (const id of order) {
       await timers.advance(6_000);
-      calls.onResult(replicaId(0), id, true, encodePayload(null));
+      calls.onResult(replicaId((id - 1) % replicas), id, true, encodePayload(null));
     }
     return (await settled).map(({ status }) => status);
   }
@@ -85,6 +82,10 @@ describe("three calls whose answers arrive six seconds apart", () => {
     ["status", {}, "rejected"],
   ])("for %s %j are %s", async (method, params, outcome) => {
     expect(await outcomes(method, params, [1, 2, 3])).toEqual([outcome, outcome, outcome]);
+  });
+
+  test("are all awaited if three donors of a snapshot share the link", async () => {
+    expect(await outcomes("snapshot", { part: "pages" }, [1, 2, 3], 3)).not.toContain("rejected");
   });
 
   test("do not let a replica put off the first block by sending later ones", async () => {

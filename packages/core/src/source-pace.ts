@@ -28,6 +28,11 @@ export class SourcePace {
    * `jitter` is the delay that means nothing, such as the resolution of the caller's clock.
    */
   findsLate(waited: number, jitter: number): boolean {
-    return waited > 2 * this.#usual + jitter;
+    return waited > this.lateAfter(jitter);
+  }
+
+  /** Returns the longest wait that this source does not find late. */
+  lateAfter(jitter: number): number {
+    return 2 * this.#usual + jitter;
   }
 }

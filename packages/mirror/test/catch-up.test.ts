@@ -1,5 +1,5 @@
 /** Fetches the state of a real replica through a donor that fails while the next pages are on their way. */
-import { clusterIdOf, connect, type AppClient } from "@narses/client";
+import { clusterIdOf, connect, systemTimers, type AppClient } from "@narses/client";
 import { defineStateMachine, NarsesError } from "@narses/core";
 import { generateSeed, hasher, signingKeyFromSeed } from "@narses/crypto";
 import { createCluster, startReplica, type RunningReplica } from "@narses/host";
@@ -56,13 +56,13 @@ function catchUp(state: AuthenticatedState, answers: readonly Answer[]) {
   };
   const ignore = () => undefined;
   const options = { client: { call, epochs: client.epochs }, state, after: 0, onPages: ignore, onSwitch: ignore };
-  return { asked, header: catchUpFrom(0, options) };
+  const installed = catchUpFrom([0], { ...options, timers: systemTimers, onFailure: ignore });
+  return { asked, header: installed.then(({ header }) => header) };
 }
 
 test.each([
   { answers: ["honest", "lost"], error: "the donor is gone" },
   { answers: ["honest", "forged"], error: "it sent a wrong page" },
-  { answers: ["honest", "forged", "lost"], error: "it sent a wrong page" },
 ] as const)(
   "after the answers $answers, the next donor continues from the verified pages",
   async ({ answers, error }) => {

@@ -1,15 +1,25 @@
 /** Saves a snapshot from a running cluster or a stopped replica. */
-import { Epochs, EPOCHS_CALL, linksOf, verifySnapshotHead, type AppClient, type Client } from "@narses/client";
-import { requestCheckpoint } from "@narses/client/internal";
-import { NarsesError, type ClusterConfig } from "@narses/core";
 import {
-  runningSource,
+  Epochs,
+  EPOCHS_CALL,
+  linksOf,
+  systemTimers,
+  type AppClient,
+  type Client,
+  type VerifiedSnapshotHead,
+} from "@narses/client";
+import { acceptSnapshotHead, openSnapshot, requestCheckpoint, type OpenSnapshot } from "@narses/client/internal";
+import { NarsesError, type ClusterConfig } from "@narses/core";
+import { hasher } from "@narses/crypto";
+import {
   saveSnapshot as writeSnapshot,
   stoppedSource,
   type SnapshotInfo,
   type SnapshotProgress,
+  type StateSource,
 } from "@narses/host";
-import { writeSynced } from "@narses/storage";
+import { treeOf, writeSynced } from "@narses/storage";
+import { PageOrder } from "@narses/storage/portable/internal";
 import { replicaToAsk, untilConnected } from "../cluster/choice.ts";
 import { taskOf, type AdminOptions, type Task } from "../options.ts";
 
@@ -23,8 +33,10 @@ const RETRY_CODES: ReadonlySet<string> = new Set([
   "RECEIPT_INVALID",
 ]);
 
+const mayRetry = (error: unknown): error is NarsesError => error instanceof NarsesError && RETRY_CODES.has(error.code);
+
 interface SaveOptions extends AdminOptions {
-  /** The only replica to ask. By default, the next one is asked when one fails or lies. */
+  /** The only replica to ask. By default, another one takes over when one is slow, fails or lies. */
   readonly replica?: number | undefined;
   /** Submits the empty operations that lead to a checkpoint, if the client itself may only read. */
   readonly submitter?: Pick<AppClient, "change">;
@@ -49,9 +61,27 @@ async function fileOf(client: Client, replica: number, file: ClusterConfig): Pro
   return epochs.file;
 }
 
-/** A replica that claims the highest block is asked first, so it could otherwise make every snapshot an old one. */
-function requireBlock(head: Uint8Array, cluster: ClusterConfig, needed: number): void {
-  const { seq } = verifySnapshotHead(head, cluster);
+function sourceOf({ head, state, reader }: OpenSnapshot<VerifiedSnapshotHead>): StateSource {
+  const { seq, header, bits } = state;
+  const verified = (table: Uint8Array): Uint8Array => {
+    treeOf(table, { hasher, bits, root: header.stateRoot }, `of block ${seq}`);
+    return table;
+  };
+  return {
+    get name() {
+      return `replica ${reader.mainDonor}`;
+    },
+    head,
+    table: () => reader.table(bits, verified),
+    async *pages(tree) {
+      for await (const { bytes } of reader.allPages(new PageOrder(hasher, tree))) yield bytes;
+    },
+    close: (saved) => reader.close(saved),
+  };
+}
+
+/** A replica that claims the highest block is preferred, so it could otherwise make every snapshot an old one. */
+function requireBlock({ seq }: VerifiedSnapshotHead, needed: number): void {
   if (seq >= needed) return;
   throw new NarsesError("SNAPSHOT_INVALID", `it claimed to have block ${needed}, but its state ends at block ${seq}`);
 }
@@ -85,32 +115,51 @@ async function saveFromCluster(client: AppClient, job: Job): Promise<SavedSnapsh
   });
   const cause = `no newer checkpoint could be made: ${checkpoint.problem ?? "it did not become stable in time"}`;
   const untilMs = Date.now() + timeoutMs;
-  const asked: number[] = [];
+  const failed: number[] = [];
   let refusal: NarsesError | undefined;
+  const left = (replicas: readonly number[]): readonly number[] => replicas.filter((id) => !failed.includes(id));
+  const isOver = (): boolean => job.replica !== undefined || failed.length >= epochs.current.replicas.length;
+  const onFailure = (replica: number, error: unknown): void => {
+    failed.push(replica);
+    if (mayRetry(error) && !isOver())
+      job.report("note", `replica ${replica} gave no snapshot: ${error.message}. Trying another replica`);
+  };
   for (;;) {
+    const holders = job.replica === undefined ? left(checkpoint.replicas) : [job.replica];
     // If no further replica connects, the last refusal explains the failure better than the missing connection.
-    const wanted = job.replica ?? checkpoint.replicas.find((id) => !asked.includes(id));
-    const replica = await replicaToAsk(client, { wanted, asked, untilMs }).catch((error: unknown) =>
+    await replicaToAsk(client, { wanted: holders[0], asked: failed, untilMs }).catch((error: unknown) =>
       Promise.reject(refusal ?? error),
     );
-    asked.push(replica);
+    const failedBefore = failed.length;
     try {
-      const source = await runningSource(client, replica, signal);
+      const snapshot = await openSnapshot({
+        call: (...call) => client.call(...call),
+        timers: systemTimers,
+        signal,
+        replicas: holders.length > 0 ? holders : left(client.status().connected),
+        f: epochs.current.cluster.f,
+        async accept(bytes, replica) {
+          const latest = await fileOf(client, replica, epochs.file);
+          // Either the client or the replica may know that the epoch of this head has ended.
+          if (!epochs.isAhead(bytes)) acceptSnapshotHead(epochs, bytes);
+          const head = acceptSnapshotHead(new Epochs(latest), bytes);
+          if (holders.length > 1) requireBlock(head, checkpoint.seq);
+          return { ...head, latest };
+        },
+        onFailure,
+      });
+      const { latest } = snapshot.state;
+      const source = sourceOf(snapshot);
       let info: SnapshotInfo | undefined;
       try {
-        const latest = await fileOf(client, replica, epochs.file);
-        const hasChoice = job.replica === undefined && checkpoint.replicas.some((id) => !asked.includes(id));
-        if (hasChoice) requireBlock(source.head, latest, checkpoint.seq);
         info = await writeSnapshot(file, source, latest, { onProgress: job.onPages, signal });
         return finish(job, info, latest, { source: source.name, head: checkpoint.seq, cause });
       } finally {
         await source.close(info !== undefined);
       }
     } catch (error) {
-      const isLast = job.replica !== undefined || asked.length === epochs.current.replicas.length;
-      if (!(error instanceof NarsesError && RETRY_CODES.has(error.code)) || isLast) throw error;
+      if (!mayRetry(error) || isOver() || failed.length === failedBefore) throw error;
       refusal = error;
-      job.report("note", `replica ${replica} gave no snapshot: ${error.message}. Trying another replica`);
     }
   }
 }

@@ -95,7 +95,8 @@ export class Calls {
     const { links, membership, timers } = this.#options;
     const usualMs = checkTimeoutMs("timeoutMs", options.timeoutMs ?? this.#options.timeoutMs);
     const isDownload = options.timeoutMs === undefined && hasLargeAnswer(method, params);
-    const timeoutMs = isDownload && 2 * usualMs <= TIMER_MS_MAX ? 2 * usualMs : usualMs;
+    const downloadMs = 2 * usualMs * (method === "snapshot" ? this.#donorsWith(replica) : 1);
+    const timeoutMs = isDownload && downloadMs <= TIMER_MS_MAX ? downloadMs : usualMs;
     options.signal?.throwIfAborted();
     const id = ++this.#lastId;
     const frame = membership.codec.encodeClient({ type: "call", id, method, params: encodePayload(params) });
@@ -147,6 +148,12 @@ export class Calls {
       call.pending.reject(callFailed(from, call.method, decoded.value));
     }
     return true;
+  }
+
+  /** Counts the replicas that send parts of a snapshot at once. They may share this client's link. */
+  #donorsWith(replica: ReplicaId): number {
+    const downloads = [...this.#waiting.values()].filter((call) => call.isDownload && call.method === "snapshot");
+    return new Set(downloads.map((call) => call.replica)).add(replica).size;
   }
 
   /** Later downloads have waited behind this answer. Earlier ones get no more time, so none can be put off for ever. */

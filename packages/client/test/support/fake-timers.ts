@@ -1,5 +1,7 @@
 import type { Timers } from "../../src/support/timers.ts";
 
+const TURNS_PER_STEP = 80;
+
 /** Time that moves only when told to; callbacks run in order of their deadline. */
 export class FakeTimers implements Timers {
   #now = 0;
@@ -28,6 +30,20 @@ export class FakeTimers implements Timers {
     return this.#waiting.size === 0
       ? undefined
       : Math.min(...[...this.#waiting.values()].map(({ at }) => at)) - this.#now;
+  }
+
+  /** Moves time until the work is done, and returns the milliseconds that it took. */
+  async timeOf(work: () => Promise<void>): Promise<number> {
+    const startMs = this.#now;
+    const run = { isOver: false };
+    const ended = work().then(() => this.#now - startMs);
+    void Promise.allSettled([ended]).then(() => Object.assign(run, { isOver: true }));
+    for (let turns = 1; !run.isOver; turns++) {
+      // The work may yield to the event loop many times before it waits for a timer.
+      if (turns % TURNS_PER_STEP > 0) await turn();
+      else await this.advance(Math.min(1_000, this.nextInMs ?? 0));
+    }
+    return ended;
   }
 
   /** Moves time, running what falls due, and lets promises settle after each. */

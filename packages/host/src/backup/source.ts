@@ -15,13 +15,14 @@ import {
   type StableCheckpoint,
 } from "@narses/core";
 import {
+  systemTimers,
   verifySnapshotHead,
   type AppClient,
   type Client,
   type Epochs,
   type VerifiedSnapshotHead,
 } from "@narses/client";
-import { acceptSnapshotHead, fetchLargePage } from "@narses/client/internal";
+import { acceptSnapshotHead, openSnapshot } from "@narses/client/internal";
 import { hasher } from "@narses/crypto";
 import {
   openBlockStore,
@@ -31,8 +32,7 @@ import {
   type AuthenticatedState,
   type HashTree,
 } from "@narses/storage";
-import { pagesOf } from "@narses/storage/portable/internal";
-import * as z from "zod";
+import { PageOrder, pagesOf } from "@narses/storage/portable/internal";
 import { codecOf, epochStart, recoveryHorizon } from "@narses/runtime";
 import { readEpochs } from "../home/epochs-file.ts";
 import { loadHomeFiles } from "../home/home.ts";
@@ -53,103 +53,33 @@ export interface StateSource {
   close(saved: boolean): Promise<void>;
 }
 
-/** The number of attempts per request. The replica or this process may be busy for longer than the timeout. */
-const TRIES = 3;
-
-const headAnswer = z.object({ seq: z.int().min(0), head: z.instanceof(Uint8Array) });
-const next = z
-  .int()
-  .min(1)
-  .max(2 ** STATE_BITS_MAX)
-  .nullable();
-/** The size of the largest page table, which has a bucket and a hash for every possible page. */
-const TABLE_BYTES_MAX = 36 * 2 ** STATE_BITS_MAX;
-// Only the last part may be empty. Otherwise a replica could send parts without end.
-const tableAnswer = z
-  .object({ entries: z.instanceof(Uint8Array), next })
-  .refine((part) => part.next === null || part.entries.length > 0);
-const pagesAnswer = z
-  .object({
-    pages: z.array(z.instanceof(Uint8Array)),
-    large: z.object({ bucket: z.int(), size: z.int() }).optional(),
-    subpages: z.array(z.string()).optional(),
-    next,
-  })
-  .refine((part) => part.next === null || part.pages.length > 0 || part.large !== undefined);
-
-const noProgress = (replica: number): NarsesError =>
-  new NarsesError("FRAME_INVALID", `replica ${replica} makes no progress in sending its state; ask another replica`, {
-    replica,
-  });
-
 /**
  * Opens the newest certified state of a running replica.
  * @throws NarsesError CALL_FAILED, NOT_CONNECTED, TIMEOUT or SNAPSHOT_INVALID.
  */
 export async function runningSource(client: Client, replica: number, signal?: AbortSignal): Promise<StateSource> {
-  const ask = async <T>(shape: z.ZodType<T>, question: object): Promise<T> => {
-    for (let tries = 1; ; tries++) {
-      try {
-        const answer = shape.safeParse(
-          await client.call(replica, "snapshot", question, signal === undefined ? {} : { signal }),
-        );
-        if (answer.success) return answer.data;
-        throw new NarsesError(
-          "FRAME_INVALID",
-          `replica ${replica} sent a malformed answer to the "snapshot" call; ask another replica`,
-          { replica },
-        );
-      } catch (error) {
-        if (!(error instanceof NarsesError && error.code === "TIMEOUT") || tries === TRIES) throw error;
-      }
-    }
-  };
-  const { seq, head } = await ask(headAnswer, { part: "head" });
-  // The client may know that an epoch has ended, although the caller's cluster file does not.
   const { epochs } = client as Partial<AppClient>;
-  if (epochs?.isAhead(head) === false) acceptSnapshotHead(epochs, head);
-  const pagesFrom = (from: number, subpages?: readonly string[]): Promise<z.infer<typeof pagesAnswer>> =>
-    ask(pagesAnswer, { part: "pages", seq, from, ...(subpages && { subpages }) });
-  const askForSlice = async (question: object): Promise<readonly Uint8Array[]> =>
-    (await ask(pagesAnswer, { ...question, seq })).pages;
+  const { head, reader } = await openSnapshot({
+    call: (...call) => client.call(...call),
+    timers: systemTimers,
+    signal,
+    replicas: [replica],
+    f: 0,
+    accept(bytes) {
+      // The client may know that an epoch has ended, although the caller's cluster file does not.
+      if (epochs?.isAhead(bytes) === false) acceptSnapshotHead(epochs, bytes);
+      return {};
+    },
+    onFailure: () => undefined, // The failure of the only donor is thrown.
+  });
   return {
     name: `replica ${replica}`,
     head,
-    async table() {
-      const parts: Uint8Array[] = [];
-      let bytes = 0;
-      for (let from: number | null = 0; from !== null; ) {
-        const answer: z.infer<typeof tableAnswer> = await ask(tableAnswer, { part: "table", seq, from });
-        bytes += answer.entries.length;
-        if (bytes > TABLE_BYTES_MAX || (answer.next !== null && answer.next <= from)) throw noProgress(replica);
-        parts.push(answer.entries);
-        from = answer.next;
-      }
-      return Buffer.concat(parts);
+    table: () => reader.table(STATE_BITS_MAX, (table) => table),
+    async *pages(tree) {
+      for await (const { bytes } of reader.allPages(new PageOrder(hasher, tree))) yield bytes;
     },
-    async *pages() {
-      let coming: Promise<z.infer<typeof pagesAnswer>> | undefined = pagesFrom(0);
-      let from = 0;
-      let isInBucket = false;
-      while (coming !== undefined) {
-        const answer: z.infer<typeof pagesAnswer> = await coming;
-        const further = answer.next;
-        // An answer with subpages may end before the same bucket. The caller verifies them, so they are progress too.
-        if (further !== null && further < (isInBucket ? from : from + 1)) throw noProgress(replica);
-        isInBucket = answer.subpages !== undefined;
-        from = further ?? from;
-        // Fetch the next part while this one is written.
-        coming = further === null ? undefined : pagesFrom(further, answer.subpages);
-        coming?.catch(() => undefined); // The next iteration awaits this promise and sees its error.
-        yield* answer.pages;
-        if (answer.large !== undefined) yield await fetchLargePage(answer.large, askForSlice);
-      }
-    },
-    close: (saved) =>
-      client.call(replica, "snapshot", { part: "end", seq, saved }).then(
-        () => undefined,
-        () => undefined,
-      ), // If the call fails, the replica releases the state by itself later.
+    close: (saved) => reader.close(saved),
   };
 }
 

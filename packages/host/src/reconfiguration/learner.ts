@@ -4,14 +4,13 @@
  * the cluster tolerates one fault fewer.
  */
 import { NarsesError, type Logger } from "@narses/core";
-import { ACCESS_DENIED, type Client, type Epochs } from "@narses/client";
-import { acceptSnapshotHead } from "@narses/client/internal";
+import { ACCESS_DENIED, systemTimers, type Client, type Epochs, type VerifiedSnapshotHead } from "@narses/client";
+import { acceptSnapshotHead, openSnapshot, type OpenSnapshot } from "@narses/client/internal";
 import { hasher } from "@narses/crypto";
 import { treeOf, type SnapshotPage, type StateStaging } from "@narses/storage";
 import { PageOrder } from "@narses/storage/portable/internal";
 import { LEARN_REST_MS } from "../limits.ts";
 import { stagePages } from "../backup/restore.ts";
-import { runningSource, type StateSource } from "../backup/source.ts";
 import { pause } from "./pause.ts";
 import type { Learning } from "./readiness.ts";
 
@@ -22,6 +21,9 @@ const GIVES_NONE: ReadonlySet<unknown> = new Set(["UNAVAILABLE", "NOT_ALLOWED", 
  * The members may get a preflight check later than the joining replica, so denials count only after this many rounds.
  */
 const ROUNDS_AFTER_PREFLIGHT = 3;
+/** A round waits this many times for a quorum to connect, so that it has a choice of donors. */
+const CONNECT_POLLS = 20;
+const CONNECT_POLL_MS = 50;
 
 export class Learner {
   learning: Learning = { phase: "fetching", detail: "it has not reached a replica yet" };
@@ -46,30 +48,36 @@ export class Learner {
   }
 
   /**
-   * Asks one replica after another until the state is fetched or the signal is aborted.
+   * Asks the replicas until the state is fetched or the signal is aborted.
    * @throws NarsesError DISK_FAILED.
    */
   async learn(client: Client, signal: AbortSignal): Promise<void> {
     while (this.learning.phase !== "done" && !signal.aborted) {
-      const { connected } = client.status();
+      const connected = await this.#connected(client, signal);
       let refusals = 0;
-      let detail = "it cannot reach any replica";
-      // Start with a random replica, so that a restart can get past one that is slow on purpose.
+      let detail: string;
+      const onFailure = (donor: number, error: unknown): void => {
+        if (!(error instanceof NarsesError)) return;
+        if (GIVES_NONE.has((error.data["answer"] as { readonly code?: unknown } | undefined)?.code)) refusals++;
+        if (error.code === "SNAPSHOT_INVALID")
+          this.#logger.warn({ donor }, `replica ${donor} sent an invalid snapshot: ${error.message}`);
+      };
+      // The order is random, so that a faulty replica is not preferred in every round.
       const first = Math.floor(Math.random() * connected.length);
-      for (const replica of [...connected.slice(first), ...connected.slice(0, first)]) {
-        try {
-          return await this.#fetch(await runningSource(client, replica, signal));
-        } catch (error) {
-          if (error instanceof NarsesError && error.code === "DISK_FAILED") throw error;
-          if (
-            error instanceof NarsesError &&
-            GIVES_NONE.has((error.data["answer"] as { readonly code?: unknown } | undefined)?.code)
-          )
-            refusals++;
-          detail = error instanceof Error ? error.message : String(error);
-          if (error instanceof NarsesError && error.code === "SNAPSHOT_INVALID")
-            this.#logger.warn({ donor: replica }, `replica ${replica} sent an invalid snapshot: ${detail}`);
-        }
+      try {
+        const snapshot = await openSnapshot({
+          call: (...call) => client.call(...call),
+          timers: systemTimers,
+          signal,
+          replicas: [...connected.slice(first), ...connected.slice(0, first)],
+          f: this.#epochs.current.cluster.f,
+          accept: (head) => acceptSnapshotHead(this.#epochs, head),
+          onFailure,
+        });
+        return await this.#fetch(snapshot);
+      } catch (error) {
+        if (error instanceof NarsesError && error.code === "DISK_FAILED") throw error;
+        detail = error instanceof Error ? error.message : String(error);
       }
       const { quorums, cluster } = this.#epochs.current;
       const refused = this.#roundsOfPatience === 0 && refusals >= Math.max(quorums.weak, connected.length - cluster.f);
@@ -84,30 +92,32 @@ export class Learner {
     }
   }
 
-  async #fetch(source: StateSource): Promise<void> {
-    this.learning = { phase: "fetching", detail: `it waits for state pages from ${source.name}` };
+  async #connected(client: Client, signal: AbortSignal): Promise<readonly number[]> {
+    const { strong } = this.#epochs.current.quorums;
+    for (let polls = 0; polls < CONNECT_POLLS && client.status().connected.length < strong; polls++)
+      await pause(CONNECT_POLL_MS, signal);
+    return client.status().connected;
+  }
+
+  async #fetch(snapshot: OpenSnapshot<VerifiedSnapshotHead>): Promise<void> {
+    this.learning = { phase: "fetching", detail: `it waits for state pages from replica ${snapshot.reader.mainDonor}` };
     try {
-      await stagePages(this.#staging, this.#checkedPages(source));
+      await stagePages(this.#staging, this.#checkedPages(snapshot));
       this.learning = { ...this.learning, phase: "done" };
       this.#logger.info({}, this.learning.detail);
     } finally {
-      await source.close(false);
+      await snapshot.reader.close(false);
     }
   }
 
-  async *#checkedPages(source: StateSource): AsyncGenerator<SnapshotPage> {
-    const {
-      header: { seq, stateRoot: root },
-      bits,
-    } = acceptSnapshotHead(this.#epochs, source.head);
-    const tree = treeOf(await source.table(), { hasher, bits, root }, `from ${source.name}`);
+  async *#checkedPages({ state, reader }: OpenSnapshot<VerifiedSnapshotHead>): AsyncGenerator<SnapshotPage> {
+    const { seq, header, bits } = state;
+    const certified = { hasher, bits, root: header.stateRoot };
+    const tree = await reader.table(bits, (table) => treeOf(table, certified, `of block ${seq}`));
     let pagesTotal = 0;
     for (let bucket = 0; bucket < 2 ** bits; bucket++) if (tree.hasPage(bucket)) pagesTotal++;
-    const order = new PageOrder(hasher, tree);
     let pages = 0;
-    for await (const bytes of source.pages(tree)) {
-      if (!order.isNext(bytes)) break;
-      const page = order.pass(bytes);
+    for await (const page of reader.allPages(new PageOrder(hasher, tree))) {
       if (page.subpage === undefined) pages++;
       this.learning = {
         phase: "fetching",
@@ -115,9 +125,5 @@ export class Learner {
       };
       yield page;
     }
-    if (order.next !== undefined)
-      throw new NarsesError("SNAPSHOT_INVALID", `${source.name} sent pages that do not match the certified state`, {
-        seq,
-      });
   }
 }

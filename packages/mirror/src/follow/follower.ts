@@ -155,7 +155,7 @@ export class Follower {
     onProgress();
   }
 
-  /** Asks each replica once for a snapshot. Returns whether one was installed. */
+  /** Asks for a snapshot until each replica has failed once. Returns whether one was installed. */
   async #catchUp(): Promise<boolean> {
     const { client, state, timers, logger, onReset } = this.#options;
     if (this.#options.isDelivered()) await this.chain?.flush();
@@ -167,21 +167,27 @@ export class Follower {
       this.isInstalling = true;
       this.chain = undefined;
     };
-    for (let tries = 0; tries < quorums.n && this.#stopped === undefined; tries++) {
-      const donor = this.#donor++ % quorums.n;
-      let header: BlockHeader;
-      try {
-        header = await catchUpFrom(donor, { client, state, after, onPages, onSwitch });
-      } catch (error) {
-        const isLocal = error instanceof NarsesError && ["DISK_FAILED", "DATA_CORRUPT"].includes(error.code);
-        if (this.isInstalling || isLocal) throw error;
-        this.obstacle = `it needs a snapshot, but replica ${donor} gave none: ${(error as Error).message}`;
-        if (error instanceof NarsesError && error.code === "SNAPSHOT_INVALID" && !this.#blamed.has(donor)) {
-          this.#blamed.add(donor);
-          logger.warn({ replica: donor }, `replica ${donor} sent an invalid snapshot: ${error.message}`);
-        }
-        continue;
+    const first = this.#donor++;
+    const left = new Set(Array.from({ length: quorums.n }, (_, i) => (first + i) % quorums.n));
+    const onFailure = (donor: number, error: unknown): void => {
+      left.delete(donor);
+      this.obstacle = `it needs a snapshot, but replica ${donor} gave none: ${(error as Error).message}`;
+      if (error instanceof NarsesError && error.code === "SNAPSHOT_INVALID" && !this.#blamed.has(donor)) {
+        this.#blamed.add(donor);
+        logger.warn({ replica: donor }, `replica ${donor} sent an invalid snapshot: ${error.message}`);
       }
+    };
+    const onError = (error: unknown): undefined => {
+      const isLocal = error instanceof NarsesError && ["DISK_FAILED", "DATA_CORRUPT"].includes(error.code);
+      if (this.isInstalling || isLocal) throw error;
+      this.obstacle ??= `it needs a snapshot, but could not take one: ${(error as Error).message}`;
+      return undefined;
+    };
+    const options = { client, state, timers, after, onPages, onFailure, onSwitch };
+    for (let tries = 0; tries < quorums.n && left.size > 0 && this.#stopped === undefined; tries++) {
+      const installed = await catchUpFrom([...left], options).catch(onError);
+      if (installed === undefined) continue;
+      const { header, donor } = installed;
       logger.info({ seq: header.seq, donor }, `the mirror has installed the state after block ${header.seq}`);
       this.obstacle = undefined;
       this.isInstalling = false;

@@ -37,6 +37,18 @@ export class PageOrder {
     return this.#pending.at(-1)?.name ?? (this.#bucket < 2 ** this.#tree.bits ? this.#bucket : undefined);
   }
 
+  /** Where a stream continues: with these subpages, and then with the bucket `from`. */
+  get position(): { readonly from: number; readonly subpages?: readonly string[] } {
+    const subpages = this.#pending.map(({ name }) => name).reverse();
+    return { from: this.#bucket, ...(subpages.length > 0 && { subpages }) };
+  }
+
+  copy(): PageOrder {
+    const copy = new PageOrder(this.#hasher, this.#tree, this.#bucket);
+    copy.#pending.push(...this.#pending);
+    return copy;
+  }
+
   isNext(page: Uint8Array): boolean {
     if (this.next === undefined) return false;
     return bytesEqual(this.#hasher.sha256(page), this.#pending.at(-1)?.hash ?? this.#tree.node(0, this.#bucket));
