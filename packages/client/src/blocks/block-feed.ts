@@ -2,14 +2,18 @@
  * Delivers verified blocks in order. One replica, the source, sends the blocks, and all replicas report their hashes. A
  * block counts once enough replicas have named its hash. A commit certificate would not be enough, because it covers
  * neither the results nor the state root.
+ *
+ * While the reader is behind, `SourceRanking` chooses the source of each answer. At the head of the chain an answer
+ * waits for its block, so its time says nothing about the source. The source then stays until it holds a block back.
  */
 import { NarsesError, type Block } from "@narses/core";
 import type { CallOptions } from "../connection/calls.ts";
 import type { Epochs } from "../epochs/epochs.ts";
+import { SourceRanking } from "../sources/ranking.ts";
 import { Signal } from "../support/signal.ts";
 import type { Timers } from "../support/timers.ts";
 import { acceptBlock, type AgreedBlock } from "../verify/verifier.ts";
-import { FOLLOW_CALL, followAnswerOf, refusalCodeOf, type FollowQuestion } from "./follow-call.ts";
+import { FOLLOW_BLOCKS_MAX, FOLLOW_CALL, followAnswerOf, refusalCodeOf, type FollowQuestion } from "./follow-call.ts";
 import { RETRY_MS, Tips, WAIT_MS } from "./tips.ts";
 
 /** A source that holds back an agreed block is replaced after this time. It doubles while no source is fast enough. */
@@ -19,6 +23,10 @@ const PATIENCE_MS_MAX = 10_000;
 const DELIVERY_MS_MAX = 60_000;
 /** A block that seems to be missing counts as gone when too few others have reported it for this long. */
 const GONE_MS = 2_000;
+/** The reader is behind when at least this many blocks wait for it. */
+const BEHIND_BLOCKS = 8;
+/** A replica ends an answer when it has this size. */
+const FULL_ANSWER_BYTES = 2 << 20;
 
 export interface BlockFeedOptions {
   readonly epochs: Epochs;
@@ -34,6 +42,9 @@ export interface BlockFeedOptions {
 interface Delivery {
   readonly source: number;
   readonly first: number;
+  readonly askedMs: number;
+  /** The number of blocks in a full answer, if the reader was behind when it asked. */
+  readonly expected: number | undefined;
   blocks: readonly Uint8Array[] | undefined;
 }
 
@@ -41,6 +52,9 @@ export class BlockFeed {
   readonly #options: BlockFeedOptions;
   readonly #tips: Tips;
   readonly #changed: Signal;
+  readonly #ranking: SourceRanking;
+  /** True if the reader was behind when it last asked for blocks. */
+  #wasBehind = false;
   #source: number;
   #delivery: Delivery | undefined;
   /** The sources whose answer is on its way. They are not asked again meanwhile. */
@@ -59,6 +73,7 @@ export class BlockFeed {
     this.#options = options;
     this.#source = source;
     this.#changed = new Signal(timers);
+    this.#ranking = new SourceRanking(() => timers.now());
     const ask = (replica: number, question: FollowQuestion): Promise<unknown> => this.#ask(replica, question);
     this.#tips = new Tips(
       { members: () => epochs.current, ask, timers, onChange: () => this.#changed.notify() },
@@ -101,10 +116,10 @@ export class BlockFeed {
       } else if (hash !== undefined) {
         // Replicas remember the hashes of blocks that they have pruned.
         const { n, strong } = this.#options.epochs.current.quorums;
-        if (this.#lacking.sources.size >= strong && this.#lacking.failures >= n) return undefined;
+        if (this.#lacking.sources.size >= strong && this.#lacking.failures > n) return undefined;
         agreedMs ??= nowMs;
-        if (nowMs - agreedMs >= this.#patienceMs) {
-          this.#patienceMs = Math.min(PATIENCE_MS_MAX, 2 * this.#patienceMs);
+        if (nowMs >= (this.#lateAtMs() ?? agreedMs + this.#patienceMs)) {
+          if (nowMs - agreedMs >= this.#patienceMs) this.#patienceMs = Math.min(PATIENCE_MS_MAX, 2 * this.#patienceMs);
           this.#replaceSource();
           agreedMs = nowMs;
         }
@@ -113,7 +128,8 @@ export class BlockFeed {
         if (this.#isGone(seq, nowMs - (lackedMs ?? nowMs))) return undefined;
       }
       this.#fetch(seq, nowMs);
-      await this.#changed.wait(hash === undefined && this.#delivery !== undefined ? WAIT_MS : RETRY_MS / 2);
+      const pollMs = Math.min(RETRY_MS / 2, Math.ceil((this.#lateAtMs() ?? Infinity) - nowMs));
+      await this.#changed.wait(hash === undefined && this.#delivery !== undefined ? WAIT_MS : Math.max(1, pollMs));
     }
   }
 
@@ -157,11 +173,12 @@ export class BlockFeed {
     if (held !== undefined && (held.blocks === undefined || seq < held.first + held.blocks.length)) return;
     this.#delivery = undefined;
     if (nowMs < this.#pausedUntilMs) return;
-    const { replicas } = this.#options.epochs.current;
-    const inTurn = replicas.map((_, i) => (this.#source + i) % replicas.length);
-    const source = inTurn.find((replica) => !this.#owing.has(replica));
+    const waiting = (this.head ?? 0) - seq + 1;
+    const expected = waiting >= BEHIND_BLOCKS ? Math.min(FOLLOW_BLOCKS_MAX, waiting) : undefined;
+    const source = this.#choose(expected !== undefined);
     if (source === undefined) return;
-    const delivery: Delivery = { source, first: seq, blocks: undefined };
+    const delivery: Delivery = { source, first: seq, askedMs: nowMs, expected, blocks: undefined };
+    this.#wasBehind = expected !== undefined;
     this.#delivery = delivery;
     this.#source = source;
     this.#owing.add(source);
@@ -174,6 +191,7 @@ export class BlockFeed {
       .then((answer) => {
         this.#owing.delete(source);
         delivery.blocks = answer?.blocks;
+        this.#measure(delivery);
         if (this.#delivery !== delivery) return this.#takeLate(delivery);
         if (answer === undefined) this.#replaceSource();
         if ((answer?.blocks.length ?? 0) === 0) this.#pausedUntilMs = this.#options.timers.now() + RETRY_MS / 10;
@@ -181,7 +199,39 @@ export class BlockFeed {
       });
   }
 
-  /** Uses the answer of a replaced source if it comes first after all. That source does not get its role back. */
+  /** Returns the replicas that owe no answer, beginning with the source. */
+  #free(): readonly number[] {
+    const { replicas } = this.#options.epochs.current;
+    return replicas.map((_, i) => (this.#source + i) % replicas.length).filter((replica) => !this.#owing.has(replica));
+  }
+
+  /** After two failures for one block the replicas take turns, so that each one is asked. */
+  #choose(isBehind: boolean): number | undefined {
+    const free = this.#free();
+    const { failures } = this.#lacking;
+    if (failures > 1 || !(isBehind || this.#wasBehind)) return free[0];
+    return isBehind && failures === 0 ? this.#ranking.next(free) : this.#ranking.quickest(free);
+  }
+
+  /** Returns when the awaited answer is late by the pace of a free source, or undefined if the patience decides. */
+  #lateAtMs(): number | undefined {
+    const delivery = this.#delivery;
+    if (delivery?.expected === undefined || delivery.blocks !== undefined) return undefined;
+    const helper = this.#ranking.quickest(this.#free());
+    if (helper === undefined) return undefined;
+    const lateMs = this.#ranking.lateAfterMs(helper, Math.min(this.#lacking.failures, this.#owing.size - 1));
+    return lateMs === Infinity ? undefined : delivery.askedMs + Math.min(DELIVERY_MS_MAX, lateMs);
+  }
+
+  #measure({ source, askedMs, expected, blocks = [] }: Delivery): void {
+    if (expected === undefined) return;
+    const tookMs = this.#options.timers.now() - askedMs;
+    if (blocks.length === 0) return this.#ranking.failed(source, tookMs);
+    const bytes = blocks.reduce((sum, { length }) => sum + length, 0);
+    this.#ranking.delivered(source, tookMs, Math.min(1, Math.max(blocks.length / expected, bytes / FULL_ANSWER_BYTES)));
+  }
+
+  /** Uses the answer of a replaced source if it comes first after all. */
   #takeLate(late: Delivery): void {
     if (this.#delivery?.blocks !== undefined || late.blocks?.[this.#lacking.seq - late.first] === undefined) return;
     this.#delivery = late;
@@ -195,7 +245,12 @@ export class BlockFeed {
   }
 
   /** Returns the block if it is the agreed one, and otherwise replaces the source. */
-  #verified({ source, first }: Delivery, bytes: Uint8Array, seq: number, hash: string): AgreedBlock | undefined {
+  #verified(
+    { source, first, askedMs }: Delivery,
+    bytes: Uint8Array,
+    seq: number,
+    hash: string,
+  ): AgreedBlock | undefined {
     const { codec } = this.#options.epochs.at(seq);
     let block: Block | undefined;
     try {
@@ -209,6 +264,7 @@ export class BlockFeed {
       if (block !== undefined) this.#options.onInvalid?.(source, `its block ${seq} is not the agreed one`);
       else this.#undecodable = { source, seq, codec };
     }
+    this.#ranking.failed(source, this.#options.timers.now() - askedMs);
     // The block may belong to an epoch whose link has not arrived yet, so the next source is not asked at once.
     this.#pausedUntilMs = this.#options.timers.now() + RETRY_MS / 10;
     this.#replaceSource();
