@@ -72,6 +72,10 @@ test("an archive survives a reconfiguration, an outage and kill -9, reports a ga
   await site.expectOutput(verify, 6, /blocks 0 to 21 are missing/);
 });
 
+/** Keeps a correct replica from delivering the first blocks before the forger does. */
+const holdBackGenesis = (params: unknown): Promise<void> =>
+  (params as { seq?: number } | undefined)?.seq === 0 ? new Promise(() => undefined) : Promise.resolve();
+
 test("a state root forged by one replica is not archived, although the block's certificate is valid", async () => {
   await site.createCluster();
   const { seq } = await site.submit("old", 3);
@@ -84,6 +88,7 @@ test("a state root forged by one replica is not archived, although the block's c
     async ({ client, epochs }) => {
       const { codec } = epochs.current;
       const call: Client["call"] = async (replica, method, params) => {
+        if (replica !== 0 && printed === "") await holdBackGenesis(params);
         const answer = await client.call(replica, method, params);
         const block = replica === 0 && answer instanceof Uint8Array ? codec.decodeBlock(answer) : undefined;
         return block?.header.seq === seq
@@ -106,4 +111,32 @@ test("a state root forged by one replica is not archived, although the block's c
   );
   expect(printed).toMatch(/replica 0: its block 3 has hash/);
   expect(await site.ok(verify)).toMatchObject({ blocks: 4, executed: true });
+});
+
+test("the forger of the last block of a run is named, and not the replica whose true block follows it", async () => {
+  await site.createCluster();
+  await site.submit("old", 10);
+  mkdirSync(site.path("history"));
+  const problems: string[] = [];
+  const flags = { dir: site.path("old"), timeout: 60 };
+  await withConnection(flags, { anonymous: true, replicasNeeded: 4 }, async ({ client, epochs }) => {
+    const { codec } = epochs.current;
+    const call: Client["call"] = async (replica, method, params) => {
+      if (replica !== 0 && problems.length === 0) await holdBackGenesis(params);
+      const answer = await client.call(replica, method, params);
+      const block = replica === 0 && answer instanceof Uint8Array ? codec.decodeBlock(answer) : undefined;
+      if (block?.header.seq !== 7) return answer;
+      return codec.encodeBlock({ ...block, header: { ...block.header, stateRoot: block.header.parent } });
+    };
+    await fetchNew({
+      client: { call } as Client,
+      epochs,
+      replicas: [0, 1, 2, 3],
+      onProblem: (problem) => void problems.push(problem),
+      signal: new AbortController().signal,
+      open: () => new ArchiveWriter(site.path("history"), epochs),
+    });
+  });
+  expect(problems).toEqual([expect.stringMatching(/^replica 0: /)]);
+  expect(await site.ok(verify)).toMatchObject({ blocks: 11, executed: true });
 });

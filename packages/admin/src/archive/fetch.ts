@@ -1,14 +1,21 @@
 /**
  * Runs one round of updating an archive. A commit certificate proves a block's batch, but not its results or state
- * root, which a Byzantine replica could forge. Blocks are therefore fetched from any one replica, and are committed to
+ * root, which a Byzantine replica could forge. Blocks are therefore fetched from any replica, and are committed to
  * the archive only when they lead to a hash on which a weak quorum (f + 1) agrees.
  */
-import type { Client, Epochs } from "@narses/client";
+import { systemTimers, type Client, type Epochs } from "@narses/client";
+import { SourceRace } from "@narses/client/internal";
 import { NarsesError, type Digest } from "@narses/core";
 import { fetchAgreedBlock, fetchBlocks, fetchHead } from "@narses/mirror";
 import { AdminError } from "@narses/core/internal";
 import { replicaState } from "../cluster/replica-report.ts";
 import type { ArchiveWriter } from "./files.ts";
+import { quickestBlocks } from "./quickest-blocks.ts";
+
+/** Once a quorum has named its last block, the other replicas have this long to name theirs. */
+const STRAGGLERS_MS = 100;
+/** The most replicas that send blocks at once. Their open calls must stay within the limit of the client. */
+const SOURCES_MAX = 5;
 
 export interface Round {
   readonly signal: AbortSignal;
@@ -17,7 +24,7 @@ export interface Round {
   readonly onProblem: (message: string) => void;
   readonly client: Client;
   readonly epochs: Epochs;
-  /** The replicas to ask, in this order. */
+  /** The replicas to ask. They are tried in this order, and then the quickest is preferred. */
   readonly replicas: readonly number[];
   /** Opens a writer after the last committed block. */
   readonly open: () => ArchiveWriter;
@@ -41,8 +48,21 @@ const agreedHash = (round: Round, seq: number): Promise<Digest | undefined> =>
     () => undefined,
   );
 
+/** Returns the last blocks that the replicas claim, in descending order. */
+async function headsOf(round: Round): Promise<readonly number[]> {
+  const heads: number[] = [];
+  await new Promise<unknown>((resolve) => {
+    const ask = async (replica: number): Promise<void> => {
+      heads.push((await fetchHead(round.client, replica)).seq);
+      if (heads.length === round.epochs.current.quorums.strong) setTimeout(resolve, STRAGGLERS_MS).unref();
+    };
+    void Promise.allSettled(round.replicas.map(ask)).then(resolve);
+  });
+  return heads.toSorted((a, b) => b - a);
+}
+
 async function newestAgreed(round: Round): Promise<Target> {
-  const heads = await numbersOf(round, async (replica) => (await fetchHead(round.client, replica)).seq);
+  const heads = await headsOf(round);
   for (const seq of new Set(heads)) {
     const hash = await agreedHash(round, seq);
     if (hash !== undefined) return { seq, hash };
@@ -54,26 +74,56 @@ async function newestAgreed(round: Round): Promise<Target> {
   );
 }
 
-async function copyFrom(round: Round, replica: number, writer: ArchiveWriter, target: Target): Promise<void> {
-  for await (const bytes of fetchBlocks(round.client, { replica, first: writer.next, last: target.seq })) {
+/** Adds the next block, and commits it if the replicas agree on it and it ends a segment or the round. */
+async function append(round: Round, writer: ArchiveWriter, bytes: Uint8Array, target: Target): Promise<Digest> {
+  round.signal.throwIfAborted();
+  const seq = writer.next;
+  const { hash } = writer.add(bytes);
+  round.onBlock?.(seq, target.seq);
+  // If too few replicas still have this block, its segment waits for a later agreed hash, which covers it too.
+  const agreed = seq === target.seq ? target.hash : writer.isFull ? await agreedHash(round, seq) : undefined;
+  if (agreed === hash) writer.commit();
+  else if (agreed !== undefined) throw contradiction({ seq, hash }, agreed);
+  return hash;
+}
+
+function contradiction({ seq, hash }: Target, agreed: Digest): NarsesError {
+  const message = `its block ${seq} has hash ${hash}, but the other replicas report ${agreed}`;
+  return new NarsesError("RECEIPT_INVALID", message, { check: "contradiction", seq });
+}
+
+const endsRound = ({ signal }: Round, error: unknown): boolean =>
+  signal.aborted || (error as NarsesError).code === "DISK_FAILED";
+
+/** Copies from whichever of these replicas is quickest. Returns whether the archive has reached the target. */
+async function copyFromQuickest(
+  round: Round,
+  replicas: readonly number[],
+  target: Target,
+  onFailure: (replica: number, error: unknown) => void,
+): Promise<boolean> {
+  const writer = round.open();
+  if (writer.next > target.seq) return true;
+  const race = new SourceRace(replicas.slice(0, SOURCES_MAX), { timers: systemTimers, onFailure });
+  const range = { first: writer.next, last: target.seq, signal: round.signal };
+  let previous: (Target & { readonly replica: number }) | undefined;
+  let sender: number | undefined;
+  try {
+    for await (const { replica, bytes } of quickestBlocks(round.client, race, range)) {
+      sender = replica;
+      previous = { replica, seq: writer.next, hash: await append(round, writer, bytes, target) };
+      sender = undefined;
+    }
+    return true;
+  } catch (error) {
     round.signal.throwIfAborted();
-    const {
-      hash,
-      header: { seq },
-    } = writer.add(bytes);
-    round.onBlock?.(seq, target.seq);
-    // If too few replicas still have this block, its segment waits for a later agreed hash, which covers it too.
-    const agreed = seq === target.seq ? target.hash : writer.isFull ? await agreedHash(round, seq) : undefined;
-    if (agreed === hash) writer.commit();
-    else if (agreed !== undefined)
-      throw new NarsesError(
-        "RECEIPT_INVALID",
-        `its block ${seq} has hash ${hash}, but the other replicas report ${agreed}`,
-        {
-          check: "contradiction",
-          seq,
-        },
-      );
+    if (endsRound(round, error)) throw error;
+    if (sender === undefined) return false;
+    // A true block does not fit after a forged one, so the block before it decides who lied.
+    const agreed = previous && previous.replica !== sender ? await agreedHash(round, previous.seq) : previous?.hash;
+    if (previous === undefined || agreed === previous.hash) onFailure(sender, error);
+    else if (agreed !== undefined) onFailure(previous.replica, contradiction(previous, agreed));
+    return false;
   }
 }
 
@@ -107,21 +157,31 @@ async function gap(round: Round, first: number): Promise<AdminError> {
  */
 export async function fetchNew(round: Round): Promise<void> {
   const target = await newestAgreed(round);
-  const problems: string[] = [];
-  let pruned = 0;
+  const failures = new Map<number, NarsesError>();
+  const onFailure = (replica: number, error: unknown): void => {
+    const { code, message } = error as NarsesError;
+    if (code !== "BLOCKS_PRUNED" && !failures.has(replica)) round.onProblem(`replica ${replica}: ${message}`);
+    failures.set(replica, error as NarsesError);
+  };
+  for (let known = -1; known < failures.size; ) {
+    known = failures.size;
+    const left = round.replicas.filter((replica) => !failures.has(replica));
+    if (await copyFromQuickest(round, left, target, onFailure)) return;
+  }
+  // A replica that lacked one run may have the next, and a forger may have gone unnamed. Each is now asked alone.
   for (const replica of round.replicas) {
     const writer = round.open();
-    if (writer.next > target.seq) return;
     try {
-      return await copyFrom(round, replica, writer, target);
+      for await (const bytes of fetchBlocks(round.client, { replica, first: writer.next, last: target.seq }))
+        await append(round, writer, bytes, target);
+      return;
     } catch (error) {
-      const { code, message } = error as NarsesError;
-      if (round.signal.aborted || code === "DISK_FAILED") throw error;
-      problems.push(`\n  replica ${replica}: ${message}`);
-      if (code === "BLOCKS_PRUNED") pruned++;
-      else round.onProblem(`replica ${replica}: ${message}`);
+      if (endsRound(round, error)) throw error;
+      onFailure(replica, error);
     }
   }
+  const pruned = [...failures.values()].filter(({ code }) => code === "BLOCKS_PRUNED").length;
+  const problems = [...failures].map(([replica, { message }]) => `\n  replica ${replica}: ${message}`);
   const { next } = round.open();
   if (pruned === round.replicas.length) throw await gap(round, Math.max(1, next)); // Genesis is never pruned.
   throw new NarsesError(
