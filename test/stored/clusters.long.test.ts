@@ -1,6 +1,6 @@
 /**
  * Opens the clusters that releases 0.2 to 0.4 stored, and writes to each. A cluster's ports are part of its id, and the
- * samples use the same ports, so their tests share this file and never run at the same time.
+ * samples use the same ports, so their tests never run at the same time.
  */
 import { renameSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
@@ -13,12 +13,12 @@ import manifest from "../../package.json" with { type: "json" };
 import { reservePorts, reserveStoredPorts } from "../support/ports.ts";
 import { eventually } from "../support/wait.ts";
 import { Sample } from "./sample.ts";
+import { base64, etcdAt, startService } from "./services.ts";
 
 beforeAll(reserveStoredPorts, 0);
 
 const NO_AUTH = -102;
 const PERMISSION_DENIED = 7;
-const base64 = (text: string) => Buffer.from(text).toString("base64");
 const balance = (sample: Sample, account: string) => sample.run(`narses-ledger account show ${account} --dir bank`);
 
 /** Verifies the stored proofs, pays 1.00 from Alice's account, and verifies the whole chain. */
@@ -32,19 +32,6 @@ async function expectLedger(sample: Sample, receipts: string[], before: string, 
   await sample.run("narses-ledger audit --dir bank");
   expect(await sample.json("narses-ledger verify chain --dir bank")).toMatchObject({ valid: true });
 }
-
-async function startService(release: string, name: string, flags = "") {
-  const [port = 0] = await reservePorts(1);
-  await new Sample(release).start(`narses-${name} dev --data-dir ${name} --listen 127.0.0.1:${port}${flags}`);
-  return port;
-}
-
-const etcdAt =
-  (port: number) =>
-  async (method: string, key: string, more = {}) => {
-    const body = JSON.stringify({ key: base64(key), ...more });
-    return (await fetch(`http://127.0.0.1:${port}/v3/kv/${method}`, { method: "POST", body })).json();
-  };
 
 describe("the data of release 0.2", () => {
   test("a ledger in its second epoch keeps its balances, proofs and archive", async () => {
