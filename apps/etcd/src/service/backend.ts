@@ -7,6 +7,7 @@ import { metaOf, recordedRevision, type Meta } from "../state-machine/meta.ts";
 import type { Operation, Outcome } from "../state-machine/operations.ts";
 import { refusal } from "../state-machine/refusals.ts";
 import { noLeader, noSpace, refusalIn, translate } from "./errors.ts";
+import { HeldHistory, type State } from "./held-history.ts";
 import { Tokens, type Seal } from "./tokens.ts";
 
 /** A call that the cluster has not answered after this long fails with "request timed out". etcd waits as long. */
@@ -32,6 +33,7 @@ export type LongRead<T> = (store: OrderedReader, meta: Meta) => Steps<T>;
 export class Backend {
   readonly mirror: EtcdMirror;
   readonly tokens: Tokens;
+  readonly history: HeldHistory;
   readonly conditions: Conditions;
   readonly quorum: QuorumMonitor;
   readonly cluster: string;
@@ -41,6 +43,7 @@ export class Backend {
   constructor(mirror: EtcdMirror, logger: Logger, seal?: Seal) {
     this.tokens = new Tokens(seal);
     this.mirror = mirror;
+    this.history = new HeldHistory(mirror);
     this.conditions = new Conditions(mirror);
     this.quorum = new QuorumMonitor(mirror, logger);
     this.cluster = mirror.client.epochs.clusterId;
@@ -76,13 +79,23 @@ export class Backend {
   }
 
   /** Like `readLocal`, but other calls run in between. Without `answer`, the memory counts only during the read. */
-  async readLocalInTurns<T>({ answer }: Pick<Call, "answer">, read: LongRead<T>): Promise<T> {
+  async readLocalInTurns<T>(
+    { answer }: Pick<Call, "answer">,
+    read: LongRead<T>,
+    state: State = this.mirror,
+  ): Promise<T> {
     const builder = answer ?? new AnswerBuilder();
     try {
-      return await builder.read(this.mirror, (store) => read(store, servedMeta(store)));
+      return await builder.read(state, (store) => read(store, servedMeta(store)));
     } finally {
       if (answer === undefined) builder.release();
     }
+  }
+
+  /** Like `readLocalInTurns`, on a state that has a claimed revision. It fails with COMPACTED if none is left. */
+  readClaimed<T>(call: Pick<Call, "answer">, revision: number, read: LongRead<T>): Promise<T> {
+    if (revision < this.history.oldest) return Promise.reject(refusal("COMPACTED"));
+    return this.readLocalInTurns(call, read, this.history.stateWith(revision));
   }
 
   /** Like `read`, but other calls run in between. */
@@ -117,5 +130,6 @@ export class Backend {
   close(): void {
     this.quorum.close();
     this.conditions.close();
+    this.history.close();
   }
 }

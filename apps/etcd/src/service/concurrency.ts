@@ -44,16 +44,16 @@ async function observe(
   { span, call, outlet }: { span: Span; call: Call; outlet: Outlet<pb.LeaderResponse> },
 ): Promise<void> {
   const flow = new Flow(backend, call, outlet);
+  if (call.signal.aborted) return;
+  const claim = backend.history.claim(Infinity);
+  call.signal.addEventListener("abort", () => claim.release());
   let sent: pb.KeyValue | undefined;
   let isReporting = false;
   const report = async (revisions: Iterable<number>): Promise<void> => {
     isReporting = true;
     for (const revision of revisions) {
       call.signal.throwIfAborted();
-      const kv = await backend.readLocalInTurns({}, (store, { keptRevision }) => {
-        if (revision < keptRevision) throw refusal("COMPACTED");
-        return leaderAt(store, span, revision);
-      });
+      const kv = await backend.readClaimed({}, revision, (store) => leaderAt(store, span, revision));
       if (kv !== undefined && kv.mod_revision !== sent?.mod_revision)
         flow.send({ header: backend.header(revision), kv });
       sent = kv ?? sent;
@@ -63,12 +63,18 @@ async function observe(
   };
   const first = await backend.read((store, { revision }) => {
     checkSpan(rightsOf(store, backend.tokens.callerOf(call)), span, "READ");
+    claim.moveTo(revision);
     return revision;
   });
   await report([first]);
   if (call.signal.aborted) return;
   const fail = (error: unknown): void => outlet.end(streamError(error));
-  const stream = hub.open({ isBlocked: () => isReporting || flow.drained !== undefined });
+  const stream = hub.open({
+    isBlocked: () => isReporting || flow.drained !== undefined,
+    onCaughtUp: (revision) => {
+      if (!isReporting) claim.moveTo(revision);
+    },
+  });
   outlet.onDrain(stream.wake);
   call.signal.addEventListener("abort", stream.close);
   stream.add({

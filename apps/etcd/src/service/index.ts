@@ -65,6 +65,7 @@ export async function openService(options: ServiceOptions): Promise<EtcdService>
   const backend = new Backend(mirror, logger, options.seal);
   try {
     await adoptStore(backend);
+    backend.history.follow();
   } catch (error) {
     backend.close();
     throw error;

@@ -65,8 +65,17 @@ export async function transact(
   const respond = (store: OrderedReader, meta: Meta, outcome: Outcome): Steps<pb.TxnResponse> =>
     responseOf(store, meta, { request, outcome, header: backend.header(outcome.revision) });
   if (mayWrite) {
-    const outcome = await backend.submit({ type: "write", caller, txn }, call);
-    return backend.readLocalInTurns(call, (store, meta) => respond(store, meta, outcome)).catch(failAfterWrite);
+    // The mirror may execute the write and a later sweep before the replicas' reply arrives.
+    const claim = backend.history.claim();
+    try {
+      const outcome = await backend.submit({ type: "write", caller, txn }, call);
+      const state = backend.history.stateWith(claim.revision, outcome.revision);
+      return await backend
+        .readLocalInTurns(call, (store, meta) => respond(store, meta, outcome), state)
+        .catch(failAfterWrite);
+    } finally {
+      claim.release();
+    }
   }
   const operations = [...request.success, ...request.failure];
   const isSerializable = operations.length > 0 && operations.every(({ request_range }) => request_range?.serializable);

@@ -7,10 +7,10 @@ import { EtcdError, type Call, type EtcdService, type Outlet } from "../protocol
 import { checkRevision } from "../state-machine/compaction.ts";
 import { checkSpan, rightsOf } from "../state-machine/permissions.ts";
 import { recordId } from "../state-machine/records.ts";
-import { refusal } from "../state-machine/refusals.ts";
 import type { Backend } from "./backend.ts";
 import { STATUS, streamError } from "./errors.ts";
 import { Flow } from "./flow.ts";
+import type { Claim } from "./held-history.ts";
 import { find, keyValueOf, memoryOf, type Found } from "./history.ts";
 import { readAs } from "./range.ts";
 import { checkKey } from "./txn-request.ts";
@@ -52,8 +52,7 @@ function* readChunk(
 async function sendRange(
   backend: Backend,
   request: pb.RangeRequest,
-  call: Call,
-  outlet: Outlet<pb.RangeStreamResponse>,
+  { call, outlet, claim }: { call: Call; outlet: Outlet<pb.RangeStreamResponse>; claim: Claim },
 ): Promise<void> {
   checkRequest(request);
   const flow = new Flow(backend, call, outlet);
@@ -62,6 +61,7 @@ async function sendRange(
     checkSpan(rightsOf(store, backend.tokens.callerOf(call)), span, "READ");
     checkRevision(meta, request.revision);
     const at = request.revision > 0 ? request.revision : meta.revision;
+    claim.moveTo(at);
     return { found: yield* find(store, span, recordId(at + 1)), revision: at, header: backend.header(meta.revision) };
   });
   const { count } = found;
@@ -71,10 +71,9 @@ async function sendRange(
     // A chunk counts against the gateway's memory for answers until the socket has taken it.
     const answer = new AnswerBuilder();
     try {
-      const kvs = await backend.readLocalInTurns({ answer }, (store, { keptRevision }) => {
-        if (revision < keptRevision) throw refusal("COMPACTED");
-        return readChunk(store, found, [sent, Math.min(total, sent + keys)], !request.keys_only);
-      });
+      const kvs = await backend.readClaimed({ answer }, revision, (store) =>
+        readChunk(store, found, [sent, Math.min(total, sent + keys)], !request.keys_only),
+      );
       sent += kvs.length;
       flow.send({ range_response: sent < total ? { kvs } : { header, kvs, more: total < count, count } });
       if (!call.signal.aborted) await flow.drained;
@@ -90,8 +89,11 @@ export const rangeStream =
   (backend: Backend): EtcdService["KV"]["RangeStream"] =>
   (request, call, outlet) => {
     call.signal.addEventListener("abort", () => call.answer?.release());
-    sendRange(backend, request, call, outlet).then(
-      () => outlet.end(),
-      (error: unknown) => outlet.end(streamError(error)),
-    );
+    const claim = backend.history.claim(Infinity);
+    sendRange(backend, request, { call, outlet, claim })
+      .finally(() => claim.release())
+      .then(
+        () => outlet.end(),
+        (error: unknown) => outlet.end(streamError(error)),
+      );
   };

@@ -54,7 +54,7 @@ class Walk {
     return recordId(this.#start + 1, this.#wrote ? step : 0);
   }
 
-  /** If the gateway fell so far behind that compaction has removed the answer, the client cannot learn the outcome. */
+  /** If compaction has removed the answer and no held state has it, the client cannot learn the outcome. */
   #needs(revision: number): void {
     if (revision < this.#meta.keptRevision) throw timedOut();
   }

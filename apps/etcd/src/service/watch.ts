@@ -7,57 +7,25 @@ import type { Call, EtcdError, Inlet, Outlet } from "../protocol/service.ts";
 import type { Meta } from "../state-machine/meta.ts";
 import type { Span } from "../state-machine/operations.ts";
 import { checkSpan, rightsOf } from "../state-machine/permissions.ts";
-import { recordOf } from "../state-machine/records.ts";
 import { refusal } from "../state-machine/refusals.ts";
 import { isEmpty, rangeOf } from "../state-machine/spans.ts";
 import type { Backend } from "./backend.ts";
 import type { KeyChange } from "./changes.ts";
 import { etcdError, refusalIn, STATUS, streamError, translate } from "./errors.ts";
 import { Flow } from "./flow.ts";
-import { keyValueOf, memoryOf, replacedBy } from "./history.ts";
+import type { Claim } from "./held-history.ts";
+import { eventsOf, type EventOptions } from "./watch-events.ts";
 
 /** The most watches of one gateway. A further one is refused. */
 const WATCHES_MAX = 100_000;
-/** A watch that asks for fragments gets responses of about this size. */
-const FRAGMENT_BYTES: number = 1.5 * 2 ** 20;
-/** The most memory for the events of one response. A larger revision comes in fragments, even if nobody asked. */
-const EVENTS_BYTES_MAX: number = 8 << 20;
-/** The pause between such responses. A write takes many rounds of the event loop, and must not meet one in each. */
+/** The pause between large responses. A write takes many rounds of the event loop, and must not meet one in each. */
 const RESPONSE_PAUSE_MS = 25;
 /** The id of a response that belongs to no single watch. */
 const NO_WATCH = -1n;
 
-interface Watch extends Watcher<KeyChange> {
-  readonly request: pb.WatchCreateRequest;
+interface Watch extends Watcher<KeyChange>, EventOptions {
   /** The watch has had no event since the last periodic progress notice was due. */
   isQuiet: boolean;
-}
-
-/** Returns the events of one response, beginning with the change at `first`. It splits a revision only if it must. */
-function eventsOf(
-  store: OrderedReader,
-  meta: Meta,
-  { request, start }: Watch,
-  changes: readonly KeyChange[],
-  first: number,
-): pb.Event[] {
-  const events: pb.Event[] = [];
-  let room = request.fragment ? FRAGMENT_BYTES : EVENTS_BYTES_MAX;
-  for (let index = first; index < changes.length; index++) {
-    const change = changes[index] as KeyChange;
-    if (change.revision < meta.keptRevision) throw refusal("COMPACTED");
-    const kv = change.kv ?? keyValueOf(store, recordOf(store, change));
-    // A watch that starts at the compaction bound gets no older value, whether or not the sweep has run yet.
-    const isCompacted = change.revision === start && start === meta.compactRevision;
-    const prev_kv = request.prev_kv && !isCompacted ? replacedBy(store, change) : undefined;
-    room -= memoryOf(kv) + memoryOf(prev_kv);
-    if (room < 0 && index > first) {
-      const whole = events.filter((event) => event.kv?.mod_revision !== change.revision);
-      return whole.length > 0 ? whole : events;
-    }
-    events.push({ type: change.type, kv, prev_kv });
-  }
-  return events;
 }
 
 /** Words an error as Go prints a gRPC status. The Go client recognizes a void token by this text. */
@@ -75,6 +43,8 @@ class Session implements Inlet<pb.WatchRequest> {
   readonly #stream: WatchStream<KeyChange>;
   readonly #watches = new Map<bigint, Watch>();
   readonly #outlet: Outlet<pb.WatchResponse>;
+  /** Every watch of the stream has had its events up to the claimed revision. */
+  readonly #claim: Claim;
   /** Defined while a batch goes out in several responses. No other response may come between fragments. */
   #sending: Promise<void> | undefined;
   #nextId = 0n;
@@ -87,9 +57,14 @@ class Session implements Inlet<pb.WatchRequest> {
     this.#call = call;
     this.#outlet = outlet;
     this.#flow = new Flow(service.backend, call, outlet);
+    this.#claim = service.backend.history.claim(Infinity);
     this.#stream = service.hub.open({
       isBlocked: () => this.#sending !== undefined || this.#flow.drained !== undefined,
-      onCaughtUp: (revision) => this.#reportProgress(revision),
+      onCaughtUp: (revision) => {
+        if (this.#sending !== undefined) return;
+        this.#claim.moveTo(revision);
+        this.#reportProgress(revision);
+      },
     });
     outlet.onDrain(this.#stream.wake);
   }
@@ -123,6 +98,7 @@ class Session implements Inlet<pb.WatchRequest> {
 
   close(): void {
     this.#stream.close();
+    this.#claim.release();
     this.#service.watches -= this.#watches.size;
     this.#watches.clear();
   }
@@ -161,6 +137,7 @@ class Session implements Inlet<pb.WatchRequest> {
       request,
       range: rangeOf(span),
       start,
+      compactRevision: meta.compactRevision,
       isQuiet: true,
       deliver: (changes, through) => this.#deliver(id, watch, changes, through),
       lost: () => {
@@ -170,6 +147,7 @@ class Session implements Inlet<pb.WatchRequest> {
     };
     this.#watches.set(id, watch);
     this.#service.watches++;
+    this.#claim.moveTo(Math.min(this.#claim.revision, start - 1));
     this.#stream.add(watch);
   }
 
@@ -206,7 +184,8 @@ class Session implements Inlet<pb.WatchRequest> {
     watch.isQuiet = false;
     let sent = 0;
     const sendNext = (): void => {
-      const events = this.#backend.readLocal((store, meta) => eventsOf(store, meta, watch, wanted, sent));
+      const events = eventsOf(this.#backend.history, watch, wanted, sent);
+      if (events.length === 0) return watch.lost();
       sent += events.length;
       const next = wanted[sent]?.revision;
       const fragment = next !== undefined && next === wanted[sent - 1]?.revision;
@@ -214,16 +193,18 @@ class Session implements Inlet<pb.WatchRequest> {
       this.#flow.send({ header, watch_id, events, fragment });
     };
     const sendRest = async (): Promise<void> => {
-      while (sent < wanted.length && !this.#call.signal.aborted) {
+      while (sent < wanted.length && this.#watches.has(watch_id)) {
         await this.#flow.drained;
         await delay(RESPONSE_PAUSE_MS);
+        // This waits while the mirror installs a snapshot.
+        await this.#backend.conditions.until(() => true, { signal: this.#call.signal });
         sendNext();
       }
     };
     sendNext();
     if (sent === wanted.length) return;
     this.#sending = sendRest()
-      // A client opens its stream again after this status, and then learns of a compaction.
+      // A client opens its stream again after this status, and asks for the unfinished revision again.
       .catch((error: unknown) => this.#outlet.end(etcdError("UNAVAILABLE", (error as Error).message)))
       .finally(() => {
         this.#sending = undefined;
@@ -233,7 +214,7 @@ class Session implements Inlet<pb.WatchRequest> {
 
   /** Every event up to `revision` has been sent. A watch that starts later must not hear of an earlier revision. */
   #reportProgress(revision: number): void {
-    if (this.#sending !== undefined || (!this.#wantsProgress && !this.#isNoticeDue)) return;
+    if (!this.#wantsProgress && !this.#isNoticeDue) return;
     // The events of a long deletion and of the writes after it are still to come, and the report follows them.
     if (this.#backend.readLocal((_store, meta) => meta.revision) > revision) return;
     const header = this.#backend.header(revision);

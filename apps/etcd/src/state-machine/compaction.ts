@@ -11,7 +11,7 @@ import type { Context } from "./operations.ts";
 import { getRecord, recordId, RECORDS, removeRecord, revisionOf, sizeOf, workFor } from "./records.ts";
 import { refusal } from "./refusals.ts";
 
-/** A sweep waits this long, because gateways still read the answers to recent writes from the history. */
+/** A sweep begins in a later block, so that gateways can hold the state before it. All replicas must use this value. */
 const SWEEP_DELAY_MS = 1_000;
 const TIMER = "sweep";
 

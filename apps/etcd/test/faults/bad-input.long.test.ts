@@ -112,9 +112,13 @@ test("a client that stops reading its watches costs little memory, delays nobody
   }
   expect(child.peakMegabytes() - before).toBeLessThan(GROWTH_MAX);
 
-  // After a compaction, each watch gets an unbroken run of events and then learns that it has lost the rest.
-  const { header } = await writer.call("KV.Put", { key: "other" });
-  await writer.call("KV.Compact", { revision: header?.revision, physical: true });
+  // The gateway holds the history through four compactions. After the fifth, each watch gets an unbroken run of events
+  // and then learns that it has lost the rest.
+  let bound: number | undefined;
+  for (let count = 0; count < 5; count++) {
+    bound = (await writer.call("KV.Put", { key: "other" })).header?.revision;
+    await writer.call("KV.Compact", { revision: bound, physical: true });
+  }
   const reached = new Map<unknown, number>();
   for (let open = WATCHES; open > 0; ) {
     const { watch_id, events = [], compact_revision } = await stalled.next();
@@ -122,7 +126,7 @@ test("a client that stops reading its watches costs little memory, delays nobody
       expect(kv?.mod_revision).toBe((reached.get(watch_id) ?? 1) + 1);
       reached.set(watch_id, kv?.mod_revision ?? 0);
     }
-    if (compact_revision === header?.revision) open--;
+    if (compact_revision === bound) open--;
   }
   expect(Math.max(...reached.values())).toBeLessThan(WRITES);
   expect(child.peakMegabytes() - before).toBeLessThan(GROWTH_MAX);

@@ -104,17 +104,19 @@ test("the chunks of RangeStream add up to the answer of Range, and only the last
     expect(await stream(options).ended).toMatchObject({ code: 12 });
 });
 
-test("RangeStream waits for a slow client, and shows its first revision until that is compacted", async () => {
+test("RangeStream waits for a slow client, and shows its first revision for as long as that is held", async () => {
   const { etcd, stream } = await filled(50);
   const before = await etcd.range("k", "l");
   const [slow, slower] = [stream({}, true), stream({}, true)];
   await eventually(() => expect([slow.chunks.length, slower.chunks.length]).toEqual([1, 1]));
   await etcd.put("k9", "new");
+  await etcd.compact(3);
+  await etcd.advance(2_000);
   slow.drain();
   await slow.ended;
   expect(slow.merged()).toEqual(before);
-  await etcd.compact(3);
-  await etcd.advance(2_000);
+  etcd.mirror.held.clear();
+  await etcd.advance(0);
   slower.drain();
   expect(await slower.ended).toMatchObject({ code: 11 });
   expect(slower.chunks).toHaveLength(1);

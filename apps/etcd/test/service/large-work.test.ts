@@ -80,7 +80,7 @@ test("a watcher that stops reading gets nothing queued, and later misses nothing
   expect(slow.events().map(({ kv }) => kv?.mod_revision)).toEqual(Array.from({ length: 30 }, (_, i) => i + 2));
 });
 
-test("a watcher whose history is compacted away is cancelled, and its neighbour goes on", async () => {
+test("a watcher whose compacted history is no longer held is cancelled, and its neighbour goes on", async () => {
   const etcd = await serve(await newBench());
   const watch = etcd.watch();
   await watch.create("k");
@@ -89,6 +89,8 @@ test("a watcher whose history is compacted away is cancelled, and its neighbour 
   for (let i = 0; i < 5; i++) await etcd.finish(etcd.put("k", String(i)));
   await etcd.compact(5);
   await etcd.advance(1_000);
+  etcd.mirror.held.clear();
+  await etcd.advance(0);
   watch.drain();
   await eventually(() => expect(watch.responses).toHaveLength(5));
   expect(watch.responses.slice(2)).toMatchObject([

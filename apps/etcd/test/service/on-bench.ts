@@ -65,6 +65,8 @@ function mirrorOf(bench: Bench, clusterId: string) {
     sync: () => Promise.resolve(),
     read: (read: (context: object) => unknown): unknown =>
       read({ store: bench.store, time: bench.time, seq: mirror.seq, version: bench.version }),
+    /** The held states. A test deletes one to give it up, as a mirror does at its limit of memory. */
+    held: new Set<object>(),
     hold() {
       const names = [...allKeys(bench.store)];
       const values = new Map(names.map((key) => [key, bench.store.get(key)]));
@@ -73,7 +75,14 @@ function mirrorOf(bench: Bench, clusterId: string) {
         keys: ({ from = "", to = "\uffff", after = "", limit = Infinity }) =>
           names.filter((key) => key >= from && key > after && key < to).slice(0, limit),
       };
-      return { read: (read: (context: object) => unknown) => read({ store }), release: () => undefined };
+      mirror.held.add(store);
+      return {
+        read(read: (context: object) => unknown): unknown {
+          if (!mirror.held.has(store)) throw new NarsesError("OVERLOADED", "the state of this read is gone");
+          return read({ store });
+        },
+        release: (): void => void mirror.held.delete(store),
+      };
     },
     onBlock(listener: () => void) {
       listeners.add(listener);
@@ -120,6 +129,7 @@ export async function serve(bench: Bench, clusterId = "ab".repeat(32), more: Par
   const etcd = {
     ...service,
     clock,
+    mirror,
     meta: () => bench.query(null),
     put: (key: string, value: string, more = {}, call = callOf()) => KV.Put(putRequest(key, value, more), call),
     range: (key: string, end = "", more = {}, call = callOf()) => KV.Range(rangeRequest(key, end, more), call),
