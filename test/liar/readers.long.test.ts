@@ -66,6 +66,7 @@ const WITHOUT_A_CASE = {
     "narses bench throughput",
     "narses bench latency",
   ],
+  "the tests of the handover and the simulator play its liar": ["hand-over"],
   "the tests of abandonment play its liar": ["narses cluster abandon sign", "narses cluster abandon apply"],
 };
 

@@ -92,7 +92,8 @@ test("an unlisted key gets no data from any control call", async () => {
 
   const unproven = await new RawClient(new Epochs(cluster), network.client()).start();
   const unlisted = await new RawClient(new Epochs(cluster), network.client()).start();
-  for (const method of methods.filter((name) => name !== "epochs" && name !== "authenticate")) {
+  const restricted = methods.filter((name) => !["epochs", "authenticate", "hand-over"].includes(name));
+  for (const method of restricted) {
     const value = {
       code: "PROOF_REQUIRED",
       message: expect.any(String) as string,
@@ -101,11 +102,12 @@ test("an unlisted key gets no data from any control call", async () => {
     expect(await unproven.call(0, method, params[method]), method).toEqual({ ok: false, value });
   }
   expect(await unlisted.prove(eve, 0)).toBe("ok");
-  for (const method of methods.filter((name) => name !== "epochs" && name !== "authenticate")) {
+  for (const method of restricted) {
     const value = { code: "ACCESS_DENIED", message: expect.stringContaining("is not listed") as string, epoch: 0 };
     expect(await unlisted.call(0, method, params[method]), method).toEqual({ ok: false, value });
   }
   expect(await unproven.call(0, "epochs", params["epochs"])).toEqual({ ok: true, value: [] });
+  expect(await unproven.codeOf(0, "hand-over", { parts: [] })).toBe("NOT_ALLOWED");
   expect([unproven.hasSeen(SECRET), unlisted.hasSeen(SECRET)]).toEqual([false, false]);
 });
 

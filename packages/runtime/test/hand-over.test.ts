@@ -3,11 +3,14 @@ import { Epochs } from "@narses/client";
 import { epoch, replicaId } from "@narses/core";
 import { verifyingKey } from "@narses/crypto";
 import { encodePayload } from "@narses/wire";
+import { setImmediate as turn } from "node:timers/promises";
 import { expect, test } from "vitest";
 import { linkOf, own } from "../../execution/test/support/links.ts";
 import { clusterOf, keyOf } from "../../execution/test/support/members.ts";
 import { createBlockOffer } from "../src/epochs/block-offer.ts";
+import { handOverBlocks } from "../src/epochs/hand-over-blocks.ts";
 import { createHandOverCall, handOverSigningInput } from "../src/epochs/hand-over-call.ts";
+import { silentLogger } from "../src/telemetry/log.ts";
 import { newCounters } from "../src/telemetry/counters.ts";
 import { BlockDonors } from "../src/transfer/block-donors.ts";
 import { notHandedOver } from "../src/transfer/holdings.ts";
@@ -67,4 +70,41 @@ test.each([256, 65_536])("a large block arrives in calls of %i bytes, although s
     }
   }
   expect(Buffer.concat(donors.take(seq)?.parts ?? []).equals(block)).toBe(true);
+});
+
+const claim = (first: number, links: Uint8Array[] = []) => ({ holdings: keeper(first), requests: [], links });
+const refusal = (code: string) => ({ code, message: "" });
+
+test.each([
+  ["stays if only one member claims its blocks", [claim(1), claim(9), claim(9), claim(9)], false],
+  ["stays if the other members are silent", [claim(1)], false],
+  ["stays after a forged link", [claim(1, [Uint8Array.of(1)]), claim(9)], false],
+  ["stays while the members are not in the new epoch", Array(4).fill(refusal("UNAVAILABLE")), false],
+  ["leaves when two members hold its blocks, whatever the others say", [claim(1), "garbage", claim(1)], true],
+  ["leaves if all members run release 0.5", Array(4).fill(refusal("METHOD_UNKNOWN")), true],
+])("a removed replica %s", async (_what, answers, leaves) => {
+  const epochs = new Epochs(clusterOf(5));
+  epochs.add(await linkOf(epochs.first, 16, { ...clusterOf(4), epoch: epoch(1) }, own(0, 1, 2, 3)));
+  let hasLeft = false;
+  void handOverBlocks({
+    epochs,
+    epoch: 0,
+    logger: silentLogger,
+    signal: new AbortController().signal,
+    timers: { set: () => undefined, clear: () => undefined },
+    offer: { replica: replicaId(4), holdings: () => keeper(1), sign: () => new Uint8Array(64), pack: async () => [] },
+    transport: {
+      send: () => true,
+      stop: async () => undefined,
+      async start({ onReplica, onFrame }) {
+        for (const [i, answer] of answers.entries()) {
+          onReplica(replicaId(i), true);
+          const result = { type: "call-result", id: i + 1, ok: true, value: encodePayload(answer) } as const;
+          onFrame(replicaId(i), epochs.current.codec.encodeToClient(result));
+        }
+      },
+    },
+  }).then(() => (hasLeft = true));
+  await turn();
+  expect(hasLeft).toBe(leaves);
 });

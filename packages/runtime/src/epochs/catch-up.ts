@@ -11,7 +11,8 @@ import { stayingSince, type HandOver } from "./hand-over.ts";
 
 const CHECK_MS = 100;
 
-export type StateStatus = Pick<ReplicaStatus, "replica" | "durableSeq" | "transfer">;
+/** `backfill` and `peers` are not read, but they belong to the released type `ReplicaInstance`. */
+export type StateStatus = Pick<ReplicaStatus, "replica" | "durableSeq" | "transfer" | "backfill" | "peers">;
 
 export interface CatchUp extends Omit<HandOver, "transport"> {
   readonly status: () => StateStatus;
