@@ -166,3 +166,13 @@ test("a cluster that has shrunk serves before it has the history, and gets that 
   expect(await site.replicas.at(-1)?.stopped).toBeUndefined();
   await expectWholeChain(1);
 });
+
+test("apply resumes a decided plan, and warns each time about blocks that no member keeps", async () => {
+  await withOneKeeper();
+  await planSuccessor({ keepBlocks: { blocks: 40 } });
+  await site.expectOutput(`${APPLY} --timeout 120 --no-wait`, 0, /warning: no replica that stays holds blocks 1 to/);
+  const warned = { epoch: 1, clusterFileUpdated: true, blocksAtRisk: [{ first: 1 }] };
+  expect(await site.ok(`${APPLY} --timeout 120`)).toMatchObject(warned);
+  await site.replicas[3]?.stopped;
+  expect(await site.ok(`${APPLY} --timeout 120`)).toMatchObject(warned);
+});

@@ -230,7 +230,7 @@ groups:
         for: 20m
         labels: { severity: ticket }
         annotations:
-          summary: "{{ $labels.instance }}: the replica lacks {{ $value }} blocks, and none arrive"
+          summary: "{{ $labels.instance }}: the replica lacks {{ $value }} blocks, and that number does not fall"
           description: Run `narses status` to see which blocks it lacks, and whether enough replicas hold them.
           runbook: apps/docs/runbooks/replica-behind.md
 

@@ -428,6 +428,6 @@ tests:
         exp_alerts:
           - exp_labels: { severity: ticket, job: bank, instance: c }
             exp_annotations:
-              summary: "c: the replica lacks 900 blocks, and none arrive"
+              summary: "c: the replica lacks 900 blocks, and that number does not fall"
               description: Run `narses status` to see which blocks it lacks, and whether enough replicas hold them.
               runbook: apps/docs/runbooks/replica-behind.md

@@ -94,14 +94,16 @@ export function order(client: AppClient, step: PlanStep, signal: AbortSignal): P
   });
 }
 
+const isDecided = (error: unknown): boolean =>
+  error instanceof AdminError && ["CHANGE_PENDING", "EPOCH_STALE"].includes(error.code);
+
 /** Returns undefined if a change is already decided, which after an interruption may be this very step. */
 async function submit(step: PlanStep, job: Job): Promise<Pick<Applied, "block" | "lastSlot"> | undefined> {
   try {
     const { result, seq } = await order(job.client, step, job.signal);
     return { block: seq, lastSlot: (result as { readonly lastSlot: number }).lastSlot };
   } catch (error) {
-    const isDecided = error instanceof AdminError && ["CHANGE_PENDING", "EPOCH_STALE"].includes(error.code);
-    if (isDecided && isResumable(job.plan)) return undefined;
+    if (isDecided(error) && isResumable(job.plan)) return undefined;
     throw error;
   }
 }
@@ -156,17 +158,21 @@ async function applyNext(job: Job): Promise<Applied | undefined> {
 export async function applyPlan(client: AppClient, plan: Plan, options: ApplyOptions = {}): Promise<Applied> {
   const task = { ...options, ...taskOf(options, ["dryRun", "wait"]), client, plan };
   const job = { ...task, handOver: new HandOver(task) };
-  if (options.dryRun === true || options.wait === false) return applySteps(job);
-  const isRepeated = !isResumable(plan) && isInForce(plan[0], client);
-  const applied = isRepeated ? alreadyApplied(job) : await applySteps(job);
-  const { hasWaited, atRisk } = await job.handOver.afterPlan();
-  // Scripts rely on the refusal of a single step that is applied already, so only an open handover is resumed.
-  if (isRepeated && !hasWaited) return applySteps(job);
-  return atRisk.length === 0 ? applied : { ...applied, blocksAtRisk: atRisk };
+  if (options.dryRun === true || options.wait === false || !job.handOver.changesMembers) return applySteps(job);
+  const applied = await applySteps(job).catch((error: unknown) => resumeOnlyStep(job, error));
+  const blocksAtRisk = await job.handOver.afterPlan();
+  return blocksAtRisk.length === 0 ? applied : { ...applied, blocksAtRisk };
 }
 
-const isInForce = ({ next }: PlanStep, { epochs }: AppClient): boolean =>
-  configDigestOf(epochs.current.cluster) === configDigestOf(next);
+/** The replicas refuse a plan of one step a second time, but its handover may still be open. */
+async function resumeOnlyStep(job: Job, refusal: unknown): Promise<Applied> {
+  const { client, plan } = job;
+  const [{ next }] = plan;
+  if (isResumable(plan) || !isDecided(refusal) || next.epoch > client.epochs.current.cluster.epoch + 1) throw refusal;
+  await untilEpoch(next.epoch, job);
+  if (configDigestOf(client.epochs.current.cluster) !== configDigestOf(next)) throw refusal;
+  return alreadyApplied(job);
+}
 
 async function applySteps(job: Job): Promise<Applied> {
   const { client, plan } = job;

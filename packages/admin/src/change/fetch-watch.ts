@@ -32,13 +32,13 @@ export function fetchersText({ open, reports }: Pick<Watched, "open" | "reports"
 /** Waits until `openIn` finds nothing, or until none of the members that it names has made progress for the timeout. */
 export async function watchFetching(
   { client, signal, timeoutMs, report }: Task & { readonly client: AppClient },
-  openIn: (reports: readonly ReplicaReport[]) => readonly Spread[] | Promise<readonly Spread[]>,
+  openIn: (reports: readonly ReplicaReport[]) => readonly Spread[],
 ): Promise<Watched> {
   const seen = new Map<number, { readonly verified: string; readonly bytes: number }>();
   let progressedMs = Date.now();
   for (let hasWaited = false; ; hasWaited = true) {
     const reports = await reportsOf(client, signal);
-    const open = await openIn(reports);
+    const open = openIn(reports);
     for (const replica of fetchersIn(open)) {
       const status = reports[replica]?.status;
       if (status === undefined) continue;

@@ -10,7 +10,6 @@ import {
   blocksText,
   KEEPS_NOTHING,
   keptBy,
-  missingOn,
   notHandedOver,
   spreadOf,
   unionOf,
@@ -35,18 +34,11 @@ const LEAVER_CONNECT_MS = 5_000;
 const isSame = (a: ClusterConfig, b: ClusterConfig, id: number): boolean =>
   a.replicas[id]?.publicKey === b.replicas[id]?.publicKey;
 
-interface HandedOver {
-  readonly hasWaited: boolean;
-  /** The blocks that the warnings have named. */
-  readonly atRisk: readonly Blocks[];
-}
-
 export class HandOver {
   readonly #job: Job;
   readonly #goal: ClusterConfig;
   /** What each leaving replica held when it was last asked. */
   readonly #leavers = new Map<number, Holdings>();
-  #hasAskedLeavers = false;
   /** The epoch of the first step that this call has checked. */
   #firstSeenIn: number | undefined;
   /** The epoch in which the staying members were last waited for. */
@@ -72,6 +64,10 @@ export class HandOver {
     return this.#planned.replicas.map(({ id }) => id).filter((id) => !isSame(this.#planned, this.#goal, id));
   }
 
+  get changesMembers(): boolean {
+    return this.#leaving.length > 0 || bringsReplica(this.#planned, this.#goal);
+  }
+
   /** Notes what the leaving replicas hold before a step, and returns lines about the blocks that only they have. */
   observe(reports: readonly ReplicaReport[]): readonly string[] {
     this.#firstSeenIn ??= this.#current.epoch;
@@ -83,11 +79,13 @@ export class HandOver {
     const members = this.#holdingsIn(staying);
     return leaving.flatMap(({ replica, status }) => {
       if (status?.history === undefined) return [];
-      this.#leavers.set(replica, status.history);
+      // It will also store the blocks up to its removal.
+      const held = unionOf([...status.history.held, { first: status.seq + 1, last: Infinity }]);
+      this.#leavers.set(replica, { ...status.history, held });
       const alone = heldByNone(spreadOf(keptBy(status.history, last), members));
       if (alone.length === 0) return [];
-      const fate = "it hands its history over to the members whose keepBlocks keeps it";
-      return [`  history no replica that stays holds ${blocksText(alone)} of replica ${replica}; ${fate}`];
+      const fate = "the cluster loses that history unless the keepBlocks of a new or staying member keeps it";
+      return [`warning: no replica that stays holds ${blocksText(alone)} of replica ${replica}; ${fate}`];
     });
   }
 
@@ -115,13 +113,12 @@ export class HandOver {
   }
 
   /**
-   * Waits until enough members hold the history.
+   * Waits until enough members hold the history, and returns the blocks that it has warned about.
    * @throws AdminError NOT_READY if blocks of a leaving replica stop arriving, or if a new member's disk is full.
    */
-  async afterPlan(): Promise<HandedOver> {
+  async afterPlan(): Promise<readonly Blocks[]> {
     const { report, timeoutMs } = this.#job;
-    if (this.#leaving.length === 0 && !bringsReplica(this.#planned, this.#goal))
-      return { hasWaited: false, atRisk: [] };
+    if (this.#firstSeenIn !== this.#planned.epoch) await this.#askLeavers();
     const watched = await watchFetching(this.#job, (reports) => this.#openAfterPlan(reports));
     const open = unionOf(watched.open);
     if (open.length > 0) {
@@ -134,11 +131,11 @@ export class HandOver {
       report("warning", `${problem}. ${advice}`);
     }
     const lost = this.#onNoMember(watched.reports);
-    if (this.#leaving.length === 0) return { hasWaited: watched.hasWaited, atRisk: open };
+    if (this.#leaving.length === 0) return open;
     const old = `the old replica ${this.#leaving.join(", ")}`;
     if (lost.length > 0) report("warning", `no member holds ${blocksText(lost)}; ${old} may have the only copy`);
     else if (open.length === 0) report("note", `the history is handed over, so ${old} holds no block that is needed`);
-    return { hasWaited: watched.hasWaited, atRisk: unionOf([...open, ...lost]) };
+    return unionOf([...open, ...lost]);
   }
 
   /** The last block that a leaving replica can have. */
@@ -150,17 +147,8 @@ export class HandOver {
     return [...this.#leavers.values()].flatMap((holdings) => keptBy(holdings, this.#last));
   }
 
-  async #openAfterPlan(reports: readonly ReplicaReport[]): Promise<readonly Spread[]> {
+  #openAfterPlan(reports: readonly ReplicaReport[]): readonly Spread[] {
     this.#refuseFullDisks(reports);
-    const known = [...this.#leavers.values(), ...this.#holdingsIn(reports)];
-    const unaccounted = heldByNone(spreadOf(this.#onNoMember(reports), known));
-    const isResumed = this.#firstSeenIn !== this.#planned.epoch;
-    // Only the former members can say whether they have what the members lack.
-    if (isResumed || unaccounted.length > 0) await this.#askLeavers();
-    return this.#notHandedOver(reports);
-  }
-
-  #notHandedOver(reports: readonly ReplicaReport[]): readonly Spread[] {
     const counted = this.#counted(reports);
     const keepsAll = [...this.#leavers.values()].some((leaver) => leaver.keepsAll);
     const silent: Holdings = { held: [], keepsFrom: 1, keepsAll };
@@ -169,24 +157,22 @@ export class HandOver {
     return notHandedOver(kept, members, holdersNeededIn(this.#current));
   }
 
-  /** Returns the blocks that a leaving replica kept or that a member wants, and that no member holds. */
+  /** Returns the blocks of leaving replicas that no member holds. One that has not answered may have had them all. */
   #onNoMember(reports: readonly ReplicaReport[]): readonly Blocks[] {
-    const members = this.#holdingsIn(reports);
-    // A new member that prunes wants every block until it has fetched an old one. The others know better.
-    const informed = members.filter(({ keepsAll, keepsFrom }) => keepsAll || keepsFrom > 1);
-    const missing = (informed.length > 0 ? informed : members).flatMap((member) => missingOn(member, this.#last));
-    return heldByNone(spreadOf(unionOf([...this.#ofLeavers, ...missing]), members));
+    const areKnown = this.#leaving.every((id) => this.#leavers.has(id));
+    const kept = unionOf(areKnown ? this.#ofLeavers : [{ first: 1, last: this.#last }]);
+    return heldByNone(spreadOf(kept, this.#holdingsIn(reports)));
   }
 
   #holdingsIn(reports: readonly ReplicaReport[]): readonly Holdings[] {
     return this.#counted(reports).flatMap(({ status }) => status?.history ?? []);
   }
 
+  /** After an interruption, only the former members can say what they have. */
   async #askLeavers(): Promise<void> {
     const { client, signal, timeoutMs, without = [] } = this.#job;
     const asked = this.#leaving.filter((id) => !without.includes(id));
-    if (this.#hasAskedLeavers || asked.length === 0) return;
-    this.#hasAskedLeavers = true;
+    if (asked.length === 0) return;
     const asker = await openAsker(client.epochs, this.#planned, signal, ConnectedClient.partsOf(client).key);
     const timeouts = { connectMs: Math.min(timeoutMs, LEAVER_CONNECT_MS), answerMs: timeoutMs };
     const ask = async (replica: number): Promise<void> => {

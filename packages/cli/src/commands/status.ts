@@ -90,10 +90,12 @@ function row(report: ReplicaReport, head: number, cluster: ClusterConfig, output
 }
 
 /** Returns a remark on a replica that works: damage on its disk, its last repair, or its pruning. */
-function remark({ damage, lastTransfer, prunedSeq }: ReplicaState): string {
+function remark({ damage, lastTransfer, prunedSeq, history }: ReplicaState): string {
   if (damage !== undefined) return `damage on disk, ${damage.repaired ? "repaired" : "NOT repaired"}: ${damage.what}`;
   if (lastTransfer?.reason !== "diverged")
-    return prunedSeq === undefined ? "" : `keeps blocks from ${prunedSeq + 1} on`;
+    return prunedSeq === undefined || prunedSeq >= (history?.keepsFrom ?? Infinity)
+      ? ""
+      : `keeps blocks from ${prunedSeq + 1} on`;
   const { seq, difference } = lastTransfer;
   const key = difference?.key ?? undefined;
   return (

@@ -268,10 +268,10 @@ function lostBlocks({ backfill, blockGaps, history, head, peers }: ReplicaStatus
   )
     return [];
   const remedy =
-    `Start a replica that keeps all blocks, or set "keepBlocks" in this replica's replica.json too. ` +
+    `Start a replica that keeps all blocks, or set "keepBlocks" in this replica's replica.json to keep fewer. ` +
     "The missing blocks do not hold up ordering or execution";
   const who = `${counted(connected.length, "connected peer")} (${listed(connected)})`;
-  const blocks = `blocks ${last.first} to ${last.last}, which it skipped in a state transfer or lost`;
+  const blocks = `blocks ${last.first} to ${last.last}, which it should keep`;
   return [`${blocks}: ${who} no longer ${connected.length === 1 ? "has" : "have"} them. ${remedy}`];
 }
 

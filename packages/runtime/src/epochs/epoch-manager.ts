@@ -146,7 +146,10 @@ export class EpochManager<Instance extends ReplicaInstance> {
       const { cluster, start } = epochs.current;
       const { epoch } = cluster;
       if (!this.#host.isMember()) {
-        logger.info({ epoch }, "this replica was removed from the cluster: it stops, because it has handed over");
+        logger.info(
+          { epoch },
+          "this replica was removed from the cluster: it stops. Blocks that no member keeps remain only in its home",
+        );
         return undefined;
       }
       logger.info({ epoch, replicas: cluster.replicas.length }, `epoch ${epoch} begins after slot ${start.seq}`);
