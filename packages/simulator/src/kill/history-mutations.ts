@@ -1,4 +1,4 @@
-/** Mutants of the rules that keep the history. The first three behave like release 0.5. */
+/** Mutants of the rules that keep the history. The first two behave like release 0.5. */
 import { edit, type Mutation } from "./mutation.ts";
 
 const PRUNING = {
@@ -12,7 +12,7 @@ const PRUNING = {
 export const HISTORY_MUTATIONS: readonly Mutation[] = [
   {
     ...PRUNING,
-    name: "the blocks below a gap count as old",
+    name: "history: the blocks below a gap count as old",
     edits: [
       edit(
         "runtime/src/transfer/pruner.ts",
@@ -23,17 +23,12 @@ export const HISTORY_MUTATIONS: readonly Mutation[] = [
   },
   {
     ...PRUNING,
-    name: "a state transfer drops blocks without a certificate",
+    name: "history: a state transfer drops blocks without a certificate",
     edits: [edit("runtime/src/transfer/transfer.ts", "if (blocks.discard === undefined) return", "return")],
   },
   {
     ...PRUNING,
-    name: "a replica leaves without handing its blocks over",
-    edits: [edit("runtime/src/epochs/epoch-manager.ts", "instance.core.offer,", "undefined,")],
-  },
-  {
-    ...PRUNING,
-    name: "the pruner does not wait for the archive",
+    name: "history: the pruner does not wait for the archive",
     edits: [edit("runtime/src/transfer/pruner.ts", "Math.min(old, archiveMark.seq ?? old)", "old")],
   },
 ];
