@@ -34,7 +34,6 @@ import type { IntegrityStatus, SavedSnapshot } from "../base/stores.ts";
 import type { DiskSpace, DiskStatus } from "../telemetry/disk-space.ts";
 import type { Execution } from "../loop/execution-queue.ts";
 import type { PendingBundles } from "../intake/pending.ts";
-import type { Holdings } from "../transfer/holdings.ts";
 import type { Pruner } from "../transfer/pruner.ts";
 import type { Backfill, BackfillStatus } from "../transfer/backfill.ts";
 import type { Transfer, TransferReport, TransferStatus } from "../transfer/transfer.ts";
@@ -153,7 +152,12 @@ export interface ReplicaStatus extends IntegrityStatus {
   readonly blockGaps: readonly BlockGap[];
   readonly backfill: BackfillStatus | null;
   /** The blocks that this replica holds, and those that its setting keeps. Releases up to 0.5 do not report this. */
-  readonly history?: Holdings;
+  readonly history?: {
+    readonly held: readonly { readonly first: number; readonly last: number }[];
+    /** The first block that `keepBlocks` keeps. `keepsAll` is true if the replica never prunes. */
+    readonly keepsFrom: number;
+    readonly keepsAll: boolean;
+  };
   /** Blocks 1 to `prunedSeq` were removed because of `keepBlocks`. Absent if no block was removed. */
   readonly prunedSeq?: SeqNum;
   /** The last block that the archive named in `keepBlocks` has reported. Absent if `keepBlocks` names none. */
