@@ -71,7 +71,7 @@ describe("a run with features", () => {
 
   test.each(["listed", "application"] as const)("switches all of them on and off, with reads: %s", async (reads) => {
     const { outcome, detail, coverage } = await runPlan(
-      planOf([["mirrors"], FEATURES, ["mirrors", "upgrade", "split pages"]], reads),
+      planOf([["mirrors", "pruning"], FEATURES, ["mirrors", "upgrade", "split pages"]], reads),
       "replica",
     );
     expect(outcome, detail).toBe("ok");
