@@ -19,6 +19,7 @@ import { checkQuorum, quorumText, requireQuorum, requireReplicas } from "./quoru
 
 const BEGUN_POLL_MS = 50;
 const RETRY_MS = 500;
+const EPOCH_NEWS_MS = 5_000;
 /** These objections may pass by themselves while the replicas of the previous step fetch the state and begin to vote. */
 const PASSING: readonly string[] = ["CHANGE_UNSAFE", "NOT_READY"];
 
@@ -168,8 +169,12 @@ export async function applyPlan(client: AppClient, plan: Plan, options: ApplyOpt
 async function resumeOnlyStep(job: Job, refusal: unknown): Promise<Applied> {
   const { client, plan } = job;
   const [{ next }] = plan;
-  if (isResumable(plan) || !isDecided(refusal) || next.epoch > client.epochs.current.cluster.epoch + 1) throw refusal;
-  await untilEpoch(next.epoch, job);
+  const epochsLeft = (): number => next.epoch - client.epochs.current.cluster.epoch;
+  if (isResumable(plan) || !(refusal instanceof AdminError) || epochsLeft() > 1) throw refusal;
+  if (isDecided(refusal)) await untilEpoch(next.epoch, job);
+  // A check can fail because the plan's own epoch has just begun. The client hears of that a moment later.
+  const untilMs = Date.now() + (PASSING.includes(refusal.code) ? EPOCH_NEWS_MS : 0);
+  while (epochsLeft() > 0 && Date.now() < untilMs) await delay(BEGUN_POLL_MS);
   if (configDigestOf(client.epochs.current.cluster) !== configDigestOf(next)) throw refusal;
   return alreadyApplied(job);
 }
