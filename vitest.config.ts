@@ -12,6 +12,7 @@ const FOLDERS = ["packages/*/test", "apps/*/test", "test", "bench"];
  */
 const ALONE = [
   "packages/storage/test/bad-sectors.test.ts",
+  "packages/storage/test/free-bytes.test.ts",
   "packages/cli/test/deploy-image.test.ts", // It changes the working directory, which esbuild remembers.
   "packages/cli/test/deploy-layout.test.ts",
   "packages/crypto/test/without-sodium.test.ts",

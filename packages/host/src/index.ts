@@ -11,7 +11,7 @@ export { createMember, type CreateMemberOptions } from "./home/create-member.ts"
 export { isLoopbackAddress } from "./home/endpoints.ts";
 export { followFile, readEpochs } from "./home/epochs-file.ts";
 export { createParty, fingerprintOf, joinCluster, placeIn } from "./home/founding.ts";
-export { freeBytesOf } from "./home/free-bytes.ts";
+export { freeBytesOf } from "@narses/storage/internal";
 export { loadHome, loadHomeFiles, REPLICA_FILE_BYTES_MAX, type HomeFiles, type ReplicaHome } from "./home/home.ts";
 export { clientKeysOf, loadMember, type MemberFile } from "./home/member-file.ts";
 export { openAccessOf } from "./home/open-access.ts";

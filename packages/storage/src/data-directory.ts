@@ -11,7 +11,7 @@ import { NarsesError, type Digest, type ReplicaId, type View } from "@narses/cor
 import { dataCorrupt } from "./errors.ts";
 import { attempt, errnoOf, joinPath, syncParent } from "./files/file-system.ts";
 import { nodeFileSystem } from "./files/node-file-system.ts";
-import { loadDatabase, openLevel, type Level } from "./level/open.ts";
+import { loadDatabase, openLock, type Level } from "./level/open.ts";
 import {
   createSuperblock,
   raiseFormat,
@@ -223,16 +223,10 @@ export function peekAtDataDirectory(directory: string, identity: Identity): Supe
 }
 
 async function takeLock(directory: string, lockPath: string): Promise<Level> {
-  const open = (): Promise<Level> =>
-    openLevel(lockPath, { writeBufferSize: 64 << 10, cacheSize: 64 << 10, maxOpenFiles: 8 });
   try {
-    return await open();
+    return await openLock(lockPath);
   } catch (error) {
-    if (error instanceof NarsesError && error.code === "DATA_DIR_LOCKED") throw await lockedBy(directory, error);
-    if (!(error instanceof NarsesError && error.code === "DATA_CORRUPT")) throw error;
-    // The lock database holds no data, so damage in it must not keep a replica from starting.
-    await (await loadDatabase()).ClassicLevel.destroy(lockPath);
-    return open();
+    throw error instanceof NarsesError && error.code === "DATA_DIR_LOCKED" ? await lockedBy(directory, error) : error;
   }
 }
 

@@ -9,6 +9,12 @@ export const dataCorrupt = (
   cause?: unknown,
 ): NarsesError => new NarsesError("DATA_CORRUPT", `${what}: ${remedy}`, { ...data, damage: what }, { cause });
 
+export const isDamage = (error: unknown): error is NarsesError =>
+  error instanceof NarsesError && error.code === "DATA_CORRUPT";
+
+/** Describes the damage without the remedy, which the stores word for a replica. */
+export const damageOf = (error: NarsesError): string => String(error.data["damage"] ?? error.message);
+
 export const dataVersion = (file: string, found: number | undefined, ours: number): NarsesError =>
   new NarsesError(
     "DATA_VERSION",

@@ -86,22 +86,14 @@ describe("LevelDB", () => {
   });
 
   test("backfilled blocks are synced before they count as present, so a power cut leaves no hole", async () => {
-    const scratch = new ClassicLevel(join(temporaryDirectory(), "scratch"));
-    await scratch.open();
-    const write = vi.spyOn(
-      Object.getPrototypeOf(scratch.batch()) as { write(options?: unknown): Promise<void> },
-      "write",
-    );
-    onTestFinished(async () => {
-      write.mockRestore();
-      await scratch.close();
-    });
+    const write = vi.spyOn(ClassicLevel.prototype, "batch");
+    onTestFinished(() => write.mockRestore());
     const blocks = await openBlockStore({ directory: join(temporaryDirectory(), "blocks"), codec: jsonCodec });
     blocks.put(block(0));
     await blocks.skip(seqNum(0), seqNum(3));
     write.mockClear();
     await blocks.fill([block(3), block(2)]);
-    expect([write.mock.calls, blocks.gaps]).toEqual([[[{ sync: true }]], [{ first: 1, last: 1 }]]);
+    expect([write.mock.calls, blocks.gaps]).toEqual([[[expect.anything(), { sync: true }]], [{ first: 1, last: 1 }]]);
     await blocks.close();
   });
 

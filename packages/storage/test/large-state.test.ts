@@ -19,7 +19,6 @@ const OPTIONS = { hasher, bucketBits: 12, cacheBytes: MIB };
 
 async function open(directory: string): Promise<AuthenticatedState> {
   const backend = await openLevelBackend({ directory });
-  backend.versions = () => []; // A search of the tables would hide a page that was not restored.
   const state = await openStateOver(OPTIONS, backend);
   onTestFinished(() => state.close());
   return state;
@@ -114,45 +113,27 @@ describe("pages that are written early", () => {
   });
 });
 
-test("a page is found in the tables if LevelDB returns an outdated version of it", async () => {
-  const directory = temporaryDirectory();
-  const first = await open(directory);
-  first.put("a/key", Uint8Array.of(1));
-  await first.checkpoint(seqNum(1));
-  const outdated = first.prove("a/key").page;
-  first.put("a/key", Uint8Array.of(2));
-  await first.checkpoint(seqNum(2));
-  await first.close();
-  const onDamage = vi.fn();
-  const backend = await openLevelBackend({ directory, onDamage });
-  backend.page = () => outdated;
-  backend.snapshot = () => ({ page: async () => outdated, close: async () => undefined });
-  const state = await openStateOver(OPTIONS, backend);
-  onTestFinished(() => state.close());
-  expect(state.get("a/key")).toEqual(Uint8Array.of(2));
-  expect(await state.checkpoints[0]?.prove("a/key")).toEqual(state.prove("a/key"));
-  expect(await state.checkpoints[0]?.page(state.checkpoints[0].nodes.nextPage(0) + 1)).toHaveLength(0);
-  expect(onDamage).not.toHaveBeenCalled();
-});
-
 const bytesIn = (directory: string): number =>
   readdirSync(directory).reduce(
     (sum, name) => sum + (statSync(join(directory, name), { throwIfNoEntry: false })?.size ?? 0),
     0,
   );
 
-test("the disk space of deleted keys comes back once no checkpoint needs them", async () => {
+test("the disk space of deleted keys comes back, while a held checkpoint can still read them", async () => {
   const directory = temporaryDirectory();
   const state = await open(directory);
   await write(state, 600, 50_000);
   await state.checkpoint(seqNum(1));
-  const release = state.checkpoints.at(-1)?.hold();
+  const checkpoints = state.checkpoints.slice(-1);
+  checkpoints[0]?.hold();
+  expect(bytesIn(directory)).toBeGreaterThan(28 * MIB);
   await write(state, 600, 0);
   state.put("a/stays", Uint8Array.of(1));
   for (const seq of [2, 3, 4]) await state.checkpoint(seqNum(seq));
-  expect(bytesIn(directory)).toBeGreaterThan(28 * MIB);
-  await release?.();
   await eventually(() => expect(bytesIn(directory)).toBeLessThan(MIB));
+  let heldBytes = 0;
+  for await (const bytes of scrubPages({ checkpoints, bucketBits: OPTIONS.bucketBits })) heldBytes += bytes;
+  expect(heldBytes).toBeGreaterThan(600 * 50_000);
   for await (const bytes of scrubPages(state)) expect(bytes).toBeGreaterThan(0);
 });
 

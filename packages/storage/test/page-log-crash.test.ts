@@ -68,7 +68,7 @@ class Scene {
     for (let key = 0; key < KEYS; key++) old.put(`a/${key}`, payload(key, 300));
     this.roots.set(1, await old.checkpoint(seqNum(1)));
     const database = databaseOf(this.tables, (write) => {
-      if (write.undo === undefined && write.growth === 0) this.cleaningSteps.add(write);
+      if (write.staged === undefined && write.growth === 0) this.cleaningSteps.add(write);
       if (this.#fault("database") !== undefined) throw Object.assign(new RangeError("full"), { code: "DISK_FAILED" });
     });
     const state = await openStateOver(OPTIONS, await logOver(database, this.files));
@@ -147,7 +147,7 @@ test("a snapshot that is taken during a step of cleaning keeps the files that th
   let cleanings = 0;
   const snapshots: ReturnType<PointerDatabase["snapshot"]>[] = [];
   const database = databaseOf(emptyTables(), (write) => {
-    if (write.undo === undefined && ++cleanings === 2) snapshots.push(log.snapshot());
+    if (write.staged === undefined && ++cleanings === 2) snapshots.push(log.snapshot());
   });
   const log = await logOver(database, new MemoryFileSystem());
   await log.write(pagesOf([0, 1, 2, 3], 1));

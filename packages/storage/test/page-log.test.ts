@@ -84,7 +84,7 @@ test("a checkpoint that a reader holds for long does not keep the files that wer
   expect(bytesOf(filesIn(directory))).toBeLessThan(8 * MIB);
 });
 
-test("cleaning leaves half of the spare space free while checkpoints hold the old files, and still ends", async () => {
+test("cleaning leaves a quarter of the spare space free, and still ends", async () => {
   const directory = temporaryDirectory();
   let diskBytes = Infinity;
   let leastSpare = Infinity;
@@ -106,6 +106,39 @@ test("cleaning leaves half of the spare space free while checkpoints hold the ol
   });
   expect(leastSpare).toBeGreaterThan(MIB);
   expect(state.sizes?.()?.bytes).toBeGreaterThan(live);
+});
+
+test("a state that does not grow fits into a disk that is a third larger", async () => {
+  const directory = temporaryDirectory();
+  let leastSpare = Infinity;
+  const spareBytes = () => {
+    const spare = 2_000 * VALUE_BYTES - bytesOf(filesIn(directory));
+    leastSpare = Math.min(leastSpare, spare);
+    return spare;
+  };
+  const state = await open(directory, { spareBytes });
+  await write(state, 1_500);
+  for (let round = 0; round < 40; round++) {
+    for (let i = round % 30; i < 1_500; i += 30) state.put(`a/${i}`, randomBytes(VALUE_BYTES));
+    await checkpoint(state);
+  }
+  expect(leastSpare).toBeGreaterThan(0);
+  expect(await scrubbed(state)).toBeGreaterThan(1_500 * VALUE_BYTES);
+});
+
+test("when other files fill the disk, the state gives up its garbage without a further checkpoint", async () => {
+  const directory = temporaryDirectory();
+  let diskBytes = Infinity;
+  const spareBytes = () => diskBytes - bytesOf(filesIn(directory));
+  const state = await open(directory, { spareBytes, reserveBytes: 4 * MIB });
+  await write(state, 1_000);
+  await write(state, 1_000, 2);
+  await write(state, 1_000, 41);
+  diskBytes = bytesOf(filesIn(directory)) - MIB;
+  state.clean?.();
+  await eventually(() => expect(spareBytes()).toBeGreaterThan(4 * MIB));
+  const checkpoints = state.checkpoints.slice(0, 1);
+  expect(await scrubbed({ checkpoints, bucketBits: 16 })).toBeGreaterThan(1_000 * VALUE_BYTES);
 });
 
 test("many restarts leave few files", async () => {

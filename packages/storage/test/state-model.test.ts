@@ -167,7 +167,6 @@ describe("state store against a model", () => {
         const options = { directory: join(root, `${++stores}`), hasher, bucketBits: 5, cacheBytes: 0 };
         const open = async (): Promise<AuthenticatedState> => {
           const backend = await openLevelBackend(options);
-          backend.versions = () => []; // A search of the tables would hide a wrong page.
           return openStateOver(options, backend);
         };
         const run = new Run(await open(), async (state) => {

@@ -40,6 +40,7 @@ export interface StoresOptions extends Pick<Surroundings, "epochs" | "logger" | 
   readonly cacheBytes?: number;
   /** Returns the free bytes beyond the reserve of the disk. */
   readonly spareBytes?: () => number;
+  readonly reserveBytes?: number;
   /** Called when a store finds damage after this function has returned it. */
   readonly onDamage?: (error: NarsesError) => void;
 }
@@ -106,6 +107,7 @@ async function open(options: StoresOptions, isRepaired: boolean): Promise<OpenSt
       cacheBytes,
       pageLog,
       spareBytes: options.spareBytes,
+      reserveBytes: options.reserveBytes,
     });
     resources.add(state, () => state.close());
     const blocks = await openBlockStore({ ...shared, directory: directory.blocks, codec: codecOf(epochs) });

@@ -2,9 +2,9 @@
 import { join } from "node:path";
 import { traitsOf, view, type NarsesError, type StateMachine } from "@narses/core";
 import { lockDataDirectory, openVoteLog, type DataDirectory } from "@narses/storage";
+import { freeBytesOf } from "@narses/storage/internal";
 import type { Codec, runReplica } from "@narses/runtime";
 import { keepLinks } from "../home/epochs-file.ts";
-import { freeBytesOf } from "../home/free-bytes.ts";
 import { archiveReportFile } from "../home/hint-files.ts";
 import { removeOldVoteLogs } from "../home/old-vote-logs.ts";
 import { openRecentBlocks } from "../home/recent-blocks.ts";
@@ -79,6 +79,7 @@ export async function openInstanceStores(options: ReplicaOptions, around: Openin
     openFilesMax: shareOpenFiles(openFilesLimit()).tables,
     cacheBytes: options.cacheBytes ?? home.cacheBytes,
     spareBytes: () => (freeBytesOf(directory.state) ?? Infinity) - home.diskReserveBytes,
+    reserveBytes: home.diskReserveBytes,
   };
   const { state, blocks } = resources.add(
     await openRepairedStores({ ...around, ...sizes, directory, mustExist }),
@@ -110,7 +111,10 @@ export async function openInstanceStores(options: ReplicaOptions, around: Openin
     disk: {
       directory: dataDirectory,
       reserveBytes: home.diskReserveBytes,
-      freeBytes: () => freeBytesOf(dataDirectory),
+      freeBytes() {
+        state.clean?.(); // An idle or frozen replica makes no write that would begin the cleaning.
+        return freeBytesOf(dataDirectory);
+      },
     },
     evidence: evidenceDirectory(join(dataDirectory, "evidence")),
     mustExist,

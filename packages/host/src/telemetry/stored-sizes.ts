@@ -6,8 +6,8 @@ import type { OpenStores } from "../repair/open-stores.ts";
 export function storedSizes({ state, blocks }: Pick<OpenStores, "state" | "blocks">): Pick<IntegrityStatus, "stored"> {
   const sizes = state.sizes?.();
   if (sizes === undefined) return {};
-  const { bytes: stateBytes, garbageBytes } = sizes;
-  return { stored: { stateBytes, garbageBytes, blockBytes: blocks.storedBytes?.() ?? 0, ...splitShareOf(state) } };
+  const { bytes: stateBytes, ...parts } = sizes;
+  return { stored: { stateBytes, ...parts, blockBytes: blocks.storedBytes?.() ?? 0, ...splitShareOf(state) } };
 }
 
 function splitShareOf(state: OpenStores["state"]): { readonly splitShare?: number } {

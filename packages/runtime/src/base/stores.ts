@@ -33,6 +33,8 @@ export interface IntegrityStatus {
   readonly stored?: {
     readonly stateBytes: number;
     readonly garbageBytes: number;
+    /** The part of `stateBytes` that a split would certainly rewrite. */
+    readonly oversizedBytes?: number;
     readonly blockBytes: number;
     /** The share of the state, from 0 to 1, whose pages are split when they overflow. */
     readonly splitShare?: number;

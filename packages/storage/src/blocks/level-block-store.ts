@@ -1,14 +1,13 @@
 /**
  * Stores blocks in LevelDB. `keys.ts` has the keys.
  *
- * Every write is a synced batch, because LevelDB guarantees nothing about an unsynced write once it has switched its
- * log file. A batch starts by itself when enough data is waiting, so that `sync` has little left to do.
+ * A batch starts by itself when enough data is waiting, so that `sync` has little left to do.
  */
 import { NarsesError, seqNum, type Block, type BlockGap, type BlockStore, type SeqNum } from "@narses/core";
 import { getU64 } from "../bytes.ts";
-import { LevelGuard, type DamageOptions } from "../level/guard.ts";
-import { limitMappings } from "../level/mappings.ts";
-import { levelFailed, openLevel, plain, type Level } from "../level/open.ts";
+import { ALL_KEYS, openDatabase, type Change, type Database } from "../level/database.ts";
+import type { DamageOptions } from "../level/guard.ts";
+import { levelFailed } from "../level/open.ts";
 import { blockCorrupt, checkNext, packBlock, unpackBlock, type BlockCodec } from "./block-value.ts";
 import { checkPrunable, decodeGaps, encodeGaps, gapsAbove, inGap, withBelow, withGap, withoutLast } from "./gaps.ts";
 import { GAPS, keyOf, PRUNED } from "./keys.ts";
@@ -47,9 +46,10 @@ interface Found {
   readonly pruned: SeqNum | undefined;
 }
 
+const deletion = (key: Uint8Array): Change => [key, undefined];
+
 class LevelBlocks implements BlockStore {
-  readonly #db: Level;
-  readonly #guard: LevelGuard;
+  readonly #db: Database;
   readonly #directory: string;
   readonly #codec: BlockCodec;
   #head: SeqNum | undefined;
@@ -67,9 +67,8 @@ class LevelBlocks implements BlockStore {
   #failed: NarsesError | undefined;
   #closing: Promise<void> | undefined;
 
-  constructor(db: Level, guard: LevelGuard, options: BlockStoreOptions, found: Found) {
+  constructor(db: Database, options: BlockStoreOptions, found: Found) {
     this.#db = db;
-    this.#guard = guard;
     this.#directory = options.directory;
     this.#codec = options.codec;
     this.#head = found.head;
@@ -82,7 +81,7 @@ class LevelBlocks implements BlockStore {
   }
 
   storedBytes(): number {
-    return this.#guard.storedBytes();
+    return this.#db.storedBytes();
   }
 
   get gaps(): readonly BlockGap[] {
@@ -116,7 +115,7 @@ class LevelBlocks implements BlockStore {
     try {
       return await this.#get(seq);
     } catch (error) {
-      throw this.#guard.failed("reading blocks", error);
+      throw this.#db.failed("reading blocks", error);
     }
   }
 
@@ -125,7 +124,7 @@ class LevelBlocks implements BlockStore {
     const change = this.#gapChange;
     const gaps = this.#gaps;
     const pruned = this.#pruned;
-    const value = this.#waiting.get(seq) ?? this.#writing.get(seq) ?? (await this.#read(seq));
+    const value = this.#waiting.get(seq) ?? this.#writing.get(seq) ?? (await this.#db.getMany([keyOf(seq)]))[0];
     if (value !== undefined) return unpackBlock(this.#codec, seq, value, this.#directory);
     if (seq > 0 && seq <= Math.max(pruned ?? 0, this.#pruned ?? 0)) return undefined;
     // A concurrent `skip` may have removed the block, which is not damage.
@@ -156,7 +155,7 @@ class LevelBlocks implements BlockStore {
 
   async bytesOf(first: SeqNum, last: SeqNum): Promise<number> {
     this.#check();
-    return this.#db.approximateSize(keyOf(first), keyOf(seqNum(last + 1)));
+    return this.#db.bytesBetween(keyOf(first), keyOf(seqNum(last + 1)));
   }
 
   async #prune(last: SeqNum, needed: ReadonlySet<SeqNum>): Promise<void> {
@@ -167,18 +166,16 @@ class LevelBlocks implements BlockStore {
     const pruned = seqNum(Math.max(before, last));
     const gaps = gapsAbove(this.#gaps, pruned);
     try {
-      this.#guard.beforeRead(GAPS, keyOf(pruned));
-      const batch = this.#db.batch();
-      for await (const key of this.#db.keys({ gt: keyOf(seqNum(0)), lte: keyOf(before) }))
-        if (!needed.has(seqNum(getU64(key, 0)))) batch.del(key);
-      for (let seq = before + 1; seq <= pruned; seq++) if (!needed.has(seqNum(seq))) batch.del(keyOf(seqNum(seq)));
+      const removed = await this.#keysOf(seqNum(1), keyOf(before));
+      for (let seq = before + 1; seq <= pruned; seq++) removed.push(keyOf(seqNum(seq)));
+      const changes = removed.filter((key) => !needed.has(seqNum(getU64(key, 0)))).map(deletion);
       this.#pruned = pruned; // Set this first, so that a concurrent read does not mistake a pruned block for damage.
-      await batch.put(GAPS, encodeGaps(gaps)).put(PRUNED, keyOf(pruned)).write({ sync: true });
+      await this.#db.write([...changes, [GAPS, encodeGaps(gaps)], [PRUNED, keyOf(pruned)]]);
       this.#gaps = gaps;
       // LevelDB frees space only when it compacts a key range, and no future write would trigger that for this range.
-      await this.#db.compactRange(keyOf(seqNum(1)), keyOf(pruned));
+      await this.#db.compact({ gte: keyOf(seqNum(1)), lte: keyOf(pruned) });
     } catch (error) {
-      this.#failed = this.#guard.failed("removing blocks", error);
+      this.#failed = this.#db.failed("removing blocks", error);
       throw this.#failed;
     }
   }
@@ -192,29 +189,29 @@ class LevelBlocks implements BlockStore {
   async #fill(blocks: readonly Block[]): Promise<void> {
     this.#check();
     let gaps = this.#gaps;
-    const batch = this.#db.batch();
+    const changes: Change[] = [];
     for (const block of blocks) {
       const { seq } = block.header;
       const without = withoutLast(gaps, seq);
       if (without === undefined) continue;
       gaps = without;
-      batch.put(keyOf(seq), packBlock(this.#codec, block));
+      changes.push([keyOf(seq), packBlock(this.#codec, block)]);
     }
-    await this.#commit(batch.put(GAPS, encodeGaps(gaps)));
+    await this.#commit([...changes, [GAPS, encodeGaps(gaps)]]);
     this.#gaps = gaps;
   }
 
   async #restore(blocks: readonly Block[]): Promise<void> {
     this.#check();
     let pruned = this.#pruned;
-    const batch = this.#db.batch();
+    const changes: Change[] = [];
     for (const block of blocks) {
       const { seq } = block.header;
       if (seq !== pruned) continue;
       pruned = seq > 1 ? seqNum(seq - 1) : undefined;
-      batch.put(keyOf(seq), packBlock(this.#codec, block));
+      changes.push([keyOf(seq), packBlock(this.#codec, block)]);
     }
-    await this.#commit(pruned === undefined ? batch.del(PRUNED) : batch.put(PRUNED, keyOf(pruned)));
+    await this.#commit([...changes, [PRUNED, pruned === undefined ? undefined : keyOf(pruned)]]);
     this.#pruned = pruned;
   }
 
@@ -222,16 +219,15 @@ class LevelBlocks implements BlockStore {
     this.#check();
     const gaps = gapsAbove(withBelow(this.#gaps, seq), this.#pruned);
     if (!inGap(gaps, seq)) return;
-    await this.#commit(this.#db.batch().del(keyOf(seq)).put(GAPS, encodeGaps(gaps)));
+    await this.#commit([deletion(keyOf(seq)), [GAPS, encodeGaps(gaps)]]);
     this.#gaps = gaps;
   }
 
-  /** Without the sync, a power cut could lose this batch but keep a later one, which claims that its blocks exist. */
-  async #commit(batch: ReturnType<Level["batch"]>): Promise<void> {
+  async #commit(changes: readonly Change[]): Promise<void> {
     try {
-      await batch.write({ sync: true });
+      await this.#db.write(changes);
     } catch (error) {
-      this.#failed = this.#guard.failed("writing blocks", error);
+      this.#failed = this.#db.failed("writing blocks", error);
       throw this.#failed;
     }
   }
@@ -242,16 +238,12 @@ class LevelBlocks implements BlockStore {
     const gaps = gapsAbove(withGap(this.#gaps, kept, head), this.#pruned);
     const last = keyOf(this.#head ?? kept);
     try {
-      this.#guard.beforeRead(keyOf(kept), last);
-      const batch = this.#db.batch();
-      for await (const key of this.#db.keys({ gt: keyOf(kept) })) batch.del(key);
-      const removed = batch.length;
-      batch.put(GAPS, encodeGaps(gaps));
-      await batch.write({ sync: true });
+      const removed = await this.#keysOf(seqNum(kept + 1), ALL_KEYS.lte);
+      await this.#db.write([...removed.map(deletion), [GAPS, encodeGaps(gaps)]]);
       // The removed blocks may be wrong. If they stayed in a table, the loss of this write would bring them back.
-      if (removed > 0) await this.#db.compactRange(keyOf(kept), last);
+      if (removed.length > 0) await this.#db.compact({ gte: keyOf(kept), lte: last });
     } catch (error) {
-      this.#failed = this.#guard.failed("removing blocks", error);
+      this.#failed = this.#db.failed("removing blocks", error);
       throw this.#failed;
     }
     this.#gaps = gaps;
@@ -274,7 +266,6 @@ class LevelBlocks implements BlockStore {
       if (this.#failed === undefined) await this.#drain();
     } finally {
       await this.#db.close();
-      this.#guard.afterClose();
     }
   }
 
@@ -297,24 +288,15 @@ class LevelBlocks implements BlockStore {
     this.#writingBytes = this.#waitingBytes;
     this.#waiting = new Map();
     this.#waitingBytes = 0;
-    void limitMappings(this.#writingBytes);
-    try {
-      await this.#db.batch(
-        [...this.#writing].map(([seq, value]) => ({ type: "put" as const, key: keyOf(seq), value })),
-        { sync: true },
-      );
-    } catch (error) {
-      this.#failed = this.#guard.failed("writing blocks", error);
-      throw this.#failed;
-    }
+    await this.#commit([...this.#writing].map(([seq, value]) => [keyOf(seq), value]));
     this.#writing = new Map();
     this.#writingBytes = 0;
   }
 
-  async #read(seq: SeqNum): Promise<Uint8Array | undefined> {
-    const key = keyOf(seq);
-    this.#guard.beforeRead(key);
-    return plain(await this.#db.get(key));
+  async #keysOf(first: SeqNum, lte: Uint8Array): Promise<Uint8Array[]> {
+    const keys: Uint8Array[] = [];
+    for await (const [key] of this.#db.entries({ gte: keyOf(first), lte, values: false })) keys.push(key);
+    return keys;
   }
 
   #check(): void {
@@ -330,25 +312,23 @@ class LevelBlocks implements BlockStore {
  */
 export async function openBlockStore(options: BlockStoreOptions): Promise<BlockStore> {
   const { directory, mustExist = false, openFilesMax: maxOpenFiles = 1_000 } = options;
-  const guard = new LevelGuard(directory, { onDamage: options.onDamage, bytesPerSecond: CHECKED_BYTES_PER_SECOND });
-  guard.beforeOpen(options.scrub === true);
-  await limitMappings(guard.tableBytes);
-  const db = await openLevel(
-    directory,
-    { writeBufferSize: WRITE_BUFFER_BYTES, cacheSize: CACHE_BYTES, maxOpenFiles },
+  const db = await openDatabase(directory, {
     mustExist,
-  );
+    onDamage: options.onDamage,
+    verifyAll: options.scrub,
+    bytesPerSecond: CHECKED_BYTES_PER_SECOND,
+    settings: { writeBufferSize: WRITE_BUFFER_BYTES, cacheSize: CACHE_BYTES, maxOpenFiles },
+  });
   try {
-    guard.beforeRead(GAPS, PRUNED);
-    const [last] = await db.keys({ reverse: true, limit: 1 }).all();
-    const record = await db.get(GAPS);
+    const record = db.get(GAPS);
+    const last = await db.lastKey();
     const gaps = record === undefined ? [] : decodeGaps(record);
-    const removed = await db.get(PRUNED);
+    const removed = db.get(PRUNED);
     const pruned = removed === undefined ? undefined : seqNum(getU64(removed, 0));
     const end = gaps.at(-1)?.last;
     const top = last === undefined || last.length !== 8 ? undefined : seqNum(getU64(last, 0));
     const head = top === undefined || (end !== undefined && end > top) ? end : top;
-    return new LevelBlocks(db, guard, options, { head, gaps, pruned });
+    return new LevelBlocks(db, options, { head, gaps, pruned });
   } catch (error) {
     await db.close();
     throw levelFailed("reading blocks", directory, error);

@@ -1,7 +1,7 @@
 /** Salvages a damaged block store. The intact blocks stay, and the others become gaps, which the replica fetches. */
 import { seqNum, type BlockGap } from "@narses/core";
 import { getU64 } from "../bytes.ts";
-import { levelFailed, openLevel, type Level } from "../level/open.ts";
+import { ALL_KEYS, openDatabase, type Change, type Database } from "../level/database.ts";
 import { salvageFiles } from "../level/salvage.ts";
 import { isIntact } from "./block-value.ts";
 import { encodeGaps, gapsAbove } from "./gaps.ts";
@@ -19,37 +19,35 @@ export interface SalvagedBlocks {
  */
 export async function salvageBlocks(directory: string): Promise<SalvagedBlocks> {
   await salvageFiles(directory);
-  const db = await openLevel(directory, {});
+  const db = await openDatabase(directory);
   try {
     return await markGaps(db);
-  } catch (error) {
-    throw levelFailed("the repair", directory, error);
   } finally {
     await db.close();
   }
 }
 
-async function markGaps(db: Level): Promise<SalvagedBlocks> {
-  const batch = db.batch();
+async function markGaps(db: Database): Promise<SalvagedBlocks> {
+  const changes: Change[] = [];
   const missing: BlockGap[] = [];
   let head = 0;
   let hasGenesis = false;
-  for await (const [key, value] of db.iterator({ gt: PRUNED })) {
+  for await (const [key, value] of db.entries({ ...ALL_KEYS, gte: Uint8Array.of(...PRUNED, 0) })) {
     const seq = getU64(key, 0);
     if (key.length !== 8 || Number.isNaN(seq) || !isIntact(seqNum(seq), value)) {
-      batch.del(key);
+      changes.push([key, undefined]);
       continue;
     }
     if (seq > head + 1) missing.push({ first: seqNum(head + 1), last: seqNum(seq - 1) });
     hasGenesis ||= seq === 0;
     head = seq;
   }
-  const record = await db.get(PRUNED);
+  const record = db.get(PRUNED);
   const pruned = record === undefined ? 0 : getU64(record, 0);
   // The last pruned slot must lie below the head.
   const isPruned = pruned > 0 && pruned < head;
-  if (!isPruned) batch.del(PRUNED);
+  if (!isPruned) changes.push([PRUNED, undefined]);
   const gaps = gapsAbove(missing, isPruned ? seqNum(pruned) : undefined);
-  await batch.put(GAPS, encodeGaps(gaps)).write({ sync: true });
+  await db.write([...changes, [GAPS, encodeGaps(gaps)]]);
   return { gaps, hasGenesis };
 }

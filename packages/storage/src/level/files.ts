@@ -25,6 +25,10 @@ function unlessMissing<T>(path: string, read: (path: string) => T): T | undefine
 export const namesIn = (directory: string): readonly string[] =>
   unlessMissing(directory, (path) => readdirSync(path)) ?? [];
 
+/** Returns whether a directory has a table, or a log that is not empty. */
+export const hasWrites = (directory: string): boolean =>
+  namesIn(directory).some((name) => isTable(name) || (isLog(name) && partOf(directory, name, 0, 1)?.length !== 0));
+
 const SECTOR_BYTES = 4_096;
 /** No checksum fits these bytes. Zeros would pass for a write that a power cut has torn. */
 const UNREADABLE = 0xff;

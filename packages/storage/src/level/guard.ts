@@ -4,9 +4,10 @@
  */
 import { rmSync, statSync, truncateSync, writeFileSync } from "node:fs";
 import type { NarsesError } from "@narses/core";
+import { dataCorrupt, FETCH_STATE } from "../errors.ts";
 import { attempt, joinPath } from "../files/file-system.ts";
 import { checkFile, isLog, keyText, namesIn } from "./files.ts";
-import { Manifest, type Table } from "./manifest.ts";
+import { isHalfCreated, Manifest, type Table } from "./manifest.ts";
 import { levelFailed } from "./open.ts";
 import { refuseHalfRebuilt } from "./salvage.ts";
 import { TableSet } from "./table-set.ts";
@@ -49,6 +50,8 @@ export class LevelGuard {
   readonly #unverified = new Set<string>();
   /** The time until which the tables that were verified again have used up the rate. */
   #paidMs = 0;
+  /** An error may pass through several layers, and is reported only once. */
+  #reported: NarsesError | undefined;
 
   constructor(directory: string, options: GuardOptions) {
     this.#directory = directory;
@@ -64,7 +67,8 @@ export class LevelGuard {
     const directory = this.#directory;
     const names = namesIn(directory);
     refuseHalfRebuilt(directory, names);
-    if (!names.includes("CURRENT")) return; // `openLevel` decides whether the database is new or lost.
+    // `openLevel` decides whether such a database is new or lost.
+    if (!names.includes("CURRENT") || isHalfCreated(directory)) return;
     for (const log of names.filter(isLog)) checkFile(directory, log);
     const marker = joinPath(directory, UNCHECKED);
     const earlier = names.includes(UNCHECKED) ? statSync(marker) : undefined;
@@ -74,6 +78,12 @@ export class LevelGuard {
     for (const table of this.#beginPeriod()) {
       if (left > 0) left -= checkFile(directory, table.name);
       else older.push(table);
+    }
+    // LevelDB notices a missing table, but would go on without the writes of a missing log.
+    const { log } = this.#manifest;
+    if (log !== undefined && !names.includes(log)) {
+      const file = joinPath(directory, log);
+      throw dataCorrupt(`${file} is missing`, FETCH_STATE, { path: directory, file });
     }
     this.#due = new TableSet(older);
     for (const { name } of older) this.#unverified.add(name);
@@ -128,7 +138,9 @@ export class LevelGuard {
   /** Translates an error of the open database, and reports it if it means damage. */
   failed(operation: string, error: unknown): NarsesError {
     const failure = levelFailed(operation, this.#directory, error);
-    if (failure.code === "DATA_CORRUPT") this.#options.onDamage?.(failure);
+    if (failure.code !== "DATA_CORRUPT" || failure === this.#reported) return failure;
+    this.#reported = failure;
+    this.#options.onDamage?.(failure);
     return failure;
   }
 

@@ -2,9 +2,11 @@
  * Reads and writes LevelDB's log format (doc/log_format.md), which its logs and its manifest use. A file consists of
  * blocks of 32 KiB. A record is cut into fragments, each with a checksum, a u16 length and a type.
  */
+import { isZero } from "../bytes.ts";
 import { checkedPrefix, checksumOf } from "./encoding.ts";
 
 export const BLOCK_BYTES = 32_768;
+const SECTOR_BYTES = 512;
 const HEADER_BYTES = 7;
 const TYPE = { whole: 1, first: 2, middle: 3, last: 4 } as const;
 /** A power cut can leave zeros in place of a write. A record may itself end in a few zeros, so fewer prove nothing. */
@@ -57,6 +59,33 @@ export function readLog(log: Buffer, from: number = 0): LogContent {
     at = end;
   }
   return { records, damage, end: recordsEnd };
+}
+
+/** Returns the end of the fragment at this offset, or undefined if no intact one begins there. */
+function intactEnd(log: Buffer, at: number): number | undefined {
+  if (at + HEADER_BYTES > log.length) return undefined;
+  const end = at + HEADER_BYTES + log.readUInt16LE(at + 4);
+  return end <= log.length && checksumOf(log.subarray(at + 6, end)) === log.readUInt32LE(at) ? end : undefined;
+}
+
+/** Returns the offset of the first bad fragment, if it lacks a sector and no record begins after it. */
+export function tornFrom(log: Buffer): number | undefined {
+  let at = 0;
+  for (let end = intactEnd(log, at); end !== undefined; end = intactEnd(log, at)) {
+    const room = BLOCK_BYTES - (end % BLOCK_BYTES);
+    at = room < HEADER_BYTES ? end + room : end;
+  }
+  if (at + HEADER_BYTES > log.length) return undefined;
+  const end = Math.min(log.length, at + HEADER_BYTES + log.readUInt16LE(at + 4));
+  const sectorEnd = (offset: number): number => offset - (offset % SECTOR_BYTES) + SECTOR_BYTES;
+  let hole = at;
+  while (hole < end && !isZero(log.subarray(hole, sectorEnd(hole)))) hole = sectorEnd(hole);
+  if (hole >= end) return undefined;
+  for (let later = at + 1; later < log.length; later++) {
+    const type = log[later + 6];
+    if ((type === TYPE.whole || type === TYPE.first) && intactEnd(log, later) !== undefined) return undefined;
+  }
+  return at;
 }
 
 export function encodeLog(records: readonly Buffer[]): Buffer {

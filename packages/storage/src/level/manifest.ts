@@ -5,9 +5,9 @@
 import { statSync } from "node:fs";
 import { joinPath } from "../files/file-system.ts";
 import { Cursor } from "./encoding.ts";
-import { contentOf, fileDamaged, keyText, partOf } from "./files.ts";
+import { contentOf, fileDamaged, hasWrites, keyText, partOf } from "./files.ts";
 import { BLOCK_BYTES, readLog } from "./log-file.ts";
-import { damageInTable, KEY_SUFFIX_BYTES, valuesIn } from "./table-file.ts";
+import { KEY_SUFFIX_BYTES } from "./table-file.ts";
 
 export interface Table {
   readonly name: string;
@@ -22,6 +22,14 @@ const FIELD = { comparator: 1, log: 2, compactionPointer: 5, tableRemoved: 6, ta
 const STEP_BYTES = 4 * BLOCK_BYTES;
 
 const numbered = (number: number, ending: string): string => `${String(number).padStart(6, "0")}.${ending}`;
+
+/** Returns undefined if the file CURRENT, which names the manifest, is missing or damaged. */
+export const manifestName = (directory: string): string | undefined =>
+  /^(MANIFEST-\d+)\n$/.exec(contentOf(directory, "CURRENT")?.toString("latin1") ?? "")?.[1];
+
+/** LevelDB does not sync its first manifest, so a power cut during the creation of a database can leave it empty. */
+export const isHalfCreated = (directory: string): boolean =>
+  manifestName(directory) === "MANIFEST-000001" && !hasWrites(directory);
 
 export class Manifest {
   readonly #directory: string;
@@ -39,6 +47,11 @@ export class Manifest {
   /** The tables as of the last read, newest first. Any other table is unfinished or obsolete. */
   get tables(): readonly Table[] {
     return [...this.#tables].sort(([a], [b]) => b - a).map(([, table]) => table);
+  }
+
+  /** The oldest log whose writes are in no table yet. A database that was never opened has none. */
+  get log(): string | undefined {
+    return this.#log === 0 ? undefined : numbered(this.#log, "log");
   }
 
   /** The size of the tables and of the log, as of the last read. */
@@ -59,7 +72,7 @@ export class Manifest {
    */
   *steps(): Generator<number> {
     const directory = this.#directory;
-    const name = /^(MANIFEST-\d+)\n$/.exec(contentOf(directory, "CURRENT")?.toString("latin1") ?? "")?.[1];
+    const name = manifestName(directory);
     if (name === undefined) throw fileDamaged(directory, "CURRENT", 0);
     if (name !== this.#name) {
       this.#tables.clear();
@@ -111,20 +124,3 @@ export class Manifest {
 
 /** Reads a whole manifest, and returns its tables. @throws the errors of {@link Manifest.steps}. */
 export const liveTables = (directory: string): readonly Table[] => new Manifest(directory).readOn().tables;
-
-/** A search of the tables starts again this often if a compaction removes one of them. */
-const SEARCHES_MAX = 8;
-
-/** Yields every value that the intact tables hold for a key, however old it is. */
-export function* storedValues(directory: string, key: Uint8Array): Generator<Buffer> {
-  const text = keyText(key);
-  let isComplete = false;
-  for (let search = 0; !isComplete && search < SEARCHES_MAX; search++) {
-    isComplete = true;
-    for (const { name } of liveTables(directory).filter(({ first, last }) => first <= text && text <= last)) {
-      const table = contentOf(directory, name);
-      if (table === undefined) isComplete = false;
-      else if (damageInTable(table) === undefined) yield* valuesIn(table, key);
-    }
-  }
-}

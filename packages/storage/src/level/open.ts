@@ -1,9 +1,13 @@
 /** Opens LevelDB databases, and translates their errors into `NarsesError`. */
+import { realpathSync } from "node:fs";
+import { dirname, resolve } from "node:path";
 import { NarsesError } from "@narses/core";
 import type { ClassicLevel, OpenOptions } from "classic-level";
-import { dataCorrupt, FETCH_STATE } from "../errors.ts";
+import { dataCorrupt, FETCH_STATE, isDamage } from "../errors.ts";
 import { attempt, diskFailed, errnoOf, joinPath, syncParent } from "../files/file-system.ts";
 import { nodeFileSystem } from "../files/node-file-system.ts";
+import { hasWrites } from "./files.ts";
+import { isHalfCreated } from "./manifest.ts";
 
 export type Level = ClassicLevel<Uint8Array, Uint8Array>;
 
@@ -27,6 +31,11 @@ const ERRNO_TEXTS: readonly (readonly [string, string])[] = [
   ["Permission denied", "EACCES"],
 ];
 
+function locked(directory: string, cause?: unknown): NarsesError {
+  const message = `database ${directory} is open in another process or store: stop that one first`;
+  return new NarsesError("DATA_DIR_LOCKED", message, { path: directory }, { cause });
+}
+
 /** Translates a LevelDB error into DATA_DIR_LOCKED, DATA_CORRUPT, CLOSED or DISK_FAILED. */
 export function levelFailed(operation: string, directory: string, error: unknown): NarsesError {
   if (error instanceof NarsesError) return error;
@@ -34,10 +43,7 @@ export function levelFailed(operation: string, directory: string, error: unknown
   const code = errnoOf(inner);
   const text = inner instanceof Error ? inner.message : String(inner);
   const data = { path: directory };
-  if (code === "LEVEL_LOCKED") {
-    const message = `database ${directory} is open in another process or store: stop that one first`;
-    return new NarsesError("DATA_DIR_LOCKED", message, data, { cause: error });
-  }
+  if (code === "LEVEL_LOCKED") return locked(directory, error);
   if (code === "LEVEL_DATABASE_NOT_OPEN")
     return new NarsesError("CLOSED", `database ${directory} was closed`, data, { cause: error });
   // If a file that the manifest names is missing, the database is damaged. The disk has not failed.
@@ -71,16 +77,56 @@ export async function loadDatabase(): Promise<Database> {
   }
 }
 
+/** LevelDB gives up a process's lock when that process tries to take it twice, so it must not see a second attempt. */
+const openHere = new Set<string>();
+
+async function openOnce(directory: string, options: OpenOptions): Promise<Level> {
+  const { ClassicLevel: Database } = await loadDatabase();
+  const path = attempt("opening", directory, () => realpathSync(directory));
+  if (openHere.has(path)) throw locked(directory);
+  openHere.add(path);
+  const db: Level = new Database<Uint8Array, Uint8Array>(directory, { keyEncoding: "view", valueEncoding: "view" });
+  try {
+    await db.open(options);
+  } catch (error) {
+    openHere.delete(path);
+    throw levelFailed("opening", directory, error);
+  }
+  db.once("closed", () => openHere.delete(path));
+  return db;
+}
+
+/** @throws NarsesError DATA_DIR_LOCKED if any process has the database open. */
+export async function refuseOpenDatabase(directory: string): Promise<void> {
+  if (!nodeFileSystem.exists(joinPath(directory, "LOCK"))) return;
+  // With these options, LevelDB takes the lock and then always fails, before it reads anything.
+  await openOnce(directory, { createIfMissing: false, errorIfExists: true }).catch((error: NarsesError) => {
+    if (error.code === "DATA_DIR_LOCKED") throw error;
+  });
+}
+
+/** Any directory above a new database may be new too. One that this process cannot sync was not made by it. */
+function syncAncestors(path: string): void {
+  try {
+    for (let below = path; below !== dirname(below); below = dirname(below))
+      nodeFileSystem.syncDirectory(dirname(below));
+  } catch {
+    return;
+  }
+}
+
 /**
- * Opens or creates the database in `directory`. With `mustExist`, a missing database counts as lost.
+ * Opens or creates a database without verifying it. Stores use `openDatabase` instead.
  * @throws NarsesError DATA_CORRUPT if the database is lost, and the errors of {@link levelFailed}.
  */
 export async function openLevel(directory: string, options: OpenOptions, mustExist = false): Promise<Level> {
+  const current = joinPath(directory, "CURRENT");
+  if (isHalfCreated(directory)) {
+    await refuseOpenDatabase(directory);
+    if (isHalfCreated(directory)) attempt("removal", current, () => nodeFileSystem.unlink(current));
+  }
   // Without the file CURRENT, LevelDB would start a new database and delete the existing data.
-  const hasData = (): boolean =>
-    nodeFileSystem.exists(directory) &&
-    attempt("listing", directory, () => nodeFileSystem.list(directory)).some((name) => /\.(ldb|log)$/.test(name));
-  if (!nodeFileSystem.exists(joinPath(directory, "CURRENT")) && (mustExist || hasData())) {
+  if (!nodeFileSystem.exists(current) && (mustExist || hasWrites(directory))) {
     throw dataCorrupt(`the database in ${directory} is missing`, `is it mounted? If so, ${FETCH_STATE}`, {
       path: directory,
     });
@@ -89,12 +135,29 @@ export async function openLevel(directory: string, options: OpenOptions, mustExi
     nodeFileSystem.makeDirectory(directory);
     syncParent(nodeFileSystem, directory);
   });
-  const { ClassicLevel: Database } = await loadDatabase();
-  const db: Level = new Database<Uint8Array, Uint8Array>(directory, { keyEncoding: "view", valueEncoding: "view" });
+  if (!nodeFileSystem.exists(current)) syncAncestors(dirname(resolve(directory)));
+  const db = await openOnce(directory, options);
   try {
-    await db.open(options);
+    // LevelDB has renamed CURRENT, and does not sync that.
+    nodeFileSystem.syncDirectory(directory);
   } catch (error) {
-    throw levelFailed("opening", directory, error);
+    await db.close();
+    throw diskFailed("syncing", directory, error);
   }
   return db;
+}
+
+/**
+ * Takes a lock that the kernel releases however the process ends. It is an empty database, so damage does not matter.
+ * @throws NarsesError DATA_DIR_LOCKED or DISK_FAILED.
+ */
+export async function openLock(path: string): Promise<Level> {
+  const settings = { writeBufferSize: 64 << 10, cacheSize: 64 << 10, maxOpenFiles: 8 };
+  try {
+    return await openLevel(path, settings);
+  } catch (error) {
+    if (!isDamage(error)) throw error;
+    await (await loadDatabase()).ClassicLevel.destroy(path);
+    return openLevel(path, settings);
+  }
 }

@@ -5,21 +5,24 @@
  * Each damaged file is replaced by a log of its intact writes. If a table or the manifest was damaged, LevelDB then
  * rebuilds the database from the logs and tables, which rewrites all of it.
  */
-import { existsSync, linkSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, linkSync, renameSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { setImmediate as yieldToEventLoop } from "node:timers/promises";
 import { NarsesError } from "@narses/core";
-import { dataCorrupt, FETCH_STATE } from "../errors.ts";
+import { dataCorrupt, FETCH_STATE, isDamage } from "../errors.ts";
 import { makeSyncedDirectory, replaceFile } from "../files/durable.ts";
 import { joinPath } from "../files/file-system.ts";
+import { freeBytesOf } from "../files/free-bytes.ts";
 import { nodeFileSystem } from "../files/node-file-system.ts";
+import { forgetCorrection } from "./corrected-mark.ts";
 import { contentOf, damageIn, isLog, isTable, namesIn } from "./files.ts";
-import { liveTables } from "./manifest.ts";
+import { Manifest } from "./manifest.ts";
 import { encodeLog, readLog } from "./log-file.ts";
 import { levelFailed, loadDatabase, openLevel } from "./open.ts";
 import { intactRecords } from "./table-file.ts";
 
 /** This file exists during a rebuild. Until the rebuild has ended, LevelDB could return outdated values. */
 const REBUILDING = "REBUILDING";
+const MIB = 1 << 20;
 /** No store has a key as high as this one. */
 const LAST_KEY = Uint8Array.of(0xff);
 
@@ -31,12 +34,12 @@ export function refuseHalfRebuilt(directory: string, names: readonly string[]): 
 
 /**
  * Salvages a closed database. It can be repeated after a crash at any point. The damaged files of the latest salvage
- * are kept in a directory beside the database, whose name ends in ".damaged".
+ * are kept in the directory `aside`.
  * @throws NarsesError DISK_FAILED.
  */
-export async function salvageFiles(directory: string): Promise<void> {
+export async function salvageFiles(directory: string, aside: string = `${directory}.damaged`): Promise<void> {
   try {
-    await salvage(directory, `${directory}.damaged`);
+    await salvage(directory, aside);
   } catch (error) {
     throw levelFailed("the repair", directory, error);
   }
@@ -53,22 +56,36 @@ async function salvage(directory: string, aside: string): Promise<void> {
   }
   const isResumed = names.includes(REBUILDING);
   const intact = new Set(files.filter((name) => !damaged.includes(name)));
-  const mustRebuild = isResumed || !hasItsTables(directory, intact);
+  const mustRebuild = isResumed || !hasItsFiles(directory, intact, files);
   const replaced = mustRebuild ? damaged : damaged.filter(isLog);
-  if (files.length === 0 || (!mustRebuild && replaced.length === 0)) return;
+  if (names.length === 0 || (!mustRebuild && replaced.length === 0)) return;
 
+  if (mustRebuild) requireRoom(directory, files);
   if (!isResumed) rmSync(aside, { recursive: true, force: true });
   makeSyncedDirectory(aside);
+  forgetCorrection(directory); // The lost writes may include deletions.
   if (mustRebuild) replaceFile(joinPath(directory, REBUILDING), "");
   for (const name of replaced) replaceByLog(directory, name, aside);
   if (mustRebuild) await rebuild(directory, aside);
 }
 
-function hasItsTables(directory: string, intact: ReadonlySet<string>): boolean {
+/** LevelDB's rebuild writes a copy of everything, and leaves out whatever it fails to write. */
+function requireRoom(directory: string, files: readonly string[]): void {
+  const neededBytes = files.reduce((sum, name) => sum + statSync(joinPath(directory, name)).size, 0);
+  const freeBytes = freeBytesOf(directory) ?? Infinity;
+  if (freeBytes >= neededBytes) return;
+  const message =
+    `the repair of ${directory} needs ${Math.ceil(neededBytes / MIB)} MiB of free space, ` +
+    `but its disk has ${Math.floor(freeBytes / MIB)} MiB: free some space, and start again`;
+  throw new NarsesError("DISK_FAILED", message, { path: directory, errno: "ENOSPC" });
+}
+
+function hasItsFiles(directory: string, intact: ReadonlySet<string>, files: readonly string[]): boolean {
   try {
-    return liveTables(directory).every(({ name }) => intact.has(name));
+    const { tables, log } = new Manifest(directory).readOn();
+    return tables.every(({ name }) => intact.has(name)) && (log === undefined || files.includes(log));
   } catch (error) {
-    if (error instanceof NarsesError && error.code === "DATA_CORRUPT") return false;
+    if (isDamage(error)) return false;
     throw error;
   }
 }

@@ -76,13 +76,6 @@ export function damageInTable(table: Buffer): number | undefined {
   return damaged?.offset;
 }
 
-/** Returns every value that an intact table holds for a key. It parses the whole table. */
-export function valuesIn(table: Buffer, wanted: Uint8Array): readonly Buffer[] {
-  const index = readFooter(table)?.index;
-  const entries = index === undefined ? [] : handlesIn(table, index).flatMap((block) => entriesOf(table, block));
-  return entries.filter(({ key }) => key.subarray(0, -KEY_SUFFIX_BYTES).equals(wanted)).map(({ value }) => value);
-}
-
 /** Returns a table without entries. One empty block serves as its index and as its list of filters. */
 export function emptyTable(): Buffer {
   const block = [0, 0, 0, 0, 1, 0, 0, 0]; // One restart point, at offset 0.

@@ -9,7 +9,8 @@ import { NarsesError, STATE_BITS_MAX } from "@narses/core";
 import { dataCorrupt, FETCH_STATE } from "../errors.ts";
 import { bucketOfId, compareIds, type PageId } from "../split/names.ts";
 import type { BackendSnapshot, PageBackend, RecordKind, StateWrite, StoredSizes } from "../state/backend.ts";
-import { filesToEmpty, roomForCopies } from "./cleaning.ts";
+import { nextSpace, nextStep, type FileUse, type Space } from "./cleaning.ts";
+import { HeldPages, type Changed } from "./held-pages.ts";
 import { isMarked, marked, unmarked } from "./mark.ts";
 import { PageFiles, type PageFilesOptions } from "./page-files.ts";
 import { placeOf, Places, pointerTo, type Place } from "./places.ts";
@@ -17,15 +18,16 @@ import { placeOf, Places, pointerTo, type Place } from "./places.ts";
 type Stored = readonly [id: PageId, value: Uint8Array];
 
 export interface PointerDatabase extends PageBackend<PageId> {
-  /** Yields the stored values of the live pages in ascending batches, from an id on. None is outdated. */
+  /** Yields the stored values of the live pages in ascending batches, from an id on. */
   pagesFrom(id: PageId): AsyncIterable<readonly Stored[]>;
+  /** The database's snapshots need not keep a replaced page for which `isInFile` holds. */
+  write(write: StateWrite<PageId>, isInFile?: (id: PageId) => boolean): Promise<void>;
 }
 
 /** An open snapshot of the database. */
 interface View {
   readonly snapshot: BackendSnapshot<PageId>;
-  /** The number of the last commit before it. */
-  readonly commit: number;
+  readonly changed: Changed;
   /** The lowest bucket that was read from each file. */
   readonly lowestBuckets: Map<number, number>;
 }
@@ -35,13 +37,16 @@ interface Sizes {
   readonly inlineBytes: number;
   /** A file takes pages until it has this size, or its share of a large state. */
   readonly fileBytes: number;
-  /** A step of cleaning copies this much, or as much as the last write appended. */
+  /** A step of cleaning copies this much, or what it needs to keep pace with the last write. */
   readonly stepBytes: number;
 }
 
 export interface PageLogOptions extends PageFilesOptions {
   readonly yieldToEventLoop: () => Promise<void>;
   readonly spareBytes?: (() => number) | undefined;
+  readonly reserveBytes?: number | undefined;
+  /** If true, a missing file is damage only when one of its pages is read. */
+  readonly mayLackFiles?: boolean;
   /** Tests and the simulator pass small sizes. */
   readonly sizes?: Sizes;
 }
@@ -62,21 +67,15 @@ class PageLog implements PageBackend<PageId> {
   readonly #sizes: Sizes;
   readonly #yield: () => Promise<void>;
   readonly #spareBytes: PageLogOptions["spareBytes"];
-  /** The bytes that cleaning has copied out of each file that still exists. */
-  readonly #copiedBytes = new Map<number, number>();
+  #space: Space;
   /** These three hold the pointers that the database has durably. */
   readonly #live = new Places();
   readonly #staged = new Places();
   readonly #undo = new Places();
-  /** The files that each open snapshot may point into. */
-  readonly #pins = new Set<ReadonlySet<number>>();
-  /** The write in flight may point into this file and all later ones. */
-  #fillingFrom = Infinity;
+  readonly #held = new HeldPages();
   /** The first page that may still be large and in the database, from before the page log was switched on. */
   #unmovedFrom: PageId | undefined;
   #isMarked = false;
-  /** The number of commits since the start. */
-  #commits = 0;
   #bytesReadInTurn = 0;
   /** Writes and steps of cleaning run one at a time, so a copy never replaces a newer page. */
   #queue: Promise<void> = Promise.resolve();
@@ -92,10 +91,12 @@ class PageLog implements PageBackend<PageId> {
     this.#sizes = options.sizes ?? SIZES;
     this.#yield = options.yieldToEventLoop;
     this.#spareBytes = options.spareBytes;
-    if (database.undoPages !== undefined) this.undoPages = () => this.#followAll(database.undoPages?.() ?? []);
+    this.#space = { spareBytes: Infinity, reserveBytes: options.reserveBytes ?? 0, isFrozen: false };
+    if (database.undoPages !== undefined)
+      this.undoPages = () => this.#followAll(database.undoPages?.() ?? [], this.#undo);
   }
 
-  async load(): Promise<void> {
+  async load(mayLackFiles = false): Promise<void> {
     const database = this.#database;
     this.#files.load();
     const note = (places: Places, [id, value]: Stored): Place | undefined => {
@@ -107,7 +108,7 @@ class PageLog implements PageBackend<PageId> {
     for await (const batch of database.pagesFrom(0)) {
       for (const stored of batch) {
         const place = note(this.#live, stored);
-        if (place !== undefined && !this.#files.covers(place)) throw this.#lost(place);
+        if (place !== undefined && !mayLackFiles && !this.#files.covers(place)) throw this.#lost(place);
         if (this.#isLarge(stored[1])) this.#unmovedFrom ??= stored[0];
       }
     }
@@ -134,12 +135,8 @@ class PageLog implements PageBackend<PageId> {
     return value && this.#follow(value);
   }
 
-  *versions(id: PageId): Generator<Uint8Array> {
-    for (const value of this.#database.versions?.(id) ?? []) yield this.#follow(value);
-  }
-
   staged(): AsyncIterable<Stored> {
-    return this.#followAll(this.#database.staged());
+    return this.#followAll(this.#database.staged(), this.#staged);
   }
 
   write(write: StateWrite<PageId>): Promise<void> {
@@ -156,29 +153,19 @@ class PageLog implements PageBackend<PageId> {
         if (place !== undefined) undo.set(id, () => pointerTo(place));
         undone.push([id, place]);
       }
-      await this.#commit({ ...write, pages, staged, undo, growth: 0 }, undone);
+      await this.#commit("change", { ...write, pages, staged, undo, growth: 0 }, undone);
     });
   }
 
   snapshot(): BackendSnapshot<PageId> {
     const snapshot = this.#database.snapshot();
-    const pinned = new Set(
-      [...this.#files.sizes.keys()].filter((id) => this.#live.bytesIn(id) > 0 || id >= this.#fillingFrom),
-    );
-    this.#pins.add(pinned);
-    const reads = new Set<Promise<unknown>>();
-    const view = { snapshot, commit: this.#commits, lowestBuckets: new Map<number, number>() };
+    const view = { snapshot, changed: this.#held.open(), lowestBuckets: new Map<number, number>() };
     return {
-      page: async (id) => {
-        const read = this.#pageOf(view, id);
-        reads.add(read);
-        return read.finally(() => reads.delete(read));
-      },
+      page: (id) => this.#pageOf(view, id),
       close: async () => {
-        await Promise.allSettled(reads);
+        this.#held.close(view.changed);
         await snapshot.close();
-        this.#pins.delete(pinned);
-        if (this.#isMarked) this.#inBackground(async () => this.#afterRelease());
+        this.clean();
       },
     };
   }
@@ -188,9 +175,15 @@ class PageLog implements PageBackend<PageId> {
     let garbageBytes = 0;
     for (const [id, size] of this.#files.sizes) {
       bytes += size;
-      garbageBytes += Math.max(0, size - this.#usedBytes(id));
+      garbageBytes += Math.max(0, size - this.#storedBytes(id));
     }
-    return { bytes, garbageBytes };
+    return { bytes, garbageBytes, oversizedBytes: this.#live.oversizedBytes };
+  }
+
+  clean(): void {
+    if (this.#isCleaningPlanned || !this.#isMarked) return;
+    this.#isCleaningPlanned = true;
+    this.#inTurn(() => this.#cleanOneStep()).catch(() => undefined); // The next write reports the failure.
   }
 
   damaged(error: NarsesError): void {
@@ -207,12 +200,12 @@ class PageLog implements PageBackend<PageId> {
     }
   }
 
-  async #pageOf({ snapshot, commit, lowestBuckets }: View, id: PageId): Promise<Uint8Array | undefined> {
-    // Asking the database for the pointer costs more than reading the page, so only a changed page needs it.
-    const unchanged = this.#live.get(id, commit);
-    const value = unchanged === undefined ? await snapshot.page(id) : undefined;
-    const place = unchanged ?? placeOf(value);
-    if (place === undefined) return value;
+  async #pageOf({ snapshot, changed, lowestBuckets }: View, id: PageId): Promise<Uint8Array | undefined> {
+    const place = this.#held.placeIn(changed, id, this.#live.get(id));
+    if (place === undefined) {
+      const value = await snapshot.page(id);
+      return value && this.#follow(value);
+    }
     if (this.#isClosing) throw this.#closed();
     // The scrub reads a snapshot in ascending order. Each pass thus checks each file once, and finds a deleted one.
     const bucket = bucketOfId(id);
@@ -220,7 +213,7 @@ class PageLog implements PageBackend<PageId> {
       lowestBuckets.set(place.file, bucket);
       this.#files.checkName(place.file);
     }
-    const page = this.#live.get(id)?.file === place.file ? this.#read(place) : (this.#files.read(place) ?? value);
+    const page = this.#read(place);
     this.#bytesReadInTurn += Math.max(place.length, READ_BYTES_MIN);
     if (this.#bytesReadInTurn >= BYTES_PER_TURN) {
       this.#bytesReadInTurn = 0;
@@ -230,13 +223,13 @@ class PageLog implements PageBackend<PageId> {
   }
 
   /** Returns the page of a stored value. A pointer that leads nowhere stands for itself, and matches no leaf hash. */
-  #follow(value: Uint8Array): Uint8Array {
-    const place = placeOf(value);
+  #follow(value: Uint8Array, place: Place | undefined = placeOf(value)): Uint8Array {
     return (place && this.#files.read(place)) ?? value;
   }
 
-  async *#followAll(values: AsyncIterable<Stored> | Iterable<Stored>): AsyncGenerator<Stored> {
-    for await (const [id, value] of values) yield [id, this.#follow(value)];
+  /** Cleaning may move a page after its pointer was read, so `places` has the last word. */
+  async *#followAll(values: AsyncIterable<Stored> | Iterable<Stored>, places: Places): AsyncGenerator<Stored> {
+    for await (const [id, value] of values) yield [id, this.#follow(value, places.get(id))];
   }
 
   #read(place: Place): Uint8Array {
@@ -268,7 +261,6 @@ class PageLog implements PageBackend<PageId> {
     if (this.#isClosing) return Promise.reject(this.#closed());
     const done = this.#queue.then(() => {
       if (this.#failure !== undefined) throw this.#failure;
-      this.#fillingFrom = this.#files.nextId;
       return work();
     });
     this.#queue = done.catch((error: unknown) => {
@@ -277,16 +269,12 @@ class PageLog implements PageBackend<PageId> {
     return done;
   }
 
-  #inBackground(work: () => Promise<void>): void {
-    this.#inTurn(work).catch(() => undefined); // The next write reports the failure.
-  }
-
   /** Appends the large pages, and returns the values that the database must store. */
-  async #append<Page extends Uint8Array | undefined>(
-    pages: Iterable<readonly [PageId, Page]>,
-    knownPlace?: (id: PageId) => Place | undefined,
-  ): Promise<Map<PageId, Page | Uint8Array>> {
-    const values = new Map<PageId, Page | Uint8Array>();
+  async #append<Id, Page extends Uint8Array | undefined>(
+    pages: Iterable<readonly [Id, Page]>,
+    knownPlace?: (id: Id) => Place | undefined,
+  ): Promise<Map<Id, Page | Uint8Array>> {
+    const values = new Map<Id, Page | Uint8Array>();
     let bytes = 0;
     for (const [id, page] of pages) {
       if (page === undefined || !this.#isLarge(page)) {
@@ -304,81 +292,99 @@ class PageLog implements PageBackend<PageId> {
     return values;
   }
 
-  /** Makes the appended pages durable, and then the write that points to them. */
-  async #commit(write: StateWrite<PageId>, undone: readonly [PageId, Place | undefined][] = []): Promise<void> {
+  /** Makes the appended pages durable, and then the write that points to them. A move keeps their content. */
+  async #commit(
+    kind: "change" | "move",
+    write: StateWrite<PageId>,
+    undone: readonly [PageId, Place | undefined][] = [],
+  ): Promise<void> {
     const records = new Map(write.records);
     if (records.has("install")) records.set("install", marked(records.get("install")));
     else if (!this.#isMarked) records.set("install", marked(await this.record("install")));
     await this.#files.sync();
-    await this.#database.write({ ...write, records });
+    await this.#database.write({ ...write, records }, (id) => this.#live.get(id) !== undefined);
     this.#isMarked = true;
-    this.#commits++;
     for (const [id, place] of undone) this.#undo.set(id, place);
-    for (const [id, value] of write.pages ?? []) this.#live.set(id, placeOf(value), this.#commits);
+    for (const [id, value] of write.pages ?? []) {
+      if (kind === "change") this.#held.replaced(id, this.#live.get(id));
+      this.#live.set(id, placeOf(value));
+    }
     for (const [id, value] of write.staged ?? []) this.#staged.set(id, placeOf(value));
-    this.#fillingFrom = Infinity;
-    const usedBytes = [...this.#files.sizes.keys()].reduce((sum, id) => sum + this.#usedBytes(id), 0);
-    this.#files.endFileAt(Math.max(this.#sizes.fileBytes, FILE_SHARE_OF_STATE * usedBytes));
+    const storedBytes = [...this.#files.sizes.keys()].reduce((sum, id) => sum + this.#storedBytes(id), 0);
+    this.#files.endFileAt(Math.max(this.#sizes.fileBytes, FILE_SHARE_OF_STATE * storedBytes));
     this.#removeUnused();
-    this.#planCleaning();
+    this.clean();
   }
 
-  /** Cleaning may have waited for the space that a snapshot has held. */
-  #afterRelease(): void {
-    const waited = this.#copiedBytes.size;
-    this.#removeUnused();
-    if (this.#copiedBytes.size < waited) this.#planCleaning();
+  /** Returns the bytes of a file to which the database points. */
+  #storedBytes(file: number): number {
+    return this.#live.bytesIn(file) + this.#staged.bytesIn(file) + this.#undo.bytesIn(file);
   }
 
-  #planCleaning(): void {
-    if (this.#isCleaningPlanned) return;
-    this.#isCleaningPlanned = true;
-    this.#inBackground(() => this.#clean());
-  }
-
-  #usedBytes(id: number): number {
-    return this.#live.bytesIn(id) + this.#staged.bytesIn(id) + this.#undo.bytesIn(id);
+  #usedBytes(file: number): number {
+    return this.#storedBytes(file) + this.#held.bytesIn(file);
   }
 
   #removeUnused(): void {
-    const pins = [...this.#pins];
-    for (const id of this.#files.sizes.keys()) {
-      const isNeeded = id === this.#files.nextId || this.#usedBytes(id) > 0 || pins.some((pinned) => pinned.has(id));
-      if (isNeeded) continue;
-      this.#files.remove(id);
-      this.#copiedBytes.delete(id);
-    }
+    for (const id of this.#files.sizes.keys())
+      if (id !== this.#files.nextId && this.#usedBytes(id) === 0) this.#files.remove(id);
   }
 
   /** Makes one bounded step. Its commit plans the next step, so cleaning goes on while nothing else is written. */
-  async #clean(): Promise<void> {
+  async #cleanOneStep(): Promise<void> {
     this.#isCleaningPlanned = false;
+    this.#removeUnused();
     if (this.#isClosing) return;
-    const budgetBytes = Math.max(this.#sizes.stepBytes, this.#appendedBytes);
-    const copiedBytes = [...this.#copiedBytes.values()].reduce((sum, bytes) => sum + bytes, 0);
-    const roomBytes = roomForCopies(this.#spareBytes?.() ?? Infinity, copiedBytes);
-    const candidates = [...this.#files.sizes]
-      .filter(([id]) => id !== this.#files.nextId && this.#live.bytesIn(id) > 0)
-      // Each restart leaves a short file. It counts as a whole one, which bounds the number of files.
-      .map(([id, size]) => ({ id, size: Math.max(size, this.#sizes.fileBytes), usedBytes: this.#usedBytes(id) }));
-    const chosen = filesToEmpty(candidates, budgetBytes, roomBytes);
-    if (chosen.size > 0)
-      await this.#commit({ pages: await this.#append(this.#pagesIn(chosen, budgetBytes)), growth: 0 });
-    else if (this.#unmovedFrom !== undefined && roomBytes >= this.#sizes.stepBytes)
+    const { stepBytes } = this.#sizes;
+    const writtenBytes = this.#appendedBytes;
+    // With little room, a step takes several rounds. Each of them frees the space for the next.
+    for (let copiedBytes = 0; !this.#isClosing; copiedBytes = this.#appendedBytes - writtenBytes) {
+      this.#space = nextSpace(this.#space, this.#spareBytes?.() ?? Infinity);
+      const { files, budgetBytes } = nextStep(this.#movableFiles(), this.#space, writtenBytes, stepBytes);
+      if (files.size === 0 || copiedBytes >= budgetBytes) break;
+      await this.#moveOutOf(files, budgetBytes - copiedBytes);
+    }
+    const isIdle = this.#appendedBytes === writtenBytes;
+    if (isIdle && this.#unmovedFrom !== undefined && this.#space.spareBytes >= 2 * stepBytes)
       await this.#moveOutOfDatabase(this.#unmovedFrom);
     this.#appendedBytes = 0;
   }
 
+  #movableFiles(): readonly FileUse[] {
+    return [...this.#files.sizes]
+      .filter(([id]) => id !== this.#files.nextId && this.#staged.bytesIn(id) === 0)
+      .map(([id, size]) => ({
+        id,
+        // Each restart leaves a short file. It counts as a whole one, which bounds the number of files.
+        size: Math.max(size, this.#sizes.fileBytes),
+        liveBytes: this.#live.bytesIn(id),
+        usedBytes: this.#usedBytes(id),
+      }));
+  }
+
   /** The copies are not verified. A damaged page stays damaged, and its next reader finds that. */
-  *#pagesIn(files: ReadonlySet<number>, budgetBytes: number): Generator<Stored> {
+  async #moveOutOf(files: ReadonlySet<number>, budgetBytes: number): Promise<void> {
     let left = budgetBytes;
-    for (const id of this.#live.idsIn(files)) {
-      const place = this.#live.get(id);
-      if (place === undefined || left <= 0) return;
-      left -= place.length;
-      this.#copiedBytes.set(place.file, (this.#copiedBytes.get(place.file) ?? 0) + place.length);
-      yield [id, this.#read(place)];
+    const read = (place: Place): Uint8Array => this.#read(place);
+    function* copies<Id>(ids: Iterable<Id>, placeOfId: (id: Id) => Place | undefined): Generator<[Id, Uint8Array]> {
+      for (const id of ids) {
+        const place = placeOfId(id);
+        if (place === undefined || left <= 0) return;
+        left -= place.length;
+        yield [id, read(place)];
+      }
     }
+    const pages = await this.#append(copies(this.#live.idsIn(files), (id) => this.#live.get(id)));
+    const undo = [...(await this.#append(copies(this.#undo.idsIn(files), (id) => this.#undo.get(id))))];
+    const held = await this.#append(copies(left > 0 ? this.#held.pagesIn(files) : [], (place) => place));
+    await this.#files.flush();
+    for (const [page, pointer] of held) this.#held.move(page, placeOf(pointer) ?? page);
+    const write = { pages, undo: new Map(undo.map(([id, pointer]) => [id, () => pointer])), growth: 0 };
+    await this.#commit(
+      "move",
+      write,
+      undo.map(([id, pointer]) => [id, placeOf(pointer)]),
+    );
   }
 
   async #moveOutOfDatabase(from: PageId): Promise<void> {
@@ -393,7 +399,7 @@ class PageLog implements PageBackend<PageId> {
       large.push(...batch.filter(([, value]) => this.#isLarge(value)));
       readBytes += bytesOf(batch);
     }
-    await this.#commit({ pages: await this.#append(large), growth: -bytesOf(large) });
+    await this.#commit("move", { pages: await this.#append(large), growth: -bytesOf(large) });
   }
 }
 
@@ -410,7 +416,7 @@ const bytesOf = (values: readonly Stored[]): number => values.reduce((sum, [, va
 export async function openPageLog(database: PointerDatabase, options: PageLogOptions): Promise<PageBackend<PageId>> {
   const log = new PageLog(database, options);
   try {
-    await log.load();
+    await log.load(options.mayLackFiles);
   } catch (error) {
     await log.close();
     throw error;

@@ -6,13 +6,14 @@
  * A page begins with its bucket, whose first byte is 0, so no page looks like a pointer.
  */
 import { piece } from "@narses/core";
+import { PAGE_SPLIT_BYTES_MAX } from "@narses/core/internal";
 import { getU32, putU32 } from "../bytes.ts";
 import type { PageId } from "../split/names.ts";
 import { Slots } from "./slots.ts";
 
 const POINTER_TAG = 255;
 const POINTER_BYTES = 13;
-const FIELDS = 4;
+const FIELDS = 3;
 
 export interface Place {
   /** The number of the file. The first file has number 1. */
@@ -47,11 +48,7 @@ class Table {
     return file === 0 ? undefined : { file, offset: fields[at + 1] ?? 0, length: fields[at + 2] ?? 0 };
   }
 
-  commitOf(index: number): number {
-    return this.#fields[FIELDS * index + 3] ?? 0;
-  }
-
-  set(index: number, place: Place | undefined, commit: number): void {
+  set(index: number, place: Place | undefined): void {
     const at = FIELDS * index;
     if (at >= this.#fields.length) {
       if (place === undefined) return;
@@ -62,7 +59,6 @@ class Table {
     this.#fields[at] = place?.file ?? 0;
     this.#fields[at + 1] = place?.offset ?? 0;
     this.#fields[at + 2] = place?.length ?? 0;
-    this.#fields[at + 3] = commit;
   }
 
   indexesIn(files: ReadonlySet<number>): readonly number[] {
@@ -75,6 +71,9 @@ class Table {
   }
 }
 
+const oversized = (place: Place | undefined): number =>
+  place !== undefined && place.length > PAGE_SPLIT_BYTES_MAX ? place.length : 0;
+
 /** Holds at most one place for each page, and counts the bytes that they take in each file. */
 export class Places {
   readonly #buckets = new Table();
@@ -82,21 +81,26 @@ export class Places {
   readonly #slots = new Slots();
   readonly #bytesByFile = new Map<number, number>();
 
-  /** With `commit`, it returns the place only if the commit with this number, or an earlier one, has set it. */
-  get(id: PageId, commit: number = Infinity): Place | undefined {
+  /** The bytes of the buckets' pages that are larger than new clusters allow. */
+  oversizedBytes = 0;
+
+  get(id: PageId): Place | undefined {
     const table = typeof id === "number" ? this.#buckets : this.#subpages;
     const index = typeof id === "number" ? id : this.#slots.get(id);
-    return index !== undefined && table.commitOf(index) <= commit ? table.get(index) : undefined;
+    return index === undefined ? undefined : table.get(index);
   }
 
-  set(id: PageId, place: Place | undefined, commit = 0): void {
+  set(id: PageId, place: Place | undefined): void {
     const old = this.get(id);
     if (old === undefined && place === undefined) return;
     if (old !== undefined) this.#count(old.file, -old.length);
     if (place !== undefined) this.#count(place.file, place.length);
-    if (typeof id === "number") return this.#buckets.set(id, place, commit);
+    if (typeof id === "number") {
+      this.oversizedBytes += oversized(place) - oversized(old);
+      return this.#buckets.set(id, place);
+    }
     const slot = this.#slots.get(id) ?? this.#slots.add(id);
-    this.#subpages.set(slot, place, commit);
+    this.#subpages.set(slot, place);
     if (place === undefined) this.#slots.remove(id, slot);
   }
 

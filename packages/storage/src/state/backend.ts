@@ -44,6 +44,8 @@ export interface StoredSizes {
   readonly bytes: number;
   /** The part of `bytes` that outdated pages take in the page log. */
   readonly garbageBytes: number;
+  /** The bytes of the pages in the page log that the split of new clusters would certainly rewrite. */
+  readonly oversizedBytes?: number;
 }
 
 /**
@@ -56,11 +58,11 @@ export interface PageBackend<Id extends PageId = number> {
   record(kind: RecordKind): Promise<Uint8Array | undefined>;
   leaves(): AsyncIterable<readonly [number, Uint8Array]>;
   page(id: Id): Uint8Array | undefined;
-  /** Yields all stored versions of a page. It is slow, and serves only when `page` has returned a wrong one. */
+  /** @deprecated It yields all stored versions of a page. No backend of Narses needs it, because `page` is right. */
   versions?(id: Id): Iterable<Uint8Array>;
-  /** Yields the staged pages as of the call, in ascending order of bucket. */
+  /** Yields the staged pages in ascending order of bucket. */
   staged(): AsyncIterable<readonly [Id, Uint8Array]>;
-  /** Yields the undo pages as of the call. A backend without this method gets no pages ahead of their checkpoint. */
+  /** Yields the undo pages in that order. A backend without this method gets no pages ahead of their checkpoint. */
   undoPages?(): AsyncIterable<readonly [Id, Uint8Array]>;
   /** Writes atomically, even across a crash. Resolves when the write is durable. */
   write(write: StateWrite<Id>): Promise<void>;
@@ -68,6 +70,8 @@ export interface PageBackend<Id extends PageId = number> {
   snapshot(): BackendSnapshot<Id>;
   /** Absent if the backend has no disk. */
   sizes?(): StoredSizes;
+  /** Begins to remove garbage, if the free space calls for that. Every write does so too. */
+  clean?(): void;
   /** Takes note that a page which it returned does not match its hash. */
   damaged?(error: NarsesError): void;
   close(): Promise<void>;

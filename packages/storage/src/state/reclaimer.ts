@@ -11,7 +11,6 @@ export interface Compactable {
   /** Returns the approximate size of the database on disk. */
   diskBytes(): Promise<number>;
   compact(): Promise<void>;
-  failed(error: unknown): void;
 }
 
 export class Reclaimer {
@@ -20,8 +19,6 @@ export class Reclaimer {
   #size = 0;
   /** The largest size since the last compaction. */
   #peak = 0;
-  /** The size at each open snapshot. A compaction keeps what a snapshot can still read. */
-  readonly #snapshots = new Set<{ readonly size: number }>();
   #work: Promise<void> | undefined;
   #isWorking = false;
   #isStopped = false;
@@ -36,16 +33,6 @@ export class Reclaimer {
     this.#peak = Math.max(this.#peak, this.#size);
   }
 
-  /** Records that a snapshot was taken. Call the returned function when it is closed. */
-  pin(): () => void {
-    const snapshot = { size: this.#size };
-    this.#snapshots.add(snapshot);
-    return () => {
-      this.#snapshots.delete(snapshot);
-      this.check();
-    };
-  }
-
   /** Begins a compaction in the background, if one is worthwhile. */
   check(): void {
     if (!this.#isWorking) this.#work = this.#reclaim();
@@ -57,21 +44,17 @@ export class Reclaimer {
     await this.#work;
   }
 
-  get #needed(): number {
-    return Math.max(this.#size, ...[...this.#snapshots].map(({ size }) => size));
-  }
-
   async #reclaim(): Promise<void> {
     this.#isWorking = true;
     try {
-      while (!this.#isStopped && this.#peak - this.#needed >= FREED_BYTES_MIN) {
+      while (!this.#isStopped && this.#peak - this.#size >= FREED_BYTES_MIN) {
         const diskBytes = await this.#database.diskBytes();
-        if (this.#peak - this.#needed < FREED_SHARE_MIN * diskBytes) return;
-        this.#peak = this.#needed;
+        if (this.#peak - this.#size < FREED_SHARE_MIN * diskBytes) return;
+        this.#peak = this.#size;
         await this.#database.compact();
       }
-    } catch (error) {
-      this.#database.failed(error);
+    } catch {
+      // The database has reported any damage. It remembers a failure of the disk, and the next write reports that.
     } finally {
       this.#isWorking = false;
     }

@@ -59,6 +59,8 @@ export interface AuthenticatedState extends StateStore {
   readonly checkpoints: readonly StateCheckpoint[];
   /** Returns the space that the state takes, or undefined if it has no disk. */
   sizes?(): StoredSizes | undefined;
+  /** Begins to remove garbage, if the free space calls for that. Every checkpoint does so too. */
+  clean?(): void;
   /** Returns the share of the buckets, from 0 to 1, whose pages are split when they overflow. */
   splitShare?(): number;
   /** Returns a proof of the value or the absence of `key` under `root()`. */
@@ -137,6 +139,10 @@ class State implements AuthenticatedState {
 
   sizes(): StoredSizes | undefined {
     return this.#backend.sizes?.();
+  }
+
+  clean(): void {
+    this.#backend.clean?.();
   }
 
   get checkpoints(): readonly StateCheckpoint[] {
