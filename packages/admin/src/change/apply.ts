@@ -16,6 +16,7 @@ import { nameOf, type Plan, type PlanStep } from "./plan-file.ts";
 import { approvalsOf, newAdminsText } from "./plan-text.ts";
 import { runPreflight } from "./preflight.ts";
 import { checkQuorum, quorumText, requireQuorum, requireReplicas } from "./quorum-check.ts";
+import { requireRoom, shortagesOf } from "./room-check.ts";
 
 const BEGUN_POLL_MS = 50;
 const RETRY_MS = 500;
@@ -72,6 +73,9 @@ async function check(step: OpenStep, job: Job): Promise<{ members: readonly numb
   const history = job.handOver.observe(reports);
   const quorum = checkQuorum(reports, current, next, without);
   requireQuorum(quorum);
+  const shortages = shortagesOf(step, counted);
+  requireRoom(shortages, quorum);
+  for (const { text } of shortages) job.report("warning", text);
   // A lying replica can list a dead one among the voters. The preflight check asks each of them directly.
   const findings = await runPreflight(step, { ...job, members: quorum.staying, without });
   const completesGrowth = next === plan.at(-1)?.next && bringsReplica(planned, next);

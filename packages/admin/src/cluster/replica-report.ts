@@ -50,6 +50,8 @@ export interface ReplicaState {
   readonly voters: readonly number[] | undefined;
   /** True while the replica neither votes nor executes, because its disk is full. */
   readonly frozen?: boolean | undefined;
+  /** The free bytes on its disk beyond the reserve. */
+  readonly spareBytes?: number | undefined;
   /** The latest damage that the replica has found on its disk, if any. */
   readonly damage?: { readonly what: string; readonly repaired: boolean } | undefined;
   /** How long the oldest request has been waiting, if any is. */
@@ -61,6 +63,7 @@ export interface ReplicaState {
     | {
         readonly stateBytes: number;
         readonly garbageBytes: number;
+        readonly oversizedBytes?: number | undefined;
         readonly blockBytes: number;
         readonly splitShare?: number | undefined;
       }
@@ -156,12 +159,20 @@ const SCHEMA = z.object({
     .string()
     .regex(/^[\w.+-]{1,40}$/)
     .optional(),
-  disk: z.object({ frozenMs: z.number().nullable() }).nullish(),
+  disk: z
+    .object({ frozenMs: z.number().nullable(), freeBytes: z.number().optional(), reserveBytes: z.number().default(0) })
+    .nullish(),
   damage: z.object({ what: z.string(), repaired: z.boolean() }).optional(),
   pendingOldestMs: z.number().nullish(),
   timeAheadMs: z.number().optional(),
   stored: z
-    .object({ stateBytes: number, garbageBytes: number, blockBytes: number, splitShare: z.number().optional() })
+    .object({
+      stateBytes: number,
+      garbageBytes: number,
+      oversizedBytes: number.optional(),
+      blockBytes: number,
+      splitShare: z.number().optional(),
+    })
     .optional(),
   notices: z.array(notice).max(200).optional().catch(undefined),
 });
@@ -206,6 +217,7 @@ export async function replicaState(client: Client, replica: number, signal?: Abo
     voters,
     features,
     release: status.release,
+    spareBytes: status.disk?.freeBytes === undefined ? undefined : status.disk.freeBytes - status.disk.reserveBytes,
     frozen: typeof status.disk?.frozenMs === "number",
     damage: status.damage,
     pendingOldestMs: status.pendingOldestMs ?? undefined,

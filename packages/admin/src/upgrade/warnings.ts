@@ -12,6 +12,7 @@ import {
   type Release,
   type SwitchName,
 } from "@narses/core/internal";
+import { shortagesOf } from "../change/room-check.ts";
 import { noticesOf } from "../cluster/notices.ts";
 import type { ReplicaReport } from "../cluster/replica-report.ts";
 import { count, visible } from "../text.ts";
@@ -83,6 +84,7 @@ function* observed(step: Step, reports: readonly ReplicaReport[]): Generator<str
   const silent = reports.filter(({ status }) => status === undefined).map(({ replica }) => replica);
   if (silent.length > 0)
     yield `replica ${silent.join(", ")} did not answer, so its release is unknown. Start it only with the new program`;
+  for (const { text } of shortagesOf(step, reports)) yield text;
   if (raisesRules(step)) yield* pendingWarnings(reports, current);
   // More than f replicas report at least this version, so a correct one has it.
   const version = reports.map(({ status }) => status?.appVersion ?? 1).sort((a, b) => b - a)[current.f] ?? 1;
@@ -91,6 +93,6 @@ function* observed(step: Step, reports: readonly ReplicaReport[]): Generator<str
       "Upgrade a ledger or a service with its own program, and switch your own rules with --app or --app-version";
 }
 
-/** Returns the warnings that follow from the replicas' reports. A claim counts only if more than f replicas make it. */
+/** Returns the warnings that follow from the replicas' reports. A claim about the cluster needs f + 1 replicas. */
 export const observedWarnings = (step: Step, reports: readonly ReplicaReport[]): readonly string[] =>
   isUpgrade(step) ? [...observed(step, reports)] : [];
