@@ -169,9 +169,6 @@ importers:
       '@hono/zod-openapi':
         specifier: 1.6.3
         version: 1.6.3(hono@4.13.19)(zod@4.6.7)
-      classic-level:
-        specifier: 3.0.0
-        version: 3.0.0
       esbuild:
         specifier: 0.28.2
         version: 0.28.2
@@ -194,6 +191,9 @@ importers:
       '@preact/signals':
         specifier: 2.11.4
         version: 2.11.4(preact@11.2.0)
+      classic-level:
+        specifier: 3.0.0
+        version: 3.0.0
       preact:
         specifier: 11.2.0
         version: 11.2.0
@@ -539,12 +539,12 @@ importers:
       '@narses/network':
         specifier: workspace:*
         version: link:../network
+      '@narses/storage':
+        specifier: workspace:*
+        version: link:../storage
       '@narses/wire':
         specifier: workspace:*
         version: link:../wire
-      classic-level:
-        specifier: 3.0.0
-        version: 3.0.0
       hono:
         specifier: 4.13.19
         version: 4.13.19

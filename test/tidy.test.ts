@@ -26,7 +26,7 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   execution: ["core", "crypto", "wire", "storage/portable", "membership"],
   rules: ["core", "crypto", "execution/internal"],
   runtime: ["core", "crypto", "wire", "pbft", "paxos", "raft", "storage", "network", "client", "execution"],
-  gateway: ["core", "crypto", "wire", "network", "client"],
+  gateway: ["core", "crypto", "wire", "storage", "network", "client"],
   host: ["gateway", "core", "crypto", "wire", "storage", "network", "client", "execution", "runtime"],
   // It only re-exports, so that programs written against release 0.2 keep their imports.
   replica: ["core", "client", "execution", "runtime", "host"],

@@ -2,6 +2,7 @@
 import { existsSync, renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { ClassicLevel } from "classic-level";
+import { openRecords } from "narses/cli";
 import type { DecodedBlock } from "narses";
 import { expect, onTestFinished, test, vi } from "vitest";
 import sample from "./history-1.json" with { type: "json" };
@@ -39,13 +40,14 @@ function block(seq: number, operations: readonly object[], result: object = { se
 /** Opens a history that counts the values that it reads from the disk. */
 async function counted() {
   const reads = { count: 0 };
-  const decode = (text: string): string => {
-    reads.count++;
-    return text;
+  const level = await openRecords(temporaryDirectory());
+  const entries = level.entries.bind(level);
+  level.entries = async function* (range) {
+    for await (const entry of entries(range)) {
+      reads.count++;
+      yield entry;
+    }
   };
-  const level = new ClassicLevel(temporaryDirectory(), {
-    valueEncoding: { name: "counted", format: "utf8", encode: String, decode },
-  });
   onTestFinished(() => level.close());
   const history = await History.open(level);
   const add = (...operations: object[]) => history.add(block(history.progress.through + 1, operations), "position");
@@ -101,13 +103,13 @@ test("a repeated result moves nothing, in whichever order the blocks arrive", as
 
 test("a block and its position are one write, and nothing is stored after a write has failed", async () => {
   const { history, level } = await counted();
-  const written = vi.fn();
-  level.on("write", written);
+  const written = vi.spyOn(ClassicLevel.prototype, "batch");
+  onTestFinished(() => written.mockRestore());
   await history.add(block(5, [pay()]), "five");
   await history.add(block(2, [pay()]), null);
-  vi.spyOn(level, "batch").mockRejectedValueOnce(new RangeError("the disk is full"));
-  for (const seq of [6, 7]) await expect(history.add(block(seq, [pay()]), "later")).rejects.toThrow(RangeError);
-  expect(written).toHaveBeenCalledTimes(2);
+  written.mockRejectedValueOnce(new RangeError("the disk is full"));
+  for (const seq of [6, 7]) await expect(history.add(block(seq, [pay()]), "later")).rejects.toThrow("the disk is full");
+  expect(written).toHaveBeenCalledTimes(3);
   for (const { progress } of [history, await History.open(level)])
     expect(progress).toEqual({
       through: 5,
@@ -136,7 +138,9 @@ test("a search that is cut short says so, and the next request finds the rest", 
   const { history, level, add } = await counted();
   await add(...times(HITS_MAX + 7, () => pay({ reference: "rent" })));
   await add(pay());
-  await level.put(`texts/${"2".padStart(17, "0")}`, JSON.stringify([[0, "x".repeat(SEARCHED_CHARACTERS_MAX), ""]]));
+  await level.write(
+    new Map([[`texts/${"2".padStart(17, "0")}`, JSON.stringify([[0, "x".repeat(SEARCHED_CHARACTERS_MAX), ""]])]]),
+  );
   const first = await history.search("rent");
   const second = await history.search("rent", first.next);
   const third = await history.search("rent", second.next);
@@ -188,9 +192,11 @@ test("only the default directory is replaced by a temporary one when it cannot b
 });
 
 test("the stored sample of a history keeps opening", async () => {
-  const { level } = await counted();
+  const level = new ClassicLevel(temporaryDirectory());
   await level.batch(Object.entries(sample).map(([key, value]) => ({ type: "put", key, value })));
-  const history = await History.open(level);
+  await level.close();
+  const history = await History.open(await openRecords(level.location));
+  onTestFinished(() => history.close());
   expect(history.progress).toEqual({ through: 1, position: "position", gaps: [] });
   for (const list of [{}, { account: "bob" }, { asset: "EUR" }])
     expect(await history.movements({ limit: 5, ...list })).toMatchObject({ movements: [{ reference: "Rent" }] });

@@ -1,7 +1,8 @@
 /** Tests that the gateway's statements stay complete, or say what they lack, in front of real replicas. */
-import { cpSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { ClassicLevel } from "classic-level";
 import { NarsesError, silentLogger, startReplica, syncDatabase, type RunningReplica } from "narses";
 import { hasher } from "narses/protocol";
 import { expect, onTestFinished, test, vi } from "vitest";
@@ -82,7 +83,7 @@ async function createBank(replicas: number, settings: object = {}) {
     let closing: Promise<void> | undefined;
     const close = (): Promise<void> => (closing ??= gateway.close().then(connection.close));
     onTestFinished(close);
-    return { url: gateway.url, close };
+    return { url: gateway.url, close, directory: gateway.historyDirectory, note: options.note };
   }
 
   await begin();
@@ -122,6 +123,37 @@ test("a statement waits for a block, and shows a payment once that was submitted
     const { seq } = await client.submit({ ...PAYMENT, idempotencyKey: "last" });
     expect(keysOf(await statementAt(url, `&atLeast=${seq}`))).toEqual(["last", "rent"]);
   });
+});
+
+test("a gateway that meets a damaged payment never leaves it out in silence, and reads it again", async () => {
+  const bank = await createBank(1);
+  await bank.pay(20);
+  const first = await bank.serve();
+  await settledAt(first.url, { keys: bank.paid });
+  await first.close();
+  const level = new ClassicLevel(first.directory);
+  for await (const [key, value] of level.iterator({ gte: "account/bob/", limit: 1 }))
+    await level.put(key, value.replace("1.00", "9.00"));
+  await level.close();
+  const { url, note } = await bank.serve();
+  const { movements } = await settledAt(url, { gaps: [] });
+  expect(movements.map(({ amount }) => amount)).toEqual(bank.paid.map(() => "1.00"));
+  expect(note).toHaveBeenCalledWith(expect.stringContaining(first.directory));
+});
+
+test("a damaged history keeps its payments of pruned blocks, and admits that some may be missing", async () => {
+  const bank = await createBank(1, { keepBlocks: { blocks: 10 } });
+  await bank.pay(5);
+  const first = await bank.serve();
+  const { through } = await settledAt(first.url, { keys: bank.paid });
+  await first.close();
+  await bank.pay(100);
+  await until(() => bank.pruned() > through);
+  const log = join(first.directory, readdirSync(first.directory).find((name) => name.endsWith(".log")) ?? "");
+  writeFileSync(log, readFileSync(log, "latin1").replace("key-2", "key-3"), "latin1");
+  const statement = await settledAt((await bank.serve()).url, {});
+  expect(statement.gaps[0]).toEqual({ first: 1, last: through, pruned: true, damaged: true });
+  expect(keysOf(statement).slice(-4)).toEqual(["key-4", "key-3", "key-1", "key-0"]);
 });
 
 test("after pruning, an old history names its gap and a new one its beginning", async () => {

@@ -129,3 +129,4 @@ export {
   type VerifyOptions,
 } from "@narses/cli";
 export { confirmedNotices, visible } from "@narses/admin/internal";
+export { openRecords, type RecordStore } from "@narses/storage/internal";

@@ -2,12 +2,13 @@
 import { readdirSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
-import { afterEach, beforeEach, expect, test } from "vitest";
+import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { until } from "../../../test/support/wait.ts";
 import { flipByte, Site } from "../../cli/test/site.ts";
 import {
   connect,
   follow,
+  silentLogger,
   type AppClient,
   type DecodedBlock,
   type FollowOptions,
@@ -196,7 +197,7 @@ test("a mirror with other rules than the cluster stops, and leaves its directory
   await expectFresh(await openMirror({ dir }), writer);
 });
 
-test("a mirror refuses a directory that is in use, of another cluster, or damaged", async () => {
+test("a mirror refuses a directory that is in use or of another cluster, and rebuilds a damaged one three times", async () => {
   await site.createCluster({ engine: "raft" });
   const dir = site.path("mirror");
   const naming = (code: string): object => ({ code, message: expect.stringContaining(dir) as string });
@@ -213,11 +214,38 @@ test("a mirror refuses a directory that is in use, of another cluster, or damage
     naming("DATA_DIR_FOREIGN"),
   );
 
-  for (const file of readdirSync(dir, { recursive: true, encoding: "utf8" }).map((name) => join(dir, name))) {
-    const stats = statSync(file);
-    if (stats.isFile()) for (let at = 0; at < stats.size; at += 997) flipByte(file, at);
+  const warn = vi.fn();
+  const damage = () => flipByte(join(dir, readdirSync(dir).find((name) => name.startsWith("MANIFEST")) ?? ""), 20);
+  for (let rebuilds = 1; rebuilds <= 3; rebuilds++) {
+    damage();
+    const rebuilt = await openMirror({ dir, logger: { ...silentLogger, warn } });
+    expect((await rebuilt.query("count")).result).toBe(2);
+    expect(warn).toHaveBeenCalledTimes(rebuilds);
+    await rebuilt.close();
   }
+  damage();
   await expect(openMirror({ dir })).rejects.toMatchObject(naming("DATA_CORRUPT"));
+});
+
+test("a running mirror that reads a damaged page rebuilds its state, and never goes back", async () => {
+  await site.createCluster({ parameters: { checkpointInterval: 8, logWindow: 16, orderedKeys: true } });
+  const dir = site.path("mirror");
+  const first = await openMirror({ dir });
+  await first.submit(200);
+  while (first.seq < 10) await first.submit(0);
+  await first.close();
+  const seen: number[] = [];
+  const onReset = vi.fn(({ seq }: { seq: number }) => void seen.push(seq));
+  const mirror = await openMirror({ dir, onReset, onBlock: ({ seq }) => void seen.push(seq) });
+  for (const file of readdirSync(dir)
+    .filter((name) => name.endsWith(".pages"))
+    .map((name) => join(dir, name)))
+    writeFileSync(file, Buffer.alloc(statSync(file).size));
+  await expect(mirror.query("rows")).rejects.toMatchObject({ code: "UNAVAILABLE" });
+  expect((await mirror.query("rows", { consistency: "local" })).result).toHaveLength(200);
+  await expectFresh(mirror, await openClient());
+  expect(onReset).toHaveBeenCalledOnce();
+  expect(seen).toEqual(seen.toSorted((a, b) => a - b));
 });
 
 test("client.blocks gives the decoded operations of a range of blocks, and waits for new ones", async () => {

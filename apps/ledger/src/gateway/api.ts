@@ -104,7 +104,11 @@ export interface Coverage {
   readonly since: number;
   readonly through: number;
   /** The missing blocks before `since`, oldest first. Those that are not `pruned` are being fetched. */
-  readonly gaps: readonly (BlockRange & { readonly pruned: boolean })[];
+  readonly gaps: readonly (BlockRange & {
+    readonly pruned: boolean;
+    /** True if the gateway's copy of these blocks was damaged. Lists show what is left of them. */
+    readonly damaged?: boolean | undefined;
+  })[];
   readonly catchingUp: boolean;
   /** True if the cluster began with a snapshot. The payments before it are in another chain. */
   readonly restored: boolean;

@@ -1,7 +1,11 @@
 /** Puts into words what the history lacks, for the terminal and for the explorer. */
 import type { Coverage } from "./api.ts";
 
-function describeGap({ first, last, pruned }: Coverage["gaps"][number]): string {
+function describeGap({ first, last, pruned, damaged }: Coverage["gaps"][number]): string {
+  if (damaged === true) {
+    const outlook = pruned ? "The replicas have pruned these blocks." : "The gateway is reading these blocks again.";
+    return `Payments of blocks ${first} to ${last} may be missing, because the gateway's copy was damaged. ${outlook}`;
+  }
   if (!pruned) return `Blocks ${first} to ${last} have not been read yet.`;
   return first === 1
     ? `The history begins at block ${last + 1}, because replicas have pruned the earlier blocks.`

@@ -31,6 +31,8 @@ export interface FollowerOptions {
   readonly note: (text: string) => void;
 }
 
+export const DAMAGED = "the gateway's copy of the history is damaged; its log says whether it is being rebuilt";
+
 const hasCode = (error: unknown, code: string): boolean => error instanceof NarsesError && error.code === code;
 
 export class Follower {
@@ -48,7 +50,7 @@ export class Follower {
 
   constructor(options: FollowerOptions) {
     this.#options = options;
-    this.done = Promise.all([this.#followNew(), this.#fillGaps()]);
+    this.done = Promise.all([this.#followNew(), this.#fillGaps(), this.#repairDamage()]);
   }
 
   get isChecked(): boolean {
@@ -65,15 +67,19 @@ export class Follower {
 
   get coverage(): Coverage {
     const { history, client } = this.#options;
-    const { through } = history.progress;
-    const gaps = history.progress.gaps.map((gap) => ({ ...gap, pruned: this.#prunedAtMs.has(gap.last) }));
+    const { through, damagedThrough = 0 } = history.progress;
+    const gaps = history.progress.gaps.map((gap) => ({
+      ...gap,
+      pruned: this.#prunedAtMs.has(gap.last),
+      ...(gap.first <= damagedThrough && { damaged: true }),
+    }));
     return {
       since: (gaps.at(-1)?.last ?? 0) + 1,
       through,
       gaps,
       catchingUp: this.isBehind || gaps.some(({ pruned }) => !pruned),
       restored: originOf(client.epochs.file) !== undefined,
-      problem: this.#problem,
+      problem: history.isDamaged ? DAMAGED : this.#problem,
     };
   }
 
@@ -92,6 +98,8 @@ export class Follower {
     const { client, watch, history, blocks, signal } = this.#options;
     while (!watch.knowsHead && !signal.aborted) await this.#wait(LOOK_MS);
     let from = history.progress.through === 0 ? Math.max(1, watch.head + 1 - blocks) : 1;
+    // A repair may have lost the position.
+    if (history.progress.position === null) from = Math.max(from, history.progress.through + 1);
     while (!signal.aborted) {
       try {
         const { through, position } = history.progress;
@@ -151,12 +159,28 @@ export class Follower {
     return undefined;
   }
 
+  /** It ends if a repair fails. The history then stays damaged, and answers nothing. */
+  async #repairDamage(): Promise<void> {
+    const { history, signal, note } = this.#options;
+    try {
+      while (!signal.aborted) {
+        if (history.isDamaged) {
+          await history.repair();
+          this.#prunedAtMs.clear();
+        }
+        await this.#wait(LOOK_MS);
+      }
+    } catch (error) {
+      note(`The history of payments has stopped: ${(error as Error).message}`);
+    }
+  }
+
   async #fillGaps(): Promise<void> {
     const { history, signal } = this.#options;
     const isDue = ({ last }: BlockRange): boolean =>
       performance.now() - (this.#prunedAtMs.get(last) ?? -Infinity) >= RETRY_PRUNED_MS;
     while (!signal.aborted) {
-      if (this.isChecked) {
+      if (this.isChecked && !history.isDamaged) {
         this.#report();
         // A gap that cannot be filled now stays in `coverage`, and a later round asks for it again.
         for (const gap of history.progress.gaps.filter(isDue).reverse())
@@ -188,6 +212,7 @@ export class Follower {
   async #store(block: DecodedBlock, position: string | null): Promise<void> {
     const { history, onChange } = this.#options;
     await history.add(block, position).catch((error: unknown) => {
+      if (hasCode(error, "DATA_CORRUPT")) throw new NarsesError("DATA_CORRUPT", DAMAGED);
       this.#problem = `the history cannot be written (${(error as Error).message}); repair the disk and restart the gateway`;
       throw new NarsesError("DISK_FAILED", this.#problem);
     });

@@ -5,13 +5,13 @@
 import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { CommandError, EXIT } from "narses/cli";
-import type { Level } from "./history-keys.ts";
-import { History } from "./history.ts";
+import type { NarsesError } from "narses";
+import { CommandError, EXIT, openRecords, type RecordStore } from "narses/cli";
+import { admitLoss, History } from "./history.ts";
 
 /** The number of gateways that can keep their histories in one directory at the same time. */
 const GATEWAYS_MAX = 64;
-/** LevelDB maps each open file into memory, so this limit keeps the gateway's memory level. It is LevelDB's lowest. */
+/** LevelDB maps each open file into memory, so this limit keeps the gateway's memory steady. It is LevelDB's lowest. */
 const OPEN_FILES = 74;
 const VERSION = 1;
 const READ_ONLY: ReadonlySet<unknown> = new Set(["EROFS", "EACCES", "EPERM", "ENOENT", "ENOTDIR"]);
@@ -34,39 +34,57 @@ function refusal(code: string, directory: string, problem: string): CommandError
   return new CommandError(code, EXIT.setup, message, { directory });
 }
 
-async function requireOwn(level: Level, clusterId: string): Promise<void> {
+async function requireOwn(records: RecordStore, clusterId: string): Promise<void> {
   const wanted = JSON.stringify({ version: VERSION, clusterId });
-  const found = JSON.parse((await level.get("format")) ?? wanted) as { version: number; clusterId: string };
-  if (found.version !== VERSION) throw refusal("DATA_VERSION", level.location, "was written by a later release");
+  const [stored = wanted] = await records.get(["format"]);
+  const found = JSON.parse(stored) as { version: number; clusterId: string };
+  if (found.version !== VERSION) throw refusal("DATA_VERSION", records.directory, "was written by a later release");
   if (found.clusterId !== clusterId)
-    throw refusal("DATA_DIR_FOREIGN", level.location, `holds the history of cluster ${found.clusterId}`);
-  await level.put("format", wanted, { sync: true });
+    throw refusal("DATA_DIR_FOREIGN", records.directory, `holds the history of cluster ${found.clusterId}`);
+  await records.write(new Map([["format", wanted]]));
 }
 
 /** Returns undefined if another gateway uses the folder. */
-async function openFolder(folder: string, clusterId: string): Promise<OpenHistory | undefined> {
+async function openFolder(
+  folder: string,
+  clusterId: string,
+  note: FolderOptions["note"],
+): Promise<OpenHistory | undefined> {
   // The history shows every payment, so it stays away from other users and out of commits.
   mkdirSync(folder, { recursive: true, mode: 0o700 });
   writeFileSync(join(folder, ".gitignore"), "*\n");
-  const { ClassicLevel } = await import("classic-level");
-  const level = new ClassicLevel(folder, { maxOpenFiles: OPEN_FILES });
+  const afterLoss = async (intact: RecordStore, damage: string): Promise<void> => {
+    await admitLoss(intact);
+    note(`warning: ${damage}. The gateway keeps the intact part of its history, and reads all blocks again`);
+  };
+  let records: RecordStore | undefined;
   try {
-    await level.open();
-    await requireOwn(level, clusterId);
-    return { history: await History.open(level), close: () => level.close() };
+    records = await openRecords(folder, { openFilesMax: OPEN_FILES, afterLoss });
+    for (;;) {
+      try {
+        await requireOwn(records, clusterId);
+        const history = await History.open(records);
+        return { history, close: () => history.close() };
+      } catch (error) {
+        if (records.damage === undefined) throw error;
+        records = await records.reopen();
+      }
+    }
   } catch (error) {
-    await level.close();
+    await records?.close();
     if (error instanceof CommandError) throw error;
-    const { code, message } = ((error as Error).cause ?? error) as NodeJS.ErrnoException;
-    if (code === "LEVEL_LOCKED") return undefined;
-    throw refusal("DISK_FAILED", folder, `cannot be opened (${message})`);
+    const { code, message } = error as NarsesError;
+    if (code === "DATA_DIR_LOCKED") return undefined;
+    if (code === "DATA_CORRUPT") throw new CommandError(code, EXIT.setup, message, { directory: folder });
+    const problem = `the history in ${folder} cannot be opened (${message}); repair the disk, or pass another --state`;
+    throw new CommandError("DISK_FAILED", EXIT.setup, problem, { directory: folder });
   }
 }
 
 async function openIn(clusterId: string, { state, note }: FolderOptions): Promise<OpenHistory> {
   const own = clusterId.slice(0, 16);
   for (let number = 1; number <= GATEWAYS_MAX; number++) {
-    const opened = await openFolder(join(state, `${own}-${number}`), clusterId);
+    const opened = await openFolder(join(state, `${own}-${number}`), clusterId, note);
     if (opened === undefined) continue;
     const other = readdirSync(state).find((name) => /^[0-9a-f]{16}-\d+$/.test(name) && !name.startsWith(own));
     if (other !== undefined)

@@ -1,5 +1,5 @@
 /**
- * The layout of the history in LevelDB. Values are JSON, and numbers in keys have a fixed width so that they sort.
+ * The layout of the history. Values are JSON, and numbers in keys have a fixed width so that they sort.
  *
  *   progress                    which blocks the history has, and the position of `syncDatabase`
  *   block/SEQ                   a block's summary
@@ -12,10 +12,8 @@
  *
  * Each list has its own copy of a movement, so a page is one sequential read however large the history is.
  */
-import type { ClassicLevel } from "classic-level";
+import type { RecordStore } from "narses/cli";
 import type { Movement } from "./api.ts";
-
-export type Level = ClassicLevel;
 
 /** The location of an operation. */
 export interface Cursor {
@@ -49,6 +47,8 @@ export function movementKeys(movement: Movement, leg: number): readonly string[]
 }
 
 /** Reads the last `limit` values of a range, latest first. */
-export async function latestOf<T>(level: Level, range: ReturnType<typeof under>, limit: number): Promise<T[]> {
-  return (await level.values({ ...range, limit, reverse: true }).all()).map((text) => JSON.parse(text) as T);
+export async function latestOf<T>(records: RecordStore, range: ReturnType<typeof under>, limit: number): Promise<T[]> {
+  const values: T[] = [];
+  for await (const [, text] of records.entries({ ...range, limit, reverse: true })) values.push(JSON.parse(text) as T);
+  return values;
 }

@@ -3,12 +3,13 @@
  * because each line names the block that proves it.
  */
 import type { DecodedBlock } from "narses";
+import type { RecordStore } from "narses/cli";
 import type { Effect } from "../postings/movements.ts";
 import { LEGS_MAX } from "../state-machine/limits.ts";
 import type { BlockRange, BlockSummary, Movement } from "./api.ts";
 import { contentsOf } from "./contents.ts";
 import { cursorKey, latestOf, movementKeys, nameKey, seqKey, under } from "./history-keys.ts";
-import type { Cursor, Level, StoredAccount, StoredTexts } from "./history-keys.ts";
+import type { Cursor, StoredAccount, StoredTexts } from "./history-keys.ts";
 import { search, type Searched } from "./search.ts";
 
 /** The number of lines that a request may ask for. A page has more if it would otherwise end within a transfer. */
@@ -31,6 +32,8 @@ export interface Progress {
   readonly position: string | null;
   /** The missing blocks below `through`, oldest first. */
   readonly gaps: readonly BlockRange[];
+  /** The latest block at the last repair. A gap up to there may still have most of its records. */
+  readonly damagedThrough?: number;
 }
 
 /** The changes of one atomic write. A key without a value is deleted. */
@@ -40,7 +43,12 @@ function withBlock(progress: Progress, seq: number, position: string | null): Pr
   const { through, gaps } = progress;
   const isSome = ({ first, last }: BlockRange): boolean => first <= last;
   if (seq > through)
-    return { through: seq, position, gaps: [...gaps, { first: through + 1, last: seq - 1 }].filter(isSome) };
+    return {
+      ...progress,
+      through: seq,
+      position,
+      gaps: [...gaps, { first: through + 1, last: seq - 1 }].filter(isSome),
+    };
   const around = gaps.flatMap(({ first, last }) => [
     { first, last: Math.min(last, seq - 1) },
     { first: Math.max(first, seq + 1), last },
@@ -57,28 +65,68 @@ function textsOf(effects: readonly Effect[]): StoredTexts {
   });
 }
 
+async function storedProgress(records: RecordStore): Promise<Progress> {
+  const [stored] = await records.get(["progress"]);
+  return stored === undefined ? { through: 0, position: null, gaps: [] } : (JSON.parse(stored) as Progress);
+}
+
+function allInDoubt({ through, position }: Omit<Progress, "gaps">): Progress {
+  return { through, position, gaps: through === 0 ? [] : [{ first: 1, last: through }], damagedThrough: through };
+}
+
+/** Writes down that any block of a repaired history may lack records. Even the progress may be lost or outdated. */
+export async function admitLoss(records: RecordStore): Promise<void> {
+  const stored = await storedProgress(records);
+  const [latest] = await latestOf<BlockSummary>(records, under("block/"), 1);
+  const through = latest?.seq ?? 0;
+  const progress = allInDoubt({ through, position: through === stored.through ? stored.position : null });
+  await records.write(new Map([["progress", JSON.stringify(progress)]]));
+}
+
 export class History {
-  readonly #level: Level;
+  #records: RecordStore;
   readonly #recent: BlockSummary[];
   #progress: Progress;
   #changed: number;
   #writing: Promise<void> = Promise.resolve();
 
-  private constructor(level: Level, progress: Progress, recent: BlockSummary[]) {
-    this.#level = level;
+  private constructor(records: RecordStore, progress: Progress, recent: BlockSummary[]) {
+    this.#records = records;
     this.#progress = progress;
     this.#recent = recent;
     this.#changed = progress.through;
   }
 
-  static async open(level: Level): Promise<History> {
-    const stored = await level.get("progress");
-    const progress = stored === undefined ? { through: 0, position: null, gaps: [] } : (JSON.parse(stored) as Progress);
-    return new History(level, progress, await latestOf(level, under("block/"), BLOCKS_REMEMBERED_MAX));
+  static async open(records: RecordStore): Promise<History> {
+    return new History(
+      records,
+      await storedProgress(records),
+      await latestOf(records, under("block/"), BLOCKS_REMEMBERED_MAX),
+    );
+  }
+
+  /** While this is true, every read and write fails. */
+  get isDamaged(): boolean {
+    return this.#records.damage !== undefined;
+  }
+
+  /**
+   * Keeps the intact records of a damaged history, and counts every block as missing until it is read again.
+   * @throws NarsesError DATA_CORRUPT if the history keeps failing, or DISK_FAILED.
+   */
+  repair(): Promise<void> {
+    return this.#inTurn(async () => {
+      this.#records = await this.#records.reopen();
+      this.#progress = allInDoubt(this.#progress);
+    });
+  }
+
+  close(): Promise<void> {
+    return this.#inTurn(() => this.#records.close());
   }
 
   get directory(): string {
-    return this.#level.location;
+    return this.#records.directory;
   }
 
   get progress(): Progress {
@@ -95,13 +143,15 @@ export class History {
     return this.#changed;
   }
 
-  /**
-   * Stores a block and the progress in one atomic write. A block that fills a gap has no position. After a failed write
-   * every later one fails too, because LevelDB may lose what follows a torn record in its log.
-   */
+  /** Stores a block and the progress in one atomic write. A block that fills a gap has no position. */
   add(block: DecodedBlock, position: string | null): Promise<void> {
-    this.#writing = this.#writing.then(() => this.#write(block, position));
-    return this.#writing;
+    return this.#inTurn(() => this.#write(block, position));
+  }
+
+  #inTurn(work: () => Promise<void>): Promise<void> {
+    const done = this.#writing.then(work);
+    this.#writing = done.catch(() => undefined);
+    return done;
   }
 
   async #write(block: DecodedBlock, position: string | null): Promise<void> {
@@ -114,11 +164,7 @@ export class History {
     changes.set(`block/${seqKey(seq)}`, JSON.stringify(summary));
     changes.set(`hash/${hash}`, String(seq));
     changes.set("progress", JSON.stringify(progress));
-    // A chained batch would hold its native memory until the garbage collector finds it.
-    await this.#level.batch(
-      [...changes].map(([key, value]) => (value === undefined ? { type: "del", key } : { type: "put", key, value })),
-      { sync: true },
-    );
+    await this.#records.write(changes);
 
     const { through } = this.#progress;
     this.#progress = progress;
@@ -133,14 +179,18 @@ export class History {
       ...movements.flatMap(({ from, to }) => [from, to]),
     ]);
     const keys = [...new Set(named)].map(nameKey);
-    const stored = await this.#level.getMany(keys);
+    const stored = await this.#records.get(keys);
     const accounts = new Map(keys.map((key, i) => [key, stored[i]]));
     const changes: Changes = new Map(keys.flatMap((key, i) => (stored[i] === undefined ? [[key, "{}"]] : [])));
     for (const { at, opened, movements } of effects) {
       if (opened !== undefined) {
         // A repeated result of "account.create" does not name its first block, so the earliest one counts.
         const other = (JSON.parse(accounts.get(nameKey(opened.id)) ?? "{}") as StoredAccount).opened;
-        if (other !== undefined && other.seq < at.seq) continue;
+        if (other !== undefined && other.seq < at.seq) {
+          // A repair can bring back the movements of a repetition.
+          for (const key of movements.flatMap(movementKeys)) changes.set(key, undefined);
+          continue;
+        }
         const repeated = other === undefined ? [] : movements.map((movement) => ({ ...movement, ...other }));
         for (const key of repeated.flatMap(movementKeys)) changes.set(key, undefined);
         changes.set(nameKey(opened.id), JSON.stringify({ name: opened.name, opened: at } satisfies StoredAccount));
@@ -161,7 +211,7 @@ export class History {
     readonly before?: number | undefined;
     readonly limit: number;
   }): Promise<readonly BlockSummary[]> {
-    return latestOf(this.#level, under("block/", before === undefined ? undefined : seqKey(before)), limit);
+    return latestOf(this.#records, under("block/", before === undefined ? undefined : seqKey(before)), limit);
   }
 
   /** Returns a page of movements, latest first. `next` is the `before` of the next page, if there is one. */
@@ -173,7 +223,7 @@ export class History {
   }: MovementQuery): Promise<{ readonly movements: readonly Movement[]; readonly next?: Cursor }> {
     const ofAsset = asset === undefined ? "all/" : `asset/${asset}/`;
     const range = under(account === undefined ? ofAsset : `account/${account}/`, before && cursorKey(before));
-    const found = await latestOf<Movement>(this.#level, range, limit + LEGS_MAX);
+    const found = await latestOf<Movement>(this.#records, range, limit + LEGS_MAX);
     const last = found[limit - 1];
     // One operation can have several movements at the same position. A page never ends between them.
     const end = found.findIndex(
@@ -183,6 +233,6 @@ export class History {
   }
 
   search(text: string, before?: Cursor): Promise<Searched> {
-    return search(this.#level, text.toLowerCase(), before);
+    return search(this.#records, text.toLowerCase(), before);
   }
 }

@@ -14,7 +14,9 @@ const bytes = z.string().openapi({ format: "byte", description: "base64" });
 const coverage = {
   since: count.openapi({ description: "the gateway has every block from `since` to `through`" }),
   through: count,
-  gaps: z.array(z.object({ first: count, last: count, pruned: z.boolean() })).readonly(),
+  gaps: z
+    .array(z.object({ first: count, last: count, pruned: z.boolean(), damaged: z.boolean().optional() }))
+    .readonly(),
   catchingUp: z.boolean(),
   restored: z.boolean(),
   problem: z.string().optional(),

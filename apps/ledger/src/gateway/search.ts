@@ -1,8 +1,9 @@
 /** Searches the history. One request reads a bounded part of it, and says where the next request goes on. */
+import type { RecordStore } from "narses/cli";
 import { LEGS_MAX } from "../state-machine/limits.ts";
 import type { BlockSummary, Hit, Movement } from "./api.ts";
 import { cursorKey, latestOf, seqKey, under } from "./history-keys.ts";
-import type { Cursor, Level, StoredAccount, StoredTexts } from "./history-keys.ts";
+import type { Cursor, StoredAccount, StoredTexts } from "./history-keys.ts";
 
 /** The number of matches in one answer of the ledger's search. */
 export const HITS_MAX = 50;
@@ -22,20 +23,20 @@ export interface Searched {
   readonly next?: Cursor | undefined;
 }
 
-async function findBlocks(level: Level, wanted: string): Promise<readonly Hit[]> {
-  const byHash = HASH_PREFIX.test(wanted) ? await latestOf<number>(level, under(`hash/${wanted}`), HITS_MAX) : [];
+async function findBlocks(records: RecordStore, wanted: string): Promise<readonly Hit[]> {
+  const byHash = HASH_PREFIX.test(wanted) ? await latestOf<number>(records, under(`hash/${wanted}`), HITS_MAX) : [];
   const numbers = new Set(/^[1-9]\d*$/.test(wanted) ? [Number(wanted), ...byHash] : byHash);
-  const stored = await level.getMany([...numbers].map((seq) => `block/${seqKey(seq)}`));
+  const stored = await records.get([...numbers].map((seq) => `block/${seqKey(seq)}`));
   return stored
     .flatMap((text) => (text === undefined ? [] : [JSON.parse(text) as BlockSummary]))
     .map(({ seq, hash }) => ({ kind: "block", seq, text: `block ${seq}, ${hash.slice(0, 16)}…` }));
 }
 
-async function findAccounts(level: Level, wanted: string): Promise<Searched> {
+async function findAccounts(records: RecordStore, wanted: string): Promise<Searched> {
   const hits = new Map<string, Hit>();
   for (const prefix of [wanted, ""]) {
     let read = 0;
-    for await (const [key, value] of level.iterator(under(`name/${prefix}`))) {
+    for await (const [key, value] of records.entries(under(`name/${prefix}`))) {
       if (hits.size >= HITS_MAX || read++ >= SEARCHED_ACCOUNTS_MAX)
         return { hits: [...hits.values()], truncated: true };
       const id = key.slice(key.lastIndexOf("/") + 1);
@@ -55,7 +56,7 @@ const hitOf = ({ seq, amount, asset, from, to, reference, idempotencyKey }: Move
 
 /** Adds the matching payments to `hits`, latest first. Returns where it stopped, unless it reached the oldest. */
 async function addPayments(
-  level: Level,
+  records: RecordStore,
   wanted: string,
   before: Cursor | undefined,
   hits: Hit[],
@@ -64,7 +65,7 @@ async function addPayments(
   const range = under("texts/", before && seqKey(before.seq + Math.sign(before.position)));
   let blocks = 0;
   let characters = 0;
-  for await (const [key, value] of level.iterator({ ...range, reverse: true })) {
+  for await (const [key, value] of records.entries({ ...range, reverse: true })) {
     const seq = Number(key.slice(range.gte.length));
     if (blocks++ >= SEARCHED_BLOCKS_MAX || characters >= SEARCHED_CHARACTERS_MAX) return { seq: seq + 1, position: 0 };
     characters += value.length;
@@ -72,7 +73,7 @@ async function addPayments(
     for (const [position, reference, idempotencyKey] of (JSON.parse(value) as StoredTexts).toReversed()) {
       if (seq === before?.seq && position >= before.position) continue;
       if (!reference.includes(wanted) && !idempotencyKey.includes(wanted)) continue;
-      const legs = await latestOf<Movement>(level, under(`all/${cursorKey({ seq, position })}`), LEGS_MAX);
+      const legs = await latestOf<Movement>(records, under(`all/${cursorKey({ seq, position })}`), LEGS_MAX);
       if (hits.length > 0 && hits.length + legs.length > HITS_MAX) return { seq, position: position + 1 };
       hits.push(...legs.map(hitOf));
     }
@@ -84,10 +85,10 @@ async function addPayments(
  * Finds blocks by number or hash prefix, accounts by part of their id or name, and payments by part of their reference
  * or idempotency key. `wanted` is in lower case. With `before`, it finds only payments.
  */
-export async function search(level: Level, wanted: string, before: Cursor | undefined): Promise<Searched> {
-  const accounts = before === undefined ? await findAccounts(level, wanted) : undefined;
-  const hits = accounts === undefined ? [] : [...(await findBlocks(level, wanted)), ...accounts.hits];
-  const next = await addPayments(level, wanted, before, hits);
+export async function search(records: RecordStore, wanted: string, before: Cursor | undefined): Promise<Searched> {
+  const accounts = before === undefined ? await findAccounts(records, wanted) : undefined;
+  const hits = accounts === undefined ? [] : [...(await findBlocks(records, wanted)), ...accounts.hits];
+  const next = await addPayments(records, wanted, before, hits);
   const truncated = next !== undefined || hits.length > HITS_MAX || accounts?.truncated === true;
   return { hits: hits.slice(0, HITS_MAX), truncated, next };
 }

@@ -68,7 +68,7 @@ async function serve({ output, signal }: CommandContext, flags: ServeFlags, prod
   await withConnection(flags, opening, async (connection) => {
     const { clusterId } = connection.epochs;
     const state = flags.state ?? join(flags.dir ?? ".", "gateway");
-    const journal = forwardOnly ? undefined : await KeyJournal.open(state, clusterId);
+    const journal = forwardOnly ? undefined : await KeyJournal.open(state, clusterId, note);
     try {
       const signer = journal && (await signerOf(connection, { flags, opening, journal, tokens }));
       const gateway = await startGateway({ ...listening, note, signer, connection: () => connection });

@@ -20,6 +20,8 @@ export interface FollowerOptions {
   readonly client: AppClient;
   readonly app: Application;
   readonly state: AuthenticatedState;
+  /** The block that readers saw before the state was rebuilt, or 0. The mirror never shows them an earlier one. */
+  readonly seenSeq: number;
   readonly timers: Timers;
   readonly logger: Logger;
   readonly onBlock: (block: AgreedBlock) => void;
@@ -84,6 +86,12 @@ export class Follower {
     this.#stopping.notify();
   }
 
+  /** Stops, and lets nobody read the state any more. */
+  abandon(damage: Error): void {
+    this.chain = undefined;
+    this.stop(damage);
+  }
+
   /** Executes the next block. Returns false if that block is gone. */
   async #step(chain: LocalChain): Promise<boolean> {
     const { client, state, onBlock, onProgress, isDelivered } = this.#options;
@@ -91,6 +99,7 @@ export class Follower {
     if (agreed === undefined) return false;
     // The rules of the next epoch are in its link, which the client fetches when a replica mentions that epoch.
     while (chain.hasEnded(client.epochs.current.cluster.epoch)) await this.#pause(RETRY_MS / 10);
+    if (this.chain !== chain) return false;
     // If the block fails, nobody may read what it has left of the state.
     this.chain = undefined;
     chain.execute(agreed);
@@ -127,7 +136,7 @@ export class Follower {
       if (header?.stateRoot === state.root()) this.#use(header);
       return;
     }
-    if (originOf(cluster) !== undefined) return;
+    if (originOf(cluster) !== undefined || this.#options.seenSeq > 0) return;
     // After an upgrade, the program may no longer have the rules of the first blocks.
     const isUpgraded = cluster.appVersion !== epochs.current.cluster.appVersion;
     if (isUpgraded) return;
@@ -161,7 +170,7 @@ export class Follower {
     if (this.#options.isDelivered()) await this.chain?.flush();
     const { quorums } = client.epochs.current;
     // A state without a confirmed block may be replaced by one of the same slot.
-    const after = this.chain?.head.header.seq ?? Math.max(0, state.durableSeq - 1);
+    const after = this.chain?.head.header.seq ?? Math.max(0, state.durableSeq - 1, this.#options.seenSeq - 1);
     const onPages = (): void => void this.progress++;
     const onSwitch = (): void => {
       this.isInstalling = true;

@@ -29,6 +29,8 @@ export interface MirrorParts extends MirrorListeners {
   readonly logger: Logger;
   /** Rewrites the error that stops the mirror, for example to name its directory. */
   readonly explain?: (error: Error) => Error;
+  /** Returns an empty state in place of a damaged one, which is closed. Without this, damage stops the mirror. */
+  readonly rebuild?: (damage: NarsesError) => Promise<AuthenticatedState>;
   /** Lets the mirror see that a listener waits for it. Without this, such a listener is delayed. */
   readonly scope?: ListenerScope;
 }
@@ -60,11 +62,16 @@ function bytesOf({ block }: AgreedBlock): number {
   return bytes;
 }
 
+/** An application may use this code too, but only a store names a path. */
+const isStoreDamage = (error: unknown): error is NarsesError =>
+  error instanceof NarsesError && error.code === "DATA_CORRUPT" && error.data["path"] !== undefined;
+
 export class RunningMirror implements Mirror {
   readonly client: AppClient;
   readonly stopped: Promise<Error | undefined>;
   readonly #parts: MirrorParts;
-  readonly #follower: Follower;
+  #state: AuthenticatedState;
+  #follower: Follower;
   readonly #freshness: Freshness;
   readonly #deliveries: Deliveries;
   readonly #changed: Signal;
@@ -95,8 +102,31 @@ export class RunningMirror implements Mirror {
       executedSeq: () => this.#follower.chain?.head.header.seq ?? -1,
       hasEnded: (epoch) => this.#follower.chain?.hasEnded(epoch) ?? true,
     });
-    this.#follower = new Follower({
-      ...parts,
+    this.#state = parts.state;
+    this.#follower = this.#createFollower(0);
+    this.stopped = this.#follow().catch((error: unknown) => this.#end(error));
+  }
+
+  async #follow(): Promise<never> {
+    const { rebuild } = this.#parts;
+    for (;;) {
+      const error: unknown = await this.#follower.run().catch((reason: unknown) => reason);
+      if (this.#failure !== undefined || rebuild === undefined || !isStoreDamage(error)) throw error;
+      this.#follower.abandon(error);
+      await this.#state.close().catch(() => undefined);
+      this.#state = await rebuild(error);
+      if (this.#failure !== undefined) throw error;
+      const { progress } = this.#follower;
+      this.#follower = this.#createFollower(this.#seq);
+      this.#follower.progress = progress;
+    }
+  }
+
+  #createFollower(seenSeq: number): Follower {
+    return new Follower({
+      ...this.#parts,
+      state: this.#state,
+      seenSeq,
       onBlock: (agreed) => {
         this.#seq = agreed.block.header.seq;
         if (this.#blockListeners.size === 0) return;
@@ -112,7 +142,6 @@ export class RunningMirror implements Mirror {
       isDelivered: () => this.#deliveries.isDone,
       waitForListeners: () => this.#waitForListeners(),
     });
-    this.stopped = this.#follower.run().catch((error: unknown) => this.#end(error));
   }
 
   get seq(): number {
@@ -145,7 +174,7 @@ export class RunningMirror implements Mirror {
     };
   }
 
-  /** Reads the state, and stops the mirror if the state turns out to be damaged. */
+  /** Reads the state, and gives it up if it turns out to be damaged. */
   #use<T>(use: (chain: LocalChain) => T): T {
     if (this.#failure !== undefined) throw this.#failure;
     const { chain } = this.#follower;
@@ -155,6 +184,11 @@ export class RunningMirror implements Mirror {
       return use(chain);
     } catch (error) {
       if (!(error instanceof NarsesError) || error.code !== "DATA_CORRUPT") throw error;
+      if (this.#parts.rebuild !== undefined && isStoreDamage(error)) {
+        this.#follower.abandon(error);
+        const message = "the mirror's state is damaged, and is being rebuilt; call sync, and then read again";
+        throw new NarsesError("UNAVAILABLE", message, {}, { cause: error });
+      }
       this.#stopServing(this.#parts.explain?.(error) ?? error);
       throw this.#failure;
     }
@@ -330,7 +364,7 @@ export class RunningMirror implements Mirror {
   }
 
   async #end(cause: unknown): Promise<Error | undefined> {
-    const { state, timers, logger, explain = (error: Error): Error => error } = this.#parts;
+    const { timers, logger, explain = (error: Error): Error => error } = this.#parts;
     this.#stopServing(explain(cause instanceof Error ? cause : new Error(String(cause))));
     let failure = this.#failure === this.#closed ? undefined : this.#failure;
     await this.client.close();
@@ -347,7 +381,7 @@ export class RunningMirror implements Mirror {
     } catch (error) {
       failure = error as Error;
     }
-    await state.close().catch(() => undefined); // A store that fails here has already failed the mirror.
+    await this.#state.close().catch(() => undefined); // A store that fails here has already failed the mirror.
     if (failure !== undefined) logger.error({}, `the mirror has stopped: ${failure.message}`);
     return failure;
   }

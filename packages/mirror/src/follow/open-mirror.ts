@@ -5,7 +5,8 @@ import { unawaitedLogger } from "@narses/core/internal";
 import { systemTimers, type AppClient } from "@narses/client";
 import { hasher } from "@narses/crypto";
 import { silentLogger } from "@narses/runtime";
-import { CACHE_BYTES_MIN, memoryStateStore, openStateStore, type AuthenticatedState } from "@narses/storage";
+import { CACHE_BYTES_MIN, memoryStateStore, type AuthenticatedState } from "@narses/storage";
+import { openStateCopy } from "@narses/storage/internal";
 import type { Mirror, MirrorListeners } from "./mirror-api.ts";
 import { RunningMirror } from "./mirror.ts";
 
@@ -25,14 +26,13 @@ export interface MirrorOptions<Op = unknown, Event = unknown> extends MirrorList
 const START_MS_DEFAULT = 600_000;
 const HEAD_MS = 5_000;
 
-/** The stores word their failures for a replica, whose remedies do not apply to a mirror. */
+/** Adds the directory and the remedy that suits a mirror to the failures of its store. */
 function explainIn(directory: string | undefined): (error: unknown) => Error {
   return (error) => {
     if (!(error instanceof NarsesError) || directory === undefined) return error as Error;
-    const what = String(error.data["damage"] ?? error.message);
     const problems: Partial<Record<typeof error.code, string>> = {
-      DATA_CORRUPT: `is damaged: ${what}; delete that directory, and the mirror fetches the state again at its next start`,
-      DATA_DIR_FOREIGN: `cannot be used: ${what}; pass another \`dir\``,
+      DATA_CORRUPT: `is damaged: ${error.message}`,
+      DATA_DIR_FOREIGN: `cannot be used: ${error.message}; pass another \`dir\``,
       ...(error.data["field"] === "bucketBits" && { CONFIG_INVALID: "belongs to another cluster; pass another `dir`" }),
       DATA_DIR_LOCKED: "is in use; close the mirror that has it open, or pass another `dir`",
     };
@@ -61,12 +61,21 @@ async function checkGenesis(client: AppClient, stateRoot: string): Promise<void>
   );
 }
 
-async function openState(client: AppClient, { dir, cacheBytes }: MirrorOptions): Promise<AuthenticatedState> {
+/** `damage` is what the running mirror has found in its state, if anything. */
+async function openState(
+  client: AppClient,
+  { dir, cacheBytes }: MirrorOptions,
+  logger: Logger,
+  damage?: NarsesError,
+): Promise<AuthenticatedState> {
   if (cacheBytes !== undefined && !(Number.isSafeInteger(cacheBytes) && cacheBytes >= CACHE_BYTES_MIN))
     throw new TypeError(`follow: \`cacheBytes\` must be an integer of at least ${CACHE_BYTES_MIN}, got ${cacheBytes}`);
   const { stateBits: bucketBits, pageLog } = client.epochs.current.cluster.parameters;
   const layout = { hasher, cacheBytes, bucketBits };
-  return dir === undefined ? memoryStateStore(layout) : openStateStore({ ...layout, directory: dir, pageLog });
+  if (dir === undefined) return memoryStateStore(layout);
+  const onEmptied = (what: string): void =>
+    logger.warn({ directory: dir }, `${what}; the mirror rebuilds its state from the cluster`);
+  return openStateCopy({ ...layout, directory: dir, pageLog }, onEmptied, damage);
 }
 
 /** Resolves when the mirror is up to date. The mirror owns the client, which is closed even if the start fails. */
@@ -74,12 +83,26 @@ export async function openMirror(client: AppClient, app: Application, options: M
   const { dir, startMs = START_MS_DEFAULT, signal } = options;
   const logger = unawaitedLogger(options.logger ?? silentLogger);
   const explain = explainIn(dir);
-  const state = await openState(client, options).catch(async (error: unknown) => {
+  let state = await openState(client, options, logger).catch(async (error: unknown) => {
     await client.close();
     throw explain(error);
   });
+  const rebuild = async (damage: NarsesError): Promise<AuthenticatedState> => {
+    state = await openState(client, options, logger, damage);
+    return state;
+  };
   const scope = new AsyncLocalStorage<object>();
-  const mirror = new RunningMirror({ ...options, client, app, state, logger, explain, scope, timers: systemTimers });
+  const mirror = new RunningMirror({
+    ...options,
+    client,
+    app,
+    state,
+    logger,
+    explain,
+    scope,
+    timers: systemTimers,
+    ...(dir !== undefined && { rebuild }),
+  });
   void mirror.stopped.then(() => scope.disable());
   try {
     const waiting = { consistency: "linearizable", timeoutMs: startMs, ...(signal && { signal }) } as const;
