@@ -1,7 +1,7 @@
 /**
  * Creates the cluster file, the keys and the home directories of a new cluster. It never replaces an existing cluster.
  */
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import {
@@ -18,6 +18,7 @@ import { approvalOf, PRIVATE_FILES, rulesFilesOf, type Approval } from "@narses/
 import { makeSyncedDirectory, replaceFile } from "@narses/storage";
 import { loadCluster, parseCluster } from "./cluster-file.ts";
 import { addressesOf, endpointsOf, type Endpoint } from "./endpoints.ts";
+import { foreignFileIn } from "./foreign-files.ts";
 import { checkMembers, clientKeysOf, type MemberFile } from "./member-file.ts";
 import { keyAt } from "./new-key.ts";
 import { isNewerDefault, newParameters } from "./new-parameters.ts";
@@ -167,13 +168,8 @@ export const json = (value: unknown): string => `${JSON.stringify(value, undefin
 
 /** Refuses a directory that holds unrelated files, so that keys are not mixed in with them. */
 function refuseForeign(directory: string, replicas: number): void {
-  const own = new Set([
-    "admin.key",
-    ".gitignore",
-    "cluster.json.new",
-    ...Array.from({ length: replicas }, (_, i) => `replica-${i}`),
-  ]);
-  const foreign = existsSync(directory) ? readdirSync(directory).find((name) => !own.has(name)) : undefined;
+  const homes = Array.from({ length: replicas }, (_, i) => `replica-${i}`);
+  const foreign = foreignFileIn(directory, ["admin.key", ".gitignore", "cluster.json", ...homes]);
   if (foreign !== undefined)
     throw invalid(
       `${directory} has no cluster.json, but contains other files (${foreign}); use a new or an empty directory`,

@@ -1,11 +1,12 @@
 /** A party's side of founding a cluster: it makes its keys, reviews the assembled cluster file, and joins. */
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 import { clusterIdOf } from "@narses/client";
 import { NarsesError, type ClusterConfig } from "@narses/core";
 import { makeSyncedDirectory, replaceFile } from "@narses/storage";
 import { IGNORED, json } from "./create-cluster.ts";
 import { addressesOf, endpointsOf, listenAddressOf } from "./endpoints.ts";
+import { foreignFileIn } from "./foreign-files.ts";
 import { clientKeysOf, loadMember, signMember, type MemberFile } from "./member-file.ts";
 import { keyAt } from "./new-key.ts";
 
@@ -64,9 +65,8 @@ export function createParty(directory: string, options: PartyOptions): MemberFil
   const [endpoints] = endpointsOf({ hosts: [host], replicas: 1, websocketPort });
   const files = ["admin.key", ...clientKeyFiles];
   const memberPath = join(directory, "member.json");
-  const own = [".gitignore", "replica.key", ...files.map((file) => file.split("/")[0])];
-  const isNew = existsSync(directory) && !existsSync(memberPath);
-  const foreign = isNew ? readdirSync(directory).find((entry) => !own.includes(entry)) : undefined;
+  const own = [".gitignore", "replica.key", "member.json", ...files.map((file) => file.split("/")[0] ?? file)];
+  const foreign = existsSync(memberPath) ? undefined : foreignFileIn(directory, own);
   if (foreign !== undefined)
     throw invalid(`${directory} contains other files (${foreign}); use a new or an empty directory`, "home");
   const replica = keyAt(join(directory, "replica.key"), "replica", passphrase);
