@@ -2,8 +2,9 @@
  * Writes new files for proofs that cannot be obtained twice. A test write checks beforehand that the file can be
  * created.
  */
-import { closeSync, fsyncSync, openSync, rmSync, writeSync } from "node:fs";
-import { dirname } from "node:path";
+import { randomUUID } from "node:crypto";
+import { closeSync, fsyncSync, lstatSync, openSync, rmSync, writeSync } from "node:fs";
+import { dirname, join, sep } from "node:path";
 import { CommandError, EXIT } from "../failure.ts";
 
 /** The write call. Tests replace it to simulate a disk that fills up. */
@@ -42,8 +43,22 @@ const PROBE = Buffer.alloc(32 << 10, " ");
  * @throws CommandError with the reason why the file cannot be created.
  */
 export function requireNewFile(file: string): void {
-  make(file, (descriptor) => writeWhole(descriptor, PROBE, writeSync));
-  rmSync(file);
+  if (isTaken(file)) throw unwritable(file, { code: "EEXIST" });
+  // A power cut can bring the probe back, so it must not have the name of the real file.
+  const probe = join(dirname(file), `.probe-${randomUUID()}`);
+  make(file, (descriptor) => writeWhole(descriptor, PROBE, writeSync), probe);
+  rmSync(probe);
+}
+
+function isTaken(file: string): boolean {
+  try {
+    lstatSync(file);
+    return true;
+  } catch (error) {
+    const namesFile = file !== "" && !file.endsWith("/") && !file.endsWith(sep);
+    if (namesFile && (error as NodeJS.ErrnoException).code === "ENOENT") return false;
+    throw unwritable(file, namesFile ? error : { code: "EISDIR", message: "that is not the name of a file" });
+  }
 }
 
 /**
@@ -61,14 +76,15 @@ export function writeWhole(descriptor: number, bytes: Uint8Array, write: Write):
   for (let at = 0; at < bytes.length; ) at += write(descriptor, bytes, at);
 }
 
-function make(file: string, fill: (descriptor: number) => void): void {
+/** Creates and fills `path`. An error names `file`. */
+function make(file: string, fill: (descriptor: number) => void, path: string = file): void {
   let descriptor: number | undefined;
   try {
-    descriptor = openSync(file, "wx");
+    descriptor = openSync(path, "wx");
     fill(descriptor);
     closeSync(descriptor);
   } catch (error) {
-    if (descriptor !== undefined) discard(descriptor, file);
+    if (descriptor !== undefined) discard(descriptor, path);
     throw unwritable(file, error);
   }
 }
