@@ -1,6 +1,6 @@
 /** `export`: writes a data directory from which ZooKeeper starts. It reads a mirror, so it trusts no single replica. */
 import { closeSync, existsSync, fsyncSync, mkdirSync, openSync, renameSync, rmSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { AnswerBuilder } from "narses/coordination";
 import { follow, NarsesError } from "narses";
 import {
@@ -49,6 +49,16 @@ async function save(mirror: ZooKeeperMirror, path: string, signal: AbortSignal):
   }
 }
 
+function syncDirectory(path: string): void {
+  if (process.platform === "win32") return; // Windows cannot open a directory.
+  const directory = openSync(path, "r");
+  try {
+    fsyncSync(directory);
+  } finally {
+    closeSync(directory);
+  }
+}
+
 /** ZooKeeper's own folder appears last, so it never holds a part of a snapshot. */
 async function fill({ signal, output }: CommandContext, directory: string, flags: ClientFlags): Promise<Report> {
   const [dir, unfinished] = [join(directory, "mirror"), join(directory, "unfinished")];
@@ -66,6 +76,7 @@ async function fill({ signal, output }: CommandContext, directory: string, flags
   rmSync(dir, { recursive: true });
   mkdirSync(join(directory, "version-2"));
   renameSync(unfinished, join(directory, "version-2", `snapshot.${report.zxid.toString(16)}`));
+  for (const folder of [join(directory, "version-2"), directory, dirname(directory)]) syncDirectory(folder);
   return report;
 }
 

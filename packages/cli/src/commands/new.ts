@@ -1,5 +1,5 @@
 /** `new` creates a small starter project. */
-import { existsSync, mkdirSync, readdirSync, writeFileSync } from "node:fs";
+import { existsSync, readdirSync, writeFileSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
 import type { Command } from "commander";
 import { CommandError, EXIT, usage } from "../failure.ts";
@@ -40,8 +40,10 @@ async function create({ output, env }: CommandContext, args: Args): Promise<unde
     // From version 2 on, Yarn refuses a project inside another unless it has a lock file.
     ...(manager === "yarn" && !agent.startsWith("yarn/1.") && { "yarn.lock": "" }),
   };
-  mkdirSync(directory, { recursive: true });
-  for (const [file, text] of Object.entries(files)) writeFileSync(join(directory, file), text, { flag: "wx" });
+  const { makeSyncedDirectory } = await import("@narses/storage");
+  makeSyncedDirectory(directory);
+  for (const [file, text] of Object.entries(files))
+    writeFileSync(join(directory, file), text, { flag: "wx", flush: true });
   const text = [
     `${directory}/`,
     "  app.ts         the state machine, which defines what each operation does",

@@ -1,6 +1,7 @@
 /** Reads the homes, lets a platform describe its files, and writes them. */
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { makeSyncedDirectory, writeSynced } from "@narses/storage";
 import { checkRulesFile } from "@narses/core/internal";
 import { loadCluster, loadHomeFiles, type HomeFiles } from "@narses/host";
 import type { Command } from "commander";
@@ -113,8 +114,8 @@ export async function deploy(
     );
   }
   for (const { path, text } of paths) {
-    mkdirSync(dirname(path), { recursive: true });
-    writeFileSync(path, text);
+    makeSyncedDirectory(dirname(path));
+    writeSynced(path, text);
   }
   for (const warning of warnings) output.note(`warning: ${warning}`);
   const lines = [

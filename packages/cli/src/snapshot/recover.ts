@@ -125,7 +125,7 @@ export async function plan(
     made,
     traitsOf(cluster).certifiesBlocks || trustLog === true ? "" : " (--trust-log includes them)",
   );
-  await writeFile(join(directory, "findings.txt"), `${findings}\n`);
+  await writeFile(join(directory, "findings.txt"), `${findings}\n`, { flush: true });
   const { value, text } = await fillHomes(context, { ...made, directory }, { flags, product }).catch(
     async (error: unknown) => {
       // Remove the new directory, so that the same command can be run again.

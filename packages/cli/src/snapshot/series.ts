@@ -1,10 +1,10 @@
 /** Names the snapshots of `snapshot save --keep` by their time, and removes those with the oldest states. */
-import { existsSync, mkdirSync, readdirSync, rmSync, statSync } from "node:fs";
+import { existsSync, readdirSync, rmSync, statSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { Epochs, verifySnapshotHead } from "@narses/client";
 import { NarsesError, type ClusterConfig } from "@narses/core";
 import { loadCluster } from "@narses/host";
-import { openSnapshotFile } from "@narses/storage";
+import { nodeFileSystem, openSnapshotFile } from "@narses/storage";
 import { failureOf } from "../failure.ts";
 
 const ABANDONED_MS = 3_600_000;
@@ -12,7 +12,7 @@ const NAME = /^([0-9a-f]{16})-\d{8}T\d{9}Z\.snapshot$/;
 
 /** The name begins with the cluster id, so a restored cluster never removes the snapshots that it came from. */
 export function nextInSeries(directory: string, clusterId: string): string {
-  mkdirSync(directory, { recursive: true, mode: 0o700 });
+  nodeFileSystem.makeDirectory(directory);
   // A run that was killed leaves its unfinished file behind, under a name that no later run uses.
   for (const name of readdirSync(directory)) {
     if (!name.endsWith(".part") || !NAME.test(basename(name, ".part"))) continue;

@@ -1,11 +1,11 @@
 /** Creates the cluster of a service, with a home directory for each gateway. */
-import { existsSync, mkdirSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { quorums, toHex, type ClusterConfig } from "@narses/core";
 import { createKeyFile, generateSeed, loadKeyFile, signingKeyFromSeed } from "@narses/crypto";
 import { createCluster, loadCluster, type CreateClusterOptions, type CreatedCluster } from "@narses/host";
 import { plural } from "@narses/cli";
-import { replaceFile } from "@narses/storage";
+import { makeSyncedDirectory, replaceFile } from "@narses/storage";
 import { GRANTS_VERSION } from "../machine/grants.ts";
 import type { Service } from "./service.ts";
 
@@ -67,7 +67,7 @@ export async function createServiceCluster(
   if (!made.created) return cluster;
   for (const { home, seed } of gateways) {
     const files = gatewayFiles(home);
-    mkdirSync(home);
+    makeSyncedDirectory(home);
     createKeyFile(files.key, { kind: "client", seed, ...secret });
     replaceFile(files.cluster, `${JSON.stringify(made.cluster, undefined, 2)}\n`);
   }

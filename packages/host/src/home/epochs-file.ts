@@ -4,7 +4,7 @@
  * replica whose founding peers were all replaced would know nobody to ask. Links are verified whenever they are read,
  * so a damaged file counts as a missing one.
  */
-import { mkdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { bytesEqual, NarsesError, type ClusterConfig } from "@narses/core";
 import { isSwitchedOn, SWITCHES } from "@narses/core/internal";
@@ -106,7 +106,7 @@ function keepLink(directory: string, epoch: number, link: Uint8Array): void {
   const stored = read(path);
   if (stored !== undefined && bytesEqual(stored, link)) return;
   try {
-    mkdirSync(join(directory, DIRECTORY), { recursive: true, mode: 0o700 });
+    nodeFileSystem.makeDirectory(join(directory, DIRECTORY));
     replaceFile(path, link, 0o600);
     nodeFileSystem.syncDirectory(directory);
   } catch (cause) {

@@ -2,8 +2,9 @@
  * Stores evidence of misbehaviour as files, normally in `data/evidence` of a replica's home. The files survive
  * restarts, and are never changed or deleted.
  */
-import { mkdir, open, readdir, readFile, rename, stat } from "node:fs/promises";
+import { open, readdir, readFile, rename, stat } from "node:fs/promises";
 import { join } from "node:path";
+import { makeSyncedDirectory, nodeFileSystem } from "@narses/storage";
 import type { EvidenceStore } from "@narses/runtime";
 import { EVIDENCE_BYTES_MAX, EVIDENCE_FILES_MAX } from "../limits.ts";
 
@@ -21,7 +22,7 @@ export function evidenceDirectory(directory: string): EvidenceStore {
     // Only names from the directory's listing are read, so a name cannot escape the directory.
     read: async (name) => ((await names()).includes(name) ? readFile(join(directory, name)) : undefined),
     async put(name, bytes) {
-      await mkdir(directory, { recursive: true });
+      makeSyncedDirectory(directory);
       const held = await names();
       const path = join(directory, name);
       if (held.includes(name)) return path;
@@ -38,6 +39,7 @@ export function evidenceDirectory(directory: string): EvidenceStore {
         await file.close();
       }
       await rename(unfinished, path);
+      nodeFileSystem.syncDirectory(directory);
       return path;
     },
   };

@@ -1,7 +1,7 @@
 /** Builds the rules file of an application's version, and never changes an existing one by accident. */
 import { existsSync, mkdirSync, readFileSync, realpathSync, renameSync, statSync, writeFileSync } from "node:fs";
 import { SourceMap, type SourceMapPayload } from "node:module";
-import { dirname, join, relative, sep } from "node:path";
+import { dirname, join, relative, resolve, sep } from "node:path";
 import { pathToFileURL } from "node:url";
 import { toHex, versionOf, type Application } from "@narses/core";
 import { CommandError, EXIT, rulesFileName } from "@narses/core/internal";
@@ -9,6 +9,7 @@ import { sha256 } from "@narses/crypto";
 import { noteWhileLoading } from "@narses/execution/internal";
 import { evaluateRules } from "../evaluate.ts";
 import { bundleRules, refusal, type Bundle } from "./bundle.ts";
+import { syncNames } from "./sync-names.ts";
 
 export interface BuiltRules {
   readonly file: string;
@@ -76,11 +77,12 @@ export async function buildRules(
     throw new CommandError("FILE_EXISTS", EXIT.setup, problem, { file });
   }
   if (isNew) {
-    mkdirSync(folder, { recursive: true });
+    const firstMade = mkdirSync(resolve(folder), { recursive: true });
     if (!existsSync(join(folder, ".gitattributes"))) writeWhole(join(folder, ".gitattributes"), ATTRIBUTES);
     const sourceRoot = `${relative(folder, dirname(source)).split(sep).join("/") || "."}/`;
     writeWhole(`${file}.map`, JSON.stringify({ ...bundle.map, sourceRoot }));
     writeWhole(file, text);
+    syncNames(resolve(folder), firstMade);
   }
   const packages = [...new Set([...bundle.sources.values()].flatMap(({ dependency }) => dependency ?? []))].sort();
   return { file, version, hash: toHex(sha256(Buffer.from(text))), isNew, packages, warnings };

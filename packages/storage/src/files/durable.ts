@@ -5,7 +5,6 @@ import {
   fchownSync,
   fsyncSync,
   lstatSync,
-  mkdirSync,
   openSync,
   realpathSync,
   renameSync,
@@ -13,8 +12,8 @@ import {
   statSync,
   writeFileSync,
 } from "node:fs";
-import { dirname, resolve } from "node:path";
-import { nodeFileSystem } from "./node-file-system.ts";
+import { dirname } from "node:path";
+import { makeDirectory, nodeFileSystem } from "./node-file-system.ts";
 
 const PUBLIC = 0o666;
 
@@ -63,9 +62,5 @@ export function writeSynced(path: string, content: string): void {
 
 /** Creates a directory and its missing parents. Their names are durable on return. */
 export function makeSyncedDirectory(path: string): void {
-  const first = mkdirSync(resolve(path), { recursive: true });
-  if (first === undefined) return;
-  for (let made = resolve(path); made.length >= first.length; made = dirname(made)) {
-    nodeFileSystem.syncDirectory(dirname(made));
-  }
+  makeDirectory(path, 0o777);
 }

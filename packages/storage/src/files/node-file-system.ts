@@ -14,6 +14,7 @@ import {
   writeSync,
   writevSync,
 } from "node:fs";
+import { dirname, resolve } from "node:path";
 import { promisify } from "node:util";
 import type { File, FileSystem } from "./file-system.ts";
 
@@ -77,22 +78,29 @@ class NodeFile implements File {
   }
 }
 
+function syncDirectory(path: string): void {
+  if (process.platform === "win32") return; // Windows cannot open directories, and NTFS journals names anyway.
+  const fd = openSync(path, "r");
+  try {
+    fsyncSync(fd);
+  } finally {
+    closeSync(fd);
+  }
+}
+
+/** Creates a directory and its missing parents. The new names are durable on return. */
+export function makeDirectory(path: string, mode: number): void {
+  const first = mkdirSync(resolve(path), { recursive: true, mode });
+  if (first === undefined) return;
+  for (let made = resolve(path); made.length >= first.length; made = dirname(made)) syncDirectory(dirname(made));
+}
+
 export const nodeFileSystem: FileSystem = {
   open: (path, mode) => new NodeFile(openSync(path, mode === "create" ? "wx+" : "r+", 0o600)),
   rename: (from, to) => renameSync(from, to),
   unlink: (path) => unlinkSync(path),
   exists: (path) => existsSync(path),
   list: (directory) => readdirSync(directory),
-  makeDirectory: (path) => {
-    mkdirSync(path, { recursive: true, mode: 0o700 });
-  },
-  syncDirectory: (path) => {
-    if (process.platform === "win32") return; // Windows cannot open directories, and NTFS journals names anyway.
-    const fd = openSync(path, "r");
-    try {
-      fsyncSync(fd);
-    } finally {
-      closeSync(fd);
-    }
-  },
+  makeDirectory: (path) => makeDirectory(path, 0o700),
+  syncDirectory,
 };

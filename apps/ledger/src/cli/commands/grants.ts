@@ -110,7 +110,7 @@ async function plan(
     const current = (await ledger.ask({ type: "grants" })).result.parties.map(({ accounts: _, ...party }) => party);
     const parties = withGrants([...current, ...members.map(partyOf)], flags);
     const conflicts = await conflictsOf(ledger, parties);
-    writeFileSync(file, `${JSON.stringify({ parties }, null, 2)}\n`, { flag: "wx" });
+    writeFileSync(file, `${JSON.stringify({ parties }, null, 2)}\n`, { flag: "wx", flush: true });
     const next = `Wrote ${visible(file)}. Enough admins must now run: narses-ledger grants approve ${visible(file)}`;
     context.output.result({ file, parties, conflicts }, `${describe(parties, conflicts)}\n\n${next}`);
   });

@@ -69,7 +69,7 @@ export function proposeMapping({ output }: CommandContext, { file, bytes, map, e
       { file },
     );
   const { mapping, toFillIn, unused } = guess;
-  writeFileSync(map, `${JSON.stringify(mapping, null, 2)}\n`, { flag: "wx" });
+  writeFileSync(map, `${JSON.stringify(mapping, null, 2)}\n`, { flag: "wx", flush: true });
   const read = rowsOf(bytes, mapping);
   const rows = (read?.payments ?? [])
     .slice(0, ROWS_SHOWN)

@@ -47,7 +47,7 @@ async function page({ output }: CommandContext, args: readonly (string | undefin
   const file = argument(args, 0);
   requireNewFile(file);
   const html = await buildVerifyPage();
-  writeFileSync(file, html, { flag: "wx" });
+  writeFileSync(file, html, { flag: "wx", flush: true });
   output.result(
     { file, bytes: html.length },
     `${file}: open it in a browser and drop cluster.json and receipts on it; it needs no network and can contact nobody`,
