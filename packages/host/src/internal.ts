@@ -1,3 +1,4 @@
 /** What other packages of Narses need from this one. No release promises these names. */
+export { createClusterWith } from "./home/create-cluster.ts";
 export { userOf } from "./home/file-access.ts";
 export { dryStart } from "./start/dry-start.ts";

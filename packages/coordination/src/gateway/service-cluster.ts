@@ -1,9 +1,10 @@
 /** Creates the cluster of a service, with a home directory for each gateway. */
 import { existsSync } from "node:fs";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { quorums, toHex, type ClusterConfig } from "@narses/core";
 import { createKeyFile, generateSeed, loadKeyFile, signingKeyFromSeed } from "@narses/crypto";
-import { createCluster, loadCluster, type CreateClusterOptions, type CreatedCluster } from "@narses/host";
+import { loadCluster, type CreateClusterOptions, type CreatedCluster } from "@narses/host";
+import { createClusterWith } from "@narses/host/internal";
 import { plural } from "@narses/cli";
 import { makeSyncedDirectory, replaceFile } from "@narses/storage";
 import { GRANTS_VERSION } from "../machine/grants.ts";
@@ -56,22 +57,25 @@ export async function createServiceCluster(
     return { home, seed: existsSync(key) ? loadKeyFile(key, secret).seed : generateSeed() };
   });
   const isNew = !existsSync(join(directory, "cluster.json"));
-  const made = await createCluster(directory, {
+  const completed: CreateClusterOptions = {
     ...options,
     clients: "listed",
     reads: "listed",
     clientKeys: gateways.map(({ seed }) => toHex(signingKeyFromSeed(seed).publicKey)),
     parameters: { ...(isNew ? NEW_PARAMETERS : PARAMETERS), ...options.parameters },
-  });
-  const cluster = { ...made, gateways: gateways.map(({ home }) => home) };
-  if (!made.created) return cluster;
-  for (const { home, seed } of gateways) {
-    const files = gatewayFiles(home);
-    makeSyncedDirectory(home);
-    createKeyFile(files.key, { kind: "client", seed, ...secret });
-    replaceFile(files.cluster, `${JSON.stringify(made.cluster, undefined, 2)}\n`);
-  }
-  return cluster;
+  };
+  // The cluster file lists the keys of the gateways, so they must be on disk before it.
+  const write = (cluster: ClusterConfig): void => {
+    for (const { home, seed } of gateways) {
+      const files = gatewayFiles(home);
+      makeSyncedDirectory(home);
+      if (!existsSync(files.key)) createKeyFile(files.key, { kind: "client", seed, ...secret });
+      replaceFile(files.cluster, `${JSON.stringify(cluster, undefined, 2)}\n`);
+    }
+  };
+  const homes = gateways.map(({ home }) => home);
+  const made = await createClusterWith(directory, completed, { names: homes.map((home) => basename(home)), write });
+  return { ...made, gateways: homes };
 }
 
 /** Returns the option that selects the rules. An existing cluster keeps its own, so that `init` can be repeated. */

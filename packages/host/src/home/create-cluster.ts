@@ -113,6 +113,13 @@ export interface CreatedCluster {
   readonly created: boolean;
 }
 
+/** Further files in the directory of a new cluster. */
+interface Extras {
+  readonly names: readonly string[];
+  /** Writes them before the cluster file. After a crash, it is called again. */
+  write(cluster: ClusterConfig): void;
+}
+
 export const IGNORED: string = `# Keys and data stay out of commits. cluster.json is public.
 data/
 gateway/
@@ -167,9 +174,9 @@ function checkOptions(options: CreateClusterOptions): void {
 export const json = (value: unknown): string => `${JSON.stringify(value, undefined, 2)}\n`;
 
 /** Refuses a directory that holds unrelated files, so that keys are not mixed in with them. */
-function refuseForeign(directory: string, replicas: number): void {
+function refuseForeign(directory: string, replicas: number, { names }: Extras): void {
   const homes = Array.from({ length: replicas }, (_, i) => `replica-${i}`);
-  const foreign = foreignFileIn(directory, ["admin.key", ".gitignore", "cluster.json", ...homes]);
+  const foreign = foreignFileIn(directory, ["admin.key", ".gitignore", "cluster.json", ...homes, ...names]);
   if (foreign !== undefined)
     throw invalid(
       `${directory} has no cluster.json, but contains other files (${foreign}); use a new or an empty directory`,
@@ -301,6 +308,7 @@ async function assemble(
   directory: string,
   options: CreateClusterOptions,
   members: readonly MemberFile[],
+  extras: Extras,
 ): Promise<CreatedCluster> {
   const clash = (["replicas", "hosts", "port", "websocketPort", "passphrase"] as const).find(
     (name) => options[name] !== undefined,
@@ -328,6 +336,7 @@ async function assemble(
   if (!existsSync(clusterPath)) {
     const cluster = configOf(directory, completed, adminKey, replicas);
     makeSyncedDirectory(directory);
+    extras.write(cluster);
     replaceFile(clusterPath, json(cluster));
     return { cluster, ...paths, created: true };
   }
@@ -358,9 +367,18 @@ type Paths = Pick<CreatedCluster, "clusterPath" | "adminKeyPath" | "homes">;
  * const replicas = await Promise.all(homes.map((home) => startReplica({ home, app })));
  * ```
  */
-export async function createCluster(directory: string, options: CreateClusterOptions = {}): Promise<CreatedCluster> {
+export function createCluster(directory: string, options: CreateClusterOptions = {}): Promise<CreatedCluster> {
+  return createClusterWith(directory, options, { names: [], write: () => undefined });
+}
+
+/** Like `createCluster`, for a cluster that is complete only with further files. */
+export async function createClusterWith(
+  directory: string,
+  options: CreateClusterOptions,
+  extras: Extras,
+): Promise<CreatedCluster> {
   checkOptions(options);
-  if (options.members !== undefined) return assemble(directory, options, options.members);
+  if (options.members !== undefined) return assemble(directory, options, options.members, extras);
   const endpoints = endpointsOf(options);
   const homes = endpoints.map((_, i) => join(directory, `replica-${i}`));
   const paths: Paths = {
@@ -369,7 +387,7 @@ export async function createCluster(directory: string, options: CreateClusterOpt
     homes,
   };
   if (existsSync(paths.clusterPath)) return existing(directory, options, endpoints, paths);
-  refuseForeign(directory, endpoints.length);
+  refuseForeign(directory, endpoints.length, extras);
   const admin = keyAt(paths.adminKeyPath, "client", options.passphrase);
   const keys = homes.map((home) => keyAt(join(home, "replica.key"), "replica", options.passphrase));
   const replicas = keys.map(({ publicKey, networkKey }, i) => ({
@@ -396,6 +414,7 @@ export async function createCluster(directory: string, options: CreateClusterOpt
       }),
     );
   });
+  extras.write(cluster);
   // This file is written last, so its presence means that the cluster is complete.
   replaceFile(paths.clusterPath, json(cluster));
   return { cluster, ...paths, adminPublicKey: admin.publicKey, created: true };
