@@ -16,6 +16,7 @@ export const KINDS: readonly Kind[] = [
     files: /\/(?:after-a-change|changes|epochs|growth|preflight|reconfiguration|withdraw)\./,
     short: "packages/host/test/after-a-change",
   },
+  { name: "power cuts", files: /^test\/power-cut\//, short: "test/power-cut/power-cut" },
   { name: "old data", files: /^test\/stored\/|-0\.\d+\./, short: "test/stored/clusters" },
   { name: "old examples", files: /^test\/package\/manuals\./, short: "test/package/manuals" },
   {
