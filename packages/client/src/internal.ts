@@ -1,7 +1,13 @@
 /** The entry `@narses/client/internal`. Other packages of Narses use these names, and no release promises them. */
 export { requestCheckpoint, type CheckpointOutcome } from "./reads/checkpoint.ts";
 export { ARCHIVED_CALL, archiveSigningInput } from "./verify/archive-report.ts";
-export { acceptBlock, acceptSnapshotHead, acceptState, type AgreedBlock } from "./verify/verifier.ts";
+export {
+  acceptBlock,
+  acceptSnapshotHead,
+  acceptState,
+  withoutCertificate,
+  type AgreedBlock,
+} from "./verify/verifier.ts";
 export { BlockFeed } from "./blocks/block-feed.ts";
 export { decodeAgreedBlock } from "./blocks/decode-block.ts";
 export {

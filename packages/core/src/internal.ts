@@ -29,6 +29,7 @@ export {
   SUBPAGE_LEVELS_MAX,
   SUBPAGE_NAME,
 } from "./message-limits.ts";
+export { HELD_ENTRY_BYTES, ownBytes, ownText } from "./held.ts";
 export { withoutLargeSlab } from "./slab.ts";
 export { parametersOf, profileNamed, switchesOf, WINDOW, type Profile } from "./profiles.ts";
 export { isAfter, isSwitchedOn, RELEASES, SWITCHES, type Release, type Switch, type SwitchName } from "./switches.ts";

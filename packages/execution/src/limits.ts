@@ -58,10 +58,10 @@ export const DECODED_VALUES_MAX = 32;
 /** The maximum encoded size of a value in the cache of decoded values. A larger value is decoded on every read. */
 export const DECODED_VALUE_BYTES_MAX: number = 64 << 10;
 /**
- * The approximate encoded size of the values that are kept decoded for an application with `sharesValues`. Beyond it,
+ * The most memory for the values that are kept decoded for an application with `sharesValues`. Beyond it,
  * values that were not used recently are decoded again.
  */
-export const SHARED_VALUES_BYTES_MAX: number = 8 << 20;
+export const SHARED_VALUES_BYTES_MAX: number = 64 << 20;
 
 /**
  * The most unexpired plans from which one key may withdraw in one epoch. Replicas must agree on it, so it never

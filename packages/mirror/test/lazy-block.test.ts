@@ -24,9 +24,10 @@ test("a listener's block compares, copies and prints like a decoded one", () => 
 
 test("a block is decoded once, when a listener first looks into it", () => {
   const agreed = sample();
-  const results = vi.fn(() => sample().block.results);
-  Object.defineProperty(agreed.block, "results", { get: results });
+  const bundle = agreed.block.batch!.bundles[0]!;
+  const operations = vi.fn().mockReturnValue(bundle.operations);
+  Object.defineProperty(bundle, "operations", { get: operations });
   const block = lazyBlock(agreed);
-  expect([block.seq, results.mock.calls.length]).toEqual([7, 0]);
-  expect([block.events, block.operations.length, results.mock.calls.length]).toEqual([["added"], 1, 1]);
+  expect([block.seq, operations.mock.calls.length]).toEqual([7, 0]);
+  expect([block.events, block.operations.length, operations.mock.calls.length]).toEqual([["added"], 1, 1]);
 });

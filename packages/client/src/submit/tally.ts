@@ -5,6 +5,7 @@
  * connection authenticates their sender.
  */
 import { rejection, type Outcome, type Rejection, type ReplicaId, type SeqNum, type Signed } from "@narses/core";
+import { ownBytes } from "@narses/core/internal";
 import { setBounded } from "../support/bounded.ts";
 import { isSignedBy, type Membership } from "../cluster/membership.ts";
 import { refusalOfBundle, type CheckedReply } from "./reply.ts";
@@ -125,6 +126,8 @@ function verifyOutcome(
   const known = verified.get(key);
   if (known !== undefined) return known;
   if (!isSignedBy(membership.codec, membership.keyOf(from), outcome.bytes)) return undefined;
-  setBounded(verified, key, outcome, VERIFIED_OUTCOMES_MAX);
-  return outcome;
+  // The outcome is a view of its reply, which can have megabytes.
+  const kept = { ...outcome, bytes: ownBytes(outcome.bytes) };
+  setBounded(verified, key, kept, VERIFIED_OUTCOMES_MAX);
+  return kept;
 }

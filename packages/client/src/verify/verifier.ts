@@ -92,6 +92,12 @@ export function acceptSnapshotHead(epochs: Epochs, bytes: Uint8Array): Accepted<
 
 export type AgreedBlock = Accepted<{ readonly block: Block; readonly hash: Digest }>;
 
+/** A block stays agreed without its certificate, because its hash does not cover that. */
+export function withoutCertificate({ block, hash }: AgreedBlock): AgreedBlock {
+  const bare: Block = { ...block, certificate: undefined };
+  return { block: bare, hash } as AgreedBlock;
+}
+
 /**
  * Accepts the block whose hash at least f + 1 replicas of the current epoch have reported. The batch's digest covers
  * its bundles, and correct replicas have checked their signatures.

@@ -11,10 +11,11 @@ import { SHARED_VALUES_BYTES_MAX } from "../limits.ts";
 import { Meter, spendOnRead } from "../work/meter.ts";
 import { readPrice } from "../work/prices.ts";
 import { freezeDecoded, frozenCopy } from "./frozen.ts";
+import { bytesOfValue } from "./value-bytes.ts";
 import { decodeValue, type ValueCache } from "./value-cache.ts";
 
-/** What an entry counts beyond the lengths of its key and its encoding. */
-const ENTRY_BYTES = 64;
+/** What an entry counts beyond its key and its value. */
+const ENTRY_BYTES = 112;
 
 interface Entry {
   readonly value: unknown;
@@ -22,9 +23,8 @@ interface Entry {
   readonly price: number;
 }
 
-/** A value of many small parts takes far more memory than its encoding, so it counts by its price. */
-function entryOf(key: string, value: unknown, { length }: Uint8Array, price: number): Entry {
-  return { value, price, bytes: ENTRY_BYTES + key.length + Math.max(length, 8 * price) };
+function entryOf(key: string, value: unknown, price: number): Entry {
+  return { value, price, bytes: ENTRY_BYTES + bytesOfValue(key) + bytesOfValue(value) };
 }
 
 export class SharedValues implements ValueCache {
@@ -53,17 +53,18 @@ export class SharedValues implements ValueCache {
     spendOnRead(meter, price);
     if (bytes === undefined) return undefined;
     const value = decodeValue(key, bytes);
-    if (freezeDecoded(value)) this.#keep(key, entryOf(key, value, bytes, price));
+    if (freezeDecoded(value)) this.#keep(key, entryOf(key, value, price));
     return value;
   }
 
   /** A key that nobody has read gets no entry, because many keys are written once and never read. */
   encode(key: string, value: unknown): Uint8Array {
-    const copy = this.#young.has(key) || this.#old.has(key) ? frozenCopy(value) : undefined;
+    const earlier = this.#young.get(key) ?? this.#old.get(key);
+    const copy = earlier && frozenCopy(value, earlier.value);
     const bytes = encodePayload(copy === undefined ? value : copy);
     this.#written.add(key);
     if (copy === undefined) this.forget(key);
-    else this.#keep(key, entryOf(key, copy, bytes, readPrice(bytes)));
+    else this.#keep(key, entryOf(key, copy, readPrice(bytes)));
     return bytes;
   }
 

@@ -12,11 +12,14 @@ import {
 } from "@narses/client";
 import { checkHistory, checkPosition, historyOf, Signal } from "@narses/client/internal";
 import { NarsesError } from "@narses/core";
+import { ownText } from "@narses/core/internal";
 import { toJson } from "./exact-json.ts";
 import { HttpError } from "./http-error.ts";
 
-/** The length of the latest events that a gateway keeps in memory. It reads older events from the replicas. */
+/** The bytes of memory in which a gateway keeps the latest events. It reads older events from the replicas. */
 export const GATEWAY_RECENT_EVENTS_LENGTH_MAX: number = 8 << 20;
+/** The memory of a kept event beyond its text. */
+const ENTRY_BYTES = 128;
 /** A page of events ends with the event that takes it past this length. */
 const PAGE_LENGTH = 256 << 10;
 /** The most listeners that ask the replicas at the same time. The others wait for their turn. */
@@ -45,8 +48,11 @@ export function eventDocument(subscribed: SubscribedEvent): object {
 const entryOf = (event: SubscribedEvent): Entry => ({
   seq: event.seq,
   index: event.index,
-  text: toJson(eventDocument(event)),
+  text: ownText(toJson(eventDocument(event))),
 });
+
+/** One character beyond ASCII can make each character of a string take two bytes. */
+const bytesOf = (text: string): number => ENTRY_BYTES + (Buffer.byteLength(text) === text.length ? 1 : 2) * text.length;
 
 export class EventHub {
   readonly #client: AppClient;
@@ -54,7 +60,7 @@ export class EventHub {
   readonly #stop = new AbortController();
   /** Every known event after `#floor`, oldest first. */
   #recent: Entry[] = [];
-  #length = 0;
+  #bytes = 0;
   #floor: EventCursor = { seq: 0, index: Infinity };
   #catchUps = 0;
   /** The shared subscription, once it has begun. */
@@ -151,14 +157,14 @@ export class EventHub {
 
   #keep(event: Entry): void {
     this.#recent.push(event);
-    this.#length += event.text.length;
-    if (this.#length > GATEWAY_RECENT_EVENTS_LENGTH_MAX) this.#dropOlderHalf();
+    this.#bytes += bytesOf(event.text);
+    if (this.#bytes > GATEWAY_RECENT_EVENTS_LENGTH_MAX) this.#dropOlderHalf();
     this.#changed.notify();
   }
 
   #dropOlderHalf(): void {
     for (const { seq, index, text } of this.#recent.splice(0, Math.ceil(this.#recent.length / 2))) {
-      this.#length -= text.length;
+      this.#bytes -= bytesOf(text);
       this.#floor = { seq, index };
     }
   }

@@ -5,6 +5,9 @@ import { NarsesError, type StateReader, type StateStore } from "@narses/core";
 const HELD_BYTES_MAX: number = 128 << 20;
 const ENTRY_BYTES = 256;
 
+export const bytesOfEntry = (key: string, value: Uint8Array | undefined): number =>
+  ENTRY_BYTES + key.length + (value?.length ?? 0);
+
 interface Held {
   readonly values: Map<string, Uint8Array | undefined>;
   bytes: number;
@@ -64,7 +67,7 @@ export class HeldStates {
     const stored = this.store.get(key);
     // A stored value may be a view that would keep its whole page in memory.
     const value = stored && new Uint8Array(stored);
-    const bytes = ENTRY_BYTES + key.length + (value?.length ?? 0);
+    const bytes = bytesOfEntry(key, value);
     for (const held of this.#held) {
       if (held.values.has(key)) continue;
       held.values.set(key, value);

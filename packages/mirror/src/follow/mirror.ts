@@ -1,12 +1,12 @@
 /** A mirror on ports. It opens no files or sockets, so the simulator runs the same code as a real process. */
 import { NarsesError, type Application, type Logger, type QueryContext } from "@narses/core";
 import type { AppClient, SubmitOptions, Submitted, Timers } from "@narses/client";
-import { Signal, type AgreedBlock } from "@narses/client/internal";
+import { Signal } from "@narses/client/internal";
 import type { AuthenticatedState } from "@narses/storage/portable";
 import { Deliveries, MIRROR_HOLD_MS_MAX, type ListenerScope } from "./deliveries.ts";
 import { Follower } from "./follower.ts";
 import { Freshness } from "./freshness.ts";
-import { lazyBlock } from "./lazy-block.ts";
+import { bytesOfBlock, CALL_BYTES, lazyBlock } from "./lazy-block.ts";
 import type { LocalChain } from "./local-chain.ts";
 import type { Mirror, MirrorAnswer, MirrorListeners, MirrorQueryOptions } from "./mirror-api.ts";
 
@@ -17,8 +17,6 @@ export const MIRROR_WAITS_MAX = 65_536;
 const MIRROR_CLOSE_MS_MAX = 10_000;
 /** A starting mirror lets its listeners work through the missed blocks for this long. It then runs ahead of them. */
 const MIRROR_START_HOLD_MS_MAX = 300_000;
-/** What a queued call of a listener counts, apart from the content of its block. */
-const CALL_BYTES = 1_024;
 
 export interface MirrorParts extends MirrorListeners {
   /** The mirror closes the client and the state. */
@@ -53,13 +51,6 @@ function checked(options: MirrorQueryOptions): MirrorQueryOptions {
   const { consistency = "linearizable" } = options;
   if (consistency === "linearizable" || consistency === "local") return options;
   throw new TypeError(`consistency must be "linearizable" or "local", got ${JSON.stringify(consistency)}`);
-}
-
-function bytesOf({ block }: AgreedBlock): number {
-  let bytes = CALL_BYTES;
-  for (const bundle of block.batch?.bundles ?? []) bytes += bundle.bytes.length;
-  for (const results of block.results) for (const result of results) bytes += result.length;
-  return bytes;
 }
 
 /** An application may use this code too, but only a store names a path. */
@@ -130,7 +121,7 @@ export class RunningMirror implements Mirror {
       onBlock: (agreed) => {
         this.#seq = agreed.block.header.seq;
         if (this.#blockListeners.size === 0) return;
-        const [decoded, bytes] = [lazyBlock(agreed), bytesOf(agreed)];
+        const [decoded, bytes] = [lazyBlock(agreed), bytesOfBlock(agreed)];
         for (const listener of [...this.#blockListeners]) this.#deliveries.deliver("block", listener, decoded, bytes);
       },
       onReset: (seq) => {

@@ -23,7 +23,8 @@ export type Frame =
   | { readonly type: "client"; readonly connection: ClientConnection; readonly frame: Uint8Array };
 
 export class Queue {
-  #items: Frame[] = [];
+  /** An item is cleared when it is read, because it no longer counts. */
+  #items: (Frame | undefined)[] = [];
   /** The number of `#items` already read. An index avoids `Array.shift`, which takes linear time. */
   #read = 0;
   #bytes = 0;
@@ -52,6 +53,7 @@ export class Queue {
   shift(): Frame | undefined {
     const item = this.#items[this.#read];
     if (item === undefined) return undefined;
+    this.#items[this.#read] = undefined;
     this.#read++;
     this.#bytes -= item.frame.length;
     if (this.#read * 2 >= this.#items.length) {

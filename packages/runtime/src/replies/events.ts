@@ -7,7 +7,7 @@
  */
 import { encodePayload, eventsOf } from "@narses/wire";
 import { seqNum, type Block, type BlockStore, type Hasher } from "@narses/core";
-import { withoutLargeSlab } from "@narses/core/internal";
+import { HELD_ENTRY_BYTES, ownBytes } from "@narses/core/internal";
 import {
   EVENT_SLOTS_PER_ANSWER_MAX,
   EVENT_WAITS_MAX,
@@ -101,8 +101,8 @@ class SlotEvents implements Events {
   executed(block: Block): void {
     const events = encodeSlotEvents(block);
     if (events === undefined) return;
-    this.#recent.push({ seq: block.header.seq, events: withoutLargeSlab(events) });
-    this.#bytes += events.length;
+    this.#recent.push({ seq: block.header.seq, events: ownBytes(events) });
+    this.#bytes += HELD_ENTRY_BYTES + events.length;
     while (this.#bytes > EVENTS_REMEMBERED_BYTES_MAX && this.#recent.length > 1) this.#forgetOldest();
     for (const done of [...this.#waiting]) done();
   }
@@ -110,7 +110,7 @@ class SlotEvents implements Events {
   #forgetOldest(): void {
     const oldest = this.#recent.shift();
     if (oldest === undefined) return;
-    this.#bytes -= oldest.events.length;
+    this.#bytes -= HELD_ENTRY_BYTES + oldest.events.length;
     this.#floor = oldest.seq;
   }
 

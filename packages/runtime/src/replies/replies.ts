@@ -19,6 +19,7 @@ import {
   type Signer,
   type View,
 } from "@narses/core";
+import { HELD_ENTRY_BYTES } from "@narses/core/internal";
 import { merkleTree, type MerkleTree } from "@narses/crypto";
 import { blockHash, resultLeaves } from "@narses/wire";
 import type { ExecutedSlot, KeptReply } from "@narses/execution";
@@ -188,24 +189,24 @@ interface CachedReply {
  * The cache has two generations, each with half of the byte budget. Evicting from the front of a single `Map` would be
  * slow, because finding the first entry walks over all the deleted ones.
  */
-class FrameCache {
+export class FrameCache {
   #young = new Map<Digest, CachedReply>();
   #old: ReadonlyMap<Digest, CachedReply> = new Map();
-  /** The size of the frames in `#young`. */
+  /** The memory of the entries in `#young`. */
   #bytes = 0;
   #view: View | undefined;
 
   add(bundle: Digest, made: CachedReply, view: View): void {
     this.#enter(view);
-    const { length } = made.frame;
-    if (length > REPLY_FRAMES_BYTES_MAX / 2) return;
-    if (this.#bytes + length > REPLY_FRAMES_BYTES_MAX / 2) {
+    const bytes = HELD_ENTRY_BYTES + made.frame.buffer.byteLength;
+    if (bytes > REPLY_FRAMES_BYTES_MAX / 2) return;
+    if (this.#bytes + bytes > REPLY_FRAMES_BYTES_MAX / 2) {
       this.#old = this.#young;
       this.#young = new Map();
       this.#bytes = 0;
     }
     this.#young.set(bundle, made);
-    this.#bytes += length;
+    this.#bytes += bytes;
   }
 
   get(bundle: Digest, seq: SeqNum, view: View): Uint8Array | undefined {

@@ -2,12 +2,13 @@
  * Holds the subpages that are in memory. Changed ones stay until the next write takes them. Unchanged ones stay while
  * they are used at least once between two calls of `age`.
  */
+import { HELD_ENTRY_BYTES, ownBytes } from "@narses/core/internal";
 import { HASH_BYTES } from "../state/page.ts";
 import type { SubpageName } from "./names.ts";
 import { NO_PAGE } from "./plain-page.ts";
 
-/** The approximate memory that a subpage takes beyond its bytes. */
-const OVERHEAD_BYTES = 256;
+/** A changed subpage has a second array, for its stored hash. */
+const CHANGED_BYTES = HELD_ENTRY_BYTES + 256;
 const NO_HASH = new Uint8Array(HASH_BYTES);
 
 export interface ChangedSubpage {
@@ -30,14 +31,14 @@ class Generation {
 
   add(name: SubpageName, page: Uint8Array): void {
     this.#pages.set(name, page);
-    this.bytes += OVERHEAD_BYTES + page.length;
+    this.bytes += HELD_ENTRY_BYTES + page.length;
   }
 
   take(name: SubpageName): Uint8Array | undefined {
     const page = this.#pages.get(name);
     if (page === undefined) return undefined;
     this.#pages.delete(name);
-    this.bytes -= OVERHEAD_BYTES + page.length;
+    this.bytes -= HELD_ENTRY_BYTES + page.length;
     return page;
   }
 }
@@ -68,7 +69,7 @@ export class SubpageCache {
   get(name: SubpageName, hash: Uint8Array): Uint8Array {
     const held = this.#changed.get(name)?.page ?? this.#young.get(name);
     if (held !== undefined) return held;
-    const page = this.#old.take(name) ?? ownCopy(this.#read(name, hash));
+    const page = this.#old.take(name) ?? ownBytes(this.#read(name, hash));
     this.#young.add(name, page);
     return page;
   }
@@ -107,17 +108,13 @@ export class SubpageCache {
   #change(name: SubpageName, page: Uint8Array, hash: Uint8Array): void {
     const earlier = this.#changed.get(name);
     const storedHash = earlier?.storedHash ?? (hash === NO_HASH ? hash : hash.slice());
-    if (earlier !== undefined) this.#dirtyBytes -= OVERHEAD_BYTES + earlier.page.length;
+    if (earlier !== undefined) this.#dirtyBytes -= CHANGED_BYTES + earlier.page.length;
     // A subpage that comes and goes between two writes, as a large reply does, never reaches the disk.
     if (page.length === 0 && storedHash === NO_HASH) {
       this.#changed.delete(name);
       return;
     }
     this.#changed.set(name, { page, storedHash });
-    this.#dirtyBytes += OVERHEAD_BYTES + page.length;
+    this.#dirtyBytes += CHANGED_BYTES + page.length;
   }
 }
-
-/** A view would keep a whole shared buffer alive. */
-const ownCopy = (page: Uint8Array): Uint8Array =>
-  page.length === page.buffer.byteLength ? page : new Uint8Array(page);
