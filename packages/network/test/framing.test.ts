@@ -82,6 +82,20 @@ describe("queue and reader", () => {
     expect(budget.used).toBe(0);
   });
 
+  it("queue: gives back a long backlog of empty, small and large frames unchanged", () => {
+    const queue = new WriteQueue(1 << 24);
+    const lengths = [0, 1, 4_095, 4_096, 70_000, 30, 30];
+    const frames = Array.from({ length: 600 }, (_, n) => new Uint8Array(lengths[n % lengths.length] ?? 0).fill(n));
+    for (const frame of frames) queue.push(frame);
+    const reader = new FrameReader(1 << 20);
+    const read: Uint8Array[] = [];
+    for (let chunk = queue.take(); chunk !== undefined; chunk = queue.take()) {
+      reader.push(chunk, 0, (frame) => void read.push(frame));
+      expect(queue.length).toBe(frames.length - read.length);
+    }
+    expect(frames.every((frame, n) => bytesEqual(frame, read[n] ?? expect.fail()))).toBe(true);
+  });
+
   it("queue: keeps thousands of frames in order while pushes and takes alternate", () => {
     const queue = new WriteQueue(1 << 24);
     const reader = new FrameReader(100);

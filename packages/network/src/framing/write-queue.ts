@@ -1,9 +1,10 @@
 /**
  * The outgoing frames for one peer, bounded in bytes. They are taken out in contiguous chunks, with a 4-byte length
- * before each frame. A frame is not copied until its chunk is taken, so callers must not modify it after `push`.
+ * before each frame. A frame may be copied only when it is taken, so callers must not modify it after `push`.
  *
  * Bulk frames wait aside, so that other frames overtake them. Frames of the same kind keep their order.
  */
+import { FrameList } from "./frame-list.ts";
 import { HEADER_BYTES } from "./frame-reader.ts";
 import type { Budget } from "../limits.ts";
 
@@ -13,8 +14,6 @@ import type { Budget } from "../limits.ts";
  */
 export const WRITE_BYTES_MAX: number = 65_535 - 16 - 12;
 
-/** Consumed frames are removed from the array once there are this many. */
-const COMPACT_AT = 1_024;
 /** The oldest bulk frame lets this many times its own size pass, so bulk gets a quarter of a busy connection. */
 const OVERTAKING_FACTOR = 3;
 /** The most bulk frames that wait aside. Beyond the bound, the oldest can no longer be overtaken. */
@@ -30,8 +29,7 @@ const allocate = (bytes: number): Uint8Array =>
 export class WriteQueue {
   readonly bytesMax: number;
   readonly #budget: Budget | undefined;
-  #frames: Uint8Array[] = [];
-  #head = 0;
+  #frames = new FrameList();
   /** Bytes of the head frame already taken, its header included. */
   #taken = 0;
   #bytes = 0;
@@ -51,7 +49,7 @@ export class WriteQueue {
 
   /** Frames not yet taken completely. */
   get length(): number {
-    return this.#frames.length - this.#head + this.#bulk.length;
+    return this.#frames.length + this.#bulk.length;
   }
 
   /** Queues a frame. Returns false and queues nothing if the frame would exceed the bound or the shared budget. */
@@ -85,7 +83,7 @@ export class WriteQueue {
     const buffer = allocate(head + bytes + tail);
     const end = head + bytes;
     for (let filled = head; filled < end; ) {
-      const frame = this.#frames[this.#head] ?? this.#admitBulk();
+      const frame = this.#frames.first() ?? this.#admitBulk();
       if (frame === undefined) break;
       filled = this.#copy(frame, buffer, filled, end);
       if (this.#taken === HEADER_BYTES + frame.length) this.#next();
@@ -98,8 +96,7 @@ export class WriteQueue {
   /** Discards all queued frames. */
   clear(): void {
     this.#budget?.give(this.#bytes);
-    this.#frames = [];
-    this.#head = 0;
+    this.#frames = new FrameList();
     this.#taken = 0;
     this.#bytes = 0;
     this.#bulk = [];
@@ -139,13 +136,6 @@ export class WriteQueue {
 
   #next(): void {
     this.#taken = 0;
-    this.#head += 1;
-    if (this.#head === this.#frames.length) {
-      this.#frames = [];
-      this.#head = 0;
-    } else if (this.#head >= COMPACT_AT) {
-      this.#frames.splice(0, this.#head);
-      this.#head = 0;
-    }
+    this.#frames.dropFirst();
   }
 }
