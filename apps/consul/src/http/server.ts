@@ -24,6 +24,8 @@ import { monitoringPages } from "./metrics.ts";
 
 /** The most bytes of all request bodies that a gateway holds at once. A further request gets status 429. */
 const BODIES_BYTES_MAX: number = 128 << 20;
+/** This many chunks of a body are joined, because a tiny chunk takes far more memory than its bytes. */
+const JOINED_CHUNKS = 1_024;
 /** The time in which a client must send its whole request. */
 const REQUEST_MS = 60_000;
 /** A connection is closed if nothing moves on it for this long, which is more than the longest wait of a query. */
@@ -149,7 +151,7 @@ class Server {
   }
 
   async #readBody(request: IncomingMessage, limit: number, held: { bytes: number }): Promise<Buffer> {
-    const chunks: Buffer[] = [];
+    let chunks: Buffer[] = [];
     try {
       const bytes = await readBody(request, limit, (chunk) => {
         if (this.#bodiesBytes + chunk.length > BODIES_BYTES_MAX)
@@ -157,6 +159,7 @@ class Server {
         held.bytes += chunk.length;
         this.#bodiesBytes += chunk.length;
         chunks.push(chunk);
+        if (chunks.length === JOINED_CHUNKS) chunks = [Buffer.concat(chunks)];
       });
       if (bytes > limit) throw tooLarge(bytes, limit);
       return Buffer.concat(chunks);

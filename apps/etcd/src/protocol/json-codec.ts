@@ -153,6 +153,8 @@ export function* toJsonInSteps(schema: Schema, message: object): Steps<Buffer[]>
 
 const [QUOTE, BACKSLASH, OPEN, CLOSE] = Buffer.from('"\\{}');
 const SPACE = new Set(Buffer.from(" \t\r\n"));
+/** This many chunks of a body are joined, because a tiny chunk takes far more memory than its bytes. */
+const JOINED_CHUNKS = 1_024;
 
 /**
  * Yields the text of each JSON object in a body, as soon as the object is complete.
@@ -182,6 +184,7 @@ export async function* splitObjects(body: AsyncIterable<Buffer>, bytesMax: numbe
       }
     }
     if (depth > 0) parts.push(chunk.subarray(start));
+    if (parts.length === JOINED_CHUNKS) parts = [Buffer.concat(parts)];
   }
   if (depth > 0) throw new EtcdError(3, "the body ends inside a JSON object");
 }

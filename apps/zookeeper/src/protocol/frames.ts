@@ -1,4 +1,5 @@
 /** Splits the bytes of a connection into frames. Each frame follows its length. */
+import { Chunks } from "./chunks.ts";
 
 /** The longest request without `--max-request-bytes`, as in ZooKeeper. A longer one closes the connection. */
 export const REQUEST_BYTES_MAX = 1_048_575;
@@ -7,8 +8,7 @@ export const BUNDLE_RESERVE_BYTES: number = 32 << 10;
 
 export class FrameSplitter {
   readonly #bytesMax: number;
-  #chunks: Buffer[] = [];
-  #length = 0;
+  readonly #chunks = new Chunks();
   /** The number of bytes that must be there before another frame can be complete. */
   #needed = 4;
 
@@ -18,7 +18,7 @@ export class FrameSplitter {
 
   /** The number of bytes of an incomplete frame. */
   get pendingBytes(): number {
-    return this.#length;
+    return this.#chunks.bytes;
   }
 
   /**
@@ -27,9 +27,8 @@ export class FrameSplitter {
    */
   push(chunk: Buffer, onFrame: (frame: Buffer) => void): void {
     this.#chunks.push(chunk);
-    this.#length += chunk.length;
-    if (this.#length < this.#needed) return;
-    let bytes = this.#chunks.length === 1 ? chunk : Buffer.concat(this.#chunks);
+    if (this.#chunks.bytes < this.#needed) return;
+    let bytes = this.#chunks.take();
     this.#needed = 4;
     while (bytes.length >= 4) {
       const length = bytes.readInt32BE(0);
@@ -42,7 +41,6 @@ export class FrameSplitter {
       onFrame(bytes.subarray(4, 4 + length));
       bytes = bytes.subarray(4 + length);
     }
-    this.#chunks = bytes.length === 0 ? [] : [bytes];
-    this.#length = bytes.length;
+    this.#chunks.push(bytes);
   }
 }

@@ -1,5 +1,6 @@
 /** The frames on their way to one client. They are written together, and only while the session is known to live. */
 import type { Socket } from "node:net";
+import { Chunks } from "../protocol/chunks.ts";
 
 /** A connection with this many unsent bytes has no further requests answered until its client reads. */
 const UNSENT_BYTES_PAUSE: number = 1 << 20;
@@ -8,48 +9,52 @@ const UNSENT_BYTES_MAX: number = 32 << 20;
 
 export class Outbox {
   readonly #socket: Socket;
-  #frames: Buffer[] = [];
-  #bytes = 0;
+  readonly #frames = new Chunks();
+  /** A blocked socket would keep several objects for each write, so flushed frames wait here until it drains. */
+  readonly #flushed = new Chunks();
   /** The events that must follow the answer to a long read, because that shows the state before them. */
-  #later: Buffer[] | undefined;
-  #laterBytes = 0;
+  #later: Chunks | undefined;
 
   constructor(socket: Socket) {
     this.#socket = socket;
+    socket.on("drain", () => this.handOver());
+  }
+
+  get #unsentBytes(): number {
+    return this.#frames.bytes + this.#flushed.bytes + this.#socket.writableLength;
   }
 
   get isCongested(): boolean {
-    return this.#bytes + this.#socket.writableLength >= UNSENT_BYTES_PAUSE;
+    return this.#unsentBytes >= UNSENT_BYTES_PAUSE;
   }
 
   get isOverflowing(): boolean {
-    return this.#bytes + this.#laterBytes + this.#socket.writableLength >= UNSENT_BYTES_MAX;
+    return this.#unsentBytes + (this.#later?.bytes ?? 0) >= UNSENT_BYTES_MAX;
   }
 
   /** Keeps events back until the next answer has been added. */
   holdEvents(): void {
-    this.#later = [];
+    this.#later = new Chunks();
   }
 
   addEvent(frame: Buffer): void {
-    if (this.#later === undefined) return this.add(frame);
-    this.#later.push(frame);
-    this.#laterBytes += frame.length;
+    (this.#later ?? this.#frames).push(frame);
   }
 
   add(frame: Buffer): void {
     this.#frames.push(frame);
-    for (const event of this.#later ?? []) this.#frames.push(event);
-    this.#bytes += frame.length + this.#laterBytes;
+    if (this.#later !== undefined) this.#frames.push(this.#later.take());
     this.#later = undefined;
-    this.#laterBytes = 0;
   }
 
   flush(): void {
-    const [first] = this.#frames;
-    if (first === undefined) return;
-    this.#socket.write(this.#frames.length === 1 ? first : Buffer.concat(this.#frames, this.#bytes));
-    this.#frames = [];
-    this.#bytes = 0;
+    if (this.#frames.bytes === 0) return;
+    this.#flushed.push(this.#frames.take());
+    if (!this.#socket.writableNeedDrain) this.handOver();
+  }
+
+  /** Gives the flushed frames to the socket, even if it is blocked. Call it before the socket ends. */
+  handOver(): void {
+    if (this.#flushed.bytes > 0 && this.#socket.writable) this.#socket.write(this.#flushed.take());
   }
 }

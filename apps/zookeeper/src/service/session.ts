@@ -179,6 +179,7 @@ export class Session implements Reader {
   end(): void {
     if (!this.#isEnded) for (const request of this.#queue) this.#record(request, CONNECTION_LOSS);
     this.#isEnded = true;
+    this.#outbox.handOver();
     this.#read?.release();
     this.#count(-this.#queuedBytes);
     this.#backend.watches.removeAll(this);

@@ -3,8 +3,8 @@ import { parentOf } from "../state-machine/paths.ts";
 import { EVENT, type EventType } from "../state-machine/vocabulary.ts";
 
 /** The most bytes that the watches of a gateway take. The connection that would exceed this is closed. */
-const WATCH_BYTES_MAX: number = 256 << 20;
-const WATCH_OVERHEAD_BYTES = 256;
+const WATCH_BYTES_MAX: number = 512 << 20;
+const WATCH_OVERHEAD_BYTES = 512;
 
 /** The kinds of watches, as bits. */
 export const WATCH = { DATA: 1, CHILDREN: 2, LASTING: 4, RECURSIVE: 8, ANY: 15 } as const;
@@ -18,7 +18,8 @@ const FIRES: Readonly<Record<EventType, number>> = {
   [EVENT.CHILDREN_CHANGED]: WATCH.CHILDREN | WATCH.LASTING,
 };
 
-const bytesOf = (path: string): number => WATCH_OVERHEAD_BYTES + path.length;
+/** A character takes up to two bytes. */
+export const bytesOfWatch = (path: string): number => WATCH_OVERHEAD_BYTES + 2 * path.length;
 
 export class Watches<Watcher> {
   /** The kinds of watches that each watcher has on each path. */
@@ -35,7 +36,7 @@ export class Watches<Watcher> {
   /** @throws RangeError if the gateway has no room for another watch. */
   add(watcher: Watcher, path: string, kind: number): void {
     const kinds = this.#kindsOf(watcher, path);
-    if (kinds === 0 && this.#bytes + bytesOf(path) > WATCH_BYTES_MAX)
+    if (kinds === 0 && this.#bytes + bytesOfWatch(path) > WATCH_BYTES_MAX)
       throw new RangeError(`the gateway already holds ${this.#count} watches, and has no room for another`);
     this.#set(watcher, path, kinds | kind);
   }
@@ -87,7 +88,7 @@ export class Watches<Watcher> {
     if (kinds === old) return;
     const added = Number(kinds !== 0) - Number(old !== 0);
     this.#count += added;
-    this.#bytes += added * bytesOf(path);
+    this.#bytes += added * bytesOfWatch(path);
     this.#recursive += (kinds & WATCH.RECURSIVE) - (old & WATCH.RECURSIVE);
     const watchers = this.#byPath.get(path) ?? new Map<Watcher, number>();
     const paths = this.#byWatcher.get(watcher) ?? new Set<string>();
