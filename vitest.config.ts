@@ -24,6 +24,7 @@ const ALONE = [
   "packages/wire/test/fuzz.test.ts",
   "packages/wire/test/invalid.test.ts",
   "packages/wire/test/round-trip.test.ts",
+  "test/memory/bounds.test.ts", // It measures the heap.
   "test/package/promise.test.ts",
 ];
 
