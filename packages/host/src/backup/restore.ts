@@ -12,6 +12,7 @@ import {
   type SnapshotPage,
   type StateStaging,
 } from "@narses/storage";
+import { openAfterCrash } from "@narses/storage/internal";
 import { idOf, type PageId } from "@narses/storage/portable/internal";
 import { keepLinks } from "../home/epochs-file.ts";
 import { loadHomeFiles, type HomeFiles } from "../home/home.ts";
@@ -85,12 +86,13 @@ export async function restoreMember(home: string, file: string, options: Snapsho
       refuseUsed(files, directory);
       directory.markVotesLost();
       keepLinks(files); // The snapshot may come from an epoch that the home did not know.
-      const state = await openStateStore({
+      const stateOptions = {
         directory: directory.state,
         hasher,
         bucketBits: cluster.parameters.stateBits,
         pageLog: cluster.parameters.pageLog,
-      });
+      };
+      const state = await openAfterCrash(directory.state, () => openStateStore(stateOptions));
       try {
         await stagePages(await state.stage(), snapshot.pages(options));
       } finally {

@@ -7,6 +7,7 @@ import { fromHex, NarsesError, seqNum, type Digest, type Origin } from "@narses/
 import { unawaited } from "@narses/core/internal";
 import { hasher } from "@narses/crypto";
 import { openSnapshotFile, openStateStore, type DataDirectory, type SnapshotPage } from "@narses/storage";
+import { openAfterCrash } from "@narses/storage/internal";
 import { replacingValue } from "@narses/storage/portable/internal";
 import { CONFIG_KEY } from "@narses/execution";
 import { genesisHeader } from "@narses/runtime";
@@ -40,7 +41,8 @@ export async function restoreGenesis(
   { onProgress, signal, pageLog }: SnapshotOptions & { readonly pageLog?: boolean | undefined },
 ): Promise<RestoredGenesis> {
   const snapshot = await openSnapshotFile(file);
-  const state = await openStateStore({ directory: directory.state, hasher, bucketBits: origin.bits, pageLog });
+  const stateOptions = { directory: directory.state, hasher, bucketBits: origin.bits, pageLog };
+  const state = await openAfterCrash(directory.state, () => openStateStore(stateOptions));
   try {
     refuseOther(file, snapshot.clusterId, origin);
     const certified = { hasher, bits: origin.bits, root: origin.stateRoot };

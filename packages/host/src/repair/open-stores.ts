@@ -21,6 +21,7 @@ import {
   type AuthenticatedState,
   type DataDirectory,
 } from "@narses/storage";
+import { openAfterCrash } from "@narses/storage/internal";
 import { ResourceStack } from "../start/resource-stack.ts";
 import type { Surroundings } from "../start/surroundings.ts";
 import { damageText, isDamage, NO_PEER } from "./damage-record.ts";
@@ -97,9 +98,12 @@ async function open(options: StoresOptions, isRepaired: boolean): Promise<OpenSt
       if (isOpen) options.onDamage?.(error);
     },
   };
+  // A torn write was never reported as durable, so the vote log or the peers still have its content.
+  const onTorn = ({ data: { path } }: NarsesError): void =>
+    logger.warn({}, `the last write to ${String(path)} is incomplete, as after a power cut, and was dropped`);
   try {
     const { stateBits: bucketBits, pageLog } = cluster.parameters;
-    const state = await openStateStore({
+    const stateOptions = {
       ...shared,
       directory: directory.state,
       hasher,
@@ -108,9 +112,11 @@ async function open(options: StoresOptions, isRepaired: boolean): Promise<OpenSt
       pageLog,
       spareBytes: options.spareBytes,
       reserveBytes: options.reserveBytes,
-    });
+    };
+    const state = await openAfterCrash(directory.state, () => openStateStore(stateOptions), onTorn);
     resources.add(state, () => state.close());
-    const blocks = await openBlockStore({ ...shared, directory: directory.blocks, codec: codecOf(epochs) });
+    const blockOptions = { ...shared, directory: directory.blocks, codec: codecOf(epochs) };
+    const blocks = await openAfterCrash(directory.blocks, () => openBlockStore(blockOptions), onTorn);
     resources.add(blocks, () => blocks.close());
     if (options.mayBeAhead !== true)
       await openHeads({ cluster, clusterId, epochs, app, state, blocks, hasher, logger, ...whenEmpty });

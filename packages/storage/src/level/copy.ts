@@ -25,12 +25,17 @@ export interface Copy<Store> {
 }
 
 /** Opens a store whose last write a power cut may have torn. See {@link dropTornLog} for the stores that it suits. */
-export async function openAfterCrash<Store>(directory: string, open: () => Promise<Store>): Promise<Store> {
+export async function openAfterCrash<Store>(
+  directory: string,
+  open: () => Promise<Store>,
+  onTorn?: (error: NarsesError) => void,
+): Promise<Store> {
   try {
     return await open();
   } catch (error) {
-    if (isDamage(error) && dropTornLog(directory)) return open();
-    throw error;
+    if (!isDamage(error) || !dropTornLog(directory)) throw error;
+    onTorn?.(error);
+    return open();
   }
 }
 
