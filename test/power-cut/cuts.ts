@@ -1,5 +1,5 @@
 /** Chooses where the power fails. */
-import type { Model } from "./image.ts";
+import { PAGE_BYTES, type Model } from "./image.ts";
 import { pick, type Random } from "./random.ts";
 import { acknowledges, type Entry } from "./record.ts";
 
@@ -13,6 +13,9 @@ export interface Cut {
 export const PREPARED = "prepared";
 
 const LOSSY_MODELS: readonly Model[] = ["synced", "names", "torn", "prefix"];
+
+const spansPages = ({ kind, number, data }: Entry): boolean =>
+  kind === "write" && (number % PAGE_BYTES) + data.length > PAGE_BYTES;
 
 /** Groups the entries that do the same to the same kind of file, so that a rare step is cut as often as a common one. */
 function stepsOf(entries: readonly Entry[], isWanted: (entry: Entry) => boolean): readonly (readonly number[])[] {
@@ -30,10 +33,12 @@ function stepsOf(entries: readonly Entry[], isWanted: (entry: Entry) => boolean)
 
 /**
  * Returns `count` different cuts. A missing sync shows best if everything unsynced is lost right after an
- * acknowledgement, so each kind of acknowledgement gets such a cut first, and a quarter of the further draws.
+ * acknowledgement, so the first one of each name gets such a cut. A quarter of the further cuts are of that kind too,
+ * and another quarter tear a write that spans pages.
  */
 export function chooseCuts(entries: readonly Entry[], count: number, random: Random): readonly Cut[] {
   const acknowledgements = stepsOf(entries, ({ kind }) => kind === "acknowledge");
+  const tearable = stepsOf(entries, spansPages);
   // The beginning of a sync changes no image, and nothing reads LevelDB's file LOG.
   const changes = stepsOf(entries, ({ kind, path }) => kind !== "sync-begin" && !path.endsWith("/LOG"));
   if (count > changes.flat().length * LOSSY_MODELS.length)
@@ -43,9 +48,11 @@ export function chooseCuts(entries: readonly Entry[], count: number, random: Ran
     const after = pick(random, step);
     cuts.set(`${after} ${model}`, { after, model });
   };
-  for (const step of acknowledgements) add(step, "synced");
+  for (const step of acknowledgements) add(step.slice(0, 1), "synced");
   while (cuts.size < count) {
-    if (random(4) === 0) add(pick(random, acknowledgements), "synced");
+    const quarter = random(4);
+    if (quarter === 0) add(pick(random, acknowledgements), "synced");
+    else if (quarter === 1 && tearable.length > 0) add(pick(random, tearable), "torn");
     else add(pick(random, changes), pick(random, LOSSY_MODELS));
   }
   return [...cuts.values()];

@@ -5,7 +5,7 @@ import type { Random } from "./random.ts";
 import type { Entry } from "./record.ts";
 import { Folder, type File } from "./replay.ts";
 
-const PAGE_BYTES = 4_096;
+export const PAGE_BYTES = 4_096;
 
 function contentOf(changes: readonly Entry[]): Buffer {
   const bytes = Buffer.alloc(changes.reduce((most, { number, data }) => Math.max(most, number + data.length), 0));

@@ -99,7 +99,7 @@ describe.runIf(canRecord && REPEATED === undefined)("power cuts", () => {
 
     for (const { without, after: name, failure } of scenario.controls) {
       const after = entries.findIndex((entry) => acknowledges(entry, name));
-      await expectSurvival(scenario, folder, entries, { after, model: "synced" });
+      expect(cuts, "the same cut has passed with the syncs").toContainEqual({ after, model: "synced" });
       const unsynced = entries
         .slice(0, after + 1)
         .filter(({ kind, path }) => kind !== "sync-end" || !without.test(path));

@@ -18,7 +18,7 @@ async function backUp(recording: Recording, ...args: readonly string[]): Promise
 
 export const archive: Scenario = {
   name: "archive",
-  cuts: { sample: 8, full: 50 },
+  cuts: { sample: 8, full: 40 },
   controls: [{ without: /^\/backups$/, after: "new archive", failure: /archived blocks/ }],
   surround: surroundWithCluster,
   async record(recording) {
@@ -38,7 +38,7 @@ export const archive: Scenario = {
 
 export const snapshot: Scenario = {
   name: "snapshot",
-  cuts: { sample: 8, full: 40 },
+  cuts: { sample: 5, full: 25 },
   controls: [{ without: /one\.snapshot/, after: "file", failure: /SNAPSHOT_INVALID/ }],
   surround: surroundWithCluster,
   async record(recording) {

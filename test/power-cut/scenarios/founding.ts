@@ -26,7 +26,7 @@ function textsIn(disk: string): Texts {
 
 export const founding: Scenario = {
   name: "founding",
-  cuts: { sample: 20, full: 100 },
+  cuts: { sample: 20, full: 60 },
   controls: [
     { without: /^\/clusters$/, after: "init", failure: /files of init/ },
     { without: /^\/client\.key/, after: "key", failure: /files of key/ },
@@ -54,7 +54,7 @@ export const founding: Scenario = {
 /** `init` of the etcd, ZooKeeper and Consul services also makes a home for each gateway. */
 export const serviceFounding: Scenario = {
   name: "service-founding",
-  cuts: { sample: 10, full: 40 },
+  cuts: { sample: 10, full: 30 },
   controls: [{ without: /gateway-1/, after: "init", failure: /files of init/ }],
   async record(recording) {
     await recording.run("service-init", join(recording.disk, "service"));

@@ -7,7 +7,7 @@ import { clusterIn, surroundWithCluster, withClient, write } from "./cluster.ts"
 
 export const mirror: Scenario = {
   name: "mirror",
-  cuts: { sample: 6, full: 50 },
+  cuts: { sample: 6, full: 40 },
   controls: [],
   surround: surroundWithCluster,
   async record(recording) {

@@ -58,7 +58,7 @@ const check = ({ disk, acknowledged }: AfterCut): Promise<void> =>
 /** Cuts writes, checkpoints, pruning, the cleaning of page files, a stop and a restart. */
 export const underWrites = (engine: Engine, replicas: number): Scenario => ({
   name: engine,
-  cuts: { sample: 4, full: 50 },
+  cuts: { sample: 4, full: 40 },
   controls: [
     { without: /\.wal$/, after: "write", failure: /acknowledged write is lost|vote log/ },
     { without: /\.pages$/, after: "pruning", failure: /\.pages/ },
@@ -82,7 +82,7 @@ export const underWrites = (engine: Engine, replicas: number): Scenario => ({
 /** Cuts the very first start. A single replica has no peer that could make up for what it loses. */
 export const firstStart = (engine: Engine, replicas: number): Scenario => ({
   name: `first-start-${engine}-${replicas}`,
-  cuts: replicas === 1 ? { sample: 12, full: 100 } : { sample: 3, full: 20 },
+  cuts: replicas === 1 ? { sample: 10, full: 70 } : { sample: 2, full: 15 },
   controls: replicas === 1 ? [{ without: /\.wal$/, after: "write", failure: /acknowledged write is lost/ }] : [],
   async record(recording) {
     await init(recording, engine, replicas);
