@@ -63,6 +63,16 @@ test.each([/\.ldb$/, /^MANIFEST/])("after a clean close, a shortened %s is refus
   await expectCode("DATA_CORRUPT", () => openRecords(records.directory));
 });
 
+test("a copy whose manifest has kept only its first record is repaired", async () => {
+  const records = await filled();
+  const directory = copyOfFiles(records.directory);
+  await records.close();
+  change(directory, /^MANIFEST/, (bytes) => bytes.subarray(0, -3));
+  const afterLoss = vi.fn();
+  expect(await readAndClose(await openRecords(directory, { afterLoss }))).toEqual(ALL);
+  expect(afterLoss).toHaveBeenCalledOnce();
+});
+
 test("a hole in the last write is a torn append, but a hole in an earlier write is damage", async () => {
   const records = await filled();
   const [torn, damaged] = [copyOfFiles(records.directory), copyOfFiles(records.directory)];

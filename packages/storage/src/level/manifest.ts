@@ -18,7 +18,7 @@ export interface Table {
 }
 
 /** The fields of a manifest's records that matter here, or that are not a single number (db/version_edit.cc). */
-const FIELD = { comparator: 1, log: 2, compactionPointer: 5, tableRemoved: 6, tableAdded: 7 } as const;
+const FIELD = { comparator: 1, log: 2, nextFile: 3, compactionPointer: 5, tableRemoved: 6, tableAdded: 7 } as const;
 const STEP_BYTES = 4 * BLOCK_BYTES;
 
 const numbered = (number: number, ending: string): string => `${String(number).padStart(6, "0")}.${ending}`;
@@ -38,6 +38,7 @@ export class Manifest {
   /** The offset after the last record that was applied. */
   #end = 0;
   #log = 0;
+  #hasCounters = false;
   #tableBytes = 0;
 
   constructor(directory: string) {
@@ -52,6 +53,11 @@ export class Manifest {
   /** The oldest log whose writes are in no table yet. A database that was never opened has none. */
   get log(): string | undefined {
     return this.#log === 0 ? undefined : numbered(this.#log, "log");
+  }
+
+  /** LevelDB refuses a manifest without its counters, which usually come in the second record. */
+  get hasCounters(): boolean {
+    return this.#hasCounters;
   }
 
   /** The size of the tables and of the log, as of the last read. */
@@ -79,6 +85,7 @@ export class Manifest {
       this.#tableBytes = 0;
       this.#name = name;
       this.#end = 0;
+      this.#hasCounters = false;
     }
     for (let bytesMax = STEP_BYTES, isLast = false; !isLast; ) {
       const from = this.#end - (this.#end % BLOCK_BYTES);
@@ -104,6 +111,7 @@ export class Manifest {
       if (field === FIELD.comparator) edit.bytes();
       else if (field === FIELD.log) this.#log = edit.varint();
       else edit.varint();
+      if (field === FIELD.nextFile) this.#hasCounters = true;
       if (field === FIELD.compactionPointer) edit.bytes();
       if (field === FIELD.tableRemoved) this.#remove(edit.varint());
       if (field !== FIELD.tableAdded) continue;

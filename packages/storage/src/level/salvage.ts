@@ -82,7 +82,8 @@ function requireRoom(directory: string, files: readonly string[]): void {
 
 function hasItsFiles(directory: string, intact: ReadonlySet<string>, files: readonly string[]): boolean {
   try {
-    const { tables, log } = new Manifest(directory).readOn();
+    const { tables, log, hasCounters } = new Manifest(directory).readOn();
+    if (!hasCounters) return false;
     return tables.every(({ name }) => intact.has(name)) && (log === undefined || files.includes(log));
   } catch (error) {
     if (isDamage(error)) return false;
