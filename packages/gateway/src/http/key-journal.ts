@@ -38,7 +38,8 @@ function explained(directory: string, error: unknown): CommandError {
     return failure("DATA_CORRUPT", `${problem}. ${risk}. ${remedy}`);
   }
   const problem = `the gateway cannot use its idempotency keys in ${directory} (${(error as Error).message})`;
-  return failure("DISK_FAILED", `${problem}; repair it, or pass another --state`);
+  const advice = "keep these keys, because a repeated request could execute twice without them";
+  return failure("DISK_FAILED", `${problem}; ${advice}`);
 }
 
 async function requireOwn(records: RecordStore, clusterId: string): Promise<void> {

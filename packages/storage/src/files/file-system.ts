@@ -60,8 +60,8 @@ export function diskFailed(
 ): NarsesError {
   const full = errno === "ENOSPC" || errno === "EDQUOT";
   const advice = full
-    ? "free space on the disk, then start the replica again"
-    : "check the disk; the replica stops and does not retry";
+    ? "free space on the disk, then start again"
+    : "check the disk; Narses does not retry a failed access";
   const text = error instanceof Error ? error.message : String(error);
   const data = { errno, operation, path };
   return new NarsesError("DISK_FAILED", `${operation} of ${path} failed (${text}): ${advice}`, data, { cause: error });
