@@ -1,4 +1,5 @@
 /** `stop`: ends the replicas of this machine, however they were started. */
+import { readFileSync } from "node:fs";
 import { setTimeout as delay } from "node:timers/promises";
 import { Option, type Command } from "commander";
 import type { Holder } from "@narses/host";
@@ -105,12 +106,25 @@ async function untilGone(running: Running, { timeout, deadline, signal }: Waitin
   }
 }
 
+/** Returns the systemd service whose main process this is, if there is one. */
+function serviceOf(pid: number): string | undefined {
+  try {
+    const isMain = readFileSync(`/proc/${pid}/environ`, "utf8").split("\0").includes(`SYSTEMD_EXEC_PID=${pid}`);
+    return isMain ? /\/([\w.@-]+\.service)$/m.exec(readFileSync(`/proc/${pid}/cgroup`, "utf8"))?.[1] : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
 async function stop({ output, signal }: CommandContext, _args: Args, flags: StopFlags): Promise<undefined> {
   const waiting = { timeout: flags.timeout, deadline: performance.now() + flags.timeout * 1_000, signal };
   const signalled = new Set<number>();
   const stopIn = async (home: string): Promise<Running | undefined> => {
     const running = await runningIn(home, waiting);
     if (running === undefined) return undefined;
+    const service = serviceOf(running.holder.pid);
+    if (service !== undefined)
+      output.note(`warning: systemd leaves ${service} down after this. Start it with: sudo systemctl start ${service}`);
     // One process may run several replicas, and a second signal would cut its shutdown short.
     if (!signalled.has(running.holder.pid)) terminate(running);
     signalled.add(running.holder.pid);

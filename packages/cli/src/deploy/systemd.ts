@@ -16,6 +16,7 @@ import {
   ownerOf,
 } from "./layout.ts";
 import { monitoringFiles, targetsOnHost } from "./monitoring.ts";
+import { lastingPathOf } from "./program-path.ts";
 
 /** In every setting, systemd expands what follows a percent sign. A line break cannot be written at all. */
 function setting(text: string): string {
@@ -102,7 +103,7 @@ function textOf(
   { title, uid, paths, hidden, args }: Unit,
   kind: string,
 ): string {
-  const command = [process.execPath, realpathSync(process.argv[1] ?? ""), ...args];
+  const command = [process.execPath, lastingPathOf(process.argv[1] ?? "", process.cwd()), ...args];
   const hiding = hidden.map((path) => `InaccessiblePaths=${quoted(`-${path}`)}\n`).join("");
   return `# Written by \`${product.name} deploy systemd\`.
 [Unit]
