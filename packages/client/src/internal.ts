@@ -57,3 +57,4 @@ export { mustClaim } from "./submit/attempts.ts";
 export { SourceRace } from "./sources/race.ts";
 export { openSnapshot, type OpenSnapshot } from "./sources/snapshot-donors.ts";
 export type { SnapshotReader } from "./sources/snapshot-reader.ts";
+export { deadline, withDeadline } from "./support/deadline.ts";

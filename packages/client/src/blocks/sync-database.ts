@@ -8,6 +8,7 @@ import { checkTimeoutMs, DEFAULT_TIMEOUTS } from "../options.ts";
 import { createTimed, type Pending } from "../support/pending.ts";
 import { systemTimers } from "../support/timers.ts";
 import type { DecodedBlock } from "./decode-block.ts";
+import { deadline } from "../support/deadline.ts";
 
 /** The options of `syncDatabase`. */
 export interface SyncOptions<Op = unknown, Event = unknown> {
@@ -113,7 +114,7 @@ class Delivery implements DatabaseSync {
   }
 
   async #deliver(client: AppClient, { onBlock, signal: given }: SyncOptions): Promise<void> {
-    const signal = given === undefined ? this.#stop.signal : AbortSignal.any([given, this.#stop.signal]);
+    const { signal, end } = deadline(Infinity, [given, this.#stop.signal]);
     const history = tagOf(client.epochs);
     let isHandling = false;
     try {
@@ -128,6 +129,8 @@ class Delivery implements DatabaseSync {
       for (const waiter of this.#waiting.keys()) waiter.reject(error);
       this.#waiting.clear();
       if (isHandling || !(error instanceof NarsesError && error.code === "CLOSED")) throw error;
+    } finally {
+      end();
     }
   }
 

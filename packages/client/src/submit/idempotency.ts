@@ -12,11 +12,12 @@ import { hasher } from "@narses/crypto";
 import { blockHash } from "@narses/wire";
 import type { Epochs } from "../epochs/epochs.ts";
 import { untilAborted } from "../support/abort.ts";
-import { TIMER_MS_MAX, type Timers } from "../support/timers.ts";
+import type { Timers } from "../support/timers.ts";
 import { encodeOperation } from "./bundle-size.ts";
 import { refusalOfBundle } from "./reply.ts";
 import { settleWithResult } from "./result.ts";
 import type { Submitted } from "./unit.ts";
+import { deadline } from "../support/deadline.ts";
 
 /** The longest idempotency key that `submit` accepts, in characters. */
 const IDEMPOTENCY_KEY_LENGTH_MAX = 255;
@@ -78,19 +79,20 @@ export class FirstResults {
     }: { readonly timers: Timers; readonly deadlineMs: number; readonly signal: AbortSignal | undefined },
   ): Promise<readonly PromiseSettledResult<Submitted>[]> {
     if (outcomes.every(({ status }) => status === "fulfilled")) return outcomes;
-    const late = new AbortController();
-    const problem = "the operation has executed before, but its result did not arrive in time; submit it again";
-    const giveUp = (): void => late.abort(new NarsesError("TIMEOUT", problem, { sent: true }));
-    const timer = timers.set(Math.min(TIMER_MS_MAX, Math.max(0, deadlineMs - timers.now())), giveUp);
-    const limit = signal === undefined ? late.signal : AbortSignal.any([signal, late.signal]);
+    const limit = deadline(Math.max(0, deadlineMs - timers.now()), [signal], timers);
+    const explain = (error: unknown): never => {
+      if (error !== limit.signal.reason || signal?.aborted === true) throw error;
+      const problem = "the operation has executed before, but its result did not arrive in time; submit it again";
+      throw new NarsesError("TIMEOUT", problem, { sent: true });
+    };
     const replaced = await Promise.allSettled(
       outcomes.map(async (outcome, index) =>
         outcome.status === "fulfilled"
           ? outcome.value
-          : this.instead(outcome.reason, operations[index] as Operation, limit),
+          : this.instead(outcome.reason, operations[index] as Operation, limit.signal).catch(explain),
       ),
     );
-    timers.clear(timer);
+    limit.end();
     return replaced;
   }
 

@@ -10,7 +10,7 @@ import {
   type SubscribedEvent,
   type Subscription,
 } from "@narses/client";
-import { checkHistory, checkPosition, historyOf, Signal } from "@narses/client/internal";
+import { checkHistory, checkPosition, historyOf, Signal, withDeadline } from "@narses/client/internal";
 import { NarsesError } from "@narses/core";
 import { ownText } from "@narses/core/internal";
 import { toJson } from "./exact-json.ts";
@@ -99,7 +99,10 @@ export class EventHub {
    */
   async admit(cursor: EventCursor, waitMs: number): Promise<void> {
     checkHistory(this.#client.epochs, cursor);
-    const timeout = AbortSignal.timeout(waitMs);
+    return withDeadline(waitMs, [], (timeout) => this.#admit(cursor, waitMs, timeout));
+  }
+
+  async #admit(cursor: EventCursor, waitMs: number, timeout: AbortSignal): Promise<void> {
     while (!timeout.aborted) {
       if (this.failure !== undefined) throw this.failure;
       if (this.knows(cursor)) return;
@@ -132,7 +135,8 @@ export class EventHub {
    */
   async read(after: EventCursor, waitMs: number, limit: number = Infinity): Promise<Page> {
     if (this.failure !== undefined) throw this.failure;
-    if (isAfter(this.#floor, after) && this.#catchUps < CATCH_UPS_MAX) return this.#older(after, waitMs, limit);
+    if (isAfter(this.#floor, after) && this.#catchUps < CATCH_UPS_MAX)
+      return withDeadline(waitMs, [], (timeout) => this.#older(after, timeout, limit));
     const first = this.#recent.findLastIndex((event) => !isAfter(event, after)) + 1;
     if (isAfter(this.#floor, after) || first === this.#recent.length) {
       await this.#changed.wait(waitMs);
@@ -169,10 +173,9 @@ export class EventHub {
     }
   }
 
-  async #older(after: EventCursor, waitMs: number, limit: number): Promise<Page> {
+  async #older(after: EventCursor, timeout: AbortSignal, limit: number): Promise<Page> {
     const to = this.#floor.seq;
     const events: Entry[] = [];
-    const timeout = AbortSignal.timeout(waitMs);
     let subscription: Subscription | undefined;
     let length = 0;
     this.#catchUps++;
