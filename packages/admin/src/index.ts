@@ -55,3 +55,4 @@ export {
   type Difference,
 } from "./upgrade/differences.ts";
 export { isUpgrade, observedWarnings, statedWarnings } from "./upgrade/warnings.ts";
+export { leftBehindWarnings, oldClientsIn } from "./cluster/old-clients.ts";

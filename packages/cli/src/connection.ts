@@ -1,6 +1,7 @@
 /** A client of the cluster, opened from command line options. */
 import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { setTimeout as delay } from "node:timers/promises";
 import { NarsesError, toHex, type ClusterConfig, type Logger, type SigningKey } from "@narses/core";
 import { unawaited } from "@narses/core/internal";
 import type { Client, ConnectOptions, Epochs, Timeouts } from "@narses/client";
@@ -28,9 +29,15 @@ export interface Connection {
   close(): Promise<void>;
 }
 
+/** A command then goes on with the other replicas, so that a silent one cannot use up a long `--timeout`. */
 const CALL_MS_MAX = 10_000;
 /** After this long without a connection, the user is told the reason. */
 const NOTE_AFTER_MS = 700;
+const POLL_MS = 50;
+
+/** A command that looks for trouble answers within seconds, unless the user has chosen how long it waits. */
+export const glanceTimeouts = ({ timeout, isTimeoutGiven = false }: ClientFlags): Partial<Timeouts> =>
+  isTimeoutGiven ? { callMs: timeout * 1_000 } : { connectMs: Math.min(timeout, 3) * 1_000, callMs: 2_000 };
 
 /** @throws NarsesError KEY_INVALID, KEY_PASSPHRASE; CommandError when it is a replica's key. */
 export async function loadClientKey(flags: Pick<ClientFlags, "dir" | "key" | "passphraseFile">): Promise<SigningKey> {
@@ -98,6 +105,13 @@ async function keyFor(cluster: ClusterConfig, flags: ClientFlags, opening: Openi
 
 const problemsOf = (transport: NetworkClientTransport): readonly (string | undefined)[] =>
   transport.peers().map((peer) => (peer.connected ? undefined : peer.problem));
+
+/** Waits for the replicas whose first connection has neither succeeded nor failed. */
+async function untilDialled(transport: NetworkClientTransport, untilMs: number, signal?: AbortSignal): Promise<void> {
+  const isDialling = (): boolean =>
+    transport.peers().some(({ connected, problem }) => !connected && problem === undefined);
+  while (isDialling() && performance.now() < untilMs && signal?.aborted !== true) await delay(POLL_MS);
+}
 
 const isRefused = (problem: string | undefined): boolean => problem?.includes("ECONNREFUSED") === true;
 
@@ -195,9 +209,12 @@ export async function openWithKey(
     () => unawaited(opening.note?.(waitingText(transport, opening.timeouts?.connectMs ?? timeoutMs))),
     NOTE_AFTER_MS,
   );
+  const untilMs = performance.now() + timeoutMs;
   const client = await connect(options)
     .catch((error: unknown) => Promise.reject(explain(error, transport)))
     .finally(() => clearTimeout(waiting));
+  if (flags.isTimeoutGiven === true && opening.replicasNeeded !== undefined)
+    await untilDialled(transport, untilMs, opening.signal);
   const { epochs } = client;
   const publicKey = toHex(key.publicKey);
   const close = async (): Promise<void> => {

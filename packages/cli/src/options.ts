@@ -16,6 +16,8 @@ export interface ClientFlags {
   readonly passphraseFile?: string;
   /** How long to wait for a connection or an answer, in seconds. */
   readonly timeout: number;
+  /** True if the user has chosen `timeout`. A command then waits that long for slow connections. */
+  readonly isTimeoutGiven?: boolean;
 }
 
 /** Returns an option parser that accepts a non-negative integer from `min` to `max`, inclusive. */
@@ -69,7 +71,9 @@ export function addClusterOptions(
       .option("--passphrase-file <FILE>", "file with the passphrase of the key, if it is encrypted");
   }
   if (options.reaches !== false)
-    command.option("--timeout <SECONDS>", "give up after this long without an answer", integerOption(1, 86_400), 30);
+    command
+      .option("--timeout <SECONDS>", "give up after this long without an answer", integerOption(1, 86_400), 30)
+      .on("option:timeout", () => command.setOptionValue("isTimeoutGiven", true));
   return command;
 }
 

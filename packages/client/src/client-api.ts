@@ -20,6 +20,8 @@ export interface ClientStatus extends SessionStatus {
   readonly callsWaiting: number;
   /** The number of rejected messages, by replica and reason. */
   readonly rejected: Readonly<Record<number, RejectionCounts>>;
+  /** Why the client has stopped, if it has. */
+  readonly stopped?: string;
 }
 
 /** A connected client without application types. `connect` returns an `AppClient`, which adds those types. */

@@ -123,6 +123,10 @@ export class ConnectedClient implements AppClient {
       retryMs: options.timeouts.retransmitMs,
       isConnected: (replica) => this.#links.isConnected(replica),
       ask: (replica, method, params) => this.#calls.ask(replica, method, params, {}),
+      onUnreadable: (error) => {
+        options.logger.error({}, error.message);
+        this.#abort(error);
+      },
       followed: () => {
         for (const opening of this.#openings) opening.onEpoch();
         this.#session?.onEpoch();
@@ -152,6 +156,7 @@ export class ConnectedClient implements AppClient {
       if (this.epochs.count > 1) this.#options.transport.follow?.(this.epochs.current.cluster);
       const answers = await opening.done;
       await this.#follower.settled();
+      if (this.#closed !== undefined) throw this.#closed;
       const session = given ?? chooseSession(answers, this.#membership.quorums, randomPart());
       this.#session = new Session({
         membership: this.#membership,
@@ -277,6 +282,7 @@ export class ConnectedClient implements AppClient {
       missing: this.#links.missing,
       callsWaiting: this.#calls.size,
       rejected: this.#rejections.snapshot(),
+      ...(this.#closed !== undefined && { stopped: this.#closed.message }),
     };
   }
 

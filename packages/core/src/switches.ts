@@ -1,6 +1,7 @@
 /**
  * Declares each parameter that was added after release 0.1. The feature checks, the data format, the profiles and the
  * reference all derive from this table. A released row decides cluster ids and stored results, so it must not change.
+ * A new row must keep the rules of `compatibility.ts`.
  */
 
 /** The releases of Narses, from the oldest to the one that this program belongs to. */

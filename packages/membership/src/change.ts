@@ -16,6 +16,7 @@ import {
   type SeqNum,
   type SigningKey,
 } from "@narses/core";
+import { requireKnownParameters } from "@narses/core/internal";
 import { verifyingKey } from "@narses/crypto";
 import { canonicalJson, DOMAIN } from "@narses/wire";
 import { parseClusterFile } from "./cluster-file.ts";
@@ -137,6 +138,7 @@ export function judgeChange(context: ChangeContext, change: ClusterChange): Judg
   let next: ClusterConfig;
   try {
     next = parseClusterFile(config);
+    requireKnownParameters(next, "the next configuration");
     if (configTextOf(next) !== config)
       return refused("CHANGE_INVALID", "the next configuration is not written in its canonical form");
   } catch {

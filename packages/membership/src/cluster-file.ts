@@ -1,6 +1,6 @@
 /**
  * Parses the JSON text of a cluster file and fills in the defaults, without a file system or a schema library. It must
- * accept the same files as a replica does, and give them the same cluster id.
+ * accept the same files as `loadCluster` does, and give them the same cluster id.
  */
 import {
   DEFAULT_PARAMETERS,
@@ -22,7 +22,7 @@ import {
   type Parameters,
   type ReplicaInfo,
 } from "@narses/core";
-import { IF_NEWER } from "@narses/core/internal";
+import { IF_NEWER, skippableIn } from "@narses/core/internal";
 import { hasher, verifyingKey } from "@narses/crypto";
 import { clusterId } from "@narses/wire";
 
@@ -53,7 +53,8 @@ class ObjectReader {
   }
 
   only(names: readonly string[]): this {
-    const extra = Object.keys(this.#fields).find((name) => !names.includes(name));
+    const known = new Set(names);
+    const extra = Object.keys(this.#fields).find((name) => !known.has(name));
     if (extra !== undefined) throw this.#wrong(extra, `is not a field of this file; ${IF_NEWER}`);
     return this;
   }
@@ -156,9 +157,11 @@ function readAdmins(source: string, value: unknown): Admins {
 
 function readParameters(source: string, value: unknown, defaults: Parameters): Parameters {
   const names = Object.keys(PARAMETER_DEFAULTS) as (keyof Parameters)[];
-  const fields = new ObjectReader(source, "parameters", value === undefined ? {} : value).only(names);
+  const skipped = skippableIn(value);
+  const fields = new ObjectReader(source, "parameters", value === undefined ? {} : value);
+  fields.only([...names, ...Object.keys(skipped)]);
   return withParameters(
-    defaults,
+    { ...defaults, ...skipped },
     Object.fromEntries(
       names.filter((name) => fields.has(name)).map((name) => [name, fields.like(name, PARAMETER_DEFAULTS[name])]),
     ),
@@ -177,7 +180,7 @@ function parseJson(text: string, source: string): unknown {
 
 /**
  * Parses and validates the text of a cluster file, and fills in the defaults. It also works in a browser. `source`
- * names the file in error messages.
+ * names the file in error messages. It keeps a later release's parameters that only replicas must understand.
  *
  * @throws NarsesError CONFIG_INVALID if a field is malformed or conflicts with another field. The error names the
  * field.

@@ -28,7 +28,7 @@ export function decodeNextEpoch(bytes: Uint8Array): NextEpoch {
     readonly firstView: number;
     readonly config: string;
   };
-  return { from: seqNum(from), firstView: view(firstView), config: parseClusterFile(config) };
+  return { from: seqNum(from), firstView: view(firstView), config: parseClusterFile(config, "the next epoch") };
 }
 
 /** The block after which an epoch starts. */

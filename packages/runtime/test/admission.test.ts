@@ -31,6 +31,7 @@ import { createVerifier } from "../src/intake/verify.ts";
 import { apply, clientKey, testCluster, type TestCluster } from "../../execution/test/support/cluster.ts";
 import { FakeConnection, FakeState, noAssembly, recordingLogger } from "./support/fakes.ts";
 import type { Halt } from "../src/base/halt.ts";
+import { noOldClients } from "./no-old-clients.ts";
 
 const tools = testCluster(4, { parameters: { sessionWindow: 256, pendingBundlesMax: 100 } });
 const app: StateMachine = { apply: (op) => op };
@@ -88,6 +89,7 @@ function setUp(own: TestCluster = tools): Rig {
   const resent: unknown[] = [];
   const refused: string[] = [];
   const read = createReader({
+    ...noOldClients(),
     decodeUnderEarlierLimits: () => undefined,
     codec,
     verifier,
@@ -408,6 +410,7 @@ describe("reader", () => {
   test("a decoder that throws causes a rejection and does not stop the replica", () => {
     const rig = setUp();
     const read = createReader({
+      ...noOldClients(),
       decodeUnderEarlierLimits: () => undefined,
       codec: {
         decodePeer: () => {

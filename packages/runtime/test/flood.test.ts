@@ -46,6 +46,7 @@ import { createReader } from "../src/intake/reader.ts";
 import { createVerifier } from "../src/intake/verify.ts";
 import { apply, clientKey, testCluster } from "../../execution/test/support/cluster.ts";
 import { FakeConnection, FakeState, FakeTransport, noAssembly, recordingLogger } from "./support/fakes.ts";
+import { noOldClients } from "./no-old-clients.ts";
 
 const tools = testCluster(4, { parameters: { pendingBundlesMax: 200, sessionsMax: 64 } });
 
@@ -98,6 +99,7 @@ function rig(): Rig {
     halted: () => undefined,
   });
   const read = createReader({
+    ...noOldClients(),
     decodeUnderEarlierLimits: () => undefined,
     codec,
     verifier,

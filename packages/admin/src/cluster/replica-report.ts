@@ -68,6 +68,16 @@ export interface ReplicaState {
         readonly splitShare?: number | undefined;
       }
     | undefined;
+  /** The programs of releases up to 0.5 that were connected to it within a day. `isBehind` means that one is too old. */
+  readonly oldClients?:
+    | readonly {
+        readonly client: string;
+        readonly key?: string | undefined;
+        readonly isProven: boolean;
+        readonly isBehind: boolean;
+        readonly agoMs: number;
+      }[]
+    | undefined;
   /** What its state machine tells operators. Releases up to 0.3 report none. */
   readonly notices?: readonly Notice[] | undefined;
 }
@@ -174,6 +184,13 @@ const SCHEMA = z.object({
       splitShare: z.number().optional(),
     })
     .optional(),
+  oldClients: z
+    .array(
+      z.object({ client: hash, key: hash.optional(), isProven: z.boolean(), isBehind: z.boolean(), agoMs: number }),
+    )
+    .max(200)
+    .optional()
+    .catch(undefined),
   notices: z.array(notice).max(200).optional().catch(undefined),
 });
 
@@ -223,6 +240,7 @@ export async function replicaState(client: Client, replica: number, signal?: Abo
     pendingOldestMs: status.pendingOldestMs ?? undefined,
     timeAheadMs: status.timeAheadMs,
     stored: status.stored,
+    oldClients: status.oldClients,
     notices: status.notices,
   };
 }

@@ -7,15 +7,15 @@ import {
   isAfter,
   isSwitchedOn,
   PAGE_SPLIT_BYTES_MAX,
-  RELEASES,
+  releaseNeededBy,
   SWITCHES,
-  type Release,
   type SwitchName,
 } from "@narses/core/internal";
 import { shortagesOf } from "../change/room-check.ts";
 import { noticesOf } from "../cluster/notices.ts";
 import type { ReplicaReport } from "../cluster/replica-report.ts";
 import { count, visible } from "../text.ts";
+import { leftBehindWarnings, oldClientsIn, oldClientsText } from "../cluster/old-clients.ts";
 
 interface Step {
   readonly current: ClusterConfig;
@@ -29,20 +29,13 @@ const raisesRules = ({ current, next }: Step): boolean => (next.appVersion ?? 1)
 
 export const isUpgrade = (step: Step): boolean => raisesRules(step) || SWITCHES.some(({ name }) => turnsOn(step, name));
 
-/** Returns the oldest release that knows all settings of the configuration. */
-function releaseNeededBy({ parameters, appHash }: ClusterConfig): Release {
-  const needed = SWITCHES.filter(({ name }) => isSwitchedOn(parameters, name)).map(({ since }) => since);
-  if (appHash !== undefined) needed.push("0.5");
-  return RELEASES.findLast((release) => needed.includes(release)) ?? RELEASES[0];
-}
-
 function* stated(step: Step): Generator<string> {
   const { current, next } = step;
   const release = releaseNeededBy(next);
   if (isAfter(release, releaseNeededBy(current))) {
     yield `clients, mirrors, gateways and commands older than release ${release} stop working. ` +
-      "An old client may time out although its operation executes, so a retry can execute it twice. " +
-      "The plan cannot see their releases, so upgrade them first";
+      "Replicas of release 0.6 refuse their operations. An old web page behind a newer gateway gets an error " +
+      "although its operation executes, so upgrade and reload such pages first";
     yield `no replica can go back to a release before ${release}, even if a later plan switches the parameters off`;
   }
   if (raisesRules(step))
@@ -93,6 +86,17 @@ function* observed(step: Step, reports: readonly ReplicaReport[]): Generator<str
       "Upgrade a ledger or a service with its own program, and switch your own rules with --app or --app-version";
 }
 
+/** Programs up to release 0.5 do not name their release, so each of them may be too old for a step that needs more. */
+function oldClientWarnings({ current, next }: Step, reports: readonly ReplicaReport[]): readonly string[] {
+  const clients = oldClientsIn(reports, current);
+  const needed = releaseNeededBy(current, next);
+  if (clients.length === 0 || !isAfter(needed, releaseNeededBy(current))) return leftBehindWarnings(clients);
+  const problem = `these clients, gateways or mirrors are older than release 0.6, and stop working unless they have ${needed}`;
+  return [`${problem}: ${oldClientsText(clients)}`];
+}
+
 /** Returns the warnings that follow from the replicas' reports. A claim about the cluster needs f + 1 replicas. */
-export const observedWarnings = (step: Step, reports: readonly ReplicaReport[]): readonly string[] =>
-  isUpgrade(step) ? [...observed(step, reports)] : [];
+export const observedWarnings = (step: Step, reports: readonly ReplicaReport[]): readonly string[] => [
+  ...(isUpgrade(step) ? observed(step, reports) : []),
+  ...oldClientWarnings(step, reports),
+];

@@ -42,7 +42,10 @@ export async function progress(context: CommandContext, flags: ClientFlags): Pro
   const opening = { cluster: epochs.file, anonymous: true, replicasNeeded: 1, signal };
   const key = cluster.reads === undefined ? undefined : await withConnection(flags, opening, async (open) => open.key);
   const asker = await openAsker(epochs, cluster, signal, key);
-  const timeouts = { connectMs: STRAGGLERS_MS, answerMs: flags.timeout * 1_000 };
+  const timeouts = {
+    connectMs: flags.isTimeoutGiven === true ? flags.timeout * 1_000 : STRAGGLERS_MS,
+    answerMs: flags.timeout * 1_000,
+  };
   const replicas = await Promise.all(cluster.replicas.map(({ id }) => asker.ask(id, timeouts))).finally(() =>
     asker.close(),
   );

@@ -6,9 +6,11 @@ import {
   historyOf,
   historyWarnings,
   lackText,
+  leftBehindWarnings,
   missingBlocksOf,
   noticesOf,
   obstacleOf,
+  oldClientsIn,
   visible,
   type Difference,
   type ReplicaReport,
@@ -16,7 +18,7 @@ import {
 } from "@narses/admin/internal";
 import { leaseMs, originOf, quorums, traitsOf, type ClusterConfig } from "@narses/core";
 import type { AppClient, Epochs } from "@narses/client";
-import { withConnection } from "../connection.ts";
+import { withConnection, glanceTimeouts } from "../connection.ts";
 import { failureOf, EXIT, type Exit } from "../failure.ts";
 import { addClusterOptions, clusterPath, examples, type ClientFlags } from "../options.ts";
 import type { Output } from "../output.ts";
@@ -40,7 +42,7 @@ async function reportsOf(flags: ClientFlags, note: (text: string) => void): Prom
     const opening = {
       anonymous: true,
       replicasNeeded: 1,
-      timeouts: { connectMs: Math.min(flags.timeout, 3) * 1_000, callMs: 2_000 },
+      timeouts: glanceTimeouts(flags),
       note,
     };
     const { clusterHealth } = await import("@narses/admin/internal");
@@ -175,7 +177,8 @@ async function status(context: CommandContext, flags: ClientFlags, product: Prod
         "which is safe as long as no clock runs 10% faster than another";
   const warning = accessWarning(cluster, product);
   const scarce = historyWarnings(reports, cluster);
-  const warned = [...scarce, ...(warning === undefined ? [] : [warning])]
+  const oldClients = oldClientsIn(reports, cluster);
+  const warned = [...scarce, ...leftBehindWarnings(oldClients), ...(warning === undefined ? [] : [warning])]
     .map((line) => `\n${context.output.style("yellow", "warning")}: ${line}`)
     .join("");
   const notices = noticesOf(reports, cluster);
@@ -199,6 +202,7 @@ async function status(context: CommandContext, flags: ClientFlags, product: Prod
       reads: cluster.reads ?? "open",
       ...(warning !== undefined && { warning }),
       ...(scarce.length > 0 && { historyWarnings: scarce }),
+      ...(oldClients.length > 0 && { oldClients }),
       ...(notices.length > 0 && { notices }),
       ...(differences.length > 0 && { differences }),
       ...(upgrade !== undefined && { upgrade }),

@@ -7,7 +7,7 @@ import { quorums, type ClusterConfig } from "@narses/core";
 import type { WhyReport } from "@narses/runtime";
 import { setTimeout as delay } from "node:timers/promises";
 import { slowCausesOf, type SlowCause } from "../cluster/slow-causes.ts";
-import { openConnection, type Connection } from "../connection.ts";
+import { openConnection, type Connection, glanceTimeouts } from "../connection.ts";
 import { CommandError, EXIT, failureOf, usage, type Exit } from "../failure.ts";
 import { addClusterOptions, examples, integerOption, type ClientFlags } from "../options.ts";
 import { readCluster, requireHome } from "../locations.ts";
@@ -64,7 +64,7 @@ async function answersOf(flags: WhyFlags, note: (text: string) => void): Promise
     throw usage(`--replica must be from 0 to ${replicas.length - 1}, got ${replica}`, "replica");
   };
   try {
-    const timeouts = { connectMs: Math.min(flags.timeout, 3) * 1_000, callMs: 2_000 };
+    const timeouts = glanceTimeouts(flags);
     const connection = await openConnection(flags, { anonymous: true, replicasNeeded: 1, timeouts, note });
     try {
       const { cluster } = connection.epochs.current;

@@ -122,11 +122,13 @@ export class Epochs {
   /**
    * Verifies a link, adds the epoch that it proves, and returns that epoch.
    * @throws NarsesError RECEIPT_INVALID if the link does not follow from the latest known epoch.
+   * @throws NarsesError CONFIG_INVALID if it is valid, but this release cannot read the epoch that it proves.
    */
   add(link: Uint8Array): Membership {
     const before: OpenMembership = this.current;
     const { next, start } = checkLink(link, before);
     const config = { ...next.config, genesis: this.first.cluster.genesis };
+    this.check?.(config);
     const membership = { ...createMembership(config, { first: this.first, start }), previous: before };
     before.end = start;
     this.#links.push(link);
@@ -134,6 +136,9 @@ export class Epochs {
     this.#file = { ...this.first.cluster, links: [...(this.#file.links ?? []), toBase64(link)] };
     return membership;
   }
+
+  /** A subclass can throw here, so that an epoch is not added. */
+  protected check?(next: ClusterConfig): void;
 
   /**
    * Adds the link if it leads to the next epoch. If it ends an earlier epoch, checks that it agrees with the known

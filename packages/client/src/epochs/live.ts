@@ -1,5 +1,5 @@
 /** Keeps a running client working across reconfigurations. */
-import type { ClientTransport, Logger, ReplicaId } from "@narses/core";
+import { NarsesError, type ClientTransport, type Logger, type ReplicaId } from "@narses/core";
 import type { Membership } from "../cluster/membership.ts";
 import type { Timers } from "../support/timers.ts";
 import type { Epochs } from "./epochs.ts";
@@ -42,6 +42,8 @@ export interface FollowerOptions {
   readonly ask: (replica: ReplicaId, method: string, params: unknown) => Promise<unknown>;
   /** Called when a later epoch is known, so that work in progress goes on with its members. */
   readonly followed: () => void;
+  /** Called when a quorum has signed an epoch that this release cannot read. No single replica can cause that. */
+  readonly onUnreadable: (error: NarsesError) => void;
   readonly logger: Logger;
 }
 
@@ -108,9 +110,18 @@ export class Follower {
     const before = epochs.current;
     try {
       epochs.follow(links, after);
+    } catch (error) {
+      if (!(error instanceof NarsesError) || error.code !== "CONFIG_INVALID") throw error;
+      const epoch = epochs.current.cluster.epoch + 1;
+      const message =
+        `this client has stopped, because it is too old for epoch ${epoch} of the cluster (${error.message}). ` +
+        "An operation that it had already sent may have executed";
+      this.#options.onUnreadable(
+        new NarsesError("CONFIG_INVALID", message, { ...error.data, epoch }, { cause: error }),
+      );
     } finally {
       // A forged link may come after valid ones, and those have been added.
-      if (epochs.current !== before) this.#enter();
+      if (epochs.current !== before && !this.#closed) this.#enter();
     }
   }
 

@@ -34,6 +34,8 @@ import { acceptReceipt } from "../verify/verifier.ts";
 import type { GatewayClient, GatewayClientOptions, GatewayEvent } from "./gateway-api.ts";
 import { isTransient, request, serverSentEvents } from "./requests.ts";
 import type { AppClient } from "../app-client.ts";
+import { untilAborted } from "../support/abort.ts";
+import { deadline, withDeadline } from "../support/deadline.ts";
 
 /** A client of a gateway waits this long for a receipt, unless the call has a `timeoutMs`. It then fails with TIMEOUT. */
 const TIMEOUT_MS_DEFAULT = 30_000;
@@ -92,7 +94,8 @@ class HttpClient implements GatewayClient {
     this.epochs = epochs;
     this.#firstResults = new FirstResults(epochs, options.key.publicKey, async ({ seq, operation }) => {
       const block = this.#idOf({ seq, index: Infinity });
-      return (await this.#fetchReceipt(`${block}?operation=${operation}`, seq)).receipt;
+      return (await this.#limited((signal) => this.#fetchReceipt(`${block}?operation=${operation}`, seq, signal)))
+        .receipt;
     });
   }
 
@@ -107,8 +110,18 @@ class HttpClient implements GatewayClient {
   }
 
   async *events(options: Parameters<GatewayClient["events"]>[0] = {}): AsyncGenerator<GatewayEvent, void, undefined> {
-    const { from, after } = options;
-    const signal = this.#signal(options.signal, Infinity);
+    const { signal, end } = deadline(Infinity, [this.#closing.signal, options.signal]);
+    try {
+      yield* this.#events(options, signal);
+    } finally {
+      end();
+    }
+  }
+
+  async *#events(
+    { from, after }: NonNullable<Parameters<GatewayClient["events"]>[0]>,
+    signal: AbortSignal,
+  ): AsyncGenerator<GatewayEvent> {
     let query = after === undefined ? (from === undefined ? "" : `?from=${from}`) : `?after=${this.#idOf(after)}`;
     while (!this.#closing.signal.aborted) {
       const response = await request(this.#options, `/events${query}`, { signal }).catch((error: unknown) => {
@@ -128,9 +141,9 @@ class HttpClient implements GatewayClient {
   }
 
   async verify(what: Submitted["receipt"] | Uint8Array | GatewayEvent): Promise<VerifiedReceipt> {
-    const signal = this.#signal(undefined, TIMEOUT_MS_DEFAULT);
-    if (!("event" in what)) return verifyInEpochs(what, this.epochs, () => this.#fetchLinks(signal));
-    const { facts } = await this.#fetchReceipt(this.#idOf(what), what.seq);
+    if (!("event" in what))
+      return verifyInEpochs(what, this.epochs, () => this.#limited((signal) => this.#fetchLinks(signal)));
+    const { facts } = await this.#limited((signal) => this.#fetchReceipt(this.#idOf(what), what.seq, signal));
     const events = facts.result.status === "ok" ? (facts.result.events ?? []) : [];
     if (events.some((event) => asJson(event) === asJson(what.event))) return facts;
     throw forged(`does not contain the event ${cursorText(what)}`);
@@ -146,17 +159,15 @@ class HttpClient implements GatewayClient {
     return cursorText({ seq: cursor.seq, index: cursor.index, history: historyOf(this.epochs) });
   }
 
-  async #fetchReceipt(name: string, seq: number): Promise<ReturnType<typeof acceptReceipt>> {
-    const signal = this.#signal(undefined, TIMEOUT_MS_DEFAULT);
+  async #fetchReceipt(name: string, seq: number, signal: AbortSignal): Promise<ReturnType<typeof acceptReceipt>> {
     const response = await request(this.#options, `/receipts/${name}`, { signal });
     const bytes = fromBase64(((await response.json()) as { receipt: string }).receipt);
     if (this.epochs.isAhead(bytes)) await this.#fetchLinks(signal);
     return acceptReceipt(this.epochs, bytes, { seq });
   }
 
-  #signal(given: AbortSignal | undefined, timeoutMs: number): AbortSignal {
-    const timeout = timeoutMs === Infinity ? [] : [AbortSignal.timeout(timeoutMs)];
-    return AbortSignal.any([this.#closing.signal, ...(given === undefined ? [] : [given]), ...timeout]);
+  #limited<T>(work: (signal: AbortSignal) => Promise<T>): Promise<T> {
+    return withDeadline(TIMEOUT_MS_DEFAULT, [this.#closing.signal], work);
   }
 
   async #fetchLinks(signal: AbortSignal): Promise<void> {
@@ -164,18 +175,22 @@ class HttpClient implements GatewayClient {
   }
 
   #inTurn(operation: Operation, { signal: given, timeoutMs = TIMEOUT_MS_DEFAULT }: SubmitOptions): Promise<Submitted> {
-    const signal = this.#signal(given, timeoutMs);
+    const { signal, end } = deadline(timeoutMs, [this.#closing.signal, given]);
     const call = { operation, startedMs: systemTimers.now(), deferrals: 0 };
     const own = this.#turn
       .then(() => this.#send(call, signal))
       .catch((error: unknown) => this.#firstResults.instead(error, operation, signal));
     this.#turn = own.catch(() => undefined);
-    return own.catch((error: unknown) => {
-      if (error instanceof NarsesError && ["IN_DOUBT", "NOT_EXECUTED"].includes(error.code)) this.#session = undefined;
-      if ((error as Error | undefined)?.name !== "TimeoutError" || given?.aborted === true) throw error;
-      const message = `the gateway gave no receipt within ${timeoutMs} ms; the operation may still execute`;
-      throw withDeferrals(new NarsesError("TIMEOUT", message, { timeoutMs }), call.deferrals);
-    });
+    // The deadline also holds while an earlier operation has the turn.
+    return untilAborted(own, signal)
+      .finally(end)
+      .catch((error: unknown) => {
+        if (error instanceof NarsesError && ["IN_DOUBT", "NOT_EXECUTED"].includes(error.code))
+          this.#session = undefined;
+        if ((error as Error | undefined)?.name !== "TimeoutError" || given?.aborted === true) throw error;
+        const message = `the gateway gave no receipt within ${timeoutMs} ms; the operation may still execute`;
+        throw withDeferrals(new NarsesError("TIMEOUT", message, { timeoutMs }), call.deferrals);
+      });
   }
 
   async #sign({ operation, startedMs, deferrals }: Call, signal: AbortSignal): Promise<Bundle> {
@@ -202,7 +217,7 @@ class HttpClient implements GatewayClient {
       signal.throwIfAborted();
       try {
         bundle ??= await this.#sign(call, signal);
-        const response = await request(this.#options, "/forward", { body: { bundle: toBase64(bundle.bytes) }, signal });
+        const response = await this.#forward(bundle, signal);
         const { outcomes } = (await response.json()) as {
           outcomes: { code?: string; message?: string; receipt?: string }[];
         };
@@ -226,6 +241,21 @@ class HttpClient implements GatewayClient {
         if (isLate ? ++lateAnswers > LATE_ANSWERS_MAX : !isTransient(error)) throw error;
       }
       await pause();
+    }
+  }
+
+  /** A gateway forwards nothing for a client that has not read its epoch, because it might not read the receipt. */
+  async #forward(bundle: Bundle, signal: AbortSignal): Promise<Response> {
+    for (;;) {
+      const { epoch } = this.epochs.current.cluster;
+      try {
+        return await request(this.#options, "/forward", { body: { bundle: toBase64(bundle.bytes), epoch }, signal });
+      } catch (error) {
+        if (!(error instanceof NarsesError) || error.data["code"] !== "EPOCH_STALE") throw error;
+        await this.#fetchLinks(signal);
+        // Behind one address, another gateway may not know that epoch yet.
+        if (this.epochs.current.cluster.epoch === epoch) await pause();
+      }
     }
   }
 
@@ -285,7 +315,7 @@ export async function connectGateway<
     throw new NarsesError("CONFIG_INVALID", message, { field: "clusterId" });
   }
   const own = { ...options, clusterId, app: options.app as Application } satisfies Options;
-  const offered = await fetchEpochs(own, AbortSignal.timeout(TIMEOUT_MS_DEFAULT));
+  const offered = await withDeadline(TIMEOUT_MS_DEFAULT, [], (signal) => fetchEpochs(own, signal));
   if (trusted !== undefined) learn(trusted, offered);
   return new HttpClient(own, trusted ?? offered) as never;
 }

@@ -23,7 +23,7 @@ import {
   type StateMachine,
   type StateStore,
 } from "@narses/core";
-import { hasVersion2, rulesAt } from "@narses/core/internal";
+import { hasVersion2, rulesAt, requireKnownParameters } from "@narses/core/internal";
 import { merkleRoot, merkleTree, type MerkleTree } from "@narses/crypto";
 import { blockHash, resultLeaves } from "@narses/wire";
 import { appVersionIn, upgradeApp } from "./app-version.ts";
@@ -116,6 +116,7 @@ export function digestOf(bytes: Uint8Array): Digest {
 const DIGEST_BYTES = 32;
 
 export function createExecutor(options: ExecutorOptions): Executor {
+  requireKnownParameters(options, "the cluster's configuration");
   const { state, hasher, logger } = options;
   const lasting = {
     ...options,

@@ -13,7 +13,7 @@ import type { GatewayOptions } from "./options.ts";
 import { addRoutes } from "./routes.ts";
 import { sendPage } from "../listen/http.ts";
 import { gatewayPages, replicaMetrics, type Pages } from "../listen/pages.ts";
-import { hasQuorum } from "./quorum.ts";
+import { whyNotReady } from "./quorum.ts";
 
 /** The largest request body of a gateway, unless its program sets another limit. A larger one gets the status 413. */
 export const GATEWAY_BODY_BYTES_MAX: number = 1 << 20;
@@ -74,8 +74,9 @@ export function createApp(options: GatewayOptions): GatewayApp {
   const streams = new EventStreams();
   const further = atOnce(options.routes?.(guard), "startGateway: `routes` must be synchronous");
   const pages = gatewayPages(
-    async () => hasQuorum(await connection()),
+    async () => whyNotReady(await connection()) === undefined,
     async () => replicaMetrics(await connection()),
+    async () => whyNotReady(await connection()),
   );
   app.onError(async (thrown, context) => {
     const cluster = async (): Promise<ClusterConfig> => (await connection()).epochs.file;

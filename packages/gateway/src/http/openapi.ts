@@ -104,7 +104,19 @@ const COMMON = {
       "forward",
       "submits a bundle that its own client has signed",
       json("the outcome of each operation, with its receipt", OUTCOMES),
-      body("a signed bundle", object({ bundle: base64 }, "bundle")),
+      body(
+        "a signed bundle",
+        object(
+          {
+            bundle: base64,
+            epoch: {
+              type: "integer",
+              description: "the last epoch that the signer has read; an older one gets status 409",
+            },
+          },
+          "bundle",
+        ),
+      ),
     ),
   },
   "/events": {

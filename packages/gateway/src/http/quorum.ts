@@ -3,8 +3,14 @@ import { NarsesError } from "@narses/core";
 import { HttpError } from "./http-error.ts";
 import type { GatewayConnection } from "./options.ts";
 
-export const hasQuorum = ({ epochs, transport }: GatewayConnection): boolean =>
-  transport.peers().filter(({ connected }) => connected).length >= epochs.current.quorums.strong;
+/** Returns why the gateway cannot serve, or undefined if it can. It names no address, because anybody may probe. */
+export function whyNotReady({ client, epochs, transport }: GatewayConnection): string | undefined {
+  const { n, strong } = epochs.current.quorums;
+  const reached = transport.peers().filter(({ connected }) => connected).length;
+  if (reached >= strong) return undefined;
+  // A client that stops closes its connections.
+  return client.status().stopped ?? `${reached} of ${n} replicas are reachable, but a quorum needs ${strong}`;
+}
 
 /**
  * Fails at once if no quorum is connected, instead of letting a request time out.
@@ -13,10 +19,17 @@ export const hasQuorum = ({ epochs, transport }: GatewayConnection): boolean =>
  * requireQuorum(connection);
  * const { result } = await connection.client.query({ type: "total" });
  */
-export function requireQuorum({ epochs, transport }: GatewayConnection): void {
+export function requireQuorum({ client, epochs, transport }: GatewayConnection): void {
   const { n, strong } = epochs.current.quorums;
   const missing = transport.peers().filter(({ connected }) => !connected);
   if (n - missing.length >= strong) return;
+  const { stopped } = client.status();
+  if (stopped !== undefined)
+    throw new HttpError(
+      503,
+      "CLUSTER_UNREACHABLE",
+      `the gateway cannot follow its cluster, and sent nothing: ${stopped}`,
+    );
   const why = missing.map(({ replica, problem }) => `replica ${replica} (${problem ?? "no answer"})`).join(", ");
   const text =
     `${n - missing.length} of ${n} replicas are reachable, but a quorum needs ${strong}; unreachable: ${why}. ` +

@@ -59,9 +59,17 @@ export function addRoutes(app: Hono, { options, guard, streams }: RouteParts): v
   if (signer !== undefined) addSigningRoutes(app, guard, signer, options);
   app.post("/forward", async (context) => {
     guard.allow(context, "writer", ORDERED_COST);
-    const { bundle } = ((await readJson(context.req.raw)) ?? {}) as { readonly bundle?: unknown };
+    const { bundle, epoch } = ((await readJson(context.req.raw)) ?? {}) as {
+      readonly bundle?: unknown;
+      readonly epoch?: unknown;
+    };
     if (typeof bundle !== "string" || !/^[A-Za-z0-9+/]+={0,2}$/.test(bundle))
       throw new HttpError(400, "REQUEST_INVALID", "bundle must be the bytes of a signed bundle, as base64", "bundle");
+    const current = (await connection()).epochs.current.cluster.epoch;
+    if (typeof epoch === "number" && epoch < current) {
+      const message = `the cluster is in epoch ${current}; read it from /cluster, and send the bundle again`;
+      throw new HttpError(409, "EPOCH_STALE", message, "epoch");
+    }
     return jsonResponse({ outcomes: await forwardBundle(await connection(), Buffer.from(bundle, "base64")) });
   });
   app.get("/events", async (context) => {

@@ -59,8 +59,10 @@ function metricsPage(isReady: boolean, own: readonly Metric[] = []): Page {
 export function gatewayPages(
   isReady: () => boolean | Promise<boolean>,
   metrics?: () => Promise<readonly Metric[]>,
+  whyNotReady?: () => Promise<string | undefined>,
 ): Pages {
-  const readyPage = (ready: boolean): Page => probePage(ready, { ready });
+  const readyPage = async (ready: boolean): Promise<Page> =>
+    probePage(ready, { ready, reason: ready ? undefined : await whyNotReady?.() });
   return new Map([
     ["/live", async () => probePage(true, { live: true })],
     ["/ready", async () => readyPage(await isReady())],

@@ -1,6 +1,6 @@
 /**
- * Reads and validates the cluster file, the JSON configuration that all replicas and clients must share. Parsing is
- * strict: an unknown field is an error.
+ * Reads and validates the cluster file, the JSON configuration that all replicas and clients must share. An unknown
+ * field is an error, except for the parameters that a client may skip.
  */
 import { readFile } from "node:fs/promises";
 import {
@@ -21,7 +21,7 @@ import {
   type Parameters,
   type VerifyingKey,
 } from "@narses/core";
-import { IF_NEWER } from "@narses/core/internal";
+import { IF_NEWER, skippableIn } from "@narses/core/internal";
 import { verifyingKey } from "@narses/crypto";
 import * as z from "zod";
 
@@ -202,7 +202,8 @@ export async function readJson(path: string, bytesMax: number): Promise<unknown>
 }
 
 /**
- * Reads and validates a cluster file. The result is what clients need to connect and to verify receipts.
+ * Reads and validates a cluster file. The result is what clients need to connect and to verify receipts. Unlike
+ * {@link parseCluster}, it keeps a later release's parameters that only replicas must understand.
  *
  * @throws NarsesError CONFIG_INVALID, naming the file and the field.
  *
@@ -213,5 +214,9 @@ export async function readJson(path: string, bytesMax: number): Promise<unknown>
  * ```
  */
 export async function loadCluster(path: string): Promise<ClusterConfig> {
-  return parseCluster(await readJson(path, CLUSTER_FILE_BYTES_MAX), path);
+  const json = (await readJson(path, CLUSTER_FILE_BYTES_MAX)) as { parameters?: object } | null;
+  const skipped = skippableIn(json?.parameters);
+  for (const name of Object.keys(skipped)) Reflect.deleteProperty(json?.parameters ?? {}, name);
+  const cluster = parseCluster(json, path);
+  return { ...cluster, parameters: { ...cluster.parameters, ...skipped } };
 }

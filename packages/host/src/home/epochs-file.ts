@@ -7,7 +7,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { bytesEqual, NarsesError, type ClusterConfig } from "@narses/core";
-import { isSwitchedOn, SWITCHES } from "@narses/core/internal";
+import { isSwitchedOn, SWITCHES, requireKnownParameters } from "@narses/core/internal";
 import { Epochs } from "@narses/client";
 import { nodeFileSystem, replaceFile } from "@narses/storage";
 import { raiseDataFormat } from "@narses/storage/internal";
@@ -15,12 +15,19 @@ import { raiseDataFormat } from "@narses/storage/internal";
 const DIRECTORY = "epochs";
 const pathOf = (directory: string, epoch: number): string => join(directory, DIRECTORY, `${epoch}.link`);
 
+/** A client skips parameters that it does not know, but a replica takes no link to such an epoch. */
+class UnderstoodEpochs extends Epochs {
+  protected override check(next: ClusterConfig): void {
+    requireKnownParameters(next, `epoch ${next.epoch}`);
+  }
+}
+
 /**
  * Returns the epochs of the cluster file, extended by the links that are stored in the directories.
  * @throws NarsesError CONFIG_INVALID for a wrong cluster file; RECEIPT_INVALID if a stored link contradicts it.
  */
 export function readEpochs(cluster: ClusterConfig, ...directories: readonly string[]): Epochs {
-  const epochs = new Epochs(cluster);
+  const epochs = new UnderstoodEpochs(cluster);
   for (let epoch = cluster.epoch + 1; epoch <= epochs.current.cluster.epoch + 1; epoch++) {
     for (const directory of directories) adoptStored(epochs, pathOf(directory, epoch));
   }

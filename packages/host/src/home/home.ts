@@ -12,6 +12,7 @@ import { readEpochs } from "./epochs-file.ts";
 import { loadCluster, readJson, shapeError } from "./cluster-file.ts";
 import type { Address, CertificateFiles } from "@narses/gateway";
 import { parseAddress } from "@narses/gateway/internal";
+import { requireKnownParameters } from "@narses/core/internal";
 
 /** `replica.json` is read up to this size. */
 export const REPLICA_FILE_BYTES_MAX: number = 1 << 20;
@@ -179,6 +180,7 @@ export async function readHomeFiles(
   const dataDirectory = resolve(home, file.data);
   const markerDirectory = resolve(home, file.marker);
   const founded = await loadCluster(clusterPath);
+  requireKnownParameters(founded, clusterPath);
   if (file.clusterId !== undefined && file.clusterId !== clusterIdOf(founded)) {
     const problem = `${clusterPath} is not the cluster file that this home has joined, whose id is ${file.clusterId}`;
     throw new NarsesError("CONFIG_INVALID", `${problem}; restore that file`, { source: path, field: "clusterId" });

@@ -7,6 +7,7 @@ import type { ClusterConfig } from "@narses/core";
 import { approversOf, parseClusterFile, signersOf, type ClusterChange, type Membership } from "@narses/client";
 import { configTextOf } from "@narses/client/internal";
 import { CallError } from "@narses/runtime";
+import { requireKnownParameters } from "@narses/core/internal";
 
 /** The prefix of the signed text. No valid configuration begins with it. */
 const MARK = "trial of ";
@@ -39,6 +40,7 @@ export function authorisePreflight(
       `a preflight check needs ${needed} signatures from the keys that approve reconfigurations, but has ${have}`,
     );
   const next = parseClusterFile(config.slice(MARK.length));
+  requireKnownParameters(next, "the next configuration");
   if (next.epoch !== cluster.epoch + 1)
     throw new CallError(
       "EPOCH_STALE",

@@ -26,6 +26,7 @@ import {
 } from "@narses/execution";
 import type { AuthenticatedState } from "@narses/storage/portable";
 import { blockHash } from "@narses/wire";
+import { requireKnownParameters } from "@narses/core/internal";
 import { HeldStates } from "./held-states.ts";
 import type { Mirror } from "./mirror-api.ts";
 
@@ -52,6 +53,7 @@ export class LocalChain {
     this.#abandoned = new AbandonedInChain(options.epochs);
     this.#head = { header, hash: blockHash(hasher, header) };
     this.#checkpointSeq = header.seq;
+    requireKnownParameters(options.epochs.at(header.seq).cluster, "the cluster's configuration");
     checkAppVersion(options.state, options.app, options.epochs.at(header.seq).cluster);
   }
 
@@ -152,7 +154,8 @@ function diverged(seq: number, own: string, agreed: string): NarsesError {
   return new NarsesError(
     "APP_VERSION",
     `the mirror computes block ${seq} as ${own}, but the replicas agree on ${agreed}. Its state machine has other ` +
-      `rules than the cluster's, or is not deterministic. Pass the application that the replicas run${cleanUp}`,
+      `rules than the cluster's, or is not deterministic. Pass the application that the replicas run${cleanUp}. ` +
+      `If they run a newer release of Narses, upgrade the mirror too`,
     { seq, own, agreed },
   );
 }

@@ -11,6 +11,7 @@
  * understands heartbeats signals this in its instance id, which release 0.1 only compares for equality.
  */
 import { fromHex, toHex } from "@narses/core";
+import { RELEASES } from "@narses/core/internal";
 import { INSTANCE_BYTES } from "./hello.ts";
 import {
   ADDRESS_BYTES_MAX,
@@ -35,6 +36,19 @@ export interface Heartbeat {
 
 export const newInstance = (): string =>
   toHex(crypto.getRandomValues(new Uint8Array(INSTANCE_BYTES - MARK_BYTES.length))) + MARK;
+
+/** "rel/" in hex. The two numbers of a release follow it. */
+const RELEASE_MARK = "72656c2f";
+
+/** Nobody compares the instance ids of clients, so a client names its release there. Every release accepts that. */
+export function clientInstance(): string {
+  const named = RELEASE_MARK + toHex(Uint8Array.from(RELEASES.at(-1)?.split(".") ?? [], Number));
+  return named + newInstance().slice(named.length);
+}
+
+/** Returns null for a client of a release up to 0.5. */
+export const releaseIn = (instance: string): string | null =>
+  instance.startsWith(RELEASE_MARK) ? fromHex(instance.slice(RELEASE_MARK.length)).subarray(0, 2).join(".") : null;
 
 /** Returns whether the process with this instance id understands heartbeats. */
 export const takesHeartbeats = (instance: string): boolean => instance.endsWith(MARK);

@@ -19,6 +19,7 @@ import {
   type Hello,
   type Role,
 } from "../framing/hello.ts";
+import { releaseIn } from "../framing/heartbeat.ts";
 import { Budget } from "../limits.ts";
 import type { Member } from "../connections/members.ts";
 import { newCounters, FramedStream, type Counters, type StreamContext } from "../connections/framed-stream.ts";
@@ -288,7 +289,12 @@ export class Inbound {
       if (theirs === undefined) return;
       ({ instance } = theirs);
       const close = (reason: string): void => void framed.finish(reason);
-      const opened: ClientConnection = { label, send: (next) => framed.send(next), close };
+      const opened: ClientConnection = {
+        label,
+        release: releaseIn(instance),
+        send: (next) => framed.send(next),
+        close,
+      };
       client = opened;
       this.#clients.add(framed);
       framed.open(context.limits.clientFrameBytesMax);

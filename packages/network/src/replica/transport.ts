@@ -19,6 +19,7 @@ import {
   decodeHeartbeat,
   encodeHeartbeat,
   HEARTBEAT_BYTES_MAX,
+  clientInstance,
   newInstance,
   takesHeartbeats,
 } from "../framing/heartbeat.ts";
@@ -69,7 +70,7 @@ export function helloOf(role: Role, replica: ReplicaId | undefined, cluster: Clu
     clusterId: digest(clusterId),
     epoch: cluster.epoch,
     replica,
-    instance: newInstance(),
+    instance: role === "client" ? clientInstance() : newInstance(),
     signatureSuite: cluster.signatureSuite,
   };
 }

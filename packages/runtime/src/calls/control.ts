@@ -53,6 +53,8 @@ import type { Reads } from "../reads/reads.ts";
 import type { Snapshots } from "../reads/snapshots.ts";
 import { serveCalls, type Method, type ServingOptions } from "./serve-calls.ts";
 import type { Supervisor } from "../supervision/supervisor.ts";
+import type { EpochCheck } from "../old-clients/epoch-check.ts";
+import type { Sightings } from "../old-clients/sightings.ts";
 import type { Halt } from "../base/halt.ts";
 
 export interface ControlOptions extends WitnessOptions, ServingOptions {
@@ -63,6 +65,8 @@ export interface ControlOptions extends WitnessOptions, ServingOptions {
   readonly executor: Executor;
   readonly admission: Pick<AdmissionControl, "isOpen">;
   readonly connections: ClientConnections;
+  readonly epochCheck: Pick<EpochCheck, "epochToClaim">;
+  readonly sightings: Pick<Sightings, "named">;
   readonly app: StateMachine;
   /** True if the cluster keeps an ordered index of the application's keys. */
   readonly ordered: boolean;
@@ -164,9 +168,10 @@ function methodsOf(options: ControlOptions): ReadonlyMap<string, Method> {
         }
         requireState(options);
         connections.attach(connection, client as ClientId, { proven: false });
+        options.sightings.named(connection, client as ClientId, access.isRestricted);
         await options.recovered?.();
         const open = session === undefined ? undefined : admission.isOpen({ client: client as ClientId, session });
-        const epoch = options.epochs?.current.cluster.epoch;
+        const epoch = options.epochCheck.epochToClaim(connection, options.epochs?.current.cluster.epoch ?? 0);
         return {
           seq: executor.head.header.seq,
           ...(open !== undefined && { open }),

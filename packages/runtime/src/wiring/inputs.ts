@@ -12,12 +12,23 @@ export type Inputs = TransportHandlers & Ticked;
 
 /** While the disk is full, only the pruner gets ticks, and the last connection event of each peer is held back. */
 export function createInputs(wired: Wired, busyTime: BusyTime): Inputs {
-  const { parts, loop, inbox, diskSpace, observer, access, control, hasEnded, forks } = wired;
+  const { parts, loop, inbox, diskSpace, observer, access, control, hasEnded, forks, epochCheck } = wired;
   const { transfer, donor, backfill, pruner } = wired.stateTransfer;
   const { clock, codec, cluster, onAhead } = parts;
   const hints = createBehindHints({ quorums: wired.config.quorums, hasEnded, onAhead: () => onAhead?.() });
   const frozenCalls = createFrozenCalls({ codec, control, access });
-  const ticked = [wired.outbox, wired.assembly, transfer, donor, backfill, pruner, wired.endSignatures, hints, forks];
+  const ticked = [
+    wired.outbox,
+    wired.assembly,
+    transfer,
+    donor,
+    backfill,
+    pruner,
+    wired.endSignatures,
+    hints,
+    forks,
+    epochCheck,
+  ];
   const timeAlarm = createTimeAlarm({
     aheadMs: () => timeAheadMs(wired.executor.head.header, clock.wallMs(), cluster.parameters),
     logger: parts.logger,
@@ -26,7 +37,7 @@ export function createInputs(wired: Wired, busyTime: BusyTime): Inputs {
 
   return {
     idleTicks() {
-      const isBusy = diskSpace.frozen || [inbox, donor, backfill, pruner].some((part) => part.needsTicks());
+      const isBusy = diskSpace.frozen || [inbox, donor, backfill, pruner, epochCheck].some((part) => part.needsTicks());
       return isBusy ? 0 : (wired.engine.idleTicks?.() ?? 0);
     },
     onTicks(due, slept) {
@@ -76,6 +87,8 @@ export function createInputs(wired: Wired, busyTime: BusyTime): Inputs {
       inbox.forget(connection);
       wired.connections.forget(connection);
       access.forget(connection);
+      wired.sightings.forget(connection);
+      epochCheck.forget(connection);
     },
   };
 }

@@ -10,6 +10,8 @@ import { untilRecovered } from "../startup/recovery.ts";
 import { abandonCall } from "../calls/abandon-call.ts";
 import type { Executing } from "./executing.ts";
 import type { Ordering } from "./ordering.ts";
+import { EpochCheck } from "../old-clients/epoch-check.ts";
+import { Sightings } from "../old-clients/sightings.ts";
 
 export interface Serving {
   /** Completes proposals that name large bundles by their digests. */
@@ -17,6 +19,8 @@ export interface Serving {
   readonly decisions: Decisions;
   readonly observer: Observer & ObserverInputs;
   readonly control: Control;
+  readonly epochCheck: EpochCheck;
+  readonly sightings: Sightings;
 }
 
 /** All parts of a replica, connected and not started yet. */
@@ -34,7 +38,30 @@ export function createServing(lower: Ordering & Executing): Serving {
   });
   const decisions = createDecisions({ blocks: parts.blocks, logger: parts.logger, send, stopped: loop.isStopped });
   const observer = observerOf(lower, assembly);
-  return { assembly, decisions, observer, control: controlOf(lower, observer) };
+  const oldClients = oldClientsOf(lower);
+  return { ...oldClients, assembly, decisions, observer, control: controlOf(lower, observer, oldClients) };
+}
+
+type OldClients = Pick<Serving, "epochCheck" | "sightings">;
+
+function oldClientsOf({ parts, replies, inbox, loop, nowMs }: Ordering & Executing): OldClients {
+  const { cluster, epochs, hasher } = parts;
+  const epochCheck = new EpochCheck({
+    epoch: cluster.epoch,
+    epochs,
+    refuse: (...refusal) => replies.refuse(...refusal),
+    readAgain(connection, frame) {
+      inbox.client(connection, frame);
+      loop.wake();
+    },
+  });
+  const sightings = new Sightings({
+    cluster,
+    hasher,
+    nowMs,
+    isBehind: (connection) => epochCheck.isBehind(connection),
+  });
+  return { epochCheck, sightings };
 }
 
 function observerOf(lower: Ordering & Executing, assembly: Assembly): Serving["observer"] {
@@ -71,11 +98,12 @@ function observerOf(lower: Ordering & Executing, assembly: Assembly): Serving["o
   });
 }
 
-function controlOf(lower: Ordering & Executing, observer: Observer): Control {
+function controlOf(lower: Ordering & Executing, observer: Observer, oldClients: OldClients): Control {
   const { cluster, codec, state, blocks, logger, app, localQueries, epochs, trace, evidence, calls } = lower.parts;
   const { hasEnded, events, access, executor, admission, connections, counters, scheduler, nowMs } = lower;
   return createControl({
     ...lower.reads,
+    ...oldClients,
     followers: lower.followers,
     attest: lower.attest,
     supervisor: lower.supervisor,
@@ -107,7 +135,10 @@ function controlOf(lower: Ordering & Executing, observer: Observer): Control {
     halted: () => lower.execution.halted,
     doubt: () => lower.forks.doubt(),
     stopped: lower.loop.isStopped,
-    status: () => observer.status(),
+    status() {
+      const seen = oldClients.sightings.report();
+      return { ...observer.status(), ...(seen.length > 0 && { oldClients: seen }) };
+    },
     why: () => observer.why(),
     recovered: () => untilRecovered(lower.horizon, () => executor.head.header.seq, scheduler),
   });

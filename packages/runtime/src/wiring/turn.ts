@@ -18,6 +18,8 @@ export function turnOf(wired: Wired): () => void {
   const journal = createJournal({ log, codec, counters, measures, recovered: wired.records, noteView });
   const read = createReader({
     codec,
+    epochCheck: wired.epochCheck,
+    sightings: wired.sightings,
     decodeUnderEarlierLimits: earlierLimitsDecoder(parts.cluster, parts.epochs),
     verifier,
     admission,
