@@ -18,6 +18,7 @@ export const KINDS: readonly Kind[] = [
   },
   { name: "power cuts", files: /^test\/power-cut\//, short: "test/power-cut/power-cut" },
   { name: "old data", files: /^test\/stored\/|-0\.\d+\./, short: "test/stored/clusters" },
+  { name: "other releases", files: /^test\/releases\//, short: "test/releases/there-and-back" },
   { name: "old examples", files: /^test\/package\/manuals\./, short: "test/package/manuals" },
   {
     name: "installation",
