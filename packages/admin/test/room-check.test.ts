@@ -15,13 +15,13 @@ function reports(spareMib: number[], oversizedBytes = 800 * MIB) {
 }
 
 test("one replica that lacks room is named, but does not block the plan", () => {
-  const shortages = shortagesOf(SPLIT, reports([500, 500, 84, 500]));
-  expect(shortages).toMatchObject([{ replica: 2, text: expect.stringContaining("400 MiB") }]);
+  const shortages = shortagesOf(SPLIT, reports([700, 700, 84, 700]));
+  expect(shortages).toMatchObject([{ replica: 2, text: expect.stringContaining("528 MiB") }]);
   expect(() => requireRoom(shortages, QUORUM)).not.toThrow();
 });
 
 test("a split that would freeze two of four replicas is refused", () => {
-  expect(() => requireRoom(shortagesOf(SPLIT, reports([500, 200, 200, 500])), QUORUM)).toThrow(/replica 1.*replica 2/s);
+  expect(() => requireRoom(shortagesOf(SPLIT, reports([700, 200, 200, 700])), QUORUM)).toThrow(/replica 1.*replica 2/s);
 });
 
 test("small disks only cause a warning if no page is known to need a split", () => {

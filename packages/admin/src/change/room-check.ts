@@ -7,8 +7,11 @@ import type { QuorumCheck } from "./quorum-check.ts";
 const MIB = 1 << 20;
 /** Each block splits pages of `pageSplitBytes` squared times this share, as the state store does. */
 const SWEPT_SHARE = 1 / 64;
-/** A replaced page stays for two checkpoint intervals. A third one, and a share of the state, leave room to clean. */
-const INTERVALS = { least: 2, advised: 3 } as const;
+/**
+ * A replaced page stays for two checkpoint intervals, and a third one is written before its space is free. A fourth
+ * one, and a share of the state, leave room to clean.
+ */
+const INTERVALS = { least: 2, advised: 4 } as const;
 const CLEANING_SHARE = 1 / 8;
 
 interface Step {
