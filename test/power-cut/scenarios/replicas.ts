@@ -5,7 +5,7 @@ import { replicaId } from "@narses/core";
 import type { ReplicaStatus } from "@narses/runtime";
 import { expect } from "vitest";
 import { homesIn } from "../../../packages/cli/src/locations.ts";
-import { PATIENCE_MS, until } from "../../support/wait.ts";
+import { eventually, PATIENCE_MS } from "../../support/wait.ts";
 import { PREPARED } from "../cuts.ts";
 import type { Recording } from "../recording.ts";
 import type { AfterCut, Scenario } from "../scenario.ts";
@@ -36,9 +36,10 @@ function writeAll(recording: Recording, first: number, last: number): Promise<vo
   });
 }
 
-async function hasPruned(client: Client): Promise<boolean> {
+/** It also throws while the client is connected only to the other replicas. */
+async function expectPruned(client: Client): Promise<void> {
   const status = (await client.call(replicaId(0), "status", {})) as ReplicaStatus;
-  return (status.prunedSeq ?? 0) > 0;
+  expect(status.prunedSeq, "the last pruned block").toBeGreaterThan(0);
 }
 
 /** Makes sure that the writes reach the code that this scenario is meant to cut. */
@@ -69,7 +70,7 @@ export const underWrites = (engine: Engine, replicas: number): Scenario => ({
     await startAll(recording);
     recording.acknowledge(PREPARED);
     await writeAll(recording, 1, WRITES);
-    await withClient(cluster, (client) => until("pruning", () => hasPruned(client), { pollMs: 100 }));
+    await withClient(cluster, (client) => eventually(() => expectPruned(client)));
     recording.acknowledge("pruning");
     await expectSplitAndCleaned(recording);
     await recording.stop();
