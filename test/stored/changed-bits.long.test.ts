@@ -95,9 +95,13 @@ const OTHER_STORES: readonly Store[] = [
     read: () => deployment.run("verify receipt @note.receipt --cluster @copy"),
   },
   { path: "notes/admin.key", errors: ["KEY_INVALID"], read: async () => loadKeyFile(copy) },
+  {
+    path: "consul",
+    kinds: ["registrations.json"],
+    errors: ["DATA_CORRUPT"],
+    read: async () => loadRegistrations(copy),
+  },
 ];
-
-const REGISTRATIONS = "consul/registrations.json";
 
 /** Files are of one kind if their paths differ only in a number, a cluster id or the ending `.old`. */
 function kindOf(path: string): string {
@@ -182,7 +186,7 @@ test("every stored file belongs to a kind, and every kind has a file", () => {
     kindOf(path.replace(/^bank\//, "notes/").replace("notes.plan", "next.plan")),
   );
   const known = [REPLICA, ...OTHER_STORES].flatMap(kindsOf);
-  expect(new Set(found)).toEqual(new Set([...known, REGISTRATIONS]));
+  expect(new Set(found)).toEqual(new Set(known));
 });
 
 describe("a replica's home", () => testStore(REPLICA));
@@ -190,12 +194,4 @@ describe("a replica's home", () => testStore(REPLICA));
 describe("beside running replicas", () => {
   beforeAll(() => deployment.start());
   describe.for(OTHER_STORES)("$path", (store) => testStore(store));
-});
-
-// This is a known fault: the file has no checksum, so the gateway registers the service with another port.
-test.fails("a changed bit in Consul's registrations gives a clear error", () => {
-  makeCopy("consul");
-  const text = readFileSync(join(original, REGISTRATIONS), "utf8");
-  writeFileSync(join(copy, "registrations.json"), text.replace('"port":80', '"port":81'));
-  expect(() => loadRegistrations(copy)).toThrow("cannot be read");
 });

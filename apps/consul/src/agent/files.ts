@@ -1,6 +1,7 @@
 /** The files of an agent: the operator's settings, and the registrations that it remembers across a restart. */
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
+import { crc32 } from "node:zlib";
 import { NarsesError } from "narses";
 import { replaceFile } from "narses/coordination";
 import { Fields } from "../protocol/fields.ts";
@@ -9,6 +10,8 @@ import { joinDefinitions, readCheck, readServiceWithChecks, type Definitions } f
 const FORMAT = 1;
 
 const registrationsPath = (home: string): string => join(home, "registrations.json");
+
+const checksumOf = ({ services, checks }: Definitions): number => crc32(JSON.stringify({ services, checks }));
 
 /** Some editors on Windows save a byte order mark, or UTF-16. */
 function readText(path: string): string {
@@ -53,9 +56,13 @@ export function loadRegistrations(home: string): Definitions {
   const path = registrationsPath(home);
   if (!existsSync(path)) return { services: [], checks: [] };
   try {
-    const { format, services, checks } = JSON.parse(readFileSync(path, "utf8")) as Definitions & { format: unknown };
+    const stored = JSON.parse(readFileSync(path, "utf8")) as Definitions & { format: unknown; checksum?: unknown };
+    const { format, services, checks, checksum } = stored;
     if (format !== FORMAT)
       throw new RangeError(`it has the format ${String(format)}, and this release reads ${FORMAT}`);
+    // Releases up to 0.5 write no checksum, and ignore one.
+    if (checksum !== undefined && checksum !== checksumOf(stored))
+      throw new RangeError("it does not match its checksum");
     return { services: [...services], checks: [...checks] };
   } catch (error) {
     const advice = "restore it, or delete it and let the applications register again";
@@ -67,7 +74,7 @@ export function loadRegistrations(home: string): Definitions {
 export function saveRegistrations(home: string, definitions: Definitions): void {
   const path = registrationsPath(home);
   try {
-    replaceFile(path, JSON.stringify({ format: FORMAT, ...definitions }), 0o600);
+    replaceFile(path, JSON.stringify({ format: FORMAT, ...definitions, checksum: checksumOf(definitions) }), 0o600);
   } catch (error) {
     const message = `the gateway will forget the change at its next start, because it cannot write ${path}`;
     throw new NarsesError("UNAVAILABLE", `${message}: ${(error as Error).message}`, { path });

@@ -8,7 +8,7 @@ import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { temporaryDirectory } from "../../../../test/support/directories.ts";
 import { eventually } from "../../../../test/support/wait.ts";
 import { readCheck } from "../../src/agent/definitions.ts";
-import { readSettings, readSettingsFile } from "../../src/agent/files.ts";
+import { readSettings, readSettingsFile, loadRegistrations } from "../../src/agent/files.ts";
 import { RunningCheck } from "../../src/agent/running-check.ts";
 import { Fields } from "../../src/protocol/fields.ts";
 import type { Api } from "../support/api.ts";
@@ -182,6 +182,8 @@ test("a gateway opens registrations of format 1, and names a damaged file", asyn
   });
   const types = Object.values<{ Type: string }>((await api.get("agent/checks")).json).map(({ Type }) => Type);
   expect(types).toEqual(["ttl", "http", "tcp", "maintenance"]);
+  writeFileSync(join(homes[1], "registrations.json"), '{"format":1,"services":[],"checks":[],"checksum":2053994388}');
+  expect(loadRegistrations(homes[1])).toEqual({ services: [], checks: [] });
   writeFileSync(join(homes[1], "registrations.json"), '{"format": 1, "serv');
   await expect(startGateway(homes[1])).rejects.toThrow(/registrations\.json cannot be read .* delete it/);
 });
