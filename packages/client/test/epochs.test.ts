@@ -13,6 +13,11 @@ test("a link that is adopted twice adds its epoch once", () => {
   expect(epochs.file).toEqual(complete.file);
 });
 
+test("a damaged link in a cluster file is named", () => {
+  const damaged = { ...complete.file, links: [btoa("damaged")] };
+  expect(() => new Epochs(damaged)).toThrow("links[0] of the cluster file");
+});
+
 test("a list of links cannot begin after an epoch that is still unknown", () => {
   expect(() => new Epochs(complete.first.cluster).follow(links, 1)).toThrow(InvariantViolation);
 });

@@ -65,7 +65,13 @@ export class Epochs {
     this.first = createMembership(founded);
     this.#epochs = [this.first];
     this.#file = this.first.cluster;
-    for (const link of links) this.add(fromBase64(link));
+    try {
+      for (const link of links) this.add(fromBase64(link));
+    } catch (error) {
+      if (!(error instanceof NarsesError) || error.code !== "RECEIPT_INVALID") throw error;
+      const problem = `links[${this.#links.length}] of the cluster file is damaged or forged, so get another copy of it`;
+      throw new NarsesError(error.code, `${problem}: ${error.message}`, error.data, { cause: error });
+    }
   }
 
   /** The cluster id. It comes from the first epoch and never changes. */
