@@ -143,6 +143,7 @@ const RUNTIME_LAYERS = [
   "forks",
   "replies",
   "access",
+  "old-clients",
   "intake",
   "loop",
   "transfer",

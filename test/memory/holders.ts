@@ -26,6 +26,7 @@ import { childName } from "../../packages/storage/src/split/names.ts";
 import { SubpageCache } from "../../packages/storage/src/split/subpage-cache.ts";
 import { codec, EPOCH, fakeKey } from "../../packages/wire/test/support/cluster.ts";
 import { block, bundle, header, reply } from "../../packages/wire/test/support/samples.ts";
+import { HeldPages } from "../../packages/storage/src/page-log/held-pages.ts";
 
 /** A full holder, and the bytes that it counts. If it bounds the number of its entries, each has a fixed allowance. */
 type Filled = readonly [holder: unknown, countedBytes: number];
@@ -208,5 +209,12 @@ export const HOLDERS: Readonly<Record<string, () => Filled | Promise<Filled>>> =
     const caches = Array.from({ length: 50 }, () => new InstanceCache());
     const counts = caches.flatMap((cache) => [...cache.of(view(), "web")]);
     return [caches, counts.reduce<number>((sum, bytes) => sum + Number(bytes), 0)];
+  },
+  "the changed pages of a held checkpoint"() {
+    const pages = 70_000;
+    const held = new HeldPages();
+    held.open();
+    for (let id = 0; id < pages; id++) held.replaced(id, { file: 1, offset: 200 * id, length: 200 });
+    return [held, 160 * pages];
   },
 };

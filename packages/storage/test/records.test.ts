@@ -122,3 +122,12 @@ test("a directory with somebody else's files is not taken for a damaged copy", a
   await expectCode("DATA_CORRUPT", () => openRecords(directory, { afterLoss: vi.fn() }));
   expect(readdirSync(directory)).toEqual(["20270101.log"]);
 });
+
+test("the stored samples of a record, with and without a checksum, keep opening", async () => {
+  const level = await openLevel(temporaryDirectory(), {});
+  await level.put(utf8("key/1"), utf8('{"paid":5}\n\r\t\t\r\n \n\r\r \r\t\n \r '));
+  await level.put(utf8("key/2"), utf8('{"paid":5}'));
+  await level.close();
+  const found = await readAndClose(await openRecords(level.location));
+  expect(Object.fromEntries(found)).toEqual({ "key/1": '{"paid":5}', "key/2": '{"paid":5}' });
+});

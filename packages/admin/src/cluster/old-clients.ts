@@ -6,6 +6,7 @@ import type { ReplicaReport, ReplicaState } from "./replica-report.ts";
 
 type Sighting = NonNullable<ReplicaState["oldClients"]>[number];
 
+/** A warning names this many old clients. `status --json` lists the others. */
 const NAMED_MAX = 10;
 const MINUTE_MS = 60_000;
 
