@@ -32,3 +32,23 @@ test("a deadline passes on the reason of a signal, and leaves no listener behind
   expect(deadline(60_000, [signal, AbortSignal.abort("closed")]).signal.reason).toBe("closed");
   expect(getEventListeners(signal, "abort")).toEqual([]);
 });
+
+test("a call that waits behind one in doubt opens a new session", async () => {
+  const cluster = clusterOf(4);
+  const answers: Record<string, unknown> = {
+    "/cluster": cluster,
+    "/status": { head: 0 },
+    "/forward": { outcomes: [{ code: "IN_DOUBT", message: "the session was evicted" }] },
+  };
+  const paths: string[] = [];
+  const server = createServer(({ url = "" }, response) => {
+    paths.push(url);
+    response.end(JSON.stringify(answers[url]));
+  });
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  onTestFinished(() => void server.close().closeAllConnections());
+  const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+  const client = await connectGateway({ url, cluster, key: signingKeyFromSeed(generateSeed()) });
+  await Promise.allSettled([client.submit(1), client.submit(2)]);
+  expect(paths).toEqual(["/cluster", "/status", "/forward", "/status", "/forward"]);
+});

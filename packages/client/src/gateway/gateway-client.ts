@@ -180,13 +180,14 @@ class HttpClient implements GatewayClient {
     const own = this.#turn
       .then(() => this.#send(call, signal))
       .catch((error: unknown) => this.#firstResults.instead(error, operation, signal));
-    this.#turn = own.catch(() => undefined);
+    // The session is dropped before the next operation gets its turn, so that it is not signed for a closed one.
+    this.#turn = own.catch((error: unknown) => {
+      if (error instanceof NarsesError && ["IN_DOUBT", "NOT_EXECUTED"].includes(error.code)) this.#session = undefined;
+    });
     // The deadline also holds while an earlier operation has the turn.
     return untilAborted(own, signal)
       .finally(end)
       .catch((error: unknown) => {
-        if (error instanceof NarsesError && ["IN_DOUBT", "NOT_EXECUTED"].includes(error.code))
-          this.#session = undefined;
         if ((error as Error | undefined)?.name !== "TimeoutError" || given?.aborted === true) throw error;
         const message = `the gateway gave no receipt within ${timeoutMs} ms; the operation may still execute`;
         throw withDeferrals(new NarsesError("TIMEOUT", message, { timeoutMs }), call.deferrals);
