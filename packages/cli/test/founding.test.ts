@@ -2,7 +2,7 @@
 import { chmodSync, existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { DEFAULT_PARAMETERS } from "@narses/core";
-import { loadMember } from "@narses/host";
+import { fingerprintOf, loadCluster, loadMember } from "@narses/host";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { checkNode } from "../src/doctor/machine.ts";
 import { checkClock } from "../src/doctor/peers.ts";
@@ -113,4 +113,13 @@ test("doctor judges the clock by most of the peers, and Node by the supported ve
   expect([levelOf(0, 0, 60_000), levelOf(-9_000, -9_000, 0), levelOf()]).toEqual(["ok", "failure", "warning"]);
   const levels = ["20.18.0", "20.19.0", "21.7.0", "22.11.0", "24.0.0"].map((version) => checkNode(version).level);
   expect(levels).toEqual(["failure", "ok", "failure", "failure", "ok"]);
+});
+
+test("a party neither reviews nor joins a file with a mistyped parameter", async () => {
+  await site.ok(`init @all ${BOTH}`);
+  edit("all/cluster.json", "typo.json", (text) => text.replace('"parameters": {', '$&"workMaks":1,'));
+  const fingerprint = fingerprintOf(await loadCluster(site.path("typo.json")));
+  for (const command of ["review @a", `join @a --fingerprint ${fingerprint}`, "new @c --host c.example --as 2"])
+    await site.expectOutput(`member ${command} --cluster @typo.json`, 3, /parameters\.workMaks is unknown/);
+  expect(existsSync(site.path("a/cluster.json"))).toBe(false);
 });

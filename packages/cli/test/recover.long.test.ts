@@ -3,6 +3,7 @@
  * else is trusted, and the approvals can be verified.
  */
 import { cpSync, readdirSync, readFileSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
+import { clusterIdOf } from "@narses/client";
 import { seqNum, type Block } from "@narses/core";
 import { createKeyFile, generateSeed } from "@narses/crypto";
 import { loadCluster } from "@narses/host";
@@ -138,6 +139,12 @@ test("the new cluster has the last epoch's configuration, is signed by its admin
     readFileSync(site.path("new/recovery.json"), "utf8").replace(String(clusterId), String(other["clusterId"])),
   );
   await site.expectOutput("recover verify @same --dir @old", 6, /signed by 0 administrators/);
+  const edit = (file: string, from: string, to: string): void =>
+    writeFileSync(site.path(file), readFileSync(site.path(file), "utf8").replace(from, to));
+  edit("same/cluster.json", '"parameters": {', '$&"workMaks":1,');
+  const mistyped = await loadCluster(site.path("same/cluster.json"));
+  edit("same/recovery.json", String(other["clusterId"]), clusterIdOf(mistyped));
+  await site.expectOutput("recover sign @same --dir @old --key @bob", 3, /parameters\.workMaks is unknown/);
 
   await site.start("new");
   // Submit past the block at which the old cluster's first epoch ended.

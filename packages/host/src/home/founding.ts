@@ -3,6 +3,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 import { clusterIdOf } from "@narses/client";
 import { NarsesError, type ClusterConfig } from "@narses/core";
+import { requireKnownParameters } from "@narses/core/internal";
 import { makeSyncedDirectory, replaceFile } from "@narses/storage";
 import { IGNORED, json } from "./create-cluster.ts";
 import { addressesOf, endpointsOf, listenAddressOf } from "./endpoints.ts";
@@ -62,6 +63,7 @@ function settle(
  */
 export function createParty(directory: string, options: PartyOptions): MemberFile {
   const { host, websocketPort, name = basename(resolve(directory)), passphrase, clientKeyFiles = [], joins } = options;
+  if (joins !== undefined) requireKnownParameters(joins.cluster, "the cluster file");
   const [endpoints] = endpointsOf({ hosts: [host], replicas: 1, websocketPort });
   const files = ["admin.key", ...clientKeyFiles];
   const memberPath = join(directory, "member.json");
@@ -100,6 +102,7 @@ export async function placeIn(
       "cluster",
     );
   const member = await loadMember(join(directory, "member.json"));
+  requireKnownParameters(cluster, "the cluster file");
   // The fingerprint does not cover these two fields.
   if (cluster.moved !== undefined || cluster.links !== undefined)
     throw refuse('has "moved" or "links", which a new cluster never has');

@@ -16,6 +16,7 @@ import {
   type Origin,
   type SigningKey,
 } from "@narses/core";
+import { requireKnownParameters } from "@narses/core/internal";
 import { verifyingKey } from "@narses/crypto";
 import { replaceFile } from "@narses/storage";
 import { DOMAIN } from "@narses/wire";
@@ -115,7 +116,8 @@ export async function recoveryApproval(directory: string, lost: ClusterConfig): 
  * recoveryApproval}.
  */
 export async function signRecovery(directory: string, lost: ClusterConfig, key: SigningKey): Promise<RecoveryApproval> {
-  const { clusterId, old, missing, signed } = await recoveryApproval(directory, lost);
+  const { cluster, clusterId, old, missing, signed } = await recoveryApproval(directory, lost);
+  requireKnownParameters(cluster, join(directory, "cluster.json"));
   const signer = toHex(key.publicKey);
   if (![...missing, ...signed].includes(signer)) {
     const who = `${old.admins === undefined ? "a replica" : "an administrator"} in epoch ${old.epoch} of the old cluster`;
