@@ -35,6 +35,9 @@ const CALL_MS_MAX = 10_000;
 const NOTE_AFTER_MS = 700;
 const POLL_MS = 50;
 
+/** The opening of a command that needs every replica's report. Only such a command waits for the slowest replica. */
+export const EVERY_REPLICA = { anonymous: true, replicasNeeded: 1, asksEveryReplica: true } as const;
+
 /** A command that looks for trouble answers within seconds, unless the user has chosen how long it waits. */
 export const glanceTimeouts = ({ timeout, isTimeoutGiven = false }: ClientFlags): Partial<Timeouts> =>
   isTimeoutGiven ? { callMs: timeout * 1_000 } : { connectMs: Math.min(timeout, 3) * 1_000, callMs: 2_000 };
@@ -167,7 +170,7 @@ export async function openConnection(flags: ClientFlags, opening: Opening = {}):
 /** Like `openConnection`, but a `given` key replaces the one that the flags name. */
 export async function openWithKey(
   flags: ClientFlags,
-  opening: Opening,
+  opening: Opening & { readonly asksEveryReplica?: boolean },
   given: SigningKey | undefined,
 ): Promise<Connection> {
   const cluster = opening.cluster ?? (await readCluster(flags));
@@ -213,7 +216,7 @@ export async function openWithKey(
   const client = await connect(options)
     .catch((error: unknown) => Promise.reject(explain(error, transport)))
     .finally(() => clearTimeout(waiting));
-  if (flags.isTimeoutGiven === true && opening.replicasNeeded !== undefined)
+  if (flags.isTimeoutGiven === true && opening.asksEveryReplica === true)
     await untilDialled(transport, untilMs, opening.signal);
   const { epochs } = client;
   const publicKey = toHex(key.publicKey);

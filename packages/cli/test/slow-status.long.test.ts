@@ -4,6 +4,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { connect, createServer, type AddressInfo } from "node:net";
 import { pipeline } from "node:stream";
 import { expect, onTestFinished, test } from "vitest";
+import { openConnection } from "../src/connection.ts";
 import { Site } from "./site.ts";
 
 /** Returns the address of a link whose connections begin to carry bytes only after a while. */
@@ -38,4 +39,21 @@ test("status and why wait for slow connections for as long as --timeout says", a
   expect(hasty.exit).not.toBe(0);
   expect(patient["replicas"]).toMatchObject(cluster.replicas.map(() => ({ reachable: true })));
   expect(why.exit, why.text).toBe(0);
+});
+
+test("a command that needs only one replica does not wait for a silent one", async () => {
+  const site = new Site();
+  onTestFinished(() => site.close());
+  await site.createCluster();
+  const silent = createServer((socket) => socket.on("error", () => undefined).resume());
+  await once(silent.listen(0, "127.0.0.1"), "listening");
+  onTestFinished(() => void silent.close());
+  const moved = { 3: [`/ip4/127.0.0.1/tcp/${(silent.address() as AddressInfo).port}`] };
+  const cluster = JSON.parse(readFileSync(site.path("first.json"), "utf8"));
+  writeFileSync(site.path("silent.json"), JSON.stringify({ ...cluster, moved }));
+  const flags = { cluster: site.path("silent.json"), timeout: 60, isTimeoutGiven: true };
+  const connection = await openConnection(flags, { anonymous: true, replicasNeeded: 1 });
+  onTestFinished(() => connection.close());
+  // The first attempt to reach the silent replica has not failed yet.
+  expect(connection.transport.peers()[3]?.problem).toBeUndefined();
 });

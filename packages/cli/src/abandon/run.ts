@@ -16,7 +16,7 @@ import {
 } from "@narses/client/internal";
 import { toHex, type SigningKey } from "@narses/core";
 import { clusterOf, type WithdrawFlags } from "../change/withdraw.ts";
-import { withConnection, type Connection } from "../connection.ts";
+import { EVERY_REPLICA, withConnection, type Connection } from "../connection.ts";
 import type { CommandContext } from "../context.ts";
 import { CommandError, EXIT, refusalOf, usage } from "../failure.ts";
 import type { ClientFlags } from "../options.ts";
@@ -58,7 +58,7 @@ export async function plan(
   { name }: Product,
 ): Promise<undefined> {
   requireNewFile(file);
-  await withConnection(flags, { anonymous: true, replicasNeeded: 1, signal }, async (connection) => {
+  await withConnection(flags, { ...EVERY_REPLICA, signal }, async (connection) => {
     const { clusterId, current } = connection.epochs;
     const replicas = overridden(flags, current);
     const ask = await askerOf(connection);
@@ -140,7 +140,7 @@ async function record({ client, epochs }: Connection, answers: AbandonSurvey): P
 }
 
 export async function apply({ output, signal }: CommandContext, file: string, flags: ClientFlags): Promise<undefined> {
-  const reading = { anonymous: true, replicasNeeded: 1, signal };
+  const reading = { ...EVERY_REPLICA, signal };
   const { answers, change } = await withConnection(flags, reading, async (connection) => {
     const { epochs } = connection;
     const { request, abandonment } = readDecision(file, epochs.clusterId);

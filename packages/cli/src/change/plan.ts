@@ -19,6 +19,7 @@ import {
   writePlan,
   type Goal,
 } from "@narses/admin/internal";
+import { EVERY_REPLICA } from "../connection.ts";
 import type { CommandContext } from "../context.ts";
 import { CommandError, EXIT, failureOf, usage } from "../failure.ts";
 import type { ClientFlags } from "../options.ts";
@@ -120,7 +121,7 @@ export async function plan(
     app: await rulesOf(flags, product),
     upgrade: flags.upgrade === true && newClusters,
   };
-  const opening = { cluster: epochs.file, anonymous: true, replicasNeeded: 1, signal };
+  const opening = { ...EVERY_REPLICA, cluster: epochs.file, signal };
   const planned = await withClient(flags, opening, async (client) => {
     const { warnings = [], ...made } = await planFor(context, client, goal, flags);
     return { ...made, warnings: await withOwnWarnings(warnings, openSteps(made.plan, epochs), product, client) };

@@ -18,7 +18,7 @@ import {
 } from "@narses/admin/internal";
 import { leaseMs, originOf, quorums, traitsOf, type ClusterConfig } from "@narses/core";
 import type { AppClient, Epochs } from "@narses/client";
-import { withConnection, glanceTimeouts } from "../connection.ts";
+import { EVERY_REPLICA, withConnection, glanceTimeouts } from "../connection.ts";
 import { failureOf, EXIT, type Exit } from "../failure.ts";
 import { addClusterOptions, clusterPath, examples, type ClientFlags } from "../options.ts";
 import type { Output } from "../output.ts";
@@ -40,8 +40,7 @@ interface Reports {
 async function reportsOf(flags: ClientFlags, note: (text: string) => void): Promise<Reports> {
   try {
     const opening = {
-      anonymous: true,
-      replicasNeeded: 1,
+      ...EVERY_REPLICA,
       timeouts: glanceTimeouts(flags),
       note,
     };

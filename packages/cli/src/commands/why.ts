@@ -7,7 +7,7 @@ import { quorums, type ClusterConfig } from "@narses/core";
 import type { WhyReport } from "@narses/runtime";
 import { setTimeout as delay } from "node:timers/promises";
 import { slowCausesOf, type SlowCause } from "../cluster/slow-causes.ts";
-import { openConnection, type Connection, glanceTimeouts } from "../connection.ts";
+import { EVERY_REPLICA, openConnection, type Connection, glanceTimeouts } from "../connection.ts";
 import { CommandError, EXIT, failureOf, usage, type Exit } from "../failure.ts";
 import { addClusterOptions, examples, integerOption, type ClientFlags } from "../options.ts";
 import { readCluster, requireHome } from "../locations.ts";
@@ -65,7 +65,7 @@ async function answersOf(flags: WhyFlags, note: (text: string) => void): Promise
   };
   try {
     const timeouts = glanceTimeouts(flags);
-    const connection = await openConnection(flags, { anonymous: true, replicasNeeded: 1, timeouts, note });
+    const connection = await openConnection(flags, { ...EVERY_REPLICA, timeouts, note });
     try {
       const { cluster } = connection.epochs.current;
       return { answers: await ask(connection, wantedOf(cluster)), cluster };
