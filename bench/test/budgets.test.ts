@@ -12,6 +12,8 @@ import { payments, puts } from "../src/replay/workloads.ts";
 const FILE = new URL("budgets.json", import.meta.url);
 /** Each run has new keys, which move entries between pages, and LevelDB chooses when it compacts. */
 const MARGINS: Counts = { hashes: 1.05, reads: 1.3, syncs: 1.1, writtenBytes: 1.15 };
+/** A checkpoint reads each small page that it replaces, because the earlier checkpoints keep that page. */
+const SMALL_PAGES_READ_MAX = 4;
 const COUNTS = Object.keys(MARGINS) as (keyof Counts)[];
 /** The vote log allocates its space during the first slots. The measured slots include one checkpoint. */
 const FIRST_SLOT = 96;
@@ -38,7 +40,8 @@ test.each([
   }
   for (const what of COUNTS) {
     if (what === "writtenBytes" && Number.isNaN(costs?.[what])) continue; // Only Linux reports them.
-    expect.soft(costs?.[what], what).toBeLessThanOrEqual((budgets[name]?.[what] ?? 0) * MARGINS[what]);
+    const fixed = what === "reads" ? SMALL_PAGES_READ_MAX / ((END_SLOT - FIRST_SLOT) * workload.perSlot) : 0;
+    expect.soft(costs?.[what], what).toBeLessThanOrEqual((budgets[name]?.[what] ?? 0) * MARGINS[what] + fixed);
     // A probe that no longer sees a kind of call must not pass for a saving.
     if (what !== "reads" || cacheMib !== undefined) expect.soft(costs?.[what], what).toBeGreaterThan(0);
   }

@@ -109,9 +109,7 @@ test("without a disk reserve, the first failed write stops the replica with advi
   }
   const { how, output } = await child.ended;
   expect(how).toBe("1");
-  expect(output).toMatch(
-    /stopped: .*(No space left on device|ENOSPC).*: free space on the disk, then start again/,
-  );
+  expect(output).toMatch(/stopped: .*(No space left on device|ENOSPC).*: free space on the disk, then start again/);
   await seats.add();
 
   rmSync(join(data, "filler"));

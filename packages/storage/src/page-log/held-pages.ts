@@ -13,8 +13,11 @@ interface Held {
   holders: number;
 }
 
-/** The pages that have changed since a snapshot began. A page that was not in a file then has no place. */
-export type Changed = Map<PageId, Held | undefined>;
+/** A page that is in no file is in the database, or is empty. */
+export type Elsewhere = "database" | "empty";
+
+/** The pages that have changed since a snapshot began, and where each was then. */
+export type Changed = Map<PageId, Held | Elsewhere>;
 
 export class HeldPages {
   readonly #open = new Set<Changed>();
@@ -27,26 +30,27 @@ export class HeldPages {
   }
 
   /** Takes note that the page which was at `place` has got other content. */
-  replaced(id: PageId, place: Place | undefined): void {
-    const held = place && { file: place.file, offset: place.offset, length: place.length, holders: 0 };
+  replaced(id: PageId, place: Place | Elsewhere): void {
+    const held =
+      typeof place === "string" ? place : { file: place.file, offset: place.offset, length: place.length, holders: 0 };
     for (const changed of this.#open) {
       if (changed.has(id)) continue;
       changed.set(id, held);
-      if (held !== undefined && held.holders++ === 0) this.#count(held.file, held.length);
+      if (typeof held === "object" && held.holders++ === 0) this.#count(held.file, held.length);
       if (changed.size > HELD_CHECKPOINT_CHANGES_MAX) this.close(changed);
     }
   }
 
   /** @throws NarsesError CLOSED if the snapshot is closed. */
-  placeIn(changed: Changed, id: PageId, live: Place | undefined): Place | undefined {
+  placeIn(changed: Changed, id: PageId, live: Place | Elsewhere): Place | Elsewhere {
     if (!this.#open.has(changed)) throw checkpointGone();
-    return changed.has(id) ? changed.get(id) : live;
+    return changed.get(id) ?? live;
   }
 
   close(changed: Changed): void {
     this.#open.delete(changed);
     for (const held of changed.values())
-      if (held !== undefined && --held.holders === 0) this.#count(held.file, -held.length);
+      if (typeof held === "object" && --held.holders === 0) this.#count(held.file, -held.length);
     changed.clear();
   }
 
@@ -57,7 +61,7 @@ export class HeldPages {
   pagesIn(files: ReadonlySet<number>): ReadonlySet<Held> {
     const pages = new Set<Held>();
     for (const changed of this.#open)
-      for (const held of changed.values()) if (held !== undefined && files.has(held.file)) pages.add(held);
+      for (const held of changed.values()) if (typeof held === "object" && files.has(held.file)) pages.add(held);
     return pages;
   }
 

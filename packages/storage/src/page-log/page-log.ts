@@ -10,7 +10,8 @@ import { dataCorrupt, FETCH_STATE } from "../errors.ts";
 import { bucketOfId, compareIds, type PageId } from "../split/names.ts";
 import type { BackendSnapshot, PageBackend, RecordKind, StateWrite, StoredSizes } from "../state/backend.ts";
 import { nextSpace, nextStep, type FileUse, type Space } from "./cleaning.ts";
-import { HeldPages, type Changed } from "./held-pages.ts";
+import { HeldPages, type Changed, type Elsewhere } from "./held-pages.ts";
+import { IdSet } from "./id-set.ts";
 import { isMarked, marked, unmarked } from "./mark.ts";
 import { PageFiles, type PageFilesOptions } from "./page-files.ts";
 import { placeOf, Places, pointerTo, type Place } from "./places.ts";
@@ -20,8 +21,8 @@ type Stored = readonly [id: PageId, value: Uint8Array];
 export interface PointerDatabase extends PageBackend<PageId> {
   /** Yields the stored values of the live pages in ascending batches, from an id on. */
   pagesFrom(id: PageId): AsyncIterable<readonly Stored[]>;
-  /** The database's snapshots need not keep a replaced page for which `isInFile` holds. */
-  write(write: StateWrite<PageId>, isInFile?: (id: PageId) => boolean): Promise<void>;
+  /** The database's snapshots need not keep a replaced page for which `isKeptAbove` holds. */
+  write(write: StateWrite<PageId>, isKeptAbove?: (id: PageId) => boolean): Promise<void>;
 }
 
 /** An open snapshot of the database. */
@@ -72,6 +73,8 @@ class PageLog implements PageBackend<PageId> {
   readonly #live = new Places();
   readonly #staged = new Places();
   readonly #undo = new Places();
+  /** The live pages that the database holds itself. Only these must be read before a write replaces them. */
+  readonly #inline = new IdSet();
   readonly #held = new HeldPages();
   /** The first page that may still be large and in the database, from before the page log was switched on. */
   #unmovedFrom: PageId | undefined;
@@ -109,6 +112,7 @@ class PageLog implements PageBackend<PageId> {
       for (const stored of batch) {
         const place = note(this.#live, stored);
         if (place !== undefined && !mayLackFiles && !this.#files.covers(place)) throw this.#lost(place);
+        this.#inline.set(stored[0], place === undefined && bucketOfId(stored[0]) < 2 ** STATE_BITS_MAX);
         if (this.#isLarge(stored[1])) this.#unmovedFrom ??= stored[0];
       }
     }
@@ -201,8 +205,9 @@ class PageLog implements PageBackend<PageId> {
   }
 
   async #pageOf({ snapshot, changed, lowestBuckets }: View, id: PageId): Promise<Uint8Array | undefined> {
-    const place = this.#held.placeIn(changed, id, this.#live.get(id));
-    if (place === undefined) {
+    const place = this.#held.placeIn(changed, id, this.#whereIs(id));
+    if (place === "empty") return undefined;
+    if (place === "database") {
       const value = await snapshot.page(id);
       return value && this.#follow(value);
     }
@@ -220,6 +225,10 @@ class PageLog implements PageBackend<PageId> {
       await this.#yield();
     }
     return page;
+  }
+
+  #whereIs(id: PageId): Place | Elsewhere {
+    return this.#live.get(id) ?? (this.#inline.has(id) ? "database" : "empty");
   }
 
   /** Returns the page of a stored value. A pointer that leads nowhere stands for itself, and matches no leaf hash. */
@@ -302,12 +311,14 @@ class PageLog implements PageBackend<PageId> {
     if (records.has("install")) records.set("install", marked(records.get("install")));
     else if (!this.#isMarked) records.set("install", marked(await this.record("install")));
     await this.#files.sync();
-    await this.#database.write({ ...write, records }, (id) => this.#live.get(id) !== undefined);
+    await this.#database.write({ ...write, records }, (id) => !this.#inline.has(id));
     this.#isMarked = true;
     for (const [id, place] of undone) this.#undo.set(id, place);
     for (const [id, value] of write.pages ?? []) {
-      if (kind === "change") this.#held.replaced(id, this.#live.get(id));
-      this.#live.set(id, placeOf(value));
+      if (kind === "change") this.#held.replaced(id, this.#whereIs(id));
+      const place = placeOf(value);
+      this.#live.set(id, place);
+      this.#inline.set(id, place === undefined && value.length > 0);
     }
     for (const [id, value] of write.staged ?? []) this.#staged.set(id, placeOf(value));
     const storedBytes = [...this.#files.sizes.keys()].reduce((sum, id) => sum + this.#storedBytes(id), 0);

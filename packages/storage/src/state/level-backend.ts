@@ -134,16 +134,16 @@ export class LevelBackend implements PointerDatabase {
     return this.#db.get(keyOf(PAGE, id));
   }
 
-  async write(write: StateWrite<PageId>, isInFile?: (id: PageId) => boolean): Promise<void> {
+  async write(write: StateWrite<PageId>, isKeptAbove?: (id: PageId) => boolean): Promise<void> {
     const growth = write.growth ?? -this.#freedByMove(write);
-    await this.#db.write(this.#changes(write, isInFile));
+    await this.#db.write(this.#changes(write, isKeptAbove));
     this.#reclaimer.grew(growth);
   }
 
-  *#changes(write: StateWrite<PageId>, isInFile?: (id: PageId) => boolean): Generator<Change> {
+  *#changes(write: StateWrite<PageId>, isKeptAbove?: (id: PageId) => boolean): Generator<Change> {
     for (const [id, read] of write.undo ?? []) yield [keyOf(UNDO, id), read?.()];
     for (const [id, page] of write.pages ?? []) {
-      if (isInFile?.(id) !== true) this.#replaced.keep(id, () => this.page(id));
+      if (isKeptAbove?.(id) !== true) this.#replaced.keep(id, () => this.page(id));
       yield [keyOf(PAGE, id), page.length === 0 ? undefined : page];
     }
     for (const [parent, hashes] of write.leaves ?? []) yield [numbered(LEAVES, parent), hashes];
