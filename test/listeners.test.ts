@@ -91,11 +91,16 @@ test("a program's own route takes the place of a common page", async () => {
 
 test("a gateway without a quorum is live, but not ready", async () => {
   const peers = () => [true, true, false, false].map((connected) => ({ connected }));
-  const connection = () => ({ transport: { peers }, epochs: { current: { quorums: { strong: 3 } } } });
+  const connection = () => ({
+    client: { status: () => ({}) },
+    transport: { peers },
+    epochs: { current: { quorums: { n: 4, strong: 3 } } },
+  });
   const listener = await gateway({ connection });
   onTestFinished(() => listener.close());
   expect((await fetch(`${listener.url}/live`)).status).toBe(200);
-  expect((await fetch(`${listener.url}/ready`)).status).toBe(503);
+  const ready = await fetch(`${listener.url}/ready`);
+  expect([ready.status, await ready.text()]).toEqual([503, expect.stringContaining("2 of 4")]);
 });
 
 describe("the programs", { timeout: 180_000 }, () => {

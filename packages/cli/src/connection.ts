@@ -3,7 +3,7 @@ import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { NarsesError, toHex, type ClusterConfig, type Logger, type SigningKey } from "@narses/core";
-import { unawaited } from "@narses/core/internal";
+import { unawaited, typoHint } from "@narses/core/internal";
 import type { Client, ConnectOptions, Epochs, Timeouts } from "@narses/client";
 import type { NetworkClientTransport } from "@narses/network";
 import type { LoadedKey } from "@narses/admin/internal";
@@ -119,7 +119,7 @@ async function untilDialled(transport: NetworkClientTransport, untilMs: number, 
 const isRefused = (problem: string | undefined): boolean => problem?.includes("ECONNREFUSED") === true;
 
 /** Adds the transport's problem with each replica to a NOT_CONNECTED error. `data.problems` is indexed by replica. */
-function explain(error: unknown, transport: NetworkClientTransport): unknown {
+function explain(error: unknown, transport: NetworkClientTransport, cluster: ClusterConfig): unknown {
   if (!(error instanceof NarsesError) || error.code !== "NOT_CONNECTED") return error;
   const { connected, needed } = error.data as { readonly connected: readonly number[]; readonly needed: number };
   const problems = problemsOf(transport);
@@ -130,7 +130,12 @@ function explain(error: unknown, transport: NetworkClientTransport): unknown {
     ? "no connection has failed, so they may be slow, frozen or hung: run `status`, or raise --timeout"
     : "check that they run and that the cluster file has their addresses";
   const text = `${connected.length} of ${problems.length} replicas are reached, ${needed} are needed; ${advice}`;
-  return new NarsesError(error.code, text + lines.join(""), { ...error.data, problems }, { cause: error });
+  return new NarsesError(
+    error.code,
+    text + typoHint(cluster) + lines.join(""),
+    { ...error.data, problems },
+    { cause: error },
+  );
 }
 
 /** Returns the note for a waiting user. It suggests a start only if nothing listens at any replica's address. */
@@ -214,7 +219,7 @@ export async function openWithKey(
   );
   const untilMs = performance.now() + timeoutMs;
   const client = await connect(options)
-    .catch((error: unknown) => Promise.reject(explain(error, transport)))
+    .catch((error: unknown) => Promise.reject(explain(error, transport, cluster)))
     .finally(() => clearTimeout(waiting));
   if (flags.isTimeoutGiven === true && opening.asksEveryReplica === true)
     await untilDialled(transport, untilMs, opening.signal);

@@ -18,6 +18,11 @@ test("a damaged link in a cluster file is named", () => {
   expect(() => new Epochs(damaged)).toThrow("links[0] of the cluster file");
 });
 
+test("a mistyped parameter, with which no link verifies, is named", () => {
+  const parameters = { ...complete.file.parameters, logWindows: 3 };
+  expect(() => new Epochs({ ...complete.file, parameters })).toThrow("logWindows");
+});
+
 test("a list of links cannot begin after an epoch that is still unknown", () => {
   expect(() => new Epochs(complete.first.cluster).follow(links, 1)).toThrow(InvariantViolation);
 });

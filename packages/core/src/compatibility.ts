@@ -15,6 +15,10 @@ const SKIPPABLE_NAME = /^(?!critical)[a-z][A-Za-z0-9]{0,63}$/;
 
 const isKnown = (name: string): boolean => Object.hasOwn(PARAMETER_DEFAULTS, name);
 
+/** No two parameters differ only in case, so such a name is a typing error. */
+const resemblesKnown = (name: string): boolean =>
+  Object.keys(PARAMETER_DEFAULTS).some((known) => known.toLowerCase() === name.toLowerCase());
+
 /** Each of these values has one canonical text, so no two configurations get the same hash. */
 const isPlain = (value: unknown): boolean =>
   typeof value === "boolean" || Number.isFinite(value) || (typeof value === "string" && /^[ -~]{0,1024}$/.test(value));
@@ -23,8 +27,14 @@ const isPlain = (value: unknown): boolean =>
 export function skippableIn(parameters: unknown): Readonly<Record<string, unknown>> {
   const all = typeof parameters === "object" && parameters !== null ? Object.entries(parameters) : [];
   return Object.fromEntries(
-    all.filter(([name, value]) => !isKnown(name) && SKIPPABLE_NAME.test(name) && isPlain(value)),
+    all.filter(([name, value]) => !resemblesKnown(name) && SKIPPABLE_NAME.test(name) && isPlain(value)),
   );
+}
+
+/** A mistyped parameter changes the cluster id. Returns a sentence that names it, to end a message with, or "". */
+export function typoHint({ parameters }: Pick<ClusterConfig, "parameters">): string {
+  const unknown = Object.keys(parameters).find((name) => !isKnown(name));
+  return unknown === undefined ? "" : `. The cluster file has the unknown parameter ${unknown}, which may be mistyped`;
 }
 
 /**

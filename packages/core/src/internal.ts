@@ -50,4 +50,4 @@ export { highest } from "./highest.ts";
 export { acceptsClaims, hasVersion2 } from "./execution-version.ts";
 export { START_OVER } from "./start-over.ts";
 export { SourcePace } from "./source-pace.ts";
-export { releaseNeededBy, requireKnownParameters, skippableIn } from "./compatibility.ts";
+export { releaseNeededBy, requireKnownParameters, skippableIn, typoHint } from "./compatibility.ts";

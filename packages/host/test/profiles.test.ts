@@ -34,7 +34,7 @@ test("the profile of a newer release asks for an upgrade", async () => {
 
 test("both parsers answer the cluster file of a newer release with the advice to upgrade", async () => {
   const { cluster } = await createCluster(join(root, "file"));
-  for (const added of [{ version: 2 }, { engine: "future" }, { future: 1 }, { parameters: { future: true } }]) {
+  for (const added of [{ version: 2 }, { engine: "future" }, { future: 1 }, { parameters: { criticalFuture: true } }]) {
     expect(() => parseCluster({ ...cluster, ...added })).toThrow(/upgrade Narses/);
     expect(() => parseClusterFile(JSON.stringify({ ...cluster, ...added }))).toThrow(/upgrade Narses/);
   }

@@ -8,6 +8,7 @@ import { hasher, verifyStateProof } from "@narses/crypto";
 import { describe, invalid } from "../verify/invalid.ts";
 import { createMembership, type Membership } from "../cluster/membership.ts";
 import { decodeNextEpoch, type EpochStart, type NextEpoch } from "@narses/membership/internal";
+import { typoHint } from "@narses/core/internal";
 import { checkWitnesses, provenValue } from "../verify/witnesses.ts";
 
 const toBase64 = (bytes: Uint8Array): string => btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(""));
@@ -70,7 +71,9 @@ export class Epochs {
     } catch (error) {
       if (!(error instanceof NarsesError) || error.code !== "RECEIPT_INVALID") throw error;
       const problem = `links[${this.#links.length}] of the cluster file is damaged or forged, so get another copy of it`;
-      throw new NarsesError(error.code, `${problem}: ${error.message}`, error.data, { cause: error });
+      throw new NarsesError(error.code, `${problem}: ${error.message}${typoHint(founded)}`, error.data, {
+        cause: error,
+      });
     }
   }
 

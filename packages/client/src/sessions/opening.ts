@@ -3,6 +3,7 @@
  * it needs to confirm or replace its session.
  */
 import { NarsesError, type Logger, type ReplicaId } from "@narses/core";
+import { typoHint } from "@narses/core/internal";
 import type { Links } from "../connection/links.ts";
 import type { Membership } from "../cluster/membership.ts";
 import type { ResolvedOptions } from "../options.ts";
@@ -147,7 +148,7 @@ export class Opening {
       const text =
         `${connected.length} of ${quorums.n} replicas connected within ${timeoutMs} ms, ${this.#needed} are needed; ` +
         `not reached: ${notReached}; check that they run and that the cluster file has their addresses`;
-      return new NarsesError("NOT_CONNECTED", text, { connected, missing, needed: this.#needed });
+      return new NarsesError("NOT_CONNECTED", text + typoHint(cluster), { connected, missing, needed: this.#needed });
     }
     const failures = [...this.#failures]
       .sort(([a], [b]) => a - b)
