@@ -17,7 +17,7 @@ import { withConnection } from "../src/connection.ts";
 import { GATEWAY_KEY_AGE_MS_MAX, KeyJournal } from "../../gateway/src/http/key-journal.ts";
 import { openApiDocument } from "../../gateway/src/http/openapi.ts";
 import { LogSite, type Served } from "./gateway-site.ts";
-import { until } from "../../../test/support/wait.ts";
+import { until, PATIENCE_MS } from "../../../test/support/wait.ts";
 
 const site = new LogSite();
 let gateway: Served;
@@ -326,7 +326,7 @@ test("messages that no single block has room for all execute once, with idempote
   const before = await count();
   const done = await Promise.all([
     ...keys.map((name) => submit(message, `expensive-${name}`)),
-    ...clients.map((client) => client.submit(message)),
+    ...clients.map((client) => client.submit(message, { timeoutMs: PATIENCE_MS })),
   ]);
   expect(new Set(done.map(({ seq }) => seq)).size).toBe(8);
   expect(await count()).toBe(before + 8);
