@@ -10,6 +10,10 @@ interface Row {
   readonly fault: string;
   readonly rate: number;
   readonly percentLeft: number;
+  readonly percentWhole: number;
+  readonly percentOfDead: number;
+  readonly wholeRate: number;
+  readonly deadRate: number;
 }
 
 const root = suiteDirectory();
@@ -27,6 +31,16 @@ test("each cluster is compared with itself, under the faults that its engine can
     { protocol: "raft", n: 3, fault: "none", percentLeft: 100, viewChanges: 0 },
     { protocol: "raft", fault: "crash", replacedMs: expect.any(Number) as number },
   ]);
+});
+
+test("an outage counts although the service returns, and each fault stands beside a crash of its replica", async () => {
+  const { out } = await bench("--delay europe --fault hang,crash --json");
+  const { rows } = JSON.parse(out) as { rows: Row[] };
+  const [hang, crash] = ["hang", "crash"].map((name) => rows.find(({ fault }) => fault === name) as Row) as [Row, Row];
+  // The primary hangs for one of the three seconds.
+  expect(hang.percentWhole).toBeLessThan(0.75 * hang.percentLeft);
+  expect(hang.deadRate).toBe(crash.wholeRate);
+  expect(hang.percentOfDead).toBeLessThan(80);
 });
 
 test("the bandwidth limits the rate", async () => {
@@ -65,6 +79,7 @@ test.each([
   ["--fault toString", "slow-primary"],
   ["--fault late-certificates", "--engine linear"],
   ["--fault usurper --engine raft", "--engine pbft"],
+  ["--delay toString", "world"],
   ["--n 3", "n = 3"],
   ["--bandwidth 0", "--bandwidth"],
   ["--payload-bytes 262144", "--payload-bytes"],

@@ -3,3 +3,4 @@ export { FAULTS, type FaultName } from "./costs/faults.ts";
 export { measureService } from "./costs/measure.ts";
 export type { Service } from "./costs/service.ts";
 export { PRICES } from "./costs/setting.ts";
+export { describeDistances, LAYOUTS, type Distances } from "./links/distances.ts";

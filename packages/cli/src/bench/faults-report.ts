@@ -14,20 +14,33 @@ export interface FaultPoint {
 export interface FaultRow extends FaultPoint, Service {
   /** It is NaN if the primary stayed. */
   readonly replacedMs: number;
+  /** The view changes include the rotations. */
   readonly viewChanges: number;
+  readonly rotations: number;
+  /** The whole rate if the same replica crashes instead. It is NaN without a fault. */
+  readonly deadRate: number;
   readonly waste: string | undefined;
 }
 
 interface ComparedRow extends FaultRow {
   /** The rate of the same cluster without a fault. It is NaN if that cluster answered nothing. */
   readonly usualRate: number;
+  /** This share covers only the end of the fault, like `rate`. The other two cover all of it. */
   readonly percentLeft: number;
+  readonly percentWhole: number;
+  readonly percentOfDead: number;
 }
 
 function compared(row: FaultRow, rows: readonly FaultRow[]): ComparedRow {
   const usual = rows.find((one) => one.fault === "none" && nameOf(one) === nameOf(row) && one.rate > 0);
   const usualRate = usual?.rate ?? NaN;
-  return { ...row, usualRate, percentLeft: (100 * row.rate) / usualRate };
+  return {
+    ...row,
+    usualRate,
+    percentLeft: (100 * row.rate) / usualRate,
+    percentWhole: (100 * row.wholeRate) / (usual?.wholeRate ?? NaN),
+    percentOfDead: (100 * row.wholeRate) / (row.deadRate || NaN),
+  };
 }
 
 const recordOf = (row: ComparedRow): CsvRecord => ({
@@ -42,6 +55,11 @@ const recordOf = (row: ComparedRow): CsvRecord => ({
   replaced_ms: row.replacedMs,
   view_changes: row.viewChanges,
   time: "simulated",
+  whole_operations_per_second: row.wholeRate,
+  percent_whole: row.percentWhole,
+  dead_operations_per_second: row.deadRate,
+  percent_of_dead: row.percentOfDead,
+  rotations: row.rotations,
 });
 
 const tableOf = (title: string, rows: readonly ComparedRow[]): Table => ({
@@ -50,16 +68,19 @@ const tableOf = (title: string, rows: readonly ComparedRow[]): Table => ({
     "fault",
     "operations/s",
     "% left",
-    "median ms",
-    "p99 ms",
+    "% of dead",
+    "% at end",
     "longest ms",
     "new primary after ms",
-    "view changes",
+    "rotations",
+    "failed views",
   ],
-  rows: rows.map(({ fault, rate, percentLeft, medianMs, p99Ms, longestMs, replacedMs, viewChanges }) => [
-    fault,
-    rate < 100 ? rate.toFixed(1) : figure(rate),
-    ...[percentLeft, medianMs, p99Ms, longestMs, replacedMs, viewChanges].map(Math.round),
+  rows: rows.map((row) => [
+    row.fault,
+    row.wholeRate < 100 ? row.wholeRate.toFixed(1) : figure(row.wholeRate),
+    ...[row.percentWhole, row.percentOfDead, row.percentLeft, row.longestMs, row.replacedMs].map(Math.round),
+    row.rotations,
+    row.viewChanges - row.rotations,
   ]),
 });
 
@@ -104,7 +125,8 @@ export function reportFaults(measured: readonly FaultRow[], seconds: number, mea
     records: rows.map(recordOf),
     json: { time: "simulated", rows },
     lines: [
-      `Each fault lasts ${seconds} s. The rate, the median and p99 are those of the last ${measuredSeconds} s.`,
+      `Each fault lasts ${seconds} s. "% at end" covers the last ${measuredSeconds} s, and the other columns cover all of it.`,
+      '"% of dead" compares the rate with that of a cluster in which the same replica has crashed.',
       "All times are simulated, so the speed and the load of this machine affect no figure.",
       `An operation costs ${operation} µs, a signature check ${signatureCheck} µs and a sync ${sync / 1_000} ms.`,
       ...rows.flatMap(warningsOf),

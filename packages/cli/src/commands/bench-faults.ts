@@ -1,9 +1,17 @@
 /** `bench faults` measures in simulated time what service is left under each fault. */
-import type { Command } from "commander";
+import { InvalidArgumentError, type Command } from "commander";
 import { bundleBytes, type Protocol } from "@narses/complexity";
 import { faultsOf, nameOf } from "@narses/complexity/internal";
 import { DEFAULT_PARAMETERS, REPLICAS_MAX } from "@narses/core";
-import { FAULTS, measureService, PRICES, type FaultName } from "@narses/simulator/internal";
+import {
+  describeDistances,
+  FAULTS,
+  LAYOUTS,
+  measureService,
+  PRICES,
+  type Distances,
+  type FaultName,
+} from "@narses/simulator/internal";
 import { reportFaults, type FaultPoint, type FaultRow } from "../bench/faults-report.ts";
 import { runBenchmark } from "../bench/runner.ts";
 import { clustersOf, enginesOption, namesOption, numbersOption } from "../bench/sizes.ts";
@@ -22,7 +30,7 @@ interface Flags {
   readonly n?: readonly number[];
   readonly engine: readonly Protocol[];
   readonly fault?: readonly FaultName[];
-  readonly delay: number;
+  readonly delay: Distances;
   readonly bandwidth: number;
   readonly clients: number;
   readonly inFlight: number;
@@ -56,13 +64,19 @@ function memoryOf({ n }: FaultPoint, { clients, inFlight, payloadBytes, delay, b
   const waiting = clients * inFlight;
   const rate = Math.min(
     1e6 / PRICES.operation,
-    (1e6 * waiting) / (4 * (1_000 * delay + PRICES.sync)),
+    (1e6 * waiting) / (4 * (1_000 * (typeof delay === "number" ? delay : 0) + PRICES.sync)),
     (1e6 * clients * bandwidth) / (8 * payloadBytes),
   );
   return n * (waiting + rate * (WARM_UP_SECONDS + seconds)) * (payloadBytes + KEPT_BYTES);
 }
 
-async function measure(signal: AbortSignal, point: FaultPoint, flags: Flags): Promise<FaultRow> {
+/** `deadRates` keeps the runs with a dead replica, because many faults share one. */
+async function measure(
+  signal: AbortSignal,
+  point: FaultPoint,
+  flags: Flags,
+  deadRates: Map<string, number>,
+): Promise<FaultRow> {
   const { clients, inFlight, payloadBytes } = flags;
   const fault = point.fault === "none" ? undefined : FAULTS[point.fault];
   const experiment = {
@@ -76,13 +90,22 @@ async function measure(signal: AbortSignal, point: FaultPoint, flags: Flags): Pr
     measuredSeconds: measuredSecondsOf(flags),
   };
   const { groups, replacedMs = NaN, viewChanges, waste } = await measureService(experiment, signal);
-  return { ...point, ...groups[0], replacedMs, viewChanges: viewChanges.length, waste };
+  const victim = JSON.stringify([nameOf(point), fault?.strikes, fault?.job]);
+  if (point.fault === "crash") deadRates.set(victim, groups[0].wholeRate);
+  if (fault !== undefined && !deadRates.has(victim)) {
+    const dead = await measureService({ ...experiment, fault: { ...FAULTS.crash, strikes: fault.strikes } }, signal);
+    deadRates.set(victim, dead.groups[0].wholeRate);
+  }
+  const rotations = viewChanges.filter(({ isRotation }) => isRotation).length;
+  const deadRate = deadRates.get(victim) ?? NaN;
+  return { ...point, ...groups[0], deadRate, replacedMs, viewChanges: viewChanges.length, rotations, waste };
 }
 
 function faults(context: CommandContext, command: Command, flags: Flags): Promise<Exit> {
   const { delay, bandwidth, clients, inFlight, payloadBytes, seconds } = flags;
-  const network = `${delay} ms delay, uplinks of ${count(bandwidth)} Mbit/s`;
+  const network = `${describeDistances(delay)}, uplinks of ${count(bandwidth)} Mbit/s`;
   const load = `${plural(clients, "client")} with ${count(inFlight)} × ${count(payloadBytes)} bytes in flight`;
+  const deadRates = new Map<string, number>();
   return runBenchmark<FaultPoint, FaultRow>(context, command, {
     title: `Service under faults, in simulated time: ${network}, ${load}`,
     points: pointsOf(flags),
@@ -90,7 +113,7 @@ function faults(context: CommandContext, command: Command, flags: Flags): Promis
     nameOf: (point) => (point.fault === "none" ? nameOf(point) : `${nameOf(point)}, ${point.fault}`),
     problemOf,
     memoryOf: (point) => memoryOf(point, flags),
-    measure: (point) => measure(context.signal, point, flags),
+    measure: (point) => measure(context.signal, point, flags, deadRates),
     report: (rows) => reportFaults(rows, seconds, measuredSecondsOf(flags)),
   });
 }
@@ -102,6 +125,12 @@ function faultsHelp(): string {
     return `  ${name.padEnd(width)}  ${title}${engines}`;
   });
   return ["\nFaults:", ...lines].join("\n");
+}
+
+function delayOption(text: string): Distances {
+  if (Object.hasOwn(LAYOUTS, text)) return text as Distances;
+  if (/^[a-z]/i.test(text)) throw new InvalidArgumentError(`The layouts are ${Object.keys(LAYOUTS).join(", ")}.`);
+  return integerOption(0, 1_000)(text);
 }
 
 export function addFaultsBenchmark(group: Command, runner: Runner): void {
@@ -119,7 +148,12 @@ export function addFaultsBenchmark(group: Command, runner: Runner): void {
       "faults from the list below, separated by commas (default: all that the engine can have)",
       namesOption(FAULTS, "faults"),
     )
-    .option("--delay <MS>", "one-way delay of every message, including the clients'", integerOption(0, 1_000), 5)
+    .option(
+      "--delay <MS>",
+      `one-way delay of every message, or a layout of four sites: ${Object.keys(LAYOUTS).join(", ")}`,
+      delayOption,
+      5,
+    )
     .option("--bandwidth <MBIT>", "uplink of each replica and client, in Mbit/s", integerOption(1, 100_000), 100)
     .option("--clients <N>", "number of clients, each with its own key and machine", integerOption(1, 1_024), 2)
     .option("--in-flight <N>", "operations that each client keeps in flight", integerOption(1, 4_096), 1)
@@ -130,6 +164,7 @@ export function addFaultsBenchmark(group: Command, runner: Runner): void {
   examples(command, [
     "narses bench faults --csv faults.csv",
     "narses bench faults --engine pbft,linear,raft --n 4,7 --fault crash,slow-primary",
+    "narses bench faults --delay world --clients 4 --seconds 120 --fault holes,usurper-holes",
     "narses bench faults --delay 50 --bandwidth 20 --clients 64 --payload-bytes 6000 --fault hang",
   ]);
   runner.run(command, (context, _args, flags: Flags) => faults(context, command, flags));

@@ -1,16 +1,30 @@
 /** The faults under which `narses bench faults` measures the service. A new fault needs a name and an entry. */
-import { seqNum, type ClientId } from "@narses/core";
-import { TAG } from "@narses/wire";
 import type { Job } from "./jobs.ts";
 import { packHostile } from "./packer.ts";
-import type { CostReplica } from "./replica.ts";
 import type { Setting } from "./setting.ts";
-import type { CostWorld } from "./world.ts";
+import {
+  awaitRelay,
+  CLAIMED_LAG_SLOTS,
+  claimToLag,
+  complain,
+  delayBy,
+  delayCertificates,
+  frameOthers,
+  LATE_MS,
+  leaveHoles,
+  leaveOneOut,
+  serveDecoys,
+  starveOneClient,
+  stopOnPurpose,
+  syncIn,
+  together,
+  type Tactic,
+} from "./tactics.ts";
 
 export interface Fault {
   /** The backup is the one whose turn as primary comes last. */
   readonly strikes: "primary" | "backup" | "all";
-  readonly begin: (replica: CostReplica, world: CostWorld, all: readonly CostReplica[]) => void;
+  readonly begin: Tactic;
 }
 
 interface ListedFault extends Fault {
@@ -23,97 +37,17 @@ interface ListedFault extends Fault {
 }
 
 const BYZANTINE = ["pbft", "linear", "classic"] as const;
-/** This delay stays just below the fixed limit of `proposalDelayTicksMax`. */
-const LATE_MS = 450;
-const COMPLAINT_INTERVAL_US = 100_000;
-const CLAIMED_LAG_SLOTS = 30;
-
-const is = (frame: Uint8Array, ...tags: readonly number[]): boolean => tags.includes(frame[1] ?? 0);
-
-function syncSlowly(replica: CostReplica): void {
-  replica.syncUs = 100_000;
-}
-
-/** While the replica leads, it ignores the chosen bundles until `ms` after a backup has relayed them. */
-function awaitRelay(replica: CostReplica, ms: number, isChosen: (frame: Uint8Array) => boolean = () => true): void {
-  replica.incoming = (from, frame, pass) => {
-    if (!is(frame, TAG.BUNDLE) || !replica.leads || !isChosen(frame)) pass();
-    else if (from === "peer") replica.process.after(1_000 * ms, pass);
-  };
-}
-
-function starveOneClient(replica: CostReplica, { codec }: CostWorld): void {
-  let victim: ClientId | undefined;
-  awaitRelay(replica, LATE_MS, (frame) => {
-    const decoded = codec.decodeClient(frame);
-    if (!decoded.ok || decoded.value.type !== "request") return false;
-    victim ??= decoded.value.bundle.client;
-    return decoded.value.bundle.client === victim;
-  });
-}
-
-function leaveOneOut(replica: CostReplica, { cluster }: CostWorld): void {
-  const victim = cluster.replicas.at(replica.id - 1)?.id;
-  replica.outgoing = (to, frame, pass) => {
-    const isProposal = is(frame, TAG.PROPOSAL, TAG.COMPACT_PROPOSAL);
-    const isWithheld = is(frame, TAG.VOTES, TAG.DECISION) || (isProposal && to === victim);
-    if (!isWithheld || !replica.leads) pass(frame);
-  };
-}
-
-function delayCertificates(replica: CostReplica): void {
-  replica.outgoing = (_to, frame, pass) => {
-    if (is(frame, TAG.PREPARED, TAG.COMMITTED) && replica.leads)
-      replica.process.after(1_000 * LATE_MS, () => pass(frame));
-    else pass(frame);
-  };
-}
-
-function claimToLag(replica: CostReplica, { codec }: CostWorld): void {
-  replica.outgoing = (_to, frame, pass) => {
-    const decoded = is(frame, TAG.STATUS) ? codec.decodePeer(frame) : undefined;
-    if (decoded?.ok !== true || decoded.value.type !== "status") return pass(frame);
-    const executedSeq = seqNum(Math.max(0, decoded.value.status.executedSeq - CLAIMED_LAG_SLOTS));
-    const status = { ...decoded.value.status, stableSeq: seqNum(0), executedSeq, slots: new Uint8Array(0) };
-    pass(codec.encodePeer({ type: "status", status }));
-  };
-}
-
-/** The replica blames every other primary, and is slow whenever it leads. */
-function usurp(replica: CostReplica, { codec, cluster }: CostWorld): void {
-  const isBackup = (): boolean => replica.status.active && !replica.leads;
-  const complain = (): void => {
-    replica.process.after(COMPLAINT_INTERVAL_US, complain);
-    if (!isBackup()) return;
-    const { view, active, primary, stableSeq, executedSeq } = replica.status;
-    const viewChanges = new Uint8Array(Math.ceil(cluster.replicas.length / 8));
-    viewChanges[primary >> 3] = 1 << (primary % 8);
-    // It claims to hold the open slots, so that nobody repeats them.
-    const slots = new Uint8Array(2 * cluster.parameters.pipelineDepth).fill(0b111);
-    const status = { view, active, stableSeq, executedSeq, slots, viewChanges };
-    const frame = codec.encodePeer({ type: "status", status });
-    for (const { id } of cluster.replicas) replica.sendToPeer(id, frame);
-  };
-  // Its true STATUS would withdraw the complaint.
-  replica.outgoing = (_to, frame, pass) => {
-    if (!is(frame, TAG.STATUS) || !isBackup()) pass(frame);
-  };
-  awaitRelay(replica, LATE_MS);
-  complain();
-}
-
-function stopOnPurpose({ core, name }: CostReplica, world: CostWorld): void {
-  core
-    .resign()
-    .then(() => core.stop())
-    .catch((error: unknown) => world.fail(name, error));
-}
+const stall: Tactic = (replica) => awaitRelay(replica, LATE_MS);
 
 export type FaultName =
   | "crash"
   | "hang"
   | "planned-stop"
   | "slow-primary"
+  | "worn-disk"
+  | "late-primary"
+  | "holes"
+  | "decoys"
   | "stalling-primary"
   | "careful-primary"
   | "excluded-backup"
@@ -122,7 +56,9 @@ export type FaultName =
   | "late-certificates"
   | "slow-backup"
   | "false-lag"
-  | "usurper";
+  | "usurper"
+  | "usurper-holes"
+  | "framer-decoys";
 
 export const FAULTS: Readonly<Record<FaultName, ListedFault>> = {
   crash: { title: "The primary crashes", strikes: "primary", begin: (replica) => replica.exit() },
@@ -132,12 +68,31 @@ export const FAULTS: Readonly<Record<FaultName, ListedFault>> = {
     begin: ({ process }) => process.kill(),
   },
   "planned-stop": { title: "The primary is stopped on purpose", strikes: "primary", begin: stopOnPurpose },
-  "slow-primary": { title: "The primary's disk needs 100 ms for a sync", strikes: "primary", begin: syncSlowly },
+  "slow-primary": { title: "The primary's disk needs 100 ms for a sync", strikes: "primary", begin: syncIn(100) },
+  "worn-disk": { title: "The primary's disk needs 40 ms for a sync", strikes: "primary", begin: syncIn(40) },
+  "late-primary": {
+    title: "The primary takes each request 50 ms late",
+    strikes: "primary",
+    only: BYZANTINE,
+    begin: delayBy(50),
+  },
+  holes: {
+    title: "The primary leaves holes before each request",
+    strikes: "primary",
+    only: BYZANTINE,
+    begin: leaveHoles,
+  },
+  decoys: {
+    title: "The primary hides censorship behind decoys",
+    strikes: "primary",
+    only: BYZANTINE,
+    begin: serveDecoys,
+  },
   "stalling-primary": {
     title: `The primary serves only relayed requests, ${LATE_MS} ms late`,
     strikes: "primary",
     only: BYZANTINE,
-    begin: (replica) => awaitRelay(replica, LATE_MS),
+    begin: stall,
   },
   "careful-primary": {
     title: "The primary serves only relayed requests, 20 ms late",
@@ -171,7 +126,7 @@ export const FAULTS: Readonly<Record<FaultName, ListedFault>> = {
     only: ["linear"],
     begin: delayCertificates,
   },
-  "slow-backup": { title: "A backup's disk needs 100 ms for a sync", strikes: "backup", begin: syncSlowly },
+  "slow-backup": { title: "A backup's disk needs 100 ms for a sync", strikes: "backup", begin: syncIn(100) },
   "false-lag": {
     title: `A backup claims to be ${CLAIMED_LAG_SLOTS} slots behind`,
     strikes: "backup",
@@ -182,6 +137,18 @@ export const FAULTS: Readonly<Record<FaultName, ListedFault>> = {
     title: "A backup complains until it leads, and then stalls",
     strikes: "backup",
     only: BYZANTINE,
-    begin: usurp,
+    begin: together(stall, complain),
+  },
+  "usurper-holes": {
+    title: "A backup complains until it leads, and then leaves holes",
+    strikes: "backup",
+    only: BYZANTINE,
+    begin: together(leaveHoles, complain),
+  },
+  "framer-decoys": {
+    title: "A backup frames and blames the others, and then censors",
+    strikes: "backup",
+    only: BYZANTINE,
+    begin: together(serveDecoys, frameOthers, complain),
   },
 };

@@ -5,6 +5,8 @@ export interface Job {
   /** The units of work, each of which takes a microsecond. */
   readonly units: number;
   readonly resultBytes?: number | undefined;
+  /** This text only makes the operation larger. */
+  readonly pad?: string;
 }
 
 /** A job charges this much at a time, so one that runs out of work has done all that it was allowed to. */

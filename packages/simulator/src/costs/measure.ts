@@ -5,7 +5,7 @@ import { CostReplica } from "./replica.ts";
 import { serviceOf, type Service } from "./service.ts";
 import type { Setting } from "./setting.ts";
 import { awaitAnswers } from "./wait-oracle.ts";
-import { CostWorld } from "./world.ts";
+import { CostWorld, type ViewLeft } from "./world.ts";
 
 export interface Experiment extends Setting {
   /** The time under load before the fault begins. The default is 1. */
@@ -26,7 +26,7 @@ export interface Experiment extends Setting {
 export interface Measurement {
   /** The service that each group of `load` got. */
   readonly groups: readonly [Service, ...Service[]];
-  readonly viewChanges: readonly { readonly atMs: number; readonly reason: string }[];
+  readonly viewChanges: readonly ViewLeft[];
   /** When another replica first became primary, or undefined if none did. */
   readonly replacedMs: number | undefined;
   readonly reconfiguredMs: number | undefined;
@@ -88,7 +88,7 @@ export async function measureService(experiment: Experiment, signal?: AbortSigna
 
   const waits = clients.map((group) => group.flatMap((client) => client.waits));
   if (experiment.blocksAhead !== undefined) await awaitAnswers(world, waits[0] ?? [], experiment.blocksAhead);
-  const viewChanges = [...world.viewsLeft.values()].map(({ atMs, reason }) => ({ atMs: atMs - startMs, reason }));
+  const viewChanges = [...world.viewsLeft.values()].map((left) => ({ ...left, atMs: left.atMs - startMs }));
   const replaced = [...world.viewsEntered.values()].find((view) => view.atMs > startMs && view.primary !== primary);
   return {
     groups: waits.map((group) => serviceOf(group, { startMs, seconds, measuredSeconds })) as [Service, ...Service[]],

@@ -70,8 +70,7 @@ export function packHostile(replica: CostReplica, world: CostWorld, packing: Pac
   replica.pack = packerOf(world, keys, packing);
   let prompts = 0;
   const prompt = (): void => {
-    if (!replica.leads) return;
-    keys.deliver(replica, keys.sign(`prompt ${prompts++ % 64}`, jobOf({ units: 0 })));
+    if (replica.leads) keys.deliver(replica, keys.sign(`prompt ${prompts++ % 64}`, jobOf({ units: 0 })));
     replica.process.after(PROMPT_US, prompt);
   };
   prompt();

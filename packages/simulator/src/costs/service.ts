@@ -11,6 +11,8 @@ export interface Service {
   readonly rate: number;
   readonly medianMs: number;
   readonly p99Ms: number;
+  /** The operations answered per second in the whole time after the warm-up. */
+  readonly wholeRate: number;
   /** The longest wait of an operation that ended after the warm-up, or that has not ended. */
   readonly longestMs: number;
   /** The operations answered in each second after the warm-up. */
@@ -39,5 +41,6 @@ export function serviceOf(waits: readonly Wait[], { startMs, seconds, measuredSe
   latencies.sort((a, b) => a - b);
   const quantile = (share: number): number => latencies[Math.ceil(share * latencies.length) - 1] ?? NaN;
   const rate = latencies.length / measuredSeconds;
-  return { rate, medianMs: quantile(0.5), p99Ms: quantile(0.99), longestMs, perSecond };
+  const wholeRate = perSecond.reduce((sum, count) => sum + count, 0) / seconds;
+  return { rate, wholeRate, medianMs: quantile(0.5), p99Ms: quantile(0.99), longestMs, perSecond };
 }

@@ -61,6 +61,13 @@ function clusterOf(
   };
 }
 
+export interface ViewLeft {
+  readonly atMs: number;
+  readonly reason: string;
+  /** It is false as soon as one replica without a fault takes the view change for a failure. */
+  readonly isRotation: boolean;
+}
+
 export class CostWorld {
   readonly setting: Setting;
   readonly random: Random;
@@ -72,7 +79,7 @@ export class CostWorld {
   readonly epochs: Epochs;
   readonly waste: WasteOracle;
   /** These two record, by view, when the first replica without a fault left a view or entered one. */
-  readonly viewsLeft: Map<number, { readonly atMs: number; readonly reason: string }> = new Map();
+  readonly viewsLeft: Map<number, ViewLeft> = new Map();
   readonly viewsEntered: Map<number, { readonly atMs: number; readonly primary: number }> = new Map();
   /** When each block was first executed. */
   readonly blocksMs: number[] = [];
@@ -119,8 +126,12 @@ export class CostWorld {
     if (effect.type === "execute" && this.cluster.engine === undefined)
       this.failure ??= this.work.onDecided(effect.seq);
     if (effect.type === "persist" && effect.record.type === "last-slot") this.reconfiguredMs ??= this.nowMs;
-    if (effect.type === "view-left" && !this.viewsLeft.has(effect.view))
-      this.viewsLeft.set(effect.view, { atMs: this.nowMs, reason: effect.reason });
+    if (effect.type === "view-left") {
+      const first = this.viewsLeft.get(effect.view);
+      const isRotation = effect.code === "ROTATION";
+      if (first === undefined || (first.isRotation && !isRotation))
+        this.viewsLeft.set(effect.view, { atMs: first?.atMs ?? this.nowMs, reason: effect.reason, isRotation });
+    }
     if (effect.type === "view-entered" && !this.viewsEntered.has(effect.view))
       this.viewsEntered.set(effect.view, { atMs: this.nowMs, primary: effect.primary });
   }

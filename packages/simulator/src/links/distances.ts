@@ -1,7 +1,7 @@
 /** The distances between the sites at which machines stand. */
 
 /** The one-way delays in milliseconds between four sites. "world" is roughly Virginia, Frankfurt, Oregon and Tokyo. */
-const LAYOUTS = {
+export const LAYOUTS = {
   remote: [
     [0, 0, 0, 60],
     [0, 0, 0, 60],
