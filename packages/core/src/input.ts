@@ -17,13 +17,13 @@ export type Input<P extends Protocol = Pbft> =
    *
    * `ticks` says how many ticks have passed while the replica slept. Only an engine that has `idleTicks` gets it.
    *
-   * `busyMs` is the total time that the replica has spent on verifying and executing. It leaves out waits for the disk.
    */
   | {
       readonly type: "tick";
       readonly wallMs: number;
       readonly monotonicMs?: number;
       readonly ticks?: number;
+      /** @deprecated No engine reads it. */
       readonly busyMs?: number;
     }
   /** A client's bundle that the runtime has admitted. Its signature is valid, and it is not fully executed yet. */

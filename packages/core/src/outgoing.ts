@@ -66,15 +66,20 @@ export function inSendingOrder<E extends OutgoingEffect>(
   const castVotes = (): void => {
     while (votes.length > 0) ordered.push({ type: "votes", votes: votes.splice(0, frameMax) });
   };
+  // A STATUS that the engine puts right before its VIEW-CHANGE names the cause, so it must arrive first.
+  const cause = outgoing.find(
+    (effect, i) =>
+      effect.type === "send" && effect.message.type === "status" && outgoing[i + 1]?.type === "view-change",
+  );
   for (const effect of outgoing) {
     // No vote of an old view may follow the message that leaves that view.
     if (effect.type === "view-change" || effect.type === "new-view") castVotes();
     if (effect.type === "vote") votes.push(effect.vote);
-    else if (effect.type !== "send") ordered.push(effect);
+    else if (effect.type !== "send" || effect === cause) ordered.push(effect);
   }
   castVotes();
   // Answers and relayed messages can be bulky. They go last, so that no vote waits behind them.
-  for (const effect of outgoing) if (effect.type === "send") ordered.push(effect);
+  for (const effect of outgoing) if (effect.type === "send" && effect !== cause) ordered.push(effect);
   return ordered as (Exclude<E, VoteEffect> | VoteFrame)[];
 }
 

@@ -78,21 +78,18 @@ export interface Parameters {
   // The next parameters deal with a primary that is alive but performs badly. They lead only to suspicion, and never to
   // evidence against a replica.
   /**
-   * Backups suspect a primary whose proposals wait longer than this on average while its pipeline has room, unless
-   * commits are slow too. With 0, this check is off.
+   * A term ends early if requests wait longer than this on average, until there are other terms to compare it with.
+   * With 0, there are no terms, and a primary stays in office until the request timer ends.
    */
   readonly proposalDelayTicksMax: number;
-  /**
-   * The number of other clients' bundles that may overtake the oldest waiting bundle once it is `requestTimeoutTicks`
-   * old. Beyond that, a backup suspects the primary.
-   */
+  /** This has no effect, because every primary's term ends. It remains a part of the cluster's id. */
   readonly overtakenBundlesMax: number;
   /**
    * An idle primary proposes an empty batch at this interval, and backups suspect a primary that does not. With 0,
    * there are no heartbeats.
    */
   readonly heartbeatTicks: number;
-  /** Replicas change the view after this many stable checkpoints. With 0, only suspicion ends a view. */
+  /** Replicas also change the view after this many stable checkpoints. With 0, checkpoints end no view. */
   readonly rotationCheckpoints: number;
 
   // A backup accepts a new proposal whose timestamp lies in [received − delay·2^k − precision, received + precision].

@@ -72,15 +72,19 @@ export interface EngineStatus {
   readonly viewChange?: VoteStatus;
   /** Why this replica asks for another view, and which replicas also do. It keeps voting until enough of them ask. */
   readonly complaint?: VoteStatus & { readonly code?: ViewChangeCode; readonly reason: string };
+  /** Set if a planned rotation has led to this view, except while its view change exceeds the request timeout. */
+  readonly rotated?: true;
+  /** The mean wait in each of the latest terms in which this replica was a backup of PBFT, oldest first. */
+  readonly terms?: readonly { readonly primary: ReplicaId; readonly waitMs: number }[];
   /** How promptly the primary serves, as a backup of PBFT measures it. */
   readonly turnaround?: {
-    /** The smoothed time that this replica has lately waited for the primary. It falls to 0 when nothing waits. */
+    /** The mean age of the oldest waiting request in this term. It is 0 while the cluster is idle. */
     readonly waitMs: number;
     /** The time that the backups need to decide a proposed slot. */
     readonly commitMs: number;
     /** The wait that such a commit time explains. A longer one is slow, unless the load explains it. */
     readonly expectedMs: number;
-    /** The wait beyond which this replica counts time against the primary. It grows if every primary is slow. */
+    /** The wait beyond which this replica asks to end the term early. */
     readonly allowedMs: number;
     /** Whether the primary orders so much that requests have to queue. */
     readonly loaded: boolean;

@@ -1,4 +1,4 @@
-/** Estimates what payloads cost on a narrow link. The estimates only pace messages and excuse delays. */
+/** Estimates what payloads cost on a narrow link. The estimates only pace messages. */
 import type { Batch, Bundle } from "@narses/core";
 import type { Replica } from "./state.ts";
 

@@ -69,15 +69,15 @@ function isOutstanding(r: Replica): boolean {
 function mayStayQuiet(r: Replica): boolean {
   if (!isLinear(r) && !isSparing(r)) return false;
   const { statusIntervalTicks, requestTimeoutTicks } = r.config.parameters;
-  const { complaint, progressTick, relays } = r.watch;
+  const { complaint, progressTick, statusTick } = r.watch;
   const isOrdinary = r.active && complaint === undefined && r.silence === undefined && r.behindTick < r.tick;
   const pendingTick = isOrdinary ? oldestPendingTick(r) : undefined;
   const patience = Math.min(QUIET_INTERVALS * statusIntervalTicks, requestTimeoutTicks / 3);
   const isQuiet =
     pendingTick !== undefined &&
     r.tick - Math.max(pendingTick, progressTick) < patience &&
-    r.tick - relays.statusTick < IDLE_FACTOR * statusIntervalTicks;
-  if (!isQuiet) relays.statusTick = r.tick;
+    r.tick - statusTick < IDLE_FACTOR * statusIntervalTicks;
+  if (!isQuiet) r.watch.statusTick = r.tick;
   return isQuiet;
 }
 

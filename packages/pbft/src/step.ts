@@ -44,7 +44,7 @@ import { idleTicks, onTick, onTickEnd } from "./timer.ts";
 import { onTransferred } from "./transfer.ts";
 import { leaveView, nextReport, onOwnViewChange, onViewChange } from "./view-change.ts";
 import { decideReady, onVotes, checkTouchedSlots } from "./vote.ts";
-import { considerLeaving, hasResigned } from "./complaint.ts";
+import { considerLeaving, isRotationAsked } from "./complaint.ts";
 
 /** The runtime sends this to a primary that is about to stop. */
 interface HandOver {
@@ -152,7 +152,7 @@ function onMessage(r: Replica, from: ReplicaId, message: PeerMessage): void {
     case "view-change":
       onViewChange(r, from, message.signed, message.certificates);
       // The join rule would hide that this view change is planned.
-      return hasResigned(r) ? considerLeaving(r) : undefined;
+      return isRotationAsked(r) ? considerLeaving(r) : undefined;
     case "new-view":
       return onNewView(r, from, message.signed);
     case "status":

@@ -74,7 +74,6 @@ export function onTransferred(r: Replica, stable: StableCheckpoint, obsolete: re
   for (const digest of obsolete) forget(r, digest);
   // Bundles that waited during the transfer count neither as the primary's delay nor as overtaken.
   r.behindTick = r.tick;
-  r.watch.overtaken = { order: 0, count: 0 };
   for (const waiting of r.waiting.values()) waiting.sinceTick = r.tick;
   if (r.config.parameters.fastReads || isCompact(r)) rememberDecided(r, stable.seq);
   if (stable.proof.length < strong(r)) onCheckpointed(r, stable.seq, stable.root);

@@ -22,9 +22,9 @@ function backupIn(current: number, heardIn: number, meanwhile = statusOf({ activ
   return b;
 }
 
-/** Lets the peer ask for 2.5 request timeouts. Returns whether the backup complains on its behalf. */
+/** Lets the peer ask for a whole term. Returns whether the backup complains on its behalf. */
 function isHelped(b: Bench, stableSeq: number): boolean {
-  for (let ticks = 0; ticks < 250; ticks += 10) {
+  for (let ticks = 0; ticks < 1_050; ticks += 10) {
     b.from(PEER, amnesiaOf(b, stableSeq));
     b.step({ type: "tick", wallMs: WALL_MS, ticks: 10 });
   }

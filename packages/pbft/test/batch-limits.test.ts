@@ -10,7 +10,6 @@ import {
   prepare,
   preparedOf,
   prePrepare,
-  statusOf,
   WALL_MS,
   type Bench,
 } from "./helpers.ts";
@@ -62,28 +61,6 @@ describe("of 250 slots that are proposed at once, a backup", () => {
     expect(only("execute", effects).map(({ seq }) => seq)).toEqual(upTo(250));
     executeTo(b, 250);
     expect(votedFor(b.from(0, prePrepare(0, 251, batchOf("next"))))).toEqual([251]);
-  });
-
-  const complaintAfter = (b: Bench, ms: number) => {
-    for (const monotonicMs of [0, ms]) b.step({ type: "tick", wallMs: WALL_MS, monotonicMs });
-    return b.status().complaint?.code;
-  };
-
-  test.each([
-    [9, 100, "PRIMARY_FLOODING"],
-    [9, 99, undefined],
-    [8, 100, undefined],
-  ])("that holds %i of them undecided for %i ms has the complaint %s", (last, ms, code) => {
-    const b = backup(WIDE_WINDOW);
-    propose(b, last);
-    expect(complaintAfter(b, ms)).toBe(code);
-  });
-
-  test("that lags behind its peers does not blame the primary", () => {
-    const b = backup(WIDE_WINDOW);
-    propose(b, 100);
-    for (const id of [0, 1]) b.from(id, statusOf({ executedSeq: 95 as never }));
-    expect(complaintAfter(b, 100)).toBeUndefined();
   });
 });
 

@@ -2,7 +2,6 @@
 import { type Batch, seqNum } from "@narses/core";
 import { describe, expect, test } from "vitest";
 import {
-  batchOf,
   type Bench,
   bench,
   complaintOf,
@@ -36,7 +35,6 @@ import {
   stabilise,
   startTransfer,
   upTo,
-  WIDE_WINDOW,
 } from "./support/steps.ts";
 
 const TIMEOUT = PARAMETERS.requestTimeoutTicks;
@@ -55,6 +53,11 @@ describe("a replica complains on behalf of a peer", () => {
     ["unless it fetches the state", startTransfer, undefined],
     ["unless too few replicas could form a new view", (b) => b.from(1, complaintOf(0, 1)), undefined],
     ["unless that peer only complains for a third one", (b) => b.from(2, complaintOf(0, 1)), undefined],
+    [
+      "unless that peer only asks for a rotation",
+      (b) => b.from(2, statusOf({ viewChanges: Uint8Array.of(0b1010) })),
+      undefined,
+    ],
   ])("%s", (_what, act, code) => {
     const b = backup();
     b.from(2, complaintOf(0, 2));
@@ -63,17 +66,13 @@ describe("a replica complains on behalf of a peer", () => {
   });
 });
 
-test("a replica complains for one peer in at most f + 3 views in a row, and again 60 timeouts after the first", () => {
-  const b = backup();
-  const helpedIn = [4, 8, 12, 16, 20].filter((v) => {
-    enter(b, v);
-    b.from(2, complaintOf(v, 2));
-    return complaintAfter(b, 2 * TIMEOUT) === "PEERS_CANNOT_VOTE";
-  });
-  expect(helpedIn).toEqual([4, 8, 12, 16]);
-  // Eight timeouts have passed since the first complaint.
-  expect(complaintAfter(b, 52 * TIMEOUT - 1)).toBeUndefined();
-  expect(complaintAfter(b, 1)).toBe("PEERS_CANNOT_VOTE");
+test("a backup whose complaint ends the view sends a VIEW-CHANGE in place of that complaint", () => {
+  const b = backup({ statusIntervalTicks: 1_000 });
+  b.tickAlone();
+  b.request("waits");
+  b.from(2, complaintOf(0, 0));
+  const effects = b.step({ type: "tick", wallMs: WALL_MS, ticks: TIMEOUT });
+  expect(types(effects)).toEqual(["view-left", "persist", "view-change"]);
 });
 
 test("complaints end a view only after it has begun here", () => {
@@ -117,110 +116,6 @@ test("a doubled timeout shrinks only with a slot that the active view itself pro
   expect(b.status().timer?.ticksLeft).toBe(2 * TIMEOUT);
   executeTo(b, 3, 1);
   expect(b.status().timer?.ticksLeft).toBe(TIMEOUT);
-});
-
-describe("a bundle", () => {
-  function afterServing(batch: Batch): Bench {
-    const b = backup({ overtakenBundlesMax: 1 });
-    b.request("first");
-    b.request("second");
-    b.tickAlone();
-    decideSlot(b, 3, 0, 1, batch);
-    return b;
-  }
-
-  test("is overtaken by later ones that share a batch with an earlier one", () => {
-    expect(complaintAfter(afterServing(batchOf("first", "x", "y")), TIMEOUT - 1)).toBe("REQUEST_OVERTAKEN");
-  });
-
-  test("is not overtaken by earlier ones", () => {
-    const b = backup({ overtakenBundlesMax: 1 });
-    for (const name of ["x", "y", "last"]) b.request(name);
-    b.tickAlone();
-    decideSlot(b, 3, 0, 1, batchOf("x", "y"));
-    expect(complaintAfter(b, TIMEOUT - 1)).toBeUndefined();
-  });
-
-  test("does not inherit the count of an overtaken one that has been decided", () => {
-    const b = afterServing(batchOf("x", "y"));
-    b.from(2, decisionOf(2, batchOf("first")));
-    expect(complaintAfter(b, TIMEOUT - 1)).toBeUndefined();
-  });
-
-  test.each([
-    ["is overtaken by a slot that was proposed after its relay", 6, 6, "REQUEST_OVERTAKEN"],
-    ["is not overtaken by a slot that was proposed before its relay", 2, 6, undefined],
-    ["is not overtaken by a slot that was executed before its relay", 2, 2, undefined],
-  ])("%s", (_what, proposedTick, executedTick, code) => {
-    // The bundle is large, so it is relayed with the STATUS of tick 5.
-    const b = backup({ overtakenBundlesMax: 1, largeBundleBytes: 50, statusIntervalTicks: 4 });
-    const batch = batchOf("x", "y");
-    b.request("large");
-    b.tickAlone(proposedTick);
-    b.from(0, prePrepare(0, 1, batch));
-    b.tickAlone(executedTick - proposedTick);
-    decideSlot(b, 3, 0, 1, batch);
-    b.tickAlone(TIMEOUT - executedTick);
-    executeTo(b, 2);
-    expect(complaintAfter(b, 5)).toBe(code);
-  });
-});
-
-describe("the allowance for overtaking", () => {
-  /** Lets two bundles overtake a waiting one, and returns the complaint after a timeout. */
-  function overtake(b: Bench): string | undefined {
-    const { view, executedSeq } = b.status();
-    b.request("late");
-    b.tickAlone();
-    decideSlot(b, 3, view, executedSeq + 1, batchOf(`x ${view}`, `y ${view}`));
-    return complaintAfter(b, TIMEOUT - 1);
-  }
-
-  function afterUnfairPrimary(): Bench {
-    const b = backup({ overtakenBundlesMax: 1 });
-    expect(overtake(b)).toBe("REQUEST_OVERTAKEN");
-    b.from(1, complaintOf(0, 0));
-    return b;
-  }
-
-  test("does not grow after a primary that served nobody", () => {
-    const b = backup({ overtakenBundlesMax: 1 });
-    b.request("late");
-    expect(only("view-left", b.tick(TIMEOUT))).toMatchObject([{ code: "REQUEST_LATE" }]);
-    enter(b, 1);
-    expect(overtake(b)).toBe("REQUEST_OVERTAKEN");
-  });
-
-  test("stays doubled if a checkpoint becomes stable during the view change", () => {
-    const b = afterUnfairPrimary();
-    stabilise(b, 2);
-    enter(b, 1, [], 2);
-    expect(overtake(b)).toBeUndefined();
-  });
-
-  test.each([
-    ["stays doubled at a checkpoint if the new view has decided nothing", 0, 2, undefined],
-    ["is reset at a checkpoint if the new view has made progress", 1, 1, "REQUEST_OVERTAKEN"],
-  ])("%s", (_what, decidedIn, base, code) => {
-    const b = afterUnfairPrimary();
-    enter(b, 1, [], base);
-    executeTo(b, 2, decidedIn);
-    stabilise(b, 2);
-    expect(overtake(b)).toBe(code);
-  });
-});
-
-test.each([
-  ["is not excused by proposals that leave room in the pipeline", 8, "PRIMARY_SLOW"],
-  ["is excused by proposals that fill the pipeline", 1, undefined],
-])("the delay of a bundle %s", (_what, pipelineDepth, code) => {
-  const b = backup({ ...WIDE_WINDOW, pipelineDepth, proposalDelayTicksMax: 2 });
-  for (const seq of upTo(8)) b.request(`bundle ${seq}`);
-  for (const seq of upTo(8)) {
-    b.tickAlone();
-    decideSlot(b, 3, 0, seq, batchOf(`bundle ${seq}`));
-  }
-  expect(complaintAfter(b, 1)).toBe(code);
 });
 
 test.each([

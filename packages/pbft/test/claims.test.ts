@@ -1,21 +1,7 @@
 /** Bundles that claim a turn: how the primary serves them, and how a backup holds it to that. */
 import { mintVerified, type Bundle, type Effect } from "@narses/core";
 import { describe, expect, test } from "vitest";
-import { noteClaims, onClaim, serveClaims } from "../src/claims.ts";
-import { freshReplica } from "../src/recover.ts";
-import {
-  bench,
-  bundle,
-  committedOf,
-  configOf,
-  decideSlot,
-  EPOCH,
-  makeBatch,
-  prePrepare,
-  tools,
-  WALL_MS,
-  type Bench,
-} from "./helpers.ts";
+import { bench, bundle, committedOf, configOf, EPOCH, makeBatch, WALL_MS, type Bench } from "./helpers.ts";
 import { backup, decisionOf, enter, only, upTo, WIDE_WINDOW } from "./support/steps.ts";
 
 const claim = (name: string, owner = name): Bundle => ({
@@ -80,8 +66,6 @@ describe("the primary", () => {
 });
 
 describe("a backup", () => {
-  const PATIENCE = 4 + 2 * WIDE_WINDOW.pipelineDepth;
-
   test("relays and times only the first claim of its line, also in a new view", () => {
     const b = backup();
     expect(relayed([...submit(b, claim("a")), ...submit(b, claim("b"))])).toEqual([claim("a")]);
@@ -99,76 +83,5 @@ describe("a backup", () => {
     expect(b.status().pendingBundles).toBe(3);
     for (const i of upTo(3)) submit(b, claim(`further ${i}`));
     expect(b.status().pendingBundles).toBe(4);
-  });
-
-  describe("restarts the timers of its claim", () => {
-    const victim = claim("victim");
-
-    /** Returns the ticks at which the two timers began, after one proposal in each tick. */
-    function startsAfter(proposed: readonly Bundle[], isTimed = true) {
-      const r = freshReplica(configOf(3), tools, undefined);
-      onClaim(r, victim, {});
-      serveClaims(r);
-      if (!isTimed) r.watch.turnaround.relayed.clear();
-      for (const one of proposed) {
-        r.tick++;
-        noteClaims(r, [one]);
-      }
-      return [r.waiting.get(victim.digest)?.sinceTick, r.watch.turnaround.relayed.get(victim.digest)];
-    }
-
-    test("only for another claim", () => expect(startsAfter([claim("a"), bundle("b")])).toEqual([1, 1]));
-    test("only until it is proposed", () => expect(startsAfter([claim("a"), victim, claim("b")])).toEqual([1, 1]));
-    test("only if they run", () => expect(startsAfter([claim("a")], false)).toEqual([1, undefined]));
-  });
-
-  test.each([
-    ["still waits", "REQUEST_PASSED_OVER"],
-    ["is proposed", undefined],
-    ["is obsolete", undefined],
-  ])("judges a claim that was passed over too often, and %s at the next tick", (fate, code) => {
-    const b = backup(WIDE_WINDOW);
-    submit(b, claim("victim"));
-    for (const seq of upTo(PATIENCE + 2)) {
-      b.step({ type: "tick", wallMs: WALL_MS, monotonicMs: 101 * (seq - 1) });
-      decideSlot(b, 3, 0, seq, makeBatch(EPOCH, WALL_MS, [claim(`other ${seq}`)]));
-    }
-    const next = PATIENCE + 3;
-    if (fate === "is proposed") b.from(0, prePrepare(0, next, makeBatch(EPOCH, WALL_MS, [claim("victim")])));
-    if (fate === "is obsolete") {
-      b.from(2, decisionOf(next));
-      b.executed(next, [claim("victim").digest]);
-    }
-    b.step({ type: "tick", wallMs: WALL_MS, monotonicMs: 101 * next });
-    expect(b.status().complaint?.code).toBe(code);
-  });
-
-  /** Each block takes a whole request timeout, in which the backup counts one tick. */
-  function passOver(blocks: number, batchOf: (seq: number) => readonly Bundle[]) {
-    const b = backup(WIDE_WINDOW);
-    submit(b, claim("victim"));
-    for (const seq of upTo(blocks)) {
-      decideSlot(b, 3, 0, seq, makeBatch(EPOCH, WALL_MS, batchOf(seq)));
-      b.step({ type: "tick", wallMs: WALL_MS, monotonicMs: 101 * seq });
-    }
-    return b.status().complaint?.code;
-  }
-
-  test("excuses the claims of the other replicas and those under way, and no more", () => {
-    const others = (seq: number) => [claim(`other ${seq}`)];
-    expect([PATIENCE + 1, PATIENCE + 2].map((blocks) => passOver(blocks, others))).toEqual([
-      undefined,
-      "REQUEST_PASSED_OVER",
-    ]);
-  });
-
-  test("does not blame the primary for the proposals that follow the one with its claim", () => {
-    const b = backup({ ...WIDE_WINDOW, pipelineDepth: 32, requestTimeoutTicks: 1_000 });
-    submit(b, claim("victim"));
-    for (const seq of upTo(80)) {
-      b.from(0, prePrepare(0, seq, makeBatch(EPOCH, WALL_MS, [claim(seq === 1 ? "victim" : `other ${seq}`)])));
-      b.step({ type: "tick", wallMs: WALL_MS, monotonicMs: seq < 2 ? 0 : 10_001 });
-    }
-    expect(b.status().complaint).toBeUndefined();
   });
 });

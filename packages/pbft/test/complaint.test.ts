@@ -231,10 +231,10 @@ describe("no replica stays excluded from voting", () => {
         const at = net.tick;
         const voting = (): boolean => net.status(id).silence === undefined && net.status(id).active;
         let pause = 0;
-        for (let i = 0; i < 20 && !voting(); i++)
+        for (let i = 0; i < 40 && !voting(); i++)
           pause = Math.max(pause, busy ? load(net, 100, `after${i}`) : net.run(100) - 100);
         const f = Math.floor((n - 1) / 3);
-        expect(net.tick - at).toBeLessThan((f + 2) * 300);
+        expect(net.tick - at).toBeLessThan(f * 300 + 2 * 1_000);
         expect(pause).toBeLessThan(12);
         const back = net.tick;
         load(net, 100, "again");
@@ -257,7 +257,7 @@ describe("no replica stays excluded from voting", () => {
       return undefined;
     };
     const voting = (): boolean => net.status(3).silence === undefined && net.status(3).active;
-    net.run(900, voting);
+    net.run(2_300, voting);
     expect(voting()).toBe(true);
     net.agree();
   });

@@ -3,17 +3,15 @@
  * log with empty slots.
  */
 import { describe, expect, test } from "vitest";
-import type { Bundle, Effect } from "@narses/core";
+import type { Effect } from "@narses/core";
 import {
   acts,
   batchOf,
   bench,
-  bundle,
   codes,
   committedOf,
   complaintOf,
   configOf,
-  decideSlot,
   EPOCH,
   leaving,
   makeBatch,
@@ -105,52 +103,5 @@ describe("a backup", () => {
     for (let i = 0; i < 8; i++) tickAt(b, WALL_MS + PRECISION);
     due(b, undefined);
     for (let i = 0; i < 30; i++) expect(acts(tickAt(b, WALL_MS + PRECISION))).toEqual([]);
-  });
-});
-
-describe("a request that waits while slots advance the time", () => {
-  const T = limits.requestTimeoutTicks;
-  const roomy = { ...limits, checkpointInterval: 128, logWindow: 256, batchOperationsMax: 8, bundleOperationsMax: 4 };
-
-  /** Executes one slot per tick, and returns the number of ticks until the backup leaves the view. */
-  function ticksInView(b: Bench, bundlesOf: (seq: number) => readonly Bundle[]): number {
-    b.request("renewal");
-    let ticks = 0;
-    for (; b.status().active; ticks++) {
-      decideSlot(b, 1, 0, ticks + 1, makeBatch(EPOCH, WALL_MS + ticks, bundlesOf(ticks + 1)));
-      b.tick();
-    }
-    return ticks;
-  }
-
-  function withTimers(): Bench {
-    const b = bench(configOf(1, 4, roomy));
-    due(b, WALL_MS);
-    return b;
-  }
-
-  test.each<[string, (seq: number) => readonly Bundle[]]>([
-    ["are empty", () => []],
-    ["serve other clients", (seq) => [bundle(`other ${seq}`, 4)]],
-    ["repeat an old bundle of the same client", () => [{ ...bundle("old"), client: bundle("renewal").client }]],
-  ])("ends the view after one timeout if the slots run timers and %s", (_, bundlesOf) => {
-    expect(ticksInView(withTimers(), bundlesOf)).toBe(T + 1);
-  });
-
-  test("ends the view after one timeout if the primary has put it into a slot far ahead", () => {
-    const b = withTimers();
-    b.from(0, prePrepare(0, 100, batchOf("renewal")));
-    expect(ticksInView(b, () => [])).toBe(T + 1);
-  });
-
-  test("ends the view after one timeout if the slots are heartbeats", () => {
-    expect(ticksInView(bench(configOf(1, 4, { ...roomy, heartbeatTicks: 1 })), () => [])).toBe(T + 1);
-  });
-
-  test.each([
-    ["operations", 5, 100],
-    ["bytes", 1, 900_000],
-  ])("may wait eight timeouts if the slots are full of %s", (_, operations, bytes) => {
-    expect(ticksInView(withTimers(), (seq) => [bundle(`other ${seq}`, operations, bytes)])).toBe(8 * T);
   });
 });

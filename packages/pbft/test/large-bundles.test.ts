@@ -13,13 +13,11 @@ import {
   seqNum,
 } from "@narses/core";
 import {
-  batchOf,
   bench,
   type Bench,
   bundle,
   codes,
   configOf,
-  decideSlot,
   EPOCH,
   makeBatch,
   prePrepare,
@@ -177,64 +175,6 @@ describe("a compact pre-prepare, before its payload is here", () => {
     expect(left(b.tick(99))).toBe(false);
     expect(left(b.tick(1))).toBe(true);
   });
-
-  test("does not make the primary look slow while it waits for clients' bundles, for up to 4 status intervals", () => {
-    const serve = (gathering: number): Bench => {
-      const b = bench(
-        configOf(1, 4, {
-          ...PARAMETERS,
-          requestTimeoutTicks: 1_000,
-          proposalDelayTicksMax: 8,
-          checkpointInterval: 32,
-          logWindow: 64,
-        }),
-      );
-      for (let n = 1; n <= 12 && b.status().active; n++) {
-        const small = bundle(`small ${n}`);
-        const mixed = makeBatch(EPOCH, WALL_MS, [large(`l${n}`), small]);
-        request(b, small);
-        b.tick(1);
-        b.from(0, compactOf(n, mixed));
-        b.tick(gathering);
-        decideSlot(b, 1, 0, n, mixed);
-        b.tick(1);
-      }
-      return b;
-    };
-    expect(serve(4 * 5).status().active).toBe(true);
-    expect(serve(4 * 5 + 8).status().active).toBe(false);
-  });
-});
-
-test("a client that sends only the backups more large bundles than they relay in a timeout cannot make a busy primary look unfair", () => {
-  const b = bench(
-    configOf(1, 4, {
-      ...PARAMETERS,
-      requestTimeoutTicks: 20,
-      overtakenBundlesMax: 3,
-      checkpointInterval: 128,
-      logWindow: 256,
-    }),
-  );
-  for (let i = 0; i < 200; i++) request(b, large(`flood ${i}`, 256 << 10));
-  let lastEffects: readonly Effect[] = [];
-  let n = 1;
-  for (; n <= 200; n++) {
-    // Every slot serves another client, and orders what was relayed before.
-    const relayed = lastEffects.flatMap((e) =>
-      e.type === "send" && e.message.type === "forward" ? [e.message.bundle] : [],
-    );
-    decideSlot(b, 1, 0, n, makeBatch(EPOCH, WALL_MS, [...relayed, bundle(`other ${n}`), bundle(`another ${n}`)]));
-    lastEffects = b.tick(2);
-    if (!b.status().active) break;
-  }
-  expect(n).toBe(201);
-  // The view still ends if the primary leaves out a bundle that was relayed.
-  for (let i = 0; i < 20 && b.status().active; i++, n++) {
-    decideSlot(b, 1, 0, n, batchOf(`more ${n}`));
-    b.tick(2);
-  }
-  expect(b.status().active).toBe(false);
 });
 
 test("a compact pre-prepare is screened like a whole one", () => {

@@ -118,7 +118,7 @@ describe.each(BOTH_FORMS)("after the network heals (profile %s)", (profile) => {
 });
 
 test("f Byzantine replicas that ask for arbitrary views end no view and delay no request", () => {
-  const net = new Net({ n: 7, parameters });
+  const net = new Net({ n: 7, parameters: { ...parameters, proposalDelayTicksMax: 0 } });
   for (let i = 0; i < 30; i++) {
     for (const id of [5, 6])
       for (const to of [0, 1, 2, 3, 4])

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { type Batch, type Effect, seqNum } from "@narses/core";
 import { parametersOf } from "@narses/core/internal";
-import { batchOf, type Bench, complaintOf, prepareSlot, statusOf } from "./helpers.ts";
+import { batchOf, type Bench, complaintOf, prepareSlot, statusOf, committedOf, WALL_MS } from "./helpers.ts";
 import { backup, decisionOf, executeTo, only, upTo } from "./support/steps.ts";
 
 const DEFAULTS = parametersOf("current");
@@ -73,4 +73,10 @@ test("a STATUS that leaves before the own VIEW-CHANGE is signed does not look li
   expect(only("status", messages(b.tickAlone()))).toMatchObject([
     { status: { view: 1, active: false, viewChanges: Uint8Array.of(0b1000) } },
   ]);
+});
+
+test("the payload of a slot that another view decided is fetched with the next STATUS", () => {
+  const b = backup(DEFAULTS);
+  b.from(1, { type: "decision", certificate: committedOf(1, 1, heavy(1).digest, [0, 1, 2]), batch: undefined });
+  expect(only("fetch-batch", messages(b.step({ type: "tick", wallMs: WALL_MS })))).toHaveLength(2);
 });

@@ -1,5 +1,5 @@
 /** Tests which certificates the primary relays in linear mode, and which ones a backup expects and accepts. */
-import { type Batch, type PeerMessage, seqNum } from "@narses/core";
+import { type Batch, type PeerMessage } from "@narses/core";
 import { describe, expect, test } from "vitest";
 import {
   batchOf,
@@ -11,15 +11,13 @@ import {
   decideSlot,
   frameOf,
   preparedOf,
-  prepareSlot,
   prePrepare,
   send,
-  statusOf,
   vote,
 } from "./helpers.ts";
 import { Net } from "./net.ts";
 import { certified, sent } from "./support/changing.ts";
-import { A, backup, decisionOf, enter, only, stabilise, upTo, WIDE_WINDOW } from "./support/steps.ts";
+import { A, backup, decisionOf, enter, only, stabilise, upTo } from "./support/steps.ts";
 
 const prepared = (seq: number, v = 0): PeerMessage => ({ type: "prepared", certificate: certified(v, seq) });
 const committed = (seq: number, senders = [0, 1, 2]): PeerMessage => ({
@@ -69,36 +67,8 @@ describe("a relayed certificate", () => {
     decideSlot(b, 3, 0, 1, A);
     stabilise(b, 2);
     for (const ahead of upTo(8)) b.from(1, commit(1, 0, 2 + ahead, A.digest));
-    expect(b.engine.screen(message)).toBeUndefined();
     expect(b.from(0, message)).toEqual([]);
     expect(b.engine.screen(message)?.code).toBe("DUPLICATE");
-  });
-});
-
-describe("a backup that has prepared slots without the primary's certificates", () => {
-  test("expects at most 16 of them", () => {
-    const b = backup({ ...WIDE_WINDOW, pipelineDepth: 17, linear: true });
-    b.tickAlone();
-    for (const seq of upTo(17)) prepareSlot(b, 3, 0, seq, A);
-    expect(upTo(17).filter((seq) => b.engine.screen(prepared(seq)) === undefined)).toEqual(upTo(16));
-  });
-
-  test("waits for each as long as for a proposal", () => {
-    const b = backup({ linear: true, proposalDelayTicksMax: 5 });
-    b.tickAlone();
-    prepareSlot(b, 3, 0, 1, A);
-    b.tickAlone(5);
-    expect(b.engine.screen(prepared(1))).toBeUndefined();
-    b.tickAlone();
-    expect(b.engine.screen(prepared(1))?.code).toBe("DUPLICATE");
-  });
-
-  test("expects none if it was far behind", () => {
-    const b = backup({ linear: true });
-    for (const id of [1, 2]) b.from(id, statusOf({ executedSeq: seqNum(100) }));
-    b.tickAlone();
-    prepareSlot(b, 3, 0, 1, A);
-    expect(b.engine.screen(prepared(1))?.code).toBe("DUPLICATE");
   });
 });
 

@@ -97,24 +97,6 @@ test("a view that executes nothing doubles the next timeout", () => {
   expect(types(b.tick(1))).toContain("view-left");
 });
 
-test("a primary is not suspected for a long queue, but is when many later bundles overtake a waiting one", () => {
-  const b = bench(configOf(3, 4, { logWindow: 400, checkpointInterval: 200 }));
-  b.request("waits");
-  const serve = (n: number, name: string): void => {
-    b.request(name);
-    const certificate = committedOf(0, n, batchOf(name).digest, [0, 1, 2]);
-    b.from(0, prePrepare(0, n, batchOf(name)));
-    b.from(1, { type: "decision", certificate, batch: batchOf(name) });
-    b.executed(n);
-  };
-  for (let n = 1; n <= 30; n++) {
-    serve(n, `later ${n}`);
-    expect(types(b.tick(1))).not.toContain("view-left");
-  }
-  for (let n = 31; n <= 300; n++) serve(n, `later ${n}`);
-  expect(types(b.tick(1))).toContain("view-left");
-});
-
 test("decisions are stored and handed over only a bounded distance ahead of execution", () => {
   const b = bench(configOf(3));
   for (let n = 1; n <= 20; n++)

@@ -1,18 +1,15 @@
 /** Tests each rule of suspicion.ts: what it must not mistake for a fault, and how long a real fault lasts at most. */
 import { describe, expect, test } from "vitest";
-import { type Bundle, type Digest, mintVerified, seqNum, verdict } from "@narses/core";
+import { type Digest, seqNum } from "@narses/core";
 import {
-  acts,
   batchOf,
   bench,
   type Bench,
-  bundle,
   commit,
   configOf,
   decideSlot,
   EPOCH,
   frameOf,
-  leaving,
   makeBatch,
   newViewOf,
   prePrepare,
@@ -23,202 +20,6 @@ import {
 import { Net, type Delay } from "./net.ts";
 
 const suspected = (b: Bench): boolean => !b.status().active;
-
-describe("a primary that stays just under the timeout", () => {
-  const T = 20;
-  const LATE = 16;
-  const parameters = {
-    requestTimeoutTicks: T,
-    proposalDelayTicksMax: 8,
-    checkpointInterval: 8,
-    logWindow: 32,
-    pipelineDepth: 4,
-  };
-  /** Sends requests to all replicas one after another. Returns how many were submitted within `ticks`. */
-  const serve = (net: Net, ticks: number, prefix: string): number => {
-    let done = 0;
-    for (let passed = 0; passed < ticks; done++) {
-      net.request(`${prefix}${done}`);
-      passed += net.run(ticks - passed, () => net.ids.every((id) => net.has(id, `${prefix}${done}`)));
-    }
-    return done;
-  };
-  const lateFrom =
-    (primaries: readonly number[]): Delay =>
-    ({ from, message }) =>
-      primaries.includes(from) && message.type === "pre-prepare" ? LATE : 1;
-
-  test("is replaced within 8 proposals, or 8·T at most, without being accused of misbehaviour", () => {
-    const net = new Net({ parameters, delay: lateFrom([0]) });
-    serve(net, 8 * T, "a");
-    expect(net.ids.map((id) => net.view(id))).toEqual([1, 1, 1, 1]);
-    expect(
-      net.effects.filter(({ effect }) => effect.type === "rejected" && verdict(effect.rejection) === "misbehaviour"),
-    ).toEqual([]);
-    expect(serve(net, 100, "b")).toBeGreaterThan(15);
-  });
-
-  test("f slow primaries in a row are each replaced, and the backoff does not grow", () => {
-    const net = new Net({ n: 7, parameters, delay: lateFrom([0, 1]) });
-    serve(net, 2 * 8 * T * 2, "a");
-    expect(net.ids.map((id) => net.view(id))).toEqual([2, 2, 2, 2, 2, 2, 2]);
-    net.down.add(2);
-    net.request("x", [3, 4, 5, 6]);
-    expect(net.run(10 * T, () => net.has(3, "x"))).toBeLessThan(2 * T);
-  });
-
-  test("a slow network causes no view change, because proposing may take eight times as long as committing", () => {
-    const net = new Net({ parameters: { ...parameters, requestTimeoutTicks: 200 }, delay: () => 10 });
-    expect(serve(net, 1_000, "a")).toBeGreaterThan(20);
-    expect(net.view(1)).toBe(0);
-  });
-
-  test("a primary whose pipeline is full is not suspected, however long bundles wait", () => {
-    const b = bench(
-      configOf(1, 4, {
-        logWindow: 64,
-        checkpointInterval: 32,
-        requestTimeoutTicks: 1_000,
-        proposalDelayTicksMax: 2,
-        pipelineDepth: 1,
-      }),
-    );
-    for (let n = 1; n <= 20; n++) {
-      b.request(`w${n}`);
-      b.from(0, prePrepare(0, n, batchOf(`w${n}`)));
-      b.request(`w${n + 1}`);
-      b.tick(5);
-      for (const id of [0, 2, 3]) b.from(id, commit(id, 0, n, batchOf(`w${n}`).digest));
-      b.executed(n);
-    }
-    expect(suspected(b)).toBe(false);
-  });
-
-  test("is tolerated when proposalDelayTicksMax is 0", () => {
-    const net = new Net({ parameters: { ...parameters, proposalDelayTicksMax: 0 }, delay: lateFrom([0]) });
-    serve(net, 8 * T, "a");
-    expect(net.view(1)).toBe(0);
-  });
-});
-
-describe("a primary that skips slots", () => {
-  const at = (): Bench => bench(configOf(1, 4, { requestTimeoutTicks: 1_000, statusIntervalTicks: 2 }));
-
-  test("is left when a slot half a window below its highest proposal is missing for 4 status intervals", () => {
-    const b = at();
-    b.from(0, prePrepare(0, 2, batchOf("b")));
-    b.from(0, prePrepare(0, 3, batchOf("c")));
-    b.tick(8);
-    expect(suspected(b)).toBe(false);
-    expect(acts(b.tick())).toEqual(leaving(1));
-  });
-
-  test("is not suspected for a gap of less than half a window, or for a proposal that was only late", () => {
-    const b = at();
-    b.from(0, prePrepare(0, 2, batchOf("b")));
-    b.tick(20);
-    b.from(0, prePrepare(0, 3, batchOf("c")));
-    b.tick(8);
-    b.from(0, prePrepare(0, 1, batchOf("a")));
-    b.tick(20);
-    expect(suspected(b)).toBe(false);
-  });
-
-  test("is not suspected for a missing proposal if the others have decided that slot", () => {
-    const b = at();
-    b.from(0, prePrepare(0, 2, batchOf("b")));
-    b.from(0, prePrepare(0, 3, batchOf("c")));
-    for (const id of [0, 2, 3]) b.from(id, commit(id, 0, 1, batchOf("a").digest));
-    b.tick(20);
-    expect(suspected(b)).toBe(false);
-  });
-
-  test("is suspected also when the gap is below a proposal above the high watermark", () => {
-    const b = at();
-    b.from(0, prePrepare(0, 8, batchOf("h")));
-    b.tick(9);
-    expect(suspected(b)).toBe(true);
-  });
-});
-
-describe("fairness", () => {
-  const parameters = { logWindow: 64, checkpointInterval: 32, overtakenBundlesMax: 5 };
-
-  test("bundles of other clients count as overtaking a waiting bundle, even if they first arrive in a proposal", () => {
-    const b = bench(configOf(1, 4, parameters));
-    b.request("starved");
-    for (let n = 1; n <= 6; n++) {
-      b.tick(1);
-      decideSlot(b, 1, 0, n, batchOf(`unheard ${n}`));
-    }
-    b.tick(3);
-    expect(suspected(b)).toBe(false);
-    b.tick(1);
-    expect(suspected(b)).toBe(true);
-  });
-
-  test("the request timer runs on the oldest waiting bundle, however recent the others are", () => {
-    const b = bench(configOf(1, 4, parameters));
-    b.request("starved");
-    for (let n = 1; n <= 9; n++) {
-      b.request(`young ${n}`);
-      b.tick(1);
-      decideSlot(b, 1, 0, n, batchOf(`young ${n}`));
-    }
-    expect(suspected(b)).toBe(false);
-    b.request("young 10");
-    b.tick(1);
-    expect(suspected(b)).toBe(true);
-  });
-
-  test("later bundles of the same client do not count as overtaking", () => {
-    const own = (name: string): Bundle => ({ ...bundle(name), client: bundle("starved").client });
-    const b = bench(configOf(1, 4, parameters));
-    b.request("starved");
-    for (let n = 1; n <= 6; n++) {
-      b.tick(1);
-      b.step({ type: "request", bundle: mintVerified(own(`own ${n}`)) });
-      decideSlot(b, 1, 0, n, makeBatch(EPOCH, WALL_MS, [own(`own ${n}`)]));
-    }
-    b.tick(9);
-    expect(suspected(b)).toBe(false);
-  });
-
-  test("slots that were proposed before a large bundle was relayed to the primary do not count as overtaking it", () => {
-    const own = (name: string): Bundle => ({ ...bundle(name), client: bundle("large").client });
-    const b = bench(configOf(1, 4, { ...parameters, largeBundleBytes: 1 }));
-    b.request("large");
-    b.tick(1);
-    for (let n = 1; n <= 6; n++) decideSlot(b, 1, 0, n, batchOf(`unheard ${n}`));
-    for (let n = 7; n <= 36; n++) {
-      b.tick(1);
-      decideSlot(b, 1, 0, n, makeBatch(EPOCH, WALL_MS, [own(`own ${n}`)]));
-    }
-    expect(suspected(b)).toBe(false);
-  });
-
-  test("after a view was left despite progress, the next gets twice the time, because view changes do not cure overload", () => {
-    const b = bench(configOf(2, 4, { logWindow: 64, checkpointInterval: 32, proposalDelayTicksMax: 0 }));
-    b.request("starved");
-    let ticks = 0;
-    const busy = (v: number, first: number): number => {
-      for (ticks = 0; b.status().view === v; ticks++) {
-        b.tick();
-        if (ticks % 5 === 0 && b.status().view === v) decideSlot(b, 2, v, first + ticks / 5, batchOf(`${v}/${ticks}`));
-      }
-      return ticks;
-    };
-    expect(busy(0, 1)).toBe(80);
-    b.from(1, {
-      type: "new-view",
-      signed: newViewOf(
-        1,
-        [0, 1, 3].map((id) => viewChangeOf(id, 1)),
-      ),
-    });
-    expect(busy(1, 17)).toBe(160);
-  });
-});
 
 describe("carry-over", () => {
   test("executing the slots that NEW-VIEW carried over counts as progress", () => {

@@ -33,10 +33,10 @@ describe("request timer", () => {
     expect(acts(b.tick())).toEqual(leaving(1));
   });
 
-  test("allows the oldest bundle up to eight timeouts while the view executes other slots", () => {
-    const b = bench(configOf(1, 4, { logWindow: 64 }));
+  test("allows the oldest bundle ten timeouts without terms, while the view executes other slots", () => {
+    const b = bench(configOf(1, 4, { logWindow: 64, proposalDelayTicksMax: 0 }));
     b.request("starved");
-    for (let n = 1; n <= 15; n++) {
+    for (let n = 1; n <= 19; n++) {
       b.tick(5);
       decideSlot(b, 1, 0, n, batchOf(`other ${n}`));
     }
@@ -53,19 +53,6 @@ describe("request timer", () => {
     b.tick(8);
     decideSlot(b, 1, 0, 1, batchOf("other"));
     b.tick(9);
-    expect(suspected(b)).toBe(false);
-    b.tick();
-    expect(suspected(b)).toBe(true);
-  });
-
-  test("allows no extra time when hundreds of later bundles overtake the oldest", () => {
-    const names = Array.from({ length: 257 }, (_, i) => `later ${i}`);
-    const b = bench(configOf(1));
-    b.request("starved");
-    for (const name of names) b.request(name);
-    b.tick(8);
-    decideSlot(b, 1, 0, 1, batchOf(...names));
-    b.tick(1);
     expect(suspected(b)).toBe(false);
     b.tick();
     expect(suspected(b)).toBe(true);

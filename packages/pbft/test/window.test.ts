@@ -1,10 +1,7 @@
 /** Tests how much a primary keeps in flight, and whose bundles it picks. */
-import fc from "fast-check";
 import { expect, test } from "vitest";
 import { type Batch, type Bundle, mintVerified } from "@narses/core";
 import { parametersOf } from "@narses/core/internal";
-import { skipsClient } from "../src/pick.ts";
-import type { Replica } from "../src/state.ts";
 import { bench, bundle, configOf, WALL_MS } from "./helpers.ts";
 import { decisionOf, only, upTo } from "./support/steps.ts";
 
@@ -84,32 +81,4 @@ test("slow slots do not shrink the window to one bundle if proposals carry even 
   p.submit(many(300, 1, 100_000));
   for (let i = 0; i < 30; i++) p.finish();
   expect(p.slots.at(-1)?.batch.bundles).toHaveLength(10);
-});
-
-test("no batch of a correct primary looks to a backup as if it had skipped a waiting client", () => {
-  const judge = { config: configOf(1, 4, parametersOf("current")) } as Replica;
-  const drawn = fc.record({
-    client: fc.nat(12),
-    operations: fc.constantFrom(1, 1, 10, 63, 256),
-    bytes: fc.constantFrom(200, 200, 3_000, 8_000, 250_000),
-  });
-  const queues = fc.array(drawn, { minLength: 30, maxLength: 120 });
-  fc.assert(
-    fc.property(queues, fc.constantFrom(0, 20, 500), (queue, costMs) => {
-      const bundles = queue.map(({ client, operations, bytes }, i) => ({
-        ...bundle(`${i}`, operations, bytes),
-        client: bundle(`${client}`).client,
-      }));
-      const p = primary(() => costMs);
-      p.submit(bundles);
-      const waiting = new Map(bundles.map(({ digest, client }) => [digest, client]));
-      for (let slot = 0; waiting.size > 0; slot++) {
-        const picked = p.slots[slot]?.batch.bundles ?? [];
-        expect([...waiting.values()].filter((client) => skipsClient(judge, picked, client))).toEqual([]);
-        for (const { digest } of picked) waiting.delete(digest);
-        p.finish();
-      }
-    }),
-    { seed: 1 },
-  );
 });

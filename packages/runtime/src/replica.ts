@@ -12,7 +12,6 @@ import { createInputs } from "./wiring/inputs.ts";
 import { createOrdering, type Stored } from "./wiring/ordering.ts";
 import { createServing, type Wired } from "./wiring/serving.ts";
 import { turnOf } from "./wiring/turn.ts";
-import { BusyTime } from "./loop/busy-time.ts";
 
 export interface RunningCore extends Observer {
   /** Hands the leadership over before a planned stop, if this replica leads. It resolves soon in any case. */
@@ -68,17 +67,16 @@ function createReplica(parts: ReplicaParts, stored: Stored): RunningCore & { sta
   let ticker: Ticker | undefined;
   let stopping: Promise<void> | undefined;
   const turn = turnOf(wired);
-  const busyTime = new BusyTime(wired.measures);
   loop.onTurn(() => {
     ticker?.catchUp();
     // The ticks may have found the disk full.
-    if (!wired.diskSpace.frozen && !loop.isStopped()) busyTime.count(turn);
+    if (!wired.diskSpace.frozen && !loop.isStopped()) turn();
     if (!loop.isStopped()) ticker?.plan();
   });
 
   async function start(): Promise<void> {
     const { header, hash } = stored.heads.durable;
-    const inputs = createInputs(wired, busyTime);
+    const inputs = createInputs(wired);
     wired.diskSpace.check();
     loop.input({ type: "start", wallMs: wholeMs(clock) });
     execution.tellLastSlot();

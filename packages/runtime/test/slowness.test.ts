@@ -132,7 +132,8 @@ describe.each(["pbft", "raft", "paxos"] as const)("with %s", (engine) => {
 
   test("a backup that stays seconds behind is named, and a distant one is not", async () => {
     const { machine, primary, serve, idle, slow } = await start(engine);
-    const backup = (primary + 1) % IDS.length;
+    // The term of this backup comes last.
+    const backup = (primary + 3) % IDS.length;
     machine(backup).delayMs = 300;
     await serve(11);
     expect(slow()).toEqual([]);
@@ -175,7 +176,7 @@ test("a hung peer is not mistaken for a slow link", async () => {
 test("a backup names a slow primary, unless the load explains the wait or it complains alone", async () => {
   const { machine, core, idle, slow } = await start();
   const turnaround = { waitMs: 200, commitMs: 10, expectedMs: 60, allowedMs: 240, loaded: false };
-  const complaint = { code: "PRIMARY_SLOW", reason: "slow", have: [replicaId(3)], missing: [], needed: 2 } as const;
+  const complaint = { code: "ROTATION", reason: "slow", have: [replicaId(3)], missing: [], needed: 2 } as const;
   machine(1).status = { turnaround };
   machine(2).status = { turnaround: { ...turnaround, loaded: true } };
   machine(3).status = { turnaround, complaint };
@@ -191,7 +192,7 @@ test("a backup names a loaded primary at which requests queue, although no trans
   const { machine, core, serve, slow } = await start();
   const turnaround = { waitMs: 0, commitMs: 10, expectedMs: 60, allowedMs: 60, loaded: true };
   for (const id of IDS) machine(id).delayMs = 280;
-  machine(1).status = { turnaround };
+  machine(1).status = { turnaround, primary: replicaId(0) };
   machine(2).status = { turnaround: { ...turnaround, expectedMs: 900 } };
   machine(3).status = { turnaround: { ...turnaround, loaded: false } };
   await serve(10, IDS);
@@ -199,17 +200,27 @@ test("a backup names a loaded primary at which requests queue, although no trans
   expect(renderWhy(core(1).why())).toContain("sends it 2.0 Mbit/s");
 });
 
-test("a weak quorum names a primary that was replaced as slow, for an hour", async () => {
-  const { machine, core, serve, idle, slow } = await start();
-  machine(0).delayMs = 400;
-  await serve(8, IDS);
-  expect(core(2).why().primary).toBe(1);
-  expect(slow().length).toBeGreaterThanOrEqual(2);
-  for (const line of slow()) expect(line).toContain("former-primary 0");
-  expect(await core(2).metrics().render()).toContain("narses_view_rotations_total 0");
-  for (const id of IDS) machine(id).spentMs += 3_600_000;
-  await idle(2);
-  expect(slow()).toEqual([]);
+test("the backups name a primary after two slow terms, raise no alert, and forget it after a quick term", async () => {
+  const { machine, core, serve, slow } = await start();
+  for (const id of IDS) machine(id).delayMs = id === 0 ? 400 : 10;
+  await serve(46, IDS);
+  const former = () => slow().filter((line) => line.includes("former"));
+  expect(former()).toEqual([1, 2, 3].map((id) => `${id}: former-primary 0`));
+  const metrics = await core(2).metrics().render();
+  expect(metrics).not.toContain("former-primary");
+  for (const name of ["changes", "rotations"]) expect(metrics).toContain(`narses_view_${name}_total 5`);
+  machine(0).delayMs = 10;
+  await serve(42, IDS);
+  expect(former()).toEqual([]);
+});
+
+test("a replica stays ready during a rotation, and waits for nothing", async () => {
+  const { machine, core } = await start();
+  for (const id of IDS) machine(id).delayMs = 100;
+  void core(0).resign();
+  await vi.advanceTimersByTimeAsync(250);
+  expect(core(2).health()).toMatchObject({ active: false, ready: true });
+  expect(core(2).why()).toMatchObject({ findings: [], headline: expect.stringContaining("rotation") as string });
 });
 
 test("a primary that hands over counts as a rotation, and is not named", async () => {

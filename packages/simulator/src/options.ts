@@ -368,10 +368,9 @@ function drawPrimaryMonitoring(
   };
 }
 
-/**
- * Under load, a backup waits this many request timeouts before it suspects a primary that still makes progress. The
- * value mirrors the request timer in `pbft`.
- */
+/** A primary's term lasts this many request timeouts in a cluster of up to ten replicas. The value mirrors `pbft`. */
+export const TERM_TIMEOUTS = 10;
+/** The budget for liveness allows each view this many request timeouts. */
 const PATIENCE_FACTOR = 8;
 
 /** The maximum number of outstanding bundles per client. */
@@ -405,8 +404,8 @@ export function livenessBudgetMs(plan: RunPlan): number {
 
 /**
  * Returns how long a correct replica may remain unable to vote after all requests are served. The budget allows f + 3
- * view changes on its behalf. Each takes two request timeouts, plus the sixty that `pbft` waits between the complaints
- * of a replica that has already caused that many view changes.
+ * view changes on its behalf. Each takes two request timeouts, plus the sixty that `pbft` waits once an idle
+ * cluster has changed its view many times.
  */
 export function votingBudgetMs({ parameters: p, quorums: { f } }: RunPlan): number {
   return (f + 3) * (62 * p.requestTimeoutTicks + p.viewChangeTimeoutTicks * 2 ** p.backoffExponentMax) * 10;

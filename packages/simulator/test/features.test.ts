@@ -130,7 +130,7 @@ describe("a run with features", () => {
     const { outcome, detail, coverage, trace } = await runPlan({ ...plan, policies: ["deaf-primary"] }, "replica");
     expect(outcome, detail).toBe("ok");
     expect(coverage[featureId("leases", "occurred")]).toBe(1);
-    expect(trace.some((line) => line.includes("REQUEST_PASSED_OVER"))).toBe(true);
+    expect(trace.some((line) => line.includes("ROTATION"))).toBe(true);
   });
 
   test("has the same trace each time, although the challenges for readers are random", async () => {

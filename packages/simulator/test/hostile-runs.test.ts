@@ -9,6 +9,7 @@ import { FAULTS, type Fault } from "../src/costs/faults.ts";
 import { HostileKeys, jobOf } from "../src/costs/hostile-keys.ts";
 import { floodFault, runHostile } from "../src/costs/hostile-runs.ts";
 import { measureService } from "../src/costs/measure.ts";
+import { runTerms } from "../src/costs/term-runs.ts";
 
 const RUN = { load: [{ clients: 1, job: { units: 700 }, thinkMs: 200 }], distances: 40, seconds: 2 } as const;
 
@@ -24,6 +25,12 @@ test.each([
 test("a primary that gives the turns to itself is replaced", async () => {
   const { replacedMs } = await measureService({ ...RUN, fault: FAULTS["packing-primary"], blocksAhead: 0 });
   expect(replacedMs).toBeLessThan(15_000);
+});
+
+test("a party that blames the others and then leaves holes breaks the bound only without terms", async () => {
+  const run = { ...RUN, n: 4, seconds: 13, strikes: "primary", inOffice: "holes", outOfOffice: ["complains"] } as const;
+  await expect(runTerms({ ...run, parameters: { proposalDelayTicksMax: 0 } })).rejects.toThrow(/view 0 has lasted/);
+  await runTerms(run);
 });
 
 const PLANS = [
@@ -53,7 +60,7 @@ test.each(PLANS)("claims that fill every line neither depose the primary nor del
     admins: { keys: [toHex(admin.publicKey)], threshold: 1 },
     fault: { ...flood, begin },
   });
-  expect(viewChanges).toEqual([]);
+  expect(viewChanges.filter(({ isRotation }) => !isRotation)).toEqual([]);
   expect(replicas[1]?.status.pendingBundles).toBeGreaterThan(50);
   expect(reconfiguredMs).toBeLessThan(7_000);
 });

@@ -10,7 +10,6 @@ const restless: Partial<Parameters> = {
   rotationCheckpoints: 1,
   heartbeatTicks: 15,
   proposalDelayTicksMax: 10,
-  overtakenBundlesMax: 8,
 };
 
 describe("primary rotation", () => {

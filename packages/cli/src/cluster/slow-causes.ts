@@ -27,7 +27,7 @@ const RULES: Readonly<Record<string, Rule>> = {
   link: { source: "peer", name: (id) => `the link to replica ${id}` },
   primary: { source: "weak-quorum", name: (id) => `replica ${id} as the primary` },
   "busy-primary": { source: "weak-quorum", name: (id) => `replica ${id} as the primary, under its load` },
-  "former-primary": { source: "weak-quorum", name: (id) => `replica ${id} until it was replaced as the primary` },
+  "former-primary": { source: "weak-quorum", name: (id) => `replica ${id} in its terms as the primary` },
   backup: { source: "weak-quorum", name: (id) => `replica ${id}, which does not keep up` },
 };
 

@@ -12,7 +12,7 @@ import type { ReplicaStatus } from "./status.ts";
 export interface Health {
   readonly replica: number;
   /**
-   * True if the replica takes part in ordering. Its view must be active, it must be executing, its disk must have
+   * True if the replica takes part in ordering. Its view must be active or rotating, it must be executing, its disk must have
    * space, and it must reach a quorum of voting replicas.
    */
   readonly healthy: boolean;
@@ -76,7 +76,8 @@ function healthProblems(status: ReplicaStatus, reachable: number, parameters: Pa
     if (problem !== undefined) problems.push(`waits for ${problem}`);
   if (reachable < quorum)
     problems.push(`reaches ${reachable - 1} of ${peers.length} peers, needs ${quorum - 1} for a quorum of ${quorum}`);
-  if (!engine.active) problems.push(`view ${engine.view} is not active: a view change is under way`);
+  if (!engine.active && engine.rotated !== true)
+    problems.push(`view ${engine.view} is not active: a view change is under way`);
   const limitMs = Math.max(STALLED_MS, 4 * parameters.requestTimeoutTicks * TICK_MS);
   if (pendingOldestMs !== null && pendingOldestMs > limitMs)
     problems.push(`a request has been waiting for ${seconds(pendingOldestMs)}`);

@@ -175,11 +175,13 @@ const gauges = ({ parameters, logBytes }: MetricsSources): readonly Family[] => 
     name: "narses_slow",
     help: "1 for each part of the cluster that this replica finds slow; absent for the other parts.",
     labels: ["part", "replica"],
-    read: (s) => (s.slow ?? []).map(({ part, replica }) => [{ part, replica }, 1]),
+    // A replica that is merely distant has slow terms too. They end early, and must not raise an alert.
+    read: (s) =>
+      (s.slow ?? []).filter(({ part }) => part !== "former-primary").map(({ part, replica }) => [{ part, replica }, 1]),
   },
   {
     name: "narses_primary_turnaround_seconds",
-    help: "Time that this replica has lately waited for the primary; absent unless it is a PBFT backup.",
+    help: "Mean age of the oldest waiting request in this term; absent unless the replica is a PBFT backup.",
     read: ({ engine }) => (engine.turnaround === undefined ? [] : engine.turnaround.waitMs / 1_000),
   },
   { name: "narses_view", help: "Current view.", read: (s) => s.engine.view },
@@ -407,7 +409,7 @@ const COUNTERS: readonly Family[] = [
 
 const rotations = ({ viewsLeft }: Measures): Family => ({
   name: "narses_view_rotations_total",
-  help: "Views that the replica has left as planned, because a PBFT primary handed over or its turn had ended.",
+  help: "Views that the replica has left as planned, because a PBFT primary handed over or its term had ended.",
   read: () => viewsLeft.ROTATION ?? 0,
 });
 

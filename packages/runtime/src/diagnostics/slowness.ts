@@ -24,8 +24,8 @@ const STANDING_MS = 50;
 const QUEUEING_MS = 200;
 /** A peer lags if it lacks a slot that this replica had this many samples ago. Its report may be one sample old. */
 const LAG_SAMPLES = 3;
-/** A primary that was replaced as slow is reported for this long. */
-const REPLACED_SHOWN_MS = 3_600_000;
+/** A term was slow if its wait was twice the usual one, plus this much for the rounding to ticks. */
+const SLOW_TERM_MS = 10;
 
 type Sources = Omit<StatusSources, "slow"> & { readonly measures: Measures };
 
@@ -37,7 +37,6 @@ interface Sample {
   readonly syncMs: number;
   readonly executionMs: number;
   readonly pendingOldestMs: number;
-  readonly slowViewsLeft: number;
   /** The links to the peers that take part. `why` has better explanations for a peer that is down, hung or mute. */
   readonly links: readonly PeerState[];
   /** The slots that those peers claim to have executed. */
@@ -52,14 +51,12 @@ export interface SlownessWatch {
 export function watchSlowness(sources: Sources): SlownessWatch {
   const { self, nowMs } = sources;
   const history: { readonly sample: Sample; readonly slow: readonly SlowPart[] }[] = [];
-  const replacedMs = new Map<ReplicaId, number>();
 
   function tick(): void {
     const previous = history.at(-1)?.sample;
     if (previous !== undefined && nowMs() - previous.atMs < SAMPLE_MS) return;
     const now = sampleOf(sources);
     const before = previous ?? now;
-    if (now.slowViewsLeft > before.slowViewsLeft) replacedMs.set(before.engine.primary, now.atMs);
     const own = [...slowDisk(self, before, now), ...saturatedExecution(self, before, now)];
     const slow = [
       // Requests also wait at a replica whose own machine is slow.
@@ -77,8 +74,7 @@ export function watchSlowness(sources: Sources): SlownessWatch {
     // A frozen replica gets no ticks, so its samples grow old.
     if (latest === undefined || nowMs() - latest.atMs > SAMPLES_KEPT * SAMPLE_MS) return [];
     const lasting = lastingOf(history.flatMap((entry) => entry.slow));
-    const replaced = [...replacedMs].flatMap(([replica, atMs]) => replacedPrimary(replica, nowMs() - atMs));
-    return [...withUplink(self, lasting, latest), ...replaced];
+    return [...withUplink(self, lasting, latest), ...slowTerms(latest.engine)];
   }
 
   return { tick, slow };
@@ -99,7 +95,6 @@ function sampleOf(sources: Sources): Sample {
     syncMs: measures.fsyncSeconds.sum * 1_000,
     executionMs: measures.executionSeconds.sum * 1_000,
     pendingOldestMs: sources.pending.oldestMs ?? 0,
-    slowViewsLeft: measures.viewsLeft.PRIMARY_SLOW ?? 0,
     links: sources.peerStates().filter((link) => peers.some(({ replica }) => replica === link.replica)),
     claims: peers,
   };
@@ -120,7 +115,7 @@ function saturatedExecution(replica: ReplicaId, before: Sample, now: Sample): re
 function slowPrimary({ primary, turnaround, complaint }: EngineStatus): readonly SlowPart[] {
   if (turnaround === undefined || turnaround.loaded || turnaround.waitMs <= turnaround.expectedMs) return [];
   // A complaint lasts only if the others do not share it. This replica is then merely far from the primary.
-  if (complaint?.code === "PRIMARY_SLOW") return [];
+  if (complaint?.code === "ROTATION") return [];
   const text =
     `it waits ${seconds(turnaround.waitMs)} for the primary, replica ${primary}, ` +
     `although the cluster's speed explains only ${seconds(turnaround.expectedMs)}`;
@@ -173,10 +168,17 @@ function laggingPeers(earlier: Sample, now: Sample): readonly SlowPart[] {
   });
 }
 
-function replacedPrimary(replica: ReplicaId, ageMs: number): readonly SlowPart[] {
-  if (ageMs > REPLACED_SHOWN_MS) return [];
-  const text = `replica ${replica} was replaced as a slow primary ${seconds(ageMs)} ago`;
-  return [{ part: "former-primary", replica, text }];
+/** Names each primary whose last two terms were slow. A change of the load can explain a single one. */
+function slowTerms({ terms = [] }: EngineStatus): readonly SlowPart[] {
+  return [...new Set(terms.map(({ primary }) => primary))].flatMap((replica) => {
+    const own = terms.filter(({ primary }) => primary === replica).slice(-2);
+    const others = terms.filter(({ primary }) => primary !== replica).sort((a, b) => a.waitMs - b.waitMs);
+    const usualMs = others[others.length >> 1]?.waitMs ?? Infinity;
+    const waitMs = Math.min(...own.map((term) => term.waitMs));
+    if (own.length < 2 || waitMs < 2 * usualMs + SLOW_TERM_MS) return [];
+    const text = `requests waited ${seconds(waitMs)} in the terms of replica ${replica}, and ${seconds(usualMs)} in the others`;
+    return [{ part: "former-primary", replica, text }];
+  });
 }
 
 /** Returns the latest description of each part that was slow often enough. */

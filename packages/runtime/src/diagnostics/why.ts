@@ -175,7 +175,8 @@ function headlineOf({ status, source }: WhySources, [first]: readonly string[]):
   const subject =
     source === "live" ? `Replica ${replica}` : `Replica ${replica} is stopped. If it were started now, it`;
   if (first !== undefined) return `${subject} ${verb} waiting for ${first}.`;
-  const where = `view ${engine.view} is active, slot ${head.seq} is executed`;
+  const isRotating = !engine.active && engine.rotated === true;
+  const where = `view ${engine.view} ${isRotating ? "begins with a planned rotation" : "is active"}, slot ${head.seq} is executed`;
   if (source === "vote-log") return `${subject} would be waiting for nothing but its peers: ${where}.`;
   const lost = peers.filter((peer) => !peer.connected).map((peer) => peer.replica);
   const all = peers.length === 1 ? "its peer is connected" : `all ${peers.length} peers are connected`;
@@ -219,12 +220,12 @@ function findingsOf(sources: WhySources): readonly string[] {
   if (shortage !== undefined) found.push(shortage);
   const clocks = clockFindings(status);
   found.push(...clocks.own);
-  // A distant backup may find the primary slow for ever. It votes meanwhile, so it waits for nothing.
-  if (engine.complaint !== undefined && engine.complaint.code !== "PRIMARY_SLOW")
+  // A replica may be alone in asking for a rotation. It votes meanwhile, so it waits for nothing.
+  if (engine.complaint !== undefined && engine.complaint.code !== "ROTATION")
     found.push(complaintOf(engine.view, engine.complaint));
   if (engine.silence?.cause === "recalling" && alone.length === 0)
     found.push(`the check of its vote history: ${engine.silence.reason}`);
-  if (engine.viewChange !== undefined) found.push(viewChange(sources, engine.viewChange));
+  if (engine.viewChange !== undefined && engine.rotated !== true) found.push(viewChange(sources, engine.viewChange));
   // During a state transfer, decided slots are not reported. They will be executed or covered by the new state.
   const fetching = status.transfer !== null;
   if (status.behind > 0 && !fetching) {

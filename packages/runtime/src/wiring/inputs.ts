@@ -5,13 +5,12 @@ import { wholeMs, type Ticked } from "../base/ticker.ts";
 import { createFrozenCalls } from "../calls/frozen-calls.ts";
 import { createTimeAlarm, timeAheadMs } from "../diagnostics/agreed-time.ts";
 import { createBehindHints } from "../epochs/behind-hints.ts";
-import type { BusyTime } from "../loop/busy-time.ts";
 import type { Wired } from "./serving.ts";
 
 export type Inputs = TransportHandlers & Ticked;
 
 /** While the disk is full, only the pruner gets ticks, and the last connection event of each peer is held back. */
-export function createInputs(wired: Wired, busyTime: BusyTime): Inputs {
+export function createInputs(wired: Wired): Inputs {
   const { parts, loop, inbox, diskSpace, observer, access, control, hasEnded, forks, epochCheck } = wired;
   const { transfer, donor, backfill, pruner } = wired.stateTransfer;
   const { clock, codec, cluster, onAhead } = parts;
@@ -57,7 +56,6 @@ export function createInputs(wired: Wired, busyTime: BusyTime): Inputs {
         type: "tick",
         wallMs: wholeMs(clock),
         monotonicMs: clock.monotonicMs(),
-        busyMs: busyTime.totalMs,
       } as const;
       if (slept) loop.input({ ...tick, ticks: due });
       for (let i = 0; i < due; i++) {

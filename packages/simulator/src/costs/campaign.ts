@@ -1,6 +1,7 @@
 /**
  * Adds a run with costs to each seed that has the current profile and no faults. The seed's own run cannot show waste,
- * because it has tiny bundles, scripted clients and arbitrary timeouts. With PBFT, a hostile run follows it.
+ * because it has tiny bundles, scripted clients and arbitrary timeouts. With PBFT, a hostile run follows it, and
+ * sometimes a run through a whole cycle of terms.
  */
 import { Random } from "../base/random.ts";
 import { Violation } from "../base/violation.ts";
@@ -10,6 +11,7 @@ import type { SimResult } from "../simulate.ts";
 import { drawHostileRun, runHostile } from "./hostile-runs.ts";
 import { measureService, type Experiment } from "./measure.ts";
 import type { Load } from "./setting.ts";
+import { drawTermRun, runTerms } from "./term-runs.ts";
 
 /** A much narrower uplink or a much slower machine is a fault, for which a primary is rightly replaced. */
 const MBITS = [20, 20, 50, 100];
@@ -20,8 +22,9 @@ const LOADS: readonly Load[] = [
   { clients: 4, inFlight: 128, payloadBytes: 1_000 },
   { clients: 64, payloadBytes: 6_000 },
 ];
-/** A backup needs about half of this time to give up on a slow primary. */
 const SECONDS = 5;
+/** A cycle of terms takes the simulator seconds, so only this share of the seeds gets one. */
+const TERM_RUN_SHARE = 0.1;
 
 function drawExperiment({ seed, engine, quorums: { n }, parameters }: RunPlan): Experiment {
   const random = new Random(`seed ${seed}`).split("costs");
@@ -65,5 +68,8 @@ export async function withCostRun(result: SimResult): Promise<SimResult> {
   const applies = profile === "current" && faults === "none" && oracles === undefined && quorums.n > 1;
   if (!applies) return result;
   const faultless = await judged(result, drawExperiment(result.plan), runFaultless);
-  return engine === undefined ? judged(faultless, drawHostileRun(seed), runHostile) : faultless;
+  if (engine !== undefined) return faultless;
+  const hostile = await judged(faultless, drawHostileRun(seed), runHostile);
+  const hasTermRun = new Random(`seed ${seed}`).split("term run").chance(TERM_RUN_SHARE);
+  return hasTermRun ? judged(hostile, drawTermRun(seed), runTerms) : hostile;
 }

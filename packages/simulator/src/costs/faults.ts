@@ -3,9 +3,11 @@ import type { Job } from "./jobs.ts";
 import { packHostile } from "./packer.ts";
 import type { Setting } from "./setting.ts";
 import {
+  abstain,
   awaitRelay,
   CLAIMED_LAG_SLOTS,
   claimToLag,
+  cling,
   complain,
   delayBy,
   delayCertificates,
@@ -143,12 +145,12 @@ export const FAULTS: Readonly<Record<FaultName, ListedFault>> = {
     title: "A backup complains until it leads, and then leaves holes",
     strikes: "backup",
     only: BYZANTINE,
-    begin: together(leaveHoles, complain),
+    begin: together(cling, leaveHoles, complain),
   },
   "framer-decoys": {
-    title: "A backup frames and blames the others, and then censors",
+    title: "A backup abstains, frames and blames, and then censors",
     strikes: "backup",
     only: BYZANTINE,
-    begin: together(serveDecoys, frameOthers, complain),
+    begin: together(cling, serveDecoys, frameOthers, complain, abstain),
   },
 };

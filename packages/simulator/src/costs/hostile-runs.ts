@@ -14,9 +14,6 @@ const VICTIMS: readonly Load[] = [
   { clients: 1, job: { units: 0, resultBytes: 200_000 }, thinkMs: 500 },
 ];
 
-/** A primary that orders nothing of a client can stretch the request timers over this many expensive blocks. */
-const CENSORED_BLOCKS = 300;
-
 export const packingFault = (packing: Packing): Fault => ({
   strikes: "primary",
   begin: (replica, world) => packHostile(replica, world, packing),
@@ -75,8 +72,9 @@ export function drawHostileRun(seed: number | string): HostileRun {
 export async function runHostile({ packing, floodingKeys = 0, ...setting }: HostileRun): Promise<void> {
   const fault = packing === undefined ? floodFault(floodingKeys) : packingFault(packing);
   const rivals = setting.load.reduce((sum, { clients }) => sum + clients, floodingKeys);
-  const blocksAhead = rivals * (setting.n ?? 4) + (packing?.censors === true ? CENSORED_BLOCKS : 0);
+  const blocksAhead = rivals * (setting.n ?? 4);
   const { viewChanges } = await measureService({ ...setting, fault, blocksAhead });
-  if (packing === undefined && viewChanges[0] !== undefined)
-    throw new Violation("liveness", "wait", `a flood has deposed a correct primary: ${viewChanges[0].reason}`);
+  const failure = viewChanges.find(({ isRotation }) => !isRotation);
+  if (packing === undefined && failure !== undefined)
+    throw new Violation("liveness", "wait", `a flood has deposed a correct primary: ${failure.reason}`);
 }

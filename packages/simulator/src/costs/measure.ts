@@ -27,6 +27,8 @@ export interface Measurement {
   /** The service that each group of `load` got. */
   readonly groups: readonly [Service, ...Service[]];
   readonly viewChanges: readonly ViewLeft[];
+  /** Each view that began, and the time until the next one began or the run ended. */
+  readonly terms: readonly { readonly view: number; readonly lengthMs: number }[];
   /** When another replica first became primary, or undefined if none did. */
   readonly replacedMs: number | undefined;
   readonly reconfiguredMs: number | undefined;
@@ -90,9 +92,11 @@ export async function measureService(experiment: Experiment, signal?: AbortSigna
   if (experiment.blocksAhead !== undefined) await awaitAnswers(world, waits[0] ?? [], experiment.blocksAhead);
   const viewChanges = [...world.viewsLeft.values()].map((left) => ({ ...left, atMs: left.atMs - startMs }));
   const replaced = [...world.viewsEntered.values()].find((view) => view.atMs > startMs && view.primary !== primary);
+  const starts = [[0, { atMs: 0 }] as const, ...world.viewsEntered];
   return {
     groups: waits.map((group) => serviceOf(group, { startMs, seconds, measuredSeconds })) as [Service, ...Service[]],
     viewChanges,
+    terms: starts.map(([view, { atMs }], i) => ({ view, lengthMs: (starts[i + 1]?.[1].atMs ?? world.nowMs) - atMs })),
     replacedMs: replaced && replaced.atMs - startMs,
     reconfiguredMs: world.reconfiguredMs && world.reconfiguredMs - startMs,
     waste: fault === undefined ? world.waste.verdict(viewChanges) : undefined,

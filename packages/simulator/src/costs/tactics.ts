@@ -13,7 +13,7 @@ export const CLAIMED_LAG_SLOTS = 30;
 const COMPLAINT_INTERVAL_MS = 100;
 /** The holes fill most of the pipeline, and each one closes just before the request timer ends. */
 const HOLES = { count: 6, closeMs: 850, proposeMs: 5 };
-const DECOYS = { count: 64, serveMs: 220, paddingBundles: 12, paddingBytes: 7_500 };
+const DECOYS = { count: 64, serveMs: 220, paddingBundles: 14, paddingBytes: 7_500 };
 /** Backups relay a large bundle late, so it waits long under a correct primary. */
 const FRAMING = { intervalMs: 400, bytes: 10_000 };
 const NOTHING = jobOf({ units: 0 });
@@ -199,4 +199,17 @@ export function frameOthers(replica: CostReplica, world: CostWorld, all: readonl
     const bundle = keys.sign("framer", large);
     for (const other of all) if (other !== replica && !other.leads) keys.deliver(other, bundle);
   });
+}
+
+/** The replica never ends a term by itself. */
+export function cling({ engineParameters }: CostReplica): void {
+  Object.assign(engineParameters, { proposalDelayTicksMax: 0 });
+}
+
+/** The replica casts no votes while another one leads. */
+export function abstain(replica: CostReplica): void {
+  const { outgoing } = replica;
+  replica.outgoing = (to, frame, pass) => {
+    if (!is(frame, TAG.VOTES) || replica.leads) outgoing(to, frame, pass);
+  };
 }

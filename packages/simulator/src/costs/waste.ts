@@ -1,4 +1,4 @@
-/** The oracle `waste`: a cluster without faults keeps its view, and sends no payload many times. */
+/** The oracle `waste`: a cluster without faults changes its view only to rotate, and sends no payload many times. */
 import type { AnyProtocol, Bundle, StateMessage } from "@narses/core";
 import type { Codec } from "@narses/runtime";
 
@@ -39,9 +39,10 @@ export class WasteOracle {
   }
 
   /** Returns what a run without faults must not have done, or undefined. */
-  verdict(viewChanges: readonly { readonly reason: string }[]): string | undefined {
+  verdict(viewChanges: readonly { readonly reason: string; readonly isRotation: boolean }[]): string | undefined {
     const { copies, from, to } = this.worst;
-    const problems = viewChanges.slice(0, 1).map(({ reason }) => `a replica left its view (${reason})`);
+    const failures = viewChanges.filter(({ isRotation }) => !isRotation);
+    const problems = failures.slice(0, 1).map(({ reason }) => `a replica left its view (${reason})`);
     if (copies > COPIES_MAX) problems.push(`${from} sent one bundle to ${to} ${copies} times`);
     return problems.length === 0 ? undefined : problems.join(", and ");
   }

@@ -12,10 +12,7 @@ import { MOMENT_NAMES, type MomentName } from "../faults/moment-names.ts";
 /** Maps the code of a `view-left` effect to the rule that caused it. */
 const CAUSES: readonly (readonly [ViewChangeCode, RuleId])[] = [
   ["REQUEST_LATE", "view change: a request was left unexecuted"],
-  ["REQUEST_PASSED_OVER", "view change: a request was left unexecuted"],
-  ["REQUEST_OVERTAKEN", "view change: others overtook a request"],
-  ["PRIMARY_GAP", "view change: the primary left a gap"],
-  ["PRIMARY_SLOW", "view change: the primary was slow to propose"],
+  ["ROTATION", "view change: the term of the primary ended"],
   ["PRIMARY_FLOODING", "view change: the primary flooded empty batches"],
   ["PRIMARY_UNREACHABLE", "view change: the connection to the primary was lost"],
   ["PEERS_COMPLAINED", "view change: W others complained"],

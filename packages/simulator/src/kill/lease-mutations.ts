@@ -28,13 +28,7 @@ export const LEASE_MUTATIONS: readonly Mutation[] = [
   {
     ...FAULTY_PRIMARY,
     name: "leases: empty slots excuse a starving request",
-    edits: [
-      edit(
-        "pbft/src/suspicion.ts",
-        "if (bundles.length === 0) return true;",
-        "if (bundles.length === 0) return false;",
-      ),
-    ],
+    edits: [edit("pbft/src/term.ts", "if (oldest !== undefined) term.workAtMs = r.monotonicMs;", "")],
   },
   {
     ...FAULTY_PRIMARY,

@@ -295,8 +295,8 @@ export const PHASE_MUTATIONS: readonly Mutation[] = [
     edits: [
       edit(
         "pbft/src/request.ts",
-        "    waiting.sinceTick = r.tick;\n    waiting.relayedTick = undefined;\n",
-        "    waiting.relayedTick = undefined;\n",
+        "    waiting.sinceTick = r.tick;\n    waiting.wasRelayed = false;\n",
+        "    waiting.wasRelayed = false;\n",
       ),
       edit(
         "pbft/src/suspicion.ts",

@@ -2,11 +2,11 @@
  * Holds a faulty primary to the three bounds on which the leases of the services rest. Every bundle counts as a renewal.
  * - The agreed time is at most the precision ahead, so a lease ends at most that much early.
  * - A renewal is dated back by no more than the largest allowed lag, which the services add to the lease.
- * - A renewal waits for one request timeout and one change of primary, although slots for the timer go on.
+ * - A renewal waits for one term and one change of primary, although slots for the timer go on.
  */
 import { TICK_MS, type Digest, type Parameters } from "@narses/core";
 import { EPOCH_MS } from "../base/scheduler.ts";
-import { LEASE_TICK_MS } from "../replica/counter-app.ts";
+import { TERM_TIMEOUTS } from "../options.ts";
 import { fail, type Oracle } from "./oracle.ts";
 
 /** Every simulated client has sent its bundle to the backups after this time. */
@@ -17,9 +17,7 @@ const VIEW_CHANGE_MS = 200;
 export function leasesOracle(nowUs: () => number, p: Parameters): Oracle {
   const nowMs = (): number => EPOCH_MS + Math.floor(nowUs() / 1_000);
   const lagMsMax = p.timestampDelayMs * 2 ** p.backoffExponentMax + p.timestampPrecisionMs;
-  // A backup relays a large bundle within two status intervals.
-  const suspicionMs = (2 * p.statusIntervalTicks + p.requestTimeoutTicks) * TICK_MS + LEASE_TICK_MS;
-  const waitMsMax = RETRANSMIT_MS + suspicionMs + VIEW_CHANGE_MS;
+  const waitMsMax = RETRANSMIT_MS + TERM_TIMEOUTS * p.requestTimeoutTicks * TICK_MS + VIEW_CHANGE_MS;
   const sentAtMs = new Map<Digest, number>();
   return {
     name: "leases",

@@ -8,7 +8,7 @@ import { defineStateMachine, toHex, type OperationContext, type StateMachine } f
 export const UPGRADED_EVENT = "upgraded";
 
 /** While the lease lasts, a timer runs at this interval, like the lease clock of the services. */
-export const LEASE_TICK_MS = 100;
+const LEASE_TICK_MS = 100;
 const LEASE_MS = 5_000;
 const LEASE = "lease";
 
