@@ -1,12 +1,12 @@
 /** Takes real replicas through the life of rules files: founding, new versions, a failed upgrade, replay and restore. */
-import { cpSync, readFileSync, rmSync } from "node:fs";
+import { cpSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { changeTo, signChange } from "@narses/client";
 import type { Application } from "@narses/core";
 import { deriveReplicaSeeds, loadKeyFile, signingKeyFromSeed } from "@narses/crypto";
-import { loadCluster } from "@narses/host";
+import { createCluster, loadCluster } from "@narses/host";
 import { loadRules } from "@narses/rules";
-import { createTestBench } from "@narses/simulator/testing";
-import { expect, onTestFinished, test } from "vitest";
+import { assertSimulation, createTestBench } from "@narses/simulator/testing";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { linkZod, shop, writeFiles } from "../../../test/support/rules-project.ts";
 import { until } from "../../../test/support/wait.ts";
 import { Site } from "./site.ts";
@@ -48,7 +48,6 @@ test("a cluster runs only the approved file of each version, and its chain repla
   await site.ok("snapshot save @before.snapshot --dir @c");
 
   const second = await build(shop(2));
-  await site.expectOutput("cluster plan @c.plan --dir @c --app @rules", 3, new RegExp(`has the hash ${second}`));
   await site.expectOutput("cluster plan @c.plan --dir @c --app-version 2", 2, /--app: this cluster runs rules files/);
   await restart();
   await expect(site.submit("c", 1, { type: "reset" })).rejects.toHaveProperty("data.code", "OPERATION_INVALID");
@@ -137,4 +136,117 @@ test("an existing application becomes the file of its old versions, and a replay
   expect(await add(4)).toBe(4);
   await site.expectOutput("verify chain --dir @c --app @rules", 0, /every result and state root is the same/);
   expect(readFileSync(site.path("rules/.gitattributes"), "utf8")).toContain("-text");
+});
+
+/** Returns one version of an application that needs no packages. */
+const plain = (version: number, members: string, before = ""): string =>
+  `${before}\nexport const app = { version: ${version}, ${members} };`;
+
+test("a running replica and its client find the next file, and no file acts before it is in force", async () => {
+  const { site, build, restart, add } = openSite();
+  const upTo = (max: number) =>
+    `operation: { "~standard": { validate: (value) => value.amount > ${max} ? { issues: [{ message: "too much" }] } : { value } } }`;
+  await build(plain(1, `${upTo(1)}, apply: () => [typeof 1n.toJSON, typeof migrated]`));
+  await site.ok(`init @c --app @rules --port ${await site.port()} ${SMALL}`);
+  const warn = vi.spyOn(process, "emitWarning");
+  onTestFinished(() => warn.mockRestore());
+  writeFiles(site.root, { "rules/v9.cjs": 'process.emitWarning("a foreign file ran"); throw 1;' });
+  await restart();
+  const client = await site.replicas[0]!.client(signingKeyFromSeed(loadKeyFile(site.path("c/admin.key")).seed));
+  await expect(client.submit({ amount: 2 })).rejects.toThrow("too much");
+
+  onTestFinished(() => void Reflect.deleteProperty(globalThis, "migrated"));
+  const members = `${upTo(2)}, upgrade() { globalThis.migrated = ++runs; }, apply: () => [typeof 1n.toJSON, runs]`;
+  await build(plain(2, members, "let runs = 0; BigInt.prototype.toJSON = () => 1;"), "--out @built");
+  const planning = "cluster plan @c.plan --dir @c --app @built";
+  await site.expectOutput(planning, 3, /replica 0 finds no readable v2.cjs/);
+  const bytes = readFileSync(site.path("built/v2.cjs"));
+  writeFileSync(site.path("rules/v2.cjs"), bytes.subarray(0, 500));
+  await site.expectOutput(planning, 3, /the v2.cjs of replica 0 is incomplete or another file/);
+  writeFileSync(site.path("rules/v2.cjs"), bytes);
+  await site.ok(planning);
+  await site.ok("cluster sign @c.plan --dir @c --home @c/replica-0");
+  await site.ok("cluster apply @c.plan --dir @c --dry-run");
+  expect(await add(1)).toEqual(["undefined", "undefined"]);
+  await site.ok("cluster apply @c.plan --dir @c");
+  expect((await client.submit({ amount: 2 })).result).toEqual(["function", 1]);
+  await expect(client.submit({ amount: 3 })).rejects.toThrow("too much");
+
+  Reflect.deleteProperty(globalThis, "migrated");
+  await site.expectOutput("verify chain --dir @c --app @rules", 0, /every result and state root is the same/);
+  expect(warn).not.toHaveBeenCalledWith("a foreign file ran");
+  await build(plain(3, "apply: () => 1"), "--out @built"); // Its call takes the polyfill away from later tests.
+  (await createTestBench(await loadRules(site.path("built/v3.cjs")), { guard: false })).apply(0);
+});
+
+test("createCluster returns its cluster again when the folder has a later version", async () => {
+  const { site, build } = openSite();
+  const create = async () => createCluster(site.path("c"), { replicas: 1, app: await loadRules(site.path("rules")) });
+  await build(plain(1, "apply: () => 1"));
+  const { cluster } = await create();
+  await build(plain(2, "apply: () => 2"));
+  expect(await create()).toMatchObject({ created: false, cluster });
+});
+
+/** Version 1 changes its default by mistake. Each operation returns its limit, and the number of operations so far. */
+const limits = (version: number): string =>
+  plain(
+    version,
+    `apply({ amount }, { store }) {
+      const account = ${version === 1 ? "DEFAULTS" : "{ ...DEFAULTS }"};
+      if (amount > 0) account.limit = amount;
+      store.put("count", (store.get("count") ?? 0) + 1);
+      return [account.limit, store.get("count")];
+    }`,
+    "const DEFAULTS = { limit: 100 };",
+  );
+
+test("simulated replicas have a memory of their own", async () => {
+  const { site, build } = openSite();
+  // Replicas that shared this counter would disagree at the first operation.
+  await build(plain(1, "apply: () => ++calls", "let calls = 0;"));
+  const rules = await loadRules(site.path("rules"));
+  const options = { profile: "current", operation: () => 0 } as const;
+  await assertSimulation(rules, { ...options, seeds: 1, faults: "none" });
+  await expect(assertSimulation(rules, { ...options, seeds: 5, faults: "crash" })).rejects.toThrow(/seed/);
+});
+
+describe("four replicas whose rules remember something", () => {
+  async function openRemembering() {
+    const { site, build, add } = openSite();
+    const start = async (ids: readonly number[], options = {}, name = "c") => {
+      for (const id of ids) await site.start(`${name}/replica-${id}`, { app: await loadRules(site.path("rules")), ...options });
+    };
+    await build(limits(1));
+    await site.ok(`init @c --app @rules --port ${await site.port()} --set checkpointInterval=8 --set logWindow=16 --set pipelineDepth=2`);
+    await start([0, 1, 2, 3]);
+    await add(5);
+    await site.ok("snapshot save @first.snapshot --dir @c");
+    await site.stable(8);
+    expect(await add(0)).toEqual([5, 2]);
+    await build(limits(2));
+    return { site, start, add };
+  }
+
+  test("switch without the one that cannot restart, which then rejoins", async () => {
+    const { site, start, add } = await openRemembering();
+    await site.replicas.pop()?.stop();
+    const failure = await start([3]).then(() => site.replicas.pop()?.stopped, (error: unknown) => error);
+    expect(String(failure)).toContain("executed again gives block");
+    await site.change("c", "--app @rules");
+    expect(await add(0)).toEqual([100, 3]);
+    renameSync(site.path("c/replica-3/data"), site.path("c/replica-3/forked"));
+    await start([3], { rejoin: true });
+    expect(await add(0)).toEqual([100, 4]);
+    expect(site.replicas[3]?.status().head).toEqual(site.replicas[0]?.status().head);
+  });
+
+  test("can all restart right after a snapshot, and then switch", async () => {
+    const { site, start, add } = await openRemembering();
+    await site.stable(Number((await site.ok("snapshot save @last.snapshot --dir @c"))["seq"]));
+    await site.stop();
+    await start([0, 1, 2, 3]);
+    await site.change("c", "--app @rules");
+    expect(await add(0)).toEqual([100, 3]);
+  });
 });

@@ -19,6 +19,7 @@ import { Access } from "./connection/access.ts";
 import { streamBlocks, type BlocksOptions } from "./blocks/block-stream.ts";
 import type { DecodedBlock } from "./blocks/decode-block.ts";
 import { FOLLOW_CALL, MARK_CALL } from "./blocks/follow-call.ts";
+import { approvedRules } from "./epochs/approved-rules.ts";
 import type { AppClient } from "./app-client.ts";
 import { fastAnswer, type Answered, type OrderedAnswer, type QueryOptions } from "./reads/answer.ts";
 import { encodeOperation, splitIntoUnits } from "./submit/bundle-size.ts";
@@ -178,7 +179,7 @@ export class ConnectedClient implements AppClient {
   }
 
   async submit(operation: unknown, options: SubmitOptions = {}): Promise<Submitted> {
-    const wrong = misfit("apply", this.#options.app, operation, this.#options.timers);
+    const wrong = misfit("apply", approvedRules(this.#options.app, this.epochs), operation, this.#options.timers);
     if (wrong !== undefined) throw await wrong;
     return this.#submitOne(encodeApply(this.epochs, operation, options.idempotencyKey), options);
   }
@@ -186,7 +187,7 @@ export class ConnectedClient implements AppClient {
   query(question: unknown, options?: QueryOptions & { readonly consistency?: "ordered" }): Promise<OrderedAnswer>;
   query(question: unknown, options: QueryOptions): Promise<Answered>;
   async query(question: unknown, options: QueryOptions = {}): Promise<Answered> {
-    const wrong = misfit("query", this.#options.app, question, this.#options.timers);
+    const wrong = misfit("query", approvedRules(this.#options.app, this.epochs), question, this.#options.timers);
     if (wrong !== undefined) throw await wrong;
     const agreed = options.consistency === "fast" ? await this.#reads.fast(question, options.signal) : undefined;
     if (agreed !== undefined && typeof agreed !== "string") return fastAnswer(agreed);
@@ -199,7 +200,7 @@ export class ConnectedClient implements AppClient {
     options: SubmitOptions = {},
   ): Promise<readonly PromiseSettledResult<Submitted>[]> {
     for (const operation of operations) {
-      const wrong = misfit("apply", this.#options.app, operation, this.#options.timers);
+      const wrong = misfit("apply", approvedRules(this.#options.app, this.epochs), operation, this.#options.timers);
       if (wrong !== undefined) throw await wrong;
     }
     const encoded = operations.map((operation, index) =>

@@ -58,3 +58,4 @@ export { SourceRace } from "./sources/race.ts";
 export { openSnapshot, type OpenSnapshot } from "./sources/snapshot-donors.ts";
 export type { SnapshotReader } from "./sources/snapshot-reader.ts";
 export { deadline, withDeadline } from "./support/deadline.ts";
+export { approvedRules } from "./epochs/approved-rules.ts";

@@ -42,10 +42,12 @@ export {
   combineRules,
   rulesAt,
   rulesFileName,
-  rulesFilesOf,
+  rulesFolderOf,
+  withNewInstances,
   type Approval,
-  type RulesFile,
 } from "./rules-files.ts";
+export { RulesFolder, type RulesFile } from "./rules-folder.ts";
+export { schemasOf } from "./rules-schemas.ts";
 export { highest } from "./highest.ts";
 export { acceptsClaims, hasVersion2 } from "./execution-version.ts";
 export { START_OVER } from "./start-over.ts";

@@ -2,18 +2,10 @@
  * Combines the rules files of an application into one `Application`, which picks a file by the state's version. It also
  * checks those files against the hashes that the parties have approved.
  */
-import { AppRejection, oldestVersionOf, versionOf, type Application, type QueryContext } from "./application.ts";
-import { conforming } from "./definition.ts";
+import { AppRejection, type Application, type QueryContext } from "./application.ts";
 import { NarsesError } from "./errors.ts";
-import type { StandardSchema } from "./standard-schema.ts";
-
-/** One file that `narses build` has made. It is the file of `versionOf(app)`. */
-export interface RulesFile {
-  readonly path: string;
-  /** SHA-256 of the bytes from which `app` was loaded, in hex. */
-  readonly hash: string;
-  readonly app: Application;
-}
+import { RulesFolder, type RulesFile } from "./rules-folder.ts";
+import { schemasOf } from "./rules-schemas.ts";
 
 /** The part of a configuration that names the application's rules. */
 export interface Approval {
@@ -21,29 +13,44 @@ export interface Approval {
   readonly appHash?: string | undefined;
 }
 
+/** Returns what runs in the place of a file's instance. */
+type Wrap = (app: Application, file: RulesFile) => Application;
+
+interface Parts {
+  readonly folder: RulesFolder;
+  readonly wrap: Wrap;
+  readonly at: (version: number) => Application;
+}
+
 /** The member is not enumerable, so a copy that replaces `apply` does not pass for the approved rules. */
-const FILES = Symbol.for("narses.rulesFiles");
+const PARTS = Symbol.for("narses.rulesFolder");
+const partsOf = (app: object): Parts | undefined => (app as { readonly [PARTS]?: Parts })[PARTS];
 
 export const rulesFileName = (version: number): string => `v${version}.cjs`;
 
-/** Returns the files of an application from `combineRules`, oldest first. Any other application has none. */
-export const rulesFilesOf = (app: object): readonly RulesFile[] =>
-  (app as { readonly [FILES]?: readonly RulesFile[] })[FILES] ?? [];
+/** Returns the folder of an application from `combineRules`. Any other application has none. */
+export const rulesFolderOf = (app: object | undefined): RulesFolder | undefined => app && partsOf(app)?.folder;
 
-/** The file of an application that existed before rules files may hold several versions. The oldest such file wins. */
-const fileHolding = (files: readonly RulesFile[], version: number): RulesFile | undefined =>
-  files.find(({ app }) => oldestVersionOf(app) <= version && version <= versionOf(app));
+/**
+ * Returns the rules of one version. An application without rules files is returned as it is.
+ * @throws NarsesError APP_VERSION if the file is missing or broken.
+ */
+export const rulesAt = (app: Application, version: number): Application => partsOf(app)?.at(version) ?? app;
 
-/** Returns the rules of one version. An application without a file for it is returned as it is. */
-export const rulesAt = (app: Application, version: number): Application =>
-  fileHolding(rulesFilesOf(app), version)?.app ?? app;
+/** Returns the same rules with new instances. An application without rules files is returned as it is. */
+export function withNewInstances(app: Application): Application {
+  const parts = partsOf(app);
+  if (parts === undefined) return app;
+  const { path, files } = parts.folder;
+  return combineRules(new RulesFolder(path, () => files), parts.wrap);
+}
 
-function missingFile(files: readonly RulesFile[], { appVersion = 1, appHash }: Approval): NarsesError {
+function missingFile(folder: RulesFolder | undefined, { appVersion = 1, appHash }: Approval): NarsesError {
   const needed = `version ${appVersion} of the rules${appHash === undefined ? "" : ` with the hash ${appHash}`}`;
   const found =
-    files.length === 0
+    folder === undefined
       ? "this application was not loaded from rules files. Pass their folder to --app, or load it with `loadRules`"
-      : `${rulesFileName(appVersion)} is missing. Put it beside ${files.at(-1)?.path}, and try again`;
+      : `${rulesFileName(appVersion)} is missing or unreadable. Put it into ${folder.path}, and try again`;
   return new NarsesError("APP_VERSION", `the cluster needs ${needed}, but ${found}. No operation was executed`, {
     held: appVersion,
     hash: appHash,
@@ -51,85 +58,71 @@ function missingFile(files: readonly RulesFile[], { appVersion = 1, appHash }: A
 }
 
 /**
- * Checks that the application has the file of a version, and that it is the approved one if there is a hash.
+ * Checks that the application has the file of a version, and that it is the approved one if there is a hash. Only then
+ * does it load the file, so these very bytes will run.
  * @throws NarsesError APP_VERSION, which names the version and the hash.
  */
 export function checkRulesFile(app: Application, approval: Approval): void {
   const { appVersion = 1, appHash } = approval;
-  const files = rulesFilesOf(app);
-  if (appHash === undefined && files.length === 0) return;
-  const file = fileHolding(files, appVersion);
-  if (file === undefined || (appHash !== undefined && versionOf(file.app) !== appVersion))
-    throw missingFile(files, approval);
-  if (appHash === undefined || file.hash === appHash) return;
-  throw new NarsesError(
-    "APP_VERSION",
-    `${file.path} has the hash ${file.hash}, but the parties approved ${appHash} for version ${appVersion}. ` +
-      "No operation was executed. Install the approved file, and try again",
-    { held: appVersion, hash: appHash, found: file.hash },
-  );
+  if (appHash !== undefined) {
+    const folder = rulesFolderOf(app);
+    const file = folder?.named(appVersion, appHash);
+    if (file === undefined) throw missingFile(folder, approval);
+    if (file.hash !== appHash)
+      throw new NarsesError(
+        "APP_VERSION",
+        `${file.path} has the hash ${file.hash}, but the parties approved ${appHash} for version ${appVersion}. ` +
+          "No operation was executed. Install the approved file, and try again",
+        { held: appVersion, hash: appHash, found: file.hash },
+      );
+  }
+  rulesAt(app, appVersion);
 }
 
 /**
  * Returns what a configuration must name to approve one file of the application, by default the newest.
- * @throws NarsesError APP_VERSION if the application has no such file.
+ * @throws NarsesError APP_VERSION if the application has no such file, or if it is broken.
  */
-export function approvalOf(
-  app: Application,
-  appVersion: number = versionOf(app),
-): { appVersion: number; appHash: string } {
-  const files = rulesFilesOf(app);
-  const file = files.find((each) => versionOf(each.app) === appVersion);
+export function approvalOf(app: Application, version?: number): { appVersion: number; appHash: string } {
+  const folder = rulesFolderOf(app);
+  const files = folder?.refresh() ?? [];
+  const appVersion = version ?? app.version ?? 1;
+  const file = files.find((each) => each.version === appVersion);
+  file?.load();
   if (file !== undefined) return { appVersion, appHash: file.hash };
   const problem =
-    files.length === 0
+    folder === undefined
       ? "only a rules file can be approved: run `narses build`, and pass its folder to --app or to `loadRules`"
-      : `there is no ${rulesFileName(appVersion)} beside ${files.at(-1)?.path}; run \`narses build\``;
+      : `there is no ${rulesFileName(appVersion)} in ${folder.path}; run \`narses build\``;
   throw new NarsesError("APP_VERSION", problem, { version: appVersion });
 }
 
-/** A client does not know which version is in force, so it sends whatever one of them accepts. */
-function anyOf(schemas: readonly (StandardSchema | undefined)[]): StandardSchema | undefined {
-  const newest = schemas.at(-1)?.["~standard"];
-  if (newest === undefined) return undefined;
-  const isValidFor = (schema: StandardSchema | undefined, value: unknown): boolean => {
-    try {
-      conforming("operation", schema, value);
-      return schema !== undefined;
-    } catch {
-      return false;
-    }
-  };
-  return {
-    "~standard": {
-      ...newest,
-      validate(value) {
-        const result = newest.validate(value);
-        const isRefused = "issues" in result && result.issues !== undefined;
-        return isRefused && schemas.slice(0, -1).some((old) => isValidFor(old, value)) ? { value } : result;
-      },
-    },
-  };
-}
-
-/** `files` must be sorted by version, and must not be empty. */
-export function combineRules(files: readonly RulesFile[]): Application {
-  const apps = files.map(({ app }) => app);
-  const oldestVersion = Math.min(...apps.map(oldestVersionOf));
-  let last: { readonly version: number; readonly app: Application } | undefined;
+/**
+ * The folder must not be empty. Reading `oldestVersion` or a schema of the result loads all files, so a party that
+ * knows the approved hashes avoids those members.
+ */
+export function combineRules(folder: RulesFolder, wrap: Wrap = (app) => app): Application {
+  const byVersion = new Map<number, Application>();
   function at(version: number): Application {
-    if (last?.version === version) return last.app;
-    const file = fileHolding(files, version);
-    if (file === undefined) throw missingFile(files, { appVersion: version });
-    last = { version, app: file.app };
-    return file.app;
+    const known = byVersion.get(version);
+    if (known !== undefined) return known;
+    const file = folder.holding(version);
+    if (file === undefined) throw missingFile(folder, { appVersion: version });
+    const app = wrap(folder.run(file), file);
+    byVersion.set(version, app);
+    return app;
   }
   const inForce = (context: object): Application => at((context as Pick<QueryContext, "version">).version);
-  const [operation, question] = (["operation", "question"] as const).map((name) => anyOf(apps.map((app) => app[name])));
+  const newest = (): RulesFile => folder.files.at(-1) as RulesFile;
+  const oldest = (): number =>
+    folder.files[0]?.version === 1 ? 1 : Math.min(...folder.files.map((file) => folder.oldestIn(file)));
+  /** Nobody knows the members of a file before it runs. */
+  const mayHave = (name: "mayRead" | "notices"): boolean =>
+    !folder.running.has(newest()) || [...folder.running.values()].some((app) => typeof app[name] === "function");
+  const mayRead: Application["mayRead"] = (key, context) => inForce(context).mayRead?.(key, context) ?? false;
+  const notices: Application["notices"] = (context) => inForce(context).notices?.(context) ?? [];
   const combined: Application = {
-    version: Math.max(...apps.map(versionOf)),
-    oldestVersion,
-    genesis: (data, store) => at(oldestVersion).genesis?.(data, store),
+    genesis: (data, store) => at(oldest()).genesis?.(data, store),
     upgrade: (store, version) => at(version).upgrade?.(store, version),
     apply: (op, context) => inForce(context).apply(op, context),
     query(asked, context) {
@@ -138,14 +131,21 @@ export function combineRules(files: readonly RulesFile[]): Application {
       if (app.query === undefined) throw new AppRejection("BAD_OPERATION", "this state machine answers no queries");
       return app.query(asked, context);
     },
-    ...(apps.some((app) => app.mayRead !== undefined) && {
-      mayRead: (publicKey, context) => inForce(context).mayRead?.(publicKey, context) ?? false,
-    }),
-    ...(apps.some((app) => typeof app.notices === "function") && {
-      notices: (context) => inForce(context).notices?.(context) ?? [],
-    }),
-    ...(operation !== undefined && { operation }),
-    ...(question !== undefined && { question }),
   };
-  return Object.defineProperty(combined, FILES, { value: files });
+  const getters = {
+    version: () => newest().version,
+    oldestVersion: oldest,
+    mayRead: () => (mayHave("mayRead") ? mayRead : undefined),
+    notices: () => (mayHave("notices") ? notices : undefined),
+    operation: () => schemasOf(folder, folder.files).operation,
+    question: () => schemasOf(folder, folder.files).question,
+  };
+  for (const [name, get] of Object.entries(getters)) {
+    // A program may assign its own `mayRead`, as it could when these members were plain values.
+    function set(this: object, value: unknown): void {
+      Object.defineProperty(this, name, { value, writable: true, enumerable: true, configurable: true });
+    }
+    Object.defineProperty(combined, name, { get, set, enumerable: true, configurable: true });
+  }
+  return Object.defineProperty(combined, PARTS, { value: { folder, wrap, at } satisfies Parts });
 }

@@ -7,3 +7,5 @@ export { noteWhileLoading, watchLoading, type LoadFinding } from "./guard/loadin
 export { wouldReconfigure } from "./reconfiguration/approved.ts";
 export { keyHoldersIn } from "./sessions/key-counts.ts";
 export type { EpochRules } from "./reconfiguration/change.ts";
+export { isolated, withOwnGlobals } from "./executor/globals.ts";
+export { noteReloader } from "./guard/fresh.ts";

@@ -11,7 +11,7 @@ import {
 } from "@narses/core";
 import { hasher } from "@narses/crypto";
 import { blockHash, decodePayload, decodeResult, encodePayload } from "@narses/wire";
-import { describe, expect, onTestFinished, test } from "vitest";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { createExecutor, type ExecutedSlot } from "../src/executor/executor.ts";
 import { genesisHeader } from "../../runtime/src/startup/genesis.ts";
 import { guardDeterminism, type GuardOptions } from "../src/guard/guard.ts";
@@ -63,6 +63,27 @@ test("compiling a function from a string does not count as reading the environme
   onTestFinished(() => process.setSourceMapsEnabled(were));
   expect(judge(() => (new Function("return 1") as () => number)())).toBe("deterministic");
   expect(judge(() => Object.keys(process.env).length)).toContain("process.env");
+});
+
+test("a handler may log, and each line appears once", () => {
+  const log = vi.spyOn(console, "log").mockImplementation(() => void [Date.now(), process.env["NO_COLOR"]]);
+  onTestFinished(() => log.mockRestore());
+  expect(judge((op) => console.log("got", op))).toBe("deterministic");
+  expect(log.mock.calls).toEqual([["got", { add: 1 }]]);
+  expect(judge(() => [console.log("now"), Date.now()])).toMatch(/Date\.now, .*guard\.test\.ts:\d+\)/);
+});
+
+test("the traps keep the constructor of a URL, and let the message of a JSON error be assigned", () => {
+  function renamed(): unknown {
+    try {
+      return JSON.parse("{");
+    } catch (error) {
+      return Object.assign(error as Error, { message: "mine" }).message;
+    }
+  }
+  const apply = () => [new URL("https://a.example").constructor === URL, renamed()];
+  expect(guardDeterminism({ apply }).apply(0, context(new MapStore()))).toEqual([true, "mine"]);
+  expect(apply()).toEqual([true, "mine"]);
 });
 
 describe("the guard traps, and names, every API whose answer differs", () => {

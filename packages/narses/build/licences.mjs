@@ -12,6 +12,11 @@ const ETCD = `etcd 3.6.0 (Apache-2.0)
 The protobuf definitions of etcd's client API, without options and comments. Copyright The etcd Authors.
 `;
 
+const STDLIB = `@stdlib/math-base-special (Apache-2.0)
+
+The functions of Math that \`narses build\` puts into rules files. packages/rules/math/LICENSES.txt has their licences.
+`;
+
 /** Returns the directory of the package that a bundled file belongs to. */
 function homeOf(path) {
   for (let directory = dirname(path); ; directory = dirname(directory)) {
@@ -54,7 +59,7 @@ export function noticeOf(packages, others = []) {
   ].join(`\n${"-".repeat(80)}\n\n`);
 }
 
-export const thirdParty = (root, files) => noticeOf(packagesOf(root, files), [ETCD]);
+export const thirdParty = (root, files) => noticeOf(packagesOf(root, files), [ETCD, STDLIB]);
 
 /** Returns the bundled packages in CycloneDX format. A user's `npm audit` cannot see them. */
 export function billOfMaterials(root, files) {

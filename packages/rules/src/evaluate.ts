@@ -15,22 +15,33 @@ function provide(name: string): unknown {
 }
 
 /**
- * Returns the application that the text exports. `path` names it in errors and stack traces.
- * @throws NarsesError APP_VERSION if the text does not run, or exports no state machine.
+ * Returns a function that runs the text anew at each call, and returns the application that it exports. The text is
+ * compiled only once. `path` names it in errors and stack traces.
+ *
+ * The function throws NarsesError APP_VERSION if the text does not run, or exports no state machine.
  */
-export function evaluateRules(text: string, path: string): Application {
-  const module: { exports: { app?: unknown } } = { exports: {} };
-  const url = pathToFileURL(path).href;
-  // The text begins on the first line, so its line numbers stay right.
-  const wrapped = `(function (module, require) { "use strict"; ${text}\n})\n//# sourceURL=${url}`;
-  try {
-    (evaluateGlobally(wrapped) as (own: typeof module, require: typeof provide) => void)(module, provide);
-  } catch (error) {
-    const reason = error instanceof Error ? error.message : String(error);
-    const advice = "If it is a copy of a rules file, copy the approved file again";
-    throw new NarsesError("APP_VERSION", `${path} cannot be loaded: ${reason}. ${advice}`, { path }, { cause: error });
-  }
-  const app = module.exports.app as Partial<Application> | undefined;
-  if (typeof app?.apply === "function") return app as Application;
-  throw new NarsesError("APP_VERSION", `${path} exports no state machine as \`app\``, { path });
+export function evaluatorOf(text: string | Buffer, path: string): () => Application {
+  let compiled: ((module: object, require: typeof provide) => void) | undefined;
+  return () => {
+    const module: { exports?: { app?: Partial<Application> } } = { exports: {} };
+    try {
+      // The text begins on the first line, so its line numbers stay right.
+      compiled ??= evaluateGlobally(
+        `(function (module, require) { "use strict"; ${text.toString()}\n})\n//# sourceURL=${pathToFileURL(path).href}`,
+      ) as NonNullable<typeof compiled>;
+      compiled(module, provide);
+    } catch (error) {
+      const reason = error instanceof Error ? error.message : String(error);
+      const advice = "If it is a copy of a rules file, copy the approved file again";
+      throw new NarsesError(
+        "APP_VERSION",
+        `${path} cannot be loaded: ${reason}. ${advice}`,
+        { path },
+        { cause: error },
+      );
+    }
+    const app = module.exports?.app;
+    if (typeof app?.apply === "function") return app as Application;
+    throw new NarsesError("APP_VERSION", `${path} exports no state machine as \`app\``, { path });
+  };
 }

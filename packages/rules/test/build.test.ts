@@ -1,27 +1,14 @@
 /** What `narses build` puts into a rules file, and what it refuses. */
 import { cpSync, existsSync, readFileSync, renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { conforming, type OperationContext } from "@narses/core";
+import { conforming } from "@narses/core";
 import { rulesAt } from "@narses/core/internal";
 import { guardDeterminism } from "@narses/execution";
 import { expect, test } from "vitest";
-import { temporaryDirectory } from "../../../test/support/directories.ts";
 import { linkZod, shop, writeFiles, ZOD } from "../../../test/support/rules-project.ts";
 import { buildRules } from "../src/build/build.ts";
 import { loadRules } from "../src/load.ts";
-
-function project(files: Readonly<Record<string, string>>, name = ".") {
-  const directory = join(temporaryDirectory(), name);
-  writeFiles(directory, { "package.json": '{"name": "shop", "type": "module"}', ...files });
-  const path = (file: string) => join(directory, file);
-  const build = (options = {}) => buildRules(path("app.ts"), path("rules"), options);
-  const load = async () => (await build(), loadRules(path("rules")));
-  return { directory, path, build, load };
-}
-
-const context = { version: 1, seq: 1, publicKey: new Uint8Array(32) } as OperationContext;
-const returning = (expression: string, before = "") =>
-  `${before}\nexport const app = { apply: (op: any) => ${expression} };`;
+import { context, project, returning } from "./project.ts";
 
 test("the file is the same in another folder, with other compiler settings, line ends, comments and test helpers", async () => {
   const source = `import { LIMIT } from "@/limit";
@@ -78,7 +65,6 @@ test.each([
   ["\nconst used = new Intl.Collator().compare;", "app.ts:2 uses Intl.Collator while it loads"],
   ["const used = Date.now();", "app.ts:1 uses Date.now while it loads"],
   ["const used = new Date(2030, 1);", "uses new Date(year, month, …) while it loads"],
-  ["const used = 10 ** -4;", "uses Math.pow while it loads"],
   ['const used = JSON.parse("{");', "cannot be loaded"],
 ])("a build refuses %j, and writes nothing", async (before, message) => {
   const { build, path } = project({
@@ -120,7 +106,8 @@ export const app = { apply: () => 1, operation: z.union([strict, z.array(z.unkno
 });
 
 test.each([
-  ["op ** -4", 10, "Math.pow"],
+  ["globalThis.Math.pow(op, -4)", 10, "Math.pow"],
+  ["Math.random()", 10, "Math.random"],
   ["new URL(op).href", "https://a.example/x^y", "globalThis.URL"],
   ['new TextDecoder("latin1").encoding', null, "globalThis.TextDecoder"],
   ["String.fromCharCode(...op)", Array(2_000).fill(65), "String.fromCharCode"],
@@ -148,7 +135,8 @@ test("a client's schema accepts what any version accepts, and a misnamed or miss
   expect(() => conforming("operation", operation, { type: "add" })).toThrow("amount");
   rmSync(path("rules/v1.cjs"));
   renameSync(path("rules/v2.cjs"), path("rules/v3.cjs"));
-  await expect(loadRules(path("rules"))).rejects.toThrow("holds version 2 of the rules; give it the name v2.cjs");
+  const misnamed = await loadRules(path("rules"));
+  expect(() => rulesAt(misnamed, 3)).toThrow("holds version 2 of the rules; give it the name v2.cjs");
 });
 
 test("the tutorial's auction, which hashes with narses/protocol, can be built", async () => {

@@ -1,5 +1,5 @@
 import { oldestVersionOf, versionOf, type Application } from "@narses/core";
-import { rulesFilesOf, SWITCHES } from "@narses/core/internal";
+import { rulesFolderOf, SWITCHES, type Approval } from "@narses/core/internal";
 
 /**
  * Features that change how a replica judges an ordered operation. A replica that lacks one would compute another
@@ -31,8 +31,13 @@ export interface AppVersions {
   readonly hashes?: Readonly<Record<number, string>> | undefined;
 }
 
-export function appVersionsOf(app: Application): AppVersions {
-  const files = rulesFilesOf(app).slice(-FILES_LISTED_MAX);
-  const hashes = Object.fromEntries(files.map((file) => [versionOf(file.app), file.hash]));
-  return { oldest: oldestVersionOf(app), latest: versionOf(app), ...(files.length > 0 && { hashes }) };
+/** Looks at the folder of rules again. It runs no file if the `cluster` approves its files by their hashes. */
+export function appVersionsOf(app: Application, cluster: Approval = {}): AppVersions {
+  const folder = rulesFolderOf(app);
+  if (folder === undefined) return { oldest: oldestVersionOf(app), latest: versionOf(app) };
+  const files = folder.refresh();
+  const hashes = Object.fromEntries(files.slice(-FILES_LISTED_MAX).map(({ version, hash }) => [version, hash]));
+  const loaded = cluster.appHash === undefined && folder.running.size === 0 ? [app] : [...folder.running.values()];
+  const oldest = Math.min(files[0]?.version ?? 1, ...loaded.map(oldestVersionOf));
+  return { oldest, latest: versionOf(app), hashes };
 }

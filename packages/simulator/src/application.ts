@@ -1,5 +1,6 @@
 /** Describes the application under simulation: an unchanged state machine and a generator of client operations. */
 import type { OrderedReader, StateMachine } from "@narses/core";
+import { rulesFolderOf, withNewInstances } from "@narses/core/internal";
 import { counterApp } from "./replica/counter-app.ts";
 import type { Random } from "./base/random.ts";
 
@@ -41,3 +42,10 @@ export function isStateMachine(value: unknown): value is StateMachine {
   const apply: unknown = (value as Partial<StateMachine> | null | undefined)?.apply;
   return typeof apply === "function" && apply !== Function.prototype.apply;
 }
+
+/**
+ * Returns rules with a memory of their own, as a process has that has just started. Files of release 0.5 share one
+ * instance, because a simulation that passed must still pass.
+ */
+export const ownInstanceOf = (app: StateMachine): StateMachine =>
+  rulesFolderOf(app)?.files.at(-1)?.isOld === false ? withNewInstances(app) : app;

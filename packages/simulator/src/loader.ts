@@ -6,7 +6,7 @@ import { statSync } from "node:fs";
 import { resolve } from "node:path";
 import process from "node:process";
 import { logApp, type StateMachine } from "@narses/core";
-import { watchLoading } from "@narses/execution/internal";
+import { noteReloader, watchLoading } from "@narses/execution/internal";
 import { loadRules } from "@narses/rules";
 import type { NextOperation } from "./application.ts";
 import { Random } from "./base/random.ts";
@@ -37,7 +37,7 @@ function builtInModule(name: string): AppModule {
 
 /**
  * Loads a folder of rules files, or imports a module that exports a state machine as `app` or as its default export.
- * With `guard`, it warns of what the module takes from its machine while it loads.
+ * With `guard`, it warns of what the module takes from its machine while it loads, and lets the guard load it again.
  * @throws ToolError APP_INVALID with a message that names the problem and its location.
  */
 export async function loadAppModule(
@@ -54,6 +54,11 @@ export async function loadAppModule(
   if (conflict !== undefined) warn(conflict);
   const app = stateMachineOf(exports, full);
   for (const text of misspeltMembers(app)) warn(text);
+  if (guard === true)
+    await (await import("@narses/rules/internal")).reloaderOf(full).then(
+      (load) => noteReloader(app, load),
+      (error: Error) => warn(`the guard cannot compare it with a fresh instance, because ${error.message}`),
+    );
   const module = { app, genesis: exports["genesis"] ?? null };
   const { operation } = exports;
   if (typeof operation !== "function") return module;

@@ -25,9 +25,13 @@ const app = defineStateMachine({
 const SHORT = { seed: 1, n: 1, clients: 3, faults: "none", changes: 0, chaosMs: 1_000 } as const;
 
 function warnings() {
-  const warn = vi.spyOn(process, "emitWarning").mockReturnValue();
+  const seen: unknown[][] = [];
+  // The first bench of a process also warns that its application has no rules file.
+  const warn = vi.spyOn(process, "emitWarning").mockImplementation((text) => {
+ if (!String(text).includes("no rules file")) seen.push([text]);
+});
   onTestFinished(() => warn.mockRestore());
-  return warn.mock.calls;
+  return seen;
 }
 
 describe("a bench", () => {

@@ -3,6 +3,7 @@ import type { ClusterConfig } from "@narses/core";
 import type { Rehearsal } from "@narses/host";
 import { seconds } from "../text.ts";
 import type { ReadyAnswer } from "./ask-ready.ts";
+import { fileText } from "./version-check.ts";
 
 /** The median lies within the range of correct answers as long as most replicas are correct. */
 const median = (values: readonly number[]): number | undefined =>
@@ -48,15 +49,12 @@ export function objections(next: ClusterConfig, answers: readonly ReadyAnswer[])
           `but at most ${seconds(allowedMs)} is allowed: correct the clock`,
       );
     const lacking = versions.oldest > current ? current : versions.latest < wanted ? wanted : undefined;
-    if (lacking !== undefined)
+    if (next.appHash !== undefined && versions.hashes?.[wanted] !== next.appHash)
+      found.push(`${fileText(replica, wanted, versions.hashes)}: give it the file with the hash ${next.appHash}`);
+    else if (lacking !== undefined)
       found.push(
         `the program of replica ${replica} lacks version ${lacking} of the state machine: ` +
           "restart the replica with a program that has this version",
-      );
-    else if (next.appHash !== undefined && versions.hashes?.[wanted] !== next.appHash)
-      found.push(
-        `replica ${replica} has ${versions.hashes?.[wanted] ?? "no rules file"} for version ${wanted}, ` +
-          `but the plan approves ${next.appHash}: restart the replica with the approved file`,
       );
     if (learning?.phase === "fetching")
       found.push(`replica ${replica} is making no progress in fetching the state: ${learning.detail}`);
@@ -75,8 +73,7 @@ export function dryRunObjections(outcomes: ReadonlyMap<number, Rehearsal | strin
       return [`replica ${replica} did not complete the dry run of the upgrade: ${outcome}`];
     if ("failure" in outcome)
       return [
-        `\`upgrade\` fails on replica ${replica} (${outcome.failure}): fix it, ` +
-          "and restart the replica with the new program",
+        `\`upgrade\` fails on replica ${replica} (${outcome.failure}): fix it, ` + "and give the replica the new rules",
       ];
     replicasByDigest.set(outcome.digest, [...(replicasByDigest.get(outcome.digest) ?? []), replica]);
     return [];

@@ -2,7 +2,7 @@
 import { existsSync } from "node:fs";
 import type { AppClient } from "@narses/client";
 import type { ReplicaInfo } from "@narses/core";
-import { rulesFilesOf } from "@narses/core/internal";
+import { rulesFolderOf } from "@narses/core/internal";
 import { loadMember, type MemberFile } from "@narses/host";
 import {
   approvalsOfSteps,
@@ -64,7 +64,7 @@ function adminsOf(text: string): Goal["admins"] {
 /** A program with its own state machine approves a file only if it has one, and is asked for a version. */
 async function rulesOf(flags: PlanningFlags, product: Product): Promise<Goal["app"]> {
   const app = (flags.app ?? flags.appVersion) === undefined ? undefined : await appOf(product, flags);
-  return flags.app !== undefined || rulesFilesOf(app ?? {}).length > 0 ? app : undefined;
+  return flags.app !== undefined || rulesFolderOf(app) !== undefined ? app : undefined;
 }
 
 async function goalOf({ member = [], address = [], set = [], admins, ...same }: PlanningFlags): Promise<Goal> {

@@ -11,7 +11,7 @@ import {
   type KeyRange,
   type Notice,
 } from "@narses/core";
-import { rulesAt, unawaited } from "@narses/core/internal";
+import { rulesAt, rulesFolderOf, unawaited } from "@narses/core/internal";
 import type { Product } from "../product.ts";
 
 const warning = (text: string): Notice => ({ kind: "warning", text });
@@ -19,6 +19,10 @@ const warning = (text: string): Notice => ({ kind: "warning", text });
 /** Returns the notices of the cluster's first state, or undefined if the program's state machine never has any. */
 export async function genesisNotices(product: Product, cluster: ClusterConfig): Promise<readonly Notice[] | undefined> {
   const loaded: Application | undefined = (await product.loadApp?.())?.();
+  const { appVersion = 1, appHash } = cluster;
+  const folder = rulesFolderOf(loaded);
+  if (folder !== undefined && appHash !== undefined && folder.named(appVersion)?.hash !== appHash)
+    return [warning(`the rights that the genesis gives are unknown, because ${folder.path} lacks the approved rules`)];
   const app = loaded && rulesAt(loaded, cluster.appVersion ?? oldestVersionOf(loaded));
   if (typeof app?.notices !== "function") return undefined;
   if (originOf(cluster) !== undefined)

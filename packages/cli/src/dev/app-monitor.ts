@@ -1,7 +1,6 @@
 /**
  * Captures what the application throws and prints under `narses dev`. Replicas agree only that a call failed, but a
- * developer needs the stack trace. Output is shown once, although every replica runs each call twice under the
- * determinism guard.
+ * developer needs the stack trace. Output is shown once, although every replica runs each call.
  */
 import process from "node:process";
 import type { StateMachine } from "@narses/core";
@@ -36,7 +35,6 @@ export class AppMonitor {
 
   /**
    * `begins` is notified of each call when the first replica starts it. The constructor replaces the console's methods.
-   * Lines are buffered until the call is over, because the guard forbids the process APIs that a console uses.
    */
   constructor(begins: (call: string) => void) {
     this.#begins = begins;
@@ -57,37 +55,28 @@ export class AppMonitor {
   }
 
   /**
-   * Wraps the state machine in the determinism guard. Its output is shown only while `isShown` returns true, and only
-   * for the first of the guard's two runs.
+   * Wraps the state machine in the determinism guard. Its output is shown only while `isShown` returns true.
    */
   watch(app: StateMachine, isShown: () => boolean): StateMachine {
-    let second = false;
     const captureOutput = <T>(call: () => T): T => {
-      this.#silent = second || !isShown();
-      second = !second;
+      this.#silent = !isShown();
       try {
         return call();
       } finally {
         this.#silent = false;
       }
     };
-    const guarded = guardDeterminism(
-      Object.assign(Object.create(app) as StateMachine, {
-        // The prototype provides the application's other members.
-        apply: (op, context) => captureOutput(() => app.apply(op, context)),
-        ...(app.query !== undefined && {
-          query: (question, context) => captureOutput(() => app.query?.(question, context)),
-        }),
-      } satisfies StateMachine),
-    );
+    const guarded = guardDeterminism(app);
     return {
       ...guarded,
       apply: (op, context) =>
-        this.#runAndRecord({ seq: context.seq, rid: context.rid }, ["operation", op], () => guarded.apply(op, context)),
+        this.#runAndRecord({ seq: context.seq, rid: context.rid }, ["operation", op], () =>
+          captureOutput(() => guarded.apply(op, context)),
+        ),
       ...(guarded.query !== undefined && {
         query: (question, context) =>
           this.#runAndRecord({ seq: context.seq, question }, ["question", question], () =>
-            guarded.query?.(question, context),
+            captureOutput(() => guarded.query?.(question, context)),
           ),
       }),
     };

@@ -37,10 +37,12 @@ import { loadRules } from "narses";
 import { assertSimulation, createTestBench } from "narses/testing";
 import { app, operation } from "./app.ts";
 
-// The bench runs the real executor, without a cluster. It runs the built file, as a replica does.
+// The tests run the built file, as a replica does. They can load it again, and so find what its variables remember.
+const rules = await loadRules<typeof app>(\`rules/v\${app.version ?? 1}.cjs\`);
+
+// The bench runs the real executor, without a cluster.
 test("the total never falls below zero", async () => {
-  const rules = await loadRules<typeof app>("rules");
-  const bench = await createTestBench(rules, { profile: "current", version: app.version ?? 1 });
+  const bench = await createTestBench(rules, { profile: "current" });
   assert.equal(bench.apply({ type: "add", amount: 5 }), 5);
   assert.throws(() => bench.apply({ type: "add", amount: -6 }), { code: "TOO_LITTLE" });
   assert.equal(bench.query({ type: "total" }), 5);
@@ -48,7 +50,7 @@ test("the total never falls below zero", async () => {
 
 // The simulator runs four replicas with crashes, network faults and one Byzantine replica. A seed repeats its run.
 test("the replicas agree under faults", async () => {
-  await assertSimulation(app, {
+  await assertSimulation(rules, {
     profile: "current",
     seeds: 3,
     operation,

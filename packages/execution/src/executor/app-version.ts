@@ -18,12 +18,13 @@ import {
   type StateReader,
   type StateStore,
 } from "@narses/core";
-import { checkRulesFile, rulesAt, rulesFilesOf, type Approval } from "@narses/core/internal";
+import { checkRulesFile, rulesAt, rulesFolderOf, withNewInstances, type Approval } from "@narses/core/internal";
 import { decodeOwnPayload, encodePayload } from "@narses/wire";
 import { DeterminismViolation } from "../guard/violation.ts";
 import { endLease, leaseStore } from "../state/app-store.ts";
 import { Overlay } from "../state/overlay.ts";
 import { APP_HASH_KEY, APP_VERSION_KEY } from "../state/state-keys.ts";
+import { isolated } from "./globals.ts";
 import { refusedTimers, type RefusedTimers } from "../timers/refused-timers.ts";
 
 /**
@@ -58,9 +59,11 @@ export function noteAppVersion(
 export function checkAppVersion(state: StateReader, app: Application, { appVersion = 1, appHash }: Approval): void {
   const held = appVersionIn(state);
   checkRulesFile(app, approvalIn(state));
-  if (appHash !== undefined) checkRulesFile(app, { appVersion, appHash });
-  else if (rulesFilesOf(app).length > 0)
+  if (appHash !== undefined) return checkRulesFile(app, { appVersion, appHash });
+  if (rulesFolderOf(app) !== undefined) {
     for (const step of stepsFrom(held, { appVersion })) checkRulesFile(app, { appVersion: step });
+    return;
+  }
   const version = versionOf(app);
   if (appVersion > version) {
     const what =
@@ -146,6 +149,14 @@ export type Rehearsed =
  * @throws a failure of the state store.
  */
 export function rehearseUpgrade(parts: Rehearsing, wanted: number, appHash?: string): Rehearsed {
+  const folder = rulesFolderOf(parts.app);
+  if (folder === undefined) return rehearse(parts, wanted, appHash);
+  folder.refresh();
+  // Neither the memory of this instance nor its changes to the globals outlive the dry run.
+  return isolated(() => rehearse({ ...parts, app: withNewInstances(parts.app) }, wanted, appHash)).value;
+}
+
+function rehearse(parts: Rehearsing, wanted: number, appHash: string | undefined): Rehearsed {
   const { state, hasher, app } = parts;
   const writes = new Overlay(state);
   try {
@@ -175,13 +186,11 @@ function upgraded(
   writes: Overlay,
   to: number,
 ): string | undefined {
+  const rules = rulesAt(app, to); // A missing file stops this replica, and must not count as a failed upgrade.
   const store = leaseStore(writes, ordered);
   let failure: string | undefined;
   try {
-    atOnce(
-      (app as Application).upgrade?.(store, to),
-      "upgrade of a state machine returned a promise: it must be synchronous",
-    );
+    atOnce(rules.upgrade?.(store, to), "upgrade of a state machine returned a promise: it must be synchronous");
   } catch (error) {
     if (error instanceof DeterminismViolation) throw error;
     failure = describeError(error);

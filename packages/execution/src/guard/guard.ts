@@ -1,13 +1,12 @@
 /**
- * The determinism guard, a development aid that wraps a state machine and runs every call twice from the same state.
+ * The determinism guard, a development aid that wraps a state machine and repeats every call from the same state.
  *
- * Both runs get copies of the arguments, and run under the traps of `traps.ts`. The second run is deeper in the stack,
- * and uses a fresh instance if there is a factory. The outcomes, the writes and the order of written keys must match
- * byte for byte. Only then are the first run's writes applied to the real store.
+ * All runs get copies of the arguments, and run under the traps of `traps.ts`. The second run is deeper in the stack.
+ * A third one uses a freshly loaded instance, if the application can be loaded again. The outcomes, the writes and the
+ * order of written keys must match byte for byte. Only then are the first run's writes applied to the real store.
  */
 import {
   atOnce,
-  versionOf,
   type Application,
   type ApplyContext,
   type AppReader,
@@ -16,45 +15,35 @@ import {
   type QueryContext,
   type StateMachine,
 } from "@narses/core";
-import { AnswersLater, bytesEqual, disown } from "@narses/core";
-import { combineRules, rulesAt, rulesFilesOf } from "@narses/core/internal";
-import { encodePayload } from "@narses/wire";
+import { AnswersLater, disown } from "@narses/core";
+import { combineRules, rulesFolderOf, type RulesFile } from "@narses/core/internal";
+import { withGlobalsOf } from "../executor/globals.ts";
 import { meterIn, type Meter } from "../work/meter.ts";
+import { authorsLine } from "./caller.ts";
+import { differences, named, type Run } from "./compare.ts";
+import { freshInstances, reloaderFor } from "./fresh.ts";
 import { ShadowEffects, type Cancelled } from "./shadow-effects.ts";
-import { decode, ShadowStore, type Sharing, type Written } from "./shadow-store.ts";
-import { A_PROMISE, trapped, type Note, type Outside } from "./traps.ts";
-import { DeterminismViolation, type Hazard } from "./violation.ts";
+import { decode, ShadowStore, type Sharing } from "./shadow-store.ts";
+import { A_PROMISE, FLOAT, trapped, type Outside, type Watcher } from "./traps.ts";
+import { describe, DeterminismViolation, type Hazard } from "./violation.ts";
 
 /** The options of {@link guardDeterminism}. */
 export interface GuardOptions {
   /**
    * Creates a new instance of the same state machine for each second run. This exposes data that an instance keeps in
-   * memory between calls.
+   * memory between calls. Rules files need no factory, because the guard loads them again by itself.
    */
   readonly fresh?: () => StateMachine;
 }
 
-/** The outcome and the writes of one run. */
-interface Run {
-  readonly outcome:
-    | { readonly type: "returned"; readonly value: unknown }
-    | { readonly type: "threw"; readonly error: unknown };
-  readonly store: ShadowStore;
-  readonly work: number;
-  /** The events and timers of the run. Only `apply` has them. */
-  readonly effects: ShadowEffects | undefined;
-}
-
 /** The most API hazards, and the most differences between the two runs, that are reported for one call. */
 const HAZARDS_MAX = 8;
-/** The maximum length of a value's text in a report, in UTF-16 units. Longer texts are truncated. */
-const CALL_LENGTH_MAX = 400;
 
 /**
  * Wraps a state machine so that nondeterministic behaviour throws instead of making replicas diverge. Use it in tests
- * and during development, because it runs every call twice.
+ * and during development, because it repeats every call.
  *
- * The wrapper detects clocks, randomness, locales and asynchronous work. It also checks that both runs have the same
+ * The wrapper detects clocks, randomness, locales and asynchronous work. It also checks that all runs have the same
  * outcome, writes, events and timers. When a check fails, the wrapper's method (`genesis`, `upgrade`, `apply`, `query`
  * or `mayRead`) throws a {@link DeterminismViolation} that names the call and the cause. That error stops a replica.
  *
@@ -72,25 +61,44 @@ export function guardDeterminism<Op, Result, Question, Answer>(
 ): StateMachine<Op, Result, Question, Answer> {
   const fresh = (): StateMachine =>
     atOnce(options.fresh?.(), "guardDeterminism: `fresh` must be synchronous") ?? (app as StateMachine);
-  const files = rulesFilesOf(app).map((file) => {
-    const second = (): StateMachine => rulesAt(fresh(), versionOf(file.app));
-    return { ...file, app: guardOne(file.app, second, undefined) };
-  });
-  const guarded = files.length > 0 ? combineRules(files) : guardOne(app as StateMachine, fresh, warningOnce());
+  const warn = warningOnce(app);
+  function guardFile(first: Application, file: RulesFile): Application {
+    return guardOne({ first, second: () => first, reloaded: freshInstances(() => file.load()), file, warn });
+  }
+  const folder = rulesFolderOf(app);
+  const reload = reloaderFor(app);
+  const guarded =
+    folder === undefined
+      ? guardOne({ first: app as StateMachine, second: fresh, reloaded: reload && freshInstances(reload), warn })
+      : combineRules(folder, guardFile);
   return guarded as StateMachine<Op, Result, Question, Answer>;
 }
 
-function warningOnce(): Note {
-  const warned = new Set<string>();
-  return (api, why) => {
-    if (warned.has(api)) return;
-    warned.add(api);
-    process.emitWarning(`the state machine used ${api}: ${why}`, { type: "DeterminismWarning" });
+/** One state machine under the guard. */
+interface Subject {
+  readonly first: Application;
+  readonly second: () => Application;
+  readonly reloaded: (() => Application) | undefined;
+  readonly file?: RulesFile;
+  /** Takes the findings that are no violations, because earlier releases have accepted them. */
+  readonly warn: (topic: string, text: string) => void;
+}
+
+/** The replicas of `narses dev` share one application, which should get each warning once. */
+const warnedByApp = new WeakMap<object, Set<string>>();
+
+function warningOnce(app: object): Subject["warn"] {
+  const warned = warnedByApp.get(app) ?? new Set();
+  warnedByApp.set(app, warned);
+  return (topic, text) => {
+    if (warned.has(topic)) return;
+    warned.add(topic);
+    process.emitWarning(text, { type: "DeterminismWarning" });
   };
 }
 
-/** `warn` takes the findings that are no violations, because earlier releases have accepted those calls. */
-function guardOne(first: Application, second: () => StateMachine, warn: Note | undefined): Application {
+function guardOne(subject: Subject): Application {
+  const { first } = subject;
   const { version, oldestVersion, sharesValues, operation, question, notices } = first;
   return {
     ...(version !== undefined && { version }),
@@ -99,66 +107,46 @@ function guardOne(first: Application, second: () => StateMachine, warn: Note | u
     ...(operation !== undefined && { operation }),
     ...(question !== undefined && { question }),
     ...(typeof notices === "function" && { notices: notices.bind(first) }),
-    apply: (op, context) => apply(first, second(), op, context, warn),
+    apply: (op, context) => apply(subject, op, context),
     ...(first.genesis !== undefined && {
       genesis: (data: unknown, store: AppStore): void => {
-        twice(
-          "genesis",
+        check(subject, "genesis", (app, shadow) => app.genesis?.(structuredClone(data), shadow), {
+          base: store,
           store,
-          (run, shadow) => (run === 1 ? first : second()).genesis?.(structuredClone(data), shadow),
-          { store, warn },
-        );
+        });
       },
     }),
     ...(first.upgrade !== undefined && {
       upgrade: (store: AppStore, to: number): void => {
-        twice(
-          `upgrade to version ${to}`,
-          store,
-          (run, shadow) => ((run === 1 ? first : second()) as Application).upgrade?.(shadow, to),
-          { store, warn },
-        );
+        check(subject, `upgrade to version ${to}`, (app, shadow) => app.upgrade?.(shadow, to), { base: store, store });
       },
     }),
     ...(first.mayRead !== undefined && {
       mayRead: (publicKey: Uint8Array, context: QueryContext): boolean => {
-        const ask: Make = (run, shadow) => {
-          const instance: Application = run === 1 ? first : second();
-          return instance.mayRead?.(publicKey.slice(), { ...context, store: shadow.reader });
-        };
-        return twice(named("mayRead", publicKey, context.seq), context.store, ask, { warn }) === true;
+        const ask: Make = (app, shadow) => app.mayRead?.(publicKey.slice(), { ...context, store: shadow.reader });
+        return check(subject, named("mayRead", publicKey, context.seq), ask, { base: context.store }) === true;
       },
     }),
     ...(first.query !== undefined && {
-      query: (
-        question: unknown,
-        context: { readonly store: AppReader; readonly time: number; readonly seq: ApplyContext["seq"] },
-      ): unknown =>
-        twice(
-          named("query", question, context.seq),
-          context.store,
-          (run, shadow) =>
-            (run === 1 ? first : second()).query?.(structuredClone(question), { ...context, store: shadow.reader }),
-          { meter: meterIn(context), warn },
-        ),
+      query: (question: unknown, context: Parameters<NonNullable<StateMachine["query"]>>[1]): unknown => {
+        const ask: Make = (app, shadow) => app.query?.(structuredClone(question), { ...context, store: shadow.reader });
+        return check(subject, named("query", question, context.seq), ask, {
+          base: context.store,
+          meter: meterIn(context),
+        });
+      },
     }),
   };
 }
 
-function apply(
-  first: StateMachine,
-  second: StateMachine,
-  op: unknown,
-  given: ApplyContext,
-  warn: Note | undefined,
-): unknown {
+function apply(subject: Subject, op: unknown, given: ApplyContext): unknown {
   const context = given as OperationContext;
   const meter = meterIn(context);
   const draws: number[] = [];
   const cancelled: Cancelled = new Map();
-  const make: Make = (run, store, outside, effects) => {
+  const make: Make = (app, store, outside, effects) => {
     let drawn = 0;
-    // The second run replays the random numbers that the first run drew.
+    // The later runs replay the random numbers that the first run drew.
     const random = (): number => (draws[drawn++] ??= outside(() => context.random()));
     const { emit, schedule, cancel } = effects(new ShadowEffects(context, outside, cancelled, meter));
     const own: OperationContext = {
@@ -170,61 +158,102 @@ function apply(
       schedule,
       cancel,
     };
-    return (run === 1 ? first : second).apply(structuredClone(op), own);
+    return app.apply(structuredClone(op), own);
   };
-  const { sharesValues = false } = first as Application;
-  return twice(named("apply", op, context.seq), context.store, make, {
-    store: context.store,
-    context,
-    sharesValues,
-    meter,
-    warn,
-  });
+  const { sharesValues = false } = subject.first;
+  const { store } = context;
+  return check(subject, named("apply", op, context.seq), make, { base: store, store, context, sharesValues, meter });
 }
 
 /** Performs one run of a call. The run passes its `ShadowEffects` to `effects`, so that they can be compared. */
 type Make = (
-  run: 1 | 2,
+  app: Application,
   store: ShadowStore,
   outside: Outside,
   effects: (made: ShadowEffects) => ShadowEffects,
 ) => unknown;
 
-/** What receives the writes and the effects of the first run. */
+/** What the runs read, and what receives the writes and the effects of the first one. */
 interface Target {
+  readonly base: AppReader;
   readonly store?: AppStore;
   readonly context?: OperationContext;
   readonly sharesValues?: boolean;
   readonly meter?: Meter | undefined;
-  readonly warn: Note | undefined;
 }
 
-function twice(
+const MEMORY =
+  "a freshly loaded instance, which ran second, disagrees. A variable, a default object or a library's setting keeps " +
+  "something from an earlier call or from the loading, and a restart loses it. Keep it in the store";
+
+/** Returns a watcher that sorts the trapped calls into violations and warnings. */
+function watcherOf({ file, reloaded, warn }: Subject, hazards: Hazard[]): Omit<Watcher, "isSilent"> {
+  const seen = new Set<string>();
+  function note(api: string, why: string, isViolation: boolean): boolean {
+    if (seen.has(api) || hazards.length >= HAZARDS_MAX) return isViolation;
+    seen.add(api);
+    const at = authorsLine(file?.locate.bind(file));
+    if (isViolation) hazards.push({ kind: "api", api, why, ...(at !== undefined && { at }) });
+    else warn(api, `the state machine used ${api}: ${why}${at === undefined ? "" : ` (at ${at})`}`);
+    return isViolation;
+  }
+  // `narses dev` runs the source of what will become a rules file with its own arithmetic.
+  const isSource = file === undefined && reloaded !== undefined;
+  return {
+    forbids: (api, why) => note(api, why, !(isSource && why === FLOAT)),
+    noteVersion: (api, why) => void note(api, why, file !== undefined),
+  };
+}
+
+/** Runs a call on a freshly loaded instance, and returns the violations among its differences. */
+function checkMemory(
+  { file, reloaded, warn }: Subject,
   call: string,
-  base: AppReader,
+  compare: (app: Application) => readonly Hazard[],
+): readonly Hazard[] {
+  let found: readonly Hazard[];
+  try {
+    const differing = reloaded === undefined ? [] : compare(reloaded());
+    found = differing.length === 0 ? [] : [...differing, { kind: "outcome", detail: MEMORY }];
+  } catch (error) {
+    found = [{ kind: "outcome", detail: `it cannot be loaded a second time: ${String(error)}` }];
+  }
+  if (found.length === 0 || file?.isOld === false) return found;
+  warn(MEMORY, `replicas may drift apart: ${call}: ${found.map(describe).join("; ")}`);
+  return [];
+}
+
+function check(
+  subject: Subject,
+  call: string,
   make: Make,
-  { store, context, sharesValues, meter, warn }: Target,
+  { base, store, context, sharesValues, meter }: Target,
 ): unknown {
   const hazards: Hazard[] = [];
-  const note = (api: string, why: string): void => {
-    if (hazards.length < HAZARDS_MAX && !hazards.some((other) => other.kind === "api" && other.api === api))
-      hazards.push({ kind: "api", api, why });
-  };
-  const warnings = new Map<string, string>();
-  const noteVersion: Note = warn === undefined ? note : (api, why) => void warnings.set(api, why);
-  const setting = { note, noteVersion, base, meter };
+  const watcher = watcherOf(subject, hazards);
   const workBefore = meter?.used ?? 0;
-  const one = runOnce(setting, sharesValues === true ? "cached" : undefined, (...parts) => make(1, ...parts));
-  if (meter !== undefined) meter.used = workBefore;
-  const two = runOnce(setting, sharesValues === true ? "uncached" : undefined, (...parts) =>
-    deeper(() => make(2, ...parts)),
+  function run(app: Application, sharing: Sharing, own: Watcher, how: Make): Run {
+    if (meter !== undefined) meter.used = workBefore;
+    const done = withGlobalsOf(app, () =>
+      runOnce({ watcher: own, base, meter }, sharesValues === true ? sharing : undefined, (...parts) =>
+        how(app, ...parts),
+      ),
+    );
+    if (done.outcome.type === "returned") disown(done.outcome.value);
+    return done;
+  }
+  const one = run(subject.first, "cached", { ...watcher, isSilent: false }, make);
+  const compare = (other: Run): readonly Hazard[] =>
+    differences(one, other, Number.isFinite(meter?.workMax)).slice(0, HAZARDS_MAX);
+  const two = run(subject.second(), "uncached", { ...watcher, isSilent: true }, (...parts) =>
+    deeper(() => make(...parts)),
   );
-  for (const [api, why] of warnings) warn?.(api, why);
-  const found = [
-    ...hazards.filter((hazard) => !isOfSchema(hazard, one, two)),
-    ...differences(one, two, Number.isFinite(meter?.workMax)).slice(0, HAZARDS_MAX),
-  ];
-  for (const { outcome } of [one, two]) if (outcome.type === "returned") disown(outcome.value);
+  const found = [...hazards.filter((hazard) => !isOfSchema(hazard, one, two)), ...compare(two)];
+  // A library may prepare itself at its first call, so only the outcome of a fresh instance counts.
+  const lenient: Watcher = { forbids: () => false, noteVersion: () => undefined, isSilent: true };
+  if (found.length === 0)
+    found.push(...checkMemory(subject, call, (app) => compare(run(app, "uncached", lenient, make))));
+  if (meter !== undefined) meter.used = one.work;
   if (found.length > 0) throw new DeterminismViolation(call, found);
   if (one.outcome.type === "threw") throw one.outcome.error;
   meter?.spend(0); // The application may have caught the error at its limit.
@@ -254,14 +283,13 @@ function isOfSchema(hazard: Hazard, ...runs: readonly Run[]): boolean {
 }
 
 interface Setting {
-  readonly note: Note;
-  readonly noteVersion: Note;
+  readonly watcher: Watcher;
   readonly base: AppReader;
   readonly meter: Meter | undefined;
 }
 
 function runOnce(
-  { note, noteVersion, base, meter }: Setting,
+  { watcher, base, meter }: Setting,
   sharing: Sharing | undefined,
   call: (store: ShadowStore, outside: Outside, effects: (made: ShadowEffects) => ShadowEffects) => unknown,
 ): Run {
@@ -271,7 +299,7 @@ function runOnce(
     try {
       return {
         type: "returned",
-        value: trapped(note, noteVersion, (untrapped) => {
+        value: trapped(watcher, (untrapped) => {
           const outside: Outside = (framework) => untrapped(() => unmetered(meter, framework));
           store = new ShadowStore(base, outside, sharing, meter);
           return call(store, outside, (made) => (effects = made));
@@ -295,102 +323,3 @@ function deeper<T>(call: () => T): T {
   const further = (): T => call();
   return further();
 }
-
-// ── comparing two runs ───────────────────────────────────────────────────────────────────────────────────────────
-
-function differences(one: Run, two: Run, hasBudget: boolean): readonly Hazard[] {
-  const found: Hazard[] = [];
-  const first = outcomeOf(one);
-  const second = outcomeOf(two);
-  if (!bytesEqual(first.bytes, second.bytes))
-    found.push({ kind: "outcome", detail: `it ${first.text} the first time, and ${second.text} the second` });
-  for (const key of new Set([...one.store.writes.keys(), ...two.store.writes.keys()])) {
-    const detail = writeDifference(one.store.writes.get(key), two.store.writes.get(key));
-    if (detail !== undefined) found.push({ kind: "write", key, detail: `key ${JSON.stringify(key)}: ${detail}` });
-  }
-  const [did, didThen] = [one, two].map(({ effects }) => encode(effects?.summary() ?? null) ?? Uint8Array.of(0)) as [
-    Uint8Array,
-    Uint8Array,
-  ];
-  if (!bytesEqual(did, didThen))
-    found.push({
-      kind: "outcome",
-      detail: `it did ${show(one.effects?.summary())} the first time, and ${show(two.effects?.summary())} the second`,
-    });
-  const at = one.store.order.findIndex((key, i) => key !== two.store.order[i]);
-  if (found.length === 0 && at >= 0) {
-    const [a, b] = [one.store.order[at], two.store.order[at]].map((key) => JSON.stringify(key));
-    found.push({
-      kind: "order",
-      detail: `keys were written in another order: ${a} came where the second run wrote ${b}`,
-      key: one.store.order[at] ?? "",
-    });
-  }
-  // The bench always counts, but only a budget makes results depend on the count.
-  if (found.length === 0 && one.work !== two.work && hasBudget)
-    found.push({
-      kind: "outcome",
-      detail: `it used ${one.work} units of work the first time, and ${two.work} the second`,
-    });
-  return found;
-}
-
-function outcomeOf({ outcome }: Run): { readonly bytes: Uint8Array; readonly text: string } {
-  if (outcome.type === "returned") {
-    const bytes = encode(outcome.value ?? null);
-    return bytes === undefined
-      ? { bytes: Uint8Array.of(0), text: "returned what msgpack cannot carry" }
-      : { bytes, text: `returned ${show(outcome.value)}` };
-  }
-  const { name, code, message, data } = outcome.error as {
-    name?: unknown;
-    code?: unknown;
-    message?: unknown;
-    data?: unknown;
-  };
-  // The text of any other error never reaches a result, so it may differ between the runs.
-  if (name !== "AppRejection") return { bytes: Uint8Array.of(1), text: "failed" };
-  const bytes = encode([code, message, data ?? {}]) ?? Uint8Array.of(2);
-  return { bytes, text: `refused with ${String(code)}: ${String(message)} ${show(data)}` };
-}
-
-function encode(value: unknown): Uint8Array | undefined {
-  try {
-    return encodePayload(value);
-  } catch {
-    return undefined;
-  }
-}
-
-function writeDifference(one: Written | undefined, two: Written | undefined): string | undefined {
-  if (one === undefined || two === undefined)
-    return `was written in the ${one === undefined ? "second" : "first"} run only`;
-  if (one === null || two === null)
-    return one === two ? undefined : `was deleted in the ${one === null ? "first" : "second"} run only`;
-  if (bytesEqual(one, two)) return undefined;
-  const a = decode(one);
-  const b = decode(two);
-  const sortedA = JSON.stringify(sorted(a));
-  const sortedB = JSON.stringify(sorted(b));
-  if (sortedA === sortedB) return `its fields were put in another order: ${show(a)}, then ${show(b)}`;
-  return `was set to ${show(a)}, then to ${show(b)}`;
-}
-
-function sorted(value: unknown): unknown {
-  if (Array.isArray(value)) return value.map(sorted);
-  if (typeof value !== "object" || value === null || value instanceof Uint8Array) return value;
-  return Object.fromEntries(
-    Object.entries(value)
-      .sort(([a], [b]) => (a < b ? -1 : 1))
-      .map(([key, field]) => [key, sorted(field)]),
-  );
-}
-
-function show(value: unknown): string {
-  const text =
-    JSON.stringify(value, (_key, field: unknown) => (field instanceof Uint8Array ? `${field.length} bytes` : field)) ??
-    "nothing";
-  return text.length <= CALL_LENGTH_MAX ? text : `${text.slice(0, CALL_LENGTH_MAX)}…`;
-}
-
-const named = (method: string, argument: unknown, seq: number): string => `${method}(${show(argument)}) in slot ${seq}`;

@@ -7,6 +7,8 @@
  * they change the results or the writes.
  */
 import { createHook } from "node:async_hooks";
+import { isCalledByNode } from "./caller.ts";
+import { withLogging } from "./logging.ts";
 import { setVersionTraps } from "./version-traps.ts";
 
 const CLOCK = "use `time` of the context instead";
@@ -15,7 +17,7 @@ const LOCALE = "it depends on the locale and on the ICU version of the process";
 const ZONE = "it depends on the time zone of the process";
 const LATER = "state machines are synchronous: what happens later happens outside the slot";
 const HOST = "it tells about this process or machine";
-const FLOAT = "its last digit is not the same in every JavaScript engine";
+export const FLOAT = "its last digit differs between processors. The next file of `narses build` has its own `Math`";
 const COLLECTOR = "it depends on the garbage collector";
 
 interface TrappedApis {
@@ -95,37 +97,49 @@ interface Trap {
   readonly trip: Note;
 }
 
-/**
- * Runs `call` with every trap set, and restores the original APIs even if it throws. `noteVersion` records the calls
- * that differ between versions of Node. Those calls go on, because an application may only be warned of them.
- */
-export function trapped<T>(note: Note, noteVersion: Note, call: (outside: Outside) => T): T {
+export interface Watcher {
+  /** Records a forbidden call. The call throws, unless this returns false. */
+  readonly forbids: (api: string, why: string) => boolean;
+  /** Records a call that differs between versions of Node. It goes on, because an application may only be warned. */
+  readonly noteVersion: Note;
+  /** Drops what the state machine logs. */
+  readonly isSilent: boolean;
+}
+
+/** Runs `call` with every trap set, and restores the original APIs even if it throws. */
+export function trapped<T>({ forbids, noteVersion, isSilent }: Watcher, call: (outside: Outside) => T): T {
+  const note = (api: string, why: string): boolean => disarmed(trap, () => forbids(api, why));
   const trap: Trap = {
-    armed: true,
+    armed: false,
     trip: (api, why) => {
-      note(api, why);
-      throw new TrappedError(`${api} is not deterministic: ${why}`);
+      if (note(api, why)) throw disarmed(trap, () => new TrappedError(`${api} is not deterministic: ${why}`));
     },
   };
-  const outside: Outside = (framework) => {
-    trap.armed = false;
-    try {
-      return framework();
-    } finally {
-      trap.armed = true;
-    }
-  };
+  const outside: Outside = (framework) => disarmed(trap, framework);
   const undo: (() => void)[] = [];
   const watch = createHook({ init: (_id, type) => void (trap.armed && noteAsync(note, type)) });
+  return withLogging(isSilent ? () => undefined : outside, () => {
+    try {
+      setTraps(trap, undo);
+      setVersionTraps((api, why) => trap.armed && outside(() => noteVersion(api, why)), undo);
+      watch.enable();
+      trap.armed = true;
+      return call(outside);
+    } finally {
+      trap.armed = false;
+      watch.disable();
+      for (const restore of undo.reverse()) restore();
+    }
+  });
+}
+
+function disarmed<T>(trap: Trap, call: () => T): T {
+  const { armed } = trap;
+  trap.armed = false;
   try {
-    setTraps(trap, undo);
-    setVersionTraps((api, why) => trap.armed && noteVersion(api, why), undo);
-    watch.enable();
-    return call(outside);
+    return call();
   } finally {
-    trap.armed = false;
-    watch.disable();
-    for (const restore of undo.reverse()) restore();
+    trap.armed = armed;
   }
 }
 
@@ -171,54 +185,44 @@ function setTrap(trap: Trap, { owner, key, api, why }: Target, undo: (() => void
   const descriptor = holder === undefined ? undefined : Object.getOwnPropertyDescriptor(holder, key);
   if (holder === undefined || descriptor?.configurable !== true) return;
   const real: unknown = descriptor.value;
+  // `path.resolve` passes the working directory on to its caller.
+  const excusesNode = owner === process && key !== "cwd";
+  const check = (top: object): void => {
+    if (trap.armed && !(excusesNode && disarmed(trap, () => isCalledByNode(top)))) trap.trip(api, why);
+  };
+  function get(this: unknown): unknown {
+    if (trap.armed && api === "process.env") return new Proxy(real as object, tripping(check, ENVIRONMENT_USES));
+    check(get);
+    return descriptor?.get === undefined ? real : Reflect.apply(descriptor.get, this, []);
+  }
   const replaced: PropertyDescriptor =
     typeof real === "function"
-      ? { ...descriptor, value: new Proxy(real, tripping(trap, api, why)) }
-      : {
-          configurable: true,
-          enumerable: descriptor.enumerable === true,
-          get(this: unknown) {
-            if (trap.armed && api === "process.env")
-              return environment(real as object, () => trap.trip(api, why) as never);
-            if (trap.armed) trap.trip(api, why);
-            return descriptor.get === undefined ? real : (Reflect.apply(descriptor.get, this, []) as unknown);
-          },
-        };
+      ? { ...descriptor, value: new Proxy(real, tripping(check, ["apply", "construct"])) }
+      : { configurable: true, enumerable: descriptor.enumerable === true, get };
   Object.defineProperty(holder, key, replaced);
   undo.push(() => void Object.defineProperty(holder, key, descriptor));
 }
 
-/**
- * The one environment variable that may be read. With source maps on, Node itself reads it whenever a function is
- * compiled from a string, which validators do on first use.
- */
-const ASKED_BY_NODE = "NODE_V8_COVERAGE";
+type Use = keyof ProxyHandler<object>;
+const ENVIRONMENT_USES: readonly Use[] = [
+  "get",
+  "has",
+  "set",
+  "ownKeys",
+  "getOwnPropertyDescriptor",
+  "defineProperty",
+  "deleteProperty",
+];
 
-const environment = (real: object, trip: () => never): object =>
-  new Proxy(
-    {},
-    {
-      get: (_target, name) => (name === ASKED_BY_NODE ? (Reflect.get(real, name) as unknown) : trip()),
-      has: trip,
-      set: trip,
-      ownKeys: trip,
-      getOwnPropertyDescriptor: trip,
-      defineProperty: trip,
-      deleteProperty: trip,
-    },
-  );
-
-function tripping(trap: Trap, api: string, why: string): ProxyHandler<object> {
-  return {
-    apply(target, self, args) {
-      if (trap.armed) trap.trip(api, why);
-      return Reflect.apply(target as () => unknown, self, args) as unknown;
-    },
-    construct(target, args) {
-      if (trap.armed) trap.trip(api, why);
-      return Reflect.construct(target as new () => object, args) as object;
-    },
-  };
+/** Returns a handler that calls `check` before each of the `uses`, with the function that is on top of the stack. */
+function tripping(check: (top: object) => void, uses: readonly Use[]): ProxyHandler<object> {
+  const handler: Partial<Record<Use, unknown>> = {};
+  for (const use of uses)
+    handler[use] = function top(...args: readonly unknown[]): unknown {
+      check(top);
+      return Reflect.apply(Reflect[use], undefined, args);
+    };
+  return handler as ProxyHandler<object>;
 }
 
 function holderOf(owner: object, key: string): object | undefined {

@@ -63,13 +63,14 @@ function replace(owner: object, key: string, handler: ProxyHandler<object>, undo
   const real: unknown = descriptor?.configurable === true ? Reflect.get(owner, key) : undefined;
   if (descriptor === undefined || typeof real !== "function") return;
   const { enumerable = false } = descriptor;
-  Object.defineProperty(owner, key, {
-    configurable: true,
-    writable: true,
-    enumerable,
-    value: new Proxy(real, handler),
-  });
+  const value = new Proxy(real, handler);
+  Object.defineProperty(owner, key, { configurable: true, writable: true, enumerable, value });
   undo.push(() => void Object.defineProperty(owner, key, descriptor));
+  // `url.constructor === URL` must still hold.
+  const prototype = real.prototype as object | undefined;
+  if (prototype?.constructor !== real) return;
+  Reflect.set(prototype, "constructor", value);
+  undo.push(() => void Reflect.set(prototype, "constructor", real));
 }
 
 /** The same text is invalid JSON everywhere. Only the message of the error differs. */
@@ -85,7 +86,8 @@ function watchingMessage(note: Note): ProxyHandler<object> {
           note("the message of JSON.parse", MESSAGES);
           return message;
         };
-        throw Object.defineProperty(error, "message", { get, configurable: true });
+        const set = (value: unknown): unknown => Object.defineProperty(error, "message", { value, writable: true });
+        throw Object.defineProperty(error, "message", { get, set, configurable: true });
       }
     },
   };

@@ -4,7 +4,12 @@ import { NarsesError } from "@narses/core";
 /** One way in which the determinism guard found a call of the state machine to be nondeterministic. */
 export type Hazard =
   /** The state machine used an API whose result depends on the machine, the time or the engine's version. */
-  | { readonly kind: "api"; readonly api: string; readonly why: string }
+  | {
+      readonly kind: "api";
+      readonly api: string;
+      readonly why: string /** The file and the line of the call. */;
+      readonly at?: string;
+    }
   /** Two runs of the same call from the same state behaved differently. */
   | { readonly kind: "outcome" | "write" | "order"; readonly detail: string; readonly key?: string };
 
@@ -27,7 +32,8 @@ export class DeterminismViolation extends NarsesError {
   }
 }
 
-function describe(hazard: Hazard): string {
-  if (hazard.kind === "api") return `it used ${hazard.api}, ${hazard.why}`;
+export function describe(hazard: Hazard): string {
+  if (hazard.kind === "api")
+    return `it used ${hazard.api}, ${hazard.why}${hazard.at === undefined ? "" : ` (at ${hazard.at})`}`;
   return hazard.detail;
 }

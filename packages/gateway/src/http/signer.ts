@@ -1,5 +1,6 @@
 /** Signs the requests of `narses serve` with the key of one connection. */
 import type { AppClient, Submitted } from "@narses/client";
+import { approvedRules } from "@narses/client/internal";
 import { conforming, NarsesError, type Application } from "@narses/core";
 import type { SigningConnection, GatewaySigner, SignedAnswer } from "./options.ts";
 import { receiptText } from "./receipts.ts";
@@ -30,13 +31,13 @@ export function createSigner(
     receipt: () => receiptText(receipt, epochs.file),
   });
   return {
-    app: () => Promise.resolve(app),
+    app: () => Promise.resolve(approvedRules(app, epochs)),
     async submit(operation, key) {
       if (key === undefined) {
         requireQuorum(connection);
         return answerOf(await client.submit(operation));
       }
-      conforming("operation", app?.operation, operation);
+      conforming("operation", approvedRules(app, epochs)?.operation, operation);
       const outcome = await keyed.submit(key, operation);
       return typeof outcome === "string" ? answerIn(outcome, connection) : answerOf(outcome);
     },

@@ -14,7 +14,7 @@ import {
   type EngineName,
   type Parameters,
 } from "@narses/core";
-import { approvalOf, PRIVATE_FILES, rulesFilesOf, type Approval } from "@narses/core/internal";
+import { approvalOf, PRIVATE_FILES, rulesFolderOf, type Approval } from "@narses/core/internal";
 import { makeSyncedDirectory, replaceFile } from "@narses/storage";
 import { loadCluster, parseCluster } from "./cluster-file.ts";
 import { addressesOf, endpointsOf, type Endpoint } from "./endpoints.ts";
@@ -224,7 +224,7 @@ function differences(
 
 /** Release 0.4 ignored the option `app` with a warning, so an application without rules files approves nothing. */
 const approvalIn = ({ app, appVersion, appHash }: CreateClusterOptions): Approval =>
-  rulesFilesOf(app ?? {}).length === 0 ? { appVersion, appHash } : approvalOf(app as Application, appVersion);
+  rulesFolderOf(app) === undefined ? { appVersion, appHash } : approvalOf(app as Application, appVersion);
 
 function configOf(
   directory: string,
@@ -261,11 +261,18 @@ function configOf(
   return parseCluster(file, "new cluster");
 }
 
-/** Earlier releases made clusters with the classic view change and its smaller window. Their options must still match. */
-const asCreated = (found: ClusterConfig, options: CreateClusterOptions): CreateClusterOptions => ({
-  ...options,
-  parameters: { compactViewChange: found.parameters.compactViewChange === true, ...options.parameters },
-});
+/** Returns the options as they were when they created the cluster, so that the same program still matches it. */
+function asCreated(found: ClusterConfig, { app, ...options }: CreateClusterOptions): CreateClusterOptions {
+  const { appVersion = 1, appHash } = found;
+  const hasLaterRules = appHash !== undefined && (rulesFolderOf(app)?.files.at(-1)?.version ?? 0) > appVersion;
+  return {
+    // The replicas check the files that they need.
+    ...(hasLaterRules ? { appVersion, appHash } : app && { app }),
+    ...options,
+    // Earlier releases made clusters with the classic view change and its smaller window.
+    parameters: { compactViewChange: found.parameters.compactViewChange === true, ...options.parameters },
+  };
+}
 
 /** Returns the cluster that the directory already holds, provided that it matches the options. */
 async function existing(

@@ -76,7 +76,7 @@ export function createReadiness(options: ReadinessOptions): (params: unknown) =>
     return {
       epoch: epochs.current.cluster.epoch,
       wallMs: clock.wallMs(),
-      versions: appVersionsOf(app),
+      versions: appVersionsOf(app, epochs.current.cluster),
       unreached,
       ...(held && { state: held }),
       ...(learning && { learning: learning() }),

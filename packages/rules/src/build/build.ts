@@ -6,8 +6,9 @@ import { pathToFileURL } from "node:url";
 import { toHex, versionOf, type Application } from "@narses/core";
 import { CommandError, EXIT, rulesFileName } from "@narses/core/internal";
 import { sha256 } from "@narses/crypto";
-import { noteWhileLoading } from "@narses/execution/internal";
-import { evaluateRules } from "../evaluate.ts";
+import { isolated, noteWhileLoading } from "@narses/execution/internal";
+import { evaluatorOf } from "../evaluate.ts";
+import { withFixedMath, withMathOfNode } from "./arithmetic.ts";
 import { bundleRules, refusal, type Bundle } from "./bundle.ts";
 import { syncNames } from "./sync-names.ts";
 
@@ -32,7 +33,7 @@ const ATTRIBUTES = "* -text\n";
  */
 function tryLoading(entry: string, { text, map, sources }: Bundle): { app: Application; warnings: readonly string[] } {
   const positions = new SourceMap(map as SourceMapPayload);
-  const { value: app, findings } = noteWhileLoading(() => evaluateRules(text, entry));
+  const { value: app, findings } = noteWhileLoading(() => isolated(evaluatorOf(withFixedMath(text), entry)).value);
   const placed = findings.flatMap(({ api, why, caller }) => {
     if (caller.file !== pathToFileURL(entry).href) return [];
     const origin = positions.findEntry(caller.line - 1, caller.column - 1);
@@ -68,9 +69,12 @@ export async function buildRules(
     throw refusal(`the version in ${source} must be an integer of at least 1, got ${String(version)}`);
   const name = rulesFileName(version);
   const file = join(folder, name);
-  const text = `${bundle.text}//# sourceMappingURL=${name}.map\n`;
-  const isNew = !existsSync(file) || readFileSync(file, "utf8") !== text;
-  if (isNew && existsSync(file) && !replace) {
+  const ending = `//# sourceMappingURL=${name}.map\n`;
+  const found = existsSync(file) ? readFileSync(file, "utf8") : undefined;
+  // A cluster may have approved the file that release 0.5 has made of this very source.
+  const text = found === withMathOfNode(bundle.text) + ending ? found : withFixedMath(bundle.text) + ending;
+  const isNew = found !== text;
+  if (isNew && found !== undefined && !replace) {
     const problem =
       `${file} differs from what ${source} and its packages give now. If a cluster has run that file, keep it, and ` +
       `set \`version: ${version + 1}\`. If no cluster has, run: narses build --replace`;

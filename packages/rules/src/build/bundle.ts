@@ -9,9 +9,10 @@ import { CommandError, EXIT } from "@narses/core/internal";
 import type { BuildFailure, Loader, Message, OnLoadResult, OnResolveArgs, OnResolveResult, PluginBuild } from "esbuild";
 import { FROM_NARSES, FROM_NODE } from "../provided.ts";
 import { sourceAt, type Source } from "./names.ts";
-import { patchPower, patchZod } from "./patches.ts";
+import { patchZod } from "./patches.ts";
 
 export interface Bundle {
+  /** The output of the bundler. `arithmetic.ts` completes it. */
   readonly text: string;
   /** The source map. Its `sources` are the names of `sources`. */
   readonly map: { readonly sources: readonly string[] };
@@ -163,7 +164,7 @@ async function bundle(entry: string, keepsLines: boolean): Promise<Bundle> {
   const output = (ending: string): string => built.outputFiles.find(({ path }) => path.endsWith(ending))?.text ?? "";
   const map = JSON.parse(output(".map")) as Bundle["map"];
   return {
-    text: patchPower(output(".cjs")),
+    text: output(".cjs"),
     map: { ...map, sources: map.sources.map((path) => sources.nameOf(path)) },
     sources: new Map([...sources.byPath.values()].map((source) => [source.name, source])),
   };

@@ -15,13 +15,3 @@ export function patchZod(text: string): string {
   const isolated = appending.replace(SHARED_SETTINGS, "zodSettings");
   return isolated === appending ? appending : `const zodSettings = {}; ${isolated}`;
 }
-
-/**
- * The bundler turns `**` into a call of this helper. An exact power needs no check. Any other goes through `Math.pow`,
- * where the determinism guard sees it.
- */
-const POWER =
-  '(a, b) => typeof a === "bigint" || (Number.isInteger(b) && (a === 2 || (Number.isInteger(a) && Number.isSafeInteger(a ** b)))) ? a ** b : Math.pow(a, b)';
-
-export const patchPower = (bundle: string): string =>
-  bundle.replace(/^(var __pow\d* = )Math\.pow;$/m, (_line, start: string) => `${start}${POWER};`);

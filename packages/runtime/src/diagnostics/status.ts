@@ -274,9 +274,9 @@ export function statusOf(sources: StatusSources): ReplicaStatus {
     cluster: cluster.name,
     clusterId,
     epoch: cluster.epoch,
+    appVersions: appVersionsOf(app, cluster), // This finds new rules files, on which the features depend.
     features: featuresOf(app),
     release: VERSION,
-    appVersions: appVersionsOf(app),
     n,
     f,
     quorum: strong,

@@ -22,7 +22,7 @@ import {
   type StateMachine,
   type StateStore,
 } from "@narses/core";
-import { rulesAt, START_OVER } from "@narses/core/internal";
+import { rulesAt, rulesFolderOf, START_OVER } from "@narses/core/internal";
 import type { Epochs } from "@narses/client";
 import { merkleRoot } from "@narses/crypto";
 import type { AuthenticatedState } from "@narses/storage";
@@ -102,6 +102,12 @@ export async function openHeads(options: GenesisOptions): Promise<Heads> {
   return { genesis, durable };
 }
 
+function lacksRules(app: StateMachine, { appVersion = Infinity, appHash }: ClusterConfig): boolean {
+  const folder = rulesFolderOf(app);
+  if (folder === undefined || appHash === undefined) return appVersion < oldestVersionOf(app);
+  return folder.named(appVersion, appHash)?.hash !== appHash;
+}
+
 async function runGenesis(options: GenesisOptions): Promise<void> {
   const { app, cluster, clusterId, epochs, state, blocks, logger } = options;
   if (state.durableSeq !== 0) {
@@ -113,7 +119,7 @@ async function runGenesis(options: GenesisOptions): Promise<void> {
   state.put(CONFIG_KEY, fromHex(clusterId));
   // A replica that joins later computes the same block 0 as the founders, if its program still has their rules.
   const founded = epochs?.first.cluster ?? cluster;
-  const first = (founded.appVersion ?? Infinity) < oldestVersionOf(app) ? cluster : founded;
+  const first = lacksRules(app, founded) ? cluster : founded;
   noteAppVersion(state, app, first);
   // Wrong rules must leave no genesis behind, which the right ones would then find.
   if (options.isStandIn !== true) checkAppVersion(state, app, first);

@@ -15,7 +15,7 @@ import {
 } from "@narses/execution";
 import { Meter, MINOR_SHARE, valuePrice } from "@narses/execution/internal";
 import { decodePayload, encodeResult } from "@narses/wire";
-import type { Application, Invariant } from "../application.ts";
+import { ownInstanceOf, type Application, type Invariant } from "../application.ts";
 import { DEFERRED, resultText } from "../replica/executed-block.ts";
 import type { Replayed } from "./log-check.ts";
 import { PlainState } from "./plain-state.ts";
@@ -103,9 +103,10 @@ function failedUpgrade(app: Rules, state: PlainState, to: number): Mistake | und
  */
 export function replayApplication(
   log: ReadonlyMap<number, AgreedSlot>,
-  { app, genesis, invariant }: Omit<Application, "operation">,
+  { app: shared, genesis, invariant }: Omit<Application, "operation">,
   bundleOperationsMax: number,
 ): ReplayedLog {
+  const app = ownInstanceOf(shared);
   const replayed = new Map<string, Replayed<string>>();
   let mistake: Mistake | undefined;
   const state = new PlainState(oldestVersionOf(app));

@@ -26,7 +26,7 @@ import {
   type ResultOf,
   type SigningKey,
 } from "@narses/core";
-import { parametersOf, profileNamed, rulesAt } from "@narses/core/internal";
+import { parametersOf, profileNamed, rulesAt, rulesFolderOf } from "@narses/core/internal";
 import { hasher, namedTestKey } from "@narses/crypto";
 import {
   appVersionIn,
@@ -67,7 +67,7 @@ export interface TestBenchOptions {
   readonly time?: number;
   /** The version of the rules at the start. As in a new cluster, the default is the oldest one. */
   readonly version?: number;
-  /** Whether the determinism guard runs each call twice. The default is true. */
+  /** Whether the determinism guard repeats each call. The default is true. */
   readonly guard?: boolean;
   /** Refuses calls that need more work than this, as the cluster parameter does. The default is the profile's budget. */
   readonly workMax?: number;
@@ -274,6 +274,18 @@ class Bench implements TestBench {
   }
 }
 
+let hasWarnedOfSource = false;
+
+function warnOfSource(): void {
+  if (hasWarnedOfSource) return;
+  hasWarnedOfSource = true;
+  process.emitWarning(
+    "this application has no rules file, so the guard cannot find what its variables remember between calls. " +
+      'Run `narses build`, and give the test bench `await loadRules("rules")`',
+    { type: "DeterminismWarning" },
+  );
+}
+
 /**
  * Creates a test bench, which runs an application on the real executor without a cluster. It needs no cleaning up.
  *
@@ -292,6 +304,7 @@ export async function createTestBench<Op, Result, Question, Answer, Types extend
     ...parametersOf(profileNamed(profile ?? "0.3", "profile")),
     ...(workMax !== undefined && { workMax }),
   };
+  if (guard && rulesFolderOf(app) === undefined) warnOfSource();
   const running: Application = guard ? guardDeterminism(app) : app;
   if (snapshot !== undefined && (options.genesis ?? options.version) !== undefined)
     throw new TypeError("a snapshot brings its own state, so it cannot be combined with `genesis` or `version`");

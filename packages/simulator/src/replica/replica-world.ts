@@ -24,7 +24,7 @@ import { encodePayload, type Codec } from "@narses/wire";
 import { CallForger } from "../adversaries/call-forger.ts";
 import { falsifyReport } from "../adversaries/false-hashes.ts";
 import type { Outgoing } from "../adversaries/policy.ts";
-import { type Application, COUNTER, RENEWING_COUNTER } from "../application.ts";
+import { type Application, COUNTER, ownInstanceOf, RENEWING_COUNTER } from "../application.ts";
 import { isAwaited, isChecked } from "../faults/budget.ts";
 import { speedOf } from "../faults/terrain.ts";
 import type { Answer } from "../engine/app.ts";
@@ -198,7 +198,7 @@ export class ReplicaWorld extends World implements ReplicaNodeWorld<ReplicaNode>
       codec,
       hasher,
       clusterId,
-      app: this.application.app,
+      app: ownInstanceOf(this.application.app),
       ...this.timeLimit?.partsFor(node, this.application.app),
       localQueries: true,
       keepBlocks: this.keepBlocksOf(node),
