@@ -1,7 +1,8 @@
 /** Takes real replicas through the life of rules files: founding, new versions, a failed upgrade, replay and restore. */
 import { cpSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { fileURLToPath } from "node:url";
 import { changeTo, signChange } from "@narses/client";
-import type { Application } from "@narses/core";
+import { toHex, type Application } from "@narses/core";
 import { deriveReplicaSeeds, loadKeyFile, signingKeyFromSeed } from "@narses/crypto";
 import { createCluster, loadCluster } from "@narses/host";
 import { loadRules } from "@narses/rules";
@@ -9,8 +10,10 @@ import { assertSimulation, createTestBench } from "@narses/simulator/testing";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { linkZod, shop, writeFiles } from "../../../test/support/rules-project.ts";
 import { until } from "../../../test/support/wait.ts";
+import { Child } from "../../../test/support/processes.ts";
 import { Site } from "./site.ts";
 
+const PROGRAM = fileURLToPath(new URL("../../narses/bin/narses.js", import.meta.url));
 const SIGNER = ["c/replica-0/replica.key"];
 const SMALL = "--replicas 1 --set checkpointInterval=4 --set logWindow=8 --set pipelineDepth=2";
 
@@ -214,11 +217,14 @@ test("simulated replicas have a memory of their own", async () => {
 describe("four replicas whose rules remember something", () => {
   async function openRemembering() {
     const { site, build, add } = openSite();
-    const start = async (ids: readonly number[], options = {}, name = "c") => {
-      for (const id of ids) await site.start(`${name}/replica-${id}`, { app: await loadRules(site.path("rules")), ...options });
+    const start = async (ids: readonly number[], options = {}) => {
+      for (const id of ids)
+        await site.start(`c/replica-${id}`, { app: await loadRules(site.path("rules")), ...options });
     };
     await build(limits(1));
-    await site.ok(`init @c --app @rules --port ${await site.port()} --set checkpointInterval=8 --set logWindow=16 --set pipelineDepth=2`);
+    await site.ok(
+      `init @c --app @rules --port ${await site.port()} --set checkpointInterval=8 --set logWindow=16 --set pipelineDepth=2`,
+    );
     await start([0, 1, 2, 3]);
     await add(5);
     await site.ok("snapshot save @first.snapshot --dir @c");
@@ -231,7 +237,10 @@ describe("four replicas whose rules remember something", () => {
   test("switch without the one that cannot restart, which then rejoins", async () => {
     const { site, start, add } = await openRemembering();
     await site.replicas.pop()?.stop();
-    const failure = await start([3]).then(() => site.replicas.pop()?.stopped, (error: unknown) => error);
+    const failure = await start([3]).then(
+      () => site.replicas.pop()?.stopped,
+      (error: unknown) => error,
+    );
     expect(String(failure)).toContain("executed again gives block");
     await site.change("c", "--app @rules");
     expect(await add(0)).toEqual([100, 3]);
@@ -241,6 +250,24 @@ describe("four replicas whose rules remember something", () => {
     expect(site.replicas[3]?.status().head).toEqual(site.replicas[0]?.status().head);
   });
 
+  test("start with --replay when none of them can restart, and then switch", async () => {
+    const { site, start, add } = await openRemembering();
+    await site.stop();
+    const run = (flags: string) => new Child(process.execPath, [PROGRAM, ...site.argv(`start --app @rules ${flags}`)]);
+    expect(await run("--home @c/replica-0").ended()).toMatchObject({
+      status: 3,
+      stderr: expect.stringContaining("--replay"),
+    });
+    const children = [0, 1, 2, 3].map((id) => run(`--home @c/replica-${id} --replay`));
+    for (const child of children) await child.printed(/^ready/m);
+    expect(await add(0)).toEqual([5, 3]);
+    await until(async () => (await site.run("status --dir @c")).exit === 0);
+    await site.change("c", "--app @rules");
+    await Promise.all(children.map((child) => child.kill()));
+    await start([0, 1, 2, 3]);
+    expect(await add(0)).toEqual([100, 4]);
+  });
+
   test("can all restart right after a snapshot, and then switch", async () => {
     const { site, start, add } = await openRemembering();
     await site.stable(Number((await site.ok("snapshot save @last.snapshot --dir @c"))["seq"]));
@@ -248,5 +275,51 @@ describe("four replicas whose rules remember something", () => {
     await start([0, 1, 2, 3]);
     await site.change("c", "--app @rules");
     expect(await add(0)).toEqual([100, 3]);
+  });
+});
+
+describe("rules whose mayRead admits nobody", () => {
+  const admitting = (version: number, answer: string) =>
+    plain(version, `apply: () => ${version}, mayRead: () => ${answer}`);
+
+  test.each(["open", "listed"])("are refused, and a replica's key repairs them, with %s clients", async (clients) => {
+    const { site, build, restart, add } = openSite();
+    const signed = async (name: string) => {
+      await site.ok(`cluster plan @${name} --app @rules --dir @c/replica-0`);
+      await site.ok(`cluster sign @${name} --dir @c --home @c/replica-0`);
+      return `cluster apply @${name} --dir @c`;
+    };
+    await build(admitting(1, "true"));
+    await site.ok(`init @c --app @rules --reads application --clients ${clients} --port ${await site.port()} ${SMALL}`);
+    await restart();
+    await build(admitting(2, "false"));
+    const applying = await signed("two");
+    await site.expectOutput(applying, 3, /mayRead would lock out the key that applies it, and all keys/);
+    await site.expectOutput(`${applying} --home @c/replica-0`, 0, /warning: after this plan, mayRead would lock out/);
+    await expect(add(0)).rejects.toHaveProperty("code", "ACCESS_DENIED");
+    await build(admitting(3, "true"));
+    await site.ok(`${await signed("three")} --home @c/replica-0`);
+    expect(await add(0)).toBe(3);
+  });
+
+  test.each(["false", "undefined.member"])("(%s) let an administrator apply a plan, but not read", async (answer) => {
+    const { site, build, restart, add } = openSite();
+    const locking = 'apply: (op, { store }) => store.put("locked", true)';
+    await build(plain(1, `${locking}, mayRead: (key, { store }) => store.get("locked") ? ${answer} : true`));
+    await site.ok(`init @c --app @rules --reads application --port ${await site.port()} ${SMALL}`);
+    await restart();
+    const admin = toHex(signingKeyFromSeed(loadKeyFile(site.path("c/admin.key")).seed).publicKey);
+    await site.change("c", `--admins 1:${admin}`, [...SIGNER, "c/admin.key"]);
+    await add(0);
+    await site.expectOutput(
+      "verify chain --dir @c --timeout 5",
+      expect.toSatisfy((exit) => exit !== 0),
+      /may not read|mayRead failed/,
+    );
+    if (answer === "false") await expect(add(0)).rejects.toHaveProperty("code", "ACCESS_DENIED");
+    await build(admitting(2, "true"));
+    rmSync(site.path("c.plan"));
+    await site.change("c", "--app @rules", ["c/admin.key"]);
+    expect(await add(0)).toBe(2);
   });
 });

@@ -59,3 +59,4 @@ export { openSnapshot, type OpenSnapshot } from "./sources/snapshot-donors.ts";
 export type { SnapshotReader } from "./sources/snapshot-reader.ts";
 export { deadline, withDeadline } from "./support/deadline.ts";
 export { approvedRules } from "./epochs/approved-rules.ts";
+export { readerKeyOf, withReaderKey } from "./connection/reader-key.ts";

@@ -60,9 +60,13 @@ test("the results are the recorded ones on every machine, and the guard allows e
     expect(guardDeterminism(app).apply([name, 0.3, 7.1], context)).toBe(app.apply([name, 0.3, 7.1], context));
     return Array.from({ length: 2_000 }, (_, i) => app.apply([name, (i - 500) / 499, i / 7], context));
   });
-  expect(toHex(sha256(Buffer.from(results.join())))).toMatchInlineSnapshot(`"1f29f0d17488125c2075fb19f16c2e3b37403ba5a8f67a43d08265650b5fa08c"`);
+  expect(toHex(sha256(Buffer.from(results.join())))).toMatchInlineSnapshot(
+    `"1f29f0d17488125c2075fb19f16c2e3b37403ba5a8f67a43d08265650b5fa08c"`,
+  );
 });
 
 test("the same source gives the same file in every later release", async () => {
-  expect((await project(CALLING).build()).hash).toMatchInlineSnapshot(`"73a16cd056c6078ca9ca9d835bfd5f611a93ee392fe90a623df6c3e64c1474e9"`);
+  expect((await project(CALLING).build()).hash).toMatchInlineSnapshot(
+    `"73a16cd056c6078ca9ca9d835bfd5f611a93ee392fe90a623df6c3e64c1474e9"`,
+  );
 });

@@ -104,7 +104,7 @@ function setUp(own: TestCluster = tools): Rig {
     evidence: { keep: () => undefined },
     control: { call: () => undefined },
     state: { message: () => undefined },
-    access: { admit: () => undefined },
+    access: { admitBundle: () => undefined },
     replies: {
       resend: (connection, bundle, record) => void resent.push([connection, bundle.digest, record.seq]),
       refuse: (_connection, _digest, code) => void refused.push(code),
@@ -440,7 +440,7 @@ describe("reader", () => {
       limiter: createLogLimiter(() => 0),
       penalise: () => undefined,
       evidence: { keep: () => undefined },
-      access: { admit: () => undefined },
+      access: { admitBundle: () => undefined },
       control: { call: () => undefined },
       state: { message: () => undefined },
       replies: { resend: () => undefined, refuse: () => undefined },

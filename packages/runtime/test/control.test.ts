@@ -63,7 +63,12 @@ function setUp(options: SetUp = {}): {
   const batch = tools.batch([tools.bundle([apply("hello")])]);
   blocks.put(executor.execute(seqNum(1), batch, tools.committed(1, batch.digest) satisfies CommitCertificate).block);
   const connections = new ClientConnections();
-  const readers = { cluster: tools.cluster, judge: () => "admitted" as const, forget: () => undefined };
+  const readers = {
+    cluster: tools.cluster,
+    isReplica: () => false,
+    judge: () => "admitted" as const,
+    forget: () => undefined,
+  };
   const parts = { ...tools, self: replicaId(0), hasher, verifyingKey };
   const control = createControl({
     ...noOldClients(),

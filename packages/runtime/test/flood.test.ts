@@ -111,7 +111,7 @@ function rig(): Rig {
     logger,
     limiter: createLogLimiter(() => 0),
     state: { message: () => undefined },
-    access: { admit: () => undefined },
+    access: { admitBundle: () => undefined },
     control: { call: () => undefined },
     replies: { resend: () => undefined, refuse: () => undefined },
     penalise: (from) => inbox.penalise(from),

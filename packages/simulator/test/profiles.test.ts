@@ -28,8 +28,8 @@ function warnings() {
   const seen: unknown[][] = [];
   // The first bench of a process also warns that its application has no rules file.
   const warn = vi.spyOn(process, "emitWarning").mockImplementation((text) => {
- if (!String(text).includes("no rules file")) seen.push([text]);
-});
+    if (!String(text).includes("no rules file")) seen.push([text]);
+  });
   onTestFinished(() => warn.mockRestore());
   return seen;
 }

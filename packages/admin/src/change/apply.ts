@@ -119,6 +119,16 @@ function alreadyApplied({ client, plan }: Job): Applied {
   return { outcome: "already-applied", epoch, message };
 }
 
+/** New rules begin with the first block of their epoch, and the old `mayRead` may admit nobody who could order one. */
+async function beginRules({ current, next }: OpenStep, { client, signal, report }: Job): Promise<void> {
+  if (next.reads !== "application" || next.appVersion === current.appVersion) return;
+  await client.change({ config: "the first block", signatures: [] }, { signal }).catch((error: unknown) => {
+    // A refused change was still ordered, which is its only purpose.
+    if (client.refusalOf(error) === undefined)
+      report("warning", `the new rules may not have begun yet: ${String(error)}`);
+  });
+}
+
 /** Applies the first step that is open. Returns undefined if more remains to be done. */
 async function applyNext(job: Job): Promise<Applied | undefined> {
   const { client, plan, report } = job;
@@ -144,6 +154,7 @@ async function applyNext(job: Job): Promise<Applied | undefined> {
   const message = `epoch ${epoch} has begun`;
   report("epoch", message);
   const behind = await stillBehind(members, job);
+  await beginRules(step, job);
   if (behind.length > 0)
     report(
       "warning",

@@ -6,7 +6,8 @@ import { randomUUID } from "node:crypto";
 import { setTimeout as delay } from "node:timers/promises";
 import type { AppClient, ClusterChange } from "@narses/client";
 import { untried, type Rehearsal } from "@narses/host";
-import { ConnectedClient } from "@narses/client/internal";
+import { ConnectedClient, readerKeyOf } from "@narses/client/internal";
+import { toHex } from "@narses/core";
 import { AdminError } from "@narses/core/internal";
 import * as z from "zod";
 import { plural, seconds } from "../text.ts";
@@ -36,6 +37,7 @@ const dryRunOutcome: z.ZodType<Rehearsal | null> = z.union([
     digest: displayText,
     writes: z.int(),
     refusedTimers: z.object({ count: z.int(), first: displayText }).optional(),
+    lockedOut: z.enum(["all", "applier"]).optional(),
   }),
   timed.extend({ failure: displayText }),
 ]);
@@ -65,7 +67,7 @@ export async function runPreflight(
   const unchecked = untried(cluster, next).filter(
     (id) => !without.includes(id) || next.replicas[id]?.publicKey !== cluster.replicas[id]?.publicKey,
   );
-  const asker = await openAsker(epochs, next, signal, ConnectedClient.partsOf(client).key);
+  const asker = await openAsker(epochs, next, signal, readerKeyOf(ConnectedClient.partsOf(client).key));
   let answers: readonly ReadyAnswer[];
   try {
     const all = [...new Set([...members, ...unchecked])].sort((a, b) => a - b);
@@ -88,6 +90,8 @@ export async function runPreflight(
   } finally {
     await asker.close();
   }
+  // A replica cannot tell in advance whether a rules file has a `mayRead`.
+  const beginsToDecide = next.appHash !== undefined && next.reads === "application" && cluster.reads !== next.reads;
   return [
     `that the clocks and versions of replicas ${answers.map(({ replica }) => replica).join(", ")} are compatible`,
     ...answers
@@ -97,7 +101,9 @@ export async function runPreflight(
           `replica ${replica} is reachable by the others` +
           (ready?.learning === undefined ? "" : `, and can reach them; ${ready.learning.detail}`),
       ),
-    ...((next.appVersion ?? 1) > versionInForce(answers) ? [await dryRunUpgrade(preflight, options)] : []),
+    ...((next.appVersion ?? 1) > versionInForce(answers) || beginsToDecide
+      ? [await dryRunUpgrade(preflight, options)]
+      : []),
   ];
 }
 
@@ -122,6 +128,30 @@ async function askUntilFetched(
     seenDetails.add(learning.detail);
     report("working", `replica ${replica}: ${learning.detail}`);
   }
+}
+
+/**
+ * Refuses new rules that seem to admit nobody. The state may name readers that no replica knows, so whoever reads with
+ * the key of a replica may go on. That key can also apply the next plan.
+ */
+function checkReaders(
+  outcomes: ReadonlyMap<number, Rehearsal | string>,
+  { client, report }: Pick<PreflightOptions, "client" | "report">,
+): void {
+  const { cluster, quorums } = client.epochs.current;
+  const found = [...outcomes.values()].flatMap((one) =>
+    typeof one === "object" && "digest" in one ? (one.lockedOut ?? []) : [],
+  );
+  if (found.length === 0) return;
+  const isAll = found.filter((who) => who === "all").length >= quorums.weak;
+  const problem = `after this plan, mayRead would lock out the key that applies it${isAll ? ", and all keys of the cluster file" : ""}`;
+  const reader = toHex(readerKeyOf(ConnectedClient.partsOf(client).key).publicKey);
+  const keepsAccess = cluster.replicas.some(({ publicKey }) => publicKey === reader);
+  if (isAll && cluster.reads === "application" && !keepsAccess)
+    refuse([
+      `${problem}: correct it and plan again. If other keys stay admitted, apply with one of them, or with --home`,
+    ]);
+  report("warning", problem);
 }
 
 /** Has every member run `upgrade` after the same block without keeping its writes, and compares the outcomes. */
@@ -162,6 +192,7 @@ async function dryRunUpgrade(
     ),
   );
   const done = [...outcomes.values()].filter((outcome) => typeof outcome !== "string" && "digest" in outcome);
+  checkReaders(outcomes, { client, report });
   const refused = done.find(({ refusedTimers }) => refusedTimers !== undefined)?.refusedTimers;
   if (refused !== undefined)
     report(

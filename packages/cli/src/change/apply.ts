@@ -1,11 +1,14 @@
 /** `cluster apply` checks a fully signed plan, submits its steps, and waits for each new epoch. */
-import type { Epochs } from "@narses/client";
+import type { AppClient, Epochs } from "@narses/client";
+import { withReaderKey } from "@narses/client/internal";
 import { replaceFile } from "@narses/storage";
 import { applyPlan, isResumable, readMerged } from "@narses/admin/internal";
 import { clusterPath, type ClientFlags } from "../options.ts";
 import type { CommandContext } from "../context.ts";
 import { currentEpochs } from "./current-epochs.ts";
-import { adminOptions, withClient } from "../administration.ts";
+import { adminOptions } from "../administration.ts";
+import { loadClientKey, openWithKey } from "../connection.ts";
+import { keyOf } from "./signer-key.ts";
 
 /**
  * Adds the new epoch link to the cluster file. A client with the old file might dial only replicas that have left. The
@@ -28,6 +31,7 @@ function updateClusterFile(path: string, { file, current }: Epochs, output: Comm
 
 export interface ApplyFlags extends ClientFlags {
   readonly wait: boolean;
+  readonly home?: string;
   readonly dryRun?: boolean;
   readonly without?: readonly string[];
 }
@@ -40,7 +44,11 @@ export async function apply(
   const { output, signal } = context;
   const plan = await readMerged(file, copies);
   const known = isResumable(plan) && { cluster: (await currentEpochs(flags, signal)).file };
-  await withClient(flags, { signal, note: output.note, ...known }, async (client) => {
+  const { key: _clientKey, ...ofHome } = flags;
+  const key = flags.home === undefined ? undefined : withReaderKey(await loadClientKey(flags), await keyOf(ofHome));
+  const connection = await openWithKey(flags, { signal, note: output.note, ...known }, key);
+  const client = connection.client as AppClient;
+  try {
     let clusterFileUpdated = false;
     const update = (): void => {
       clusterFileUpdated = updateClusterFile(clusterPath(flags), client.epochs, output);
@@ -55,6 +63,8 @@ export async function apply(
     if (outcome === "already-applied" && flags.dryRun !== true) update();
     if (outcome === "ready") output.result({ ready: true, ...value }, message);
     else output.result(outcome === "decided" ? value : { ...value, clusterFileUpdated }, message);
-  });
+  } finally {
+    await connection.close();
+  }
   return undefined;
 }

@@ -226,6 +226,7 @@ export function addClusterCommands(cluster: Command, runner: Runner, product: Pr
         "the state of joining replicas, and the state machine's `upgrade`",
     )
     .option("--without <N>", "skip the checks for the current replica N, and count it as down; may be repeated", list)
+    .option("--home <DIR>", "read with the key of this replica, which the state machine's `mayRead` cannot lock out")
     .option("--no-wait", "exit as soon as the reconfiguration is decided");
   runner.run(
     examples(

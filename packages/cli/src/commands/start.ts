@@ -30,6 +30,7 @@ interface StartFlags extends AppFlags {
   readonly rejoin?: boolean;
   readonly trustSurvivors?: boolean;
   readonly retryOperation?: boolean;
+  readonly replay?: string | true;
 }
 
 const UNHANDLED_REJECTION =
@@ -83,6 +84,10 @@ async function start(context: CommandContext, flags: StartFlags, product: Produc
     appOf(product, flags),
   ]);
   assert(app !== undefined, "a program has a state machine or takes --app");
+  if (flags.replay !== undefined) {
+    const { replayHome } = await import("../chain/replay-home.ts");
+    await replayHome(context, flags.home, app, flags.replay === true ? undefined : flags.replay);
+  }
   const destination = openLogDestination(flags.logFile ?? process.stderr.fd);
   const logger = createPinoLogger({ level: flags.logLevel }, destination);
   tuneProcess();
@@ -175,7 +180,7 @@ export function registerStart(program: Command, runner: Runner, product: Product
     .option("--log-file <FILE>", "append the log (JSON lines) to FILE (default: stderr)")
     .option(
       "--guard",
-      "for development: run every operation twice under the determinism guard, " +
+      "for development: repeat every operation under the determinism guard, " +
         "and stop if the state machine is not deterministic",
     )
     .option("--passphrase-file <FILE>", "file with the passphrase of replica.key, if it is encrypted")
@@ -192,6 +197,11 @@ export function registerStart(program: Command, runner: Runner, product: Product
       "--trust-survivors",
       "use after more replicas lost their vote history than the cluster tolerates: " +
         "you assert that every other replica is honest and has its own intact data directory",
+    )
+    .option(
+      "--replay [SNAPSHOT]",
+      "use if the rules keep something in a variable, and so cannot restart: " +
+        "first execute the stored blocks again, from genesis or from the snapshot",
     )
     .option(
       "--retry-operation",

@@ -12,6 +12,7 @@ import {
   type AccessProof,
 } from "./access-proof.ts";
 import { withSignature } from "../support/signing.ts";
+import { readerKeyOf } from "./reader-key.ts";
 import type { Links } from "./links.ts";
 import type { Membership } from "../cluster/membership.ts";
 import type { ResolvedOptions } from "../options.ts";
@@ -53,7 +54,7 @@ export class Access {
     const networkKey = options.transport.networkKeyOf?.(replica) ?? membership.cluster.replicas[replica]?.networkKey;
     if (networkKey === undefined) return undefined;
     const about = { clusterId: membership.clusterId, networkKey, challenge };
-    const proof = withSignature(options.key, (key) => proveAccess(key, about), {
+    const proof = withSignature(readerKeyOf(options.key), (key) => proveAccess(key, about), {
       ...options,
       signal: this.#closing.signal,
     });
@@ -119,7 +120,7 @@ export function explainDenial({ name, reads, clients, clientKeys }: ClusterConfi
   const refusal = `key ${publicKey} may not read cluster "${name}"`;
   const isUnlisted = clients === "listed" && !clientKeys.includes(publicKey);
   if (reads === "application" && !isUnlisted) {
-    return `${refusal}: the application does not admit it. Use the key of a member, or have this key added as a member`;
+    return `${refusal}: the application does not admit it. Use the key of a member, or have this key added as a member. If it admits nobody, see operate/access.md in the manual`;
   }
   return `${refusal}: it is not listed. Use a listed key, or have this one admitted with "cluster plan --admit KEY"`;
 }

@@ -25,6 +25,7 @@ import { endLease, leaseStore } from "../state/app-store.ts";
 import { Overlay } from "../state/overlay.ts";
 import { APP_HASH_KEY, APP_VERSION_KEY } from "../state/state-keys.ts";
 import { isolated } from "./globals.ts";
+import { lockedOutBy, type KnownReaders, type LockedOut } from "./next-readers.ts";
 import { refusedTimers, type RefusedTimers } from "../timers/refused-timers.ts";
 
 /**
@@ -135,13 +136,20 @@ export function upgradeApp(parts: Upgrading, wanted: number, appHash?: string): 
 export interface Rehearsing extends Pick<Upgrading, "app" | "ordered"> {
   readonly state: StateReader;
   readonly hasher: Hasher;
+  /** Present if the application will decide who reads. */
+  readonly readers?: KnownReaders | undefined;
 }
 
 /**
  * The outcome of a dry run: the hash of the upgrade's writes and the number of keys written, or the reason it failed.
  */
 export type Rehearsed =
-  | { readonly digest: string; readonly writes: number; readonly refusedTimers?: RefusedTimers | undefined }
+  | {
+      readonly digest: string;
+      readonly writes: number;
+      readonly refusedTimers?: RefusedTimers | undefined;
+      readonly lockedOut?: LockedOut | undefined;
+    }
   | { readonly failure: string };
 
 /**
@@ -157,7 +165,7 @@ export function rehearseUpgrade(parts: Rehearsing, wanted: number, appHash?: str
 }
 
 function rehearse(parts: Rehearsing, wanted: number, appHash: string | undefined): Rehearsed {
-  const { state, hasher, app } = parts;
+  const { state, hasher, app, readers } = parts;
   const writes = new Overlay(state);
   try {
     // A file that the parties have not approved must not run, even in a dry run.
@@ -171,14 +179,24 @@ function rehearse(parts: Rehearsing, wanted: number, appHash: string | undefined
       return { failure: error.message };
     throw error;
   }
+  const rules = rulesAt(app, wanted);
+  if (readers !== undefined && rules.mayRead === undefined)
+    return { failure: `the application must decide who reads, but version ${wanted} has no mayRead` };
+  const current = { ...parts, version: appVersionIn(state) };
+  const lockedOut = readers && lockedOutBy({ ...parts, version: wanted, state: writes }, current, readers);
   const lines: string[] = [];
   const note = (key: string, value?: Uint8Array): void =>
     void lines.push(JSON.stringify([key, value && toHex(hasher.sha256(value))]));
   const nothing = (): void => undefined;
   writes.flush({ begin: nothing, commit: nothing, rollback: nothing, put: note, delete: note });
   const digest = toHex(hasher.sha256(Buffer.from(lines.sort().join())));
-  const refused = appHash === undefined ? undefined : refusedTimers(state, rulesAt(app, wanted).operation);
-  return { digest, writes: lines.length, ...(refused !== undefined && { refusedTimers: refused }) };
+  const refused = appHash === undefined ? undefined : refusedTimers(state, rules.operation);
+  return {
+    digest,
+    writes: lines.length,
+    ...(refused !== undefined && { refusedTimers: refused }),
+    ...(lockedOut && { lockedOut }),
+  };
 }
 
 function upgraded(

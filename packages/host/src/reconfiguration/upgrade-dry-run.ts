@@ -6,7 +6,7 @@
  * an invalid reconfiguration that is rejected like any other, and each replica runs after that slot. A dry run is
  * neither replicated nor durable, so an `upgrade` that crashes a replica does not crash it again after a restart.
  */
-import type { Block } from "@narses/core";
+import { toHex, type Block, type Bundle, type ClusterConfig } from "@narses/core";
 import type { Epochs } from "@narses/client";
 import * as z from "zod";
 import { CallError, createTimeShare } from "@narses/runtime";
@@ -34,41 +34,43 @@ export interface DryRunOptions extends Rehearsing {
 
 const question = z.strictObject({ trial: changeSchema, cue: z.string().min(16).max(64) });
 
-const orders = ({ batch }: Block, cue: string): boolean =>
-  batch?.bundles.some(({ operations }) =>
+const bundleWith = ({ batch }: Block, cue: string): Bundle | undefined =>
+  batch?.bundles.find(({ operations }) =>
     operations.some(({ kind, payload }) => kind === "change" && Buffer.from(payload).includes(cue)),
-  ) === true;
+  );
 
 export function createUpgradeDryRuns(options: DryRunOptions): UpgradeDryRuns {
   const { epochs, nowMs } = options;
   const time = createTimeShare(DRY_RUN_SHARE, DRY_RUN_BURST_MS, nowMs);
-  const byCue = new Map<
-    string,
-    { readonly version: number; readonly hash: string | undefined; outcome: Rehearsal | null }
-  >();
+  const byCue = new Map<string, { readonly next: ClusterConfig; outcome: Rehearsal | null }>();
   return {
     answer(params) {
       const { trial, cue } = question.parse(params);
       const known = byCue.get(cue);
       if (known !== undefined) return known.outcome;
-      const { appVersion: version = 1, appHash: hash } = authorisePreflight(epochs.current, trial);
+      const next = authorisePreflight(epochs.current, trial);
       if (time.waitMs > 0)
         throw new CallError(
           "OVERLOADED",
           "a dry run of an upgrade pauses ordering, and the last one took a long " +
             `time: try again in ${Math.ceil(time.waitMs / 1_000)} s`,
         );
-      byCue.set(cue, { version, hash, outcome: null });
+      byCue.set(cue, { next, outcome: null });
       for (const oldest of byCue.keys()) if (byCue.size > DRY_RUNS_MAX) byCue.delete(oldest);
       return null;
     },
     executed(block) {
       for (const [cue, wanted] of byCue) {
-        if (wanted.outcome !== null || !orders(block, cue) || time.waitMs > 0) continue;
+        const bundle = wanted.outcome === null ? bundleWith(block, cue) : undefined;
+        if (bundle === undefined || time.waitMs > 0) continue;
+        const { appVersion = 1, appHash, reads, admins } = wanted.next;
+        const { seq, timestampMs } = block.header;
+        const keys = [toHex(bundle.publicKey), ...(admins?.keys ?? []), ...epochs.current.cluster.clientKeys];
+        const readers = reads === "application" ? { keys, seq, time: timestampMs } : undefined;
         const startedMs = nowMs();
         wanted.outcome = {
-          ...time.run(() => rehearseUpgrade(options, wanted.version, wanted.hash)),
-          seq: block.header.seq,
+          ...time.run(() => rehearseUpgrade({ ...options, readers }, appVersion, appHash)),
+          seq,
           ms: Math.round(nowMs() - startedMs),
         };
       }

@@ -105,7 +105,7 @@ export interface ReplicaOptions<Op = unknown, Result = unknown, Question = unkno
    */
   readonly retryOperation?: boolean;
   /**
-   * Runs the state machine under {@link guardDeterminism}, for development. Every operation then runs twice, which is
+   * Runs the state machine under {@link guardDeterminism}, for development. Every operation is then repeated, which is
    * slow. A nondeterministic state machine stops the replica with APP_NONDETERMINISTIC, and the error names the
    * operation and the cause.
    */

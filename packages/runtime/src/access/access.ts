@@ -3,7 +3,7 @@
  * the key. Whether that key may read is decided again for every answer, so a key loses access as soon as this replica
  * learns of it.
  */
-import { toHex, type ClientConnection, type ClientId } from "@narses/core";
+import { toHex, type Bundle, type ClientConnection, type ClientId } from "@narses/core";
 import { ACCESS_DENIED, accessSigningInput, CHALLENGE_BYTES, explainDenial, PROOF_REQUIRED } from "@narses/client";
 import { clientIdOf } from "@narses/wire";
 import * as z from "zod";
@@ -17,7 +17,7 @@ import type { Readers } from "./readers.ts";
 export type AccessParts = Pick<ReplicaParts, "self" | "cluster" | "clusterId" | "hasher" | "verifyingKey">;
 
 export interface AccessSources {
-  readonly readers: Pick<Readers, "cluster" | "judge" | "forget">;
+  readonly readers: Pick<Readers, "cluster" | "judge" | "forget" | "isReplica">;
   readonly connections: Pick<ClientConnections, "offence" | "forget">;
   readonly counters: Pick<Counters, "signaturesVerified">;
 }
@@ -41,6 +41,8 @@ export class Access {
   readonly #identities = new WeakMap<ClientConnection, Identity>();
   /** The open connections that have been served. Only these have anything to lose. */
   readonly #served = new Set<ClientConnection>();
+  /** A client learns that it may not read from a call that plans need too, so such a connection loses those calls. */
+  readonly #triedToRead = new WeakSet<ClientConnection>();
   readonly #listeners: RevocationListener[] = [];
   #ticks = 0;
 
@@ -87,9 +89,34 @@ export class Access {
     return refusal;
   }
 
+  /** Decides like `admit`, but also lets an administrator's own reconfigurations pass. */
+  admitBundle(connection: ClientConnection, bundle: Bundle): CallError | undefined {
+    const refusal = this.admit(connection);
+    if (refusal === undefined) return undefined;
+    const isOwn = this.appliesPlans(connection) && this.actsAs(connection, bundle.client);
+    if (isOwn && bundle.operations.every(({ kind }) => kind === "change")) return undefined;
+    this.noteRefused(connection);
+    return refusal;
+  }
+
+  /** Whether a connection that may not read may still apply a plan. No rules can lock out an administrator. */
+  appliesPlans(connection: ClientConnection): boolean {
+    const key = this.#identities.get(connection)?.key;
+    if (key === undefined || !this.dependsOnState || this.#triedToRead.has(connection)) return false;
+    return this.#sources.readers.cluster.admins?.keys.includes(key) === true;
+  }
+
+  /** Records that a connection was refused something that no plan needs. */
+  noteRefused(connection: ClientConnection): void {
+    if (this.#identities.has(connection)) this.#triedToRead.add(connection);
+  }
+
   /** Whether the connection may act as this client. Without a restriction no connection has an identity to check. */
   actsAs(connection: ClientConnection, client: ClientId): boolean {
-    return !this.isRestricted || this.#identities.get(connection)?.client === client;
+    if (!this.isRestricted) return true;
+    const identity = this.#identities.get(connection);
+    // A replica sees all sessions anyway. Its key carries the plan of a listed client that the rules have locked out.
+    return identity !== undefined && (identity.client === client || this.#sources.readers.isReplica(identity.key));
   }
 
   /**

@@ -54,6 +54,10 @@ export class Readers {
     return this.#judgeByState(key);
   }
 
+  isReplica(key: string): boolean {
+    return this.#keyLists().replicas.has(key);
+  }
+
   /** Drops the cached verdict of a key, so that the cache never outgrows the open connections. */
   forget(key: string): void {
     this.#verdicts.delete(key);

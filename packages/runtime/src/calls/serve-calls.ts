@@ -34,6 +34,9 @@ const PUBLIC_CALLS: ReadonlySet<string> = new Set([
   HAND_OVER_CALL,
 ]);
 
+/** An administrator needs these calls to apply a plan, and may make them whatever the application says. */
+const PLAN_CALLS: ReadonlySet<string> = new Set(["status", "session", "ready", "rehearse"]);
+
 /** This call waits for something to happen, which costs nothing, so it does not count against the shared limit. */
 const LONG_POLL = "events";
 /** These calls bypass the time budget. Reads have their own budget, marks are cheap, and nobody can submit without a session. */
@@ -47,7 +50,8 @@ export type Method = (params: unknown, connection: ClientConnection) => unknown;
 export interface ServingOptions {
   readonly codec: Pick<Codec, "encodeToClient">;
   /** Absent only on a joining replica, which serves no data. */
-  readonly access?: Pick<Access, "admit" | "refusal" | "onRevoked">;
+  readonly access?: Pick<Access, "admit" | "refusal" | "onRevoked"> &
+    Partial<Pick<Access, "appliesPlans" | "noteRefused">>;
   /** Snapshots have their own share of time. A joining replica serves none. */
   readonly snapshots?: { readonly time: TimeShare };
   readonly scheduler: Pick<Scheduler, "after">;
@@ -130,8 +134,14 @@ class CallServer implements Control {
     if (call.method === AUTHENTICATE_CALL) return this.#answerAtOnce(connection, call);
     const refusal = this.#options.access?.admit(connection);
     if (refusal === undefined) return this.#begin(connection, call, this.#byMethod.get(call.method) ?? this.#readers);
+    if (this.#isForPlan(connection, call)) return this.#begin(connection, call, this.#readers);
     if (PUBLIC_CALLS.has(call.method)) return this.#begin(connection, call, this.#strangers);
+    this.#options.access?.noteRefused?.(connection);
     this.#fail(connection, call, refusal);
+  }
+
+  #isForPlan(connection: ClientConnection, { method }: Call): boolean {
+    return PLAN_CALLS.has(method) && this.#options.access?.appliesPlans?.(connection) === true;
   }
 
   /**
@@ -200,7 +210,7 @@ class CallServer implements Control {
   #mayAnswer(connection: ClientConnection, call: OpenCall): boolean {
     if (call.isCancelled) return false;
     const refusal = PUBLIC_CALLS.has(call.method) ? undefined : this.#options.access?.refusal(connection);
-    if (refusal === undefined) return true;
+    if (refusal === undefined || this.#isForPlan(connection, call)) return true;
     call.isCancelled = true;
     this.#fail(connection, call, refusal);
     return false;

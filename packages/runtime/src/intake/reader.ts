@@ -42,7 +42,7 @@ export interface ReaderOptions {
   readonly assembly: Pick<Assembly, "proposal" | "bundle" | "awaits">;
   readonly replies: Pick<Replies, "resend" | "refuse">;
   readonly control: Control;
-  readonly access: Pick<Access, "admit">;
+  readonly access: Pick<Access, "admitBundle">;
   readonly epochCheck: Pick<EpochCheck, "onCall" | "holds" | "refusal">;
   readonly sightings: Pick<Sightings, "signed">;
   /** Handles the messages of state transfer, and the reports of blocks. The engine never sees them. */
@@ -215,7 +215,7 @@ function readClient(options: ReaderOptions, connection: ClientConnection, frame:
 function request(options: ReaderOptions, connection: ClientConnection, bundle: Bundle): readonly Input[] {
   const { access, admission, counters, replies, limiter, logger } = options;
   // A bundle proves nothing about its connection, because anybody can replay one to get its results.
-  const refusal = access.admit(connection) ?? options.epochCheck.refusal(connection);
+  const refusal = access.admitBundle(connection, bundle) ?? options.epochCheck.refusal(connection);
   if (refusal !== undefined) {
     count(counters.refused, refusal.code);
     replies.refuse(connection, bundle.digest, refusal.code, refusal.message);

@@ -339,6 +339,7 @@ const anotherBlock = ({ block, hash }: ExecutedSlot, before: string): NarsesErro
     `slot ${block.header.seq} executed again gives block ${hash}, but ${before}: ` +
       "the application was changed or is not deterministic, or the data directory is damaged. " +
       "The new block was not stored. Start the replica with the application that it ran before. " +
+      "If that application keeps something in a variable, start it with --replay. " +
       "Changed rules need a higher `version` (see `narses cluster plan --help`), " +
       "or empty data directories if you do not need the data. " +
       "If only this replica ran the wrong rules, move its data directory away and start it with --rejoin",
