@@ -77,32 +77,10 @@ describe("a primary that holds certificates back", () => {
       const isLost = ({ from, message }: Envelope) => from === 0 && kept.includes(message.type);
       orderSlowly(stage, 1, isLost);
       expect([stage.executed(3), viewsOf(stage)]).toEqual([[1], new Set([0])]);
-      orderSlowly(stage, 5, isLost);
-      expect([stage.executed(3), viewsOf(stage)]).toEqual([[1, 2, 3, 4, 5, 6], new Set([1])]);
+      orderSlowly(stage, 26, isLost);
+      expect([stage.executed(3).length, viewsOf(stage)]).toEqual([27, new Set([1])]);
     },
   );
-
-  test("stays if it loses only one certificate in eight", () => {
-    const stage = stageOf(4);
-    orderSlowly(stage, 24, ({ message }) => message.type === "committed" && message.certificate.seq % 4 === 0);
-    expect([stage.executed(3).length, viewsOf(stage)]).toEqual([24, new Set([0])]);
-  });
-
-  test("stays if its certificates come after the votes of the peers, but within its allowance", () => {
-    const stage = stageOf(4);
-    const isRelay = ({ message }: Envelope) => ["prepared", "committed"].includes(message.type);
-    run(stage, 1, () => false);
-    for (let slot = 1; slot <= 12; slot++) {
-      stage.request(0, stage.makeBundle());
-      for (let tick = 0; tick < 28; tick++) {
-        for (const id of stage.ids) stage.tick(id);
-        stage.pass((envelope) => !isRelay(envelope));
-      }
-      expect(stage.executed(3)).toHaveLength(slot);
-      stage.pass();
-    }
-    expect(viewsOf(stage)).toEqual(new Set([0]));
-  });
 });
 
 test("a backup that sends different votes to the primary and to a peer cannot keep that peer from preparing", () => {

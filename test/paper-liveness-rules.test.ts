@@ -18,12 +18,12 @@ const views = (stage: Recorded, ids: readonly number[]): readonly string[] =>
   ids.map((id) => `${stage.shell(id).status().view}${stage.shell(id).status().active ? "" : " inactive"}`);
 
 describe.each(BOTH_FORMS)("liveness rules (profile %s)", (profile) => {
-  test("rule 1: the request timer runs on the oldest request, so a primary that starves one client is replaced", () => {
+  test("rule 1: a primary that starves one client is replaced when its term ends", () => {
     const stage = new Recorded(4, { profile, parameters: { logWindow: 200, checkpointInterval: 100 } });
     const starved = stage.makeBundle();
     for (const id of [1, 2, 3]) stage.request(id, starved);
     stage.drop();
-    for (let i = 0; i < 90 && stage.shell(1).status().view === 0; i++) {
+    for (let i = 0; i < 105 && stage.shell(1).status().view === 0; i++) {
       stage.order();
       for (const id of [1, 2, 3]) stage.tick(id);
     }
@@ -205,14 +205,6 @@ describe.each(BOTH_FORMS)("liveness rules (profile %s)", (profile) => {
     stage.tick(3, 2);
     stage.pass();
     expect(views(stage, [3])).toEqual(["1"]);
-  });
-
-  test("rule 7: a primary that skips a slot and proposes beyond it is abandoned long before the request timeout", () => {
-    const stage = new Recorded(4, { profile, parameters: { statusIntervalTicks: 2, requestTimeoutTicks: 1_000 } });
-    for (const to of [1, 2, 3]) for (const n of [2, 3, 4]) stage.propose(0, to, 0, n, [stage.makeBundle()]);
-    stage.pass();
-    for (let i = 0; i < 9; i++) for (const id of [1, 2, 3]) stage.tick(id);
-    expect(views(stage, [1, 2, 3])).toEqual(["1 inactive", "1 inactive", "1 inactive"]);
   });
 
   test("rule 9: null batches fill the gaps of a new view, so the slots above them can execute", () => {

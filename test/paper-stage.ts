@@ -72,7 +72,7 @@ export class Recorded extends Stage {
   }
 
   private agree(id: number, other: ReplicaId): void {
-    const { complaint, view: v, primary } = this.shell(id).status();
+    const { complaint, view: v, primary, executedSeq } = this.shell(id).status();
     if (complaint === undefined) return;
     const viewChanges = new Uint8Array(Math.ceil(this.options.n / 8));
     viewChanges[primary >> 3] = 1 << (primary & 7);
@@ -80,7 +80,7 @@ export class Recorded extends Stage {
       view: v,
       active: true,
       stableSeq: seqNum(0),
-      executedSeq: seqNum(0),
+      executedSeq,
       slots: new Uint8Array(0),
       viewChanges,
     };

@@ -67,7 +67,8 @@ export const PARTS: Readonly<Record<string, (options: BenchOptions) => Promise<O
   startup,
   distance: ({ tiny }) => distance(tiny ? 1 : 2),
   sizes,
-  faults: ({ tiny }) => outcomeOf("faults", tiny ? "faults --fault crash --seconds 3" : "faults"),
+  faults: ({ tiny }) =>
+    outcomeOf("faults", tiny ? "faults --fault crash --seconds 3" : "faults --delay 20 --clients 1 --seconds 80"),
   worst,
 };
 

@@ -142,7 +142,7 @@ describe("amplification", () => {
 });
 
 describe("clients that try to discredit a correct primary", () => {
-  test("cannot make it look slow by flooding only the backups, because its delay counts from when a bundle was relayed", () => {
+  test("cannot make it fail by flooding only the backups, which relay the oldest bundles", () => {
     const b = bench(
       configOf(1, 4, {
         logWindow: 64,

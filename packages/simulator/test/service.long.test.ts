@@ -1,9 +1,11 @@
 /** The default settings must keep the service on narrow links, under a slow primary and beside heavy clients. */
 import { describe, expect, test } from "vitest";
 import { FAULTS } from "../src/costs/faults.ts";
-import { measureService } from "../src/costs/measure.ts";
+import { measureService, type Measurement } from "../src/costs/measure.ts";
 
 const TIMEOUT = { timeout: 600_000 };
+
+const failures = (viewChanges: Measurement["viewChanges"]) => viewChanges.filter(({ isRotation }) => !isRotation);
 
 describe("without a fault, uplinks of 20 Mbit/s", TIMEOUT, () => {
   // These links carry at most 138 operations of 6 KB a second.
@@ -18,8 +20,8 @@ describe("without a fault, uplinks of 20 Mbit/s", TIMEOUT, () => {
       distances,
       mbit: 20,
       load: [load],
-      seconds: 10,
-      measuredSeconds: 7,
+      seconds: 12,
+      measuredSeconds: 9,
     });
     expect.soft(waste).toBeUndefined();
     expect(groups[0].rate).toBeGreaterThanOrEqual(rate);
@@ -41,29 +43,33 @@ describe("without a fault, uplinks of 20 Mbit/s", TIMEOUT, () => {
   });
 });
 
-describe("on a local network", TIMEOUT, () => {
-  const LIGHT = { load: [{ clients: 8 }], warmUpSeconds: 0.3, measuredSeconds: 1 } as const;
-
+describe("over a whole cycle of terms", TIMEOUT, () => {
   test.each([
-    ["pbft", 4, "slow-primary"],
-    ["pbft", 7, "slow-primary"],
-    ["linear", 4, "slow-primary"],
-    ["linear", 4, "late-certificates"],
+    ["pbft", 4, "slow-primary", 0.9],
+    ["pbft", 4, "holes", 0.9],
+    ["pbft", 4, "starved-client", 0.9],
+    ["linear", 7, "decoys", 0.9],
+    ["linear", 4, "late-certificates", 0.9],
+    ["pbft", 4, "framer-decoys", 0.6],
   ] as const)(
-    "%s with n = %i overcomes the fault %s within 5 s, and regains nine tenths of its rate",
-    async (protocol, n, name) => {
-      const usual = await measureService({ ...LIGHT, protocol, n, seconds: 1 });
-      const { replacedMs, groups } = await measureService({ ...LIGHT, protocol, n, fault: FAULTS[name], seconds: 6 });
-      expect.soft(replacedMs).toBeLessThan(5_000);
-      expect(groups[0].rate / usual.groups[0].rate).toBeGreaterThanOrEqual(0.9);
+    "%s with n = %i under the fault %s keeps %f of the rate with that replica dead",
+    async (protocol, n, name, share) => {
+      const run = { protocol, n, distances: 40, load: [{ clients: 2 }] } as const;
+      const dead = await measureService({
+        ...run,
+        fault: { ...FAULTS.crash, strikes: FAULTS[name].strikes },
+        seconds: 8,
+      });
+      const { groups, viewChanges } = await measureService({ ...run, fault: FAULTS[name], seconds: 10 * n + 12 });
+      const [from, to] = [0, n].map((i) => Math.round((viewChanges[i]?.atMs ?? NaN) / 1_000));
+      const cycle = groups[0].perSecond.slice(from, to);
+      expect(cycle.reduce((sum, count) => sum + count) / cycle.length).toBeGreaterThan(share * dead.groups[0].rate);
     },
   );
+});
 
-  test("a primary that stalls one client is replaced although the others keep the cluster under load", async () => {
-    const load = [{ clients: 8, payloadBytes: 2_000, thinkMs: 20 }] as const;
-    const { replacedMs } = await measureService({ ...LIGHT, load, fault: FAULTS["starved-client"], seconds: 5 });
-    expect(replacedMs).toBeLessThan(5_000);
-  });
+describe("on a local network", TIMEOUT, () => {
+  const LIGHT = { load: [{ clients: 8 }], warmUpSeconds: 0.3, measuredSeconds: 1 } as const;
 
   test("a light client waits under a second beside 32 busy keys", async () => {
     const { groups, viewChanges } = await measureService({
@@ -75,7 +81,7 @@ describe("on a local network", TIMEOUT, () => {
       seconds: 4,
       measuredSeconds: 4,
     });
-    expect.soft(viewChanges).toEqual([]);
+    expect.soft(failures(viewChanges)).toEqual([]);
     expect(groups[0].medianMs).toBeLessThan(1_000);
   });
 
@@ -94,11 +100,10 @@ describe("on a local network", TIMEOUT, () => {
     },
   );
 
-  test("a cluster whose disks all become slow settles in one view", async () => {
+  test("a cluster whose disks all become slow keeps serving", async () => {
     const fault = { ...FAULTS["slow-primary"], strikes: "all" } as const;
-    // The run outlasts the minute after which the backups lower their tolerance.
-    const { groups, viewChanges } = await measureService({ ...LIGHT, fault, seconds: 90 });
-    expect(viewChanges.filter(({ atMs }) => atMs > 15_000)).toEqual([]);
-    expect(groups[0].perSecond.slice(15)).not.toContain(0);
+    const { groups, viewChanges } = await measureService({ ...LIGHT, fault, seconds: 45 });
+    expect(failures(viewChanges)).toEqual([]);
+    expect(groups[0].perSecond.slice(1)).not.toContain(0);
   });
 });
