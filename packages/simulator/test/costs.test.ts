@@ -75,6 +75,7 @@ test("the longest wait includes an operation that was never answered", () => {
   ];
   expect(serviceOf(waits, { startMs: 1_000, seconds: 2, measuredSeconds: 1 })).toEqual({
     rate: 1,
+    wholeRate: 1,
     medianMs: 10,
     p99Ms: 10,
     longestMs: 700,

@@ -18,8 +18,12 @@ test.each([
   ["proposes 250 blocks at once", { depth: 250 }, /decided blocks wait for execution/],
   ["repeats a large result", { repeats: { count: 600, areCopies: true } }, /bytes of results/],
 ])("a primary that %s breaks a bound only with version 1", async (_, packing, violation) => {
-  await expect(runHostile({ ...RUN, packing, parameters: { executionVersion: 1 } })).rejects.toThrow(violation);
-  await runHostile({ ...RUN, packing });
+  // The end of the term would end the wait under either version.
+  const parameters = { proposalDelayTicksMax: 0 };
+  await expect(runHostile({ ...RUN, packing, parameters: { ...parameters, executionVersion: 1 } })).rejects.toThrow(
+    violation,
+  );
+  await runHostile({ ...RUN, packing, parameters });
 });
 
 test("a primary that gives the turns to itself is replaced", async () => {

@@ -13,7 +13,7 @@ export const CLAIMED_LAG_SLOTS = 30;
 const COMPLAINT_INTERVAL_MS = 100;
 /** The holes fill most of the pipeline, and each one closes just before the request timer ends. */
 const HOLES = { count: 6, closeMs: 850, proposeMs: 5 };
-const DECOYS = { count: 64, serveMs: 220, paddingBundles: 14, paddingBytes: 7_500 };
+const DECOYS = { count: 64, serveMs: 200, paddingBundles: 18, paddingBytes: 7_500 };
 /** Backups relay a large bundle late, so it waits long under a correct primary. */
 const FRAMING = { intervalMs: 400, bytes: 10_000 };
 const NOTHING = jobOf({ units: 0 });
