@@ -16,6 +16,7 @@ import { reserveAddress } from "../../../../test/support/ports.ts";
 export interface KubeObject {
   readonly metadata: { readonly name?: string; readonly resourceVersion?: string; readonly continue?: string };
   readonly data?: Readonly<Record<string, string>>;
+  readonly spec?: Readonly<Record<string, unknown>>;
   readonly items?: readonly KubeObject[];
 }
 
