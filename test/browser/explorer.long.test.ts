@@ -272,6 +272,13 @@ describe.runIf(chromium !== undefined)("the explorer page", () => {
     expect(await page.locator("input[name=to]").inputValue()).toBe(second);
   });
 
+  test("shows a rotation as routine", async () => {
+    await show("Cluster");
+    await page.locator("#view-change h2", { hasText: /^Routine rotation: replica \d took over/ }).waitFor();
+    await untilAllVote();
+    await picture("rotation");
+  });
+
   test("when the primary is killed, another takes over quickly and no payment is lost", async () => {
     await show("Cluster");
     // Measures how slow the machine is right now, because other processes may be using it.
@@ -284,8 +291,10 @@ describe.runIf(chromium !== undefined)("the explorer page", () => {
       return performance.now() - beganMs;
     };
     const beforeMs = await tenAnswers();
-    const leader = await page.locator(".replica.leads").getAttribute("data-replica");
-    await page.locator(".replica.leads").getByRole("button", { name: "Kill" }).click();
+    // The kill comes at the start of a term, so that the term does not end before the click.
+    const former = await page.locator(".replica.leads").getAttribute("data-replica");
+    const leader = await page.locator(`.replica.leads:not([data-replica="${former}"])`).getAttribute("data-replica");
+    await page.locator(`[data-replica="${leader}"]`).getByRole("button", { name: "Kill" }).click();
     const killedMs = performance.now();
     await page.locator(`.replica.leads:not([data-replica="${leader}"])`).waitFor();
     const tookMs = performance.now() - killedMs;
@@ -334,7 +343,8 @@ describe.runIf(chromium !== undefined)("the explorer page", () => {
   });
 
   test("without a quorum the rate falls to zero, and a reset ends all faults and their reports", async () => {
-    await page.locator(".replica:not(.leads)").nth(1).getByRole("button", { name: "Kill" }).press("Enter");
+    const sound = page.locator(".replica", { hasNotText: /Resume|Make it honest/ }).first();
+    await sound.getByRole("button", { name: "Kill" }).press("Enter");
     await page.locator("button:focus", { hasText: "Start again" }).waitFor();
     const rate = page.locator(".chart", { hasText: "per second" }).locator("strong");
     await rate.filter({ hasText: /^0$/ }).waitFor();

@@ -27,7 +27,7 @@ const LAG_SHOWN = 5;
 const OUTAGE_MS = 1_500;
 
 function stateOf(
-  { answers, active, votes, problem, remark }: ReplicaView,
+  { answers, active, rotated, votes, problem, remark }: ReplicaView,
   broken: DemoReplica | undefined,
   caught: boolean,
 ): { readonly kind: string; readonly text: string; readonly detail?: string | undefined } {
@@ -37,7 +37,7 @@ function stateOf(
   if (!answers) return { kind: "bad", text: "no answer", detail: problem };
   if (caught) return { kind: "lying", text: "was caught lying", detail: remark };
   if (broken?.lie !== undefined) return { kind: "lying", text: LIE_STATES[broken.lie] };
-  if (active === false) return { kind: "warn", text: "in a view change", detail: remark };
+  if (active === false && rotated !== true) return { kind: "warn", text: "in a view change", detail: remark };
   return votes === true
     ? { kind: "good", text: "votes", detail: remark }
     : { kind: "warn", text: "does not vote", detail: remark };

@@ -11,8 +11,8 @@ import { rateOf, type Point } from "./series.ts";
 import { impostor, judgeCluster, trusted } from "./trust.ts";
 
 export const view: Signal<ClusterView | undefined> = signal(undefined);
-/** The number of the view in which this page found the cluster. */
-export const firstView: Signal<number | undefined> = signal(undefined);
+/** The view that this page saw before the current one. */
+export const formerView: Signal<number | undefined> = signal(undefined);
 /** The replicas against which this page has verified a proof. A replica id holds only within its epoch. */
 export const convicted: Signal<readonly { readonly accused: number; readonly epoch: number }[]> = signal([]);
 /** The recent blocks, latest first. */
@@ -98,7 +98,7 @@ function noteDecisions(all: readonly Arrow[]): void {
 
 const TAKERS: Readonly<Record<string, (data: never) => void>> = {
   cluster: (data: ClusterView) => {
-    firstView.value ??= data.view;
+    if (data.view !== view.value?.view) formerView.value = view.value?.view;
     view.value = data;
   },
   blocks: ({ blocks: fresh }: { readonly blocks: readonly BlockSummary[] }) => {

@@ -3,6 +3,7 @@ import type { Arrow, ClusterView, ReplicaView } from "../src/gateway/api.ts";
 import { capitalised, listed } from "./words.ts";
 
 export interface ViewChangeStory {
+  readonly kind: "rotation" | "failover" | "waiting";
   readonly title: string;
   readonly steps: readonly string[];
   /** The messages of this view change. There are none if the replicas do not trace. */
@@ -10,7 +11,7 @@ export interface ViewChangeStory {
 }
 
 type Views = Pick<ClusterView, "engine" | "n" | "quorum" | "view" | "primary"> & {
-  readonly replicas: readonly Pick<ReplicaView, "replica" | "view" | "active">[];
+  readonly replicas: readonly Pick<ReplicaView, "replica" | "view" | "active" | "rotated">[];
 };
 
 /** A replica that returns later is sent the new view again. Such late messages would squeeze the diagram. */
@@ -30,16 +31,20 @@ function sendersOf(arrows: readonly Arrow[], type: string): readonly number[] {
   return [...senders].sort((a, b) => a - b);
 }
 
-function pbftSteps({ n, quorum, view, primary }: Views, arrows: readonly Arrow[], ended: boolean): readonly string[] {
+/** Views can be skipped, so the former primary is named only if the page has seen it. */
+function causeOf({ n, view }: Views, formerView: number, isRotation: boolean): string {
+  if (isRotation) return "The primary's term ended. The replicas take turns, so that a slow primary cannot stay.";
+  if (formerView >= view) return "The replicas gave up on their primary.";
+  return `The replicas gave up on replica ${formerView % n}, the primary of view ${formerView}.`;
+}
+
+function pbftSteps({ quorum, view, primary }: Views, arrows: readonly Arrow[], ended: boolean): readonly string[] {
   const senders = sendersOf(arrows, "view-change");
   const who = senders.length === 0 ? "The replicas" : capitalised(listed(senders));
-  const begun = [
-    `The replicas gave up on replica ${(view - 1) % n}, the primary of view ${view - 1}.`,
-    `${who} asked for view ${view} and reported the batches prepared so far.`,
-  ];
-  if (!ended) return [...begun, `Payments wait until a primary has collected ${quorum} such requests.`];
+  const asked = `${who} asked for view ${view} and reported the batches prepared so far.`;
+  if (!ended) return [asked, `Payments wait until a primary has collected ${quorum} such requests.`];
   return [
-    ...begun,
+    asked,
     `Replica ${primary} collected ${quorum} such requests and announced the new view. ` +
       "Every batch that may have been committed keeps its place, so no payment is lost.",
   ];
@@ -55,21 +60,29 @@ function electionSteps({ quorum, primary }: Views, ended: boolean): readonly str
 }
 
 /**
- * Returns undefined if there is nothing to tell. `firstView` is the view in which the page found the cluster. A change
- * that ended before then is told only if its messages are still known.
+ * Returns undefined if there is nothing to tell. `formerView` is the view that the page saw before, or else the current
+ * one. A change that the page has not seen is told only if its messages are still known.
  */
-export function viewChangeStory(cluster: Views, all: readonly Arrow[], firstView: number): ViewChangeStory | undefined {
+export function viewChangeStory(
+  cluster: Views,
+  all: readonly Arrow[],
+  formerView: number,
+): ViewChangeStory | undefined {
   const { engine, view, primary } = cluster;
   const inView = cluster.replicas.filter((replica) => replica.view === view);
   if (view === 0 || inView.length === 0) return undefined;
   const ended = inView.some(({ active }) => active === true);
   const arrows = arrowsOf(view, all);
-  if (ended && view === firstView && arrows.length === 0) return undefined;
+  if (ended && view === formerView && arrows.length === 0) return undefined;
+  const isRotation = inView.some(({ rotated }) => rotated === true);
+  const name = isRotation ? "Routine rotation" : "View change";
   return {
-    title: ended
-      ? `View change: replica ${primary} took over in view ${view}`
-      : `View change: waiting for view ${view}`,
-    steps: engine === "pbft" ? pbftSteps(cluster, arrows, ended) : electionSteps(cluster, ended),
+    kind: isRotation ? "rotation" : ended ? "failover" : "waiting",
+    title: ended ? `${name}: replica ${primary} took over in view ${view}` : `${name}: waiting for view ${view}`,
+    steps:
+      engine === "pbft"
+        ? [causeOf(cluster, formerView, isRotation), ...pbftSteps(cluster, arrows, ended)]
+        : electionSteps(cluster, ended),
     arrows,
   };
 }

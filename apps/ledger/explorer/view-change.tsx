@@ -1,9 +1,10 @@
 /** Shows the latest view change as numbered steps and as a diagram of its messages. */
 import type { JSX } from "preact";
-import { arrows, firstView, view } from "./live.ts";
+import { useRef } from "preact/hooks";
+import { arrows, formerView, view } from "./live.ts";
 import { Card } from "./parts.tsx";
 import { SequenceDiagram, type Phase } from "./sequence-diagram.tsx";
-import { viewChangeStory } from "./view-change-story.ts";
+import { viewChangeStory, type ViewChangeStory } from "./view-change-story.ts";
 
 const PHASES: readonly Phase[] = [
   { id: "view-change", types: ["view-change"], name: "view-change", what: "a replica asks for the next view" },
@@ -16,9 +17,14 @@ const PHASES: readonly Phase[] = [
 ];
 
 export function ViewChange(): JSX.Element | null {
+  const shown = useRef<ViewChangeStory | undefined>(undefined);
   const cluster = view.value;
   if (cluster === undefined) return null;
-  const story = viewChangeStory(cluster, arrows.value, firstView.value ?? cluster.view);
+  const latest = viewChangeStory(cluster, arrows.value, formerView.value ?? cluster.view);
+  // While a fault lasts, the next rotation must not take its story away from the reader.
+  const faultLasts = shown.current?.kind === "failover" && cluster.replicas.some(({ votes }) => votes !== true);
+  if (!faultLasts || latest?.kind !== "rotation") shown.current = latest;
+  const story = shown.current;
   if (story === undefined) return null;
   return (
     <Card id="view-change" title={story.title}>

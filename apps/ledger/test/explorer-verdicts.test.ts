@@ -106,9 +106,21 @@ describe("the story of a view change", () => {
       { from: 0, to: 1, type: "view-change", view: 9 },
       { from: 1, to: 2, type: "commit", view: 1 },
     ];
-    const story = viewChangeStory(cluster(1, true), [...requests, ...others], 1);
+    const story = viewChangeStory(cluster(1, true), [...requests, ...others], 0);
     expect(story).toMatchObject({ title: "View change: replica 1 took over in view 1", arrows: requests });
     expect(story?.steps.join(" ")).toMatch(/gave up on replica 0.*Replicas 1, 2 and 3 asked for view 1/);
+  });
+
+  test("does not blame a replica whose view was skipped", () => {
+    expect(viewChangeStory(cluster(6, true), [], 4)?.steps[0]).toContain("replica 0, the primary of view 4");
+    expect(viewChangeStory(cluster(6, false), [], 6)?.steps[0]).not.toMatch(/replica \d/);
+  });
+
+  test.each([true, false])("blames nobody for a rotation (ended: %s)", (active) => {
+    const replicas = [{ replica: 1, view: 1, active, rotated: true }];
+    const story = viewChangeStory({ ...cluster(1, active), replicas }, requests, 0);
+    expect(story?.kind).toBe("rotation");
+    expect(story?.steps.join(" ")).not.toContain("gave up");
   });
 
   test("leaves out the messages to a replica that returns much later", () => {

@@ -17,6 +17,8 @@ export interface ReplicaView {
   readonly primary?: number | undefined;
   /** True when the replica is in its view, and false during a view change. */
   readonly active?: boolean | undefined;
+  /** True if a planned rotation has led to this view. */
+  readonly rotated?: boolean | undefined;
   /** The last block that the replica executed. `block` is its hash. */
   readonly seq?: number | undefined;
   readonly block?: string | undefined;

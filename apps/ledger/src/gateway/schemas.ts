@@ -45,6 +45,7 @@ const replica = z.object({
   view: count.optional(),
   primary: count.optional(),
   active: z.boolean().optional(),
+  rotated: z.boolean().optional(),
   seq: count.optional(),
   block: hash.optional(),
   stateRoot: hash.optional(),

@@ -36,6 +36,7 @@ const STATUS = z.object({
   engine: z.object({
     view: whole,
     active: z.boolean(),
+    rotated: z.boolean().optional(),
     primary: whole,
     stableSeq: whole,
     statusRoundMs: whole.optional(),
@@ -272,6 +273,7 @@ export class ClusterWatch {
         view: engine.view,
         primary: engine.primary,
         active: engine.active,
+        rotated: engine.rotated,
         stableSeq: engine.stableSeq,
         ...head,
         votes: voters.includes(replica),
