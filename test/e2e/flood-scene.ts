@@ -85,7 +85,8 @@ export class Scene {
   static async start(program: Program, slots: number): Promise<Scene> {
     const ports = await reservePorts(7);
     const scene = new Scene(
-      await makeHomes({ listen: ports.slice(0, 4), parameters: { fastReads: true } }),
+      // The floods forge certificates of view 0, and costs are comparable only under one primary.
+      await makeHomes({ listen: ports.slice(0, 4), parameters: { fastReads: true, proposalDelayTicksMax: 0 } }),
       ports.slice(4),
     );
     await scene.transport.start({

@@ -97,8 +97,8 @@ async function expectExactlyOnce(interpreter: string, extension: string, lineOf:
     return until(first + 1);
   };
 
-  const leader = await vi.waitFor(primary, 120_000);
   await sendTen(0);
+  const leader = await vi.waitFor(primary, 120_000);
   replicas[leader]?.kill();
   await sendTen(10);
   gateway.kill();

@@ -176,7 +176,8 @@ async function withScene(
 test(
   "a primary that is rolled back a few slots within its view signs nothing until the others have changed the view on its behalf",
   () =>
-    withScene(0, {}, async (scene) => {
+    // Without terms, the victim is still the primary when it is rolled back.
+    withScene(0, { proposalDelayTicksMax: 0 }, async (scene) => {
       const { seats } = scene;
       await scene.order(5);
       await scene.restoreAfter(() => scene.order(6));

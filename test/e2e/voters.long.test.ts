@@ -58,9 +58,6 @@ test(
     const listen = await reservePorts(N);
     const proxy = await FaultProxy.open(listen, REGIONAL);
     const seats = await Seats.of(await makeHomes({ listen }), proxy);
-    const primary = 0;
-    const other = 2;
-    const victim = 3;
     try {
       await Promise.all(listen.map((_, id) => seats.spawn(id).ready));
       const votes = async (id: number): Promise<boolean> => {
@@ -77,6 +74,9 @@ test(
       const payments = new Steady(() => seats.add());
       const quietMs = await quietPauseMs(payments);
 
+      const { primary } = (await seats.status(0)).engine;
+      const other = (primary + 2) % N;
+      const victim = (primary + 3) % N;
       const between = (from: number, to: number): boolean =>
         from + to === primary + victim && from * to === primary * victim;
       proxy.set(between, { cut: true });

@@ -84,16 +84,18 @@ test.runIf(hasKafka && IS_FULL)(
   async () => {
     const { cluster, ports } = await startCluster("pbft");
     const proxies = await Promise.all(ports.map(cuttingProxy));
-    const first = await cluster.primary();
+    let killed = 0;
     let liar: Child | undefined;
     await failOver(
       proxies.map(({ port }) => port),
       {
-        beforeRecords: () => cluster.processOf(first).kill(),
+        async beforeRecords() {
+          killed = await cluster.primary();
+          await cluster.processOf(killed).kill();
+        },
         async beforeFailover() {
-          await cluster.startReplica(first);
-          // The next replica has taken over as the primary.
-          liar = await cluster.corrupt((first + 1) % cluster.ids.length);
+          await cluster.startReplica(killed);
+          liar = await cluster.corrupt(await cluster.primary());
         },
       },
     );
