@@ -172,7 +172,7 @@ export async function chain(context: CommandContext, flags: ChainFlags, product:
       : "the cluster started from a snapshot, so it cannot be replayed from genesis; pass a later one as --snapshot";
   const whyNot =
     pruned === undefined && originOf(cluster) === undefined ? "pass --app FILE to replay the blocks" : begins;
-  const views = report.views.length > 1 ? `, in views ${report.views.map((view) => view.view).join(", ")}` : "";
+  const views = report.views.length > 1 ? `, in views ${report.views[0]?.view} to ${report.views.at(-1)?.view}` : "";
   const text = fields([
     [
       "chain",

@@ -15,6 +15,9 @@ import {
 import { codecOf } from "../fetch/codec.ts";
 import { openReplay, openReplayAfter } from "../replay/replay.ts";
 
+/** A busy cluster enters a view every ten seconds, so a complete list would grow with the chain. */
+const VIEWS_LISTED = 10_000;
+
 /** Describes a chain that `verifyChain` has verified. `endedEpoch` is about its last block. */
 export interface ChainReport extends Pick<VerifiedBlock, "endedEpoch"> {
   /** The number of blocks, including genesis. */
@@ -31,8 +34,10 @@ export interface ChainReport extends Pick<VerifiedBlock, "endedEpoch"> {
     readonly stateRoot: Digest;
     readonly timestampMs: number;
   };
-  /** The first block that was committed in each view. */
+  /** The first block that was committed in each view. Of more than 10,000 views, the earliest and the last are listed. */
   readonly views: readonly { readonly view: number; readonly firstBlock: number }[];
+  /** The number of views that `views` leaves out. Absent if it is complete. */
+  readonly viewsOmitted?: number;
   /** The operations that the replay skipped because the operators abandoned them. Absent if there are none. */
   readonly abandoned?: readonly OperationPlace[];
   /** With `snapshot`, the block after which the execution began. */
@@ -70,6 +75,7 @@ export async function verifyChain(
   const replay = resumed ?? (app && (await openReplay(cluster, app)));
   const counts = { bundles: 0, operations: 0, commits: 0 };
   const views: { view: number; firstBlock: number }[] = [];
+  let viewsOmitted = 0;
   const kept = new Map<number, Digest>();
   let last: { readonly seq: number; readonly parent: Digest } | undefined;
 
@@ -87,6 +93,10 @@ export async function verifyChain(
       counts.commits += certificate?.commits.length ?? 0;
       if (certificate !== undefined && certificate.view !== views.at(-1)?.view)
         views.push({ view: certificate.view, firstBlock: header.seq });
+      if (views.length > VIEWS_LISTED) {
+        views.splice(-2, 1);
+        viewsOmitted++;
+      }
       await options.onBlock?.(header.seq);
     }
   }
@@ -106,6 +116,7 @@ export async function verifyChain(
     ...counts,
     head: { seq, hash: head.hash, stateRoot, timestampMs },
     views,
+    ...(viewsOmitted > 0 && { viewsOmitted }),
     kept,
     ...(executedAfter !== undefined && { executedAfter }),
     ...(head.endedEpoch !== undefined && { endedEpoch: head.endedEpoch }),
