@@ -53,16 +53,18 @@ export class Processes {
     });
   }
 
-  /** Returns the highest value of a metric among the replicas. */
-  async metric(name: string): Promise<number> {
+  /** Returns the highest value among the replicas of a metric, or of the difference between two. */
+  async metric(name: string, minus?: string): Promise<number> {
     const valueAt = async (id: number): Promise<number> => {
       const lines = (await (await fetch(`http://127.0.0.1:${this.#adminPort + id}/metrics`)).text()).split("\n");
-      return Number(
-        lines
-          .find((line) => line.split(/[ {]/)[0] === name)
-          ?.split(" ")
-          .at(-1),
-      );
+      const read = (wanted: string): number =>
+        Number(
+          lines
+            .find((line) => line.split(/[ {]/)[0] === wanted)
+            ?.split(" ")
+            .at(-1),
+        );
+      return read(name) - (minus === undefined ? 0 : read(minus));
     };
     return Math.max(...(await Promise.all(Array.from({ length: REPLICAS }, (_, id) => valueAt(id)))));
   }

@@ -20,7 +20,8 @@ interface Row {
 }
 
 async function measure(processes: Processes, { bystander }: RunningSubject, request: WorstRequest): Promise<Row> {
-  const viewChanges = (): Promise<number> => processes.metric("narses_view_changes_total");
+  const viewChanges = (): Promise<number> =>
+    processes.metric("narses_view_changes_total", "narses_view_rotations_total");
   const before = await viewChanges();
   await request.prepare?.();
   await bystander();
@@ -73,7 +74,7 @@ export async function worstRequests(
     title: "The most expensive valid requests",
     columns: ["product", "request", "answer", "took ms", "second client's longest wait ms", "view changes", "RSS MB"],
     rows,
-    note: `${REPLICAS} replicas share this machine. Each process has a heap of ${HEAP_MB} MB, and none has died.`,
+    note: `${REPLICAS} replicas share this machine. Each process has a heap of ${HEAP_MB} MB, and none has died. Rotations do not count as view changes.`,
   };
   return {
     summary: [table],

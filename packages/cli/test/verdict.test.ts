@@ -47,6 +47,13 @@ test.each([
   expect(await verdict([{}, {}, state, state])).toEqual(containing(false, "2 of 4 replicas vote, 3 are needed"));
 });
 
+test("a rotation does not change the verdict, but another view change does", async () => {
+  const changing = { view: 1, primary: 1, active: false };
+  const rotating = { ...changing, rotated: true };
+  expect(await verdict([{}, rotating, rotating, rotating])).toEqual(await verdict([{}, {}, {}, {}]));
+  expect(await verdict([{}, changing, changing, changing])).toMatchObject({ healthy: false });
+});
+
 test("damage that is not repaired shows in the verdict", async () => {
   const damage = { what: "block 5", repaired: false };
   expect(await verdict([{}, {}, { damage }, {}])).toEqual(containing(true, "replica 2 has damage on its disk"));

@@ -28,15 +28,23 @@ function successorOf(status: ReplicaStatus, { n, strong }: Quorums): ReplicaId |
 
 const leads = ({ replica, engine: { active, primary } }: ReplicaStatus): boolean => active && primary === replica;
 
+const isAboutToLead = ({ replica, engine: { active, rotated, primary } }: ReplicaStatus): boolean =>
+  !active && rotated === true && primary === replica;
+
 /** Resolves when this replica no longer leads, or after `RESIGN_WAIT_MS`. */
 export async function resign({ status, input, scheduler, quorums }: ResignOptions): Promise<void> {
+  let waitedMs = 0;
+  const waitWhile = async (holds: (now: ReplicaStatus) => boolean): Promise<void> => {
+    for (; waitedMs < RESIGN_WAIT_MS && holds(status()); waitedMs += RESIGN_POLL_MS)
+      await new Promise<void>((resolve) => void scheduler.after(RESIGN_POLL_MS, resolve));
+  };
+  // The others wait for this replica's NEW-VIEW, so it takes office before it hands over.
+  if (isAboutToLead(status())) await waitWhile(isAboutToLead);
   const to = leads(status()) ? successorOf(status(), quorums) : undefined;
   if (to === undefined) return;
   input({ type: "hand-over", to });
   // When the whole cluster is being stopped, nobody takes over.
   const isUnderWay = (now: ReplicaStatus): boolean =>
     leads(now) && now.peers.some(({ replica, connected }) => replica === to && connected);
-  for (let waited = 0; waited < RESIGN_WAIT_MS && isUnderWay(status()); waited += RESIGN_POLL_MS) {
-    await new Promise<void>((resolve) => void scheduler.after(RESIGN_POLL_MS, resolve));
-  }
+  await waitWhile(isUnderWay);
 }

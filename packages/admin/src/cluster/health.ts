@@ -31,7 +31,7 @@ export function obstacleOf(replica: number, status: ReplicaState, cluster: Clust
   if (fork !== undefined) return { state: "forked", detail: `it has signed no result after block ${fork.signedSeq}` };
   if (halted !== undefined) return { state: "halted", detail: halted };
   if (silence !== undefined) return { state: "does not vote", detail: silence.reason };
-  if (!status.active) return { state: "view change", waitsForOthers: true };
+  if (!status.active && status.rotated !== true) return { state: "view change", waitsForOthers: true };
   if (voters?.includes(replica) === false) return { state: "does not vote", detail: "its clock is wrong" };
   const needed = quorumOf(cluster);
   // A follower of Raft or Multi-Paxos needs only its leader.

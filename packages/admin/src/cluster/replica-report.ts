@@ -12,6 +12,8 @@ export interface ReplicaState {
   readonly view: number;
   /** False during a view change or an election. */
   readonly active: boolean;
+  /** True if a planned rotation has led to this view. Its view change is then no obstacle. */
+  readonly rotated?: boolean | undefined;
   readonly primary: number;
   /** The number of the last executed block. */
   readonly seq: number;
@@ -140,6 +142,7 @@ const SCHEMA = z.object({
   engine: z.object({
     view: number,
     active: z.boolean(),
+    rotated: z.boolean().optional(),
     primary: number,
     stableSeq: number,
     silence: z.object({ cause: z.string(), reason: z.string() }).optional(),

@@ -57,7 +57,7 @@ function totalsOf({ rounds, refused }: LoadRow): Record<"operations" | "accepted
 }
 
 function linesOf(row: LoadRow): string[] {
-  const { rounds, warmUpSlots, refused, pause, viewChanges, limits } = row;
+  const { rounds, warmUpSlots, refused, pause, viewChanges, failedViews = viewChanges, limits } = row;
   const { operations, accepted } = totalsOf(row);
   return [
     `${plural(operations, "operation")} in ${plural(rounds.length, "round")}, after a warm-up of ${plural(warmUpSlots, "slot")}.`,
@@ -65,7 +65,12 @@ function linesOf(row: LoadRow): string[] {
       ([code, times]) => `The application refused ${count(times)} with ${JSON.stringify(code)}.`,
     ),
     accepted === 0 ? "NO OPERATION SUCCEEDED, so these figures measure only refusals." : [],
-    viewChanges > 0 ? `The rounds include ${plural(viewChanges, "view change")}, which is a sign of overload.` : [],
+    viewChanges > failedViews
+      ? `The rounds include ${plural(viewChanges - failedViews, "routine rotation")} of the primary.`
+      : [],
+    failedViews > 0
+      ? `The rounds include ${plural(failedViews, "unplanned view change")}, which is a sign of overload.`
+      : [],
     pause
       ? `The primary was killed ${plural(pause.slots, "slot")} after a checkpoint. The pause was ${count(Math.round(pause.ms))} ms.`
       : [],

@@ -5,7 +5,7 @@ import type { CommandContext } from "../context.ts";
 import { CommandError, EXIT, refusalOf } from "../failure.ts";
 import { generate, type Load, type LoadClient, type LoadReport } from "./generator.ts";
 import { limitsOf, percent, watchMachine, type Limit, type MachineUse } from "./machine.ts";
-import { PATIENCE_MS, primaryOf, slowdownOf, type Processes } from "./processes.ts";
+import { haveOnePrimary, PATIENCE_MS, primaryOf, slowdownOf, type Processes } from "./processes.ts";
 import type { Sample } from "./replica-process.ts";
 import type { Target } from "./target.ts";
 
@@ -44,9 +44,11 @@ export interface Measurement {
   readonly rounds: readonly Round[];
   /** The number of measured operations that the application refused, by code. */
   readonly refused: Readonly<Record<string, number>>;
-  /** The frames between replicas, except STATUS. This and the next two are NaN for a cluster that already ran. */
+  /** The frames between replicas, except STATUS. This and the next three are NaN for a cluster that already ran. */
   readonly messagesPerBatch: number;
   readonly viewChanges: number;
+  /** The view changes that were not planned rotations. */
+  readonly failedViews?: number;
   /** The resident memory of the largest replica. */
   readonly rssBytes: number;
   readonly machine: MachineUse;
@@ -117,7 +119,8 @@ async function pauseAfterKill(
   // Timers and heartbeats take slots too, so an operation may never get exactly this one.
   const last = halfway + Math.ceil((seq - halfway) / checkpointInterval) * checkpointInterval;
   while (seq < last) seq = await submit();
-  const killed = processes.kill(primaryOf(await processes.sample()));
+  // A rotation may be under way.
+  const killed = processes.kill(primaryOf(await processes.until("agree on a primary", haveOnePrimary)));
   const killedMs = performance.now();
   await killed;
   await submit();
@@ -213,6 +216,7 @@ export async function measure(
     refused: Object.fromEntries(answers.refused),
     messagesPerBatch: messages / Math.max(...grown(first, last, ({ counters }) => counters.slotsExecuted)),
     viewChanges: Math.max(...grown(first, last, ({ counters }) => counters.viewChanges)),
+    failedViews: Math.max(...grown(first, last, ({ counters }) => counters.viewChanges - (counters.rotations ?? 0))),
     rssBytes: processes === undefined ? NaN : Math.max(...last.map(({ rssBytes }) => rssBytes)),
     machine,
     limits,

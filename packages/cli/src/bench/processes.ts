@@ -53,6 +53,9 @@ export function slowdownOf(n: number): number {
 
 export const primaryOf = (samples: readonly Sample[]): number => samples[0]?.engine.primary ?? 0;
 
+export const haveOnePrimary = (samples: readonly Sample[]): boolean =>
+  samples.every(({ engine }) => engine.active && engine.primary === primaryOf(samples));
+
 /** Calls `use` once all replicas are connected and agree on their primary. No process outlives this call. */
 export async function withProcesses<T>(
   signal: AbortSignal,
@@ -112,11 +115,9 @@ export async function withProcesses<T>(
     for (const [id, home] of homes.entries())
       replicas.set(id, forkReplica(process.argv[1] ?? "", home, ["bench", "replica", home, options.app, conditions]));
     await Promise.all([...replicas.values()].map(({ ready }) => ready));
-    await until("connect to each other", (all) =>
-      all.every(
-        ({ isMeshed, engine }) =>
-          isMeshed && engine.silence === undefined && engine.active && engine.primary === primaryOf(all),
-      ),
+    await until(
+      "connect to each other",
+      (all) => haveOnePrimary(all) && all.every(({ isMeshed, engine }) => isMeshed && engine.silence === undefined),
     );
     const { clusterId } = new Epochs(cluster);
     return await use({

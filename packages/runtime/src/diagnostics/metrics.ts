@@ -309,7 +309,7 @@ const PEER_GAUGES: readonly Family[] = [
 ];
 
 type Table = (counters: Counters) => Readonly<Record<string, number | undefined>>;
-type NumberKey = { [K in keyof Counters]: Counters[K] extends number ? K : never }[keyof Counters];
+type NumberKey = { [K in keyof Counters]-?: Counters[K] extends number ? K : never }[keyof Counters];
 
 const plain = (name: string, key: NumberKey, help: string): Family => ({ name, help, read: (s) => s.counters[key] });
 const labelled = (name: string, label: string, counts: Table, help: string): Family => ({

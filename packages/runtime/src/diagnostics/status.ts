@@ -334,12 +334,12 @@ function keyHoldersOrNone(state: StatusSources["state"]): ReturnType<typeof keyH
 
 /** Lists the voters. A connected peer is assumed to vote unless it is silent or reports that it does not. */
 function votersOf(listener: Listener, stopped: boolean, peers: readonly PeerStatus[]): readonly ReplicaId[] {
-  const { active, silence } = listener.engine;
+  const { active, rotated = false, silence } = listener.engine;
   const lagging = new Set(listener.engine.peers?.filter((peer) => peer.isPastWindow).map(({ replica }) => replica));
   const voting = peers.filter(
     (peer) => peer.connected && peer.mute === undefined && !lagging.has(peer.replica) && !isSilent(listener, peer),
   );
-  const own = active && silence === undefined && !stopped ? [listener.replica] : [];
+  const own = (active || rotated) && silence === undefined && !stopped ? [listener.replica] : [];
   return [...own, ...voting.map(({ replica }) => replica)].sort((a, b) => a - b);
 }
 

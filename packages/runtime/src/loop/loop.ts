@@ -189,6 +189,7 @@ function perform(options: TurnOptions, effects: readonly Effect[]): readonly Out
         break;
       case "view-left":
         options.counters.viewChanges++;
+        if (effect.code === "ROTATION") options.counters.rotations = (options.counters.rotations ?? 0) + 1;
         logger[effect.code === "ROTATION" ? "info" : "warn"](
           { view: effect.view, cause: effect.code, reason: effect.reason },
           viewLines.left(effect.view, effect.reason),

@@ -85,8 +85,10 @@ export interface Counters {
   repliesResent: number;
   calls: number;
   checkpoints: number;
-  /** Views that were left because of a timeout, because of proven misbehaviour, or to follow other replicas. */
+  /** Views that were left for any reason, including rotations. */
   viewChanges: number;
+  /** Those of `viewChanges` that were planned. It is absent until the first one. */
+  rotations?: number;
   /** Completed state transfers, including repairs. */
   transfers: number;
   /** State transfers that repaired a diverged state. */
