@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { openConnection, type Connection } from "../../apps/ledger/src/cli/connection.ts";
 import { reservePorts } from "../support/ports.ts";
+import { eventually } from "../support/wait.ts";
 import { Cluster } from "./cluster.ts";
 import { until } from "./seats.ts";
 import { Steady } from "./steady.ts";
@@ -49,9 +50,16 @@ test("after two replicas move, no payment has failed, all vote again, and a new 
     }),
   );
   await allVote();
-  const moved = [3, 0];
-  const ports = await reservePorts(moved.length);
-  for (const [i, id] of moved.entries()) {
+  const moved: number[] = [];
+  const unmoved = (): readonly number[] => cluster.ids.filter((id) => !moved.includes(id));
+  for (const port of await reservePorts(2)) {
+    const id = await eventually(async () => {
+      const { view = NaN } = (await cluster.health(0)) ?? {};
+      const chosen = (moved.length === 0 ? view + N - 1 : view) % N;
+      expect(unmoved()).toContain(chosen);
+      return chosen;
+    });
+    moved.push(id);
     payments.longestPauseMs();
     const startedMs = performance.now();
     await cluster.stop(id);
@@ -60,7 +68,7 @@ test("after two replicas move, no payment has failed, all vote again, and a new 
       file,
       JSON.stringify({
         ...(JSON.parse(readFileSync(file, "utf8")) as object),
-        listen: [`/ip4/127.0.0.1/tcp/${ports[i]}`],
+        listen: [`/ip4/127.0.0.1/tcp/${port}`],
       }),
     );
     await cluster.start(id);
@@ -69,10 +77,11 @@ test("after two replicas move, no payment has failed, all vote again, and a new 
       `replica ${id} moved: all vote after ${Math.round(performance.now() - startedMs)} ms, longest pause of payments ${Math.round(payments.longestPauseMs())} ms\n`,
     );
   }
-  await cluster.stop(1); // Every quorum now needs both replicas that moved.
+  const [other = 0] = unmoved();
+  await cluster.stop(other); // Every quorum now needs both replicas that moved.
   const { paid } = payments;
   await until("payments that need the replicas that moved", () => payments.paid >= paid + 20);
-  await cluster.start(1);
+  await cluster.start(other);
   await allVote();
   const total = await payments.stop();
   const late = await openConnection({ dir: cluster.dir, timeout: 600 }, { replicasNeeded: N });
