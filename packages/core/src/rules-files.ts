@@ -5,7 +5,7 @@
 import { AppRejection, type Application, type QueryContext } from "./application.ts";
 import { NarsesError } from "./errors.ts";
 import { RulesFolder, type RulesFile } from "./rules-folder.ts";
-import { schemasOf } from "./rules-schemas.ts";
+import { schemasOf, type Schemas } from "./rules-schemas.ts";
 
 /** The part of a configuration that names the application's rules. */
 export interface Approval {
@@ -132,13 +132,19 @@ export function combineRules(folder: RulesFolder, wrap: Wrap = (app) => app): Ap
       return app.query(asked, context);
     },
   };
+  let cached: { readonly files: readonly RulesFile[]; readonly schemas: Schemas } | undefined;
+  function schemas(): Schemas {
+    const { files } = folder;
+    if (cached?.files !== files) cached = { files, schemas: schemasOf(folder, files) };
+    return cached.schemas;
+  }
   const getters = {
     version: () => newest().version,
     oldestVersion: oldest,
     mayRead: () => (mayHave("mayRead") ? mayRead : undefined),
     notices: () => (mayHave("notices") ? notices : undefined),
-    operation: () => schemasOf(folder, folder.files).operation,
-    question: () => schemasOf(folder, folder.files).question,
+    operation: () => schemas().operation,
+    question: () => schemas().question,
   };
   for (const [name, get] of Object.entries(getters)) {
     // A program may assign its own `mayRead`, as it could when these members were plain values.
