@@ -2,13 +2,28 @@
 import type { ReplicaId, Status } from "@narses/core";
 import { seqNum, STATUS_SLOTS_MAX } from "@narses/core";
 import { lacksCertificates } from "./backing.ts";
-import { complaintBits } from "./complaint.ts";
 import { hasPayload } from "./slots.ts";
 import { coveredSeq, emit, n, type Replica } from "./state.ts";
 
 export const HAS_PROPOSAL = 1;
 export const HAS_PREPARED = 2;
 export const HAS_COMMITTED = 4;
+
+/**
+ * Returns the complaint bitmap for the STATUS of an active view. Bit i mod 8 of byte ⌊i/8⌋ is set when this replica
+ * asks for another view because of replica i. The bitmap is empty when there is no complaint. A request
+ * for a rotation sets the bits of all other backups, which earlier releases also count without helping.
+ */
+function complaintBits(r: Replica): Uint8Array {
+  const about =
+    r.silence?.cause === "amnesia" ? r.self : r.silence === undefined ? r.watch.complaint?.about : undefined;
+  if (about === undefined) return new Uint8Array(0);
+  const bits = new Uint8Array(Math.ceil(n(r) / 8));
+  const isRotation = r.silence === undefined && r.watch.complaint?.code === "ROTATION";
+  for (const id of isRotation ? [...r.peers.keys()].filter((peer) => peer !== about) : [about])
+    bits[id >> 3] = (bits[id >> 3] ?? 0) | (1 << (id & 7));
+  return bits;
+}
 
 function makeStatus(r: Replica): Status {
   const covered = coveredSeq(r);

@@ -170,6 +170,12 @@ describe("a rotation waits for no timeout", () => {
     expect([net.view(2), causes(net)]).toEqual([2, ["ROTATION"]]);
   });
 
+  test("if the successor is 300 ms away", () => {
+    const net = cluster(({ from, to }) => (from === 1 || to === 1 ? 30 : 1));
+    serve(net, 14);
+    expect([net.view(2), causes(net)]).toEqual([2, ["ROTATION"]]);
+  });
+
   test("if the successor's clock is wrong", () => {
     const net = new Net({ parameters: DEFAULTS, clock: (id) => (id === 1 ? 60_000 : 0) });
     serve(net, 10.5);

@@ -229,3 +229,13 @@ test("a primary that hands over counts as a rotation, and is not named", async (
   for (const id of [1, 2, 3]) expect(await core(id).metrics().render()).toContain("narses_view_rotations_total 1");
   expect(slow()).toEqual([]);
 });
+
+test("a replica that is stopped just before its term takes office and hands over", async () => {
+  const { machine, core } = await start();
+  for (const id of IDS) machine(id).delayMs = 50;
+  void core(0).resign();
+  while (core(1).status().engine.active) await vi.advanceTimersByTimeAsync(5);
+  expect(core(1).status().voters).toContain(1);
+  await Promise.all([core(1).resign(), vi.advanceTimersByTimeAsync(600)]);
+  expect(core(2).status()).toMatchObject({ engine: { view: 2, active: true }, counters: { rotations: 2 } });
+});

@@ -368,8 +368,6 @@ function drawPrimaryMonitoring(
   };
 }
 
-/** A primary's term lasts this many request timeouts in a cluster of up to ten replicas. The value mirrors `pbft`. */
-export const TERM_TIMEOUTS = 10;
 /** The budget for liveness allows each view this many request timeouts. */
 const PATIENCE_FACTOR = 8;
 

@@ -7,7 +7,8 @@ export type Hazard =
   | {
       readonly kind: "api";
       readonly api: string;
-      readonly why: string /** The file and the line of the call. */;
+      readonly why: string;
+      /** The file and the line of the call. */
       readonly at?: string;
     }
   /** Two runs of the same call from the same state behaved differently. */

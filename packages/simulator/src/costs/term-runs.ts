@@ -2,7 +2,7 @@
 import { DEFAULT_PARAMETERS, quorums, TICK_MS } from "@narses/core";
 import { Random } from "../base/random.ts";
 import { Violation } from "../base/violation.ts";
-import { TERM_TIMEOUTS } from "../options.ts";
+import { TERM_TIMEOUTS } from "../oracles/oracle.ts";
 import { measureService, type Experiment, type Measurement } from "./measure.ts";
 import * as tactics from "./tactics.ts";
 

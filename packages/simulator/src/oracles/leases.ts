@@ -6,8 +6,7 @@
  */
 import { TICK_MS, type Digest, type Parameters } from "@narses/core";
 import { EPOCH_MS } from "../base/scheduler.ts";
-import { TERM_TIMEOUTS } from "../options.ts";
-import { fail, type Oracle } from "./oracle.ts";
+import { fail, TERM_TIMEOUTS, type Oracle } from "./oracle.ts";
 
 /** Every simulated client has sent its bundle to the backups after this time. */
 const RETRANSMIT_MS = 400;

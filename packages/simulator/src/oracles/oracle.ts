@@ -48,3 +48,6 @@ export interface Oracle {
 export const fail = (oracle: string, message: string): never => {
   throw new Violation("safety", oracle, message);
 };
+
+/** A primary's term lasts this many request timeouts in a cluster of up to ten replicas. The value mirrors `pbft`. */
+export const TERM_TIMEOUTS = 10;
