@@ -1,5 +1,6 @@
 /** Loads our sources into the test's own process, with some of their text replaced: a mutant. */
 import { readFileSync } from "node:fs";
+import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import ts from "typescript";
@@ -57,6 +58,7 @@ export function mutatedSources(
     loaded.set(path, exports);
     const require = (target: string): unknown => {
       if (target.startsWith(".")) return load(join(dirname(path), target));
+      if (target.startsWith("node:")) return createRequire(import.meta.url)(target);
       const [, home = "", entry = "index"] = target.split("/");
       return real[target] ?? load(join(PACKAGES, home, "src", `${entry}.ts`));
     };
