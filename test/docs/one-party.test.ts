@@ -21,7 +21,10 @@ const SHOWN = {
     "Defer a session's next operation more than twice and remain the primary":
       "a primary that gives the turns to itself is replaced",
     "Have more than a pipeline of blocks decided in front of a request": "proposes 250 blocks at once",
-    "Depose a correct primary or hold up a reconfiguration by claiming turns": "claims that fill every line",
+    "Hold up a reconfiguration by claiming turns": "claims that fill every line",
+  },
+  "packages/simulator/test/hostile-runs.long": {
+    "Keep correct primaries out of office": "breaks the bound of the terms",
   },
   "packages/narses/test/split-pages.long": {
     "Make a key unwritable by its choice of keys": "no client can fill a page",
