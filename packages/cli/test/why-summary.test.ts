@@ -22,7 +22,7 @@ test("the causes come first, and the measurements follow", () => {
   expect(text.split("\n").slice(0, 3)).toEqual([
     "Slow: the disk of replica 0, according to replica 0.",
     "Slow: the link to replica 3, according to replica 0.",
-    "Slow: replica 0 until it was replaced as the primary, according to replicas 1, 2.",
+    "Slow: replica 0 in its terms as the primary, according to replicas 1, 2.",
   ]);
   expect(text).toContain("a measurement of the disk");
 });
