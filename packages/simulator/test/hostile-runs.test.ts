@@ -18,8 +18,8 @@ test.each([
   ["proposes 250 blocks at once", { depth: 250 }, /decided blocks wait for execution/],
   ["repeats a large result", { repeats: { count: 600, areCopies: true } }, /bytes of results/],
 ])("a primary that %s breaks a bound only with version 1", async (_, packing, violation) => {
-  // The end of the term would end the wait under either version.
-  const parameters = { proposalDelayTicksMax: 0 };
+  // The end of the term would give a session its turn under either version.
+  const parameters = "sessions" in packing ? { proposalDelayTicksMax: 0 } : {};
   await expect(runHostile({ ...RUN, packing, parameters: { ...parameters, executionVersion: 1 } })).rejects.toThrow(
     violation,
   );
