@@ -4,7 +4,14 @@ import { dirname } from "node:path";
 /** The guard looks through this many stack frames for the author's line. */
 const FRAMES_MAX = 64;
 /** A rules file names the source of a dependency by its package and version. */
-const FOREIGN = /^node:|node_modules|@\d+\.\d+\.\d[^\\/]*[\\/]/;
+const FOREIGN = /^node:|node_modules|@\d+\.\d+\.\d[^\\/@]*[\\/]/;
+
+/** A line of a stack trace is "at POSITION" or "at NAME (POSITION)". */
+function positionIn(line: string): readonly string[] {
+  const text = line.trim();
+  const position = text.endsWith(")") ? text.slice(text.indexOf(" (") + 2, -1) : text.slice("at ".length);
+  return text.startsWith("at ") && /:\d+:\d+$/.test(position) ? [position] : [];
+}
 
 /** Returns the positions in the stack below the function `top`, each as "file:line:column". */
 function positionsBelow(top: object, limit: number): readonly string[] {
@@ -13,9 +20,7 @@ function positionsBelow(top: object, limit: number): readonly string[] {
   Error.stackTraceLimit = limit;
   Error.captureStackTrace(probe, top as () => void);
   Error.stackTraceLimit = stackTraceLimit;
-  return [...String(probe.stack).matchAll(/^\s+at (?:[^(\n]*? \()?(.*:\d+:\d+)\)?$/gm)].map(
-    ([, position = ""]) => position,
-  );
+  return String(probe.stack).split("\n").flatMap(positionIn);
 }
 
 /** Node reads the environment and defers work for its own ends, for example while it formats or compiles a text. */
