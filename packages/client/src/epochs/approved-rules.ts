@@ -1,4 +1,4 @@
-/** Finds the schemas with which a client checks its requests. Of a folder of rules, it runs only the approved files. */
+/** Finds the schemas with which a client checks its requests. It runs only the approved rules files. */
 import type { Application } from "@narses/core";
 import { rulesFolderOf, schemasOf } from "@narses/core/internal";
 import type { Epochs } from "./epochs.ts";

@@ -34,7 +34,7 @@ export interface ChainReport extends Pick<VerifiedBlock, "endedEpoch"> {
     readonly stateRoot: Digest;
     readonly timestampMs: number;
   };
-  /** The first block that was committed in each view. Of more than 10,000 views, the earliest and the last are listed. */
+  /** The first block that was committed in each view. The list holds at most the first 9,999 views and the last one. */
   readonly views: readonly { readonly view: number; readonly firstBlock: number }[];
   /** The number of views that `views` leaves out. Absent if it is complete. */
   readonly viewsOmitted?: number;
