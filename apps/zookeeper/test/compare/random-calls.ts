@@ -82,6 +82,15 @@ export class RandomCalls {
     return random.pick(kinds.flatMap(([weight, make]) => Array<typeof make>(weight).fill(make)))();
   }
 
+  /** Draws until a call has this kind, and returns it with the index of the role that may send it. */
+  nextOfKind(op: number, zxid: number): readonly [role: number, call: Call] {
+    for (;;) {
+      const role = this.#random.int(0, ROLES.length - 1);
+      const drawn = this.next(ROLES[role] as Role, zxid);
+      if (drawn.op === op) return [role, drawn];
+    }
+  }
+
   /** Returns the calls that make many ephemeral nodes on and below the usual paths. */
   fill(): Call[] {
     return Array.from({ length: 8 }, () => [

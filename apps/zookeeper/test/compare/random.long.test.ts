@@ -1,11 +1,12 @@
 /** Sends the same random calls from four sessions to a real ZooKeeper and to ours. Even the zxids must be equal. */
 import { expect, test } from "vitest";
 import { hasPrograms } from "../../../../test/support/programs.ts";
+import { until } from "../../../../test/support/wait.ts";
 import { Random } from "../../../../test/histories.ts";
 import { OP } from "../../src/protocol/requests.ts";
 import { useTinySteps } from "../../../../test/support/services/tiny-steps.ts";
 import { backlog } from "../../src/state-machine/backlog.ts";
-import { CLOSE, create, logIn, PING, type Call } from "../support/calls.ts";
+import { CLOSE, create, logIn, MODE, PING, type Call } from "../support/calls.ts";
 import { Client, type Reply } from "../support/client.ts";
 import { startInProcess } from "../support/in-process.ts";
 import { IS_FULL, startZooKeeper } from "../support/servers.ts";
@@ -61,7 +62,8 @@ async function compareRandomCalls(jobs?: ReturnType<typeof useTinySteps>): Promi
   for (const role of ROLES.keys()) await connect(role, "new");
   const seen = new Set<number | string>();
   let zxid = 0;
-  for (let seed = 1; seed <= (jobs ? SEEDS / 2 : SEEDS); seed++) {
+  const seeds = jobs ? SEEDS / 2 : SEEDS;
+  for (let seed = 1; seed <= seeds; seed++) {
     const random = new Random(`zookeeper/${seed}`);
     const source = new RandomCalls(random, `/${seed}`);
     const compare = async (role: number, calls: readonly Call[]): Promise<void> => {
@@ -91,6 +93,22 @@ async function compareRandomCalls(jobs?: ReturnType<typeof useTinySteps>): Promi
       if (jobs) await compare(role, source.fill());
       await compare(role, [CLOSE]);
       await connect(role, "new");
+    }
+    if (jobs === undefined || seed < seeds) continue;
+    // The jobs advance with the clock, so a rare kind may have missed them all. Here a job waits for each kind.
+    for (const kind of kinds) {
+      const root = `/kind${kind}`;
+      const ephemerals = ["a", "b", "c", "d", "e"].map((name) => create(`${root}/${name}`, "", MODE.EPHEMERAL));
+      await until(() => !jobs.areUnfinished);
+      await compare(3, [create(root), ...ephemerals]);
+      const closed = compare(3, [CLOSE]);
+      jobs.areHeld = true;
+      await closed;
+      await connect(3, "new");
+      await until(() => jobs.areUnfinished);
+      const [role, call] = kind === CLOSE.op ? [2, CLOSE] : new RandomCalls(random, root).nextOfKind(kind, zxid);
+      await compare(role, [call]);
+      if (call === CLOSE) await connect(role, "new");
     }
   }
   const outcomes = [0, -8, -101, -102, -103, -108, -110, -111, -114, -121, "created", "deleted", "changed", "children"];
