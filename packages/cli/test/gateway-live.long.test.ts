@@ -2,11 +2,12 @@
 import { writeFileSync } from "node:fs";
 import { connectGateway, type LiveAnswer } from "@narses/client";
 import { liveSigningInput } from "@narses/client/internal";
-import { toHex } from "@narses/core";
+import { NarsesError, toHex } from "@narses/core";
 import { loadKeyFile, signingKeyFromSeed } from "@narses/crypto";
-import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
 import { eventually, until } from "../../../test/support/wait.ts";
 import { serverSentEvents } from "../../client/src/gateway/requests.ts";
+import { Readers } from "../../mirror/src/live/readers.ts";
 import { LogSite, type Served } from "./gateway-site.ts";
 
 const APP = `const hex = (key) => Buffer.from(key).toString("hex");
@@ -85,6 +86,14 @@ test("a read shows the last write and the token's caller, and is ordered only on
     expect(await json("/query?consistency=ordered", "me")).toMatchObject({ result: hexOf("alice"), seq: seq + 1 });
   });
   expect(await json("/query?receipt=true", "x")).toHaveProperty("receipt", expect.stringMatching(/.{100}/));
+});
+
+test("a read that finds the mirror overloaded is not ordered, and can be repeated", async () => {
+  const ask = vi.spyOn(Readers.prototype, "ask").mockRejectedValueOnce(new NarsesError("OVERLOADED", "try later"));
+  onTestFinished(() => ask.mockRestore());
+  const refused = await post("/query", "x");
+  expect([refused.status, await refused.json()]).toMatchObject([503, { error: { code: "OVERLOADED" } }]);
+  expect((await post("/query", "x")).status).toBe(200);
 });
 
 test("a page sees its own writes in answers of one block, also after it has moved to another gateway", async () => {

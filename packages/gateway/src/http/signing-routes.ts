@@ -1,6 +1,6 @@
 /** The routes on which a gateway signs for its users. */
 import { outcomeOf } from "@narses/client/internal";
-import { conforming } from "@narses/core";
+import { conforming, NarsesError } from "@narses/core";
 import { encodePayload } from "@narses/wire";
 import type { Context, Hono } from "hono";
 import { ORDERED_COST, tokenOf, type Guard } from "./guard.ts";
@@ -52,7 +52,10 @@ async function askMirror(
     const publicKey = await ownMirror.callerOf(token);
     return publicKey && ask(encodePayload(question), { publicKey, isForwarded: false });
   };
-  const answer = await attempt().catch(() => undefined);
+  const answer = await attempt().catch((error: unknown) => {
+    // Ordering the excess would pass one gateway's overload on to every replica.
+    if (error instanceof NarsesError && error.code === "OVERLOADED") throw error;
+  });
   if (answer === undefined) return undefined;
   const { result, error } = outcomeOf(answer.bytes, answer.seq);
   if (error !== undefined) throw error;

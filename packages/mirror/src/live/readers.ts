@@ -12,6 +12,8 @@ import { Watches } from "./watches.ts";
 
 /** The most live questions of one mirror or gateway. Further ones fail with OVERLOADED. */
 export const LIVE_QUESTIONS_MAX = 10_000;
+/** The most single reads that wait for one mirror. Further ones fail with OVERLOADED. */
+export const WAITING_READS_MAX = 1_000;
 /** While it has live questions, a mirror asks the replicas this often whether it is up to date. */
 const CHECK_MS = 2_000;
 const SYNC_MS = 10_000;
@@ -37,6 +39,7 @@ export class Readers {
   readonly #turns: Turns;
   readonly #emptied: Signal;
   #questions = 0;
+  #reads = 0;
   #epoch: number | undefined;
   #isChecking = false;
   #firstBlock: { readonly epoch: number; readonly ordered: Promise<unknown> } | undefined;
@@ -51,11 +54,18 @@ export class Readers {
   /** Returns the encoded result of one linearizable read. */
   async ask(question: Uint8Array, asker: Asker): Promise<{ readonly seq: number; readonly bytes: Uint8Array }> {
     const { mirror } = this.#parts;
-    await this.#sync();
-    return this.#turns.run(() => {
-      this.#answerer.admit(asker);
-      return { seq: mirror.seq, bytes: this.#answerer.answer(question, asker) };
-    });
+    if (this.#reads >= WAITING_READS_MAX)
+      throw new NarsesError("OVERLOADED", `${WAITING_READS_MAX} reads already wait for the mirror; try again later`);
+    this.#reads++;
+    try {
+      await this.#sync();
+      return await this.#turns.run(() => {
+        this.#answerer.admit(asker);
+        return { seq: mirror.seq, bytes: this.#answerer.answer(question, asker) };
+      });
+    } finally {
+      this.#reads--;
+    }
   }
 
   readonly stream: LiveStream = async (request, send, signal) => {
@@ -71,7 +81,10 @@ export class Readers {
       signal.throwIfAborted();
       return await this.#add(request, send, signal);
     } finally {
-      this.#questions -= length;
+      // A reader that has left may still have a turn in the queue, so it counts until that turn has passed.
+      void this.#turns.run(() => {
+        this.#questions -= length;
+      });
     }
   };
 

@@ -3,6 +3,7 @@ import type { Timers } from "@narses/client";
 
 const TURN_MS = 10;
 
+/** `Readers` bounds the queue, by limiting the reads and the live questions that it admits. */
 export class Turns {
   readonly #timers: Timers;
   #last: Promise<unknown> = Promise.resolve();
