@@ -71,7 +71,13 @@ test("a machine may run only a gateway, and its edited unit is overwritten only 
   await site.expectOutput(`deploy ${line} --app narses:log`, 3, /FILE_EXISTS/);
   expect(read(unit)).toBe("edited");
   await deploy(`${line} --force`);
-  expect(read(unit)).toMatch(/"--forward-only".*"--mirror"/);
+  expect(read(unit)).toContain('"--forward-only"');
+});
+
+test("a gateway gets a mirror only on request, because a mirror refuses slow questions", async () => {
+  await deploy("systemd mirrors --dir edge --gateway [7070 --forward-only] --gateway [7071 --forward-only --mirror]");
+  expect(read("mirrors/bank-gateway-0.service")).not.toContain('"--mirror"');
+  expect(read("mirrors/bank-gateway-1.service")).toMatch(/"--mirror".*"--app"|"--app".*"--mirror"/);
 });
 
 test.each([

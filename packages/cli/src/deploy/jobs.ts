@@ -133,19 +133,10 @@ function serviceGateway(setting: Setting, options: JobOptions, index: number): O
   return { directory, args: ["gateway", ...args], files: [...own, ...files] };
 }
 
-/** A mirror bounds the work of a question. In a cluster without a budget, it could refuse one that the replicas answer. */
-async function needsMirror(options: JobOptions): Promise<boolean> {
-  if (!options.offers("--mirror") || options.has("--mirror")) return false;
-  const { current } = new Epochs(await loadCluster(options.get("--cluster") ?? ""));
-  return (current.cluster.parameters.workMax ?? 0) > 0;
-}
-
 async function httpGateway(setting: Setting, options: JobOptions, index: number): Promise<Omit<Job, "name">> {
   const { flags, platform } = setting;
   const canSign = options.offers("--forward-only");
   await addAccess(setting, options, canSign && !options.has("--forward-only"));
-  if (canSign && (await needsMirror(options)))
-    options.given.push({ flag: "--mirror", value: undefined, kind: undefined });
   // The first gateway takes over the state of one that was started by hand with the same --dir.
   const folder = `${canSign ? "gateway" : "statements"}${index === 0 ? "" : `-${index}`}`;
   const directory = resolve(options.setDefault("--state", join(flags.dir, folder)));
