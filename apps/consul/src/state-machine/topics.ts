@@ -2,8 +2,8 @@
  * A topic is something that a query can wait for, such as one service. Each has the index of its last change.
  *
  * The topic of something deleted is retired: it is kept until enough others have followed it. A topic that is not
- * stored has the floor as its index. Invariant: the floor is at least the index of every forgotten topic, so no index
- * ever falls.
+ * stored has the floor as its index. Invariant: the floor is at least the index of every forgotten topic, so forgetting
+ * a topic does not lower its index.
  */
 import { partOf } from "./names.ts";
 import type { View, Work } from "./work.ts";
