@@ -11,7 +11,7 @@ import { recordingLogger } from "../../runtime/test/support/fakes.ts";
 import { reservePorts } from "../../../test/support/ports.ts";
 import { createCluster, startReplica } from "../src/index.ts";
 import { startAdmin } from "../src/admin/admin.ts";
-import { expiryOf, readCertificate } from "../../gateway/src/listen/certificates.ts";
+import { expiryOf, readCertificate, reloadCertificate } from "../../gateway/src/listen/certificates.ts";
 import { exposureOf, type AdminProtection } from "../src/admin/protection.ts";
 import { suiteDirectory } from "../../../test/support/directories.ts";
 
@@ -137,4 +137,17 @@ test("an endpoint beyond loopback counts as protected only with both TLS and aut
     expect.stringContaining("no TLS"),
     undefined,
   ]);
+});
+
+test("a running server warns once when its certificate is about to expire", () => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const files = filesOf("first");
+  const expiry = expiryOf(readCertificate(files));
+  const report = vi.fn();
+  reloadCertificate({ setSecureContext: () => undefined, once: () => undefined }, files, report);
+  expect(report).not.toHaveBeenCalled();
+  vi.setSystemTime(expiry.getTime() - 3_600_000);
+  vi.advanceTimersByTime(10_000);
+  expect(report.mock.calls).toEqual([[expect.stringContaining(expiry.toISOString()), true]]);
 });

@@ -7,6 +7,7 @@ import { unawaited } from "@narses/core/internal";
 
 /** A changed certificate or admin token takes effect within this time. */
 export const CREDENTIALS_POLL_MS = 2_000;
+const EXPIRES_SOON_MS = 14 * 86_400_000;
 
 /** The paths of a server's PEM files. */
 export interface CertificateFiles {
@@ -70,6 +71,13 @@ function asAnchors(file: string, text: string): string {
 /** Returns the time at which a certificate expires. */
 export const expiryOf = ({ cert }: Certificate): Date => new Date(new X509Certificate(cert).validTo);
 
+/** A short-lived certificate is renewed late by design, so only the last quarter of its life counts. */
+function expiresSoon({ cert }: Certificate): boolean {
+  const { validFrom, validTo } = new X509Certificate(cert);
+  const endMs = Date.parse(validTo);
+  return endMs - Date.now() < Math.min(EXPIRES_SOON_MS, (endMs - Date.parse(validFrom)) / 4);
+}
+
 /**
  * Reads and checks a server's certificate.
  * @throws NarsesError CONFIG_INVALID if a file holds something else, or if the certificate is not valid now.
@@ -104,6 +112,7 @@ export function readCertificate(files: CertificateFiles): Certificate {
 /**
  * Checks the files every two seconds until the server closes, and uses a changed certificate for new connections. If
  * the files are invalid, the server keeps its certificate. `report` is called once for each change and each problem.
+ * A certificate that expires soon is such a problem.
  * @example
  * reloadCertificate(server, files, (text, isProblem) => (isProblem ? console.warn(text) : console.log(text)));
  */
@@ -115,11 +124,17 @@ export function reloadCertificate(
   // The files are compared by content, because Kubernetes renews them by swapping a link to their directory.
   let inUse: string | undefined;
   let problem: string | undefined;
+  let expiring: string | undefined;
   const reload = (): void => {
     try {
       const certificate = readCertificate(files);
       const contents = JSON.stringify(certificate);
       problem = undefined;
+      if (certificate.cert !== expiring && expiresSoon(certificate)) {
+        expiring = certificate.cert;
+        const advice = "after that, clients refuse it and this server cannot start, so renew it";
+        unawaited(report(`${files.cert} expires at ${expiryOf(certificate).toISOString()}; ${advice}`, true));
+      }
       if (contents === inUse) return;
       server.setSecureContext(certificate);
       if (inUse !== undefined)
