@@ -12,6 +12,8 @@ import {
   writeFileSync,
 } from "node:fs";
 import { fileURLToPath } from "node:url";
+import type { Logger } from "@narses/core";
+import { silentLogger } from "@narses/runtime";
 import { replaceFile } from "@narses/storage";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { Child } from "../../../test/support/processes.ts";
@@ -107,4 +109,15 @@ test.runIf(isRoot)("root does not write through a user's link", async () => {
   await site.expectOutput(`snapshot save @saved --home @${HOME}`, 3, /CONFIG_INVALID/);
   replaceFile(inHome("cluster.json"), "{}");
   expect(readFileSync(site.path("other"), "utf8")).toBe("untouched");
+});
+
+test.each([
+  [{ days: 90 }, 1],
+  [{ days: 90, archive: "ab".repeat(32) }, 0],
+  [undefined, 0],
+])("a start with keepBlocks %j gives %i warnings that history can be lost", async (keepBlocks, warnings) => {
+  const warn = vi.fn<Logger["warn"]>();
+  site.configure(HOME, { keepBlocks });
+  await site.start(HOME, { logger: { ...silentLogger, warn } });
+  expect(warn.mock.calls.filter(([{ field }]) => field === "keepBlocks")).toHaveLength(warnings);
 });

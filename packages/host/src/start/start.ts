@@ -96,6 +96,12 @@ export async function startReplica<Op, Result, Question, Answer>(
   const damage = new DamageRecord(clock, logger);
   const openAccess = openAccessOf(home.cluster, home.listen);
   if (openAccess !== undefined) logger.warn({ listen: home.listen.join(", ") }, openAccess);
+  if (home.keepBlocks !== undefined && home.keepBlocks.archive === undefined)
+    logger.warn(
+      { field: "keepBlocks" },
+      "this replica prunes without waiting for an archive, and a block that all replicas prune is gone. " +
+        'To keep the history, run `archive`, and add its key to keepBlocks as "archive"',
+    );
   const host = await startEpochHost(options as ReplicaOptions, {
     home,
     epochs: home.epochs,
