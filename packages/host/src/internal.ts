@@ -3,3 +3,4 @@ export { createClusterWith } from "./home/create-cluster.ts";
 export { userOf } from "./home/file-access.ts";
 export { dryStart } from "./start/dry-start.ts";
 export { within } from "./home/time-limit.ts";
+export { isLoopbackAddress } from "./home/endpoints.ts";

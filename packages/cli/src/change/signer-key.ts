@@ -4,12 +4,9 @@ import { CommandError, EXIT } from "../failure.ts";
 import { peekAtHome } from "../locations.ts";
 import { readPassphrase, type ClientFlags } from "../options.ts";
 
-export async function keyOf({
-  home,
-  key,
-  passphraseFile,
-}: ClientFlags & { readonly home?: string }): Promise<SigningKey> {
-  const { loadKey } = await import("@narses/admin/internal");
+type SignerFlags = ClientFlags & { readonly home?: string };
+
+export function keyFileOf({ home, key }: SignerFlags): string {
   const path = key ?? (home === undefined ? undefined : peekAtHome(home).key);
   if (path === undefined)
     throw new CommandError(
@@ -18,5 +15,10 @@ export async function keyOf({
       "specify the signer: --home HOME for a replica, or --key FILE for an administrator",
       {},
     );
-  return loadKey(path, readPassphrase(passphraseFile)).key;
+  return path;
+}
+
+export async function keyOf(flags: SignerFlags): Promise<SigningKey> {
+  const { loadKey } = await import("@narses/admin/internal");
+  return loadKey(keyFileOf(flags), readPassphrase(flags.passphraseFile)).key;
 }

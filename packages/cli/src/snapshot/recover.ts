@@ -12,7 +12,7 @@ import {
   type RecoveryApproval,
 } from "@narses/host";
 import { readArchive } from "@narses/admin/internal";
-import { keyOf } from "../change/signer-key.ts";
+import { keyFileOf, keyOf } from "../change/signer-key.ts";
 import { EXIT, usage, type Exit } from "../failure.ts";
 import { readCluster } from "../locations.ts";
 import { appOf, type AppFlags, type Product } from "../product.ts";
@@ -21,6 +21,7 @@ import type { CommandContext } from "../context.ts";
 import { count, fields, plural } from "../table.ts";
 import { fillHomes, newClusterOf } from "./restore.ts";
 import { originText } from "./format.ts";
+import { recordSuccessor } from "./successor-warnings.ts";
 import type { SnapshotFlags } from "./flags.ts";
 
 export interface RecoverFlags extends SnapshotFlags, AppFlags {
@@ -156,6 +157,7 @@ function printApproval(
   { output }: CommandContext,
   approval: RecoveryApproval,
   accept: number = approval.needed,
+  warnings: readonly string[] = [],
 ): boolean {
   const { cluster, clusterId, origin, old, signed, missing, needed } = approval;
   const approved = signed.length >= needed;
@@ -199,14 +201,27 @@ function printApproval(
     ...missing.map((key) => ["not signed", key] as const),
   ]);
   output.result(
-    { valid, approved, clusterId, origin, epoch: old.epoch, changed, signed, missing, needed },
+    {
+      valid,
+      approved,
+      clusterId,
+      origin,
+      epoch: old.epoch,
+      changed,
+      signed,
+      missing,
+      needed,
+      ...(warnings.length > 0 && { warnings }),
+    },
     approved ? text : `${text}\n${shortfallText(approval)}`,
   );
+  for (const warning of warnings) output.note(`warning: ${warning}`);
   return valid;
 }
 
 export async function sign(context: CommandContext, directory: string, flags: RecoverFlags): Promise<undefined> {
-  printApproval(context, await signRecovery(directory, await readCluster(flags), await keyOf(flags)));
+  const approval = await signRecovery(directory, await readCluster(flags), await keyOf(flags));
+  printApproval(context, approval, approval.needed, await recordSuccessor(keyFileOf(flags), approval));
   return undefined;
 }
 

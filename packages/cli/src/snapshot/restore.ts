@@ -17,6 +17,7 @@ import { joiningSteps } from "../founding/text.ts";
 import { fields } from "../table.ts";
 import { approvalBeside } from "./approval.ts";
 import { megabytes, originText, progressOf, snapshotFields } from "./format.ts";
+import { loopbackWarnings, runningWarnings } from "./successor-warnings.ts";
 import type { SnapshotFlags } from "./flags.ts";
 
 export async function restore(
@@ -132,6 +133,8 @@ export async function fillHomes(
       "test this machine's memory and disk";
     throw new CommandError("DATA_CORRUPT", EXIT.internal, message);
   }
+  const old = await readCluster(flags);
+  const warnings = [...(await runningWarnings(old, signal)), ...loopbackWarnings(old, made.cluster)];
   const hasMembers = flags.member !== undefined;
   const fingerprint = fingerprintOf(made.cluster);
   const joining = hasMembers ? joiningSteps(product, clusterPath, fingerprint, ` --snapshot ${basename(file)}`) : [];
@@ -164,6 +167,7 @@ export async function fillHomes(
       (made.cluster.admins === undefined ? "old replica.key" : "administrator"),
     ...next,
     ...joining,
+    ...warnings.map((warning) => output.style("yellow", `warning: ${warning}`)),
   ].join("\n");
   return {
     value: {
@@ -176,6 +180,7 @@ export async function fillHomes(
       stateRoot,
       approval,
       fingerprint,
+      ...(warnings.length > 0 && { warnings }),
     },
     text,
   };

@@ -1,0 +1,39 @@
+/** Makes the mistakes of a recovery, each of which must succeed with a warning. */
+import { mkdirSync, rmSync } from "node:fs";
+import { createCluster } from "@narses/host";
+import { afterAll, expect, test } from "vitest";
+import { loopbackWarnings } from "../src/snapshot/successor-warnings.ts";
+import { Site } from "./site.ts";
+
+const site = new Site();
+afterAll(() => site.close());
+
+const warningsOf = async (line: string) => (await site.ok(`${line} --cluster @first.json`))["warnings"];
+
+test("a recovery warns of an old cluster that still runs, and of a signature for a second successor", async () => {
+  await site.createCluster({ replicas: 1, clients: "listed", reads: "listed" });
+  await site.submit("old", 8);
+  await site.ok("snapshot save @saved --dir @old");
+  const running = [expect.stringContaining("replica 0")];
+  expect(await warningsOf("snapshot restore @saved --new-cluster @a --reason fire")).toEqual(running);
+  expect(await warningsOf("recover plan @b --snapshot @saved --app @app.mjs --reason fire")).toEqual(running);
+  await site.stop();
+  expect(await warningsOf("snapshot restore @saved --new-cluster @c --reason fire")).toBeUndefined();
+
+  const { clusterId } = await site.ok("recover sign @a --home @old/replica-0 --cluster @first.json");
+  expect(await warningsOf("recover sign @a --home @old/replica-0")).toBeUndefined();
+  const second = "recover sign @b --key @old/replica-0/replica.key";
+  expect(await warningsOf(second)).toEqual([expect.stringContaining(clusterId as string)]);
+
+  const record = site.path("old/replica-0/replica.key.successors");
+  rmSync(record);
+  mkdirSync(record);
+  expect(await warningsOf(second)).toEqual([expect.stringContaining(record)]);
+});
+
+test("a successor on loopback gets a warning only if the old cluster was elsewhere", async () => {
+  const { cluster: near } = await createCluster(site.path("near"), { replicas: 1 });
+  const { cluster: far } = await createCluster(site.path("far"), { replicas: 1, hosts: ["a.example"] });
+  expect(loopbackWarnings(far, near)).toEqual([expect.stringContaining("--host")]);
+  expect([...loopbackWarnings(near, near), ...loopbackWarnings(far, far)]).toEqual([]);
+});
