@@ -191,7 +191,7 @@ const profileRow = ({ name, since, absent, without = "" }: Switch): readonly str
 export const settingsPage = (): string =>
   page(
     "Settings",
-    "This page lists the tunable parameters. [Configuration](../operate/configuration.md) describes the files that hold them.",
+    "This page lists the tunable parameters. [Configuration](configuration.md) describes the files that hold them.",
     "## Profiles",
     "A profile is what `init` of one release writes. The defaults on this page are those of the current profile. An older\n" +
       "cluster lacks the switches of later releases until it [adopts them](../operate/upgrades.md).",

@@ -1,4 +1,4 @@
-/** Cuts the power of real processes. apps/docs/contributing/testing.md explains the method. */
+/** Cuts the power of real processes. README.md explains the method. */
 import { createHash } from "node:crypto";
 import { cpSync, mkdtempSync, readdirSync, readFileSync, realpathSync, rmSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
