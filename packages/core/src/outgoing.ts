@@ -60,6 +60,8 @@ export function inSendingOrder<E extends OutgoingEffect>(
   outgoing: readonly E[],
   n: number,
 ): readonly (Exclude<E, VoteEffect> | VoteFrame)[] {
+  const only = outgoing.length === 1 ? outgoing[0] : undefined;
+  if (only?.type === "vote") return [{ type: "votes", votes: [only.vote] }];
   const frameMax = votesPerFrameMax(n);
   const ordered: (E | VoteFrame)[] = [];
   const votes: Vote[] = [];
@@ -89,37 +91,37 @@ export function seal(
   { self, epoch, quorums, parameters }: Pick<EngineConfig, "self" | "epoch" | "quorums" | "parameters">,
   signer: Signer,
 ): Sealed {
-  const author = { epoch, sender: self };
   switch (unsealed.type) {
     case "votes": {
-      const signed = signer.sign({ type: "votes", ...author, votes: unsealed.votes });
+      const signed = signer.sign({ type: "votes", epoch, sender: self, votes: unsealed.votes });
       const to = receiversOfVotes(unsealed.votes, quorums.n, parameters);
       return { signed, message: { type: "votes", signed }, to: to === "all" ? to : to.filter((id) => id !== self) };
     }
     case "pre-prepare": {
       const { view, seq, digest, batch } = unsealed;
-      const signed = signer.sign({ type: "pre-prepare", ...author, view, seq, digest });
+      const signed = signer.sign({ type: "pre-prepare", epoch, sender: self, view, seq, digest });
       return { signed, message: batch && proposalOf(signed, batch, parameters.largeBundleBytes), to: "all" };
     }
     case "checkpoint": {
-      const signed = signer.sign({ type: "checkpoint", ...author, seq: unsealed.seq, root: unsealed.root });
+      const signed = signer.sign({ type: "checkpoint", epoch, sender: self, seq: unsealed.seq, root: unsealed.root });
       return { signed, message: { type: "checkpoint", signed }, to: "all" };
     }
     case "view-change": {
       const { view, stable, prepared, done } = unsealed;
       const contents =
         done === undefined ? { stable, prepared } : compactContents({ done, claims: claimsOf(prepared) });
-      const signed = signer.sign({ type: "view-change", ...author, view, ...contents });
+      const signed = signer.sign({ type: "view-change", epoch, sender: self, view, ...contents });
       return { signed, message: { type: "view-change", signed }, to: "all" };
     }
     case "new-view": {
       const { view, viewChanges, certificates } = unsealed;
       const prePrepares = unsealed.proposals.map(({ seq, digest }) =>
-        signer.sign({ type: "pre-prepare", ...author, view, seq, digest }),
+        signer.sign({ type: "pre-prepare", epoch, sender: self, view, seq, digest }),
       );
       const signed = signer.sign({
         type: "new-view",
-        ...author,
+        epoch,
+        sender: self,
         view,
         viewChanges,
         prePrepares,

@@ -1,6 +1,6 @@
 /** Hands decided slots to execution in sequence order, each exactly once (PBFT §4.2). */
 import type { Digest, SeqNum } from "@narses/core";
-import { assert, NULL_DIGEST, seqNum } from "@narses/core";
+import { InvariantViolation, NULL_DIGEST, seqNum } from "@narses/core";
 import { pruneBehind } from "./checkpoint.ts";
 import { pullDecisions } from "./decisions.ts";
 import { noteDone } from "./due.ts";
@@ -34,10 +34,8 @@ export function executeReady(r: Replica): void {
 }
 
 export function onExecuted(r: Replica, seq: SeqNum, obsolete: readonly Digest[]): void {
-  assert(
-    seq === r.executed + 1 && seq <= r.handed,
-    `executed ${seq} out of order: last was ${r.executed}, handed over up to ${r.handed}`,
-  );
+  if (seq !== r.executed + 1 || seq > r.handed)
+    throw new InvariantViolation(`executed ${seq} out of order: last was ${r.executed}, handed over up to ${r.handed}`);
   const slot = r.slots.get(seq);
   const batch = slot?.committed && slot.payloads.get(slot.committed.digest);
   const bundles = batch?.bundles ?? [];
@@ -45,6 +43,7 @@ export function onExecuted(r: Replica, seq: SeqNum, obsolete: readonly Digest[])
   noteExecuted(r, slot, bundles);
   resizeWindow(r, slot);
   r.executed = seq;
+  r.open = r.open.filter((other) => other !== slot);
   for (const { digest } of bundles) forget(r, digest);
   for (const digest of obsolete) forget(r, digest);
   pruneBehind(r);

@@ -7,7 +7,7 @@ import { replicaId, TICK_MS } from "@narses/core";
 import { claimsInLine } from "./claims.ts";
 import { isLinear } from "./collector.ts";
 import { sendStatus } from "./position.ts";
-import { isCompact, isPrimary, lacksBase, n, type Replica, slotsOpen, weak } from "./state.ts";
+import { isCompact, isPrimary, lacksBase, n, type Replica, weak } from "./state.ts";
 import { oldestPendingTick } from "./suspicion.ts";
 
 /** The factor by which the status interval grows while nothing is outstanding. */
@@ -50,7 +50,7 @@ function isOutstanding(r: Replica): boolean {
     r.ownRoots.size > 0
   )
     return true;
-  for (const { proposal, announced, commits, committed } of slotsOpen(r)) {
+  for (const { proposal, announced, commits, committed } of r.open) {
     if (
       proposal?.view === r.view ||
       announced?.signed.body.view === r.view ||

@@ -25,14 +25,22 @@ export function slotAt(r: Replica, seq: SeqNum): Slot {
       early: undefined,
     };
     r.slots.set(seq, slot);
+    if (seq > r.executed) r.open.push(slot);
   }
   return slot;
 }
 
+/** Removes slots from the log, and renews the list of open slots. */
+export function dropSlots(r: Replica, isObsolete: (slot: Slot) => boolean): void {
+  for (const slot of r.slots.values()) if (isObsolete(slot)) r.slots.delete(slot.seq);
+  r.open = [...r.slots.values()].filter(({ seq }) => seq > r.executed);
+}
+
 /**
- * Returns the slots in ascending order. The map itself iterates in order of arrival, which differs between replicas.
+ * Returns the slots above `seq` in ascending order. The map iterates in order of arrival, which differs between replicas.
  */
-export const slotsAscending = (r: Replica): readonly Slot[] => [...r.slots.values()].sort((a, b) => a.seq - b.seq);
+export const slotsAscending = (r: Replica, seq = 0): readonly Slot[] =>
+  [...r.slots.values()].filter((slot) => slot.seq > seq).sort((a, b) => a.seq - b.seq);
 
 /** Marks the slot as changed, so its quorums are checked before the step ends. */
 export function touch(r: Replica, slot: Slot): void {
@@ -42,6 +50,7 @@ export function touch(r: Replica, slot: Slot): void {
 export function addPayload(slot: Slot, batch: Batch): void {
   if (slot.payloads.has(batch.digest)) return;
   slot.payloads.set(batch.digest, batch);
+  if (slot.payloads.size === 1) return;
   evictPayloads(
     slot,
     [...slot.payloads.keys()].filter((digest) => !slot.voted.has(digest)),
@@ -98,8 +107,12 @@ export function matchingVotes(
   view: number,
   digest: Digest,
 ): readonly VoteRef[] {
-  const senders: ReplicaId[] = [];
-  for (const [sender, vote] of votes) if (vote.view === view && vote.digest === digest) senders.push(sender);
-  senders.sort((a, b) => a - b);
-  return senders.map((sender) => (votes.get(sender) as CastVote).ref);
+  const refs: VoteRef[] = [];
+  for (let sender = 0, left = votes.size; left > 0; sender++) {
+    const vote = votes.get(sender as ReplicaId);
+    if (vote === undefined) continue;
+    if (vote.view === view && vote.digest === digest) refs.push(vote.ref);
+    left--;
+  }
+  return refs;
 }

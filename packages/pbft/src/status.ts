@@ -26,7 +26,8 @@ const SLOTS_PER_ANSWER_MAX = 32;
 export function statusTick(r: Replica): void {
   if (n(r) === 1 || !tellPeers(r)) return;
   let asked = 0;
-  for (const slot of slotsAscending(r)) {
+  const lacking = [...r.slots.values()].filter((slot) => lacks(slot, slot.proposal) || lacks(slot, slot.committed));
+  for (const slot of lacking.sort((a, b) => a.seq - b.seq)) {
     if (mayBeOnItsWay(r, slot)) continue;
     for (const digest of missingPayloads(slot)) {
       if (asked++ < SLOTS_PER_ANSWER_MAX) askForPayload(r, digest);
@@ -38,6 +39,9 @@ export function statusTick(r: Replica): void {
 /** The votes of nearby replicas can overtake a proposal, so that a slot is decided before its payload has arrived. */
 const mayBeOnItsWay = (r: Replica, { committed, proposal, refused, decidedTick = -Infinity }: Slot): boolean =>
   committed?.view === r.view && (proposal ?? refused) === undefined && r.tick - decidedTick < travelTicks(r);
+
+const lacks = (slot: Slot, named?: { readonly digest: Digest }): boolean =>
+  named !== undefined && !hasPayload(slot, named.digest);
 
 function missingPayloads(slot: Slot): readonly Digest[] {
   const wanted = new Set<Digest>();
@@ -110,8 +114,7 @@ function answerSlots(r: Replica, from: ReplicaId, status: Status, keepsUp: boole
   if (!r.active || !status.active || status.view !== r.view) return;
   const frames = new Set<Signed<Votes>>();
   let answered = 0;
-  for (const slot of slotsAscending(r)) {
-    if (slot.seq <= status.executedSeq) continue;
+  for (const slot of slotsAscending(r, status.executedSeq)) {
     const has = status.slots[slot.seq - status.executedSeq - 1] ?? 0;
     if ((has & HAS_COMMITTED) !== 0) continue;
     if (answered++ >= SLOTS_PER_ANSWER_MAX) break;

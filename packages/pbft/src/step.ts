@@ -85,8 +85,10 @@ export function step(r: Replica, input: Input | HandOver): readonly Effect[] {
     installMissing(r);
   }
   if (input.type === "executed" || input.type === "transferred") prepareWithinDepth(r);
-  checkTouchedSlots(r);
-  decideReady(r);
+  if (r.touched.length > 0) {
+    checkTouchedSlots(r);
+    decideReady(r);
+  }
   executeReady(r);
   considerResuming(r); // This runs after the votes, because ending a silence depends on the certificates held.
   serveClaims(r);
@@ -183,7 +185,7 @@ function onMessage(r: Replica, from: ReplicaId, message: PeerMessage): void {
 
 function onOwn(r: Replica, signed: OwnMessage): void {
   const { body } = signed;
-  assert(body.sender === r.self, `own ${body.type} names replica ${body.sender} as sender`);
+  assert(body.sender === r.self, "an own message names another replica as its sender");
   switch (body.type) {
     case "pre-prepare":
       return onOwnPrePrepare(r, { body, bytes: signed.bytes });

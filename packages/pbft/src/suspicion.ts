@@ -18,7 +18,7 @@ import { seqNum } from "@narses/core";
 import { isDueAt } from "./due.ts";
 import type { Slot, Suspicion, Waiting, Watch } from "./records.ts";
 import { isHalfFull } from "./request.ts";
-import { isPrimary, lacksBase, lowWatermark, primary, type Replica, slotsOpen } from "./state.ts";
+import { isPrimary, lacksBase, lowWatermark, primary, type Replica } from "./state.ts";
 import { lengthen, scaled, shorten } from "./synchroniser.ts";
 import { freshTerm, hasTerms, termTicks } from "./term.ts";
 
@@ -70,18 +70,14 @@ export function adjustBackoff(r: Replica, why: Suspicion | undefined): void {
  * that is not executed, even one that this replica refused for its timestamp.
  */
 export function oldestPendingTick(r: Replica): number | undefined {
-  return earliest([oldestWaiting(r)?.sinceTick, oldestProposedTick(r)]);
-}
-
-function earliest(ticks: readonly (number | undefined)[]): number | undefined {
-  const known = ticks.filter((tick) => tick !== undefined);
-  return known.length === 0 ? undefined : Math.min(...known);
+  const oldest = Math.min(oldestWaiting(r)?.sinceTick ?? Infinity, oldestProposedTick(r) ?? Infinity);
+  return oldest === Infinity ? undefined : oldest;
 }
 
 function oldestProposedTick(r: Replica): number | undefined {
   if (lacksBase(r)) return r.watch.enteredTick;
   let oldest: number | undefined;
-  for (const { seq, announced, proposal, refused } of slotsOpen(r)) {
+  for (const { seq, announced, proposal, refused } of r.open) {
     if (seq <= r.handed) continue; // This slot waits only for this replica's own execution or disk.
     const since =
       announced?.signed.body.view === r.view
@@ -97,6 +93,7 @@ function oldestProposedTick(r: Replica): number | undefined {
  * timers are all reset together, so the first match is the oldest.
  */
 function oldestWaiting(r: Replica): Waiting | undefined {
+  if (r.waiting.size === 0) return undefined;
   const decided = new Set<Digest>();
   for (let seq = r.executed + 1; seq <= r.handed; seq++) {
     const slot = r.slots.get(seqNum(seq));

@@ -10,7 +10,7 @@ import type { Digest, SeqNum, StableCheckpoint } from "@narses/core";
 import { assert, seqNum } from "@narses/core";
 import { considerTransfer, fetchState, matchingCheckpoints, moveTo, onCheckpointed } from "./checkpoint.ts";
 import { forget } from "./request.ts";
-import { slotsAscending } from "./slots.ts";
+import { slotsAscending, dropSlots } from "./slots.ts";
 import { isCompact, type Replica, storeLimit, strong, weak } from "./state.ts";
 import { persistDecided } from "./vote.ts";
 
@@ -68,6 +68,7 @@ export function onTransferred(r: Replica, stable: StableCheckpoint, obsolete: re
   r.diverged = false;
   r.ownRoots.clear();
   r.executed = stable.seq;
+  r.open = [...r.slots.values()].filter(({ seq }) => seq > stable.seq);
   r.handed = stable.seq;
   r.nextSeq = seqNum(Math.max(r.nextSeq, stable.seq + 1));
   r.pulledSeq = stable.seq;
@@ -110,7 +111,5 @@ function rememberDecided(r: Replica, above: SeqNum): void {
  */
 function dropUnreachable(r: Replica): void {
   const limit = storeLimit(r);
-  for (const slot of r.slots.values()) {
-    if (slot.seq > limit && slot.proposal === undefined && slot.prepared === undefined) r.slots.delete(slot.seq);
-  }
+  dropSlots(r, (slot) => slot.seq > limit && slot.proposal === undefined && slot.prepared === undefined);
 }

@@ -23,7 +23,7 @@ import { ClientConnections } from "../src/replies/client-connections.ts";
 import { newCounters, type Counters } from "../src/telemetry/counters.ts";
 import { createExecutor } from "../../execution/src/executor/executor.ts";
 import { genesisHeader } from "../src/startup/genesis.ts";
-import { createInbox, type Inbox } from "../src/intake/inbox.ts";
+import { Inbox } from "../src/intake/inbox.ts";
 import {
   ANSWER_BURST_BYTES,
   ANSWER_BYTES_PER_TICK,
@@ -47,6 +47,7 @@ import { createVerifier } from "../src/intake/verify.ts";
 import { apply, clientKey, testCluster } from "../../execution/test/support/cluster.ts";
 import { FakeConnection, FakeState, FakeTransport, noAssembly, recordingLogger } from "./support/fakes.ts";
 import { noOldClients } from "./no-old-clients.ts";
+import { itemsOf } from "./inbox-items.ts";
 
 const tools = testCluster(4, { parameters: { pendingBundlesMax: 200, sessionsMax: 64 } });
 
@@ -64,7 +65,7 @@ interface Rig {
 function rig(): Rig {
   const { cluster, codec, replicaKeys } = tools;
   const counters = newCounters();
-  const inbox = createInbox(counters);
+  const inbox = new Inbox(counters);
   const state = new FakeState();
   const logger = recordingLogger();
   const header = genesisHeader(state.root());
@@ -125,7 +126,7 @@ function rig(): Rig {
     turn() {
       const before = counters.signaturesVerified;
       const inputs: Input[] = [];
-      for (const item of inbox.take()) inputs.push(...read(item));
+      inbox.take((item) => inputs.push(...read(item)));
       for (const input of inputs) if (input.type === "request") admitted.push(input.bundle);
       return { inputs, verified: counters.signaturesVerified - before };
     },
@@ -271,7 +272,7 @@ describe("a replica that floods valid messages", () => {
     long.set(votes(1, 1).subarray(0, 2)); // Only the version and tag matter. The decoder would refuse this frame.
     for (let i = 0; i < 10; i++) inbox.peer(replicaId(1), long);
     let read = 0;
-    for (let i = 0; i < 20; i++) for (const item of inbox.take()) read += item.type === "peer" ? 1 : 0;
+    for (let i = 0; i < 20; i++) for (const item of itemsOf(inbox)) read += item.type === "peer" ? 1 : 0;
     expect(read).toBe(STATEMENTS_WINDOW / STATEMENT_SIGNATURES_MAX);
     expect(turn().inputs).toEqual([]);
   });
@@ -318,7 +319,7 @@ describe("row 62: a flood of requests", () => {
     const flooders = Array.from({ length: 20 }, (_, i) => new FakeConnection(`flooder ${i}`));
     for (let i = 0; i < 100; i++) for (const connection of flooders) inbox.client(connection, Uint8Array.of(i));
     const order = (): ClientConnection[] =>
-      [...inbox.take()].flatMap((item) => (item.type === "client" ? [item.connection] : []));
+      itemsOf(inbox).flatMap((item) => (item.type === "client" ? [item.connection] : []));
     order();
     const correct = new FakeConnection("correct");
     inbox.client(correct, Uint8Array.of(0));
@@ -333,7 +334,7 @@ describe("row 62: a flood of requests", () => {
     for (let i = 0; i < CLIENT_QUEUE_FRAMES_MAX + 10; i++) inbox.client(flooder, Uint8Array.of(1));
     expect(counters.inboxDropped).toBe(10);
     inbox.client(correct, Uint8Array.of(2));
-    expect([...inbox.take()].some((item) => item.type === "client" && item.connection === correct)).toBe(true);
+    expect(itemsOf(inbox).some((item) => item.type === "client" && item.connection === correct)).toBe(true);
   });
 
   test("forged bundles cost one signature check per connection and tick, and only a few per connection in total", () => {

@@ -1,7 +1,7 @@
 import { replicaId, seqNum, type Digest, type Input, type ReplicaId } from "@narses/core";
 import { describe, expect, test, vi } from "vitest";
 import { newCounters } from "../src/telemetry/counters.ts";
-import { createInbox, type Inbox, type Item } from "../src/intake/inbox.ts";
+import { Inbox, type Item } from "../src/intake/inbox.ts";
 import {
   CLIENT_QUEUE_FRAMES_MAX,
   PEER_QUEUE_BYTES_MAX,
@@ -12,6 +12,7 @@ import {
 import { systemScheduler } from "../src/base/scheduler.ts";
 import { dueTicks, startTicker } from "../src/base/ticker.ts";
 import { FakeConnection } from "./support/fakes.ts";
+import { itemsOf } from "./inbox-items.ts";
 
 const frame = (bytes = 1): Uint8Array => new Uint8Array(bytes);
 const sources = (items: Iterable<Item>): (ReplicaId | "client" | "fact")[] =>
@@ -22,66 +23,66 @@ const flood = (inbox: Inbox, from: number, frames: number): void => {
 
 describe("inbox", () => {
   test("local inputs come first and sources take turns, so a flood delays the others only by its share", () => {
-    const inbox = createInbox(newCounters());
+    const inbox = new Inbox(newCounters());
     const connection = new FakeConnection();
     flood(inbox, 1, 1_000);
     inbox.client(connection, frame());
     flood(inbox, 2, 2);
     const fact: Input = { type: "executed", seq: seqNum(1), obsolete: [] };
     inbox.input(fact);
-    const first = sources(inbox.take());
+    const first = sources(itemsOf(inbox));
     expect(first.slice(0, 6)).toEqual(["fact", 1, 2, "client", 1, 2]);
     expect(first).toHaveLength(1 + TURN_FRAMES_PER_SOURCE_MAX + 3);
-    expect(sources(inbox.take())).toEqual(Array.from({ length: TURN_FRAMES_PER_SOURCE_MAX }, () => 1));
+    expect(sources(itemsOf(inbox))).toEqual(Array.from({ length: TURN_FRAMES_PER_SOURCE_MAX }, () => 1));
     expect(inbox.empty).toBe(false);
   });
 
   test("an installed state precedes other inputs, so that no tick names a target for a finished transfer", () => {
-    const inbox = createInbox(newCounters());
+    const inbox = new Inbox(newCounters());
     const stable = { seq: seqNum(20), root: "aa" as Digest, proof: [] };
     inbox.input({ type: "tick", wallMs: 0 });
     inbox.input({ type: "transferred", stable, obsolete: [] });
-    expect([...inbox.take()].map((item) => item.type === "input" && item.input.type)).toEqual(["transferred", "tick"]);
+    expect(itemsOf(inbox).map((item) => item.type === "input" && item.input.type)).toEqual(["transferred", "tick"]);
   });
 
   test("order within a source is kept", () => {
-    const inbox = createInbox(newCounters());
+    const inbox = new Inbox(newCounters());
     const frames = Array.from({ length: 150 }, () => frame());
     for (const f of frames) inbox.peer(replicaId(1), f);
     const got: Uint8Array[] = [];
-    while (!inbox.empty) for (const item of inbox.take()) if (item.type === "peer") got.push(item.frame);
+    while (!inbox.empty) for (const item of itemsOf(inbox)) if (item.type === "peer") got.push(item.frame);
     expect(got.every((f, i) => f === frames[i])).toBe(true);
     expect(got).toHaveLength(150);
   });
 
   test("a turn of large frames is bounded by bytes, but never empty", () => {
-    const inbox = createInbox(newCounters());
+    const inbox = new Inbox(newCounters());
     for (let i = 0; i < 3; i++) inbox.peer(replicaId(1), frame(TURN_BYTES_PER_SOURCE_MAX));
-    expect([...inbox.take()]).toHaveLength(1);
+    expect(itemsOf(inbox)).toHaveLength(1);
   });
 
   test("frames that overflow a source's queue are dropped and counted without affecting other sources", () => {
     const counters = newCounters();
-    const inbox = createInbox(counters);
+    const inbox = new Inbox(counters);
     flood(inbox, 1, PEER_QUEUE_FRAMES_MAX + 5);
     expect(counters.inboxDropped).toBe(5);
     flood(inbox, 2, 1);
     for (let i = 0; i < CLIENT_QUEUE_FRAMES_MAX + 1; i++) inbox.client(new FakeConnection(), frame());
     expect(counters.inboxDropped).toBe(6);
-    const bytes = createInbox(counters);
+    const bytes = new Inbox(counters);
     bytes.peer(replicaId(1), frame(PEER_QUEUE_BYTES_MAX + 1));
     bytes.peer(replicaId(1), frame());
     expect(counters.inboxDropped).toBe(7);
-    expect([...bytes.take()]).toHaveLength(1);
+    expect(itemsOf(bytes)).toHaveLength(1);
   });
 
   test("the frames of a closed connection are discarded", () => {
-    const inbox = createInbox(newCounters());
+    const inbox = new Inbox(newCounters());
     const gone = new FakeConnection("gone");
     const stays = new FakeConnection("stays");
     for (const connection of [gone, stays, gone]) inbox.client(connection, frame());
     inbox.forget(gone);
-    expect([...inbox.take()]).toEqual([{ type: "client", connection: stays, frame: frame() }]);
+    expect(itemsOf(inbox)).toEqual([{ type: "client", connection: stays, frame: frame() }]);
     expect(inbox.empty).toBe(true);
   });
 });

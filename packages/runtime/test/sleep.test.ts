@@ -3,8 +3,9 @@ import { replicaId } from "@narses/core";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { systemScheduler } from "../src/base/scheduler.ts";
 import { startTicker } from "../src/base/ticker.ts";
-import { createInbox } from "../src/intake/inbox.ts";
+import { Inbox } from "../src/intake/inbox.ts";
 import { newCounters } from "../src/telemetry/counters.ts";
+import { itemsOf } from "./inbox-items.ts";
 
 /** Returns a ticker that fell asleep after its first tick. A turn follows each delivery of ticks. */
 function asleep() {
@@ -65,10 +66,10 @@ test("a stopped ticker leaves no timer", () => {
 });
 
 test("the ticks of a sleep are read before the input that ended it, and a throttled peer prevents sleep", () => {
-  const inbox = createInbox(newCounters());
+  const inbox = new Inbox(newCounters());
   inbox.input({ type: "peer", replica: replicaId(0), connected: false });
   inbox.input({ type: "tick", wallMs: 0, ticks: 20 });
-  expect([...inbox.take()]).toMatchObject([{ input: { type: "tick" } }, { input: { type: "peer" } }]);
+  expect(itemsOf(inbox)).toMatchObject([{ input: { type: "tick" } }, { input: { type: "peer" } }]);
   expect(inbox.needsTicks()).toBe(false);
   inbox.penalise(replicaId(0));
   expect(inbox.needsTicks()).toBe(true);

@@ -21,7 +21,7 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { newCounters, type Counters } from "../src/telemetry/counters.ts";
 import type { ExecuteEffect } from "../src/loop/execution-queue.ts";
-import { createInbox, type Inbox } from "../src/intake/inbox.ts";
+import { Inbox } from "../src/intake/inbox.ts";
 import { createJournal } from "../src/loop/journal.ts";
 import { createLogLimiter } from "../src/telemetry/log.ts";
 import { newMeasures } from "../src/telemetry/distribution.ts";
@@ -112,7 +112,7 @@ function rig(
     status: () => status,
   };
   const { codec, cluster, signingKeys } = tools;
-  const inbox = createInbox(counters);
+  const inbox = new Inbox(counters);
   const signer = createSigner({
     codec,
     key: signingKeys[0] as (typeof signingKeys)[number],

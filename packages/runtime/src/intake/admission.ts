@@ -179,7 +179,8 @@ class Gate implements AdmissionControl {
     }
     connections.attach(connection, bundle.client, { proven: true });
     this.admit(bundle, connection);
-    return { type: "order", bundle: verified.bundle, ...(isUrgent && { isUrgent }) };
+    const order = { type: "order", bundle: verified.bundle } as const;
+    return isUrgent ? { ...order, isUrgent } : order;
   }
 
   #orderIfUrgent(connection: ClientConnection, bundle: Bundle, otherwise: Admission): Admission {

@@ -189,6 +189,7 @@ class Table implements Assembly {
 
   tick(): void {
     this.#tick++;
+    if (this.#awaited.size === 0) return;
     for (const held of [...this.#awaited.values()].sort(
       (a, b) => a.message.signed.body.seq - b.message.signed.body.seq,
     )) {

@@ -20,25 +20,6 @@ import { Allowance, isStatement, Queue, Share, Source, type Frame } from "./sour
 
 export type Item = { readonly type: "input"; readonly input: Input } | Frame;
 
-export interface Inbox {
-  /** True if nothing may be read now. Throttled frames may still be queued. */
-  readonly empty: boolean;
-  input(input: Input): void;
-  /** Queues a peer's frame. A frame that exceeds the bounds of its source's queue is dropped and counted. */
-  peer(from: ReplicaId, frame: Uint8Array): void;
-  client(connection: ClientConnection, frame: Uint8Array): void;
-  /** Discards the unread frames of a closed connection. */
-  forget(connection: ClientConnection): void;
-  /** Throttles a source that sent something no correct sender sends. */
-  penalise(source: ReplicaId | ClientConnection): void;
-  /** The number of sources that are currently penalised. */
-  readonly penalised: number;
-  /** Returns whether a source is throttled, so that only a tick lets more of its frames be read. */
-  needsTicks(): boolean;
-  /** Yields the items of one turn, local inputs first. An item's cost is charged when the next item is requested. */
-  take(): Iterable<Item>;
-}
-
 interface Channel {
   readonly ready: boolean;
   /** The next frame of this turn, if there is one. */
@@ -101,6 +82,7 @@ class ClientChannel implements Channel {
   #bytes = 0;
 
   get ready(): boolean {
+    if (this.#frames === 0) return false;
     for (const connection of this.#turns) if (this.sources.get(connection)?.ready === true) return true;
     return false;
   }
@@ -140,6 +122,7 @@ class ClientChannel implements Channel {
   }
 
   next(): Frame | undefined {
+    if (this.#frames === 0) return undefined;
     for (const connection of this.#turns) {
       const source = this.sources.get(connection);
       const item = source?.ready === true ? source.queue.peek() : undefined;
@@ -174,92 +157,121 @@ class ClientChannel implements Channel {
 
 const endsEpoch = (item: Item): boolean => item.type === "input" && item.input.type === "last-slot";
 
-export function createInbox(counters: Counters): Inbox {
-  let inputs: Item[] = [];
-  let tick = 0;
-  const peers = new Map<ReplicaId, PeerChannel>();
-  const clients = new ClientChannel();
-  const penalised = new Set<Source>();
-  const channelOf = (from: ReplicaId): PeerChannel => {
-    let channel = peers.get(from);
-    if (channel === undefined) peers.set(from, (channel = new PeerChannel(counters)));
-    return channel;
-  };
-  const refillAllowances = (signatures: number): void => {
-    for (const { allowance } of peers.values()) allowance.refill(signatures);
-  };
-  const onTick = (ticks: number): void => {
-    tick += ticks;
-    refillAllowances(ticks * STATEMENTS_PER_TICK);
-    for (const source of penalised) {
-      source.tick(tick);
-      if (!source.penalised) penalised.delete(source);
-    }
-  };
-  return {
-    get empty() {
-      return inputs.length === 0 && !clients.ready && ![...peers.values()].some((channel) => channel.ready);
-    },
-    get penalised() {
-      return penalised.size;
-    },
-    needsTicks: () => penalised.size > 0 || [...peers.values()].some(({ allowance }) => allowance.spent),
-    input(input) {
-      if (input.type === "tick") onTick(input.ticks ?? 1);
-      if (input.type === "executed") refillAllowances(STATEMENTS_PER_SLOT);
-      // The engine must learn of an installed state before any other input. Otherwise it could name a target for a
-      // transfer that has already ended.
-      // Only `last-slot` goes first. The installed state may be this replica's first sign that the epoch ends, and the
-      // last slot limits how the engine reacts to that state.
-      if (input.type === "transferred")
-        inputs = [...inputs.filter(endsEpoch), { type: "input", input }, ...inputs.filter((item) => !endsEpoch(item))];
-      // These ticks passed before the input that ended the sleep, and must not count towards its timers.
-      else if (input.type === "tick" && input.ticks !== undefined) inputs.unshift({ type: "input", input });
-      else inputs.push({ type: "input", input });
-    },
-    peer(from, frame) {
-      if (
-        !channelOf(from).source.queue.push({ type: "peer", from, frame }, PEER_QUEUE_FRAMES_MAX, PEER_QUEUE_BYTES_MAX)
-      )
-        counters.inboxDropped++;
-    },
-    client(connection, frame) {
-      if (!clients.push({ type: "client", connection, frame })) counters.inboxDropped++;
-    },
-    forget(connection) {
-      const source = clients.sources.get(connection);
-      if (source !== undefined) penalised.delete(source);
-      clients.forget(connection);
-    },
-    penalise(from) {
-      const source = typeof from === "number" ? channelOf(from).source : clients.sources.get(from);
-      if (source === undefined) return;
-      if (!source.penalised) counters.penalties++;
-      source.penalise(tick);
-      penalised.add(source);
-    },
-    *take() {
-      const local = inputs;
-      inputs = [];
-      yield* local;
-      yield* roundRobin([...peers.values(), clients], counters);
-    },
-  };
-}
+export class Inbox {
+  readonly #counters: Counters;
+  readonly #peers = new Map<ReplicaId, PeerChannel>();
+  readonly #clients = new ClientChannel();
+  /** The channels in the order in which they are read. The clients come last. */
+  #channels: readonly Channel[] = [this.#clients];
+  readonly #penalised = new Set<Source>();
+  #inputs: Item[] = [];
+  #tick = 0;
 
-/** Yields one frame from each channel in rotation, until every channel is empty or has used its share. */
-function* roundRobin(all: readonly Channel[], counters: Counters): Iterable<Frame> {
-  for (const channel of all) channel.begin();
-  for (let channels = all; channels.length > 0; ) {
-    const remaining: Channel[] = [];
-    for (const channel of channels) {
-      const item = channel.next();
-      if (item === undefined) continue;
-      const before = counters.signaturesVerified;
-      yield item;
-      channel.charge(item, counters.signaturesVerified - before);
-      remaining.push(channel);
+  constructor(counters: Counters) {
+    this.#counters = counters;
+  }
+
+  /** True if nothing may be read now. Throttled frames may still be queued. */
+  get empty(): boolean {
+    return this.#inputs.length === 0 && !this.#channels.some(isReady);
+  }
+
+  /** The number of sources that are currently penalised. */
+  get penalised(): number {
+    return this.#penalised.size;
+  }
+
+  /** Returns whether a source is throttled, so that only a tick lets more of its frames be read. */
+  needsTicks(): boolean {
+    for (const { allowance } of this.#peers.values()) if (allowance.spent) return true;
+    return this.#penalised.size > 0;
+  }
+
+  input(input: Input): void {
+    if (input.type === "tick") this.#onTick(input.ticks ?? 1);
+    if (input.type === "executed") this.#refillAllowances(STATEMENTS_PER_SLOT);
+    const inputs = this.#inputs;
+    const added: Item = { type: "input", input };
+    // The engine must learn of an installed state before any other input. Otherwise it could name a target for a
+    // transfer that has already ended.
+    // Only `last-slot` goes first. The installed state may be this replica's first sign that the epoch ends, and the
+    // last slot limits how the engine reacts to that state.
+    if (input.type === "transferred")
+      this.#inputs = [...inputs.filter(endsEpoch), added, ...inputs.filter((item) => !endsEpoch(item))];
+    // These ticks passed before the input that ended the sleep, and must not count towards its timers.
+    else if (input.type === "tick" && input.ticks !== undefined) inputs.unshift(added);
+    else inputs.push(added);
+  }
+
+  /** Queues a peer's frame. A frame that exceeds the bounds of its source's queue is dropped and counted. */
+  peer(from: ReplicaId, frame: Uint8Array): void {
+    const { queue } = this.#channelOf(from).source;
+    if (!queue.push({ type: "peer", from, frame }, PEER_QUEUE_FRAMES_MAX, PEER_QUEUE_BYTES_MAX))
+      this.#counters.inboxDropped++;
+  }
+
+  client(connection: ClientConnection, frame: Uint8Array): void {
+    if (!this.#clients.push({ type: "client", connection, frame })) this.#counters.inboxDropped++;
+  }
+
+  /** Discards the unread frames of a closed connection. */
+  forget(connection: ClientConnection): void {
+    const source = this.#clients.sources.get(connection);
+    if (source !== undefined) this.#penalised.delete(source);
+    this.#clients.forget(connection);
+  }
+
+  /** Throttles a source that sent something no correct sender sends. */
+  penalise(from: ReplicaId | ClientConnection): void {
+    const source = typeof from === "number" ? this.#channelOf(from).source : this.#clients.sources.get(from);
+    if (source === undefined) return;
+    if (!source.penalised) this.#counters.penalties++;
+    source.penalise(this.#tick);
+    this.#penalised.add(source);
+  }
+
+  /** Passes the items of one turn to `read`, local inputs first. A source pays for the signatures that `read` checks. */
+  take(read: (item: Item) => void): void {
+    const local = this.#inputs;
+    this.#inputs = [];
+    for (const item of local) read(item);
+    let channels = this.#channels;
+    for (const channel of channels) channel.begin();
+    while (channels.length > 0) channels = channels.filter((channel) => this.#readOne(channel, read));
+  }
+
+  /** Returns false if the channel is empty or has used its share. */
+  #readOne(channel: Channel, read: (item: Item) => void): boolean {
+    const item = channel.next();
+    if (item === undefined) return false;
+    const before = this.#counters.signaturesVerified;
+    read(item);
+    channel.charge(item, this.#counters.signaturesVerified - before);
+    return true;
+  }
+
+  #channelOf(from: ReplicaId): PeerChannel {
+    let channel = this.#peers.get(from);
+    if (channel === undefined) {
+      channel = new PeerChannel(this.#counters);
+      this.#peers.set(from, channel);
+      this.#channels = [...this.#peers.values(), this.#clients];
     }
-    channels = remaining;
+    return channel;
+  }
+
+  #refillAllowances(signatures: number): void {
+    for (const { allowance } of this.#peers.values()) allowance.refill(signatures);
+  }
+
+  #onTick(ticks: number): void {
+    this.#tick += ticks;
+    this.#refillAllowances(ticks * STATEMENTS_PER_TICK);
+    for (const source of this.#penalised) {
+      source.tick(this.#tick);
+      if (!source.penalised) this.#penalised.delete(source);
+    }
   }
 }
+
+const isReady = (channel: Channel): boolean => channel.ready;

@@ -168,6 +168,7 @@ export class PendingBundles {
    * blame one primary after another.
    */
   executed(bundles: readonly Bundle[], isDone: (bundle: Bundle) => boolean, evictions?: Evictions): readonly Digest[] {
+    if (this.size === 0 && evictions === undefined) return [];
     const clients = new Set<ClientId>(evictions?.clients);
     // Bundles at or below the previous floor need no scan. Their sessions were open when they arrived or when the floor
     // passed them, so the eviction of their own client covers them.
@@ -182,7 +183,7 @@ export class PendingBundles {
     }
     const obsolete: Digest[] = [];
     for (const client of clients) {
-      for (const bundle of [...this.of(client)]) {
+      for (const bundle of this.of(client)) {
         if (!isDone(bundle)) continue;
         this.delete(bundle.digest);
         obsolete.push(bundle.digest);

@@ -157,6 +157,8 @@ function rejectPeer(
 ): readonly Input[] {
   if (guilty.includes(from)) penalise(from);
   count(counters.rejected, problem.code);
+  // In every slot, some votes arrive after their quorum. That explains nothing, so they are only counted.
+  if (what === "votes" && problem.code === "DUPLICATE") return [];
   incidents.rejected(from, what, problem);
   for (const replica of guilty) {
     if (replica !== from)
@@ -225,7 +227,8 @@ function request(options: ReaderOptions, connection: ClientConnection, bundle: B
   switch (admitted.type) {
     case "order":
       options.sightings.signed(connection, bundle.client, bundle.publicKey);
-      return [{ type: "request", bundle: admitted.bundle, ...(admitted.isUrgent && { isUrgent: true }) }];
+      if (admitted.isUrgent) return [{ type: "request", bundle: admitted.bundle, isUrgent: true }];
+      return [{ type: "request", bundle: admitted.bundle }];
     case "waiting":
       return [];
     case "reply":

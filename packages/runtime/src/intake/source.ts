@@ -22,6 +22,9 @@ export type Frame =
   | { readonly type: "peer"; readonly from: ReplicaId; readonly frame: Uint8Array }
   | { readonly type: "client"; readonly connection: ClientConnection; readonly frame: Uint8Array };
 
+/** A queue keeps this many cleared places, so that a short one does not make a new array for each frame. */
+const READ_ITEMS_MIN = 16;
+
 export class Queue {
   /** An item is cleared when it is read, because it no longer counts. */
   #items: (Frame | undefined)[] = [];
@@ -56,7 +59,7 @@ export class Queue {
     this.#items[this.#read] = undefined;
     this.#read++;
     this.#bytes -= item.frame.length;
-    if (this.#read * 2 >= this.#items.length) {
+    if (this.#read >= READ_ITEMS_MIN && this.#read * 2 >= this.#items.length) {
       this.#items = this.#items.slice(this.#read);
       this.#read = 0;
     }

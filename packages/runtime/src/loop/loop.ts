@@ -72,35 +72,15 @@ export interface TurnOptions {
 
 /** Returns the function that takes one turn. `LoopControl` decides when it runs. */
 export function createTurn(options: TurnOptions): () => void {
-  const { loop, engine, inbox, journal, outbox, execution, counters } = options;
+  const { loop, inbox, outbox, execution, counters, probe } = options;
   return () => {
     counters.turns++;
     try {
-      const effects: Effect[] = [];
-      // Requests are stepped last and together, so that all requests of this turn can share a proposal.
-      const requests: Request[] = [];
-      for (const item of inbox.take()) {
-        for (const input of options.read(item)) {
-          if (input.type === "request") requests.push(input);
-          else for (const effect of stepOf(engine, input)) effects.push(effect);
-        }
-      }
-      requests.forEach((request, i) => {
-        for (const effect of stepOf(engine, i === requests.length - 1 ? request : { ...request, more: true }))
-          effects.push(effect);
-      });
-      options.probe?.stepped?.();
-      const { early, rest } = options.sendsEarly ? split(effects) : { early: [], rest: effects };
-      outbox.sendAll(early);
-      // The fsync and execution block this thread. Flush first, so that the peers can work in the meantime.
-      if (early.length > 0) outbox.flush();
-      if (rest.some((effect) => effect.type === "memory" && effect.state === "sound")) options.onAmnesiaEnded?.();
-      journal.persist(rest);
-      options.probe?.effects(effects);
-      const outgoing = perform(options, rest);
-      const signed = outbox.sendAll(outgoing);
-      // The engine counts its own votes in the next turn, now that they are durable and signed.
-      for (const own of signed) inbox.input(own);
+      const effects = stepAll(options);
+      probe?.stepped?.();
+      if (effects.length > 0) act(options, effects);
+      else probe?.effects(effects);
+      // Execution blocks this thread, and the peers can work in the meantime.
       if (execution.ready) outbox.flush();
       execution.run();
     } catch (error) {
@@ -109,6 +89,41 @@ export function createTurn(options: TurnOptions): () => void {
     }
     if (!inbox.empty || execution.ready) loop.wake();
   };
+}
+
+/** Steps the engine through this turn's share of the inbox, and returns the effects. */
+function stepAll({ engine, inbox, read }: TurnOptions): readonly Effect[] {
+  const effects: Effect[] = [];
+  // Requests are stepped last and together, so that all requests of this turn can share a proposal.
+  const requests: Request[] = [];
+  inbox.take((item) => {
+    for (const input of read(item)) {
+      if (input.type === "request") requests.push(input);
+      else for (const effect of stepOf(engine, input)) effects.push(effect);
+    }
+  });
+  const last = requests.at(-1);
+  for (const request of requests) {
+    for (const effect of stepOf(engine, request === last ? request : { more: true, ...request })) effects.push(effect);
+  }
+  return effects;
+}
+
+/** Makes the records durable, and then performs the other effects. */
+function act(options: TurnOptions, effects: readonly Effect[]): void {
+  const { inbox, journal, outbox } = options;
+  const { early, rest } = options.sendsEarly ? split(effects) : { early: [], rest: effects };
+  if (early.length > 0) {
+    outbox.sendAll(early);
+    outbox.flush(); // The fsync blocks this thread, and the peers can work in the meantime.
+  }
+  if (rest.some((effect) => effect.type === "memory" && effect.state === "sound")) options.onAmnesiaEnded?.();
+  journal.persist(rest);
+  options.probe?.effects(effects);
+  const outgoing = perform(options, rest);
+  if (outgoing.length === 0) return;
+  // The engine counts its own votes in the next turn, now that they are durable and signed.
+  for (const own of outbox.sendAll(outgoing)) inbox.input(own);
 }
 
 /** Splits off the sends that precede the first record. They may leave before anything in this turn is durable. */

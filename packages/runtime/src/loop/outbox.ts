@@ -68,8 +68,14 @@ export function createOutbox(options: OutboxOptions): Outbox {
   const pacer = new Pacer(options.transport, options.config.parameters);
   const messageSender = new MessageSender(options, pacer);
   return {
-    sendAll: (outgoing) =>
-      inSendingOrder(outgoing, options.config.quorums.n).flatMap((effect) => messageSender.sendEffect(effect)),
+    sendAll(outgoing) {
+      const inputs: Input[] = [];
+      for (const effect of inSendingOrder(outgoing, options.config.quorums.n)) {
+        const own = messageSender.sendEffect(effect);
+        if (own !== undefined) inputs.push(own);
+      }
+      return inputs;
+    },
     send: (to, message) => messageSender.answer(to, message),
     flush: () => options.transport.flush?.(),
     forget: (peer) => pacer.forget(peer),
@@ -93,14 +99,14 @@ class MessageSender {
     this.#others = Array.from({ length: quorums.n }, (_, id) => replicaId(id)).filter((id) => id !== self);
   }
 
-  sendEffect(effect: Exclude<OutgoingEffect, { type: "vote" }> | VoteFrame): readonly Input[] {
+  sendEffect(effect: Exclude<OutgoingEffect, { type: "vote" }> | VoteFrame): Input | undefined {
     switch (effect.type) {
       case "send":
         if (effect.to === "all") this.send(this.#others, effect.message);
         else this.answer(effect.to, effect.message);
-        return [];
+        return undefined;
       case "stored":
-        return [{ type: "own", signed: effect.at }];
+        return { type: "own", signed: effect.at };
       default:
         return this.#signAndSend(effect);
     }
@@ -137,7 +143,7 @@ class MessageSender {
   /** Encodes the message once for all receivers. Returns false if any receiver's queue rejected it. */
   send(to: readonly ReplicaId[], message: ReplicaMessage): boolean {
     const { transport, codec, counters, config } = this.#options;
-    const receivers = to.filter((replica) => replica !== config.self);
+    const receivers = to === this.#others ? to : to.filter((replica) => replica !== config.self);
     if (receivers.length === 0) return true;
     const frame = codec.encodePeer(message);
     const payload = payloadOf(message);
@@ -161,15 +167,15 @@ class MessageSender {
    * Builds a signed message and sends it. A message that exceeds the largest frame is logged and dropped. Stopping
    * would not help, because a restart would produce the same message.
    */
-  #signAndSend(unsealed: Unsealed): readonly Input[] {
+  #signAndSend(unsealed: Unsealed): Input | undefined {
     try {
       const { signed, message, to } = seal(unsealed, this.#options.config, this.#options.signer);
       if (message !== undefined) this.send(to === "all" ? this.#others : to, message);
-      return [{ type: "own", signed }];
+      return { type: "own", signed };
     } catch (error) {
       if (!(error instanceof NarsesError) || error.code !== "FRAME_INVALID") throw error;
       this.#options.logger.error({ code: error.code }, error.message);
-      return [];
+      return undefined;
     }
   }
 }

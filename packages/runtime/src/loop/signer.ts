@@ -18,7 +18,7 @@ export function createSigner({ codec, key, verifier, counters }: SignerOptions):
       const unsigned = codec.unsigned(body);
       const signed = codec.seal(body, unsigned, key.sign(codec.signingInput(unsigned)));
       counters.signaturesMade++;
-      verifier.remember(signed);
+      if (body.type !== "outcome") verifier.remember(signed);
       return signed;
     },
   };

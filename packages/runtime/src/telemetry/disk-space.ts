@@ -49,16 +49,14 @@ export function createDiskSpace({ disk, counters, logger, nowMs }: DiskSpaceOpti
   let freeBytes: number | undefined;
   let frozenSinceMs: number | undefined;
 
-  const space: DiskSpace = {
-    get frozen() {
-      return frozenSinceMs !== undefined;
-    },
-    get status() {
+  const space = {
+    frozen: false,
+    get status(): DiskStatus | null {
       if (disk === undefined || freeBytes === undefined) return null;
       const frozenMs = frozenSinceMs === undefined ? null : Math.round(nowMs() - frozenSinceMs);
       return { directory: disk.directory, freeBytes, reserveBytes, resumeBytes, frozenMs };
     },
-    check() {
+    check(): void {
       const now = nowMs();
       if (disk === undefined || (checkedMs !== undefined && now - checkedMs < DISK_CHECK_MS)) return;
       checkedMs = now;
@@ -72,6 +70,7 @@ export function createDiskSpace({ disk, counters, logger, nowMs }: DiskSpaceOpti
   function toggleFrozen(now: number): void {
     const since = frozenSinceMs;
     frozenSinceMs = since === undefined ? now : undefined;
+    space.frozen = since === undefined;
     const { status } = space;
     if (status === null) return;
     const fields = { directory: status.directory, freeBytes: status.freeBytes, reserveBytes, resumeBytes };

@@ -8,7 +8,8 @@ export const silentLogger: Logger = { debug: () => {}, info: () => {}, warn: () 
 /** Wraps a logger so that every line includes `fields`. */
 export function withFields(logger: Logger, fields: LogFields): Logger {
   return {
-    debug: (more, message) => logger.debug({ ...fields, ...more }, message),
+    // Every slot has such a line, and a second spread costs several times as much as `assign`.
+    debug: (more, message) => logger.debug(Object.assign({}, fields, more), message),
     info: (more, message) => logger.info({ ...fields, ...more }, message),
     warn: (more, message) => logger.warn({ ...fields, ...more }, message),
     error: (more, message) => logger.error({ ...fields, ...more }, message),

@@ -28,6 +28,7 @@ export function createInputs(wired: Wired): Inputs {
     forks,
     epochCheck,
   ];
+  const working = [inbox, donor, backfill, pruner, epochCheck];
   const timeAlarm = createTimeAlarm({
     aheadMs: () => timeAheadMs(wired.executor.head.header, clock.wallMs(), cluster.parameters),
     logger: parts.logger,
@@ -36,7 +37,7 @@ export function createInputs(wired: Wired): Inputs {
 
   return {
     idleTicks() {
-      const isBusy = diskSpace.frozen || [inbox, donor, backfill, pruner, epochCheck].some((part) => part.needsTicks());
+      const isBusy = diskSpace.frozen || working.some((part) => part.needsTicks());
       return isBusy ? 0 : (wired.engine.idleTicks?.() ?? 0);
     },
     onTicks(due, slept) {
@@ -57,7 +58,7 @@ export function createInputs(wired: Wired): Inputs {
         wallMs: wholeMs(clock),
         monotonicMs: clock.monotonicMs(),
       } as const;
-      if (slept) loop.input({ ...tick, ticks: due });
+      if (slept) loop.input({ ticks: due, ...tick });
       for (let i = 0; i < due; i++) {
         if (!slept) loop.input(tick);
         for (const part of ticked) part?.tick();

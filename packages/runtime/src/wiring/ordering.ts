@@ -11,7 +11,7 @@ import {
 import type { LogRecord, OrderingEngine } from "../base/port.ts";
 import { systemScheduler, type Scheduler } from "../base/scheduler.ts";
 import { createDiskSpace, type DiskSpace } from "../telemetry/disk-space.ts";
-import { createInbox, type Inbox } from "../intake/inbox.ts";
+import { Inbox } from "../intake/inbox.ts";
 import { createVerifier, trusting, type Verifier } from "../intake/verify.ts";
 import { createLoopControl, type LoopControl } from "../loop/loop-control.ts";
 import { createOutbox, type Outbox } from "../loop/outbox.ts";
@@ -71,7 +71,7 @@ export function createOrdering(given: ReplicaParts, stored: Stored, onFatal: (er
   const recovered = { records, executedSeq: heads.durable.header.seq, ...(memory !== undefined && { memory }) };
   const engine = parts.engine(config, { makeBatch: codec.makeBatch }, recovered);
 
-  const inbox = createInbox(counters);
+  const inbox = new Inbox(counters);
   const frozen = (): boolean => diskSpace.frozen;
   const loop = createLoopControl({ inbox, schedule: (turn) => scheduler.soon(turn), frozen, onFatal });
   const verifier = verifierOf(parts, engine, counters);
