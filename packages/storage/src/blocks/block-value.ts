@@ -15,9 +15,10 @@ export interface BlockCodec {
 const FORMAT = 1;
 const HEADER_BYTES = 5;
 
+const slot = new Uint8Array(8);
+
 /** The checksum covers the slot, so a block that is read under another slot's key does not validate. */
 function checksum(seq: SeqNum, bytes: Uint8Array): number {
-  const slot = new Uint8Array(8);
   putU64(slot, 0, seq);
   return crc32(bytes, crc32(slot));
 }

@@ -22,7 +22,8 @@ export const VOTE_LOG_VERSION = 1;
 
 const MAGIC = 0x4e56_4f54; // "NVOT"
 const HEADER_FIELDS_BYTES = 48;
-const ZEROS = new Uint8Array(1 << 20);
+/** Linux sizes its cache pages by the write that creates them, and each later write and sync walks the whole page. */
+const ZEROS = new Uint8Array(16 << 10);
 
 export interface Segment {
   /** The segment's number, counting from 1. Ids are never reused, so a recycled file gets a new one. */
