@@ -54,3 +54,4 @@ export { START_OVER } from "./start-over.ts";
 export { SourcePace } from "./source-pace.ts";
 export { releaseNeededBy, requireKnownParameters, skippableIn, typoHint } from "./compatibility.ts";
 export type { Sketch, SketchHost, SketchMessage } from "./sketch.ts";
+export { copyInto } from "./slab.ts";

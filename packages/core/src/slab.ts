@@ -52,3 +52,9 @@ export function pieceOf(bytes: Uint8Array, length: number, from = 0): Uint8Array
   else for (let i = 0; i < length; i++) copy[i] = bytes[from + i] ?? 0;
   return copy;
 }
+
+/** Like `target.set(bytes, at)`, but quicker for a few bytes. The caller has checked that they fit. */
+export function copyInto(target: Uint8Array, at: number, bytes: Uint8Array): void {
+  if (bytes.length > LOOP_BYTES_MAX / 3) target.set(bytes, at);
+  else for (let i = 0; i < bytes.length; i++) target[at + i] = bytes[i] ?? 0;
+}

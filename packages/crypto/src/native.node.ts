@@ -22,6 +22,8 @@ export function shieldProcess(): void {
 const SCRATCH_BYTES = 16 << 10;
 const DIGEST_BYTES = 32;
 const scratch = new Uint8Array(SCRATCH_BYTES);
+/** The short beginnings of `scratch`, by length. They cover the nodes of Merkle trees. */
+const views = Array.from({ length: 2 * DIGEST_BYTES + 2 }, (_, length) => scratch.subarray(0, length));
 
 /**
  * Converts a digest from a binary string to bytes. This costs a third as much as getting the digest as a Buffer, whose
@@ -47,5 +49,5 @@ export function sha256(...parts: readonly Uint8Array[]): Uint8Array {
     scratch.set(part, at);
     at += part.length;
   }
-  return fromBinary(hash("sha256", scratch.subarray(0, length), "binary"));
+  return fromBinary(hash("sha256", views[length] ?? scratch.subarray(0, length), "binary"));
 }

@@ -38,9 +38,11 @@ const SMALL_ORDER_Y: readonly Uint8Array[] = [
   "edffffffffffffffffffffffffffffffffffffffffffffffffffffffffffff7f",
   "eeffffffffffffffffffffffffffffffffffffffffffffffffffffffffffff7f",
 ].map(fromHex);
+const LAST_BYTES = SMALL_ORDER_Y.map((y) => y[31]);
 
 /** True when the 32 bytes at the start of `bytes` encode, canonically or not, a point whose order divides 8. */
 export function startsWithSmallOrderPoint(bytes: Uint8Array): boolean {
+  if (!LAST_BYTES.includes((bytes[31] ?? 0) & 0x7f)) return false;
   return SMALL_ORDER_Y.some((y) => {
     if (((bytes[31] ?? 0) & 0x7f) !== y[31]) return false;
     for (let i = 0; i < 31; i++) if (bytes[i] !== y[i]) return false;

@@ -359,9 +359,10 @@ export class Session {
     );
     // Only the first bundle after a deferral may claim. It acknowledges all earlier ones, so nothing can hold it back.
     const claimsTurn = size === 0 && mustClaim(cluster, submissions[0]?.deferrals ?? 0);
-    const ids = { session: this.#session, ridFirst: this.#ids.next, ackLow: this.#ids.ackLow };
-    const parts = { ...ids, fifo, claimsTurn, operations };
-    const make = (ready: SigningKey): Bundle => this.#membership.codec.makeBundle({ ...parts, key: ready });
+    const session = this.#session;
+    const { next: ridFirst, ackLow } = this.#ids;
+    const make = (ready: SigningKey): Bundle =>
+      this.#membership.codec.makeBundle({ session, ridFirst, ackLow, fifo, claimsTurn, operations, key: ready });
     const fail = (error: unknown): void => {
       for (const submission of submissions) submission.reject(error);
     };

@@ -79,14 +79,15 @@ export function findQuorum(
   onForged: (from: ReplicaId, reason: Rejection) => void,
 ): Quorum | undefined {
   const { weak } = membership.quorums;
-  // Most replies do not complete an answer, so the votes are counted before they are sorted.
+  // Most replies do not complete an answer, so the votes are counted first.
   let count = 0;
   for (const vote of tally.votes.values()) if (vote.claim === claim) count++;
   if (count < weak || (count < membership.replyQuorum && count + confirmations(tally, claim) < membership.replyQuorum))
     return undefined;
-  const alike = [...tally.votes].filter(([, vote]) => vote.claim === claim).sort(([a], [b]) => a - b);
   const outcomes: Signed<Outcome>[] = [];
-  for (const [from, vote] of alike) {
+  for (let from = 0 as ReplicaId; outcomes.length < weak; from++) {
+    const vote = tally.votes.get(from);
+    if (vote?.claim !== claim) continue;
     const signed = verifyOutcome(from, vote.reply.outcome, membership, verified);
     if (signed === undefined) {
       tally.votes.delete(from);
@@ -105,6 +106,7 @@ export function findQuorum(
 
 /** Counts the replicas that sent no reply but reported the bundle as executed at the position in `claim`. */
 function confirmations({ votes, executed, excluded }: Tally, claim: string): number {
+  if (executed.size === 0) return 0;
   const agreedReply = [...votes.values()].find((vote) => vote.claim === claim)?.reply;
   return [...executed].filter(
     ([id, { seq, leafIndex }]) =>
@@ -127,7 +129,7 @@ function verifyOutcome(
   if (known !== undefined) return known;
   if (!isSignedBy(membership.codec, membership.keyOf(from), outcome.bytes)) return undefined;
   // The outcome is a view of its reply, which can have megabytes.
-  const kept = { ...outcome, bytes: ownBytes(outcome.bytes) };
+  const kept = { body: outcome.body, bytes: ownBytes(outcome.bytes) };
   setBounded(verified, key, kept, VERIFIED_OUTCOMES_MAX);
   return kept;
 }

@@ -2,7 +2,6 @@
 import type { Bundle, ClientId, Digest, Operation, Parameters, SeqNum } from "@narses/core";
 import { hasVersion2 } from "@narses/core/internal";
 import { asRepeated } from "@narses/wire";
-import { appVersionIn } from "./app-version.ts";
 import type { EpochRules } from "../reconfiguration/change.ts";
 import type { DecodedSessions } from "../sessions/decoded-sessions.ts";
 import { DecodedValues } from "../state/decoded-values.ts";
@@ -36,6 +35,8 @@ interface OrderedBundle {
   readonly interceptor: Interceptor | undefined;
   readonly time: number;
   readonly previousTime: number;
+  /** The version of the state machine's rules. It changes only at the start of a slot. */
+  readonly version: number;
   readonly bundle: Bundle;
   readonly leafIndex: number;
   /** The number of operations in the earlier bundles of the slot. */
@@ -99,7 +100,7 @@ export function executeBundle(tools: Tools, orderedBundle: OrderedBundle): Execu
   const evicted = isNew ? table.enter(writes, bundle, session) : undefined;
   putSession(writes, bundle, session, { seq: orderedBundle.seq, leafIndex: orderedBundle.leafIndex });
   if (writes.flush(state))
-    return finish(tools, {
+    return finish(tools, writes, {
       orderedBundle,
       session,
       evicted,
@@ -115,7 +116,7 @@ export function executeBundle(tools: Tools, orderedBundle: OrderedBundle): Execu
   const refusalRecord = replaceResults(session, bundle, newRecord, refused);
   const bookkeepingFits = storeBookkeepingOnly(tools, writes, orderedBundle, session);
   if (!bookkeepingFits) return { bundle, results: refuseNew(results, kept, NOT_EXECUTED.session), repeated: false };
-  return finish(tools, {
+  return finish(tools, writes, {
     orderedBundle,
     session,
     evicted,
@@ -150,13 +151,14 @@ interface Done {
 
 /** Updates the pending replies and the session caches once the bundle's writes are in the state. */
 function finish(
-  { state, sessions, table }: Tools,
+  { sessions, table }: Tools,
+  writes: Overlay,
   { orderedBundle: { bundle, replies }, session, evicted, dropped, newRecord, results, repeated }: Done,
 ): ExecutedBundle {
   for (const key of dropped) replies.drop(key);
   if (evicted !== undefined) replies.dropAll(evicted);
   if (newRecord !== undefined) replies.keep(newRecord);
-  sessions.keep(state, bundle, session);
+  sessions.keep(writes, bundle, session);
   table.used(bundle, evicted);
   return { bundle, results, repeated, evicted: evicted?.client };
 }
@@ -266,7 +268,7 @@ function executeOperations(
     logger,
     time,
     previousTime,
-    version: appVersionIn(writes),
+    version: orderedBundle.version,
     executionVersion: parameters.executionVersion,
     seq,
     bundle,

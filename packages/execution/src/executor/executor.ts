@@ -4,7 +4,7 @@
  * With `checkpointRoots`, it commits to the state of the last checkpoint instead.
  */
 import {
-  assert,
+  InvariantViolation,
   fromHex,
   hasOwnStateRoot,
   NULL_DIGEST,
@@ -142,7 +142,8 @@ export function createExecutor(options: ExecutorOptions): Executor {
     },
     execute(seq, batch, certificate) {
       const parent = head;
-      assert(seq === parent.header.seq + 1, `slot ${seq} would be executed after slot ${parent.header.seq}`);
+      if (seq !== parent.header.seq + 1)
+        throw new InvariantViolation(`slot ${seq} would be executed after slot ${parent.header.seq}`);
       // Block time never decreases, even if the primary's clock runs behind.
       const time = Math.max(batch?.timestampMs ?? 0, parent.header.timestampMs);
       const batchDigest = batch?.digest ?? NULL_DIGEST;
@@ -166,6 +167,7 @@ export function createExecutor(options: ExecutorOptions): Executor {
       const sharers = hasVersion2(parameters) ? operationsIn(batch) : Infinity;
       const work = tools.meter && new SlotWork(tools.meter, turn, sharers);
       const room = new ResultRoom(batch?.bundles.length ?? 0, hasVersion2(parameters) ? turn : undefined);
+      const version = appVersionIn(state);
       let ordered = 0;
       const bundles = (batch?.bundles ?? []).map((bundle, leafIndex) => {
         const operationsBefore = ordered;
@@ -175,6 +177,7 @@ export function createExecutor(options: ExecutorOptions): Executor {
           batchDigest,
           time,
           previousTime,
+          version,
           bundle,
           leafIndex,
           operationsBefore,
@@ -219,6 +222,6 @@ const operationsIn = (batch: Batch | undefined): number =>
   (batch?.bundles ?? []).reduce((sum, { operationCount }) => sum + operationCount, 0);
 
 function evictionsOf(bundles: readonly ExecutedBundle[], state: StateStore): Evictions | undefined {
-  const clients = bundles.flatMap(({ evicted }) => evicted ?? []);
+  const clients = bundles.map(({ evicted }) => evicted).filter((client) => client !== undefined);
   return clients.length === 0 ? undefined : { clients, floor: readTable(state).floor };
 }

@@ -13,7 +13,8 @@ interface Decoded {
 }
 
 export class DecodedSessions {
-  readonly #held = new Map<string, Decoded>();
+  /** A session that is taken keeps its key, because deleting and adding it would make the map rebuild itself. */
+  readonly #held = new Map<string, Decoded | undefined>();
 
   /**
    * Returns the session, or undefined if the state has none. The caller must not modify it.
@@ -35,7 +36,7 @@ export class DecodedSessions {
    */
   take(state: StateReader, name: SessionName, window: number): Session | undefined {
     const session = this.read(state, name, window);
-    if (session !== undefined) this.#held.delete(sessionKey(name));
+    if (session !== undefined) this.#held.set(sessionKey(name), undefined);
     return session;
   }
 

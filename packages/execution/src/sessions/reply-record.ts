@@ -3,6 +3,7 @@
  * acknowledges them.
  */
 import { NarsesError, bytesEqual, fromHex, seqNum, type Digest, type SeqNum } from "@narses/core";
+import { copyInto } from "@narses/core/internal";
 
 export interface KeptReply {
   /** The digest of the bundle. A different bundle that reuses the same request ids does not get these results. */
@@ -34,16 +35,20 @@ export function putReply(
   { bundleDigest, seq, leafIndex, results }: KeptReply,
 ): void {
   target.set(fromHex(bundleDigest), start);
-  const data = new DataView(target.buffer, target.byteOffset + start);
-  data.setBigUint64(32, BigInt(seq));
-  data.setUint32(40, leafIndex);
-  data.setUint32(44, results.length);
-  let at = HEADER_BYTES;
+  putU32(target, start + 32, Math.floor(seq / 2 ** 32));
+  putU32(target, start + 36, seq >>> 0);
+  putU32(target, start + 40, leafIndex);
+  putU32(target, start + 44, results.length);
+  let at = start + HEADER_BYTES;
   for (const result of results) {
-    data.setUint32(at, result.length);
-    target.set(result, start + at + 4);
+    putU32(target, at, result.length);
+    copyInto(target, at + 4, result);
     at += 4 + result.length;
   }
+}
+
+function putU32(target: Uint8Array, at: number, value: number): void {
+  for (let i = 0; i < 4; i++) target[at + i] = value >>> (24 - 8 * i);
 }
 
 /**

@@ -216,7 +216,7 @@ let scratch = new Uint8Array(1 << 10);
 /** Encodes a session canonically, so that equal sessions give equal bytes. */
 export function encodeSession(session: Session): Uint8Array {
   const { low, highest, ackLow, position, active, kept, deferral } = session;
-  const ring = session.executed?.some((byte) => byte !== 0) === true ? session.executed : NO_RING;
+  const ring = highest > low && session.executed?.some((byte) => byte !== 0) === true ? session.executed : NO_RING;
   const bytesMax = 1 + (9 + 3 * kept.length) * VARINT_BYTES_MAX + ring.length;
   if (scratch.length < bytesMax) scratch = new Uint8Array(2 * bytesMax);
   scratch[0] = deferral === undefined ? VERSION : VERSION_DEFERRED;

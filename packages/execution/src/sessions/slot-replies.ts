@@ -3,6 +3,7 @@
  * may share a record. A record that does not fit in the state is skipped, since kept results only help retransmissions.
  */
 import type { Bundle, StateReader, StateStore } from "@narses/core";
+import { piece } from "@narses/core";
 import { findReply, putReply, replyBytes, type KeptReply } from "./reply-record.ts";
 import { keptRecord, type Session } from "./session.ts";
 import { replyKey, sessionReplies, type SessionName } from "../state/state-keys.ts";
@@ -47,7 +48,7 @@ export class SlotReplies {
     const record = before ?? { bytes: new Uint8Array(0), length: 0 };
     const length = record.length + replyBytes(reply.results);
     if (length > record.bytes.length) {
-      const larger = new Uint8Array(2 * length + SPARE_BYTES);
+      const larger = piece(record.length === 0 ? length : 2 * length + SPARE_BYTES);
       larger.set(record.bytes.subarray(0, record.length));
       record.bytes = larger;
     }

@@ -58,16 +58,36 @@ export const SESSION_TABLE_KEY = "s/table";
 export const tableEntryKey = (position: number): string => `s/table/${position}`;
 /** Returns the key of the record that lists a client's sessions. */
 export const clientKey = (client: ClientId): string => `s/${client}`;
-/** The last session key. Each bundle needs its key several times, so it is cached like {@link last}. */
-let lastSession = { client: "", session: -1, key: "" };
-export function sessionKey({ client, session }: SessionName): string {
-  if (session !== lastSession.session || client !== lastSession.client)
-    lastSession = { client, session, key: `s/${client}/${session}` };
-  return lastSession.key;
+
+/** The keys of a client's last session, and of the reply record that it used last. */
+interface RecentKeys {
+  readonly session: number;
+  readonly key: string;
+  reply: { readonly ridFirst: number; readonly key: string } | undefined;
 }
+
+/** Each bundle needs its keys several times. A string that is used again is neither built nor hashed again. */
+const recentKeys = new Map<ClientId, RecentKeys>();
+const RECENT_CLIENTS_MAX = 1_024;
+
+function keysOf({ client, session }: SessionName): RecentKeys {
+  const known = recentKeys.get(client);
+  if (known?.session === session) return known;
+  if (recentKeys.size >= RECENT_CLIENTS_MAX) recentKeys.clear();
+  const keys = { session, key: ["s", client, session].join("/"), reply: undefined };
+  recentKeys.set(client, keys);
+  return keys;
+}
+
+export const sessionKey = (name: SessionName): string => keysOf(name).key;
 /** Returns the prefix of the keys of a session's reply records. */
 export const sessionReplies = ({ client, session }: SessionName): string => `r/${client}/${session}/`;
-export const replyKey = (name: SessionName, ridFirst: number): string => `${sessionReplies(name)}${ridFirst}`;
+
+export function replyKey(name: SessionName, ridFirst: number): string {
+  const keys = keysOf(name);
+  if (keys.reply?.ridFirst !== ridFirst) keys.reply = { ridFirst, key: `${sessionReplies(name)}${ridFirst}` };
+  return keys.reply.key;
+}
 
 /** Identifies a session. Different clients may use the same session number. A `Bundle` has these two fields as well. */
 export interface SessionName {

@@ -17,6 +17,8 @@ import { addKey, decodeOwnPayload, encodePayload, indexedKeys, removeKey } from 
 import { TIMER_PREFIX } from "../state/state-keys.ts";
 
 const INDEX = "t";
+/** The key of the root of that index. Most applications have no timers, and so no root. */
+const INDEX_ROOT = "i/t/0";
 /** The maximum length of a timer id, in UTF-8 bytes. A longer id throws a RangeError in the application. */
 const ID_BYTES_MAX = 255;
 /** The number of hex digits of a time in the index. 2^53 has 14 hex digits. */
@@ -92,6 +94,7 @@ export function removeTimer(state: Writable, id: string): boolean {
 
 /** Returns up to `limit` timers that are due at or before `time`, earliest first. */
 export function dueTimers(state: StateReader, time: number, limit: number): readonly Timer[] {
+  if (state.get(INDEX_ROOT) === undefined) return [];
   const ids = indexedKeys(state, INDEX, keyBounds({ to: indexKey({ id: "", at: time + 1 }), limit })).map((key) =>
     key.slice(TIME_DIGITS),
   );
@@ -112,6 +115,7 @@ export function* allTimers(state: StateReader): Generator<Timer> {
  * agreed time so far. A timer that is due by then yields 0, so it runs at once even if the local clock was set back.
  */
 export function nextTimer(state: StateReader, timeMs = 0): number | undefined {
+  if (state.get(INDEX_ROOT) === undefined) return undefined;
   const [first] = indexedKeys(state, INDEX, keyBounds({ limit: 1 }));
   if (first === undefined) return undefined;
   const atMs = Number.parseInt(first.slice(0, TIME_DIGITS), 16);

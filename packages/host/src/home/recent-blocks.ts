@@ -14,7 +14,7 @@
 import { closeSync, constants, openSync, readSync, writeSync } from "node:fs";
 import { join } from "node:path";
 import { crc32 } from "node:zlib";
-import { describeError, type BlockHeader, type Digest, type Logger } from "@narses/core";
+import { describeError, type BlockHeader, type Digest, type Logger, toHex } from "@narses/core";
 import type { RecentBlocks } from "@narses/runtime";
 
 const FILE = "recent-blocks";
@@ -24,7 +24,11 @@ const BLOCK_DIGITS = 20;
 
 const causeOf = ({ parent, batchDigest }: Pick<BlockHeader, "parent" | "batchDigest">): string =>
   `${parent.slice(0, CAUSE_DIGITS)} ${batchDigest.slice(0, CAUSE_DIGITS)}`;
-const sealed = (text: string): string => `${text} ${crc32(text).toString(16).padStart(8, "0")}\n`;
+
+function sealed(text: string): string {
+  const crc = crc32(text);
+  return `${text} ${toHex(Uint8Array.of(crc >>> 24, crc >>> 16, crc >>> 8, crc))}\n`;
+}
 
 /** Returns the recorded block hashes, keyed by parent hash and batch digest. */
 function readLines(fd: number, lines: number): Map<string, string> {
@@ -72,10 +76,10 @@ export function openRecentBlocks(directory: string, lines: number, logger: Logge
     path,
     close,
     forget: () => before.clear(),
-    has: (parent, batchDigest) => before.has(causeOf({ parent, batchDigest })),
+    has: (parent, batchDigest) => before.size > 0 && before.has(causeOf({ parent, batchDigest })),
     note(header: BlockHeader, hash: Digest): string | undefined {
       const cause = causeOf(header);
-      const earlier = before.get(cause);
+      const earlier = before.size > 0 ? before.get(cause) : undefined;
       if (earlier !== undefined && !hash.startsWith(earlier)) return earlier;
       attempt(
         () =>

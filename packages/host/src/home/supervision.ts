@@ -16,6 +16,7 @@ import * as z from "zod";
 import { within } from "./time-limit.ts";
 
 const LINE_BYTES = 640;
+const SPACE = 32;
 /** Replaces the boot in the last line of an instance, after which no note can have been lost. */
 const CLOSED = "closed";
 const TIMER_ID_LENGTH_SHOWN = 32;
@@ -70,11 +71,13 @@ function bootId(): string {
   }
 }
 
-function lineOf({ operation, ...attempt }: Attempt & z.infer<typeof finishedSchema>): Buffer {
-  const timer = operation?.timer?.slice(0, TIMER_ID_LENGTH_SHOWN);
-  const line = Buffer.alloc(LINE_BYTES, " ");
-  line.write(JSON.stringify({ ...attempt, operation: operation && { ...operation, timer } }));
-  return line;
+const line = Buffer.alloc(LINE_BYTES);
+
+/** The next call overwrites the result. */
+function lineOf({ seq, operation, begun, timedOut }: Attempt, finished: number, boot: string): Buffer {
+  const shown = operation && { ...operation, timer: operation.timer?.slice(0, TIMER_ID_LENGTH_SHOWN) };
+  const length = line.write(JSON.stringify({ seq, begun, timedOut, finished, boot, operation: shown }));
+  return line.fill(SPACE, length);
 }
 
 export interface SupervisionOptions {
@@ -102,10 +105,12 @@ export function openSupervision(
   let finished = isNew ? 0 : (noted?.finished ?? 0);
   let mustSync = noted?.boot === CLOSED;
   let file: number | undefined;
+  /** The note that ends a slot also announces the next one, which then needs no write of its own. */
+  let announced: Attempt | undefined;
   const write = (boot: string): void => {
     try {
       file ??= openSync(attemptPath, constants.O_WRONLY | constants.O_CREAT, 0o600);
-      writeSync(file, lineOf({ ...attempt, finished, boot }), 0, LINE_BYTES, 0);
+      writeSync(file, lineOf(announced ?? attempt, finished, boot), 0, LINE_BYTES, 0);
       if (mustSync) fdatasyncSync(file);
       mustSync = boot === CLOSED;
     } catch {
@@ -131,12 +136,15 @@ export function openSupervision(
     within: (run) => within(limitMs, run),
     earlier,
     note(next) {
+      const isWritten = file !== undefined && next.seq === announced?.seq && next.operation === undefined;
       attempt = next;
-      write(thisBoot);
+      announced = undefined;
+      if (!isWritten) write(thisBoot);
     },
     finished: { seq: finished, isComplete: isNew || noted?.boot === thisBoot || noted?.boot === CLOSED },
     noteFinished(seq) {
       finished = seq;
+      if (attempt !== found && attempt.seq === seq) announced = { seq: seq + 1 };
       write(thisBoot);
     },
     pledge: readFile(pledgePath, pledgeSchema),
@@ -150,6 +158,7 @@ export function openSupervision(
       for (const path of decisionsPaths) writeFile(path, json);
     },
     close() {
+      announced = undefined;
       if (file !== undefined) write(CLOSED);
       closeFile();
     },

@@ -34,6 +34,7 @@ class Batch {
 
   run(): void {
     const tasks = this.#tasks;
+    if (tasks.size === 0) return;
     this.#tasks = new Set();
     for (const task of tasks) task.run();
   }

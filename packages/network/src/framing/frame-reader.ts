@@ -83,8 +83,7 @@ export class FrameReader {
   #complete(part: Uint8Array, onFrame: (frame: Uint8Array) => void): void {
     let frame: Uint8Array;
     if (this.#received === 0) {
-      frame = new Uint8Array(part.length);
-      frame.set(part);
+      frame = new Uint8Array(part);
     } else {
       // All bytes have arrived, so allocating the full length is safe. The frame is delivered at once, so the budget is
       // not charged.

@@ -54,6 +54,7 @@ export const releaseIn = (instance: string): string | null =>
 export const takesHeartbeats = (instance: string): boolean => instance.endsWith(MARK);
 
 export const isHeartbeat = (frame: Uint8Array): boolean =>
+  frame[0] === MARK_BYTES[0] &&
   frame.length >= FIXED_BYTES &&
   frame.length <= HEARTBEAT_BYTES_MAX &&
   MARK_BYTES.every((byte, i) => frame[i] === byte);

@@ -43,7 +43,7 @@ interface Queued {
 
 interface Socket extends Queued {
   /** Node's socket. A websocket connection has none. */
-  readonly socket?: { readonly writableLength?: number };
+  readonly socket?: { readonly writableLength?: number; setTimeout?(ms: number): unknown };
   onData(bytes: Uint8Array): void;
   sendData(bytes: readonly Uint8Array[]): { readonly canSendMore: boolean };
 }
@@ -182,6 +182,8 @@ export class FastPath {
     this.#muxer = muxer;
     this.#onData = onData;
     this.#onMessage = (message) => this.#open(message);
+    // The framed stream detects silence itself, and Node would renew this timer at every read and write.
+    socket.socket?.setTimeout?.(0);
     const longWay = socket.onData.bind(socket);
     socket.onData = (bytes) => {
       if (this.#takeOver()) this.#receive(bytes);
@@ -205,7 +207,11 @@ export class FastPath {
     buffer[0] = sealedBytes >>> 8;
     buffer[1] = sealedBytes & 0xff;
     writeMuxHeader(buffer, stream.streamId, payloadBytes);
-    sealInPlace(this.#secured.handshake.encrypt, buffer.subarray(NOISE_LENGTH_BYTES), MUX_HEADER_BYTES + payloadBytes);
+    sealInPlace(
+      this.#secured.handshake.encrypt,
+      plainView(buffer, NOISE_LENGTH_BYTES),
+      MUX_HEADER_BYTES + payloadBytes,
+    );
     if (!this.#socket.sendData([buffer]).canSendMore) {
       // Apply backpressure to each layer, as the layer below would have done. The socket's "drain" event releases them.
       this.#socket.writableNeedsDrain = true;
@@ -236,7 +242,7 @@ export class FastPath {
 
   #receive(bytes: Uint8Array): void {
     try {
-      this.#reader.push(bytes, this.#onMessage);
+      this.#reader.push(plainView(bytes, 0), this.#onMessage);
     } catch (problem) {
       this.#secured.abort(problem instanceof Error ? problem : new Error(String(problem)));
     }
@@ -245,7 +251,9 @@ export class FastPath {
   #open(message: Uint8Array): void {
     if (this.#secured.status !== "open") return;
     if (message.length < TAG_BYTES) throw new RangeError(`a noise message of ${message.length} bytes has no tag`);
-    const plain = this.#secured.handshake.decrypt(message, message.subarray(0, message.length - TAG_BYTES)).subarray();
+    const place = message.subarray(0, message.length - TAG_BYTES);
+    const opened = this.#secured.handshake.decrypt(message, place);
+    const plain = opened === place ? place : opened.subarray();
     let at = 0;
     while (at < plain.length) {
       const end = this.#endOfPlainFrame(plain, at);
@@ -285,14 +293,18 @@ export class FastPath {
   }
 }
 
+/** The views of a Buffer are Buffers too, which cost more to create than plain arrays. */
+const plainView = (bytes: Uint8Array, from: number): Uint8Array =>
+  new Uint8Array(bytes.buffer, bytes.byteOffset + from, bytes.length - from);
+
 const uint32 = (bytes: Uint8Array, at: number): number =>
   (((bytes[at] ?? 0) << 24) | ((bytes[at + 1] ?? 0) << 16) | ((bytes[at + 2] ?? 0) << 8) | (bytes[at + 3] ?? 0)) >>> 0;
 
 /** Writes a yamux header after the noise length: version 0, type data, no flags. */
 function writeMuxHeader(buffer: Uint8Array, stream: number, length: number): void {
-  buffer.fill(0, NOISE_LENGTH_BYTES, FAST_PATH_HEAD_BYTES);
   for (let i = 0; i < 4; i++) {
     const shift = 24 - 8 * i;
+    buffer[NOISE_LENGTH_BYTES + i] = 0;
     buffer[NOISE_LENGTH_BYTES + 4 + i] = (stream >>> shift) & 0xff;
     buffer[NOISE_LENGTH_BYTES + 8 + i] = (length >>> shift) & 0xff;
   }

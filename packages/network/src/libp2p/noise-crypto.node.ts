@@ -44,6 +44,8 @@ interface SodiumNative {
 /** The buffer in which the next message is encrypted in place. It begins with the plaintext. */
 let here: Uint8Array | undefined;
 
+const flat = (bytes: { subarray(): Uint8Array }): Uint8Array =>
+  bytes instanceof Uint8Array ? bytes : bytes.subarray();
 const some = (bytes: Uint8Array): Uint8Array | null => (bytes.length === 0 ? null : bytes);
 
 /** The noise protocol's HKDF (RFC 5869), which derives three keys. */
@@ -75,13 +77,13 @@ function load(): ICryptoInterface {
       return shared;
     },
     chaCha20Poly1305Encrypt(plaintext, nonce, ad, key) {
-      const plain = plaintext.subarray();
+      const plain = flat(plaintext);
       const sealed = here ?? Buffer.allocUnsafe(plain.length + TAG_BYTES);
       sodium.crypto_aead_chacha20poly1305_ietf_encrypt(sealed, plain, some(ad), null, nonce, key);
       return sealed;
     },
     chaCha20Poly1305Decrypt(ciphertext, nonce, ad, key, dst) {
-      const sealed = ciphertext.subarray();
+      const sealed = flat(ciphertext);
       const plain = dst ?? Buffer.allocUnsafe(sealed.length - TAG_BYTES);
       sodium.crypto_aead_chacha20poly1305_ietf_decrypt(plain, null, sealed, some(ad), nonce, key);
       return plain;

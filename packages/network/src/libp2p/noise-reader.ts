@@ -16,8 +16,11 @@ export class NoiseReader {
     if (this.#received > 0) {
       this.#parts.push(bytes);
       this.#received += bytes.length;
-      if (this.#received < this.#needed()) return;
-      rest = joined(this.#parts, this.#received);
+      const extra = this.#received - this.#needed();
+      if (extra < 0) return;
+      const whole = joined(this.#parts, this.#needed());
+      if (whole.length > LENGTH_BYTES) onMessage(whole.subarray(LENGTH_BYTES));
+      rest = bytes.subarray(bytes.length - extra);
     }
     let at = 0;
     while (rest.length - at >= LENGTH_BYTES) {
@@ -42,11 +45,12 @@ const NOTHING = new Uint8Array(0);
 
 const lengthAt = (bytes: Uint8Array, at: number): number => ((bytes[at] ?? 0) << 8) | (bytes[at + 1] ?? 0);
 
+/** Returns the first `length` bytes of the parts, which end within the last part. */
 function joined(parts: readonly Uint8Array[], length: number): Uint8Array {
   const whole = new Uint8Array(length);
   let at = 0;
   for (const part of parts) {
-    whole.set(part, at);
+    whole.set(part.subarray(0, length - at), at);
     at += part.length;
   }
   return whole;

@@ -39,10 +39,11 @@ export function readEnvelope<B extends SignedBody>(
 ): Signed<B> {
   const start = r.position;
   readHeader(r, c, tag, what);
-  const sender = r.u16(`${what} sender`);
+  // The name of a field is built only if an error will show it.
+  const sender = r.u16(r.remaining < 2 ? `${what} sender` : what);
   if (sender >= c.replicas) r.fail(`${what} sender`, `${sender}, at most ${c.replicas - 1}`);
   const body = readBody(r, c, sender as ReplicaId);
-  r.take(`${what} signature`, SIGNATURE_BYTES);
+  r.skip(r.remaining < SIGNATURE_BYTES ? `${what} signature` : what, SIGNATURE_BYTES);
   return { body, bytes: r.slice(start, r.position) };
 }
 

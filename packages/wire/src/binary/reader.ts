@@ -5,6 +5,7 @@
 import type { Digest, RejectionCode, SeqNum, Signed, View, Votes } from "@narses/core";
 import { hexOf, plain, type HexOf } from "./host.ts";
 import { Malformed } from "./malformed.ts";
+import { digestAt } from "./hex-digest.ts";
 
 /** The high 32 bits of 2^53 − 1. A larger u64 has no exact JavaScript number. */
 const U53_HIGH_MAX = 0x1f_ffff;
@@ -143,7 +144,7 @@ export class Reader {
 
   digest(field: string): Digest {
     const at = this.advance(field, 32);
-    return this.hex(at, at + 32) as Digest;
+    return digestAt(this.bytes, at);
   }
 
   hex(start: number, end: number): string {

@@ -3,6 +3,7 @@
  * caller. The writer throws {@link InvariantViolation} for it, so that the message is never sent.
  */
 import { InvariantViolation, pieceOf } from "@narses/core";
+import { copyInto } from "@narses/core/internal";
 
 /** A buffer that has grown beyond this size is released after use. */
 const KEEP_BYTES_MAX = 1 << 20;
@@ -123,7 +124,7 @@ export class Writer {
     let at = entry + 4 * parts.length;
     for (const part of parts) {
       this.word(entry, part.length);
-      this.buffer.set(part, at);
+      copyInto(this.buffer, at, part);
       entry += 4;
       at += part.length;
     }
@@ -149,5 +150,6 @@ export class Writer {
   }
 }
 
-/** Value of a lower-case hex digit; outside 0 … 15 for any other character. */
-const nibble = (code: number): number => (code <= 57 ? code - 48 : code - 87);
+/** The value of each lower-case hex digit, and -1 for other characters. A branch would be mispredicted half the time. */
+const NIBBLES = Int8Array.from({ length: 128 }, (_, code) => "0123456789abcdef".indexOf(String.fromCharCode(code)));
+const nibble = (code: number): number => NIBBLES[code] ?? -1;

@@ -22,7 +22,7 @@ import {
   type SigningKey,
 } from "@narses/core";
 import { IDEMPOTENCY_HASH_BYTES } from "@narses/core/internal";
-import { checkSize, concat, concatBrief, readHeader, writeHeader, type Context } from "../binary/context.ts";
+import { checkSize, concat, readHeader, writeHeader, type Context } from "../binary/context.ts";
 import { clientSigningInput } from "../binary/envelope.ts";
 import { hexDigest } from "../binary/hex-digest.ts";
 import {
@@ -241,7 +241,13 @@ export function makeBundle(c: Context, parts: BundleParts): Bundle {
     w.u8(KINDS.indexOf(kind) + 1 + flags);
     w.u32(payload.length);
   }
-  const unsigned = concatBrief([w.finishBrief(), ...operations.map((operation) => operation.payload)]);
+  const envelope = concat([w.written(), ...operations.map((operation) => operation.payload), NO_SIGNATURE]);
+  const unsigned = envelope.subarray(0, -SIGNATURE_BYTES);
   const signature = key.sign(clientSigningInput(c, unsigned));
-  return readBundle(new Reader(concat([unsigned, signature])), c);
+  if (signature.length !== SIGNATURE_BYTES)
+    throw new RangeError(`a signature has ${SIGNATURE_BYTES} bytes, got ${signature.length}`);
+  envelope.set(signature, unsigned.length);
+  return readBundle(new Reader(envelope), c);
 }
+
+const NO_SIGNATURE = new Uint8Array(SIGNATURE_BYTES);

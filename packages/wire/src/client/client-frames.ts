@@ -140,8 +140,7 @@ function readReply(r: Reader, c: Context): Reply {
       resultsBytes,
       results: resultsOf(resultsBytes),
     };
-  let results: readonly Uint8Array[] | undefined;
-  return {
+  const reply: Omit<Reply, "results"> = {
     client,
     bundleDigest,
     view,
@@ -151,11 +150,21 @@ function readReply(r: Reader, c: Context): Reply {
     leafCount,
     path,
     resultsBytes,
-    get results() {
-      return (results ??= resultsOf(resultsBytes));
-    },
   };
+  return Object.defineProperty(reply, "results", RESULTS) as Reply;
 }
+
+const decodedResults = new WeakMap<Uint8Array, readonly Uint8Array[]>();
+/** All replies share this getter. One in the literal would keep the results alive until a full collection. */
+const RESULTS: PropertyDescriptor = {
+  enumerable: true,
+  configurable: true,
+  get(this: { readonly resultsBytes: Uint8Array }) {
+    const results = decodedResults.get(this.resultsBytes) ?? resultsOf(this.resultsBytes);
+    decodedResults.set(this.resultsBytes, results);
+    return results;
+  },
+};
 
 /** Encodes the detail and truncates it at a character boundary, so that it remains valid UTF-8. */
 function cutDetail(detail: string): Uint8Array {

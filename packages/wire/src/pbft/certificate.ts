@@ -25,12 +25,14 @@ type FrameIndex = ReadonlyMap<Signed<Votes>, number>;
  */
 function writeFrameTable(w: Writer, lists: readonly (readonly VoteRef[])[]): FrameIndex {
   const index = new Map<Signed<Votes>, number>();
-  const byContent = new Map<string, number>();
+  const byContent = new Map<string | number, number>();
   const distinct: Uint8Array[] = [];
+  // A single certificate has one frame from each sender, so no bytes need to be compared.
+  const hasDistinctSenders = lists.length === 1 && lists.every(isAscending);
   for (const refs of lists) {
     for (const { frame } of refs) {
       if (index.has(frame)) continue;
-      const content = hexOf(frame.bytes)(0, frame.bytes.length);
+      const content = hasDistinctSenders ? frame.body.sender : hexOf(frame.bytes)(0, frame.bytes.length);
       let at = byContent.get(content);
       if (at === undefined) {
         at = distinct.push(frame.bytes) - 1;
@@ -43,6 +45,9 @@ function writeFrameTable(w: Writer, lists: readonly (readonly VoteRef[])[]): Fra
   for (const bytes of distinct) w.raw(bytes);
   return index;
 }
+
+const isAscending = (refs: readonly VoteRef[]): boolean =>
+  refs.every(({ frame }, i) => i === 0 || frame.body.sender > (refs[i - 1] as VoteRef).frame.body.sender);
 
 interface FrameTable {
   readonly frames: readonly Signed<Votes>[];
