@@ -2,7 +2,7 @@ import { availableParallelism } from "node:os";
 import { configDefaults, defineConfig, type TestProjectInlineConfiguration } from "vitest/config";
 import { LongestFirst } from "./test/gate/longest-first.ts";
 import SLOW from "./test/gate/slow.json" with { type: "json" };
-import { LEFT_OUT } from "./test/platforms.ts";
+import { LEFT_OUT } from "./test/gate/platforms.ts";
 
 const conditions = ["@narses/source"];
 const FOLDERS = ["packages/*/test", "apps/*/test", "test", "bench"];
@@ -72,7 +72,7 @@ export default defineConfig(({ mode }) => {
               project("alone", true, ALONE, []),
             ],
       ...(mode === "long" && { sequence: { sequencer: LongestFirst } }),
-      reporters: ["default", "./test/summary-reporter.ts"],
+      reporters: ["default", "./test/gate/summary-reporter.ts"],
       pool: "forks",
       // Simulations and fuzzers allocate fast. A larger young generation saves them about a tenth of their time.
       execArgv: ["--max-semi-space-size=64"],

@@ -394,7 +394,7 @@ describe("tidy", () => {
 
   test("the pure packages use no clock, randomness, IO or promise", () => {
     const banned = /\bDate\b|Math\.random|\basync\b|\bawait\b|\bPromise\b|setTimeout|setInterval|node:/;
-    const allowed = new Set(["packages/core/src/ports.ts"]); // It declares the promises that the ports return.
+    const allowed = new Set(["packages/core/src/ports/ports.ts"]); // It declares the promises that the ports return.
     const wrong = ["core", "pbft", "crash", "paxos", "raft", "scenarios"]
       .flatMap((p) => filesUnder(join(root, "packages", p, "src")))
       .filter((path) => !allowed.has(name(path)))

@@ -6,7 +6,7 @@ import { page, table } from "./markdown.ts";
 
 /** Returns the comment of a code, which stands either behind it or on the lines above it. */
 export function meaningOf(code: string): string {
-  const source = readFileSync(new URL("../../packages/core/src/errors.ts", import.meta.url), "utf8");
+  const source = readFileSync(new URL("../../packages/core/src/errors/errors.ts", import.meta.url), "utf8");
   const [, above = "", behind] = new RegExp(`^((?: *//.*\\n)*) *"${code}",(?: // (.*))?$`, "m").exec(source) ?? [];
   return (behind ?? above.replaceAll(/\s*\/\/ /g, " ")).trim();
 }

@@ -143,10 +143,12 @@ function find(bounds: readonly Bound[], key: string): Bound {
 }
 
 export function settingSections(): readonly Section[] {
-  const parameters = fields(at("core/src/parameters.ts"), "Parameters", "DEFAULT_PARAMETERS").map((parameter) => {
-    const row = SWITCHES.find(({ name }) => name === parameter.name);
-    return row === undefined ? parameter : { ...parameter, value: readable(String(row.current ?? row.absent)) };
-  });
+  const parameters = fields(at("core/src/config/parameters.ts"), "Parameters", "DEFAULT_PARAMETERS").map(
+    (parameter) => {
+      const row = SWITCHES.find(({ name }) => name === parameter.name);
+      return row === undefined ? parameter : { ...parameter, value: readable(String(row.current ?? row.absent)) };
+    },
+  );
   return [
     {
       title: "Parameters that you choose",

@@ -8,7 +8,7 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { quorums } from "@narses/core";
 import { openConnection, type Connection } from "../../apps/ledger/src/cli/connection.ts";
 import { reservePorts } from "../support/ports.ts";
-import { FULL } from "../size.ts";
+import { FULL } from "../support/size.ts";
 import { Cluster } from "./cluster.ts";
 import { REGIONAL } from "./fault-proxy.ts";
 import { until } from "./seats.ts";

@@ -5,7 +5,7 @@
  * runs two of each. packages/runtime/test/crash-points.long.test.ts does the same for every single disk operation.
  */
 import { describe, expect, test } from "vitest";
-import { FULL } from "../size.ts";
+import { FULL } from "../support/size.ts";
 import { MOMENTS, TRUNCATION_MOMENTS, type CrashSpec, type Row } from "./program-options.ts";
 import { makeHomes } from "./homes.ts";
 import { Seats, until, type Child } from "./seats.ts";

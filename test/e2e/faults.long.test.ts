@@ -4,7 +4,7 @@
  * measurements.
  */
 import { describe, expect, test } from "vitest";
-import { FULL } from "../size.ts";
+import { FULL } from "../support/size.ts";
 import { DEFAULT_PARAMETERS, TICK_MS, type EngineStatus, type Parameters } from "@narses/core";
 import { FaultProxy, REGIONAL } from "./fault-proxy.ts";
 import { makeHomes } from "./homes.ts";

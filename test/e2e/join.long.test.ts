@@ -6,7 +6,7 @@
 import { readFileSync } from "node:fs";
 import { setTimeout as delay } from "node:timers/promises";
 import { expect, test } from "vitest";
-import { FULL } from "../size.ts";
+import { FULL } from "../support/size.ts";
 import { makeHomes } from "./homes.ts";
 import { Seats, until } from "./seats.ts";
 import { reservePorts } from "../support/ports.ts";

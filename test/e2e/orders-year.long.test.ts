@@ -6,7 +6,7 @@
 import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { FULL } from "../size.ts";
+import { FULL } from "../support/size.ts";
 import { Cluster, ledger } from "./cluster.ts";
 import { standingOrders } from "./standing-orders.ts";
 

@@ -4,7 +4,7 @@
  */
 import { randomInt } from "node:crypto";
 import { describe, expect, test } from "vitest";
-import { FULL } from "../size.ts";
+import { FULL } from "../support/size.ts";
 import { Random } from "../../packages/simulator/src/base/random.ts";
 import { CONTINENTAL, type Latency } from "./fault-proxy.ts";
 import { Driver, FAST_READS_PER_EPOCH } from "./reconfiguration/driver.ts";

@@ -67,7 +67,7 @@ test("a stage fails if Vitest skips a test unexpectedly, misses a file or report
   writeFileSync(join(directory, "a.test.js"), 'test("runs", () => {}); test.runIf(false)("vanishes", () => {});');
   const vitest = 'cd "$0" && node_modules/.bin/vitest run --globals --no-cache --reporter "$1" > output';
   const stages = new Stages();
-  await stages.tests("skipping", ["sh", "-c", vitest, directory, at("../summary-reporter.ts")], {}, [
+  await stages.tests("skipping", ["sh", "-c", vitest, directory, at("./summary-reporter.ts")], {}, [
     { file: "a.test.js" },
     { file: "b.test.js" },
   ]);

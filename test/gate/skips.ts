@@ -1,5 +1,5 @@
 /** Decides which skipped tests the gate expects. */
-import type { Skipped } from "../summary-reporter.ts";
+import type { Skipped } from "./summary-reporter.ts";
 import type { Case } from "./select.ts";
 import { hasHistory } from "../releases/history.ts";
 

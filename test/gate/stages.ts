@@ -3,7 +3,7 @@ import { spawn } from "node:child_process";
 import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import type { Report } from "../summary-reporter.ts";
+import type { Report } from "./summary-reporter.ts";
 import type { Case } from "./select.ts";
 import { isExpected, wasChosen } from "./skips.ts";
 

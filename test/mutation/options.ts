@@ -14,7 +14,7 @@ export const HELP = `Usage: pnpm mutate [PATH...] [--since COMMIT] [--max N] [--
   --json          print one line of JSON for each package, or for each listed mutant
 
 Examples:
-  pnpm mutate packages/pbft/src/backing.ts
+  pnpm mutate packages/pbft/src/view-change/backing.ts
   pnpm mutate --since main --max 100`;
 
 export interface Options {

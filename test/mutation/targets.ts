@@ -1,6 +1,6 @@
 /** Lists the code that gets generated mutants, and the tests that must kill them. A path is a file or its beginning. */
 import { existsSync, readdirSync } from "node:fs";
-import { join, posix } from "node:path";
+import { join, posix, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 
 export interface Target {
@@ -25,8 +25,11 @@ export const TARGETS: readonly Target[] = [
   {
     name: "pbft",
     refusals: ["packages/pbft/src/"],
-    restarts: ["packages/pbft/src/recover.ts"],
-    tests: ["packages/pbft/test/", ...inside("test/", "paper- golden compact-view-change linear-mode fast-reads")],
+    restarts: ["packages/pbft/src/restart/recover.ts"],
+    tests: [
+      "packages/pbft/test/",
+      ...inside("test/", "papers/ protocol/golden protocol/compact protocol/linear reads/fast"),
+    ],
   },
   {
     name: "membership",
@@ -75,9 +78,11 @@ export const ROOT = fileURLToPath(new URL("../../", import.meta.url));
 export function filesOf(beginnings: readonly string[] | undefined, ending: string): readonly string[] {
   return (beginnings ?? []).flatMap((beginning) => {
     const folder = posix.dirname(`${beginning}.`);
-    const names = existsSync(join(ROOT, folder)) ? readdirSync(join(ROOT, folder)).sort() : [];
+    const names = existsSync(join(ROOT, folder))
+      ? readdirSync(join(ROOT, folder), { recursive: true, encoding: "utf8" }).sort()
+      : [];
     return names
-      .map((name) => `${folder}/${name}`)
+      .map((name) => `${folder}/${name.replaceAll(sep, "/")}`)
       .filter((path) => path.startsWith(beginning) && path.endsWith(ending) && !LEFT_OUT.test(path));
   });
 }

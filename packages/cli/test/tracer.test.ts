@@ -6,7 +6,7 @@ import { fileURLToPath } from "node:url";
 import { createCluster } from "@narses/host";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { JsonProgram } from "../../../test/support/json-program.ts";
-import { startCollector } from "../../../test/otlp-collector.ts";
+import { startCollector } from "../../../test/support/otlp-collector.ts";
 import { runCommandLine } from "../src/command-line.ts";
 import { freePorts } from "../src/ports.ts";
 import { tracerFromEnvironment } from "../src/tracer.ts";

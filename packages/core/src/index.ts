@@ -16,16 +16,31 @@ export {
   type RequestId,
   type Digest,
   type ClientId,
-} from "./ids.ts";
-export { SESSIONS_PER_ANCHOR, sessionAnchor, sessionNumber } from "./session-number.ts";
-export { toHex, fromHex, bytesEqual } from "./hex.ts";
-export { compareUtf8 } from "./utf8-order.ts";
-export { allEntries, keyBounds, keysInRange, keysOfStore, notCut, withoutAfter, type KeyBounds } from "./key-range.ts";
-export { InvariantViolation, assert, assertNever } from "./assert.ts";
-export { describeError, ERROR_CODES, NarsesError, type ErrorCode } from "./errors.ts";
-export { REJECTION_CODES, rejection, verdict, type Verdict, type RejectionCode, type Rejection } from "./reject.ts";
-export { receiversOfVotes } from "./vote-route.ts";
-export { faultsTolerated, quorums, primaryOf, type Quorums } from "./quorum.ts";
+} from "./protocol/ids.ts";
+export { SESSIONS_PER_ANCHOR, sessionAnchor, sessionNumber } from "./protocol/session-number.ts";
+export { toHex, fromHex, bytesEqual } from "./values/hex.ts";
+export { compareUtf8 } from "./values/utf8-order.ts";
+export {
+  allEntries,
+  keyBounds,
+  keysInRange,
+  keysOfStore,
+  notCut,
+  withoutAfter,
+  type KeyBounds,
+} from "./application/key-range.ts";
+export { InvariantViolation, assert, assertNever } from "./errors/assert.ts";
+export { describeError, ERROR_CODES, NarsesError, type ErrorCode } from "./errors/errors.ts";
+export {
+  REJECTION_CODES,
+  rejection,
+  verdict,
+  type Verdict,
+  type RejectionCode,
+  type Rejection,
+} from "./protocol/reject.ts";
+export { receiversOfVotes } from "./protocol/vote-route.ts";
+export { faultsTolerated, quorums, primaryOf, type Quorums } from "./protocol/quorum.ts";
 export {
   TICK_MS,
   CATCH_UP_TICKS_MAX,
@@ -38,7 +53,7 @@ export {
   defaultParameters,
   hasOwnStateRoot,
   type Parameters,
-} from "./parameters.ts";
+} from "./config/parameters.ts";
 export {
   VOTES_PER_FRAME_MAX,
   votesPerFrameMax,
@@ -53,7 +68,7 @@ export {
   STATE_PAGE_BYTES_MAX,
   STATE_BITS_MAX,
   logWindowMax,
-} from "./message-limits.ts";
+} from "./protocol/message-limits.ts";
 export {
   SIGNATURE_SUITE,
   checkCluster,
@@ -63,9 +78,9 @@ export {
   type ReplicaInfo,
   type ClusterConfig,
   type EngineConfig,
-} from "./config.ts";
-export { originGenesis, originOf, ORIGIN_REASON_LENGTH_MAX, type Origin } from "./origin.ts";
-export { isStateMessage } from "./messages.ts";
+} from "./config/config.ts";
+export { originGenesis, originOf, ORIGIN_REASON_LENGTH_MAX, type Origin } from "./config/origin.ts";
+export { isStateMessage } from "./protocol/messages.ts";
 export type {
   StatePart,
   StatePage,
@@ -95,12 +110,12 @@ export type {
   Reply,
   ClientMessage,
   ReplicaToClientMessage,
-} from "./messages.ts";
-export { mintVerified, type Verified } from "./verified.ts";
-export type { LogRecord } from "./records.ts";
-export { recordSeq } from "./record-seq.ts";
-export type { Moment, OwnMessage, Pbft, Protocol, Read, ReadAt } from "./protocol.ts";
-export type { AnyProtocol } from "./any-protocol.ts";
+} from "./protocol/messages.ts";
+export { mintVerified, type Verified } from "./protocol/verified.ts";
+export type { LogRecord } from "./protocol/records.ts";
+export { recordSeq } from "./protocol/record-seq.ts";
+export type { Moment, OwnMessage, Pbft, Protocol, Read, ReadAt } from "./ports/protocol.ts";
+export type { AnyProtocol } from "./protocol/any-protocol.ts";
 export type {
   Append,
   Appended,
@@ -121,7 +136,7 @@ export type {
   Target,
   VoteReply,
   VoteRequest,
-} from "./raft.ts";
+} from "./protocol/raft.ts";
 export type {
   Accept,
   Accepted,
@@ -137,9 +152,9 @@ export type {
   Proposal,
   Snapshot,
   Stored,
-} from "./paxos.ts";
-export type { Input } from "./input.ts";
-export type { Effect, ViewChangeCode } from "./effect.ts";
+} from "./protocol/paxos.ts";
+export type { Input } from "./ports/input.ts";
+export type { Effect, ViewChangeCode } from "./ports/effect.ts";
 export {
   AppRejection,
   PROVEN_ENTRIES_MAX,
@@ -162,9 +177,9 @@ export {
   type QueryContext,
   type QuestionContext,
   type StateMachine,
-} from "./application.ts";
-export { logApp } from "./log-app.ts";
-export { defineTable, type IndexedTable, type Row, type Table } from "./table.ts";
+} from "./application/application.ts";
+export { logApp } from "./application/log-app.ts";
+export { defineTable, type IndexedTable, type Row, type Table } from "./application/table.ts";
 export {
   declareTypes,
   defineApplication,
@@ -176,10 +191,16 @@ export {
   type Refusing,
   type ResultOf,
   type ResultsOf,
-} from "./typed-application.ts";
-export { conforming, defineStateMachine, SchemaMismatch, type Definition, type Issue } from "./definition.ts";
-export { AnswersLater, atOnce, disown } from "./later.ts";
-export type { StandardSchema } from "./standard-schema.ts";
+} from "./application/typed-application.ts";
+export {
+  conforming,
+  defineStateMachine,
+  SchemaMismatch,
+  type Definition,
+  type Issue,
+} from "./application/definition.ts";
+export { AnswersLater, atOnce, disown } from "./application/synchronous.ts";
+export type { StandardSchema } from "./application/standard-schema.ts";
 export type {
   EngineTools,
   OrderingEngine,
@@ -206,10 +227,16 @@ export type {
   ClientTransport,
   LogFields,
   Logger,
-} from "./ports.ts";
-export { traceIdOf, untilItFails, type OperationSpan, type OperationStep, type OperationTracer } from "./tracer.ts";
-export type { Evidence } from "./evidence.ts";
-export type { RangeReceipt, Receipt, SnapshotHead, StateProof, StateReceipt } from "./receipt.ts";
-export { piece, pieceOf } from "./slab.ts";
-export { ENGINE_TITLES, isEngineName, traitsOf, type EngineName, type EngineTraits } from "./engines.ts";
+} from "./ports/ports.ts";
+export {
+  traceIdOf,
+  untilItFails,
+  type OperationSpan,
+  type OperationStep,
+  type OperationTracer,
+} from "./ports/tracer.ts";
+export type { Evidence } from "./protocol/evidence.ts";
+export type { RangeReceipt, Receipt, SnapshotHead, StateProof, StateReceipt } from "./protocol/receipt.ts";
+export { piece, pieceOf } from "./values/slab.ts";
+export { ENGINE_TITLES, isEngineName, traitsOf, type EngineName, type EngineTraits } from "./config/engines.ts";
 export { VERSION } from "./version.ts";

@@ -3,7 +3,7 @@
  * The engine's oracles check them. A failure names its seed, and `runSeed` replays it.
  */
 import { expect, test } from "vitest";
-import { FULL } from "../../../test/size.ts";
+import { FULL } from "../../../test/support/size.ts";
 import type { Mutation } from "./mutant.ts";
 import { type Faults, runSeed } from "./nemesis.ts";
 import type { EngineAdapter } from "./world.ts";

@@ -8,7 +8,7 @@
 import { readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { NarsesError } from "@narses/core";
 import { afterAll, expect, test } from "vitest";
-import { FULL } from "../../../test/size.ts";
+import { FULL } from "../../../test/support/size.ts";
 import { Random } from "../../crash/test/random.ts";
 import { eventually } from "../../../test/support/wait.ts";
 import { DamagedCluster, flipBit } from "./damaged-cluster.ts";

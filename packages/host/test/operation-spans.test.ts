@@ -9,7 +9,7 @@ import { createMemoryNetwork } from "@narses/network";
 import { context, ROOT_CONTEXT, trace, type ContextManager } from "@opentelemetry/api";
 import { BasicTracerProvider, type ReadableSpan } from "@opentelemetry/sdk-trace-base";
 import { afterEach, describe, expect, test, vi } from "vitest";
-import { startCollector } from "../../../test/otlp-collector.ts";
+import { startCollector } from "../../../test/support/otlp-collector.ts";
 import { reservePorts } from "../../../test/support/ports.ts";
 import {
   createCluster,

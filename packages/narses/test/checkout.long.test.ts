@@ -11,7 +11,7 @@ import { suiteDirectory } from "../../../test/support/directories.ts";
 
 const root = fileURLToPath(new URL("../../../", import.meta.url));
 const copy = suiteDirectory();
-const edited = join(copy, "packages/core/src/quorum.ts");
+const edited = join(copy, "packages/core/src/protocol/quorum.ts");
 const cache = join(copy, "node_modules/.cache/narses");
 
 beforeAll(() => {

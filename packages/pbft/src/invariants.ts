@@ -2,7 +2,7 @@
  * Checks the invariants of the whole state after every step. A violation stops the replica before it sends anything.
  */
 import { InvariantViolation } from "@narses/core";
-import { coveredSeq, firstView, type Replica } from "./state.ts";
+import { coveredSeq, firstView, type Replica } from "./state/state.ts";
 
 export function checkInvariants(r: Replica): void {
   const violation = violationIn(r);

@@ -1,9 +1,9 @@
 /** Describes this replica's position in a STATUS message. */
 import type { ReplicaId, Status } from "@narses/core";
 import { seqNum, STATUS_SLOTS_MAX } from "@narses/core";
-import { lacksCertificates } from "./backing.ts";
-import { hasPayload } from "./slots.ts";
-import { coveredSeq, emit, n, type Replica } from "./state.ts";
+import { lacksCertificates } from "./view-change/backing.ts";
+import { hasPayload } from "./state/slots.ts";
+import { coveredSeq, emit, n, type Replica } from "./state/state.ts";
 
 export const HAS_PROPOSAL = 1;
 export const HAS_PREPARED = 2;

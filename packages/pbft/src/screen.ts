@@ -6,14 +6,14 @@
  */
 import type { PeerMessage, Rejection, ReplicaId, Vote } from "@narses/core";
 import { assertNever, bytesEqual, primaryOf, rejection } from "@narses/core";
-import { checkAttachment } from "./backing.ts";
-import { checkCommitted, checkStable } from "./certificate.ts";
-import { checkNewView } from "./new-view.ts";
-import { screenRelay } from "./relayed.ts";
-import { hasConflict } from "./selection.ts";
-import { hasPayload } from "./slots.ts";
-import { decidedSeq, lowWatermark, n, primary, storeLimit, type Replica } from "./state.ts";
-import { awaitsCertificates, checkViewChange } from "./view-change.ts";
+import { checkAttachment } from "./view-change/backing.ts";
+import { checkCommitted, checkStable } from "./state/certificate.ts";
+import { checkNewView } from "./view-change/new-view.ts";
+import { screenRelay } from "./linear/relayed-certificates.ts";
+import { hasConflict } from "./view-change/selection.ts";
+import { hasPayload } from "./state/slots.ts";
+import { decidedSeq, lowWatermark, n, primary, storeLimit, type Replica } from "./state/state.ts";
+import { awaitsCertificates, checkViewChange } from "./view-change/view-change.ts";
 
 type Verdict = Rejection | undefined;
 

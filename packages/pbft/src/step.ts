@@ -3,7 +3,7 @@
  *
  * The handler of an input validates it, changes the state and marks the slots it touched. `step` then checks for the
  * consequences once, in a fixed order. No handler calls the next phase, so imports only point downwards: from this file
- * to the phases, and from the phases to state.ts and records.ts.
+ * to the phases, and from the phases to state.ts and types.ts.
  */
 import type {
   Effect,
@@ -20,31 +20,37 @@ import type {
 } from "@narses/core";
 import { assert, assertNever, view } from "@narses/core";
 import type { Reporting } from "@narses/core/internal";
-import { onCheckpoint, onCheckpointed, onStableProof } from "./checkpoint.ts";
-import { isClaim, onClaim, serveClaims } from "./claims.ts";
-import { spreadVotes } from "./collector.ts";
+import { onCheckpoint, onCheckpointed, onStableProof } from "./checkpoints/checkpoint.ts";
+import { isClaim, onClaim, serveClaims } from "./batching/claims.ts";
+import { spreadVotes } from "./linear/collector.ts";
 import { describe } from "./describe.ts";
-import { onDue } from "./due.ts";
-import { onLastSlot } from "./epoch.ts";
-import { executeReady, onExecuted } from "./execute.ts";
-import { onFetchBatch, onFetchBundles } from "./fetch.ts";
+import { onDue } from "./batching/application-timers.ts";
+import { onLastSlot } from "./state/epoch.ts";
+import { executeReady, onExecuted } from "./normal-case/execute.ts";
+import { onFetchBatch, onFetchBundles } from "./catch-up/fetch.ts";
 import { checkInvariants } from "./invariants.ts";
-import { onBatch, onDecision } from "./learn.ts";
-import { considerResuming, onRecall, onRecalled } from "./memory.ts";
-import { installMissing, onNewView, settleView } from "./new-view.ts";
-import { onCompactPrePrepare, onOwnPrePrepare, onPrePrepare, prepareWithinDepth, takeEarly } from "./pre-prepare.ts";
-import { readMark } from "./read-mark.ts";
-import { freshReplica, onStart } from "./recover.ts";
-import { onRelay } from "./relayed.ts";
-import { onRequest, proposeReady } from "./request.ts";
+import { onBatch, onDecision } from "./catch-up/learn.ts";
+import { considerResuming, onRecall, onRecalled } from "./restart/amnesia.ts";
+import { installMissing, onNewView, settleView } from "./view-change/new-view.ts";
+import {
+  onCompactPrePrepare,
+  onOwnPrePrepare,
+  onPrePrepare,
+  prepareWithinDepth,
+  takeEarly,
+} from "./normal-case/pre-prepare.ts";
+import { readMark } from "./state/read-mark.ts";
+import { freshReplica, onStart } from "./restart/recover.ts";
+import { onRelay } from "./linear/relayed-certificates.ts";
+import { onRequest, proposeReady } from "./batching/request.ts";
 import { screen } from "./screen.ts";
-import { primary, reject, type Replica } from "./state.ts";
-import { onPeer, onStatus } from "./status.ts";
-import { idleTicks, onTick, onTickEnd } from "./timer.ts";
-import { onTransferred } from "./transfer.ts";
-import { leaveView, nextReport, onOwnViewChange, onViewChange } from "./view-change.ts";
-import { decideReady, onVotes, checkTouchedSlots } from "./vote.ts";
-import { considerLeaving, isRotationAsked } from "./complaint.ts";
+import { primary, reject, type Replica } from "./state/state.ts";
+import { onPeer, onStatus } from "./catch-up/status.ts";
+import { idleTicks, onTick, onTickEnd } from "./tick.ts";
+import { onTransferred } from "./checkpoints/transfer.ts";
+import { leaveView, nextReport, onOwnViewChange, onViewChange } from "./view-change/view-change.ts";
+import { decideReady, onVotes, checkTouchedSlots } from "./normal-case/vote.ts";
+import { considerLeaving, isRotationAsked } from "./liveness/complaint.ts";
 
 /** The runtime sends this to a primary that is about to stop. */
 interface HandOver {

@@ -26,8 +26,8 @@ import {
   under,
   vote,
   WALL_MS,
-} from "./helpers.ts";
-import { Net } from "./net.ts";
+} from "./support/helpers.ts";
+import { Net } from "./support/net.ts";
 
 const proposed = (effects: readonly Effect[]): readonly string[] =>
   effects.flatMap((e) => (e.type === "pre-prepare" ? (e.batch?.bundles ?? []).map((b) => b.digest) : []));

@@ -11,7 +11,7 @@ import {
   stableOf,
   viewChangeOf,
   vote,
-} from "./helpers.ts";
+} from "./support/helpers.ts";
 
 const a = batchOf("a");
 const sentences = (b: ReturnType<typeof bench>): string => b.status().waitingFor.join("; ");

@@ -23,7 +23,7 @@ import {
   stableOf,
   types,
   WALL_MS,
-} from "./helpers.ts";
+} from "./support/helpers.ts";
 import { certified, leave } from "./support/changing.ts";
 import {
   A,

@@ -29,7 +29,7 @@ import {
   types,
   under,
   viewChangeOf,
-} from "./helpers.ts";
+} from "./support/helpers.ts";
 
 const B1 = batchOf("a");
 const B2 = batchOf("b");

@@ -12,7 +12,7 @@ import {
   stableOf,
   toPrimary,
   viewChangeOf,
-} from "./helpers.ts";
+} from "./support/helpers.ts";
 import { leave } from "./support/changing.ts";
 import { A, backup, beginningOf, decisionOf, enter, recalledOf, recalling, stabilise } from "./support/steps.ts";
 

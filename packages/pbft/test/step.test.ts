@@ -23,7 +23,7 @@ import {
   vote,
   WALL_MS,
   mintMessage,
-} from "./helpers.ts";
+} from "./support/helpers.ts";
 
 const batches = ["a", "b"].map((name) => batchOf(name));
 const arbitraryInput: fc.Arbitrary<Input> = fc

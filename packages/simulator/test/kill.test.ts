@@ -44,10 +44,10 @@ describe("mutants", () => {
     const stale = {
       name: "stale",
       seedsMax: 1,
-      edits: [{ file: "pbft/src/vote.ts", find: "no such text", replace: "" }],
+      edits: [{ file: "pbft/src/normal-case/vote.ts", find: "no such text", replace: "" }],
     };
-    expect(() => applied("something else", stale, "pbft/src/vote.ts")).toThrow(
-      /mutant "stale": packages\/pbft\/src\/vote.ts no longer holds "no such text"/,
+    expect(() => applied("something else", stale, "pbft/src/normal-case/vote.ts")).toThrow(
+      /mutant "stale": packages\/pbft\/src\/normal-case\/vote.ts no longer holds "no such text"/,
     );
   });
 

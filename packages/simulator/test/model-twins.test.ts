@@ -183,11 +183,11 @@ describe("the checks between turns", () => {
       scene.deliver();
       scene.stage.start(3);
     };
-    expectCaught({ guard: "reports-all", run }, [edit("pbft/src/memory.ts", "record?.base ??", "")]);
+    expectCaught({ guard: "reports-all", run }, [edit("pbft/src/restart/amnesia.ts", "record?.base ??", "")]);
   });
 
   test("the read mark covers a slot that is committed but not decided", () => {
-    const edits = [edit("pbft/src/read-mark.ts", "(prepared ?? committed)", "committed")];
+    const edits = [edit("pbft/src/state/read-mark.ts", "(prepared ?? committed)", "committed")];
     expectCaught({ guard: "mark-covers-all", run: (scene) => scene.order(0, noCommit) }, edits);
   });
 });
@@ -202,7 +202,7 @@ describe("a false done, which cannot harm safety", () => {
       scene.order(1, ({ to }) => to !== 0);
       return scene.stage.shell(3).status().executedSeq;
     };
-    const believing = stageWith([edit("pbft/src/backing.ts", "body.report.done <= r.executed", "true")]);
+    const believing = stageWith([edit("pbft/src/view-change/backing.ts", "body.report.done <= r.executed", "true")]);
     expect([executedBy(Stage), executedBy(believing)]).toEqual([1, 0]);
   });
 

@@ -5,7 +5,7 @@
  */
 import process from "node:process";
 import { describe, expect, test } from "vitest";
-import { FULL } from "../../../test/size.ts";
+import { FULL } from "../../../test/support/size.ts";
 import type { Disk } from "../src/engine/disk.ts";
 import { runRound } from "../src/twins/cluster.ts";
 import { type EnumerationOptions, type Leaders, Search } from "../src/twins/enumerate.ts";

@@ -1,7 +1,7 @@
 /** Sends the same random calls to a real Consul 1.7.3 and to `narses-consul dev`, and compares the answers. */
 import { expect, test } from "vitest";
 import { hasPrograms } from "../../../../test/support/programs.ts";
-import { Random } from "../../../../test/histories.ts";
+import { Random } from "../../../../test/reads/histories.ts";
 import { useTinySteps } from "../../../../test/support/services/tiny-steps.ts";
 import { backlog } from "../../src/state-machine/backlog.ts";
 import type { Api } from "../support/api.ts";

@@ -1,7 +1,7 @@
 /** Runs the control plane of Kubernetes on four PBFT replicas with faults. It runs only with NARSES_E2E=full. */
 import { expect, test } from "vitest";
 import { hasPrograms } from "../../../../test/support/programs.ts";
-import { FULL } from "../../../../test/size.ts";
+import { FULL } from "../../../../test/support/size.ts";
 import { Child } from "../../../../test/support/processes.ts";
 import { eventually } from "../../../../test/support/wait.ts";
 import { ApiServer } from "./kubernetes.ts";

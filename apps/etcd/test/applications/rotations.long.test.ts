@@ -1,6 +1,6 @@
 /** Runs Kubernetes and Patroni on four PBFT replicas, whose primary changes at the end of each term. */
 import { expect, test } from "vitest";
-import { FULL } from "../../../../test/size.ts";
+import { FULL } from "../../../../test/support/size.ts";
 import { Child } from "../../../../test/support/processes.ts";
 import { hasPrograms } from "../../../../test/support/programs.ts";
 import { eventually, until } from "../../../../test/support/wait.ts";

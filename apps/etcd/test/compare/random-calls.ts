@@ -1,5 +1,5 @@
 /** Makes up etcd requests from a seed. Keys come from a small set, so that the requests affect each other. */
-import type { Random } from "../../../../test/histories.ts";
+import type { Random } from "../../../../test/reads/histories.ts";
 import { type MethodName, prefix, type Request } from "../support/client.ts";
 
 export type Call = { [Name in MethodName]: { readonly name: Name; readonly request: Request<Name> } }[MethodName];

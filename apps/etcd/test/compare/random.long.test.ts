@@ -4,8 +4,8 @@
  */
 import { describe, expect, test } from "vitest";
 import { hasPrograms } from "../../../../test/support/programs.ts";
-import { Random } from "../../../../test/histories.ts";
-import { FULL } from "../../../../test/size.ts";
+import { Random } from "../../../../test/reads/histories.ts";
+import { FULL } from "../../../../test/support/size.ts";
 import { useTinySteps } from "../../../../test/support/services/tiny-steps.ts";
 import { backlog } from "../../src/state-machine/backlog.ts";
 import { EtcdClient, eventsUpTo, type Outcome, outcomeOf, type Request, type WatchStream } from "../support/client.ts";

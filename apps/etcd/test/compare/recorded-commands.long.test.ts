@@ -1,7 +1,7 @@
 /** Repeats 43 commands of etcdctl that were recorded with etcd 3.7.4, and expects the recorded output. */
 import { expect, test } from "vitest";
 import { hasPrograms } from "../../../../test/support/programs.ts";
-import { FULL } from "../../../../test/size.ts";
+import { FULL } from "../../../../test/support/size.ts";
 import { EtcdClient } from "../support/client.ts";
 import { temporaryDirectory } from "../../../../test/support/directories.ts";
 import { Child } from "../../../../test/support/processes.ts";

@@ -1,6 +1,6 @@
 /** Checks what the clients and the watchers of a run have seen. A slow run has a long history, so no check is quadratic. */
 import { expect } from "vitest";
-import { checkLinearizable, type Model } from "../../../../test/histories.ts";
+import { checkLinearizable, type Model } from "../../../../test/reads/histories.ts";
 import type { WatchEvent } from "../support/client.ts";
 import type { Input, Output, Traffic } from "./traffic.ts";
 

@@ -1,7 +1,7 @@
 /** Tests leases, and a gateway's answers, while the primary changes and while the whole cluster is down. */
 import { setTimeout as delay } from "node:timers/promises";
 import { expect, onTestFinished, test } from "vitest";
-import { FULL } from "../../../../test/size.ts";
+import { FULL } from "../../../../test/support/size.ts";
 import { EtcdClient, outcomeOf, prefix } from "../support/client.ts";
 import { eventually } from "../../../../test/support/wait.ts";
 import { startCluster } from "../support/servers.ts";

@@ -3,8 +3,8 @@
  * fault lasts until the clients have made some calls. NARSES_E2E=full repeats the faults five times.
  */
 import { test } from "vitest";
-import { Random } from "../../../../test/histories.ts";
-import { FULL } from "../../../../test/size.ts";
+import { Random } from "../../../../test/reads/histories.ts";
+import { FULL } from "../../../../test/support/size.ts";
 import { type Cluster, GATEWAYS } from "../../../../test/support/services/cluster.ts";
 import { expectCorrect } from "./checks.ts";
 import { Traffic } from "./traffic.ts";

@@ -2,7 +2,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { status } from "@grpc/grpc-js";
 import { expect, onTestFinished } from "vitest";
-import { History, type Random } from "../../../../test/histories.ts";
+import { History, type Random } from "../../../../test/reads/histories.ts";
 import { EtcdClient, prefix, type Response, type WatchEvent } from "../support/client.ts";
 import { eventually } from "../../../../test/support/wait.ts";
 

@@ -6,7 +6,7 @@
  * - No container gets a child, and no TTL node expires, so that neither server removes a node by itself.
  */
 import { createHash } from "node:crypto";
-import type { Random } from "../../../../test/histories.ts";
+import type { Random } from "../../../../test/reads/histories.ts";
 import { OP } from "../../src/protocol/requests.ts";
 import { OPEN_ACL } from "../../src/state-machine/acl.ts";
 import type { Acl } from "../../src/state-machine/vocabulary.ts";

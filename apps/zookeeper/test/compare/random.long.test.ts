@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { hasPrograms } from "../../../../test/support/programs.ts";
 import { until } from "../../../../test/support/wait.ts";
-import { Random } from "../../../../test/histories.ts";
+import { Random } from "../../../../test/reads/histories.ts";
 import { OP } from "../../src/protocol/requests.ts";
 import { useTinySteps } from "../../../../test/support/services/tiny-steps.ts";
 import { backlog } from "../../src/state-machine/backlog.ts";

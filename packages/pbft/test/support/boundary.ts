@@ -42,7 +42,7 @@ import {
   tools,
   under,
   WALL_MS,
-} from "../helpers.ts";
+} from "./helpers.ts";
 
 /** The slot that decides the end of the epoch, which comes a window later. */
 const DECIDED_BY = 1;

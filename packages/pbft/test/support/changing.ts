@@ -1,6 +1,6 @@
 /** Steps that the tests of the view change share. */
 import { type Effect, type PeerMessage, type PreparedCertificate, rejection } from "@narses/core";
-import { batchOf, type Bench, preparedOf } from "../helpers.ts";
+import { batchOf, type Bench, preparedOf } from "./helpers.ts";
 
 /** Returns a valid certificate of a cluster of four for the batch of this name. */
 export const certified = (v: number, seq: number, name = "a"): PreparedCertificate =>

@@ -27,7 +27,7 @@ import {
   recoveredOf,
   stableOf,
   viewChangeOf,
-} from "../helpers.ts";
+} from "./helpers.ts";
 
 export const A: Batch = batchOf("a");
 export const NONCE: Memory["nonce"] = digestOf("nonce");

@@ -10,7 +10,7 @@ export const EPOCH_MUTATIONS: readonly Mutation[] = [
     options: CHANGES,
     edits: [
       edit(
-        "pbft/src/state.ts",
+        "pbft/src/state/state.ts",
         "Math.min(r.stable.seq + r.config.parameters.logWindow, r.lastSlot ?? Infinity)",
         "r.stable.seq + r.config.parameters.logWindow",
       ),

@@ -28,16 +28,18 @@ export const LEASE_MUTATIONS: readonly Mutation[] = [
   {
     ...FAULTY_PRIMARY,
     name: "leases: empty slots excuse a starving request",
-    edits: [edit("pbft/src/term.ts", "if (oldest !== undefined) term.workAtMs = r.monotonicMs;", "")],
+    edits: [edit("pbft/src/liveness/term.ts", "if (oldest !== undefined) term.workAtMs = r.monotonicMs;", "")],
   },
   {
     ...FAULTY_PRIMARY,
     name: "leases: a proposal may be twice the precision ahead",
-    edits: [edit("pbft/src/time.ts", "ahead > timestampPrecisionMs", "ahead > 2 * timestampPrecisionMs")],
+    edits: [
+      edit("pbft/src/normal-case/timestamps.ts", "ahead > timestampPrecisionMs", "ahead > 2 * timestampPrecisionMs"),
+    ],
   },
   {
     ...FAULTY_PRIMARY,
     name: "leases: a proposal may be dated back without limit",
-    edits: [edit("pbft/src/time.ts", "-ahead > allowed", "-ahead > Infinity")],
+    edits: [edit("pbft/src/normal-case/timestamps.ts", "-ahead > allowed", "-ahead > Infinity")],
   },
 ];

@@ -9,18 +9,22 @@ export const LINEAR_MUTATIONS: readonly Mutation[] = [
     ...LINEAR,
     name: "linear mode: a relayed prepared certificate is not checked",
     options: { n: 4, parameters, policies: ["false-collector"] },
-    edits: [edit("pbft/src/relayed.ts", "checkPrepared(r.config, message.certificate)", "undefined")],
+    edits: [
+      edit("pbft/src/linear/relayed-certificates.ts", "checkPrepared(r.config, message.certificate)", "undefined"),
+    ],
   },
   {
     ...LINEAR,
     name: "linear mode: a relayed commit certificate is not checked",
     options: { n: 4, parameters, policies: ["false-collector"] },
-    edits: [edit("pbft/src/relayed.ts", "checkCommitted(r.config, message.certificate)", "undefined")],
+    edits: [
+      edit("pbft/src/linear/relayed-certificates.ts", "checkCommitted(r.config, message.certificate)", "undefined"),
+    ],
   },
   {
     ...LINEAR,
     name: "linear mode: a relayed certificate prepares a proposal with another digest",
     options: { n: 4, parameters, policies: ["equivocate"] },
-    edits: [edit("pbft/src/vote.ts", "&& relayed.prePrepare.body.digest === digest", "")],
+    edits: [edit("pbft/src/normal-case/vote.ts", "&& relayed.prePrepare.body.digest === digest", "")],
   },
 ];

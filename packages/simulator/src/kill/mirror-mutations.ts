@@ -10,7 +10,7 @@ export const MIRROR_MUTATIONS: readonly Mutation[] = [
     faults: ["byzantine"],
     seedsMax: 100,
     options: { n: 4, mirrors: 2, changes: 0, chaosMs: 1_000, habits: [], parameters: { fastReads: false } },
-    edits: [edit("pbft/src/read-mark.ts", "return seqNum(mark);", "return r.executed;")],
+    edits: [edit("pbft/src/state/read-mark.ts", "return seqNum(mark);", "return r.executed;")],
   },
   {
     ...MIRRORED,

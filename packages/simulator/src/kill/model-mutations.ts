@@ -9,51 +9,67 @@ const inPbft = (file: string, find: string, replace: string): Edit => edit(`pbft
 export const MODEL_TWINS: Readonly<Record<string, readonly Edit[]>> = {
   "votes-twice": [
     inPbft(
-      "pre-prepare",
+      "normal-case/pre-prepare",
       "known.view === body.view) return",
       "known.view === body.view && known.digest === body.digest) return",
     ),
-    inPbft("pre-prepare", "held.view < body.view", "held.view <= body.view"),
+    inPbft("normal-case/pre-prepare", "held.view < body.view", "held.view <= body.view"),
   ],
-  "votes-without-new-view": [inPbft("pre-prepare", "if (!r.active) return fail(", "if (false) return fail(")],
+  "votes-without-new-view": [
+    inPbft("normal-case/pre-prepare", "if (!r.active) return fail(", "if (false) return fail("),
+  ],
   "votes-in-a-skipped-slot": [
-    inPbft("pre-prepare", "body.seq <= r.newViewMaxSeq;", "body.seq <= r.newViewMaxSeq && body.seq > r.base;"),
-  ],
-  "ignores-the-carried-digest": [inPbft("new-view", "|| pp.digest !== expected.digest", "")],
-  "commits-after-leaving": [
-    inPbft("vote", "!r.active || proposal === undefined || proposal.view !== r.view", "proposal === undefined"),
     inPbft(
-      "vote",
+      "normal-case/pre-prepare",
+      "body.seq <= r.newViewMaxSeq;",
+      "body.seq <= r.newViewMaxSeq && body.seq > r.base;",
+    ),
+  ],
+  "ignores-the-carried-digest": [inPbft("view-change/new-view", "|| pp.digest !== expected.digest", "")],
+  "commits-after-leaving": [
+    inPbft(
+      "normal-case/vote",
+      "!r.active || proposal === undefined || proposal.view !== r.view",
+      "proposal === undefined",
+    ),
+    inPbft(
+      "normal-case/vote",
       "slot.prepared?.prePrepare.body.view === r.view",
       "slot.prepared?.prePrepare.body.view === proposal.view",
     ),
   ],
   "omits-slots-decided-out-of-order": [
-    inPbft("view-change", "if (slot.seq <= done)", "if (slot.seq <= done || (slot.seq > r.handed && slot.committed))"),
+    inPbft(
+      "view-change/view-change",
+      "if (slot.seq <= done)",
+      "if (slot.seq <= done || (slot.seq > r.handed && slot.committed))",
+    ),
   ],
-  "reports-an-older-certificate": [inPbft("vote", "slot.prepared = certificate;", "slot.prepared ??= certificate;")],
+  "reports-an-older-certificate": [
+    inPbft("normal-case/vote", "slot.prepared = certificate;", "slot.prepared ??= certificate;"),
+  ],
   "too-few-reports": [
-    inPbft("new-view", "senders.size < strong(r)", "senders.size < strong(r) - 1"),
-    inPbft("new-view", "others.length + 1 < strong(r)", "others.length + 2 < strong(r)"),
+    inPbft("view-change/new-view", "senders.size < strong(r)", "senders.size < strong(r) - 1"),
+    inPbft("view-change/new-view", "others.length + 1 < strong(r)", "others.length + 2 < strong(r)"),
   ],
   "base-needs-two-reports": [
-    inPbft("selection", "reportOf(vc).done)", "reportOf(vc).done).sort((a, b) => b - a).slice(1)"),
+    inPbft("view-change/selection", "reportOf(vc).done)", "reportOf(vc).done).sort((a, b) => b - a).slice(1)"),
   ],
   "drops-an-unproven-claim": [
     inPbft(
-      "backing",
+      "view-change/backing",
       "highestClaims(viewChanges.map(({ body }) => body))",
       "highestClaims(viewChanges.map(({ body }) => body)).filter(([seq]) => bestCertificates(certificates, 0).has(seq))",
     ),
   ],
-  "accepts-an-older-certificate": [inPbft("backing", "shownView < claimedView", "false")],
-  "trusts-the-primary": [inPbft("backing", "if (problem !== undefined) return problem;", "")],
-  "rejoins-in-its-old-view": [inPbft("memory", "r.view <= floor.view", "false")],
+  "accepts-an-older-certificate": [inPbft("view-change/backing", "shownView < claimedView", "false")],
+  "trusts-the-primary": [inPbft("view-change/backing", "if (problem !== undefined) return problem;", "")],
+  "rejoins-in-its-old-view": [inPbft("restart/amnesia", "r.view <= floor.view", "false")],
   "rejoins-below-the-base": [
-    inPbft("memory", "(isCompact(r) ? r.executed : r.stable.seq) < r.base", "false"),
-    inPbft("memory", "r.rejoinedBase = r.base;", ""),
+    inPbft("restart/amnesia", "(isCompact(r) ? r.executed : r.stable.seq) < r.base", "false"),
+    inPbft("restart/amnesia", "r.rejoinedBase = r.base;", ""),
   ],
-  "rejoins-without-certificates": [inPbft("memory", "seq <= r.newViewMaxSeq; seq++", "false; seq++")],
+  "rejoins-without-certificates": [inPbft("restart/amnesia", "seq <= r.newViewMaxSeq; seq++", "false; seq++")],
 };
 
 const HUNTED: readonly string[] = [

@@ -14,7 +14,7 @@ export const PHASE_MUTATIONS: readonly Mutation[] = [
     seedsMax: 20,
     edits: [
       edit(
-        "pbft/src/pre-prepare.ts",
+        "pbft/src/normal-case/pre-prepare.ts",
         '  emit(r, {\n    type: "persist", lazy: false,\n    record: { type: "pre-prepared"',
         '  if (slot.seq < 0) emit(r, {\n    type: "persist", lazy: false,\n    record: { type: "pre-prepared"',
       ),
@@ -25,7 +25,7 @@ export const PHASE_MUTATIONS: readonly Mutation[] = [
     seedsMax: 20,
     edits: [
       edit(
-        "pbft/src/vote.ts",
+        "pbft/src/normal-case/vote.ts",
         '  emit(r, { type: "persist", record: { type: "prepared", certificate }, lazy: false });\n',
         "",
       ),
@@ -36,7 +36,7 @@ export const PHASE_MUTATIONS: readonly Mutation[] = [
     seedsMax: 40,
     edits: [
       edit(
-        "pbft/src/view-change.ts",
+        "pbft/src/view-change/view-change.ts",
         '  emit(r, { type: "persist", record: { type: "view-left"',
         '  if (target < 0) emit(r, { type: "persist", record: { type: "view-left"',
       ),
@@ -47,7 +47,7 @@ export const PHASE_MUTATIONS: readonly Mutation[] = [
     seedsMax: 20,
     edits: [
       edit(
-        "pbft/src/checkpoint.ts",
+        "pbft/src/checkpoints/checkpoint.ts",
         '  emit(r, { type: "persist", record: { type: "stable"',
         '  if (stable.seq < 0) emit(r, { type: "persist", record: { type: "stable"',
       ),
@@ -81,7 +81,13 @@ export const PHASE_MUTATIONS: readonly Mutation[] = [
     name: "active again after a restart in a view change",
     seedsMax: 400,
     faults: CRASHES,
-    edits: [edit("pbft/src/recover.ts", "    r.active = false;\n    r.leaving", "    r.active = true;\n    r.leaving")],
+    edits: [
+      edit(
+        "pbft/src/restart/recover.ts",
+        "    r.active = false;\n    r.leaving",
+        "    r.active = true;\n    r.leaving",
+      ),
+    ],
   },
   {
     name: "a restarted primary counts from what it executed",
@@ -89,7 +95,7 @@ export const PHASE_MUTATIONS: readonly Mutation[] = [
     faults: CRASHES,
     edits: [
       edit(
-        "pbft/src/recover.ts",
+        "pbft/src/restart/recover.ts",
         "for (const slot of r.slots.values()) if (slot.proposal?.view === r.view && slot.seq > next) next = slot.seq;",
         "",
       ),
@@ -101,7 +107,7 @@ export const PHASE_MUTATIONS: readonly Mutation[] = [
     faults: CRASHES,
     edits: [
       edit(
-        "pbft/src/repeat.ts",
+        "pbft/src/restart/resend.ts",
         "for (const slot of slotsAscending(r)) repeat(r, slot);",
         "if (r.tick < 0) for (const slot of slotsAscending(r)) repeat(r, slot);",
       ),
@@ -111,7 +117,7 @@ export const PHASE_MUTATIONS: readonly Mutation[] = [
     name: "prepared certificates are forgotten in a restart",
     seedsMax: 400,
     faults: CRASHES,
-    edits: [edit("pbft/src/recover.ts", "slot.prepared = record.certificate;", "slot.prepared = undefined;")],
+    edits: [edit("pbft/src/restart/recover.ts", "slot.prepared = record.certificate;", "slot.prepared = undefined;")],
   },
   // ── proposals and windows ──
   {
@@ -121,12 +127,12 @@ export const PHASE_MUTATIONS: readonly Mutation[] = [
     options: { policies: ["equivocate", "twins"] },
     edits: [
       edit(
-        "pbft/src/pre-prepare.ts",
+        "pbft/src/normal-case/pre-prepare.ts",
         "if (known !== undefined && known.view === body.view) return onSecondProposal",
         "if (known !== undefined && known.view === body.view && known.digest === body.digest) return onSecondProposal",
       ),
       edit(
-        "pbft/src/pre-prepare.ts",
+        "pbft/src/normal-case/pre-prepare.ts",
         "  assert(held === undefined || held.view < body.view",
         "  assert(held === undefined || held.view <= body.view",
       ),
@@ -137,12 +143,12 @@ export const PHASE_MUTATIONS: readonly Mutation[] = [
     seedsMax: 200,
     edits: [
       edit(
-        "pbft/src/pre-prepare.ts",
+        "pbft/src/normal-case/pre-prepare.ts",
         "if (body.seq > highWatermark(r)) return keepEarly",
         "if (body.seq > highWatermark(r) + 1) return keepEarly",
       ),
       {
-        ...edit("pbft/src/request.ts", "r.nextSeq <= highWatermark(r)", "r.nextSeq <= highWatermark(r) + 1"),
+        ...edit("pbft/src/batching/request.ts", "r.nextSeq <= highWatermark(r)", "r.nextSeq <= highWatermark(r) + 1"),
         places: 2,
       },
     ],
@@ -154,7 +160,7 @@ export const PHASE_MUTATIONS: readonly Mutation[] = [
     faults: ["network", "all"],
     edits: [
       edit(
-        "pbft/src/new-view.ts",
+        "pbft/src/view-change/new-view.ts",
         "r.nextSeq = seqNum(highest(proposed, Math.max(settled, r.handed)) + 1);",
         "r.nextSeq = seqNum(r.handed + 1);",
       ),
@@ -166,7 +172,7 @@ export const PHASE_MUTATIONS: readonly Mutation[] = [
     faults: ["network", "all"],
     edits: [
       edit(
-        "pbft/src/pre-prepare.ts",
+        "pbft/src/normal-case/pre-prepare.ts",
         "if (hasPayload(slot, body.digest) && !isBeyondDepth(r, slot.seq))",
         "if (!isBeyondDepth(r, slot.seq))",
       ),
@@ -179,7 +185,7 @@ export const PHASE_MUTATIONS: readonly Mutation[] = [
     faults: ["network", "all"],
     edits: [
       edit(
-        "pbft/src/selection.ts",
+        "pbft/src/view-change/selection.ts",
         "held === undefined || body.view > held.view",
         "held === undefined || body.view < held.view",
       ),
@@ -191,7 +197,13 @@ export const PHASE_MUTATIONS: readonly Mutation[] = [
     // The reports must name different checkpoints, which frequent checkpoints on a lossy network make likely.
     faults: ["network"],
     options: { n: 4, parameters: { checkpointInterval: 1, logWindow: 2, pipelineDepth: 1 } },
-    edits: [edit("pbft/src/selection.ts", "Math.max(...viewChanges.map(", "Math.max(...viewChanges.slice(0, 1).map(")],
+    edits: [
+      edit(
+        "pbft/src/view-change/selection.ts",
+        "Math.max(...viewChanges.map(",
+        "Math.max(...viewChanges.slice(0, 1).map(",
+      ),
+    ],
   },
   {
     name: "VIEW-CHANGE reports nothing prepared",
@@ -199,7 +211,7 @@ export const PHASE_MUTATIONS: readonly Mutation[] = [
     faults: ["network", "all"],
     edits: [
       edit(
-        "pbft/src/view-change.ts",
+        "pbft/src/view-change/view-change.ts",
         "slot.prepared !== undefined) prepared.push(slot.prepared);",
         "slot.prepared !== undefined && slot.seq < 0) prepared.push(slot.prepared);",
       ),
@@ -211,7 +223,7 @@ export const PHASE_MUTATIONS: readonly Mutation[] = [
     faults: ["network", "all"],
     edits: [
       edit(
-        "pbft/src/new-view.ts",
+        "pbft/src/view-change/new-view.ts",
         "  accept(r, slot, signed, undefined);\n",
         "  if ((slot.payloads.get(digest)?.timestampMs ?? r.wallMs) < r.wallMs - 100) return;\n  accept(r, slot, signed, undefined);\n",
       ),
@@ -222,9 +234,9 @@ export const PHASE_MUTATIONS: readonly Mutation[] = [
     name: "a replica does not join the view change of f + 1 others",
     seedsMax: 200,
     edits: [
-      edit("pbft/src/new-view.ts", "  joinHigher(r);\n", "  if (r.tick < 0) joinHigher(r);\n"),
+      edit("pbft/src/view-change/new-view.ts", "  joinHigher(r);\n", "  if (r.tick < 0) joinHigher(r);\n"),
       edit(
-        "pbft/src/complaint.ts",
+        "pbft/src/liveness/complaint.ts",
         " || (r.viewChanges.get(id)?.body.view ?? 0) > r.view) found.push(id);",
         ") found.push(id);",
       ),
@@ -232,13 +244,13 @@ export const PHASE_MUTATIONS: readonly Mutation[] = [
   },
   // ── nobody without a vote ──
   {
-    // This is a tempting fix for a replica that left a view alone. `pbft/test/complaint.test.ts` shows why it is wrong.
+    // This is a tempting fix for a replica that left a view alone. `pbft/test/liveness/complaint.test.ts` shows why it is wrong.
     name: "a replica votes again in a view that it has left",
     seedsMax: 200,
     faults: ["network", "all"],
     edits: [
       edit(
-        "pbft/src/complaint.ts",
+        "pbft/src/liveness/complaint.ts",
         "  considerLeaving(r);\n}\n\nconst isUnexpired",
         "  if (!r.active && status.active && status.view === r.view - 1) Object.assign(r, { view: status.view, active: true });\n  considerLeaving(r);\n}\n\nconst isUnexpired",
       ),
@@ -249,7 +261,7 @@ export const PHASE_MUTATIONS: readonly Mutation[] = [
     seedsMax: 200,
     edits: [
       edit(
-        "pbft/src/complaint.ts",
+        "pbft/src/liveness/complaint.ts",
         "watch.complaint = complaintForPeer(r) ??",
         "watch.complaint = (r.tick < 0 ? complaintForPeer(r) : undefined) ??",
       ),
@@ -260,7 +272,7 @@ export const PHASE_MUTATIONS: readonly Mutation[] = [
     seedsMax: 1_500,
     faults: ["disk", "all"],
     options: { wipes: 1 },
-    edits: [edit("pbft/src/memory.ts", "r.view <= floor.view", "r.view < 1")],
+    edits: [edit("pbft/src/restart/amnesia.ts", "r.view <= floor.view", "r.view < 1")],
   },
   // ── timers ──
   {
@@ -269,7 +281,7 @@ export const PHASE_MUTATIONS: readonly Mutation[] = [
     faults: LIARS,
     edits: [
       edit(
-        "pbft/src/suspicion.ts",
+        "pbft/src/liveness/suspicion.ts",
         "if (isPrimary(r) || r.transfer !== undefined) return undefined;",
         "if (r.tick >= 0) return undefined;",
       ),
@@ -282,7 +294,7 @@ export const PHASE_MUTATIONS: readonly Mutation[] = [
     options: { n: 4, policies: ["no-view-change", "silent"] },
     edits: [
       edit(
-        "pbft/src/timer.ts",
+        "pbft/src/tick.ts",
         "(newViewTicksLeft(r, r.config, r.tick) ?? 1) <= 0",
         "(newViewTicksLeft(r, r.config, r.tick) ?? 1) <= -1e9",
       ),
@@ -294,12 +306,12 @@ export const PHASE_MUTATIONS: readonly Mutation[] = [
     seedsMax: 600,
     edits: [
       edit(
-        "pbft/src/request.ts",
+        "pbft/src/batching/request.ts",
         "    waiting.sinceTick = r.tick;\n    waiting.wasRelayed = false;\n",
         "    waiting.wasRelayed = false;\n",
       ),
       edit(
-        "pbft/src/suspicion.ts",
+        "pbft/src/liveness/suspicion.ts",
         "enteredTick: at.tick, progressTick: at.tick,",
         "enteredTick: at.tick, progressTick: 0,",
       ),
@@ -310,7 +322,7 @@ export const PHASE_MUTATIONS: readonly Mutation[] = [
     name: "STATUS is not answered with VIEW-CHANGEs",
     seedsMax: 200,
     faults: ["network", "all"],
-    edits: [edit("pbft/src/view-answers.ts", "isHeld || sender === to", "isHeld || sender >= 0")],
+    edits: [edit("pbft/src/catch-up/view-answers.ts", "isHeld || sender === to", "isHeld || sender >= 0")],
   },
   {
     // With the smallest window and one replica that sends no CHECKPOINTs, a few lost messages fill every log.
@@ -325,7 +337,7 @@ export const PHASE_MUTATIONS: readonly Mutation[] = [
     },
     edits: [
       edit(
-        "pbft/src/status.ts",
+        "pbft/src/catch-up/status.ts",
         "if (signed.body.seq > status.stableSeq) send",
         "if (signed.body.seq > status.stableSeq && r.tick < 0) send",
       ),
@@ -339,7 +351,7 @@ export const PHASE_MUTATIONS: readonly Mutation[] = [
     faults: LIARS,
     options: { parameters: { pendingBundlesMax: 6 } },
     edits: [
-      edit("pbft/src/request.ts", " && r.waiting.size < r.config.parameters.pendingBundlesMax", ""),
+      edit("pbft/src/batching/request.ts", " && r.waiting.size < r.config.parameters.pendingBundlesMax", ""),
       edit(
         "pbft/src/invariants.ts",
         "assert(r.waiting.size <= r.config.parameters.pendingBundlesMax",
@@ -353,7 +365,7 @@ export const PHASE_MUTATIONS: readonly Mutation[] = [
     seedsMax: 40,
     edits: [
       edit(
-        "pbft/src/execute.ts",
+        "pbft/src/normal-case/execute.ts",
         "const seq = seqNum(r.handed + 1);",
         "const seq = seqNum(r.handed + (r.slots.get(seqNum(r.handed + 1))?.committed === undefined && r.slots.get(seqNum(r.handed + 2))?.committed !== undefined ? 2 : 1));",
       ),

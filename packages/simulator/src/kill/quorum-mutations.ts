@@ -9,12 +9,12 @@ export const QUORUM_MUTATIONS: readonly Mutation[] = [
     seedsMax: 400,
     edits: [
       edit(
-        "pbft/src/vote.ts",
+        "pbft/src/normal-case/vote.ts",
         "if (prepares.length < strong(r) - 1) return;",
         "if (prepares.length < strong(r) - 2) return;",
       ),
       edit(
-        "pbft/src/certificate.ts",
+        "pbft/src/state/certificate.ts",
         "if (senders.size < needed) return `has",
         "if (senders.size < needed - (excluded === undefined ? 0 : 1)) return `has",
       ),
@@ -24,8 +24,8 @@ export const QUORUM_MUTATIONS: readonly Mutation[] = [
     name: "committed with Q−1 COMMITs",
     seedsMax: 40,
     edits: [
-      edit("pbft/src/vote.ts", "if (count >= strong(r)) return", "if (count >= strong(r) - 1) return"),
-      edit("pbft/src/vote.ts", "slot.commits.size < strong(r)", "slot.commits.size < strong(r) - 1"),
+      edit("pbft/src/normal-case/vote.ts", "if (count >= strong(r)) return", "if (count >= strong(r) - 1) return"),
+      edit("pbft/src/normal-case/vote.ts", "slot.commits.size < strong(r)", "slot.commits.size < strong(r) - 1"),
     ],
   },
   {
@@ -34,8 +34,12 @@ export const QUORUM_MUTATIONS: readonly Mutation[] = [
     faults: LIARS,
     options: { n: 6, policies: ["equivocate", "twins"] },
     edits: [
-      edit("core/src/quorum.ts", "const strong = Math.floor((n + f) / 2) + 1;", "const strong = f + f + 1;"),
-      edit("core/src/quorum.ts", 'assert(2 * strong - n >= f + 1, "two strong quorums share a correct replica");', ""),
+      edit("core/src/protocol/quorum.ts", "const strong = Math.floor((n + f) / 2) + 1;", "const strong = f + f + 1;"),
+      edit(
+        "core/src/protocol/quorum.ts",
+        'assert(2 * strong - n >= f + 1, "two strong quorums share a correct replica");',
+        "",
+      ),
     ],
   },
   {
@@ -43,7 +47,7 @@ export const QUORUM_MUTATIONS: readonly Mutation[] = [
     seedsMax: 60,
     faults: LIARS,
     options: { n: 7 },
-    edits: [edit("core/src/quorum.ts", "const weak = f + 1;", "const weak = Math.max(1, f);")],
+    edits: [edit("core/src/protocol/quorum.ts", "const weak = f + 1;", "const weak = Math.max(1, f);")],
   },
   {
     name: "the primary's PREPARE counts",
@@ -52,12 +56,12 @@ export const QUORUM_MUTATIONS: readonly Mutation[] = [
     options: { n: 4, policies: ["equivocate", "premature-votes", "forged-certificates"] },
     edits: [
       edit(
-        "pbft/src/vote.ts",
+        "pbft/src/normal-case/vote.ts",
         'if (vote.phase === "prepare" && sender === primaryOf(vote.view, n(r))) {',
         "if (vote.view < 0 && sender === primaryOf(vote.view, n(r))) {",
       ),
       edit(
-        "pbft/src/certificate.ts",
+        "pbft/src/state/certificate.ts",
         "if (frame.body.sender === excluded) return",
         "if (frame.body.sender === excluded && needed < 0) return",
       ),
@@ -68,7 +72,7 @@ export const QUORUM_MUTATIONS: readonly Mutation[] = [
     seedsMax: 40,
     edits: [
       edit(
-        "pbft/src/vote.ts",
+        "pbft/src/normal-case/vote.ts",
         "if (other.view === view && other.digest === digest) count++;",
         "if (other.digest === digest) count++;",
       ),
@@ -79,7 +83,7 @@ export const QUORUM_MUTATIONS: readonly Mutation[] = [
     seedsMax: 40,
     edits: [
       edit(
-        "pbft/src/vote.ts",
+        "pbft/src/normal-case/vote.ts",
         "  slot.prepared = certificate;\n",
         "  slot.prepared = certificate;\n  decide(r, slot, { view: proposal.view, seq: slot.seq, digest: proposal.digest, commits: prepares });\n",
       ),
@@ -90,12 +94,12 @@ export const QUORUM_MUTATIONS: readonly Mutation[] = [
     seedsMax: 200,
     edits: [
       edit(
-        "pbft/src/checkpoint.ts",
+        "pbft/src/checkpoints/checkpoint.ts",
         "if (proof.length >= strong(r)) onStable(r, { seq, root, proof: proof.slice(0, strong(r)) });",
         "if (proof.length >= Math.min(1, strong(r))) onStable(r, { seq, root, proof });",
       ),
       edit(
-        "pbft/src/certificate.ts",
+        "pbft/src/state/certificate.ts",
         "if (senders.size < config.quorums.strong) return `checkpoint",
         "if (senders.size < 1) return `checkpoint",
       ),
@@ -108,7 +112,7 @@ export const QUORUM_MUTATIONS: readonly Mutation[] = [
     options: { policies: ["wrong-roots", "early-checkpoints"] },
     edits: [
       edit(
-        "pbft/src/checkpoint.ts",
+        "pbft/src/checkpoints/checkpoint.ts",
         "if (signed?.body.root === root) proof.push(signed);",
         "if (signed !== undefined) proof.push(signed);",
       ),
@@ -121,7 +125,7 @@ export const QUORUM_MUTATIONS: readonly Mutation[] = [
     options: { policies: ["forged-certificates"] },
     edits: [
       edit(
-        "pbft/src/learn.ts",
+        "pbft/src/catch-up/learn.ts",
         "const problem = checkCommitted(r.config, certificate);",
         'const problem = checkCommitted(r.config, certificate) === "" ? "" : undefined;',
       ),
@@ -134,7 +138,7 @@ export const QUORUM_MUTATIONS: readonly Mutation[] = [
     options: { policies: ["forged-certificates"] },
     edits: [
       edit(
-        "pbft/src/certificate.ts",
+        "pbft/src/state/certificate.ts",
         '  if (senders.size !== refs.length) return "counts a sender twice";\n  if (senders.size < needed)',
         "  if (refs.length < needed)",
       ),
@@ -148,12 +152,12 @@ export const QUORUM_MUTATIONS: readonly Mutation[] = [
     currentOptions: { policies: ["other-mode", "report-liar", "false-grounds"] },
     edits: [
       edit(
-        "pbft/src/view-change.ts",
+        "pbft/src/view-change/view-change.ts",
         "const problem = checkViewChange(r, signed.body);",
         'const problem = checkViewChange(r, signed.body) === "" ? "" : undefined;',
       ),
       edit(
-        "pbft/src/new-view.ts",
+        "pbft/src/view-change/new-view.ts",
         "const problem = checkViewChange(r, vc);",
         'const problem = checkViewChange(r, vc) === "" ? "" : undefined;',
       ),
@@ -171,7 +175,7 @@ export const QUORUM_MUTATIONS: readonly Mutation[] = [
     options: { policies: ["new-view-liar", "new-view-bait"] },
     edits: [
       edit(
-        "pbft/src/new-view.ts",
+        "pbft/src/view-change/new-view.ts",
         "const problem = checkNewView(r, body);",
         'const problem = checkNewView(r, body) === "" ? "" : undefined;',
       ),
@@ -182,20 +186,26 @@ export const QUORUM_MUTATIONS: readonly Mutation[] = [
     seedsMax: 400,
     faults: ["network"],
     options: { profile: "current", n: 4, byzantine: 1, policies: ["other-mode"] },
-    edits: [edit("pbft/src/backing.ts", "(certificates !== undefined) !== isCompact(r)", "false")],
+    edits: [edit("pbft/src/view-change/backing.ts", "(certificates !== undefined) !== isCompact(r)", "false")],
   },
   {
     name: "proposals from backups are accepted",
     seedsMax: 200,
     faults: LIARS,
     options: { policies: ["usurper", "replay"] },
-    edits: [edit("pbft/src/pre-prepare.ts", "if (body.sender !== primaryOf(body.view, n(r)))", "if (body.sender < 0)")],
+    edits: [
+      edit(
+        "pbft/src/normal-case/pre-prepare.ts",
+        "if (body.sender !== primaryOf(body.view, n(r)))",
+        "if (body.sender < 0)",
+      ),
+    ],
   },
   {
     name: "the W-th highest view is the highest",
     seedsMax: 200,
     faults: LIARS,
-    edits: [edit("pbft/src/synchroniser.ts", "[rules.quorums.weak - 1]", "[0]")],
+    edits: [edit("pbft/src/state/synchroniser.ts", "[rules.quorums.weak - 1]", "[0]")],
   },
   {
     name: "client signatures are not checked",

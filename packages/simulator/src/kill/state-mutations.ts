@@ -8,6 +8,6 @@ export const STATE_MUTATIONS: readonly Mutation[] = [
     faults: ["all"],
     seedsMax: 100,
     options: { n: 4, parameters: { checkpointRoots: true } },
-    edits: [edit("core/src/parameters.ts", " || seq % checkpointInterval === 0", "")],
+    edits: [edit("core/src/config/parameters.ts", " || seq % checkpointInterval === 0", "")],
   },
 ];

@@ -1,0 +1,210 @@
+/**
+ * Keeps the secondary indexes of one table. It uses these keys of the application's state:
+ * - `#index/<prefix>`: the progress of each index
+ * - `#index/<prefix><label><key>!<id>`: an entry, whose value is the id of its row
+ *
+ * Results depend on these keys, on the calls of the store and on the text of the refusals, so none may ever change.
+ */
+import { AppRejection, type OrderedReader, type OrderedStore } from "./application.ts";
+import {
+  ABOVE_PARTS,
+  decodeCursor,
+  encodeCursor,
+  encodeKey,
+  encodeText,
+  invalidKey,
+  KEY_END,
+  utf8Length,
+} from "./index-key.ts";
+import { keysOfStore } from "./key-range.ts";
+import { atOnce } from "./synchronous.ts";
+
+const ROOT = "#index/";
+/** An entry is a key of the state, and has the same limit. A row with a longer one is refused with VALUE_INVALID. */
+const INDEX_ENTRY_BYTES_MAX = 510;
+
+export interface Index {
+  readonly name: string;
+  readonly unique: boolean;
+  readonly keyOf: (value: never, id: string) => unknown;
+}
+
+/** Selects one page of an index. */
+export interface Search<Key> {
+  /** Selects the rows with this key. For a list, the first parts are enough. */
+  readonly equals?: Key;
+  /** The lower bound, inclusive. Together with `equals`, a bound must begin with the same parts. */
+  readonly from?: Key | undefined;
+  /** The upper bound, exclusive. */
+  readonly to?: Key | undefined;
+  /** The `cursor` of the last row of the previous page. */
+  readonly after?: string | undefined;
+  readonly reverse?: boolean | undefined;
+  /** The most rows to return, from 1 to 1,000. */
+  readonly limit: number;
+}
+
+/**
+ * An index is "stale" once a write has left it out, and its entries must then be removed. An object names the key of
+ * the last row that a build has reached. An index without progress has no entries.
+ */
+type Progress = "complete" | "stale" | { readonly after: string };
+type ProgressByLabel = Map<string, Progress>;
+
+/** An index that becomes unique is another index, because nothing has checked its rows. */
+const labelOf = ({ name, unique }: Index): string => (unique ? "u" : "i") + name;
+
+const incomplete = ({ name }: Index): AppRejection =>
+  new AppRejection(
+    "INDEX_INCOMPLETE",
+    `the index ${name} does not cover all rows yet; call buildIndexes until it returns true`,
+    { index: name },
+  );
+
+export class TableIndexes {
+  readonly #prefix: string;
+  readonly #root: string;
+  readonly #indexes: readonly Index[];
+
+  constructor(prefix: string, indexes: readonly Index[]) {
+    if (indexes.length > 0 && ROOT.startsWith(prefix.slice(0, ROOT.length)))
+      throw new TypeError(`indexes are stored under "${ROOT}", so a table with an index needs another prefix`);
+    if (new Set(indexes.map(({ name }) => name)).size < indexes.length)
+      throw new TypeError(`each index of the table "${prefix}" needs a name of its own`);
+    this.#prefix = prefix;
+    this.#root = ROOT + encodeText(prefix);
+    this.#indexes = indexes;
+  }
+
+  /** Stores a row, or removes it if `value` is undefined. All checks come first, as a handler may catch a refusal. */
+  write(store: OrderedStore, id: string, value: unknown): void {
+    const old = store.get(this.#prefix + id);
+    if (old === undefined && value === undefined) return;
+    const { progress, isChanged } = this.#progress(store);
+    const changes = this.#indexes.flatMap((index) => {
+      const [before, after] = [this.#storedEntryOf(index, id, old), this.#entryOf(index, id, value)];
+      if (before === after) return [];
+      const reached = progress.get(labelOf(index));
+      if (index.unique && after !== undefined) {
+        if (reached !== "complete") throw incomplete(index);
+        checkUnique(store, index, after, id);
+      }
+      return reached === undefined || reached === "stale" ? [] : [{ before, after }];
+    });
+    if (value === undefined) store.delete(this.#prefix + id);
+    else store.put(this.#prefix + id, value);
+    for (const { before, after } of changes) {
+      if (before !== undefined) store.delete(before);
+      if (after !== undefined) store.put(after, id);
+    }
+    if (isChanged) store.put(this.#root, [...progress]);
+  }
+
+  find(store: OrderedReader, name: string, search: Search<unknown>): { id: string; value: unknown; cursor: string }[] {
+    const index = this.#indexes.find((each) => each.name === name);
+    if (index === undefined) throw new TypeError(`the table "${this.#prefix}" has no index "${name}"`);
+    const { equals, from, to, after, reverse = false, limit, ...others } = search;
+    const [misspelt] = Object.keys(others);
+    if (misspelt !== undefined) throw new TypeError(`find has no option "${misspelt}"`);
+    if (this.#progress(store).progress.get(labelOf(index)) !== "complete") throw incomplete(index);
+    const base = this.#baseOf(labelOf(index));
+    // An `equals` that is undefined by mistake must not select every row.
+    const common = base + ("equals" in search ? encodeKey(equals, name) : "");
+    const boundAt = (key: unknown): string => {
+      const bound = base + encodeKey(key, name);
+      if (bound.startsWith(common)) return bound;
+      throw new TypeError("find: `from` and `to` must begin with the parts of `equals`");
+    };
+    const entries = store.range({
+      from: from === undefined ? common : boundAt(from),
+      to: to === undefined ? common + ABOVE_PARTS : boundAt(to),
+      ...(after !== undefined && { after: base + decodeCursor(after, name) }),
+      reverse,
+      limit,
+    });
+    return entries.map((entry) => {
+      const id = entry.value as string;
+      const value = store.get(this.#prefix + id);
+      if (this.#storedEntryOf(index, id, value) === entry.key)
+        return { id, value, cursor: encodeCursor(entry.key.slice(base.length)) };
+      const message = `the index ${name} does not match its rows; give it a new name, and call buildIndexes`;
+      throw new AppRejection("INDEX_INCOMPLETE", message, { index: name });
+    });
+  }
+
+  /** Removes or adds up to `limit` entries of one index, and returns whether nothing is left to do. */
+  build(store: OrderedStore, limit: number): boolean {
+    const { progress } = this.#progress(store);
+    const nextStale = (): string | undefined => [...progress.keys()].find((label) => progress.get(label) === "stale");
+    const nextOpen = (): Index | undefined => this.#indexes.find((each) => progress.get(labelOf(each)) !== "complete");
+    const [stale, open] = [nextStale(), nextOpen()];
+    if (stale !== undefined) {
+      const keys = keysOfStore(store, { prefix: this.#baseOf(stale), limit });
+      for (const key of keys) store.delete(key);
+      if (keys.length < limit) progress.delete(stale);
+    } else if (open !== undefined) {
+      const reached = (progress.get(labelOf(open)) ?? { after: "" }) as Exclude<Progress, string>;
+      // If the handler catches a refusal of this step, later writes must still keep its entries right.
+      store.put(this.#root, [...progress.set(labelOf(open), reached)]);
+      progress.set(labelOf(open), this.#fill(store, open, reached.after, limit));
+    }
+    store.put(this.#root, [...progress]);
+    return (nextStale() ?? nextOpen()) === undefined;
+  }
+
+  #fill(store: OrderedStore, index: Index, after: string, limit: number): Progress {
+    const rows = store.range({ prefix: this.#prefix, after, limit });
+    for (const { key, value } of rows) {
+      const id = key.slice(this.#prefix.length);
+      const entry = this.#entryOf(index, id, value);
+      if (entry === undefined) continue;
+      if (index.unique) checkUnique(store, index, entry, id);
+      store.put(entry, id);
+    }
+    const last = rows[limit - 1];
+    return last === undefined ? "complete" : { after: last.key };
+  }
+
+  /** Returns the progress as the next write must store it. */
+  #progress(store: OrderedReader): { progress: ProgressByLabel; isChanged: boolean } {
+    const progress: ProgressByLabel = new Map(store.get(this.#root) as [string, Progress][] | undefined);
+    const labels = this.#indexes.map(labelOf);
+    const dropped = [...progress.keys()].filter((label) => !labels.includes(label) && progress.get(label) !== "stale");
+    for (const label of dropped) progress.set(label, "stale");
+    const added = labels.filter((label) => !progress.has(label));
+    const needsNoBuild = added.length > 0 && keysOfStore(store, { prefix: this.#prefix, limit: 1 }).length === 0;
+    if (needsNoBuild) for (const label of added) progress.set(label, "complete");
+    return { progress, isChanged: needsNoBuild || dropped.length > 0 };
+  }
+
+  #baseOf(label: string): string {
+    return this.#root + encodeText(label);
+  }
+
+  /** Returns the key of a row's entry, or undefined if the index leaves the row out. */
+  #entryOf(index: Index, id: string, value: unknown): string | undefined {
+    if (value === undefined) return undefined;
+    const key = atOnce(index.keyOf(value as never, id), "the function of an index must be synchronous");
+    if (key === undefined || key === null) return undefined;
+    const entry = this.#baseOf(labelOf(index)) + encodeKey(key, index.name) + KEY_END + id;
+    if (entry.length <= INDEX_ENTRY_BYTES_MAX && utf8Length(entry) <= INDEX_ENTRY_BYTES_MAX) return entry;
+    throw invalidKey(index.name, `is too long in the row ${id}; use a shorter value`);
+  }
+
+  /** A row that is older than the index may not fit it. That row has no entry, and can be replaced or removed. */
+  #storedEntryOf(index: Index, id: string, value: unknown): string | undefined {
+    try {
+      return this.#entryOf(index, id, value);
+    } catch {
+      return undefined;
+    }
+  }
+}
+
+function checkUnique(store: OrderedReader, { name }: Index, entry: string, id: string): void {
+  const prefix = entry.slice(0, entry.length - id.length);
+  const [taken = entry] = keysOfStore(store, { prefix, limit: 1 });
+  if (taken === entry) return;
+  const data = { index: name, id, other: taken.slice(prefix.length) };
+  throw new AppRejection("INDEX_DUPLICATE", `another row has the same key in the unique index ${name}`, data);
+}

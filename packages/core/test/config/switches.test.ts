@@ -1,0 +1,68 @@
+/** Pins what the releases have fixed. These values decide cluster ids and stored results, so they must never change. */
+import { describe, expect, test } from "vitest";
+import manifest from "../../../../package.json" with { type: "json" };
+import { DEFAULT_PARAMETERS, LATER_PARAMETERS } from "../../src/index.ts";
+import {
+  isAfter,
+  isSwitchedOn,
+  parametersOf,
+  profileNamed,
+  RELEASES,
+  SWITCHES,
+  switchesOf,
+} from "../../src/internal.ts";
+
+test("the released switches keep their release, absent value, feature and data format", () => {
+  const released = SWITCHES.filter(({ since }) => !isAfter(since, "0.5"));
+  expect(released.map((row) => [row.name, row.since, LATER_PARAMETERS[row.name], row.feature, row.dataFormat])).toEqual(
+    [
+      ["orderedKeys", "0.2", false, undefined, undefined],
+      ["leaseTicks", "0.2", 0, undefined, undefined],
+      ["eventsOnce", "0.3", false, "events-once", undefined],
+      ["stateBits", "0.3", 16, undefined, undefined],
+      ["linear", "0.3", false, "linear", undefined],
+      ["checkpointRoots", "0.3", false, "checkpoint-roots", undefined],
+      ["workMax", "0.4", 0, "work-budget", 2],
+      ["idempotencyMs", "0.4", 0, "idempotency-keys", 2],
+      ["compactViewChange", "0.4", false, "compact-view-change", 2],
+      ["pageLog", "0.4", false, "page-log", 2],
+      ["executionVersion", "0.5", 1, "execution-version-2", 3],
+      ["idempotencyKeysMax", "0.5", 0, undefined, undefined],
+      ["pageSplitBytes", "0.5", 0, "split-pages", 3],
+    ],
+  );
+});
+
+test("the last release is that of this program", () => {
+  expect(RELEASES.at(-1)).toBe(manifest.version.split(".").slice(0, 2).join("."));
+});
+
+test("release 0.6 adds no parameter, because clients of release 0.5 could not read it", () => {
+  expect(SWITCHES.filter(({ since }) => since === "0.6")).toEqual([]);
+  expect(parametersOf("0.6")).toEqual(parametersOf("0.5"));
+});
+
+test("a switch is off when it is omitted or has its absent value", () => {
+  const given = [{}, { stateBits: 16 }, { stateBits: 20 }];
+  expect(given.map((parameters) => isSwitchedOn(parameters, "stateBits"))).toEqual([false, false, true]);
+});
+
+describe("a profile", () => {
+  test("holds what init of its release wrote", () => {
+    expect(parametersOf("0.1")).toEqual(DEFAULT_PARAMETERS);
+    expect(switchesOf("0.2")).toEqual({ orderedKeys: true });
+    expect(switchesOf("0.3")).toEqual({ orderedKeys: true, eventsOnce: true });
+    const common = { orderedKeys: true, eventsOnce: true, workMax: 250_000, idempotencyMs: 604_800_000, pageLog: true };
+    expect(switchesOf("0.4")).toEqual({ ...common, compactViewChange: true });
+    expect(switchesOf("0.4", "raft")).toEqual(common);
+    expect(switchesOf("0.5")).toEqual({ ...switchesOf("0.4"), executionVersion: 2, pageSplitBytes: 8_192 });
+  });
+
+  test.each(["0.99", "0.10", "12.0"])("of the newer release %s asks for an upgrade", (name) => {
+    expect(() => profileNamed(name, "profile")).toThrow(/upgrade Narses/);
+  });
+
+  test.each(["0.0", "latest", "0.3.0", 0.3])("named %j is refused with the choices", (name) => {
+    expect(() => profileNamed(name, "profile")).toThrow(/^profile must be one of "0\.1", .*"current"/);
+  });
+});
