@@ -335,6 +335,12 @@ describe("tidy", () => {
     expect(wrong).toEqual([]);
   });
 
+  test("the normal case of PBFT does not call the liveness code that watches it", () => {
+    const watched = sources.filter((path) => /pbft\/src\/(?:state|normal-case|batching|linear)\//.test(name(path)));
+    expect(watched.length).toBeGreaterThan(15);
+    expect(watched.flatMap(imports).filter((target) => target.includes("/liveness/"))).toEqual([]);
+  });
+
   test("no source file imports itself through others, not even for types", () => {
     const files = [...sources, ...filesUnder(join(root, "bench/src"))];
     const below = new Map(

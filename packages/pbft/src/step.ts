@@ -51,6 +51,7 @@ import { onTransferred } from "./checkpoints/transfer.ts";
 import { leaveView, nextReport, onOwnViewChange, onViewChange } from "./view-change/view-change.ts";
 import { decideReady, onVotes, checkTouchedSlots } from "./normal-case/vote.ts";
 import { considerLeaving, isRotationAsked } from "./liveness/complaint.ts";
+import { noteExecuted } from "./liveness/suspicion.ts";
 
 /** The runtime sends this to a primary that is about to stop. */
 interface HandOver {
@@ -118,6 +119,7 @@ function dispatch(r: Replica, input: Input | HandOver): void {
     case "own":
       return onOwn(r, input.signed);
     case "executed":
+      noteExecuted(r, input.seq);
       return onExecuted(r, input.seq, input.obsolete);
     case "checkpointed":
       return onCheckpointed(r, input.seq, input.root);

@@ -7,7 +7,7 @@ import { dueTick } from "./batching/application-timers.ts";
 import { forwardTick } from "./catch-up/forward.ts";
 import { memoryTick } from "./restart/amnesia.ts";
 import { ticksUntilStatus } from "./catch-up/status-schedule.ts";
-import { heartbeat } from "./batching/request.ts";
+import { heartbeat } from "./batching/heartbeat.ts";
 import { isPrimary, type Replica, weak } from "./state/state.ts";
 import { statusTick } from "./catch-up/status.ts";
 import { successorTick } from "./liveness/successor.ts";

@@ -1,5 +1,5 @@
 /** Queues client requests, and batches them at the primary (PBFT §4.1, §5.1.4). */
-import type { Bundle, Digest, SeqNum } from "@narses/core";
+import type { Bundle, Digest } from "@narses/core";
 import { seqNum } from "@narses/core";
 import type { Slot, Waiting } from "../state/types.ts";
 import { addPayload, slotAt } from "../state/slots.ts";
@@ -150,26 +150,6 @@ export function propose(r: Replica, bundles: readonly Bundle[]): void {
   });
   emit(r, { type: "pre-prepare", view: r.view, seq, digest: batch.digest, batch });
 }
-
-/** With heartbeats on, lets an idle primary propose an empty batch. That shows it is alive, and advances block time. */
-export function heartbeat(r: Replica): void {
-  const { heartbeatTicks } = r.config.parameters;
-  if (
-    heartbeatTicks === 0 ||
-    r.tick - r.watch.proposedTick < heartbeatTicks ||
-    isHalfFull(r, seqNum(r.nextSeq - 1), r.stable.seq)
-  )
-    return;
-  if (canProposeEmpty(r)) propose(r, []);
-}
-
-/**
- * Returns whether `proposed` has used up half of the window above `stable`. Heartbeats then pause until a checkpoint
- * becomes stable. An idle cluster must not fill its log faster than its disks write checkpoints, and client requests
- * must still find room.
- */
-export const isHalfFull = (r: Replica, proposed: SeqNum, stable: SeqNum): boolean =>
-  proposed >= stable + r.config.parameters.logWindow / 2;
 
 /** Returns whether this replica is a primary that has no slot in flight and may propose an empty batch. */
 export const canProposeEmpty = (r: Replica): boolean =>

@@ -13,11 +13,10 @@
  *
  * These rules catch a primary that serves nothing. One that is slow or unfair is left to term.ts.
  */
-import type { Batch, Bundle, Digest, SeqNum, View } from "@narses/core";
+import type { Digest, SeqNum, View } from "@narses/core";
 import { seqNum } from "@narses/core";
-import { isDueAt } from "../batching/application-timers.ts";
-import type { Slot, Suspicion, Waiting, Watch } from "../state/types.ts";
-import { isHalfFull } from "../batching/request.ts";
+import type { Suspicion, Waiting, Watch } from "../state/types.ts";
+import { isHalfFull } from "../batching/heartbeat.ts";
 import { isPrimary, lacksBase, lowWatermark, primary, type Replica } from "../state/state.ts";
 import { lengthen, scaled, shorten } from "../state/synchroniser.ts";
 import { freshTerm, hasTerms, termTicks } from "./term.ts";
@@ -188,22 +187,12 @@ function silent(r: Replica): Suspicion | undefined {
   };
 }
 
-/** Records the first arrival of a proposal of the current view, for a slot that NEW-VIEW did not settle. */
-export function noteProposal(r: Replica, seq: SeqNum, { bundles, timestampMs }: Batch): void {
+/** Updates the watch just before slot `seq` counts as executed. */
+export function noteExecuted(r: Replica, seq: SeqNum): void {
   const { watch } = r;
-  if (bundles.length === 0 && !isDueAt(r, timestampMs)) {
-    watch.idle =
-      Math.max(0, watch.idle - (2 * (r.tick - watch.proposedTick)) / Math.max(1, r.config.parameters.heartbeatTicks)) +
-      1;
-  }
-  watch.proposedTick = r.tick;
-  if (seq > watch.proposedSeq) watch.proposedSeq = seq;
-}
-
-/** Updates the watch just before `slot` counts as executed. `r.executed` is still the previous slot. */
-export function noteExecuted(r: Replica, slot: Slot | undefined, bundles: readonly Bundle[]): void {
-  const { watch } = r;
-  if (bundles.length > 0) watch.term.workAtMs = r.monotonicMs;
+  const slot = r.slots.get(seq);
+  const batch = slot?.committed && slot.payloads.get(slot.committed.digest);
+  if (batch?.bundles[0] !== undefined) watch.term.workAtMs = r.monotonicMs;
   if (slot?.committed === undefined || slot.committed.view !== r.view || !r.active) return;
   // The primary has given this replica a higher base than the others, which keeps it from voting.
   if (slot.seq <= r.base) return;

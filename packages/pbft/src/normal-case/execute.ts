@@ -7,7 +7,6 @@ import { noteDone } from "../batching/application-timers.ts";
 import { forget } from "../batching/request.ts";
 import { hasPayload } from "../state/slots.ts";
 import { emit, type Replica } from "../state/state.ts";
-import { noteExecuted } from "../liveness/suspicion.ts";
 import { resizeWindow } from "../batching/batch-size.ts";
 
 /**
@@ -40,7 +39,6 @@ export function onExecuted(r: Replica, seq: SeqNum, obsolete: readonly Digest[])
   const batch = slot?.committed && slot.payloads.get(slot.committed.digest);
   const bundles = batch?.bundles ?? [];
   if (batch !== undefined) noteDone(r, batch.timestampMs);
-  noteExecuted(r, slot, bundles);
   resizeWindow(r, slot);
   r.executed = seq;
   r.open = r.open.filter((other) => other !== slot);

@@ -16,7 +16,7 @@ import {
   type Replica,
   storeLimit,
 } from "../state/state.ts";
-import { noteProposal } from "../liveness/suspicion.ts";
+import { noteProposal } from "../batching/heartbeat.ts";
 import { checkTime, considerClock, noteAccepted, noteRefused } from "./timestamps.ts";
 import { leaveView } from "../view-change/view-change.ts";
 
