@@ -18,7 +18,7 @@ import type {
   Rejection,
   ReplicaId,
 } from "@narses/core";
-import { assert, assertNever, view } from "@narses/core";
+import { assert, assertNever, view, InvariantViolation } from "@narses/core";
 import type { Reporting } from "@narses/core/internal";
 import { onCheckpoint, onCheckpointed, onStableProof } from "./checkpoints/checkpoint.ts";
 import { isClaim, onClaim, serveClaims } from "./batching/claims.ts";
@@ -193,7 +193,7 @@ function onMessage(r: Replica, from: ReplicaId, message: PeerMessage): void {
 
 function onOwn(r: Replica, signed: OwnMessage): void {
   const { body } = signed;
-  assert(body.sender === r.self, "an own message names another replica as its sender");
+  if (body.sender !== r.self) throw new InvariantViolation(`own ${body.type} names replica ${body.sender} as sender`);
   switch (body.type) {
     case "pre-prepare":
       return onOwnPrePrepare(r, { body, bytes: signed.bytes });

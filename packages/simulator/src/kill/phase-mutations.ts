@@ -352,11 +352,7 @@ export const PHASE_MUTATIONS: readonly Mutation[] = [
     options: { parameters: { pendingBundlesMax: 6 } },
     edits: [
       edit("pbft/src/batching/request.ts", " && r.waiting.size < r.config.parameters.pendingBundlesMax", ""),
-      edit(
-        "pbft/src/invariants.ts",
-        "assert(r.waiting.size <= r.config.parameters.pendingBundlesMax",
-        "assert(r.waiting.size <= 1e9",
-      ),
+      edit("pbft/src/invariants.ts", "waiting.size > pendingBundlesMax", "waiting.size > 1e9"),
     ],
   },
   // ── execution, sessions ──
