@@ -90,8 +90,8 @@ export const BENCHMARKS: readonly Benchmark[] = [
   { name: "figures", title: "All figures of the manual", run: onProgram(figures) },
   {
     name: "ratios",
-    title: "Ratios to etcd and to an earlier release",
-    run: onProgram((options) => measureParts(options.only ?? RATIO_PARTS, { ...options, onlyTargets: true })),
+    title: "Ratios to an earlier release, or else to etcd",
+    run: onProgram((options) => measureParts(options.only ?? RATIO_PARTS, { ...options, onlyRatios: true })),
   },
   { name: "replay", title: "The same slots on one replica of each variant, in lock-step", run: replay },
   ...WHOLE,
@@ -156,10 +156,6 @@ export async function runBenchmark(
     process.stderr.write(`MISMATCH ${what}: measured ${measured}, theory ${expected}\n`);
   if (result.checks.length > 0)
     process.stdout.write(`${result.checks.length - failed.length} of ${result.checks.length} closed forms met\n`);
-  for (const { name: what, target, measured, met } of result.targets)
-    process.stdout.write(
-      `${met === undefined ? "–" : met ? "met   " : "missed"} ${what}: ${measured} (target ${target})\n`,
-    );
   process.stdout.write(`report: ${join(relative(process.cwd(), directory), "report.html")}\n`);
   if (failed.length > 0) process.exitCode = 1;
   return result;

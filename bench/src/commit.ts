@@ -24,9 +24,3 @@ export function commit(): string {
     .filter((line) => line !== "").length;
   return changed === 0 ? head : `${head} with ${changed} changed files`;
 }
-
-/** Returns whether the product's files are still those of a commit that `commit` has named. */
-export function isProductOf(named: string): boolean {
-  const hash = git("rev-parse", "--verify", `${named.split(" ")[0]}^{commit}`);
-  return hash !== "" && git("diff", "--name-only", hash, "--", "packages", "apps", ":!apps/docs", ":!*/test/*") === "";
-}

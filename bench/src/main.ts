@@ -75,6 +75,8 @@ for (const benchmark of BENCHMARKS) {
     );
   if (["figures", "keys", "ratios", "replay", "state"].includes(benchmark.name))
     command.option("--baseline <directory>", "a checkout of the release to compare with", checkout);
+  if (benchmark.name === "figures")
+    command.option("--runs <count>", "the whole runs of each part (default: 5, or 1 if shortened)", positive);
   // These are the names of release 0.3.
   if (benchmark.name === "ratios") command.alias("targets");
   if (benchmark.name === "figures") command.alias("reference");

@@ -146,7 +146,6 @@ export function joinOutcomes(all: readonly Outcome[]): Outcome {
   return {
     summary: all.flatMap(({ summary = [] }) => summary),
     sections: all.flatMap(({ sections = [] }) => sections),
-    targets: all.flatMap(({ targets = [] }) => targets),
     checks: all.flatMap(({ checks = [] }) => checks),
     metrics: Object.fromEntries(all.flatMap(({ metrics = {} }) => Object.entries(metrics))),
   };

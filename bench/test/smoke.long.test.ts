@@ -8,7 +8,8 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { StoredResult } from "@narses/complexity/internal";
 import { compare } from "../src/compare.ts";
 import { readFigures } from "../src/figures/pages.ts";
-import { PARTS } from "../src/figures/parts.ts";
+import { PARTS, RATIO_PARTS } from "../src/figures/parts.ts";
+import { RATIOS } from "../src/load/ratios.ts";
 
 const MAIN = fileURLToPath(new URL("../src/main.ts", import.meta.url));
 const ROOT = fileURLToPath(new URL("../..", import.meta.url));
@@ -87,10 +88,16 @@ describe("benchmarks", () => {
     expect(stored("figures").metrics[name]?.value).toBeGreaterThan(0);
   });
 
-  test("a baseline gives every target a ratio", () => {
-    const { targets } = stored("figures");
-    expect(targets).toHaveLength(10);
-    expect(targets.filter(({ met }) => met === undefined)).toEqual([]);
+  test("a baseline gives every compared figure a ratio", () => {
+    const sections = stored("figures").sections.filter(({ title }) => title === RATIOS);
+    expect(sections).toHaveLength(RATIO_PARTS.length);
+    expect(JSON.stringify(sections)).not.toMatch(/–|failed/);
+  });
+
+  test("a run that is too short to warm up says so", () => {
+    for (const text of [report("figures"), JSON.stringify(stored("figures"))])
+      for (const system of ["Narses PBFT", "Raft", "the control"])
+        expect(text).toContain(`The cost of ${system} never became level`);
   });
 
   test("worst gets a refusal for a range over many large values", () => {

@@ -2,11 +2,13 @@
 import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { observeEnvironment, type Outcome } from "@narses/complexity/internal";
-import { commit, isProductOf } from "../commit.ts";
+import { commit } from "../commit.ts";
 import type { BenchOptions } from "../load/shapes.ts";
 import { byLength } from "../presets.ts";
 import { FIGURES_FILE, readFigures, writePages, type Figures } from "./pages.ts";
 import { measureParts, PARTS } from "./parts.ts";
+
+const RUNS = 5;
 
 /** JSON has no NaN, and no measurement is good to more than six digits. */
 function stored(_key: string, value: unknown): unknown {
@@ -18,14 +20,16 @@ function stored(_key: string, value: unknown): unknown {
 function earlierFigures(file: string, now: Figures): Figures {
   const earlier = readFigures(file);
   const conditionsOf = ({ length, environment }: Figures): string =>
-    [length, environment.processor, environment.node, environment.signatures].join();
-  if (conditionsOf(earlier) === conditionsOf(now) && isProductOf(earlier.environment.commit ?? "")) return earlier;
-  throw new RangeError(`${file} comes from other code, another machine or another length of run; leave out --only`);
+    [length, environment.processor, environment.node, environment.signatures].join(", ");
+  if (conditionsOf(earlier) === conditionsOf(now)) return earlier;
+  throw new RangeError(
+    `${file} was measured with ${conditionsOf(earlier)}, but this run has ${conditionsOf(now)}; leave out --only`,
+  );
 }
 
-/** The result file and the pages are written after each part. With `out`, the checkout stays as it is. */
+/** The result file and the pages are written after each run of a part. With `out`, the checkout stays as it is. */
 export function figures(options: BenchOptions & { readonly out?: string | undefined }): Promise<Outcome> {
-  const { out, only } = options;
+  const { out, only, runs = byLength(options, 1, 1, RUNS) } = options;
   const file = out === undefined ? FIGURES_FILE : join(out, "figures.json");
   const length = byLength<Figures["length"]>(options, "tiny", "quick", "full");
   const observe = observeEnvironment(`pnpm bench figures${length === "full" ? "" : ` --${length}`}`, {}, commit());
@@ -34,9 +38,10 @@ export function figures(options: BenchOptions & { readonly out?: string | undefi
   const earlier = only === undefined || !existsSync(file) ? undefined : earlierFigures(file, empty());
   const parts = { ...earlier?.parts };
   mkdirSync(dirname(file), { recursive: true });
-  return measureParts(only ?? Object.keys(PARTS), options, (name, outcome) => {
+  return measureParts(only ?? Object.keys(PARTS), { ...options, runs }, (name, outcome, finished) => {
     const plots = outcome?.sections?.flatMap((section) => section.plots ?? []) ?? [];
-    parts[name] = outcome === undefined ? "failed" : { tables: outcome.summary ?? [], plots };
+    const source = { runs: finished, version: observe().version, commit: observe().commit };
+    parts[name] = outcome === undefined ? "failed" : { ...source, tables: outcome.summary ?? [], plots };
     writeFileSync(file, `${JSON.stringify({ ...(earlier ?? empty()), parts }, stored, 1)}\n`);
     if (out === undefined) writePages();
   });

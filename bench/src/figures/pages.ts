@@ -16,7 +16,9 @@ const PAGES = ["README.md", "apps/docs/performance/figures.md"];
 const OPENING = "<!-- figures: ";
 const CLOSING = "<!-- end of figures -->";
 
-interface Part {
+interface Part extends Pick<Environment, "version" | "commit"> {
+  /** The number of whole runs that the figures combine. */
+  readonly runs: number;
   readonly tables: readonly Table[];
   readonly plots: readonly Plot[];
 }
@@ -37,31 +39,28 @@ const WARNINGS = {
   full: [],
 } as const;
 
-const describeRun = ({
-  command,
-  commit,
-  processor,
-  cores,
-  memoryGiB,
-  platform,
-  node,
-  signatures,
-  loadBefore,
-}: Environment): string =>
+const describeRun = ({ command, processor, cores, memoryGiB, platform, node, signatures }: Environment): string =>
   [
-    `- Command: \`${command}\`, on commit ${commit}`,
-    `- Machine: ${processor}, ${cores} cores, ${memoryGiB} GiB, ${platform}, with a load of ${loadBefore} at the start`,
+    `- Command: \`${command}\``,
+    `- Machine: ${processor}, ${cores} cores, ${memoryGiB} GiB, ${platform}`,
     `- Node: ${node}, with signatures by ${signatures}`,
   ].join("\n");
+
+function describeSource({ runs, version, commit }: Part): string {
+  const code = `version ${version}${commit === undefined ? "" : `, on commit ${commit}`}`;
+  if (runs === 1) return `These figures come from one run of ${code}.`;
+  return `Each figure is the median of ${runs} runs of ${code}. Their range is in parentheses.`;
+}
 
 function paragraphsOf(name: string, figures: Figures): readonly string[] {
   const { environment, length, parts } = figures;
   if (name === "run") return [...WARNINGS[length], describeRun(environment)];
-  if (name === "headline") return [...WARNINGS[length], ...paragraphsOf("peers", figures).slice(0, 1)];
-  const part = parts[name];
+  const part = parts[name === "headline" ? "peers" : name];
   if (part === undefined) return ["The run did not include this benchmark."];
   if (part === "failed") return ["This benchmark failed in the run, so it has no figures."];
-  return [...part.plots.map(({ id, title }) => `![${title}](../images/${id}.svg)`), ...part.tables.map(markdownTable)];
+  const tables = part.tables.map(markdownTable);
+  if (name === "headline") return [...WARNINGS[length], ...tables.slice(0, 1), describeSource(part)];
+  return [...part.plots.map(({ id, title }) => `![${title}](../images/${id}.svg)`), ...tables, describeSource(part)];
 }
 
 /** Replaces the text between each pair of markers. The opening marker names a part, "run" or "headline". */

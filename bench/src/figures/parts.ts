@@ -5,10 +5,10 @@ import { distance } from "../load/distance.ts";
 import { etcdService } from "../load/etcd-service.ts";
 import { ledger } from "../load/ledger.ts";
 import { mirrors } from "../load/mirrors.ts";
+import { RATIOS, ratiosOfValues } from "../load/ratios.ts";
 import type { BenchOptions } from "../load/shapes.ts";
 import { sideBySide } from "../load/side-by-side.ts";
 import { startup } from "../load/startup.ts";
-import { targetOf } from "../load/targets.ts";
 import { BASELINE, THIS } from "../load/variant.ts";
 import { zooKeeperService } from "../load/zookeeper-service.ts";
 import { byLength, isInterrupted, joinOutcomes, runPart } from "../presets.ts";
@@ -16,6 +16,7 @@ import { growth } from "../replay/growth.ts";
 import { replay } from "../replay/replay.ts";
 import { state } from "../replay/state.ts";
 import { worstRequests } from "../worst/worst-requests.ts";
+import { combineRuns } from "./runs.ts";
 
 /** Both releases get the default cache of release 0.3. */
 const SAME_CACHE_MIB = 64;
@@ -24,7 +25,7 @@ async function payments(options: BenchOptions): Promise<Outcome> {
   if (options.baseline === undefined) return {};
   const { metrics = {} } = await replay({ ...options, only: ["payments"], cacheMib: SAME_CACHE_MIB }, options.progress);
   const cpuOf = (variant: string): number => metrics[`${variant}, payments, CPU`]?.value ?? NaN;
-  return { targets: [targetOf("CPU of a payment at 500,000, same cache", cpuOf(THIS), cpuOf(BASELINE))] };
+  return { sections: [ratiosOfValues([["CPU of a payment at 500,000, same cache", cpuOf(THIS), cpuOf(BASELINE)]])] };
 }
 
 async function outcomeOf(name: string, line: string): Promise<Outcome> {
@@ -42,12 +43,12 @@ function sizes(options: BenchOptions): Promise<Outcome> {
 
 /** Keeps the request of each application that made the second client wait longest. */
 async function worst({ tiny, progress }: BenchOptions): Promise<Outcome> {
-  const { summary, targets, metrics } = await worstRequests({ tiny, ...(tiny && { only: ["kv"] }) }, progress);
+  const { summary, metrics } = await worstRequests({ tiny, ...(tiny && { only: ["kv"] }) }, progress);
   const tables = summary.map((table) => {
     const column = table.columns.findIndex((name) => name.includes("longest wait"));
     const byWait = (a: readonly Cell[], b: readonly Cell[]): number => Number(a[column]) - Number(b[column]);
     const longest = new Map([...table.rows].sort(byWait).map((row) => [row[0], row]));
-    const changes = targets.find(({ name }) => name === "view changes")?.measured;
+    const changes = metrics["view changes"]?.value;
     const note = `${table.note} All requests together caused ${changes} view changes.`;
     return { ...table, note, rows: table.rows.filter((row) => longest.get(row[0]) === row) };
   });
@@ -75,27 +76,40 @@ export const PARTS: Readonly<Record<string, (options: BenchOptions) => Promise<O
 /** The parts that compare this checkout with a baseline. */
 export const RATIO_PARTS: readonly string[] = ["peers", "etcd", "payments", "state"];
 
-/** Runs the named parts. `onPart` gets each outcome at once, or undefined if the part has failed. */
+/** This part runs in simulated time, so all its runs would be the same. */
+const SIMULATED_PART = "faults";
+
+/** Runs the named parts. After each run, `onRun` gets the part's combined runs so far, or undefined if it has failed. */
 export async function measureParts(
   names: readonly string[],
   options: BenchOptions,
-  onPart?: (name: string, outcome: Outcome | undefined) => void,
+  onRun?: (name: string, outcome: Outcome | undefined, runs: number) => void,
 ): Promise<Outcome> {
   const all: Outcome[] = [];
   for (const name of names) {
     const progress = (text: string): void => options.progress(`${name}: ${text}`);
-    const outcome = await PARTS[name]?.({ ...options, progress }).catch((error: unknown) => {
+    const count = name === SIMULATED_PART ? 1 : (options.runs ?? 1);
+    const runs: Outcome[] = [];
+    try {
+      while (runs.length < count) {
+        progress(`run ${runs.length + 1} of ${count}`);
+        const run = (await PARTS[name]?.({ ...options, progress })) ?? {};
+        if (isInterrupted()) return joinOutcomes(all);
+        const ratios = run.sections?.find(({ title }) => title === RATIOS)?.tables ?? [];
+        for (const table of [...(run.summary ?? []), ...ratios]) progress(`${markdownTable(table)}\n`);
+        runs.push(run);
+        onRun?.(name, combineRuns(runs), runs.length);
+      }
+      const outcome = combineRuns(runs);
+      const metrics = Object.entries(outcome.metrics ?? {}).map(([key, one]) => [`${name}: ${key}`, one] as const);
+      all.push({ ...outcome, metrics: Object.fromEntries(metrics) });
+    } catch (error) {
+      if (isInterrupted()) break;
       progress(`failed: ${String(error)}`);
       all.push({ sections: [{ title: name, text: [`This part failed: ${String(error)}`] }] });
       process.exitCode ??= 1;
-      return undefined;
-    });
-    if (isInterrupted()) break;
-    for (const table of outcome?.summary ?? []) progress(`${markdownTable(table)}\n`);
-    for (const one of outcome?.targets ?? []) progress(`${one.name}: ${one.measured} (target ${one.target})`);
-    onPart?.(name, outcome);
-    const metrics = Object.entries(outcome?.metrics ?? {}).map(([key, metric]) => [`${name}: ${key}`, metric] as const);
-    all.push({ ...outcome, metrics: Object.fromEntries(metrics) });
+      onRun?.(name, undefined, runs.length);
+    }
   }
   return joinOutcomes(all);
 }

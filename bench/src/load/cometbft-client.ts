@@ -11,6 +11,8 @@ import type { LoadClient } from "@narses/cli/load";
 const POLL_MS = 10;
 /** The number of keys that the transactions write in turn. */
 const KEYS = 800;
+/** Counts the transactions of all clients, because a later client may load the same cluster. */
+let made = 0;
 
 /** Sends one call for each element of `all` in a single request, and returns the first result. */
 async function call<T>(address: string, method: string, all: readonly object[]): Promise<T> {
@@ -43,7 +45,6 @@ export const peersOf = async (address: string): Promise<number> =>
  */
 export function cometClient(address: string, alone: boolean): LoadClient {
   const waiting = new Set<string>();
-  let made = 0;
   let height = 0;
   let reading: Promise<void> | undefined;
   const read = async (): Promise<void> => {

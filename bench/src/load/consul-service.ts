@@ -5,7 +5,7 @@ import type { Outcome } from "@narses/complexity/internal";
 import { takesLoad, WATCHERS } from "./consul-client.ts";
 import { versionOf, type Peer } from "./peer.ts";
 import { servicePeer } from "./service-peer.ts";
-import { COLD_START_MS, COLUMNS, inTurns, withClusters, type Case, type Measurements } from "./service-turns.ts";
+import { inTurns, reportCalls, withClusters, type Case } from "./service-turns.ts";
 import type { BenchOptions } from "./shapes.ts";
 
 const IN_FLIGHT = 64;
@@ -15,7 +15,7 @@ const PROTOCOL = { client: "consul", serves: takesLoad } as const;
 
 /** The wakings come once a second, so that all queries are waiting again before the next one. */
 const CASES: readonly Case[] = [
-  { name: "writes", ...LOAD, warmUpMs: COLD_START_MS },
+  { name: "writes", ...LOAD },
   { name: "reads", ...LOAD, reads: "peer" },
   { name: "DNS answers", ...LOAD, reads: "dns" },
   { name: "wakings", ...LOAD, arrival: { type: "open", operationsPerSecond: 1 }, reads: "event" },
@@ -60,15 +60,7 @@ const CONSUL: Peer = {
     }),
 };
 
-function reportOf(measurements: Measurements, baseline: string): Outcome {
-  const table = {
-    title: `Calls with values of ${VALUE_BYTES} bytes, ${IN_FLIGHT} in flight. A waking is a write that wakes ${WATCHERS} queries`,
-    columns: COLUMNS,
-    rows: measurements.rows(),
-    note: `Raft has three replicas and PBFT has four. Their CPU time includes the gateway's. ${baseline}`,
-  };
-  return { summary: [table], metrics: measurements.metrics() };
-}
+const TITLE = `Calls with values of ${VALUE_BYTES} bytes, ${IN_FLIGHT} in flight. A waking is a write that wakes ${WATCHERS} queries`;
 
 export function consulService(options: BenchOptions): Promise<Outcome> {
   const consul = versionOf(CONSUL);
@@ -81,6 +73,6 @@ export function consulService(options: BenchOptions): Promise<Outcome> {
   systems.set("Raft", servicePeer("consul", "raft", PROTOCOL, flags));
   systems.set("PBFT", servicePeer("consul", "pbft", PROTOCOL, flags));
   return withClusters(systems, options, async (clusters) =>
-    reportOf(await inTurns(clusters, CASES, options), baseline),
+    reportCalls(await inTurns(clusters, CASES, options), TITLE, baseline),
   );
 }

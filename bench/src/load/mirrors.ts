@@ -68,14 +68,14 @@ async function inTurns(stage: Stage, cases: readonly Case[], options: BenchOptio
   return usages;
 }
 
-/** One CPU second per 100,000 operations is 10 µs per operation. */
-const totalUs = ({ cpuPer100k }: Usage): number => 10 * cpuPer100k;
-const replicaUs = ({ cpuPer100k, clientCpuPer100k }: Usage): number => (10 * (cpuPer100k - clientCpuPer100k)) / N;
+const totalUs = ({ serversUs, clientUs }: Usage): number => serversUs + clientUs;
+const replicaUs = ({ serversUs }: Usage): number => serversUs / N;
 const cpu = (value: number): Metric => ({ value, unit: "µs", kind: "cpu", better: "lower" });
 
 export function mirrors(options: BenchOptions): Promise<Outcome> {
-  const opening = Stage.open({ program: options.program, n: N, clients: 1, bundlesInFlight: BUNDLES_IN_FLIGHT });
+  const opening = Stage.open({ program: options.program, n: N, bundlesInFlight: BUNDLES_IN_FLIGHT });
   return withStage(opening, async (stage) => {
+    await stage.connect(1);
     const rowsOf = async (cases: readonly Case[], cost: typeof totalUs): Promise<(readonly [string, number])[]> => {
       const usages = await inTurns(stage, cases, options);
       return cases.map(({ name }, i) => [name, median(usages[i]?.map(cost) ?? [])]);

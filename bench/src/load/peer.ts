@@ -10,7 +10,10 @@ import { freePorts } from "@narses/cli";
 import { NarsesError } from "@narses/core";
 import type { Child } from "./ipc.ts";
 import type { LoadReport, LoadRequest, PeerRequest } from "./load-spec.ts";
+import type { Program } from "./program.ts";
 import type { Sample } from "./sample.ts";
+import { loadChild, usageOf, type Measurement, type Samples } from "./stage.ts";
+import { COLD_TURNS } from "./warm-up.ts";
 
 const READY_MS = 120_000;
 const POLL_MS = 50;
@@ -29,17 +32,8 @@ export interface Peer {
   serves(address: string): Promise<boolean>;
   /** Whether the load waits until every server is ready. */
   readonly needsAll?: boolean;
-}
-
-export interface PeerMeasurement {
-  readonly load: LoadReport;
-  readonly operationsPerSecond: number;
-  /** Undefined if the operating system does not report the CPU time of other processes. */
-  readonly cpuPer100k: number | undefined;
-  readonly clientCpuPer100k: number;
-  /** The resident memory of the largest server. */
-  readonly rssBytes: number | undefined;
-  readonly totalRssBytes?: number | undefined;
+  /** One of `COLD_TURNS`. The default suits a system without a JIT compiler. */
+  readonly coldTurns?: number;
 }
 
 /** Returns the installed version, such as "3.5.12", or the reason why the system cannot be measured. */
@@ -61,23 +55,25 @@ export function versionOf({
 export class PeerCluster {
   /** The time from the start of the servers until one was ready for load. */
   startUpMs: number = Number.NaN;
+  readonly coldTurns: number;
+  readonly #client: Peer["client"];
   readonly #load: Child;
   readonly #directory = mkdtempSync(join(tmpdir(), "narses-bench-peer-"));
   #servers: readonly ChildProcess[] = [];
+  #address = "";
 
-  private constructor(load: Child) {
-    this.#load = load;
+  private constructor({ client, coldTurns = COLD_TURNS.compiled }: Peer, program: Program) {
+    this.coldTurns = coldTurns;
+    this.#client = client;
+    this.#load = loadChild(program);
   }
 
-  /** Starts the servers, and connects `clients` clients in the process `load` to them. */
-  static async open(peer: Peer, load: Child, clients: number): Promise<PeerCluster> {
-    const cluster = new PeerCluster(load);
+  /** Starts the servers, and the process for their clients. */
+  static async open(peer: Peer, program: Program): Promise<PeerCluster> {
+    const cluster = new PeerCluster(peer, program);
     try {
-      await load.call("openPeer", {
-        client: peer.client,
-        address: await cluster.#start(peer),
-        clients,
-      } satisfies PeerRequest);
+      await cluster.#load.ready;
+      cluster.#address = await cluster.#start(peer);
       return cluster;
     } catch (error) {
       await cluster.close();
@@ -123,26 +119,21 @@ export class PeerCluster {
     );
   }
 
+  /** Replaces the clients. */
+  async connect(clients: number): Promise<void> {
+    await this.#load.call("close");
+    await this.#load.call("openPeer", { client: this.#client, address: this.#address, clients } satisfies PeerRequest);
+  }
+
   run(request: LoadRequest): Promise<LoadReport> {
     return this.#load.call<LoadReport>("run", request);
   }
 
-  async measure(request: LoadRequest): Promise<PeerMeasurement> {
+  async measure(request: LoadRequest): Promise<Measurement> {
     const before = await this.#sample();
     const load = await this.run(request);
     const after = await this.#sample();
-    const per100k = (cpuUs: number): number => (cpuUs / 1e6 / Math.max(1, load.operations)) * 100_000;
-    const clientUs = after.client.cpuUs - before.client.cpuUs;
-    const serversUs = sumOf(after.servers.map((used, i) => difference(used, before.servers[i])));
-    const rss = after.servers.map((used) => used?.rssBytes ?? 0);
-    return {
-      load,
-      operationsPerSecond: load.operations / load.seconds,
-      cpuPer100k: serversUs === undefined ? undefined : per100k(clientUs + serversUs),
-      clientCpuPer100k: per100k(clientUs),
-      rssBytes: serversUs === undefined ? undefined : Math.max(...rss),
-      totalRssBytes: serversUs === undefined ? undefined : sumOf(rss),
-    };
+    return { load, usage: usageOf(before, after, load) };
   }
 
   /** Suspends or continues all processes, on the systems that can. */
@@ -154,6 +145,7 @@ export class PeerCluster {
   async close(): Promise<void> {
     this.signal("SIGCONT");
     await this.#load.call("close").catch(() => undefined);
+    await this.#load.end();
     await Promise.all(
       this.#servers.map(
         (server) =>
@@ -167,28 +159,19 @@ export class PeerCluster {
     rmSync(this.#directory, { recursive: true, force: true });
   }
 
-  async #sample(): Promise<{ readonly client: Sample; readonly servers: readonly (Sample | undefined)[] }> {
-    return {
-      client: await this.#load.call<Sample>("sample"),
-      servers: this.#servers.map(({ pid }) => (pid === undefined ? undefined : usedBy(pid))),
-    };
+  async #sample(): Promise<Samples> {
+    const client = await this.#load.call<Sample>("sample");
+    const servers = this.#servers.map(({ pid }) => usedBy(pid) ?? { cpuUs: NaN, rssBytes: NaN });
+    return { client, servers, mainThreadsUs: [NaN] };
   }
 }
-
-const difference = (after: Sample | undefined, before: Sample | undefined): number | undefined =>
-  after === undefined || before === undefined ? undefined : after.cpuUs - before.cpuUs;
-const sumOf = (values: readonly (number | undefined)[]): number | undefined =>
-  values.reduce<number | undefined>(
-    (sum, value) => (sum === undefined || value === undefined ? undefined : sum + value),
-    0,
-  );
 
 /** The length of a tick in Linux's process accounting, as current kernels report it. */
 const TICK_US = 10_000;
 const PAGE_BYTES = 4_096;
 
 /** Reads a process's CPU time and memory from /proc. Returns undefined if that fails. */
-function usedBy(pid: number): Sample | undefined {
+function usedBy(pid: number | undefined): Sample | undefined {
   try {
     // The program's name is in parentheses and may contain any character.
     const afterName = readFileSync(`/proc/${pid}/stat`, "utf8")

@@ -3,6 +3,7 @@ import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import type { Peer } from "./peer.ts";
 import { scriptOf } from "./variant.ts";
+import { COLD_TURNS } from "./warm-up.ts";
 
 /** Describes the replicas and one gateway, which listens on the first member's address for clients. */
 export function servicePeer(
@@ -18,6 +19,7 @@ export function servicePeer(
     program: process.execPath,
     versionArgument: "--version",
     n: engine === "raft" ? 3 : 4,
+    coldTurns: engine === "raft" ? COLD_TURNS.jit : COLD_TURNS.pbft,
     commands(parent, members) {
       const directory = join(parent, "cluster");
       const hosts = members.map(({ peer }) => peer).join(",");

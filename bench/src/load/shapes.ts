@@ -13,8 +13,10 @@ export interface BenchOptions {
   readonly orders?: string;
   /** A checkout of the release to compare with. */
   readonly baseline?: string;
-  /** Leaves out the systems and loads that no target needs. */
-  readonly onlyTargets?: true;
+  /** Leaves out the systems and loads that `bench ratios` does not compare. */
+  readonly onlyRatios?: true;
+  /** The number of whole runs of each part. */
+  readonly runs?: number;
   /** The parts to run. The default is all of them. */
   readonly only?: readonly string[];
   readonly program: Program;
@@ -57,20 +59,14 @@ export const saturating = ({ inFlight, bundle, payload }: Shape): Omit<LoadReque
 });
 
 /**
- * Starts a cluster and its clients for a shape. The cluster accepts no bundle larger than the shape's, so a client
+ * Starts a cluster for a shape. The cluster accepts no bundle larger than the shape's, so a client
  * never merges two units into one bundle.
  */
-export const openStage = (
-  program: Program,
-  shape: Shape,
-  clients: number = CLIENTS,
-  variant?: Variant,
-): Promise<Stage> =>
+export const openStage = (program: Program, shape: Shape, variant?: Variant): Promise<Stage> =>
   Stage.open({
     program,
     n: shape.n,
     engine: shape.engine,
-    clients,
     variant,
     bundlesInFlight: shape.inFlight,
     parameters: { bundleOperationsMax: shape.bundle },

@@ -11,8 +11,8 @@ import type { LoadReport, LoadRequest, OpenRequest } from "./load-spec.ts";
 import { argumentsOf, type Program } from "./program.ts";
 import { mainThreadUs, type ReplicaSample, type Sample } from "./sample.ts";
 import type { Variant } from "./variant.ts";
+import { COLD_TURNS } from "./warm-up.ts";
 
-const WARM_UP_STEP_MS = 1_000;
 /** For each replica, the longest wait for all connections between replicas, and the pause between two looks. */
 const MESH_MS = 4_000;
 const MESH_POLL_MS = 25;
@@ -23,27 +23,24 @@ export interface StageOptions {
   /** The default is PBFT. */
   readonly engine?: EngineName | undefined;
   readonly parameters?: Partial<Parameters>;
-  readonly clients: number;
   readonly bundlesInFlight: number;
   readonly variant?: Variant | undefined;
 }
 
-/** The resources used per operation, over all processes. */
+/** The resources that a load has used. A figure that the operating system does not report is NaN. */
 export interface Usage {
-  readonly batches: number;
-  /** The CPU seconds of replicas and clients per 100,000 operations. */
-  readonly cpuPer100k: number;
-  readonly clientCpuPer100k: number;
+  /** The CPU time of all servers per operation. */
+  readonly serversUs: number;
+  readonly clientUs: number;
   /** The CPU time of the busiest replica's main thread per operation. It bounds a replica that has its own machine. */
   readonly mainThreadUs: number;
-  /** The resident memory of the largest replica. */
-  readonly rssBytes: number;
+  /** The resident memory of each server. */
+  readonly rssBytes: readonly number[];
 }
 
 export interface Measurement {
   readonly load: LoadReport;
   readonly usage: Usage;
-  readonly operationsPerSecond: number;
 }
 
 export const replicaChild = (program: Program, id: number, home: string, { checkout }: Variant = {}): Child =>
@@ -56,27 +53,37 @@ export class Stage {
   readonly homes: Homes;
   readonly replicas: Child[];
   readonly load: Child;
+  readonly coldTurns: number;
+  readonly #bundlesInFlight: number;
 
-  private constructor({ n, program, variant }: StageOptions, homes: Homes) {
+  private constructor({ n, engine, program, variant, bundlesInFlight }: StageOptions, homes: Homes) {
     this.n = n;
+    this.coldTurns = engine === "raft" ? COLD_TURNS.jit : COLD_TURNS.pbft;
+    this.#bundlesInFlight = bundlesInFlight;
     this.homes = homes;
     this.load = loadChild(program, variant);
     this.replicas = homes.homes.map((home, id) => replicaChild(program, id, home, variant));
   }
 
   static async open(options: StageOptions): Promise<Stage> {
-    const { n, engine, clients, bundlesInFlight } = options;
+    const { n, engine } = options;
     const parameters = { ...options.parameters, ...options.variant?.parameters };
     const stage = new Stage(options, await createHomes("narses", n, { ...options.variant, parameters }, engine));
     try {
       await Promise.all([stage.load, ...stage.replicas].map((child) => child.ready));
       await stage.#untilMeshed();
-      await stage.load.call("open", { cluster: stage.homes.cluster, clients, bundlesInFlight } satisfies OpenRequest);
       return stage;
     } catch (error) {
       await stage.close();
       throw error;
     }
+  }
+
+  /** Replaces the clients. */
+  async connect(clients: number): Promise<void> {
+    const request: OpenRequest = { cluster: this.homes.cluster, clients, bundlesInFlight: this.#bundlesInFlight };
+    await this.load.call("close");
+    await this.load.call("open", request);
   }
 
   run(request: LoadRequest): Promise<LoadReport> {
@@ -88,17 +95,7 @@ export class Stage {
     const before = await this.#sample();
     const load = await this.run(request);
     const after = await this.#sample();
-    return { load, usage: usageOf(before, after, load), operationsPerSecond: load.operations / load.seconds };
-  }
-
-  /**
-   * Runs a load until the replicas have executed `slots` slots, because code that runs once per slot is optimised by
-   * count and not by time. It stops early after `longestMs`.
-   */
-  async warmUp(request: Omit<LoadRequest, "durationMs">, slots: number, longestMs: number): Promise<void> {
-    const endMs = performance.now() + longestMs;
-    for (let done = 0; done < slots && performance.now() < endMs; )
-      done += (await this.measure({ ...request, durationMs: Math.min(longestMs, WARM_UP_STEP_MS) })).usage.batches;
+    return { load, usage: usageOf(before, after, load) };
   }
 
   /** Suspends or continues all processes. */
@@ -129,31 +126,26 @@ export class Stage {
   }
 
   async #sample(): Promise<Samples> {
-    const [client, ...replicas] = await Promise.all([
+    const [client, ...servers] = await Promise.all([
       this.load.call<Sample>("sample"),
       ...this.#running.map((replica) => replica.call<ReplicaSample>("sample")),
     ]);
-    return { client, replicas, mainThreadsUs: this.#running.map(({ pid }) => mainThreadUs(pid)) };
+    return { client, servers, mainThreadsUs: this.#running.map(({ pid }) => mainThreadUs(pid)) };
   }
 }
 
-interface Samples {
+export interface Samples {
   readonly client: Sample;
-  readonly replicas: readonly ReplicaSample[];
+  readonly servers: readonly Sample[];
   readonly mainThreadsUs: readonly number[];
 }
 
-function usageOf(before: Samples, after: Samples, { operations }: LoadReport): Usage {
-  const grown = (of: (sample: ReplicaSample) => number): number =>
-    after.replicas.reduce((sum, sample, i) => sum + of(sample) - of(before.replicas[i] ?? sample), 0);
-  const batches = grown(({ status }) => status.counters.slotsExecuted) / Math.max(1, after.replicas.length);
-  const per100k = (cpuUs: number): number => (cpuUs / 1e6 / Math.max(1, operations)) * 100_000;
-  const clientUs = after.client.cpuUs - before.client.cpuUs;
+export function usageOf(before: Samples, after: Samples, { operations }: LoadReport): Usage {
+  const serversUs = after.servers.reduce((sum, { cpuUs }, i) => sum + cpuUs - (before.servers[i]?.cpuUs ?? cpuUs), 0);
   return {
-    batches,
-    cpuPer100k: per100k(grown(({ cpuUs }) => cpuUs) + clientUs),
-    clientCpuPer100k: per100k(clientUs),
+    serversUs: serversUs / operations,
+    clientUs: (after.client.cpuUs - before.client.cpuUs) / operations,
     mainThreadUs: Math.max(...after.mainThreadsUs.map((us, i) => us - (before.mainThreadsUs[i] ?? us))) / operations,
-    rssBytes: Math.max(...after.replicas.map(({ rssBytes }) => rssBytes)),
+    rssBytes: after.servers.map(({ rssBytes }) => rssBytes),
   };
 }

@@ -4,17 +4,11 @@ import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Outcome, Table } from "@narses/complexity/internal";
 import type { Peer } from "./peer.ts";
+import type { Rounds } from "./rounds.ts";
 import { servicePeer } from "./service-peer.ts";
-import {
-  COLD_START_MS,
-  COLUMNS,
-  inTurns,
-  withClusters,
-  type Case,
-  type Clusters,
-  type Measurements,
-} from "./service-turns.ts";
+import { inTurns, reportCalls, withClusters, type Case, type Clusters } from "./service-turns.ts";
 import type { BenchOptions } from "./shapes.ts";
+import { COLD_TURNS } from "./warm-up.ts";
 import { takesWrites } from "./zookeeper-client.ts";
 
 /** Debian's package zookeeper installs this file, whose manifest names the other libraries. */
@@ -29,7 +23,7 @@ const load = (inFlight: number): Omit<Case, "name"> => ({
 
 /** The writes come first, because they give the nodes their data. */
 const CASES: readonly Case[] = [
-  { name: "pipelined writes", ...load(1_000), warmUpMs: COLD_START_MS },
+  { name: "pipelined writes", ...load(1_000) },
   { name: "single writes", ...load(1) },
   { name: "reads", ...load(64), reads: "peer" },
   { name: "watch events", ...load(1), reads: "event" },
@@ -40,6 +34,7 @@ const ZOOKEEPER: Peer = {
   program: "java",
   versionArgument: "--version",
   n: 3,
+  coldTurns: COLD_TURNS.jit,
   commands(parent, members) {
     const servers = members.map(({ peer, election }, index) => `server.${index + 1}=${peer}:${election.split(":")[1]}`);
     return members.map(({ client }, index) => {
@@ -62,22 +57,17 @@ function version(): string {
   return /version ([\d.]+)/.exec(String(stdout))?.[1] ?? "of an unknown version";
 }
 
-function reportOf(clusters: Clusters, measurements: Measurements, baseline: string): Outcome {
-  const calls: Table = {
-    title: `Calls of one session, with values of ${VALUE_BYTES} bytes`,
-    columns: COLUMNS,
-    rows: measurements.rows(),
-    note: `Raft has three replicas and PBFT has four. Their figures include the gateway. ${baseline}`,
-  };
+function reportOf(clusters: Clusters, measured: readonly Rounds[], baseline: string): Outcome {
+  const calls = reportCalls(measured, `Calls of one session, with values of ${VALUE_BYTES} bytes`, baseline);
   const processes: Table = {
     title: "Memory after the load, and the time until a new cluster serves",
     columns: ["system", "MB, largest process", "MB, all processes", "start-up ms"],
     rows: [...clusters].map(([system, { startUpMs }]) => {
-      const { rssBytes = NaN, totalRssBytes = NaN } = measurements.byName.get(`${system} watch events`)?.at(-1) ?? {};
-      return [system, rssBytes / 1e6, totalRssBytes / 1e6, startUpMs];
+      const { rssMb = NaN, totalRssMb = NaN } = measured.at(-1)?.turns.get(system)?.at(-1) ?? {};
+      return [system, rssMb, totalRssMb, startUpMs];
     }),
   };
-  return { summary: [calls, processes], metrics: measurements.metrics() };
+  return { ...calls, summary: [...calls.summary, processes] };
 }
 
 export function zooKeeperService(options: BenchOptions): Promise<Outcome> {

@@ -13,21 +13,14 @@ const PLOTS = [
   { id: "growth-memory", title: "Memory of the replica", y: "MB", columns: [2] },
   { id: "growth-disk", title: "Disk space", y: "MB", columns: [3, 4] },
 ];
-/** The last payments may cost this many times as much as those at a tenth of the way. */
-const RATIO_MAX = 1.5;
 /** The young replica is measured between these marks, so it has a tenth of all payments on average. */
 const YOUNG = { from: 7, to: 13 };
-
-interface Comparison {
-  readonly table: Table;
-  readonly ratio: number;
-}
 
 /**
  * Gives the same new payments to a young replica and to the old one. The rows of the growth cannot give this ratio,
  * because they are many minutes apart, and a machine's speed drifts in that time.
  */
-async function besideYoung(old: Solo, workload: Workload, total: number): Promise<Comparison> {
+async function besideYoung(old: Solo, workload: Workload, total: number): Promise<Table> {
   const youngPayments = (YOUNG.from * total) / 100;
   const count = ((YOUNG.to - YOUNG.from) * total) / 100;
   const young = await Solo.open(workload.product, {});
@@ -41,12 +34,11 @@ async function besideYoung(old: Solo, workload: Workload, total: number): Promis
   }
   const rows = costs.map(({ cpuUs, hashes, reads, writtenBytes }, i) => {
     const first = i === 0 ? youngPayments : total;
-    return [`${figure(first)} to ${figure(first + count)}`, cpuUs, hashes, reads, writtenBytes];
+    const ratio = cpuUs / (costs[0]?.cpuUs ?? NaN);
+    return [`${figure(first)} to ${figure(first + count)}`, cpuUs, ratio, hashes, reads, writtenBytes];
   });
-  const ratio = (costs[1]?.cpuUs ?? NaN) / (costs[0]?.cpuUs ?? NaN);
-  const columns = ["payments", "CPU µs", "hashes", "reads of pages", "bytes written"];
-  const note = `A payment takes ${figure(ratio)} times as much CPU time on the old replica.`;
-  return { table: { title: "One payment on a young and an old replica, in lock-step", columns, rows, note }, ratio };
+  const columns = ["payments", "CPU µs", "times the young one's", "hashes", "reads of pages", "bytes written"];
+  return { title: "One payment on a young and an old replica, in lock-step", columns, rows };
 }
 
 export async function growth(length: Length, progress: (text: string) => void): Promise<Outcome> {
@@ -54,7 +46,7 @@ export async function growth(length: Length, progress: (text: string) => void): 
   const workload = payments(250);
   const rows: number[][] = [];
   const solo = await Solo.open(workload.product, {});
-  let comparison: Comparison;
+  let comparison: Table;
   try {
     await submitOpening(solo, workload);
     let before = await solo.sample();
@@ -83,12 +75,9 @@ export async function growth(length: Length, progress: (text: string) => void): 
       points: rows.map((row) => ({ x: row[0] ?? NaN, y: row[i] ?? NaN })),
     })),
   }));
-  const { table, ratio } = comparison;
-  const name = `CPU of a payment at ${figure(total)}, relative to ${figure(total / 10)}`;
   const note = "The CPU time is the mean since the row above.";
   return {
-    summary: [{ title: "One replica of the ledger", columns: COLUMNS, rows, note }, table],
+    summary: [{ title: "One replica of the ledger", columns: COLUMNS, rows, note }, comparison],
     sections: [{ title: "Plots", plots }],
-    targets: [{ name, target: `at most ${RATIO_MAX}`, measured: figure(ratio), met: ratio <= RATIO_MAX }],
   };
 }

@@ -6,8 +6,8 @@ import { freePorts } from "@narses/cli";
 import { figure, type Metric, type Outcome } from "@narses/complexity/internal";
 import { NarsesError } from "@narses/core";
 import type { Meta } from "@narses/etcd/state-machine";
+import { ratiosOfValues } from "../load/ratios.ts";
 import type { BenchOptions } from "../load/shapes.ts";
-import { isTarget, targetOf } from "../load/targets.ts";
 import { runCommand, variantsOf } from "../load/variant.ts";
 import { byLength } from "../presets.ts";
 import { inLockStep, measureInLockStep, overlapped } from "./lock-step.ts";
@@ -149,8 +149,7 @@ export async function state(options: BenchOptions): Promise<Outcome> {
     rows: own.map(([name, { value, unit }]) => [name, value, unit]),
     ...(failures.length > 0 && { note: "A step of this benchmark failed, so rows may be missing." }),
   };
-  const targets = own.flatMap(([name, { value }]) =>
-    options.baseline !== undefined && isTarget(name) ? targetOf(name, value, found[0]?.get(name)?.value ?? NaN) : [],
-  );
-  return { summary: [table], targets, metrics: Object.fromEntries(own) };
+  const ratios = ratiosOfValues(own.map(([name, { value }]) => [name, value, found[0]?.get(name)?.value ?? NaN]));
+  const sections = options.baseline === undefined ? [] : [ratios];
+  return { summary: [table], sections, metrics: Object.fromEntries(own) };
 }

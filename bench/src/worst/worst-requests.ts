@@ -8,7 +8,6 @@ import type { RunningSubject, Subject, WorstRequest } from "./subject.ts";
 
 export const SUBJECTS: readonly Subject[] = [LOG, KEY_VALUE_STORE, LEDGER, ETCD, ZOOKEEPER, CONSUL];
 
-const WAIT_MS_TARGET = 1_000;
 const BYSTANDER_PAUSE_MS = 20;
 
 interface Row {
@@ -49,7 +48,7 @@ async function measure(processes: Processes, { bystander }: RunningSubject, requ
 export async function worstRequests(
   { tiny, only }: { readonly tiny: boolean; readonly only?: readonly string[] },
   progress: (text: string) => void,
-): Promise<Pick<BenchResult, "summary" | "sections" | "metrics" | "targets">> {
+): Promise<Pick<BenchResult, "summary" | "sections" | "metrics">> {
   const rows: Cell[][] = [];
   let longestMs = 0;
   let allViewChanges = 0;
@@ -79,15 +78,9 @@ export async function worstRequests(
   return {
     summary: [table],
     sections: [],
-    metrics: { "longest wait": { value: longestMs, unit: "ms", kind: "time", better: "lower" } },
-    targets: [
-      {
-        name: "the longest wait",
-        target: `≤ ${WAIT_MS_TARGET} ms`,
-        measured: `${longestMs} ms`,
-        met: longestMs <= WAIT_MS_TARGET,
-      },
-      { name: "view changes", target: "0", measured: String(allViewChanges), met: allViewChanges === 0 },
-    ],
+    metrics: {
+      "longest wait": { value: longestMs, unit: "ms", kind: "time", better: "lower" },
+      "view changes": { value: allViewChanges, unit: "view changes", kind: "count", better: "lower" },
+    },
   };
 }
