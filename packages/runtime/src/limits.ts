@@ -50,6 +50,8 @@ export const YIELD_MS = 10;
 
 /** Verified envelopes (votes, proposals, view changes and so on) in the cache. The least recently used are evicted. */
 export const VERIFIED_ENVELOPES_MAX = 65_536;
+/** A small cluster caches only this many for each replica. They cover the votes of at least 1,000 slots. */
+export const VERIFIED_ENVELOPES_PER_REPLICA_MAX = 4_096;
 /** Verified client bundles in the cache. The least recently used are evicted. */
 export const VERIFIED_BUNDLES_MAX = 16_384;
 

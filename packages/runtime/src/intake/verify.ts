@@ -37,7 +37,12 @@ import {
 import type { Codec, EngineMessage } from "../base/port.ts";
 import { BoundedSet } from "../base/bounded-set.ts";
 import type { Counters } from "../telemetry/counters.ts";
-import { CLIENT_KEYS_CACHED_MAX, VERIFIED_BUNDLES_MAX, VERIFIED_ENVELOPES_MAX } from "../limits.ts";
+import {
+  CLIENT_KEYS_CACHED_MAX,
+  VERIFIED_BUNDLES_MAX,
+  VERIFIED_ENVELOPES_MAX,
+  VERIFIED_ENVELOPES_PER_REPLICA_MAX,
+} from "../limits.ts";
 
 export type Judgement =
   | { readonly ok: true; readonly message: Verified<EngineMessage> }
@@ -279,16 +284,19 @@ function first<T>(items: readonly T[], check: (item: T) => Problem): Problem {
   return undefined;
 }
 
-/** A reusable buffer. Wrapping each hash in its own `Buffer` would move the hash out of V8's heap. */
-const hashBytes = Buffer.alloc(32);
+/** A reusable buffer for cache keys. It has room for a frame with one vote. */
+const keyBytes = Buffer.alloc(128);
 
-/** Verifies envelopes that replicas signed. A valid envelope is cached under the hash of all its bytes. */
+/** Verifies envelopes that replicas signed. A valid envelope is cached under all its bytes, or under their hash. */
 class EnvelopeVerifier {
   readonly #options: VerifierOptions;
-  readonly #verified = new BoundedSet(VERIFIED_ENVELOPES_MAX);
+  readonly #verified: BoundedSet;
 
   constructor(options: VerifierOptions) {
     this.#options = options;
+    this.#verified = new BoundedSet(
+      Math.min(VERIFIED_ENVELOPES_MAX, VERIFIED_ENVELOPES_PER_REPLICA_MAX * options.replicaKeys.length),
+    );
   }
 
   check({ body, bytes }: Signed<SignedBody>): Problem {
@@ -296,8 +304,8 @@ class EnvelopeVerifier {
     const key = replicaKeys[body.sender];
     if (key === undefined)
       return rejection("SENDER_UNKNOWN", `${body.type} names replica ${body.sender} of ${replicaKeys.length}`);
-    const hash = this.#hash(bytes);
-    if (this.#verified.touch(hash)) {
+    const name = this.#nameOf(bytes);
+    if (this.#verified.touch(name)) {
       counters.signaturesCached++;
       return undefined;
     }
@@ -305,17 +313,19 @@ class EnvelopeVerifier {
     counters.signaturesVerified++;
     if (!key.verify(message, signature))
       return rejection("SIGNATURE_INVALID", `${body.type} is not signed by replica ${body.sender}`);
-    this.#verified.add(hash);
+    this.#verified.add(name);
     return undefined;
   }
 
   remember(own: Signed<SignedBody>): void {
-    this.#verified.add(this.#hash(own.bytes));
+    this.#verified.add(this.#nameOf(own.bytes));
   }
 
-  #hash(bytes: Uint8Array): string {
-    hashBytes.set(this.#options.hasher.sha256(bytes));
-    return hashBytes.toString("latin1");
+  /** An envelope is longer than a hash, so the two kinds of names never meet. */
+  #nameOf(bytes: Uint8Array): string {
+    const name = bytes.length <= keyBytes.length ? bytes : this.#options.hasher.sha256(bytes);
+    keyBytes.set(name);
+    return keyBytes.toString("latin1", 0, name.length);
   }
 }
 

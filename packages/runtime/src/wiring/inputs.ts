@@ -49,8 +49,10 @@ export function createInputs(wired: Wired): Inputs {
         pruner.tick();
         return;
       }
-      for (const input of heldBack.values()) loop.input(input);
-      heldBack.clear();
+      for (const [replica, input] of heldBack) {
+        heldBack.delete(replica);
+        loop.input(input);
+      }
       timeAlarm.check();
       observer.tick();
       const tick = {

@@ -51,6 +51,8 @@ export class StateKey {
    * @throws the same errors as {@link checkKey}.
    */
   set(text: string): this {
+    if (text === this.text && text !== "") return this;
+    this.text = ""; // The bytes belong to no key until they are complete.
     const bytes = this.#bytes;
     const units = Math.min(text.length, STATE_KEY_BYTES_MAX);
     let mix = 0;
@@ -63,9 +65,9 @@ export class StateKey {
     }
     const isPlain = all < 0x80 && units > 0 && units === text.length;
     if (!isPlain) checkKey(text);
-    this.text = text;
     this.length = isPlain ? units : putUtf8(bytes, 0, text);
     this.mix = Math.imul(mix ^ (mix >>> 15), 0x9e37_79b1);
+    this.text = text;
     return this;
   }
 
