@@ -78,3 +78,21 @@ test("the time limit ends even a function that catches every error", () => {
   };
   expect(open("", "").within(stubborn)).toBeUndefined();
 });
+
+test("the note that ends a slot announces the next, and a kill always finds the slot or operation under way", () => {
+  const running = reopen();
+  running.note({ seq: 1 });
+  running.noteFinished(1);
+  expect(reopen()).toMatchObject({ earlier: { seq: 2 }, finished: { seq: 1 } });
+  running.note({ seq: 2 });
+  expect(reopen().earlier).toEqual({ seq: 2 });
+  running.noteFinished(2);
+  running.note({ seq: 9 });
+  expect(reopen().earlier).toEqual({ seq: 9 });
+  // A restart can raise the finished slot as a precaution. That does not show that slot 9 ends.
+  const restarted = reopen();
+  restarted.noteFinished(9);
+  expect(reopen().earlier).toEqual({ seq: 9 });
+  running.close();
+  restarted.close();
+});
