@@ -68,5 +68,7 @@ export function write(context: Context, meta: Meta, { caller, txn }: OperationOf
     if (deletions !== undefined) deletions.deleteSpan(step, index);
     else if (deleteSpan(context, meta, step, index)) wrote = true;
   }
-  return { ...(deletions?.endTransaction(signer.owner, wrote) ?? closeRevision(context, meta, wrote)), path };
+  const outcome = deletions?.endTransaction(signer.owner, wrote) ?? closeRevision(context, meta, wrote);
+  // A spread with a further field takes a slow path in V8.
+  return Object.assign(outcome, { path });
 }
