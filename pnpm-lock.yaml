@@ -141,9 +141,6 @@ importers:
 
   apps/etcd:
     dependencies:
-      '@grpc/grpc-js':
-        specifier: 1.14.7
-        version: 1.14.7
       narses:
         specifier: workspace:*
         version: link:../..
@@ -154,6 +151,9 @@ importers:
         specifier: 4.6.7
         version: 4.6.7
     devDependencies:
+      '@grpc/grpc-js':
+        specifier: 1.14.7
+        version: 1.14.7
       etcd3:
         specifier: 1.1.2
         version: 1.1.2

@@ -1,69 +1,81 @@
-/** Serves etcd's methods over gRPC, on connections that the listener hands over. */
+/**
+ * Serves etcd's methods over gRPC, on connections that the listener hands over. It uses Node's HTTP/2 directly, because
+ * the server of grpc-js can set neither a connection's window nor its limit on cancelled calls.
+ */
+import { createServer, type IncomingHttpHeaders, type ServerHttp2Stream } from "node:http2";
 import type { Socket } from "node:net";
-import {
-  Server,
-  ServerCredentials,
-  type sendUnaryData,
-  type ServerDuplexStream,
-  type ServerUnaryCall,
-  type ServerWritableStream,
-} from "@grpc/grpc-js";
 import { decode, encode, encodeInSteps } from "./binary-codec.ts";
 import { OpenCall, type Dispatcher, type Peer, type Received } from "./dispatch.ts";
+import { framed } from "./grpc-messages.ts";
+import { GrpcStream } from "./grpc-stream.ts";
+import type { Method, StreamMethod, UnaryMethod } from "./methods.ts";
 import { withPlainHeaders } from "./plain-headers.ts";
-import { REQUEST_BYTES_MAX, type Method, type StreamMethod, type UnaryMethod } from "./methods.ts";
 import { EtcdError } from "./service.ts";
 
 const STREAMS_PER_CONNECTION_MAX = 16_384;
+/** A connection may cancel all its calls at once, and then this many a second. More close it. Node 20 allows fewer. */
+const CANCELS_PER_SECOND_MAX = 1_000;
+/**
+ * The bytes that a client may send before the gateway has read them. The default of 64 KiB splits concurrent writes
+ * into many small blocks. Each stream keeps that default, which bounds what waits in a stream that nobody reads.
+ */
+const CONNECTION_WINDOW_BYTES = 2 ** 20;
 /** A connection with this many bytes of unread answers gets no more large ones. */
 const UNREAD_BYTES_MAX = 256 * 2 ** 20;
 /** Smaller answers are not counted, because the number of streams bounds them. */
 const LARGE_ANSWER_BYTES = 16 * 2 ** 10;
 
-type UnaryCall = ServerUnaryCall<Buffer, Buffer>;
-type Stream = ServerWritableStream<Buffer, Buffer> | ServerDuplexStream<Buffer, Buffer>;
+const HTTP2_OPTIONS = {
+  settings: { maxConcurrentStreams: STREAMS_PER_CONNECTION_MAX },
+  streamResetBurst: STREAMS_PER_CONNECTION_MAX,
+  streamResetRate: CANCELS_PER_SECOND_MAX,
+  // Node's own limits would refuse all calls behind one large answer, and drop a long error text.
+  maxSessionMemory: Number.MAX_SAFE_INTEGER,
+  maxSendHeaderBlockLength: Number.MAX_SAFE_INTEGER,
+};
 
-/** The handlers convert messages themselves, so that they know the sizes and can choose the errors. */
-const unchanged = (bytes: Buffer): Buffer => bytes;
+type Connection = Peer & { unreadBytes: number };
+
+interface Exchange {
+  readonly connection: Connection | undefined;
+  readonly stream: ServerHttp2Stream;
+  readonly grpc: GrpcStream;
+  readonly call: OpenCall;
+}
 
 const received = (method: Method, bytes: Buffer): Received => ({
   request: decode(method.request, bytes),
   bytes: bytes.length,
 });
 
-async function* requestsOf(method: Method, stream: Stream): AsyncGenerator<Received> {
-  if ("request" in stream) yield received(method, stream.request);
-  else for await (const bytes of stream.iterator({ destroyOnReturn: false })) yield received(method, bytes as Buffer);
+async function* requestsOf(method: Method, grpc: GrpcStream): AsyncGenerator<Received> {
+  if (method.kind === "bidi") for await (const bytes of grpc.requests()) yield received(method, bytes);
+  else yield received(method, await grpc.request());
 }
 
-/** gRPC percent-encodes the text, which fails for half of a surrogate pair. */
-const statusOf = ({ code, message }: EtcdError): { code: number; details: string } => ({
-  code,
-  details: Buffer.from(message).toString(),
-});
+/** @throws EtcdError UNAVAILABLE, which tells a client that a write may have been applied. */
+function countUnread({ connection, stream }: Exchange, bytes: number): void {
+  if (connection === undefined || stream.destroyed) return;
+  if (connection.unreadBytes >= UNREAD_BYTES_MAX)
+    throw new EtcdError(14, "etcdserver: this connection has too many unread answers");
+  connection.unreadBytes += bytes;
+  stream.once("close", () => (connection.unreadBytes -= bytes));
+}
 
 export class GrpcServer {
+  readonly #methods: ReadonlyMap<string, Method>;
   readonly #dispatcher: Dispatcher;
-  readonly #server = new Server({
-    "grpc.enable_channelz": 0,
-    "grpc.max_receive_message_length": REQUEST_BYTES_MAX,
-    "grpc.max_concurrent_streams": STREAMS_PER_CONNECTION_MAX,
-  });
   // The listener has already done the TLS handshake.
-  readonly #injector = this.#server.createConnectionInjector(ServerCredentials.createInsecure());
+  readonly #server = createServer(HTTP2_OPTIONS);
   /** The open connections by their numbers, which each call carries in place of its authority. */
-  readonly #connections = new Map<string, Peer & { unreadBytes: number }>();
+  readonly #connections = new Map<string, Connection>();
   #accepted = 0;
 
   constructor(methods: readonly Method[], dispatcher: Dispatcher) {
+    this.#methods = new Map(methods.map((method) => [method.grpcPath, method]));
     this.#dispatcher = dispatcher;
-    for (const method of methods) {
-      const handler =
-        method.kind === "unary"
-          ? (call: UnaryCall, respond: sendUnaryData<Buffer>) => void this.#unary(method, call, respond)
-          : (stream: Stream) => void this.#stream(method, stream);
-      this.#server.register<Buffer, Buffer>(method.grpcPath, handler, unchanged, unchanged, method.kind);
-    }
+    this.#server.on("stream", (stream, headers) => this.#serve(stream, headers));
+    this.#server.on("session", (session) => session.setLocalWindowSize(CONNECTION_WINDOW_BYTES));
   }
 
   accept(socket: Socket, peer: Peer): void {
@@ -71,76 +83,57 @@ export class GrpcServer {
     const number = String(++this.#accepted);
     this.#connections.set(number, { ...peer, unreadBytes: 0 });
     socket.once("close", () => this.#connections.delete(number));
-    this.#injector.injectConnection(withPlainHeaders(socket, number));
+    this.#server.emit("connection", withPlainHeaders(socket, number));
   }
 
   close(): void {
-    this.#server.forceShutdown();
+    this.#server.close();
   }
 
-  #open(call: UnaryCall | Stream): OpenCall {
-    const { metadata } = call;
-    const token = metadata.get("token")[0] ?? metadata.get("authorization")[0];
-    const peer = this.#connections.get(call.getHost());
-    return new OpenCall(token?.toString(), peer, metadata.get("hasleader")[0] === "true");
+  #serve(stream: ServerHttp2Stream, headers: IncomingHttpHeaders): void {
+    // An error also closes the stream, which cancels the call.
+    stream.on("error", () => undefined);
+    if (stream.closed || stream.destroyed) return void stream.resume();
+    if (!headers["content-type"]?.startsWith("application/grpc"))
+      return stream.respond({ ":status": 415 }, { endStream: true });
+    const { ":path": path = "", ":authority": number = "", token = headers.authorization, hasleader } = headers;
+    const connection = this.#connections.get(number);
+    const call = new OpenCall(token?.toString(), connection, hasleader === "true");
+    const grpc = new GrpcStream(stream, headers, () => call.abort());
+    const method = this.#methods.get(path);
+    if (method === undefined) grpc.end(new EtcdError(12, `The server does not implement the method ${path}`));
+    else if (method.kind === "unary") void this.#unary(method, { connection, stream, grpc, call });
+    else void this.#stream(method, grpc, call);
   }
 
-  async #unary(method: UnaryMethod, call: UnaryCall, respond: sendUnaryData<Buffer>): Promise<void> {
-    const open = this.#open(call);
-    let isAnswered = false;
-    // The event also follows a call that has ended normally.
-    call.on("cancelled", () => {
-      if (!isAnswered) open.abort();
-      open.answer.release();
-    });
+  async #unary(method: UnaryMethod, exchange: Exchange): Promise<void> {
+    const { stream, grpc, call } = exchange;
+    stream.on("close", () => call.answer.release());
     try {
-      const response = await this.#dispatcher.unary(method, open, received(method, call.request));
-      if (open.isOver) return;
-      const bytes = open.hasLargeAnswer
-        ? Buffer.concat(await open.answer.run(encodeInSteps(method.response, response)))
-        : encode(method.response, response);
-      if (bytes.length >= LARGE_ANSWER_BYTES) this.#countUnread(call, bytes.length);
-      respond(null, bytes);
+      const request = await grpc.request();
+      if (call.isOver) return;
+      const response = await this.#dispatcher.unary(method, call, received(method, request));
+      if (call.isOver) return;
+      const frame = call.hasLargeAnswer
+        ? framed(await call.answer.run(encodeInSteps(method.response, response)))
+        : framed([encode(method.response, response)]);
+      if (frame.length >= LARGE_ANSWER_BYTES) countUnread(exchange, frame.length);
+      grpc.write(frame);
+      grpc.end();
     } catch (error) {
-      if (!open.isOver) respond(statusOf(this.#dispatcher.explain(method, error)));
+      if (!call.isOver) grpc.end(this.#dispatcher.explain(method, error));
     }
-    isAnswered = true;
   }
 
-  /** @throws EtcdError UNAVAILABLE, which tells a client that a write may have been applied. */
-  #countUnread(call: UnaryCall, bytes: number): void {
-    const connection = this.#connections.get(call.getHost());
-    if (connection === undefined) return;
-    if (connection.unreadBytes >= UNREAD_BYTES_MAX)
-      throw new EtcdError(14, "etcdserver: this connection has too many unread answers");
-    connection.unreadBytes += bytes;
-    call.once("cancelled", () => (connection.unreadBytes -= bytes));
-  }
-
-  #stream(method: StreamMethod, stream: Stream): Promise<void> {
-    const open = this.#open(stream);
-    stream.on("cancelled", () => open.abort());
-    let failure: EtcdError | undefined;
-    // The error makes the iterator of the requests destroy the stream, which would lose unsent messages and the status.
-    const failOnceSent = (): void => {
-      if (failure === undefined || stream.writableLength > 0 || stream.writableEnded) return;
-      stream.emit("error", statusOf(failure));
-    };
-    return this.#dispatcher.stream(method, open, requestsOf(method, stream), {
+  #stream(method: StreamMethod, grpc: GrpcStream, call: OpenCall): Promise<void> {
+    return this.#dispatcher.stream(method, call, requestsOf(method, grpc), {
       write: (message, onSent) => {
-        const bytes = encode(method.response, message);
-        stream.write(bytes, () => {
-          onSent();
-          failOnceSent();
-        });
+        const frame = framed([encode(method.response, message)]);
+        grpc.write(frame, onSent);
         // An empty message also takes memory while it waits.
-        return bytes.length + 64;
+        return frame.length + 64;
       },
-      end: (error) => {
-        failure = error;
-        if (error === undefined) stream.end();
-        else failOnceSent();
-      },
+      end: (error) => grpc.end(error),
     });
   }
 }

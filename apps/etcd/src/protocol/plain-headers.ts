@@ -1,9 +1,8 @@
 /**
- * Rewrites the headers of each gRPC call before Node sees them, because Node and grpc-js misread some that etcd accepts:
+ * Rewrites the headers of each gRPC call before Node sees them, because Node misreads some that etcd accepts:
  *
  * - Node resets a call whose `:authority` is no host name. The Go clients 3.4 and 3.5.0 send URLs and lists there.
  * - Node refuses many or long headers, and joins repeated ones. etcd takes the first value.
- * - grpc-js keeps a timeout in 32 bits, so one of a month ends the call at once.
  *
  * To repair the first call is not enough, because a client spells a header out again once it has left their table.
  */
@@ -22,16 +21,13 @@ const FLAG = { END_STREAM: 1, END_HEADERS: 4, PADDED: 8, PRIORITY: 32 } as const
 
 /** No other header changes an answer. */
 const KEPT = new Set([
-  ...[":method", ":scheme", ":path", "content-type", "grpc-timeout", "grpc-encoding", "grpc-accept-encoding"],
+  ...[":method", ":scheme", ":path", "content-type", "grpc-timeout", "grpc-encoding"],
   ...["token", "authorization", "hasleader"],
 ]);
 /** Every token is shorter, and all kept headers of this length fit into one frame. */
 const VALUE_LENGTH = 1_500;
-const UNIT_MS: Readonly<Record<string, number>> = { H: 3_600_000, M: 60_000, S: 1_000 };
 
 function plainHeader(name: string, value: string): string {
-  // The client itself cancels a call that passes its deadline.
-  if (name === "grpc-timeout" && Number(value.slice(0, -1)) * (UNIT_MS[value.slice(-1)] ?? 0) >= 2 ** 31) return "";
   // A wrong token must stay wrong. Without it, the client's certificate would count.
   const isPlain = value.length <= VALUE_LENGTH && value === value.trim() && /^[ -~]+$/.test(value);
   return encodeHeader(name, isPlain ? value : "?");

@@ -1,12 +1,12 @@
 import { once } from "node:events";
-import { connect, type ClientHttp2Session, type ClientHttp2Stream } from "node:http2";
 import { silentLogger } from "narses";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { Dispatcher, OpenCall } from "../../src/protocol/dispatch.ts";
 import type { WatchResponse } from "../../src/protocol/messages.ts";
 import { methodsOf, type UnaryMethod } from "../../src/protocol/methods.ts";
 import { EtcdError, type Call, type EtcdService, type Outlet } from "../../src/protocol/service.ts";
-import { bytes, grpcClient, stubServer, type StubServer } from "./stub-server.ts";
+import { ping, rawCall, rawSession, statusOf } from "./raw-client.ts";
+import { bytes, grpcClient, stubServer } from "./stub-server.ts";
 import { HEALTH } from "../../src/protocol/monitoring.ts";
 
 const RANGE = "/etcdserverpb.KV/Range";
@@ -15,21 +15,6 @@ const TXN = "/etcdserverpb.KV/Txn";
 const WATCH = "/etcdserverpb.Watch/Watch";
 const MIB = 2 ** 20;
 const PATIENCE = { timeout: 60_000 };
-
-/** The client of grpc-js reads ahead, so a client that stops reading needs plain HTTP/2. */
-function rawSession({ url }: StubServer): ClientHttp2Session {
-  const session = connect(url, { maxSendHeaderBlockLength: 4 * MIB });
-  onTestFinished(() => session.destroy());
-  return session;
-}
-
-/** Sends one empty message. */
-function rawCall(session: ClientHttp2Session, path: string, headers: object = {}): ClientHttp2Stream {
-  const stream = session.request({ ":method": "POST", ":path": path, "content-type": "application/grpc", ...headers });
-  return stream.on("error", () => undefined).end(Buffer.alloc(5));
-}
-
-const ping = (session: ClientHttp2Session): Promise<Error | null> => new Promise((resolve) => session.ping(resolve));
 
 test("a call brings its request with defaults, its token and its wish for a leader", async () => {
   const Put = vi.fn(async (_request: object, _call: Call) => ({ header: { cluster_id: 2n ** 64n - 1n, revision: 2 } }));
@@ -198,9 +183,6 @@ test("a connection that reads no answers gets no more large ones, and its pings 
   }
   expect(statuses).toEqual([...Array<undefined>(16).fill(undefined), "14"]);
 });
-
-const statusOf = async (stream: ClientHttp2Stream): Promise<unknown> =>
-  (await once(stream.resume(), "trailers"))[0]["grpc-status"];
 
 test.each(["http://127.0.0.1:2379", "#initially=[a:2379;b:2379]"])(
   "a Go client may send the authority %s in every call",
