@@ -94,8 +94,8 @@ export async function takeTurns(
 
   const repeats = byLength(options, 1, 3, options.baseline === undefined ? 3 : RATIO_ROUNDS);
   for (let round = 0; round < repeats; round++) {
-    // The order alternates, so that a steady drift favours no system.
-    for (const name of round % 2 === 0 ? names : [...names].reverse()) {
+    // The order is fixed, so that every system waits equally long between its turns.
+    for (const name of names) {
       const turn = await takeTurn(name, request.durationMs);
       if (turn !== undefined) rounds.turns.set(name, [...(rounds.turns.get(name) ?? []), turn]);
     }
