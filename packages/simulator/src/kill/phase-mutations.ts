@@ -385,7 +385,7 @@ export const PHASE_MUTATIONS: readonly Mutation[] = [
     edits: [
       edit(
         "execution/src/sessions/session.ts",
-        "session.executed?.some((byte) => byte !== 0) === true ? session.executed : NO_RING;",
+        "highest > low && session.executed?.some((byte) => byte !== 0) === true ? session.executed : NO_RING;",
         "NO_RING;",
       ),
     ],
