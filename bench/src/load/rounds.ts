@@ -47,7 +47,7 @@ export class Rounds {
     return systems.flatMap((system) => {
       if (!this.turns.has(system)) return `${system} failed under the load "${this.load}".`;
       if (this.warmUps.some(({ name, wasLevel }) => name === system && wasLevel)) return [];
-      return `The cost of ${system} never became level under the load "${this.load}".`;
+      return `The cost of ${system} never became level in the warm-up for "${this.load}".`;
     });
   }
 }

@@ -3,8 +3,12 @@ import type { IncomingHttpHeaders, ServerHttp2Stream } from "node:http2";
 import { FrameReader, messageIn } from "./grpc-messages.ts";
 import { EtcdError } from "./service.ts";
 
-const HEADERS = { ":status": 200, "content-type": "application/grpc+proto" };
-const ANSWER_HEADERS = { ...HEADERS, "grpc-accept-encoding": "identity,deflate,gzip", "grpc-encoding": "identity" };
+const HEADERS = {
+  ":status": 200,
+  "content-type": "application/grpc+proto",
+  "grpc-accept-encoding": "identity,deflate,gzip",
+};
+const ANSWER_HEADERS = { ...HEADERS, "grpc-encoding": "identity" };
 const OK = { "grpc-status": 0, "grpc-message": "OK" };
 const UNIT_MS: Readonly<Record<string, number>> = { H: 3_600_000, M: 60_000, S: 1_000, m: 1, u: 1e-3, n: 1e-6 };
 /** A longer timer would fire at once. The client itself cancels a call that passes such a deadline. */
@@ -76,7 +80,8 @@ export class GrpcStream {
     if (this.#isWritable) this.#sendStatus(error === undefined ? OK : statusOf(error));
     this.#isOver = true;
     clearTimeout(this.#deadline);
-    this.#stream.resume();
+    // Node itself closes a stream that nobody has begun to read.
+    if (this.#stream.readableFlowing !== null) this.#stream.resume();
   }
 
   get #isWritable(): boolean {
@@ -96,7 +101,7 @@ export class GrpcStream {
   }
 
   #setDeadline(timeout: string): void {
-    const [, count, unit = ""] = /(\d{1,8})\s*([HMSmun])/.exec(timeout) ?? [];
+    const [, count, unit = ""] = /(\d{1,20})\s*([HMSmun])/.exec(timeout) ?? [];
     const ms = Math.floor(Number(count) * (UNIT_MS[unit] ?? NaN));
     if (Number.isNaN(ms)) this.#cancel(13, `Invalid grpc-timeout value "${timeout}"`);
     else if (ms <= TIMER_MS_MAX) this.#deadline = setTimeout(() => this.#cancel(4, "Deadline exceeded"), ms);

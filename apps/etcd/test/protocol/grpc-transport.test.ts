@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import { constants } from "node:http2";
 import { deflateSync, gzipSync } from "node:zlib";
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { framed, FrameReader } from "../../src/protocol/grpc-messages.ts";
 import type { Call } from "../../src/protocol/service.ts";
 import { ping, rawCall, rawSession, rawStream, statusOf } from "./raw-client.ts";
@@ -38,6 +38,7 @@ test.each([
   ["damaged gzip", "13", GZIP, compressed(MESSAGE)],
   ["too much in gzip", "8", GZIP, compressed(gzipSync(Buffer.alloc(3 * MIB)))],
   ["too large a length", "8", {}, Buffer.of(0, 255, 255, 255, 255)],
+  ["a deadline with nine digits", "0", { "grpc-timeout": "100000000u" }, FRAME],
   ["a malformed deadline", "13", { "grpc-timeout": "soon" }, FRAME],
 ])("%s gets the status %s in calls and streams", async (_, status, headers, body) => {
   const server = await stubServer({
@@ -55,6 +56,12 @@ test("a call needs gRPC's content type and exactly one whole request", async () 
     expect(await statusOf(rawStream(session, RANGE).end(body))).toBe("12");
   const [headers] = await once(rawCall(session, RANGE, { "content-type": "text/plain" }), "response");
   expect(headers[":status"]).toBe(415);
+});
+
+test("the call of an unknown method is closed, although the client keeps its half open", async () => {
+  const stream = rawStream(rawSession(await stubServer({ KV: { Range } })), "/unknown");
+  expect(await statusOf(stream)).toBe("12");
+  await vi.waitFor(() => expect(stream.closed).toBe(true), { timeout: 20_000 });
 });
 
 test("the server ends a call at its deadline, even if the client does not", async () => {
