@@ -73,6 +73,7 @@ export const PHASE_MUTATIONS: readonly Mutation[] = [
     faults: CRASHES,
     edits: [
       edit("runtime/src/loop/loop.ts", "      journal.persist(rest);\n", ""),
+      edit("runtime/src/loop/loop.ts", "if (outgoing.length === 0) return;", ""),
       edit("runtime/src/loop/loop.ts", "inbox.input(own);\n", "inbox.input(own);\n      journal.persist(rest);\n"),
     ],
   },
