@@ -20,7 +20,7 @@ function stored(_key: string, value: unknown): unknown {
 function earlierFigures(file: string, now: Figures): Figures {
   const earlier = readFigures(file);
   const conditionsOf = ({ length, environment }: Figures): string =>
-    [length, environment.processor, environment.node, environment.signatures].join(", ");
+    [length, environment.node, environment.signatures].join(", ");
   if (conditionsOf(earlier) === conditionsOf(now)) return earlier;
   throw new RangeError(
     `${file} was measured with ${conditionsOf(earlier)}, but this run has ${conditionsOf(now)}; leave out --only`,
@@ -40,7 +40,8 @@ export function figures(options: BenchOptions & { readonly out?: string | undefi
   mkdirSync(dirname(file), { recursive: true });
   return measureParts(only ?? Object.keys(PARTS), { ...options, runs }, (name, outcome, finished) => {
     const plots = outcome?.sections?.flatMap((section) => section.plots ?? []) ?? [];
-    const source = { runs: finished, version: observe().version, commit: observe().commit };
+    const now = observe();
+    const source = { runs: finished, version: now.version, commit: now.commit, processor: now.processor };
     parts[name] = outcome === undefined ? "failed" : { ...source, tables: outcome.summary ?? [], plots };
     writeFileSync(file, `${JSON.stringify({ ...(earlier ?? empty()), parts }, stored, 1)}\n`);
     if (out === undefined) writePages();

@@ -19,6 +19,7 @@ const CLOSING = "<!-- end of figures -->";
 interface Part extends Pick<Environment, "version" | "commit"> {
   /** The number of whole runs that the figures combine. */
   readonly runs: number;
+  readonly processor?: string;
   readonly tables: readonly Table[];
   readonly plots: readonly Plot[];
 }
@@ -46,8 +47,9 @@ const describeRun = ({ command, processor, cores, memoryGiB, platform, node, sig
     `- Node: ${node}, with signatures by ${signatures}`,
   ].join("\n");
 
-function describeSource({ runs, version, commit }: Part): string {
-  const code = `version ${version}${commit === undefined ? "" : `, on commit ${commit}`}`;
+function describeSource({ runs, version, commit, processor }: Part, usual: Environment): string {
+  const machine = (processor ?? usual.processor) === usual.processor ? "" : `, with the processor ${processor}`;
+  const code = `version ${version}${commit === undefined ? "" : `, on commit ${commit}`}${machine}`;
   if (runs === 1) return `These figures come from one run of ${code}.`;
   return `Each figure is the median of ${runs} runs of ${code}. Their range is in parentheses.`;
 }
@@ -59,8 +61,12 @@ function paragraphsOf(name: string, figures: Figures): readonly string[] {
   if (part === undefined) return ["The run did not include this benchmark."];
   if (part === "failed") return ["This benchmark failed in the run, so it has no figures."];
   const tables = part.tables.map(markdownTable);
-  if (name === "headline") return [...WARNINGS[length], ...tables.slice(0, 1), describeSource(part)];
-  return [...part.plots.map(({ id, title }) => `![${title}](../images/${id}.svg)`), ...tables, describeSource(part)];
+  if (name === "headline") return [...WARNINGS[length], ...tables.slice(0, 1), describeSource(part, environment)];
+  return [
+    ...part.plots.map(({ id, title }) => `![${title}](../images/${id}.svg)`),
+    ...tables,
+    describeSource(part, environment),
+  ];
 }
 
 /** Replaces the text between each pair of markers. The opening marker names a part, "run" or "headline". */
