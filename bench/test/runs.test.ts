@@ -26,3 +26,7 @@ test("the warning of a single run stays", () => {
 test("runs with different tables are refused", () => {
   expect(() => combineRuns([runOf(1), { ...runOf(1), summary: [] }])).toThrow(RangeError);
 });
+
+test("two runs give their mean, and not the better one", () => {
+  expect(combineRuns([runOf(10), runOf(20)]).summary?.[0]?.rows[0]?.[2]).toBe("15 (10 to 20)");
+});

@@ -13,6 +13,8 @@ const SETTINGS = {
   CMT_CONSENSUS_TIMEOUT_COMMIT: "0s",
   CMT_CONSENSUS_SKIP_TIMEOUT_COMMIT: "true",
   CMT_CONSENSUS_CREATE_EMPTY_BLOCKS: "false",
+  // A cluster can be suspended in the middle of a block. A timeout would then add a second to its next turn.
+  CMT_CONSENSUS_TIMEOUT_PROPOSE: "60s",
   CMT_TX_INDEX_INDEXER: "null",
   CMT_MEMPOOL_RECHECK: "false",
   CMT_P2P_PEX: "false",
