@@ -3,20 +3,20 @@ import { DeclarationReflection, ReflectionKind } from "typedoc";
 
 /** A name belongs to the first topic that matches the package and the file which declare it. */
 const TOPICS = [
-  ["Applications", /core\/src\/(typed-application|definition|standard-schema|log-app|table|key-range)/],
-  ["State machines", /core\/src\/application|execution\/src/],
+  ["Applications", /core\/src\/application\/(typed-application|definition|standard-schema|log-app|table|key-range)/],
+  ["State machines", /core\/src\/application\/application|execution\/src/],
   ["Clients", /client\/src\/(app-client|client-api|options)|connect\/src\/connect/],
   ["Requests and events", /client\/src\/(submit|reads|events|sessions|gateway|live)/],
   ["Mirrors", /mirror\/src\/follow|connect\/src\/follow|client\/src\/blocks/],
   ["Proofs", /client\/src\/verify|mirror\/src|\/(receipt|evidence)\./],
   ["Keys", /crypto\/src|client\/src\/(support\/signing|connection\/access)/],
   ["Replicas", /host\/src\/(home|start)|rules\/src/],
-  ["Configuration", /core\/src\/(config|parameters|engines|quorum|origin)|membership\/src\/cluster-file/],
+  ["Configuration", /core\/src\/\w+\/(config|parameters|engines|quorum|origin)|membership\/src\/cluster-file/],
   ["Reconfiguration", /membership\/src|client\/src\/(epochs|cluster)/],
-  ["Monitoring", /\/(diagnostics|telemetry|offline)\/|core\/src\/tracer/],
+  ["Monitoring", /\/(diagnostics|telemetry|offline)\/|core\/src\/ports\/tracer/],
   ["Transports", /network\/src/],
-  ["Ports", /core\/src\/ports|runtime\/src\/base/],
-  ["Errors and helpers", /core\/src\/(errors|assert|hex|ids|reject)|client\/src/],
+  ["Ports", /core\/src\/ports\/ports|runtime\/src\/base/],
+  ["Errors and helpers", /core\/src\/\w+\/(errors|assert|hex|ids|reject)|client\/src/],
   ["Engines and messages", /./],
 ];
 
