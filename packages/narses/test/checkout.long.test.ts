@@ -79,7 +79,7 @@ test("programs started at once share the sources' bundle, a saved file makes ano
   writeFileSync(edited, `${original}\nconst = 1;\n`);
   const broken = await run("apps/ledger/bin/narses-ledger.js", "--version");
   expect(broken).toMatchObject({ status: 1, stdout: "" });
-  expect(broken.stderr).toMatch(/^cannot bundle the sources[^]*packages\/core\/src\/quorum\.ts:\d+:\d+/);
+  expect(broken.stderr).toMatch(/^cannot bundle the sources[^]*packages\/core\/src\/protocol\/quorum\.ts:\d+:\d+/);
 
   writeFileSync(edited, original);
   expect(await run("apps/ledger/bin/narses-ledger.js", "--version")).toMatchObject({ status: 0, stderr: "" });
