@@ -1,8 +1,8 @@
 /** Makes the mistakes of a recovery, each of which must succeed with a warning. */
-import { mkdirSync, rmSync } from "node:fs";
-import { createCluster } from "@narses/host";
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { createCluster, type RecoveryApproval } from "@narses/host";
 import { afterAll, expect, test } from "vitest";
-import { loopbackWarnings } from "../src/snapshot/successor-warnings.ts";
+import { loopbackWarnings, recordSuccessor } from "../src/snapshot/successor-warnings.ts";
 import { Site } from "./site.ts";
 
 const site = new Site();
@@ -36,4 +36,14 @@ test("a successor on loopback gets a warning only if the old cluster was elsewhe
   const { cluster: far } = await createCluster(site.path("far"), { replicas: 1, hosts: ["a.example"] });
   expect(loopbackWarnings(far, near)).toEqual([expect.stringContaining("--host")]);
   expect([...loopbackWarnings(near, near), ...loopbackWarnings(far, far)]).toEqual([]);
+});
+
+test("a record of successors that release 0.6 wrote still warns, and keeps its format", async () => {
+  const [old, first, second] = ["a1", "b2", "c3"].map((byte) => byte.repeat(32));
+  const sample = `${old} ${first}\n`;
+  const file = site.path("stored.key.successors");
+  writeFileSync(file, sample);
+  const approval = { origin: { cluster: old }, clusterId: second } as RecoveryApproval;
+  expect(await recordSuccessor(site.path("stored.key"), approval)).toEqual([expect.stringContaining(String(first))]);
+  expect(readFileSync(file, "utf8")).toBe(`${sample}${old} ${second}\n`);
 });
