@@ -1,11 +1,5 @@
 /** Combines whole runs of one benchmark, so that each figure is their median with their range. */
-import { figure, type Cell, type Outcome, type Plot, type Table } from "@narses/complexity/internal";
-
-/** An even number of runs gives the mean of the middle two, so that two runs never yield the better one. */
-function median(values: readonly number[]): number {
-  const sorted = [...values].sort((a, b) => a - b);
-  return ((sorted[(sorted.length - 1) >> 1] ?? NaN) + (sorted[sorted.length >> 1] ?? NaN)) / 2;
-}
+import { figure, median, type Cell, type Outcome, type Plot, type Table } from "@narses/complexity/internal";
 
 /** Groups the first items of all runs, then the second items, and so on. */
 function across<T>(runs: readonly (readonly T[])[]): (readonly [T, ...T[]])[] {

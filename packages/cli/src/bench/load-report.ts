@@ -1,6 +1,6 @@
 /** Builds the tables, plots and CSV records of `bench throughput` and `bench latency`. */
 import { PROTOCOLS, sum, type Protocol } from "@narses/complexity";
-import { againstSize, nameOf, type Metric, type Plot, type Table } from "@narses/complexity/internal";
+import { againstSize, median, nameOf, type Metric, type Plot, type Table } from "@narses/complexity/internal";
 import { EXIT } from "../failure.ts";
 import { count, plural } from "../table.ts";
 import type { Measurement, Round } from "./measure.ts";
@@ -25,8 +25,7 @@ const FIGURES = [
 
 function spreadOf({ rounds }: Measurement, name: keyof Round): Record<"median" | "lowest" | "highest", number> {
   const values = rounds.map((round) => round[name]).sort((a, b) => a - b);
-  const median = ((values[(values.length - 1) >> 1] ?? NaN) + (values[values.length >> 1] ?? NaN)) / 2;
-  return { median, lowest: values[0] ?? NaN, highest: values.at(-1) ?? NaN };
+  return { median: median(values), lowest: values[0] ?? NaN, highest: values.at(-1) ?? NaN };
 }
 
 const medianOf =

@@ -118,8 +118,11 @@ export class Checks {
   }
 }
 
-export const median = (values: readonly number[]): number =>
-  [...values].sort((a, b) => a - b)[Math.floor((values.length - 1) / 2)] ?? Number.NaN;
+/** An even number of values gives the mean of the middle two, so that two runs never yield the better one. */
+export function median(values: readonly number[]): number {
+  const sorted = [...values].sort((a, b) => a - b);
+  return ((sorted[(sorted.length - 1) >> 1] ?? NaN) + (sorted[sorted.length >> 1] ?? NaN)) / 2;
+}
 
 /** Formats a number with thousands separators. A fraction gets about three significant digits. */
 export function figure(value: number): string {
