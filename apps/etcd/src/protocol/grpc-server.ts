@@ -1,6 +1,9 @@
 /**
  * Serves etcd's methods over gRPC, on connections that the listener hands over. It uses Node's HTTP/2 directly, because
- * the server of grpc-js can set neither a connection's window nor its limit on cancelled calls.
+ * the server of grpc-js cannot set its limit on cancelled calls.
+ *
+ * A connection keeps HTTP/2's default window of 64 KiB. A larger one fills the blocks better and saves CPU time, but
+ * each checkpoint then covers more writes, which lengthens its pause and costs memory.
  */
 import { createServer, type IncomingHttpHeaders, type ServerHttp2Stream } from "node:http2";
 import type { Socket } from "node:net";
@@ -15,11 +18,6 @@ import { EtcdError } from "./service.ts";
 const STREAMS_PER_CONNECTION_MAX = 16_384;
 /** A connection may cancel all its calls at once, and then this many a second. More close it. Node 20 allows fewer. */
 const CANCELS_PER_SECOND_MAX = 1_000;
-/**
- * The bytes that a client may send before the gateway has read them. The default of 64 KiB splits concurrent writes
- * into many small blocks. Each stream keeps that default, which bounds what waits in a stream that nobody reads.
- */
-const CONNECTION_WINDOW_BYTES = 2 ** 20;
 /** A connection with this many bytes of unread answers gets no more large ones. */
 const UNREAD_BYTES_MAX = 256 * 2 ** 20;
 /** Smaller answers are not counted, because the number of streams bounds them. */
@@ -75,7 +73,6 @@ export class GrpcServer {
     this.#methods = new Map(methods.map((method) => [method.grpcPath, method]));
     this.#dispatcher = dispatcher;
     this.#server.on("stream", (stream, headers) => this.#serve(stream, headers));
-    this.#server.on("session", (session) => session.setLocalWindowSize(CONNECTION_WINDOW_BYTES));
   }
 
   accept(socket: Socket, peer: Peer): void {

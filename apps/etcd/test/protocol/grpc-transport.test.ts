@@ -69,11 +69,9 @@ test("the server ends a call at its deadline, even if the client does not", asyn
   expect(await statusOf(rawCall(session, RANGE, { "grpc-timeout": "1m" }))).toBe("4");
 });
 
-test("a connection may send 1 MiB at once, but a stream that is not read takes little of it", async () => {
+test("a stream that is not read holds back its sender, but no other call", async () => {
   const Watch = () => ({ receive: never, halfClose: () => undefined });
   const session = rawSession(await stubServer({ KV: { Range }, Watch: { Watch } }));
-  await statusOf(rawCall(session, RANGE));
-  expect(session.state.remoteWindowSize).toBe(MIB - 5);
   const stream = rawStream(session, WATCH);
   stream.write(Buffer.concat(Array<Buffer>(70_000).fill(FRAME)));
   for (let round = 0; round < 50; round++) await ping(session);
