@@ -41,6 +41,13 @@ function sizes(options: BenchOptions): Promise<Outcome> {
   return outcomeOf("sizes", line);
 }
 
+/** Leaves out the table that explains the faults, because the reference has it. */
+async function faults({ tiny }: BenchOptions): Promise<Outcome> {
+  const line = tiny ? "faults --fault crash --seconds 3" : "faults --delay 20 --clients 1 --seconds 80";
+  const { summary = [], ...rest } = await outcomeOf("faults", line);
+  return { ...rest, summary: summary.slice(0, 1) };
+}
+
 /** Keeps the request of each application that made the second client wait longest. */
 async function worst({ tiny, progress }: BenchOptions): Promise<Outcome> {
   const { summary, metrics } = await worstRequests({ tiny, ...(tiny && { only: ["kv"] }) }, progress);
@@ -68,8 +75,7 @@ export const PARTS: Readonly<Record<string, (options: BenchOptions) => Promise<O
   startup,
   distance: ({ tiny }) => distance(tiny ? 1 : 2),
   sizes,
-  faults: ({ tiny }) =>
-    outcomeOf("faults", tiny ? "faults --fault crash --seconds 3" : "faults --delay 20 --clients 1 --seconds 80"),
+  faults,
   worst,
 };
 

@@ -13,7 +13,7 @@ function combineCells(cells: readonly Cell[]): Cell {
   if (cells.every((cell) => typeof cell === "string")) return [...new Set(cells)].join(", or ");
   const values = cells.filter((cell): cell is number => Number.isFinite(cell));
   const [least, most] = [figure(Math.min(...values)), figure(Math.max(...values))];
-  return least === most ? median(values) : `${figure(median(values))} (${least} to ${most})`;
+  return least === most ? median(values) : `${figure(median(values))} (${least}–${most})`;
 }
 
 /** Keeps every sentence, so that no run's warning is lost. */
