@@ -8,6 +8,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { openConnection, type Connection } from "../../apps/ledger/src/cli/connection.ts";
 import { reservePorts } from "../support/ports.ts";
+import { eventually } from "../support/wait.ts";
 import { Cluster } from "./cluster.ts";
 import { FaultProxy, REGIONAL } from "./fault-proxy.ts";
 import { makeHomes } from "./homes.ts";
@@ -194,7 +195,7 @@ const advice =
   /an operator: the vote history of replicas 1 and 3 is lost, .* you trust replicas 0 and 2 .*, start replicas 1 and 3 again with --rejoin --trust-survivors/;
 /** Repeats a command until it prints the text. On a busy machine a replica may answer too late for a single run. */
 const untilPrinted = (command: string, text: RegExp): Promise<void> =>
-  until(`${command} to print ${text.source}`, async () => text.test((await cluster.run([command])).stdout));
+  eventually(async () => expect((await cluster.run([command])).stdout).toMatch(text));
 
 /** Takes the disks of two replicas, which stops the cluster, and waits until every replica reports what to do. */
 async function loseTwoDisks(): Promise<void> {
@@ -236,7 +237,8 @@ test(
       "status",
       new RegExp(`2 of 4 replicas vote, 3 are needed to order payments. They wait for ${advice.source}`),
     );
-    await untilPrinted("why", new RegExp(`^Replica 0 is waiting for ${advice.source}`));
+    // On a busy machine, a line about a slow disk or a slow term may come first.
+    await untilPrinted("why", new RegExp(`^Replica 0 is waiting for ${advice.source}`, "m"));
     const options = ["--rejoin", "--trust-survivors"];
 
     await cluster.stop(survivor);

@@ -188,6 +188,19 @@ test("a backup names a slow primary, unless the load explains the wait or it com
   expect(renderWhy(parseWhyReport(core(3).why()))).toContain("waits 200 ms for the primary");
 });
 
+test("the primary is not named while too few replicas vote", async () => {
+  const { machine, idle, slow } = await start();
+  const turnaround = { waitMs: 200, commitMs: 10, expectedMs: 60, allowedMs: 240, loaded: false };
+  machine(1).status = { turnaround };
+  machine(2).status = { turnaround, silence: { cause: "amnesia", reason: "it has a new disk" } };
+  for (const id of [1, 2]) machine(id).handlers?.onPeer(replicaId(3), false);
+  await idle(12);
+  expect(slow()).toEqual(["1: primary 0"]);
+  machine(1).handlers?.onPeer(replicaId(2), false);
+  await idle(5);
+  expect(slow()).toEqual([]);
+});
+
 test("a backup names a loaded primary at which requests queue, although no transport shows a queue", async () => {
   const { machine, core, serve, slow } = await start();
   const turnaround = { waitMs: 0, commitMs: 10, expectedMs: 60, allowedMs: 60, loaded: true };

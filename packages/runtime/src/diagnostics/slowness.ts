@@ -2,7 +2,7 @@
  * Finds the disk, link or replica that slows the cluster down. Once a second, it samples numbers that the replica keeps
  * anyway. It reports a part that was slow in most of the recent samples, so a single stall or burst is never reported.
  */
-import type { EngineStatus, ReplicaId } from "@narses/core";
+import { quorums, type EngineStatus, type ReplicaId } from "@narses/core";
 import type { PeerState } from "@narses/network";
 import { bytesText, counted, seconds } from "../base/words.ts";
 import type { Measures } from "../telemetry/distribution.ts";
@@ -49,7 +49,8 @@ export interface SlownessWatch {
 }
 
 export function watchSlowness(sources: Sources): SlownessWatch {
-  const { self, nowMs } = sources;
+  const { self, cluster, nowMs } = sources;
+  const quorum = quorums(cluster.replicas.length, cluster.f).strong;
   const history: { readonly sample: Sample; readonly slow: readonly SlowPart[] }[] = [];
 
   function tick(): void {
@@ -58,10 +59,13 @@ export function watchSlowness(sources: Sources): SlownessWatch {
     const now = sampleOf(sources);
     const before = previous ?? now;
     const own = [...slowDisk(self, before, now), ...saturatedExecution(self, before, now)];
+    // Requests also wait at a replica whose own machine is slow.
+    const primary = [...(own.length > 0 ? [] : busyPrimary(before, now)), ...slowPrimary(now.engine)];
+    const voters = now.claims.length + (now.engine.silence === undefined ? 1 : 0);
     const slow = [
-      // Requests also wait at a replica whose own machine is slow.
-      ...(own.length > 0 ? own : busyPrimary(before, now)),
-      ...slowPrimary(now.engine),
+      ...own,
+      // No primary can serve without a quorum.
+      ...(voters >= quorum ? primary : []),
       ...standingQueues(before, now),
       ...laggingPeers(history.at(-LAG_SAMPLES)?.sample ?? now, now),
     ];
