@@ -35,10 +35,13 @@ export class Child {
 
   /** Prints the end of the process's output if the test fails. */
   logOnFailure(): this {
-    onTestFailed(() => {
-      process.stderr.write(`${this.#name}:\n${this.stdout.slice(-OUTPUT_SHOWN)}${this.stderr.slice(-OUTPUT_SHOWN)}\n`);
-    });
+    onTestFailed(() => void process.stderr.write(this.log));
     return this;
+  }
+
+  /** The command and the end of its output. */
+  get log(): string {
+    return `${this.#name}:\n${this.stdout.slice(-OUTPUT_SHOWN)}${this.stderr.slice(-OUTPUT_SHOWN)}\n`;
   }
 
   get isRunning(): boolean {
@@ -79,6 +82,10 @@ export class Child {
 /** Runs a program to its end and returns what it printed. It throws if the program fails. */
 export async function run(program: string, args: readonly string[], options: SpawnOptions = {}): Promise<string> {
   const child = new Child(program, args, options);
+  // A test that times out does not say what it waited for. This hook runs before the one that kills the process.
+  onTestFinished(() => {
+    if (child.isRunning) process.stderr.write(`This program has not ended: ${child.log}`);
+  });
   const status = await child.exited;
   if (status !== 0)
     throw new RangeError(`${program} ${args.join(" ")} ended with ${String(status)}: ${child.stdout}${child.stderr}`);
