@@ -17,6 +17,8 @@ test("a recovery warns of an old cluster that still runs, and of a signature for
   const running = [expect.stringContaining("replica 0")];
   expect(await warningsOf("snapshot restore @saved --new-cluster @a --reason fire")).toEqual(running);
   expect(await warningsOf("recover plan @b --snapshot @saved --app @app.mjs --reason fire")).toEqual(running);
+  expect(await warningsOf("recover sign @a --home @old/replica-0")).toEqual(running);
+  expect(readFileSync(site.path("b/findings.txt"), "utf8")).toContain("replica 0 of the old cluster still runs");
   await site.stop();
   expect(await warningsOf("snapshot restore @saved --new-cluster @c --reason fire")).toBeUndefined();
 

@@ -21,7 +21,7 @@ import type { CommandContext } from "../context.ts";
 import { count, fields, plural } from "../table.ts";
 import { fillHomes, newClusterOf } from "./restore.ts";
 import { originText } from "./format.ts";
-import { recordSuccessor } from "./successor-warnings.ts";
+import { recordSuccessor, runningWarnings } from "./successor-warnings.ts";
 import type { SnapshotFlags } from "./flags.ts";
 
 export interface RecoverFlags extends SnapshotFlags, AppFlags {
@@ -126,14 +126,15 @@ export async function plan(
     made,
     traitsOf(cluster).certifiesBlocks || trustLog === true ? "" : " (--trust-log includes them)",
   );
-  await writeFile(join(directory, "findings.txt"), `${findings}\n`, { flush: true });
-  const { value, text } = await fillHomes(context, { ...made, directory }, { flags, product }).catch(
+  const { value, text, warnings } = await fillHomes(context, { ...made, directory }, { flags, product }).catch(
     async (error: unknown) => {
       // Remove the new directory, so that the same command can be run again.
       await rm(directory, { recursive: true, force: true });
       throw error;
     },
   );
+  const forSigners = [findings, ...warnings.map((warning) => `warning: ${warning}`)].join("\n");
+  await writeFile(join(directory, "findings.txt"), `${forSigners}\n`, { flush: true });
   context.output.result({ ...value, ...made.findings }, `${findings}\n\n${text}`);
   return undefined;
 }
@@ -220,8 +221,14 @@ function printApproval(
 }
 
 export async function sign(context: CommandContext, directory: string, flags: RecoverFlags): Promise<undefined> {
-  const approval = await signRecovery(directory, await readCluster(flags), await keyOf(flags));
-  printApproval(context, approval, approval.needed, await recordSuccessor(keyFileOf(flags), approval));
+  const old = await readCluster(flags);
+  const approval = await signRecovery(directory, old, await keyOf(flags));
+  const warnings = [
+    ...(await recordSuccessor(keyFileOf(flags), approval)),
+    // A signer may reach a replica that the planner could not.
+    ...(await runningWarnings(old, context.signal)),
+  ];
+  printApproval(context, approval, approval.needed, warnings);
   return undefined;
 }
 

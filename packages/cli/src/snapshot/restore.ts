@@ -115,7 +115,7 @@ export async function fillHomes(
   { output, signal }: CommandContext,
   made: NewCluster,
   { flags, product }: Wanted,
-): Promise<{ readonly value: object; readonly text: string }> {
+): Promise<{ readonly value: object; readonly text: string; readonly warnings: readonly string[] }> {
   const { host, passphraseFile } = flags;
   const unlock = passphraseFile === undefined ? "" : ` --passphrase-file ${passphraseFile}`;
   const { file, directory, origin, homes, clusterPath, created } = made;
@@ -183,5 +183,6 @@ export async function fillHomes(
       ...(warnings.length > 0 && { warnings }),
     },
     text,
+    warnings,
   };
 }

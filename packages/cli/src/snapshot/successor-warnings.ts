@@ -27,7 +27,7 @@ export async function runningWarnings(old: ClusterConfig, signal: AbortSignal): 
   if (running.length === 0) return [];
   return [
     `replica ${running.join(", ")} of the old cluster still runs, so there could be two histories. ` +
-      "Stop the old replicas, and recover from their homes with `recover plan --survivor` to keep their later blocks",
+      "Stop the old replicas. To keep their later blocks, run `recover plan --survivor` with another directory",
   ];
 }
 
@@ -57,7 +57,7 @@ export async function recordSuccessor(
     .map(
       (other) =>
         `this key has also signed for the successor ${other}, and two approved successors are two histories. ` +
-        "Pass this recovery.json on only if that cluster will never run",
+        "Pass this recovery.json on only if the other successor will never run",
     );
   try {
     if (!signed.includes(clusterId)) await appendFile(file, `${prefix}${clusterId}\n`, { flush: true });
