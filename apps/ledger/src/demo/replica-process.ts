@@ -10,8 +10,8 @@ const pathOf = (source: string, bundled: string | URL): string =>
 const LEDGER = pathOf("../main.ts", "../../bin/narses-ledger.js");
 /** The replicas of `demo --serve` run a program that accepts fault commands. */
 const STAGED = pathOf("./staged-replica.ts", new URL("./staged-replica.js", import.meta.url));
-/** A replica that is not ready after this long is killed. */
-const READY_MS = 60_000;
+/** A replica that is not ready after this long is killed. On a busy machine, loading it can take a minute. */
+const READY_MS = 300_000;
 
 export class ReplicaProcess {
   readonly id: number;
@@ -36,11 +36,15 @@ export class ReplicaProcess {
       ? forkReplica(STAGED, home, rejoin ? [home, "--rejoin"] : [home])
       : forkReplica(LEDGER, home);
     this.#child = child;
-    const timer = setTimeout(() => void child.kill(), READY_MS);
+    let late: string | undefined;
+    const timer = setTimeout(() => {
+      late = `it was killed after ${READY_MS / 1_000} s; try again when the machine is less busy`;
+      void child.kill();
+    }, READY_MS);
     await child.ready
       .finally(() => clearTimeout(timer))
       .catch(({ message }: Error) => {
-        throw new NarsesError("CLOSED", `replica ${this.id} did not become ready: ${message}`);
+        throw new NarsesError("CLOSED", `replica ${this.id} did not become ready: ${late ?? message}`);
       });
   }
 
