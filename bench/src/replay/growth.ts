@@ -6,7 +6,7 @@ import { Solo } from "./solo.ts";
 import { payments, type Workload } from "./workloads.ts";
 
 /** The rows of the table, in hundredths of all payments. */
-const MARKS = [2, 4, 7, 10, 15, 20, 30, 40, 50, 60, 70, 80, 90, 100];
+const MARKS = [2, 5, 10, 20, 40, 60, 80, 100];
 const COLUMNS = ["payments", "CPU µs per payment", "memory, MB", "state on disk, MB", "all data on disk, MB"];
 const PLOTS = [
   { id: "growth-cpu", title: "CPU time of a payment", y: "µs", columns: [1] },
