@@ -10,7 +10,7 @@ import type { Digest, SeqNum, StableCheckpoint } from "@narses/core";
 import { assert, seqNum } from "@narses/core";
 import { considerTransfer, fetchState, matchingCheckpoints, moveTo, onCheckpointed } from "./checkpoint.ts";
 import { forget } from "../batching/request.ts";
-import { slotsAscending, dropSlots } from "../state/slots.ts";
+import { dropSlots, renewOpen, slotsAscending } from "../state/slots.ts";
 import { isCompact, type Replica, storeLimit, strong, weak } from "../state/state.ts";
 import { persistDecided } from "../normal-case/vote.ts";
 
@@ -68,7 +68,7 @@ export function onTransferred(r: Replica, stable: StableCheckpoint, obsolete: re
   r.diverged = false;
   r.ownRoots.clear();
   r.executed = stable.seq;
-  r.open = [...r.slots.values()].filter(({ seq }) => seq > stable.seq);
+  renewOpen(r);
   r.handed = stable.seq;
   r.nextSeq = seqNum(Math.max(r.nextSeq, stable.seq + 1));
   r.pulledSeq = stable.seq;

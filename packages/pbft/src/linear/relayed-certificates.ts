@@ -39,12 +39,10 @@ export function onRelay(r: Replica, from: ReplicaId, message: Relay): void {
   if (refusal?.code === "DUPLICATE") return;
   if (refusal !== undefined) return reject(r, from, message.type, refusal.code, refusal.detail);
   if (message.type === "committed") {
-    const { seq } = message.certificate;
-    if (seq > decidedSeq(r)) decide(r, slotAt(r, seq), message.certificate);
+    decide(r, slotAt(r, message.certificate.seq), message.certificate);
     return;
   }
   const { seq } = message.certificate.prePrepare.body;
-  if (seq <= lowWatermark(r)) return;
   // The certificate may arrive before the proposal's payload, so the slot keeps it.
   const slot = slotAt(r, seq);
   slot.relayed = message.certificate;

@@ -30,9 +30,13 @@ export function slotAt(r: Replica, seq: SeqNum): Slot {
   return slot;
 }
 
-/** Removes slots from the log, and renews the list of open slots. */
 export function dropSlots(r: Replica, isObsolete: (slot: Slot) => boolean): void {
   for (const slot of r.slots.values()) if (isObsolete(slot)) r.slots.delete(slot.seq);
+  renewOpen(r);
+}
+
+/** Renews the list of open slots after the log or the last executed slot has jumped. */
+export function renewOpen(r: Replica): void {
   r.open = [...r.slots.values()].filter(({ seq }) => seq > r.executed);
 }
 
