@@ -42,6 +42,11 @@ describe("a reconfiguration", () => {
     expect(ask(slower())).toBe(24);
   });
 
+  test("with a parameter that only a newer release knows is refused", () => {
+    const parameters = { ...ballot.cluster.parameters, futureTicks: 1 };
+    expect(ask({ parameters })).toBe("CHANGE_INVALID");
+  });
+
   test("needs a quorum of signatures, so it works with exactly a quorum alive (parity-ethereum#10293, etcd#1483)", () => {
     const exchange = { replicas: [...members(3), member(3, "new")] };
     expect(ask(exchange, ["replica 0", "replica 1", "new"])).toBe("CHANGE_UNSIGNED");

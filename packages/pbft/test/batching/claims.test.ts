@@ -74,6 +74,12 @@ describe("a backup", () => {
     expect(relayed(b.executed(1))).toEqual([claim("b")]);
   });
 
+  test("relays all its other bundles at once in a new view", () => {
+    const b = backup();
+    for (const name of ["a", "b"]) b.request(name);
+    expect(relayed(enter(b, 1))).toEqual([bundle("a"), bundle("b")]);
+  });
+
   test("holds a repeated claim once, and no more claims than its bound", () => {
     const b = backup({ pendingBundlesMax: 4 });
     for (const name of ["first", "plan", "last"]) {

@@ -1,18 +1,23 @@
-/** Tests when a backup relays a large bundle, with the default timeouts. */
+/** Tests when a replica relays a large bundle, and what it relays at a rotation. */
 import { describe, expect, test } from "vitest";
-import { mintVerified, type Parameters } from "@narses/core";
+import { type Effect, mintVerified, type Parameters } from "@narses/core";
 import { parametersOf } from "@narses/core/internal";
 import {
   batchOf,
   type Bench,
+  bench,
   bundle,
+  configOf,
   decideSlot,
   EPOCH,
   makeBatch,
   prePrepareOf,
+  statusOf,
+  viewChangeOf,
   WALL_MS,
 } from "../support/helpers.ts";
-import { backup, enter } from "../support/steps.ts";
+import { sent } from "../support/changing.ts";
+import { backup, enter, only } from "../support/steps.ts";
 
 const DEFAULTS = parametersOf("current");
 
@@ -40,7 +45,7 @@ describe("large bundles", () => {
     const b = measured();
     announce(b, 2, "a");
     request(b, "a");
-    expect(b.tick(30)).toEqual([]);
+    expect(b.tick(70)).toEqual([]);
     enter(b, 1, [], 1);
     expect(b.tick(20)[0]).toMatchObject({ to: 1, message: { type: "forward" } });
   });
@@ -55,5 +60,30 @@ describe("large bundles", () => {
       decideSlot(b, 3, 0, seq, batchOf(`${seq}`));
     }
     expect(b.status().complaint?.code).toBe("ROTATION");
+  });
+});
+
+describe("while the view of a rotation has not begun", () => {
+  const relayed = (effects: readonly Effect[]) => only("forward", sent(effects)).map((message) => message.bundle);
+
+  function rotating(self: number): Bench {
+    const b = bench(configOf(self));
+    b.request("queued");
+    for (const id of [1, 2]) b.from(id, statusOf({ viewChanges: Uint8Array.of(0b1110 ^ (1 << id)) }));
+    expect(b.status()).toMatchObject({ view: 1, active: false, rotated: true });
+    return b;
+  }
+
+  test("the former primary relays its queue, and new bundles for one request timeout", () => {
+    const b = rotating(0);
+    expect(relayed(b.own(viewChangeOf(0, 1)))).toEqual([bundle("queued")]);
+    expect(relayed(b.request("new"))).toEqual([bundle("new")]);
+    b.tickAlone(10);
+    expect(relayed(b.request("late"))).toEqual([]);
+  });
+
+  test("a backup relays nothing", () => {
+    const b = rotating(3);
+    expect(relayed([...b.own(viewChangeOf(3, 1)), ...b.request("new")])).toEqual([]);
   });
 });

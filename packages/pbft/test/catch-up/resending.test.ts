@@ -41,6 +41,12 @@ describe("for slots that it has executed, a peer", () => {
     for (const seq of [1, 2]) prepareSlot(b, 3, 1, seq, A);
     expect(resent(b, { view: view(1), executedSeq: seqNum(2), ...status })).toEqual(slots);
   });
+
+  test("with amnesia gets no PREPAREs of an earlier view", () => {
+    const b = backup();
+    enter(b, 1, [prepareSlot(b, 3, 0, 1, A)]);
+    expect(resent(b, { view: view(1), executedSeq: seqNum(2), ...amnesia })).toEqual([]);
+  });
 });
 
 test.each<[string, (b: Bench, id: number) => readonly Effect[]]>([

@@ -54,7 +54,7 @@ describe("execution", () => {
     const b = bench(configOf(1));
     decide(b, 1);
     expect(() => b.executed(2)).toThrow(InvariantViolation);
-    expect(() => bench(configOf(1)).executed(1)).toThrow(InvariantViolation);
+    expect(() => bench(configOf(1)).executed(1)).toThrow("executed 1 out of order");
     b.executed(1);
     expect(() => b.executed(1)).toThrow(InvariantViolation);
   });
