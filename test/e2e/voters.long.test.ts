@@ -238,7 +238,10 @@ test(
       new RegExp(`2 of 4 replicas vote, 3 are needed to order payments. They wait for ${advice.source}`),
     );
     // On a busy machine, a line about a slow disk or a slow term may come first.
-    await untilPrinted("why", new RegExp(`^Replica 0 is waiting for ${advice.source}`, "m"));
+    await untilPrinted(
+      "why",
+      new RegExp(`^(?:Slow: (?!replica \\d as the primary).*\\n+)*Replica 0 is waiting for ${advice.source}`),
+    );
     const options = ["--rejoin", "--trust-survivors"];
 
     await cluster.stop(survivor);
