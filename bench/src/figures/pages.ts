@@ -51,7 +51,7 @@ function describeSource({ runs, version, commit, processor }: Part, usual: Envir
   const machine = (processor ?? usual.processor) === usual.processor ? "" : `, with the processor ${processor}`;
   const code = `version ${version}${commit === undefined ? "" : `, on commit ${commit}`}${machine}`;
   if (runs === 1) return `These figures come from one run of ${code}.`;
-  return `Each figure is the median of ${runs} runs of ${code}. Their range is in parentheses.`;
+  return `Each figure is the median of ${runs} runs of ${code}, with their range.`;
 }
 
 function paragraphsOf(name: string, figures: Figures): readonly string[] {
