@@ -21,20 +21,19 @@ import { hasher } from "@narses/crypto";
 import type { Epochs } from "@narses/client";
 import { silentLogger, type KeepBlocks } from "@narses/runtime";
 import { encodePayload, type Codec } from "@narses/wire";
-import { CallForger } from "../adversaries/call-forger.ts";
 import { falsifyReport } from "../adversaries/false-hashes.ts";
 import type { Outgoing } from "../adversaries/policy.ts";
 import { type Application, COUNTER, ownInstanceOf, RENEWING_COUNTER } from "../application.ts";
 import { isAwaited, isChecked } from "../faults/budget.ts";
 import { speedOf } from "../faults/terrain.ts";
 import type { Answer } from "../engine/app.ts";
-import type { ClientBytes, SimClient, Submitter } from "../clients/client.ts";
+import type { SimClient, Submitter } from "../clients/client.ts";
 import { Reader } from "../clients/reader.ts";
 import { READER, RealClients } from "../clients/real-clients.ts";
+import { ClientTransports } from "./client-transports.ts";
 import { hasRealClients, type ClusterSetup, clusterSetupOf, restrictsReading } from "./cluster-setup.ts";
 import type { EpochRules } from "../epochs/book.ts";
 import { Changes } from "../epochs/changes.ts";
-import { lateReadIn } from "../epochs/late-reads.ts";
 import { liveConfig } from "../epochs/live-config.ts";
 import { splitAtNewEpoch } from "../epochs/split.ts";
 import { hasSlowOperation, isOn } from "../features/features.ts";
@@ -43,15 +42,13 @@ import { Retention } from "../retention/retention.ts";
 import { tasksOf } from "../supervision/tasks.ts";
 import { TimeLimit } from "../supervision/time-limit.ts";
 import { BlockReader } from "./executed-block.ts";
-import { SimClientTransport, type Accepted, type Caller, type Listener } from "../links/client-transport.ts";
 import { Connections } from "../links/connections.ts";
 import type { SimNode, WatchedDisk, WatchedLog } from "../node.ts";
 import { drawNextParameters, type RunPlan } from "../options.ts";
 import type { Process } from "../base/process.ts";
 import { ReplicaNode } from "./replica-node.ts";
 import type { OutgoingFrame, ReplicaNodeWorld } from "./replica-node-world.ts";
-import { answerOf, errorCodeOf, falsifyReply } from "./replies.ts";
-import { RestrictedReading } from "./restricted-reading.ts";
+import { ScriptedLinks } from "./scripted-links.ts";
 import type { Random } from "../base/random.ts";
 import { Violation } from "../base/violation.ts";
 import type { WireKeyring } from "./wire-keyring.ts";
@@ -75,33 +72,16 @@ export class ReplicaWorld extends World implements ReplicaNodeWorld<ReplicaNode>
   private readonly operationRandoms = new Map<number, Random>();
   private readonly byNode = new Map<SimNode, ReplicaNode>();
   private readonly reader = new BlockReader();
-  /** The open client connections, keyed by client index and node name. */
-  private readonly clientLinks = new Map<string, Accepted | undefined>();
-  private readonly submitted = new Map<Digest, Bundle>();
   /** The hash of block 0, once a replica has created it. */
   private genesisRoot: Digest | undefined;
-  private calls = 0;
   /** The client that checks lease reads. It exists only if leaders have leases. */
   private readonly leaseReader: Reader | undefined;
   private readonly realClients: RealClients | undefined;
-  private readonly restricted: RestrictedReading | undefined;
   private readonly timeLimit = hasSlowOperation(this.plan.features) ? new TimeLimit() : undefined;
   private readonly retention: Retention | undefined;
   private readonly history: HistoryOracle | undefined;
-  private transports = 0;
-  readonly clientBytes: ClientBytes = {
-    send: (client, to, frame) => {
-      for (const node of this.byNode.values()) if (node.id === to) this.sendToNode(client, node, frame);
-    },
-    call: (client, to, method, params) => {
-      this.clientBytes.send(
-        client,
-        to,
-        this.setup.rosters.of(0).codec.encodeClient({ type: "call", id: ++this.calls, method, params }),
-      );
-      return this.calls;
-    },
-  };
+  private readonly transports: ClientTransports;
+  readonly clientBytes: ScriptedLinks;
 
   /** @param application the application to run. The default is the built-in counter. */
   constructor(plan: RunPlan, application?: Application) {
@@ -150,7 +130,8 @@ export class ReplicaWorld extends World implements ReplicaNodeWorld<ReplicaNode>
     this.history = isJudged
       ? new HistoryOracle(this, { settingOf: (node) => this.keepBlocksOf(node), archived })
       : undefined;
-    this.restricted = restrictsReading(plan) ? new RestrictedReading(this, setup) : undefined;
+    this.clientBytes = new ScriptedLinks(this, setup, this.garbage, this.leaseReader);
+    this.transports = new ClientTransports(this, setup);
     this.realClients = !hasRealClients(plan, application)
       ? undefined
       : new RealClients(this, {
@@ -359,61 +340,7 @@ export class ReplicaWorld extends World implements ReplicaNodeWorld<ReplicaNode>
   // ── clients ──
 
   sendBundle(client: SimClient, to: ReplicaId, bundle: Bundle): void {
-    this.submitted.set(bundle.digest, bundle);
-    for (const node of this.byNode.values()) if (node.id === to) this.sendToNode(client, node, bundle.bytes);
-  }
-
-  private sendToNode(client: SimClient, node: ReplicaNode, frame: Uint8Array): void {
-    const { index } = client.options;
-    this.network.send(CLIENT_ENDPOINT + index, node.options.index, frame.length, () =>
-      this.clientLinks.get(`${index} ${node.name}`)?.receive(frame),
-    );
-  }
-
-  /** Connects every client to a node. Each asks for its session, so that replies come back over this connection. */
-  private connectClients(node: ReplicaNode): void {
-    for (const client of this.clients) {
-      const { index, key } = client.options;
-      const deliver = (frame: Uint8Array): void => {
-        const codec = this.codecOf(node);
-        const forger = { codec, signer: node.options.signer, random: this.garbage, coverage: this.coverage };
-        // A true reply gets a write acknowledged that only one correct replica has executed, which tests mirrors most.
-        const isHelping = this.plan.mirrors !== undefined && this.garbage.chance(0.7);
-        const sent = node.byzantine && node.policies.length > 0 && !isHelping ? falsifyReply(frame, forger) : frame;
-        this.network.send(node.options.index, CLIENT_ENDPOINT + index, sent.length, () => {
-          const decoded = codec.decodeToClient(sent);
-          prover?.(decoded);
-          this.toClient(client, node, decoded);
-        });
-      };
-      const link = node.accept(`client ${index}`, { deliver, closed: () => undefined });
-      const prover = this.restricted?.proverFor(index, node, link);
-      this.clientLinks.set(`${index} ${node.name}`, link);
-      const params = encodePayload({ client: key.id });
-      this.sendToNode(
-        client,
-        node,
-        this.setup.rosters.of(0).codec.encodeClient({ type: "call", id: ++this.calls, method: "session", params }),
-      );
-    }
-  }
-
-  private toClient(client: SimClient, from: ReplicaNode, decoded: ReturnType<Codec["decodeToClient"]>): void {
-    if (!decoded.ok) return;
-    const message = decoded.value;
-    switch (message.type) {
-      case "executed":
-        return client.onNotice(from.id, message.bundleDigest, message.seq);
-      case "refused":
-        return from.byzantine ? undefined : client.onRefused(message.code);
-      case "call-result":
-        if (message.ok) this.leaseReader?.onResult(from.id, message.id, message.value);
-        return message.ok || from.byzantine ? undefined : client.onRefused(errorCodeOf(message.value));
-      case "reply": {
-        const answer = answerOf(message.reply, this.submitted.get(message.reply.bundleDigest));
-        if (answer !== undefined) client.onAnswer(from.id, answer);
-      }
-    }
+    this.clientBytes.sendBundle(client, to, bundle);
   }
 
   override onAccepted(client: Submitter, bundle: Bundle, answer: Answer): void {
@@ -449,48 +376,13 @@ export class ReplicaWorld extends World implements ReplicaNodeWorld<ReplicaNode>
   }
 
   clientTransport(index: number, process: Process): ClientTransport {
-    return this.transportFrom(CLIENT_ENDPOINT + index, process, this.founded, true);
+    return this.transports.from(CLIENT_ENDPOINT + index, process, this.founded, true);
   }
 
   dial(node: ReplicaNode, process: Process, cluster: ClusterConfig): ClientTransport {
     const isRemoved = cluster.replicas[node.id]?.publicKey !== toHex(node.options.signingKey.publicKey);
     // A Byzantine replica that was removed never finishes its handover, so it stays in its old epoch.
-    return this.transportFrom(node.options.index, process, cluster, !(node.byzantine && isRemoved));
-  }
-
-  private transportFrom(endpoint: number, process: Process, cluster: ClusterConfig, works: boolean): ClientTransport {
-    const random = this.random.split(`transport ${this.transports++}`);
-    const onForgedLink = (): void => this.note(undefined, "# is told of an epoch that does not follow");
-    const callForger = new CallForger(this.setup.rosters.of(0).codec, random, onForgedLink);
-    const listenerOf = (node: ReplicaNode): Listener => {
-      const isWatched = endpoint === CLIENT_ENDPOINT + READER && !node.byzantine;
-      const accept: Listener["accept"] = (caller) =>
-        node.accept(`endpoint ${endpoint}`, isWatched ? this.watchingReads(node, caller) : caller);
-      return callForger.around({ endpoint: node.options.index, accept }, node.policies.length > 0);
-    };
-    return new SimClientTransport({
-      network: this.network,
-      process,
-      random,
-      endpoint,
-      cluster: works ? cluster : { ...cluster, replicas: [] },
-      find: ({ publicKey }) => {
-        const holders = [...this.byNode.values()].filter(
-          (node) => toHex(node.options.signingKey.publicKey) === publicKey,
-        );
-        return holders.length === 0 ? undefined : listenerOf(random.pick(holders));
-      },
-    });
-  }
-
-  private watchingReads(node: ReplicaNode, caller: Caller): Caller {
-    return {
-      ...caller,
-      deliver: (frame) => {
-        this.failure ??= lateReadIn(frame, node.name, this.codecOf(node), this.book);
-        caller.deliver(frame);
-      },
-    };
+    return this.transports.from(node.options.index, process, cluster, !(node.byzantine && isRemoved));
   }
 
   // ── epochs ──
@@ -548,8 +440,7 @@ export class ReplicaWorld extends World implements ReplicaNodeWorld<ReplicaNode>
   }
 
   onListening(node: ReplicaNode): void {
-    this.connectClients(node);
-    this.restricted?.connectOutsider(node);
+    this.clientBytes.connect(node);
   }
 
   onTurn(node: ReplicaNode, log: WatchedLog): void {
