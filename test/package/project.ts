@@ -21,6 +21,9 @@ export const userEnvironment = (): NodeJS.ProcessEnv =>
     ),
   );
 
+/** Since version 11, npm warns of unknown settings on the machine. Those say nothing about the package. */
+const SETTINGS_WARNING = /^npm warn Unknown (?:user|global|env) config .*\n/gm;
+
 export class Project {
   readonly directory: string;
 
@@ -53,7 +56,7 @@ export class Project {
       maxBuffer: 64 << 20,
     });
     if (error !== undefined) throw error;
-    return { status, said: stdout + stderr };
+    return { status, said: stdout + stderr.replace(SETTINGS_WARNING, "") };
   }
 
   /** Returns what the command printed. @throws TypeError with that text if the command fails. */
