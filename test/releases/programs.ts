@@ -80,7 +80,7 @@ export function laterRelease(folder: string) {
   const invent: Plugin = {
     name: "invent",
     setup: (context) =>
-      context.onLoad({ filter: /core.src.switches\.ts$/ }, ({ path }) => ({
+      context.onLoad({ filter: /core.src.*\bswitches\.ts$/ }, ({ path }) => ({
         loader: "ts",
         contents: readFileSync(path, "utf8")
           .replace("] as const;", ', "9.9"] as const;')
