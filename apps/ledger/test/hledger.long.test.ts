@@ -3,7 +3,7 @@
  * What it accepts, hledger must accept too, with the same movements in every transaction.
  */
 import { spawnSync } from "node:child_process";
-import { expect, it } from "vitest";
+import { expect, it, vi } from "vitest";
 import { hasPrograms } from "../../../test/support/programs.ts";
 import type { Payment } from "../src/csv/formats.ts";
 import { readPaymentFile } from "../src/files/payment-file.ts";
@@ -61,6 +61,9 @@ function hledger(journal: string): Readonly<Record<string, number>> | string {
     ]),
   );
 }
+
+// Most seeds start a process, so the time limit grows with their number.
+vi.setConfig({ testTimeout: 600_000 + SEEDS * 200 });
 
 const withHledger = it.runIf(hasPrograms("hledger"));
 
