@@ -5,7 +5,15 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { changeTo, connect, signChange, type AppClient, type ClusterChange } from "@narses/client";
+import {
+  changeTo,
+  connect,
+  Epochs,
+  followByAsking,
+  signChange,
+  type AppClient,
+  type ClusterChange,
+} from "@narses/client";
 import {
   defineStateMachine,
   epoch,
@@ -430,15 +438,27 @@ describe.each<EngineName>(["raft", "paxos"])("a running cluster of three with en
   );
 });
 
-test("the only replica that stays takes the state and all blocks, although it learns of the new epoch first", async () => {
-  const { change, client, homes, replicas, load, start } = await bank();
+/** Gives a home the cluster file with the link to the next epoch, as `cluster show --save` does. */
+async function saveNewFile(founded: ClusterConfig, home: string): Promise<void> {
+  const epochs = new Epochs(founded);
+  const transport = createClientTransport({ cluster: founded, clusterId: epochs.clusterId });
+  expect(await followByAsking(epochs, transport, AbortSignal.timeout(PATIENCE_MS), { untilLater: true })).toBe(true);
+  writeFileSync(join(home, "cluster.json"), JSON.stringify(epochs.file));
+}
+
+test.each([
+  { source: "the other replicas", hasNewFile: false },
+  { source: "its cluster file", hasNewFile: true },
+])("the only replica that stays takes the state and all blocks, with the link from $source", async ({ hasNewFile }) => {
+  const { change, client, founded, homes, replicas, load, start } = await bank();
   const [first, ...leaving] = replicas as [RunningReplica, ...RunningReplica[]];
   await first.stop();
   await load.more(40);
   await load.stop();
   await change(({ replicas: now }) => ({ f: 0, replicas: now.slice(0, 1) }), homes);
   await inEpoch(leaving, 1);
-  // It hears no peer at first, so it has to ask for the link.
+  if (hasNewFile) await saveNewFile(founded, homes[0] as string);
+  // It hears no peer at first, so it has the link before it can fetch anything.
   let connectPeers: (() => Promise<void>) | undefined;
   const late: ReplicaOptions["transport"] = (context) => {
     const inner = createTransport(context);

@@ -55,6 +55,7 @@ export type { Probe } from "./telemetry/probe.ts";
 export { Trace } from "./telemetry/trace.ts";
 export { appVersionsOf, type AppVersions } from "./features.ts";
 export type { Fork } from "./forks/fork.ts";
+export { dependsOnLeavers } from "./epochs/catch-up.ts";
 export { HAND_OVER_CALL } from "./epochs/hand-over-call.ts";
 export {
   blocksSchema,

@@ -87,6 +87,10 @@ export interface LinkStore {
   readonly markerDirectory: string;
 }
 
+/** Returns whether either directory has a file for the link that begins `epoch`, even a damaged one. */
+export const hasStoredLink = ({ dataDirectory, markerDirectory }: LinkStore, epoch: number): boolean =>
+  [dataDirectory, markerDirectory].some((directory) => read(pathOf(directory, epoch)) !== undefined);
+
 /** An older release would skip a link with a switch that it lacks, and then take the later data for damage. */
 function dataFormatOf({ parameters, appHash }: ClusterConfig): number {
   const on = SWITCHES.filter(({ name }) => isSwitchedOn(parameters, name));

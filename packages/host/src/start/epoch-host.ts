@@ -20,10 +20,14 @@ export interface EpochHost {
 }
 
 /**
- * Starts the epoch manager, and resolves once the replica runs.
+ * Starts the epoch manager, and resolves once the replica runs. Its first instance then gets `withheldLink`.
  * @throws the error that prevents the start. Nothing is left running in that case.
  */
-export async function startEpochHost(options: ReplicaOptions, surroundings: Surroundings): Promise<EpochHost> {
+export async function startEpochHost(
+  options: ReplicaOptions,
+  surroundings: Surroundings,
+  withheldLink: Uint8Array | undefined,
+): Promise<EpochHost> {
   const { home, epochs, logger, damage, admin } = surroundings;
   const network = new Network();
   /** The epoch whose preflight check this replica took part in while it was joining. */
@@ -42,11 +46,14 @@ export async function startEpochHost(options: ReplicaOptions, surroundings: Surr
       const { epoch } = epochs.current.cluster;
       // Peers and clients must see a repair or an interruption as a restart, and not as a replica that hangs.
       if (epoch === previous || damage.isPending) await network.close();
-      const own = previous === undefined ? options : { ...options, retryOperation: false };
+      const isFirst = previous === undefined;
+      const own = isFirst ? options : { ...options, retryOperation: false };
       previous = epoch;
       for (;;) {
         try {
-          return await startInstance(own, { ...surroundings, ...events, network }, awaited);
+          const instance = await startInstance(own, { ...surroundings, ...events, network }, awaited);
+          if (isFirst && withheldLink !== undefined) events.onEpochEnd(withheldLink);
+          return instance;
         } catch (error) {
           // The stores had opened, but one of the first reads has met damage.
           if (!isDamage(error) || !damage.isPending) throw error;

@@ -12,6 +12,7 @@ import { isMember, loadHome, type ReplicaHome } from "../home/home.ts";
 import { DamageRecord } from "../repair/damage-record.ts";
 import { checkReplicaOptions, type ReplicaOptions } from "./replica-options.ts";
 import { startEpochHost, type EpochHost } from "./epoch-host.ts";
+import { startingPointOf } from "./withheld-link.ts";
 import { createPinoLogger } from "../telemetry/pino-logger.ts";
 
 /** A replica that `startReplica` has started. `await using` stops it. */
@@ -83,7 +84,7 @@ export async function startReplica<Op, Result, Question, Answer>(
   options: ReplicaOptions<Op, Result, Question, Answer>,
 ): Promise<RunningReplica<Op, Result, Question, Answer>> {
   checkReplicaOptions(options);
-  const home = reachable(await loadHome(options.home, options.passphrase));
+  const { home, withheldLink } = startingPointOf(reachable(await loadHome(options.home, options.passphrase)));
   checkFileAccess(home);
   const clock = options.clock ?? systemClock;
   const incidents = new Incidents(() => clock.monotonicMs());
@@ -102,15 +103,8 @@ export async function startReplica<Op, Result, Question, Answer>(
       "this replica prunes without waiting for an archive, and a block that all replicas prune is gone. " +
         'To keep the history, run `archive`, and add its key to keepBlocks as "archive"',
     );
-  const host = await startEpochHost(options as ReplicaOptions, {
-    home,
-    epochs: home.epochs,
-    clock,
-    incidents,
-    logger,
-    damage,
-    admin,
-  });
+  const surroundings = { home, epochs: home.epochs, clock, incidents, logger, damage, admin };
+  const host = await startEpochHost(options as ReplicaOptions, surroundings, withheldLink);
   return running(home, host, admin, options);
 }
 
