@@ -2,6 +2,7 @@
 import { setImmediate as turn } from "node:timers/promises";
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
+import { toHex } from "@narses/core";
 import { expect, test } from "vitest";
 import { HOLDERS } from "./holders.ts";
 
@@ -36,4 +37,15 @@ test.each(Object.entries(HOLDERS))("the count covers the memory of %s", async (_
   const heldBytes = withHolder - (await usedBytes());
   expect(heldBytes).toBeLessThan(countedBytes + SLACK_BYTES);
   expect(heldBytes).toBeGreaterThan(countedBytes / 16);
+});
+
+// These are the lengths of a subpage's name on the wire and in the database, and of a signature.
+test.each([33, 37, 64])("the hexadecimal form of %i bytes takes little more memory than its digits", async (length) => {
+  const count = 20_000;
+  const texts = Array.from({ length: count }, (_, i) => toHex(new Uint8Array(length).fill(i)));
+  const withTexts = await usedBytes();
+  texts.length = 0;
+  const bytesOfOne = (withTexts - (await usedBytes())) / count;
+  expect(bytesOfOne).toBeLessThan(4 * length);
+  expect(bytesOfOne).toBeGreaterThan(length);
 });

@@ -1,10 +1,12 @@
 /** Portable helpers that convert between bytes and lower-case hex, and compare byte arrays. */
-const DIGITS: readonly string[] = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, "0"));
 
-/** The length of a digest or key, which is the most common input. */
-const DIGEST_BYTES = 32;
+/** Hashes, signatures and names are no longer than this. A longer input is encoded in parts. */
+const PART_BYTES = 64;
 const CODES: Uint8Array = Uint8Array.from("0123456789abcdef", (digit) => digit.charCodeAt(0));
-const units: number[] = new Array<number>(2 * DIGEST_BYTES).fill(0);
+/** A reusable list of character codes for each length of a part. */
+const UNITS: readonly number[][] = Array.from({ length: PART_BYTES + 1 }, (_, length) =>
+  new Array<number>(2 * length).fill(0),
+);
 
 /**
  * Encodes bytes as lower-case hex digits.
@@ -13,16 +15,17 @@ const units: number[] = new Array<number>(2 * DIGEST_BYTES).fill(0);
  * toHex(Uint8Array.of(0, 255)); // "00ff"
  */
 export function toHex(bytes: Uint8Array): string {
-  if (bytes.length === DIGEST_BYTES) return digestHex(bytes);
   let text = "";
-  for (const byte of bytes) text += DIGITS[byte];
+  for (let from = 0; from < bytes.length; from += PART_BYTES)
+    text += partHex(bytes, from, Math.min(PART_BYTES, bytes.length - from));
   return text;
 }
 
-/** Builds the string in one call. Repeated concatenation would build a rope, which is costly to flatten later. */
-function digestHex(bytes: Uint8Array): string {
-  for (let i = 0; i < DIGEST_BYTES; i++) {
-    const byte = bytes[i] ?? 0;
+/** Builds the string in one call. Appending each byte would build a rope, which takes far more memory. */
+function partHex(bytes: Uint8Array, from: number, length: number): string {
+  const units = UNITS[length] ?? [];
+  for (let i = 0; i < length; i++) {
+    const byte = bytes[from + i] ?? 0;
     units[2 * i] = CODES[byte >>> 4] ?? 0;
     units[2 * i + 1] = CODES[byte & 15] ?? 0;
   }

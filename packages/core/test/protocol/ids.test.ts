@@ -35,4 +35,12 @@ describe("identifiers", () => {
     expect(bytesEqual(fromHex(toHex(bytes)), bytes)).toBe(true);
     for (const bad of ["a", "zz", "0x"]) expect(() => fromHex(bad)).toThrow(RangeError);
   });
+
+  test("hex encoding agrees with Node's for every length, also for a view into a larger array", () => {
+    const bytes = Uint8Array.from({ length: 300 }, (_, i) => 255 - 7 * i);
+    for (let length = 0; length < bytes.length; length++) {
+      const part = bytes.subarray(1, 1 + length);
+      expect(toHex(part)).toBe(Buffer.from(part).toString("hex"));
+    }
+  });
 });
