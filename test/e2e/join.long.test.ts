@@ -132,8 +132,8 @@ const STATE_MB = Number(process.env["NARSES_E2E_STATE_MB"] ?? 1_024);
 const RECORD_BYTES = 16 << 10;
 const RECORDS_PER_MB = 64;
 /**
- * The limit on a process's memory growth, whatever the size of the state. It covers chunks in flight, LevelDB's buffers
- * and garbage. In measurements the joiner grew by 190 MB for a state of 128 MB, and by 233 MB for one of 1,024 MB.
+ * The limit on a process's memory growth. It covers chunks in flight, LevelDB's buffers and garbage. The joiner also
+ * holds the name and the hash of each subpage, so a much larger state needs more. For 1,024 MB it grew by about 240 MB.
  */
 const GROWTH_MB_MAX = 300;
 /** The polling interval for a transfer that takes minutes. */

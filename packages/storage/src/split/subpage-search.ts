@@ -2,12 +2,15 @@
  * Works out which subpages a fetched state needs. It descends from the staged pages of the buckets, and stops wherever
  * the live state has the same subpage, because that one then has the same subpages too.
  */
-import { bytesEqual } from "@narses/core";
+import { bytesEqual, toHex } from "@narses/core";
 import type { PageId, Reference, SubpageName } from "./names.ts";
 
-export interface StagedPage {
-  readonly hash: Uint8Array;
-  readonly references: readonly Reference[];
+/** The staged subpages. */
+export interface StagedSubpages {
+  /** The hashes are hexadecimal, because a short string takes half the memory of a short array. */
+  readonly hashes: ReadonlyMap<SubpageName, string>;
+  /** Only pages that have references are listed. */
+  readonly references: ReadonlyMap<PageId, readonly Reference[]>;
 }
 
 /** The subpages of the durable state. */
@@ -20,17 +23,13 @@ export class SubpageSearch {
   /** The staged subpages that belong to the fetched state. */
   readonly used: Set<SubpageName> = new Set();
   readonly #kept = new Set<SubpageName>();
-  readonly #staged: ReadonlyMap<SubpageName, StagedPage>;
+  readonly #staged: StagedSubpages;
   readonly #live: LiveSubpages | undefined;
   /** The references that were not followed yet. */
   #open: readonly Reference[];
 
   /** `references` are those of the staged pages of the buckets. `live` is undefined if it has no subpages. */
-  constructor(
-    references: readonly Reference[],
-    staged: ReadonlyMap<SubpageName, StagedPage>,
-    live: LiveSubpages | undefined,
-  ) {
+  constructor(references: readonly Reference[], staged: StagedSubpages, live: LiveSubpages | undefined) {
     this.#open = references;
     this.#staged = staged;
     this.#live = live;
@@ -41,10 +40,9 @@ export class SubpageSearch {
     const missing: Reference[] = [];
     const open = this.#open.toReversed();
     for (let next = open.pop(); next !== undefined; next = open.pop()) {
-      const staged = this.#staged.get(next.name);
-      if (staged !== undefined && bytesEqual(staged.hash, next.hash)) {
+      if (this.#staged.hashes.get(next.name) === toHex(next.hash)) {
         this.used.add(next.name);
-        open.push(...staged.references.toReversed());
+        open.push(...(this.#staged.references.get(next.name) ?? []).toReversed());
       } else if (await this.#isLive(next)) this.#kept.add(next.name);
       else missing.push(next);
     }

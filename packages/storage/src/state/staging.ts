@@ -2,11 +2,11 @@
  * The staging area, where a fetched state is assembled page by page beside the live state. Staged pages survive a crash
  * and a change of target, because only a page's hash decides whether it can be used.
  */
-import { bytesEqual, type BlockHeader, type Hasher, type SeqNum } from "@narses/core";
+import { bytesEqual, toHex, type BlockHeader, type Hasher, type SeqNum } from "@narses/core";
 import type { PageId, Reference, SubpageName } from "../split/names.ts";
 import { NO_PAGE } from "../split/plain-page.ts";
 import { referencesIn } from "../split/references.ts";
-import { SubpageSearch, type LiveSubpages, type StagedPage } from "../split/subpage-search.ts";
+import { SubpageSearch, type LiveSubpages } from "../split/subpage-search.ts";
 import { encodeAnchor } from "./anchor.ts";
 import type { PageBackend } from "./backend.ts";
 import { dropStaged, finishInstall, firstMissing, stageAs } from "./install.ts";
@@ -59,8 +59,9 @@ class Staging implements StateStaging {
   readonly #options: StagingOptions;
   readonly #staged = new Map<number, Uint8Array>();
   /** The references of those staged pages that have any. */
-  readonly #references = new Map<number, readonly Reference[]>();
-  readonly #subpages = new Map<SubpageName, StagedPage>();
+  readonly #references = new Map<PageId, readonly Reference[]>();
+  /** The hexadecimal hash of each staged subpage. */
+  readonly #subpages = new Map<SubpageName, string>();
   /** The search for the tree that was last asked about. It is void once the page of a bucket is staged. */
   #search: { readonly tree: HashTree; readonly subpages: SubpageSearch } | undefined;
 
@@ -71,17 +72,18 @@ class Staging implements StateStaging {
   /** Takes note of a page that the backend has staged. */
   note(id: PageId, page: Uint8Array): void {
     const { hasher, live } = this.#options;
+    if (typeof id === "number" && id >= 2 ** live.bits) return;
     const hash = leafHash(hasher, page);
-    const references = referencesIn(hasher, id, page).map((each) => ({ ...each, hash: new Uint8Array(each.hash) }));
     if (typeof id === "string") {
       if (this.#search?.subpages.used.has(id) === true) this.#search = undefined;
-      this.#subpages.set(id, { hash, references });
-    } else if (id < 2 ** live.bits) {
+      this.#subpages.set(id, toHex(hash));
+    } else {
       this.#search = undefined;
       this.#staged.set(id, hash);
-      if (references.length > 0) this.#references.set(id, references);
-      else this.#references.delete(id);
     }
+    const references = referencesIn(hasher, id, page).map((each) => ({ ...each, hash: new Uint8Array(each.hash) }));
+    if (references.length > 0) this.#references.set(id, references);
+    else this.#references.delete(id);
   }
 
   get live(): TreeNodes {
@@ -130,8 +132,11 @@ class Staging implements StateStaging {
 
   #searchFor(tree: HashTree): SubpageSearch {
     if (this.#search?.tree === tree) return this.#search.subpages;
-    const references = [...this.#references].flatMap(([bucket, own]) => (this.#replaces(tree, bucket) ? own : []));
-    this.#search = { tree, subpages: new SubpageSearch(references, this.#subpages, this.#options.liveSubpages()) };
+    const references = [...this.#references].flatMap(([id, own]) =>
+      typeof id === "number" && this.#replaces(tree, id) ? own : [],
+    );
+    const staged = { hashes: this.#subpages, references: this.#references };
+    this.#search = { tree, subpages: new SubpageSearch(references, staged, this.#options.liveSubpages()) };
     return this.#search.subpages;
   }
 
