@@ -24,6 +24,13 @@ export type Entry = readonly [key: Uint8Array, value: Uint8Array];
 /** An undefined value deletes the key. */
 export type Change = readonly [key: Uint8Array, value: Uint8Array | undefined];
 
+/**
+ * Makes an entry of a scanned batch. A whole batch may survive a young collection. V8 would then put all later arrays
+ * of the same literal into the old generation, where they keep their bytes alive. It does not track `Array.of` that way.
+ */
+export const pairOf = <Key, Value>(key: Key, value: Value): readonly [Key, Value] =>
+  Array.of<Key | Value>(key, value) as [Key, Value];
+
 /** Both ends belong to the range. */
 export interface KeyRange {
   readonly gte: Uint8Array;
@@ -103,7 +110,7 @@ export class Database {
       if (next === undefined) return;
       last = next;
       left -= entries.length;
-      yield entries.map(([key, value]) => [key, plain(value) ?? NOTHING]);
+      yield entries.map(([key, value]) => pairOf(key, plain(value) ?? NOTHING));
     }
   }
 

@@ -18,7 +18,7 @@ import { joinPath } from "../files/file-system.ts";
 import { nodeFileSystem } from "../files/node-file-system.ts";
 import { ScratchFile } from "../files/scratch-file.ts";
 import { markCorrected, mayHaveReturnedKeys } from "../level/corrected-mark.ts";
-import { openDatabase, type Change, type Database, type KeyRange } from "../level/database.ts";
+import { openDatabase, pairOf, type Change, type Database, type KeyRange } from "../level/database.ts";
 import { namesIn } from "../level/files.ts";
 import type { DamageOptions } from "../level/guard.ts";
 import { isMarked } from "../page-log/mark.ts";
@@ -127,7 +127,7 @@ export class LevelBackend implements PointerDatabase {
 
   async *#batches(kind: number, from: PageId): AsyncGenerator<readonly (readonly [PageId, Uint8Array])[]> {
     for await (const batch of this.#db.batches({ ...rangeOf(kind), gte: keyOf(kind, from) }))
-      yield batch.map(([key, value]) => [idIn(key), value]);
+      yield batch.map(([key, value]) => pairOf(idIn(key), value));
   }
 
   page(id: PageId): Uint8Array | undefined {
