@@ -48,6 +48,34 @@ describe("websockets", () => {
     expect(probe.gone).toEqual([]);
   });
 
+  it.each([
+    ["has no mask", "8200"],
+    ["sets a reserved bit", "a28000000000"],
+    ["is too long", "82ff000000001000000000000000"],
+    ["has an unknown opcode", "838000000000"],
+    ["is text that is not UTF-8", "818100000000ff"],
+  ])("a frame that %s ends only its own connection", async (_, frame) => {
+    const [port = 0] = await reservePorts(1);
+    const listen = [`/ip4/127.0.0.1/tcp/${port}/ws`];
+    const cluster = await clusterOf([port]);
+    // No deadline closes the connection during the test, so only the error can.
+    const { probe } = await net.replica(cluster, 0, { listen, limits: { dialMs: 600_000 } });
+    const visitor = connect(port, "127.0.0.1").on("error", () => undefined);
+    visitor.write(
+      "GET / HTTP/1.1\r\nHost: localhost\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n" +
+        "Sec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\nSec-WebSocket-Version: 13\r\n\r\n",
+    );
+    expect(String((await once(visitor, "data"))[0])).toContain(" 101 ");
+    // An error without a listener is an uncaught exception, which fails the run.
+    visitor.write(Buffer.from(frame, "hex"));
+    await new Promise((resolve) => visitor.resume().once("close", resolve));
+    const replicas = cluster.replicas.map((replica) => ({ ...replica, addresses: listen }));
+    const browser = await net.client({ ...cluster, replicas });
+    await browser.probe.untilConnected(id(0));
+    browser.transport.send(id(0), numbered(1, 100));
+    await probe.until("a frame", () => probe.clientFrames.length === 1);
+  });
+
   it("carry a client's frames both ways, large ones too, beside TCP", async () => {
     const [tcp = 0, ws = 0] = await reservePorts(2);
     const cluster = await clusterOf([tcp]);

@@ -11,6 +11,7 @@ import { tcpTransport } from "#tcp";
 import { describe, reset, settledWithin } from "../connections/describe.ts";
 import { guarded, joined, STREAMS_PER_CONNECTION_MAX } from "./guard.ts";
 import { withDeadline } from "./websocket-deadline.ts";
+import { withErrorsHandled } from "./websocket-errors.ts";
 import type { NetworkLimits } from "../limits.ts";
 
 /** `stopNode` waits up to `FLUSH_MS` for queues to empty, then up to `STOP_MS` for libp2p. */
@@ -50,7 +51,7 @@ export async function createNode(options: NodeOptions): Promise<Libp2p> {
     addresses: { listen: [...options.listen] },
     transports: [
       ...(tcp === undefined ? [] : [noting(tcp, refused)]),
-      noting(withDeadline(webSockets(), limits.dialMs), refused),
+      noting(withDeadline(withErrorsHandled(webSockets()), limits.dialMs), refused),
     ],
     connectionEncrypters: [joined(noise({ crypto: noiseCrypto }))],
     streamMuxers: [guarded(yamux({ maxInboundStreams: streams, maxOutboundStreams: streams }), options.onMisbehaviour)],
