@@ -147,6 +147,7 @@ const RUNTIME_LAYERS = [
   "old-clients",
   "intake",
   "loop",
+  "vote-history",
   "transfer",
   "diagnostics",
   "epochs",

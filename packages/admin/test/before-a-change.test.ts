@@ -1,7 +1,8 @@
 /** Tests the checks before a reconfiguration: every replica's program supports it, and a quorum keeps voting. */
-import { DEFAULT_PARAMETERS, epoch, faultsTolerated, replicaId, type ClusterConfig } from "@narses/core";
+import { DEFAULT_PARAMETERS, epoch, faultsTolerated, replicaId, seqNum, view, type ClusterConfig } from "@narses/core";
 import { expect, test } from "vitest";
 import { checkQuorum, quorumText, requireQuorum } from "../src/change/quorum-check.ts";
+import { refuseSilencing } from "../src/change/shared-views.ts";
 import { refuseMissingFeatures, refuseOldPrograms } from "../src/cluster/old-programs.ts";
 import type { ReplicaReport, ReplicaState } from "../src/cluster/replica-report.ts";
 
@@ -50,6 +51,29 @@ test("replicas of release 0.1 are named, and a replica that does not answer bloc
   expect(() => refuseOldPrograms(reports(OLD, {}, OLD, {}))).toThrow("replicas 0, 2 still run release 0.1");
   expect(() => refuseOldPrograms(reports({}, {}, {}, OLD))).toThrow("replica 3 still runs release 0.1");
   expect(refuseOldPrograms(reports({}, undefined, {}, {}))).toBeUndefined();
+});
+
+test("a plan is refused if it would silence a replica of release 0.6 that stays", () => {
+  const NEW = { features: ["shared-views"] };
+  const silenced = (states: readonly Partial<ReplicaState>[], { firstView = 0, cluster = four, next = four } = {}) => {
+    const start = { seq: seqNum(0), root: undefined, firstView: view(firstView) };
+    try {
+      refuseSilencing(reports(...states), { cluster, start }, next);
+      return [];
+    } catch (error) {
+      return (error as { data: { replicas: number[] } }).data.replicas;
+    }
+  };
+  const mixed = (at: number) => [{ ...NEW, view: at }, { ...NEW, view: at }, { view: at }, { view: 0 }];
+  expect([1_000_000, 2 ** 20 - 10, 3_000_000].map((at) => silenced(mixed(at)))).toEqual([[], [2, 3], [2, 3]]);
+  expect(silenced(mixed(2 ** 20 + 5), { firstView: 2 ** 20 })).toEqual([]);
+  expect(silenced(mixed(3_000_000), { next: clusterOf("a", "b", "e", "d") })).toEqual([3]);
+  expect(silenced(mixed(2 ** 32 - 2 ** 20), { firstView: 2 ** 32 - 2 ** 20 })).toEqual([2, 3]);
+  // Each term of Raft is four views here, and uses two of the epoch's.
+  const cluster = { ...four, engine: "raft" } as const;
+  expect([2 ** 20, 2 ** 21].map((at) => silenced(mixed(at), { cluster }))).toEqual([[], [2, 3]]);
+  // One liar cannot block a plan by claiming a high view.
+  expect(silenced([{ ...NEW, view: 2 ** 30 }, {}, {}, {}])).toEqual([]);
 });
 
 test("a change is refused while a replica that answers lacks a feature that the change needs", () => {

@@ -113,7 +113,8 @@ test("two proposals convict only in a view of the epoch that signed them, up to 
   const twice = (place: Parameters<typeof proposal>[0]): string =>
     offenceIn({ type: "pair", first: proposal(place), second: proposal({ ...place, batch: B }) });
   expect(twice({ inView: NEXT_VIEW - 1, seq: 24 })).toBe("equivocation");
-  expect(() => twice({ inView: NEXT_VIEW, seq: 24 })).toThrow("no such view");
+  // An epoch that lasts long has views that the next epoch has too.
+  expect(twice({ inView: NEXT_VIEW, seq: 24 })).toBe("equivocation");
   expect(twice({ signers: current, inView: NEXT_VIEW, seq: 25 })).toBe("equivocation");
   expect(() => twice({ signers: current, inView: NEXT_VIEW - 1, seq: 25 })).toThrow("no such view");
 });
@@ -166,7 +167,17 @@ test.each([
   expect(offenceIn({ type: "forged", signed })).toBe("forged-certificate");
 });
 
-test("a forged certificate for a view after the signer's epoch proves nothing", () => {
+test("a forged certificate convicts in a view that the next epoch has too", () => {
   const signed = newView({ view: NEXT_VIEW, viewChanges: [badlySigned(report(NEXT_VIEW))] });
-  expect(() => offenceIn({ type: "forged", signed })).toThrow("no such view");
+  expect(offenceIn({ type: "forged", signed })).toBe("forged-certificate");
+});
+
+test("two messages of different epochs convict nobody, even with an equal view and slot", () => {
+  const first = proposal({ inView: NEXT_VIEW, seq: 24 });
+  const second = proposal({ inView: NEXT_VIEW, seq: 24, batch: B, signers: current });
+  for (const pair of [
+    { first, second },
+    { first: second, second: first },
+  ])
+    expect(() => offenceIn({ type: "pair", ...pair })).toThrow(/epoch/);
 });

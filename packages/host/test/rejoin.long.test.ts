@@ -1,13 +1,12 @@
 /** Tests lost and damaged vote logs on real disks: which starts are refused, and when a replica votes again. */
 import { open, readdir, rm } from "node:fs/promises";
 import { join } from "node:path";
-import { digest, replicaId, view, type LogRecord, type Memory, type StateMachine, type VoteLog } from "@narses/core";
+import { replicaId, type StateMachine } from "@narses/core";
 import type { Profile } from "@narses/core/internal";
 import { createMemoryNetwork, type MemoryNetwork } from "@narses/network";
-import { lockDataDirectory, openVoteLog, type DataDirectory } from "@narses/storage";
+import { lockDataDirectory } from "@narses/storage";
 import { afterEach, describe, expect, test } from "vitest";
 import { startReplica, type ReplicaOptions, type RunningReplica } from "../../replica/src/index.ts";
-import { openVoteMemory } from "../src/home/vote-memory.ts";
 import { apply, clientKey, testCluster } from "../../execution/test/support/cluster.ts";
 import { until } from "../../../test/support/wait.ts";
 import { counter, makeHomes, TestClient, type Counter } from "../../runtime/test/support/cluster-in-process.ts";
@@ -127,125 +126,6 @@ describe("a damaged vote log", () => {
     await c.order(1);
     await until("it follows", () => c.replica(3).status().head.seq === 4);
   });
-});
-
-/** Opens a data directory as a start would, without running a replica, and returns the state of its vote history. */
-async function opened(
-  path: string,
-  rejoin: boolean,
-  then: (d: DataDirectory, log: VoteLog) => void = () => undefined,
-  marked?: number,
-  starts?: number,
-): Promise<Memory> {
-  const directory = await lockDataDirectory(path, { clusterId: digest("ab".repeat(32)), replica: replicaId(3) });
-  const decode = (bytes: Uint8Array): LogRecord => JSON.parse(Buffer.from(bytes).toString()) as LogRecord;
-  const mark =
-    marked === undefined
-      ? undefined
-      : { path: "replica.voted", view: view(marked), ...(starts !== undefined && { starts }) };
-  const { log, memory } = await openVoteMemory({
-    directory,
-    openLog: openVoteLog,
-    decode,
-    replicas: 4,
-    rejoin,
-    mark,
-    logger: recordingLogger(),
-  });
-  then(directory, log);
-  await log.close();
-  await directory.release();
-  return memory;
-}
-
-test("a superblock with a later view than the vote log shows that the log has lost its end", async () => {
-  const {
-    homes: [home = ""],
-    remove,
-  } = await makeHomes(testCluster(1));
-  cleanups.push(remove);
-  const path = join(home, "other");
-  await opened(path, false, (directory, log) => {
-    directory.markInitialized(view(0));
-    log.append(Buffer.from(JSON.stringify({ type: "vouched", seq: 1 })), undefined);
-    log.sync();
-    directory.noteView(view(7));
-  });
-  expect(
-    (
-      await opened(path, false, (_, log) => {
-        log.append(Buffer.from(JSON.stringify({ type: "amnesia", view: 7 })), undefined);
-        log.sync();
-      })
-    ).lost,
-  ).toEqual({ view: 7 });
-  expect((await opened(path, false)).lost).toBeUndefined();
-});
-
-test("a marker with a later view than the data directory exposes an old copy, and its view is only a lower bound", async () => {
-  const {
-    homes: [home = ""],
-    remove,
-  } = await makeHomes(testCluster(1));
-  cleanups.push(remove);
-  const path = join(home, "other");
-  const written =
-    (record: object) =>
-    (directory: DataDirectory, log: VoteLog): void => {
-      directory.markInitialized(view(0));
-      log.append(Buffer.from(JSON.stringify(record)), undefined);
-      log.sync();
-    };
-  const why = "its data directory is an old copy: it ends in view 3, but replica.voted records view 4";
-  expect(await opened(path, false, written({ type: "view-left", view: 3 }), 0)).not.toHaveProperty("lost");
-  expect(await opened(path, false, undefined, 3)).toMatchObject({ viewAtLeast: 3 });
-  expect(await opened(path, false, undefined, 4)).toMatchObject({ viewAtLeast: 4, lost: { view: undefined, why } });
-  // Once the log records the loss, later starts report no new loss, unless the log falls behind the marker again.
-  await opened(path, false, written({ type: "amnesia", floor: { view: 6, seq: 40 } }), 4);
-  expect(await opened(path, false, undefined, 6)).not.toHaveProperty("lost");
-  expect((await opened(path, false, undefined, 7)).lost).toMatchObject({ view: undefined });
-});
-
-test("a marker with at least as many starts as the data directory exposes an old copy, even in the same view", async () => {
-  const {
-    homes: [home = ""],
-    remove,
-  } = await makeHomes(testCluster(1));
-  cleanups.push(remove);
-  const path = join(home, "other");
-  await opened(path, false, (directory) => directory.markInitialized(view(0)), 0, 0);
-  expect(await opened(path, false, undefined, 0, 1)).not.toHaveProperty("lost");
-  expect(await opened(path, false, undefined, 0, 3)).toMatchObject({
-    lost: { why: "its data directory is an old copy: it was started 2 times, but replica.voted records 3 starts" },
-  });
-});
-
-test("after losing several logs and then the whole directory, the replica votes in no view below the marker's", async () => {
-  const {
-    homes: [home = ""],
-    remove,
-  } = await makeHomes(testCluster(1));
-  cleanups.push(remove);
-  const path = join(home, "other");
-  await opened(path, false, (directory) => directory.markInitialized(view(0)), 0);
-  await rm(path, { recursive: true });
-  // The peers' reports would give a floor of view 2 (f + 1 views above theirs), but this replica had asked for view 5.
-  expect(
-    await opened(
-      path,
-      true,
-      (directory, log) => {
-        directory.markInitialized();
-        log.append(Buffer.from(JSON.stringify({ type: "amnesia" })), undefined);
-        log.sync();
-      },
-      5,
-    ),
-  ).toMatchObject({ viewAtLeast: 5, lost: { view: undefined } });
-  // A restart before the floor is known does not look like an old copy, because the log records the amnesia. The marker
-  // still gives a lower bound on the view.
-  const again = await opened(path, false, undefined, 5);
-  expect([again.viewAtLeast, again.lost]).toEqual([5, undefined]);
 });
 
 test("an interrupted --rejoin leaves the last view unknown, even if the next start omits the flag", async () => {

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { digest, replicaId, view } from "@narses/core";
 import { nodeFileSystem } from "@narses/storage";
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest";
-import { markVoted, readMark, refuseLostData, viewMarker, type Voter } from "../src/home/voted-marker.ts";
+import { readMark, refuseLostData, syncMarker, writeMark, type Voter } from "../src/home/voted-marker.ts";
 
 let home = "";
 beforeEach(async () => {
@@ -17,28 +17,25 @@ const voter = (id = 3, cluster = "ab"): Voter => ({ home, self: replicaId(id), c
 const path = (): string => join(home, "replica.voted");
 const lost = { directory: "data", initialized: false };
 
-test("the marker records that the key has voted and its last view, which never decreases", async () => {
+test("the marker records that the key has voted, and its last view", async () => {
   expect(await readMark(voter())).toBeUndefined();
-  await markVoted(voter(), view(2));
-  const mark = viewMarker(voter(), view(2));
-  for (const last of [5, 4]) mark(view(last));
-  await markVoted(voter(), view(0));
+  for (const last of [2, 5]) writeMark(voter(), { view: view(last) });
   expect(await readMark(voter())).toEqual({ path: path(), view: 5 });
   expect(await readdir(home)).toEqual(["replica.voted"]);
   for (const other of [voter(2), voter(3, "cd")]) expect(await readMark(other)).toBeUndefined();
 });
 
-test("the marker records the number of starts on request, next to the last view", async () => {
-  await markVoted(voter(), view(2), 7);
-  expect(await readMark(voter())).toEqual({ path: path(), view: 2, starts: 7 });
-  viewMarker(voter(), view(2), 7)(view(9));
-  expect(await readMark(voter())).toEqual({ path: path(), view: 9, starts: 7 });
-  await markVoted(voter(), view(2), 1); // the directory was lost: another one begins
-  expect(await readMark(voter())).toEqual({ path: path(), view: 9, starts: 1 });
+test("the marker records the number of starts and the epoch on request", async () => {
+  writeMark(voter(), { view: view(2 ** 40), starts: 7, epoch: 12 });
+  const lines = "last view 0001099511627776\nstarts 0000000000000007\nepoch 0000000000000012\ncheck 5f80ad09\n";
+  expect(await readFile(path(), "utf8")).toBe(`replica 3 of cluster ${"ab".repeat(32)} has voted\n${lines}`);
+  expect(await readMark(voter())).toEqual({ path: path(), view: 2 ** 40, starts: 7, epoch: 12 });
+  writeMark(voter(), { view: view(9), epoch: 0 });
+  expect(await readMark(voter())).toEqual({ path: path(), view: 9, epoch: 0 });
 });
 
 test("a truncated or damaged marker still means that the key may have voted, so an empty data directory is refused", async () => {
-  await markVoted(voter(), view(2));
+  writeMark(voter(), { view: view(2) });
   const whole = await readFile(path(), "utf8");
   for (const damaged of ["", whole.slice(0, 30), whole.replace("cluster", "clu\0ter"), whole.slice(0, -3)]) {
     await writeFile(path(), damaged);
@@ -46,12 +43,12 @@ test("a truncated or damaged marker still means that the key may have voted, so 
     expect(mark).toMatchObject({ path: path(), view: undefined, damage: { code: "DATA_CORRUPT" } });
     expect(() => refuseLostData(voter(), mark, lost)).toThrow("--rejoin");
   }
-  await markVoted(voter(), view(6));
+  writeMark(voter(), { view: view(6) });
   expect(await readMark(voter())).toEqual({ path: path(), view: 6 });
 });
 
 test("no flipped bit gives another view or owner, and each is damage unless it raises a number", async () => {
-  await markVoted(voter(), view(2), 7);
+  writeMark(voter(), { view: view(2), starts: 7 });
   const whole = await readFile(path());
   for (let bit = 0; bit < 8 * whole.length; bit++) {
     await writeFile(path(), whole.with(bit >>> 3, whole.readUInt8(bit >>> 3) ^ (1 << (bit & 7))));
@@ -64,7 +61,7 @@ test("no flipped bit gives another view or owner, and each is damage unless it r
 });
 
 test("a marker that release 0.2 has updated in place is not damage, and still shows that the key has voted", async () => {
-  await markVoted(voter(), view(2), 7);
+  writeMark(voter(), { view: view(2), starts: 7 });
   const text = await readFile(path(), "utf8");
   await writeFile(path(), text.replace("02\nstarts", "41\nstarts").replace("07\ncheck", "10\ncheck"));
   expect(await readMark(voter())).toEqual({ path: path(), view: undefined });
@@ -74,7 +71,7 @@ test("a marker of release 0.2 is read, and gets its checksum at the next start",
   const earlier = `replica 3 of cluster ${"ab".repeat(32)} has voted\nlast view 0000000000000004\nstarts 0000000000000009\n`;
   await writeFile(path(), earlier);
   expect(await readMark(voter())).toEqual({ path: path(), view: 4, starts: 9 });
-  await markVoted(voter(), view(4), 9);
+  writeMark(voter(), { view: view(4), starts: 9 });
   expect(await readFile(path(), "utf8")).toBe(`${earlier}check c7d5fc92\n`);
 });
 
@@ -90,11 +87,11 @@ test("a marker in an older format is replaced atomically", async () => {
   const earlier = `replica 3 of cluster ${"ab".repeat(32)} has voted\n`;
   await writeFile(path(), earlier);
   await mkdir(join(home, "replica.voted.tmp"));
-  await expect(markVoted(voter(), view(4))).rejects.toMatchObject({ code: "DISK_FAILED" });
+  expect(() => writeMark(voter(), { view: view(4) })).toThrow(expect.objectContaining({ code: "DISK_FAILED" }));
   expect(await readFile(path(), "utf8")).toBe(earlier);
   await rm(join(home, "replica.voted.tmp"), { recursive: true });
   await writeFile(join(home, "replica.voted.tmp"), "of an attempt that was interrupted");
-  await markVoted(voter(), view(4));
+  writeMark(voter(), { view: view(4) });
   expect(await readMark(voter())).toEqual({ path: path(), view: 4 });
 });
 
@@ -103,9 +100,9 @@ test("the next start syncs a marker that an earlier start renamed but did not ma
     throw new RangeError("the process ends here");
   });
   onTestFinished(() => sync.mockRestore());
-  await expect(markVoted(voter(), view(2))).rejects.toMatchObject({ code: "DISK_FAILED" });
+  expect(() => writeMark(voter(), { view: view(2) })).toThrow(expect.objectContaining({ code: "DISK_FAILED" }));
   expect(await readMark(voter())).toEqual({ path: path(), view: 2 });
-  await markVoted(voter(), view(2));
+  syncMarker(voter());
   expect(sync.mock.results.map(({ type }) => type)).toEqual(["throw", "return"]);
   expect(sync).toHaveBeenLastCalledWith(home);
 });

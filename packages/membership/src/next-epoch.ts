@@ -4,7 +4,7 @@ import { canonicalJson } from "@narses/wire";
 import { configTextOf } from "./change.ts";
 import { parseClusterFile } from "./cluster-file.ts";
 
-/** The number of views reserved for each epoch. The next epoch starts above them, so view numbers never repeat. */
+/** The distance between the first views of two epochs. An epoch may use more views, so compare views only within one. */
 export const VIEWS_PER_EPOCH: number = 2 ** 20;
 
 /** The record of the next epoch in the replicated state. It is stored as canonical JSON. */
@@ -37,7 +37,7 @@ export interface EpochStart {
   readonly seq: SeqNum;
   /** The hash of that block. It is undefined for genesis, which the first replicas compute themselves. */
   readonly root: Digest | undefined;
-  /** The first view of the epoch, above all views of earlier epochs. */
+  /** The first view of the epoch. An earlier epoch that lasted long may have had higher ones. */
   readonly firstView: View;
   /** The header of that block, from the epoch link. It is absent for genesis. */
   readonly header?: BlockHeader;

@@ -12,6 +12,7 @@ const FEATURES: readonly string[] = [
   "restricted-reads",
   "plan-steps",
   "rules-files",
+  "shared-views",
   ...SWITCHES.flatMap(({ feature }) => feature ?? []),
 ];
 

@@ -74,3 +74,5 @@ export {
   type Holdings,
   type Spread,
 } from "./transfer/holdings.ts";
+export { viewIn, type Mark, type Marking } from "./vote-history/noted.ts";
+export { openVoteHistory, type VoteHistory } from "./vote-history/open.ts";

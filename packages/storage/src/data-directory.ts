@@ -20,6 +20,7 @@ import {
   updateSuperblock,
   type Superblock,
 } from "./superblock.ts";
+import { SuperblockFile } from "./superblock-file.ts";
 
 export interface Identity {
   readonly clusterId: Digest;
@@ -44,6 +45,10 @@ export interface DataDirectory extends Identity {
   readonly votesLost: boolean;
   /** The last view that was left or entered, as far as the superblock knows. */
   readonly view: View | undefined;
+  /** The epoch of `view`. It is unknown until `noteEpoch` is called, and after a start of release 0.6 or earlier. */
+  readonly epoch: number | undefined;
+  /** True if the replica's amnesia may stem only from a view of an earlier epoch, which release 0.6 has misread. */
+  readonly inheritedAmnesia: boolean;
   /**
    * Records that all stores exist, so that an empty store counts as lost from now on. Call it once every store is open.
    * `view`, if given, asserts that the replica never sent anything in a later view. The record is durable on return.
@@ -51,6 +56,10 @@ export interface DataDirectory extends Identity {
   markInitialized(view?: View): void;
   /** Records that votes were lost. Call it before replacing a lost or damaged log. The record is durable on return. */
   markVotesLost(): void;
+  /** Sets `inheritedAmnesia` until another epoch begins. The record is durable on return. */
+  markAmnesiaInherited(): void;
+  /** Records the epoch of all further views, and the last view as that epoch sees it. It is durable on return. */
+  noteEpoch(epoch: number, view: View | undefined): void;
   /** Records a view durably. Call it before sending VIEW-CHANGE for `view`, and before the first vote in `view`. */
   noteView(view: View): void;
   /**
@@ -100,69 +109,18 @@ export async function lockDataDirectory(directory: string, identity: Identity, e
   }
 }
 
-class Held implements DataDirectory {
-  readonly path: string;
+class Held extends SuperblockFile implements DataDirectory {
   readonly votes: string;
   readonly state: string;
   readonly blocks: string;
-  #block: Superblock;
   readonly #lock: Level;
 
   constructor(path: string, lock: Level, block: Superblock, votes: string) {
-    this.path = path;
+    super(nodeFileSystem, path, block);
     this.votes = joinPath(path, votes);
     this.state = joinPath(path, "state");
     this.blocks = joinPath(path, "blocks");
     this.#lock = lock;
-    this.#block = block;
-  }
-
-  get clusterId(): Digest {
-    return this.#block.clusterId;
-  }
-
-  get replica(): ReplicaId {
-    return this.#block.replica;
-  }
-
-  get instance(): number {
-    return this.#block.instance;
-  }
-
-  get initialized(): boolean {
-    return this.#block.initialized;
-  }
-
-  get votesLost(): boolean {
-    return this.#block.votesLost;
-  }
-
-  get view(): View | undefined {
-    return this.#block.view;
-  }
-
-  markInitialized(view?: View): void {
-    if (!this.#block.initialized) this.#update({ initialized: true, view });
-  }
-
-  markVotesLost(): void {
-    if (!this.#block.votesLost) this.#update({ votesLost: true });
-  }
-
-  /** An unknown view stays unknown, because the forgotten view may have been higher than this one. */
-  noteView(view: View): void {
-    const known = this.#block.view;
-    if (known !== undefined && view > known) this.#update({ view });
-  }
-
-  beginEpoch(view: View): void {
-    this.#update({ votesLost: false, view });
-  }
-
-  #update(change: Partial<Superblock>): void {
-    const block = { ...this.#block, ...change };
-    updateSuperblock(nodeFileSystem, this.path, block);
-    this.#block = block;
   }
 
   async release(): Promise<void> {

@@ -15,15 +15,17 @@ import {
   type ReplicaId,
   type View,
 } from "@narses/core";
-import { getU32, getU64, putU32, putU64 } from "./bytes.ts";
+import { getU32, getU64, isZero, putU32, putU64 } from "./bytes.ts";
 import { dataCorrupt, dataVersion } from "./errors.ts";
 import { attempt, joinPath, syncParent, type File, type FileSystem } from "./files/file-system.ts";
 
 /**
  * The newest format that this program opens. A directory begins with format 1, and keeps it until `raiseDataFormat`.
  * Format 2 may hold epochs and votes that release 0.3 cannot read, and format 3 epochs that release 0.4 cannot read.
+ * Format 4 may hold a view that release 0.6 would misread, because another epoch has it too or it needs over 32 bits.
  */
-export const DATA_FORMAT_VERSION = 3;
+export const DATA_FORMAT_VERSION = 4;
+export const SHARED_VIEWS_FORMAT = 4;
 
 export interface Superblock {
   readonly clusterId: Digest;
@@ -36,27 +38,46 @@ export interface Superblock {
   readonly votesLost: boolean;
   /** The last view that this replica left or entered. Undefined if a loss has made it unknown. */
   readonly view: View | undefined;
+  /** The epoch of `view`. Releases up to 0.6 do not know it, and erase it at each start. */
+  readonly epoch?: number | undefined;
+  /** True if the replica's amnesia may stem only from a view of an earlier epoch, which release 0.6 has misread. */
+  readonly inheritedAmnesia?: boolean | undefined;
 }
 
 const COPIES = 4;
 const COPY_BYTES = 4_096;
 const FIELDS_BYTES = 76;
+/** Releases up to 0.6 leave zeros in the further fields: the epoch, the whole view, and a checksum of all fields. */
+const ALL_FIELDS_BYTES = 96;
+const U32_MAX = 0xffff_ffff;
 const MAGIC = 0x4e52_5342; // "NRSB"
 const INITIALIZED = 1;
 const VOTES_LOST = 2;
+const INHERITED_AMNESIA = 4;
+
+/** A number that may be unknown is stored plus one, so that zero stands for unknown. */
+const stored = (value: number | undefined): number => (value === undefined ? 0 : value + 1);
 
 function encode(block: Superblock, update: number, copy: number, format = 1): Uint8Array {
   const bytes = new Uint8Array(COPY_BYTES);
+  const view = stored(block.view);
+  const flags =
+    (block.initialized ? INITIALIZED : 0) |
+    (block.votesLost ? VOTES_LOST : 0) |
+    (block.inheritedAmnesia === true ? INHERITED_AMNESIA : 0);
   putU32(bytes, 0, MAGIC);
-  putU32(bytes, 4, format);
+  putU32(bytes, 4, view > U32_MAX ? Math.max(format, SHARED_VIEWS_FORMAT) : format);
   putU64(bytes, 8, update);
   putU32(bytes, 16, copy);
   bytes.set(fromHex(block.clusterId), 20);
   putU32(bytes, 52, block.replica);
   putU64(bytes, 56, block.instance);
-  putU32(bytes, 64, (block.initialized ? INITIALIZED : 0) | (block.votesLost ? VOTES_LOST : 0));
-  putU32(bytes, 68, block.view === undefined ? 0 : block.view + 1);
+  putU32(bytes, 64, flags);
+  putU32(bytes, 68, Math.min(view, U32_MAX));
   putU32(bytes, FIELDS_BYTES - 4, crc32(bytes.subarray(0, FIELDS_BYTES - 4)));
+  putU64(bytes, 76, stored(block.epoch));
+  putU64(bytes, 84, view);
+  putU32(bytes, ALL_FIELDS_BYTES - 4, crc32(bytes.subarray(0, ALL_FIELDS_BYTES - 4)));
   return bytes;
 }
 
@@ -76,13 +97,20 @@ function decode(bytes: Uint8Array, copy: number, path: string): Copy | undefined
   if (getU32(bytes, FIELDS_BYTES - 4) !== crc32(bytes.subarray(0, FIELDS_BYTES - 4))) return undefined;
   const version = getU32(bytes, 4);
   if (version < 1 || version > DATA_FORMAT_VERSION) throw dataVersion(path, version, DATA_FORMAT_VERSION);
+  const hasAllFields = !isZero(bytes.subarray(FIELDS_BYTES, ALL_FIELDS_BYTES));
+  if (hasAllFields && getU32(bytes, ALL_FIELDS_BYTES - 4) !== crc32(bytes.subarray(0, ALL_FIELDS_BYTES - 4)))
+    return undefined;
+  const epoch = getU64(bytes, 76);
+  const view = hasAllFields ? getU64(bytes, 84) : getU32(bytes, 68);
   const block = {
     clusterId: digest(toHex(bytes.subarray(20, 52))),
     replica: replicaId(getU32(bytes, 52)),
     instance: getU64(bytes, 56),
     initialized: (getU32(bytes, 64) & INITIALIZED) !== 0,
     votesLost: (getU32(bytes, 64) & VOTES_LOST) !== 0,
-    view: getU32(bytes, 68) === 0 ? undefined : toView(getU32(bytes, 68) - 1),
+    view: view === 0 ? undefined : toView(view - 1),
+    ...(epoch > 0 && { epoch: epoch - 1 }),
+    ...((getU32(bytes, 64) & INHERITED_AMNESIA) !== 0 && { inheritedAmnesia: true }),
   };
   return { format: version, update: getU64(bytes, 8), block };
 }

@@ -165,6 +165,24 @@ describe("superblock", () => {
     expect([formats(), readSuperblock(files, "/data")]).toEqual([[2, 2, 2, 2], block]);
   });
 
+  test("a view of more than 32 bits and its epoch are kept, in a format that release 0.6 refuses", () => {
+    const files = new MemoryFileSystem({}, made());
+    const format = () => files.contents().get(PATH)?.[7];
+    updateSuperblock(files, "/data", { ...block, view: view(2 ** 32 - 2), epoch: 4_095 });
+    expect(format()).toBe(1);
+    const wide = { ...block, view: view(2 ** 32 - 1), epoch: 4_095, inheritedAmnesia: true };
+    updateSuperblock(files, "/data", wide);
+    expect([format(), readSuperblock(files, "/data")]).toEqual([4, wide]);
+  });
+
+  test("a copy with a damaged epoch counts as damaged", () => {
+    const files = new MemoryFileSystem({}, made());
+    updateSuperblock(files, "/data", { ...block, epoch: 2 });
+    const contents = files.contents();
+    contents.get(PATH)?.fill(9, 3 * 4_096 + 83, 3 * 4_096 + 84);
+    expect(readSuperblock(new MemoryFileSystem({}, contents), "/data").epoch).toBe(2);
+  });
+
   test("stops the replica if all copies are damaged or have another format version", async () => {
     const contents = made();
     contents.get(PATH)?.fill(1);

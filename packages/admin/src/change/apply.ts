@@ -17,6 +17,7 @@ import { approvalsOf, newAdminsText } from "./plan-text.ts";
 import { runPreflight } from "./preflight.ts";
 import { checkQuorum, quorumText, requireQuorum, requireReplicas } from "./quorum-check.ts";
 import { requireRoom, shortagesOf } from "./room-check.ts";
+import { refuseSilencing } from "./shared-views.ts";
 
 const BEGUN_POLL_MS = 50;
 const RETRY_MS = 500;
@@ -70,6 +71,7 @@ async function check(step: OpenStep, job: Job): Promise<{ members: readonly numb
   const counted = reports.filter(({ replica }) => !without.includes(replica));
   refuseOldPrograms(counted);
   refuseMissingFeatures(counted, featuresNeededBy(step));
+  refuseSilencing(counted, client.epochs.of(current.epoch) ?? client.epochs.current, next);
   const history = job.handOver.observe(reports);
   const quorum = checkQuorum(reports, current, next, without);
   requireQuorum(quorum);

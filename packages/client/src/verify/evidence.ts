@@ -101,8 +101,9 @@ function requireSlot(seq: number, kind: SignatureKind, membership: Membership): 
   if (violation !== undefined) throw unproven(violation);
 }
 
-function requireView(view: number, { cluster, start, end }: Membership): void {
-  if (view >= start.firstView && view < (end?.firstView ?? Infinity)) return;
+/** An epoch has no last view, because its views may run past the first view of the next epoch. */
+function requireView(view: number, { cluster, start }: Membership): void {
+  if (view >= start.firstView) return;
   throw unproven(
     `it is about view ${view} and is signed with the keys of epoch ${cluster.epoch}, which has no such view`,
   );

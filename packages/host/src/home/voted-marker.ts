@@ -6,10 +6,12 @@
  * start afresh under the same key, because it could contradict its earlier votes like a Byzantine replica. The recorded
  * view survives such a loss, and also exposes an old copy of the data directory.
  */
+import { statSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { crc32 } from "node:zlib";
-import { NarsesError, view as toView, type Digest, type ReplicaId, type View } from "@narses/core";
+import { NarsesError, view as toView, type Digest, type ReplicaId } from "@narses/core";
+import type { Mark, Marking } from "@narses/runtime";
 import { nodeFileSystem as files, type File } from "@narses/storage";
 
 const MARKER = "replica.voted";
@@ -21,33 +23,22 @@ export interface Voter {
   readonly clusterId: Digest;
 }
 
-export interface Mark {
-  readonly path: string;
-  /**
-   * The last view that was left or entered, or undefined if that is unknown. If the marker itself is an old copy, the
-   * true view may be later.
-   */
-  readonly view: View | undefined;
-  /** The number of starts on the data directory. Only crash-fault clusters record it. */
-  readonly starts?: number;
-  /** Present if the marker is damaged. `markVoted` then writes it anew. */
-  readonly damage?: NarsesError;
-}
-
 const pathOf = ({ home }: Voter): string => join(home, MARKER);
 const votedLine = ({ self, clusterId }: Voter): string => `replica ${self} of cluster ${clusterId} has voted\n`;
 const padded = (value: number): string => String(value).padStart(16, "0");
 const checkLine = (text: string): string => `check ${crc32(text).toString(16).padStart(8, "0")}\n`;
 /** Matches the lines of any marker before its checksum. Release 0.1 may have written only the first. */
-const LINES = /^(replica \d+ of cluster [0-9a-f]{64} has voted\n)(?:last view (\d{16})\n(?:starts (\d{16})\n)?)?/;
+const LINES =
+  /^(replica \d+ of cluster [0-9a-f]{64} has voted\n)(?:last view (\d{16})\n(?:starts (\d{16})\n)?(?:epoch (\d{16})\n)?)?/;
 
 /**
  * Formats the marker. The numbers have a fixed length, so that the file can be overwritten in place. The write touches
  * one sector, so a crash leaves either the old text or the new one.
  */
-function textOf(voter: Voter, view: View, starts: number | undefined): string {
+function textOf(voter: Voter, { view, starts, epoch }: Marking): string {
   const startsLine = starts === undefined ? "" : `starts ${padded(starts)}\n`;
-  const lines = `${votedLine(voter)}last view ${padded(view)}\n${startsLine}`;
+  const epochLine = epoch === undefined ? "" : `epoch ${padded(epoch)}\n`;
+  const lines = `${votedLine(voter)}last view ${padded(view)}\n${startsLine}${epochLine}`;
   return lines + checkLine(lines);
 }
 
@@ -61,7 +52,8 @@ function hasEarlierChecksum(voter: Voter, check: string, view: number, starts: n
   if (check.length !== checkLine("").length || view > 0xffff_ffff) return false;
   for (let i = 0; i < Math.min(EARLIER_TEXTS, (view + 1) * startsTried); i++) {
     const earlierStarts = starts === undefined ? undefined : Math.max(0, starts - (i % startsTried));
-    if (textOf(voter, toView(view - Math.floor(i / startsTried)), earlierStarts).endsWith(check)) return true;
+    const earlierView = toView(view - Math.floor(i / startsTried));
+    if (textOf(voter, { view: earlierView, starts: earlierStarts }).endsWith(check)) return true;
   }
   return false;
 }
@@ -69,7 +61,7 @@ function hasEarlierChecksum(voter: Voter, check: string, view: number, starts: n
 /** Releases up to 0.2 wrote no checksum, so a marker may lack one. */
 function parseMark(voter: Voter, text: string): Mark | undefined {
   const path = pathOf(voter);
-  const [lines, first, last, starts] = LINES.exec(text) ?? [];
+  const [lines, first, last, starts, epoch] = LINES.exec(text) ?? [];
   if (lines === undefined || (text !== lines && text !== lines + checkLine(lines))) {
     const check = text.slice(lines?.length);
     const count = starts === undefined ? undefined : Number(starts);
@@ -83,6 +75,7 @@ function parseMark(voter: Voter, text: string): Mark | undefined {
     path,
     view: last === undefined ? undefined : toView(Number(last)),
     ...(starts !== undefined && { starts: Number(starts) }),
+    ...(epoch !== undefined && { epoch: Number(epoch) }),
   };
 }
 
@@ -125,42 +118,31 @@ export function refuseLostData(
 }
 
 /**
- * Writes the marker. Call this before the replica sends anything. The marker is durable when the promise resolves, and
- * a failure or crash before then leaves the previous marker intact.
- *
- * `view` is the last known view. `starts` is the number of starts on the data directory, including this one.
- * Crash-fault clusters need that count to detect an old copy, because a Raft term may last for months. PBFT asks its
- * peers instead.
- * @throws NarsesError DISK_FAILED if the marker's directory cannot be read or written.
+ * Writes the marker, and returns it. It is durable on return, and a failure or crash before then leaves the previous
+ * marker intact.
+ * @throws NarsesError DISK_FAILED if the marker's directory cannot be written.
  */
-export async function markVoted(voter: Voter, view: View, starts?: number): Promise<void> {
-  const held = await readMark(voter);
+export function writeMark(voter: Voter, marking: Marking): Mark {
   const path = pathOf(voter);
   const temporary = `${path}.tmp`;
+  const text = textOf(voter, marking);
   written(path, () => {
-    if (held?.view === undefined) {
-      if (files.exists(temporary)) files.unlink(temporary);
-      writeDurably(files.open(temporary, "create"), textOf(voter, view, starts));
-      files.rename(temporary, path);
-    } else writeDurably(files.open(path, "existing"), textOf(voter, held.view, starts));
-    // Sync even if the marker already existed. The process that renamed it may have been killed before this line.
+    if (statSync(path, { throwIfNoEntry: false })?.size === text.length)
+      return writeDurably(files.open(path, "existing"), text);
+    if (files.exists(temporary)) files.unlink(temporary);
+    writeDurably(files.open(temporary, "create"), text);
+    files.rename(temporary, path);
     files.syncDirectory(voter.home);
   });
+  return { path, ...marking };
 }
 
 /**
- * Returns a function that records a view in the existing marker, which currently holds `marked` and `starts`. Call that
- * function before sending VIEW-CHANGE for a view, and before the first vote in a view. The view is durable on return,
- * and never decreases.
+ * Makes the marker's name durable. The process that renamed the marker may have been killed before it did so.
+ * @throws NarsesError DISK_FAILED
  */
-export function viewMarker(voter: Voter, marked: View, starts?: number): (view: View) => void {
-  const path = pathOf(voter);
-  let last = marked;
-  return (view) => {
-    if (view <= last) return;
-    written(path, () => writeDurably(files.open(path, "existing"), textOf(voter, view, starts)));
-    last = view;
-  };
+export function syncMarker(voter: Voter): void {
+  written(pathOf(voter), () => files.syncDirectory(voter.home));
 }
 
 function writeDurably(file: File, text: string): void {

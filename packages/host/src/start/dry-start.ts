@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { NarsesError, originOf, type Application, type StateMachine } from "@narses/core";
 import { hasher } from "@narses/crypto";
 import { createTransport } from "@narses/network";
-import { codecOf, openHeads, silentLogger as logger } from "@narses/runtime";
+import { codecOf, openHeads, silentLogger as logger, viewIn } from "@narses/runtime";
 import { memoryBlockStore, memoryStateStore, openBlockStore, openStateStore } from "@narses/storage";
 import { peekAtDataDirectory } from "@narses/storage/internal";
 import { checkFileAccess, userOf } from "../home/file-access.ts";
@@ -69,7 +69,9 @@ export async function dryStart(home: ReplicaHome, app: StateMachine = ANY_APP): 
   createTransport({ self, cluster, clusterId, networkSeed, listen, tunnels, standby: !isMember(home) });
   const voter = { home: markerDirectory, self, clusterId };
   const mark = await readMark(voter);
-  const { initialized = false, view = 0 } = peekAtDataDirectory(dataDirectory, { clusterId, replica: self }) ?? {};
+  const superblock = peekAtDataDirectory(dataDirectory, { clusterId, replica: self });
+  const initialized = superblock?.initialized ?? false;
+  const view = viewIn({ epoch: cluster.epoch, firstView: start.firstView }, superblock) ?? 0;
   refuseLostData(voter, mark, { directory: dataDirectory, initialized });
   if (isRunning || (initialized && !isMember(home))) return mark?.damage;
   try {

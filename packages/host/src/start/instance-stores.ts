@@ -1,9 +1,10 @@
 /** Opens everything that one replica instance keeps on disk. */
+import { randomBytes } from "node:crypto";
 import { join } from "node:path";
-import { traitsOf, view, type NarsesError, type StateMachine } from "@narses/core";
+import { digest, toHex, traitsOf, type NarsesError, type StateMachine } from "@narses/core";
 import { lockDataDirectory, openVoteLog, type DataDirectory } from "@narses/storage";
 import { freeBytesOf } from "@narses/storage/internal";
-import type { Codec, runReplica } from "@narses/runtime";
+import { openVoteHistory, type Codec, type runReplica, type VoteHistory } from "@narses/runtime";
 import { keepLinks } from "../home/epochs-file.ts";
 import { archiveReportFile } from "../home/hint-files.ts";
 import { removeOldVoteLogs } from "../home/old-vote-logs.ts";
@@ -11,8 +12,9 @@ import { openRecentBlocks } from "../home/recent-blocks.ts";
 import { openSupervision } from "../home/supervision.ts";
 import { openFilesLimit, shareOpenFiles } from "../home/open-files.ts";
 import { evidenceDirectory } from "../telemetry/evidence-directory.ts";
-import { isNewEpoch, openVoteMemory, type VoteMemory } from "../home/vote-memory.ts";
-import { markVoted, readMark, refuseLostData, viewMarker, type Voter } from "../home/voted-marker.ts";
+import { correctOldNotes } from "../home/views-of-0.6.ts";
+import { setVoteLogAside } from "../home/vote-log-aside.ts";
+import { readMark, refuseLostData, syncMarker, writeMark, type Voter } from "../home/voted-marker.ts";
 import { openRepairedStores } from "../repair/open-stores.ts";
 import type { ReplicaOptions } from "./replica-options.ts";
 import type { ResourceStack } from "./resource-stack.ts";
@@ -28,7 +30,7 @@ interface Opening extends Surroundings {
 }
 
 type OnDisk = "recent" | "supervision" | "archiveReport" | "disk" | "evidence" | "mustExist" | "noteView" | "onOpened";
-type InstanceStores = VoteMemory &
+type InstanceStores = Pick<VoteHistory, "log" | "memory"> &
   Pick<Parameters<typeof runReplica>[0], OnDisk> &
   Pick<Awaited<ReturnType<typeof openRepairedStores>>, "state" | "blocks"> & { readonly directory: DataDirectory };
 
@@ -36,7 +38,6 @@ export async function openInstanceStores(options: ReplicaOptions, around: Openin
   const { home, epochs, logger, damage, admin, resources, codec, awaited } = around;
   const { self, dataDirectory, markerDirectory } = home;
   const { cluster, clusterId, start } = epochs.current;
-  const { countsStarts } = traitsOf(cluster);
   const directory = resources.add(
     await lockDataDirectory(dataDirectory, { clusterId, replica: self }, epochs.count - 1),
     (held) => held.release(),
@@ -45,35 +46,30 @@ export async function openInstanceStores(options: ReplicaOptions, around: Openin
   await admin.open();
   const voter: Voter = { home: markerDirectory, self, clusterId };
   const rejoin = options.rejoin === true && cluster.replicas.length > 1; // A single replica has no peers to rejoin.
-  const mark = await readMark(voter);
-  if (!rejoin) refuseLostData(voter, mark, { directory: dataDirectory, initialized: directory.initialized });
-  if (mark?.damage !== undefined) damage.report(mark.damage);
+  const found = await readMark(voter);
+  if (!rejoin) refuseLostData(voter, found, { directory: dataDirectory, initialized: directory.initialized });
+  if (found?.damage !== undefined) damage.report(found.damage);
   keepLinks(home);
-  // Without a marker this key has never sent anything, so it cannot have been in a view after the first.
-  const firstView = rejoin || mark !== undefined ? undefined : start.firstView;
-  const isNew =
-    (firstView !== undefined && !directory.initialized) || isNewEpoch({ directory, mark, firstView: start.firstView });
-  const { log, memory } = await openVoteMemory({
-    directory,
-    decode: (bytes) => codec.decodeRecord(bytes),
-    openLog: options.voteLog ?? openVoteLog,
+  // The operator has confirmed this for the loss that was known at the start, and not for a later one.
+  const trustSurvivors = options.trustSurvivors === true && !damage.isPending;
+  const { log, memory, isNew, noteView, onOpened } = await openVoteHistory({
+    current: { epoch: cluster.epoch, firstView: start.firstView },
+    mark: await correctOldNotes({ directory, voter, mark: found, epochs, trustSurvivors, logger }),
+    superblock: directory,
+    writeMark: (marking) => writeMark(voter, marking),
+    openLog: (mustExist) => (options.voteLog ?? openVoteLog)({ directory: directory.votes, mustExist }),
+    setLogAside: () => setVoteLogAside(directory),
+    codec,
+    nonce: digest(toHex(randomBytes(32))),
     replicas: cluster.replicas.length,
-    firstView: start.firstView,
+    countsStarts: traitsOf(cluster).countsStarts,
     isNewMember: awaited === cluster.epoch,
     rejoin,
-    // The operator has confirmed this for the loss that was known at the start, and not for a later one.
-    trustSurvivors: options.trustSurvivors === true && !damage.isPending,
-    mark,
+    trustSurvivors,
     logger,
     onDamage: (error) => damage.report(error),
   });
   resources.add(log, (store) => store.close());
-  if (countsStarts && memory.lost !== undefined) {
-    // The loss is recorded now, without waiting for the engine. This start is already counted, so if it failed, the
-    // next start could no longer detect that the data directory is an old copy.
-    log.append(codec.encodeRecord({ type: "lost" }), undefined);
-    log.sync();
-  }
   const mustExist = directory.initialized && !rejoin;
   const sizes = {
     openFilesMax: shareOpenFiles(openFilesLimit()).tables,
@@ -96,9 +92,6 @@ export async function openInstanceStores(options: ReplicaOptions, around: Openin
     openSupervision(dataDirectory, { markerDirectory, isNew, limitMs, retry: options.retryOperation === true }),
     async (files) => files.close(),
   );
-  const lastView = view(Math.max(mark?.view ?? directory.view ?? 0, start.firstView));
-  const starts = countsStarts ? directory.instance : undefined;
-  const markView = viewMarker(voter, mark?.view ?? lastView, starts);
   return {
     directory,
     log,
@@ -118,14 +111,10 @@ export async function openInstanceStores(options: ReplicaOptions, around: Openin
     },
     evidence: evidenceDirectory(join(dataDirectory, "evidence")),
     mustExist,
-    noteView: (last) => {
-      directory.noteView(last);
-      return markView(last);
-    },
-    onOpened: async () => {
-      directory.markInitialized(directory.votesLost ? undefined : firstView);
-      await markVoted(voter, lastView, starts);
-      markView(lastView);
+    noteView,
+    onOpened: () => {
+      onOpened();
+      syncMarker(voter);
     },
   };
 }

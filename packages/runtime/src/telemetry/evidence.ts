@@ -98,7 +98,9 @@ interface Offence {
 
 function offenceOf(evidence: Evidence): Offence {
   const { body } = evidence.type === "pair" ? evidence.second : evidence.signed;
-  return { accused: body.sender, name: `replica-${body.sender}-${evidence.type}-${body.type}-${placeOf(body)}` };
+  // Two epochs can have the same view.
+  const place = body.epoch === 0 ? placeOf(body) : `${placeOf(body)}-epoch-${body.epoch}`;
+  return { accused: body.sender, name: `replica-${body.sender}-${evidence.type}-${body.type}-${place}` };
 }
 
 function placeOf(body: SignedBody): string {
