@@ -9,7 +9,7 @@ import { eventually } from "../support/wait.ts";
 import { hasHistory } from "./history.ts";
 import { clientOf, type Open } from "./programs.ts";
 
-const RELEASES = ["0.1", "0.2", "0.3", "0.4", "0.5", "0.6"] as const;
+const RELEASES = ["0.1", "0.2", "0.3", "0.4", "0.5", "0.6", "0.7"] as const;
 type Release = (typeof RELEASES)[number];
 const openers = new Map<Release, Open>();
 

@@ -55,8 +55,8 @@ export async function open(text) {
 
 export type Open = (clusterFileText: string) => Promise<AppClient>;
 
-export async function clientOf(release: OldRelease | "0.6", folder: string): Promise<Open> {
-  const tree = release === "0.6" ? ROOT : install(release, folder);
+export async function clientOf(release: OldRelease | "0.7", folder: string): Promise<Open> {
+  const tree = release === "0.7" ? ROOT : install(release, folder);
   return (await bundle(CLIENT, tree, join(folder, "client.mjs"))).open;
 }
 

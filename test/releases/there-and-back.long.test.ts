@@ -1,4 +1,4 @@
-/** Four parties take their ledger from release 0.5 to this one and back, while the real programs of 0.5 use it. */
+/** Four parties take their ledger from release 0.6 to this one and back, while the real programs of 0.6 use it. */
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
@@ -27,9 +27,9 @@ async function statementAt(url: string): Promise<string[]> {
 }
 
 describe.runIf(hasHistory())("with the history of the repository", () => {
-  test("a ledger goes from 0.5 to this release and back under load, and no payment fails", async () => {
+  test("a ledger goes from 0.6 to this release and back under load, and no payment fails", async () => {
     const cwd = temporaryDirectory();
-    const old = install("0.5", join(cwd, "0.5"), true);
+    const old = install("0.6", join(cwd, "0.6"), true);
     const argv = (tree: string, line: string) => [join(tree, LEDGER), ...line.split(" ")];
     const ledger = async (line: string, tree = old) =>
       JSON.parse(await run(process.execPath, argv(tree, `${line} --json`), { cwd }));
@@ -43,7 +43,7 @@ describe.runIf(hasHistory())("with the history of the repository", () => {
     for (const [id, party] of PARTIES.entries()) await ledger(`member new ${party} --host 127.0.0.1:${ports[id]}`);
     const members = PARTIES.map((party) => `--member ${party}/member.json`).join(" ");
     const founding = `--clients listed --asset EUR:2:acme --set checkpointInterval=16 --set logWindow=32 ${members}`;
-    // Release 0.5 must accept a cluster that this release has founded, as well as its own.
+    // Release 0.6 must accept a cluster that this release has founded, as well as its own.
     const { fingerprint } = await ledger(`init founding ${founding}`, TODAY);
     for (const party of PARTIES)
       await ledger(`member join ${party} --cluster founding/cluster.json --fingerprint ${fingerprint}`);
@@ -99,7 +99,7 @@ describe.runIf(hasHistory())("with the history of the repository", () => {
       await morePayments();
       await eventually(async () => {
         const { replicas: rows } = await ledger("status --dir acme");
-        expect(rows.map(({ release }: { release: string }) => release === "0.5.0")).toEqual(PARTIES.map(() => isOld));
+        expect(rows.map(({ release }: { release: string }) => release === "0.6.0")).toEqual(PARTIES.map(() => isOld));
       });
       const sofar = [...paid];
       await eventually(async () => expect(await statementAt(url)).toEqual(expect.arrayContaining(sofar)));

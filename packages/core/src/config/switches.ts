@@ -5,7 +5,7 @@
  */
 
 /** The releases of Narses, from the oldest to the one that this program belongs to. */
-export const RELEASES = ["0.1", "0.2", "0.3", "0.4", "0.5", "0.6"] as const;
+export const RELEASES = ["0.1", "0.2", "0.3", "0.4", "0.5", "0.6", "0.7"] as const;
 export type Release = (typeof RELEASES)[number];
 
 export const isAfter = (release: Release, other: Release): boolean =>

@@ -13,7 +13,7 @@ import {
 } from "../../src/internal.ts";
 
 test("the released switches keep their release, absent value, feature and data format", () => {
-  const released = SWITCHES.filter(({ since }) => !isAfter(since, "0.5"));
+  const released = SWITCHES.filter(({ since }) => !isAfter(since, "0.6"));
   expect(released.map((row) => [row.name, row.since, LATER_PARAMETERS[row.name], row.feature, row.dataFormat])).toEqual(
     [
       ["orderedKeys", "0.2", false, undefined, undefined],
