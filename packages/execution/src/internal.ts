@@ -10,3 +10,5 @@ export type { EpochRules } from "./reconfiguration/change.ts";
 export { isolated, withOwnGlobals } from "./executor/globals.ts";
 export { noteReloader } from "./guard/fresh.ts";
 export { APP_KEY_BYTES_MAX } from "./state/state-keys.ts";
+export { guardWith } from "./guard/guard.ts";
+export { UNKNOWN } from "./guard/unknown-traps.ts";

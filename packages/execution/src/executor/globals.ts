@@ -151,3 +151,7 @@ export function withOwnGlobals(load: () => Application): Application {
 
 /** Calls `run` with the globals of an instance in place, so that the guard can set its traps on top of them. */
 export const withGlobalsOf = <T>(app: object, run: () => T): T => within(changesByApp.get(app) ?? inPlace, run);
+
+/** Returns whether the rules whose globals are in place have set this property themselves. */
+export const isChangedByRules = (owner: object, key: string): boolean =>
+  inPlace.some((change) => change.owner === owner && change.key === key);

@@ -25,6 +25,7 @@ import { freshInstances, reloaderFor } from "./fresh.ts";
 import { ShadowEffects, type Cancelled } from "./shadow-effects.ts";
 import { decode, ShadowStore, type Sharing } from "./shadow-store.ts";
 import { A_PROMISE, FLOAT, trapped, type Outside, type Watcher } from "./traps.ts";
+import { UNKNOWN } from "./unknown-traps.ts";
 import { describe, DeterminismViolation, type Hazard } from "./violation.ts";
 
 /** The options of {@link guardDeterminism}. */
@@ -48,6 +49,7 @@ const HAZARDS_MAX = 8;
  * or `mayRead`) throws a {@link DeterminismViolation} that names the call and the cause. That error stops a replica.
  *
  * A call that differs between versions of Node is a violation in a rules file, and otherwise gives a process warning.
+ * A built-in that the guard does not know, such as `Temporal`, gives a process warning too.
  *
  * @example
  * ```ts
@@ -59,19 +61,32 @@ export function guardDeterminism<Op, Result, Question, Answer>(
   app: StateMachine<Op, Result, Question, Answer>,
   options: GuardOptions = {},
 ): StateMachine<Op, Result, Question, Answer> {
-  const fresh = (): StateMachine =>
-    atOnce(options.fresh?.(), "guardDeterminism: `fresh` must be synchronous") ?? (app as StateMachine);
+  return guardWith(app as StateMachine, options) as StateMachine<Op, Result, Question, Answer>;
+}
+
+/** With `refusesUnknown`, a rules file's use of an unknown built-in is a violation. */
+export function guardWith(
+  app: StateMachine,
+  options: GuardOptions & { readonly refusesUnknown?: boolean },
+): Application {
+  const { refusesUnknown = false } = options;
+  const fresh = (): StateMachine => atOnce(options.fresh?.(), "guardDeterminism: `fresh` must be synchronous") ?? app;
   const warn = warningOnce(app);
   function guardFile(first: Application, file: RulesFile): Application {
-    return guardOne({ first, second: () => first, reloaded: freshInstances(() => file.load()), file, warn });
+    return guardOne({
+      first,
+      second: () => first,
+      reloaded: freshInstances(() => file.load()),
+      file,
+      refusesUnknown,
+      warn,
+    });
   }
   const folder = rulesFolderOf(app);
   const reload = reloaderFor(app);
-  const guarded =
-    folder === undefined
-      ? guardOne({ first: app as StateMachine, second: fresh, reloaded: reload && freshInstances(reload), warn })
-      : combineRules(folder, guardFile);
-  return guarded as StateMachine<Op, Result, Question, Answer>;
+  return folder === undefined
+    ? guardOne({ first: app, second: fresh, reloaded: reload && freshInstances(reload), warn })
+    : combineRules(folder, guardFile);
 }
 
 /** One state machine under the guard. */
@@ -80,6 +95,7 @@ interface Subject {
   readonly second: () => Application;
   readonly reloaded: (() => Application) | undefined;
   readonly file?: RulesFile;
+  readonly refusesUnknown?: boolean;
   /** Takes the findings that are no violations, because earlier releases have accepted them. */
   readonly warn: (topic: string, text: string) => void;
 }
@@ -187,7 +203,10 @@ const MEMORY =
   "something from an earlier call or from the loading, and a restart loses it. Keep it in the store";
 
 /** Returns a watcher that sorts the trapped calls into violations and warnings. */
-function watcherOf({ file, reloaded, warn }: Subject, hazards: Hazard[]): Omit<Watcher, "isSilent"> {
+function watcherOf(
+  { file, reloaded, refusesUnknown = false, warn }: Subject,
+  hazards: Hazard[],
+): Omit<Watcher, "isSilent"> {
   const seen = new Set<string>();
   function note(api: string, why: string, isViolation: boolean): boolean {
     if (seen.has(api) || hazards.length >= HAZARDS_MAX) return isViolation;
@@ -201,7 +220,7 @@ function watcherOf({ file, reloaded, warn }: Subject, hazards: Hazard[]): Omit<W
   const isSource = file === undefined && reloaded !== undefined;
   return {
     forbids: (api, why) => note(api, why, !(isSource && why === FLOAT)),
-    noteVersion: (api, why) => void note(api, why, file !== undefined),
+    noteVersion: (api, why) => void note(api, why, why === UNKNOWN ? refusesUnknown : file !== undefined),
   };
 }
 

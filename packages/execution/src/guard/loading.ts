@@ -3,6 +3,7 @@
  * each call cannot see that, because the module keeps the value.
  */
 import { observeMachine } from "./traps.ts";
+import { UNKNOWN } from "./unknown-traps.ts";
 
 export interface LoadFinding {
   readonly api: string;
@@ -13,17 +14,20 @@ export interface LoadFinding {
 
 /** The most findings that are kept while modules load. Later ones are dropped. */
 const FINDINGS_MAX = 64;
+/** The guard's own frames on the stack of a finding. The trap of an unknown built-in has more. */
+const TRAP_FRAMES = 3;
+const UNKNOWN_TRAP_FRAMES = 6;
 
 /** Returns the first frame outside the guard. The guard's own frames are those before the first trap. */
-function callerOf(): LoadFinding["caller"] | undefined {
+function callerOf(why: string): LoadFinding["caller"] | undefined {
   const { prepareStackTrace, stackTraceLimit } = Error;
   try {
-    Error.stackTraceLimit = 8;
+    Error.stackTraceLimit = 12;
     Error.prepareStackTrace = (_error, frames) => frames;
     const frames = new Error("a probe").stack as unknown as readonly NodeJS.CallSite[];
     const fileOf = (frame: NodeJS.CallSite | undefined): string => frame?.getScriptNameOrSourceURL() ?? "";
-    // The frames are this function, the note, and then the trap, which a bundler may have put into another file.
-    const own = new Set(frames.slice(0, 3).map(fileOf));
+    // The frames are this function, the note, and then the trap, which a bundler may have put into other files.
+    const own = new Set(frames.slice(0, why === UNKNOWN ? UNKNOWN_TRAP_FRAMES : TRAP_FRAMES).map(fileOf));
     const frame = frames.find((each) => fileOf(each) !== "" && !own.has(fileOf(each)));
     return frame && { file: fileOf(frame), line: frame.getLineNumber() ?? 1, column: frame.getColumnNumber() ?? 1 };
   } finally {
@@ -31,13 +35,16 @@ function callerOf(): LoadFinding["caller"] | undefined {
   }
 }
 
-function observe(isWanted: (file: string) => boolean): { readonly stop: () => readonly LoadFinding[] } {
+function observe(
+  isWanted: (file: string) => boolean,
+  findsUnknown: boolean,
+): { readonly stop: () => readonly LoadFinding[] } {
   const findings = new Map<string, LoadFinding>();
   const restore = observeMachine((api, why) => {
-    const caller = callerOf();
+    const caller = callerOf(why);
     if (caller === undefined || !isWanted(caller.file) || findings.size >= FINDINGS_MAX) return;
     findings.set(`${api} ${caller.file} ${caller.line}`, { api, why, caller });
-  });
+  }, findsUnknown);
   return {
     stop() {
       restore();
@@ -48,7 +55,7 @@ function observe(isWanted: (file: string) => boolean): { readonly stop: () => re
 
 /** Calls `load`, and returns its result with the findings. */
 export function noteWhileLoading<T>(load: () => T): { readonly value: T; readonly findings: readonly LoadFinding[] } {
-  const { stop } = observe((file) => !file.startsWith("node:"));
+  const { stop } = observe((file) => !file.startsWith("node:"), true);
   let findings: readonly LoadFinding[] = [];
   let value: T;
   try {
@@ -64,7 +71,7 @@ const isOwnFile = (file: string): boolean => !/^node:|[\\/](node_modules|dist)[\
 
 /** Waits for `load`, and reports each finding as a warning. */
 export async function watchLoading<T>(load: () => Promise<T>, warn: (text: string) => void): Promise<T> {
-  const { stop } = observe(isOwnFile);
+  const { stop } = observe(isOwnFile, false);
   try {
     return await load();
   } finally {

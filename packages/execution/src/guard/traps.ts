@@ -7,9 +7,11 @@
  * they change the results or the writes.
  */
 import { createHook } from "node:async_hooks";
+import process from "node:process";
 import { isCalledByNode } from "./caller.ts";
 import { withLogging } from "./logging.ts";
-import { setVersionTraps } from "./version-traps.ts";
+import { setUnknownTraps, UNKNOWN } from "./unknown-traps.ts";
+import { setVersionTraps, WATCHED } from "./version-traps.ts";
 
 const CLOCK = "use `time` of the context instead";
 const RANDOM = "use `random()` of the context instead";
@@ -78,6 +80,12 @@ const TRAPPED_APIS: readonly TrappedApis[] = [
   of(Date.prototype, "date", "toString toDateString toTimeString", ZONE),
 ];
 
+const TRAPPED_KEYS = new Map<unknown, readonly string[]>();
+for (const { owner, keys } of [...TRAPPED_APIS, ...WATCHED])
+  TRAPPED_KEYS.set(owner, [...(TRAPPED_KEYS.get(owner) ?? []), ...(typeof keys === "string" ? keys.split(" ") : keys)]);
+
+const isTrapped = (owner: object, key: string): boolean => TRAPPED_KEYS.get(owner)?.includes(key) === true;
+
 /** The API name under which the creation of a promise is recorded. */
 export const A_PROMISE = "a promise";
 
@@ -122,6 +130,9 @@ export function trapped<T>({ forbids, noteVersion, isSilent }: Watcher, call: (o
     try {
       setTraps(trap, undo);
       setVersionTraps((api, why) => trap.armed && outside(() => noteVersion(api, why)), undo);
+      const checkUnknown = (api: string, top: object): void =>
+        void (trap.armed && outside(() => isCalledByNode(top) || noteVersion(api, UNKNOWN)));
+      setUnknownTraps(checkUnknown, isTrapped, undo);
       watch.enable();
       trap.armed = true;
       return call(outside);
@@ -150,14 +161,17 @@ function setTraps(trap: Trap, undo: (() => void)[], apis: readonly TrappedApis[]
 }
 
 /**
- * Records every use of the clock, randomness, the locale, the time zone and inexact arithmetic, and lets it go on.
- * Returns the function that restores the original APIs.
+ * Records every use of the clock, randomness, the locale, the time zone and inexact arithmetic, and lets it go on. With
+ * `findsUnknown`, it also records unknown built-ins. Returns the function that restores the original APIs.
  */
-export function observeMachine(note: Note): () => void {
+export function observeMachine(note: Note, findsUnknown: boolean): () => void {
   const undo: (() => void)[] = [];
   const apis = TRAPPED_APIS.filter(({ why }) => [CLOCK, RANDOM, LOCALE, ZONE, FLOAT].includes(why));
   const trap = { armed: true, trip: note };
   setTraps(trap, undo, apis);
+  const checkUnknown = (api: string, top: object): void =>
+    void (trap.armed && disarmed(trap, () => isCalledByNode(top) || note(api, UNKNOWN)));
+  if (findsUnknown) setUnknownTraps(checkUnknown, isTrapped, undo);
   return () => {
     trap.armed = false; // A module may have kept one of the traps.
     for (const restore of undo.reverse()) restore();

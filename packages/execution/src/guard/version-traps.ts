@@ -14,7 +14,7 @@ const ARGUMENTS_MAX = 1_000;
 type Note = (api: string, why: string) => unknown;
 type Undo = (() => void)[];
 
-interface Watched {
+export interface Watched {
   readonly owner: unknown;
   readonly name: string;
   readonly keys: string;
@@ -27,7 +27,8 @@ const ITERATOR: unknown = Object.getPrototypeOf(Object.getPrototypeOf([].values(
 const isLong = (args: readonly unknown[]): boolean => args.length > ARGUMENTS_MAX;
 const isOtherEncoding = ([label = "utf-8"]: readonly unknown[]): boolean => !/^utf-?8$/i.test(String(label));
 
-const WATCHED: readonly Watched[] = [
+/** A use of these is a violation in every rules file. `unknown-traps.ts` finds all other additions of later versions. */
+export const WATCHED: readonly Watched[] = [
   { owner: URL, name: "URL", keys: "canParse parse", why: URLS },
   { owner: globalThis, name: "globalThis", keys: "URL", why: URLS },
   { owner: globalThis, name: "globalThis", keys: "TextDecoder", why: ENCODINGS, counts: isOtherEncoding },

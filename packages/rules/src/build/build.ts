@@ -6,10 +6,11 @@ import { pathToFileURL } from "node:url";
 import { toHex, versionOf, type Application } from "@narses/core";
 import { CommandError, EXIT, rulesFileName } from "@narses/core/internal";
 import { sha256 } from "@narses/crypto";
-import { isolated, noteWhileLoading } from "@narses/execution/internal";
+import { isolated, noteWhileLoading, UNKNOWN } from "@narses/execution/internal";
 import { evaluatorOf } from "../evaluate.ts";
 import { withFixedMath, withMathOfNode } from "./arithmetic.ts";
 import { bundleRules, refusal, type Bundle } from "./bundle.ts";
+import { renamingWarnings } from "./renamed.ts";
 import { syncNames } from "./sync-names.ts";
 
 export interface BuiltRules {
@@ -39,9 +40,12 @@ function tryLoading(entry: string, { text, map, sources }: Bundle): { app: Appli
     const origin = positions.findEntry(caller.line - 1, caller.column - 1);
     const { originalSource = "", originalLine = 0 } = origin as { originalSource?: string; originalLine?: number };
     const text = `${originalSource}:${originalLine + 1} uses ${api} while it loads: ${why}`;
-    return [{ text, isOwn: sources.get(originalSource)?.dependency === undefined }];
+    const isOwn = sources.get(originalSource)?.dependency === undefined;
+    // Most libraries look for newer built-ins while they load, and have their own code for a Node without them.
+    if (why === UNKNOWN && !isOwn) return [];
+    return [{ text, isRefused: isOwn && why !== UNKNOWN }];
   });
-  const own = placed.filter(({ isOwn }) => isOwn).map(({ text }) => text);
+  const own = placed.filter(({ isRefused }) => isRefused).map(({ text }) => text);
   if (own.length > 0) throw refusal([`${entry} would not give the same rules on every machine:`, ...own].join("\n  "));
   const advice = "This is harmless unless a result or a stored value depends on it";
   return { app, warnings: placed.map(({ text }) => `${text}. ${advice}`) };
@@ -90,5 +94,6 @@ export async function buildRules(
     syncNames(resolve(folder), firstMade);
   }
   const packages = [...new Set([...bundle.sources.values()].flatMap(({ dependency }) => dependency ?? []))].sort();
-  return { file, version, hash: toHex(sha256(Buffer.from(text))), isNew, packages, warnings };
+  const hash = toHex(sha256(Buffer.from(text)));
+  return { file, version, hash, isNew, packages, warnings: [...warnings, ...renamingWarnings(bundle)] };
 }

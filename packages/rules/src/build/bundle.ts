@@ -15,7 +15,7 @@ export interface Bundle {
   /** The output of the bundler. `arithmetic.ts` completes it. */
   readonly text: string;
   /** The source map. Its `sources` are the names of `sources`. */
-  readonly map: { readonly sources: readonly string[] };
+  readonly map: { readonly sources: readonly string[]; readonly sourcesContent?: readonly (string | null)[] };
   readonly sources: ReadonlyMap<string, Source>;
 }
 

@@ -26,17 +26,10 @@ import {
   type ResultOf,
   type SigningKey,
 } from "@narses/core";
-import { parametersOf, profileNamed, rulesAt, rulesFolderOf } from "@narses/core/internal";
+import { isAfter, parametersOf, profileNamed, rulesAt, rulesFolderOf } from "@narses/core/internal";
 import { hasher, namedTestKey } from "@narses/crypto";
-import {
-  appVersionIn,
-  createExecutor,
-  guardDeterminism,
-  leaseReader,
-  nextTimer,
-  upgradeApp,
-  type Executor,
-} from "@narses/execution";
+import { appVersionIn, createExecutor, leaseReader, nextTimer, upgradeApp, type Executor } from "@narses/execution";
+import { guardWith } from "@narses/execution/internal";
 import { silentLogger } from "@narses/runtime";
 import type { AuthenticatedState } from "@narses/storage/portable";
 import { blockHash, createCodec, decodeResult, encodePayload, type Codec, type OperationResult } from "@narses/wire";
@@ -54,6 +47,7 @@ export interface TestBenchOptions {
   /**
    * Follows the rules of a cluster that `init` of this release creates. Pass "current" to test a new cluster. Without a
    * profile, the bench has the rules of release 0.3, and warns of a call that a new cluster would refuse for its work.
+   * From "0.7" on, a built-in that the guard does not know is a violation in a rules file, and not only a warning.
    */
   readonly profile?: SimOptions["profile"];
   /** The data for the application's `genesis`. A function receives the public keys of alice, bob and carol. */
@@ -300,12 +294,14 @@ export async function createTestBench<Op, Result, Question, Answer, Types extend
   options: TestBenchOptions = {},
 ): Promise<TestBench<Op, Result, Question, Answer, Types> & { readonly work: number }> {
   const { profile, workMax, snapshot, guard = true } = options;
+  const release = profileNamed(profile ?? "0.3", "profile");
   const parameters = {
-    ...parametersOf(profileNamed(profile ?? "0.3", "profile")),
+    ...parametersOf(release),
     ...(workMax !== undefined && { workMax }),
   };
   if (guard && rulesFolderOf(app) === undefined) warnOfSource();
-  const running: Application = guard ? guardDeterminism(app) : app;
+  const refusesUnknown = release === "current" || isAfter(release, "0.6");
+  const running: Application = guard ? guardWith(app as Application, { refusesUnknown }) : app;
   if (snapshot !== undefined && (options.genesis ?? options.version) !== undefined)
     throw new TypeError("a snapshot brings its own state, so it cannot be combined with `genesis` or `version`");
   const keys = ["alice", "bob", "carol"].map(testKey);
