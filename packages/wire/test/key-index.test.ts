@@ -95,3 +95,34 @@ describe("the key index", () => {
     expect(() => keyBounds(asked as KeyRange)).toThrow(error);
   });
 });
+
+describe("after 2^32 nodes", () => {
+  const keyOf = (n: number): string => String(n).padStart(400, "0");
+  const all = (state: State): readonly string[] => indexedKeys(state, "a", keyBounds({ limit: 1e6 }, 1e6));
+  function aged(keys: number, next: number): State {
+    const state = new State();
+    for (let n = 0; n < keys; n++) addKey(state, "a", keyOf(2 * n));
+    new DataView((state.values.get("i/a/0") as Uint8Array).buffer).setUint32(1, next);
+    return state;
+  }
+
+  test.each([1, 2, 3, 4, 5, 6])("no key is lost when the ids start again, %i ids from now", (left) => {
+    const state = aged(100, 2 ** 32 - left);
+    for (let n = 0; n < 1_000; n++) addKey(state, "a", keyOf(n));
+    expect(all(state)).toEqual(Array.from({ length: 1_000 }, (_, n) => keyOf(n)));
+    for (let n = 0; n < 1_000; n++) removeKey(state, "a", keyOf(n));
+    expect(state.values.size).toBe(0);
+  });
+
+  test("a long run of ids that are in use costs few reads, and only once", () => {
+    const state = aged(20_000, 1);
+    expect(state.values.size).toBeGreaterThan(2_000);
+    const readsOf = (n: number): number => {
+      state.reads = 0;
+      addKey(state, "a", keyOf(n));
+      return state.reads;
+    };
+    expect(readsOf(101)).toBeLessThan(100);
+    expect(readsOf(10_001)).toBeLessThan(15);
+  });
+});

@@ -21,6 +21,7 @@ const NODE_BYTES_MAX = 4_096;
 /** Two neighbouring nodes are merged when their combined size is at most this. */
 const MERGED_BYTES_MAX: number = NODE_BYTES_MAX / 2;
 const ROOT = 0;
+const NODE_IDS = 2 ** 32;
 
 type Writable = StateReader & Pick<StateStore, "put" | "delete">;
 
@@ -102,7 +103,7 @@ interface Split {
 class Change {
   readonly #state: Writable;
   readonly #name: string;
-  /** The id that the next new node gets. */
+  /** The id that the next new node gets, unless it is in use. */
   #next: number;
 
   constructor(state: Writable, name: string) {
@@ -120,7 +121,7 @@ class Change {
       return;
     }
     // The root is full: its halves become its children.
-    const left = this.#next++;
+    const left = this.#newId();
     this.#write(left, root);
     this.#write(ROOT, IndexNode.inner(left, right.from, right.id));
   }
@@ -147,7 +148,7 @@ class Change {
       return undefined;
     }
     const middle = at === node.count - 1 ? at : node.count >>> 1;
-    const right = this.#next++;
+    const right = this.#newId();
     this.#write(right, node.slice(middle, node.count));
     this.#write(id, node.slice(0, middle));
     return { from: node.keyBytes(middle), id: right };
@@ -192,6 +193,18 @@ class Change {
     this.#drop(right);
     this.#write(id, node.remove(at + 1));
     return true;
+  }
+
+  /**
+   * Returns an id that no node has. The ids start again after 2^32, when old nodes may still have some of them. The steps
+   * grow, so that a long run of such nodes costs few reads, and they reach every id.
+   */
+  #newId(): number {
+    let id = this.#next;
+    for (let step = 1; id === ROOT || this.#state.get(nodeKey(this.#name, id)) !== undefined; step++)
+      id = (id + step) % NODE_IDS;
+    this.#next = (id + 1) % NODE_IDS;
+    return id;
   }
 
   #read(id: number): IndexNode {
