@@ -13,7 +13,7 @@ import {
   type Quorums,
   type SigningKey,
 } from "@narses/core";
-import { unawaitedLogger } from "@narses/core/internal";
+import { isSessionNumber, unawaitedLogger } from "@narses/core/internal";
 import type { AsyncSigningKey } from "./support/signing.ts";
 import { TIMER_MS_MAX, systemTimers, type Timers } from "./support/timers.ts";
 
@@ -197,6 +197,11 @@ function integer(name: string, value: number, min: number, max: number): number 
   return value;
 }
 
+function checkSession(value: number | undefined): number | undefined {
+  if (value === undefined || isSessionNumber(value)) return value;
+  throw new RangeError(`connect: session must be an integer from 0 to below 2^64, got ${shown(value)}`);
+}
+
 /**
  * Validates a timeout and returns it.
  * @throws RangeError unless the value is from 0 to 2^31 − 1 milliseconds, or `Infinity` for no limit.
@@ -265,8 +270,7 @@ export function resolveOptions(options: ConnectOptions, quorums: Quorums): Resol
     key,
     transport,
     callsOnly: options.callsOnly === true,
-    session:
-      options.session === undefined ? undefined : integer("session", options.session, 0, Number.MAX_SAFE_INTEGER),
+    session: checkSession(options.session),
     fifo: resolveOrder(options.order ?? "any"),
     replicasNeeded:
       options.replicasNeeded === undefined

@@ -70,3 +70,4 @@ export { SourcePace } from "./protocol/source-pace.ts";
 export { releaseNeededBy, requireKnownParameters, skippableIn, typoHint } from "./config/compatibility.ts";
 export type { Sketch, SketchHost, SketchMessage } from "./ports/sketch.ts";
 export { copyInto } from "./values/slab.ts";
+export { fitsSlot, isSessionNumber, SESSION_ANCHORS } from "./protocol/session-number.ts";

@@ -295,8 +295,39 @@ describe("exactly once under eviction", () => {
   });
 });
 
-test("a session number encodes its anchor slot", () => {
-  expect(sessionAnchor(sessionNumber(seqNum(2 ** 33 - 1), 2 ** 20 - 1))).toBe(2 ** 33 - 1);
-  expect(() => sessionNumber(seqNum(2 ** 33), 0)).toThrow(RangeError);
+test("a session number encodes its anchor slot, up to slot 2^44", () => {
+  for (const anchor of [2 ** 33 - 1, 2 ** 33, 2 ** 34 - 1, 2 ** 34, 2 ** 40 + 1, 2 ** 44 - 1])
+    for (const random of [0, 2 ** 20 - 1]) expect(sessionAnchor(sessionNumber(seqNum(anchor), random))).toBe(anchor);
+  expect(() => sessionNumber(seqNum(2 ** 44), 0)).toThrow(RangeError);
   expect(() => sessionNumber(seqNum(1), 2 ** 20)).toThrow(RangeError);
+});
+
+test.each([2 ** 33, 2 ** 34, 2 ** 44 - 20])(
+  "around slot %i, sessions open, and an evicted one never returns",
+  (slot) => {
+    const header = { ...genesisHeader(new FakeState().root()), seq: seqNum(slot - 10) };
+    let one = rig(tools, new FakeState(), { header, hash: blockHash(hasher, header) });
+    const bundles: Bundle[] = [];
+    for (let i = 0; i < 20; i++) {
+      // Each client takes the highest number that it may, which raises the floor as far as possible.
+      const bundle = bundleOf(`client ${i % 7}`, sessionNumber(one.executor.head.header.seq, 2 ** 20 - 1), 1);
+      expect(outcome(one.run(bundle))).toBe("ok");
+      bundles.push(bundle);
+      one = one.restarted();
+    }
+    expect(readTable(one.state).floor).toBe(bundles.at(-1 - SESSIONS_MAX)?.session);
+    const again = one.run(...bundles);
+    expect(bundles.map((_, i) => outcome(again, i))).toEqual(bundles.map((_, i) => (i < 16 ? "EVICTED" : "ok")));
+    expect(one.executed).toEqual([]);
+  },
+);
+
+test("the state names a session of more than 53 bits with all its digits, and stores its floor exactly", () => {
+  const header = { ...genesisHeader(new FakeState().root()), seq: seqNum(2 ** 40) };
+  const one = rig(tools, new FakeState(), { header, hash: blockHash(hasher, header) });
+  const bundle = bundleOf("first", 2 ** 60, 1);
+  one.run(bundle);
+  expect(one.state.get(`s/${bundle.client}/1152921504606846976`)).toBeDefined();
+  for (let i = 0; i < SESSIONS_MAX; i++) one.run(bundleOf(`other ${i}`, 2 ** 60, 1));
+  expect(one.state.get("s/table")).toEqual(Uint8Array.of(4, 0x81, 0x80, 0x80, 0x80, 0x80, 0x80, 0x80, 0x80, 0x10));
 });

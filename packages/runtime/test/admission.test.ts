@@ -51,12 +51,12 @@ interface Rig {
   halted: Halt | undefined;
 }
 
-function setUp(own: TestCluster = tools): Rig {
+function setUp(own: TestCluster = tools, seq = 0): Rig {
   const { cluster, codec, replicaKeys } = own;
   const state = new FakeState();
   const logger = recordingLogger();
   const counters = newCounters();
-  const header = genesisHeader(state.root());
+  const header = { ...genesisHeader(state.root()), seq: seqNum(seq) };
   const executor = createExecutor({
     state,
     app,
@@ -332,6 +332,13 @@ describe("admission", () => {
     expect(code(admission.request(connection, ahead(256)))).toBe("order");
     expect(code(admission.request(connection, ahead(257)))).toBe("SESSION_UNKNOWN");
     expect(counters.signaturesVerified).toBe(2);
+  });
+
+  test("a session number of more than 53 bits is admitted only once a backup would accept it in the next slot", () => {
+    const wide = tools.bundle([apply(1)], { key: clientKey("c"), session: sessionNumber(seqNum(2 ** 33 + 1), 0) });
+    const verdictAfter = (seq: number): unknown =>
+      code(setUp(tools, seq).admission.request(new FakeConnection(), wide));
+    expect([2 ** 33 - 1, 2 ** 33].map(verdictAfter)).toEqual(["SESSION_UNKNOWN", "order"]);
   });
 
   test("a halted replica refuses every bundle", () => {

@@ -9,10 +9,11 @@
  *    quorum's answers are false, so the anchor is no lower than the (f + 1)-th highest correct answer.
  * 3. A number that is too high or too low opens no session. The bundle is answered with EVICTED or not at all, and is
  *    never executed twice.
- * 4. Two processes with the same key and anchor differ in 20 random bits. If those match too, their request ids
- *    collide. Each id still executes once, and the other operation is answered with ALREADY_EXECUTED.
+ * 4. Two processes with the same key and anchor differ in up to 20 random bits. If those match too, their request
+ *    ids collide. Each id still executes once, and the other operation is answered with ALREADY_EXECUTED.
  */
 import { seqNum, sessionNumber, SESSIONS_PER_ANCHOR, type Quorums } from "@narses/core";
+import { SESSION_ANCHORS } from "@narses/core/internal";
 
 /** A replica's answer to the control call `session`. */
 export interface SessionAnswer {
@@ -24,14 +25,12 @@ export interface SessionAnswer {
   readonly epoch: number | undefined;
 }
 
-/** The highest anchor that a session number can have. An answer with a higher slot is invalid. */
-const ANCHOR_MAX = Math.floor(Number.MAX_SAFE_INTEGER / SESSIONS_PER_ANCHOR) - 1;
-
 /** Parses a replica's answer. Returns a description of the problem if no correct replica would send it. */
 export function parseSessionAnswer(value: unknown): SessionAnswer | string {
   if (typeof value !== "object" || value === null) return "not an object";
   const { seq, open, epoch } = value as { seq?: unknown; open?: unknown; epoch?: unknown };
-  if (typeof seq !== "number" || !Number.isSafeInteger(seq) || seq < 0 || seq > ANCHOR_MAX) return "seq must be a slot";
+  if (typeof seq !== "number" || !Number.isSafeInteger(seq) || seq < 0 || seq >= SESSION_ANCHORS)
+    return "seq must be a slot";
   if (open !== undefined && typeof open !== "boolean") return "open must be true or false";
   if (epoch !== undefined && (typeof epoch !== "number" || !Number.isSafeInteger(epoch)))
     return "epoch must be a number";

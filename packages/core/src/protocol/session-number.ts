@@ -4,25 +4,44 @@
  *
  * A number can open a session only in a slot above its anchor, so no number can run ahead of the cluster. Session 0 is
  * anchored at genesis.
+ *
+ * From anchor 2^33 on, the numbers exceed 2^53. They are then the integers that a double holds exactly, so each doubling
+ * of the anchor costs one random bit. Compare such numbers, but never add to them.
  */
 import type { SeqNum } from "./ids.ts";
 
-/** The number of sessions per anchor. It keeps the session numbers of the first 2^33 slots below 2^53. */
+/** The range of a session number's random part. */
 export const SESSIONS_PER_ANCHOR: number = 1 << 20;
+/** Session numbers have 64 bits, so every anchor is below this slot. */
+export const SESSION_ANCHORS: number = 2 ** 44;
+const FIRST_WIDE_ANCHOR = 2 ** 33;
+
+export const isSessionNumber = (value: unknown): value is number =>
+  typeof value === "number" && Number.isInteger(value) && value >= 0 && value < SESSION_ANCHORS * SESSIONS_PER_ANCHOR;
 
 /**
  * Builds a session number from its anchor and its random part.
- * @throws RangeError if the random part is out of range, or the result is not a safe integer.
+ * @throws RangeError if the random part is out of range, or the anchor is not below 2^44.
  */
 export function sessionNumber(anchor: SeqNum, random: number): number {
-  const number = anchor * SESSIONS_PER_ANCHOR + random;
-  if (!Number.isSafeInteger(number) || !Number.isSafeInteger(random) || random < 0 || random >= SESSIONS_PER_ANCHOR) {
+  const isBelow = (value: number, limit: number): boolean => Number.isInteger(value) && value >= 0 && value < limit;
+  if (!isBelow(anchor, SESSION_ANCHORS) || !isBelow(random, SESSIONS_PER_ANCHOR)) {
     throw new RangeError(
       `no session number has anchor ${anchor} and random part ${random} (below ${SESSIONS_PER_ANCHOR})`,
     );
   }
-  return number;
+  // The sum must not be rounded, because that could give it the next anchor.
+  let step = 1;
+  while (anchor >= FIRST_WIDE_ANCHOR * step) step *= 2;
+  return anchor * SESSIONS_PER_ANCHOR + (random - (random % step));
 }
 
 /** Returns the anchor of a session number. The number can open a session only in later slots. */
 export const sessionAnchor = (session: number): SeqNum => Math.floor(session / SESSIONS_PER_ANCHOR) as SeqNum;
+
+/**
+ * Returns whether a bundle of this session may be ordered in slot `seq`. Releases up to 0.6 cannot read a number above
+ * 2^53 − 1, so none may enter a block while their replicas, mirrors and clients can still follow the cluster.
+ */
+export const fitsSlot = (session: number, seq: number): boolean =>
+  session <= Number.MAX_SAFE_INTEGER || seq > FIRST_WIDE_ANCHOR;

@@ -39,7 +39,7 @@ import {
   tableEntryKey,
   type SessionName,
 } from "../state/state-keys.ts";
-import { pushVarint, varints } from "../state/varint.ts";
+import { encodeWideVarints, wideVarints } from "../state/varint.ts";
 
 export type SessionAccess =
   /** The session is usable. `isNew` is true if it is not in the state yet. */
@@ -202,45 +202,39 @@ interface ClientRecord {
 export function readTable(state: StateReader): TableRecord {
   const bytes = state.get(SESSION_TABLE_KEY);
   if (bytes === undefined) return { count: 0, floor: NO_FLOOR };
-  const { next } = varints(bytes, 0, () => corrupt(SESSION_TABLE_KEY));
-  return { count: next(), floor: next() - 1 };
+  const next = wideVarints(bytes, 0, () => corrupt(SESSION_TABLE_KEY));
+  return { count: Number(next()), floor: Number(next() - 1n) };
 }
 
 function encodeTable({ count, floor }: TableRecord): Uint8Array {
-  return encodeVarints([count, floor + 1]);
+  return encodeWideVarints([count, BigInt(floor) + 1n]);
 }
 
 function readClient(state: StateReader, client: ClientId): ClientRecord | undefined {
   const key = clientKey(client);
   const bytes = state.get(key);
   if (bytes === undefined) return undefined;
-  const { next } = varints(bytes, 0, () => corrupt(key));
-  const floor = next() - 1;
-  return { floor, sessions: Array.from({ length: next() }, next) };
+  const next = wideVarints(bytes, 0, () => corrupt(key));
+  const floor = Number(next() - 1n);
+  return { floor, sessions: Array.from({ length: Number(next()) }, () => Number(next())) };
 }
 
 const encodeClient = ({ floor, sessions }: ClientRecord): Uint8Array =>
-  encodeVarints([floor + 1, sessions.length, ...sessions]);
+  encodeWideVarints([BigInt(floor) + 1n, sessions.length, ...sessions]);
 
 function encodeTableEntry({ client, session }: SessionName): Uint8Array {
-  return Uint8Array.from([...fromHex(client), ...encodeVarints([session])]);
+  return Uint8Array.from([...fromHex(client), ...encodeWideVarints([session])]);
 }
 
 function decodeTableEntry(bytes: Uint8Array | undefined, key: string): SessionName {
   if (bytes === undefined || bytes.length < CLIENT_BYTES) throw corrupt(key);
   return {
     client: toHex(bytes.subarray(0, CLIENT_BYTES)) as string as ClientId,
-    session: varints(bytes, CLIENT_BYTES, () => corrupt(key)).next(),
+    session: Number(wideVarints(bytes, CLIENT_BYTES, () => corrupt(key))()),
   };
 }
 
 const CLIENT_BYTES = 32;
-
-function encodeVarints(values: readonly number[]): Uint8Array {
-  const out: number[] = [];
-  for (const value of values) pushVarint(out, value);
-  return Uint8Array.from(out);
-}
 
 const corrupt = (key: string): NarsesError =>
   new NarsesError(

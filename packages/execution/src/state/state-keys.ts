@@ -70,18 +70,21 @@ interface RecentKeys {
 const recentKeys = new Map<ClientId, RecentKeys>();
 const RECENT_CLIENTS_MAX = 1_024;
 
+/** Above 2^53, a double prints only its leading digits, and the language leaves the last of them open. */
+const digitsOf = (session: number): string => String(Number.isSafeInteger(session) ? session : BigInt(session));
+
 function keysOf({ client, session }: SessionName): RecentKeys {
   const known = recentKeys.get(client);
   if (known?.session === session) return known;
   if (recentKeys.size >= RECENT_CLIENTS_MAX) recentKeys.clear();
-  const keys = { session, key: ["s", client, session].join("/"), reply: undefined };
+  const keys = { session, key: ["s", client, digitsOf(session)].join("/"), reply: undefined };
   recentKeys.set(client, keys);
   return keys;
 }
 
 export const sessionKey = (name: SessionName): string => keysOf(name).key;
 /** Returns the prefix of the keys of a session's reply records. */
-export const sessionReplies = ({ client, session }: SessionName): string => `r/${client}/${session}/`;
+export const sessionReplies = ({ client, session }: SessionName): string => `r/${client}/${digitsOf(session)}/`;
 
 export function replyKey(name: SessionName, ridFirst: number): string {
   const keys = keysOf(name);

@@ -3,13 +3,14 @@
  * - A batch has at most `batchOperationsMax` operations and `batchBytesMax` bytes.
  * - A batch is empty only for a heartbeat, or for work that is due. suspicion.ts limits the rate of heartbeats.
  * - A batch holds no bundle twice, and at most one claim of a turn.
+ * - A batch holds no session number above 2^53 − 1 before any can open a session.
  * - At most `pipelineDepth` slots are proposed and not executed.
  *
  * pre-prepare.ts checks the watermarks, timestamps.ts the timestamp, and the runtime each bundle. No backup can tell whether a
  * primary knew that a bundle had executed, so execution makes such a bundle cheap instead.
  */
 import type { Batch, SeqNum } from "@narses/core";
-import { hasVersion2 } from "@narses/core/internal";
+import { fitsSlot, hasVersion2 } from "@narses/core/internal";
 import { isClaim } from "./claims.ts";
 import { isDueAt } from "./application-timers.ts";
 import type { Replica } from "../state/state.ts";
@@ -32,6 +33,8 @@ export function checkBatch(r: Replica, batch: Batch, seq: SeqNum): string | unde
   const claims = batch.bundles.filter(isClaim).length;
   const claimsMax = hasVersion2(p) ? 1 : 0;
   if (claims > claimsMax) return `${claims} bundles claim a turn, at most ${claimsMax}`;
+  if (!batch.bundles.every(({ session }) => fitsSlot(session, seq)))
+    return "a session number is too high for this slot";
   // Replicas of earlier releases accept the following batches, and must not be left alone in a view.
   if (!hasVersion2(p)) return undefined;
   const bytes = batch.bundles.reduce((sum, bundle) => sum + bundle.bytes.length, 0);

@@ -29,6 +29,8 @@ describe("a batch", () => {
       ["has one claim", [claim("a"), bundle("b")], 2, true],
       ["has one claim", [claim("a")], 1, false],
       ["has a byte too many", [bundle("a", 1, HALF), bundle("b", 1, HALF + 1)], 2, false],
+      ["has a session number of 53 bits", [{ ...bundle("a"), session: 2 ** 53 - 1 }], 1, true],
+      ["has a session number of 54 bits in an early slot", [{ ...bundle("a"), session: 2 ** 53 }], 1, false],
       ["is full", [bundle("a", 1, HALF), bundle("b", 1, HALF)], 2, true],
     ].map(([what, bundles, version, isValid]) => ({ what, bundles, version, isValid })),
   )("that $what, with version $version, is valid: $isValid", ({ bundles, version, isValid }) => {

@@ -13,6 +13,7 @@ import {
   type StateMachine,
   type StateStore,
 } from "@narses/core";
+import { isSessionNumber } from "@narses/core/internal";
 import { hasher } from "@narses/crypto";
 import { blockHash } from "@narses/wire";
 import * as z from "zod";
@@ -108,7 +109,7 @@ export interface ControlOptions extends WitnessOptions, ServingOptions {
 const none = z.strictObject({});
 const sessionParams = z.strictObject({
   client: z.string().regex(/^[0-9a-f]{64}$/, "must be 64 lower-case hex digits"),
-  session: z.int().min(0).optional(),
+  session: z.number().refine(isSessionNumber, "must be a session number").optional(),
 });
 const blockParams = z.strictObject({ seq: z.int().min(0) });
 const readParams = z.strictObject({ question: z.instanceof(Uint8Array), full: z.boolean() });

@@ -15,6 +15,7 @@ import type {
   Verified,
 } from "@narses/core";
 import { rejection, sessionAnchor } from "@narses/core";
+import { fitsSlot } from "@narses/core/internal";
 import {
   allExecuted,
   DecodedSessions,
@@ -217,7 +218,8 @@ class Gate implements AdmissionControl {
       case "unknown": {
         // This replica may be behind. It must still admit a session that is anchored at a slot it will soon execute.
         const anchor = sessionAnchor(bundle.session);
-        const known = this.#options.executedSeq() + this.#options.parameters.logWindow;
+        const executed = this.#options.executedSeq();
+        const known = fitsSlot(bundle.session, executed + 1) ? executed + this.#options.parameters.logWindow : executed;
         if (anchor > known)
           return refused(
             "SESSION_UNKNOWN",

@@ -109,6 +109,15 @@ export class Reader {
     return high * 0x1_0000_0000 + this.word(at + 4);
   }
 
+  /** A u64 that a double holds exactly. */
+  wideU64(field: string): number {
+    const at = this.advance(field, 8);
+    const high = this.word(at) * 0x1_0000_0000;
+    const low = this.word(at + 4);
+    if (high + low - high !== low) this.fail(field, `${this.hex(at, at + 8)} hex, at most 53 significant bits`);
+    return high + low;
+  }
+
   f32(field: string): number {
     return this.viewOf(field, 4).getFloat32(0);
   }

@@ -96,6 +96,11 @@ export class Writer {
   /** A u64 of at most 2^53 − 1. */
   u64(value: number): void {
     if (!Number.isSafeInteger(value) || value < 0) throw unrepresentable("u64", value);
+    this.wideU64(value);
+  }
+
+  /** Any u64 that a double holds. The caller has checked the range. */
+  wideU64(value: number): void {
     const high = Math.floor(value / 0x1_0000_0000);
     const at = this.advance(8);
     this.word(at, high);

@@ -21,7 +21,7 @@ import {
   type RequestId,
   type SigningKey,
 } from "@narses/core";
-import { IDEMPOTENCY_HASH_BYTES } from "@narses/core/internal";
+import { IDEMPOTENCY_HASH_BYTES, isSessionNumber } from "@narses/core/internal";
 import { checkSize, concat, readHeader, writeHeader, type Context } from "../binary/context.ts";
 import { clientSigningInput } from "../binary/envelope.ts";
 import { hexDigest } from "../binary/hex-digest.ts";
@@ -139,7 +139,7 @@ export function readBundle(r: Reader, c: Context): Bundle {
   checkSize(r, "bundle", c.parameters.bundleBytesMax);
   readHeader(r, c, TAG.BUNDLE, "bundle", c.clientEpoch);
   const publicKey = r.take("bundle public key", PUBLIC_KEY_BYTES);
-  const session = r.u64("bundle session");
+  const session = r.wideU64("bundle session");
   const ridFirst = r.u64("bundle ridFirst");
   if (ridFirst === 0) r.fail("bundle ridFirst", "0, at least 1");
   const ackLow = r.u64("bundle ackLow");
@@ -200,7 +200,7 @@ export interface BundleParts {
 function checkParts(c: Context, { session, ridFirst, ackLow, operations }: BundleParts): void {
   const wrong = (what: string, value: number, allowed: string): RangeError =>
     new RangeError(`${what} must be an integer ${allowed}, got ${value}`);
-  if (!Number.isSafeInteger(session) || session < 0) throw wrong("session", session, "from 0 to 2^53 − 1");
+  if (!isSessionNumber(session)) throw wrong("session", session, "from 0 to below 2^64");
   if (!Number.isSafeInteger(ridFirst) || ridFirst < 1) throw wrong("ridFirst", ridFirst, "from 1 to 2^53 − 1");
   if (ridFirst > ridFirstMax(operations.length))
     throw wrong("ridFirst", ridFirst, "that leaves the last id at 2^53 − 1 at most");
@@ -232,7 +232,7 @@ export function makeBundle(c: Context, parts: BundleParts): Bundle {
   const w = c.writer.begin();
   writeHeader(w, TAG.BUNDLE, c.clientEpoch);
   w.fixed("a public key", key.publicKey, PUBLIC_KEY_BYTES);
-  w.u64(parts.session);
+  w.wideU64(parts.session);
   w.u64(parts.ridFirst);
   w.u64(parts.ackLow);
   w.u16(operations.length);

@@ -35,7 +35,7 @@ import { join } from "../support/mutate.ts";
 
 type Case = readonly [what: string, frame: Uint8Array, code: string, detail: RegExp];
 const MAX = Number.MAX_SAFE_INTEGER;
-const ABOVE_2_53 = [0x00, 0x20, 0, 0, 0, 0, 0, 0] as const;
+const ABOVE_2_53: readonly number[] = [0x00, 0x20, 0, 0, 0, 0, 0, 0];
 
 const check =
   (decode: (bytes: Uint8Array) => Decoded<unknown>) =>
@@ -219,7 +219,12 @@ describe("bundle", () => {
   const COUNT = 62;
   const ENTRY = 64; // after header 6 and key 32
   const cases: readonly Case[] = [
-    ["a session of 2^53", patch(bytes, SESSION, ...ABOVE_2_53), "REQUEST_INVALID", /bundle session at byte 38/],
+    [
+      "a session of 2^53 + 1",
+      patch(bytes, SESSION, ...ABOVE_2_53.with(7, 1)),
+      "REQUEST_INVALID",
+      /bundle session at byte 38/,
+    ],
     [
       "ridFirst 0",
       patch(bytes, RID, 0, 0, 0, 0, 0, 0, 0, 0),
@@ -320,7 +325,7 @@ describe("bundle", () => {
     for (const bad of [
       { session: -1 },
       { session: 0.5 },
-      { session: 2 ** 53 },
+      { session: 2 ** 64 },
       { ridFirst: rid(0) },
       { ridFirst: rid(NaN) },
       { ridFirst: rid(2 ** 53) },
