@@ -206,3 +206,19 @@ describe("admin keys", () => {
     expect(passes(ledger, owner("a", "d"), "d2")).toBe(false);
   });
 });
+
+test("the ledger warns once half of its keys or accounts are used", () => {
+  const ledger = found();
+  const limitsWith = (counts: object): readonly unknown[] => {
+    const real = ledger.store();
+    const get = (key: string): unknown =>
+      key === "counters" ? { ...(real.get(key) as object), ...counts } : real.get(key);
+    const context = { store: { get }, time: ledger.time, membership: membershipOf(PARTIES) };
+    return (ledger.machine.notices?.(context) ?? []).flatMap(({ limit }) => limit ?? []);
+  };
+  expect(limitsWith({ members: 4_999, accounts: 4_999_999 })).toEqual([]);
+  expect(limitsWith({ members: 5_000, accounts: 5_000_000 })).toEqual([
+    { name: "ledger-keys", used: 5_000, max: 10_000 },
+    { name: "ledger-accounts", used: 5_000_000, max: 10_000_000 },
+  ]);
+});

@@ -33,6 +33,7 @@ export {
   type ClusterHealth,
 } from "./cluster/health.ts";
 export { historyWarnings, lackText, missingBlocksOf } from "./cluster/history.ts";
+export { limitsIn, limitsText, limitWarnings } from "./cluster/limit-use.ts";
 export { bringsReplica, confirmedNotices, noticeLines, noticesOf } from "./cluster/notices.ts";
 export { refuseOldPrograms } from "./cluster/old-programs.ts";
 export {

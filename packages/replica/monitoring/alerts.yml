@@ -253,6 +253,14 @@ groups:
           description: Old blocks are kept unless replica.json sets keepBlocks. Free some space, or move the data directory to a larger disk while the replica is stopped.
           runbook: apps/docs/runbooks/disk-full.md
 
+      - alert: NarsesLimitHalfUsed
+        expr: max by (job, limit) (narses_limit_used_ratio) >= 0.5
+        labels: { severity: ticket }
+        annotations:
+          summary: "{{ $labels.job }}: the cluster has used {{ $value | humanizePercentage }} of its limit {{ $labels.limit }}"
+          description: Nothing is wrong yet. The runbook says what happens at the end of this limit, and how to make room.
+          runbook: apps/docs/runbooks/limit-half-used.md
+
       - alert: NarsesDiskSlow
         expr: histogram_quantile(0.99, sum by (job, instance, le) (rate(narses_wal_fsync_seconds_bucket[5m]))) > 0.05
         for: 10m

@@ -209,6 +209,19 @@ tests:
         exp_samples:
           - { labels: '{job="lasting",alertname="NarsesDiskDamaged"}', value: 1 }
 
+  - name: a limit raises one alert for the cluster, once half of it is used
+    interval: 1m
+    input_series:
+      - { series: 'narses_limit_used_ratio{job="bank",instance="a",limit="slots"}', values: 0.1x20 }
+      - { series: 'narses_limit_used_ratio{job="bank",instance="a",limit="plan-bytes"}', values: 0.49x9 0.5x10 }
+      - { series: 'narses_limit_used_ratio{job="bank",instance="b",limit="plan-bytes"}', values: 0.49x9 0.5x10 }
+    promql_expr_test:
+      - { expr: *firing, eval_time: 5m }
+      - expr: *firing
+        eval_time: 15m
+        exp_samples:
+          - { labels: '{job="bank",alertname="NarsesLimitHalfUsed"}', value: 1 }
+
   - name: a certificate raises an alert from 14 days before it expires
     interval: 1m
     input_series:

@@ -1,4 +1,5 @@
 /** A replica passes on the notices of its state machine, within bounds. */
+import { changeTo } from "@narses/client";
 import { NULL_DIGEST, type Application, type Notice } from "@narses/core";
 import { noteAppVersion } from "@narses/execution";
 import { hasher } from "@narses/crypto";
@@ -23,6 +24,24 @@ test("a pending decision reaches the metric even behind a flood of other notices
   const { notices = [] } = core.status();
   expect([notices.length, notices[0]?.text.length]).toEqual([200, 1_000]);
   expect(await core.metrics().render()).toMatch(/^narses_decisions_pending 1$/m);
+});
+
+test("the framework's limits and the valid ones of the state machine reach the status and the metric", async () => {
+  const limits = [
+    { name: "seats", used: 3, max: 4 },
+    { name: "slots", used: 1, max: 1 },
+    { name: 'a"} 1\nforged{', used: 1, max: 2 },
+    { name: "empty", used: 0, max: 0 },
+    { name: "unknown", used: Number.NaN, max: 1 },
+  ];
+  const core = await replicaWith(() => limits.map((limit) => ({ kind: "warning", text: "it fills up", limit })));
+  const { cluster } = testCluster(4);
+  expect(core.status().limits).toEqual([
+    { name: "slots", used: 0, max: 2 ** 44 },
+    { name: "plan-bytes", used: changeTo(cluster).config.length, max: cluster.parameters.bundleBytesMax },
+    { name: "seats", used: 3, max: 4 },
+  ]);
+  expect(await core.metrics().render()).toMatch(/^narses_limit_used_ratio\{limit="seats"\} 0.75$/m);
 });
 
 test("a state machine that fails to list its notices does not cost the replica its status", async () => {

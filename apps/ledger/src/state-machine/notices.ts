@@ -3,6 +3,7 @@ import type { AppMembership, AppReader, Notice } from "narses/client";
 import { surplusAdmins } from "./admins.ts";
 import { openApprovals } from "./decisions.ts";
 import type { PayloadDigest } from "./digest.ts";
+import { ACCOUNTS_MAX, MEMBERS_MAX } from "./limits.ts";
 import { idOf } from "./matters.ts";
 import { describeOperation } from "./operations.ts";
 import {
@@ -104,9 +105,27 @@ function* powers({ store, membership }: NoticeContext): Generator<Omit<Notice, "
   }
 }
 
+/** Nothing ever leaves these tables, so each is announced once half of it is used. */
+function* fillingTables({ store }: NoticeContext): Generator<Notice> {
+  const { members, accounts } = countersOf(store);
+  if (2 * members >= MEMBERS_MAX)
+    yield {
+      kind: "warning",
+      text: `the ledger has known ${members} keys, and takes no new one after ${MEMBERS_MAX}. A removed key keeps its place`,
+      limit: { name: "ledger-keys", used: members, max: MEMBERS_MAX },
+    };
+  if (2 * accounts >= ACCOUNTS_MAX && grantsOf(store).length === 0)
+    yield {
+      kind: "warning",
+      text: `the ledger has ${accounts} of its ${ACCOUNTS_MAX} accounts. Give each party a quota of its own with narses-ledger grants plan`,
+      limit: { name: "ledger-accounts", used: accounts, max: ACCOUNTS_MAX },
+    };
+}
+
 export function noticesOf(context: NoticeContext, digestOf: PayloadDigest): readonly Notice[] {
   return [
     ...[...warnings(context)].map((text): Notice => ({ kind: "warning", text })),
+    ...fillingTables(context),
     ...[...powers(context)].map((power): Notice => ({ kind: "power", ...power })),
     ...[...pending(context, digestOf)].map((text): Notice => ({ kind: "pending", text })),
   ];

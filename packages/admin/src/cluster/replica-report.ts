@@ -70,6 +70,8 @@ export interface ReplicaState {
         readonly splitShare?: number | undefined;
       }
     | undefined;
+  /** How much the cluster has used of each limit that it can reach with age. Releases up to 0.6 report none. */
+  readonly limits?: readonly NonNullable<Notice["limit"]>[] | undefined;
   /** The programs of releases up to 0.5 that were connected to it within a day. `isBehind` means that one is too old. */
   readonly oldClients?:
     | readonly {
@@ -194,6 +196,13 @@ const SCHEMA = z.object({
     .max(200)
     .optional()
     .catch(undefined),
+  limits: z
+    .array(
+      z.object({ name: z.string().regex(/^[a-z0-9-]{1,40}$/), used: z.number().min(0), max: z.number().positive() }),
+    )
+    .max(64)
+    .optional()
+    .catch(undefined),
   notices: z.array(notice).max(200).optional().catch(undefined),
 });
 
@@ -244,6 +253,7 @@ export async function replicaState(client: Client, replica: number, signal?: Abo
     timeAheadMs: status.timeAheadMs,
     stored: status.stored,
     oldClients: status.oldClients,
+    limits: status.limits,
     notices: status.notices,
   };
 }

@@ -7,6 +7,9 @@ import {
   historyWarnings,
   lackText,
   leftBehindWarnings,
+  limitsIn,
+  limitsText,
+  limitWarnings,
   missingBlocksOf,
   noticesOf,
   obstacleOf,
@@ -177,7 +180,14 @@ async function status(context: CommandContext, flags: ClientFlags, product: Prod
   const warning = accessWarning(cluster, product);
   const scarce = historyWarnings(reports, cluster);
   const oldClients = oldClientsIn(reports, cluster);
-  const warned = [...scarce, ...leftBehindWarnings(oldClients), ...(warning === undefined ? [] : [warning])]
+  const limits = limitsIn(reports, cluster);
+  const used = limits.length === 0 ? "" : `\n${limitsText(limits)}`;
+  const warned = [
+    ...scarce,
+    ...limitWarnings(limits),
+    ...leftBehindWarnings(oldClients),
+    ...(warning === undefined ? [] : [warning]),
+  ]
     .map((line) => `\n${context.output.style("yellow", "warning")}: ${line}`)
     .join("");
   const notices = noticesOf(reports, cluster);
@@ -189,7 +199,7 @@ async function status(context: CommandContext, flags: ClientFlags, product: Prod
   const human = `cluster ${cluster.name}: n = ${n}, ${tolerance}${reads}${history}\n\n${table(
     columns,
     reports.map((report) => row(report, head, cluster, context.output)),
-  )}\n\n${text}${storedText(reports, cluster)}${warned}${noticed.join("")}${profileText(differences, upgrade, context.output)}`;
+  )}\n\n${text}${storedText(reports, cluster)}${used}${warned}${noticed.join("")}${profileText(differences, upgrade, context.output)}`;
   context.output.result(
     {
       cluster: cluster.name,
@@ -202,6 +212,7 @@ async function status(context: CommandContext, flags: ClientFlags, product: Prod
       ...(warning !== undefined && { warning }),
       ...(scarce.length > 0 && { historyWarnings: scarce }),
       ...(oldClients.length > 0 && { oldClients }),
+      ...(limits.length > 0 && { limits }),
       ...(notices.length > 0 && { notices }),
       ...(differences.length > 0 && { differences }),
       ...(upgrade !== undefined && { upgrade }),

@@ -153,6 +153,11 @@ export interface Notice {
   readonly text: string;
   /** For a power, the number of parties that it takes. The default is 1. */
   readonly parties?: number | undefined;
+  /**
+   * For a warning about a table that fills up, how full it is. `status` and the metric `narses_limit_used_ratio` show
+   * the share, which raises an alert from one half on. The name has up to 40 small letters, digits and hyphens.
+   */
+  readonly limit?: { readonly name: string; readonly used: number; readonly max: number } | undefined;
 }
 
 /** The context that `apply` receives. {@link ApplyContext} is the subset that a plain `StateMachine` declares. */

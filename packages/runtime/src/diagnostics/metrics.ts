@@ -162,6 +162,12 @@ const gauges = ({ parameters, logBytes }: MetricsSources): readonly Family[] => 
     read: (s) => s.notices?.filter(({ kind }) => kind === "pending").length ?? 0,
   },
   {
+    name: "narses_limit_used_ratio",
+    help: "The used share of each limit that a cluster can reach with age, from 0 to 1.",
+    labels: ["limit"],
+    read: (s) => (s.limits ?? []).map(({ name, used, max }) => [{ limit: name }, used / max]),
+  },
+  {
     name: "narses_disk_frozen",
     help: "1 while the disk is full, so that the replica neither votes nor executes.",
     read: (s) => bit(s.disk !== null && s.disk.frozenMs !== null),

@@ -9,6 +9,7 @@ import {
 } from "@narses/core";
 import { appVersionIn, membershipOf, readInPlace, type Executor, type FailedTimer } from "@narses/execution";
 import { failedTimerText } from "../base/failed-timer.ts";
+import { checkedLimit } from "./limit-use.ts";
 
 /** The most notices in a status. The last one then counts those that are left out. */
 const NOTICES_MAX = 200;
@@ -63,10 +64,11 @@ function bounded(all: readonly Notice[]): readonly Notice[] {
     const kind = rest.some((notice) => notice.kind === "pending") ? "pending" : "warning";
     kept.push({ kind, text: `${rest.length} more notices are not shown` });
   }
-  return kept.map(({ kind, text, parties }) => ({
+  return kept.map(({ kind, text, parties, limit }) => ({
     kind,
     text: text.length > TEXT_LENGTH_MAX ? `${text.slice(0, TEXT_LENGTH_MAX - 1).replace(/\p{Cs}$/u, "")}…` : text,
     ...(parties !== undefined && { parties }),
+    ...(checkedLimit(limit) !== undefined && { limit: checkedLimit(limit) }),
   }));
 }
 

@@ -37,6 +37,7 @@ import type { PendingBundles } from "../intake/pending.ts";
 import type { Pruner } from "../transfer/pruner.ts";
 import type { Backfill, BackfillStatus } from "../transfer/backfill.ts";
 import type { Transfer, TransferReport, TransferStatus } from "../transfer/transfer.ts";
+import { limitsOf } from "./limit-use.ts";
 import { isPastWindow } from "./past-window.ts";
 import { isSilent, type Listener } from "./silent-peers.ts";
 
@@ -173,6 +174,8 @@ export interface ReplicaStatus extends IntegrityStatus {
   readonly slow?: readonly SlowPart[];
   /** The last failed timer, and the state machine's `notices`. Absent without either, and while execution is halted. */
   readonly notices?: readonly Notice[];
+  /** How much the cluster has used of each limit that it can reach with age. Releases up to 0.6 omit this field. */
+  readonly limits?: readonly NonNullable<Notice["limit"]>[];
   /** The signers for which the state holds the most idempotency keys, at most eight. Absent if it counts none. */
   readonly idempotencyKeys?: readonly { readonly publicKey: string; readonly keys: number }[];
   /** The number of client connections that have sent a request. */
@@ -309,6 +312,7 @@ export function statusOf(sources: StatusSources): ReplicaStatus {
     ...(aheadMs !== undefined && { timeAheadMs: aheadMs }),
     ...(slow.length > 0 && { slow }),
     ...(notices !== undefined && { notices }),
+    limits: limitsOf(cluster, header.seq, notices),
     ...(idempotencyKeys.length > 0 && { idempotencyKeys }),
     clients: connections.size,
     pendingBundles: pending.size,
