@@ -1,6 +1,13 @@
 /** @narses/admin administers a cluster. Only the names that `narses/admin` lists are public. */
 export { fetchNew } from "./archive/fetch.ts";
-export { ArchiveWriter, clusterFileIn, epochsOf, readArchive, saveEpochs } from "./archive/files.ts";
+export {
+  archiveOpener,
+  type ArchiveWriter,
+  clusterFileIn,
+  epochsOf,
+  readArchive,
+  saveEpochs,
+} from "./archive/files.ts";
 export { archiveKey, reportArchived } from "./archive/report.ts";
 export { applyPlan } from "./change/apply.ts";
 export { openAsker, type ReadyAnswer } from "./change/ask-ready.ts";

@@ -1,11 +1,12 @@
 /** An archive keeps the whole history while every replica prunes it, and trusts no single replica. */
-import { mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
+import fs, { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { syncBuiltinESMExports } from "node:module";
 import { fileURLToPath } from "node:url";
-import type { Client } from "@narses/client";
+import { Epochs, type Client } from "@narses/client";
 import { loadCluster } from "@narses/host";
-import { afterEach, beforeEach, expect, test } from "vitest";
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import { fetchNew } from "../../admin/src/archive/fetch.ts";
-import { ArchiveWriter, readArchive } from "../../admin/src/archive/files.ts";
+import { archiveOpener, readArchive } from "../../admin/src/archive/files.ts";
 import { withConnection } from "../src/connection.ts";
 import { until } from "../../../test/support/wait.ts";
 import { flipByte, Site } from "./site.ts";
@@ -100,7 +101,7 @@ test("a state root forged by one replica is not archived, although the block's c
         epochs,
         onProblem: stream.write,
         signal: new AbortController().signal,
-        open: () => new ArchiveWriter(site.path("history"), epochs),
+        open: archiveOpener(site.path("history"), epochs),
       };
       const ofTwo: Client["call"] = (to, ...rest) =>
         to < 2 ? call(to, ...rest) : Promise.reject(new TypeError("down"));
@@ -134,9 +135,54 @@ test("the forger of the last block of a run is named, and not the replica whose 
       replicas: [0, 1, 2, 3],
       onProblem: (problem) => void problems.push(problem),
       signal: new AbortController().signal,
-      open: () => new ArchiveWriter(site.path("history"), epochs),
+      open: archiveOpener(site.path("history"), epochs),
     });
   });
   expect(problems).toEqual([expect.stringMatching(/^replica 0: /)]);
   expect(await site.ok(verify)).toMatchObject({ blocks: 11, executed: true });
+});
+
+/** Returns a function that counts how often this process has listed the archive's folder since then. */
+function countListings(): () => number {
+  const spy = vi.spyOn(fs, "readdirSync");
+  syncBuiltinESMExports();
+  onTestFinished(() => {
+    spy.mockRestore();
+    syncBuiltinESMExports();
+  });
+  return () => spy.mock.calls.filter(([path]) => path === site.path("history")).length;
+}
+
+test("a command lists the folder once, and later writers list it only if somebody has moved its files", async () => {
+  await site.createCluster();
+  await site.ok(archive);
+  const { seq } = await site.submit("old", 46, "x".repeat(200_000));
+  const listings = countListings();
+  expect(await site.ok(archive)).toMatchObject({ last: seq });
+  expect(listings()).toBe(1);
+
+  const cluster = await loadCluster(site.path("first.json"));
+  const whole = await readArchive(site.path("history"), cluster);
+  const blocks = Array.from({ length: seq + 1 }, (_, i) => whole.get(i));
+  const segments = (): string[] => readdirSync(`${site.path("history")}/`).filter((name) => name.includes(".blocks"));
+  const names = segments();
+  expect(names).toHaveLength(3);
+  for (const name of names.slice(1)) rmSync(site.path(`history/${name}`));
+  const open = archiveOpener(site.path("history"), new Epochs(cluster));
+  const abandoned = open();
+  const { next } = abandoned;
+  const before = listings();
+  for (const block of blocks.slice(next)) abandoned.add(block);
+  expect([open().next, segments()]).toEqual([next, names.slice(0, 1)]);
+  for (const block of blocks.slice(next)) {
+    const writer = open();
+    writer.add(block);
+    writer.commit();
+  }
+  expect([open().next, segments(), listings()]).toEqual([seq + 1, names, before]);
+
+  for (const name of names.slice(1)) renameSync(site.path(`history/${name}`), site.path(name));
+  expect(open().next).toBe(next);
+  for (const name of names.slice(1)) renameSync(site.path(name), site.path(`history/${name}`));
+  expect([open().next, listings()]).toEqual([seq + 1, before + 2]);
 });

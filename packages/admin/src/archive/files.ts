@@ -27,12 +27,23 @@ const SEGMENT_BYTES_MAX = SEGMENT_BYTES + FRAME_BYTES + CALL_RESULT_BYTES_MAX;
 export const clusterFileIn = (directory: string): string => join(directory, "cluster.json");
 const pathOf = (directory: string, first: number): string =>
   join(directory, `${String(first).padStart(15, "0")}.blocks`);
-const segmentsIn = (directory: string): readonly number[] =>
-  readdirSync(directory)
+const segmentsAmong = (names: readonly string[]): readonly number[] =>
+  names
     .filter((name) => /^\d{15}\.blocks$/.test(name))
     .sort()
     .map((name) => parseInt(name, 10));
 const checksum = (seq: number, block: Uint8Array): number => crc32(block, crc32(String(seq)));
+
+/** Returns how many of the ascending numbers are at most `seq`. */
+function countUpTo(firsts: readonly number[], seq: number): number {
+  let low = 0;
+  for (let high = firsts.length; low < high; ) {
+    const middle = (low + high) >>> 1;
+    if ((firsts[middle] ?? Infinity) <= seq) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
 
 function invalid(file: string, seq: number, what: string): AdminError {
   const remedy =
@@ -115,7 +126,7 @@ export async function readArchive(
   cluster: ClusterConfig,
   { salvage = false }: { readonly salvage?: boolean } = {},
 ): Promise<BlockArchive> {
-  const firsts = segmentsIn(directory);
+  const firsts = segmentsAmong(readdirSync(directory));
   const newest = firsts.at(-1);
   if (newest === undefined)
     throw new AdminError(
@@ -129,13 +140,13 @@ export async function readArchive(
   let loaded = readSegment(directory, newest, onDamage);
   const get = (seq: number): Uint8Array => {
     if (loaded.blocks[seq - loaded.first] === undefined)
-      loaded = readSegment(directory, firsts.findLast((first) => first <= seq) ?? newest, onDamage);
+      loaded = readSegment(directory, firsts[countUpTo(firsts, seq) - 1] ?? newest, onDamage);
     const block = loaded.blocks[seq - loaded.first];
     if (block !== undefined) return block;
     throw invalid(
       pathOf(directory, seq),
       seq,
-      `blocks ${seq} to ${(firsts.find((first) => first > seq) ?? seq + 1) - 1} are missing`,
+      `blocks ${seq} to ${(firsts[countUpTo(firsts, seq)] ?? seq + 1) - 1} are missing`,
     );
   };
   return {
@@ -148,6 +159,14 @@ export async function readArchive(
   };
 }
 
+/** Lists the folder, removes what a crash has left in it, and returns the newest segment. */
+function findNewest(directory: string): Segment | undefined {
+  const names = readdirSync(directory);
+  for (const name of names) if (name.endsWith(".blocks.part")) rmSync(join(directory, name));
+  const newest = segmentsAmong(names).at(-1);
+  return newest === undefined ? undefined : readSegment(directory, newest);
+}
+
 /**
  * Appends to an archive, or starts a new one at block `from`. The next writer discards blocks that were added but not
  * committed. Only one writer may be in use at a time.
@@ -155,18 +174,20 @@ export async function readArchive(
 export class ArchiveWriter {
   readonly #directory: string;
   readonly #epochs: Epochs;
-  /** The segments that are written under temporary names and not yet published, in order. */
-  readonly #written: string[] = [];
+  /** The first blocks of the segments that are written under temporary names and not yet published, in order. */
+  readonly #written: number[] = [];
+  /** The first block of the newest segment that is published. */
+  #published: number | undefined;
   #segment: Segment;
   #head: VerifiedBlock | undefined;
 
-  constructor(directory: string, epochs: Epochs, from = 0) {
+  /** A writer that takes over from a `previous` one need not list the folder, which grows for ever. */
+  constructor(directory: string, epochs: Epochs, from = 0, previous?: ArchiveWriter) {
     this.#directory = directory;
     this.#epochs = epochs;
-    for (const name of readdirSync(directory)) if (name.endsWith(".blocks.part")) rmSync(join(directory, name));
-    const newest = segmentsIn(directory).at(-1);
-    this.#segment =
-      newest === undefined ? { from, first: from, blocks: [], size: PRELUDE_BYTES } : readSegment(directory, newest);
+    const newest = (previous && previous.#handOver()) ?? findNewest(directory);
+    this.#published = newest?.first;
+    this.#segment = newest ?? { from, first: from, blocks: [], size: PRELUDE_BYTES };
     const last = this.#segment.blocks.at(-1);
     this.#head = last && this.#verify(this.next - 1, last);
   }
@@ -196,7 +217,19 @@ export class ArchiveWriter {
   /** Makes the added blocks a durable part of the archive. Files are published in order, so a crash leaves no gap. */
   commit(): void {
     if (!this.isFull) this.#writeSegment();
-    for (const file of this.#written.splice(0)) publish(this.#directory, file);
+    for (const first of this.#written.splice(0)) {
+      publish(this.#directory, pathOf(this.#directory, first));
+      this.#published = first;
+    }
+  }
+
+  /** Discards what is not committed, and returns the newest segment, unless somebody has moved files meanwhile. */
+  #handOver(): Segment | undefined {
+    const directory = this.#directory;
+    for (const first of this.#written.splice(0)) rmSync(`${pathOf(directory, first)}.part`, { force: true });
+    if (this.#published === undefined || !existsSync(pathOf(directory, this.#published))) return undefined;
+    const newest = readSegment(directory, this.#published);
+    return existsSync(pathOf(directory, newest.first + newest.blocks.length)) ? undefined : newest;
   }
 
   #verify(seq: number, block: Uint8Array): VerifiedBlock {
@@ -217,8 +250,17 @@ export class ArchiveWriter {
   #writeSegment(): void {
     const file = pathOf(this.#directory, this.#segment.first);
     prepare(file, encodeSegment(this.#segment));
-    this.#written.push(file);
+    this.#written.push(this.#segment.first);
   }
+}
+
+/** Returns a function that opens a writer after the last committed block. Each call ends the writer before it. */
+export function archiveOpener(directory: string, epochs: Epochs, from?: number): () => ArchiveWriter {
+  let writer: ArchiveWriter | undefined;
+  return () => {
+    writer = new ArchiveWriter(directory, epochs, from, writer);
+    return writer;
+  };
 }
 
 /** Saves the archive's cluster file. Call this before archiving any block of the latest epoch. */

@@ -8,7 +8,8 @@ import { followFile } from "@narses/host";
 import { lockDataDirectory, type DataDirectory } from "@narses/storage";
 import {
   archiveKey,
-  ArchiveWriter,
+  archiveOpener,
+  type ArchiveWriter,
   clusterFileIn,
   epochsOf,
   fetchNew,
@@ -33,11 +34,18 @@ export interface ArchiveFlags extends ClientFlags {
 const STRAGGLERS_MS = 3_000;
 const LOCK = ".lock";
 
+/** The archive that this command has locked. */
+interface Target {
+  readonly directory: string;
+  readonly epochs: Epochs;
+  readonly open: () => ArchiveWriter;
+}
+
 /** Locks the archive with a data directory lock, which is released however the process ends. */
 async function lock(directory: string, { clusterId }: Epochs): Promise<DataDirectory> {
-  const names = existsSync(directory) ? readdirSync(directory) : [];
+  const names = existsSync(directory) && !existsSync(join(directory, LOCK)) ? readdirSync(directory) : [];
   const foreign = names.find((name) => name !== "cluster.json" && name !== "lost+found");
-  if (foreign !== undefined && !names.some((name) => name === LOCK || name.endsWith(".blocks"))) {
+  if (foreign !== undefined && !names.some((name) => name.endsWith(".blocks"))) {
     throw new CommandError(
       "CONFIG_INVALID",
       EXIT.setup,
@@ -62,9 +70,8 @@ async function lock(directory: string, { clusterId }: Epochs): Promise<DataDirec
  */
 function runRound(
   { output, signal }: CommandContext,
-  directory: string,
+  { directory, epochs, open }: Target,
   flags: ArchiveFlags,
-  epochs: Epochs,
 ): Promise<void> {
   return withConnection(
     { ...flags, cluster: clusterFileIn(directory) },
@@ -84,7 +91,6 @@ function runRound(
         followFile(epochs, live.file, "the cluster");
         saveEpochs(directory, epochs);
       }
-      const open = (): ArchiveWriter => new ArchiveWriter(directory, epochs, flags.from);
       const onBlock = (seq: number, last: number): void => {
         if (seq % 20 === 0)
           output.progress(`fetched block ${count(seq)} of ${count(last)}`, seq % 10_000 === 0 && seq > 0);
@@ -97,13 +103,13 @@ function runRound(
 }
 
 /** Repeats rounds until the signal or a permanent failure. A transient failure is reported once while it lasts. */
-async function follow(context: CommandContext, directory: string, flags: ArchiveFlags, epochs: Epochs): Promise<void> {
+async function follow(context: CommandContext, target: Target, flags: ArchiveFlags): Promise<void> {
   const { output, signal } = context;
   let reportedCode: string | undefined;
-  output.note(`archiving into ${directory} every ${flags.every} s, until stopped`);
+  output.note(`archiving into ${target.directory} every ${flags.every} s, until stopped`);
   while (!signal.aborted) {
     try {
-      await runRound(context, directory, flags, epochs);
+      await runRound(context, target, flags);
       if (reportedCode !== undefined) output.note("the archive is up to date again");
       reportedCode = undefined;
     } catch (error) {
@@ -121,7 +127,8 @@ export async function archive(context: CommandContext, directory: string, flags:
   const epochs = await epochsOf(directory, await readCluster(flags));
   const held = await lock(directory, epochs);
   try {
-    const { first, next: before } = new ArchiveWriter(directory, epochs, flags.from);
+    const open = archiveOpener(directory, epochs, flags.from);
+    const { first, next: before } = open();
     if (first !== (flags.from ?? first))
       throw usage(
         `${directory} begins at block ${first}, and --from cannot change that: omit --from, or pass another directory`,
@@ -131,8 +138,8 @@ export async function archive(context: CommandContext, directory: string, flags:
     const key = toHex(archiveKey(directory).publicKey);
     const advice = `To make a replica keep its blocks until this archive has them, add "archive": "${key}" to keepBlocks`;
     if (flags.follow === true) context.output.note(advice);
-    await (flags.follow === true ? follow : runRound)(context, directory, flags, epochs);
-    const { next } = new ArchiveWriter(directory, epochs, flags.from);
+    await (flags.follow === true ? follow : runRound)(context, { directory, epochs, open }, flags);
+    const { next } = open();
     const holds =
       next === first ? "no block yet" : `blocks ${first} to ${next - 1}, ${count(next - before)} of them new`;
     context.output.result(
