@@ -1,4 +1,4 @@
-/** Holds the bytes of one rules file, and makes instances of them. */
+/** Reads one rules file when somebody needs it, and makes instances of the very bytes that it has hashed. */
 import { readFileSync } from "node:fs";
 import { SourceMap, type SourceMapPayload, type SourceMapping } from "node:module";
 import { pathToFileURL } from "node:url";
@@ -11,34 +11,85 @@ import { evaluatorOf } from "./evaluate.ts";
 /** The first line of a file of release 0.5 is a comment of this form. Later files begin with a block comment. */
 const OLD_START = "// `narses build`";
 
+/** What a read has shown. It stays when the bytes are dropped. */
+interface Identity {
+  readonly hash: string;
+  readonly isOld: boolean;
+}
+
+const identityOf = (bytes: Buffer): Identity => ({
+  hash: toHex(sha256(bytes)),
+  isOld: bytes.toString("utf8", 0, OLD_START.length) === OLD_START,
+});
+
 export class StoredFile implements RulesFile {
   readonly path: string;
   readonly version: number;
-  readonly hash: string;
-  readonly isOld: boolean;
-  readonly #evaluate: () => Application;
   readonly #neighbours: () => readonly StoredFile[];
+  readonly #held: Buffer | undefined;
+  #identity: Identity | undefined;
+  #evaluator: (() => Application) | undefined;
   #inherited: readonly StoredFile[] | undefined;
   #changesGlobals: boolean | undefined;
   #positions: SourceMap | undefined;
 
-  /** `neighbours` returns the files of the same folder, oldest first. */
-  constructor(path: string, version: number, bytes: Buffer, neighbours: () => readonly StoredFile[]) {
+  /** Without `held` bytes, the file is read later. `neighbours` returns the files of the same folder, oldest first. */
+  constructor(path: string, version: number, held: Buffer | undefined, neighbours: () => readonly StoredFile[]) {
     this.path = path;
     this.version = version;
-    this.hash = toHex(sha256(bytes));
-    this.isOld = bytes.toString("utf8", 0, OLD_START.length) === OLD_START;
-    this.#evaluate = evaluatorOf(bytes, path);
+    this.#held = held;
     this.#neighbours = neighbours;
   }
 
+  get hash(): string | undefined {
+    return this.#identify()?.hash;
+  }
+
+  get isOld(): boolean {
+    return this.#identify()?.isOld === true;
+  }
+
+  #identify(): Identity | undefined {
+    try {
+      this.#identity ??= identityOf(this.#read());
+    } catch {
+      // Whoever needs the file gets the reason from `load`.
+    }
+    return this.#identity;
+  }
+
+  #read(): Buffer {
+    try {
+      return this.#held ?? readFileSync(this.path);
+    } catch (cause) {
+      const problem = `${this.path} is missing or unreadable (${String(cause)}). Put it back, and try again`;
+      throw new NarsesError("APP_VERSION", problem, { path: this.path }, { cause });
+    }
+  }
+
+  /** Somebody may have approved the hash of an earlier read, so other bytes must not run. */
+  #compile(): () => Application {
+    if (this.#evaluator !== undefined) return this.#evaluator;
+    const { path } = this;
+    const bytes = this.#read();
+    const found = identityOf(bytes);
+    const { hash } = (this.#identity ??= found);
+    if (found.hash !== hash) {
+      const problem = `${path} had the hash ${hash}, and now has ${found.hash}. Put the approved file back, and try again`;
+      throw new NarsesError("APP_VERSION", problem, { path, hash, found: found.hash });
+    }
+    this.#evaluator = evaluatorOf(bytes, path);
+    return this.#evaluator;
+  }
+
   load(): Application {
+    const evaluate = this.#compile();
     const { path, version, isOld } = this;
     // Release 0.5 ran all files in the same globals, so the blocks of its files may depend on an earlier polyfill.
     this.#inherited ??= this.#neighbours().filter((file) => isOld && file.version < version && file.#isInherited());
     const app = withOwnGlobals(() => {
-      for (const file of this.#inherited ?? []) file.#evaluate();
-      return this.#evaluate();
+      for (const file of this.#inherited ?? []) file.#compile()();
+      return evaluate();
     });
     if (versionOf(app) === version) return app;
     const problem = `${path} holds version ${versionOf(app)} of the rules; give it the name ${rulesFileName(versionOf(app))}`;
@@ -46,8 +97,10 @@ export class StoredFile implements RulesFile {
   }
 
   #isInherited(): boolean {
+    if (!this.isOld) return false;
+    const evaluate = this.#compile();
     try {
-      this.#changesGlobals ??= this.isOld && isolated(this.#evaluate).changes.length > 0;
+      this.#changesGlobals ??= isolated(evaluate).changes.length > 0;
     } catch {
       this.#changesGlobals = false; // Release 0.5 did not start with a broken file, so no block depends on it.
     }

@@ -1,5 +1,5 @@
 /** Loads a folder of rules files as one application. */
-import { readdirSync, readFileSync, statSync } from "node:fs";
+import { accessSync, constants, readdirSync, readFileSync, statSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { NarsesError, type Application } from "@narses/core";
@@ -9,8 +9,15 @@ import { StoredFile } from "./file.ts";
 const FILE_NAME = /^v([1-9]\d{0,9})\.cjs$/;
 /** A larger file in a folder of rules counts as unreadable. */
 const FILE_BYTES_MAX = 256 * 2 ** 20;
+/**
+ * The newest files are read at once, up to this size together, because a program may remove its folder after it has
+ * loaded it. Older files are read when somebody needs them.
+ */
+const HELD_BYTES_MAX = 8 * 2 ** 20;
 
-/** Returns a function that lists the readable files, oldest first. It reads only those that have changed. */
+const versionIn = (name: string): number => Number(FILE_NAME.exec(name)?.[1] ?? 0);
+
+/** Returns a function that lists the readable files, oldest first. A file that has not changed stays the same object. */
 function readerOf(
   folder: string,
   names: () => readonly string[],
@@ -26,18 +33,25 @@ function readerOf(
       return [];
     }
   }
-  function entryOf(name: string): readonly (readonly [string, StoredFile])[] {
-    const version = FILE_NAME.exec(name)?.[1];
-    if (version === undefined) return [];
-    const path = join(folder, name);
-    const stats = statSync(path);
-    if (!stats.isFile() || stats.size > FILE_BYTES_MAX) return [];
-    const stamp = [name, stats.ino, stats.size, stats.mtimeMs, stats.ctimeMs].join();
-    return [[stamp, byStamp.get(stamp) ?? new StoredFile(path, Number(version), readFileSync(path), all)]];
-  }
   return () => {
-    const entries = attempt(names).flatMap((name) => attempt(() => entryOf(name)));
-    // A program may remove its folder after it has loaded it.
+    let newerBytes = 0;
+    function entryOf(name: string): readonly (readonly [string, StoredFile])[] {
+      const path = join(folder, name);
+      const stats = statSync(path);
+      if (!stats.isFile() || stats.size > FILE_BYTES_MAX) return [];
+      const isHeld = newerBytes === 0 || newerBytes + stats.size <= HELD_BYTES_MAX;
+      newerBytes += stats.size;
+      const stamp = [name, stats.ino, stats.size, stats.mtimeMs, stats.ctimeMs].join();
+      const known = byStamp.get(stamp);
+      if (known !== undefined) return [[stamp, known]];
+      accessSync(path, constants.R_OK);
+      return [[stamp, new StoredFile(path, versionIn(name), isHeld ? readFileSync(path) : undefined, all)]];
+    }
+    const entries = attempt(names)
+      .filter((name) => FILE_NAME.test(name))
+      .sort((a, b) => versionIn(b) - versionIn(a))
+      .flatMap((name) => attempt(() => entryOf(name)));
+    // The files that are held still work if the folder is gone.
     if (entries.length > 0) byStamp = new Map(entries);
     return all();
   };

@@ -37,7 +37,9 @@ export function appVersionsOf(app: Application, cluster: Approval = {}): AppVers
   const folder = rulesFolderOf(app);
   if (folder === undefined) return { oldest: oldestVersionOf(app), latest: versionOf(app) };
   const files = folder.refresh();
-  const hashes = Object.fromEntries(files.slice(-FILES_LISTED_MAX).map(({ version, hash }) => [version, hash]));
+  const hashes = Object.fromEntries(
+    files.slice(-FILES_LISTED_MAX).flatMap(({ version, hash }) => (hash === undefined ? [] : [[version, hash]])),
+  );
   const loaded = cluster.appHash === undefined && folder.running.size === 0 ? [app] : [...folder.running.values()];
   const oldest = Math.min(files[0]?.version ?? 1, ...loaded.map(oldestVersionOf));
   return { oldest, latest: versionOf(app), hashes };

@@ -1,6 +1,6 @@
 /** Finds the schemas with which a client checks its requests. It runs only the approved rules files. */
 import type { Application } from "@narses/core";
-import { rulesFolderOf, schemasOf } from "@narses/core/internal";
+import { rulesFolderOf, schemasOf, type RulesFile } from "@narses/core/internal";
 import type { Epochs } from "./epochs.ts";
 
 const byEpoch = new WeakMap<object, Application>();
@@ -15,10 +15,13 @@ export function approvedRules(app: Application | undefined, epochs: Epochs): App
   if (known?.apply === app.apply) return known;
   if (folder.named(appVersion, appHash)?.hash !== appHash) return undefined;
   const hashes = Array.from({ length: epochs.count }, (_, back) => epochs.of(cluster.epoch - back)?.cluster.appHash);
-  const files = folder.files.filter(({ hash }) => hashes.includes(hash));
+  const isApproved = ({ hash }: RulesFile): boolean => hash !== undefined && hashes.includes(hash);
   // The cluster may have switched to the next file a moment before this client hears of it.
   const mayBeBehind = (): boolean => folder.named(appVersion + 1) !== undefined;
-  const approved = { apply: app.apply, ...schemasOf(folder, files, mayBeBehind) };
+  const approved = {
+    apply: app.apply,
+    ...schemasOf(folder, { files: folder.files, isApproved, acceptsAll: mayBeBehind }),
+  };
   byEpoch.set(cluster, approved);
   return approved;
 }

@@ -67,7 +67,7 @@ export function checkRulesFile(app: Application, approval: Approval): void {
   if (appHash !== undefined) {
     const folder = rulesFolderOf(app);
     const file = folder?.named(appVersion, appHash);
-    if (file === undefined) throw missingFile(folder, approval);
+    if (file?.hash === undefined) throw missingFile(folder, approval);
     if (file.hash !== appHash)
       throw new NarsesError(
         "APP_VERSION",
@@ -89,7 +89,7 @@ export function approvalOf(app: Application, version?: number): { appVersion: nu
   const appVersion = version ?? app.version ?? 1;
   const file = files.find((each) => each.version === appVersion);
   file?.load();
-  if (file !== undefined) return { appVersion, appHash: file.hash };
+  if (file?.hash !== undefined) return { appVersion, appHash: file.hash };
   const problem =
     folder === undefined
       ? "only a rules file can be approved: run `narses build`, and pass its folder to --app or to `loadRules`"
@@ -98,7 +98,7 @@ export function approvalOf(app: Application, version?: number): { appVersion: nu
 }
 
 /**
- * The folder must not be empty. Reading `oldestVersion` or a schema of the result loads all files, so a party that
+ * The folder must not be empty. Reading `oldestVersion` or using a schema of the result may run any file, so a party that
  * knows the approved hashes avoids those members.
  */
 export function combineRules(folder: RulesFolder, wrap: Wrap = (app) => app): Application {
@@ -135,7 +135,7 @@ export function combineRules(folder: RulesFolder, wrap: Wrap = (app) => app): Ap
   let cached: { readonly files: readonly RulesFile[]; readonly schemas: Schemas } | undefined;
   function schemas(): Schemas {
     const { files } = folder;
-    if (cached?.files !== files) cached = { files, schemas: schemasOf(folder, files) };
+    if (cached?.files !== files) cached = { files, schemas: schemasOf(folder, { files }) };
     return cached.schemas;
   }
   const getters = {

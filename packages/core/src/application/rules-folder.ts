@@ -6,8 +6,8 @@ export interface RulesFile {
   readonly path: string;
   /** The version in the file's name. */
   readonly version: number;
-  /** SHA-256 of the bytes, in hex. */
-  readonly hash: string;
+  /** SHA-256 of the bytes, in hex, or undefined if they cannot be read. The first use may read the file. */
+  readonly hash: string | undefined;
   /** True if release 0.5 has built the file. Later checks must not refuse what that release accepted. */
   readonly isOld: boolean;
   /** Returns a new instance, with a memory of its own. @throws NarsesError APP_VERSION. */
@@ -50,7 +50,7 @@ export class RulesFolder {
   named(version: number, hash?: string): RulesFile | undefined {
     const isNamed = (file: RulesFile): boolean => file.version === version;
     const known = this.#files.find(isNamed);
-    return known !== undefined && known.hash === (hash ?? known.hash) ? known : this.refresh().find(isNamed);
+    return known !== undefined && (hash === undefined || known.hash === hash) ? known : this.refresh().find(isNamed);
   }
 
   /** The file of an application that existed before rules files may hold several versions. The oldest such file wins. */
