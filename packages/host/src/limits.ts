@@ -49,9 +49,15 @@ export const DRY_RUN_BURST_MS = 2_000;
  */
 export const SPANS_TIMEOUT_MS = 2_000;
 
-/** The background scrub reads at most this many bytes of the state and the blocks per second. */
-export const SCRUB_BYTES_PER_SECOND: number = 4 << 20;
-/** The scrub counts each page, block and file as at least this large, which bounds the reads per second. */
+/** The share of the time that the background scrub spends on reading. It pauses for the rest. */
+export const SCRUB_BUSY_SHARE = 0.1;
+/** The scrub pauses after it has read for this long. */
+export const SCRUB_SLICE_MS = 5;
+/**
+ * The pauses always allow this many bytes per second, and each read counts as at least `SCRUB_STEP_BYTES_MIN`. A busy
+ * replica delays every read, and would otherwise hardly scrub.
+ */
+export const SCRUB_BYTES_PER_SECOND_MIN: number = 4 << 20;
 export const SCRUB_STEP_BYTES_MIN: number = 16 << 10;
 /** The delay between the start of a replica and its first scrub. */
 export const SCRUB_FIRST_MS = 10_000;

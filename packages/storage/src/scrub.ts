@@ -3,23 +3,37 @@
  * the approximate bytes of each step, so the caller sets the pace. The stores may be in use meanwhile.
  * A scrub begins at the block or page `place.at`, and keeps `place` up to date, so that a later one can go on from there.
  */
-import { NarsesError, seqNum, type BlockStore } from "@narses/core";
+import { NarsesError, seqNum, type BlockStore, type SeqNum } from "@narses/core";
 import { hasher } from "@narses/crypto";
+import type { IntactRun } from "./blocks/level-block-store.ts";
 import type { PageId } from "./split/names.ts";
 import { readPage } from "./split/page-order.ts";
 import { referencesIn } from "./split/references.ts";
 import type { AuthenticatedState } from "./state/state-store.ts";
 
-/** @throws NarsesError DATA_CORRUPT if a block is damaged or missing. */
+type ScrubbedBlocks = Pick<BlockStore, "get" | "head" | "pruned"> &
+  Partial<Pick<BlockStore, "gaps">> & { readonly intactRun?: (first: SeqNum) => Promise<IntactRun> };
+
+/**
+ * Each step decodes one block. Without `decodesAll`, it also verifies the checksums of a run of the next ones.
+ * @throws NarsesError DATA_CORRUPT if a block is damaged or missing.
+ */
 export async function* scrubBlocks(
-  blocks: Pick<BlockStore, "get" | "head" | "pruned">,
+  blocks: ScrubbedBlocks,
   place: { at: number } = { at: 0 },
+  { decodesAll = false }: { readonly decodesAll?: boolean } = {},
 ): AsyncGenerator<number> {
   const last = blocks.head ?? -1;
-  for (let seq = place.at; seq <= last; seq = Math.max(seq, blocks.pruned ?? 0) + 1) {
+  function after(seq: number): number {
+    const gap = blocks.gaps?.find((each) => each.first <= seq && seq <= each.last);
+    return Math.max(gap?.last ?? seq, blocks.pruned ?? 0) + 1;
+  }
+  for (let seq = place.at; seq <= last; seq = after(seq)) {
     place.at = seq;
     const block = await blocks.get(seqNum(seq));
-    yield block?.batch?.bytes.length ?? 0;
+    const run = block === undefined || decodesAll ? undefined : await blocks.intactRun?.(seqNum(seq + 1));
+    seq += run?.count ?? 0;
+    yield (block?.batch?.bytes.length ?? 0) + (run?.bytes ?? 0);
   }
 }
 

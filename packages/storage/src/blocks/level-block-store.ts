@@ -3,12 +3,12 @@
  *
  * A batch starts by itself when enough data is waiting, so that `sync` has little left to do.
  */
-import { NarsesError, seqNum, type Block, type BlockGap, type BlockStore, type SeqNum } from "@narses/core";
+import { bytesEqual, NarsesError, seqNum, type Block, type BlockGap, type BlockStore, type SeqNum } from "@narses/core";
 import { getU64 } from "../bytes.ts";
-import { ALL_KEYS, openDatabase, type Change, type Database } from "../level/database.ts";
+import { ALL_KEYS, openDatabase, type Change, type Database, type Entry } from "../level/database.ts";
 import type { DamageOptions } from "../level/guard.ts";
 import { levelFailed } from "../level/open.ts";
-import { blockCorrupt, checkNext, packBlock, unpackBlock, type BlockCodec } from "./block-value.ts";
+import { blockCorrupt, checkNext, isIntact, packBlock, unpackBlock, type BlockCodec } from "./block-value.ts";
 import { checkPrunable, decodeGaps, encodeGaps, gapsAbove, inGap, withBelow, withGap, withoutLast } from "./gaps.ts";
 import { GAPS, keyOf, PRUNED } from "./keys.ts";
 
@@ -24,6 +24,14 @@ const WRITE_BUFFER_BYTES = 4 << 20;
 const CACHE_BYTES = 1 << 20;
 /** Few reads reach old blocks, so a table is verified again for almost each of them. */
 const CHECKED_BYTES_PER_SECOND = 1 << 30;
+/** The most blocks whose checksums one read verifies. */
+const RUN_BLOCKS_MAX = 1_000;
+
+/** Consecutive blocks whose checksums are right. */
+export interface IntactRun {
+  readonly count: number;
+  readonly bytes: number;
+}
 
 export interface BlockStoreOptions extends DamageOptions {
   /** The store's directory, which is created if missing. It must contain nothing else. */
@@ -131,6 +139,21 @@ class LevelBlocks implements BlockStore {
     await change;
     if (change !== this.#gapChange || gaps !== this.#gaps) return this.#get(seq);
     throw blockCorrupt(this.#directory, seq, `is missing although the head is ${this.#head}`);
+  }
+
+  /** Verifies blocks from `first` on in one read, without decoding them. `get` knows why the run ends where it does. */
+  async intactRun(first: SeqNum): Promise<IntactRun> {
+    const range = { gte: keyOf(first), lte: keyOf(seqNum(first + RUN_BLOCKS_MAX - 1)) };
+    const { value: entries = [] } = (await this.#db.batches(range).next()) as { value?: readonly Entry[] };
+    let count = 0;
+    let bytes = 0;
+    for (const [key, value] of entries) {
+      const seq = seqNum(first + count);
+      if (!bytesEqual(key, keyOf(seq)) || !isIntact(seq, value)) break;
+      count++;
+      bytes += value.length;
+    }
+    return { count, bytes };
   }
 
   skip(kept: SeqNum, head: SeqNum): Promise<void> {
