@@ -250,12 +250,19 @@ export const FETCH_UNSTAGED_BYTES_MAX: number = 16 << 20;
  * Bounds on fetching old blocks: the blocks that one donor may owe, how far below the next block requests may reach,
  * and the bytes that wait to be checked. Further requests wait.
  */
-export const BACKFILL_WINDOW = 24;
-export const BACKFILL_AHEAD_BLOCKS = 512;
+export const BACKFILL_WIDE_WINDOW = 256;
+export const BACKFILL_AHEAD_BLOCKS = 2_048;
 export const BACKFILL_BYTES_MAX: number = 16 << 20;
-/** Old blocks that are checked and stored: the average per tick (1,200 per second), and the most in one tick. */
-export const BACKFILL_BLOCKS_PER_TICK = 12;
-export const BACKFILL_BURST_BLOCKS = 48;
+/**
+ * The blocks that a leaving replica may owe, and a peer for `BACKFILL_NARROW_TICKS` after a timeout. Every release of a
+ * donor queues this many requests.
+ */
+export const BACKFILL_WINDOW = 24;
+export const BACKFILL_NARROW_TICKS = 30_000;
+/** Share of this process's time for checking old blocks, and the debt in milliseconds at which a tick stops checking. */
+export const BACKFILL_BUSY_SHARE = 0.5;
+export const BACKFILL_DEBT_MS_MAX = 5;
+/** The most bytes of old blocks that are checked and stored in one tick. */
 export const BACKFILL_BURST_BYTES: number = 4 << 20;
 /** A block counts as late only when it has taken this many ticks more than a free donor would need for it twice. */
 export const BACKFILL_JITTER_TICKS = 3;
@@ -276,6 +283,11 @@ export const BACKFILL_TIMEOUT_TICKS_MAX = 1_600;
  * another replica.
  */
 export const DONOR_REQUESTS_MAX = 24;
+/** The same bound for requests of blocks, for as long as the peer has not used up its bytes. */
+export const DONOR_BLOCK_REQUESTS_MAX: number = BACKFILL_WIDE_WINDOW;
+/** Share of this process's time for encoding and sending blocks to one peer, and the debt at which its requests wait. */
+export const DONOR_BUSY_SHARE = 0.2;
+export const DONOR_DEBT_MS_MAX = 5;
 /**
  * A donor keeps the checkpoint that a peer is fetching, even after newer ones have displaced it. It lets go when the
  * peer has asked for nothing for `DONOR_HOLD_IDLE_TICKS`, and after `DONOR_HOLD_TICKS_MAX` (an hour) in any case. The

@@ -1,5 +1,5 @@
 /** Backfill fetches the blocks before a transferred state at a bounded rate, despite faulty donors and crashes. */
-import { digest, replicaId, seqNum, type Block, type Digest, type StateMessage } from "@narses/core";
+import { digest, replicaId, seqNum, TICK_MS, type Block, type Digest, type StateMessage } from "@narses/core";
 import { hasher, verifyingKey } from "@narses/crypto";
 import { memoryBlockStore } from "@narses/storage";
 import { blockHash, TAG } from "@narses/wire";
@@ -8,10 +8,11 @@ import { newCounters } from "../src/telemetry/counters.ts";
 import { genesisHeader } from "../src/startup/genesis.ts";
 import {
   BACKFILL_AHEAD_BLOCKS,
-  BACKFILL_BLOCKS_PER_TICK,
-  BACKFILL_BURST_BLOCKS,
+  BACKFILL_BUSY_SHARE,
+  BACKFILL_DEBT_MS_MAX,
   BACKFILL_REST_TICKS_MAX,
   BACKFILL_TIMEOUT_TICKS_MAX,
+  BACKFILL_WINDOW,
 } from "../src/limits.ts";
 import { createBackfill, type Backfill } from "../src/transfer/backfill.ts";
 import { createBlockCheck } from "../src/transfer/block-check.ts";
@@ -122,8 +123,9 @@ describe("a replica after a state transfer", () => {
   });
 });
 
-/** Creates a backfill with a gap of `length` blocks after genesis. Block contents are not checked. */
-async function rig(length: number) {
+/** Creates a backfill with a gap of `length` blocks after genesis. Each check only takes `checkMs` of its clock. */
+async function rig(length: number, checkMs = 0) {
+  const time = { nowMs: 0, ticks: 0 };
   const store = memoryBlockStore();
   const chain: Block[] = [
     { header: genesisHeader(digest("00".repeat(32))), batch: undefined, results: [], certificate: undefined },
@@ -141,6 +143,7 @@ async function rig(length: number) {
   const { cluster: config } = testCluster(4);
   const backfill: Backfill = createBackfill({
     keepsFrom: () => 1,
+    nowMs: () => time.nowMs,
     cluster: config,
     blocks: store,
     hasher,
@@ -151,6 +154,7 @@ async function rig(length: number) {
     stopped: () => false,
     state: { anchor: { header: (chain[length] as Block).header, blocksKept: seqNum(0) } },
     check: (bytes, hash) => {
+      time.nowMs += checkMs;
       const block = chain[(bytes[0] ?? 0) + 256 * (bytes[1] ?? 0)] as Block;
       return hashOf(block) === hash ? block : "another";
     },
@@ -162,6 +166,7 @@ async function rig(length: number) {
   });
   for (const id of [0, 1, 2]) backfill.peer(replicaId(id), true);
   const tick = async (): Promise<void> => {
+    time.nowMs = Math.max(time.nowMs, TICK_MS * ++time.ticks);
     backfill.tick();
     await backfill.idle();
     await Promise.resolve();
@@ -173,13 +178,13 @@ async function rig(length: number) {
     offset: 0,
     bytes,
   });
-  return { chain, store, backfill, sent, counters, tick, part, pause: (on: boolean) => void (paused = on) };
+  return { chain, time, store, backfill, sent, counters, tick, part, pause: (on: boolean) => void (paused = on) };
 }
 const hashOf = (block: Block | undefined): Digest => blockHash(hasher, (block as Block).header);
 
 describe("the pace of backfill", () => {
   test("requests and stored blocks per tick are bounded, and nothing is fetched during a state transfer", async () => {
-    const { store, backfill, sent, counters, tick, part, pause } = await rig(1_000);
+    const { store, backfill, sent, counters, tick, part, pause } = await rig(5_000, 1);
     pause(true);
     for (let i = 0; i < 5; i++) await tick();
     expect(sent).toEqual([]);
@@ -188,16 +193,43 @@ describe("the pace of backfill", () => {
     for (let i = 0; i < 50; i++) {
       const answered = sent.length;
       await tick();
-      for (const { to, seq } of sent.slice(answered)) if (seq < 1_000) backfill.message(replicaId(to), part(seq));
+      for (const { to, seq } of sent.slice(answered)) if (seq < 5_000) backfill.message(replicaId(to), part(seq));
     }
-    const ahead = Array.from({ length: BACKFILL_AHEAD_BLOCKS }, (_, i) => 1_000 - i);
-    expect(sent.map(({ seq }) => seq)).toEqual([...ahead, 1_000]);
+    const ahead = Array.from({ length: BACKFILL_AHEAD_BLOCKS }, (_, i) => 5_000 - i);
+    expect(sent.map(({ seq }) => seq)).toEqual([...ahead, 5_000]);
     expect(new Set(sent.map(({ to }) => to))).toEqual(new Set([0, 1, 2]));
     for (const { to, seq } of sent.slice(0, 1)) backfill.message(replicaId(to), part(seq));
     await tick();
-    expect(store.gaps).toEqual([{ first: 1, last: 1_000 - BACKFILL_BURST_BLOCKS }]);
-    await tick();
-    expect(counters.blocksFilled).toBe(BACKFILL_BURST_BLOCKS + BACKFILL_BLOCKS_PER_TICK);
+    const burst = BACKFILL_DEBT_MS_MAX / (1 - BACKFILL_BUSY_SHARE) + 1;
+    expect([store.gaps, counters.blocksFilled]).toEqual([[{ first: 1, last: 5_000 - burst }], burst]);
+  });
+
+  /** Fetches from donors that answer after a round trip, and that drop the requests beyond their queue. */
+  async function fetchAll(length: number, checkMs: number, roundTripTicks: number, queue = Infinity) {
+    const { store, backfill, sent, time, tick, part } = await rig(length, checkMs);
+    const underWay: (typeof sent)[] = [];
+    while (store.gaps.length > 0) {
+      await tick();
+      const asked = sent.splice(0);
+      underWay.push([0, 1, 2].flatMap((id) => asked.filter(({ to }) => to === id).slice(0, queue)));
+      if (underWay.length < roundTripTicks) continue;
+      for (const { to, seq } of underWay.shift() ?? []) backfill.message(replicaId(to), part(seq));
+    }
+    return { blocksPerSecond: (1_000 * length) / time.nowMs, share: (length * checkMs) / time.nowMs };
+  }
+
+  test.each([0.1, 0.5, 5])(
+    "checks of %f ms take their share of the time, also at a round trip of 50 ms",
+    async (checkMs) => {
+      const { share } = await fetchAll(3_000 / checkMs, checkMs, 5);
+      expect(share).toBeLessThan(1.01 * BACKFILL_BUSY_SHARE);
+      expect(share).toBeGreaterThan(0.9 * BACKFILL_BUSY_SHARE);
+    },
+  );
+
+  test("donors with the short queue of release 0.6 cost one timeout, and then fill the narrow window", async () => {
+    const { blocksPerSecond } = await fetchAll(30_000, 0, 10, BACKFILL_WINDOW);
+    expect(blocksPerSecond).toBeGreaterThan((0.85 * 3 * BACKFILL_WINDOW * 1_000) / (10 * TICK_MS));
   });
 
   /** Fetches from donors whose uplinks need `ticksOf` for each block. One with a round trip of NaN is absent. */

@@ -37,7 +37,14 @@ async function transfer(links: DonorLinks): Promise<number> {
       return true;
     };
     const blocks = { get: async () => ({ header }) };
-    return createDonor({ state, blocks, send, quarantined: () => false, stopped: () => false } as never);
+    return createDonor({
+      state,
+      blocks,
+      send,
+      nowMs: () => 0,
+      quarantined: () => false,
+      stopped: () => false,
+    } as never);
   });
   const fetch = new Fetch({
     target: { seq, root: blockHash(hasher, header), proof: [] },

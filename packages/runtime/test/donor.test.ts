@@ -15,7 +15,14 @@ import { memoryStateStore, type AuthenticatedState, type MemoryState } from "@na
 import { describe, expect, test } from "vitest";
 import { newCounters } from "../src/telemetry/counters.ts";
 import { genesisHeader } from "../src/startup/genesis.ts";
-import { DONOR_BURST_BYTES, DONOR_HOLD_IDLE_TICKS, DONOR_HOLD_TICKS_MAX, DONOR_REQUESTS_MAX } from "../src/limits.ts";
+import {
+  DONOR_BLOCK_REQUESTS_MAX,
+  DONOR_BURST_BYTES,
+  DONOR_BUSY_SHARE,
+  DONOR_HOLD_IDLE_TICKS,
+  DONOR_HOLD_TICKS_MAX,
+  DONOR_REQUESTS_MAX,
+} from "../src/limits.ts";
 import { createDonor, type Donor } from "../src/transfer/donor.ts";
 import { FakeBlocks, recordingLogger } from "./support/fakes.ts";
 
@@ -28,6 +35,8 @@ interface Rig {
   readonly all: Block[];
   readonly counters: ReturnType<typeof newCounters>;
   quarantined: boolean;
+  /** The clock, and how far the encoding of a block advances it. */
+  readonly time: { nowMs: number; blockMs: number };
   askBlock(seq: number, offset?: number): Promise<StateMessage | undefined>;
   ask(part: StatePart, seq?: number): Promise<StateMessage | undefined>;
 }
@@ -54,7 +63,9 @@ async function setUp(change: Partial<Pick<AuthenticatedState, "checkpoints" | "a
   await state.checkpoint(seqNum(1));
   const sent: StateMessage[] = [];
   const counters = newCounters();
+  const time = { nowMs: 0, blockMs: 0 };
   const donor = createDonor({
+    nowMs: () => time.nowMs,
     state: {
       get checkpoints() {
         return change.checkpoints ?? state.checkpoints;
@@ -62,7 +73,12 @@ async function setUp(change: Partial<Pick<AuthenticatedState, "checkpoints" | "a
       anchor: change.anchor,
     },
     blocks,
-    codec: { encodeBlock: () => encoded },
+    codec: {
+      encodeBlock() {
+        time.nowMs += time.blockMs;
+        return encoded;
+      },
+    },
     counters,
     logger: recordingLogger(),
     quarantined: () => rig.quarantined,
@@ -80,6 +96,7 @@ async function setUp(change: Partial<Pick<AuthenticatedState, "checkpoints" | "a
     counters,
     all: blocks.all,
     quarantined: false,
+    time,
     async askBlock(seq, offset = 0) {
       donor.request(peer, { type: "fetch-block", seq: seqNum(seq), offset });
       await donor.idle();
@@ -230,6 +247,34 @@ describe("a donor", () => {
         oldest: 1,
       });
     }
+  });
+
+  /** Asks for `count` parts of a block at once, and waits for all answers that need no tick. */
+  async function askMany(rig: Rig, count: number, offset: number): Promise<void> {
+    rig.all[1] = { ...(rig.all[1] as Block), certificate: {} as never };
+    for (let i = 0; i < count; i++) rig.donor.request(peer, { type: "fetch-block", seq: seqNum(1), offset });
+    for (let answered = -1; answered < rig.sent.length; await rig.donor.idle()) answered = rig.sent.length;
+  }
+
+  test.each([0.01, 0.1, 1])("spends only its share of a second on a peer's blocks of %f ms", async (blockMs) => {
+    const rig = await setUp();
+    rig.time.blockMs = blockMs;
+    for (let tick = 1; tick <= 100; tick++) {
+      await askMany(rig, DONOR_BLOCK_REQUESTS_MAX, STATE_CHUNK_BYTES_MAX);
+      rig.time.nowMs = Math.max(rig.time.nowMs, 10 * tick);
+      rig.donor.tick();
+    }
+    expect((rig.sent.length * blockMs) / rig.time.nowMs).toBeCloseTo(DONOR_BUSY_SHARE, 1);
+  });
+
+  test("answers a long queue of small blocks, and cuts one of large blocks short", async () => {
+    const small = await setUp();
+    await askMany(small, DONOR_BLOCK_REQUESTS_MAX + 3, STATE_CHUNK_BYTES_MAX);
+    expect([small.sent.length, small.counters.rejected.RATE_LIMITED]).toEqual([DONOR_BLOCK_REQUESTS_MAX + 1, 2]);
+    const large = await setUp();
+    await askMany(large, DONOR_BLOCK_REQUESTS_MAX, 0);
+    for (; large.donor.needsTicks(); await large.donor.idle()) large.donor.tick();
+    expect(large.sent).toHaveLength(DONOR_BURST_BYTES / STATE_CHUNK_BYTES_MAX + DONOR_REQUESTS_MAX);
   });
 
   test("bounds each peer's queue and rate", async () => {

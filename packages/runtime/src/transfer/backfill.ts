@@ -3,8 +3,8 @@
  * the pruned blocks that its setting keeps.
  *
  * Blocks are fetched from the highest down. The highest block's hash is certified and each block names its parent's
- * hash, so no donor has to be trusted. Backfill is deliberately slow and pauses during state transfer. It is resumable,
- * because blocks are stored as they are checked.
+ * hash, so no donor has to be trusted. Backfill has a share of the time, and pauses during state transfer. It is
+ * resumable, because blocks are stored as they are checked.
  *
  * The replica does not need these blocks itself. They serve auditors, receipts and replicas that are further behind.
  */
@@ -22,8 +22,9 @@ import {
 } from "@narses/core";
 import type { AuthenticatedState } from "@narses/storage";
 import { blockHash } from "@narses/wire";
+import { createStallTolerantShare, type TimeShare } from "../base/time-share.ts";
 import { count, type Counters } from "../telemetry/counters.ts";
-import { BACKFILL_BLOCKS_PER_TICK, BACKFILL_BURST_BLOCKS, BACKFILL_BURST_BYTES } from "../limits.ts";
+import { BACKFILL_BURST_BYTES, BACKFILL_BUSY_SHARE, BACKFILL_DEBT_MS_MAX } from "../limits.ts";
 import type { BlockCheck } from "./block-check.ts";
 import { BlockDonors, type BlockPart, type BlockRequest, type DonorName } from "./block-donors.ts";
 import { blocksText, sizeOf, unionOf, type Blocks } from "./holdings.ts";
@@ -53,6 +54,7 @@ export interface BackfillOptions {
   /** Returns true while a state transfer or repair may change the block store. */
   readonly paused: () => boolean;
   readonly send: (to: ReplicaId, message: StateMessage) => boolean;
+  readonly nowMs: () => number;
   readonly stopped: () => boolean;
   readonly fatal: (error: unknown) => void;
   readonly counters: Counters;
@@ -88,13 +90,13 @@ class GapFiller implements Backfill {
   #skipped = Infinity;
   /** The disk operation in progress: reading the block above the range, or writing fetched blocks. */
   #work: Promise<void> | undefined;
-  /** The blocks that may be checked now. Ticks that pass during a write are not lost. */
-  #allowance = 0;
+  readonly #time: TimeShare;
   #isLogged = false;
 
   constructor(options: BackfillOptions) {
     this.#options = options;
     this.#donors = new BlockDonors({ ...options, f: options.cluster.f });
+    this.#time = createStallTolerantShare(BACKFILL_BUSY_SHARE, BACKFILL_DEBT_MS_MAX, options.nowMs);
   }
 
   get #missing(): readonly Blocks[] {
@@ -145,8 +147,6 @@ class GapFiller implements Backfill {
       this.#skipped = Infinity;
       return this.#aim(undefined);
     }
-    if (this.#target !== undefined)
-      this.#allowance = Math.min(BACKFILL_BURST_BLOCKS, this.#allowance + BACKFILL_BLOCKS_PER_TICK);
     if (this.#work === undefined) this.#advance();
     if (this.#target !== undefined) this.#donors.ask();
   }
@@ -208,13 +208,12 @@ class GapFiller implements Backfill {
   #take({ first, last, hash }: Target): void {
     const good: Block[] = [];
     let checkedBytes = 0;
-    for (let seq = last; seq >= first && this.#allowance > 0 && checkedBytes < BACKFILL_BURST_BYTES; seq--) {
+    for (let seq = last; seq >= first && this.#time.waitMs === 0 && checkedBytes < BACKFILL_BURST_BYTES; seq--) {
       const piece = this.#donors.take(seq);
       if (piece === undefined) break;
       const bytes = Buffer.concat(piece.parts);
-      this.#allowance--;
       checkedBytes += bytes.length;
-      const block = this.#options.check(bytes, good.at(-1)?.header.parent ?? hash);
+      const block = this.#time.run(() => this.#options.check(bytes, good.at(-1)?.header.parent ?? hash));
       if (typeof block === "string") {
         this.#reject(piece.from, `block ${seq}: ${block}`);
         break;

@@ -10,10 +10,12 @@ import {
   BACKFILL_AHEAD_BLOCKS,
   BACKFILL_BYTES_MAX,
   BACKFILL_JITTER_TICKS,
+  BACKFILL_NARROW_TICKS,
   BACKFILL_REST_TICKS,
   BACKFILL_REST_TICKS_MAX,
   BACKFILL_TIMEOUT_TICKS,
   BACKFILL_TIMEOUT_TICKS_MAX,
+  BACKFILL_WIDE_WINDOW,
   BACKFILL_WINDOW,
   DONOR_QUEUE_TICKS,
 } from "../limits.ts";
@@ -64,6 +66,8 @@ class Donor {
   timeoutTicks = BACKFILL_TIMEOUT_TICKS;
   /** The most blocks that it may owe. The window grows while answers take little longer than the quickest. */
   window = 1;
+  /** A donor with a short queue drops the further requests, so a timeout keeps the window narrow until this tick. */
+  narrowUntilTick = 0;
   /** The highest block that it has reported missing, or 0. Donors prune from below, so it may have the later ones. */
   lacks = 0;
   /** The bytes from this donor that wait to be checked, and the size of its last block. */
@@ -75,11 +79,19 @@ class Donor {
     this.name = name;
   }
 
-  answeredAfter(ticks: number): void {
+  answeredAfter(ticks: number, tick: number): void {
     this.pace.delivered(ticks);
     this.#quickestTicks = Math.min(this.#quickestTicks, ticks);
     const isPrompt = ticks - this.#quickestTicks <= DONOR_QUEUE_TICKS;
-    this.window = isPrompt ? Math.min(BACKFILL_WINDOW, this.window + 1) : Math.ceil(this.window / 2);
+    const isNarrow = typeof this.name === "string" || tick < this.narrowUntilTick;
+    const windowMax = isNarrow ? BACKFILL_WINDOW : BACKFILL_WIDE_WINDOW;
+    this.window = isPrompt ? Math.min(windowMax, this.window + 1) : Math.ceil(this.window / 2);
+  }
+
+  narrow(tick: number): void {
+    this.narrowUntilTick = tick + BACKFILL_NARROW_TICKS;
+    // It may have dropped many requests, and each would cost a longer timeout.
+    if (Math.max(this.window, this.owed.size) > BACKFILL_WINDOW) for (const seq of this.owed.keys()) this.cancel(seq);
   }
 
   /** Returns the length of the next rest, which doubles each time. */
@@ -164,6 +176,7 @@ export class BlockDonors {
       for (const [seq, { sinceTick }] of donor.owed) {
         if (this.#isConnected(donor) && this.#tick - sinceTick < donor.timeoutTicks) continue;
         donor.cancel(seq);
+        if (this.#isConnected(donor)) donor.narrow(this.#tick);
         this.#rest(donor);
       }
     }
@@ -208,7 +221,7 @@ export class BlockDonors {
       return count(rejected, "STATE_INVALID");
     }
     if (endsChunk || end === size) {
-      donor.answeredAfter(this.#tick - piece.sinceTick);
+      donor.answeredAfter(this.#tick - piece.sinceTick, this.#tick);
       piece.sinceTick = this.#tick;
     }
     if (seq <= donor.lacks) donor.lacks = 0;

@@ -2,8 +2,8 @@
  * Serves state transfer to other replicas. A donor sends blocks, and the header, tree nodes and pages of its last two
  * durable checkpoints. It keeps an older one for as long as a peer is fetching it, so that a slow peer can finish.
  *
- * Each peer's requests are served one at a time, from a bounded queue and at a bounded rate. A peer that asks for
- * everything at once therefore costs no more than a peer that fetches a state normally.
+ * Each peer's requests are served one at a time, from a bounded queue and at a bounded rate. Blocks also have a share
+ * of the time. A peer that asks for everything at once therefore costs no more than a peer that fetches normally.
  */
 import {
   describeError,
@@ -22,9 +22,17 @@ import {
 import type { AuthenticatedState, StateCheckpoint } from "@narses/storage";
 import { placeOfId, readPage } from "@narses/storage/portable/internal";
 import type { Codec } from "../base/port.ts";
+import { createStallTolerantShare, type TimeShare } from "../base/time-share.ts";
 import { count, type Counters } from "../telemetry/counters.ts";
 import { HeldCheckpoint } from "./held-checkpoint.ts";
-import { DONOR_BURST_BYTES, DONOR_BYTES_PER_TICK, DONOR_REQUESTS_MAX } from "../limits.ts";
+import {
+  DONOR_BLOCK_REQUESTS_MAX,
+  DONOR_BURST_BYTES,
+  DONOR_BUSY_SHARE,
+  DONOR_BYTES_PER_TICK,
+  DONOR_DEBT_MS_MAX,
+  DONOR_REQUESTS_MAX,
+} from "../limits.ts";
 
 export interface DonorOptions {
   readonly state: Pick<AuthenticatedState, "checkpoints" | "anchor">;
@@ -34,6 +42,7 @@ export interface DonorOptions {
   readonly quarantined: () => boolean;
   /** Returns false if the message was not accepted for sending. */
   readonly send: (to: ReplicaId, message: StateMessage) => boolean;
+  readonly nowMs: () => number;
   readonly stopped: () => boolean;
   readonly counters: Counters;
   readonly logger: Logger;
@@ -54,19 +63,22 @@ interface Receiver {
   readonly waiting: Request[];
   /** The bytes that may be sent now. One chunk may take it below zero. */
   budget: number;
+  /** Small blocks cost time and hardly any bytes. */
+  readonly time: TimeShare;
   serving: Promise<void> | undefined;
   readonly held: HeldCheckpoint;
 }
 
 export function createDonor(options: DonorOptions): Donor {
-  const { counters, logger, stopped } = options;
+  const { counters, logger, nowMs, stopped } = options;
   const receivers = new Map<ReplicaId, Receiver>();
 
   function serve(to: ReplicaId, receiver: Receiver): void {
     if (receiver.serving !== undefined || receiver.budget <= 0 || stopped()) return;
-    const request = receiver.waiting.shift();
-    if (request === undefined) return;
-    receiver.serving = answer(options, request, receiver.held)
+    const request = receiver.waiting[0];
+    if (request === undefined || (request.type === "fetch-block" && receiver.time.waitMs > 0)) return;
+    receiver.waiting.shift();
+    receiver.serving = answer(options, request, receiver)
       .catch((error: unknown): StateMessage => {
         logger.error(
           { replica: to, seq: request.seq, error: describeError(error) },
@@ -76,7 +88,11 @@ export function createDonor(options: DonorOptions): Donor {
       })
       .then((message) => {
         receiver.budget -= isWildGuess(request, message) ? STATE_CHUNK_BYTES_MAX : bytesOf(message);
-        if (!stopped()) options.send(to, message);
+        const send = (): boolean => stopped() || options.send(to, message);
+        if (request.type === "fetch-block") receiver.time.run(send);
+        else send();
+        // The peer has expected small blocks. So many large ones would fill the link for a long time.
+        if (receiver.budget <= 0) receiver.waiting.splice(DONOR_REQUESTS_MAX);
       })
       .finally(() => {
         receiver.serving = undefined;
@@ -91,17 +107,22 @@ export function createDonor(options: DonorOptions): Donor {
         receiver = {
           waiting: [],
           budget: DONOR_BURST_BYTES,
+          time: createStallTolerantShare(DONOR_BUSY_SHARE, DONOR_DEBT_MS_MAX, nowMs),
           serving: undefined,
           held: new HeldCheckpoint(options.state),
         };
         receivers.set(from, receiver);
       }
-      if (receiver.waiting.length >= DONOR_REQUESTS_MAX) return count(counters.rejected, "RATE_LIMITED");
+      const isCheap = request.type === "fetch-block" && receiver.budget > 0;
+      if (receiver.waiting.length >= (isCheap ? DONOR_BLOCK_REQUESTS_MAX : DONOR_REQUESTS_MAX))
+        return count(counters.rejected, "RATE_LIMITED");
       receiver.waiting.push(request);
       serve(from, receiver);
     },
     needsTicks: () =>
-      [...receivers.values()].some(({ budget, serving }) => budget < DONOR_BURST_BYTES || serving !== undefined),
+      [...receivers.values()].some(
+        ({ budget, serving, waiting }) => budget < DONOR_BURST_BYTES || serving !== undefined || waiting.length > 0,
+      ),
     tick() {
       for (const [to, receiver] of receivers) {
         receiver.budget = Math.min(DONOR_BURST_BYTES, receiver.budget + DONOR_BYTES_PER_TICK);
@@ -133,8 +154,8 @@ const noBlock = (seq: SeqNum): StateMessage => ({
   bytes: new Uint8Array(0),
 });
 
-async function answer(options: DonorOptions, request: Request, held: HeldCheckpoint): Promise<StateMessage> {
-  if (request.type === "fetch-block") return blockOf(options, request);
+async function answer(options: DonorOptions, request: Request, { held, time }: Receiver): Promise<StateMessage> {
+  if (request.type === "fetch-block") return blockOf(options, request, time);
   const { seq, part } = request;
   const checkpoint = held.use(seq);
   if (checkpoint === undefined || options.quarantined()) return gone(options, seq);
@@ -160,10 +181,12 @@ async function answer(options: DonorOptions, request: Request, held: HeldCheckpo
 async function blockOf(
   { blocks, codec, quarantined }: DonorOptions,
   { seq, offset }: Extract<Request, { type: "fetch-block" }>,
+  time: TimeShare,
 ): Promise<StateMessage> {
   const block = quarantined() ? undefined : await blocks.get(seq);
   if (block?.certificate === undefined) return noBlock(seq);
-  const bytes = codec.encodeBlock(block);
+  // The read is not charged, because a busy replica spends that wait on ordering.
+  const bytes = time.run(() => codec.encodeBlock(block));
   if (bytes.length > FRAME_BYTES_MAX || offset >= bytes.length) return noBlock(seq);
   return {
     type: "block-part",

@@ -41,6 +41,7 @@ export function createStateTransfer(parts: ReplicaParts, own: TransferParts): St
   const wasDamaged = parts.integrity?.().damage?.repaired === false;
   const settled = createSettled({ state, blocks, hasher, stable });
   const accept = (): void => checkAppVersion(state, parts.app, cluster);
+  const nowMs = (): number => clock.monotonicMs();
   const transfer = createTransfer({
     ...own,
     accept,
@@ -52,7 +53,7 @@ export function createStateTransfer(parts: ReplicaParts, own: TransferParts): St
     blocks,
     hasher,
     logger,
-    nowMs: () => clock.monotonicMs(),
+    nowMs,
   });
   const earlier = (seq: SeqNum): Membership | undefined => {
     const membership = parts.epochs?.at(seq);
@@ -72,6 +73,7 @@ export function createStateTransfer(parts: ReplicaParts, own: TransferParts): St
     blocks,
     codec,
     send,
+    nowMs,
     stopped,
     counters,
     logger,
@@ -88,6 +90,7 @@ export function createStateTransfer(parts: ReplicaParts, own: TransferParts): St
     // A damaged block is replaced by the one that the next block names, even if no checkpoint has certified that yet.
     settled: wasDamaged ? { seq: () => Promise.resolve(blocks.head ?? seqNum(0)) } : settled,
     send,
+    nowMs,
     stopped,
     fatal,
     counters,
