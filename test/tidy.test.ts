@@ -295,10 +295,14 @@ describe("tidy", () => {
 
   test("applications and their tests import only the public package", () => {
     const apps = join(root, "apps");
+    // This helper writes into a replica's stores, so it is internal itself, and no application may import it.
+    const ageing = join(root, "test/support/ageing.ts");
     const isInternal = (path: string, target: string): boolean =>
       target.startsWith("@narses/") ||
+      join(path, "..", target) === ageing ||
       (target.startsWith(".") && join(path, "..", target).startsWith(join(root, "packages")));
-    const wrong = [...filesUnder(apps), ...filesUnder(join(root, "test/support"))].flatMap((path) =>
+    const shared = filesUnder(join(root, "test/support")).filter((path) => path !== ageing);
+    const wrong = [...filesUnder(apps), ...shared].flatMap((path) =>
       imports(path)
         .filter((target) => isInternal(path, target))
         .map((target) => `${name(path)} → ${target}`),

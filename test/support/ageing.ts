@@ -9,7 +9,7 @@ import { epoch, NULL_DIGEST, replicaId, seqNum, view, type BlockHeader, type Clu
 import { hasher } from "@narses/crypto";
 import { loadHome, type ReplicaHome } from "@narses/host";
 import { codecOf, genesisHeader } from "@narses/runtime";
-import { openBlockStore, openStateStore, type AuthenticatedState } from "@narses/storage";
+import { memoryStateStore, openBlockStore, openStateStore, type AuthenticatedState } from "@narses/storage";
 import { blockHash, epochKey, restrictedEpochKey } from "@narses/wire";
 
 export interface Age {
@@ -128,5 +128,15 @@ export async function ageCluster(directory: string, age: Age = {}): Promise<Epoc
   const founded = JSON.parse(readFileSync(join(directory, "cluster.json"), "utf8")) as object;
   const text = JSON.stringify({ ...founded, links: epochs.file.links }, undefined, 2);
   for (const folder of [directory, ...homes.map(({ home }) => home)]) writeFileSync(join(folder, "cluster.json"), text);
+  return epochs;
+}
+
+/** Returns the epochs after this many plans, and changes no file. The homes need not have run, and must be a quorum. */
+export async function longChainOf(homes: readonly ReplicaHome[], plans: number): Promise<Epochs> {
+  const [first] = homes;
+  if (first === undefined) throw new RangeError("a chain needs the keys of a quorum");
+  const epochs = new Epochs(first.epochs.file);
+  const state = await memoryStateStore({ hasher, bucketBits: epochs.current.cluster.parameters.stateBits });
+  await addEpochs(epochs, homes, [state], { plans });
   return epochs;
 }
