@@ -15,6 +15,7 @@ const ALONE = [
   "packages/storage/test/free-bytes.test.ts",
   "packages/cli/test/deploy-image.test.ts", // It changes the working directory, which esbuild remembers.
   "packages/cli/test/deploy-layout.test.ts",
+  "packages/cli/test/link-costs.test.ts",
   "packages/crypto/test/without-sodium.test.ts",
   "packages/host/test/log.test.ts",
   "packages/host/test/synced-files.test.ts",

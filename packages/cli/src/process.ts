@@ -1,5 +1,7 @@
 /** Connects a command line to its process: arguments, signals and exit status. */
+import { useLinkNotes } from "@narses/client/internal";
 import { EXIT, failureOf, interrupted, type Exit } from "./failure.ts";
+import { linkCacheOf } from "./link-cache.ts";
 import type { Surroundings } from "./program.ts";
 
 /** The conventional exit status for each signal. */
@@ -26,6 +28,7 @@ export async function runProcess(
     });
   }
   const { stdout, stderr, env } = process;
+  useLinkNotes(linkCacheOf(env));
   try {
     process.exitCode = await main(process.argv.slice(2), { stdout, stderr, env, signal: stop.signal });
   } catch (error) {

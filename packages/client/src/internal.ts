@@ -58,6 +58,8 @@ export { SourceRace } from "./sources/race.ts";
 export { openSnapshot, type OpenSnapshot } from "./sources/snapshot-donors.ts";
 export type { SnapshotReader } from "./sources/snapshot-reader.ts";
 export { deadline, withDeadline } from "./support/deadline.ts";
+export { isFullPage, pageOfLinks } from "./epochs/link-pages.ts";
+export { useLinkNotes, type LinkNotes, type NotedEpoch } from "./epochs/link-notes.ts";
 export { approvedRules } from "./epochs/approved-rules.ts";
 export { readerKeyOf, withReaderKey } from "./connection/reader-key.ts";
 export { explainDenial } from "./connection/access.ts";

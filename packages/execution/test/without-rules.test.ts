@@ -12,6 +12,7 @@ import { without, type Edit, type Rules } from "./support/without-rule.ts";
 
 const CHANGE = "membership/src/change.ts";
 const EPOCHS = "client/src/epochs/epochs.ts";
+const CHECK_LINK = "client/src/epochs/check-link.ts";
 const RUN = "execution/src/reconfiguration/change.ts";
 
 const first = clusterOf(4);
@@ -48,10 +49,10 @@ const BUGS: readonly Row[] = [
   {
     bug: "a leaving replica's signature does not count for its last epoch, which never ends (SmartBFT#599, fabric#5024)",
     edit: {
-      file: EPOCHS,
+      file: CHECK_LINK,
       find: "checkWitnesses(decoded.value, before, before.quorums.strong);",
       replace: `const nextConfig = decodeNextEpoch(provenValue(header, epochKey(before.cluster.epoch + 1), proof)).config;
-        checkWitnesses(decoded.value, { ...before, keyOf: createMembership({ ...nextConfig, genesis: null }).keyOf }, before.quorums.strong);`,
+        checkWitnesses(decoded.value, { ...before, keyOf: (replica) => require("@narses/crypto").verifyingKey(Buffer.from(nextConfig.replicas[replica].publicKey, "hex")) }, before.quorums.strong);`,
     },
     play: (rules) => epochReached(rules, whole),
     right: 1,
@@ -59,7 +60,7 @@ const BUGS: readonly Row[] = [
   },
   {
     bug: "an epoch that no quorum signed is accepted (diem#3130, tendermint/spec#326)",
-    edit: { file: EPOCHS, find: "checkWitnesses(decoded.value, before, before.quorums.strong);", replace: "" },
+    edit: { file: CHECK_LINK, find: "checkWitnesses(decoded.value, before, before.quorums.strong);", replace: "" },
     play: (rules) => epochReached(rules, forged),
     right: "checkpoint-signature",
     wrong: 1,
@@ -81,7 +82,7 @@ const BUGS: readonly Row[] = [
   },
   {
     bug: "a cluster file that was saved later still names removed replicas (fabric-x-orderer#640)",
-    edit: { file: EPOCHS, find: "for (const link of links) this.add(fromBase64(link));", replace: "" },
+    edit: { file: EPOCHS, find: "for (const link of links) this.#append(link);", replace: "" },
     play({ Epochs }) {
       const known = new Epochs(first);
       known.add(whole);

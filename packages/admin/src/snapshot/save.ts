@@ -8,7 +8,13 @@ import {
   type Client,
   type VerifiedSnapshotHead,
 } from "@narses/client";
-import { acceptSnapshotHead, openSnapshot, requestCheckpoint, type OpenSnapshot } from "@narses/client/internal";
+import {
+  acceptSnapshotHead,
+  isFullPage,
+  openSnapshot,
+  requestCheckpoint,
+  type OpenSnapshot,
+} from "@narses/client/internal";
 import { NarsesError, type ClusterConfig } from "@narses/core";
 import { hasher } from "@narses/crypto";
 import {
@@ -56,9 +62,11 @@ type Job = SaveOptions & Task & Required<Pick<SaveOptions, "onPages">> & { reado
 /** Returns the cluster file with links up to this replica's epoch, which may be later than any in the file. */
 async function fileOf(client: Client, replica: number, file: ClusterConfig): Promise<ClusterConfig> {
   const epochs = new Epochs(file);
-  const after = epochs.current.cluster.epoch;
-  epochs.follow(linksOf(await client.call(replica, EPOCHS_CALL, { after })), after);
-  return epochs.file;
+  for (;;) {
+    const after = epochs.current.cluster.epoch;
+    const links = linksOf(await client.call(replica, EPOCHS_CALL, { after }));
+    if (!epochs.follow(links, after) || !isFullPage(links)) return epochs.file;
+  }
 }
 
 function sourceOf({ head, state, reader }: OpenSnapshot<VerifiedSnapshotHead>): StateSource {

@@ -2,6 +2,7 @@
 import {
   checkCluster,
   fromHex,
+  quorums as quorumsOf,
   replicaId,
   seqNum,
   view,
@@ -45,35 +46,50 @@ export interface Membership {
   readonly keyOf: (replica: ReplicaId) => VerifyingKey;
 }
 
-const GENESIS: EpochStart = { seq: seqNum(0), root: undefined, firstView: view(0) };
+const GENESIS: EpochStart = Object.freeze({ seq: seqNum(0), root: undefined, firstView: view(0) });
+
+/** The place of an epoch in its chain. */
+interface Place {
+  readonly first: { readonly clusterId: Digest; readonly cluster: Pick<ClusterConfig, "epoch"> };
+  readonly start: EpochStart;
+  readonly end?: EpochStart | undefined;
+  readonly previous?: (() => Membership | undefined) | undefined;
+}
 
 /**
- * Creates the membership of an epoch. Pass `later` for every epoch but the first. Keys are checked on first use.
- * @throws NarsesError CONFIG_INVALID if the configuration is invalid.
+ * Creates the membership of an epoch. Pass `later` for every epoch but the first, with a configuration that has been
+ * checked. Keys are checked on first use.
+ * @throws NarsesError CONFIG_INVALID if the first configuration is invalid.
  */
-export function createMembership(
-  cluster: ClusterConfig,
-  later?: { readonly first: Membership; readonly start: EpochStart },
-): Membership {
-  const quorums = checkCluster(cluster);
+export function createMembership(cluster: ClusterConfig, later?: Place): Membership {
+  const quorums = later === undefined ? checkCluster(cluster) : quorumsOf(cluster.replicas.length, cluster.f);
   const id = later?.first.clusterId ?? clusterId(hasher, cluster);
   const start = later?.start ?? GENESIS;
+  // A codec has buffers of its own, and most epochs of an old cluster never need one.
+  let codec: Codec | undefined;
   return {
     cluster,
     clusterId: id,
     start,
+    end: later?.end,
+    get previous() {
+      return later?.previous?.();
+    },
     quorums,
     replyQuorum: cluster.parameters.fastReads ? quorums.strong : quorums.weak,
     replicas: cluster.replicas.map((replica) => replicaId(replica.id)),
-    codec: createCodec({
-      hasher,
-      clusterId: id,
-      epoch: cluster.epoch,
-      replicas: quorums.n,
-      parameters: cluster.parameters,
-      clientEpoch: later?.first.cluster.epoch,
-      baseSeq: start.seq,
-    }),
+    get codec() {
+      codec ??= createCodec({
+        hasher,
+        clusterId: id,
+        epoch: cluster.epoch,
+        replicas: quorums.n,
+        parameters: cluster.parameters,
+        clientEpoch: later?.first.cluster.epoch,
+        baseSeq: start.seq,
+      });
+      return codec;
+    },
     keyOf: (replica) => {
       const info = cluster.replicas[replica];
       if (info === undefined) throw new RangeError(`replica must be from 0 to ${quorums.n - 1}, got ${replica}`);

@@ -2,17 +2,20 @@
  * Tracks the epochs of a cluster, starting from its first cluster file. The replicas of each epoch sign a link that
  * proves the next configuration. Anyone who holds the first file can verify the links without trusting their source.
  */
-import { bytesEqual, InvariantViolation, NarsesError, type ClusterConfig, type Digest } from "@narses/core";
-import { blockHash, epochKey, restrictedEpochKey } from "@narses/wire";
-import { hasher, verifyStateProof } from "@narses/crypto";
-import { describe, invalid } from "../verify/invalid.ts";
-import { createMembership, type Membership } from "../cluster/membership.ts";
-import { decodeNextEpoch, type EpochStart, type NextEpoch } from "@narses/membership/internal";
+import { InvariantViolation, NarsesError, type ClusterConfig, type Digest } from "@narses/core";
 import { typoHint } from "@narses/core/internal";
-import { checkWitnesses, provenValue } from "../verify/witnesses.ts";
-
-const toBase64 = (bytes: Uint8Array): string => btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(""));
-const fromBase64 = (text: string): Uint8Array => Uint8Array.from(atob(text), (character) => character.charCodeAt(0));
+import type { EpochStart } from "@narses/membership/internal";
+import { createMembership, type Membership } from "../cluster/membership.ts";
+import { fromBase64, toBase64 } from "../support/base64.ts";
+import {
+  configOf,
+  provenFirst,
+  provenLink,
+  rememberedFile,
+  rememberFile,
+  startOf,
+  type ProvenEpoch,
+} from "./proven-epochs.ts";
 
 /**
  * Returns the membership of the epoch named in the header of `bytes`, so that they are verified with that epoch's keys.
@@ -27,35 +30,21 @@ const epochNamedIn = (bytes: Uint8Array): number =>
 /** `Epochs` sets `end` in place, so that code which already holds the membership sees it too. */
 type OpenMembership = Omit<Membership, "end"> & { end?: EpochStart | undefined };
 
-/**
- * Verifies the link that ends the epoch `before`, and returns what it proves.
- * @throws NarsesError RECEIPT_INVALID if the link does not verify.
- */
-function checkLink(link: Uint8Array, before: Membership): { readonly start: EpochStart; readonly next: NextEpoch } {
-  const { epoch } = before.cluster;
-  const decoded = before.codec.decodeEpochLink(link);
-  if (!decoded.ok) throw invalid("the link to the next epoch", "encoding", describe(decoded.rejection));
-  const { header, proof } = decoded.value;
-  checkWitnesses(decoded.value, before, before.quorums.strong);
-  const copy = verifyStateProof(hasher, header.stateRoot, restrictedEpochKey(epoch + 1), proof);
-  const value = copy.ok ? copy.value : provenValue(header, epochKey(epoch + 1), proof);
-  const next = value === undefined ? undefined : decodeNextEpoch(value);
-  if (next?.from !== header.seq || next.config.epoch !== epoch + 1) {
-    throw invalid("the link to the next epoch", "sequence", `epoch ${epoch} does not end with block ${header.seq}`);
-  }
-  return { next, start: { seq: next.from, root: blockHash(hasher, header), firstView: next.firstView, header } };
-}
-
 /** The verified chain of a cluster's epochs, from the first to the latest known. */
 export class Epochs {
   /** The epoch with which the cluster was created. */
   readonly first: Membership;
-  readonly #links: Uint8Array[] = [];
-  readonly #epochs: OpenMembership[];
-  #file: ClusterConfig;
+  /** The links in base64. Each one ends the epoch with the same index. */
+  readonly #links: string[];
+  readonly #proven: ProvenEpoch[];
+  #last: ProvenEpoch;
+  /** The memberships by index. Most epochs of an old cluster are never asked for, so each is made on first use. */
+  readonly #memberships = new Map<number, OpenMembership>();
+  #file: ClusterConfig | undefined;
 
   /**
-   * Builds the chain of epochs from a cluster file, and verifies each of its `links`.
+   * Builds the chain of epochs from a cluster file, and verifies each of its `links` that this process has not
+   * verified before.
    *
    * @throws NarsesError CONFIG_INVALID if the cluster file is invalid, or RECEIPT_INVALID if a link does not verify.
    * @example
@@ -64,10 +53,20 @@ export class Epochs {
    */
   constructor({ links = [], ...founded }: ClusterConfig) {
     this.first = createMembership(founded);
-    this.#epochs = [this.first];
+    this.#memberships.set(0, this.first);
+    const first = provenFirst(this.first);
+    // A subclass must get to check every epoch.
+    const known = this.check === undefined && links.length > 0 ? rememberedFile(first, links) : undefined;
+    this.#links = known?.links.slice() ?? [];
+    this.#proven = known?.epochs.slice() ?? [first];
+    this.#last = this.#proven.at(-1) ?? first;
+    if (known !== undefined) {
+      this.#endAt(0, known.epochs[1]);
+      return;
+    }
     this.#file = this.first.cluster;
     try {
-      for (const link of links) this.add(fromBase64(link));
+      for (const link of links) this.#append(link);
     } catch (error) {
       if (!(error instanceof NarsesError) || error.code !== "RECEIPT_INVALID") throw error;
       const problem = `links[${this.#links.length}] of the cluster file is damaged or forged, so get another copy of it`;
@@ -75,6 +74,7 @@ export class Epochs {
         cause: error,
       });
     }
+    if (links.length > 0) rememberFile(first, { links: this.#links, epochs: this.#proven });
   }
 
   /** The cluster id. It comes from the first epoch and never changes. */
@@ -84,17 +84,32 @@ export class Epochs {
 
   /** The number of known epochs, including the current one. */
   get count(): number {
-    return this.#epochs.length;
+    return this.#proven.length;
   }
 
   /** The latest known epoch. */
   get current(): Membership {
-    return this.#epochs.at(-1) ?? this.first;
+    return this.#membershipAt(this.#links.length) ?? this.first;
   }
 
   /** Returns the epoch with this number, or undefined if it is not known. */
   of(epoch: number): Membership | undefined {
-    return this.#epochs[epoch - this.first.cluster.epoch];
+    return this.#membershipAt(epoch - this.first.cluster.epoch);
+  }
+
+  #membershipAt(index: number): Membership | undefined {
+    const proven = this.#proven[index];
+    const made = this.#memberships.get(index);
+    if (made !== undefined || proven === undefined) return made;
+    const next = this.#proven[index + 1];
+    const membership = createMembership(configOf(proven, this.first.cluster.genesis), {
+      first: this.first,
+      start: startOf(proven),
+      end: next && startOf(next),
+      previous: () => this.#membershipAt(index - 1),
+    });
+    this.#memberships.set(index, membership);
+    return membership;
   }
 
   /**
@@ -112,7 +127,14 @@ export class Epochs {
 
   /** Returns the epoch that ordered this slot, according to the known links. */
   at(seq: number): Membership {
-    return this.#epochs.findLast(({ start }) => seq > start.seq) ?? this.first;
+    let low = 0;
+    let high = this.#links.length;
+    while (low < high) {
+      const middle = Math.ceil((low + high) / 2);
+      if (seq > (this.#proven[middle]?.start.seq ?? Infinity)) low = middle;
+      else high = middle - 1;
+    }
+    return this.#membershipAt(low) ?? this.first;
   }
 
   /**
@@ -120,12 +142,25 @@ export class Epochs {
    * replicas and to verify the receipts of every known epoch.
    */
   get file(): ClusterConfig {
+    this.#file ??= { ...this.first.cluster, links: [...this.#links] };
     return this.#file;
   }
 
-  /** Returns the links that lead from `epoch` to the latest known epoch, in order. */
-  linksAfter(epoch: number): readonly Uint8Array[] {
-    return this.#links.slice(Math.max(0, epoch - this.first.cluster.epoch));
+  /**
+   * Returns the links that lead from `epoch` to the latest known epoch, in order. The list ends early once it has
+   * `enoughBytes`.
+   */
+  linksAfter(epoch: number, enoughBytes: number = Infinity): readonly Uint8Array[] {
+    const links: Uint8Array[] = [];
+    let bytes = 0;
+    for (let index = Math.max(0, epoch - this.first.cluster.epoch); bytes < enoughBytes; index++) {
+      const text = this.#links[index];
+      if (text === undefined) break;
+      const link = fromBase64(text);
+      links.push(link);
+      bytes += link.length;
+    }
+    return links;
   }
 
   /**
@@ -134,16 +169,24 @@ export class Epochs {
    * @throws NarsesError CONFIG_INVALID if it is valid, but this release cannot read the epoch that it proves.
    */
   add(link: Uint8Array): Membership {
-    const before: OpenMembership = this.current;
-    const { next, start } = checkLink(link, before);
-    const config = { ...next.config, genesis: this.first.cluster.genesis };
-    this.check?.(config);
-    const membership = { ...createMembership(config, { first: this.first, start }), previous: before };
-    before.end = start;
-    this.#links.push(link);
-    this.#epochs.push(membership);
-    this.#file = { ...this.first.cluster, links: [...(this.#file.links ?? []), toBase64(link)] };
-    return membership;
+    this.#append(toBase64(link));
+    return this.current;
+  }
+
+  #append(link: string): void {
+    const { text, next } = provenLink(this.#last, link);
+    this.check?.(configOf(next, this.first.cluster.genesis));
+    this.#endAt(this.#links.length, next);
+    this.#links.push(text);
+    this.#proven.push(next);
+    this.#last = next;
+    this.#file = undefined;
+  }
+
+  /** A membership that is made later gets its end at once. */
+  #endAt(index: number, next: ProvenEpoch | undefined): void {
+    const made = this.#memberships.get(index);
+    if (made !== undefined) made.end = next && startOf(next);
   }
 
   /** A subclass can throw here, so that an epoch is not added. */
@@ -155,18 +198,15 @@ export class Epochs {
    * @throws NarsesError RECEIPT_INVALID, with the check "contradiction" for a valid link to another history.
    */
   adopt(link: Uint8Array): void {
-    const before = this.in(link);
-    const {
-      cluster: { epoch },
-      end,
-    } = before;
-    if (end === undefined) {
+    const epoch = epochNamedIn(link);
+    const index = epoch - this.first.cluster.epoch;
+    const before = this.#proven[index];
+    const end = this.#proven[index + 1]?.start;
+    if (before === undefined || end === undefined) {
       this.add(link);
       return;
     }
-    const [known = link] = this.linksAfter(epoch);
-    if (bytesEqual(link, known)) return;
-    const { start } = checkLink(link, { ...before, end: undefined });
+    const { start } = provenLink(before, toBase64(link)).next;
     if (start.root === end.root) return;
     const ends = `block ${end.seq} (${end.root}) and block ${start.seq} (${start.root})`;
     const message = `the keys of epoch ${epoch} have signed two ends of it, ${ends}, so one of the links is forged`;

@@ -3,6 +3,7 @@ import { NarsesError, type ClientTransport, type Logger, type ReplicaId } from "
 import type { Membership } from "../cluster/membership.ts";
 import type { Timers } from "../support/timers.ts";
 import type { Epochs } from "./epochs.ts";
+import { isFullPage } from "./link-pages.ts";
 import { EPOCHS_CALL, linksOf } from "./poll-epochs.ts";
 
 /** Returns a membership that always reflects the latest known epoch. */
@@ -123,6 +124,8 @@ export class Follower {
       // A forged link may come after valid ones, and those have been added.
       if (epochs.current !== before && !this.#closed) this.#enter();
     }
+    // Only a new, verified link earns another call, so a Byzantine replica cannot keep the client fetching.
+    if (epochs.current !== before && isFullPage(links) && !this.#closed) await this.#follow(replica);
   }
 
   #enter(): void {

@@ -6,7 +6,8 @@ import type { LiveStream, LiveUpdate } from "../live/live-api.ts";
 import { deadline } from "../support/deadline.ts";
 import { withSignature, type AnySigningKey } from "../support/signing.ts";
 import { systemTimers } from "../support/timers.ts";
-import { fromBase64, request, serverSentEvents, toBase64, type Gateways } from "./requests.ts";
+import { fromBase64, toBase64 } from "../support/base64.ts";
+import { request, serverSentEvents, type Gateways } from "./requests.ts";
 
 /** A gateway writes to a stream of live answers at least this often. */
 export const LIVE_ALIVE_MS = 5_000;

@@ -23,11 +23,6 @@ export class Gateways {
   }
 }
 
-export const toBase64 = (bytes: Uint8Array): string =>
-  btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(""));
-export const fromBase64 = (text: string): Uint8Array =>
-  Uint8Array.from(atob(text), (character) => character.charCodeAt(0));
-
 /** The longest line of an event stream that is accepted, in characters. */
 const LINE_LENGTH_MAX = 4 << 20;
 

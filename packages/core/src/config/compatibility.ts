@@ -17,7 +17,7 @@ const isKnown = (name: string): boolean => Object.hasOwn(PARAMETER_DEFAULTS, nam
 
 /** No two parameters differ only in case, so such a name is a typing error. */
 const resemblesKnown = (name: string): boolean =>
-  Object.keys(PARAMETER_DEFAULTS).some((known) => known.toLowerCase() === name.toLowerCase());
+  isKnown(name) || Object.keys(PARAMETER_DEFAULTS).some((known) => known.toLowerCase() === name.toLowerCase());
 
 /** Each of these values has one canonical text, so no two configurations get the same hash. */
 const isPlain = (value: unknown): boolean =>

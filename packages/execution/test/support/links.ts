@@ -1,6 +1,7 @@
 /** Builds the links between epochs in the same way as replicas do. */
-import { encodeNextEpoch, VIEWS_PER_EPOCH, type Membership } from "@narses/client";
+import { encodeNextEpoch, Epochs, VIEWS_PER_EPOCH, type Membership } from "@narses/client";
 import {
+  epoch,
   NULL_DIGEST,
   replicaId,
   seqNum,
@@ -63,3 +64,11 @@ export async function linkOf(
 
 export const own = (...places: readonly number[]): readonly Signer[] =>
   places.map((place) => [place, `replica ${place}`]);
+
+/** Returns the epochs of a cluster of four after this many plans that change nothing. Each epoch has eight slots. */
+export async function chainOf(founded: ClusterConfig, plans: number, signers = own(0, 1, 2)): Promise<Epochs> {
+  const epochs = new Epochs(founded);
+  while (epochs.count <= plans)
+    epochs.add(await linkOf(epochs.current, 8 * epochs.count, { ...founded, epoch: epoch(epochs.count) }, signers));
+  return epochs;
+}

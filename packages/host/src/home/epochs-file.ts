@@ -6,7 +6,7 @@
  */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { bytesEqual, NarsesError, type ClusterConfig } from "@narses/core";
+import { NarsesError, type ClusterConfig } from "@narses/core";
 import { isSwitchedOn, SWITCHES, requireKnownParameters } from "@narses/core/internal";
 import { Epochs } from "@narses/client";
 import { nodeFileSystem, replaceFile } from "@narses/storage";
@@ -22,21 +22,35 @@ class UnderstoodEpochs extends Epochs {
   }
 }
 
+/** The files that `readEpochs` has found to hold the links of its result. The next `keepLinks` need not read them. */
+const foundIntact = new WeakMap<Epochs, ReadonlySet<string>>();
+
 /**
  * Returns the epochs of the cluster file, extended by the links that are stored in the directories.
  * @throws NarsesError CONFIG_INVALID for a wrong cluster file; RECEIPT_INVALID if a stored link contradicts it.
  */
 export function readEpochs(cluster: ClusterConfig, ...directories: readonly string[]): Epochs {
   const epochs = new UnderstoodEpochs(cluster);
-  for (let epoch = cluster.epoch + 1; epoch <= epochs.current.cluster.epoch + 1; epoch++) {
-    for (const directory of directories) adoptStored(epochs, pathOf(directory, epoch));
+  const intact = new Set<string>();
+  for (let epoch = cluster.epoch + 1; epoch <= cluster.epoch + epochs.count; epoch++) {
+    for (const directory of directories) {
+      const path = pathOf(directory, epoch);
+      const link = read(path);
+      if (link === undefined) continue;
+      if (isSame(link, linkTo(epochs, epoch))) intact.add(path);
+      else adoptStored(epochs, link, path);
+    }
   }
+  foundIntact.set(epochs, intact);
   return epochs;
 }
 
-function adoptStored(epochs: Epochs, path: string): void {
-  const link = read(path);
-  if (link === undefined) return;
+const linkTo = (epochs: Epochs, epoch: number): Uint8Array | undefined => epochs.linksAfter(epoch - 1, 1)[0];
+
+const isSame = (stored: Buffer | undefined, link: Uint8Array | undefined): boolean =>
+  link !== undefined && stored?.equals(link) === true;
+
+function adoptStored(epochs: Epochs, link: Uint8Array, path: string): void {
   try {
     epochs.adopt(link);
   } catch (error) {
@@ -73,7 +87,7 @@ export function followFile(epochs: Epochs, file: ClusterConfig, source: string):
   epochs.follow(other.linksAfter(epoch), epoch);
 }
 
-function read(path: string): Uint8Array | undefined {
+function read(path: string): Buffer | undefined {
   try {
     return readFileSync(path);
   } catch {
@@ -106,16 +120,18 @@ export function keepLinks({ epochs, dataDirectory, markerDirectory }: LinkStore)
   const first = epochs.first.cluster.epoch;
   const known = Array.from({ length: epochs.count }, (_, i) => epochs.of(first + i) ?? epochs.current);
   raiseDataFormat(dataDirectory, Math.max(...known.map(({ cluster }) => dataFormatOf(cluster))));
-  for (const [index, link] of epochs.linksAfter(first).entries()) {
-    keepLink(dataDirectory, first + 1 + index, link);
-    keepLink(markerDirectory, first + 1 + index, link);
+  const intact = foundIntact.get(epochs);
+  foundIntact.delete(epochs);
+  for (let epoch = first + 1; epoch < first + epochs.count; epoch++) {
+    for (const directory of [dataDirectory, markerDirectory]) {
+      if (intact?.has(pathOf(directory, epoch)) !== true) keepLink(directory, epoch, linkTo(epochs, epoch));
+    }
   }
 }
 
-function keepLink(directory: string, epoch: number, link: Uint8Array): void {
+function keepLink(directory: string, epoch: number, link: Uint8Array | undefined): void {
   const path = pathOf(directory, epoch);
-  const stored = read(path);
-  if (stored !== undefined && bytesEqual(stored, link)) return;
+  if (link === undefined || isSame(read(path), link)) return;
   try {
     nodeFileSystem.makeDirectory(join(directory, DIRECTORY));
     replaceFile(path, link, 0o600);

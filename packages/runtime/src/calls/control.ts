@@ -25,6 +25,7 @@ import {
   FOLLOW_CALL,
   FOLLOW_WAIT_MS_MAX,
   MARK_CALL,
+  pageOfLinks,
 } from "@narses/client/internal";
 import {
   appVersionIn,
@@ -176,7 +177,7 @@ function methodsOf(options: ControlOptions): ReadonlyMap<string, Method> {
         return {
           seq: executor.head.header.seq,
           ...(open !== undefined && { open }),
-          ...((options.epochs?.linksAfter(0).length ?? 0) > 0 && { epoch }),
+          ...(options.epochs?.current.previous !== undefined && { epoch }),
         };
       },
     ],
@@ -277,7 +278,7 @@ function linksAfter({ epochs, hasEnded, needsLeavers }: ControlOptions, after: n
   if (after === epochs?.current.cluster.epoch && hasEnded?.() === true) {
     throw new CallError("UNAVAILABLE", `epoch ${after} is ending, and its link is not signed yet; ask again soon`);
   }
-  return epochs?.linksAfter(after) ?? [];
+  return pageOfLinks(epochs, after);
 }
 
 /** @throws CallError while the state is in doubt or being replaced. */

@@ -4,6 +4,7 @@
  * no harm. Its blocks are verified like those of any donor.
  */
 import { FRAME_BYTES_MAX, fromHex, type ClientConnection, type Digest } from "@narses/core";
+import { pageOfLinks } from "@narses/client/internal";
 import { DOMAIN } from "@narses/wire";
 import * as z from "zod";
 import { CallError } from "../base/call-error.ts";
@@ -19,7 +20,7 @@ export const HAND_OVER_CALL = "hand-over";
 export interface HandOverAnswer {
   readonly holdings: Holdings;
   readonly requests: readonly BlockRequest[];
-  /** The links after the epoch that the caller has named. */
+  /** The first page of the links after the epoch that the caller has named. */
   readonly links: readonly Uint8Array[];
 }
 
@@ -70,7 +71,7 @@ export function createHandOverCall(
     return {
       holdings: pruner.holdings,
       requests: backfill.exchange(name, "parts" in asked ? asked.parts : []),
-      links: "after" in asked ? (parts.epochs?.linksAfter(asked.after) ?? []) : [],
+      links: "after" in asked ? pageOfLinks(parts.epochs, asked.after) : [],
     };
   };
 }
