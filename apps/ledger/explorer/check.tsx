@@ -36,6 +36,7 @@ async function judgeFile(file: File, cluster: ClusterConfig): Promise<readonly J
         ...(dropped.problem === undefined ? [] : refuse(dropped.problem)),
       ];
     case "cluster":
+    case "links":
       return refuse("this is a cluster file; receipts are verified against the cluster of this page");
     case "unknown":
       return refuse(dropped.problem);

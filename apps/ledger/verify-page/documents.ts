@@ -1,7 +1,8 @@
 /**
- * Reads the files that are dropped on the page, which are cluster files or receipts. They are recognised by content,
- * never by name.
+ * Reads the files that are dropped on the page, which are cluster files, their link files, or receipts. They are
+ * recognised by content, never by name.
  */
+import { clusterIdOf, type ClusterConfig } from "narses/client";
 
 /** The maximum size of one file in bytes. The page holds the whole file in memory. */
 export const FILE_BYTES_MAX: number = 64 << 20;
@@ -16,7 +17,15 @@ export interface ReceiptLine {
   readonly payments: Readonly<Record<string, number>> | undefined;
 }
 
+/** A file such as `cluster.json.links.1`. Its first link ends the epoch `after`. */
+export interface LinkFile {
+  readonly clusterId: string;
+  readonly after: number;
+  readonly links: readonly string[];
+}
+
 export type Dropped =
+  | { readonly kind: "links"; readonly file: string; readonly linkFile: LinkFile }
   | { readonly kind: "cluster"; readonly file: string; readonly text: string }
   /** `problem` is set when the last line is truncated. The earlier lines are not affected. */
   | {
@@ -62,17 +71,32 @@ function readLine(file: string, line: number, text: string): ReceiptLine {
   };
 }
 
-const isClusterFile = (text: string): boolean => {
+/** Returns the fields of a file that is one JSON object. */
+function fieldsIn(text: string): Readonly<Record<string, unknown>> {
   try {
     const value: unknown = JSON.parse(text);
-    return typeof value === "object" && value !== null && "replicas" in value;
+    return typeof value === "object" ? { ...value } : {};
   } catch {
-    return false;
+    return {};
   }
-};
+}
+
+/** Returns the cluster file with the links of those link files that continue it. The links are not verified yet. */
+export function withLinkFiles(cluster: ClusterConfig, linkFiles: readonly LinkFile[]): ClusterConfig {
+  const id = clusterIdOf(cluster);
+  let { links = [] } = cluster;
+  for (const linkFile of linkFiles.toSorted((a, b) => a.after - b.after)) {
+    const known = cluster.epoch + links.length - linkFile.after;
+    if (linkFile.clusterId === id && known >= 0) links = [...links, ...linkFile.links.slice(known)];
+  }
+  return { ...cluster, links };
+}
 
 export function readDropped(file: string, text: string): Dropped {
-  if (isClusterFile(text)) return { kind: "cluster", file, text };
+  const { replicas, clusterId, after, links } = fieldsIn(text);
+  if (replicas !== undefined) return { kind: "cluster", file, text };
+  if (typeof clusterId === "string" && typeof after === "number" && Array.isArray(links))
+    return { kind: "links", file, linkFile: { clusterId, after, links: links.map(String) } };
   const lines: ReceiptLine[] = [];
   const texts = text.trimEnd().split("\n");
   for (const [i, line] of texts.entries()) {

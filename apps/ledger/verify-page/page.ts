@@ -1,6 +1,13 @@
 /** The page on which an auditor verifies receipt files. Text is always inserted as text, never as markup. */
 import { Epochs, parseClusterFile, type ClusterConfig } from "narses/client";
-import { FILE_BYTES_MAX, readDropped, type Dropped, type ReceiptLine } from "./documents.ts";
+import {
+  FILE_BYTES_MAX,
+  readDropped,
+  withLinkFiles,
+  type Dropped,
+  type LinkFile,
+  type ReceiptLine,
+} from "./documents.ts";
 import { judge, type Row, type Verdict } from "./verdict.ts";
 
 /**
@@ -12,10 +19,11 @@ interface Page {
   cluster: ClusterConfig | undefined;
   readonly lines: ReceiptLine[];
   /** The verdicts for files that could not be read as a cluster file or as receipts. */
+  readonly linkFiles: LinkFile[];
   readonly problems: Verdict[];
 }
 
-const page: Page = { cluster: undefined, lines: [], problems: [] };
+const page: Page = { cluster: undefined, lines: [], linkFiles: [], problems: [] };
 
 function byId(id: string): HTMLElement {
   const found = document.getElementById(id);
@@ -81,11 +89,19 @@ function show(): void {
     verdicts.length === 0 ? waiting : `${good.length} valid, ${bad.length} not valid${hidden}. ${waiting}`;
 }
 
+/** A wrong link throws here. */
+const verified = (cluster: ClusterConfig, linkFiles: readonly LinkFile[]): ClusterConfig =>
+  new Epochs(withLinkFiles(cluster, linkFiles)).file;
+
 function take(dropped: Dropped): void {
   switch (dropped.kind) {
     case "cluster":
-      page.cluster = new Epochs(parseClusterFile(dropped.text, dropped.file)).file; // A wrong link throws here.
+      page.cluster = verified(parseClusterFile(dropped.text, dropped.file), page.linkFiles);
       fill("cluster-slot", "cluster-hint", dropped.file);
+      break;
+    case "links":
+      page.cluster &&= verified(page.cluster, [...page.linkFiles, dropped.linkFile]);
+      page.linkFiles.push(dropped.linkFile);
       break;
     case "receipts":
       page.lines.push(...dropped.lines);

@@ -26,7 +26,7 @@ import { IF_NEWER, skippableIn } from "@narses/core/internal";
 import { hasher, verifyingKey } from "@narses/crypto";
 import { clusterId } from "@narses/wire";
 
-/** The maximum length of a cluster file, in characters. A longer file is refused. */
+/** The maximum length of a cluster file without links, in characters. A longer file is refused. */
 const CLUSTER_FILE_LENGTH_MAX: number = 16 << 20;
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -169,7 +169,8 @@ function readParameters(source: string, value: unknown, defaults: Parameters): P
 }
 
 function parseJson(text: string, source: string): unknown {
-  if (text.length > CLUSTER_FILE_LENGTH_MAX)
+  // The links grow with every plan, and only the longest possible string bounds them.
+  if (text.length > CLUSTER_FILE_LENGTH_MAX && !text.includes('"links"'))
     throw invalid(source, `has ${text.length} characters, but at most ${CLUSTER_FILE_LENGTH_MAX} are allowed`);
   try {
     return JSON.parse(text);

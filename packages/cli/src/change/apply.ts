@@ -1,13 +1,14 @@
 /** `cluster apply` checks a fully signed plan, submits its steps, and waits for each new epoch. */
 import type { AppClient, Epochs } from "@narses/client";
 import { withReaderKey } from "@narses/client/internal";
-import { replaceFile } from "@narses/storage";
+import { writeClusterFile } from "@narses/host/internal";
 import { applyPlan, isResumable, readMerged } from "@narses/admin/internal";
 import { clusterPath, type ClientFlags } from "../options.ts";
 import type { CommandContext } from "../context.ts";
 import { currentEpochs } from "./current-epochs.ts";
 import { adminOptions } from "../administration.ts";
 import { loadClientKey, openWithKey } from "../connection.ts";
+import { noteLinkFiles } from "./save-cluster-file.ts";
 import { keyOf } from "./signer-key.ts";
 
 /**
@@ -15,8 +16,9 @@ import { keyOf } from "./signer-key.ts";
  * cluster id stays the same, because it does not cover the epoch links. Returns false if the write failed.
  */
 function updateClusterFile(path: string, { file, current }: Epochs, output: CommandContext["output"]): boolean {
+  let linkFiles: readonly string[];
   try {
-    replaceFile(path, `${JSON.stringify(file, undefined, 2)}\n`);
+    linkFiles = writeClusterFile(path, file);
   } catch (error) {
     const why = error instanceof Error ? error.message : String(error);
     output.note(
@@ -26,6 +28,7 @@ function updateClusterFile(path: string, { file, current }: Epochs, output: Comm
     return false;
   }
   output.note(`${path} now includes epoch ${current.cluster.epoch}; give this file to clients that start from now on`);
+  noteLinkFiles(path, linkFiles, output);
   return true;
 }
 

@@ -32,7 +32,10 @@ async function show(
 ): Promise<undefined> {
   const { epochs, confirmed } = await epochsToDisplay(context, flags);
   const { current, clusterId, first, file } = epochs;
-  if (flags.save !== undefined) writeSynced(flags.save, `${JSON.stringify(file, undefined, 2)}\n`);
+  if (flags.save !== undefined) {
+    const { saveClusterFile } = await import("../change/save-cluster-file.ts");
+    saveClusterFile(flags.save, file, context.output);
+  }
   const { cluster, start } = current;
   const { genesis: _, ...config } = cluster;
   const since = cluster.epoch === first.cluster.epoch ? "since it was founded" : `after block ${start.seq}`;

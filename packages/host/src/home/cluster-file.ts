@@ -24,9 +24,10 @@ import {
 import { IF_NEWER, skippableIn } from "@narses/core/internal";
 import { verifyingKey } from "@narses/crypto";
 import * as z from "zod";
+import { continuedBy, linkFilesBeside, type LinkFile } from "./link-files.ts";
 
-/** A cluster file is read up to this size. */
-export const CLUSTER_FILE_BYTES_MAX: number = 16 << 20;
+/** A cluster file with its links is read up to this size. No string in Node is longer, so no command writes more. */
+export const CLUSTER_FILE_BYTES_MAX: number = 512 << 20;
 
 const parameterNames = Object.keys(PARAMETER_DEFAULTS) as (keyof Parameters)[];
 const parameters = z.strictObject(
@@ -69,6 +70,13 @@ const schema = z.strictObject({
   genesis: z.json().default(null),
   moved: z.record(z.string(), z.array(z.string().min(1))).optional(),
   links: z.array(z.base64()).optional(),
+});
+
+const linkFileSchema: z.ZodType<LinkFile> = z.strictObject({
+  version: z.literal(1),
+  clusterId: z.string(),
+  after: z.int().min(0),
+  links: z.array(z.base64()),
 });
 
 const invalid = (source: string, problem: string, field?: string, cause?: unknown): NarsesError =>
@@ -203,7 +211,8 @@ export async function readJson(path: string, bytesMax: number): Promise<unknown>
 
 /**
  * Reads and validates a cluster file. The result is what clients need to connect and to verify receipts. Unlike
- * {@link parseCluster}, it keeps a later release's parameters that only replicas must understand.
+ * {@link parseCluster}, it keeps a later release's parameters that only replicas must understand. It also adds the links
+ * from the files `PATH.links.1`, `PATH.links.2` and so on, into which commands put what does not fit.
  *
  * @throws NarsesError CONFIG_INVALID, naming the file and the field.
  *
@@ -217,6 +226,14 @@ export async function loadCluster(path: string): Promise<ClusterConfig> {
   const json = (await readJson(path, CLUSTER_FILE_BYTES_MAX)) as { parameters?: object } | null;
   const skipped = skippableIn(json?.parameters);
   for (const name of Object.keys(skipped)) Reflect.deleteProperty(json?.parameters ?? {}, name);
-  const cluster = parseCluster(json, path);
-  return { ...cluster, parameters: { ...cluster.parameters, ...skipped } };
+  const parsed = parseCluster(json, path);
+  let cluster: ClusterConfig = { ...parsed, parameters: { ...parsed.parameters, ...skipped } };
+  for (const linkPath of linkFilesBeside(path)) cluster = continuedBy(cluster, await readLinkFile(linkPath));
+  return cluster;
+}
+
+async function readLinkFile(path: string): Promise<LinkFile> {
+  const parsed = linkFileSchema.safeParse(await readJson(path, CLUSTER_FILE_BYTES_MAX));
+  if (!parsed.success) throw shapeError(path, parsed.error);
+  return parsed.data;
 }

@@ -5,6 +5,7 @@ import { NarsesError, replicaId, type ClusterConfig, type ReplicaInfo } from "@n
 import { makeSyncedDirectory, replaceFile } from "@narses/storage";
 import { IGNORED, json } from "./create-cluster.ts";
 import { endpointOf, PORT_DEFAULT, readHost } from "./endpoints.ts";
+import { writeClusterFile } from "./link-files.ts";
 import { keyAt } from "./new-key.ts";
 import { warnOfUnknownOptions } from "./unknown-options.ts";
 
@@ -53,7 +54,7 @@ export function createMember(home: string, options: CreateMemberOptions): Replic
   makeSyncedDirectory(home);
   if (!existsSync(join(home, ".gitignore"))) replaceFile(join(home, ".gitignore"), IGNORED);
   key.save();
-  replaceFile(join(home, "cluster.json"), json(cluster));
+  writeClusterFile(join(home, "cluster.json"), cluster);
   replaceFile(path, file);
   return { id, publicKey: key.publicKey, networkKey: key.networkKey, addresses: [address] };
 }

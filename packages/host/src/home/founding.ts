@@ -8,6 +8,7 @@ import { makeSyncedDirectory, replaceFile } from "@narses/storage";
 import { IGNORED, json } from "./create-cluster.ts";
 import { addressesOf, endpointsOf, listenAddressOf } from "./endpoints.ts";
 import { foreignFileIn } from "./foreign-files.ts";
+import { writeClusterFile } from "./link-files.ts";
 import { clientKeysOf, loadMember, signMember, type MemberFile } from "./member-file.ts";
 import { keyAt } from "./new-key.ts";
 
@@ -52,7 +53,7 @@ function settle(
     throw invalid(`${problem}; run \`member new\` with a new directory`, "home");
   }
   for (const folder of new Set([".", ...clientKeyFiles.map((file) => dirname(file))]))
-    replaceFile(join(directory, folder, "cluster.json"), json(cluster));
+    writeClusterFile(join(directory, folder, "cluster.json"), cluster);
   const listen = member.addresses.map(listenAddressOf);
   replaceFile(path, json({ replica: id, clusterId, listen, ...(member.id !== undefined && { joins: true }) }));
 }
