@@ -3,7 +3,12 @@ import { readFileSync } from "node:fs";
 import { sha256 } from "@narses/crypto";
 import { openStateStore, scrubPages } from "../src/index.ts";
 
-const [directory = "."] = process.argv.slice(2);
+const [directory = ".", temporary] = process.argv.slice(2);
+// The loader of this script has already used the real temporary folder.
+if (temporary !== undefined) {
+  process.env["TMPDIR"] = temporary;
+  process.on("warning", ({ code, message }: NodeJS.ErrnoException) => process.stdout.write(`${code}: ${message}\n`));
+}
 const state = await openStateStore({ directory, hasher: { sha256 }, mustExist: true });
 for await (const _bytes of scrubPages(state));
 const mappings = readFileSync("/proc/self/maps", "utf8").split("\n");

@@ -161,11 +161,19 @@ test("tables that fall due together are verified again at a bounded rate", async
   }).toThrow("is damaged");
 });
 
-test.runIf(process.platform === "linux")("the tables of a large state are not mapped into memory", async () => {
-  const directory = temporaryDirectory();
-  const first = await open(directory);
-  await write(first, 1_000, 50_000);
-  await first.checkpoint(seqNum(1));
-  await first.close();
-  expect(await startChild("child-read.ts", {}, directory).line()).toBe("0 mapped");
-});
+test.runIf(process.platform === "linux")(
+  "the tables of a large state stay unmapped, or the process warns",
+  async () => {
+    const directory = temporaryDirectory();
+    const first = await open(directory);
+    await write(first, 1_000, 50_000);
+    await first.checkpoint(seqNum(1));
+    await first.close();
+    expect(await startChild("child-read.ts", {}, directory).line()).toBe("0 mapped");
+
+    const missing = join(directory, "missing");
+    const warning = await startChild("child-read.ts", {}, directory, missing).line();
+    expect(warning).toMatch(/^NARSES_MAPPINGS_UNLIMITED: /);
+    expect(warning).toContain(missing);
+  },
+);

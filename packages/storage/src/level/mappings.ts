@@ -58,13 +58,22 @@ async function openPlaceholder(): Promise<unknown> {
   }
 }
 
+function warnOfMappings(error: unknown): void {
+  const reason = error instanceof Error ? error.message : String(error);
+  process.emitWarning(
+    `LevelDB may map up to ${MAPPINGS} tables into this process's memory, because the database that prevents it ` +
+      `cannot be made in ${tmpdir()} (${reason}). Make that folder writable, or name another in TMPDIR, and restart`,
+    { code: "NARSES_MAPPINGS_UNLIMITED" },
+  );
+}
+
 /**
  * Records that a database holds `bytes` more. It resolves when LevelDB maps no more tables, if that has become
- * necessary. It never rejects, because without the placeholder the process only looks larger.
+ * necessary. It warns instead of rejecting, because without the placeholder the process only looks larger.
  */
 export async function limitMappings(bytes: number): Promise<void> {
   storedBytes += bytes;
   if (storedBytes <= MAPPED_BYTES_MAX || process.platform !== "linux") return;
-  placeholder ??= openPlaceholder().catch(() => undefined);
+  placeholder ??= openPlaceholder().catch(warnOfMappings);
   await placeholder;
 }
