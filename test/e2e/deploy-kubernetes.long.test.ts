@@ -1,10 +1,12 @@
 /** Operates the chart with helm and kubectl under the real controllers. Plain processes stand in for the containers. */
-import { readdirSync } from "node:fs";
+import { readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
+import { loadCluster, loadHome } from "@narses/host";
 import type { ReplicaStatus } from "@narses/runtime";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { openConnection } from "../../packages/cli/src/connection.ts";
+import { longChainOf } from "../support/ageing.ts";
 import { reservePorts } from "../support/ports.ts";
 import { Child } from "../support/processes.ts";
 import { hasPrograms } from "../support/programs.ts";
@@ -255,5 +257,26 @@ describe.runIf(hasPrograms("etcd", "helm", "kubectl", "kube-apiserver", "kube-co
     await plane.shell(/kubectl patch.*/.exec(refusal)?.[0] ?? "false");
     await plane.shell(`helm upgrade bank both/chart ${values},image=bank:2`);
     await pods.ready(["bank-1", "bank-from5-5", "bank-gateway-0"], "bank:2");
+  });
+
+  test("Kubernetes stores the links of twenty years, and gives them to the pods of a replica and a gateway", async () => {
+    const plane = await ControlPlane.start();
+    await using kubelet = new Kubelet(plane);
+    const [port = 0, adminPort, gatewayPort] = await reservePorts(3);
+    await plane.shell(`narses-etcd init c --name bank --replicas 1 --host 0.0.0.0 --port ${port}`);
+    const { file } = await longChainOf([await loadHome(join(plane.cwd, "c/replica-0"))], 1_040);
+    writeFileSync(join(plane.cwd, "c/gateway-0/cluster.json"), JSON.stringify(file));
+    await plane.deploy(
+      `narses-etcd deploy kubernetes old --dir c --image bank:1 --gateway 127.0.0.1:${gatewayPort} --snapshot 'backups --key c/admin.key'`,
+      `--set guard.enabled=false,adminPort=${adminPort}`,
+    );
+    for (const pod of ["bank-0", "bank-gateway-0"]) {
+      const home = await eventually(() => {
+        const [, path] = /--home[= ](\S+)/.exec(kubelet.get(pod).child?.process.spawnargs.join(" ") ?? "") ?? [];
+        expect(path).toBeDefined();
+        return path ?? "";
+      }, SLOWLY);
+      expect((await loadCluster(join(home, "cluster.json"))).links, pod).toHaveLength(1_040);
+    }
   });
 });

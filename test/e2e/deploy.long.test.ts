@@ -80,6 +80,10 @@ describe.runIf(hasPrograms("systemd-analyze", "docker-compose", "helm", "kube-ap
       networks: { default: { aliases: ["bank-2.bank"] } },
       volumes: [{ source: expect.stringMatching(/\$HOME's.named.replica-2$/) }],
     });
+    // Compose names the image of a service after the project and the service.
+    const args = ["--file", join(cwd, "named-out/compose.yaml"), "--project-name", "other", "--profile", "client"];
+    const images = (await run("docker-compose", [...args, "config", "--images"])).trim().split("\n");
+    expect(images.sort()).toEqual([0, 0, 1, 2, 3].map((id) => `other-bank-${id}`));
     await expect(narses("deploy kubernetes out --dir local --app app.ts")).rejects.toThrow(`--host ${HOSTS}`);
     await expect(narses("deploy compose local-out --dir named --app app.ts")).rejects.toThrow("FILE_EXISTS");
   });
@@ -134,4 +138,22 @@ describe.runIf(hasPrograms("systemd-analyze", "docker-compose", "helm", "kube-ap
     for (const object of [...plain, ...full, ...nodePort])
       if (!object.apiVersion.startsWith("monitoring.") && object.kind !== "ServiceAccount") await create(object);
   });
+});
+
+test.runIf(hasPrograms("helm"))("every pod that opens a database has a writable temporary folder", async () => {
+  const { cwd, narses } = newProject();
+  await narses(`init cluster --name bank --clients open --host ${HOSTS}`);
+  await narses("key new web.key");
+  const jobs = ["--gateway", "127.0.0.1:7070 --key web.key", "--snapshot", "backups"];
+  await run(process.execPath, [NARSES, ..."deploy kubernetes out --dir cluster --app app.ts".split(" "), ...jobs], {
+    cwd,
+  });
+  const pods = (await render(cwd, "out/chart"))
+    .filter(({ kind }) => kind === "StatefulSet" || kind === "CronJob")
+    .map(({ spec }) => (spec.jobTemplate?.spec ?? spec).template.spec);
+  expect(pods).toHaveLength(3);
+  for (const { containers, volumes } of pods) {
+    expect(containers[0].volumeMounts).toContainEqual({ name: "tmp", mountPath: "/tmp" });
+    expect(volumes).toContainEqual({ name: "tmp", emptyDir: {} });
+  }
 });

@@ -28,6 +28,8 @@ interface Volume {
   readonly name: string;
   readonly configMap?: { name: string };
   readonly secret?: { secretName: string; items?: readonly { key: string }[] };
+  readonly projected?: { sources: readonly { configMap?: { name: string }; secret?: { name: string } }[] };
+  readonly emptyDir?: object;
   readonly persistentVolumeClaim?: { claimName: string };
 }
 
@@ -53,15 +55,23 @@ export async function volumeOf(plane: ControlPlane, claim: string): Promise<stri
   return directory;
 }
 
-async function filesOf(plane: ControlPlane, { spec }: Pod, { configMap, secret }: Volume): Promise<Files> {
+async function filesOf(plane: ControlPlane, pod: Pod, volume: Omit<Volume, "name">): Promise<Files> {
+  const { configMap, secret, projected } = volume;
   if (configMap) return (await plane.call<{ data: Files }>("GET", `configmaps/${configMap.name}`)).data;
   if (secret) {
     const { data } = await plane.call<{ data: Files }>("GET", `secrets/${secret.secretName}`);
     const keys = secret.items?.map(({ key }) => key) ?? Object.keys(data);
     return Object.fromEntries(keys.map((key) => [key, Buffer.from(data[key] ?? "", "base64").toString()]));
   }
+  // The volume that the API server adds is projected too, and begins with a token.
+  if (projected?.sources.every((source) => source.configMap ?? source.secret)) {
+    const parts = projected.sources.map(({ secret: named, ...source }) =>
+      filesOf(plane, pod, named === undefined ? source : { secret: { secretName: named.name } }),
+    );
+    return Object.assign({}, ...(await Promise.all(parts))) as Files;
+  }
   // The API server adds the remaining volume. With its token, a pod has only the rights that the chart gives it.
-  const account = `serviceaccounts/${spec.serviceAccountName}/token`;
+  const account = `serviceaccounts/${pod.spec.serviceAccountName}/token`;
   const { status } = await plane.call<{ status: { token: string } }>("POST", account, { spec: {} });
   return { token: status.token, namespace: "default", "ca.crt": readFileSync(plane.authorityFile, "utf8") };
 }
@@ -78,6 +88,8 @@ export async function startContainer(plane: ControlPlane, pod: Pod, ip: string):
   for (const { name, valueFrom } of declared) env[name] = fieldOf(pod, valueFrom.fieldRef.fieldPath);
   const expand = (text: string): string => text.replace(/\$\((\w+)\)/g, (all, name: string) => env[name] ?? all);
   const root = mkdtempSync(join(plane.cwd, "container-"));
+  // Like the image's read-only /tmp, this folder is of no use unless the pod mounts a volume there.
+  env["TMPDIR"] = join(root, "tmp");
   const paths = /(?<=^|["=])\/(config|secret|data|marker|state|guard|tls|token|var\/run)\b/g;
   const translate = (text: string): string => text.replace(paths, `${root}/$1`).replace("0.0.0.0:", `${ip}:`);
   const write = (path: string, text = ""): void => {
@@ -89,6 +101,10 @@ export async function startContainer(plane: ControlPlane, pod: Pod, ip: string):
   for (const { name, mountPath, subPath, subPathExpr } of volumeMounts) {
     const volume = pod.spec.volumes.find((each) => each.name === name) as Volume;
     const target = join(root, mountPath);
+    if (volume.emptyDir) {
+      mkdirSync(target, { recursive: true });
+      continue;
+    }
     if (volume.persistentVolumeClaim) {
       symlinkSync(await volumeOf(plane, volume.persistentVolumeClaim.claimName), target);
       continue;

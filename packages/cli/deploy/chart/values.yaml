@@ -18,6 +18,8 @@ adminPort: 9100
 ipv6: false
 # The resources of a replica. The manual's page on Kubernetes explains the request for memory.
 resources: {}
+# The links of an old cluster do not fit into the chart. File number N of this list is in the ConfigMap NAME-links-N.
+linkFiles: []
 # These come from --gateway and --snapshot. Each has a Secret with its files, such as NAME-gateway-0.
 gateways: []
 snapshotJob: {}

@@ -1,12 +1,14 @@
 /** Writes a Docker Compose file, in which each home is mounted into a container of its own. */
 import { existsSync, statSync } from "node:fs";
 import { isIP } from "node:net";
-import { isAbsolute, join, posix, relative, resolve, sep } from "node:path";
+import { basename, isAbsolute, join, posix, relative, resolve, sep } from "node:path";
 import { formatAddress, isLoopback, type Address } from "@narses/gateway";
 import { isLoopbackAddress, type HomeFiles } from "@narses/host";
+import { linkFilesBeside } from "@narses/host/internal";
 import { usage } from "../failure.ts";
 import {
   addressesOf,
+  CLUSTER_FILE,
   gatewayArgs,
   isInside,
   JOB_STATE,
@@ -33,7 +35,7 @@ import { monitoringFiles, targetsOnHost, type Targets } from "./monitoring.ts";
 const HOME = "/replica";
 const PASSPHRASE = "/run/secrets/passphrase";
 const ANY = "0.0.0.0";
-const CLIENT_FILES = ["cluster.json", "admin.key"];
+const CLIENT_FILES = [CLUSTER_FILE, "admin.key"];
 /** Compose has no scheduler. This loop goes by the age of the files, so a restart neither skips a day nor adds one. */
 const DAILY = `while :; do [ -n "$(find ${JOB_STATE} -maxdepth 1 -name '*Z.snapshot' -mmin -1430)" ] || timeout 12h "$@"; sleep 600; done`;
 
@@ -190,8 +192,16 @@ function statusCommand({ name, product, flags, homes: [first] }: HostDeployment)
 function clientOf(deployment: HostDeployment): readonly string[] {
   const { flags, product } = deployment;
   const { uid, gid } = statSync(flags.dir);
+  const files = [
+    ...CLIENT_FILES.map((file) => join(flags.dir, file)).filter((file) => existsSync(file)),
+    ...linkFilesBeside(join(flags.dir, CLUSTER_FILE)),
+  ];
+  const first = deployment.homes[0]?.self ?? jobsOf(deployment)[0]?.name;
   return [
     "  client:",
+    // `up --build` skips a service with a profile, so this one uses the image that Compose builds for the first service.
+    `    image: \${COMPOSE_PROJECT_NAME}-${deployment.name}-${first}`,
+    "    pull_policy: never",
     "    build: *build",
     "    profiles: [client]",
     `    entrypoint: ${yaml([product.name])}`,
@@ -199,9 +209,7 @@ function clientOf(deployment: HostDeployment): readonly string[] {
     "    environment: { NARSES_DIR: /cluster }",
     ...(usesHostNetwork(deployment) ? ["    network_mode: host"] : []),
     "    volumes:",
-    ...CLIENT_FILES.filter((file) => existsSync(join(flags.dir, file))).map((file) =>
-      bind(join(flags.dir, file), `/cluster/${file}`, true),
-    ),
+    ...files.map((file) => bind(file, `/cluster/${basename(file)}`, true)),
     ...(flags.passphraseFile === undefined ? [] : [bind(flags.passphraseFile, PASSPHRASE, true)]),
   ];
 }

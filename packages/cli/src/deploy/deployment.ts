@@ -1,6 +1,7 @@
 /** Describes what is to be deployed, for the three platforms alike. */
 import { isAbsolute, relative, resolve, sep } from "node:path";
 import { formatAddress, type Address } from "@narses/gateway";
+import type { ClusterConfig } from "@narses/core";
 import type { HomeFiles } from "@narses/host";
 import type { AppFlags, Product } from "../product.ts";
 import { readJsonFile } from "@narses/admin/internal";
@@ -27,6 +28,9 @@ export const JOB_FILES = "/secret";
 /** In a container, a job has its persistent volume here. */
 export const JOB_STATE = "/state";
 
+/** The name of the cluster file in a home, and of a job's cluster file in a pod. */
+export const CLUSTER_FILE = "cluster.json";
+
 /** A file that a job reads: a cluster file, a key, a passphrase, tokens or a certificate. */
 export interface JobFile {
   /** The name is unique within the job, and is valid as a key of a Kubernetes Secret. */
@@ -47,6 +51,8 @@ export interface Job {
   /** The program's arguments, with the paths of the platform. */
   readonly args: readonly string[];
   readonly files: readonly JobFile[];
+  /** The job's cluster file, with all its links. */
+  readonly cluster: ClusterConfig;
   /** The job's writable directory on this machine. For snapshots on Kubernetes, it is the name of a volume claim. */
   readonly directory: string;
 }

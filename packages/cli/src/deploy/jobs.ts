@@ -3,13 +3,15 @@ import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { basename, dirname, extname, join, resolve } from "node:path";
 import { readJsonFile } from "@narses/admin/internal";
 import { Epochs } from "@narses/client";
+import type { ClusterConfig } from "@narses/core";
 import { isLoopback, type Address } from "@narses/gateway";
 import { checkExposure, checkServiceExposure, parseAddress, readTokenFile } from "@narses/gateway/internal";
 import { loadCluster, type HomeFiles } from "@narses/host";
+import { linkFileOf, linkFilesBeside } from "@narses/host/internal";
 import type { Command } from "commander";
 import { CommandError, usage } from "../failure.ts";
 import { tlsFilesOf } from "../listen-options.ts";
-import { appOnHost, JOB_FILES, JOB_STATE } from "./deployment.ts";
+import { appOnHost, CLUSTER_FILE, JOB_FILES, JOB_STATE } from "./deployment.ts";
 import type { DeployFlags, GatewayJob, Job, JobFile, Platform } from "./deployment.ts";
 import { appInImage } from "./image.ts";
 import { JobOptions } from "./job-options.ts";
@@ -37,19 +39,23 @@ function unlock({ flags }: Setting, options: JobOptions, key: string): void {
   options.setDefault("--passphrase-file", flags.passphraseFile, "FILE");
 }
 
-/** A job never falls back to admin.key or replica.key, because those keys can do much more than it needs. */
-async function addAccess(setting: Setting, options: JobOptions, signs: boolean): Promise<void> {
+/**
+ * Returns the job's cluster file. A job never falls back to admin.key or replica.key, because those keys can do much
+ * more than it needs.
+ */
+async function addAccess(setting: Setting, options: JobOptions, signs: boolean): Promise<ClusterConfig> {
   const beside = join(setting.flags.dir, "cluster.json");
   const [first] = setting.homes;
   const fallback = first === undefined || existsSync(beside) ? beside : join(first.home, "cluster.json");
   const file = options.existing(options.setDefault("--cluster", fallback, "FILE"));
-  const { current, clusterId } = new Epochs(await loadCluster(file));
+  const loaded = await loadCluster(file);
+  const { current, clusterId } = new Epochs(loaded);
   if (first !== undefined && first.epochs.clusterId !== clusterId)
     throw options.refuse(`${file} belongs to another cluster than replica ${first.self}; add the right --cluster FILE`);
   const key = options.get("--key");
   if (key === undefined) {
     const known = [current, ...setting.homes].map(({ cluster }) => cluster);
-    if (!signs && known.every(({ clients, reads }) => clients === "open" && reads === undefined)) return;
+    if (!signs && known.every(({ clients, reads }) => clients === "open" && reads === undefined)) return loaded;
     const reason = signs ? "without --forward-only, this gateway signs requests" : "the cluster admits only known keys";
     throw options.refuse(`${reason}; make a key for it with \`key new\`, and add --key FILE within the quotes`);
   }
@@ -60,10 +66,22 @@ async function addAccess(setting: Setting, options: JobOptions, signs: boolean):
     throw options.refuse(`${file} does not list ${key}; ${advice}`);
   }
   unlock(setting, options, key);
+  return loaded;
+}
+
+/** Returns the link files that a container needs beside a cluster file. Pods get theirs from ConfigMaps. */
+function linkFilesFor({ platform }: Setting, { name, source, path }: JobFile): readonly JobFile[] {
+  if (platform !== "compose") return [];
+  return linkFilesBeside(source).map((beside, index) => ({
+    name: linkFileOf(name, index + 1),
+    source: beside,
+    path: linkFileOf(path, index + 1),
+  }));
 }
 
 /** Writes the options with the paths at which the platform's process finds their files. */
-function render({ platform }: Setting, options: JobOptions): Pick<Job, "args" | "files"> {
+function render(setting: Setting, options: JobOptions): Pick<Job, "args" | "files"> {
+  const { platform } = setting;
   const files: JobFile[] = [];
   const isOnHost = platform === "systemd";
   const args = options.given.flatMap(({ flag, value, kind }, index) => {
@@ -81,9 +99,11 @@ function render({ platform }: Setting, options: JobOptions): Pick<Job, "args" | 
     if (statSync(source).isDirectory() && (kind === "FILE" || platform === "kubernetes"))
       throw options.refuse(`${flag} ${value} is a directory; name a file`);
     const isRepeated = options.given.findIndex((each) => each.flag === flag) < index;
-    const name = `${flag.slice(2)}${isRepeated ? index : ""}${extname(source) === ".json" ? ".json" : ""}`;
+    const isJson = flag === "--cluster" || extname(source) === ".json";
+    const name = `${flag.slice(2)}${isRepeated ? index : ""}${isJson ? ".json" : ""}`;
     const path = isOnHost ? source : `${JOB_FILES}/${name}`;
     files.push({ name, source, path });
+    if (flag === "--cluster") files.push(...linkFilesFor(setting, { name, source, path }));
     return [flag, path];
   });
   return { args, files };
@@ -116,12 +136,12 @@ function gatewayHomesIn(directory: string): readonly string[] {
     .filter((home) => existsSync(join(home, "gateway.key")));
 }
 
-function serviceGateway(setting: Setting, options: JobOptions, index: number): Omit<Job, "name"> {
+async function serviceGateway(setting: Setting, options: JobOptions, index: number): Promise<Omit<Job, "name">> {
   const { flags, platform } = setting;
   const home = options.get("--home") ?? gatewayHomesIn(flags.dir)[index];
   if (home === undefined) throw options.refuse(`${flags.dir} has no home left for this gateway; add --home DIR`);
   const directory = resolve(options.setDefault("--home", home));
-  const own = ["gateway.key", "cluster.json"].map((name) => {
+  const own = ["gateway.key", CLUSTER_FILE].map((name) => {
     const source = options.existing(join(home, name));
     return { name, source, path: platform === "systemd" ? source : `${JOB_STATE}/${name}` };
   });
@@ -130,13 +150,14 @@ function serviceGateway(setting: Setting, options: JobOptions, index: number): O
   if (platform !== "systemd")
     for (const flag of ["--name", "--node"]) if (options.offers(flag)) options.setDefault(flag, basename(directory));
   const { args, files } = render(setting, options);
-  return { directory, args: ["gateway", ...args], files: [...own, ...files] };
+  const cluster = await loadCluster(join(home, CLUSTER_FILE));
+  return { directory, cluster, args: ["gateway", ...args], files: [...own, ...files] };
 }
 
 async function httpGateway(setting: Setting, options: JobOptions, index: number): Promise<Omit<Job, "name">> {
   const { flags, platform } = setting;
   const canSign = options.offers("--forward-only");
-  await addAccess(setting, options, canSign && !options.has("--forward-only"));
+  const cluster = await addAccess(setting, options, canSign && !options.has("--forward-only"));
   // The first gateway takes over the state of one that was started by hand with the same --dir.
   const folder = `${canSign ? "gateway" : "statements"}${index === 0 ? "" : `-${index}`}`;
   const directory = resolve(options.setDefault("--state", join(flags.dir, folder)));
@@ -153,7 +174,7 @@ async function httpGateway(setting: Setting, options: JobOptions, index: number)
     throw options.refuse(`a container would not find ${source}; keep it beside ${tokens}, and write it as NAME.key`);
   });
   const app = platform === "systemd" ? appOnHost(flags) : appInImage(flags);
-  return { directory, args: ["serve", ...app, ...args], files: [...files, ...tokenKeys] };
+  return { directory, cluster, args: ["serve", ...app, ...args], files: [...files, ...tokenKeys] };
 }
 
 export async function gatewaysOf(setting: Setting): Promise<readonly GatewayJob[]> {
@@ -173,7 +194,7 @@ export async function gatewaysOf(setting: Setting): Promise<readonly GatewayJob[
     const listen = parseAddress(options.subject);
     if (listen === undefined || listen.port === 0) throw options.refuse("begin with HOST:PORT, such as 127.0.0.1:7070");
     checkGateway(options, listen, service !== undefined);
-    const job = service ? serviceGateway(setting, options, index) : await httpGateway(setting, options, index);
+    const job = await (service ? serviceGateway : httpGateway)(setting, options, index);
     if (gateways.some(({ directory }) => directory === job.directory))
       throw options.refuse(`another gateway already uses ${job.directory}; give each its own directory`);
     const given = parseAddress(options.get("--dns-listen") ?? "");
@@ -193,7 +214,7 @@ export async function snapshotOf(setting: Setting): Promise<Job | undefined> {
   if (command === undefined) throw usage(`${program.name()} cannot save snapshots; leave out --snapshot`, "snapshot");
   const options = new JobOptions("snapshot", flags.snapshot, command);
   if (options.has("--home")) throw options.refuse("leave out --home, which works only for a stopped replica");
-  await addAccess(setting, options, false);
+  const cluster = await addAccess(setting, options, false);
   options.setDefault("--keep", String(SNAPSHOTS_KEPT));
   // Only the replica that provides a snapshot reports it, and a party's alerts see only its own replicas.
   const [first] = homes;
@@ -202,5 +223,5 @@ export async function snapshotOf(setting: Setting): Promise<Job | undefined> {
   const directory = platform === "kubernetes" ? options.subject : resolve(options.subject);
   const { args, files } = render(setting, options);
   const target = platform === "systemd" ? directory : JOB_STATE;
-  return { name: "snapshot", directory, args: ["snapshot", "save", target, ...args], files };
+  return { name: "snapshot", directory, cluster, args: ["snapshot", "save", target, ...args], files };
 }

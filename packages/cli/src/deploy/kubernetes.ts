@@ -1,9 +1,10 @@
 /** Writes the Helm chart, with the values and the settings of the given homes. No key is written. */
 import { readdirSync, readFileSync } from "node:fs";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { quorums } from "@narses/core";
 import { isLoopback } from "@narses/gateway";
 import type { HomeFiles } from "@narses/host";
+import { jsonText } from "@narses/host/internal";
 import { CACHE_BYTES_DEFAULT } from "@narses/storage";
 import {
   addressesOf,
@@ -17,6 +18,7 @@ import {
   type Written,
 } from "./deployment.ts";
 import { appInImage, imageFiles, imageWarnings } from "./image.ts";
+import { linkMapsOf } from "./link-maps.ts";
 import { checkPodLayout, podNamedBy, podOf, setOf } from "./pod-layout.ts";
 
 const CHART = new URL("chart/", TEMPLATES);
@@ -59,7 +61,7 @@ function gatewayValues({ name, args, files, listen, dns, probePort }: GatewayJob
 }
 
 /** Fills the lines of values.yaml that depend on the cluster. JSON is valid YAML. */
-function valuesOf(deployment: Deployment): string {
+function valuesOf(deployment: Deployment, linkFiles: readonly string[]): string {
   const { homes, name, flags, product, gateways, snapshot } = deployment;
   const filled: Readonly<Record<string, unknown>> = {
     name,
@@ -75,6 +77,7 @@ function valuesOf(deployment: Deployment): string {
     adminPort: flags.adminPort,
     ipv6: homes.flatMap(addressesOf).every((address) => /^\/(?:ip6|dns6)\//.test(address)),
     resources: { requests: { cpu: "500m", memory: memoryOf(deployment) } },
+    linkFiles: linkFiles.map((path) => basename(path)),
     gateways: gateways.map(gatewayValues),
     snapshotJob: snapshot === undefined ? {} : { claim: snapshot.directory, args: snapshot.args },
   };
@@ -114,18 +117,19 @@ function warningsOf(deployment: Deployment): readonly string[] {
   return warnings;
 }
 
-export function kubernetesFiles(deployment: Deployment): Written {
-  checkPodLayout(deployment);
+export function kubernetesFiles(given: Deployment): Written {
+  checkPodLayout(given);
+  const { deployment, clusterText, linkFiles, files: ofLinks } = linkMapsOf(given);
   const { name, out, homes, flags, gateways, snapshot } = deployment;
-  const json = (value: unknown): string => `${JSON.stringify(value, undefined, 2)}\n`;
   const filesIn = (folder: string): string[] => readdirSync(new URL(folder, CHART)).map((file) => `${folder}/${file}`);
   const copied = ["Chart.yaml", ...filesIn("templates"), ...filesIn("guard")];
   const files = new Map([
     ...copied.map((path) => [`chart/${path}`, readFileSync(new URL(path, CHART), "utf8")] as const),
-    ["chart/values.yaml", valuesOf(deployment)],
+    ["chart/values.yaml", valuesOf(deployment, linkFiles)],
     ["chart/alerts.yml", readFileSync(ALERTS, "utf8")],
-    ["chart/config/cluster.json", json(homes[0].epochs.file)],
-    ...homes.map((home) => [`chart/config/${podOf(deployment, home)}.json`, json(settingsOf(home))] as const),
+    ["chart/config/cluster.json", clusterText],
+    ...homes.map((home) => [`chart/config/${podOf(deployment, home)}.json`, jsonText(settingsOf(home))] as const),
+    ...ofLinks,
     ...imageFiles(deployment),
   ]);
   // Unlike `create` alone, this also updates a Secret when the cluster grows.
@@ -148,6 +152,10 @@ export function kubernetesFiles(deployment: Deployment): Written {
           job.name,
           job.files.map((file) => `${file.name}=${file.source}`),
         ),
+      ),
+      ...linkFiles.map(
+        (path, index) =>
+          `kubectl create configmap ${name}-links-${index + 1} ${shellWord(`--from-file=${join(out, path)}`)} ${apply}`,
       ),
       `helm upgrade --install ${name} ${shellWord(join(out, "chart"))}`,
     ],

@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { makeSyncedDirectory, writeSynced } from "@narses/storage";
 import { checkRulesFile } from "@narses/core/internal";
-import { loadCluster, loadHomeFiles, type HomeFiles } from "@narses/host";
+import { loadHomeFiles, type HomeFiles } from "@narses/host";
 import type { Command } from "commander";
 import type { CommandContext } from "../context.ts";
 import { CommandError, EXIT, usage } from "../failure.ts";
@@ -93,11 +93,10 @@ export async function deploy(
   const setting = { platform, program, flags, homes };
   const jobs = { gateways: await gatewaysOf(setting), snapshot: await snapshotOf(setting) };
   const all = [...jobs.gateways, ...(jobs.snapshot === undefined ? [] : [jobs.snapshot])];
-  if (homes.length + all.length === 0 || !existsSync(flags.dir)) throw noHome(flags.dir);
+  const cluster = (homes[0] ?? all[0])?.cluster;
+  if (cluster === undefined || !existsSync(flags.dir)) throw noHome(flags.dir);
   const jobFiles = all.flatMap(({ files }) => files);
   const contents = platform === "systemd" ? [] : await imageContents({ flags, homes }, jobFiles);
-  const cluster =
-    homes[0]?.cluster ?? (await loadCluster(jobFiles.find(({ name }) => name.startsWith("cluster"))?.source ?? ""));
   const deployment = { ...given, ...jobs, homes, contents, name: labelOf(cluster.name) };
   const { files, commands, warnings = [] } = filesFor(platform, deployment);
   const paths = [...files].map(([file, text]) => ({ path: join(out, file), text }));

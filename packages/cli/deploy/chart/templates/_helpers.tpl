@@ -54,3 +54,31 @@ securityContext:
 {{- define "narses.args" -}}
 {{ toJson . | replace "$" "$$" }}
 {{- end }}
+
+{{/* The root file system is read-only, and a process with a large database needs a temporary folder. */}}
+{{- define "narses.tmpMount" -}}
+{ name: tmp, mountPath: /tmp }
+{{- end }}
+
+{{- define "narses.tmpVolume" -}}
+{ name: tmp, emptyDir: {} }
+{{- end }}
+
+{{/* A volume with the entries of SOURCE, and with the link files. Takes (list $ VOLUME SOURCE MODE). */}}
+{{- define "narses.volumeWithLinks" -}}
+{{- $values := (first .).Values }}
+{{- $sources := list (index . 2) }}
+{{- range $index, $_ := $values.linkFiles }}
+  {{- $sources = append $sources (dict "configMap" (dict "name" (printf "%s-links-%d" $values.name (add1 $index)))) }}
+{{- end }}
+{{- toJson (dict "name" (index . 1) "projected" (dict "sources" $sources "defaultMode" (last .))) }}
+{{- end }}
+
+{{/* The volume with the files of a job. 288 is the mode 0440. Takes (list $ SECRET). */}}
+{{- define "narses.filesVolume" -}}
+{{- if (first .).Values.linkFiles }}
+  {{- include "narses.volumeWithLinks" (list (first .) "files" (dict "secret" (dict "name" (last .))) 288) }}
+{{- else }}
+  {{- toJson (dict "name" "files" "secret" (dict "secretName" (last .) "defaultMode" 288)) }}
+{{- end }}
+{{- end }}

@@ -45,13 +45,15 @@ spec:
           resources: {{ toJson $.Values.gateway.resources }}
           volumeMounts:
             - { name: state, mountPath: /state }
+            - {{ include "narses.tmpMount" $ }}
             # The kubelet updates a whole Secret in place, so a renewed certificate needs no restart.
             - { name: files, mountPath: /secret, readOnly: true }
-            {{- range .homeFiles }}
+            {{- range concat (.homeFiles | default list) (and .homeFiles $.Values.linkFiles | default list) }}
             - { name: files, mountPath: /state/{{ . }}, subPath: {{ . }}, readOnly: true }
             {{- end }}
       volumes:
-        - { name: files, secret: { secretName: {{ $name }}, defaultMode: 288 } }
+        - {{ include "narses.tmpVolume" $ }}
+        - {{ include "narses.filesVolume" (list $ $name) }}
   volumeClaimTemplates:
     - metadata: { name: state }
       spec:

@@ -102,10 +102,14 @@ spec:
           volumeMounts:
             - { name: config, mountPath: /config/cluster.json, subPath: cluster.json, readOnly: true }
             - { name: config, mountPath: /config/replica.json, subPathExpr: $(POD_NAME).json, readOnly: true }
+            {{- range .Values.linkFiles }}
+            - { name: config, mountPath: /config/{{ . }}, subPath: {{ . }}, readOnly: true }
+            {{- end }}
             # The container sees only its own key.
             - { name: keys, mountPath: /secret/replica.key, subPathExpr: $(POD_NAME).key, readOnly: true }
             - { name: data, mountPath: /data }
             - { name: marker, mountPath: /marker }
+            - {{ include "narses.tmpMount" . }}
             {{- if .Values.passphraseSecret }}
             - { name: passphrase, mountPath: /passphrase, readOnly: true }
             {{- end }}
@@ -116,8 +120,13 @@ spec:
             - { name: token, mountPath: /token, readOnly: true }
             {{- end }}
       volumes:
+        - {{ include "narses.tmpVolume" . }}
+        {{- if .Values.linkFiles }}
+        - {{ include "narses.volumeWithLinks" (list . "config" (dict "configMap" (dict "name" .Values.name)) 420) }}
+        {{- else }}
         - name: config
           configMap: { name: {{ .Values.name }} }
+        {{- end }}
         {{- $secrets := dict "keys" (print .Values.name "-keys") "passphrase" .Values.passphraseSecret "tls" .Values.admin.tlsSecret "token" .Values.admin.tokenSecret }}
         {{- $entries := dict "passphrase" (list "passphrase") "tls" (list "tls.crt" "tls.key") "token" (list "token") }}
         {{- range $volume, $secret := $secrets }}

@@ -25,8 +25,10 @@ spec:
               resources: {{ toJson $.Values.snapshot.resources }}
               volumeMounts:
                 - { name: snapshots, mountPath: /state }
+                - {{ include "narses.tmpMount" $ }}
                 - { name: files, mountPath: /secret, readOnly: true }
           volumes:
             - { name: snapshots, persistentVolumeClaim: { claimName: {{ quote .claim }} } }
-            - { name: files, secret: { secretName: {{ $.Values.name }}-snapshot, defaultMode: 288 } }
+            - {{ include "narses.tmpVolume" $ }}
+            - {{ include "narses.filesVolume" (list $ (print $.Values.name "-snapshot")) }}
 {{- end }}
