@@ -192,6 +192,7 @@ export const SECTIONS: readonly Section[] = [
       "runtime",
       "state-transfer",
       "epoch-handover",
+      "epoch-links",
       "control-calls",
       "abandon",
       "storage",
