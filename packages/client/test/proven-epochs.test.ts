@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { chainOf, linkOf, own } from "../../execution/test/support/links.ts";
 import { clusterOf, keyOf } from "../../execution/test/support/members.ts";
 import { Epochs, membershipOf } from "../src/epochs/epochs.ts";
-import { toBase64 } from "../src/support/base64.ts";
+import { toBase64 } from "../src/support/text-bytes.ts";
 
 const founded = { ...clusterOf(4), name: "remembered" };
 const known = await chainOf(founded, 3);

@@ -3,7 +3,7 @@ import { hasher, verifyStateProof } from "@narses/crypto";
 import { decodeNextEpoch, type EpochStart, type NextEpoch } from "@narses/membership/internal";
 import { blockHash, epochKey, restrictedEpochKey } from "@narses/wire";
 import type { Membership } from "../cluster/membership.ts";
-import { fromBase64 } from "../support/base64.ts";
+import { fromBase64 } from "../support/text-bytes.ts";
 import { describe, invalid } from "../verify/invalid.ts";
 import { checkWitnesses, provenValue } from "../verify/witnesses.ts";
 

@@ -6,7 +6,7 @@ import { InvariantViolation, NarsesError, type ClusterConfig, type Digest } from
 import { typoHint } from "@narses/core/internal";
 import type { EpochStart } from "@narses/membership/internal";
 import { createMembership, type Membership } from "../cluster/membership.ts";
-import { fromBase64, toBase64 } from "../support/base64.ts";
+import { fromBase64, toBase64 } from "../support/text-bytes.ts";
 import {
   configOf,
   provenFirst,
@@ -56,7 +56,7 @@ export class Epochs {
     this.#memberships.set(0, this.first);
     const first = provenFirst(this.first);
     // A subclass must get to check every epoch.
-    const known = this.check === undefined && links.length > 0 ? rememberedFile(first, links) : undefined;
+    const known = this.check === undefined ? rememberedFile(first, links) : undefined;
     this.#links = known?.links.slice() ?? [];
     this.#proven = known?.epochs.slice() ?? [first];
     this.#last = this.#proven.at(-1) ?? first;

@@ -1,6 +1,10 @@
 /** Lets a program keep what it has verified for its later processes. Without notes, each process verifies anew. */
 import type { Digest } from "@narses/core";
 import type { EpochStart } from "@narses/membership/internal";
+import { grow, REMEMBERED_VARIANTS_MAX, useNotebook, type ProvenEpoch } from "./proven-epochs.ts";
+
+/** A process renews its notes once it has verified this many links that they lack. */
+const UNNOTED_LINKS_MAX = 32;
 
 /** An epoch that verified links have proven. A cluster's notes list them in order, from its second epoch on. */
 export interface NotedEpoch {
@@ -20,10 +24,56 @@ export interface LinkNotes {
   write(clusterId: Digest, epochs: readonly NotedEpoch[]): void;
 }
 
-let installed: LinkNotes | undefined;
-
-export function useLinkNotes(notes: LinkNotes | undefined): void {
-  installed = notes;
+/** Attaches the notes to a chain that consists of its first epoch. */
+function readNotes(first: ProvenEpoch, notes: LinkNotes): void {
+  const { chain } = first;
+  chain.unnoted = 0;
+  let previous = first;
+  for (const { digests, start, config } of notes.read(chain.first.clusterId)) {
+    const next: ProvenEpoch = { chain, previous, config, start, links: [] };
+    previous.noted = { digests, next };
+    grow(chain, config.length);
+    previous = next;
+  }
 }
 
-export const linkNotes = (): LinkNotes | undefined => installed;
+function writeNotes(last: ProvenEpoch, notes: LinkNotes): void {
+  let before = last;
+  while (before.previous !== undefined) before = before.previous;
+  const epochs: NotedEpoch[] = [];
+  for (;;) {
+    const { links, noted } = before;
+    const next: ProvenEpoch | undefined = links.at(-1)?.next ?? noted?.next;
+    if (next === undefined) break;
+    const digests = new Set([
+      ...links.filter((link) => link.next === next).map(({ text }) => notes.digestOf(text)),
+      ...(noted?.next === next ? noted.digests : []),
+    ]);
+    epochs.push({ digests: [...digests].slice(0, REMEMBERED_VARIANTS_MAX), start: next.start, config: next.config });
+    before = next;
+  }
+  last.chain.unnoted = 0;
+  notes.write(last.chain.first.clusterId, epochs);
+}
+
+function recall(before: ProvenEpoch, text: string, notes: LinkNotes): ProvenEpoch | undefined {
+  if (before.previous === undefined && before.chain.unnoted === undefined) readNotes(before, notes);
+  return before.noted?.digests.includes(notes.digestOf(text)) === true ? before.noted.next : undefined;
+}
+
+function noteLater(proven: ProvenEpoch, notes: LinkNotes): void {
+  const { chain } = proven;
+  if (chain.unnoted === undefined) return;
+  chain.unnoted++;
+  // The caller is likely in the middle of a list, and the notes should cover all of it.
+  if (chain.unnoted === UNNOTED_LINKS_MAX) queueMicrotask(() => writeNotes(proven, notes));
+}
+
+export function useLinkNotes(notes: LinkNotes | undefined): void {
+  useNotebook(
+    notes && {
+      recall: (before, text) => recall(before, text, notes),
+      onVerified: (before) => noteLater(before, notes),
+    },
+  );
+}

@@ -8,18 +8,15 @@
 import type { ClusterConfig, Digest, Epoch } from "@narses/core";
 import type { EpochStart } from "@narses/membership/internal";
 import { createMembership, type Membership } from "../cluster/membership.ts";
-import { toBase64 } from "../support/base64.ts";
+import { toBase64 } from "../support/text-bytes.ts";
 import { bytesOfLink, checkLink } from "./check-link.ts";
-import { linkNotes, type LinkNotes, type NotedEpoch } from "./link-notes.ts";
 
 /** A process remembers this many characters of links and configurations, apart from those of its last cluster. */
 const REMEMBERED_LINKS_LENGTH_MAX = 64 << 20;
 /** A process forgets the links of a cluster when they and their configurations have more characters than this. */
 const REMEMBERED_CHAIN_LENGTH_MAX = 1 << 30;
 /** Replicas may put different signatures into their links. A process remembers this many links for each epoch. */
-const REMEMBERED_VARIANTS_MAX = 16;
-/** A process renews its notes once it has verified this many links that they lack. */
-const UNNOTED_LINKS_MAX = 32;
+export const REMEMBERED_VARIANTS_MAX = 16;
 
 /** The links of a cluster file, and its epochs from the first one on. */
 interface ProvenFile {
@@ -40,7 +37,7 @@ interface Chain {
 /** An epoch that the cluster id or a verified link has fixed. */
 export interface ProvenEpoch {
   readonly chain: Chain;
-  readonly previous: ProvenEpoch | undefined;
+  readonly previous?: ProvenEpoch;
   /** The configuration as JSON, which nobody can modify. It lacks the genesis. */
   readonly config: string;
   readonly start: EpochStart;
@@ -56,6 +53,19 @@ export interface ProvenLink {
   readonly next: ProvenEpoch;
 }
 
+/** Connects the memory to that of earlier and later processes. */
+export interface Notebook {
+  /** Returns the epoch that this link has proven to an earlier process. */
+  recall(before: ProvenEpoch, text: string): ProvenEpoch | undefined;
+  onVerified(before: ProvenEpoch): void;
+}
+
+let notebook: Notebook | undefined;
+
+export function useNotebook(given: Notebook | undefined): void {
+  notebook = given;
+}
+
 /** The first epoch of each remembered cluster. The one that was used last comes last. */
 const firstEpochs = new Map<Digest, ProvenEpoch>();
 let totalLength = 0;
@@ -68,7 +78,7 @@ function forget(chain: Chain): void {
 }
 
 /** An `Epochs` keeps its own epochs when their chain is forgotten. */
-function grow(chain: Chain, length: number): void {
+export function grow(chain: Chain, length: number): void {
   chain.length += length;
   if (!isRemembered(chain)) return;
   totalLength += length;
@@ -81,17 +91,15 @@ function grow(chain: Chain, length: number): void {
 
 /** Returns the epoch with which every chain of this cluster begins. `first` must not have been modified. */
 export function provenFirst({ clusterId, cluster, start }: Membership): ProvenEpoch {
-  const known = firstEpochs.get(clusterId);
-  if (known !== undefined) {
-    firstEpochs.delete(clusterId);
-    firstEpochs.set(clusterId, known);
-    return known;
-  }
-  const chain: Chain = { first: { clusterId, cluster: { epoch: cluster.epoch } }, length: 0 };
-  const config = JSON.stringify({ ...cluster, genesis: null });
-  const proven: ProvenEpoch = { chain, previous: undefined, config, start: { ...start }, links: [] };
+  const proven = firstEpochs.get(clusterId) ?? {
+    chain: { first: { clusterId, cluster: { epoch: cluster.epoch } }, length: 0 },
+    config: JSON.stringify({ ...cluster, genesis: null }),
+    start,
+    links: [],
+  };
+  const isKnown = firstEpochs.delete(clusterId);
   firstEpochs.set(clusterId, proven);
-  grow(chain, config.length);
+  if (!isKnown) grow(proven.chain, proven.config.length);
   return proven;
 }
 
@@ -104,7 +112,7 @@ export const configOf = ({ config }: ProvenEpoch, genesis: unknown): ClusterConf
 /** Returns a copy of the epoch's start. */
 export const startOf = ({ start }: ProvenEpoch): EpochStart => ({
   ...start,
-  ...(start.header !== undefined && { header: { ...start.header } }),
+  ...(start.header && { header: { ...start.header } }),
 });
 
 /** Returns a membership that no caller has seen. */
@@ -114,65 +122,17 @@ function verifierOf(proven: ProvenEpoch, end?: EpochStart): Membership {
   return createMembership(configOf(proven, null), { first: chain.first, start, end, previous: before });
 }
 
-/** Attaches the notes to a chain that consists of its first epoch. */
-function readNotes(first: ProvenEpoch, notes: LinkNotes): void {
-  const { chain } = first;
-  chain.unnoted = 0;
-  let previous = first;
-  for (const { digests, start, config } of notes.read(chain.first.clusterId)) {
-    const next: ProvenEpoch = { chain, previous, config, start, links: [] };
-    previous.noted = { digests, next };
-    grow(chain, config.length);
-    previous = next;
-  }
-}
-
-function writeNotes(last: ProvenEpoch, notes: LinkNotes): void {
-  let before = last;
-  while (before.previous !== undefined) before = before.previous;
-  const epochs: NotedEpoch[] = [];
-  for (;;) {
-    const { links, noted } = before;
-    const next: ProvenEpoch | undefined = links.at(-1)?.next ?? noted?.next;
-    if (next === undefined) break;
-    const digests = new Set([
-      ...links.filter((link) => link.next === next).map(({ text }) => notes.digestOf(text)),
-      ...(noted?.next === next ? noted.digests : []),
-    ]);
-    epochs.push({ digests: [...digests].slice(0, REMEMBERED_VARIANTS_MAX), start: next.start, config: next.config });
-    before = next;
-  }
-  last.chain.unnoted = 0;
-  notes.write(last.chain.first.clusterId, epochs);
-}
-
-function fromNotes(before: ProvenEpoch, text: string): ProvenEpoch | undefined {
-  const notes = linkNotes();
-  if (notes === undefined) return undefined;
-  if (before.previous === undefined && before.chain.unnoted === undefined) readNotes(before, notes);
-  return before.noted?.digests.includes(notes.digestOf(text)) === true ? before.noted.next : undefined;
-}
-
-function noteLater(proven: ProvenEpoch): void {
-  const notes = linkNotes();
-  const { chain } = proven;
-  if (notes === undefined || chain.unnoted === undefined) return;
-  chain.unnoted++;
-  // The caller is likely in the middle of a list, and the notes should cover all of it.
-  if (chain.unnoted === UNNOTED_LINKS_MAX) queueMicrotask(() => writeNotes(proven, notes));
-}
-
-function verify(before: ProvenEpoch, link: Uint8Array): ProvenEpoch {
-  const { start, next } = checkLink(link, verifierOf(before));
+function verify(before: ProvenEpoch, bytes: Uint8Array): ProvenEpoch {
+  const { start, next } = checkLink(bytes, verifierOf(before));
   const { chain, links, noted } = before;
   const config = JSON.stringify(next.config);
-  noteLater(before);
+  notebook?.onVerified(before);
   // Links that differ only in their signers lead to one epoch, so the links after them are not verified again.
-  const same = [...links, ...(noted === undefined ? [] : [noted])].find(
-    ({ next: other }) =>
-      other.start.root === start.root && other.start.firstView === start.firstView && other.config === config,
-  );
-  if (same !== undefined) return same.next;
+  for (const link of [...links, noted]) {
+    const other = link?.next;
+    if (other?.start.root === start.root && other?.start.firstView === start.firstView && other.config === config)
+      return other;
+  }
   grow(chain, config.length);
   return { chain, previous: before, config, start, links: [] };
 }
@@ -191,7 +151,7 @@ function remember({ chain, links }: ProvenEpoch, link: ProvenLink): ProvenLink {
 export function provenLink(before: ProvenEpoch, text: string): ProvenLink {
   const known = before.links.find((link) => link.text === text);
   if (known !== undefined) return known;
-  const noted = fromNotes(before, text);
+  const noted = notebook?.recall(before, text);
   if (noted !== undefined) return remember(before, { text, next: noted });
   const bytes = bytesOfLink(text);
   // `atob` also takes blanks and missing padding, which `loadCluster` would refuse in a file.

@@ -32,7 +32,7 @@ import { systemTimers } from "../support/timers.ts";
 import { verifyInEpochs, type VerifiedReceipt } from "../verify/receipt.ts";
 import { acceptReceipt } from "../verify/verifier.ts";
 import type { GatewayClient, GatewayClientOptions, GatewayEvent } from "./gateway-api.ts";
-import { fromBase64, toBase64 } from "../support/base64.ts";
+import { fromBase64, toBase64 } from "../support/text-bytes.ts";
 import { isTransient, request, serverSentEvents, Gateways, isTimeout } from "./requests.ts";
 import type { AppClient } from "../app-client.ts";
 import { untilAborted } from "../support/abort.ts";

@@ -6,7 +6,7 @@ import type { LiveStream, LiveUpdate } from "../live/live-api.ts";
 import { deadline } from "../support/deadline.ts";
 import { withSignature, type AnySigningKey } from "../support/signing.ts";
 import { systemTimers } from "../support/timers.ts";
-import { fromBase64, toBase64 } from "../support/base64.ts";
+import { fromBase64, toBase64 } from "../support/text-bytes.ts";
 import { request, serverSentEvents, type Gateways } from "./requests.ts";
 
 /** A gateway writes to a stream of live answers at least this often. */
