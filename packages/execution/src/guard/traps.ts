@@ -110,7 +110,7 @@ export interface Watcher {
   readonly forbids: (api: string, why: string) => boolean;
   /** Records a call that differs between versions of Node. It goes on, because an application may only be warned. */
   readonly noteVersion: Note;
-  /** Drops what the state machine logs. */
+  /** Marks a repeated run. What the state machine logs in it is dropped. */
   readonly isSilent: boolean;
 }
 
@@ -132,7 +132,8 @@ export function trapped<T>({ forbids, noteVersion, isSilent }: Watcher, call: (o
       setVersionTraps((api, why) => trap.armed && outside(() => noteVersion(api, why)), undo);
       const checkUnknown = (api: string, top: object): void =>
         void (trap.armed && outside(() => isCalledByNode(top) || noteVersion(api, UNKNOWN)));
-      setUnknownTraps(checkUnknown, isTrapped, undo);
+      // The search is slow, and a repeated run uses what the first one has used.
+      if (!isSilent) setUnknownTraps(checkUnknown, isTrapped, undo);
       watch.enable();
       trap.armed = true;
       return call(outside);

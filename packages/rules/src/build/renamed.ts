@@ -16,40 +16,35 @@ interface Renamed {
   readonly line: number;
 }
 
-const ID = String.raw`[\w$]+`;
-const ARROW = String.raw`(?:\([^()]*\)|${ID}) =>`;
-const DECLARATION = new RegExp(
-  String.raw`\b(?:(?:var|let|const) (?<variable>${ID}) = (?:async )?)?` +
-    String.raw`(?:(?<keyword>class|function)\b\*?(?: (?!extends )(?<own>${ID}))?|(?<== (?:async )?)${ARROW})`,
-  "dg",
-);
+/** The bundler begins a line with each declaration. A later variable of a list follows the brace of the one before it. */
+const ASSIGNED = String.raw`(?:var|let|const|\},) (?<variable>[\w$]+) = `;
+const KEYWORD = String.raw`(?<keyword>class|function)\b\*?(?: (?!extends )(?<own>[\w$]+))?`;
+const ARROW = String.raw`(?:\([^()]*\)|[\w$]+) =>`;
+const DECLARATION = new RegExp(`^ *(?:${ASSIGNED})?(?:async )?(?:${KEYWORD}|${ARROW})`);
 /** A build names this many, and counts the rest. */
 const SHOWN_MAX = 10;
 
 /** The source map records the former name of every identifier that the bundler has changed. */
 function renamedIn({ text, map }: Bundle): readonly Renamed[] {
   const positions = new SourceMap(map as SourceMapPayload);
-  return text.split("\n").flatMap((row, index) =>
-    [...row.matchAll(DECLARATION)].flatMap(({ groups = {}, indices }): readonly Renamed[] => {
-      const { variable, keyword, own } = groups;
-      const after = own ?? variable;
-      const entryOf = (group: string): Partial<SourceMapping & { name: string }> => {
-        const column = indices?.groups?.[group]?.[0];
-        const entry: Partial<SourceMapping> = column === undefined ? {} : positions.findEntry(index, column);
-        return entry.generatedColumn === column ? entry : {};
-      };
-      const {
-        name = after,
-        originalSource: source,
-        originalLine = 0,
-      } = entryOf(own === undefined ? "variable" : "own");
-      // The map does not count the underscore of `var Account = class _Account` as a change.
-      const before = name === `_${entryOf("variable").name ?? variable}` ? name.slice(1) : name;
-      if (before === undefined || after === undefined || source === undefined || before === after) return [];
-      const kind = keyword === "class" ? "class" : "function";
-      return [{ kind, before, after, variable: variable ?? after, source, line: originalLine + 1 }];
-    }),
-  );
+  function entryAt(line: number, column: number): Partial<SourceMapping & { name: string }> {
+    const entry: Partial<SourceMapping> = positions.findEntry(line, column);
+    return entry.generatedLine === line && entry.generatedColumn === column ? entry : {};
+  }
+  return text.split("\n").flatMap((row, index): readonly Renamed[] => {
+    const match = DECLARATION.exec(row);
+    const { variable, keyword, own } = match?.groups ?? {};
+    const after = own ?? variable;
+    if (match === null || after === undefined) return [];
+    const ofVariable = variable === undefined ? {} : entryAt(index, row.indexOf(` ${variable} = `) + 1);
+    const entry = own === undefined ? ofVariable : entryAt(index, match[0].length - own.length);
+    const { name = after, originalSource: source, originalLine = 0 } = entry;
+    // The map does not count the underscore of `var Account = class _Account` as a change.
+    const before = name === `_${ofVariable.name ?? variable}` ? name.slice(1) : name;
+    if (source === undefined || before === after) return [];
+    const kind = keyword === "class" ? "class" : "function";
+    return [{ kind, before, after, variable: variable ?? after, source, line: originalLine + 1 }];
+  });
 }
 
 /** Returns a warning for each changed name that the project's own code may read. */
