@@ -247,10 +247,9 @@ export const FETCH_RETRY_TICKS = 200;
 /** Bytes of fetched pages that wait to be staged. Beyond the bound, no more pages are requested. */
 export const FETCH_UNSTAGED_BYTES_MAX: number = 16 << 20;
 /**
- * Bounds on fetching old blocks: the blocks that one donor may owe, how far below the next block requests may reach,
- * and the bytes that wait to be checked. Further requests wait.
+ * Bounds on fetching old blocks: how far below the next block requests may reach, and the bytes that wait to be
+ * checked. Further requests wait. One donor may owe as many blocks as its queue holds.
  */
-export const BACKFILL_WIDE_WINDOW = 256;
 export const BACKFILL_AHEAD_BLOCKS = 2_048;
 export const BACKFILL_BYTES_MAX: number = 16 << 20;
 /**
@@ -284,7 +283,7 @@ export const BACKFILL_TIMEOUT_TICKS_MAX = 1_600;
  */
 export const DONOR_REQUESTS_MAX = 24;
 /** The same bound for requests of blocks, for as long as the peer has not used up its bytes. */
-export const DONOR_BLOCK_REQUESTS_MAX: number = BACKFILL_WIDE_WINDOW;
+export const DONOR_BLOCK_REQUESTS_MAX = 256;
 /** Share of this process's time for encoding and sending blocks to one peer, and the debt at which its requests wait. */
 export const DONOR_BUSY_SHARE = 0.2;
 export const DONOR_DEBT_MS_MAX = 5;

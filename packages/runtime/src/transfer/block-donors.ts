@@ -15,8 +15,8 @@ import {
   BACKFILL_REST_TICKS_MAX,
   BACKFILL_TIMEOUT_TICKS,
   BACKFILL_TIMEOUT_TICKS_MAX,
-  BACKFILL_WIDE_WINDOW,
   BACKFILL_WINDOW,
+  DONOR_BLOCK_REQUESTS_MAX,
   DONOR_QUEUE_TICKS,
 } from "../limits.ts";
 import { count, type Counters } from "../telemetry/counters.ts";
@@ -84,7 +84,7 @@ class Donor {
     this.#quickestTicks = Math.min(this.#quickestTicks, ticks);
     const isPrompt = ticks - this.#quickestTicks <= DONOR_QUEUE_TICKS;
     const isNarrow = typeof this.name === "string" || tick < this.narrowUntilTick;
-    const windowMax = isNarrow ? BACKFILL_WINDOW : BACKFILL_WIDE_WINDOW;
+    const windowMax = isNarrow ? BACKFILL_WINDOW : DONOR_BLOCK_REQUESTS_MAX;
     this.window = isPrompt ? Math.min(windowMax, this.window + 1) : Math.ceil(this.window / 2);
   }
 
