@@ -151,7 +151,7 @@ export const SECTIONS: readonly Section[] = [
   {
     title: "Performance",
     folder: "performance",
-    pages: ["figures", "speed-options", "message-complexity", "own-protocol"],
+    pages: ["figures", "long-history", "speed-options", "message-complexity", "own-protocol"],
   },
   {
     title: "Reference",
