@@ -40,6 +40,7 @@ async function simulate({ hasBasics, mutants, seed }: Plan): Promise<void> {
     `sim run ${seed} --seeds 500`,
     `sim run ${seed} --seeds 2000 --depth engine`,
     `sim run ${seed} --seeds 100 --profile current`,
+    `sim run ${seed} --seeds 100 --aged`,
     `sim:crash ${seed} 2000`,
   );
 }

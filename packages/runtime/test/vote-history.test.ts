@@ -76,7 +76,7 @@ class Home {
     const block = { ...found, instance: found.instance + 1 };
     updateSuperblock(files, "/", block);
     const history = await openVoteHistory({
-      current: { epoch, firstView: view(epoch * VIEWS_PER_EPOCH) },
+      current: { epoch, firstView: view(epoch * VIEWS_PER_EPOCH), sharedFrom: (epoch + 1) * VIEWS_PER_EPOCH },
       superblock: new SuperblockFile(files, "/", block),
       mark: this.mark,
       writeMark: (marking) => {
@@ -261,5 +261,6 @@ test("a marker without an epoch that is ahead of an old copy is not taken for on
   const copy = home.copy();
   await home.run(1, [VIEWS_PER_EPOCH + 1]);
   home.restore(copy);
-  for (const epoch of [0, 1]) expect((await home.run(epoch)).lost).toMatchObject({ view: undefined });
+  // A replica that is still in the old epoch shows it a higher view than the marker has.
+  for (const epoch of [0, 1]) expect((await home.run(epoch, [OVERRUN])).lost).toMatchObject({ view: undefined });
 });

@@ -6,7 +6,7 @@
 import process from "node:process";
 import type { EngineName } from "@narses/core";
 import type { Profile } from "@narses/core/internal";
-import { Command, CommanderError, InvalidArgumentError } from "commander";
+import { Command, CommanderError, InvalidArgumentError, Option } from "commander";
 import { POLICY_NAMES } from "./adversaries/index.ts";
 import { EXIT, type ExitCode } from "./cli/exit.ts";
 import { defaultWorkers, WORKER_COMMAND } from "./cli/pool.ts";
@@ -52,6 +52,7 @@ interface RunCommand {
   readonly mirrors?: number;
   readonly features: boolean;
   readonly upgrade?: boolean;
+  readonly aged?: boolean;
   readonly linear?: boolean;
   readonly checkpointRoots?: boolean;
   readonly workers?: number;
@@ -110,6 +111,11 @@ function addRun(program: Command, done: (code: ExitCode) => void): Command {
       checked(integer("--changes", 0)),
     )
     .option("--no-features", "do not draw features such as linear mode or mirrors; runs with --app never draw them")
+    .addOption(
+      new Option("--aged", "begin in an old cluster, just below 2^20, 2^31, 2^32 or 2^33 slots and views").conflicts(
+        "app",
+      ),
+    )
     .option("--linear", "run PBFT in linear mode, in which the primary relays the votes")
     .option("--checkpoint-roots", "hash the state only at checkpoints, and vary the sizes of the page caches")
     .option("--upgrade", "upgrade the rules of --app from its oldestVersion to its version during each run")
@@ -138,6 +144,7 @@ function addRun(program: Command, done: (code: ExitCode) => void): Command {
     )
     .option("--state <file>", "the file that saves the progress of --seeds, so that an interrupted run can resume")
     .action(async (argument: number | undefined, o: RunCommand) => {
+      if (o.aged === true && o.depth === "engine") program.error("error: --aged needs whole replicas; omit --depth");
       const seed = argument ?? o.seed ?? 1;
       const repeated: Readonly<Record<string, unknown>> = {
         profile: o.profile,
@@ -151,6 +158,7 @@ function addRun(program: Command, done: (code: ExitCode) => void): Command {
         changes: o.changes,
         mirrors: o.mirrors,
         upgrade: o.upgrade,
+        aged: o.aged,
         linear: o.linear,
         "checkpoint-roots": o.checkpointRoots,
         "no-features": o.features ? undefined : true,
@@ -324,6 +332,7 @@ const simOptions = (o: Partial<RunCommand>): Omit<FeatureOptions, "seed"> => ({
   ...(o.oracles !== undefined && { oracles: o.oracles }),
   ...(o.changes !== undefined && { changes: o.changes }),
   ...(o.upgrade === true && { upgrade: true }),
+  ...(o.aged === true && { aged: true }),
   ...((o.linear === true || o.checkpointRoots === true) && {
     parameters: {
       ...(o.linear === true && { linear: true }),

@@ -9,6 +9,7 @@ import {
   type Quorums,
 } from "@narses/core";
 import { isSwitchedOn, profileNamed, SWITCHES, switchesOf, type Profile } from "@narses/core/internal";
+import { describeAge, type Age } from "./age/age.ts";
 import { SESSION_WINDOW } from "./engine/app.ts";
 import type { Fault } from "./faults/budget.ts";
 import { describeTerrain, drawTerrain, type Terrain } from "./faults/terrain.ts";
@@ -99,6 +100,8 @@ export interface RunPlan {
   readonly mirrors?: number;
   /** The features that the command line drew for each epoch. It is absent from the plans of `planRun`. */
   readonly features?: FeaturePlan;
+  /** How old the cluster is when the run begins. Only the command line asks for it. */
+  readonly age?: Age;
   readonly chaosMs: number;
   readonly clients: number;
   /** One misbehaving client per entry, on top of `clients`. */
@@ -443,6 +446,7 @@ export function describePlan(plan: RunPlan): readonly string[] {
     `mean times: sync ${plan.syncMeanUs} µs, execution ${plan.executionMeanUs} µs, ` +
       `checkpoint ${plan.checkpointMeanUs} µs; clock skew up to ${plan.clockSkewMaxMs} ms`,
     ...(plan.profile === undefined ? [] : [`profile: ${plan.profile}`]),
+    ...(plan.age === undefined ? [] : [describeAge(plan.age)]),
     ...(plan.terrain === undefined ? [] : [describeTerrain(plan.terrain)]),
     ...(p.leaseTicks === undefined ? [] : [`leases of ${p.leaseTicks} ticks: a client sends unordered reads`]),
     ...(p.linear === true ? ["linear mode: the primary collects the votes and relays certificates"] : []),

@@ -135,14 +135,15 @@ function* settle(world: World, healedUs: number, load: { readonly over: boolean 
   let graceUs: number | undefined;
   /** The highest slot at the moment when nothing was left to order. */
   let servedSeq: number | undefined;
-  const atHealing = highestView(world);
+  const atHealing = { epoch: latestEpoch(world), view: highestView(world) };
   const viewsMax = viewsBudget(plan);
   for (;;) {
     const isAllServed = load.over && unserved(world).length === 0;
     if (isAllServed && differentHeads(world).length === 0) return (scheduler.now - healedUs) / 1000;
     servedSeq = isAllServed ? (servedSeq ?? Math.max(...headSeqs(world))) : undefined;
-    const highest = highestView(world);
-    const views = changesOf(world, highest - Math.max(atHealing, book.ofView(highest).firstView));
+    const epoch = latestEpoch(world);
+    const since = Math.max(epoch === atHealing.epoch ? atHealing.view : 0, book.ofNode(epoch).firstView);
+    const views = changesOf(world, highestView(world) - since);
     if (views > viewsMax) {
       const ms = Math.round((scheduler.now - healedUs) / 1000);
       throw new Violation(
@@ -206,7 +207,13 @@ function notVoting(world: World): readonly string[] {
   });
 }
 
-const highestView = (world: World): number => Math.max(0, ...world.correct.map((node) => node.status()?.view ?? 0));
+const latestEpoch = ({ correct }: World): number => Math.max(0, ...correct.map(({ epoch }) => epoch ?? 0));
+
+/** Returns the highest view in the latest epoch. An earlier epoch may have had higher ones. */
+function highestView(world: World): number {
+  const epoch = latestEpoch(world);
+  return Math.max(0, ...world.correct.map((node) => (node.epoch === epoch ? (node.status()?.view ?? 0) : 0)));
+}
 
 /**
  * Converts a difference of views to a number of leader changes. With Raft and Multi-Paxos, a view number encodes both a

@@ -137,7 +137,9 @@ async function runReplicas(plan: RunPlan, application?: Application): Promise<Si
   const { orderedKeys: _index, ...forCounter } = switchesOf("0.3");
   const switches = application === undefined ? forCounter : switchesOf("0.3");
   const parameters = { ...plan.parameters, ...(plan.profile === undefined && switches) };
-  const run = new Run(new ReplicaWorld({ ...plan, parameters }, application));
+  const world = new ReplicaWorld({ ...plan, parameters }, application);
+  if (plan.age !== undefined) await world.growOld(plan.age);
+  const run = new Run(world);
   for (const step of run.steps()) {
     void step;
     // Let the promises that this event settled continue before the next event. None of them waits for real time or I/O.

@@ -132,8 +132,8 @@ export abstract class World {
     });
     this.features = plan.features && new FeatureWatch(plan.features, this.coverage, this.book);
     const allCorrect = plan.byzantine === 0 && plan.habits.length === 0;
-    const memberIs = (test: (fault: Fault) => boolean, id: ReplicaId, inView: number): boolean => {
-      const key = this.book.ofView(inView).members[id];
+    const memberIs = (test: (fault: Fault) => boolean, id: ReplicaId, epoch: number): boolean => {
+      const key = this.book.ofNode(epoch).members[id];
       return this.nodes.some(({ options }) => options.key === key && test(options.fault));
     };
     const { parameters, oracles } = plan;
@@ -143,13 +143,14 @@ export abstract class World {
       parameters,
       toolkit,
       allCorrect,
-      isCorrect: (id, inView) => memberIs(isAwaited, id, inView),
-      isWatched: (id, inView) => memberIs(isChecked, id, inView),
+      isCorrect: (id, epoch) => memberIs(isAwaited, id, epoch),
+      isWatched: (id, epoch) => memberIs(isChecked, id, epoch),
       hasLeases: isOn(plan.features, "leases", 0),
       now: () => this.scheduler.now,
       coverage: this.coverage,
       application,
       report: this.report,
+      base: plan.age?.slot,
       selected: oracles,
     }).concat(this.features ?? []);
   }

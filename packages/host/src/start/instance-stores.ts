@@ -1,6 +1,7 @@
 /** Opens everything that one replica instance keeps on disk. */
 import { randomBytes } from "node:crypto";
 import { join } from "node:path";
+import { VIEWS_PER_EPOCH } from "@narses/client";
 import { digest, toHex, traitsOf, type NarsesError, type StateMachine } from "@narses/core";
 import { lockDataDirectory, openVoteLog, type DataDirectory } from "@narses/storage";
 import { freeBytesOf } from "@narses/storage/internal";
@@ -53,7 +54,7 @@ export async function openInstanceStores(options: ReplicaOptions, around: Openin
   // The operator has confirmed this for the loss that was known at the start, and not for a later one.
   const trustSurvivors = options.trustSurvivors === true && !damage.isPending;
   const { log, memory, isNew, noteView, onOpened } = await openVoteHistory({
-    current: { epoch: cluster.epoch, firstView: start.firstView },
+    current: { epoch: cluster.epoch, firstView: start.firstView, sharedFrom: start.firstView + VIEWS_PER_EPOCH },
     mark: await correctOldNotes({ directory, voter, mark: found, epochs, trustSurvivors, logger }),
     superblock: directory,
     writeMark: (marking) => writeMark(voter, marking),

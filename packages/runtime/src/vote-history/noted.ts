@@ -48,6 +48,11 @@ export interface CurrentEpoch {
   readonly firstView: View;
 }
 
+export interface OpenedEpoch extends CurrentEpoch {
+  /** The lowest view that a later epoch may have too. */
+  readonly sharedFrom: number;
+}
+
 /** Returns the noted view as the current epoch sees it. Every view of an earlier epoch lies below the first view. */
 export function viewIn({ epoch, firstView }: CurrentEpoch, noted: NotedView | undefined): View | undefined {
   if (noted?.view === undefined) return undefined;

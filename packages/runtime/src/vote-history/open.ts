@@ -4,13 +4,13 @@
  * A damaged or missing log is set aside, and the replica starts with amnesia. It then follows its peers and serves
  * clients, but does not vote until it cannot conflict with a forgotten vote.
  */
-import { VIEWS_PER_EPOCH } from "@narses/client";
 import { NarsesError, view as toView, type Digest, type Memory, type View, type VoteLog } from "@narses/core";
 import type { Codec } from "../base/port.ts";
 import { lastViewIn, lostOf, type Traces } from "./loss.ts";
-import { isAhead, isNewEpoch, viewIn, type Marking, type VoteRecord } from "./noted.ts";
+import { isAhead, isNewEpoch, viewIn, type Marking, type OpenedEpoch, type VoteRecord } from "./noted.ts";
 
 export interface VoteHistoryOptions<Log extends VoteLog = VoteLog> extends Traces {
+  readonly current: OpenedEpoch;
   readonly superblock: VoteRecord;
   /** Replaces the contents of the vote marker. They are durable on return. */
   readonly writeMark: (marking: Marking) => void;
@@ -124,10 +124,11 @@ function followMarker(options: VoteHistoryOptions, reached: number): Marker {
     const { view, epoch } = mark;
     return { open: () => writeMark({ view, epoch, starts }), note: () => undefined };
   }
-  const sharedFrom = current.firstView + VIEWS_PER_EPOCH;
+  const { sharedFrom } = current;
   let last = toView(Math.max(viewIn(current, mark) ?? viewIn(current, superblock) ?? 0, current.firstView));
   // A marker that is ahead of the data directory may be from a later epoch, so it must not be given this one.
-  let namesEpoch = mark?.epoch !== undefined || (reached >= sharedFrom && last <= reached);
+  const mayBeLater = last > reached && last >= sharedFrom;
+  let namesEpoch = mark?.epoch !== undefined || (reached >= sharedFrom && !mayBeLater);
   const write = (): void => writeMark({ view: last, starts, ...(namesEpoch && { epoch: current.epoch }) });
   // The marker gets its epoch before the superblock does. Otherwise it would look like a marker of the next epoch beside
   // an old copy of the data directory, if this start failed and the next one were in that epoch.
@@ -138,7 +139,7 @@ function followMarker(options: VoteHistoryOptions, reached: number): Marker {
     note(view) {
       if (view <= last) return;
       last = view;
-      namesEpoch ||= view >= sharedFrom;
+      namesEpoch ||= view >= sharedFrom && !mayBeLater;
       write();
     },
   };

@@ -12,6 +12,16 @@ export class CounterHistory {
   private seen = 0;
   /** The count after each slot that a correct replica has executed. */
   private readonly counts: number[] = [0];
+  /** The slot after which the run begins. `counts` starts there. */
+  private readonly base: number;
+
+  constructor(base = 0) {
+    this.base = base;
+  }
+
+  private countAfter(seq: number): number | undefined {
+    return this.counts[seq - this.base];
+  }
 
   /** Records results that a client has accepted. */
   accepted(results: string): void {
@@ -20,7 +30,7 @@ export class CounterHistory {
 
   /** Records a slot that a correct replica executed. Some replica executes each slot before any executes the next. */
   executed(seq: number, results: readonly string[]): void {
-    this.counts[seq] ??= Math.max(this.counts[seq - 1] ?? 0, ...results.map(highestCount));
+    this.counts[seq - this.base] ??= Math.max(this.countAfter(seq - 1) ?? 0, ...results.map(highestCount));
   }
 
   /** Begins a read. Returns a function that checks the read's result and throws a `Violation` if it is wrong. */
@@ -40,10 +50,10 @@ export class CounterHistory {
 
   /** @throws Violation unless `count` was the count after slot `seq`. */
   judgeProven(count: unknown, seq: number): void {
-    if (count === this.counts[seq]) return;
+    if (count === this.countAfter(seq)) return;
     const detail =
       `a proven read returned ${String(count)} for slot ${seq}, ` +
-      `but the counter after that slot was ${this.counts[seq]}`;
+      `but the counter after that slot was ${this.countAfter(seq)}`;
     throw new Violation("safety", "real-client", detail);
   }
 }

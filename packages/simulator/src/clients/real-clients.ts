@@ -6,6 +6,8 @@
 import {
   assert,
   NarsesError,
+  seqNum,
+  sessionNumber,
   type Bundle,
   type ClientTransport,
   type ClusterConfig,
@@ -48,6 +50,8 @@ export interface RealClientsOptions {
   readonly keyOf: (name: string) => SigningKey;
   readonly random: Random;
   readonly mirrors: number;
+  /** The slot after which the run begins. */
+  readonly base: number;
   /** Pruning rightly ends a subscription that falls behind, so such a run has none. */
   readonly isPruned: boolean;
   readonly bucketBits: number;
@@ -80,7 +84,7 @@ export const realClientKeyNames = (mirrors: number, isAudited: boolean): readonl
 
 export class RealClients {
   /** The acknowledged and executed counts, against which reads are checked. */
-  readonly history: CounterHistory = new CounterHistory();
+  readonly history: CounterHistory;
   private fastReads = 0;
   private readonly mirrors: readonly SimMirror[];
   private readonly world: RealClientsWorld;
@@ -99,6 +103,7 @@ export class RealClients {
   constructor(world: RealClientsWorld, options: RealClientsOptions) {
     this.world = world;
     this.options = options;
+    this.history = new CounterHistory(options.base);
     this.process = new Process({ scheduler: world.scheduler, onError: (error) => this.fail(error) });
     this.mirrors = Array.from({ length: options.mirrors }, (_, index) => this.mirror(index));
     this.process.after(0, () => {
@@ -170,7 +175,7 @@ export class RealClients {
   }
 
   private async follow(client: AppClient): Promise<void> {
-    for await (const { event } of await client.subscribe({ from: 1 })) {
+    for await (const { event } of await client.subscribe({ from: this.options.base + 1 })) {
       if (event === UPGRADED_EVENT) continue;
       this.events.push(event);
       this.compareEvents();
@@ -269,8 +274,8 @@ export class RealClients {
       key: options.keyOf(keyName),
       transport,
       timers: clientTimers(this.process),
-      // The client would draw its session from the machine's randomness.
-      session,
+      // The client would draw its session from the machine's randomness. A late anchor leaves out the lowest bits.
+      session: options.base === 0 ? session : sessionNumber(seqNum(options.base), session << 4),
       order: index === AUDITOR ? "fifo" : "any",
       timeouts: { connectMs: Infinity, operationMs: Infinity, retransmitMs: 200, retransmitMaxMs: 400 },
     });

@@ -1,4 +1,5 @@
 /** The data of one replica that outlives its process: the files of the vote log, the state and the blocks. */
+import type { Epochs } from "@narses/client";
 import type { Supervision } from "@narses/runtime";
 import { MemoryBackend, MemoryFileSystem, memoryBlockStore, type MemoryBlockStore } from "@narses/storage/portable";
 import { bucketOfId, type PageId } from "@narses/storage/portable/internal";
@@ -48,12 +49,22 @@ export class ReplicaDisk {
   executing: { attempt?: Supervision["earlier"]; finished?: number } = { finished: 0 };
   /** The files that lie beside the vote marker, and so survive a wipe. */
   besideMarker: { pledge?: Supervision["pledge"]; decisions: Supervision["decisions"] } = { decisions: [] };
+  /** The block after which the run begins. */
+  private base = 0;
   private backup: Backup | undefined;
   private readonly random: Random;
 
   constructor(random: Random) {
     this.random = random;
     this.health = new DiskHealth(random.split("health"));
+  }
+
+  /** Fills the disk with the past of an aged run. */
+  inherit({ state, blocks, epochs }: { state: MemoryBackend<PageId>; blocks: MemoryBlockStore; epochs: Epochs }): void {
+    this.state = state.fork();
+    this.blocks = blocks.reopen();
+    this.base = epochs.current.start.seq;
+    this.links.push(...epochs.linksAfter(0));
   }
 
   /** Erases the disk. */
@@ -115,7 +126,7 @@ export class ReplicaDisk {
     if (kind === "stale page" || kind === "wrong page")
       return this.misreadPage(random.int(0, PAGES - 1), kind === "stale page" ? 0 : random.int(1, PAGES - 1));
     if (kind === "block") {
-      const seq = random.int(0, this.blocks.head ?? 0);
+      const seq = random.int(this.base, Math.max(this.base, this.blocks.head ?? 0));
       this.rottenBlocks.add(seq);
       return `block ${seq}`;
     }

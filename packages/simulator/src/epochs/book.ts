@@ -93,6 +93,7 @@ export class EpochBook {
     return this.epochs.findLast(({ base }) => seq > base) ?? this.first;
   }
 
+  /** Guesses the epoch of a view. The guess is wrong for a view that two epochs have, so no oracle may use it. */
   ofView(inView: number): EpochRules {
     return this.epochs.findLast(({ firstView }) => inView >= firstView) ?? this.first;
   }

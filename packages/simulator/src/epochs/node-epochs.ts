@@ -72,6 +72,10 @@ export class NodeEpochs {
     this.lostVotesEpoch = this.lastVotedEpoch;
   }
 
+  get wasWiped(): boolean {
+    return this.lostVotesEpoch !== undefined;
+  }
+
   /** True if votes of the current epoch may have been lost. Votes from earlier epochs no longer apply. */
   get forgot(): boolean {
     return this.lostVotesEpoch !== undefined && this.lostVotesEpoch >= this.number;

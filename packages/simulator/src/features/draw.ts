@@ -4,6 +4,7 @@
  */
 import type { EngineName } from "@narses/core";
 import { COMPACT_POLICY_NAMES, LINEAR_POLICY_NAMES } from "../adversaries/index.ts";
+import { drawAge } from "../age/age.ts";
 import type { Depth } from "../base/depth.ts";
 import { Random } from "../base/random.ts";
 import { planRun, type RunPlan, type SimOptions } from "../options.ts";
@@ -22,6 +23,8 @@ import { drawsLeases, WITH_LEASES, withFaultyPrimary } from "./leases.ts";
 export interface FeatureOptions extends SimOptions {
   /** Whether the seed also draws features. */
   readonly drawsFeatures?: boolean;
+  /** Whether the run begins in an old cluster of whole replicas. */
+  readonly aged?: boolean;
 }
 
 /** Each run picks one of these as the probability of every feature, so some runs have none and some have most. */
@@ -47,8 +50,23 @@ export const featuresOf = (depth: Depth, engine: EngineName | undefined): readon
       (depth === "replica" || PART_OF_ENGINE.has(feature)) && (engine === undefined || !PBFT_ONLY.has(feature)),
   );
 
-/** Returns the plan of a run, with features if the options ask for them. A negative control never has any. */
+/** Returns the plan of a run, with features and an age if the options ask for them. */
 export function planWithFeatures(options: FeatureOptions, depth: Depth): RunPlan {
+  if (options.aged !== true) return youngPlan(options, depth);
+  const random = new Random(`seed ${options.seed}`).split("age");
+  // What goes wrong with age shows at the end of an epoch.
+  const plan = youngPlan({ changes: random.int(1, 3), ...options }, depth);
+  const { features, parameters, changes = 0 } = plan;
+  return {
+    ...plan,
+    age: drawAge(random, parameters.checkpointInterval, changes),
+    // The run begins in epoch 1, which has the features of the founding epoch.
+    ...(features && { features: { ...features, epochs: [...features.epochs.slice(0, 1), ...features.epochs] } }),
+  };
+}
+
+/** A negative control never has features. */
+function youngPlan(options: FeatureOptions, depth: Depth): RunPlan {
   const plain = planRun(options);
   const hasLeases = depth === "replica" && drawsLeases(plain, options);
   const isControl = (plain.oracles?.includes("receipts") === false && !hasLeases) || plain.byzantine > plain.quorums.f;

@@ -58,14 +58,13 @@ export class FeatureWatch implements Oracle {
     if (before !== undefined && !isAllowed(feature, before)) this.count(feature, "switched on");
   }
 
-  onEffect(_replica: Watched, effect: Effect): void {
-    if (effect.type === "view-left" && effect.code === "ROTATION")
-      this.occurred("rotation", this.book.ofView(effect.view));
-    if (effect.type === "view-left" && this.hasLeases) this.occurred("leases", this.book.ofView(effect.view));
-    if (effect.type === "view-entered") this.occurred("compact view change", this.book.ofView(effect.view));
+  onEffect(replica: Watched, effect: Effect): void {
+    const rules = this.book.ofNode(replica.epoch);
+    if (effect.type === "view-left" && effect.code === "ROTATION") this.occurred("rotation", rules);
+    if (effect.type === "view-left" && this.hasLeases) this.occurred("leases", rules);
+    if (effect.type === "view-entered") this.occurred("compact view change", rules);
     if (effect.type === "checkpoint") this.occurred("page log", this.book.at(effect.seq));
-    if (effect.type === "send" && effect.message.type === "prepared")
-      this.occurred("linear mode", this.book.ofView(effect.message.certificate.prePrepare.body.view));
+    if (effect.type === "send" && effect.message.type === "prepared") this.occurred("linear mode", rules);
   }
 
   onExecuted(_replica: Watched, { header, results }: SimBlock): void {

@@ -97,7 +97,7 @@ function failedUpgrade(app: Rules, state: PlainState, to: number): Mistake | und
 }
 
 /**
- * Replays the log from slot 1 up to the first gap. A request takes effect once, in the first slot where the replicas
+ * Replays the log from its first slot up to the first gap. A request takes effect once, in the first slot where the replicas
  * report that it did. If they skip a request wrongly, an answer to it fails the check of the history. Timers run before
  * the operations of their slot.
  */
@@ -105,6 +105,7 @@ export function replayApplication(
   log: ReadonlyMap<number, AgreedSlot>,
   { app: shared, genesis, invariant }: Omit<Application, "operation">,
   bundleOperationsMax: number,
+  base = 0,
 ): ReplayedLog {
   const app = ownInstanceOf(shared);
   const replayed = new Map<string, Replayed<string>>();
@@ -115,7 +116,7 @@ export function replayApplication(
   mistake ??= brokenInvariant(invariant, state, 0, "genesis");
   let previousTime = 0;
   let workPeak = 0;
-  for (let seq = 1; log.has(seq); seq++) {
+  for (let seq = base + 1; log.has(seq); seq++) {
     const { batch, header, idle, deferred, workMax, upgradeTo = 0 } = log.get(seq) as AgreedSlot;
     const check = (id: string): void => {
       mistake ??= brokenInvariant(invariant, state, header.timestampMs, `${id} in block ${seq}`);

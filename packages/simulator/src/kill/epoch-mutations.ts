@@ -54,15 +54,6 @@ export const EPOCH_MUTATIONS: readonly Mutation[] = [
     edits: [edit("runtime/src/reads/fast-read.ts", "if (hasEnded()) {", "if (hasEnded() && seq < 0) {")],
   },
   {
-    name: "an epoch begins in the views of the one before",
-    seedsMax: 40,
-    depth: "replica",
-    options: CHANGES,
-    edits: [
-      edit("execution/src/reconfiguration/change.ts", "view(start.firstView + VIEWS_PER_EPOCH)", "start.firstView"),
-    ],
-  },
-  {
     name: "a second change moves the end of an epoch",
     seedsMax: 40,
     depth: "replica",

@@ -22,7 +22,7 @@ export interface Mutation {
   /** Fault kinds to cycle through, one per seed. */
   readonly faults?: readonly FaultKind[];
   /** The only oracle whose violation counts. If it is absent, any failure counts. */
-  readonly oracle?: OracleName | "history";
+  readonly oracle?: OracleName | "history" | "vote-history";
   /** Replaces options under the current profile, where another attack reaches the edited code. */
   readonly currentOptions?: Mutation["options"];
   readonly options?: Omit<FeatureOptions, "seed" | "faults">;

@@ -1,5 +1,6 @@
 /** The list of all mutants. */
 import { ABANDON_MUTATIONS } from "./abandon-mutations.ts";
+import { AGE_MUTATIONS } from "./age-mutations.ts";
 import { EPOCH_MUTATIONS } from "./epoch-mutations.ts";
 import { HISTORY_MUTATIONS } from "./history-mutations.ts";
 import { LEASE_MUTATIONS } from "./lease-mutations.ts";
@@ -24,6 +25,7 @@ export const MUTATIONS: readonly Mutation[] = [
   ...QUORUM_MUTATIONS,
   ...PHASE_MUTATIONS,
   ...EPOCH_MUTATIONS,
+  ...AGE_MUTATIONS,
   ...LEASE_MUTATIONS,
   ...MIRROR_MUTATIONS,
   ...WORK_MUTATIONS,

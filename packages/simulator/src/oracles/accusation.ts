@@ -10,7 +10,7 @@ export interface AccusationOptions {
   readonly book: EpochBook;
   /** True if no replica is faulty and no client misbehaves. */
   readonly allCorrect: boolean;
-  readonly isCorrect: (id: ReplicaId, view: number) => boolean;
+  readonly isCorrect: (id: ReplicaId, epoch: number) => boolean;
 }
 
 /** These codes accuse the primary of the view before of more than slowness. */
@@ -26,8 +26,9 @@ export function accusationOracle({ book, allCorrect, isCorrect }: AccusationOpti
     name: "accusation",
     onEffect: (replica, effect) => {
       if (effect.type === "view-left" && ACCUSING.has(effect.code)) {
-        const accused = replicaId((effect.view - 1) % book.ofView(effect.view).quorums.n);
-        if (isCorrect(accused, effect.view))
+        const { number, quorums } = book.ofNode(replica.epoch);
+        const accused = replicaId((effect.view - 1) % quorums.n);
+        if (isCorrect(accused, number))
           fail(
             "accusation",
             `${replica.name} moves to view ${effect.view} and blames the correct replica r${accused}: ${effect.reason}`,

@@ -12,7 +12,7 @@ const MESSAGES_PER_INPUT_MAX = 256;
 const RECORDS_PER_SLOT_AND_VIEW = 2;
 
 export function boundsOracle(book: EpochBook): Oracle {
-  const recordsOf = new Map<string, { views: Set<number> }>();
+  const recordsOf = new Map<string, { views: Set<string> }>();
   const sentInTurn = new Map<string, number>();
   return {
     name: "bounds",
@@ -28,13 +28,13 @@ export function boundsOracle(book: EpochBook): Oracle {
         return;
       let held = recordsOf.get(replica.name);
       if (held === undefined) recordsOf.set(replica.name, (held = { views: new Set() }));
-      held.views.add(effect.record.view);
+      held.views.add(`${replica.epoch} ${effect.record.view}`);
     },
     onTurn: (replica, status, disk) => {
       const {
         number,
         parameters: { logWindow, pendingBundlesMax },
-      } = book.ofView(status.view);
+      } = book.ofNode(replica.epoch);
       /** Two windows of open slots, plus the slots that one turn can hand to execution before it reports back. */
       const slotsMax = 2 * logWindow + TURN_INPUTS_MAX;
       if (status.pendingBundles > pendingBundlesMax)

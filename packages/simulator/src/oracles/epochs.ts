@@ -16,8 +16,8 @@ export function epochsOracle(book: EpochBook): Oracle {
     if (end !== undefined && held !== undefined && held.seq > end)
       fail("epochs", `${held.what} slot ${held.seq} in epoch ${number}, which ends at slot ${end}`);
   };
-  const recordSlot = (replica: Watched, how: string, view: number, seq: SeqNum): void => {
-    const { number } = book.ofView(view);
+  const recordSlot = (replica: Watched, how: string, seq: SeqNum): void => {
+    const { number } = book.ofNode(replica.epoch);
     if (seq <= (highest.get(number)?.seq ?? 0)) return;
     highest.set(number, { seq, what: `${replica.name} ${how}` });
     checkEpoch(number);
@@ -40,10 +40,9 @@ export function epochsOracle(book: EpochBook): Oracle {
       for (const record of records) if (record.type === "last-slot") ends(replica, record.seq);
     },
     onEffect: (replica: Watched, effect: Effect) => {
-      if (effect.type === "vote")
-        recordSlot(replica, `sends a ${effect.vote.phase} vote for`, effect.vote.view, effect.vote.seq);
-      else if (effect.type === "pre-prepare") recordSlot(replica, "proposes", effect.view, effect.seq);
-      else if (effect.type === "execute") recordSlot(replica, "executes", effect.certificate.view, effect.seq);
+      if (effect.type === "vote") recordSlot(replica, `sends a ${effect.vote.phase} vote for`, effect.vote.seq);
+      else if (effect.type === "pre-prepare") recordSlot(replica, "proposes", effect.seq);
+      else if (effect.type === "execute") recordSlot(replica, "executes", effect.seq);
       else if (effect.type === "persist" && effect.record.type === "last-slot") ends(replica, effect.record.seq);
     },
   };

@@ -51,7 +51,7 @@ export interface OracleOptions {
   readonly toolkit: Toolkit;
   /** True if no replica is faulty and no client misbehaves. Then no replica may be accused. */
   readonly allCorrect: boolean;
-  readonly isCorrect: (id: ReplicaId, view: number) => boolean;
+  readonly isCorrect: (id: ReplicaId, epoch: number) => boolean;
   readonly isWatched: ModelOptions["isWatched"];
   /** True in a run of the feature "leases", whose links and disks are quick. */
   readonly hasLeases?: boolean;
@@ -62,6 +62,8 @@ export interface OracleOptions {
   readonly application: Application | undefined;
   /** Receives the counts by result at the end of the run. */
   readonly report?: ApplicationReport;
+  /** The slot after which the run begins. The default is 0. */
+  readonly base?: number | undefined;
   /** The oracles to run, or undefined for all of them. */
   readonly selected: readonly OracleName[] | undefined;
 }
@@ -73,12 +75,12 @@ const FACTORIES: Readonly<Record<OracleName, (o: OracleOptions) => Oracle>> = {
   durability: durabilityOracle,
   execution: executionOracle,
   certificate: ({ book, toolkit }) => certificateOracle(book, toolkit),
-  state: stateOracle,
+  state: ({ base }) => stateOracle(base),
   bounds: ({ book }) => boundsOracle(book),
   views: ({ book }) => viewsOracle(book),
   epochs: ({ book }) => epochsOracle(book),
-  linearizability: ({ now, application, parameters, book, report }) =>
-    linearizabilityOracle(now, application, parameters, { book, report }),
+  linearizability: ({ now, application, parameters, book, report, base }) =>
+    linearizabilityOracle(now, application, parameters, { book, report, base }),
   "linearizability-search": ({ now, coverage }) => linearizabilitySearchOracle(now, coverage),
   receipts: receiptsOracle,
   leases: ({ now, parameters }) => leasesOracle(now, parameters),

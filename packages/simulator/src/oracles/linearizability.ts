@@ -60,6 +60,7 @@ export interface ApplicationReport {
 
 /**
  * @param now returns the virtual time.
+ * @param base the slot after which the run begins.
  * @param application the application of whole replicas, or undefined for the counter of the minimal runtime.
  */
 export function linearizabilityOracle(
@@ -69,7 +70,12 @@ export function linearizabilityOracle(
   {
     book,
     report = { results: {} },
-  }: { readonly book?: EpochBook; readonly report?: ApplicationReport | undefined } = {},
+    base = 0,
+  }: {
+    readonly book?: EpochBook;
+    readonly report?: ApplicationReport | undefined;
+    readonly base?: number | undefined;
+  } = {},
 ): Oracle {
   const { history, onSubmitted, onAccepted } = clientHistory("linearizability", now);
   const log = new Map<number, AgreedSlot>();
@@ -83,14 +89,14 @@ export function linearizabilityOracle(
       log.set(header.seq, { batch, header, workMax, idle: results.map(idleOf), deferred: results.map(deferredOf) });
     },
     atEnd: () => {
-      for (const { base, appVersion } of book?.all ?? []) {
-        const first = log.get(base + 1);
-        if (first !== undefined) log.set(base + 1, { ...first, upgradeTo: appVersion });
+      for (const { base: last, appVersion } of book?.all ?? []) {
+        const first = log.get(last + 1);
+        if (first !== undefined) log.set(last + 1, { ...first, upgradeTo: appVersion });
       }
       const { replayed, mistake, version, workPeak } =
         application === undefined
           ? { replayed: replayCounter(log), mistake: undefined, version: undefined, workPeak: 0 }
-          : replayApplication(log, application, bundleOperationsMax);
+          : replayApplication(log, application, bundleOperationsMax, base);
       report.version = version;
       report.workPeak = workPeak;
       for (const { output } of replayed.values()) {

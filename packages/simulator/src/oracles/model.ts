@@ -13,8 +13,8 @@ import { fail, type Oracle, type Watched } from "./oracle.ts";
 export interface ModelOptions {
   readonly book: EpochBook;
   readonly coverage: Coverage;
-  /** Returns whether the oracles see the events of a member in this view. The model takes the others for Byzantine. */
-  readonly isWatched: (id: ReplicaId, view: number) => boolean;
+  /** Returns whether the oracles see the events of a member in this epoch. The model takes the others for Byzantine. */
+  readonly isWatched: (id: ReplicaId, epoch: number) => boolean;
 }
 
 const reportOf = ({ report, stable, prepared }: ViewChange): Report =>
@@ -55,8 +55,11 @@ interface Epoch {
   readonly correct: boolean[];
 }
 
-function createEpoch({ quorums: { n, f }, firstView }: EpochRules, { coverage, isWatched }: ModelOptions): Epoch {
-  const correct = Array.from({ length: n }, (_, id) => isWatched(replicaId(id), firstView));
+function createEpoch(
+  { number, quorums: { n, f }, firstView }: EpochRules,
+  { coverage, isWatched }: ModelOptions,
+): Epoch {
+  const correct = Array.from({ length: n }, (_, id) => isWatched(replicaId(id), number));
   const model = new EpochModel({
     n,
     quorum: quorumOf(n, f),

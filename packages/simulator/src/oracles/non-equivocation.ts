@@ -48,7 +48,15 @@ function rememberedBy(record: LogRecord): readonly string[] {
 /** Checkpoints and outcomes follow from the agreed log, so no lost record can change them. */
 const followsFromLog = (key: string): boolean => /^(?:CP|outcome) /.test(key);
 
-/** What one replica has signed. */
+/** Two epochs can have the same view, so a statement about a view belongs to its epoch. */
+const keyIn = (epoch: number, key: string): string =>
+  epoch === 0 || followsFromLog(key) ? key : `${key} of epoch ${epoch}`;
+
+/** Orders the views of all epochs. No run reaches view 2^40. */
+const EPOCH_PLACES = 2 ** 40;
+const placeOf = (epoch: number | undefined, view: number): number => (epoch ?? 0) * EPOCH_PLACES + view;
+
+/** What one replica has signed. Its views are kept as their `placeOf`. */
 interface Statements {
   readonly values: Map<string, string>;
   /** The highest view for which it has sent a VIEW-CHANGE. */
@@ -61,10 +69,12 @@ interface Statements {
   readonly lost: Set<string>;
 }
 
-function excuseLost(signed: Statements, records: readonly LogRecord[]): void {
-  const remembered = new Set(records.flatMap(rememberedBy));
+function excuseLost(signed: Statements, records: readonly LogRecord[], epoch: number): void {
+  const remembered = new Set(records.flatMap(rememberedBy).map((key) => keyIn(epoch, key)));
   for (const key of signed.values.keys()) if (!remembered.has(key) && !followsFromLog(key)) signed.lost.add(key);
-  const views = records.map((record) => (record.type === "view-left" || record.type === "new-view" ? record.view : 0));
+  const views = records.map((record) =>
+    record.type === "view-left" || record.type === "new-view" ? placeOf(epoch, record.view) : 0,
+  );
   signed.bindingView = Math.min(signed.bindingView, Math.max(0, ...views));
 }
 
@@ -83,25 +93,29 @@ export function nonEquivocationOracle(): Oracle {
   };
   const checkView = (replica: Watched, what: string, view: number): void => {
     const leftView = of(replica).bindingView;
-    if (view < leftView)
-      fail("non-equivocation", `${replica.name} ${what} in view ${view} after its view-change to view ${leftView}`);
+    if (placeOf(replica.epoch, view) < leftView)
+      fail(
+        "non-equivocation",
+        `${replica.name} ${what} in view ${view} after its view-change to view ${leftView % EPOCH_PLACES}`,
+      );
   };
   return {
     name: "non-equivocation",
-    onStart: (replica, { records, lostLastSync }) => {
+    onStart: (replica, { records, lostLastSync, epoch = 0 }) => {
       of(replica).signedView = 0;
-      if (lostLastSync === true) excuseLost(of(replica), records);
+      if (lostLastSync === true) excuseLost(of(replica), records, epoch);
     },
     onSigned: (replica, { body }) => {
       const { values, lost, signedView } = of(replica);
       // The effects may be in order while the runtime signs them in another.
-      if (body.type === "view-change") of(replica).signedView = Math.max(signedView, body.view);
-      if (body.type === "votes" && body.votes.some(({ view }) => view < signedView))
+      if (body.type === "view-change") of(replica).signedView = Math.max(signedView, placeOf(body.epoch, body.view));
+      if (body.type === "votes" && body.votes.some(({ view }) => placeOf(body.epoch, view) < signedView))
         fail(
           "non-equivocation",
-          `${replica.name} signs a vote of an old view after its view-change to view ${signedView}`,
+          `${replica.name} signs a vote of an old view after its view-change to view ${signedView % EPOCH_PLACES}`,
         );
-      for (const [key, value] of statements(body)) {
+      for (const [statement, value] of statements(body)) {
+        const key = keyIn(body.epoch, statement);
         const full = `${replica.name} ${key}`;
         const held = values.get(key);
         const wasLost = lost.delete(key);
@@ -113,8 +127,8 @@ export function nonEquivocationOracle(): Oracle {
     onEffect: (replica, effect) => {
       if (effect.type === "view-change") {
         const signed = of(replica);
-        signed.leftView = Math.max(signed.leftView, effect.view);
-        signed.bindingView = Math.max(signed.bindingView, effect.view);
+        signed.leftView = Math.max(signed.leftView, placeOf(replica.epoch, effect.view));
+        signed.bindingView = Math.max(signed.bindingView, placeOf(replica.epoch, effect.view));
       } else if (effect.type === "memory" && effect.state === "lost") {
         const signed = of(replica);
         signed.lost.clear();

@@ -17,6 +17,8 @@ import { Violation } from "../base/violation.ts";
 export interface Watched {
   readonly id: ReplicaId;
   readonly name: string;
+  /** The epoch in which the replica runs. A view alone does not tell it, because two epochs can have the same view. */
+  readonly epoch?: number | undefined;
   readonly engine?: WatchedEngine | undefined;
 }
 

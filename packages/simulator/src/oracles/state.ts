@@ -6,7 +6,8 @@ import type { Digest } from "@narses/core";
 import type { SimBlock } from "../engine/app.ts";
 import { fail, type Oracle, type Watched } from "./oracle.ts";
 
-export function stateOracle(): Oracle {
+/** `base` is the slot after which an aged run begins. Its block is invented, so no replica has executed it. */
+export function stateOracle(base?: number): Oracle {
   const rootAt = new Map<number, { readonly root: Digest; readonly by: string }>();
   const blockAt = new Map<number, { readonly block: SimBlock; readonly by: string }>();
   const check = (replica: Watched, seq: number, root: Digest, how: string): void => {
@@ -40,7 +41,7 @@ export function stateOracle(): Oracle {
         fail("state", `${replica.name} found that its state diverged at slot ${effect.seq}`);
       if (effect.type === "checkpoint") check(replica, effect.seq, effect.root, "signed by");
       if (effect.type === "truncate") {
-        if (!rootAt.has(effect.seq))
+        if (!rootAt.has(effect.seq) && effect.seq !== base)
           fail("state", `${replica.name} truncates its log at slot ${effect.seq}, which no correct replica executed`);
       }
     },

@@ -6,23 +6,26 @@ import type { Effect, LogRecord } from "@narses/core";
 import type { EpochBook } from "../epochs/book.ts";
 import { fail, type Oracle, type Watched } from "./oracle.ts";
 
-const enteredOf = (records: readonly LogRecord[], first: number): number =>
-  records.reduce((view, record) => (record.type === "new-view" ? Math.max(view, record.view) : view), first);
 const lowOf = (records: readonly LogRecord[], base: number): number =>
   records.reduce((low, record) => (record.type === "stable" ? Math.max(low, record.stable.seq) : low), base);
 
 export function viewsOracle(book: EpochBook): Oracle {
   /** The durable low watermark of each replica. */
   const low = new Map<string, number>();
-  /** The highest view that each replica has entered, according to its log. */
-  const entered = new Map<string, number>();
-  /** The highest view that any correct replica asked for or entered. */
-  let highest = 0;
+  /** The highest view that any correct replica asked for or entered, by epoch. */
+  const highestIn = new Map<number, number>();
+  /** Records a view of the replica, and returns the highest one of its epoch before that. */
+  const reach = ({ epoch }: Watched, view: number): number => {
+    const { number, firstView } = book.ofNode(epoch);
+    const highest = highestIn.get(number) ?? firstView;
+    highestIn.set(number, Math.max(highest, view));
+    return highest;
+  };
   const inWindow = (replica: Watched, what: string, seq: number): void => {
     const h = low.get(replica.name) ?? 0;
     const {
       parameters: { logWindow },
-    } = book.ofView(entered.get(replica.name) ?? 0);
+    } = book.ofNode(replica.epoch);
     if (seq <= h || seq > h + logWindow)
       fail("views", `${replica.name} ${what} slot ${seq}, which is outside its window ${h + 1} … ${h + logWindow}`);
   };
@@ -35,28 +38,26 @@ export function viewsOracle(book: EpochBook): Oracle {
         return inWindow(replica, `sends a ${effect.vote.phase} vote for`, effect.vote.seq);
       case "pre-prepare":
         return inWindow(replica, "proposes", effect.seq);
-      case "view-left":
+      case "view-left": {
+        const highest = reach(replica, effect.view);
         // A replica may skip at most f silent primaries.
-        if (effect.view > highest + 1 + book.ofView(effect.view).quorums.f) {
+        if (effect.view > highest + 1 + book.ofNode(replica.epoch).quorums.f) {
           fail(
             "views",
             `${replica.name} moves to view ${effect.view}, although no correct replica was beyond view ${highest}`,
           );
         }
-        highest = Math.max(highest, effect.view);
         return;
+      }
       case "view-entered":
-        entered.set(replica.name, effect.view);
-        highest = Math.max(highest, effect.view);
+        reach(replica, effect.view);
         return;
       default:
     }
   };
   const onStart: Oracle["onStart"] = (replica, { records, epoch = 0 }) => {
-    const { base, firstView } = book.of(epoch) ?? book.current;
+    const { base } = book.of(epoch) ?? book.current;
     low.set(replica.name, lowOf(records, base));
-    entered.set(replica.name, enteredOf(records, firstView));
-    highest = Math.max(highest, firstView);
   };
   return { name: "views", onEffect, onStart };
 }

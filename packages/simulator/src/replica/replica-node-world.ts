@@ -9,6 +9,7 @@ import type {
   ReplicaId,
   Signed,
   SignedBody,
+  View,
 } from "@narses/core";
 import type { Epochs } from "@narses/client";
 import type { ReplicaParts } from "@narses/runtime";
@@ -40,6 +41,8 @@ export interface ReplicaNodeWorld<Node> {
   readonly founded: ClusterConfig;
   /** Returns the parts for the latest epoch in `epochs`. */
   partsOf(epochs: Epochs, node: Node): SharedParts;
+  /** Returns the view in which the engines of the latest epoch in `epochs` begin. */
+  firstViewOf(epochs: Epochs): View;
   /** Whether a handshake would show this node a peer that is in a later epoch. */
   meetsLaterEpoch(node: Node): boolean;
   /** Returns a client transport from this node to the members of an epoch. Its handlers run in `process`. */
@@ -85,6 +88,8 @@ export interface OutgoingFrame {
 
 export interface ReplicaNodeOptions extends NodeIdentity {
   readonly signingKey: ReplicaParts["signingKey"];
+  /** Whether the node has a superblock and a vote marker. Otherwise the simulator tells it of a lost disk. */
+  readonly keepsNotes?: boolean;
   readonly clockOffsetMs: number;
   /** The seconds that pass on the node's clock per second of virtual time. */
   readonly clockRate: number;

@@ -5,24 +5,36 @@
 import {
   NarsesError,
   TICK_MS,
+  type Digest,
   type Effect,
   type EngineStatus,
   type LogRecord,
+  type Memory,
   type ReplicaId,
   type Signed,
   type SignedBody,
+  type View,
 } from "@narses/core";
 import { hasher } from "@narses/crypto";
 import {
   EpochManager,
   runReplica,
   silentLogger,
+  type Codec,
   type InstanceEvents,
   type ReplicaInstance,
   type ReplicaStatus,
+  type VoteHistory,
 } from "@narses/runtime";
-import { openStateOver, openVoteLog, SEGMENT_BYTES_MIN, type DiskOperation } from "@narses/storage/portable";
+import {
+  openStateOver,
+  openVoteLog,
+  SEGMENT_BYTES_MIN,
+  type DiskOperation,
+  type SegmentedVoteLog,
+} from "@narses/storage/portable";
 import { hides, type Policy } from "../adversaries/policy.ts";
+import { VoteNotes } from "../age/vote-notes.ts";
 import { MachineClock } from "../clocks/machine-clock.ts";
 import { processTimers } from "../clocks/process-timers.ts";
 import type { CrashKind } from "../engine/disk.ts";
@@ -54,6 +66,11 @@ const HANDSHAKE_PERIOD_US = 300_000;
 /** Returns a promise that never settles. It stops the remaining code of a dead process. */
 const never = <T>(): Promise<T> => new Promise<T>(() => undefined);
 
+interface NodeHistory extends Partial<Pick<VoteHistory, "noteView" | "onOpened">> {
+  readonly log: SegmentedVoteLog;
+  readonly memory: (records: readonly LogRecord[]) => Memory;
+}
+
 export class ReplicaNode implements SimNode {
   readonly options: ReplicaNodeOptions;
   readonly disk: ReplicaDisk;
@@ -74,6 +91,7 @@ export class ReplicaNode implements SimNode {
   /** The number of starts that failed on corrupt data. */
   refusals = 0;
   readonly epochs: NodeEpochs;
+  private readonly notes: VoteNotes | undefined;
   private starts = 0;
   private armedKind: CrashKind | undefined;
 
@@ -87,6 +105,7 @@ export class ReplicaNode implements SimNode {
       { id: options.id, publicKey: options.signingKey.publicKey, founded: world.founded },
       this.disk,
     );
+    this.notes = options.keepsNotes === true ? new VoteNotes() : undefined;
     this.clock = new MachineClock(world.scheduler, { offsetMs: options.clockOffsetMs, rate: options.clockRate });
   }
 
@@ -286,16 +305,9 @@ export class ReplicaNode implements SimNode {
     const { known } = epochs;
     const parts = world.partsOf(known, this);
     const latency = this.latency(instance.process);
-    const files = new ProcessFiles(disk.files, disk.health, (operation, _path, bytes) =>
-      this.gate(instance, operation, bytes),
-    );
-    const log = await openVoteLog({
-      directory: ReplicaDisk.votesOf(instance.epoch),
-      segmentBytes: SEGMENT_BYTES_MIN,
-      files,
-      mustExist: disk.openedIn >= instance.epoch,
-      salt: () => this.random.word(),
-    });
+    const firstView = world.firstViewOf(known);
+    const history = await this.openHistory(instance, parts.codec, firstView);
+    const { log } = history;
     const records = log.recovered.map((bytes) => parts.codec.decodeRecord(bytes));
     const formerLog = this.lastLog?.epoch === instance.epoch ? this.lastLog.log : undefined;
     if (options.fault === "rotten" && formerLog?.lostOnlyLastSync(log.recovered) === true) this.lostLastSync = true;
@@ -311,7 +323,6 @@ export class ReplicaNode implements SimNode {
     const state = await openStateOver({ hasher, bucketBits: options.bucketBits, cacheBytes }, backend);
     const blocks = new ProcessBlocks(disk, parts.codec, latency, (first, last) => world.onRemoval(this, first, last));
     if (!instance.process.alive) return never();
-    const forgot = epochs.forgot && !records.some(({ type }) => ["amnesia", "lost"].includes(type));
     const core = await runReplica({
       ...parts,
       sharedBytes,
@@ -321,10 +332,8 @@ export class ReplicaNode implements SimNode {
         instance.madeLink = true;
         onEpochEnd(link);
       },
-      memory: {
-        nonce: hashText(`${this.name} starts for the ${++this.starts}. time`),
-        ...(forgot && { lost: { view: undefined } }),
-      },
+      memory: history.memory(records),
+      ...(history.noteView && { noteView: history.noteView }),
       self: options.id,
       signingKey: options.signingKey,
       state,
@@ -336,7 +345,7 @@ export class ReplicaNode implements SimNode {
         ...parts.codec,
         seal: (body, unsigned, signature) => this.sealed(instance, parts.codec.seal(body, unsigned, signature)),
       },
-      engine: watchedEngine(parts.cluster.engine, this.watchEngine(instance, records)),
+      engine: watchedEngine(parts.cluster.engine, this.watchEngine(instance, records), firstView),
       scheduler: processTimers(instance.process, this.clock, this.random),
       transport: {
         start: (handlers) => {
@@ -361,6 +370,7 @@ export class ReplicaNode implements SimNode {
       },
       onOpened: () => {
         if (!instance.process.alive) return;
+        history.onOpened?.();
         disk.initialized = true;
         disk.openedIn = instance.epoch;
         epochs.recordVoting();
@@ -374,6 +384,45 @@ export class ReplicaNode implements SimNode {
     this.everyTick(instance);
     this.shakeHands(instance, onAhead);
     return { core, close: () => this.closeInstance(instance) };
+  }
+
+  private async openHistory(instance: InstanceState, codec: Codec, firstView: View): Promise<NodeHistory> {
+    const { disk, epochs, name } = this;
+    const files = new ProcessFiles(disk.files, disk.health, (operation, _path, bytes) =>
+      this.gate(instance, operation, bytes),
+    );
+    const votes = ReplicaDisk.votesOf(instance.epoch);
+    const openLog = (mustExist: boolean): Promise<SegmentedVoteLog> =>
+      openVoteLog({
+        directory: votes,
+        segmentBytes: SEGMENT_BYTES_MIN,
+        files,
+        mustExist,
+        salt: () => this.random.word(),
+      });
+    const nonce = (): Digest => hashText(`${name} starts for the ${++this.starts}. time`);
+    if (this.notes === undefined) {
+      const memory = (records: readonly LogRecord[]): Memory => {
+        const forgot = epochs.forgot && !records.some(({ type }) => ["amnesia", "lost"].includes(type));
+        return { nonce: nonce(), ...(forgot && { lost: { view: undefined } }) };
+      };
+      return { log: await openLog(disk.openedIn >= instance.epoch), memory };
+    }
+    const isSound = this.options.fault === "none" && !epochs.wasWiped;
+    const history = await this.notes.open({
+      name,
+      self: this.id,
+      membership: epochs.known.current,
+      firstView,
+      files,
+      votes,
+      openLog,
+      codec,
+      nonce: nonce(),
+      beforeMark: () => this.gate(instance, "sync", 0),
+      truth: isSound ? "sound" : epochs.forgot ? "wiped" : "unknown",
+    });
+    return { ...history, memory: () => history.memory };
   }
 
   private shakeHands(instance: InstanceState, onAhead: () => void): void {

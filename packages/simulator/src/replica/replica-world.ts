@@ -16,11 +16,14 @@ import {
   type PeerMessage,
   type ReplicaId,
   type StateMessage,
+  type View,
 } from "@narses/core";
 import { hasher } from "@narses/crypto";
 import type { Epochs } from "@narses/client";
 import { silentLogger, type KeepBlocks } from "@narses/runtime";
 import { encodePayload, type Codec } from "@narses/wire";
+import { viewReached, type Age } from "../age/age.ts";
+import { inventPast, type Past } from "../age/past.ts";
 import { falsifyReport } from "../adversaries/false-hashes.ts";
 import type { Outgoing } from "../adversaries/policy.ts";
 import { type Application, COUNTER, ownInstanceOf, RENEWING_COUNTER } from "../application.ts";
@@ -33,7 +36,7 @@ import { READER, RealClients } from "../clients/real-clients.ts";
 import { ClientTransports } from "./client-transports.ts";
 import { hasRealClients, type ClusterSetup, clusterSetupOf, restrictsReading } from "./cluster-setup.ts";
 import type { EpochRules } from "../epochs/book.ts";
-import { Changes } from "../epochs/changes.ts";
+import { Changes, firstKey } from "../epochs/changes.ts";
 import { liveConfig } from "../epochs/live-config.ts";
 import { splitAtNewEpoch } from "../epochs/split.ts";
 import { hasSlowOperation, isOn } from "../features/features.ts";
@@ -82,6 +85,7 @@ export class ReplicaWorld extends World implements ReplicaNodeWorld<ReplicaNode>
   private readonly history: HistoryOracle | undefined;
   private readonly transports: ClientTransports;
   readonly clientBytes: ScriptedLinks;
+  private past: Past | undefined;
 
   /** @param application the application to run. The default is the built-in counter. */
   constructor(plan: RunPlan, application?: Application) {
@@ -140,11 +144,27 @@ export class ReplicaWorld extends World implements ReplicaNodeWorld<ReplicaNode>
           keyOf: (name) => setup.cryptography.realKey(name),
           random: this.random.split("real clients"),
           mirrors: plan.mirrors ?? 0,
+          base: plan.age?.slot ?? 0,
           isPruned: this.retention !== undefined || (plan.mirrors ?? 0) > 0,
           hasListedKeys: restrictsReading(plan),
           onMirrorRead: (seq) => this.features?.occurred("mirrors", this.book.at(seq)),
           bucketBits: plan.parameters.stateBits ?? BUCKET_BITS,
         });
+  }
+
+  /** Lets the run begin in an old cluster. Call it before any node exists. */
+  async growOld(age: Age): Promise<void> {
+    const { plan, setup, book, application } = this;
+    const app = ownInstanceOf(application.app);
+    this.past = await inventPast(age, setup, app, plan.parameters.stateBits ?? BUCKET_BITS);
+    const { cluster, start } = this.past.epochs.current;
+    setup.rosters.enter(this.past.epochs);
+    const firstView = this.firstViewOf(this.past.epochs);
+    book.add({ ...book.first, number: cluster.epoch, base: start.seq, root: start.root, firstView });
+  }
+
+  firstViewOf({ current: { cluster, start } }: Epochs): View {
+    return viewReached(this.plan.age, cluster.epoch, start.firstView, cluster.replicas.length);
   }
 
   onSubpage({ epoch }: Pick<ReplicaNode, "epoch">): void {
@@ -224,6 +244,7 @@ export class ReplicaWorld extends World implements ReplicaNodeWorld<ReplicaNode>
         ...speedOf(this.plan, id),
         checkpointMeanUs,
         signingKey,
+        keepsNotes: this.plan.age !== undefined,
         bucketBits: this.plan.parameters.stateBits ?? BUCKET_BITS,
         config: this.configOf(id),
         signer: this.keyring.signerWith(signingKey),
@@ -234,6 +255,7 @@ export class ReplicaWorld extends World implements ReplicaNodeWorld<ReplicaNode>
       this,
       random,
     );
+    if (this.past !== undefined && key === firstKey(id)) node.disk.inherit(this.past);
     this.byNode.set(node, node);
     return node;
   }
@@ -422,7 +444,7 @@ export class ReplicaWorld extends World implements ReplicaNodeWorld<ReplicaNode>
       number: cluster.epoch,
       base: start.seq,
       root: start.root,
-      firstView: start.firstView,
+      firstView: this.firstViewOf(epochs),
       quorums: quorums(cluster.replicas.length, cluster.f),
       parameters: cluster.parameters,
       appVersion: cluster.appVersion,

@@ -1,5 +1,5 @@
 /** Wraps a production engine so that the simulator can observe and filter its inputs. */
-import type { Digest, EngineName, Input, OrderingEngine, SeqNum } from "@narses/core";
+import type { Digest, EngineName, Input, OrderingEngine, SeqNum, View } from "@narses/core";
 import { createEngine as createPaxos } from "@narses/paxos";
 import { createEngine as createPbft } from "@narses/pbft";
 import { createEngine as createRaft } from "@narses/raft";
@@ -20,10 +20,11 @@ const ENGINES: Readonly<Record<EngineName | "pbft", EngineFactory>> = {
   paxos: createPaxos as unknown as EngineFactory,
 };
 
-export function watchedEngine(name: EngineName | undefined, watch: EngineWatch): EngineFactory {
+/** `firstView` is the view in which the engine begins. In an aged run, it lies above the first view of the epoch. */
+export function watchedEngine(name: EngineName | undefined, watch: EngineWatch, firstView: View): EngineFactory {
   const create = ENGINES[name ?? "pbft"];
   return (config, tools, recovered) => {
-    const engine = create(config, tools, recovered);
+    const engine = create({ ...config, firstView }, tools, recovered);
     watch.made(engine, config.genesisRoot, recovered?.executedSeq ?? engine.status().executedSeq);
     return {
       name: engine.name,

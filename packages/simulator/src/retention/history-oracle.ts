@@ -21,12 +21,10 @@ function holds({ disk: { blocks } }: ReplicaNode, seq: number): boolean {
   return seq > pruned && seq <= head && !gaps.some(({ first, last }) => first <= seq && seq <= last);
 }
 
-const blocksUpTo = (last: number): readonly number[] => Array.from({ length: last }, (_, i) => i + 1);
-
 export class HistoryOracle {
   private readonly world: World;
   private readonly settings: Settings;
-  /** The time of each block, by its number. */
+  /** The time of each block, from the one after which the run begins. */
   private readonly times: number[] = [0];
 
   constructor(world: World, settings: Settings) {
@@ -35,12 +33,12 @@ export class HistoryOracle {
   }
 
   onBlock({ seq, timestampMs }: BlockHeader): void {
-    this.times[seq] = timestampMs;
+    this.times[seq - this.base] = timestampMs;
   }
 
   /** Called before a replica's store gives up the blocks from `first` to `last`. */
   onRemoval(node: ReplicaNode, first: number, last: number): void {
-    const seq = blocksUpTo(last).find((one) => one >= first && holds(node, one) && this.mustKeep(node, one));
+    const seq = this.blocksUpTo(last).find((one) => one >= first && holds(node, one) && this.mustKeep(node, one));
     if (seq !== undefined) this.fail(node, `removes block ${seq}, which its setting keeps`);
   }
 
@@ -50,7 +48,7 @@ export class HistoryOracle {
     const { members, base } = book.ofNode(node.epochs.number);
     const staying = this.nodes.filter(({ options }) => members.includes(options.key));
     const correct = staying.filter(({ options }) => isAwaited(options.fault));
-    for (const seq of blocksUpTo(base)) {
+    for (const seq of this.blocksUpTo(base)) {
       if (!holds(node, seq) || !this.mustKeep(node, seq) || correct.some((member) => holds(member, seq))) continue;
       const keeper = correct.find((member) => budget.of(member.id) !== "wiped" && this.mustKeep(member, seq));
       if (keeper !== undefined) return this.fail(node, `leaves with block ${seq}, which ${keeper.name} should keep`);
@@ -64,7 +62,7 @@ export class HistoryOracle {
     const { base, quorums } = this.world.book.current;
     // With only correct members, the one obstacle is a block that nobody has, because fetching cannot pass it.
     const isHindered = members.length < quorums.n || members.some((member) => member.report()?.backfill !== null);
-    return prunes && isHindered && blocksUpTo(base).some((seq) => holds(node, seq));
+    return prunes && isHindered && this.blocksUpTo(base).some((seq) => holds(node, seq));
   }
 
   /** Lists the correct members that could fetch a block which they should keep, and have not. */
@@ -73,9 +71,20 @@ export class HistoryOracle {
     return (this.world.correct as readonly ReplicaNode[]).flatMap((node) => {
       const { gaps, pruned = 0 } = node.disk.blocks;
       const next = [...gaps.map(({ last }) => last), ...(holds(node, pruned + 1) ? [pruned] : [])];
-      const seq = next.find((one) => this.mustKeep(node, one) && donors.some((donor) => holds(donor, one)));
+      const seq = next.find(
+        (one) => one > this.base && this.mustKeep(node, one) && donors.some((donor) => holds(donor, one)),
+      );
       return seq === undefined ? [] : [`${node.name} has not fetched block ${seq}`];
     });
+  }
+
+  private get base(): number {
+    return this.world.plan.age?.slot ?? 0;
+  }
+
+  /** Lists the blocks of this run. Those of an invented past do not exist. */
+  private blocksUpTo(last: number): readonly number[] {
+    return Array.from({ length: Math.max(0, last - this.base) }, (_, i) => this.base + i + 1);
   }
 
   private get nodes(): readonly ReplicaNode[] {
@@ -85,8 +94,8 @@ export class HistoryOracle {
   private mustKeep(node: ReplicaNode, seq: number): boolean {
     const keep = this.settings.settingOf(node);
     if (keep === undefined || (keep.archive !== undefined && seq > this.settings.archived())) return true;
-    if ("blocks" in keep) return seq > this.times.length - 1 - keep.blocks;
-    return (this.times[seq] ?? Infinity) >= (this.times.at(-1) ?? 0) - keep.days * DAY_MS;
+    if ("blocks" in keep) return seq > this.base + this.times.length - 1 - keep.blocks;
+    return (this.times[seq - this.base] ?? Infinity) >= (this.times.at(-1) ?? 0) - keep.days * DAY_MS;
   }
 
   private fail(node: ReplicaNode, problem: string): void {

@@ -15,7 +15,7 @@ const ABSENCES_MAX = 4;
 
 export class Retention {
   /** The highest block that the archive has reported. */
-  archived = 0;
+  archived: number;
   private readonly world: World;
   private readonly setup: ClusterSetup;
   private readonly random: Random;
@@ -27,6 +27,7 @@ export class Retention {
     this.setup = setup;
     this.random = world.random.split("retention");
     this.archiveKey = setup.cryptography.signingKey("archive");
+    this.archived = world.plan.age?.slot ?? 0;
     this.archiveLater();
     if (world.plan.faults !== "none") this.planAbsences();
   }

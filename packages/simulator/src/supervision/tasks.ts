@@ -16,7 +16,8 @@ const fetchReceipts =
     const random = world.random.split("auditor");
     while (!world.healed) {
       await sleep(random.exponential(AUDIT_MEAN_US));
-      const seq = random.int(1, Math.max(1, ...world.correct.map(({ head }) => head?.seq ?? 0)));
+      const first = (world.plan.age?.slot ?? 0) + 1;
+      const seq = random.int(first, Math.max(first, ...world.correct.map(({ head }) => head?.seq ?? 0)));
       await audit(world, client, seq);
       const fetching = client.receipt({ seq, operation: 0 }).catch(ignoreFailure);
       const receipt = await Promise.race([fetching, sleep(AUDIT_MEAN_US)]);
