@@ -6,7 +6,7 @@
  * file runs before the vote history is opened, and corrects the notes as far as there is proof. Each correction ends
  * with the superblock, so the next start repeats one that a crash has interrupted.
  */
-import { existsSync } from "node:fs";
+import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import type { Epochs, Membership } from "@narses/client";
 import { NarsesError, traitsOf, view as toView, type BlockStore, type Logger, type View } from "@narses/core";
@@ -77,7 +77,7 @@ function widenView({ directory, mark }: OldNotes): void {
 function doubtedView({ directory, mark, epochs }: OldNotes): View | undefined {
   const { cluster, start } = epochs.current;
   if (epochs.count === 1 || !directory.initialized || (mark?.epoch ?? -1) >= cluster.epoch) return undefined;
-  if (!directory.votesLost && existsSync(directory.votes)) return undefined;
+  if (!directory.votesLost && hasLog(directory.votes)) return undefined;
   // After a lost disk, only the marker has a view.
   if (directory.epoch !== undefined && directory.view !== undefined) return undefined;
   const marked = mark?.epoch === undefined || directory.epoch === undefined ? mark?.view : undefined;
@@ -138,13 +138,16 @@ async function dropBound(notes: OldNotes, view: View, mayBeginAfresh: boolean): 
   return writeMark(voter, { view: start.firstView, epoch: cluster.epoch, starts: mark?.starts });
 }
 
+/** A start that misses its log leaves an empty directory behind. */
+const hasLog = (directory: string): boolean => existsSync(directory) && readdirSync(directory).length > 0;
+
 const isCorrupt = (error: unknown): boolean => error instanceof NarsesError && error.code === "DATA_CORRUPT";
 
 /** Returns the records of a vote log. A damaged one may have held anything, and so counts as a log that was in use. */
 async function recordsOf(epochs: Epochs, epoch: Membership, directory: string): Promise<readonly LogRecord[]> {
-  if (!existsSync(directory)) return [];
+  if (!hasLog(directory)) return [];
   try {
-    const log = await openVoteLog({ directory, mustExist: false });
+    const log = await openVoteLog({ directory, mustExist: true });
     const codec = codecOf(epochs, epoch);
     await log.close();
     return log.recovered.map((bytes) => codec.decodeRecord(bytes));
