@@ -190,7 +190,7 @@ const gauges = ({ parameters, logBytes }: MetricsSources): readonly Family[] => 
     help: "Mean age of the oldest waiting request in this term; absent unless the replica is a PBFT backup.",
     read: ({ engine }) => (engine.turnaround === undefined ? [] : engine.turnaround.waitMs / 1_000),
   },
-  { name: "narses_view", help: "Current view.", read: (s) => s.engine.view },
+  { name: "narses_view", help: "Current view. It can fall when an epoch begins.", read: (s) => s.engine.view },
   { name: "narses_view_active", help: "0 while a view change is under way.", read: (s) => bit(s.engine.active) },
   {
     name: "narses_is_primary",
