@@ -6,7 +6,7 @@ import { view } from "@narses/core";
 import { nodeFileSystem } from "@narses/storage";
 import { readSuperblock, updateSuperblock } from "@narses/storage/portable";
 import { beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
-import { writeMark } from "../../packages/host/src/home/voted-marker.ts";
+import { readMark, writeMark } from "../../packages/host/src/home/voted-marker.ts";
 import { reserveStoredPorts } from "../support/ports.ts";
 import type { Child } from "../support/processes.ts";
 import { eventually, until } from "../support/wait.ts";
@@ -16,6 +16,20 @@ beforeAll(reserveStoredPorts, 0);
 
 const killAll = (children: readonly Child[]): Promise<unknown> =>
   Promise.all(children.map((child) => child.kill("SIGKILL")));
+
+const homesIn = (directory: string): readonly string[] =>
+  readdirSync(directory).flatMap((name) => (name.startsWith("replica-") ? [join(directory, name)] : []));
+
+/** Leaves the homes as if the view had changed once more after the last block. Two views make one term of Raft. */
+async function raiseViews(directory: string, replicas = Infinity): Promise<void> {
+  for (const home of homesIn(directory).slice(0, replicas)) {
+    const block = readSuperblock(nodeFileSystem, join(home, "data"));
+    const voter = { home, self: block.replica, clusterId: block.clusterId };
+    const later = view((block.view ?? 0) + 2);
+    updateSuperblock(nodeFileSystem, join(home, "data"), { ...block, view: later });
+    writeMark(voter, { view: later, starts: (await readMark(voter))?.starts });
+  }
+}
 
 describe("a ledger", () => {
   const pay = (sample: Sample): Promise<string> =>
@@ -39,13 +53,7 @@ describe("a ledger", () => {
 
   test("whose view changed after its last block needs --trust-survivors, also after a start without it", async () => {
     const sample = new Sample("old-age-0.6");
-    for (const name of readdirSync(join(sample.directory, "stopped")).filter((one) => one.startsWith("replica-"))) {
-      const home = join(sample.directory, "stopped", name);
-      const block = readSuperblock(nodeFileSystem, join(home, "data"));
-      const later = view((block.view ?? 0) + 1);
-      updateSuperblock(nodeFileSystem, join(home, "data"), { ...block, view: later });
-      writeMark({ home, self: block.replica, clusterId: block.clusterId }, { view: later });
-    }
+    await raiseViews(join(sample.directory, "stopped"));
     const silent = await sample.startReplicas("narses-ledger start", "stopped");
     await until(() => silent.every(({ stderr }) => stderr.includes("start this replica once with --trust-survivors")));
     await killAll(silent);
@@ -65,15 +73,16 @@ const app = defineStateMachine<number, number>({
 class Counter {
   readonly directory: string;
   readonly homes: readonly string[];
+  trustSurvivors = false;
 
   constructor(name: string) {
     this.directory = join(new Sample("old-age-0.6").directory, name);
-    const names = readdirSync(this.directory).filter((one) => one.startsWith("replica-"));
-    this.homes = names.map((one) => join(this.directory, one));
+    this.homes = homesIn(this.directory);
   }
 
   async start(id: number): Promise<RunningReplica> {
-    const replica = await startReplica({ home: this.homes[id] ?? "", app, logger: silentLogger });
+    const { homes, trustSurvivors } = this;
+    const replica = await startReplica({ home: homes[id] ?? "", app, trustSurvivors, logger: silentLogger });
     onTestFinished(() => replica.stop());
     return replica;
   }
@@ -104,6 +113,26 @@ test.each(["raft", "paxos", "single"])("the cluster %s orders again, and survive
   const counter = new Counter(name);
   expect([await counter.add(), await counter.add()]).toEqual([42, 43]);
 });
+
+test.each(["raft", "paxos"])("without proof, the cluster %s stays silent until its operator accepts", async (name) => {
+  const counter = new Counter(name);
+  await raiseViews(counter.directory);
+  expect([await counter.hasAmnesia(0), await counter.hasAmnesia(0)]).toEqual([true, true]);
+  counter.trustSurvivors = true;
+  expect(await counter.add()).toBe(42);
+  counter.trustSurvivors = false;
+  expect(await counter.add()).toBe(43);
+});
+
+test.each(["raft", "paxos"])(
+  "one replica of %s without proof recovers from its peers, and stays sound",
+  async (name) => {
+    const counter = new Counter(name);
+    await raiseViews(counter.directory, 1);
+    expect(await counter.add()).toBe(42);
+    expect(await counter.hasAmnesia(0)).toBe(false);
+  },
+);
 
 test("a rescue that fails at any of its syncs is completed by the next start", async () => {
   const open = nodeFileSystem.open.bind(nodeFileSystem);
