@@ -21,8 +21,8 @@ const homesIn = (directory: string): readonly string[] =>
   readdirSync(directory).flatMap((name) => (name.startsWith("replica-") ? [join(directory, name)] : []));
 
 /** Leaves the homes as if the view had changed once more after the last block. Two views make one term of Raft. */
-async function raiseViews(directory: string, replicas = Infinity): Promise<void> {
-  for (const home of homesIn(directory).slice(0, replicas)) {
+async function raiseViews(homes: readonly string[]): Promise<void> {
+  for (const home of homes) {
     const block = readSuperblock(nodeFileSystem, join(home, "data"));
     const voter = { home, self: block.replica, clusterId: block.clusterId };
     const later = view((block.view ?? 0) + 2);
@@ -53,7 +53,7 @@ describe("a ledger", () => {
 
   test("whose view changed after its last block needs --trust-survivors, also after a start without it", async () => {
     const sample = new Sample("old-age-0.6");
-    await raiseViews(join(sample.directory, "stopped"));
+    await raiseViews(homesIn(join(sample.directory, "stopped")));
     const silent = await sample.startReplicas("narses-ledger start", "stopped");
     await until(() => silent.every(({ stderr }) => stderr.includes("start this replica once with --trust-survivors")));
     await killAll(silent);
@@ -116,7 +116,7 @@ test.each(["raft", "paxos", "single"])("the cluster %s orders again, and survive
 
 test.each(["raft", "paxos"])("without proof, the cluster %s stays silent until its operator accepts", async (name) => {
   const counter = new Counter(name);
-  await raiseViews(counter.directory);
+  await raiseViews(counter.homes);
   expect([await counter.hasAmnesia(0), await counter.hasAmnesia(0)]).toEqual([true, true]);
   counter.trustSurvivors = true;
   expect(await counter.add()).toBe(42);
@@ -128,9 +128,9 @@ test.each(["raft", "paxos"])(
   "one replica of %s without proof recovers from its peers, and stays sound",
   async (name) => {
     const counter = new Counter(name);
-    await raiseViews(counter.directory, 1);
+    await raiseViews(counter.homes.slice(2));
     expect(await counter.add()).toBe(42);
-    expect(await counter.hasAmnesia(0)).toBe(false);
+    expect(await counter.hasAmnesia(2)).toBe(false);
   },
 );
 
